@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { copyFile, mkdir, mkdtemp, readdir, readFile, rename, rm, symlink } from 'node:fs/promises';
-import { homedir } from 'node:os';
 import { basename, dirname, join, resolve } from 'node:path';
+import { cacheFolder } from '../programs/cache.ts';
 import { BINARY_NAMES, STOCK_STAGES, TARGETS, batches, moduleFolder } from './binaries.ts';
 import type { BinaryName } from './binaries.ts';
 import { goBuild, goOutput, goVersion } from './go.ts';
@@ -15,9 +15,14 @@ export interface Binaries {
   binDir: string;
   /** Paths of the stage files that come with kwok. */
   stockStages: string[];
+  /** Flags that this version of the API server needs to serve what the pinned one serves. */
+  apiServerFlags?: readonly string[];
 }
 
 type Say = (line: string) => void;
+
+/** Names of the files in a complete directory. */
+const ALL_FILES: readonly string[] = [...BINARY_NAMES, ...STOCK_STAGES.map((stage) => basename(stage))];
 
 /**
  * Returns a directory with all programs of the control plane, and builds those that are not cached.
@@ -26,21 +31,38 @@ type Say = (line: string) => void;
  * @throws if Go is missing or too old, or if the build fails
  */
 export async function ensureBinaries(say: Say, env: NodeJS.ProcessEnv = process.env): Promise<Binaries> {
-  const assets = env['KUBEBUILDER_ASSETS'] ? resolve(env['KUBEBUILDER_ASSETS']) : undefined;
-  const folder = join(cacheRoot(env), await cacheKey(assets));
-  if (!isComplete(folder)) {
-    await withLock(
-      `${folder}.lock`,
-      () => fill(folder, assets, say),
-      (holder) => say(`waiting for process ${holder}, which is building the control plane`),
-    );
-  }
+  const folder = await ensureFiles(ALL_FILES, say, env);
   return { binDir: folder, stockStages: STOCK_STAGES.map((stage) => join(folder, basename(stage))) };
 }
 
-function cacheRoot(env: NodeJS.ProcessEnv): string {
-  const base = env['XDG_CACHE_HOME'] ?? '';
-  return join(base === '' ? join(homedir(), '.cache') : base, 'convoy', 'controlplane');
+/** Returns a directory with kubectl, without building the rest of the control plane. */
+export async function ensureKubectl(say: Say, env: NodeJS.ProcessEnv = process.env): Promise<string> {
+  return await ensureFiles(['kubectl'], say, env);
+}
+
+/** Whether `ensureBinaries` has nothing to build. */
+export async function isBuilt(env: NodeJS.ProcessEnv): Promise<boolean> {
+  return hasAll(await folderOf(env), ALL_FILES);
+}
+
+async function ensureFiles(wanted: readonly string[], say: Say, env: NodeJS.ProcessEnv): Promise<string> {
+  const folder = await folderOf(env);
+  if (!hasAll(folder, wanted)) {
+    await withLock(
+      `${folder}.lock`,
+      () => fill(folder, wanted, assetsOf(env), say),
+      (holder) => say(`waiting for process ${holder}, which is building the control plane`),
+    );
+  }
+  return folder;
+}
+
+function assetsOf(env: NodeJS.ProcessEnv): string | undefined {
+  return env['KUBEBUILDER_ASSETS'] ? resolve(env['KUBEBUILDER_ASSETS']) : undefined;
+}
+
+async function folderOf(env: NodeJS.ProcessEnv): Promise<string> {
+  return join(cacheFolder('controlplane', env), await cacheKey(assetsOf(env)));
 }
 
 async function cacheKey(assets: string | undefined): Promise<string> {
@@ -53,24 +75,29 @@ async function cacheKey(assets: string | undefined): Promise<string> {
   return hash.digest('hex').slice(0, 16);
 }
 
-function isComplete(folder: string): boolean {
-  return [...BINARY_NAMES, ...STOCK_STAGES].every((name) => existsSync(join(folder, basename(name))));
+function hasAll(folder: string, names: readonly string[]): boolean {
+  return names.every((name) => existsSync(join(folder, name)));
 }
 
-async function fill(folder: string, assets: string | undefined, say: Say): Promise<void> {
-  if (isComplete(folder)) return;
+async function fill(
+  folder: string,
+  wanted: readonly string[],
+  assets: string | undefined,
+  say: Say,
+): Promise<void> {
+  if (hasAll(folder, wanted)) return;
   await mkdir(folder, { recursive: true });
   await removeInterrupted(folder);
   const work = await mkdtemp(`${folder}.building-${process.pid}-`);
   try {
-    for (const name of missing(folder)) {
+    for (const name of missing(folder, wanted)) {
       const asset = join(assets ?? '', name);
       if (assets === undefined || !existsSync(asset)) continue;
       await symlink(asset, join(work, name));
       await rename(join(work, name), join(folder, name));
     }
-    for (const batch of batches(missing(folder))) await buildBatch(batch, folder, work, say);
-    await copyStockStages(folder, work);
+    for (const batch of batches(missing(folder, wanted))) await buildBatch(batch, folder, work, say);
+    if (!hasAll(folder, wanted)) await copyStockStages(folder, work);
   } finally {
     await rm(work, { recursive: true, force: true });
   }
@@ -85,8 +112,8 @@ async function removeInterrupted(folder: string): Promise<void> {
   }
 }
 
-function missing(folder: string): BinaryName[] {
-  return BINARY_NAMES.filter((name) => !existsSync(join(folder, name)));
+function missing(folder: string, wanted: readonly string[]): BinaryName[] {
+  return BINARY_NAMES.filter((name) => wanted.includes(name) && !existsSync(join(folder, name)));
 }
 
 /** Moves finished programs to the cache atomically, so that an interrupted build leaves no partial files. */
@@ -104,14 +131,9 @@ async function buildBatch(
   await goBuild(
     {
       folder: moduleFolder(TARGETS[first].module),
-      args: [
-        '-trimpath',
-        '-ldflags',
-        TARGETS[first].ldflags,
-        '-o',
-        output,
-        ...batch.map((name) => TARGETS[name].package),
-      ],
+      packages: batch.map((name) => TARGETS[name].package),
+      ldflags: TARGETS[first].ldflags,
+      output,
       label: batch.join(', '),
     },
     say,
@@ -130,6 +152,6 @@ async function copyStockStages(folder: string, work: string): Promise<void> {
 }
 
 if (import.meta.main) {
-  const { binDir } = await ensureBinaries((line) => console.log(line));
-  console.log(binDir);
+  const say: Say = (line) => console.log(line);
+  say(process.argv[2] === 'kubectl' ? await ensureKubectl(say) : (await ensureBinaries(say)).binDir);
 }

@@ -1,8 +1,13 @@
 import { execFile, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { promisify } from 'node:util';
+import { progressText } from './progress.ts';
 
 const run = promisify(execFile);
+
+/** Builds share compiled packages only if they have the same flags and environment, so no caller sets its own. */
+const COMPILE_FLAGS = ['-trimpath'] as const;
 
 /** Interval of progress messages. */
 const PROGRESS_EVERY_MS = 10_000;
@@ -55,47 +60,62 @@ function explainGoFailure(args: readonly string[], error: unknown): string {
 export interface GoBuild {
   /** Directory of the go.mod file. */
   folder: string;
-  /** Arguments after `go build -v`. */
-  args: readonly string[];
+  /** Paths of the main packages. */
+  packages: readonly string[];
+  /** Linker flags, which have no influence on compiled packages. */
+  ldflags: string;
+  /** The program, or a directory with a slash at its end. */
+  output: string;
   /** Name of the build in progress messages. */
   label: string;
 }
 
 /**
- * Runs `go build -v` with a progress message every ten seconds.
+ * Runs `go build` with a progress message every ten seconds.
  * @throws with the last lines of the compiler output
  */
 export async function goBuild(build: GoBuild, say: (line: string) => void): Promise<void> {
   const started = performance.now();
-  const elapsed = () => `${((performance.now() - started) / 1000).toFixed(0)} s`;
-  const child = spawn('go', ['build', '-v', ...build.args], {
-    cwd: build.folder,
-    env: goEnvironment(),
-    stdio: ['ignore', 'ignore', 'pipe'],
-  });
-  let compiled = 0;
+  const elapsed = (): string => `${((performance.now() - started) / 1000).toFixed(0)} s`;
+  let state = (): string => 'downloading and reading modules';
+  const timer = setInterval(() => say(`${build.label}: ${elapsed()}, ${state()}`), PROGRESS_EVERY_MS);
+  try {
+    const total = await countUncompiled(build);
+    const compilingSince = performance.now();
+    let compiled = 0;
+    state = () => progressText({ compiled, total, elapsedMs: performance.now() - compilingSince });
+    await compile(build, () => (compiled += 1));
+    say(`${build.label}: built in ${elapsed()}, ${compiled} packages compiled`);
+  } finally {
+    clearInterval(timer);
+  }
+}
+
+/** Counts the packages that are not in the build cache. Go downloads their modules for this. */
+async function countUncompiled({ folder, packages }: GoBuild): Promise<number> {
+  // A main package is always stale, because it is not installed.
+  const format = '{{if and .Stale (ne .Name "main")}}.{{end}}';
+  const marks = await goOutput(folder, ['list', ...COMPILE_FLAGS, '-deps', '-f', format, ...packages]);
+  return marks.split('.').length - 1;
+}
+
+async function compile(build: GoBuild, onPackage: () => void): Promise<void> {
+  const { folder, packages, ldflags, output, label } = build;
+  const child = spawn(
+    'go',
+    ['build', '-v', ...COMPILE_FLAGS, '-ldflags', ldflags, '-o', output, ...packages],
+    {
+      cwd: folder,
+      env: goEnvironment(),
+      stdio: ['ignore', 'ignore', 'pipe'],
+    },
+  );
   const tail: string[] = [];
-  const lines = createInterface({ input: child.stderr });
-  lines.on('line', (line) => {
-    if (!line.includes(' ')) compiled += 1;
+  createInterface({ input: child.stderr }).on('line', (line) => {
+    if (!line.includes(' ')) onPackage();
     tail.push(line);
     if (tail.length > 20) tail.shift();
   });
-  const progress = setInterval(() => {
-    say(
-      `${build.label}: ${elapsed()}, ${compiled} packages compiled, now ${tail.at(-1) ?? 'reading the cache'}`,
-    );
-  }, PROGRESS_EVERY_MS);
-  try {
-    const code = await new Promise<number | null>((resolve, reject) => {
-      child.once('error', reject);
-      child.once('close', resolve);
-    });
-    if (code !== 0)
-      throw new Error(`go build ${build.label} ended with ${String(code)}:\n${tail.join('\n')}`);
-    say(`${build.label}: built in ${elapsed()}, ${compiled} packages compiled`);
-  } finally {
-    clearInterval(progress);
-    lines.close();
-  }
+  const [code] = (await once(child, 'close')) as [number | null];
+  if (code !== 0) throw new Error(`go build ${label} ended with ${String(code)}:\n${tail.join('\n')}`);
 }

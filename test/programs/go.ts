@@ -49,9 +49,17 @@ async function build(module: Module, folder: string, say: Say): Promise<void> {
   if (existsSync(folder)) return;
   const work = `${folder}.building-${process.pid}`;
   try {
-    const args = ['-trimpath', '-ldflags', '-s -w', '-o', `${work}/`, ...MODULES[module]];
     await mkdir(work);
-    await goBuild({ folder: sourceOf(module), args, label: module }, say);
+    await goBuild(
+      {
+        folder: sourceOf(module),
+        packages: MODULES[module],
+        ldflags: '-s -w',
+        output: `${work}/`,
+        label: module,
+      },
+      say,
+    );
     await rename(work, folder);
   } finally {
     await rm(work, { recursive: true, force: true });
