@@ -11,19 +11,26 @@ INSTALLED := node_modules/.package-lock.json
 CHECKS := lint format direction deadcode generated
 # Tests that draw their cases or repeat faults have a short and a long form.
 LONG_TESTS = $(shell grep -lw sized test/e2e/*.test.ts)
+DEMO_FLAGS = $(if $(PINNED),,--conda)
+# Programs are built before the tests start, whose time limits a build would exceed. Unit tests get only those that they name;
+# conda.test.ts builds with a fake Go.
+if-named = $(if $(shell grep -rlsE '$(1)' $(TESTS:%=%*) --exclude=conda.test.ts),$(2))
+UNIT_NEEDS = tools $(call if-named,ensureBinaries,kubernetes) $(call if-named,ensureKubectl,kubectl) \
+  $(call if-named,registryServer,registry) $(call if-named,sshServer|debian\.ts,debian)
+TEST_NEEDS = $(if $(filter-out test/unit test/unit/%,$(or $(TESTS),test)),controlplane,$(UNIT_NEEDS))
 
-.PHONY: help install demo demo-fleet test test-long check $(CHECKS:%=check-%) build controlplane tools image chart release generate pictures links bench-apply bench-waves bench-cluster-waves bench-cli bench-steady bench-drift bench-large bench-fleet bench-dashboard leader-kills watch-cuts clean
+.PHONY: help install demo demo-fleet test test-long check $(CHECKS:%=check-%) build controlplane kubernetes kubectl registry debian tools image chart release generate pictures links bench-apply bench-waves bench-cluster-waves bench-cli bench-steady bench-drift bench-large bench-fleet bench-dashboard leader-kills watch-cuts clean
 
 help: ## list the targets
 	@sed -n 's/^\([a-z-]*\):.*## /  make \1\t/p' $(firstword $(MAKEFILE_LIST)) | expand -t 21
 
-demo: install build ## a shop applied on a real Kubernetes, live (KEEP=1 leaves it running)
-	@node test/demo/demo.ts
+demo: install build ## a shop applied on a real Kubernetes, live (KEEP=1 leaves it running, PINNED=1 takes nothing from conda-forge)
+	@node test/demo/demo.ts $(DEMO_FLAGS)
 
 demo-fleet: install build ## a version rolled out to 40 Releases in waves, and a bad one that is stopped
-	@node test/demo/fleet.ts
+	@node test/demo/fleet.ts $(DEMO_FLAGS)
 
-test: install build controlplane ## the whole suite (TESTS=path narrows it)
+test: install build $(TEST_NEEDS) ## the whole suite (TESTS=path narrows it)
 	@node test/run/main.ts $(TESTS)
 
 test-long: install build controlplane ## the long forms of tests that draw their cases or repeat faults, about an hour
@@ -42,12 +49,21 @@ build: install ## dist/kubectl-convoy, and dist/image: the programs that run in 
 	@node plugin/build.ts
 	@node manifests/image/build.ts
 
-controlplane: install ## the Kubernetes and the other programs that tests and demo run on (about 7 minutes once, then cached)
+controlplane: kubernetes registry tools debian ## the Kubernetes and all other programs that tests run on (built once, then cached)
+
+kubernetes: install ## only the Kubernetes, which is all that benchmarks need (built once, then cached)
 	@node test/controlplane/build.ts
-	@node test/programs/go.ts registry render
+
+kubectl: install
+	@node test/controlplane/build.ts kubectl
+
+registry: install
+	@node test/programs/go.ts registry
+
+debian: install
 	@node test/programs/debian.ts
 
-tools: install ## the helm and kustomize that Convoy renders with, in a folder for your PATH (about 3 minutes once, then cached)
+tools: install ## the helm and kustomize that Convoy renders with, in a folder for your PATH (built once, then cached)
 	@node test/programs/go.ts render
 
 image: install ## dist/convoy-image.tar: the image of controller and webhook, built without a container engine
@@ -67,44 +83,44 @@ generate: install ## CRDs, API reference, dashboard and alerts
 	@node manifests/generate.ts
 
 # With RECORD=1, the data comes from a real control plane. Otherwise it is what was recorded there before.
-pictures: build $(if $(RECORD),controlplane) ## the pictures in README and docs (RECORD=1 records their data again, about 5 minutes)
+pictures: build $(if $(RECORD),kubernetes) ## the pictures in README and docs (RECORD=1 records their data again, about 5 minutes)
 	@if [ -n '$(RECORD)' ]; then node test/pictures/record.ts; fi
 	@node test/pictures/main.ts
 
 links: install ## check the links of the docs to other sites, which needs the internet
 	@node test/run/externalLinks.ts
 
-bench-apply: build controlplane ## 500 ConfigMaps against a bare loop of applies
+bench-apply: build kubernetes ## 500 ConfigMaps against a bare loop of applies
 	@node test/bench/apply.ts
 
-bench-waves: build controlplane ## 20 gated waves against one, and the time from a wave being ready to the next
+bench-waves: build kubernetes ## 20 gated waves against one, and the time from a wave being ready to the next
 	@node test/bench/waves.ts
 
-bench-cluster-waves: build controlplane ## 200 Releases that wait for one: how long from its being healthy until each is being applied
+bench-cluster-waves: build kubernetes ## 200 Releases that wait for one: how long from its being healthy until each is being applied
 	@node test/bench/clusterWaves.ts
 
-bench-cli: build controlplane ## waves status and release get against kubectl get, each as a whole process
+bench-cli: build kubernetes ## waves status and release get against kubectl get, each as a whole process
 	@node test/bench/cli.ts
 
-bench-steady: build controlplane ## 1,000 Releases of 10 objects while nothing happens, and a restart
+bench-steady: build kubernetes ## 1,000 Releases of 10 objects while nothing happens, and a restart
 	@node test/bench/steady.ts
 
-bench-drift: build controlplane ## 2,000 objects that somebody edits and deletes: how long until each is put right
+bench-drift: build kubernetes ## 2,000 objects that somebody edits and deletes: how long until each is put right
 	@node test/bench/drift.ts
 
-bench-large: build controlplane ## 5,000 objects applied, pruned to 10 and deleted: the controller's memory and its answers
+bench-large: build kubernetes ## 5,000 objects applied, pruned to 10 and deleted: the controller's memory and its answers
 	@node test/bench/large.ts
 
-bench-fleet: build controlplane ## a version rolled out to 10,000 members: what a tick costs in which nothing changes, memory and writes
+bench-fleet: build kubernetes ## a version rolled out to 10,000 members: what a tick costs in which nothing changes, memory and writes
 	@node test/bench/fleet.ts
 
-bench-dashboard: build controlplane ## the dashboard with 500 Releases and with 10,000 members: times, memory, and CPU at rest
+bench-dashboard: build kubernetes ## the dashboard with 500 Releases and with 10,000 members: times, memory, and CPU at rest
 	@node test/bench/dashboard.ts
 
-leader-kills: build controlplane ## the leading one of two controllers killed or frozen 50 times: how soon the other one acts, and that one acts at a time
+leader-kills: build kubernetes ## the leading one of two controllers killed or frozen 50 times: how soon the other one acts, and that one acts at a time
 	@node test/faults/killedLeaders.ts
 
-watch-cuts: build controlplane ## connections to the API server cut, frozen and refused 100 times, and it restarted: how long each held things up
+watch-cuts: build kubernetes ## connections to the API server cut, frozen and refused 100 times, and it restarted: how long each held things up
 	@node test/faults/cutWatches.ts
 
 clean: ## remove what was built and installed here

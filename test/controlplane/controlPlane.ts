@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { writeFile } from 'node:fs/promises';
 import { setTimeout as delay } from 'node:timers/promises';
-import { ensureBinaries } from './build.ts';
+import { type Binaries, ensureBinaries } from './build.ts';
 import { CertificateAuthority, serviceAccountKeys } from './certificates.ts';
 import { Child } from './child.ts';
 import type { Command } from './child.ts';
@@ -21,11 +21,15 @@ const ADMIN = 'kubernetes-admin';
 const START_TIMEOUT_MS = 60_000;
 const PROBE_EVERY_MS = 50;
 
+type Setup = Layout & Required<Pick<Binaries, 'apiServerFlags'>>;
+
 export interface ControlPlaneOptions {
   /** Run kwok, which simulates a node and pods. Without it, pods stay Pending. */
   kwok?: boolean;
   /** Namespace whose pods are not simulated, but run by a Kubelet (test/kubelet). */
   podsOf?: string;
+  /** The programs to run; default: the pinned ones, which Go builds. */
+  binaries?: Binaries;
   /** Receives progress messages while the programs are built. */
   say?: (line: string) => void;
 }
@@ -48,13 +52,20 @@ export async function startControlPlane(options: ControlPlaneOptions = {}): Prom
 /** Creates the directory, ports and credentials of a control plane; call `start` to run it. */
 export async function prepareControlPlane(options: ControlPlaneOptions = {}): Promise<ControlPlane> {
   const { kwok: withKwok = true, podsOf, say = (line) => console.log(line) } = options;
-  const { binDir, stockStages } = await ensureBinaries(say);
+  const { binDir, stockStages, apiServerFlags = [] } = options.binaries ?? (await ensureBinaries(say));
   await removeLeftovers();
   const dir = await createWorkFolder();
   const watchdog = new Watchdog(dir);
   const [etcdPort = 0, apiServerPort = 0] = await freePorts(2);
   const stages = withKwok ? stockStages : undefined;
-  const layout = { dir, binDir, etcdPort, apiServerPort, ...(podsOf === undefined ? {} : { podsOf }) };
+  const layout = {
+    dir,
+    binDir,
+    etcdPort,
+    apiServerPort,
+    apiServerFlags,
+    ...(podsOf === undefined ? {} : { podsOf }),
+  };
   return new ControlPlane(layout, watchdog, await preparePki(dir), stages);
 }
 
@@ -89,7 +100,7 @@ export class ControlPlane extends KnownCluster {
   readonly podsOf: string | undefined;
   /** Socket of the way from the API server to pods, if `podsOf` is set. */
   readonly podSocket: string;
-  readonly #layout: Layout;
+  readonly #layout: Setup;
   readonly #watchdog: Watchdog;
   /** Stages that come with kwok; undefined if kwok does not run. */
   readonly #stockStages: readonly string[] | undefined;
@@ -98,7 +109,7 @@ export class ControlPlane extends KnownCluster {
   #clients: Command[] = [];
 
   constructor(
-    layout: Layout,
+    layout: Setup,
     watchdog: Watchdog,
     authority: CertificateAuthority,
     stockStages: readonly string[] | undefined,
@@ -127,7 +138,8 @@ export class ControlPlane extends KnownCluster {
       this.#writeCredentials(),
       stages && writeKwokConfig(files(this.dir).kwokConfig, stages, this.podsOf),
       writeEgressConfig(files(this.dir)),
-      until(store, () => isOk(`http://127.0.0.1:${this.#layout.etcdPort}/readyz`)),
+      // The etcd of conda-forge has no /readyz.
+      until(store, () => isOk(`http://127.0.0.1:${this.#layout.etcdPort}/health`)),
     ]);
     await this.open();
     this.#clients = [controllerManager, scheduler, ...(stages ? [kwok] : [])].map((command) =>
@@ -163,7 +175,8 @@ export class ControlPlane extends KnownCluster {
    * controllers, because after an outage they would wait up to half a minute before reconnecting.
    */
   async startApiServer(): Promise<void> {
-    const server = this.#run(apiServer(this.#layout));
+    const command = apiServer(this.#layout);
+    const server = this.#run({ ...command, args: [...command.args, ...this.#layout.apiServerFlags] });
     await until(server, async () => (await this.api.request('GET', '/readyz')).status === 200);
     await Promise.all(this.#clients.map(({ name }) => this.#end(name, 'SIGKILL')));
     // Delete the leases of the old kwok, because the new one would wait until they expire.

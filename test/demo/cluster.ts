@@ -34,11 +34,12 @@ export class DemoCluster {
     });
   }
 
-  static async open(): Promise<DemoCluster> {
+  /** @param flags those of holder.ts */
+  static async open(flags: readonly string[]): Promise<DemoCluster> {
     const folder = await mkdtemp(join(tmpdir(), 'convoy-demo-'));
     const log = join(folder, 'holder.log');
     const output = openSync(log, 'w');
-    const holder = spawn(process.execPath, [join(import.meta.dirname, 'holder.ts'), folder], {
+    const holder = spawn(process.execPath, [join(import.meta.dirname, 'holder.ts'), folder, ...flags], {
       // Use a separate process group, so that Ctrl-C in the terminal stops only the demo, which then stops
       // everything in order.
       detached: true,
@@ -53,11 +54,15 @@ export class DemoCluster {
     return this.#holder.pid ?? 0;
   }
 
-  /** @param note receives progress messages if programs have to be built */
-  async startKubernetes(note: Note): Promise<ClusterInfo> {
+  /**
+   * @param note receives progress messages if programs have to be built
+   * @param print receives lines that stay on the screen
+   */
+  async startKubernetes(note: Note, print: Note): Promise<ClusterInfo> {
     this.#note = note;
     const { promise, resolve } = Promise.withResolvers<ClusterInfo>();
     this.#holder.on('message', (answer: Answer) => {
+      if (answer.type === 'print') print(answer.line);
       if (answer.type === 'kubernetes') resolve(answer);
     });
     this.#holder.send('startKubernetes' satisfies Request);

@@ -1,5 +1,7 @@
 import { mkdir } from 'node:fs/promises';
 import { Watchdog } from '../controlplane/watchdog.ts';
+import { ensureBinaries } from '../controlplane/build.ts';
+import { ensureBinariesWithConda } from '../controlplane/conda.ts';
 import { startControlPlane } from '../controlplane/controlPlane.ts';
 import type { ControlPlane } from '../controlplane/controlPlane.ts';
 import { Kubelet } from '../kubelet/kubelet.ts';
@@ -10,6 +12,8 @@ import type { Answer, Request } from './messages.ts';
 // stops everything when the demo ends for any reason.
 
 const folder = process.argv[2] ?? '';
+/** Only make passes this flag, so the tests of the demo run on the pinned programs. */
+const mayUseConda = process.argv.includes('--conda');
 let plane: ControlPlane | undefined;
 let kubelet: Kubelet | undefined;
 let isKept = false;
@@ -27,7 +31,10 @@ function fail(error: unknown): void {
 }
 
 async function startKubernetes(): Promise<void> {
-  plane = await startControlPlane({ podsOf: 'convoy-system', say: (line) => answer({ type: 'say', line }) });
+  const say = (line: string): void => answer({ type: 'say', line });
+  const print = (line: string): void => answer({ type: 'print', line });
+  const binaries = await (mayUseConda ? ensureBinariesWithConda({ say, print }) : ensureBinaries(say));
+  plane = await startControlPlane({ podsOf: 'convoy-system', binaries });
   kubelet = await Kubelet.start(plane, new Processes(plane));
   const { kubeconfigPath: kubeconfig, binDir, url } = plane;
   answer({ type: 'kubernetes', kubeconfig, binDir, url });

@@ -12,5 +12,6 @@ export interface ClusterInfo {
 /** Responses of that process. */
 export type Answer =
   | { type: 'say'; line: string }
+  | { type: 'print'; line: string }
   | ({ type: 'kubernetes' } & ClusterInfo)
   | { type: 'failed'; message: string };

@@ -39,7 +39,7 @@ interface Play {
  */
 export async function runDemo(play: Play): Promise<number> {
   const screen = new Screen(process.stdout, () => performance.now());
-  const cluster = await DemoCluster.open();
+  const cluster = await DemoCluster.open(process.argv.slice(2));
   const stop = new AbortController();
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
     process.once(signal, () => stop.abort(new Interrupted(signal)));
@@ -68,7 +68,7 @@ async function perform({ title, show, commands }: Play, { screen, cluster, signa
 async function startCluster(screen: Screen, cluster: DemoCluster): Promise<ClusterInfo> {
   let info: ClusterInfo | undefined;
   await screen.step('Kubernetes', async (note) => {
-    info = await cluster.startKubernetes(note);
+    info = await cluster.startKubernetes(note, (line) => screen.line(colors.dim(`  · ${line}`)));
     return `a control plane of its own and a simulated node, ${info.url}`;
   });
   if (info === undefined) throw new Error('the address of the cluster is unknown');
