@@ -43,13 +43,16 @@ module.exports = {
     },
     {
       name: 'shipped',
-      comment: 'what ships imports what package.json lists as a dependency',
+      comment: 'what ships imports only the shippedPackages of package.json',
       severity: 'error',
       from: {
         path: '^(api|engine|kube|apply|controller|webhook|plugin)/',
         pathNot: '^plugin/(build|bundle/(packed|shippedManifests|dashboardPage|coldCommands))\\.ts$',
       },
-      to: { dependencyTypes: ['npm-dev', 'npm-no-pkg', 'npm-unknown'] },
+      to: {
+        dependencyTypes: ['npm-dev', 'npm-no-pkg', 'npm-unknown'],
+        pathNot: `node_modules/(${require('./package.json').shippedPackages.join('|')})/`,
+      },
     },
     {
       name: 'pure',

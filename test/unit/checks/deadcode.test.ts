@@ -25,7 +25,10 @@ it(
       {
         'engine/forgotten.ts': 'export const forgotten = 1;\n',
         'api/object.ts': `${object}\nexport const plantedExport = 1;\n`,
-        'package.json': manifest.replace('"dependencies": {', '"dependencies": {\n    "picomatch": "4.0.3",'),
+        'package.json': manifest.replace(
+          '"devDependencies": {',
+          '"devDependencies": {\n    "picomatch": "4.0.3",',
+        ),
       },
       HOUSE,
     );
@@ -33,7 +36,7 @@ it(
     expect(code).not.toBe(0);
     expect(output).toMatch(/Unused files[^]*^engine\/forgotten\.ts/m);
     expect(output).toMatch(/^plantedExport +api\/object\.ts/m);
-    expect(output).toMatch(/Unused dependencies[^]*^picomatch +package\.json/m);
+    expect(output).toMatch(/Unused devDependencies[^]*^picomatch +package\.json/m);
   },
   TOOL_TIMEOUT_MS,
 );
