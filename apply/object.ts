@@ -1,9 +1,12 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { FIELD_MANAGER } from '../api/group.ts';
 import { groupOf, type KubeObject, versionOf } from '../api/object.ts';
+import { canonicalJson } from '../engine/objects/canonical.ts';
+import { parseJson } from '../engine/render/json.ts';
+import { withoutNullsAt } from '../engine/render/nulls.ts';
 import { NotServed } from './errors.ts';
 import type { ApiResource } from '../kube/resource.ts';
-import { isNotFound, isTypedPatchError, isUnserved } from '../kube/transport/errors.ts';
+import { isInvalid, isNotFound, isTypedPatchError, isUnserved } from '../kube/transport/errors.ts';
 import type { TargetCluster } from './cluster.ts';
 
 /** An object ready to be sent. */
@@ -55,14 +58,33 @@ export async function applyObject(
     fieldManager: FIELD_MANAGER,
     force: true,
     dryRun: options.dryRun ?? false,
-    body,
     strict: body.length < LARGE,
     signal: options.signal,
   };
-  return await whenServed(cluster, { object, resource }, options, async () => ({
-    ...(await cluster.client.apply(resource, object, apply)),
-    resource,
-  }));
+  const send = (text: string): Promise<Sent> =>
+    whenServed(cluster, { object, resource }, options, async () => ({
+      ...(await cluster.client.apply(resource, object, { ...apply, body: text })),
+      resource,
+    }));
+  try {
+    return await send(body);
+  } catch (error) {
+    const accepted = withoutRejectedNulls(body, error);
+    if (accepted === body) throw error;
+    return await send(accepted);
+  }
+}
+
+/**
+ * Only the CRD says whether a null in a custom resource has a meaning. If it has none, the API server drops it from a create or
+ * an update, but rejects it in an apply, and names the field.
+ */
+function withoutRejectedNulls(body: string, error: unknown): string {
+  const causes = isInvalid(error) ? (error.details?.causes ?? []) : [];
+  const paths = causes.flatMap(({ field, message }) =>
+    message?.includes('"null"') === true ? (field ?? []) : [],
+  );
+  return paths.length === 0 ? body : canonicalJson(withoutNullsAt(parseJson(body), new Set(paths)));
 }
 
 /** Sends a request for an object, again if its type is not served yet. @throws as applyObject */

@@ -6,6 +6,7 @@ import { ownerLabels } from '../../api/ownership.ts';
 import type { HookSync, Release } from '../../api/release.ts';
 import { listAt } from '../objects/podSpec.ts';
 import { isMap } from '../objects/value.ts';
+import { withoutNulls } from '../render/nulls.ts';
 import type { Hook } from './hook.ts';
 
 /** Maximum length of a Job name, which Kubernetes also uses as a label of its pods. */
@@ -46,7 +47,7 @@ export function hookJob(hook: Hook, release: Release, name: string, occasion: Ho
   delete rest['ttlSecondsAfterFinished'];
   const seconds = deadlineSeconds(timeoutMs);
   const own = typeof activeDeadlineSeconds === 'number' ? activeDeadlineSeconds : seconds;
-  return {
+  return withoutNulls({
     apiVersion: 'batch/v1',
     kind: 'Job',
     metadata: {
@@ -66,7 +67,7 @@ export function hookJob(hook: Hook, release: Release, name: string, occasion: Ho
       activeDeadlineSeconds: Math.min(own, seconds),
       template: withEnvironment(template, environment(hook, release, occasion)),
     },
-  };
+  });
 }
 
 /** Converts the timeout of a hook to `activeDeadlineSeconds`. */

@@ -37,23 +37,25 @@ function* checkObject(value: unknown): Generator<ObjectFinding> {
 
 function* checkMetadata(metadata: Record<string, unknown>): Generator<ObjectFinding> {
   const { generateName, name, namespace } = metadata;
-  if (generateName !== undefined) {
-    yield [
-      'metadata.generateName would create a new object with each apply',
-      name === undefined ? 'use metadata.name instead' : 'remove generateName',
-    ];
+  // The API server ignores generateName if there is a name, as in objects that were exported from a cluster.
+  if (isSet(generateName) && !isSet(name)) {
+    yield ['metadata.generateName would create a new object with each apply', 'use metadata.name instead'];
   } else {
     yield* checkText('metadata.name', name, NAME);
   }
-  if (namespace !== undefined && namespace !== null && namespace !== '') {
+  if (isSet(namespace)) {
     yield* checkText('metadata.namespace', namespace, NAMESPACE);
   }
   yield* checkTexts('metadata.labels', metadata['labels']);
   yield* checkTexts('metadata.annotations', metadata['annotations']);
 }
 
+function isSet(value: unknown): boolean {
+  return value !== undefined && value !== null && value !== '';
+}
+
 function* checkText(field: string, value: unknown, pattern: RegExp): Generator<ObjectFinding> {
-  if (value === undefined || value === null || value === '') {
+  if (!isSet(value)) {
     yield [`${field} is missing`, 'add it'];
   } else if (typeof value !== 'string') {
     yield [`${field} is ${typeName(value)}, not a string`, 'put it in quotes'];
@@ -70,14 +72,13 @@ function* checkTexts(field: string, value: unknown): Generator<ObjectFinding> {
     return;
   }
   for (const [key, text] of Object.entries(value)) {
-    if (typeof text !== 'string') {
+    if (typeof text !== 'string' && text !== null) {
       yield [`${field} ${quote(key)} is ${typeName(text)}, not a string`, 'put it in quotes'];
     }
   }
 }
 
 function typeName(value: unknown): string {
-  if (value === null) return 'null';
   if (Array.isArray(value)) return 'a list';
   return isMap(value) ? 'a map' : typeof value === 'boolean' ? 'a boolean' : 'a number';
 }

@@ -6,6 +6,7 @@ import { RenderError } from '../objects/errors.ts';
 import type { RenderLimits } from '../objects/limits.ts';
 import type { Scope } from '../objects/types.ts';
 import type { SourceFile, TextFile } from '../source/files.ts';
+import { withoutNulls } from './nulls.ts';
 import {
   render,
   type RenderContent,
@@ -58,9 +59,9 @@ export interface OwnerLabels {
 
 /** The request body with which an object is applied. */
 export interface Body {
-  /** JSON with exact numbers. */
+  /** JSON with exact numbers, without fields that are null. */
   text: string;
-  /** Hash of the text. */
+  /** Hash of the object as it was written, with its nulls: statuses record it for Jobs that must not run again. */
   digest: string;
 }
 
@@ -119,7 +120,7 @@ export function masked(value: string): string {
 
 function renderOnce(job: RenderJob): RenderOutcome {
   try {
-    const { objects, warnings, unknown } = renderSource(job.source, {
+    const { written, warnings, unknown } = renderSource(job.source, {
       targetNamespace: job.targetNamespace,
       mutations: job.mutations,
       allowEmpty: job.allowEmpty,
@@ -128,12 +129,12 @@ function renderOnce(job: RenderJob): RenderOutcome {
       scopeOf: (group, kind) => job.scopes.get(`${group}/${kind}`),
       ...(job.limits === undefined ? {} : { limits: job.limits }),
     });
-    const renderRef = renderRefOf(objects);
-    const canonical = canonicalJson(objects);
+    const renderRef = renderRefOf(written);
+    const canonical = canonicalJson(written);
     return {
       renderRef,
       canonical,
-      bodies: bodiesOf(objects, job.labels),
+      bodies: bodiesOf(written, job.labels),
       warnings,
       unknown: unknown.map((object) => ({ key: keyOf(object), apiVersion: object.apiVersion })),
     };
@@ -153,9 +154,12 @@ function renderSource(source: RenderSource, options: RenderOptions): RenderedObj
 /** Adds the owner labels to objects and serializes them. */
 export function bodiesOf(objects: readonly KubeObject[], { always, defaults }: OwnerLabels): Body[] {
   for (const { metadata } of objects) metadata.labels = { ...defaults, ...metadata.labels, ...always };
-  return objects.map((object) => bodyOf(canonicalJson(object)));
+  return objects.map(bodyOf);
 }
 
-function bodyOf(text: string): Body {
-  return { text, digest: createHash('sha256').update(text).digest('base64') };
+function bodyOf(object: KubeObject): Body {
+  const written = canonicalJson(object);
+  const sent = withoutNulls(object);
+  const text = sent === object ? written : canonicalJson(sent);
+  return { text, digest: createHash('sha256').update(written).digest('base64') };
 }

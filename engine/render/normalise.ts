@@ -68,7 +68,8 @@ function foldStringData(secret: KubeObject, where: string, problems: Problems): 
   }
   const folded = { ...(isMap(data) ? data : {}) };
   for (const [key, text] of Object.entries(stringData)) {
-    if (typeof text === 'string') folded[key] = Buffer.from(text, 'utf8').toString('base64');
+    if (text === null) folded[key] = '';
+    else if (typeof text === 'string') folded[key] = Buffer.from(text, 'utf8').toString('base64');
     else
       problems.add({ where, what: `stringData ${quote(key)} is not a string`, remedy: 'put it in quotes' });
   }

@@ -9,6 +9,7 @@ import { selectFiles, type SourceFile, type TextFile } from '../source/files.ts'
 import { adoptCharts } from './chartObjects.ts';
 import { type NamespaceOptions, placeInNamespaces } from './namespace.ts';
 import { normalise } from './normalise.ts';
+import { withoutNulls } from './nulls.ts';
 import { toObjects, tooMany } from './toObjects.ts';
 import { type SourceObject } from '../objects/kubeObject.ts';
 import { substitute, type Variables } from './variables.ts';
@@ -30,8 +31,10 @@ export interface RenderOptions extends NamespaceOptions {
 }
 
 export interface RenderedObjects {
-  /** Sorted by group, kind, namespace and name, without duplicates. */
+  /** Sorted by group, kind, namespace and name, without duplicates, and without fields that are null. */
   objects: KubeObject[];
+  /** The same with their nulls. A render is identified and stored in this form, so that its digest never changes. */
+  written: KubeObject[];
   /** Changes and likely mistakes that do not fail the render. */
   warnings: string[];
   /** Those objects whose kind is unknown. */
@@ -63,9 +66,11 @@ export function renderTexts(texts: readonly TextFile[], options: RenderOptions):
   problems.throwIfAny();
   const read = adoptCharts(readObjects(final, limits, problems, warnings), warnings);
   const sources = mutated(read, { ...options, limits }, problems, warnings);
-  const unknown = prepare(sources, options, problems, warnings);
-  if (sources.every(isHook) && options.allowEmpty !== true) throw emptyRender(sources);
-  return { objects: sortObjects(sources.map(({ object }) => object)), warnings, unknown };
+  const unknown = new Set<unknown>(prepare(sources, options, problems, warnings));
+  const written = sortObjects(sources.map(({ object }) => object));
+  const objects = written.map(withoutNulls);
+  if (objects.every(isHook) && options.allowEmpty !== true) throw emptyRender(objects);
+  return { objects, written, warnings, unknown: objects.filter((_, index) => unknown.has(written[index])) };
 }
 
 function substituteAll(
@@ -162,11 +167,11 @@ function rejectDuplicates(sources: readonly SourceObject[], problems: Problems):
 }
 
 /** Hooks do not count as objects, because they are run instead of applied. */
-function isHook({ object }: SourceObject): boolean {
+function isHook(object: KubeObject): boolean {
   return object.kind === 'Job' && readAnnotations(object).hook !== undefined;
 }
 
-function emptyRender(hooks: readonly SourceObject[]): Error {
+function emptyRender(hooks: readonly KubeObject[]): Error {
   const what = hooks.length === 0 ? 'no objects' : 'only hooks';
   return problem(
     'the source',

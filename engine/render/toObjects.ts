@@ -2,7 +2,9 @@ import { Problems } from '../objects/errors.ts';
 import { objectFindings } from '../objects/kubeObject.ts';
 import { RENDER_LIMITS, type RenderLimits } from '../objects/limits.ts';
 import { isMap } from '../objects/value.ts';
-import type { YamlDocument } from './yaml.ts';
+import type { TextFile } from '../source/files.ts';
+import { withoutNulls } from './nulls.ts';
+import { parseYaml, type YamlDocument } from './yaml.ts';
 import { type SourceObject } from '../objects/kubeObject.ts';
 
 /** Nested lists have no practical use, so deep nesting indicates an attack. */
@@ -38,6 +40,17 @@ export function toObjects(
   }
   problems.throwIfAny();
   return objects;
+}
+
+/**
+ * Reads the objects of a file that is not rendered, without the fields that are null.
+ * @throws RenderError with an error for each invalid object
+ */
+export function objectsOfFile({ path, text }: TextFile): SourceObject[] {
+  return toObjects(parseYaml(text, path), path).map(({ object, where }) => ({
+    object: withoutNulls(object),
+    where,
+  }));
 }
 
 const KUSTOMIZATION_FILE = /(?:^|\/)kustomization\.ya?ml$/i;
@@ -81,14 +94,15 @@ export function* unfold(
     return;
   }
   const kind = value.kind.slice(0, -'List'.length);
-  for (const [index, item] of value.items.entries()) {
+  for (const [index, item] of (value.items ?? []).entries()) {
+    if (item === null) continue;
     yield* unfold(typedItem(item, value.apiVersion, kind), `${where} items[${index}]`, problems, depth + 1);
   }
 }
 
 interface ObjectList extends Record<string, unknown> {
   kind: string;
-  items: unknown[];
+  items: unknown[] | null;
 }
 
 /**
@@ -96,8 +110,9 @@ interface ObjectList extends Record<string, unknown> {
  */
 function isList(value: Record<string, unknown>): value is ObjectList {
   const { kind, items, metadata } = value;
-  if (typeof kind !== 'string' || !kind.endsWith('List') || !Array.isArray(items)) return false;
-  return !isMap(metadata) || metadata['name'] === undefined;
+  if (typeof kind !== 'string' || !kind.endsWith('List') || !(items === null || Array.isArray(items)))
+    return false;
+  return !isMap(metadata) || (metadata['name'] ?? '') === '';
 }
 
 /** Adds apiVersion and kind to the items of a typed list (such as ConfigMapList), which may omit them. */

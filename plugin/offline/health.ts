@@ -9,9 +9,8 @@ import { reviewSchema } from '../../engine/admission/review.ts';
 import { reviewObject } from '../../engine/admission/reviewObject.ts';
 import { assess } from '../../engine/health/assess.ts';
 import { localRules, type Rule, rulesOfSet, selectedSets } from '../../engine/health/rule.ts';
-import { toObjects } from '../../engine/render/toObjects.ts';
+import { objectsOfFile } from '../../engine/render/toObjects.ts';
 import { type SourceObject } from '../../engine/objects/kubeObject.ts';
-import { parseYaml } from '../../engine/render/yaml.ts';
 import type { TextFile } from '../../engine/source/files.ts';
 import { CliProblem } from '../cli/problem.ts';
 import { isUnreadable, looseObjects } from './looseObjects.ts';
@@ -75,7 +74,7 @@ const MAX_LISTED = 20;
  * @throws CliProblem that lists invalid rules with their files, or if the files contain no rules
  */
 export async function readRules(files: readonly TextFile[]): Promise<Rule[]> {
-  const sources = files.flatMap(objectsIn).filter(({ object }) => groupOf(object.apiVersion) === GROUP);
+  const sources = files.flatMap(objectsOfFile).filter(({ object }) => groupOf(object.apiVersion) === GROUP);
   const problems = (await Promise.all(sources.map(problemsOf))).flat();
   throwIfAny('the rules cannot be used', [...problems, ...duplicateRuleSets(sources)]);
   const objects = sources.map(({ object }) => object);
@@ -129,8 +128,4 @@ function isRuleSet(object: KubeObject): object is GlobalHealthRuleSet {
 
 function isRelease(object: KubeObject): object is Release {
   return object.apiVersion === API_VERSION && object.kind === 'Release';
-}
-
-function objectsIn({ path, text }: TextFile): SourceObject[] {
-  return toObjects(parseYaml(text, path), path);
 }

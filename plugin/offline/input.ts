@@ -3,8 +3,7 @@ import { API_VERSION } from '../../api/group.ts';
 import { describe, keyOf } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { validate } from '../../api/validation/validate.ts';
-import { toObjects } from '../../engine/render/toObjects.ts';
-import { parseYaml } from '../../engine/render/yaml.ts';
+import { objectsOfFile } from '../../engine/render/toObjects.ts';
 import type { TextFile } from '../../engine/source/files.ts';
 import { CliProblem } from '../cli/problem.ts';
 
@@ -69,7 +68,7 @@ export async function releaseIn(texts: readonly TextFile[]): Promise<Release | u
 function soleRelease(texts: readonly TextFile[]): Release | undefined {
   const [only] = texts;
   if (only === undefined || texts.length > 1 || !MAY_BE_RELEASE.test(only.text)) return undefined;
-  const objects = toObjects(parseYaml(only.text, only.path), only.path);
+  const objects = objectsOfFile(only);
   const [source] = objects;
   if (source === undefined || objects.length > 1) return undefined;
   const { object } = source;

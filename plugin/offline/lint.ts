@@ -7,9 +7,8 @@ import { syncRequestProblem } from '../../engine/admission/syncRequest.ts';
 import { RenderError } from '../../engine/objects/errors.ts';
 import { invalidText } from '../../engine/plan/annotations.ts';
 import { planOf } from '../../engine/plan/plan.ts';
-import { toObjects } from '../../engine/render/toObjects.ts';
+import { objectsOfFile } from '../../engine/render/toObjects.ts';
 import { type SourceObject } from '../../engine/objects/kubeObject.ts';
-import { parseYaml } from '../../engine/render/yaml.ts';
 import type { TextFile } from '../../engine/source/files.ts';
 
 /** An error or warning about a file. */
@@ -45,9 +44,9 @@ export async function lint(files: readonly TextFile[], namespace: string): Promi
 }
 
 /** Parses a file. An invalid one becomes a finding, so that the other files are still checked. */
-function objectsIn({ path, text }: TextFile): { objects: SourceObject[]; findings: LintFinding[] } {
+function objectsIn(file: TextFile): { objects: SourceObject[]; findings: LintFinding[] } {
   try {
-    return { objects: toObjects(parseYaml(text, path), path), findings: [] };
+    return { objects: objectsOfFile(file), findings: [] };
   } catch (error) {
     if (!(error instanceof RenderError)) throw error;
     const findings = error.problems.map(({ where, what, remedy }) => ({

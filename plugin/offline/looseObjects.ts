@@ -2,6 +2,7 @@ import { parse } from 'yaml';
 import type { KubeObject } from '../../api/object.ts';
 import { Problems } from '../../engine/objects/errors.ts';
 import { isMap } from '../../engine/objects/value.ts';
+import { withoutNulls } from '../../engine/render/nulls.ts';
 import { unfold } from '../../engine/render/toObjects.ts';
 import { type ParsedPart, parseParts } from '../../engine/render/yaml.ts';
 import type { TextFile } from '../../engine/source/files.ts';
@@ -51,11 +52,11 @@ function objectsIn(document: unknown): LooseObject[] {
     const { apiVersion, kind, metadata } = object;
     const known = isMap(metadata) ? metadata : {};
     const name = known['name'] ?? known['generateName'] ?? '';
-    return {
+    return withoutNulls({
       ...object,
       apiVersion: typeof apiVersion === 'string' ? apiVersion : '',
       kind,
       metadata: { ...known, name: typeof name === 'string' ? name : '' },
-    };
+    });
   });
 }

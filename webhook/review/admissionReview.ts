@@ -1,4 +1,5 @@
 import type { KubeObject } from '../../api/object.ts';
+import { withoutNulls } from '../../engine/render/nulls.ts';
 import { isMap } from './json.ts';
 
 export const ADMISSION_API_VERSION = 'admission.k8s.io/v1';
@@ -79,13 +80,7 @@ function object(value: unknown, path: string): KubeObject | undefined {
     expect(typeof found[field] === 'string', `${path}.${field} is not a string`);
   for (const field of ['labels', 'annotations']) texts(metadata[field], `${path}.metadata.${field}`);
   for (const field of ['name', 'namespace']) text(metadata[field], `${path}.metadata.${field}`);
-  return withoutNulls(found, metadata);
-}
-
-/** Removes null values, which mean "absent" in Kubernetes. */
-function withoutNulls(found: Record<string, unknown>, metadata: Record<string, unknown>): KubeObject {
-  const present = Object.fromEntries(Object.entries(metadata).filter(([, value]) => value !== null));
-  return { ...found, metadata: { ...present, name: present['name'] ?? '' } } as KubeObject;
+  return withoutNulls({ ...found, metadata: { ...metadata, name: metadata['name'] ?? '' } } as KubeObject);
 }
 
 function map(value: unknown, path: string): Record<string, unknown> {
@@ -103,7 +98,7 @@ function text(value: unknown, path: string): string {
 function texts(value: unknown, path: string): void {
   if (value === undefined || value === null) return;
   for (const one of Object.values(map(value, path)))
-    expect(typeof one === 'string', `${path} has a value that is not a string`);
+    expect(typeof one === 'string' || one === null, `${path} has a value that is not a string`);
 }
 
 function expect(condition: boolean, message: string): void {

@@ -71,10 +71,6 @@ test.each([
     /generateName would create a new object with each apply: use metadata\.name/,
   ],
   [
-    'apiVersion: v1\nkind: Job\nmetadata: {generateName: a-, name: b}\n',
-    /generateName .*: remove generateName/,
-  ],
-  [
     'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a, labels: {x: yes}}\n',
     /metadata\.labels "x" is a boolean, not a string/,
   ],
