@@ -3,22 +3,18 @@ import { problem } from '../../engine/objects/errors.ts';
 import {
   chartFolder,
   checkDependencies,
-  STATE_FAILED,
   hasRemoteSchema,
   mayBeRandom,
   refuseRandom,
   splitByTemplate,
   textOf,
-  withoutState,
 } from '../../engine/render/chart.ts';
+import { partOfChart, STATE_FAILED, withoutAnyState, withoutState } from '../../engine/render/templates.ts';
 import { isArchive, type SourceFile, type TextFile } from '../../engine/source/files.ts';
 import { ProgramFailed } from '../../kube/sandbox/program.ts';
 import { filesOf } from '../source/unpack.ts';
 import type { ProgramCall } from './kustomize.ts';
 import { reasonOf, Scratch } from './scratch.ts';
-
-/** Text for the users of helm. */
-const NOTES = /(?:^|\/)templates\/NOTES\.txt$/;
 
 /** What the templates of a chart see. */
 export interface ChartInput {
@@ -41,11 +37,34 @@ export async function helmTemplate(
 ): Promise<TextFile[]> {
   const folder = chartFolder(files, path);
   checkDependencies(files, folder);
-  const chart = (await withSubcharts(files, folder))
-    .filter(({ path: file }) => (folder === '.' || file.startsWith(`${folder}/`)) && !NOTES.test(file))
-    .map((file) =>
-      /\.(ya?ml|tpl|txt)$/.test(file.path) ? { ...file, content: withoutState(textOf(file)) } : file,
-    );
+  const given = (await withSubcharts(files, folder)).filter(({ path: file }) => {
+    const part = partOfChart(file, folder);
+    return part !== undefined && part !== 'notes';
+  });
+  const chart = given.map((file) =>
+    partOfChart(file.path, folder) === 'template' ? rewritten(file, withoutState) : file,
+  );
+  const probe = chart.map((file) => rewritten(file, withoutAnyState));
+  const call = { program, path: folder, signal };
+  const texts = await template(chart, call, input);
+  // Values and files may only mention the functions. If the chart runs them with `tpl`, the probe fails.
+  if (probe.some((file, index) => file !== chart[index])) await template(probe, call, input);
+  return texts;
+}
+
+/** @returns the same file if nothing changes */
+function rewritten(file: SourceFile, rewrite: (text: string) => string): SourceFile {
+  if (!/\.(ya?ml|tpl|txt)$/.test(file.path)) return file;
+  const text = textOf(file);
+  const content = rewrite(text);
+  return content === text ? file : { ...file, content };
+}
+
+async function template(
+  chart: readonly SourceFile[],
+  { program, path: folder, signal }: ProgramCall,
+  input: ChartInput,
+): Promise<TextFile[]> {
   return await Scratch.use(chart, async (scratch) => {
     const values: string[] = [];
     for (const [index, text] of input.values.entries())
@@ -96,9 +115,7 @@ async function withSubcharts(files: readonly SourceFile[], folder: string): Prom
   let all = files;
   for (let depth = 0; depth < MAX_DEPTH; depth++) {
     const isPacked = ({ path }: SourceFile): boolean =>
-      isArchive(path) &&
-      posix.dirname(path).endsWith('charts') &&
-      (folder === '.' || path.startsWith(`${folder}/`));
+      isArchive(path) && partOfChart(path, folder) === 'dependency';
     const packed = all.filter(isPacked);
     if (packed.length === 0) return all;
     const archives = packed.map(({ path, content }) => ({

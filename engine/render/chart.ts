@@ -46,25 +46,6 @@ export function checkDependencies(files: readonly SourceFile[], folder: string):
   );
 }
 
-/** Template actions, and strings in them. */
-const ACTION = /\{\{[^]*?\}\}/g;
-const WORD = /"(?:\\.|[^"\\])*"|`[^`]*`|(?<![\w.$-])(?:lookup|now)(?![\w-])/g;
-
-/**
- * Templates in which `lookup` and `now` fail. `lookup` would need access to the cluster, and a render that depends on what is applied
- * already can never settle; with the time, each render would restart pods. Charts that only define such templates stay usable.
- */
-export function withoutState(text: string): string {
-  // `index` fails for these arguments.
-  return text.replaceAll(ACTION, (action) =>
-    action.replaceAll(WORD, (word) => (word === 'lookup' || word === 'now' ? 'index' : word)),
-  );
-}
-
-/** The failure of a template in which a function was replaced, with its position. */
-export const STATE_FAILED =
-  /([\w./-]+:\d+)[^<]*<index[^>]*>: (?:error calling index: cannot index slice\/array with type string|wrong number of args for index)/;
-
 /** A schema that refers to others, which helm would read from files and servers. */
 const REMOTE_SCHEMA = /"\$ref"\s*:\s*"(?!#)|"\$schema"\s*:\s*"(?!https?:\/\/json-schema\.org\/)|\\u00/;
 

@@ -69,3 +69,26 @@ test('A single file of an artifact cannot leave the source', async () => {
     '"../../evil.yaml" is outside of the source',
   );
 });
+
+const MENTIONS = {
+  'values.yaml': "message: 'sent at {{ now }}'\n",
+  'files/alert.txt': '{{ lookup "a" }}',
+  'files/latin1.txt': Buffer.from([0xe4]),
+};
+
+test('Values, files and strings reach the objects as they are', async () => {
+  const fields = '{{ .Values.message }}, {{ .Files.Get "files/alert.txt" }}, {{ `{{ now }}` }}';
+  const [text] = await template({
+    ...MENTIONS,
+    'templates/a.yaml': `a: ${fields}, {{ .Files.Get "files/latin1.txt" | b64enc }}\n`,
+  });
+  expect(text?.text).toContain('a: sent at {{ now }}, {{ lookup "a" }}, {{ now }}, 5A==\n');
+});
+
+test.each(['.Values.message', '"{{ now }}"'])(
+  'A chart that runs `now` by `tpl %s` is refused',
+  async (text) => {
+    const files = { ...MENTIONS, 'templates/a.yaml': `a: {{ tpl ${text} . }}\n` };
+    await expect(template(files)).rejects.toThrow('the chart uses `lookup` or `now`');
+  },
+);
