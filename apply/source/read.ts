@@ -91,6 +91,8 @@ async function read(
 export interface FetchedValues {
   /** In the order of `valuesFrom`. */
   texts: string[];
+  /** Those of the texts that are from Secrets. */
+  secret: Set<string>;
   /** Values from Secrets, which messages must not contain. */
   hidden: string[];
 }
@@ -98,13 +100,15 @@ export interface FetchedValues {
 /** Reads the ConfigMaps and Secrets that `spec.content.helm.valuesFrom` names. @throws SourceError */
 export async function fetchValues(client: KubeClient, { metadata, spec }: Release): Promise<FetchedValues> {
   const { namespace = '' } = metadata;
-  const found: FetchedValues = { texts: [], hidden: [] };
+  const found: FetchedValues = { texts: [], secret: new Set(), hidden: [] };
   for (const reference of spec.content?.helm?.valuesFrom ?? []) {
     const object = await read(client, namespace, reference);
     const text = valuesIn(reference, namespace, object);
     if (text === undefined) continue;
     found.texts.push(text);
-    if (reference.kind === 'Secret') found.hidden.push(...scalarsIn(text, reference));
+    if (reference.kind !== 'Secret') continue;
+    found.secret.add(text);
+    found.hidden.push(...scalarsIn(text, reference));
   }
   return found;
 }

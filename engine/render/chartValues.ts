@@ -1,6 +1,8 @@
 import type { ReleaseSpec } from '../../api/release.ts';
 import { RenderError } from '../objects/errors.ts';
-import { isMap } from '../objects/value.ts';
+import { canonicalJson } from '../objects/canonical.ts';
+import { isMap, isRawNumber } from '../objects/value.ts';
+import { masked } from './job.ts';
 import { parseYaml } from './yaml.ts';
 import { SourceError } from '../source/fetched.ts';
 import { type DataObject, decoded } from '../source/variables.ts';
@@ -42,5 +44,24 @@ export function scalarsIn(text: string, { kind, name }: ValuesReference): string
 function leaves(value: unknown): string[] {
   if (Array.isArray(value)) return value.flatMap(leaves);
   if (isMap(value)) return Object.values(value).flatMap(leaves);
+  if (isRawNumber(value)) return [value.rawJSON];
   return typeof value === 'string' || typeof value === 'number' ? [String(value)] : [];
+}
+
+/** A values file in which each text and number is another one, however it was written. */
+export function maskedValues(text: string): string {
+  return parseYaml(text, 'values')
+    .map(({ value }) => canonicalJson(maskedLeaves(value)))
+    .join('\n---\n');
+}
+
+function maskedLeaves(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(maskedLeaves);
+  if (isMap(value))
+    return Object.fromEntries(Object.entries(value).map(([key, field]) => [key, maskedLeaves(field)]));
+  if (typeof value === 'string') return masked(value);
+  // A number stays a number, since the schema of the chart may require one. Each digit changes.
+  if (typeof value === 'number')
+    return Number(String(value).replaceAll(/\d/g, (digit) => (digit === '1' ? '2' : '1')));
+  return isRawNumber(value) ? 1 : value;
 }

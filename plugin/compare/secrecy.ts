@@ -9,7 +9,7 @@ const SHORTEST_PART = 4;
 /** Hides values of Secrets in everything that a command prints (docs/operations.md, "What would a sync change?"). */
 export class Secrecy {
   readonly #values: readonly string[];
-  /** The values in plain text and in base64. */
+  /** The values in plain text and in base64, and their parts. */
   readonly #texts: readonly string[];
   readonly #blind: ReadonlyMap<string, KubeObject> | undefined;
   readonly #source: ReadonlyMap<string, KubeObject> | undefined;
@@ -69,8 +69,16 @@ export class Secrecy {
 
 function withEncoded(values: readonly string[]): string[] {
   return values
-    .flatMap((value) => [value, Buffer.from(value).toString('base64')])
+    .flatMap((value) => [value, Buffer.from(value).toString('base64'), ...partsOf(value)])
     .filter((value) => value !== '');
+}
+
+/** What is left of a value that is indented, quoted or escaped within a larger text, such as a configuration file. */
+function partsOf(value: string): string[] {
+  return value
+    .split(/[\p{Cc}"'\\<>&]/u)
+    .map((part) => part.trim())
+    .filter((part) => part !== value && part.length >= SHORTEST_PART);
 }
 
 export function secrecyOf({ blind, secrets, source }: Omit<LiveRender, 'render'>): Secrecy {

@@ -3,6 +3,7 @@ import { type KubeObject, versionOf } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { type FetchedValues, fetchInCluster, fetchValues, fetchVariables } from '../../apply/source/read.ts';
 import { RenderError } from '../../engine/objects/errors.ts';
+import { maskedValues } from '../../engine/render/chartValues.ts';
 import {
   masked,
   type RenderJob,
@@ -58,16 +59,18 @@ export async function renderRelease(
     explained(release, fetchValues(session.client, release)),
     discovery.all(),
   ]);
-  const jobOf = async (hide: (value: string) => string): Promise<RenderJob> => {
+  const jobOf = async (isBlind: boolean): Promise<RenderJob> => {
     const made =
-      'texts' in source ? source : await built(session, release, source, { variables, values, served, hide });
+      'texts' in source
+        ? source
+        : await built(session, release, source, { variables, values, served, isBlind });
     return renderJobOf(release, { source: made, variables }, scopesOf(served.resources));
   };
-  const job = await jobOf((value) => value);
+  const job = await jobOf(false);
   const result = rendered(job);
   await refuseUnknown(discovery, result);
   const secrets = [...secretValues(variables), ...values.hidden];
-  const blind = secrets.length === 0 ? result : await blindRender(() => jobOf(masked));
+  const blind = secrets.length === 0 ? result : await blindRender(() => jobOf(true));
   return {
     render: releaseRenderOf(result),
     blind: 'refused' in blind ? undefined : releaseRenderOf(blind),
@@ -89,8 +92,8 @@ interface BuildInput {
   variables: FetchedVariables;
   values: FetchedValues;
   served: Awaited<ReturnType<Discovery['all']>>;
-  /** Replaces the values of Secrets. */
-  hide: (value: string) => string;
+  /** Whether the values of Secrets are replaced. */
+  isBlind: boolean;
 }
 
 /** The manifests of a source: its files, or what a program makes of them. @throws CliProblem */
@@ -98,16 +101,14 @@ async function built(
   { transport }: Session,
   release: Release,
   source: { files: SourceFile[] },
-  { variables, values, served, hide }: BuildInput,
+  { variables, values, served, isBlind }: BuildInput,
 ): Promise<{ files: SourceFile[] } | { texts: readonly TextFile[] }> {
   if ((release.spec.content?.type ?? DEFAULTS.contentType) === 'yaml') return source;
   const { programWorkOf, runWork } = await import('../../apply/programs/work.ts');
-  const texts = values.texts.map((text) =>
-    values.hidden.reduce((hidden, value) => hidden.replaceAll(value, hide(value)), text),
-  );
+  const texts = values.texts.map((text) => (isBlind && values.secret.has(text) ? maskedValues(text) : text));
   const given = [...(variables.values ?? [])].map(([name, value]): [string, string] => [
     name,
-    variables.secret.has(name) ? hide(value) : value,
+    isBlind && variables.secret.has(name) ? masked(value) : value,
   ]);
   try {
     const cluster = { version: await serverVersion(transport), served: served.resources };
