@@ -1,5 +1,5 @@
 import type { Static } from 'typebox';
-import { commonStatus, dataKey } from './fragments.ts';
+import { commonStatus, leaseStatus, dataKey } from './fragments.ts';
 import type { KindDefinition } from './kind.ts';
 import { DEFAULTS } from './limits.ts';
 import type { KubeObject } from './object.ts';
@@ -26,6 +26,7 @@ const spec = object('How to connect to the cluster.', {
 
 const status = object('Observed state of the cluster; written only by the controller.', {
   ...commonStatus,
+  ...leaseStatus,
   serverVersion: optional(string('Version of the cluster’s API server.', 128)),
   releases: optional(integer('Number of Releases on this cluster.')),
   secret: optional(objectName('The Secret that has Convoy’s finalizer because this Cluster uses it.')),

@@ -23,6 +23,14 @@ export interface ReasonDoc {
   meaning: string;
 }
 
+/** The reason of Ready, for each kind, after an error that no step of the reconcile has expected. */
+export const UNEXPECTED_ERROR = 'UnexpectedError';
+const UNEXPECTED = {
+  status: 'False',
+  meaning:
+    'the controller has failed with an error that it has no other reason for; it retries automatically',
+} as const;
+
 export const APPLIED_REASONS = {
   Applied: { status: 'True', meaning: 'every object of the render is applied' },
   RolledBack: { status: 'True', meaning: 'the last healthy render is applied instead of one that failed' },
@@ -114,6 +122,7 @@ export const READY_REASONS = {
     meaning: 'objects that the render no longer contains could not be deleted',
   },
   Suspended: { status: 'False', meaning: 'the Release, or its Cluster, is suspended' },
+  UnexpectedError: UNEXPECTED,
 } as const satisfies Record<string, ReasonDoc>;
 
 /** What each reason of the Ready condition of a Release means. */
@@ -148,6 +157,7 @@ export const CLUSTER_REASONS = {
   },
   Unreachable: { status: 'False', meaning: 'the API server does not respond; Convoy retries automatically' },
   AccessDenied: { status: 'False', meaning: 'the API server rejects the credentials' },
+  UnexpectedError: UNEXPECTED,
 } as const satisfies Record<string, ReasonDoc>;
 
 /** Reasons of the Ready condition of a Fleet. */
@@ -170,6 +180,7 @@ export const FLEET_READY_REASONS = {
     status: 'False',
     meaning: 'the Fleet uses a feature that this version does not implement; no version is rolled out',
   },
+  UnexpectedError: UNEXPECTED,
 } as const satisfies Record<string, ReasonDoc>;
 
 /** Reasons of the Converged condition of a Fleet. */

@@ -108,3 +108,13 @@ export const commonStatus = {
 };
 
 export const message = (description: string) => string(description, MAX_MESSAGE);
+
+/** For the kinds whose status says nothing about the present while no controller runs. */
+export const leaseStatus = {
+  lease: optional(
+    string(
+      'The Lease of the controller that writes this status, as namespace/name; empty if it runs without leader election.',
+      317,
+    ),
+  ),
+};

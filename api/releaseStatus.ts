@@ -1,6 +1,6 @@
 import { HOOK_PHASES } from './annotations.ts';
 import { FAILURE_STAGES } from './conditions.ts';
-import { commonStatus, message } from './fragments.ts';
+import { commonStatus, leaseStatus, message } from './fragments.ts';
 import {
   MAX_ACTOR,
   MAX_HOOKS,
@@ -93,6 +93,13 @@ const attempt = object(
 );
 
 const sync = object('Sync requests.', {
+  active: optional(
+    object('Only in a status of format 1. The controller moves it to attempt.request.', {
+      id: requestId('Id of the request.'),
+      force: boolean('Whether the sync was forced.'),
+      renderRef: renderRef(),
+    }),
+  ),
   recent: optional(
     list(
       'Handled requests, newest first.',
@@ -222,6 +229,7 @@ const report = object('The combined reports of the pods.', {
 
 export const releaseStatus = object('Observed state of the Release; written only by the controller.', {
   ...commonStatus,
+  ...leaseStatus,
   attempt: optional(attempt),
   source: optional(
     object('The last version that was fetched from the source.', {

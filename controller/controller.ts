@@ -4,16 +4,18 @@ import type { KubeObject } from '../api/object.ts';
 import type { Release } from '../api/release.ts';
 import type { TargetCluster } from '../apply/cluster.ts';
 import { type ControllerShard, holdsRelease, holdsTheRest } from '../engine/shards/shard.ts';
+import { Redaction } from '../engine/source/redaction.ts';
 import { conditionOf } from '../engine/status/conditions.ts';
 import type { Fence } from '../kube/lease/term.ts';
 import type { AllowedNetworks } from '../kube/transport/allowedNetworks.ts';
 import { WorkQueue } from '../kube/queue/workQueue.ts';
 import type { SteadyTime } from '../kube/time/steadyTime.ts';
-import { ConnectionError, isConflict } from '../kube/transport/errors.ts';
+import { ConnectionError } from '../kube/transport/errors.ts';
 import { listWatchOf } from '../kube/watch/listWatch.ts';
 import { Reflector, type ReflectorFault } from '../kube/watch/reflector.ts';
 import type { Log } from './base/log.ts';
 import type { Metrics } from './base/metrics.ts';
+import { UnexpectedErrors } from './base/unexpected.ts';
 import { Wakeups } from './base/wakeups.ts';
 import { Clusters } from './clusters/clusters.ts';
 import { FleetCatalogue } from './fleet/catalogue.ts';
@@ -27,6 +29,7 @@ import { Observer } from './observer/observer.ts';
 import type { ObjectChange, TrackedObject } from './observer/trackedObject.ts';
 import { type Result, UNANSWERED_MS } from './release/result.ts';
 import { reportRuleFault, warnOfFight } from './release/events.ts';
+import { failureOf } from './release/failure.ts';
 import { reconcile } from './release/reconcile.ts';
 import { RenderTurns } from './render/turns.ts';
 import { Reports } from './reports/reports.ts';
@@ -101,6 +104,7 @@ export class Controller {
   #count = 0;
   /** Deleted Releases that may have left an inventory behind, by UID. */
   readonly #gone = new Map<string, InventoryOwner>();
+  readonly #errors: UnexpectedErrors<Release>;
   readonly #latest = new LatestReleases();
   /** Releases whose render was small at the last reconcile. */
   readonly #light = new Set<string>();
@@ -110,7 +114,7 @@ export class Controller {
   constructor(
     base: Pick<
       Services,
-      'home' | 'transport' | 'renderer' | 'renders' | 'events' | 'metrics' | 'log' | 'now'
+      'home' | 'transport' | 'renderer' | 'renders' | 'events' | 'metrics' | 'log' | 'now' | 'lease'
     >,
     {
       time,
@@ -127,6 +131,7 @@ export class Controller {
     this.#shard = shard;
     this.#time = time;
     this.#queue = createQueue(log, metrics);
+    this.#errors = new UnexpectedErrors('Release', base);
     const wake = (key: string): void => this.#queue.add(key);
     const fault = ({ during, error }: ReflectorFault): void => {
       metrics.watchFaults.inc({ during });
@@ -384,16 +389,18 @@ export class Controller {
     const release = this.#latest.of(key, this.#releases.get(key));
     if (release === undefined || !holdsRelease(this.#shard, release)) {
       this.#light.delete(key);
+      this.#errors.forget(key);
       return;
     }
     if (!this.#clusters.isKnown(release)) return;
     this.#takeOverTime();
-    const { log, metrics } = this.#services;
+    const { metrics } = this.#services;
     const superseded = new AbortController();
     this.#running.set(key, superseded);
-    const run = AbortSignal.any([signal, superseded.signal]);
+    const run = { signal: AbortSignal.any([signal, superseded.signal]), redaction: new Redaction() };
     try {
       const next = await reconcile(this.#services, this.#clusters, release, run);
+      this.#errors.forget(key);
       metrics.reconciles.inc({ result: next.retry ? 'failed' : 'done' });
       if (next.isLight === true) this.#light.add(key);
       else if (next.isLight === false) this.#light.delete(key);
@@ -401,10 +408,13 @@ export class Controller {
       this.#schedule(key, next);
     } catch (error) {
       // The change that aborted this reconcile has already requeued the Release.
-      if (run.aborted) return;
+      if (run.signal.aborted) return;
       metrics.reconciles.inc({ result: 'error' });
-      // After a conflict, the Release has changed since it was read, and its watch event is on the way.
-      if (!isConflict(error)) log.error({ release: key, err: error }, 'the reconcile failed; retrying');
+      const reported = await this.#errors.report(
+        release,
+        failureOf(this.#services, release, { error, ...run }),
+      );
+      if (reported?.written !== undefined) this.#latest.written(key, reported.written);
       // A long back-off alone would delay the Release after the API server is back.
       this.#schedule(key, {
         retry: true,

@@ -15,6 +15,11 @@ function leaseName({ index, count }: ControllerShard): string {
   return count === 1 ? 'convoy-controller' : `convoy-controller-${index}`;
 }
 
+/** The Lease that this process competes for, as `namespace/name`; empty if leader election is off. */
+export function leaseOf({ election, shard }: Pick<LeadershipOptions, 'election' | 'shard'>): string {
+  return election === undefined ? '' : `${election.namespace}/${leaseName(shard)}`;
+}
+
 interface LeadershipOptions {
   /** Uses its own connections, so that slow requests of Releases cannot delay the renewal of the Lease. */
   client: KubeClient;

@@ -11,7 +11,7 @@ import packageJson from '../package.json' with { type: 'json' };
 import { createLog, type Log } from './base/log.ts';
 import { createMetrics, type Metrics } from './base/metrics.ts';
 import { Controller } from './controller.ts';
-import { Leadership } from './leadership.ts';
+import { Leadership, leaseOf } from './leadership.ts';
 import { type Options, parseOptions, USAGE, UsageError } from './options.ts';
 import { Renderer } from './render/renderer.ts';
 import { serve } from './server.ts';
@@ -112,7 +112,17 @@ function createController(unfenced: Transport, fence: Fence, shared: Shared): Co
   });
   const renders = new Renders(timed(store, metrics.storeTimer), home.client, renderer);
   return new Controller(
-    { home, transport, renderer, renders, events, metrics, log, now: () => time.now() },
+    {
+      home,
+      transport,
+      renderer,
+      renders,
+      events,
+      metrics,
+      log,
+      now: () => time.now(),
+      lease: leaseOf(options),
+    },
     {
       time,
       clusterNetworks: options.clusterNetworks,

@@ -1,9 +1,10 @@
 import type { Invocation } from './cli/command.ts';
-import { explain, problemLines } from './cli/explain.ts';
+import { DEBUG, explain, problemLines } from './cli/explain.ts';
 import { CONNECTION_FLAGS, readFlags } from './cli/flags.ts';
 import { type Io, textOf } from './cli/io.ts';
 import { paintFor } from './cli/paint.ts';
 import { commandLine, type ParsedCommand } from './commandLine.ts';
+import { printable } from './text/text.ts';
 
 /** The first argument that kubectl_complete-convoy passes, named like the hidden command of cobra. */
 const COMPLETE = '__complete';
@@ -52,9 +53,13 @@ function connectionArguments(parsed: ParsedCommand['parsed']): string[] {
   );
 }
 
-function report(error: unknown, { stderr, env }: Io): number {
+/** Prints an error. @returns the exit code */
+export function report(error: unknown, { stderr, env }: Io): number {
   const problem = explain(error);
   const paint = paintFor({ stdout: stderr, env }, 'auto');
   stderr.write(textOf(problemLines(problem, { width: stderr.columns ?? Infinity, paint })));
+  const { cause } = problem;
+  if ((env[DEBUG] ?? '') !== '' && cause instanceof Error)
+    stderr.write(textOf((cause.stack ?? '').split('\n').map(printable)));
   return problem.exitCode;
 }

@@ -1,5 +1,5 @@
 import type { Static } from 'typebox';
-import { commonStatus, labelSelector, restrictingSelector, secretRef } from '../fragments.ts';
+import { commonStatus, leaseStatus, labelSelector, restrictingSelector, secretRef } from '../fragments.ts';
 import type { KindDefinition } from '../kind.ts';
 import { FLEET_DEFAULTS, MAX_COMPLETED_VERSIONS, MAX_SIGNALS, MAX_VERSIONS } from '../limits.ts';
 import type { KubeObject } from '../object.ts';
@@ -278,6 +278,7 @@ const spec = object('The members, their version, and how a new one is rolled out
 
 const status = object('Observed state of the Fleet; written only by the controller.', {
   ...commonStatus,
+  ...leaseStatus,
   version: optional(fleetVersion('The wanted version: the one of the spec, or of the last set-version.')),
   mode: optional(oneOf('The mode of the spec for which a FleetAction exists.', FLEET_MODES)),
   hold: optional(

@@ -10,7 +10,7 @@ import { Halt, type HaltOptions } from './halt.ts';
 
 /**
  * Translates an error into the Halt that sets the status of the Release. All errors are translated here.
- * @throws the error itself if it does not concern the Release; the work queue retries it
+ * @throws the error itself if no step expects it: it ends the reconcile, and is reported as `UnexpectedError`
  */
 export function haltOf(error: unknown): Halt {
   if (error instanceof Halt) return error;

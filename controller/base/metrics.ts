@@ -15,6 +15,7 @@ export interface Metrics {
   registry: Registry;
   fleets: FleetMetrics;
   reconciles: Counter<'result'>;
+  unexpectedErrors: Counter<'kind'>;
   /** What the statuses of the Releases say. */
   states: ReleaseMetrics;
   applied: Counter<'result'>;
@@ -68,6 +69,12 @@ export function createMetrics(options: { fleetMembers: boolean }): Metrics {
       name: 'convoy_reconciles_total',
       help: 'Reconciles by result: done, failed or error',
       labelNames: ['result'],
+      registers,
+    }),
+    unexpectedErrors: new Counter({
+      name: 'convoy_unexpected_errors_total',
+      help: 'Reconciles that ended with the reason UnexpectedError, by kind: Release, Cluster or Fleet',
+      labelNames: ['kind'],
       registers,
     }),
     applied: new Counter({

@@ -1,15 +1,17 @@
 import { type Cluster, CONTACT_EVERY_MS } from '../../api/cluster.ts';
+import { UNEXPECTED_ERROR } from '../../api/conditions.ts';
 import { RESOURCES } from '../../api/group.ts';
 import type { Release } from '../../api/release.ts';
 import { type ControllerShard, holdsCluster } from '../../engine/shards/shard.ts';
 import { conditionOf } from '../../engine/status/conditions.ts';
 import { WorkQueue } from '../../kube/queue/workQueue.ts';
 import { adviceOnRights } from '../../kube/refusal.ts';
-import { ConnectionError, isConflict, isForbidden, isNotFound } from '../../kube/transport/errors.ts';
+import { ConnectionError, isForbidden, isNotFound } from '../../kube/transport/errors.ts';
 import { listWatchOf } from '../../kube/watch/listWatch.ts';
 import { Reflector, type ReflectorFault } from '../../kube/watch/reflector.ts';
 import { Halt } from '../base/halt.ts';
 import { writeStatus } from '../base/own.ts';
+import { UnexpectedErrors } from '../base/unexpected.ts';
 import { actingFor } from '../run/actingFor.ts';
 import type { Services } from '../run/services.ts';
 import {
@@ -48,6 +50,7 @@ export class Clusters {
   readonly #users = new ReleasesByCluster();
   readonly #links = new Map<string, ClusterConnection>();
   readonly #queue: WorkQueue;
+  readonly #errors: UnexpectedErrors<Cluster>;
 
   constructor(
     home: Services,
@@ -57,6 +60,7 @@ export class Clusters {
     this.#defaultServiceAccount = options.defaultServiceAccount;
     this.#wakeRelease = options.wake;
     this.#shard = options.shard;
+    this.#errors = new UnexpectedErrors('Cluster', home);
     this.#connector = new Connector(home, options, (link, fault) => this.#faulty(link, fault));
     this.#queue = new WorkQueue({
       onHandlerError: (cluster, error) =>
@@ -182,13 +186,23 @@ export class Clusters {
     }
     try {
       const found = await this.#reconcile(cluster, signal);
+      this.#errors.forget(key);
       this.#schedule(key, found);
     } catch (error) {
       signal.throwIfAborted();
-      // The Cluster has changed since it was read, and its watch event is on the way. Not found: it was deleted meanwhile.
-      if (isConflict(error)) this.#queue.addRateLimited(key);
-      else if (!isNotFound(error)) throw error;
+      this.#queue.addRateLimited(key);
+      // The Cluster was deleted meanwhile, and its watch event is on the way.
+      if (isNotFound(error) && error.details?.name === cluster.metadata.name) return;
+      const reported = await this.#errors.report(cluster, { error, signal });
+      if (reported !== undefined) this.#stopReleases(key, reported.message);
     }
+  }
+
+  /** Releases that wait for their Cluster would keep their last status, so they report that it is unavailable. */
+  #stopReleases(key: string, message: string): void {
+    const link = this.#linkOf(key);
+    if (link.lastProbe?.reason !== 'Connected' || !link.isHeld)
+      this.#announce(key, link, { found: { reason: UNEXPECTED_ERROR, message }, isHeld: link.isHeld });
   }
 
   async #reconcile(cluster: Cluster, signal: AbortSignal): Promise<ProbeResult> {
@@ -212,13 +226,10 @@ export class Clusters {
       if (!isForbidden(error) || link.lastProbe?.reason === 'Connected') throw error;
       found = { reason: 'Unreachable', message: `${error.message} – ${adviceOnRights(error)}` };
     }
+    const status = clusterStatus(cluster, found, { ...cluster.status, releases }, this.#home.now());
+    status.lease = this.#home.lease;
     if (releases > 0 || cluster.metadata.deletionTimestamp === undefined)
-      await writeStatus(
-        client,
-        RESOURCES.Cluster,
-        cluster,
-        clusterStatus(cluster, found, { ...cluster.status, releases }, this.#home.now()),
-      );
+      await writeStatus(client, RESOURCES.Cluster, cluster, status);
     this.#announce(key, link, { found, isHeld });
     return found;
   }
@@ -305,6 +316,7 @@ export class Clusters {
   async #drop(key: string): Promise<void> {
     const link = this.#links.get(key);
     this.#links.delete(key);
+    this.#errors.forget(key);
     await link?.close();
     this.#wake(key);
   }

@@ -12,10 +12,10 @@ import { type Decision, tick } from '../../engine/fleet/tick.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { WorkQueue } from '../../kube/queue/workQueue.ts';
 import type { AllowedNetworks } from '../../kube/transport/allowedNetworks.ts';
-import { isConflict } from '../../kube/transport/errors.ts';
 import { listWatchOf } from '../../kube/watch/listWatch.ts';
 import { Reflector } from '../../kube/watch/reflector.ts';
 import type { FleetView } from '../base/fleetMetrics.ts';
+import { UnexpectedErrors } from '../base/unexpected.ts';
 import { ServiceAccounts } from '../run/serviceAccounts.ts';
 import type { Services } from '../run/services.ts';
 import type { FleetCatalogue } from './catalogue.ts';
@@ -72,11 +72,13 @@ export class Fleets {
   readonly #skipping: MemberExpressions;
   readonly #queries: Queries;
   readonly #notifier: Notifier;
+  readonly #errors: UnexpectedErrors<Fleet>;
   readonly #known = new Map<string, Known>();
 
   constructor(services: Services, options: FleetsOptions) {
     this.#services = services;
     this.#options = options;
+    this.#errors = new UnexpectedErrors('Fleet', services);
     this.#samples = new Samples(services.reports, options.isOwn);
     this.#expressions = new MemberExpressions(services.now);
     this.#skipping = new MemberExpressions(services.now);
@@ -126,7 +128,7 @@ export class Fleets {
     } catch {
       // The signal has aborted before the first lists were complete.
     }
-    await this.#queue.run((key) => this.#process(key), { concurrency: CONCURRENCY, signal });
+    await this.#queue.run((key) => this.#process(key, signal), { concurrency: CONCURRENCY, signal });
     await this.#queue.shutDown();
     this.#accounts.stop();
     await Promise.all([this.#queries.stop(), this.#notifier.stop()]);
@@ -176,11 +178,12 @@ export class Fleets {
     else this.#queue.add(key);
   }
 
-  async #process(key: string): Promise<void> {
+  async #process(key: string, signal: AbortSignal): Promise<void> {
     const fleet = this.#fleets.get(key);
     if (fleet === undefined || fleet.metadata.deletionTimestamp !== undefined) {
       this.#queries.forget(key);
       this.#known.delete(key);
+      this.#errors.forget(key);
       return;
     }
     const known = this.#knownOf(key, fleet);
@@ -188,8 +191,16 @@ export class Fleets {
       this.#queue.addAfter(key, APART_MS);
       return;
     }
-    const decision = await this.#tick(fleet, known);
-    await this.#write(key, fleet, { known, decision });
+    try {
+      await this.#write(key, fleet, { known, decision: await this.#tick(fleet, known) });
+      this.#errors.forget(key);
+    } catch (error) {
+      // What was written before stays; the next tick continues from there.
+      signal.throwIfAborted();
+      this.#queue.addRateLimited(key);
+      const reported = await this.#errors.report(fleet, { error, signal });
+      if (reported !== undefined) known.isBusy = false;
+    }
   }
 
   async #tick(fleet: Fleet, known: Known): Promise<Decision> {
@@ -210,6 +221,7 @@ export class Fleets {
       members,
       actions: ofFleet(fleet, this.#actions.list()).sort(byAge),
       memory: known.memory,
+      lease: this.#services.lease,
       now: this.#services.now(),
       nowMs,
       upMs: nowMs - known.firstMs,
@@ -234,20 +246,14 @@ export class Fleets {
     known.isBusy = writes.length > 0;
     if (writes.some((write) => write.do === 'writeStatus' && write.object.kind === 'Fleet'))
       known.summarizedMs = known.lastMs;
-    try {
-      const refusals = await makeWrites(writes, {
-        ...{ fleet, events, own: home.client, members: this.#clientOf(fleet), written: known.written },
-        cached: (release) => this.#options.releases.get(release),
-      });
-      learn(known, decision, refusals);
-      this.#announce(fleet, writes);
-      this.#queue.forget(key);
-      this.#plan(key, known);
-    } catch (error) {
-      // What was written before stays; the next tick continues from there.
-      if (!isConflict(error)) throw error;
-      this.#queue.addRateLimited(key);
-    }
+    const refusals = await makeWrites(writes, {
+      ...{ fleet, events, own: home.client, members: this.#clientOf(fleet), written: known.written },
+      cached: (release) => this.#options.releases.get(release),
+    });
+    learn(known, decision, refusals);
+    this.#announce(fleet, writes);
+    this.#queue.forget(key);
+    this.#plan(key, known);
   }
 
   #announce(fleet: Fleet, writes: readonly Write[]): void {

@@ -243,7 +243,7 @@ async function reportObstacle(services: Services, release: Release, obstacle: Ob
   const redaction = new Redaction();
   redaction.hide(await services.renders.hidden(release, rendersToKeep(release, release.status ?? {})));
   const stop = new Halt(redaction.apply(obstacle.message), { reason: 'Deleting', resume: obstacle.resume });
-  const stored = new StoredRelease(services.home.client, release);
+  const stored = new StoredRelease(services, release);
   const status = statusOf(release, { stop }, services.now());
   await stored.write(status);
   if (stored.release !== release) announce(services, release, status);
@@ -262,7 +262,7 @@ async function restoreInventory(
 ): Promise<void> {
   const { status = {} } = release;
   // Once the deletion is under way, parts are missing because it has deleted them.
-  const isUnderWay = conditionOf(status.conditions, 'Ready')?.reason === 'Deleting';
+  const isUnderWay = conditionOf(status.conditions, 'Applied')?.reason === 'Deleting';
   if (isUnderWay || !store.isIncomplete) return;
   const renders = new Set([status.lastAttempted?.renderRef, status.lastSuccessful?.renderRef]);
   const unreadable: RenderUnreadable[] = [];

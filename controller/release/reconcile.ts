@@ -3,7 +3,6 @@ import type { SyncRequest } from '../../api/syncRequest.ts';
 import type { Wanted } from '../../engine/rollout/decide.ts';
 import { allHealthy } from '../../engine/rollout/rollout.ts';
 import { rendersToKeep } from '../../engine/rollout/renders.ts';
-import { Redaction } from '../../engine/source/redaction.ts';
 import { continueAttempt, isUnpinned } from '../../engine/status/attempt.ts';
 import { timestamp } from '../../engine/status/conditions.ts';
 import { healthOfRender } from '../../engine/status/renderHealth.ts';
@@ -26,6 +25,7 @@ import { announce, warnOfRender } from './events.ts';
 import { earlier, type Found } from './found.ts';
 import { healthReader, isAssessed, rolloutHealth } from './health.ts';
 import { isWhollyApplied } from './listing.ts';
+import { migrate } from './migrate.ts';
 import {
   collectRenders,
   loadPinned,
@@ -57,25 +57,20 @@ import { sync, type SyncInput } from './sync.ts';
  *
  * Every step can run twice, and a controller that is killed at any line leaves a Release that the next one continues: the inventory
  * lists an object before it is first applied, and `status.attempt` stores what was decided before the first hook or object.
- * @throws ApiError, ConnectionError if the Release itself cannot be read or written
+ * @throws what no step expects, such as an error in writing the Release itself; the caller reports it as `UnexpectedError`
  */
 export async function reconcile(
   home: Services,
   clusters: Clusters,
-  read: Release,
-  signal: AbortSignal,
+  given: Release,
+  { signal, redaction }: Pick<ReleaseRun, 'signal' | 'redaction'>,
 ): Promise<Result> {
-  home.wakeups.clear(releaseKey(read));
+  home.wakeups.clear(releaseKey(given));
+  const read = await migrate(home, given);
   if (read.metadata.deletionTimestamp !== undefined) return await removeRelease(home, clusters, read, signal);
-  const stored = new StoredRelease(home.home.client, read);
+  const stored = new StoredRelease(home, read);
   const request = await takeRequest(home, stored);
-  let run: ReleaseRun = {
-    services: home,
-    release: stored.release,
-    stored,
-    redaction: new Redaction(),
-    signal,
-  };
+  let run: ReleaseRun = { services: home, release: stored.release, stored, redaction, signal };
   let found: Found;
   try {
     run = await begin(run, clusters);

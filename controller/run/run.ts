@@ -35,10 +35,12 @@ export interface CurrentRender {
 /** Writes the status and the finalizer of a Release. Each write sends the resourceVersion from the previous one. */
 export class StoredRelease {
   readonly #client: KubeClient;
+  readonly #lease: string;
   #release: Release;
 
-  constructor(client: KubeClient, release: Release) {
-    this.#client = client;
+  constructor({ home, lease }: Pick<Services, 'home' | 'lease'>, release: Release) {
+    this.#client = home.client;
+    this.#lease = lease;
     this.#release = release;
   }
 
@@ -52,11 +54,12 @@ export class StoredRelease {
    * @throws ApiError 409 if another client has changed the Release since it was read: read it again
    */
   async write(status: ReleaseStatus): Promise<void> {
+    const next: ReleaseStatus = { ...withoutReport(status), lease: this.#lease };
     for (;;) {
       const release = this.#release;
       const own = { ...release, status: withoutReport(release.status) };
       try {
-        const written = await writeStatus(this.#client, RESOURCES.Release, own, withoutReport(status));
+        const written = await writeStatus(this.#client, RESOURCES.Release, own, next);
         this.#release = written ?? release;
         return;
       } catch (error) {

@@ -57,6 +57,8 @@ export interface Services {
   watchFault: (fault: ReflectorFault) => void;
   log: Log;
   now: () => Date;
+  /** For `status.lease`. */
+  lease: string;
 }
 
 /** `namespace/name` of a Release: its key in the work queue. */

@@ -1,3 +1,4 @@
+import { UNEXPECTED_ERROR } from '../../api/conditions.ts';
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { selects } from '../mutations/target.ts';
@@ -15,10 +16,10 @@ export function keeperOf(
   return fleets.filter((fleet) => isSelected(fleet, release, labelsOf)).sort(byAge)[0];
 }
 
-/** False if the Fleet may not have the members that it selects, as the controller has found out. */
+/** False if the Fleet may not have the members that it selects, as the controller has found out, or if it has failed to find out. */
 export function hasRights({ status }: Fleet): boolean {
   const ready = conditionOf(status?.conditions, 'Ready');
-  return ready !== undefined && ready.reason !== 'AccessDenied';
+  return ready !== undefined && ready.reason !== 'AccessDenied' && ready.reason !== UNEXPECTED_ERROR;
 }
 
 /** True if the Fleet selects the Release, whoever keeps it. */

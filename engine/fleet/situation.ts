@@ -21,6 +21,8 @@ export interface Observation {
   /** The oldest first. */
   actions: readonly FleetAction[];
   memory: Memory;
+  /** For `status.lease`. */
+  lease?: string;
   /** For what people read. Durations are never measured with it. */
   now: Date;
   /** The present reading of the clock of samples. */

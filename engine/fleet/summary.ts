@@ -20,6 +20,7 @@ export function summarize(situation: Situation): Write[] {
     ...fleet.status,
     ...completedVersions(fleet, rollout),
     observedGeneration: generation,
+    ...(situation.lease === undefined ? {} : { lease: situation.lease }),
     conditions: withCondition(fleet.status?.conditions ?? [], 'Ready', ready, context),
     ...(isStarting(situation) ? {} : countsOf(members, fleet.status?.version)),
   };

@@ -50,7 +50,8 @@ export function tick(observation: Observation): Decision {
       : { writes: [], unstoredMs: 0 };
   if (writes.length > 0) return { writes, memory, ...continued };
   const written = writeMembers(now);
-  const others = [...summarize(now), ...tidy(now)];
+  // The summary comes last, so that the Fleet does not become ready in a tick that fails.
+  const others = [...tidy(now), ...summarize(now)];
   return { writes: [...written.writes, ...others], memory: written.memory, ...continued };
 }
 

@@ -2,7 +2,7 @@ import type { Cluster } from '../../api/cluster.ts';
 import type { ClusterReason } from '../../api/conditions.ts';
 import { RESOURCES } from '../../api/group.ts';
 import { DEFAULTS } from '../../api/limits.ts';
-import { remedyForSilence } from './remedies.ts';
+import { remedyForError, remedyForSilence } from './remedies.ts';
 
 type ClusterRemedy = (cluster: Cluster) => string[];
 
@@ -33,6 +33,7 @@ const REMEDIES: Readonly<Record<ClusterReason, ClusterRemedy>> = {
     'Renew the credentials in the Secret. Convoy uses them immediately:',
     ...editSecret(cluster),
   ],
+  UnexpectedError: remedyForError,
 };
 
 /**

@@ -39,6 +39,8 @@ export const CONSEQUENCES: Readonly<Record<TroubleReason, string>> = {
   OrderInvalid: 'The present version continues to run. Convoy tries again when the source changes.',
   ClusterUnavailable: 'What runs there continues to run. Convoy continues as soon as the cluster answers.',
   PruneFailed: 'The new version runs, and old objects are left beside it. Convoy tries to delete them again.',
+  UnexpectedError:
+    'What is applied continues to run, but new versions, corrections of drift and rollbacks may not be applied. Convoy tries again, with pauses of at most two minutes.',
   Suspended: 'Nothing is applied, and drift is not corrected, until you resume the Release.',
   Progressing:
     'The Release becomes ready when its objects are. With a deadline, the rollout fails when it ends.',
@@ -56,6 +58,8 @@ export const CLUSTER_CONSEQUENCES: Readonly<Record<Exclude<ClusterReason, 'Conne
   KubeconfigRefused: CLUSTER_WAITS,
   Unreachable: `${CLUSTER_WAITS} They continue automatically when the API server responds again.`,
   AccessDenied: CLUSTER_WAITS,
+  UnexpectedError:
+    'A connection that exists stays in use. Without one, the Releases of this cluster report `ClusterUnavailable`. Convoy tries again, at least every 30 s.',
 };
 
 /** The same for a GlobalHealthRuleSet. */

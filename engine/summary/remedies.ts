@@ -137,6 +137,7 @@ const REMEDIES: Readonly<Record<ReadyReason, Remedy>> = {
     ...events(release),
   ],
   PruneFailed: () => ['Fix the cause above. Convoy retries the deletion automatically.'],
+  UnexpectedError: remedyForError,
   Suspended: ({ namespace, name }) => [
     'Nothing is applied until you resume the Release:',
     `kubectl convoy release resume ${name} -n ${namespace}`,
@@ -157,6 +158,16 @@ const REMEDIES: Readonly<Record<ReadyReason, Remedy>> = {
  */
 export function remedyFor(reason: string, release: Patient): string[] {
   return Object.hasOwn(REMEDIES, reason) ? REMEDIES[reason as ReadyReason](release) : [];
+}
+
+/** Remedy for the reason UnexpectedError, of any kind. */
+export function remedyForError(): string[] {
+  return [
+    'Convoy retries automatically. If the message names a request, fix what rejects it. To check the installation:',
+    'kubectl convoy doctor',
+    'Otherwise this is a bug in Convoy. Report it with the entry "the reconcile failed" in the log of the controller:',
+    'kubectl -n convoy-system logs -l app.kubernetes.io/name=convoy-controller --tail 200',
+  ];
 }
 
 /** Remedy for a Release that the controller has not reconciled yet. */

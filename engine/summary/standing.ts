@@ -53,6 +53,7 @@ const STATE_OF: Readonly<Record<ReadyReason, StateName>> = {
   RenderFailed: 'Failed',
   OrderInvalid: 'Failed',
   PruneFailed: 'Failed',
+  UnexpectedError: 'Failed',
 };
 
 /** What a Release does, in one sentence that does not change with the time. */
@@ -149,6 +150,7 @@ const SENTENCES: Readonly<Record<ReadyReason, string | ((release: Release) => st
   RenderFailed: 'The source cannot be rendered.',
   OrderInvalid: 'The order of its waves contradicts what its objects need.',
   PruneFailed: 'Old objects could not be deleted.',
+  UnexpectedError: 'The controller has failed on it. Changes may not be applied.',
 };
 
 function notHealthy(release: Release): string {

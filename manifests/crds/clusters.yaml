@@ -154,6 +154,10 @@ spec:
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys:
                     - type
+                lease:
+                  type: string
+                  description: The Lease of the controller that writes this status, as namespace/name; empty if it runs without leader election.
+                  maxLength: 317
                 serverVersion:
                   type: string
                   description: Version of the cluster’s API server.

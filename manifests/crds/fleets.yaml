@@ -725,6 +725,10 @@ spec:
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys:
                     - type
+                lease:
+                  type: string
+                  description: The Lease of the controller that writes this status, as namespace/name; empty if it runs without leader election.
+                  maxLength: 317
                 version:
                   type: string
                   description: "The wanted version: the one of the spec, or of the last set-version."

@@ -1174,6 +1174,10 @@ spec:
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys:
                     - type
+                lease:
+                  type: string
+                  description: The Lease of the controller that writes this status, as namespace/name; empty if it runs without leader election.
+                  maxLength: 317
                 attempt:
                   type: object
                   required:
@@ -1463,6 +1467,27 @@ spec:
                 sync:
                   type: object
                   properties:
+                    active:
+                      type: object
+                      required:
+                        - id
+                        - force
+                        - renderRef
+                      properties:
+                        id:
+                          type: string
+                          description: Id of the request.
+                          minLength: 1
+                          maxLength: 64
+                        force:
+                          type: boolean
+                          description: Whether the sync was forced.
+                        renderRef:
+                          type: string
+                          description: Digest of the render.
+                          pattern: ^sha256:[0-9a-f]{64}$
+                          maxLength: 71
+                      description: Only in a status of format 1. The controller moves it to attempt.request.
                     recent:
                       type: array
                       items:

@@ -7,7 +7,10 @@ import { printable, wrap } from '../text/text.ts';
 import type { Paint } from './paint.ts';
 import { CliProblem, usageProblem } from './problem.ts';
 
-/** Turns any error into a message for the user. Unknown errors are bugs of the plugin and keep their stack. */
+/** If this variable is set, the stack of an error is printed, too. */
+export const DEBUG = 'CONVOY_DEBUG';
+
+/** Turns any error into a message for the user. Unknown errors are bugs of the plugin. */
 export function explain(error: unknown): CliProblem {
   if (error instanceof CliProblem) return error;
   if (error instanceof ApiError) return apiProblem(error);
@@ -18,10 +21,10 @@ export function explain(error: unknown): CliProblem {
     return usageProblem(error.message, 'pass the name of the object, and its namespace with -n');
   if (error instanceof KubeError)
     return new CliProblem('the API server returned an invalid response', { why: [error.message] });
-  const why = error instanceof Error ? (error.stack ?? error.message).split('\n') : [String(error)];
   return new CliProblem('the command failed unexpectedly', {
-    why,
-    hints: ['this is a bug in Convoy: report it with the lines above'],
+    why: [error instanceof Error ? error.message : String(error)],
+    hints: [`this is a bug in Convoy: run the command again with ${DEBUG}=1, and report its output`],
+    cause: error,
   });
 }
 

@@ -5,6 +5,7 @@ import type { Command } from '../cli/command.ts';
 import { textOf } from '../cli/io.ts';
 import { dataText, isDataOutput, objectText } from '../cli/printObjects.ts';
 import { usageProblem } from '../cli/problem.ts';
+import { asShown } from '../session/controllers.ts';
 import { getNamed, getObjects } from '../session/get.ts';
 import { withSession } from '../session/session.ts';
 import { clusterPage, clusterTable } from './pages.ts';
@@ -16,11 +17,15 @@ export const clusterGet = getObjects<Cluster>(RESOURCES.Cluster, clusterTable);
 export const clusterStatus: Command = async ({ flags, name = '', io, paint, width }) => {
   const { output } = flags;
   const text = await withSession(flags, io.env, async (session) => {
-    const cluster = await getNamed<Cluster>(session, RESOURCES.Cluster, name);
-    if (isDataOutput(output)) return await objectText(cluster, output);
+    const stored = await getNamed<Cluster>(session, RESOURCES.Cluster, name);
+    if (isDataOutput(output)) {
+      await asShown(session, [stored], io.stderr);
+      return await objectText(stored, output);
+    }
     const { namespace, client } = session;
     const { items } = await client.listAll<Release>(RESOURCES.Release, { namespace });
-    const releases = items.filter(({ spec }) => spec.clusterRef?.name === name);
+    const own = items.filter(({ spec }) => spec.clusterRef?.name === name);
+    const [cluster, ...releases] = await asShown(session, [stored, ...own] as const, io.stderr);
     return textOf(clusterPage(cluster, releases, { now: io.now(), width, paint, wide: output === 'wide' }));
   });
   io.stdout.write(text);
@@ -38,7 +43,7 @@ export const clusterWaves: Command = async ({ flags, name, io, paint, width }) =
     const found = items.filter(({ spec }) => spec.clusterRef?.name === name);
     // Fails if the Cluster does not exist, so that a misspelled name does not look like a Cluster without Releases.
     if (found.length === 0 && name !== undefined) await getNamed(session, RESOURCES.Cluster, name);
-    return { releases: found, namespace: asked };
+    return { releases: await asShown(session, found, io.stderr), namespace: asked };
   });
   const ranked = rankReleases(releases, io.now());
   if (output !== 'table') io.stdout.write(await dataText({ items: ranked.map(clusterWavesData) }, output));

@@ -7,6 +7,7 @@ import { releaseTable } from '../release/get.ts';
 import { type Readiness, readinessOf } from '../state/readiness.ts';
 import { span } from '../text/span.ts';
 import { ageOf, ago } from '../text/text.ts';
+import { hasNoController } from '../state/liveness.ts';
 
 export interface ClusterPageOptions extends Page {
   /** Show every Release, not only those that are not ready. */
@@ -110,6 +111,7 @@ const MISSED_CHECKS = 3;
 function clusterStanding({ metadata, status = {} }: Cluster, now: Date): ClusterReadiness {
   const ready = status.conditions?.find(({ type }) => type === 'Ready');
   if (ready === undefined) return unknown('no status yet: the controller has not reconciled this Cluster');
+  if (hasNoController(ready)) return unknown(ready.message);
   const { generation = 0 } = metadata;
   const { observedGeneration = 0, lastContact } = status;
   if (observedGeneration < generation)

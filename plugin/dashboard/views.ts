@@ -71,7 +71,12 @@ export function releaseOf(watched: Watched, stream: Stream, at: Place): View {
     const version =
       release === undefined
         ? 'gone'
-        : [release.metadata.resourceVersion, watched.inventoryVersion(release), pods.count].join();
+        : [
+            release.metadata.resourceVersion,
+            watched.inventoryVersion(release),
+            watched.controllers.version,
+            pods.count,
+          ].join();
     if (version === shown) return [];
     const page = release && (await releaseView(watched, release, await lacks()));
     shown = version;

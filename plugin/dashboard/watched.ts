@@ -13,8 +13,10 @@ import { backoffDelay } from '../../kube/time/backoff.ts';
 import { ApiError, isForbidden, isNotFound } from '../../kube/transport/errors.ts';
 import { listWatchOf, type WatchScope } from '../../kube/watch/listWatch.ts';
 import { Reflector } from '../../kube/watch/reflector.ts';
+import type { Sink } from '../cli/io.ts';
 import { newestFirst } from '../fleet/lists.ts';
 import { type FleetState, stateOf } from '../fleet/read.ts';
+import { ControllerWatch } from '../session/controllerWatch.ts';
 import { MAX_SHARDS } from '../session/inventory.ts';
 import type { Session } from '../session/session.ts';
 
@@ -59,6 +61,7 @@ export class Watched {
   readonly #actions: Reflector<FleetAction>;
   readonly #shards: Reflector<KubeObject>;
   readonly #leases: Reflector<Lease>;
+  readonly controllers: ControllerWatch;
   readonly #listeners = new Set<() => void>();
   readonly #signal: AbortSignal;
   readonly #clockAheadMs: number;
@@ -75,12 +78,14 @@ export class Watched {
       namespace,
       signal,
       clockAheadMs,
-    }: { namespace: string | undefined; signal: AbortSignal; clockAheadMs: number },
+      stderr,
+    }: { namespace: string | undefined; signal: AbortSignal; clockAheadMs: number; stderr: Sink },
   ) {
     this.session = session;
     this.namespace = namespace;
     this.#signal = signal;
     this.#clockAheadMs = clockAheadMs;
+    this.controllers = new ControllerWatch(session, { changed: () => this.#changed(), signal, stderr });
     const scope = namespace === undefined ? {} : { namespace };
     this.#releases = this.#watch<Release>(RESOURCES.Release, scope);
     this.#fleets = this.#watch<Fleet>(RESOURCES.Fleet, scope);
@@ -97,13 +102,18 @@ export class Watched {
    * Watches the Releases of all namespaces, or if you may not list them, those of one.
    * @throws the errors of the first list
    */
-  static async open(session: Session, only: string | undefined, signal: AbortSignal): Promise<Watched> {
+  static async open(
+    session: Session,
+    only: string | undefined,
+    { signal, stderr }: { signal: AbortSignal; stderr: Sink },
+  ): Promise<Watched> {
     const { headers } = await session.transport.request({ method: 'GET', path: '/version' });
     const serverTime = Date.parse([headers['date']].flat()[0] ?? '');
     const clockAheadMs = Number.isNaN(serverTime) ? 0 : Date.now() - serverTime;
     const namespace = await namespaceToShow(session, only);
-    const watched = new Watched(session, { namespace, signal, clockAheadMs });
+    const watched = new Watched(session, { namespace, signal, clockAheadMs, stderr });
     await watched.#releases.synced;
+    await watched.controllers.learn(watched.#releases.list());
     return watched;
   }
 
@@ -113,16 +123,17 @@ export class Watched {
   }
 
   releases(): Release[] {
-    return this.#releases.list();
+    return this.#releases.list().map((release) => this.controllers.shown(release));
   }
 
   release(namespace: string, name: string): Release | undefined {
-    return this.#releases.get(`${namespace}/${name}`);
+    const release = this.#releases.get(`${namespace}/${name}`);
+    return release && this.controllers.shown(release);
   }
 
   /** Each Fleet with its last rollout. */
   fleets(): [Fleet, FleetRollout | undefined][] {
-    return this.#fleets.list().map((fleet) => [fleet, this.#rolloutOf(fleet)]);
+    return this.#fleets.list().map((fleet) => [this.controllers.shown(fleet), this.#rolloutOf(fleet)]);
   }
 
   /** A Fleet with its members and what was done with it, the newest action first. */
@@ -133,7 +144,7 @@ export class Watched {
       metadata.namespace === namespace && spec.fleet === name;
     const waves = this.#fleetWaves.list().filter(({ metadata }) => metadata.namespace === namespace);
     return {
-      state: stateOf(fleet, this.#rollouts.list().filter(isOwn), waves),
+      state: stateOf(this.controllers.shown(fleet), this.#rollouts.list().filter(isOwn), waves),
       actions: this.#actions.list().filter(isOwn).sort(newestFirst),
     };
   }
@@ -176,7 +187,7 @@ export class Watched {
   }
 
   async ended(): Promise<void> {
-    await Promise.all(this.#running);
+    await Promise.all([...this.#running, this.controllers.ended()]);
   }
 
   #watch<T extends KubeObject>(

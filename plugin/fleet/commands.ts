@@ -5,6 +5,7 @@ import { findLive } from '../../kube/find.ts';
 import type { Command } from '../cli/command.ts';
 import { textOf } from '../cli/io.ts';
 import { dataText, isDataOutput } from '../cli/printObjects.ts';
+import { asShown } from '../session/controllers.ts';
 import { getObjects } from '../session/get.ts';
 import { type Session, withSession } from '../session/session.ts';
 import { type FleetState, readFleet } from './read.ts';
@@ -18,12 +19,15 @@ export const fleetGet = getObjects<Fleet>(RESOURCES.Fleet, fleetTable);
 export const fleetStatus: Command = async (invocation) => {
   const { flags, name = '', io, paint, width } = invocation;
   if (flags.watch) return await (await import('./watch.ts')).watchFleet(invocation);
-  const state = await withSession(flags, io.env, (session) => readFleet(session, name));
+  const { state, shown } = await withSession(flags, io.env, async (session) => {
+    const found = await readFleet(session, name);
+    return { state: found, shown: await asShown(session, [found.fleet] as const, io.stderr) };
+  });
   const { fleet, rollout } = state;
   io.stdout.write(
     isDataOutput(flags.output) && flags.output !== 'name'
       ? await dataText({ fleet, rollout }, flags.output)
-      : textOf(fleetPage(state, { now: io.now(), width, paint })),
+      : textOf(fleetPage({ ...state, fleet: shown[0] }, { now: io.now(), width, paint })),
   );
   return 0;
 };
@@ -32,7 +36,8 @@ export const fleetStatus: Command = async (invocation) => {
 export const fleetWhy: Command = async ({ flags, name = '', io, paint, width }) => {
   const { state, late } = await withSession(flags, io.env, async (session) => {
     const found = await readFleet(session, name);
-    return { state: found, late: await lateMembers(session, found) };
+    const [fleet] = await asShown(session, [found.fleet] as const, io.stderr);
+    return { state: { ...found, fleet }, late: await lateMembers(session, found) };
   });
   io.stdout.write(textOf(whyPage(state, late, { now: io.now(), width, paint })));
   return 0;

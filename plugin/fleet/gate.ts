@@ -1,6 +1,8 @@
+import { UNEXPECTED_ERROR } from '../../api/conditions.ts';
 import { limitText } from '../../api/duration.ts';
 import type { FleetRollout } from '../../api/fleet/rollout.ts';
 import { RESOURCES } from '../../api/group.ts';
+import { fleetReady } from '../../engine/summary/fleetStanding.ts';
 import { LONGEST_TIMER_MS } from '../../kube/time/clock.ts';
 import type { Command } from '../cli/command.ts';
 import { Bell, interruptible } from '../cli/live.ts';
@@ -29,18 +31,23 @@ export const fleetGate: Command = async ({ flags, name = '', io }) => {
       const signal = AbortSignal.any([interrupted, timeout]);
       let last = 'its state is not known';
       try {
-        return await followFleet(session, name, { changed: () => bell.ring(), signal }, async (read) => {
-          for (;;) {
-            const outcome = judge(name, read(), version, allowUnready);
-            if ('passed' in outcome) {
-              io.stdout.write(`${outcome.passed}\n`);
-              return 0;
+        return await followFleet(
+          session,
+          name,
+          { changed: () => bell.ring(), signal, stderr: io.stderr },
+          async (read) => {
+            for (;;) {
+              const outcome = judge(name, read(), version, allowUnready);
+              if ('passed' in outcome) {
+                io.stdout.write(`${outcome.passed}\n`);
+                return 0;
+              }
+              if (outcome.waits !== last) io.stderr.write(`Waiting: ${outcome.waits}\n`);
+              last = outcome.waits;
+              await bell.heard(signal);
             }
-            if (outcome.waits !== last) io.stderr.write(`Waiting: ${outcome.waits}\n`);
-            last = outcome.waits;
-            await bell.heard(signal);
-          }
-        });
+          },
+        );
       } catch (error) {
         if (error !== timeout.reason) throw error;
         throw new CliProblem(
@@ -65,6 +72,11 @@ function judge(
   if (state === undefined) throw new CliProblem(`Fleet ${name} was deleted`);
   const rollout = state.rollouts.findLast(({ spec }: FleetRollout) => spec.version === version);
   const phase = rollout?.status?.state;
+  const standing = fleetReady(state.fleet);
+  // The counts of members are as old as the status.
+  const isOld = standing?.status === 'Unknown' || standing?.reason === UNEXPECTED_ERROR;
+  if (isOld && (phase === undefined || phase === 'Running' || phase === 'Completed'))
+    return { waits: standing.message };
   if (phase === undefined) return { waits: `no rollout of ${version} is recorded` };
   if (phase !== 'Running' && phase !== 'Completed')
     throw new CliProblem(`the rollout of ${version} is ${phase}`, {

@@ -1,5 +1,6 @@
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import type { Condition } from '../../api/release.ts';
+import { fleetReady } from '../../engine/summary/fleetStanding.ts';
 import { type Column, type ListTable, NAMESPACE, table } from '../page/table.ts';
 import { ageOf } from '../text/text.ts';
 
@@ -9,6 +10,7 @@ export const fleetTable: ListTable<Fleet> = (fleets, options) => {
   return table([...(allNamespaces ? [NAMESPACE] : []), ...columns(wide, now)], fleets, options);
 };
 
+const READY_TONES = { True: 'good', False: 'bad', Unknown: 'warn' } as const;
 const TONES = { Completed: 'good', Running: 'plain', Paused: 'bad', Aborted: 'warn' } as const;
 
 function columns(wide: boolean, now: Date): Column<Fleet>[] {
@@ -18,7 +20,7 @@ function columns(wide: boolean, now: Date): Column<Fleet>[] {
       header: 'READY',
       cell: (fleet) => {
         const status = conditionOf(fleet, 'Ready')?.status ?? 'Unknown';
-        return { text: status, tone: status === 'True' ? 'good' : 'bad' };
+        return { text: status, tone: READY_TONES[status] };
       },
     },
     { header: 'VERSION', cell: ({ status }) => status?.version ?? '-' },
@@ -46,6 +48,7 @@ function messageOf(fleet: Fleet): string {
   return (ready?.status === 'True' ? conditionOf(fleet, 'Converged') : ready)?.message ?? '';
 }
 
-export function conditionOf({ status }: Fleet, type: 'Ready' | 'Converged'): Condition | undefined {
-  return status?.conditions?.find((condition) => condition.type === type);
+export function conditionOf(fleet: Fleet, type: 'Ready' | 'Converged'): Condition | undefined {
+  if (type === 'Ready') return fleetReady(fleet);
+  return fleet.status?.conditions?.find((condition) => condition.type === type);
 }

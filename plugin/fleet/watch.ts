@@ -4,6 +4,7 @@ import type { FleetWave } from '../../api/fleet/wave.ts';
 import { RESOURCES } from '../../api/group.ts';
 import type { Invocation } from '../cli/command.ts';
 import { Bell, interruptible, Live } from '../cli/live.ts';
+import { ControllerWatch, type ControllerWatchOptions } from '../session/controllerWatch.ts';
 import { startMirror } from '../session/follow.ts';
 import { getNamed } from '../session/get.ts';
 import { type Session, withSession } from '../session/session.ts';
@@ -22,8 +23,11 @@ export async function watchFleet(invocation: Invocation): Promise<number> {
     withSession(flags, io.env, async (session) => {
       await getNamed(session, RESOURCES.Fleet, name);
       const bell = new Bell();
-      return await followFleet(session, name, { changed: () => bell.ring(), signal }, (read) =>
-        show(read, { ...invocation, bell, signal }),
+      return await followFleet(
+        session,
+        name,
+        { changed: () => bell.ring(), signal, stderr: io.stderr },
+        (read) => show(read, { ...invocation, bell, signal }),
       );
     }),
   );
@@ -34,26 +38,29 @@ export async function watchFleet(invocation: Invocation): Promise<number> {
  * @param use reads the last known state; undefined if the Fleet was deleted
  */
 export async function followFleet<T>(
-  { client, namespace }: Session,
+  session: Session,
   name: string,
-  { changed, signal }: { changed: () => void; signal: AbortSignal },
+  { changed, signal, stderr }: ControllerWatchOptions,
   use: (read: () => FleetState | undefined) => Promise<T>,
 ): Promise<T> {
+  const { client, namespace } = session;
   const end = new AbortController();
   const mirror = { client, changed, signal: AbortSignal.any([signal, end.signal]) };
+  const controllers = new ControllerWatch(session, { ...mirror, stderr });
   const named = { namespace, fieldSelector: `metadata.name=${name}` };
   const fleets = startMirror<Fleet>(RESOURCES.Fleet, named, mirror);
   const rollouts = startMirror<FleetRollout>(RESOURCES.FleetRollout, { namespace }, mirror);
   const waves = startMirror<FleetWave>(RESOURCES.FleetWave, { namespace }, mirror);
   try {
     await Promise.all([fleets.first, rollouts.first, waves.first]);
+    await controllers.learn(fleets.list());
     return await use(() => {
       const [fleet] = fleets.list();
-      return fleet && stateOf(fleet, rollouts.list(), waves.list());
+      return fleet && stateOf(controllers.shown(fleet), rollouts.list(), waves.list());
     });
   } finally {
     end.abort();
-    await Promise.all([fleets.ended, rollouts.ended, waves.ended]);
+    await Promise.all([fleets.ended, rollouts.ended, waves.ended, controllers.ended()]);
   }
 }
 
@@ -85,6 +92,8 @@ async function show(
 }
 
 function lineOf({ fleet }: FleetState): string {
-  const { reason = '', message = '' } = conditionOf(fleet, 'Converged') ?? conditionOf(fleet, 'Ready') ?? {};
+  const ready = conditionOf(fleet, 'Ready');
+  const converged = ready?.status === 'True' ? conditionOf(fleet, 'Converged') : undefined;
+  const { reason = '', message = '' } = converged ?? ready ?? {};
   return `${fleet.status?.version ?? ''} ${reason}: ${message}`.trim();
 }

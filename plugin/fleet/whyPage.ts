@@ -1,6 +1,8 @@
+import { UNEXPECTED_ERROR } from '../../api/conditions.ts';
 import type { FleetRollout, FleetRolloutStatus } from '../../api/fleet/rollout.ts';
 import type { Release } from '../../api/release.ts';
 import { type Signal, signalsOf } from '../../engine/fleet/signals.ts';
+import { remedyForError } from '../../engine/summary/remedies.ts';
 import { count, field, headline, joinSections, type Page, paragraph } from '../page/page.ts';
 import { readinessOf } from '../state/readiness.ts';
 import { ageOf } from '../text/text.ts';
@@ -18,12 +20,12 @@ export function whyPage(state: FleetState, late: readonly Release[], page: Page)
   const ready = conditionOf(fleet, 'Ready');
   const signals = signalsOf(fleet.spec);
   if (ready?.status !== 'True' || rollout?.status === undefined)
-    return headline(
-      page,
-      subject,
-      ` waits: ${ready?.message ?? 'the controller has not seen it yet'}`,
-      'bad',
-    );
+    return [
+      ...headline(page, subject, ` waits: ${ready?.message ?? 'the controller has not seen it yet'}`, 'bad'),
+      ...(ready?.reason === UNEXPECTED_ERROR ? remedyForError() : []).flatMap((line) =>
+        paragraph(page, line),
+      ),
+    ];
   const { state: phase } = rollout.status;
   if (phase !== 'Running' && phase !== 'Paused')
     return headline(

@@ -44,8 +44,11 @@ export async function followSync(invocation: Invocation): Promise<number> {
       const following = new Following(invocation, asked, bell);
       try {
         const scope = { namespace: session.namespace, name };
-        return await followReleases(session, scope, { changed: () => bell.ring(), signal }, (followed) =>
-          following.run(followed, signal),
+        return await followReleases(
+          session,
+          scope,
+          { changed: () => bell.ring(), signal, stderr: io.stderr },
+          (followed) => following.run(followed, signal),
         );
       } catch (error) {
         if (error === timeout.reason) throw timeoutProblem(following.release, limitMs);

@@ -2,6 +2,7 @@ import type { Command } from '../cli/command.ts';
 import { textOf } from '../cli/io.ts';
 import { isDataOutput, objectText } from '../cli/printObjects.ts';
 import { usageProblem } from '../cli/problem.ts';
+import { asShown } from '../session/controllers.ts';
 import { getRelease } from '../session/get.ts';
 import { readInventory } from '../session/inventory.ts';
 import { withSession } from '../session/session.ts';
@@ -17,8 +18,9 @@ export const releaseStatus: Command = async (invocation) => {
     return await (await import('./watchStatus.ts')).watchStatus(invocation);
   }
   const text = await withSession(flags, io.env, async (session) => {
-    const release = await getRelease(session, name);
-    if (isDataOutput(output)) return await objectText(release, output);
+    const stored = await getRelease(session, name);
+    const [release] = await asShown(session, [stored] as const, io.stderr);
+    if (isDataOutput(output)) return await objectText(stored, output);
     const inventory = await readInventory(session, release);
     return textOf(releasePage(release, { now: io.now(), width, paint, inventory, wide: output === 'wide' }));
   });

@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import type { Command, Invocation } from '../cli/command.ts';
 import { dataText } from '../cli/printObjects.ts';
 import { usageProblem } from '../cli/problem.ts';
+import { asShown } from '../session/controllers.ts';
 import { withSession } from '../session/session.ts';
 import { askedData, askedText, requestSync } from './requestSync.ts';
 
@@ -14,7 +15,11 @@ export const releaseSync: Command = async (invocation) => {
     return await followSync(invocation);
   }
   const wish = { id: randomUUID(), force: flags.force };
-  const asked = await withSession(flags, io.env, (session) => requestSync(session, name, wish));
+  const asked = await withSession(flags, io.env, async (session) => {
+    const made = await requestSync(session, name, wish);
+    const [release] = await asShown(session, [made.release] as const, io.stderr);
+    return { ...made, release };
+  });
   const { output } = flags;
   if (output === 'json' || output === 'yaml') io.stdout.write(await dataText(askedData(asked), output));
   else io.stdout.write(askedText(asked));

@@ -4,6 +4,7 @@ import { textOf } from '../cli/io.ts';
 import { dataText } from '../cli/printObjects.ts';
 import { CliProblem, usageProblem } from '../cli/problem.ts';
 import { readLogLines, readPods } from '../pods/readPods.ts';
+import { asShown } from '../session/controllers.ts';
 import { getRelease } from '../session/get.ts';
 import { readInventory } from '../session/inventory.ts';
 import { type Session, withSession } from '../session/session.ts';
@@ -25,7 +26,7 @@ export const releaseWhy: Command = async ({ flags, name = '', io, paint, width }
   if (output === 'name' || output === 'wide')
     throw usageProblem(`invalid value "${output}" for --output`, 'use one of: table, json, yaml');
   const report = await withSession(flags, io.env, async (session) => {
-    const release = await getRelease(session, name);
+    const [release] = await asShown(session, [await getRelease(session, name)] as const, io.stderr);
     const inventory = await readInventory(session, release);
     const report = whyReport(release, inventory, io.now());
     if (report.objects.length === 0) return report;

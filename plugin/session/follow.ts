@@ -8,6 +8,7 @@ import type { ApiResource } from '../../kube/resource.ts';
 import { ApiError } from '../../kube/transport/errors.ts';
 import { listWatchOf, type WatchScope } from '../../kube/watch/listWatch.ts';
 import { Reflector } from '../../kube/watch/reflector.ts';
+import { ControllerWatch, type ControllerWatchOptions } from './controllerWatch.ts';
 import { byRelease, type InventoryView } from './inventory.ts';
 import type { Session } from './session.ts';
 
@@ -25,7 +26,7 @@ export interface FollowScope {
   name: string | undefined;
 }
 
-export interface FollowOptions {
+interface FollowOptions {
   /** Called after each change. */
   changed: () => void;
   signal: AbortSignal;
@@ -37,9 +38,9 @@ export interface FollowOptions {
  * @throws the errors of the first list and of `use`, and the reason of the signal
  */
 export async function followReleases<T>(
-  { client }: Session,
+  session: Session,
   { namespace, name }: FollowScope,
-  { changed, signal }: FollowOptions,
+  { changed, signal, stderr }: ControllerWatchOptions,
   use: (followed: Followed) => Promise<T>,
 ): Promise<T> {
   const end = new AbortController();
@@ -47,19 +48,25 @@ export async function followReleases<T>(
   const where = namespace === undefined ? {} : { namespace };
   const named = name === undefined ? {} : { fieldSelector: `metadata.name=${name}` };
   const ofNamed = name === undefined ? {} : { labelSelector: `${RELEASE_LABEL}=${labelValue(name)}` };
-  const mirror = { client, changed, signal: until };
+  const mirror = { client: session.client, changed, signal: until };
+  const controllers = new ControllerWatch(session, { ...mirror, stderr });
   const releases = startMirror<Release>(RESOURCES.Release, { ...where, ...named }, mirror);
   const shards = startMirror<ReleaseInventory>(RESOURCES.ReleaseInventory, { ...where, ...ofNamed }, mirror);
   try {
     await releases.first;
+    await controllers.learn(releases.list());
     const refusal = await refusalOf(shards.first);
     return await use({
-      releases: () => releases.list().sort(byName),
+      releases: () =>
+        releases
+          .list()
+          .map((release) => controllers.shown(release))
+          .sort(byName),
       inventoryOf: (release) => refusal ?? byRelease(shards.list())(release),
     });
   } finally {
     end.abort();
-    await Promise.all([releases.ended, shards.ended]);
+    await Promise.all([releases.ended, shards.ended, controllers.ended()]);
   }
 }
 

@@ -8,6 +8,8 @@ import { textOf } from '../cli/io.ts';
 import { isDataOutput, objectsText, objectText } from '../cli/printObjects.ts';
 import { CliProblem, usageProblem } from '../cli/problem.ts';
 import type { ListTable } from '../page/table.ts';
+import type { Reconciled } from '../state/liveness.ts';
+import { asShown } from './controllers.ts';
 import { type Session, withSession } from './session.ts';
 
 /**
@@ -37,25 +39,24 @@ export async function getNamed<T extends KubeObject>(
 }
 
 /** Creates the command `get [NAME]` for a kind. It prints one object, or those of one or all namespaces. */
-export function getObjects<T extends KubeObject>(resource: ApiResource, tableOf: ListTable<T>): Command {
+export function getObjects<T extends Reconciled>(resource: ApiResource, tableOf: ListTable<T>): Command {
   const { kind } = resource;
   return async (invocation) => {
     const { flags, name, io } = invocation;
     rejectConflictingFlags(invocation, kind);
     const { output } = flags;
-    if (name !== undefined) {
-      const object = await withSession(flags, io.env, (session) => getNamed<T>(session, resource, name));
-      io.stdout.write(
-        isDataOutput(output) ? await objectText(object, output) : tableText(tableOf, [object], invocation),
-      );
-      return 0;
-    }
-    const { items, namespace } = await withSession(flags, io.env, async (session) => {
-      const scope = scopeOf(invocation, session.namespace);
-      return { ...(await session.client.listAll<T>(resource, scope)), namespace: session.namespace };
+    const { items, shown, namespace } = await withSession(flags, io.env, async (session) => {
+      const found =
+        name === undefined
+          ? (await session.client.listAll<T>(resource, scopeOf(invocation, session.namespace))).items
+          : [await getNamed<T>(session, resource, name)];
+      return { items: found, shown: await asShown(session, found, io.stderr), namespace: session.namespace };
     });
-    if (isDataOutput(output)) io.stdout.write(await objectsText(items, output));
-    else if (items.length > 0) io.stdout.write(tableText(tableOf, items, invocation));
+    const [named] = name === undefined ? [] : items;
+    // As with kubectl, data is printed as it is stored.
+    if (isDataOutput(output))
+      io.stdout.write(await (named === undefined ? objectsText(items, output) : objectText(named, output)));
+    else if (items.length > 0) io.stdout.write(tableText(tableOf, shown, invocation));
     else io.stderr.write(nothingFound(kind, flags.allNamespaces ? undefined : namespace, flags.selector));
     return 0;
   };

@@ -29,8 +29,11 @@ export async function watchReleases(invocation: Invocation, view: WatchView): Pr
       if (name !== undefined) await getRelease(session, name);
       const bell = new Bell();
       const scope = { namespace: flags.allNamespaces ? undefined : session.namespace, name };
-      return await followReleases(session, scope, { changed: () => bell.ring(), signal }, (followed) =>
-        show(followed, view, { ...invocation, bell, signal }),
+      return await followReleases(
+        session,
+        scope,
+        { changed: () => bell.ring(), signal, stderr: io.stderr },
+        (followed) => show(followed, view, { ...invocation, bell, signal }),
       );
     }),
   );

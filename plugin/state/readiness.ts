@@ -10,6 +10,7 @@ import type { Condition, Release } from '../../api/release.ts';
 import { detailsIn, isOver, type Standing, standingOf } from '../../engine/summary/standing.ts';
 import { sentence } from '../../api/text.ts';
 import type { Tone } from '../cli/paint.ts';
+import { hasNoController } from './liveness.ts';
 
 /** Whether a Release is ready: its Ready condition, or Unknown if the status is missing or outdated. */
 export interface Readiness {
@@ -82,6 +83,7 @@ export function toneOf({ status, reason }: Pick<Condition, 'status' | 'reason'>)
 export function readinessOf(release: Release): Readiness {
   const ready = conditionOf(release, 'Ready');
   if (ready === undefined) return unknown('no status yet: the controller has not reconciled this Release');
+  if (hasNoController(ready)) return unknown(ready.message);
   const { generation = 0 } = release.metadata;
   const { observedGeneration = 0 } = release.status ?? {};
   if (observedGeneration < generation) {

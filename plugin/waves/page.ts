@@ -203,7 +203,7 @@ function wavesSection(release: Release, inventory: InventoryView, options: Waves
     return headline(options, subject, `: no wave applied: ${why}`, status === 'True' ? 'plain' : tone);
   }
   const word = { True: 'ready', False: 'not ready', Unknown: 'unknown' }[status];
-  const detail = reason === '-' ? '' : ` (${reason}, for ${ageOf(since, options.now)})`;
+  const detail = reason === '-' ? ` (${message})` : ` (${reason}, for ${ageOf(since, options.now)})`;
   return [
     ...headline(options, subject, `: ${word}${detail}`, tone),
     ...waveTable(waves, options),

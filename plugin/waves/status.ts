@@ -4,6 +4,7 @@ import type { Command, Invocation } from '../cli/command.ts';
 import { textOf } from '../cli/io.ts';
 import { dataText } from '../cli/printObjects.ts';
 import { usageProblem } from '../cli/problem.ts';
+import { asShown } from '../session/controllers.ts';
 import { getRelease } from '../session/get.ts';
 import { type InventoryView, listInventories, readInventory } from '../session/inventory.ts';
 import { type Session, withSession } from '../session/session.ts';
@@ -14,9 +15,10 @@ export const wavesStatus: Command = async (invocation) => {
   const { flags, name, io } = invocation;
   rejectConflictingFlags(invocation);
   if (flags.watch) return await (await import('./watch.ts')).watchWaves(invocation);
-  const { releases, inventoryOf, namespace } = await withSession(flags, io.env, (session) =>
-    name === undefined ? readAll(session, flags.allNamespaces) : readOne(session, name),
-  );
+  const { releases, inventoryOf, namespace } = await withSession(flags, io.env, async (session) => {
+    const read = await (name === undefined ? readAll(session, flags.allNamespaces) : readOne(session, name));
+    return { ...read, releases: await asShown(session, read.releases, io.stderr) };
+  });
   const { output } = flags;
   if (output === 'json' || output === 'yaml') {
     const items = releases.map((release) => wavesData(release, inventoryOf(release), io.now()));

@@ -6,7 +6,7 @@ import { FLEET_DEFAULTS } from '../../api/limits.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { firstLines } from '../../api/text.ts';
 import { accountOf, placeOf } from '../../engine/fleet/member.ts';
-import { isSelected, keeperOf } from '../../engine/fleet/membership.ts';
+import { hasRights, isSelected, keeperOf } from '../../engine/fleet/membership.ts';
 import { currentRollout } from '../../engine/fleet/situation.ts';
 import { updatesOf } from '../../engine/fleet/updates.ts';
 import { Versions } from '../../engine/fleet/versions.ts';
@@ -103,9 +103,10 @@ function named(names: readonly string[]): string {
 }
 
 /** The controller has found that the Fleet, as it is now, may write its members. */
-function isAllowed({ metadata, status }: Fleet): boolean {
+function isAllowed(fleet: Fleet): boolean {
+  const { metadata, status } = fleet;
   const ready = conditionOf(status?.conditions, 'Ready');
   if (metadata.deletionTimestamp !== undefined || ready?.observedGeneration !== metadata.generation)
     return false;
-  return ready?.reason !== 'AccessDenied' && ready?.reason !== 'Unsupported';
+  return hasRights(fleet) && ready?.reason !== 'Unsupported';
 }

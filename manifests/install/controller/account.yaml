@@ -8,7 +8,7 @@ metadata: { name: convoy-controller, namespace: convoy-system }
 rules:
   - apiGroups: [coordination.k8s.io]
     resources: [leases]
-    # The names with a number are for shards (--shard-count). If you have more than four shards, add their names.
+    # The names with a number are for shards (--shard-count). If you have more than four shards, add their names, also below.
     resourceNames:
       - convoy-controller
       - convoy-controller-0
@@ -27,3 +27,25 @@ metadata: { name: convoy-controller, namespace: convoy-system }
 roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: convoy-controller }
 subjects:
   - { kind: ServiceAccount, name: convoy-controller, namespace: convoy-system }
+---
+# The plugin shows a status as ready only while the controller renews its Lease.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata: { name: convoy-lease-reader, namespace: convoy-system }
+rules:
+  - apiGroups: [coordination.k8s.io]
+    resources: [leases]
+    resourceNames:
+      - convoy-controller
+      - convoy-controller-0
+      - convoy-controller-1
+      - convoy-controller-2
+      - convoy-controller-3
+    verbs: [get, list, watch]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: { name: convoy-lease-reader, namespace: convoy-system }
+roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: convoy-lease-reader }
+subjects:
+  - { apiGroup: rbac.authorization.k8s.io, kind: Group, name: 'system:authenticated' }

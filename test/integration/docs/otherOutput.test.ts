@@ -1,8 +1,9 @@
 import { readFile } from 'node:fs/promises';
 import { onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
-import { API_VERSION, RESOURCES } from '../../../api/group.ts';
+import { API_VERSION, GROUP, RESOURCES } from '../../../api/group.ts';
 import { resourcePath } from '../../../kube/resource.ts';
+import { RefusingPolicy } from '../../support/admissionPolicy.ts';
 import { configMapYaml } from '../../support/releases.ts';
 import { useReleases } from '../controller/fixture.ts';
 import { useConvoy } from '../plugin/plugin.ts';
@@ -25,6 +26,28 @@ async function storeKubeconfig(user: object, address: { server?: string } = {}):
   await cluster.api.must('POST', `/api/v1/namespaces/${releases.namespace}/secrets`, secret);
 }
 
+/** A Cluster that is in use gets a finalizer, which a policy rejects. */
+async function refuseFinalizer(): Promise<void> {
+  const { namespace } = releases;
+  const path = resourcePath(RESOURCES.Cluster, namespace);
+  await storeKubeconfig({ token: 'a-token' });
+  await createForTest(path, { ...{ kind: 'Cluster' }, metadata: { name: 'other' }, spec: {} });
+  const policy = await RefusingPolicy.start(
+    cluster.api,
+    namespace,
+    {
+      group: GROUP,
+      resource: 'clusters',
+      operation: 'UPDATE',
+      allows: 'false',
+      says: "'Clusters are frozen'",
+    },
+    () => cluster.api.request('PATCH', `${path}/other?dryRun=All`, { spec: { paused: true } }),
+  );
+  onTestFinished(() => policy.end());
+  await releases.create({ source: { inline: configMapYaml('settings') }, clusterRef: { name: 'prod' } });
+}
+
 test.each([
   ['KubeconfigMissing', () => Promise.resolve()],
   [
@@ -33,6 +56,7 @@ test.each([
   ],
   ['Unreachable', () => storeKubeconfig({ token: 'a-token' }, { server: 'https://127.0.0.1:1' })],
   ['AccessDenied', () => storeKubeconfig({ token: 'an-old-token' })],
+  ['UnexpectedError', refuseFinalizer],
 ])('The On-call page %s of a Cluster shows what `cluster status` prints', async (reason, cause) => {
   const { namespace } = releases;
   await cause();

@@ -12,6 +12,7 @@ const CHANGING: readonly RegExp[] = [
   /\d{4}-\d\d-\d\dT[\d:.]+Z/g,
   /sha256:[0-9a-f]+/g,
   /\b(?:\d+(?:ms|[hms]))+\b/g,
+  /[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/g,
   /127\.0\.0\.1:\d+/g,
   // Generated names of pods and Jobs.
   /(?<=\b(?:payment|migrate))-[a-z0-9-]{5,}/g,

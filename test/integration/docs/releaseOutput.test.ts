@@ -1,7 +1,9 @@
 import { expect, onTestFinished, test } from 'vitest';
+import { API_VERSION, GROUP } from '../../../api/group.ts';
 import type { ReleaseSpec } from '../../../api/release.ts';
 import type { TroubleReason } from '../../../engine/summary/consequences.ts';
 import { useCluster, useNamespace } from '../../controlplane/fixture.ts';
+import { RefusingPolicy } from '../../support/admissionPolicy.ts';
 import {
   configMapYaml,
   createRelease,
@@ -150,6 +152,29 @@ const CAUSES: Readonly<Record<TroubleReason, () => Promise<unknown>>> = {
   Suspended: async () => {
     await healthy(SETTINGS);
     await print('suspend');
+  },
+  UnexpectedError: async () => {
+    const inventories = `/apis/${API_VERSION}/namespaces/${namespace()}/releaseinventories`;
+    const probe = {
+      apiVersion: API_VERSION,
+      kind: 'ReleaseInventory',
+      metadata: { name: 'a' },
+      spec: { entries: [] },
+    };
+    const policy = await RefusingPolicy.start(
+      cluster.api,
+      namespace(),
+      {
+        group: GROUP,
+        resource: 'releaseinventories',
+        operation: 'CREATE',
+        allows: 'false',
+        says: "'a team label is required'",
+      },
+      () => cluster.api.request('POST', `${inventories}?dryRun=All`, probe),
+    );
+    onTestFinished(() => policy.end());
+    await create(SETTINGS);
   },
   WaitingForClusterWave: () => behindDatabase('10m'),
   WaitingForHook: () => create(SETTINGS, { lifecycleHooks: { preSync: [{ name: 'migrate', job: SLOW }] } }),

@@ -1,0 +1,43 @@
+import { SYNC } from '../../api/annotations.ts';
+import { UNEXPECTED_ERROR } from '../../api/conditions.ts';
+import type { Release, ReleaseStatus } from '../../api/release.ts';
+import type { Redaction } from '../../engine/source/redaction.ts';
+import { timestamp } from '../../engine/status/conditions.ts';
+import { endRequests, waitingRequest, withRequestTaken } from '../../engine/status/syncRequests.ts';
+import { detailsIn, summaryOf } from '../../engine/summary/standing.ts';
+import { ConnectionError } from '../../kube/transport/errors.ts';
+import type { Failure } from '../base/unexpected.ts';
+import type { Services } from '../run/services.ts';
+
+/** Describes an error that has ended the reconcile of a Release, for its report. */
+export function failureOf(
+  { now }: Services,
+  release: Release,
+  { error, redaction, signal }: { error: unknown; redaction: Redaction; signal: AbortSignal },
+): Failure<Release> {
+  return {
+    ...{ error, signal },
+    summary: summaryOf(release, UNEXPECTED_ERROR),
+    redact: (text) => redaction.apply(text),
+    // A sync request outlasts an outage. Any other error is its result, so that `sync --wait` ends.
+    statusOf: (current, message) =>
+      error instanceof ConnectionError
+        ? {}
+        : endedRequests(release, current, `${UNEXPECTED_ERROR}: ${detailsIn(message)}`, timestamp(now())),
+  };
+}
+
+function endedRequests(
+  read: Release,
+  current: Release,
+  result: string,
+  now: string,
+): Pick<ReleaseStatus, 'sync'> {
+  // A request that has come since gets a reconcile of its own.
+  const isSame = read.metadata.annotations?.[SYNC] === current.metadata.annotations?.[SYNC];
+  const request = isSame ? waitingRequest(current) : undefined;
+  const status =
+    request === undefined || 'invalid' in request ? current.status : withRequestTaken(current, request, now);
+  const sync = endRequests(status?.sync, result);
+  return sync === undefined ? {} : { sync };
+}

@@ -1,0 +1,81 @@
+import { type Lease, LEASES } from '../../kube/lease/record.ts';
+import { resourcePath } from '../../kube/resource.ts';
+import { isNotFound, KubeError } from '../../kube/transport/errors.ts';
+import type { Sink } from '../cli/io.ts';
+import { leaseOf, type Reconciled, remainingMs, silenceOf, withoutController } from '../state/liveness.ts';
+import { printable } from '../text/text.ts';
+import type { Session } from './session.ts';
+
+/** What is known about the controller that holds a Lease. */
+export interface Liveness {
+  /** Why no controller is behind the statuses that name the Lease; undefined if one is, or if you may not know. */
+  silence: string | undefined;
+  /** Undefined if the Lease does not exist or cannot be read. */
+  lease?: Lease;
+  /** For how long the Lease is still valid (ms). */
+  validMs?: number;
+  isUnreadable?: true;
+}
+
+/** The namespace and name in `namespace/name`. */
+export function placeOf(lease: string): { namespace: string; name: string } {
+  const [namespace = '', name = ''] = lease.split('/');
+  return { namespace, name };
+}
+
+/** Reads a Lease. Its age is measured by the clock of the API server, since those of this machine and the controller may be wrong. */
+export async function readLiveness({ transport }: Session, id: string, stderr: Sink): Promise<Liveness> {
+  const { namespace, name } = placeOf(id);
+  try {
+    const { body, headers } = await transport.request({
+      method: 'GET',
+      path: resourcePath(LEASES, namespace, name),
+    });
+    const lease = body as Lease;
+    const validMs = remainingMs(lease, Date.parse([headers['date']].flat()[0] ?? '') || Date.now());
+    return { lease, validMs, silence: validMs > 0 ? undefined : silenceOf(id, lease) };
+  } catch (error) {
+    if (isNotFound(error)) return { silence: silenceOf(id, undefined) };
+    if (!(error instanceof KubeError)) throw error;
+    warnOfUnreadable(id, error, stderr);
+    return { silence: undefined, isUnreadable: true };
+  }
+}
+
+export function warnOfUnreadable(id: string, error: Error, stderr: Sink): void {
+  const what = `it is not known whether a controller runs, so the status may be old: the Lease ${id} cannot be read`;
+  stderr.write(
+    `Warning: ${printable(`${what} (${error.message}). \`kubectl convoy upgrade\` lets all users read it.`)}\n`,
+  );
+}
+
+/** Why no controller is behind the status of an object, by what is known about its Lease. */
+export function silenceFor(object: Reconciled, { silence, lease }: Liveness): string | undefined {
+  // A status that names no Lease may be from a controller with another one.
+  return lease === undefined && object.status?.lease === undefined ? undefined : silence;
+}
+
+/**
+ * Returns objects as they are to be shown: one whose controller does not run is not ready. Warns on stderr then, and if that
+ * cannot be found out.
+ */
+export async function asShown<T extends readonly Reconciled[]>(
+  session: Session,
+  objects: T,
+  stderr: Sink,
+): Promise<T> {
+  const ids = [...new Set(objects.flatMap((object) => leaseOf(object) ?? []))];
+  const known = new Map(
+    await Promise.all(ids.map(async (id) => [id, await readLiveness(session, id, stderr)] as const)),
+  );
+  const silences = objects.map((object) => {
+    const liveness = known.get(leaseOf(object) ?? '');
+    return liveness && silenceFor(object, liveness);
+  });
+  for (const silence of new Set(silences)) if (silence !== undefined) warnOfSilence(silence, stderr);
+  return objects.map((object, index) => withoutController(object, silences[index])) as unknown as T;
+}
+
+export function warnOfSilence(silence: string, stderr: Sink): void {
+  stderr.write(`Warning: ${printable(silence)}. To find the cause: kubectl convoy doctor\n`);
+}
