@@ -8,7 +8,7 @@ MACHINE_PATH := $(PATH)
 export PATH := $(CURDIR)/node_modules/.bin:$(PATH)
 
 INSTALLED := node_modules/.package-lock.json
-CHECKS := lint format direction deadcode generated
+CHECKS := types lint format direction deadcode generated compatible
 # Tests that draw their cases or repeat faults have a short and a long form.
 LONG_TESTS = $(shell grep -lw sized test/e2e/*.test.ts)
 DEMO_FLAGS = $(if $(PINNED),,--conda)

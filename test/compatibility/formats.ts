@@ -1,0 +1,22 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+/** The formats of stored data that were released, and the commits that wrote them (docs/compatibility.md). */
+export const FORMATS = { 1: '1ba436d', 2: 'a485c1b' } as const;
+export type Format = keyof typeof FORMATS;
+
+/** What `record.ts` has recorded from a release. The files never change. */
+type Recording = 'crds.txt' | 'objects.jsonl' | 'interface.txt' | 'answers.jsonl';
+
+export function recordingPath(format: Format, name: Recording): string {
+  return join(import.meta.dirname, `format-${format}`, name);
+}
+
+export function recordedLines(format: Format, name: Recording): string[] {
+  return readFileSync(recordingPath(format, name), 'utf8').trimEnd().split('\n');
+}
+
+/** The namespace of the recorded objects. */
+export function namespaceOf(format: Format): string {
+  return `format-${format}`;
+}

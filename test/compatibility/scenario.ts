@@ -1,0 +1,181 @@
+import { API_VERSION } from '../../api/group.ts';
+import type { ReleaseSpec } from '../../api/release.ts';
+import type { ApiAccess } from '../controlplane/apiAccess.ts';
+import { tarGzOf } from '../support/archive.ts';
+import { releasesPath } from '../support/releases.ts';
+import { configMapIn, deploymentIn, sourceOf } from '../support/wavedObjects.ts';
+import type { Releases } from '../integration/controller/fixture.ts';
+
+/** What the scenario needs of a cluster with a controller. */
+export type Stage = Pick<
+  Releases,
+  'namespace' | 'create' | 'patch' | 'ready' | 'inline' | 'until' | 'requestSync' | 'createConfigMap'
+>;
+
+const JOB = {
+  template: {
+    metadata: { creationTimestamp: null },
+    spec: {
+      restartPolicy: 'Never',
+      containers: [{ name: 'main', image: 'registry.example/job:1', env: null }],
+    },
+  },
+};
+
+/** A version of an application, with empty fields as charts write them. */
+export function shop(version: string, fail?: 'crash'): string {
+  const app = `shop-${version}`;
+  return `apiVersion: v1
+kind: ConfigMap
+metadata: {name: ${app}, labels: null}
+data: {version: "${version}", empty: null}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: shop, creationTimestamp: null}
+spec:
+  strategy:
+  selector: {matchLabels: {app: shop}}
+  template:
+    metadata:
+      labels: {app: shop}
+      annotations: ${fail === undefined ? '' : `{convoy.kumodo.io/test-fail: ${fail}}`}
+    spec:
+      nodeSelector:
+      containers:
+        - {name: main, image: "registry.example/shop:${version}", imagePullPolicy: null, resources: {limits: null}}
+`;
+}
+
+/** Releases in the states that an upgrade has to keep. */
+export async function playReleases(stage: Stage): Promise<void> {
+  await Promise.all([withHistory(stage), atGate(stage), rolledBack(stage), pinned(stage)]);
+}
+
+const ROLLS_BACK = {
+  healthAssessment: { deadline: '1h' },
+  failurePolicy: { rollback: 'OnReleaseFailure' },
+} as const;
+
+async function withHistory(stage: Stage): Promise<void> {
+  const lifecycleHooks = {
+    preSync: [{ name: 'migrate', job: JOB }],
+    postSync: [{ name: 'check', job: JOB }],
+  };
+  const syncPolicy = { prune: { orphaned: true } };
+  await stage.create(
+    { source: { inline: shop('1') }, ...ROLLS_BACK, lifecycleHooks, syncPolicy },
+    { name: 'shop' },
+  );
+  await stage.ready('Applied', 'shop');
+  await stage.inline(shop('2'), 'shop');
+  await stage.ready('Applied', 'shop');
+}
+
+/** A sync request has started it, and nothing else allows the next wave. */
+async function atGate(stage: Stage): Promise<void> {
+  const inline = sourceOf(
+    deploymentIn({ wave: 0 }, 'database', { fail: 'unready' }),
+    configMapIn({ wave: 1, strategy: 'waitForHealthy' }, 'frontend'),
+  );
+  await stage.create(
+    { source: { inline }, healthAssessment: {}, syncPolicy: { mode: 'Manual' } },
+    { name: 'gated' },
+  );
+  await stage.ready('WaitingForSync', 'gated');
+  await stage.requestSync('first', {}, 'gated');
+  await stage.ready('WaitingForWaveHealth', 'gated');
+}
+
+async function rolledBack(stage: Stage): Promise<void> {
+  const name = 'rolled-back';
+  await stage.create(
+    { source: { inline: sourceOf(deploymentIn({ wave: 0 }, name)) }, ...ROLLS_BACK },
+    { name },
+  );
+  await stage.ready('Applied', name);
+  const inline = sourceOf(deploymentIn({ wave: 0 }, name, { fail: 'crash' }));
+  await stage.patch({ spec: { source: { inline }, healthAssessment: { deadline: '2s' } } }, name);
+  await stage.ready('RolledBack', name);
+}
+
+async function pinned(stage: Stage): Promise<void> {
+  const name = 'pinned';
+  await stage.create({ source: { inline: sourceOf(configMapIn({ wave: 1 }, name)) } }, { name });
+  await stage.ready('Applied', name);
+  await stage.inline(sourceOf(configMapIn({ wave: 2 }, name)), name);
+  await stage.ready('Applied', name);
+  await stage.patch({ spec: { pin: { history: 1 } } }, name);
+  await stage.ready('Pinned', name);
+}
+
+/** What format 2 has added to Releases: a chart with a hook, and a Job that has run and is gone. */
+export async function playChart(stage: Stage): Promise<void> {
+  const job = (name: string, more: object, spec: object = {}): string =>
+    sourceOf({ apiVersion: 'batch/v1', kind: 'Job', metadata: { name, ...more }, spec: { ...JOB, ...spec } });
+  const files = {
+    'Chart.yaml': 'apiVersion: v2\nname: chart\nversion: 1.0.0\n',
+    'templates/app.yaml': sourceOf(deploymentIn({ wave: 0 }, 'chart')),
+    'templates/hook.yaml': job('prepare', { annotations: { 'helm.sh/hook': 'pre-install,pre-upgrade' } }),
+    'templates/seed.yaml': job('seed', {}, { ttlSecondsAfterFinished: 2 }),
+  };
+  const archive = tarGzOf(Object.entries(files).map(([path, content]) => ({ path, content })));
+  await stage.createConfigMap('source', { binaryData: { 'chart.tgz': archive.toString('base64') } });
+  const spec: ReleaseSpec = {
+    source: { configMap: { name: 'source' } },
+    content: { type: 'helm' },
+    healthAssessment: {},
+  };
+  await stage.create(spec, { name: 'chart' });
+  await stage.ready('Applied', 'chart');
+}
+
+export const ACCOUNTS = ['own', 'a', 'b'] as const;
+
+/** A Fleet whose members run 1.0.0, and whose canary holds the gate for an hour. */
+export async function createFleet(api: ApiAccess, stage: Stage): Promise<void> {
+  const { namespace } = stage;
+  for (const account of ACCOUNTS) {
+    const inline = sourceOf(deploymentIn({ wave: 0 }, account)).replace('main:1', 'main:${version}');
+    await api.must('POST', releasesPath(namespace), {
+      ...{ apiVersion: API_VERSION, kind: 'Release' },
+      metadata: { name: account, labels: { app: 'kura', 'convoy.kumodo.io/account': account } },
+      spec: { source: { inline }, content: { variables: { version: '1.0.0' } }, healthAssessment: {} },
+    });
+    await stage.ready('Applied', account);
+  }
+  await api.must('POST', `/apis/${API_VERSION}/namespaces/${namespace}/fleets`, {
+    ...{ apiVersion: API_VERSION, kind: 'Fleet', metadata: { name: 'kura' } },
+    spec: {
+      version: '1.0.0',
+      members: { apiVersion: API_VERSION, kind: 'Release', selector: { matchLabels: { app: 'kura' } } },
+      ownAccounts: ['own'],
+      canary: { soak: '1h' },
+      waves: [{ soak: '1s' }],
+    },
+  });
+}
+
+/** Commands whose exit codes and JSON fields are recorded. They change nothing. */
+export const COMMANDS: readonly string[] = [
+  'release get',
+  'release status shop',
+  'release why gated',
+  'release why rolled-back',
+  'release diff pinned',
+  'release history shop',
+  'release history shop diff 1 2',
+  'waves status gated',
+  'waves plan shop',
+  'cluster get',
+  'cluster waves',
+  'fleet get',
+  'fleet status kura',
+  'fleet plan kura',
+  'fleet signals kura',
+  'fleet rollouts kura',
+  'fleet audit kura',
+  'version --client',
+  'lint -f manifests/examples/hello.yaml',
+  'health check -f manifests/examples/shop/cart.yaml',
+];
