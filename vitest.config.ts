@@ -2,16 +2,20 @@ import { totalmem } from 'node:os';
 import { defineConfig } from 'vitest/config';
 import { slowness, WAIT_LIMIT_MS } from './test/controlplane/limits.ts';
 import { LongestFirst } from './test/run/longestFirst.ts';
+import { sized } from './test/support/size.ts';
 
 // unit: no cluster. cluster: a real Kubernetes, one control plane for each worker (test/run/clusters.ts).
-// alone: like cluster, but one file at a time, since these tests measure times.
 // On a cluster that was given there is one for all: two controllers at once would disturb each other.
-const ALONE = 'test/integration/tenants/**/*.test.ts';
 const BYTES_PER_CLUSTER = 2 * 1024 ** 3;
 const isGiven = (process.env['CONVOY_TEST_KUBECONFIG'] ?? '') !== '';
+/** See test/support/timeLimits.ts. */
+const areTimesChecked = process.env['CONVOY_TEST_TIMES'] === '1';
+/** Files that only `make test-long` runs. */
+const exclude = sized({ short: ['**/*.long.test.ts'], long: [] });
 
 /** Tests wait more than they compute: more clusters than cores, if the memory is there. */
-const clusters = isGiven ? 1 : Math.max(2, Math.min(3, Math.floor(totalmem() / BYTES_PER_CLUSTER)));
+const clusters =
+  isGiven || areTimesChecked ? 1 : Math.max(2, Math.min(3, Math.floor(totalmem() / BYTES_PER_CLUSTER)));
 
 const waitLimitMs = Math.round(WAIT_LIMIT_MS * slowness());
 /** Ends what hangs. A test waits for several things, and says itself which of them does not come. */
@@ -35,27 +39,17 @@ export default defineConfig({
     projects: [
       {
         extends: true,
-        test: { name: 'unit', include: ['test/unit/**/*.test.ts'], sequence: { groupOrder: 0 } },
+        test: { name: 'unit', include: ['test/unit/**/*.test.ts'], exclude, sequence: { groupOrder: 0 } },
       },
       {
         extends: true,
         test: {
           name: 'cluster',
           include: ['test/integration/**/*.test.ts', 'test/e2e/**/*.test.ts'],
-          exclude: [ALONE],
+          exclude,
           setupFiles: ['test/run/eachFile.ts'],
           sequence: { groupOrder: 1 },
           maxWorkers: clusters,
-        },
-      },
-      {
-        extends: true,
-        test: {
-          name: 'alone',
-          include: [ALONE],
-          setupFiles: ['test/run/eachFile.ts'],
-          sequence: { groupOrder: 2 },
-          maxWorkers: 1,
         },
       },
     ],

@@ -7,7 +7,7 @@ import { useConvoy } from '../integration/plugin/plugin.ts';
 import { type Write, writesOfConvoy } from '../support/auditOrder.ts';
 import { useController } from '../support/useController.ts';
 import { firstAvailable } from '../support/gateOrder.ts';
-import { haveManifests, manifestsFolder } from '../support/manifests.ts';
+import { NEEDS_DATA, manifestsFolder } from '../support/manifests.ts';
 import { createRelease, patchRelease, readyMessage, waitForReady } from '../support/releases.ts';
 
 /** Deployments by wave: the store of the cart, the services behind the frontend, the frontend, and its simulated users. */
@@ -49,7 +49,7 @@ const CRASH: Mutation = {
   },
 };
 
-describe.runIf(haveManifests())('Online Boutique in gated waves', () => {
+describe('Online Boutique in gated waves', NEEDS_DATA, () => {
   const cluster = useAuditedCluster();
   useController(cluster);
   const namespace = useNamespace(cluster);

@@ -9,7 +9,7 @@ import { type Write, writesOfConvoy } from '../support/auditOrder.ts';
 import { useController } from '../support/useController.ts';
 import { sized } from '../support/size.ts';
 import { inventoryOf, labelledObjects } from '../support/liveObjects.ts';
-import { createArchive, haveManifests, manifestsFolder } from '../support/manifests.ts';
+import { createArchive, NEEDS_DATA, manifestsFolder } from '../support/manifests.ts';
 import { createRelease, releasesPath, waitForReady } from '../support/releases.ts';
 
 const OBJECTS = 131;
@@ -17,8 +17,9 @@ const NAME = 'kube-prometheus';
 /** Parts of the writes after which the controller is killed, each in an installation of its own; 0: it is not killed. */
 const KILLS = sized({ short: [0], long: Array.from({ length: 31 }, (_, index) => index / 31) });
 
-describe.runIf(haveManifests()).each(KILLS)(
+describe.each(KILLS)(
   'The Release of kube-prometheus (controller killed after %f of its writes)',
+  NEEDS_DATA,
   (killedAfter) => {
     const cluster = useOwnCluster();
     const controller = useController(cluster);
@@ -95,13 +96,14 @@ describe.runIf(haveManifests()).each(KILLS)(
         expect(created?.at, `${write.resource} ${write.name}`).toBeLessThan(write.at);
     });
 
-    test.runIf(killedAfter === 0)('applies no object twice', () => {
-      const sent = writes
-        .filter(({ resource }) => !['releases', 'releaseinventories', 'events'].includes(resource))
-        .map(({ group, resource, namespace: home, name }) => `${resource}.${group}/${home}/${name}`);
-      expect(sent).toHaveLength(OBJECTS);
-      expect(new Set(sent).size).toBe(OBJECTS);
-    });
+    if (killedAfter === 0)
+      test('applies no object twice', () => {
+        const sent = writes
+          .filter(({ resource }) => !['releases', 'releaseinventories', 'events'].includes(resource))
+          .map(({ group, resource, namespace: home, name }) => `${resource}.${group}/${home}/${name}`);
+        expect(sent).toHaveLength(OBJECTS);
+        expect(new Set(sent).size).toBe(OBJECTS);
+      });
 
     test('makes its Deployments available although the APIService is not', async () => {
       const { api } = cluster;

@@ -7,14 +7,14 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { asUser, outsideFolder, USER_PATH } from '../support/npm.ts';
-import { sized } from '../support/size.ts';
+import { LONG_ONLY } from '../support/size.ts';
 
 // These tests install the last commit, and download its packages. The short form is test/unit/plugin/bundle/prepare.test.ts.
 
 const ROOT = join(import.meta.dirname, '../..');
 const LIMIT_MS = 600_000;
 
-describe.runIf(sized({ short: false, long: true }))('npm install --global', { timeout: LIMIT_MS }, () => {
+describe('npm install --global', { ...LONG_ONLY, timeout: LIMIT_MS }, () => {
   it('of a tarball from a fresh clone gives a working plugin', async () => {
     const [clone, folder] = [await outsideFolder(), await outsideFolder()];
     await asUser(clone, 'git', 'clone', ROOT, '.');

@@ -5,10 +5,10 @@ import { describe, expect, test } from 'vitest';
 import { API_VERSION } from '../../api/group.ts';
 import { useCluster, useNamespace } from '../controlplane/fixture.ts';
 import { useController } from '../support/useController.ts';
-import { haveManifests, manifestsFolder } from '../support/manifests.ts';
+import { NEEDS_DATA, manifestsFolder } from '../support/manifests.ts';
 import { waitForReady } from '../support/releases.ts';
 
-describe.runIf(haveManifests())('Online Boutique as one Release', () => {
+describe('Online Boutique as one Release', NEEDS_DATA, () => {
   const cluster = useCluster();
   const namespace = useNamespace(cluster);
   useController(cluster);

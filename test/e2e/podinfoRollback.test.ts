@@ -6,7 +6,7 @@ import type { Release, ReleaseSpec } from '../../api/release.ts';
 import type { ApiObject } from '../controlplane/apiAccess.ts';
 import type { AuditEvent } from '../controlplane/audit.ts';
 import { condition, useAuditedReleases } from '../integration/controller/fixture.ts';
-import { haveManifests, manifestsFolder } from '../support/manifests.ts';
+import { NEEDS_DATA, manifestsFolder } from '../support/manifests.ts';
 
 /** Deadline of the version that fails. The first one has a long one. */
 const DEADLINE = '4s';
@@ -41,7 +41,7 @@ const CRASH: Mutation[] = [
   },
 ];
 
-describe.runIf(haveManifests())('An update of podinfo to a version that crashes', () => {
+describe('An update of podinfo to a version that crashes', NEEDS_DATA, () => {
   const { releases, audit } = useAuditedReleases();
   let source = '';
 

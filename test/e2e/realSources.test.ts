@@ -8,7 +8,7 @@ import { CHART } from '../sources/chart.ts';
 import { Repository } from '../sources/repository.ts';
 import { serveRepository } from '../sources/servedRepository.ts';
 import { labelledObjects } from '../support/liveObjects.ts';
-import { haveManifests, manifestsFolder } from '../support/manifests.ts';
+import { NEEDS_DATA, manifestsFolder } from '../support/manifests.ts';
 import { sized } from '../support/size.ts';
 
 interface Project {
@@ -72,7 +72,7 @@ const applies =
     release.status?.lastSuccessful?.revision === `main@sha1:${revision}` &&
     condition(release, 'Applied')?.status === 'True';
 
-describe.runIf(haveManifests())('From a git repository', () => {
+describe('From a git repository', NEEDS_DATA, () => {
   test.each(CHOSEN)('$name goes through waves, is upgraded, rolled back and removed', async (project) => {
     const { content, objects, later, change } = project;
     const repository = await repositoryOf(project);

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { createNamespace, useCluster } from '../controlplane/fixture.ts';
 import { useController } from '../support/useController.ts';
 import { allObjects } from '../support/liveObjects.ts';
-import { createArchive, haveManifests, manifestsFolder } from '../support/manifests.ts';
+import { createArchive, NEEDS_DATA, manifestsFolder } from '../support/manifests.ts';
 import { sized } from '../support/size.ts';
 import { createRelease, releasesPath, waitForReady } from '../support/releases.ts';
 
@@ -15,7 +15,7 @@ type Set = (typeof SETS)[number];
 const INSTALLED = sized<readonly Set[]>({ short: [], long: SETS });
 const BEING_INSTALLED = sized<readonly Set[]>({ short: SETS.slice(1), long: SETS });
 
-describe.runIf(haveManifests())('The Release of', () => {
+describe('The Release of', NEEDS_DATA, () => {
   const cluster = useCluster();
   useController(cluster);
 

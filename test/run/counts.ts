@@ -9,13 +9,11 @@ export interface Counts {
 export interface FileOutcome {
   path: string;
   passed: number;
-  skipped: number;
+  /** The reason for each test that was skipped. */
+  skipped: readonly string[];
   /** Failures of tests, hooks, loading the file and its process. `lines` are those of the file in the stack. */
   failures: readonly { test: string; error: string; lines?: readonly number[] }[];
 }
-
-/** With more flaky tests than this, the run fails. */
-const FLAKY_ALLOWED = 3;
 
 /**
  * Counts the checks of `make check` by its output lines `check: NAME` and `check passed: NAME`.
@@ -36,34 +34,22 @@ export function countChecks(output: string, exitCode: number): Counts {
 
 /**
  * Counts the tests of a run.
- * @param first results of all files
- * @param second results of the failed files, which were run again alone
  * @param errors errors that do not belong to a file
  */
-export function countTests(
-  first: readonly FileOutcome[],
-  second: readonly FileOutcome[],
-  errors: readonly string[] = [],
-): Counts {
-  const again = new Map(second.map((file) => [file.path, file]));
-  const final = first.map((file) => again.get(file.path) ?? file);
-  const failures = final.flatMap((file) => file.failures.map((failure) => nameOf(file, failure)));
-  const flaky = first
-    .filter(({ path }) => again.get(path)?.failures.length === 0)
-    .flatMap((file) => file.failures.map((failure) => `flaky: ${nameOf(file, failure)}`));
-  const skipped = sum(final, 'skipped');
+export function countTests(files: readonly FileOutcome[], errors: readonly string[] = []): Counts {
+  const failures = files.flatMap((file) => file.failures.map((failure) => nameOf(file, failure)));
+  const skipped = Map.groupBy(
+    files.flatMap((file) => file.skipped),
+    (reason) => reason,
+  );
   const counts = {
-    passed: sum(final, 'passed'),
+    passed: sum(files, 'passed'),
     failed: failures.length + errors.length,
     notes: [
-      ...failures.map((name) => `failed: ${name}`),
-      ...errors.map((error) => `failed: ${error}`),
-      ...flaky,
-      ...(skipped === 0 ? [] : [`${skipped} skipped`]),
-      ...(flaky.length === 0 ? [] : [`${flaky.length} flaky: failed at first, passed when run again, alone`]),
+      ...[...skipped].map(([reason, tests]) => `${tests.length} skipped: ${reason}`),
+      ...[...failures, ...errors].map((name) => `failed: ${name}`),
     ],
   };
-  if (flaky.length > FLAKY_ALLOWED) return withFailure(counts, `more than ${FLAKY_ALLOWED} tests are flaky`);
   return counts.passed + counts.failed === 0 ? withFailure(counts, 'no test ran') : counts;
 }
 

@@ -13,9 +13,8 @@ import { countTests, type FileOutcome, summary } from './counts.ts';
 import { useTable } from './use.ts';
 
 // node test/run/main.ts [PATH...]
-// Runs all tests, or those in the given directories and files. Files with failures are run again alone at the
-// end. Prints the failures, the flaky tests, and `N passed, N failed` as the last line. If CONVOY_TEST_REPORT
-// is set, the counts are written to this file as JSON.
+// Runs all tests, or those in the given directories and files. Prints the skipped tests, the failures, and
+// `N passed, N failed` as the last line. If CONVOY_TEST_REPORT is set, the counts are written to this file as JSON.
 
 const LOST = 'its process ended before it was done';
 
@@ -42,31 +41,15 @@ const vitest = await createVitest('test', { run: true, watch: false });
 await vitest.standalone();
 const specifications = await vitest.globTestSpecifications(process.argv.slice(2));
 
-const first = await runAll(specifications);
+const outcome = await run(specifications);
 const table = useTable(vitest.state.getTestModules().map((module) => module.meta()));
-const failed = new Set(first.files.filter(({ failures }) => failures.length > 0).map(({ path }) => path));
-const second: FileOutcome[] = [];
-for (const specification of specifications.filter((one) => failed.has(pathOf(one)))) {
-  console.log(`\n${pathOf(specification)} failed and is run again alone`);
-  const { files } = await run([specification]);
-  second.push(...files);
-}
 await vitest.close();
 
-const counts = countTests(first.files, second, first.errors);
+const counts = countTests(outcome.files, outcome.errors);
 for (const line of [...table, ...counts.notes, summary(counts)]) console.log(line);
 const report = process.env['CONVOY_TEST_REPORT'] ?? '';
 if (report !== '') writeFileSync(report, JSON.stringify(counts));
 process.exit(counts.failed > 0 ? 1 : 0);
-
-/** Tests that measure times get a new cluster, after the others have ended: what earlier tests leave behind keeps a cluster busy. */
-async function runAll(all: TestSpecification[]): Promise<Run> {
-  const timed = all.filter(({ project }) => project.name === 'alone');
-  const groups = [all.filter((one) => !timed.includes(one)), timed].filter((group) => group.length > 0);
-  const runs: Run[] = [];
-  for (const group of groups) runs.push(await run(group));
-  return { files: runs.flatMap(({ files }) => files), errors: runs.flatMap(({ errors }) => errors) };
-}
 
 /** Runs test files, and starts clusters if they need any. */
 async function run(chosen: TestSpecification[]): Promise<Run> {
@@ -108,7 +91,7 @@ function fileOutcome(path: string, module: TestModule | undefined, strays: reado
   return {
     path,
     passed: ofState('passed').length,
-    skipped: ofState('skipped').length,
+    skipped: ofState('skipped').map((test) => test.meta().skippedBecause ?? `in ${path}`),
     failures: [...failures, ...around, ...(isDone ? [] : [{ test: '', error: LOST }])],
   };
 }

@@ -18,7 +18,7 @@ declare module 'vitest' {
   }
 }
 
-const SHOWN = 15;
+const SHOWN = Number(process.env['CONVOY_TEST_SHOWN'] ?? 15);
 const TICKS_PER_SECOND = 100;
 
 /** Returns the CPU seconds of a process, including its child processes that have ended. */

@@ -55,33 +55,6 @@ export const codeIn = (text: string): string[] =>
     part.type === 'code' || part.type === 'codespan' ? [(part as { text: string }).text] : [],
   );
 
-/** Each paragraph, heading, item and cell of a page as plain text. Code counts as one word. */
-export function proseIn(text: string): string[] {
-  return marked.lexer(text).flatMap(proseOf);
-}
-
-function proseOf(part: Token): string[] {
-  if (part.type === 'table') {
-    const { header, rows } = part as Tokens.Table;
-    return [header, ...rows].flat().map(({ tokens }) => inline(tokens));
-  }
-  if (part.type === 'list')
-    return (part as Tokens.List).items.flatMap(({ tokens }) => tokens.flatMap(proseOf));
-  if (part.type === 'blockquote') return (part as Tokens.Blockquote).tokens.flatMap(proseOf);
-  return childrenOf(part).length > 0 ? [inline(childrenOf(part))] : [];
-}
-
-function inline(parts: readonly Token[]): string {
-  const texts = parts.map((part) => {
-    if (part.type === 'codespan') return 'CODE';
-    if (part.type === 'html') return '';
-    return childrenOf(part).length > 0 ? inline(childrenOf(part)) : (part as Tokens.Text).text;
-  });
-  return texts.join('').replaceAll(/\s+/g, ' ');
-}
-
-const childrenOf = (part: Token): Token[] => (part as { tokens?: Token[] }).tokens ?? [];
-
 /** The blocks of code, with and without a fence. */
 export const blocksIn = (text: string): Tokens.Code[] =>
   partsOf(text).filter((part): part is Tokens.Code => part.type === 'code');

@@ -19,6 +19,7 @@ import { FLEET_VERBS, RELEASE_VERBS, type Verb } from '../../../plugin/dashboard
 import { useConvoy } from '../plugin/plugin.ts';
 import type { Dashboard } from './address.ts';
 import { usePages } from './browser.ts';
+import { expectWithin } from '../../support/timeLimits.ts';
 
 const cluster = useCluster();
 const namespace = useNamespace(cluster);
@@ -323,7 +324,9 @@ test('With the clock of the browser 5 minutes wrong, the time left is that of th
         .first()
         .textContent()
     )?.split(' ') ?? [];
-  expect(Math.abs((parseDuration(left) ?? 0) - (Date.parse(gate.until) - Date.now()))).toBeLessThan(2_500);
+  const offMs = Math.abs((parseDuration(left) ?? 0) - (Date.parse(gate.until) - Date.now()));
+  expect(offMs, 'much less than the error of the clock').toBeLessThan(150_000);
+  expectWithin('the error of the countdown (ms)', offMs, 2_500);
 });
 
 test('A change of the state is announced once, and a countdown never', async () => {

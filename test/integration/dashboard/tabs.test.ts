@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { useAuditedCluster } from '../../controlplane/fixture.ts';
 import { useConvoy } from '../plugin/plugin.ts';
 import { usePages } from './browser.ts';
+import { expectWithin } from '../../support/timeLimits.ts';
 
 const TABS = 8;
 const cluster = useAuditedCluster();
@@ -12,7 +13,7 @@ const setHidden = (isHidden: boolean): string => `
   Object.defineProperty(document, 'hidden', { configurable: true, get: () => ${isHidden} });
   document.dispatchEvent(new Event('visibilitychange'));`;
 
-test('Of eight tabs only visible ones have a stream, each is live within a second, and no tab causes a list request', async () => {
+test('Of eight tabs only visible ones have a stream, each is live again when it is shown, and no tab causes a list request', async () => {
   const dashboard = await pages.start();
   const first = await pages.open(dashboard.url);
   await first.getByText('● live').waitFor();
@@ -27,7 +28,7 @@ test('Of eight tabs only visible ones have a stream, each is live within a secon
     const answered = page.waitForResponse((response) => response.url().includes('/api/stream'));
     await page.evaluate(setHidden(false));
     await answered;
-    expect(performance.now() - since).toBeLessThan(1_000);
+    expectWithin('until a tab is live (ms)', performance.now() - since, 1_000);
     await page.evaluate(setHidden(true));
   }
   const lists = (await tail.read()).filter(

@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, type RequestListener, type ServerResponse } from 'node:http';
-import type { AddressInfo } from 'node:net';
+import { type AddressInfo, createConnection, createServer as createRelay } from 'node:net';
+import { pipeline } from 'node:stream';
 import { onTestFinished } from 'vitest';
 import { API_VERSION } from '../../../api/group.ts';
 import { outerAddress } from '../../support/serviceWebhook.ts';
@@ -51,6 +52,19 @@ export async function serve(answer: RequestListener): Promise<string> {
   await once(server, 'listening');
   const { address, port } = server.address() as AddressInfo;
   return `http://${address}:${port}`;
+}
+
+/** Makes a server on loopback, which Clusters may not use, reachable at an outer address. Returns its URL there. */
+export async function relayTo(url: string): Promise<string> {
+  const { hostname, port: target, protocol } = new URL(url);
+  const relay = createRelay((socket) => {
+    // A client that rejects the certificate resets the connection.
+    pipeline(socket, createConnection(Number(target), hostname), socket, () => socket.destroy());
+  }).listen(0, outerAddress());
+  onTestFinished(() => void relay.close());
+  await once(relay, 'listening');
+  const { address, port } = relay.address() as AddressInfo;
+  return `${protocol}//${address}:${port}`;
 }
 
 const VERBS = ['get', 'list', 'watch', 'create', 'patch', 'delete'];

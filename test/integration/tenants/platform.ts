@@ -14,6 +14,7 @@ import { ControllerProcess } from '../../support/controllerProcess.ts';
 import { limitMemory, type MemoryLimit } from '../../support/memoryLimit.ts';
 import { releasesPath, waitForReady } from '../../support/releases.ts';
 import { type Admission, useAdmission } from '../webhook/fixture.ts';
+import { expectWithin } from '../../support/timeLimits.ts';
 
 const INSTALL = new URL('../../../manifests/install/', import.meta.url).pathname;
 const RBAC = '/apis/rbac.authorization.k8s.io/v1';
@@ -103,7 +104,7 @@ export class Platform {
     );
     await waitForReady(this.admin, at, 'Applied');
     const ms = performance.now() - start;
-    expect(ms, 'time until the Release of a neighbour is applied (ms)').toBeLessThan(NEIGHBOUR_LIMIT_MS);
+    expectWithin('until the Release of a neighbour is applied (ms)', ms, NEIGHBOUR_LIMIT_MS);
   }
 
   /** The objects that nobody but the neighbour may change. */

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { slowness } from '../../controlplane/limits.ts';
 import { tarGzOf } from '../../support/archive.ts';
 import { configMap, usePlatform } from './platform.ts';
+import { expectWithin } from '../../support/timeLimits.ts';
 
 const platform = usePlatform();
 
@@ -64,6 +65,6 @@ test(`Rendering charts with ${DOCUMENTS} documents delays neither the webhook no
   await measuring;
   const found = { webhook: percentile(webhook, 0.99), loop: percentile(loop, 0.99) };
   console.log(`${loop.length} probes, p99: ${JSON.stringify(found)}`);
-  expect(found.webhook).toBeLessThan(LIMIT_MS);
-  expect(found.loop).toBeLessThan(LIMIT_MS);
+  expectWithin('an answer of the webhook (ms)', found.webhook, LIMIT_MS);
+  expectWithin('an answer of the controller (ms)', found.loop, LIMIT_MS);
 });

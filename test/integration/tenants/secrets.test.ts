@@ -102,8 +102,12 @@ test('the messages of an API server of a tenant cannot control the terminal of a
     ['release', 'status', 'told', ...at],
     ['release', 'why', 'told', ...at],
   ];
+  const shown: string[] = [];
   for (const command of commands) {
-    const { stdout, stderr } = await convoy(command);
-    expect(stdout + stderr, command.join(' ')).not.toMatch(/[\u001b\u0007\u202e]/);
+    const { code, stdout, stderr } = await convoy(command);
+    expect({ code, stderr }, command.join(' ')).toEqual({ code: 0, stderr: '' });
+    expect(stdout, command.join(' ')).not.toMatch(/[\u001b\u0007\u202e]/);
+    if (stdout.includes('\ufffd]0;pwned\ufffd')) shown.push(command.slice(0, 2).join(' '));
   }
+  expect(shown).toEqual(['cluster get', 'cluster status', 'release status', 'release why']);
 });

@@ -15,6 +15,7 @@ import { ControllerProcess } from '../../support/controllerProcess.ts';
 import { configMapYaml, readyMessage } from '../../support/releases.ts';
 import { useCluster, useNamespace } from '../../controlplane/fixture.ts';
 import { Releases } from '../controller/fixture.ts';
+import { ARE_TIMES_CHECKED } from '../../support/timeLimits.ts';
 
 const MIB = 1024 * 1024;
 const LIMITS = { seconds: 2, extraMiB: 100 };
@@ -153,7 +154,8 @@ test('Hostile sources are rejected by name, quickly, and without much memory', a
     const use = `${name}: ${seconds.toFixed(1)} s, ${Math.round(extraMiB)} MiB`;
     console.log(use);
     expect(readyMessage(await releases.get(release)), name).toMatch(says);
-    if (seconds > LIMITS.seconds * slowness() || extraMiB > LIMITS.extraMiB) tooMuch.push(use);
+    if ((ARE_TIMES_CHECKED && seconds > LIMITS.seconds * slowness()) || extraMiB > LIMITS.extraMiB)
+      tooMuch.push(use);
   }
   memory.stop();
   await controller.stop();

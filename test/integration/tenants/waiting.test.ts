@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
+import { readCredentials } from '../../controlplane/kubeconfig.ts';
 import { createRelease, waitForReady } from '../../support/releases.ts';
-import { connect, kubeconfigTo, serve } from './ownClusters.ts';
+import { connect, kubeconfigTo, relayTo, serve } from './ownClusters.ts';
 import { configMap, inline, usePlatform } from './platform.ts';
+import { expectWithin } from '../../support/timeLimits.ts';
 
 const platform = usePlatform();
 const WEB = inline(configMap('web'));
@@ -33,7 +35,12 @@ test('a hundred Clusters that never answer do not hold up the Cluster of others'
     'refused',
     (found) => 'status' in found,
   );
-  expect(performance.now() - start).toBeLessThan(2_000);
+  expectWithin('until the Cluster of a neighbour has a status (ms)', performance.now() - start, 2_000);
+  const { items } = await admin.must('GET', `${api}/namespaces/${home}/clusters`);
+  expect(
+    (items as object[]).filter((cluster) => 'status' in cluster).length,
+    'probes that have ended',
+  ).toBeLessThan(50);
 });
 
 test('a Release that never becomes healthy does not hold up the cluster waves of others', async () => {
@@ -51,15 +58,30 @@ test('a Release that never becomes healthy does not hold up the cluster waves of
 
 test('kubeconfigs with broken certificates do not end the controller', async () => {
   const junk = Buffer.from('-----BEGIN CERTIFICATE-----\njunk\n-----END CERTIFICATE-----').toString('base64');
-  const server = (await serve(() => undefined)).replace('http:', 'https:');
-  const pair = { 'client-certificate-data': junk, 'client-key-data': junk };
+  const { url, ca = '' } = await readCredentials(platform.admission.cluster.kubeconfigPath);
+  const trusted = { 'certificate-authority-data': Buffer.from(ca).toString('base64') };
+  const token = (
+    await platform.admission.cluster.kubectl('create', 'token', 'deployer', '-n', platform.home)
+  ).trim();
+  const says = async (user: object, cluster: object) =>
+    (
+      await connect(
+        platform,
+        kubeconfigTo(
+          await relayTo(url),
+          { token, ...user },
+          { ...trusted, 'tls-server-name': 'localhost', ...cluster },
+        ),
+      )
+    ).says;
+  expect(await says({}, {}), 'without a fault').toMatch(/^Connected/);
   for (const [user, cluster] of [
-    [pair, {}],
+    [{ 'client-certificate-data': junk, 'client-key-data': junk }, {}],
     [{}, { 'certificate-authority-data': junk }],
     [{ token: 'a\r\nImpersonate-User: admin' }, {}],
     [{}, { 'tls-server-name': 'a\0b' }],
     [{ as: 'ü', 'as-groups': ['\n'] }, {}],
   ] as const)
-    expect((await connect(platform, kubeconfigTo(server, user, cluster))).says).not.toMatch(/^Connected/);
+    expect(await says(user, cluster)).toMatch(/^(?:KubeconfigRefused|Unreachable|AccessDenied): /);
   await platform.servesNeighbour();
 });

@@ -19,44 +19,41 @@ describe('tests', () => {
   const file = (path: string, ...failing: string[]): FileOutcome => ({
     path,
     passed: 2,
-    skipped: 0,
+    skipped: [],
     failures: failing.map((test) => ({ test, error: `${test} timed out\nat line 7` })),
   });
 
   it('counts what passed, and names what failed with the first line of its error', () => {
-    const counts = countTests([file('a'), file('b', 'waits')], [file('b', 'waits')]);
+    const counts = countTests([file('a'), file('b', 'waits')]);
     expect(counts).toEqual({ passed: 4, failed: 1, notes: ['failed: b: waits: waits timed out'] });
   });
 
   it('names the lines at which a test failed', () => {
     const failed = { ...file('a'), failures: [{ test: 'waits', error: 'timed out', lines: [12, 40] }] };
-    expect(countTests([failed], [failed]).notes).toEqual(['failed: a:12,40: waits: timed out']);
+    expect(countTests([failed]).notes).toEqual(['failed: a:12,40: waits: timed out']);
   });
 
-  it('names as flaky what passes when it runs again, with its first error', () => {
-    const counts = countTests([file('a'), file('b', 'waits')], [file('b')]);
-    expect(counts).toMatchObject({ passed: 4, failed: 0 });
-    expect(counts.notes).toEqual([
-      'flaky: b: waits: waits timed out',
-      '1 flaky: failed at first, passed when run again, alone',
-    ]);
-  });
-
-  it('fails a run with more than three flaky tests', () => {
-    const tests = ['one', 'two', 'three', 'four'];
-    expect(countTests([file('a', ...tests.slice(1))], [file('a')]).failed).toBe(0);
-    expect(countTests([file('a', ...tests)], [file('a')]).failed).toBe(1);
+  it('counts skipped tests by their reason', () => {
+    const files = [
+      { ...file('a'), skipped: ['no data', 'slow'] },
+      { ...file('b'), skipped: ['no data'] },
+    ];
+    expect(countTests(files)).toEqual({
+      passed: 4,
+      failed: 0,
+      notes: ['2 skipped: no data', '1 skipped: slow'],
+    });
   });
 
   it.each([
     ['no test has run', []],
-    ['all tests are skipped', [{ path: 'a', passed: 0, skipped: 3, failures: [] }]],
+    ['all tests are skipped', [{ path: 'a', passed: 0, skipped: ['slow'], failures: [] }]],
   ])('counts a failure if %s', (_, files) => {
-    expect(countTests(files, []).failed).toBe(1);
+    expect(countTests(files).failed).toBe(1);
   });
 
   it('counts what goes wrong outside of all files', () => {
-    expect(countTests([file('a')], [], ['out of memory'])).toMatchObject({
+    expect(countTests([file('a')], ['out of memory'])).toMatchObject({
       failed: 1,
       notes: ['failed: out of memory'],
     });

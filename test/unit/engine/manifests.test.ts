@@ -1,4 +1,4 @@
-import { existsSync, globSync, readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { keyString } from '../../../api/object.ts';
@@ -8,16 +8,11 @@ import { renderRefOf } from '../../../engine/render/job.ts';
 import { parseJson } from '../../../engine/render/json.ts';
 import { render } from '../../../engine/render/render.ts';
 import type { SourceFile } from '../../../engine/source/files.ts';
+import { NEEDS_DATA } from '../../support/manifests.ts';
 import { OPTIONS } from './render/support.ts';
 
 /** Manifests of real projects, which are stored next to the repository. */
 const DATA = join(import.meta.dirname, '../../../../shared/data/manifests');
-const isMissing = !existsSync(DATA);
-
-test.runIf(isMissing)('The manifests of real projects are available', ({ skip }) => {
-  expect(process.env['CI'], `${DATA} is missing`).toBeUndefined();
-  skip(`${DATA} is missing: skipping the tests with real manifests`);
-});
 
 function load(name: string): SourceFile[] {
   const folder = join(DATA, name);
@@ -27,7 +22,7 @@ function load(name: string): SourceFile[] {
   }));
 }
 
-describe.skipIf(isMissing)('kube-prometheus', () => {
+describe('kube-prometheus', NEEDS_DATA, () => {
   let files: SourceFile[] = [];
   beforeAll(() => {
     files = load('kube-prometheus');
@@ -65,11 +60,11 @@ describe.skipIf(isMissing)('kube-prometheus', () => {
   });
 });
 
-describe.skipIf(isMissing).each([
+describe.each([
   ['online-boutique', 30],
   ['podinfo', 3],
   ['ingress-nginx', 15],
-])('%s', (name, atLeast) => {
+])('%s', NEEDS_DATA, (name, atLeast) => {
   test('is planned completely', () => {
     const { objects } = render(load(name), {}, OPTIONS);
     expect(objects.length).toBeGreaterThanOrEqual(atLeast);

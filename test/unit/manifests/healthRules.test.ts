@@ -42,7 +42,10 @@ describe.each(families.map((family) => [family.name, family] as const))('%s', (_
     if (rule !== undefined) expect(own, 'the rule set that decides').toContain(rule.set);
     const answer = assess(one.object, NOW, { statusWithinMs: Infinity }, all);
     expect(answer).toMatchObject({ state: one.state });
-    expect(answer.message).toContain(one.message);
+    if (one.message !== '') expect(answer.message).toContain(one.message);
+    // Whatever the words are, an object that holds a wave back says why, and no rule fails in its own message.
+    if (one.state !== 'Healthy') expect(answer.message).toMatch(/\w/);
+    expect(answer.message).not.toContain('error in message');
   });
 
   it('has a unique name for each test case', () => {

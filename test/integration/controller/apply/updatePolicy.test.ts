@@ -200,7 +200,7 @@ describe('An object with the update policy Once', () => {
       healthAssessment: { deadline: '5m' },
     });
     const healthy = await releases.until((release) => condition(release, 'Healthy')?.reason === 'AllHealthy');
-    expect(healthy.status?.conditions).toBeDefined();
+    expect(healthy.status?.health).toEqual({ healthy: 1, progressing: 0, degraded: 0, unknown: 0 });
     await patch(`${deployments}/db`, { spec: { paused: true } });
     const paused = await releases.until((release) => condition(release, 'Healthy')?.status !== 'True');
     expect(condition(paused, 'Healthy')?.message).toContain('Deployment db');

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { useFleet } from './fixture.ts';
 import { RUNS } from './runs.ts';
+import { expectWithin } from '../../../support/timeLimits.ts';
 
 const fleet = useFleet();
 
@@ -8,7 +9,7 @@ test.for(RUNS)('%s', async ([, run]) => {
   await run(fleet);
 });
 
-test('from the report that shows a hard signal to Paused, less than 2 s pass', async () => {
+test('a report that shows a hard signal pauses the rollout, without waiting for the soak', async () => {
   await fleet.edit({ version: '1.1.0', canary: { soak: '10m' } });
   const isUpdated = ({ status }: { status?: { report?: { version?: string } } }) =>
     status?.report?.version === '1.1.0';
@@ -26,5 +27,5 @@ test('from the report that shows a hard signal to Paused, less than 2 s pass', a
     signal: 'memoryPressure',
     member: `${fleet.releases.namespace}/own`,
   });
-  expect(tookMs).toBeLessThan(2_000);
+  expectWithin('from the report to Paused (ms)', tookMs, 2_000);
 });

@@ -8,6 +8,7 @@ import { sized } from '../../../support/size.ts';
 import { syncToken } from '../../../support/syncToken.ts';
 import { configMapYaml } from '../../../support/releases.ts';
 import { useReleases } from '../fixture.ts';
+import { expectWithin } from '../../../support/timeLimits.ts';
 
 const releases = useReleases(['--allow-loopback-sources']);
 
@@ -48,8 +49,7 @@ test(`${COUNT} Releases on one repository share one fetch, and a push that one o
   await releases.until(applies(second), 'r7');
   const ms = Math.round(performance.now() - pushed);
   await untilAllApply(second);
-  console.log(`applied after ${ms} ms, and by all after ${Math.round(performance.now() - pushed)} ms`);
-  expect(ms).toBeLessThan(LIMIT_MS);
+  expectWithin('from the push to the applied Release (ms)', ms, LIMIT_MS);
   // Each fetch asks for the refs first, and again with the commit.
   expect([before, fetches() - before]).toEqual([2, 2]);
 });

@@ -3,6 +3,7 @@ import type { AuditEvent } from '../../../controlplane/audit.ts';
 import { isByConvoy, secondsOf } from '../../../support/auditOrder.ts';
 import { configMapIn, deploymentIn, type Fate, type Place, sourceOf } from '../../../support/wavedObjects.ts';
 import { useAuditedReleases } from '../fixture.ts';
+import { expectWithin } from '../../../support/timeLimits.ts';
 
 const { releases, audit } = useAuditedReleases();
 
@@ -56,7 +57,7 @@ test('A rollback applies everything in one step, without a dry run and without a
   expect(front).toHaveLength(1);
   // With its gate, the second wave would wait three seconds until the pods are ready.
   const times = [...store, ...front].map((event) => secondsOf(event.requestReceivedTimestamp));
-  expect(Math.max(...times) - Math.min(...times)).toBeLessThan(3);
+  expectWithin('between the waves of a rollback (s)', Math.max(...times) - Math.min(...times), 3);
   expect(restored.status?.history).toEqual(second.status?.history);
   const { items } = await releases.cluster.api.must(
     'GET',

@@ -1,7 +1,7 @@
 // Each operator is installed, upgraded while its own webhook is down, and deleted while it is down again.
 import { afterEach, expect, test } from 'vitest';
 import type { Mutation } from '../../../../api/release.ts';
-import { haveManifests, manifestsFolder, createArchive } from '../../../support/manifests.ts';
+import { NEEDS_DATA, manifestsFolder, createArchive } from '../../../support/manifests.ts';
 import { allObjects } from '../../../support/liveObjects.ts';
 import { readyMessage } from '../../../support/releases.ts';
 import { ServiceWebhook } from '../../../support/serviceWebhook.ts';
@@ -81,33 +81,30 @@ test.each(Object.entries(SHAPES))(
   },
 );
 
-test.runIf(haveManifests())(
-  'The Jobs of ingress-nginx, which are deleted after they finished, run once',
-  async () => {
-    const { api } = releases.cluster;
-    const { namespace } = releases;
-    await createArchive(api, { namespace, name: 'source', folder: manifestsFolder('ingress-nginx') });
-    const before = new Set((await allObjects(api)).keys());
-    // There is no load balancer that assigns an address to the Service.
-    const address: Mutation = {
-      type: 'annotations',
-      target: { kind: 'Service', name: 'ingress-nginx-controller' },
-      annotations: { 'convoy.kumodo.io/health': 'ignore' },
-    };
-    await releases.create({
-      source: { configMap: { name: 'source' } },
-      healthAssessment: {},
-      mutations: [address],
-    });
-    await releases.ready('Applied');
-    const images = [{ name: 'registry.k8s.io/ingress-nginx/controller', newTag: 'v9.9.9' }];
-    await releases.patch({
-      spec: { mutations: [address, { type: 'images', target: { kind: 'Deployment' }, images }] },
-    });
-    await releases.ready('Applied');
-    const names = await jobsMade('ingress-nginx');
-    expect(new Set(names).size).toBe(2);
-    expect(names).toHaveLength(2);
-    await expectGone(before);
-  },
-);
+test('The Jobs of ingress-nginx, which are deleted after they finished, run once', NEEDS_DATA, async () => {
+  const { api } = releases.cluster;
+  const { namespace } = releases;
+  await createArchive(api, { namespace, name: 'source', folder: manifestsFolder('ingress-nginx') });
+  const before = new Set((await allObjects(api)).keys());
+  // There is no load balancer that assigns an address to the Service.
+  const address: Mutation = {
+    type: 'annotations',
+    target: { kind: 'Service', name: 'ingress-nginx-controller' },
+    annotations: { 'convoy.kumodo.io/health': 'ignore' },
+  };
+  await releases.create({
+    source: { configMap: { name: 'source' } },
+    healthAssessment: {},
+    mutations: [address],
+  });
+  await releases.ready('Applied');
+  const images = [{ name: 'registry.k8s.io/ingress-nginx/controller', newTag: 'v9.9.9' }];
+  await releases.patch({
+    spec: { mutations: [address, { type: 'images', target: { kind: 'Deployment' }, images }] },
+  });
+  await releases.ready('Applied');
+  const names = await jobsMade('ingress-nginx');
+  expect(new Set(names).size).toBe(2);
+  expect(names).toHaveLength(2);
+  await expectGone(before);
+});

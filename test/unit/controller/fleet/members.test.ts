@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import type { Fleet } from '../../../../api/fleet/fleet.ts';
 import type { Release } from '../../../../api/release.ts';
 import { FleetCatalogue } from '../../../../controller/fleet/catalogue.ts';
@@ -73,18 +73,20 @@ test('a member whose update is refused with 400 does not stop the tick', async (
 test('pods that are asked through an API server do not hold up those that are asked directly', async () => {
   const poller = new PodPoller();
   const end = new AbortController();
-  const client = { askPod: async () => await Promise.resolve({}) };
+  let asked = 0;
+  const client = { askPod: async () => await Promise.resolve((asked += 1)) };
+  // While the clock stands still, the budget of the API server allows no more requests.
+  const clock = vi.spyOn(performance, 'now').mockReturnValue(0);
+  onTestFinished(() => clock.mockRestore());
   const cluster = { client, transport: {} } as unknown as PodsCluster;
   for (let pods = 0; pods < 800; pods += 1)
     void poller.askThrough(cluster, { namespace: 'a', name: 'a', port: 80, path: '/' }, end.signal);
-  const from = performance.now();
   const networks = { checkUrl: () => undefined } as unknown as AllowedNetworks;
   await poller.ask({ ip: '127.0.0.1', port: 1, path: '/' }, networks, end.signal);
-  const tookMs = performance.now() - from;
   end.abort();
   await poller.close();
-  expect(tookMs).toBeLessThan(2500);
-}, 20_000);
+  expect(asked).toBe(100);
+});
 
 test('a Fleet of another namespace, without any rights, does not hide the signals of the Fleet of a member', () => {
   const catalogue = new FleetCatalogue({} as unknown as KubeClient, false, () => undefined);

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { RenderError } from '../../../../engine/objects/errors.ts';
 import { isMap, sameJson } from '../../../../engine/objects/value.ts';
 import { parseYaml } from '../../../../engine/render/yaml.ts';
-import { ensureBinaries } from '../../../controlplane/build.ts';
+import { ensureKubectl } from '../../../controlplane/build.ts';
 import { asPrinted, readByKubectl } from '../../../support/kubectlYaml.ts';
 import { messageOf } from './support.ts';
 import { ACCEPTED, REFUSED, SAME } from './yamlCases.ts';
@@ -18,7 +18,7 @@ const DATA = join(import.meta.dirname, '../../../../../shared/data');
 let binDir = '';
 let folder = '';
 beforeAll(async () => {
-  ({ binDir } = await ensureBinaries((line) => console.log(line)));
+  binDir = await ensureKubectl((line) => console.log(line));
   folder = await mkdtemp(join(tmpdir(), 'convoy-yaml-'));
 }, BUILD_LIMIT_MS);
 afterAll(() => rm(folder, { recursive: true, force: true }));

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { beforeAll, describe, expect, it } from 'vitest';
@@ -7,6 +7,7 @@ import type { Rule } from '../../../../engine/health/rule.ts';
 import type { TextFile } from '../../../../engine/source/files.ts';
 import { checkHealth, type HealthReport, readRules } from '../../../../plugin/offline/health.ts';
 import { readFiles } from '../../../../plugin/offline/readFiles.ts';
+import { NEEDS_DATA } from '../../../support/manifests.ts';
 
 const ROOT = join(import.meta.dirname, '../../../..');
 /** Objects of 52 API groups as operators write them, with the health that Argo CD's tests expect. */
@@ -48,7 +49,7 @@ interface Expected {
   expect: string;
 }
 
-describe.skipIf(!existsSync(DATA))('health check of real objects', () => {
+describe('health check of real objects', NEEDS_DATA, () => {
   let files: TextFile[] = [];
   let expected: Expected[] = [];
   let rules: Rule[] = [];

@@ -115,7 +115,7 @@ test('The large benchmark applies, prunes and deletes more objects than fit into
   });
 });
 
-test('The fleet benchmark shows that members stay within the limits of a tick, memory and writes', async () => {
+test('The fleet benchmark counts no request at rest, and one write for each member', async () => {
   const result = await short('fleet.ts', { BENCH_MEMBERS: '60', BENCH_SECONDS: '6' });
   expect(result).toMatchObject({
     name: 'fleet',
