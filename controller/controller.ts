@@ -298,15 +298,15 @@ export class Controller {
 
   #add(release: Release): void {
     this.#addToCount(1);
-    this.#learn(release);
     this.#queue.add(releaseKey(release));
+    this.#learn(release);
   }
 
   #change(release: Release, previous: Release): void {
     const key = releaseKey(release);
-    this.#learn(release);
     if (supersedes(release, previous)) this.#running.get(key)?.abort();
     if (concerns(release, previous)) this.#queue.add(key);
+    this.#learn(release);
   }
 
   #remove(release: Release): void {
@@ -392,13 +392,13 @@ export class Controller {
       this.#errors.forget(key);
       return;
     }
-    if (!this.#clusters.isKnown(release)) return;
     this.#takeOverTime();
     const { metrics } = this.#services;
     const superseded = new AbortController();
     this.#running.set(key, superseded);
     const run = { signal: AbortSignal.any([signal, superseded.signal]), redaction: new Redaction() };
     try {
+      if (!this.#clusters.isKnown(release)) return;
       const next = await reconcile(this.#services, this.#clusters, release, run);
       this.#errors.forget(key);
       metrics.reconciles.inc({ result: next.retry ? 'failed' : 'done' });

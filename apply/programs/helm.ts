@@ -1,5 +1,5 @@
 import { posix } from 'node:path';
-import { problem } from '../../engine/objects/errors.ts';
+import { problem, RenderError } from '../../engine/objects/errors.ts';
 import {
   chartFolder,
   checkDependencies,
@@ -48,8 +48,16 @@ export async function helmTemplate(
   const call = { program, path: folder, signal };
   const texts = await template(chart, call, input);
   // Values and files may only mention the functions. If the chart runs them with `tpl`, the probe fails.
-  if (probe.some((file, index) => file !== chart[index])) await template(probe, call, input);
+  if (probe.some((file, index) => file !== chart[index]))
+    await template(probe, call, input).catch(unlessOfProbe);
   return texts;
+}
+
+const USES_STATE = 'the chart uses `lookup` or `now`';
+
+/** The chart itself renders, so any other failure is caused by the changed data of the probe. */
+function unlessOfProbe(error: unknown): void {
+  if (!(error instanceof RenderError) || error.message.includes(USES_STATE)) throw error;
 }
 
 /** @returns the same file if nothing changes */
@@ -133,7 +141,7 @@ function explained(reason: string, folder: string): Error {
   if (at !== undefined)
     return problem(
       at,
-      'the chart uses `lookup` or `now`, so each render would depend on what is applied already, or on the time',
+      `${USES_STATE}, so each render would depend on what is applied already, or on the time`,
       'set the value that replaces it, such as the name of an existing Secret',
     );
   return problem(folder, `helm failed: ${reason}`, 'correct the chart or its values');

@@ -63,7 +63,7 @@ export class UnexpectedErrors<T extends Reconciled> {
    */
   async report(object: T, failure: Failure<T>): Promise<{ message: string; written?: T } | undefined> {
     const { log, metrics, events } = this.#services;
-    const { error, signal, summary, redact = (text) => text } = failure;
+    const { error, signal, summary, redact = (text: string): string => text } = failure;
     const key = `${object.metadata.namespace ?? ''}/${object.metadata.name}`;
     const about = { [this.#kind.toLowerCase()]: key };
     const inRow = (this.#inRow.get(key) ?? 0) + 1;

@@ -51,6 +51,8 @@ export class Clusters {
   readonly #links = new Map<string, ClusterConnection>();
   readonly #queue: WorkQueue;
   readonly #errors: UnexpectedErrors<Cluster>;
+  /** Why the first list of Clusters is not complete. */
+  #listFault: ReflectorFault | undefined;
 
   constructor(
     home: Services,
@@ -69,7 +71,12 @@ export class Clusters {
       backoff: BACKOFF,
     });
     this.#clusters = new Reflector<Cluster>(listWatchOf<Cluster>(home.home.client, RESOURCES.Cluster), {
-      onFault: home.watchFault,
+      onFault: (fault) => {
+        home.watchFault(fault);
+        if (this.#clusters.hasSynced) return;
+        this.#listFault = fault;
+        for (const release of this.#users.all()) this.#wakeRelease(release);
+      },
     });
     const changed = (cluster: Cluster): void => this.#queue.add(keyOf(cluster));
     this.#clusters.addHandler({
@@ -121,10 +128,14 @@ export class Clusters {
   /**
    * True if the cluster of a Release has been probed and, if it is connected, its Cluster carries our finalizer. Otherwise the
    * Release is woken as soon as that is the case: waiting for it in a reconcile would block a worker.
+   * @throws the error with which the first list of Clusters fails
    */
   isKnown(release: Release): boolean {
     if (release.spec.clusterRef === undefined) return true;
-    if (!this.#clusters.hasSynced) return false;
+    if (!this.#clusters.hasSynced) {
+      if (this.#listFault !== undefined) throw this.#listFault.error;
+      return false;
+    }
     const cluster = this.#clusterOf(release);
     if (cluster?.spec?.kubeconfig === undefined) return true;
     const { lastProbe, isHeld } = this.#linkOf(keyOf(cluster));

@@ -13,6 +13,8 @@ import { Reflector, type ReflectorFault } from '../../kube/watch/reflector.ts';
 export class FleetCatalogue {
   readonly fleets: Reflector<Fleet>;
   readonly #namespaces: Reflector<KubeObject> | undefined;
+  /** The last fault of the list of Namespaces. */
+  #fault: ReflectorFault | undefined;
   readonly #fields = new WeakMap<Fleet, readonly PodField[]>();
 
   /** @param isNamespaced a controller for one namespace may not read Namespaces */
@@ -20,7 +22,9 @@ export class FleetCatalogue {
     this.fleets = new Reflector<Fleet>(listWatchOf<Fleet>(client, RESOURCES.Fleet), { onFault });
     this.#namespaces = isNamespaced
       ? undefined
-      : new Reflector(listWatchOf(client, NAMESPACES, { metadataOnly: true }), { onFault });
+      : new Reflector(listWatchOf(client, NAMESPACES, { metadataOnly: true }), {
+          onFault: (fault) => onFault((this.#fault = fault)),
+        });
   }
 
   async run(signal: AbortSignal): Promise<void> {
@@ -29,6 +33,11 @@ export class FleetCatalogue {
 
   get hasSynced(): boolean {
     return this.fleets.hasSynced && this.#namespaces?.hasSynced !== false;
+  }
+
+  /** Why the first list of Namespaces is not complete. */
+  get listFault(): ReflectorFault | undefined {
+    return this.#namespaces?.hasSynced === false ? this.#fault : undefined;
   }
 
   /** The Fleets that select a Release, whoever keeps it. */

@@ -13,7 +13,7 @@ import type { KubeClient } from '../../kube/client.ts';
 import { WorkQueue } from '../../kube/queue/workQueue.ts';
 import type { AllowedNetworks } from '../../kube/transport/allowedNetworks.ts';
 import { listWatchOf } from '../../kube/watch/listWatch.ts';
-import { Reflector } from '../../kube/watch/reflector.ts';
+import { Reflector, type ReflectorFault } from '../../kube/watch/reflector.ts';
 import type { FleetView } from '../base/fleetMetrics.ts';
 import { UnexpectedErrors } from '../base/unexpected.ts';
 import { ServiceAccounts } from '../run/serviceAccounts.ts';
@@ -73,6 +73,9 @@ export class Fleets {
   readonly #queries: Queries;
   readonly #notifier: Notifier;
   readonly #errors: UnexpectedErrors<Fleet>;
+  readonly #listFailed = Promise.withResolvers<undefined>();
+  /** The last fault of a watch of the records. */
+  #listFault: ReflectorFault | undefined;
   readonly #known = new Map<string, Known>();
 
   constructor(services: Services, options: FleetsOptions) {
@@ -109,7 +112,13 @@ export class Fleets {
       fault: onFault,
     });
     const reflect = <T extends KubeObject>(kind: ConvoyKind): Reflector<T> =>
-      new Reflector<T>(listWatchOf<T>(home.client, RESOURCES[kind]), { onFault });
+      new Reflector<T>(listWatchOf<T>(home.client, RESOURCES[kind]), {
+        onFault: (fault) => {
+          onFault(fault);
+          this.#listFault = fault;
+          this.#listFailed.resolve(undefined);
+        },
+      });
     this.#rollouts = reflect<FleetRollout>('FleetRollout');
     this.#waves = reflect<FleetWave>('FleetWave');
     this.#actions = reflect<FleetAction>('FleetAction');
@@ -117,17 +126,10 @@ export class Fleets {
   }
 
   async run(signal: AbortSignal): Promise<void> {
-    const watches = [this.#rollouts, this.#waves, this.#actions];
-    const watching = watches.map((watch) => watch.run(signal));
-    try {
-      await Promise.all([
-        this.#options.releases.synced,
-        this.#fleets.synced,
-        ...watches.map(({ synced }) => synced),
-      ]);
-    } catch {
-      // The signal has aborted before the first lists were complete.
-    }
+    const watching = this.#records.map((watch) => watch.run(signal));
+    // If a list fails, the Fleets say so. Otherwise they would keep their last status.
+    const lists = [this.#options.releases, this.#fleets, ...this.#records].map(({ synced }) => synced);
+    await Promise.race([Promise.allSettled(lists), this.#listFailed.promise]);
     await this.#queue.run((key) => this.#process(key, signal), { concurrency: CONCURRENCY, signal });
     await this.#queue.shutDown();
     this.#accounts.stop();
@@ -144,6 +146,18 @@ export class Fleets {
   releaseDeleted(release: Release): void {
     this.#samples.forget(release);
     this.releaseChanged(release);
+  }
+
+  get #records(): Pick<Reflector<KubeObject>, 'run' | 'synced' | 'hasSynced'>[] {
+    return [this.#rollouts, this.#waves, this.#actions];
+  }
+
+  /** Whether the first lists are complete. @throws the error with which one of them fails */
+  #hasLists(): boolean {
+    const hasRecords = this.#records.every(({ hasSynced }) => hasSynced);
+    const fault = (hasRecords ? undefined : this.#listFault) ?? this.#catalogue.listFault;
+    if (fault !== undefined) throw fault.error;
+    return hasRecords && this.#catalogue.hasSynced && this.#options.releases.hasSynced;
   }
 
   get #isNamespaced(): boolean {
@@ -187,11 +201,11 @@ export class Fleets {
       return;
     }
     const known = this.#knownOf(key, fleet);
-    if (!known.written.areSeen || !this.#catalogue.hasSynced) {
-      this.#queue.addAfter(key, APART_MS);
-      return;
-    }
     try {
+      if (!this.#hasLists() || !known.written.areSeen) {
+        this.#queue.addAfter(key, APART_MS);
+        return;
+      }
       await this.#write(key, fleet, { known, decision: await this.#tick(fleet, known) });
       this.#errors.forget(key);
     } catch (error) {

@@ -9,7 +9,7 @@ import {
 } from '../../api/conditions.ts';
 import { describe, keyString } from '../../api/object.ts';
 import { labelledOwner, ownerLabels } from '../../api/ownership.ts';
-import type { JobRecord, Release } from '../../api/release.ts';
+import type { Condition, JobRecord, Release } from '../../api/release.ts';
 import { RenderUnreadable } from '../../api/storedRender.ts';
 import { applyErrorOf } from '../../apply/applyError.ts';
 import { CONCURRENCY } from '../../apply/cluster.ts';
@@ -18,7 +18,7 @@ import { compareObject } from '../../apply/compare.ts';
 import { NotServed } from '../../apply/errors.ts';
 import { objectsOfPlan, type PlannedObject } from '../../engine/plan/plan.ts';
 import type { Wanted } from '../../engine/rollout/decide.ts';
-import { conditionOf } from '../../engine/status/conditions.ts';
+import { conditionOf, hasUnexpectedError } from '../../engine/status/conditions.ts';
 import { withDrift } from '../../engine/status/releaseConditions.ts';
 import { withHealth } from '../../engine/status/waveEntries.ts';
 import { waveProgress } from '../../engine/waves/health.ts';
@@ -259,11 +259,18 @@ const OF_REQUEST: ReadonlySet<FailureStage> = new Set([
 /** The failure of the last sync of this render, which stays until another sync is requested. */
 function failureBefore({ status }: Release, renderRef: string): Halt | undefined {
   const { renderRef: attempted, failure } = status?.lastAttempted ?? {};
-  const { reason = '' } = conditionOf(status?.conditions, 'Ready') ?? {};
   if (attempted !== renderRef || failure === undefined || !OF_REQUEST.has(failure.stage)) return undefined;
+  const reason = reasonBefore(status?.conditions, failure.stage);
   // A Release that was suspended since then does not report the failure any more.
   if (!isReason(reason) || reason === 'Suspended') return undefined;
   return new Halt(failure.message, { reason, stage: failure.stage, resume: 'change' });
+}
+
+/** An unexpected error has replaced the reason of Ready. Applied has the same one, unless a prune has failed. */
+function reasonBefore(conditions: readonly Condition[] | undefined, stage: FailureStage): string {
+  if (!hasUnexpectedError(conditions)) return conditionOf(conditions, 'Ready')?.reason ?? '';
+  const applied = conditionOf(conditions, 'Applied');
+  return applied?.status === 'False' ? applied.reason : stage === 'Prune' ? 'PruneFailed' : '';
 }
 
 function isReason(reason: string): reason is AppliedReason | ReadyReason {

@@ -4,7 +4,7 @@ import { FLEET_DEFAULTS } from '../../api/limits.ts';
 import type { KubeObject } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import type { Report } from '../reports/combine.ts';
-import { conditionOf } from '../status/conditions.ts';
+import { conditionOf, hasUnexpectedError } from '../status/conditions.ts';
 import { textAt } from '../objects/pointer.ts';
 import { type Progress, progressOf } from './progress.ts';
 
@@ -106,8 +106,9 @@ function readRelease(release: Release, spec: FleetSpec): Said {
     running: versionIn(textAt(release, observedVersionPath)),
     attempt: annotations[FLEET_ATTEMPT],
     progress: progressOf(release),
-    isHealthy:
-      health === undefined || health.reason === 'NotAssessed'
+    isHealthy: hasUnexpectedError(release.status?.conditions)
+      ? false
+      : health === undefined || health.reason === 'NotAssessed'
         ? undefined
         : health.status === 'True' && health.observedGeneration === metadata.generation,
     isDegraded: health?.reason === 'Degraded',

@@ -1,8 +1,7 @@
-import { UNEXPECTED_ERROR } from '../../api/conditions.ts';
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { selects } from '../mutations/target.ts';
-import { conditionOf } from '../status/conditions.ts';
+import { conditionOf, hasUnexpectedError } from '../status/conditions.ts';
 
 /** Returns the labels of a Namespace, which always has at least one; undefined if it is not known. */
 export type LabelsOf = (namespace: string) => Readonly<Record<string, string>> | undefined;
@@ -16,10 +15,14 @@ export function keeperOf(
   return fleets.filter((fleet) => isSelected(fleet, release, labelsOf)).sort(byAge)[0];
 }
 
-/** False if the Fleet may not have the members that it selects, as the controller has found out, or if it has failed to find out. */
-export function hasRights({ status }: Fleet): boolean {
-  const ready = conditionOf(status?.conditions, 'Ready');
-  return ready !== undefined && ready.reason !== 'AccessDenied' && ready.reason !== UNEXPECTED_ERROR;
+/** False if the Fleet may not have the members that it selects, as the controller has found out. */
+export function hasRights({ metadata, status = {} }: Fleet): boolean {
+  const { conditions, members } = status;
+  const ready = conditionOf(conditions, 'Ready');
+  if (!hasUnexpectedError(conditions)) return ready !== undefined && ready.reason !== 'AccessDenied';
+  // The error has replaced the verdict. Without rights, the last tick for this spec would have counted no members.
+  const isJudged = conditionOf(conditions, 'Converged')?.observedGeneration === metadata.generation;
+  return isJudged && (members?.total ?? 0) > 0;
 }
 
 /** True if the Fleet selects the Release, whoever keeps it. */

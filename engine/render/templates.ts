@@ -57,7 +57,7 @@ export function withoutState(template: string): string {
 export function withoutAnyState(text: string): string {
   return text
     .split('{{')
-    .map((part, index) => (index === 0 ? part : withoutState(`{{${part}`).slice(2)))
+    .map((part, index) => (index === 0 || !part.includes('}}') ? part : withoutState(`{{${part}`).slice(2)))
     .join('{{');
 }
 

@@ -7,11 +7,15 @@ const ALL_HIDDEN = '(not shown: the Secrets of the Release have too many lines t
 
 /** Returns the forms in which a value may appear in a message. */
 function formsOf(value: string): string[] {
+  const json = JSON.stringify(value).slice(1, -1);
   const forms = [
     value,
     value.trim(),
     ...value.split('\n'),
-    JSON.stringify(value).slice(1, -1),
+    json,
+    // As Go writes JSON, and as YAML is written in single quotes.
+    json.replaceAll(/[<>&]/g, (sign) => `\\u00${sign.charCodeAt(0).toString(16)}`),
+    value.replaceAll("'", "''"),
     Buffer.from(value).toString('base64'),
   ];
   return forms.filter((text) => text.length >= SHORTEST);

@@ -1,4 +1,9 @@
-import type { ConditionReason, ConditionStatus, ConditionType } from '../../api/conditions.ts';
+import {
+  type ConditionReason,
+  type ConditionStatus,
+  type ConditionType,
+  UNEXPECTED_ERROR,
+} from '../../api/conditions.ts';
 import type { Condition } from '../../api/release.ts';
 
 /** Bytes of a condition's message: what is longer is cut, with a word that it was. */
@@ -48,4 +53,9 @@ export function timestamp(at: Date): string {
 /** A message as a status can hold it. */
 export function cut(message: string): string {
   return message.length <= MAX_MESSAGE ? message : `${message.slice(0, MAX_MESSAGE - 20)}\n… (cut)`;
+}
+
+/** Whether the last reconcile has ended with an unexpected error. Conditions other than Ready are then from before it. */
+export function hasUnexpectedError(conditions: readonly Condition[] | undefined): boolean {
+  return conditionOf(conditions, 'Ready')?.reason === UNEXPECTED_ERROR;
 }

@@ -54,6 +54,9 @@ function attemptOf(status: ReleaseStatus, waves: readonly FirstWave[]): Attempt 
     return active && { ...begun, startedAt: lastAttempted.at, dryRunPassed: false };
   const underWay = waves
     .filter(({ completedAt }) => completedAt === undefined)
-    .map(({ state: _, applied, ...wave }) => ({ ...wave, applied: Number(applied) }));
+    .map((wave) => {
+      const { state: _, applied, ...rest } = wave;
+      return { ...rest, applied: Number(applied) };
+    });
   return { ...begun, startedAt: first.startedAt, dryRunPassed: true, waves: underWay };
 }

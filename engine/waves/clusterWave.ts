@@ -5,6 +5,7 @@ import { formatDuration, parseDuration } from '../../api/duration.ts';
 import { DEFAULTS } from '../../api/limits.ts';
 import type { Condition, Release } from '../../api/release.ts';
 import { timeText } from './gate.ts';
+import { hasUnexpectedError } from '../status/conditions.ts';
 
 /** Maximum number of Releases listed in a message. */
 const NAMED = 5;
@@ -95,7 +96,11 @@ export function standingOf(release: Release): Standing | undefined {
 
 function isTrue(release: Release, type: ConditionType): boolean {
   const condition = conditionOf(release, type);
-  return condition?.status === 'True' && isCurrent(release, condition);
+  return (
+    condition?.status === 'True' &&
+    isCurrent(release, condition) &&
+    !hasUnexpectedError(release.status?.conditions)
+  );
 }
 
 /**

@@ -1,8 +1,7 @@
-import { UNEXPECTED_ERROR } from '../../api/conditions.ts';
 import { limitText } from '../../api/duration.ts';
 import type { FleetRollout } from '../../api/fleet/rollout.ts';
 import { RESOURCES } from '../../api/group.ts';
-import { fleetReady } from '../../engine/summary/fleetStanding.ts';
+import { conditionOf, hasUnexpectedError } from '../../engine/status/conditions.ts';
 import { LONGEST_TIMER_MS } from '../../kube/time/clock.ts';
 import type { Command } from '../cli/command.ts';
 import { Bell, interruptible } from '../cli/live.ts';
@@ -72,11 +71,9 @@ function judge(
   if (state === undefined) throw new CliProblem(`Fleet ${name} was deleted`);
   const rollout = state.rollouts.findLast(({ spec }: FleetRollout) => spec.version === version);
   const phase = rollout?.status?.state;
-  const standing = fleetReady(state.fleet);
-  // The counts of members are as old as the status.
-  const isOld = standing?.status === 'Unknown' || standing?.reason === UNEXPECTED_ERROR;
-  if (isOld && (phase === undefined || phase === 'Running' || phase === 'Completed'))
-    return { waits: standing.message };
+  const doubt = doubtAbout(state);
+  if (doubt !== undefined && (phase === undefined || phase === 'Running' || phase === 'Completed'))
+    return { waits: doubt };
   if (phase === undefined) return { waits: `no rollout of ${version} is recorded` };
   if (phase !== 'Running' && phase !== 'Completed')
     throw new CliProblem(`the rollout of ${version} is ${phase}`, {
@@ -91,4 +88,14 @@ function judge(
   return unready > allowUnready
     ? { waits: `${unready} members are not ready` }
     : { passed: `Fleet ${name} has completed ${version}, and ${ready} of ${total} members are ready` };
+}
+
+/** Why the status of the Fleet, with its counts of members, may be old; undefined if it is current. */
+function doubtAbout({ fleet: { metadata, status = {} }, silence }: FleetState): string | undefined {
+  if (silence !== undefined) return silence;
+  if (hasUnexpectedError(status.conditions)) return conditionOf(status.conditions, 'Ready')?.message;
+  const { observedGeneration = metadata.generation } = status;
+  return observedGeneration === metadata.generation
+    ? undefined
+    : 'the controller has not reconciled the last change of the Fleet yet';
 }

@@ -14,6 +14,8 @@ export interface FleetState {
   rollouts: readonly FleetRollout[];
   /** The members of the rollout, with their waves. */
   members: readonly (FleetWaveMember & { wave: number })[];
+  /** Why no controller is behind the status, if that is known. */
+  silence?: string | undefined;
 }
 
 /** @throws the same errors as getNamed */

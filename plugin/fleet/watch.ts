@@ -56,7 +56,9 @@ export async function followFleet<T>(
     await controllers.learn(fleets.list());
     return await use(() => {
       const [fleet] = fleets.list();
-      return fleet && stateOf(controllers.shown(fleet), rollouts.list(), waves.list());
+      if (fleet === undefined) return undefined;
+      const state = stateOf(controllers.shown(fleet), rollouts.list(), waves.list());
+      return { ...state, silence: controllers.silenceOf(fleet) };
     });
   } finally {
     end.abort();

@@ -22,6 +22,7 @@ import {
 import { filesOf } from '../../apply/source/unpack.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
 import type { SourceFile, TextFile } from '../../engine/source/files.ts';
+import { withoutSecretValues } from '../../engine/source/secretObject.ts';
 import { type FetchedVariables, secretValues } from '../../engine/source/variables.ts';
 import { serverVersion } from '../../kube/serverVersion.ts';
 import type { Discovery } from '../../kube/discovery/discovery.ts';
@@ -66,16 +67,29 @@ export async function renderRelease(
         : await built(session, release, source, { variables, values, served, isBlind });
     return renderJobOf(release, { source: made, variables }, scopesOf(served.resources));
   };
-  const job = await jobOf(false);
-  const result = rendered(job);
-  await refuseUnknown(discovery, result);
   const secrets = [...secretValues(variables), ...values.hidden];
+  const result = await withoutValues(secrets, async () => {
+    const made = rendered(await jobOf(false));
+    await refuseUnknown(discovery, made);
+    return made;
+  });
   const blind = secrets.length === 0 ? result : await blindRender(() => jobOf(true));
   return {
     render: releaseRenderOf(result),
     blind: 'refused' in blind ? undefined : releaseRenderOf(blind),
     secrets,
   };
+}
+
+/** helm and kustomize quote the values that they reject. */
+async function withoutValues<T>(secrets: readonly string[], work: () => Promise<T>): Promise<T> {
+  try {
+    return await work();
+  } catch (error) {
+    if (!(error instanceof CliProblem)) throw error;
+    const why = withoutSecretValues(error.why.join('\n'), [], secrets).split('\n');
+    throw new CliProblem(error.message, { why, hints: error.hints });
+  }
 }
 
 /** A chart may reject the values that stand for those of Secrets. */

@@ -49,14 +49,19 @@ export class ControllerWatch {
 
   /** The object as it is to be shown: it is not ready unless its controller runs. */
   shown<T extends Reconciled>(object: T): T {
-    const id = leaseOf(object);
-    if (id === undefined) return object;
-    const liveness = this.#known.get(id);
-    if (liveness === undefined) void this.#read(id);
-    const silence = liveness === undefined ? NOT_READ : silenceFor(object, liveness);
+    const silence = this.silenceOf(object);
     if (silence === undefined) return object;
     if (!this.#shown.has(object)) this.#shown.set(object, withoutController(object, silence));
     return this.#shown.get(object) as T;
+  }
+
+  /** Why no controller is behind the status of an object; undefined if one is, or if you may not know. */
+  silenceOf(object: Reconciled): string | undefined {
+    const id = leaseOf(object);
+    if (id === undefined) return undefined;
+    const liveness = this.#known.get(id);
+    if (liveness === undefined) void this.#read(id);
+    return liveness === undefined ? NOT_READ : silenceFor(object, liveness);
   }
 
   /** Resolves after the signal has aborted. */
@@ -71,7 +76,7 @@ export class ControllerWatch {
       this.#reads.get(id) ??
       readLiveness(this.#session, id, this.#options.stderr).then((liveness) => {
         this.#set(id, liveness);
-        if (liveness.isUnreadable !== true) this.#watches.push(this.#watch(id));
+        if (liveness.isForbidden !== true) this.#watches.push(this.#watch(id));
       });
     this.#reads.set(id, reading);
     return reading;
@@ -87,7 +92,7 @@ export class ControllerWatch {
         // Later, it may be an API server that starts: it rejects everything for a moment.
         if (!isForbidden(error) || leases.hasSynced) return;
         warnOfUnreadable(id, error, stderr);
-        this.#set(id, { silence: this.#known.get(id)?.silence, isUnreadable: true });
+        this.#set(id, { silence: this.#known.get(id)?.silence, isForbidden: true });
         refused.abort(error);
       },
     });

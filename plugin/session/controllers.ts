@@ -1,6 +1,6 @@
 import { type Lease, LEASES } from '../../kube/lease/record.ts';
 import { resourcePath } from '../../kube/resource.ts';
-import { isNotFound, KubeError } from '../../kube/transport/errors.ts';
+import { isForbidden, isNotFound, KubeError } from '../../kube/transport/errors.ts';
 import type { Sink } from '../cli/io.ts';
 import { leaseOf, type Reconciled, remainingMs, silenceOf, withoutController } from '../state/liveness.ts';
 import { printable } from '../text/text.ts';
@@ -14,7 +14,7 @@ export interface Liveness {
   lease?: Lease;
   /** For how long the Lease is still valid (ms). */
   validMs?: number;
-  isUnreadable?: true;
+  isForbidden?: boolean;
 }
 
 /** The namespace and name in `namespace/name`. */
@@ -38,15 +38,14 @@ export async function readLiveness({ transport }: Session, id: string, stderr: S
     if (isNotFound(error)) return { silence: silenceOf(id, undefined) };
     if (!(error instanceof KubeError)) throw error;
     warnOfUnreadable(id, error, stderr);
-    return { silence: undefined, isUnreadable: true };
+    return { silence: undefined, isForbidden: isForbidden(error) };
   }
 }
 
 export function warnOfUnreadable(id: string, error: Error, stderr: Sink): void {
   const what = `it is not known whether a controller runs, so the status may be old: the Lease ${id} cannot be read`;
-  stderr.write(
-    `Warning: ${printable(`${what} (${error.message}). \`kubectl convoy upgrade\` lets all users read it.`)}\n`,
-  );
+  const advice = isForbidden(error) ? ' `kubectl convoy upgrade` lets all users read it.' : '';
+  stderr.write(`Warning: ${what} (${printable(error.message)}).${advice}\n`);
 }
 
 /** Why no controller is behind the status of an object, by what is known about its Lease. */

@@ -9,7 +9,7 @@ export interface Reconciled extends KubeObject {
 }
 
 /** The reason that the plugin gives Ready if no controller is behind it. It is never stored. */
-export const NO_CONTROLLER = 'NoController';
+const NO_CONTROLLER = 'NoController';
 
 /** That of a default installation, for objects without a status, and for statuses from before `status.lease`. */
 const DEFAULT_LEASE = 'convoy-system/convoy-controller';

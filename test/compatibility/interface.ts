@@ -2,6 +2,9 @@ import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { isMap } from '../../engine/objects/value.ts';
+import type * as Annotations from '../../api/annotations.ts';
+import type * as Flags from '../../plugin/cli/flags.ts';
+import type * as Verbs from '../../plugin/verbs.ts';
 
 const run = promisify(execFile);
 
@@ -17,13 +20,9 @@ export async function interfaceOf(root: string): Promise<string[]> {
 }
 
 async function commandsOf(root: string): Promise<string[]> {
-  const { VERBS, NOUNS } = (await import(
-    join(root, 'plugin/verbs.ts')
-  )) as typeof import('../../plugin/verbs.ts');
-  const { FLAGS } = (await import(
-    join(root, 'plugin/cli/flags.ts')
-  )) as typeof import('../../plugin/cli/flags.ts');
-  const specs: Record<string, import('../../plugin/cli/flags.ts').FlagSpec> = FLAGS;
+  const { VERBS, NOUNS } = (await import(join(root, 'plugin/verbs.ts'))) as typeof Verbs;
+  const { FLAGS } = (await import(join(root, 'plugin/cli/flags.ts'))) as typeof Flags;
+  const specs: Record<string, Flags.FlagSpec> = FLAGS;
   return [
     ...Object.entries(NOUNS).flatMap(([noun, { aliases }]) =>
       aliases.map((alias) => `noun ${noun}: ${alias}`),
@@ -49,9 +48,7 @@ async function flagsOf(root: string, program: string): Promise<string[]> {
 }
 
 async function namesOf(root: string): Promise<string[]> {
-  const { ANNOTATION_DOCS } = (await import(
-    join(root, 'api/annotations.ts')
-  )) as typeof import('../../api/annotations.ts');
+  const { ANNOTATION_DOCS } = (await import(join(root, 'api/annotations.ts'))) as typeof Annotations;
   const conditions = (await import(join(root, 'api/conditions.ts'))) as Record<string, object>;
   const { stdout } = await run('grep', ['-rhoE', "'convoy_[a-z_]+'", 'controller', 'webhook'], { cwd: root });
   return [

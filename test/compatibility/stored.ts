@@ -45,7 +45,7 @@ export async function readStored(api: ApiAccess, namespace: string): Promise<Sto
         };
         const key = `/registry/${apiVersion === API_VERSION ? `${GROUP}/` : ''}${plural}/${namespace}/${metadata.name}`;
         if (metadata.name !== 'kube-root-ca.crt')
-          stored.push({ key, object: { ...item, apiVersion, kind, metadata } as ApiObject });
+          stored.push({ key, object: { ...item, apiVersion, kind, metadata } });
       }
     }
   }

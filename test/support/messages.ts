@@ -26,7 +26,7 @@ export function textsBelow(...folders: readonly string[]): SourceText[] {
     .flatMap((path) => textsIn(path, readFileSync(join(ROOT, path), 'utf8')));
 }
 
-export function textsIn(path: string, source: string): SourceText[] {
+function textsIn(path: string, source: string): SourceText[] {
   const file = ts.createSourceFile(path, source, ts.ScriptTarget.Latest);
   const texts: SourceText[] = [];
   const visit = (node: ts.Node): void => {

@@ -10,6 +10,7 @@ const TEMPLATE = `apiVersion: v1
 kind: ConfigMap
 metadata: {name: web}
 data:
+  {{- if .Values.strict }}{{ fail (printf "invalid: %s" .Values.secret.single) }}{{ end }}
   open: {{ .Values.open | quote }}
   {{- range $name, $value := .Values.secret }}
   {{ $name }}: {{ $value | quote }}
@@ -61,4 +62,7 @@ test('`release diff` hides the values of a Secret in a chart, however they are w
   const { stdout } = await diff('table');
   expect(stdout).toContain('other');
   expect(stdout).not.toMatch(/former|present|731902|846513/);
+
+  await releases.patch({ spec: { content: { helm: { values: { strict: true } } } } });
+  expect((await diff('table')).stderr).toContain('invalid: (a value from a Secret)');
 });

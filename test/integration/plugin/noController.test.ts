@@ -25,7 +25,9 @@ async function allReady(): Promise<ControllerProcess> {
   const create = async (plural: string, kind: string, spec: object) => {
     const path = `/apis/${API_VERSION}/namespaces/${releases.namespace}/${plural}`;
     await cluster.api.must('POST', path, { apiVersion: API_VERSION, kind, metadata: { name: 'prod' }, spec });
-    onTestFinished(async () => void (await cluster.api.must('DELETE', path)));
+    onTestFinished(async () => {
+      await cluster.api.must('DELETE', path);
+    });
   };
   await create('clusters', 'Cluster', {});
   const content = { variables: { version: '1.0.0' } };

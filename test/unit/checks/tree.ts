@@ -57,7 +57,7 @@ export async function runCheck(root: string, name: string): Promise<Outcome> {
 }
 
 /** Runs a program on the Node of the packages. */
-export async function run(root: string, program: string, args: readonly string[]): Promise<Outcome> {
+async function run(root: string, program: string, args: readonly string[]): Promise<Outcome> {
   const PATH = [join(ROOT, 'node_modules/.bin'), process.env['PATH']].join(delimiter);
   const env = { ...process.env, PATH, NO_COLOR: '1', FORCE_COLOR: '0' };
   const { promise, resolve, reject } = Promise.withResolvers<Outcome>();

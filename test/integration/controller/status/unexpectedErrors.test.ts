@@ -112,6 +112,18 @@ test.each(['takeRequest', 'applyWaves'])(
   },
 );
 
+test('In manual mode, the failure of the last sync is shown again after the error', async () => {
+  const inline = `${configMapYaml('web')}unknown: field\n`;
+  await releases.create({ source: { inline }, syncPolicy: { mode: 'Manual' } });
+  await releases.requestSyncAndWait('first');
+  await releases.ready('DryRunFailed');
+  plant('readSource');
+  await releases.patch({ metadata: { annotations: { touched: 'true' } } });
+  await releases.ready('UnexpectedError');
+  plant('');
+  expect(condition(await releases.ready('DryRunFailed'), 'Ready')?.message).toContain('unknown');
+});
+
 test('An error in a deletion shows, and the deletion is retried', async () => {
   await ready();
   plant('removeRelease');

@@ -92,3 +92,12 @@ test.each(['.Values.message', '"{{ now }}"'])(
     await expect(template(files)).rejects.toThrow('the chart uses `lookup` or `now`');
   },
 );
+
+test('Values that only look like a call do not fail the chart', async () => {
+  const values = '# between {{\ndns: {lookup: {timeout: 5s}}\n';
+  const [text] = await template({
+    'values.yaml': values,
+    'templates/a.yaml': 'a: {{ .Values.dns.lookup.timeout }}\n',
+  });
+  expect(text?.text).toContain('a: 5s');
+});

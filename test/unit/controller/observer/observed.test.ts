@@ -1,4 +1,3 @@
-import { performance } from 'node:perf_hooks';
 import { describe, expect, test } from 'vitest';
 import { observe, type Observed, seenBy } from '../../../../controller/observer/observed.ts';
 import type { Share } from '../../../../controller/observer/ruleBudget.ts';

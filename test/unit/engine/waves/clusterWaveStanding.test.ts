@@ -18,6 +18,11 @@ function stateOf(found: Condition[] | undefined) {
 describe('The state of a Release for those with higher waves is correct if it is', () => {
   test.each([
     ['applied and healthy', conditions(WELL), [true, true, '']],
+    [
+      'failing with an unexpected error',
+      conditions(['Ready False UnexpectedError', 'Applied True Applied', 'Healthy True AllHealthy']),
+      [false, false, 'UnexpectedError'],
+    ],
     ['without a status', undefined, [false, false, 'no status']],
     [
       'applied but not healthy',

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { test } from 'vitest';
 import { slowness } from '../../controlplane/limits.ts';
 import { tarGzOf } from '../../support/archive.ts';
 import { configMap, usePlatform } from './platform.ts';
