@@ -1,11 +1,10 @@
 import { firstLines } from '../../api/text.ts';
 import type { SyncStrategy } from '../../api/annotations.ts';
-import type { ConditionType } from '../../api/conditions.ts';
+import { type ConditionType, UNEXPECTED_ERROR } from '../../api/conditions.ts';
 import { formatDuration, parseDuration } from '../../api/duration.ts';
 import { DEFAULTS } from '../../api/limits.ts';
 import type { Condition, Release } from '../../api/release.ts';
 import { timeText } from './gate.ts';
-import { hasUnexpectedError } from '../status/conditions.ts';
 
 /** Maximum number of Releases listed in a message. */
 const NAMED = 5;
@@ -95,12 +94,10 @@ export function standingOf(release: Release): Standing | undefined {
 }
 
 function isTrue(release: Release, type: ConditionType): boolean {
+  // After an unexpected error, the other conditions are from before it.
+  if (conditionOf(release, 'Ready')?.reason === UNEXPECTED_ERROR) return false;
   const condition = conditionOf(release, type);
-  return (
-    condition?.status === 'True' &&
-    isCurrent(release, condition) &&
-    !hasUnexpectedError(release.status?.conditions)
-  );
+  return condition?.status === 'True' && isCurrent(release, condition);
 }
 
 /**
