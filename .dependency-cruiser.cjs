@@ -1,11 +1,11 @@
-// One direction: api <- engine, kube <- apply <- programs (docs/design.md).
+// One direction: api, runtime <- engine, kube <- source, apply <- programs (docs/design.md).
 const library = (name, allowed) => ({
   name: `${name}-stays-below`,
   comment: `${name}/ is a library: it may import ${allowed.join(', ') || 'nothing of the house'} and itself`,
   severity: 'error',
   from: { path: `^${name}/` },
   to: {
-    path: '^(api|engine|kube|apply|controller|webhook|plugin|manifests|test)/',
+    path: '^(api|engine|runtime|kube|source|apply|controller|webhook|plugin|tools|test)/',
     pathNot: `^(${[name, ...allowed].join('|')})/`,
   },
 });
@@ -13,16 +13,16 @@ const program = (name) => ({
   name: `${name}-is-alone`,
   comment: `${name}/ is a program: no program imports another one`,
   severity: 'error',
-  // What builds the plugin does not belong to it.
-  from: { path: `^${name}/`, pathNot: '^plugin/(build|bundle/shippedManifests)\\.ts$' },
-  to: { path: '^(controller|webhook|plugin|manifests|test)/', pathNot: `^${name}/` },
+  from: { path: `^${name}/` },
+  to: { path: '^(controller|webhook|plugin|tools|test)/', pathNot: `^${name}/` },
 });
 
 module.exports = {
   forbidden: [
     library('api', []),
     library('engine', ['api']),
-    library('kube', ['api']),
+    library('runtime', []),
+    library('kube', ['api', 'runtime']),
     {
       name: 'kube-knows-no-convoy',
       comment: 'of the contract, kube/ knows what a Kubernetes object is',
@@ -30,15 +30,17 @@ module.exports = {
       from: { path: '^kube/' },
       to: { path: '^api/', pathNot: '^api/object\\.ts$' },
     },
-    library('apply', ['api', 'engine', 'kube']),
+    library('source', ['api', 'engine', 'runtime', 'kube']),
+    library('apply', ['api', 'engine', 'runtime', 'kube']),
     program('controller'),
     program('webhook'),
     program('plugin'),
     {
-      name: 'manifests-from-libraries',
-      comment: 'manifests/ is generated from libraries, not from programs or tests',
+      name: 'tools-from-libraries',
+      comment:
+        'tools/ builds from libraries, not from programs or tests; only what bundles the plugin knows the plugin',
       severity: 'error',
-      from: { path: '^manifests/' },
+      from: { path: '^tools/', pathNot: '^tools/plugin/' },
       to: { path: '^(controller|webhook|plugin|test)/' },
     },
     {
@@ -46,8 +48,7 @@ module.exports = {
       comment: 'what ships imports only the shippedPackages of package.json',
       severity: 'error',
       from: {
-        path: '^(api|engine|kube|apply|controller|webhook|plugin)/',
-        pathNot: '^plugin/(build|bundle/(packed|shippedManifests|dashboardPage|coldCommands))\\.ts$',
+        path: '^(api|engine|runtime|kube|source|apply|controller|webhook|plugin)/',
       },
       to: {
         dependencyTypes: ['npm-dev', 'npm-no-pkg', 'npm-unknown'],
@@ -67,7 +68,7 @@ module.exports = {
       comment: 'folders import each other in one direction; the folder above is for what uses those below',
       severity: 'error',
       scope: 'folder',
-      from: { path: '^(api|engine|kube|apply|controller|webhook|plugin|manifests)' },
+      from: { path: '^(api|engine|runtime|kube|source|apply|controller|webhook|plugin|tools)' },
       to: { circular: true },
     },
     { name: 'resolvable', severity: 'error', from: {}, to: { couldNotResolve: true } },

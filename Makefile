@@ -46,8 +46,8 @@ $(CHECKS:%=check-%): check-%: install
 	@echo 'check passed: $*'
 
 build: install ## dist/kubectl-convoy, and dist/image: the programs that run in a cluster
-	@node plugin/build.ts
-	@node manifests/image/build.ts
+	@node tools/plugin/build.ts
+	@node tools/image/build.ts
 
 controlplane: kubernetes registry tools debian ## the Kubernetes and all other programs that tests run on (built once, then cached)
 
@@ -58,29 +58,29 @@ kubectl: install
 	@node test/controlplane/build.ts kubectl
 
 registry: install
-	@node test/programs/go.ts registry
+	@node tools/programs/go.ts registry
 
 debian: install
-	@node test/programs/debian.ts
+	@node tools/programs/debian.ts
 
 tools: install ## the helm and kustomize that Convoy renders with, in a folder for your PATH (built once, then cached)
-	@node test/programs/go.ts render
+	@node tools/programs/go.ts render
 
 image: install ## dist/convoy-image.tar: the image of controller and webhook, built without a container engine
-	@node manifests/image/archive.ts "$$(node test/programs/go.ts render | tail -1)"
+	@node tools/image/archive.ts "$$(node tools/programs/go.ts render | tail -1)"
 
 chart: install ## dist/chart/convoy: the Helm chart, with the same objects as `kubectl convoy install`
-	@node manifests/chart/chart.ts
+	@node tools/chart/chart.ts
 
 # The address from which users will download the release. It is in the manifest for krew.
 RELEASE_URL ?= https://example.com/convoy/releases
 
 release: install build ## dist/release: executables, archives, image, krew manifest, checksums and notes (RELEASE_URL=… for krew)
-	@tools="$$(node test/programs/go.ts render | tail -1)"; signer="$$(node test/programs/go.ts signer | tail -1)"; \
-	  node manifests/release/main.ts "$$tools" "$$signer" '$(RELEASE_URL)'
+	@tools="$$(node tools/programs/go.ts render | tail -1)"; signer="$$(node tools/programs/go.ts signer | tail -1)"; \
+	  node tools/release/main.ts "$$tools" "$$signer" '$(RELEASE_URL)'
 
 generate: install ## CRDs, API reference, dashboard and alerts
-	@node manifests/generate.ts
+	@node tools/generate/generate.ts
 
 # With RECORD=1, the data comes from a real control plane. Otherwise it is what was recorded there before.
 pictures: build $(if $(RECORD),kubernetes) ## the pictures in README and docs (RECORD=1 records their data again, about 5 minutes)

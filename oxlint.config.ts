@@ -110,12 +110,12 @@ export default defineConfig({
     },
     {
       // Dashboards in the newer format need Grafana 12.
-      files: ['manifests/fleetDashboard.ts'],
+      files: ['tools/generate/fleetDashboard.ts'],
       rules: { 'typescript/no-deprecated': 'off' },
     },
     {
       // Programs that people read in a terminal.
-      files: ['test/**', 'manifests/**'],
+      files: ['test/**', 'tools/**'],
       rules: { 'no-console': 'off' },
     },
   ],

@@ -7,9 +7,9 @@ import { type ControllerShard, holdsRelease, holdsTheRest } from '../engine/shar
 import { Redaction } from '../engine/source/redaction.ts';
 import { conditionOf } from '../engine/status/conditions.ts';
 import type { Fence } from '../kube/lease/term.ts';
-import type { AllowedNetworks } from '../kube/transport/allowedNetworks.ts';
-import { WorkQueue } from '../kube/queue/workQueue.ts';
-import type { SteadyTime } from '../kube/time/steadyTime.ts';
+import type { AllowedNetworks } from '../runtime/web/allowedNetworks.ts';
+import { WorkQueue } from '../runtime/queue/workQueue.ts';
+import type { SteadyTime } from '../runtime/time/steadyTime.ts';
 import { ConnectionError } from '../kube/transport/errors.ts';
 import { listWatchOf } from '../kube/watch/listWatch.ts';
 import { Reflector, type ReflectorFault } from '../kube/watch/reflector.ts';

@@ -4,7 +4,7 @@ import { connect, loadConfig } from '../kube/config/config.ts';
 import { Discovery } from '../kube/discovery/discovery.ts';
 import { EventRecorder } from '../kube/events.ts';
 import type { Fence } from '../kube/lease/term.ts';
-import { SteadyTime } from '../kube/time/steadyTime.ts';
+import { SteadyTime } from '../runtime/time/steadyTime.ts';
 import type { ConnectionConfig } from '../kube/transport/connection.ts';
 import type { Transport } from '../kube/transport/transport.ts';
 import packageJson from '../package.json' with { type: 'json' };

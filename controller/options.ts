@@ -3,7 +3,7 @@ import { formatDuration, parsePositiveDuration } from '../api/duration.ts';
 import { DEFAULTS } from '../api/limits.ts';
 import type { ControllerShard } from '../engine/shards/shard.ts';
 import type { ElectionTimes } from '../kube/lease/election.ts';
-import { AllowedNetworks } from '../kube/transport/allowedNetworks.ts';
+import { AllowedNetworks } from '../runtime/web/allowedNetworks.ts';
 import { storeLocation, type StoreLocation } from './store/open.ts';
 
 /** Flags of leader election. */

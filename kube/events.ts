@@ -1,8 +1,8 @@
 import { keyOf, keyString, type KubeObject } from '../api/object.ts';
 import type { KubeClient } from './client.ts';
-import { Budget } from './queue/budget.ts';
+import { Budget } from '../runtime/queue/budget.ts';
 import type { ApiResource } from './resource.ts';
-import { microTime } from './time/clock.ts';
+import { microTime } from '../runtime/time/clock.ts';
 import { isNotFound } from './transport/errors.ts';
 
 const EVENTS: ApiResource = {

@@ -1,6 +1,6 @@
 import { timingSafeEqual } from 'node:crypto';
 import type { KubeClient } from '../kube/client.ts';
-import { WorkQueue } from '../kube/queue/workQueue.ts';
+import { WorkQueue } from '../runtime/queue/workQueue.ts';
 import type { ReflectorFault } from '../kube/watch/reflector.ts';
 import type { Log } from './base/log.ts';
 import type { Metrics } from './base/metrics.ts';

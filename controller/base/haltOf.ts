@@ -5,7 +5,7 @@ import { SourceError } from '../../engine/source/fetched.ts';
 import { DiscoveryIncomplete } from '../../kube/discovery/discovery.ts';
 import { adviceOnRights } from '../../kube/refusal.ts';
 import { ApiError, ConnectionError, isForbidden, ProtocolError } from '../../kube/transport/errors.ts';
-import { RegistryError } from '../../apply/registry/errors.ts';
+import { RegistryError } from '../../source/registry/errors.ts';
 import { Halt, type HaltOptions } from './halt.ts';
 
 /**

@@ -1,5 +1,5 @@
 import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from 'prom-client';
-import type { WorkQueueHooks } from '../../kube/queue/workQueue.ts';
+import type { WorkQueueHooks } from '../../runtime/queue/workQueue.ts';
 import type { ExchangeHooks } from '../../kube/transport/httpExchange.ts';
 import { FleetMetrics } from './fleetMetrics.ts';
 import { ReleaseMetrics } from './releaseMetrics.ts';

@@ -4,7 +4,7 @@ import { RESOURCES } from '../../api/group.ts';
 import type { Release } from '../../api/release.ts';
 import { type ControllerShard, holdsCluster } from '../../engine/shards/shard.ts';
 import { conditionOf } from '../../engine/status/conditions.ts';
-import { WorkQueue } from '../../kube/queue/workQueue.ts';
+import { WorkQueue } from '../../runtime/queue/workQueue.ts';
 import { adviceOnRights } from '../../kube/refusal.ts';
 import { ConnectionError, isForbidden, isNotFound } from '../../kube/transport/errors.ts';
 import { listWatchOf } from '../../kube/watch/listWatch.ts';

@@ -12,7 +12,7 @@ import { Discovery } from '../../kube/discovery/discovery.ts';
 import type { Fence } from '../../kube/lease/term.ts';
 import { SECRETS } from '../../kube/resource.ts';
 import { serverVersionOf } from '../../kube/serverVersion.ts';
-import { type AllowedNetworks, RefusedAddressError } from '../../kube/transport/allowedNetworks.ts';
+import { type AllowedNetworks, RefusedAddressError } from '../../runtime/web/allowedNetworks.ts';
 import { AnswerShare } from '../../kube/transport/answerShare.ts';
 import { ApiError, ConnectionError } from '../../kube/transport/errors.ts';
 import type { Transport } from '../../kube/transport/transport.ts';

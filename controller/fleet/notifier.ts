@@ -5,7 +5,7 @@ import type { Fleet } from '../../api/fleet/fleet.ts';
 import type { KubeObject } from '../../api/object.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { SECRETS } from '../../kube/resource.ts';
-import type { AllowedNetworks } from '../../kube/transport/allowedNetworks.ts';
+import type { AllowedNetworks } from '../../runtime/web/allowedNetworks.ts';
 
 const TIMEOUT_MS = 5_000;
 const TRIES = 3;

@@ -4,7 +4,7 @@ import type { Release } from '../../api/release.ts';
 import { localRules, type Rule, rulesOfSet, selectedSets } from '../../engine/health/rule.ts';
 import type { Selector } from '../../engine/mutations/target.ts';
 import type { KubeClient } from '../../kube/client.ts';
-import { unlessAborted } from '../../kube/time/clock.ts';
+import { unlessAborted } from '../../runtime/time/clock.ts';
 import { listWatchOf } from '../../kube/watch/listWatch.ts';
 import { Reflector, type ReflectorFault } from '../../kube/watch/reflector.ts';
 import type { KnownRuleSet } from './ruleSetStatuses.ts';

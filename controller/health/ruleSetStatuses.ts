@@ -7,7 +7,7 @@ import { counted } from '../../engine/health/assessment.ts';
 import type { Rule } from '../../engine/health/rule.ts';
 import { timestamp, withCondition } from '../../engine/status/conditions.ts';
 import type { KubeClient } from '../../kube/client.ts';
-import { WorkQueue } from '../../kube/queue/workQueue.ts';
+import { WorkQueue } from '../../runtime/queue/workQueue.ts';
 import { isConflict, isNotFound } from '../../kube/transport/errors.ts';
 import type { Log } from '../base/log.ts';
 import { writeStatus } from '../base/own.ts';

@@ -1,5 +1,5 @@
 import type { Assessment } from '../../engine/health/assessment.ts';
-import { Budget } from '../../kube/queue/budget.ts';
+import { Budget } from '../../runtime/queue/budget.ts';
 
 /** The part of a budget that the rules of one namespace can use. */
 export interface Share {

@@ -10,7 +10,7 @@ import {
   resourceApiVersion,
   STORAGE_CLASSES,
 } from '../../kube/resource.ts';
-import { unlessAborted } from '../../kube/time/clock.ts';
+import { unlessAborted } from '../../runtime/time/clock.ts';
 import { isForbidden, isNotFound } from '../../kube/transport/errors.ts';
 import { GROUP } from '../../api/group.ts';
 import { isBuiltInGroup } from '../../engine/render/namespace.ts';

@@ -8,7 +8,7 @@ import { count } from '../../engine/status/releaseConditions.ts';
 import { statusOf } from '../../engine/status/statusOf.ts';
 import { clusterWaveMessage, placeOf } from '../../engine/waves/clusterWave.ts';
 import { waveProgress } from '../../engine/waves/health.ts';
-import { within } from '../../kube/time/clock.ts';
+import { within } from '../../runtime/time/clock.ts';
 import { Halt } from '../base/halt.ts';
 import { haltOf } from '../base/haltOf.ts';
 import type { LifecycleHooks } from '../hooks/lifecycleHooks.ts';

@@ -5,7 +5,7 @@ import { versionOf } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import type { PackedRender } from '../../api/storedRender.ts';
 import type { TargetCluster } from '../../apply/cluster.ts';
-import type { ProgramWork } from '../../apply/programs/work.ts';
+import type { ProgramWork } from '../../source/programs/work.ts';
 import type { RenderOwner } from '../../apply/renderSecrets.ts';
 import type { RenderJob, RenderResult } from '../../engine/render/job.ts';
 import {
@@ -18,7 +18,7 @@ import {
 import type { Fetched } from '../../engine/source/fetched.ts';
 import type { SourceFile } from '../../engine/source/files.ts';
 import type { FetchedVariables } from '../../engine/source/variables.ts';
-import type { WorkOf } from '../../kube/queue/fairTurns.ts';
+import type { WorkOf } from '../../runtime/queue/fairTurns.ts';
 import { Halt } from '../base/halt.ts';
 import type { PreparedRender } from './rendered.ts';
 import { RenderSandboxes } from './sandboxes.ts';

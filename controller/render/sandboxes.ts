@@ -3,9 +3,9 @@ import type { RenderJob } from '../../engine/render/job.ts';
 import type { RenderLimits } from '../../engine/objects/limits.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
 import type { SourceFile } from '../../engine/source/files.ts';
-import { SandboxEnded } from '../../kube/sandbox/sandbox.ts';
-import type { WorkOf } from '../../kube/queue/fairTurns.ts';
-import { Sandboxes } from '../../kube/sandbox/sandboxes.ts';
+import { SandboxEnded } from '../../runtime/sandbox/sandbox.ts';
+import type { WorkOf } from '../../runtime/queue/fairTurns.ts';
+import { Sandboxes } from '../../runtime/sandbox/sandboxes.ts';
 import { Halt, type Resume } from '../base/halt.ts';
 import {
   type Failed,

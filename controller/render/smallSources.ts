@@ -1,5 +1,5 @@
 import { LRUCache } from 'lru-cache';
-import { filesOf } from '../../apply/source/unpack.ts';
+import { filesOf } from '../../source/read/unpack.ts';
 import { type Fetched, SourceError } from '../../engine/source/fetched.ts';
 import { manifestsBelow, type SourceFile } from '../../engine/source/files.ts';
 

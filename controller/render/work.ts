@@ -1,8 +1,8 @@
 import { type PackedRender, packRender, RenderUnreadable, unpackRender } from '../../api/storedRender.ts';
 import { type Refused, type RenderJob, type RenderResult, runRender } from '../../engine/render/job.ts';
 import { restoredResult } from '../../engine/render/releaseRender.ts';
-import { type ProgramWork, runWork } from '../../apply/programs/work.ts';
-import { filesOf } from '../../apply/source/unpack.ts';
+import { type ProgramWork, runWork } from '../../source/programs/work.ts';
+import { filesOf } from '../../source/read/unpack.ts';
 import { RenderError } from '../../engine/objects/errors.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
 import type { SourceArchive } from '../../engine/source/files.ts';

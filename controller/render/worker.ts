@@ -1,4 +1,4 @@
-import { serveJobs } from '../../kube/sandbox/serveJobs.ts';
+import { serveJobs } from '../../runtime/sandbox/serveJobs.ts';
 import { readStored, renderSource, type SourceWork, type StoredWork } from './work.ts';
 
 /** Ends a running program and removes its files before this process is killed. */

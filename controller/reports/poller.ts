@@ -2,8 +2,8 @@ import { setTimeout as elapse } from 'node:timers/promises';
 import pLimit from 'p-limit';
 import { Agent, request } from 'undici';
 import type { KubeClient, PodPort } from '../../kube/client.ts';
-import { Budget } from '../../kube/queue/budget.ts';
-import type { AllowedNetworks } from '../../kube/transport/allowedNetworks.ts';
+import { Budget } from '../../runtime/queue/budget.ts';
+import type { AllowedNetworks } from '../../runtime/web/allowedNetworks.ts';
 import type { Transport } from '../../kube/transport/transport.ts';
 
 /** Pods that are queried at the same time. */

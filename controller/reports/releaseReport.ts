@@ -6,7 +6,7 @@ import type { Selector } from '../../engine/mutations/target.ts';
 import type { PodField } from '../../engine/reports/podFields.ts';
 import { podReportOf } from '../../engine/reports/podReport.ts';
 import type { KubeClient } from '../../kube/client.ts';
-import type { AllowedNetworks } from '../../kube/transport/allowedNetworks.ts';
+import type { AllowedNetworks } from '../../runtime/web/allowedNetworks.ts';
 import type { Transport } from '../../kube/transport/transport.ts';
 import { isNotFound } from '../../kube/transport/errors.ts';
 import type { ReflectorFault } from '../../kube/watch/reflector.ts';

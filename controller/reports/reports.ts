@@ -7,7 +7,7 @@ import type { KubeClient } from '../../kube/client.ts';
 import type { EventInput, EventRecorder } from '../../kube/events.ts';
 import type { Release } from '../../api/release.ts';
 import { adviceOnRights } from '../../kube/refusal.ts';
-import type { AllowedNetworks } from '../../kube/transport/allowedNetworks.ts';
+import type { AllowedNetworks } from '../../runtime/web/allowedNetworks.ts';
 import { type ApiError, isForbidden } from '../../kube/transport/errors.ts';
 import type { Transport } from '../../kube/transport/transport.ts';
 import type { ReflectorFault } from '../../kube/watch/reflector.ts';

@@ -1,4 +1,4 @@
-import { Budget } from '../../kube/queue/budget.ts';
+import { Budget } from '../../runtime/queue/budget.ts';
 
 const LIMITS = { burst: 20, perMinute: 60 };
 const ALL = 'all';

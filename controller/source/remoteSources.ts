@@ -2,12 +2,12 @@ import { mkdtemp, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { LRUCache } from 'lru-cache';
-import type { Remote, RemoteContent } from '../../apply/remote/remote.ts';
+import type { Remote, RemoteContent } from '../../source/remote/remote.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
-import { FairTurns } from '../../kube/queue/fairTurns.ts';
-import { removeAbandoned, temporaryFolder } from '../../kube/sandbox/temporary.ts';
-import { unlessAborted } from '../../kube/time/clock.ts';
-import type { AllowedNetworks } from '../../kube/transport/allowedNetworks.ts';
+import { FairTurns } from '../../runtime/queue/fairTurns.ts';
+import { removeAbandoned, temporaryFolder } from '../../runtime/sandbox/temporary.ts';
+import { unlessAborted } from '../../runtime/time/clock.ts';
+import type { AllowedNetworks } from '../../runtime/web/allowedNetworks.ts';
 import { Halt } from '../base/halt.ts';
 
 export interface RemoteSourcesOptions {

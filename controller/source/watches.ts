@@ -1,10 +1,10 @@
 import type { KubeObject } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
-import { fluxResource } from '../../apply/source/flux.ts';
+import { fluxResource } from '../../source/read/flux.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { labelSelectorText } from '../../kube/find.ts';
 import { type ApiResource, CONFIG_MAPS, SECRETS } from '../../kube/resource.ts';
-import { unlessAborted } from '../../kube/time/clock.ts';
+import { unlessAborted } from '../../runtime/time/clock.ts';
 import type { WatchScope } from '../../kube/watch/listWatch.ts';
 import type { Reflector, ReflectorFault } from '../../kube/watch/reflector.ts';
 import { versionReflector } from '../../kube/watch/versionWatch.ts';

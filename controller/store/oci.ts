@@ -14,9 +14,9 @@ import {
   MANIFEST_TYPE,
   putBlob,
   putManifest,
-} from '../../apply/registry/content.ts';
-import { refusesDeletion, RegistryError } from '../../apply/registry/errors.ts';
-import { digestOf, type Registry } from '../../apply/registry/registry.ts';
+} from '../../source/registry/content.ts';
+import { refusesDeletion, RegistryError } from '../../source/registry/errors.ts';
+import { digestOf, type Registry } from '../../source/registry/registry.ts';
 import { type RenderStore, RenderTooLarge, type Unpack } from './renderStore.ts';
 
 const ARTIFACT_TYPE = 'application/vnd.kumodo.convoy.render.v1';

@@ -1,7 +1,7 @@
 import type { KubeClient } from '../../kube/client.ts';
-import { defaultCredentialsFile, readCredentials } from '../../apply/registry/credentials.ts';
-import { parseRepository, type Repository } from '../../apply/registry/reference.ts';
-import { Registry, type RegistryOptions } from '../../apply/registry/registry.ts';
+import { defaultCredentialsFile, readCredentials } from '../../source/registry/credentials.ts';
+import { parseRepository, type Repository } from '../../source/registry/reference.ts';
+import { Registry, type RegistryOptions } from '../../source/registry/registry.ts';
 import { OciStore } from './oci.ts';
 import { NO_STORE, type RenderStore } from './renderStore.ts';
 import { SecretStore } from './secrets.ts';

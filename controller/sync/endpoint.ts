@@ -2,7 +2,7 @@ import { createHash, randomUUID } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
 import { LRUCache } from 'lru-cache';
 import type { KubeClient, ObjectName } from '../../kube/client.ts';
-import { Budget } from '../../kube/queue/budget.ts';
+import { Budget } from '../../runtime/queue/budget.ts';
 import { isNotFound } from '../../kube/transport/errors.ts';
 import type { Log } from '../base/log.ts';
 import { authenticate, mayUpdate } from './caller.ts';

@@ -1,7 +1,7 @@
 import { describe, keyString, type KubeObject, type ObjectKey } from '../../api/object.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { ENDPOINT_SLICES } from '../../kube/resource.ts';
-import { unlessAborted } from '../../kube/time/clock.ts';
+import { unlessAborted } from '../../runtime/time/clock.ts';
 import { listWatchOf } from '../../kube/watch/listWatch.ts';
 import { Reflector, type ReflectorFault } from '../../kube/watch/reflector.ts';
 

@@ -2,7 +2,7 @@ import { describe, keyOf, keyString, type KubeObject, type ObjectKey } from '../
 import type { TargetCluster } from '../../apply/cluster.ts';
 import { existence } from '../../engine/plan/existence.ts';
 import { crdResources } from '../../kube/discovery/crdResources.ts';
-import { unlessAborted } from '../../kube/time/clock.ts';
+import { unlessAborted } from '../../runtime/time/clock.ts';
 import { followObjects } from '../../kube/watch/followObjects.ts';
 
 interface Tracked {

@@ -3,7 +3,7 @@ import type { TargetCluster } from '../../apply/cluster.ts';
 import { existence } from '../../engine/plan/existence.ts';
 import { crdResources } from '../../kube/discovery/crdResources.ts';
 import { CUSTOM_RESOURCE_DEFINITIONS, NAMESPACES } from '../../kube/resource.ts';
-import { unlessAborted } from '../../kube/time/clock.ts';
+import { unlessAborted } from '../../runtime/time/clock.ts';
 import { listWatchOf } from '../../kube/watch/listWatch.ts';
 import { Reflector, type ReflectorFault } from '../../kube/watch/reflector.ts';
 

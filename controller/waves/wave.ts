@@ -13,7 +13,7 @@ import {
   type PlannedWave,
 } from '../../engine/plan/plan.ts';
 import { awaitedBy, gateOf, isStaged, nameUnhealthy } from '../../engine/waves/gate.ts';
-import { within } from '../../kube/time/clock.ts';
+import { within } from '../../runtime/time/clock.ts';
 import { applyFailure } from '../base/haltOf.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
 import type { Backends } from './backends.ts';

@@ -1,4 +1,4 @@
-import { microTime } from '../time/clock.ts';
+import { microTime } from '../../runtime/time/clock.ts';
 import type { LeaseRecord } from './record.ts';
 
 /** A lease record and the monotonic local time (ms) at which it was first seen in this state. */

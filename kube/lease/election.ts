@@ -1,4 +1,4 @@
-import { type Clock, pause, type Random, systemClock } from '../time/clock.ts';
+import { type Clock, pause, type Random, systemClock } from '../../runtime/time/clock.ts';
 import { isAlreadyExists, isConflict, isNotFound } from '../transport/errors.ts';
 import { Watchdog } from '../transport/watchdog.ts';
 import { claimed, heldFor, isHeld, type LeaseObservation, observe, released } from './decide.ts';

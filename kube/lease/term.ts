@@ -1,4 +1,4 @@
-import type { Clock, Timer } from '../time/clock.ts';
+import type { Clock, Timer } from '../../runtime/time/clock.ts';
 import { KubeError } from '../transport/errors.ts';
 import type { Transport } from '../transport/transport.ts';
 

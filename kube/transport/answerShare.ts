@@ -1,5 +1,5 @@
-import { Budget } from '../queue/budget.ts';
-import { pause, systemClock, within } from '../time/clock.ts';
+import { Budget } from '../../runtime/queue/budget.ts';
+import { pause, systemClock, within } from '../../runtime/time/clock.ts';
 import { TooLargeError } from './errors.ts';
 import { Parts } from './parts.ts';
 

@@ -1,3 +1,4 @@
+import { codeOf, whyNoResponse } from '../../runtime/web/errors.ts';
 import type { ResponseHeaders } from './transport.ts';
 
 /**
@@ -71,11 +72,8 @@ export class ConnectionError extends KubeError {
   readonly code: string;
 
   constructor(request: string, cause: unknown) {
-    const code = codeOf(cause);
-    super(`${request}: ${CONNECTION_ERRORS[code] ?? messageOf(cause)}${code === '' ? '' : ` (${code})`}`, {
-      cause,
-    });
-    this.code = code;
+    super(`${request}: ${whyNoResponse(cause)}`, { cause });
+    this.code = codeOf(cause);
   }
 }
 
@@ -87,30 +85,6 @@ export class ProtocolError extends KubeError {
 /** The response would take too much memory. A list can be read in smaller pages. */
 export class TooLargeError extends ProtocolError {
   override name = 'TooLargeError';
-}
-
-const CONNECTION_ERRORS: Readonly<Record<string, string>> = {
-  ECONNREFUSED: 'connection refused',
-  ECONNRESET: 'connection reset',
-  EPIPE: 'connection closed while sending',
-  ENOTFOUND: 'host name not found',
-  EAI_AGAIN: 'host name lookup failed',
-  ETIMEDOUT: 'connection timed out',
-  UND_ERR_CONNECT_TIMEOUT: 'no connection within the time limit',
-  UND_ERR_HEADERS_TIMEOUT: 'no answer within the time limit',
-  UND_ERR_BODY_TIMEOUT: 'the answer stopped within the time limit',
-  UND_ERR_SOCKET: 'connection closed by the other side',
-  UND_ERR_CLOSED: 'the transport is closed',
-  UND_ERR_DESTROYED: 'the transport is closed',
-};
-
-function codeOf(cause: unknown): string {
-  const code: unknown = cause instanceof Error && 'code' in cause ? cause.code : '';
-  return typeof code === 'string' ? code : '';
-}
-
-function messageOf(cause: unknown): string {
-  return cause instanceof Error ? cause.message : String(cause);
 }
 
 const hasStatus =

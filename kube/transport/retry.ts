@@ -1,5 +1,5 @@
-import { backoffDelay } from '../time/backoff.ts';
-import { type Clock, pause, type Random, systemClock } from '../time/clock.ts';
+import { backoffDelay } from '../../runtime/time/backoff.ts';
+import { type Clock, pause, type Random, systemClock } from '../../runtime/time/clock.ts';
 import { ApiError, ConnectionError } from './errors.ts';
 import type { ApiRequest, Transport } from './transport.ts';
 

@@ -1,5 +1,5 @@
 import { type buildConnector, Client, type Dispatcher, errors, Pool, ProxyAgent } from 'undici';
-import type { AllowedNetworks } from './allowedNetworks.ts';
+import type { AllowedNetworks } from '../../runtime/web/allowedNetworks.ts';
 import type { ConnectionConfig } from './connection.ts';
 import {
   type ExchangeOptions,

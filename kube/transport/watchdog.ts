@@ -1,4 +1,4 @@
-import type { Clock } from '../time/clock.ts';
+import type { Clock } from '../../runtime/time/clock.ts';
 import { KubeError } from './errors.ts';
 
 /** The other side sent nothing within the time limit, usually because the connection is broken. */

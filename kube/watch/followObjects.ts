@@ -1,8 +1,8 @@
 import type { KubeObject } from '../../api/object.ts';
 import type { KubeClient } from '../client.ts';
 import type { ApiResource } from '../resource.ts';
-import { Backoff } from '../time/backoff.ts';
-import { pause, systemClock } from '../time/clock.ts';
+import { Backoff } from '../../runtime/time/backoff.ts';
+import { pause, systemClock } from '../../runtime/time/clock.ts';
 import { isGone, isNotFound, isRetryable } from '../transport/errors.ts';
 import { SilenceError } from '../transport/watchdog.ts';
 import { listWatchOf, watchEvents } from './listWatch.ts';

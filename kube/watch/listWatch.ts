@@ -2,7 +2,7 @@ import type { KubeObject } from '../../api/object.ts';
 import type { KubeClient, ListOptions, WatchEvent, WatchOptions } from '../client.ts';
 import { type ListResult, type PagesOptions, readPages } from '../pages.ts';
 import type { ApiResource } from '../resource.ts';
-import type { Clock } from '../time/clock.ts';
+import type { Clock } from '../../runtime/time/clock.ts';
 import { ProtocolError, statusError } from '../transport/errors.ts';
 import { Watchdog } from '../transport/watchdog.ts';
 

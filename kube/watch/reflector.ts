@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../api/object.ts';
 import type { WatchEvent, WatchOptions } from '../client.ts';
-import { Backoff, type BackoffLimits } from '../time/backoff.ts';
-import { type Clock, pause, type Random, systemClock, unlessAborted } from '../time/clock.ts';
+import { Backoff, type BackoffLimits } from '../../runtime/time/backoff.ts';
+import { type Clock, pause, type Random, systemClock, unlessAborted } from '../../runtime/time/clock.ts';
 import { ApiError, ConnectionError, isGone, isRetryable } from '../transport/errors.ts';
 import { type ChangeHandler, ChangeHandlers } from './changeHandlers.ts';
 import { ListCheck } from './listCheck.ts';

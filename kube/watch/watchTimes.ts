@@ -1,4 +1,4 @@
-import type { Random } from '../time/clock.ts';
+import type { Random } from '../../runtime/time/clock.ts';
 
 const NUMBER = /^[1-9]\d{0,38}$/;
 

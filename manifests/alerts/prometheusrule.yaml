@@ -1,4 +1,4 @@
-# Generated from fleet.yaml by `node manifests/generate.ts`. Do not edit.
+# Generated from fleet.yaml by `node tools/generate/generate.ts`. Do not edit.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:

@@ -1,4 +1,4 @@
-# Generated from api/ by `node manifests/generate.ts`. Do not edit.
+# Generated from api/ by `node tools/generate/generate.ts`. Do not edit.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:

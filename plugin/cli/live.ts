@@ -1,4 +1,4 @@
-import { unlessAborted } from '../../kube/time/clock.ts';
+import { unlessAborted } from '../../runtime/time/clock.ts';
 import type { Interrupt, Io } from './io.ts';
 
 /** Wakes up a waiting loop when something has changed. Several rings before the next wait count as one. */

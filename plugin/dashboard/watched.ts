@@ -9,7 +9,7 @@ import type { Release } from '../../api/release.ts';
 import { ConfigError } from '../../kube/config/kubeconfig.ts';
 import { type Lease, LEASES } from '../../kube/lease/record.ts';
 import type { ApiResource } from '../../kube/resource.ts';
-import { backoffDelay } from '../../kube/time/backoff.ts';
+import { backoffDelay } from '../../runtime/time/backoff.ts';
 import { ApiError, isForbidden, isNotFound } from '../../kube/transport/errors.ts';
 import { listWatchOf, type WatchScope } from '../../kube/watch/listWatch.ts';
 import { Reflector } from '../../kube/watch/reflector.ts';

@@ -2,7 +2,7 @@ import { limitText } from '../../api/duration.ts';
 import type { FleetRollout } from '../../api/fleet/rollout.ts';
 import { RESOURCES } from '../../api/group.ts';
 import { conditionOf, hasUnexpectedError } from '../../engine/status/conditions.ts';
-import { LONGEST_TIMER_MS } from '../../kube/time/clock.ts';
+import { LONGEST_TIMER_MS } from '../../runtime/time/clock.ts';
 import type { Command } from '../cli/command.ts';
 import { Bell, interruptible } from '../cli/live.ts';
 import { CliProblem, usageProblem } from '../cli/problem.ts';

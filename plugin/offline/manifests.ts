@@ -54,7 +54,7 @@ async function typeOf(name: string): Promise<ContentType> {
 }
 
 async function render(name: string, type: ContentType, release: Release | undefined): Promise<TextFile[]> {
-  const { programWorkOf, runWork } = await import('../../apply/programs/work.ts');
+  const { programWorkOf, runWork } = await import('../../source/programs/work.ts');
   const content = release?.spec.content ?? {};
   const { files, path } =
     type === 'kustomize'
@@ -115,7 +115,7 @@ function releaseName(name: string): string {
 
 async function filesIn(name: string): Promise<SourceFile[]> {
   if (!(await stat(name)).isDirectory()) {
-    const { filesOf } = await import('../../apply/source/unpack.ts');
+    const { filesOf } = await import('../../source/read/unpack.ts');
     return await filesOf({ files: [], archives: [{ folder: '', label: name, content: name }] });
   }
   const entries = await readdir(name, { recursive: true, withFileTypes: true });

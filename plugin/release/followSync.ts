@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { formatDuration } from '../../api/duration.ts';
 import type { Release } from '../../api/release.ts';
-import { LONGEST_TIMER_MS } from '../../kube/time/clock.ts';
+import { LONGEST_TIMER_MS } from '../../runtime/time/clock.ts';
 import type { Invocation } from '../cli/command.ts';
 import { Bell, interruptible, Live } from '../cli/live.ts';
 import { dataText } from '../cli/printObjects.ts';

@@ -1,12 +1,12 @@
 import { rm } from 'node:fs/promises';
 import type { Release } from '../../api/release.ts';
-import { remoteOf } from '../../apply/source/remoteOf.ts';
-import { filesOf } from '../../apply/source/unpack.ts';
+import { remoteOf } from '../../source/read/remoteOf.ts';
+import { filesOf } from '../../source/read/unpack.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
 import type { SourceFile } from '../../engine/source/files.ts';
 import type { KubeClient } from '../../kube/client.ts';
-import { temporaryFolder } from '../../kube/sandbox/temporary.ts';
-import { AllowedNetworks } from '../../kube/transport/allowedNetworks.ts';
+import { temporaryFolder } from '../../runtime/sandbox/temporary.ts';
+import { AllowedNetworks } from '../../runtime/web/allowedNetworks.ts';
 
 const TIMEOUT_MS = 90_000;
 

@@ -1,7 +1,7 @@
 import { DEFAULTS } from '../../api/limits.ts';
 import { type KubeObject, versionOf } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
-import { type FetchedValues, fetchInCluster, fetchValues, fetchVariables } from '../../apply/source/read.ts';
+import { type FetchedValues, fetchInCluster, fetchValues, fetchVariables } from '../../source/read/read.ts';
 import { RenderError } from '../../engine/objects/errors.ts';
 import { maskedValues } from '../../engine/render/chartValues.ts';
 import {
@@ -19,7 +19,7 @@ import {
   scopesOf,
   unknownKindsProblem,
 } from '../../engine/render/releaseRender.ts';
-import { filesOf } from '../../apply/source/unpack.ts';
+import { filesOf } from '../../source/read/unpack.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
 import type { SourceFile, TextFile } from '../../engine/source/files.ts';
 import { withoutSecretValues } from '../../engine/source/secretObject.ts';
@@ -118,7 +118,7 @@ async function built(
   { variables, values, served, isBlind }: BuildInput,
 ): Promise<{ files: SourceFile[] } | { texts: readonly TextFile[] }> {
   if ((release.spec.content?.type ?? DEFAULTS.contentType) === 'yaml') return source;
-  const { programWorkOf, runWork } = await import('../../apply/programs/work.ts');
+  const { programWorkOf, runWork } = await import('../../source/programs/work.ts');
   const texts = values.texts.map((text) => (isBlind && values.secret.has(text) ? maskedValues(text) : text));
   const given = [...(variables.values ?? [])].map(([name, value]): [string, string] => [
     name,

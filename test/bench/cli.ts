@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
-import { PLUGIN_FILE } from '../../plugin/build.ts';
+import { PLUGIN_FILE } from '../../tools/plugin/build.ts';
 import type { Cluster } from '../controlplane/cluster.ts';
 import { onCluster } from '../controlplane/onCluster.ts';
 import { createNamespace } from '../controlplane/fixture.ts';

@@ -5,7 +5,7 @@ import type { Cluster } from '../controlplane/cluster.ts';
 import { commandsWith } from '../controlplane/processes.ts';
 import { type Dashboard, dashboardOf } from '../integration/dashboard/address.ts';
 import { type Running, useConvoy } from '../integration/plugin/plugin.ts';
-import { ensureChromium } from '../programs/debian.ts';
+import { ensureChromium } from '../../tools/programs/debian.ts';
 import { secondsOf } from '../support/auditOrder.ts';
 import { processUse } from '../support/processUse.ts';
 import { median, rounded } from './measure.ts';

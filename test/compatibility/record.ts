@@ -7,7 +7,7 @@ import type { FleetRollout } from '../../api/fleet/rollout.ts';
 import { type ControlPlane, startControlPlane } from '../controlplane/controlPlane.ts';
 import { tied } from '../controlplane/processes.ts';
 import { Releases } from '../integration/controller/fixture.ts';
-import { ensurePrograms } from '../programs/go.ts';
+import { ensurePrograms } from '../../tools/programs/go.ts';
 import { crdFields } from './crdFields.ts';
 import { type Format, namespaceOf, recordingPath } from './formats.ts';
 import { interfaceOf, jsonFields } from './interface.ts';

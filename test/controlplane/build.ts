@@ -2,12 +2,12 @@ import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { copyFile, mkdir, mkdtemp, readdir, readFile, rename, rm, symlink } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
-import { cacheFolder } from '../programs/cache.ts';
+import { cacheFolder } from '../../tools/programs/cache.ts';
 import { BINARY_NAMES, STOCK_STAGES, TARGETS, batches, moduleFolder } from './binaries.ts';
 import type { BinaryName } from './binaries.ts';
-import { goBuild, goOutput, goVersion } from './go.ts';
-import { withLock } from './lock.ts';
-import { isAlive } from './processes.ts';
+import { goBuild, goOutput, goVersion } from '../../tools/programs/goBuild.ts';
+import { withLock } from '../../tools/programs/lock.ts';
+import { isAlive } from '../../tools/programs/process.ts';
 
 /** Location of the control plane programs. */
 export interface Binaries {

@@ -3,10 +3,10 @@ import { existsSync } from 'node:fs';
 import { rm, writeFile } from 'node:fs/promises';
 import { delimiter, join } from 'node:path';
 import { promisify } from 'node:util';
-import { cacheFolder } from '../programs/cache.ts';
+import { cacheFolder } from '../../tools/programs/cache.ts';
 import type { BinaryName } from './binaries.ts';
 import { type Binaries, ensureBinaries, isBuilt } from './build.ts';
-import { withLock } from './lock.ts';
+import { withLock } from '../../tools/programs/lock.ts';
 
 const run = promisify(execFile);
 

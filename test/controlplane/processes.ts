@@ -1,5 +1,6 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
+import { isAlive, readProc } from '../../tools/programs/process.ts';
 
 const POLL_MS = 5;
 
@@ -13,11 +14,6 @@ export function tied(program: string, args: readonly string[]): [string, string[
 
 /** Processes that may continue after the test, or even the file, that started them. */
 export const outlives = new Map<number, 'test' | 'file'>();
-
-/** Whether a process is running. A zombie does not count. */
-export function isAlive(pid: number): boolean {
-  return Number.isInteger(pid) && pid > 0 && /^State:\s+[^Z]/m.test(readProc(pid, 'status'));
-}
 
 /** Returns the ids of processes with `text` in their command line, such as a unique directory. */
 export function processesNaming(text: string): number[] {
@@ -56,14 +52,4 @@ function others(): number[] {
   return readdirSync('/proc').flatMap((name) =>
     /^\d+$/.test(name) && Number(name) !== process.pid ? [Number(name)] : [],
   );
-}
-
-/** Reads a file in /proc. Returns '' if the process has ended. */
-function readProc(pid: number, file: string): string {
-  try {
-    return readFileSync(`/proc/${pid}/${file}`, 'utf8');
-  } catch (error) {
-    if (['ENOENT', 'ESRCH', 'EACCES'].includes((error as NodeJS.ErrnoException).code ?? '')) return '';
-    throw error;
-  }
 }

@@ -1,7 +1,8 @@
 import { mkdtemp, readdir, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { endAll, isAlive, processesNaming } from './processes.ts';
+import { endAll, processesNaming } from './processes.ts';
+import { isAlive } from '../../tools/programs/process.ts';
 
 const PREFIX = 'convoy-controlplane-';
 

@@ -2,7 +2,7 @@ import { existsSync, linkSync, readFileSync, renameSync, rmSync, watch, writeFil
 import { join } from 'node:path';
 import { inject } from 'vitest';
 import type { ClusterAddress } from './cluster.ts';
-import { isAlive } from './processes.ts';
+import { isAlive } from '../../tools/programs/process.ts';
 
 declare module 'vitest' {
   interface ProvidedContext {

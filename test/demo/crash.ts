@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../api/object.ts';
 import { KubeClient } from '../../kube/client.ts';
 import { connect, loadConfig } from '../../kube/config/config.ts';
-import { unlessAborted } from '../../kube/time/clock.ts';
+import { unlessAborted } from '../../runtime/time/clock.ts';
 import { listWatchOf } from '../../kube/watch/listWatch.ts';
 import { Reflector } from '../../kube/watch/reflector.ts';
 

@@ -9,7 +9,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { asUser, outsideFolder, USER_PATH } from '../support/npm.ts';
 import { LONG_ONLY } from '../support/size.ts';
 
-// These tests install the last commit, and download its packages. The short form is test/unit/plugin/bundle/prepare.test.ts.
+// These tests install the last commit, and download its packages. The short form is test/unit/tools/plugin/prepare.test.ts.
 
 const ROOT = join(import.meta.dirname, '../..');
 const LIMIT_MS = 600_000;

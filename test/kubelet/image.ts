@@ -3,10 +3,10 @@ import { createHash } from 'node:crypto';
 import { glob, mkdir, readdir, readFile, rename, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { buildArchive } from '../../manifests/image/archive.ts';
-import { withLock } from '../controlplane/lock.ts';
-import { cacheFolder } from '../programs/cache.ts';
-import { ensurePrograms } from '../programs/go.ts';
+import { buildArchive } from '../../tools/image/archive.ts';
+import { withLock } from '../../tools/programs/lock.ts';
+import { cacheFolder } from '../../tools/programs/cache.ts';
+import { ensurePrograms } from '../../tools/programs/go.ts';
 
 const run = promisify(execFile);
 const ROOT = join(import.meta.dirname, '..', '..');
@@ -39,7 +39,7 @@ export async function unpackedImage(): Promise<UnpackedImage> {
 /** Changes with the bundles and with the program that builds the image. */
 async function contentHash(): Promise<string> {
   const hash = createHash('sha256');
-  const files = await Array.fromAsync(glob(['dist/image/**/*.js', 'manifests/image/*.ts'], { cwd: ROOT }));
+  const files = await Array.fromAsync(glob(['dist/image/**/*.js', 'tools/image/*.ts'], { cwd: ROOT }));
   for (const file of files.toSorted()) hash.update(file).update(await readFile(join(ROOT, file)));
   return hash.digest('hex').slice(0, 16);
 }

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { connect } from 'node:net';
 import { delimiter, dirname, join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { IMAGE_FOLDER } from '../../manifests/image/build.ts';
+import { IMAGE_FOLDER } from '../../tools/image/build.ts';
 import { writeKubeconfig } from '../controlplane/kubeconfig.ts';
 import { startProgram } from './program.ts';
 import type { PodToRun, RunningPod, Runtime } from './runtime.ts';

@@ -2,12 +2,12 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type Browser, chromium } from 'playwright-core';
 import { PNG } from 'pngjs';
-import { builtPage } from '../../plugin/bundle/dashboardPage.ts';
+import { builtPage } from '../../tools/plugin/dashboardPage.ts';
 import { Access } from '../../plugin/dashboard/access.ts';
 import type { Hello } from '../../plugin/dashboard/protocol.ts';
 import { portOf, type Route, serve } from '../../plugin/dashboard/server.ts';
-import { cacheFolder } from '../programs/cache.ts';
-import { ensureChromium, ensureDebian } from '../programs/debian.ts';
+import { cacheFolder } from '../../tools/programs/cache.ts';
+import { ensureChromium, ensureDebian } from '../../tools/programs/debian.ts';
 import { type PageName, PAGES, recordingOf, SCHEMES } from './pages.ts';
 
 /** Readers see the pictures about this wide (CSS pixels). */

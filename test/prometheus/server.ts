@@ -8,7 +8,7 @@ import { afterAll, beforeAll } from 'vitest';
 import { stringify } from 'yaml';
 import { freePorts } from '../controlplane/ports.ts';
 import { tied } from '../controlplane/processes.ts';
-import { ensurePrometheus } from '../programs/debian.ts';
+import { ensurePrometheus } from '../../tools/programs/debian.ts';
 
 const TARGETS = 'targets.json';
 const JOB = {

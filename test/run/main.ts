@@ -7,7 +7,7 @@ import {
   type TestSpecification,
   type Vitest,
 } from 'vitest/node';
-import { ensurePrograms } from '../programs/go.ts';
+import { ensurePrograms } from '../../tools/programs/go.ts';
 import { startClusters } from './clusters.ts';
 import { countTests, type FileOutcome, summary } from './counts.ts';
 import { useTable } from './use.ts';

@@ -4,9 +4,9 @@ import {
   MANIFEST_TYPE,
   putBlob,
   putManifest,
-} from '../../apply/registry/content.ts';
-import { parseRepository } from '../../apply/registry/reference.ts';
-import { digestOf, Registry } from '../../apply/registry/registry.ts';
+} from '../../source/registry/content.ts';
+import { parseRepository } from '../../source/registry/reference.ts';
+import { digestOf, Registry } from '../../source/registry/registry.ts';
 
 export interface Layer {
   mediaType: string;

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { afterAll, beforeAll } from 'vitest';
 import type { Cluster } from '../controlplane/cluster.ts';
-import { goOutput } from '../controlplane/go.ts';
+import { goOutput } from '../../tools/programs/goBuild.ts';
 
 const MODULE = 'github.com/fluxcd/source-controller@v1.9.0';
 const GROUP = 'source.toolkit.fluxcd.io';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { afterAll, beforeAll } from 'vitest';
 import { tied } from '../controlplane/processes.ts';
-import { ensurePrograms } from '../programs/go.ts';
+import { ensurePrograms } from '../../tools/programs/go.ts';
 
 const SERVING = /serving on port (\d+)/;
 

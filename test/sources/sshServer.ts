@@ -8,7 +8,7 @@ import { promisify } from 'node:util';
 import { onTestFinished } from 'vitest';
 import { freePorts } from '../controlplane/ports.ts';
 import { tied } from '../controlplane/processes.ts';
-import { ensureDebian } from '../programs/debian.ts';
+import { ensureDebian } from '../../tools/programs/debian.ts';
 
 const run = promisify(execFile);
 

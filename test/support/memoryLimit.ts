@@ -1,7 +1,8 @@
 import { existsSync, mkdirSync, readFileSync, rmdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { childrenOf, isAlive, tied } from '../controlplane/processes.ts';
+import { childrenOf, tied } from '../controlplane/processes.ts';
+import { isAlive } from '../../tools/programs/process.ts';
 import { processUse } from './processUse.ts';
 
 const MIB = 1024 ** 2;

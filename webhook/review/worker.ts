@@ -1,4 +1,4 @@
-import { serveJobs } from '../../kube/sandbox/serveJobs.ts';
+import { serveJobs } from '../../runtime/sandbox/serveJobs.ts';
 import { MalformedReview } from './admissionReview.ts';
 import { type ReviewedRequest, type ReviewJob, reviewRequest } from './reviewRequest.ts';
 

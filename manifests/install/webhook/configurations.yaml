@@ -1,4 +1,4 @@
-# Generated from engine/admission by `node manifests/generate.ts`. Do not edit.
+# Generated from engine/admission by `node tools/generate/generate.ts`. Do not edit.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingWebhookConfiguration
 metadata:

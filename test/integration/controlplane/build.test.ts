@@ -5,8 +5,8 @@ import { spawnSync } from 'node:child_process';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { BINARY_NAMES, moduleFolder } from '../../controlplane/binaries.ts';
 import { ensureBinaries } from '../../controlplane/build.ts';
-import { goOutput, goVersion } from '../../controlplane/go.ts';
-import { withLock } from '../../controlplane/lock.ts';
+import { goOutput, goVersion } from '../../../tools/programs/goBuild.ts';
+import { withLock } from '../../../tools/programs/lock.ts';
 
 let folder = '';
 beforeEach(async () => (folder = await mkdtemp(join(tmpdir(), 'convoy-build-'))));

@@ -7,7 +7,8 @@ import { createInterface } from 'node:readline';
 import { expect, test, vi } from 'vitest';
 import { startControlPlane } from '../../controlplane/controlPlane.ts';
 import { WAIT_LIMIT_MS } from '../../controlplane/limits.ts';
-import { isAlive, processesNaming, tied } from '../../controlplane/processes.ts';
+import { processesNaming, tied } from '../../controlplane/processes.ts';
+import { isAlive } from '../../../tools/programs/process.ts';
 import { removeLeftovers } from '../../controlplane/workFolder.ts';
 
 /** Starts a process that starts a control plane, and returns the folder of the control plane. */

@@ -2,7 +2,7 @@ import { AxeBuilder } from '@axe-core/playwright';
 import { type Browser, type BrowserContextOptions, chromium, type Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, onTestFinished } from 'vitest';
 import { WAIT_LIMIT_MS } from '../../controlplane/limits.ts';
-import { ensureChromium } from '../../programs/debian.ts';
+import { ensureChromium } from '../../../tools/programs/debian.ts';
 import { refuseCanary } from '../../support/canary.ts';
 import type { Convoy, RunOptions } from '../plugin/plugin.ts';
 import { type Dashboard, dashboardOf } from './address.ts';

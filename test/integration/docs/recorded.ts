@@ -3,7 +3,7 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { setTimeout as elapse } from 'node:timers/promises';
 import { expect } from 'vitest';
-import { outputFile, recordedOutput } from '../../../manifests/output.ts';
+import { outputFile, recordedOutput } from '../../../tools/generate/output.ts';
 
 const QUIET_MS = 3_000;
 

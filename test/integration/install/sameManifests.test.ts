@@ -6,8 +6,8 @@ import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import { keyOf, keyString, type KubeObject } from '../../../api/object.ts';
-import { writeChart } from '../../../manifests/chart/chart.ts';
-import { PLUGIN_FILE } from '../../../plugin/build.ts';
+import { writeChart } from '../../../tools/chart/chart.ts';
+import { PLUGIN_FILE } from '../../../tools/plugin/build.ts';
 
 const run = promisify(execFile);
 const OVERLAY = new URL('../../../manifests/install/cluster', import.meta.url).pathname;

@@ -1,7 +1,7 @@
 import { execFile, spawn } from 'node:child_process';
 import { EventEmitter, once } from 'node:events';
 import { delimiter, dirname } from 'node:path';
-import { PLUGIN_FILE } from '../../../plugin/build.ts';
+import { PLUGIN_FILE } from '../../../tools/plugin/build.ts';
 import type { Cluster } from '../../controlplane/cluster.ts';
 import { tied } from '../../controlplane/processes.ts';
 import { refuseCanary } from '../../support/canary.ts';

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, test } from 'vitest';
 import { ANNOTATION_DOCS } from '../../../api/annotations.ts';
 import { CLUSTER_REASONS, READY_MEANINGS, REASONS, RULE_SET_REASONS } from '../../../api/conditions.ts';
-import { apiReference } from '../../../manifests/apiReference.ts';
-import { generatedFiles, outdatedFiles } from '../../../manifests/generate.ts';
+import { apiReference } from '../../../tools/generate/apiReference.ts';
+import { generatedFiles, outdatedFiles } from '../../../tools/generate/generate.ts';
 
 const root = join(import.meta.dirname, '../../..');
 

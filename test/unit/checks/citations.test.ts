@@ -45,17 +45,26 @@ const headings = new Map(
 );
 
 describe('Comments cite only headings that exist', () => {
-  it.for(['api', 'engine', 'kube', 'apply', 'controller', 'webhook', 'plugin', 'manifests', 'test'])(
-    'in %s/',
-    (folder) => {
-      const problems = files(`${folder}/*.ts`).flatMap((file) =>
-        commentsIn(readFileSync(join(ROOT, file), 'utf8'))
-          .flatMap((comment) => problemsIn(comment, headings))
-          .map((problem) => `${file}: ${problem}`),
-      );
-      expect(problems).toEqual([]);
-    },
-  );
+  it.for([
+    'api',
+    'engine',
+    'runtime',
+    'kube',
+    'source',
+    'apply',
+    'controller',
+    'webhook',
+    'plugin',
+    'tools',
+    'test',
+  ])('in %s/', (folder) => {
+    const problems = files(`${folder}/*.ts`).flatMap((file) =>
+      commentsIn(readFileSync(join(ROOT, file), 'utf8'))
+        .flatMap((comment) => problemsIn(comment, headings))
+        .map((problem) => `${file}: ${problem}`),
+    );
+    expect(problems).toEqual([]);
+  });
 
   it('finds a page, a heading and a name that do not exist', () => {
     // Put together, because this file is checked, too.

@@ -6,12 +6,14 @@ import { plant, ROOT, runCheck, TOOL_TIMEOUT_MS } from './tree.ts';
 const HOUSE = [
   'api',
   'engine',
+  'runtime',
   'kube',
+  'source',
   'apply',
   'controller',
   'webhook',
   'plugin',
-  'manifests',
+  'tools',
   'test',
   'vitest.config.ts',
 ];

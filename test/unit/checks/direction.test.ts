@@ -13,7 +13,9 @@ const CLEAN = {
   'controller/a.ts': "export { a } from '../engine/a.ts';\nexport { Pool } from '../apply/a.ts';\n",
   'webhook/a.ts': "export { a } from '../engine/a.ts';\n",
   'plugin/a.ts': "export { a } from '../apply/a.ts';\n",
-  'manifests/a.ts': "export { a } from '../api/a.ts';\n",
+  'runtime/a.ts': 'export const a = 1;\n',
+  'source/a.ts': "export { a } from '../runtime/a.ts';\nexport { Pool } from '../kube/a.ts';\n",
+  'tools/a.ts': "export { a } from '../api/a.ts';\n",
   'test/a.ts': "export { a } from '../controller/a.ts';\nexport { test } from 'vitest';\n",
 };
 
@@ -32,7 +34,9 @@ const PLANTED: Readonly<Record<string, readonly [rule: string, text: string]>> =
   'controller/plugin.ts': ['controller-is-alone', "export { a } from '../plugin/a.ts';\n"],
   'webhook/test.ts': ['webhook-is-alone', "export { a } from '../test/a.ts';\n"],
   'plugin/controller.ts': ['plugin-is-alone', "export const later = import('../controller/a.ts');\n"],
-  'manifests/controller.ts': ['manifests-from-libraries', "export { a } from '../controller/a.ts';\n"],
+  'runtime/kube.ts': ['runtime-stays-below', "export { Pool } from '../kube/a.ts';\n"],
+  'source/apply.ts': ['source-stays-below', "export { a } from '../apply/a.ts';\n"],
+  'tools/controller.ts': ['tools-from-libraries', "export { a } from '../controller/a.ts';\n"],
   'engine/file.ts': ['pure', "export { readFile } from 'node:fs/promises';\n"],
   'api/env.ts': ['pure', "export { env } from 'node:process';\n"],
   'kube/dev.ts': ['shipped', "export { test } from 'vitest';\n"],

@@ -50,7 +50,7 @@ const PLANTED: Readonly<Record<string, readonly [rule: string, text: string]>> =
     'typescript(TS6133)',
     'export function half(whole: number, rest: number): number {\n  return whole / 2;\n}\n',
   ],
-  'manifests/extension.ts': ['typescript(TS2835)', "export * from '../api/clean';\n"],
+  'tools/extension.ts': ['typescript(TS2835)', "export * from '../api/clean';\n"],
 };
 
 it(

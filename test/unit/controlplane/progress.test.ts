@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { progressText } from '../../controlplane/progress.ts';
+import { progressText } from '../../../tools/programs/progress.ts';
 
 test.each([
   [0, 1000, '0 of 1000 packages'],

@@ -104,7 +104,7 @@ describe('Every command of the docs exists, with its flags', () => {
 });
 
 describe('Every command of a message exists, with its flags', () => {
-  it.for(['api', 'engine', 'kube', 'apply', 'controller', 'webhook', 'plugin', 'manifests'])(
+  it.for(['api', 'engine', 'runtime', 'kube', 'source', 'apply', 'controller', 'webhook', 'plugin', 'tools'])(
     'in %s/',
     (folder) => {
       const problems = textsBelow(folder).flatMap(({ place, text }) =>

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { compareVersions, crdResources } from '../../../kube/discovery/crdResources.ts';
 import { type ApiResource, resourcePath } from '../../../kube/resource.ts';
-import { microTime } from '../../../kube/time/clock.ts';
+import { microTime } from '../../../runtime/time/clock.ts';
 import { warningsOf } from '../../../kube/warnings.ts';
 
 const DEPLOYMENT: ApiResource = {

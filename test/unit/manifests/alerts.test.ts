@@ -5,7 +5,7 @@ import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { stringify } from 'yaml';
-import { ensurePrometheus } from '../../programs/debian.ts';
+import { ensurePrometheus } from '../../../tools/programs/debian.ts';
 
 const run = promisify(execFile);
 const RULES = resolve(import.meta.dirname, '../../../manifests/alerts/fleet.yaml');

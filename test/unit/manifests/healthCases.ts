@@ -7,6 +7,7 @@ import { toObjects } from '../../../engine/render/toObjects.ts';
 import { parseYaml } from '../../../engine/render/yaml.ts';
 
 const FOLDER = join(import.meta.dirname, '../../../manifests/health');
+const CASES = join(import.meta.dirname, '../../fixtures/health');
 
 /** Operators that belong together: their rule sets in manifests/health, if they need any, and their test cases. */
 export interface Family {
@@ -28,16 +29,16 @@ export interface HealthCase {
 /** Loads all rule sets and test cases of manifests/health. */
 export function loadFamilies(): Family[] {
   const files = globSync('*.yaml', { cwd: FOLDER }).map((file) => basename(file, '.yaml'));
-  const folders = globSync('cases/*/*.yaml', { cwd: FOLDER }).map((file) => basename(dirname(file)));
+  const folders = globSync('*/*.yaml', { cwd: CASES }).map((file) => basename(dirname(file)));
   return [...new Set([...files, ...folders])].toSorted().map((name) => ({
     name,
-    sets: files.includes(name) ? (objectsOf(`${name}.yaml`) as GlobalHealthRuleSet[]) : [],
+    sets: files.includes(name) ? (objectsOf(join(FOLDER, `${name}.yaml`)) as GlobalHealthRuleSet[]) : [],
     cases: casesOf(name),
   }));
 }
 
 function casesOf(family: string): HealthCase[] {
-  return globSync(`cases/${family}/*.yaml`, { cwd: FOLDER }).flatMap((file) =>
+  return globSync(join(CASES, family, '*.yaml')).flatMap((file) =>
     objectsOf(file).map((object) => readCase(file, object)),
   );
 }
@@ -54,6 +55,6 @@ function readCase(file: string, object: KubeObject): HealthCase {
 }
 
 function objectsOf(file: string): KubeObject[] {
-  const text = readFileSync(join(FOLDER, file), 'utf8');
+  const text = readFileSync(file, 'utf8');
   return toObjects(parseYaml(text, file), file).map(({ object }) => object);
 }

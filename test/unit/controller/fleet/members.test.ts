@@ -9,7 +9,7 @@ import { makeWrites, type WriterOptions } from '../../../../controller/fleet/wri
 import { PodPoller, type PodsCluster } from '../../../../controller/reports/poller.ts';
 import type { Write } from '../../../../engine/fleet/situation.ts';
 import type { KubeClient } from '../../../../kube/client.ts';
-import type { AllowedNetworks } from '../../../../kube/transport/allowedNetworks.ts';
+import type { AllowedNetworks } from '../../../../runtime/web/allowedNetworks.ts';
 import { ApiError } from '../../../../kube/transport/errors.ts';
 
 const now = new Date('2026-01-05T08:00:00Z');

@@ -10,7 +10,7 @@ import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import type { Fleet } from '../../../../api/fleet/fleet.ts';
 import { Notifier } from '../../../../controller/fleet/notifier.ts';
 import type { KubeClient } from '../../../../kube/client.ts';
-import { AllowedNetworks } from '../../../../kube/transport/allowedNetworks.ts';
+import { AllowedNetworks } from '../../../../runtime/web/allowedNetworks.ts';
 import { CertificateAuthority } from '../../../controlplane/certificates.ts';
 
 const usual = getCACertificates();

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { observe, type Observed, seenBy } from '../../../../controller/observer/observed.ts';
 import type { Share } from '../../../../controller/observer/ruleBudget.ts';
 import { Rule } from '../../../../engine/health/rule.ts';
-import { Budget } from '../../../../kube/queue/budget.ts';
+import { Budget } from '../../../../runtime/queue/budget.ts';
 
 const NOW = new Date('2026-03-01T12:00:00Z');
 const target = { group: 'sea.example', kind: 'Ship' };

@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { RenderUnreadable, unpackRender } from '../../../../api/storedRender.ts';
-import { parseRepository } from '../../../../apply/registry/reference.ts';
-import { Registry, type RegistryOptions } from '../../../../apply/registry/registry.ts';
+import { parseRepository } from '../../../../source/registry/reference.ts';
+import { Registry, type RegistryOptions } from '../../../../source/registry/registry.ts';
 import { OciStore } from '../../../../controller/store/oci.ts';
 import { type Fault, FaultyRegistry, refuse } from '../../../sources/faultyRegistry.ts';
 import { useRegistry } from '../../../sources/registryServer.ts';

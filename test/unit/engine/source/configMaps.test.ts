@@ -4,7 +4,7 @@ import {
   type ConfigMapSource,
   filesOfConfigMaps,
 } from '../../../../engine/source/configMaps.ts';
-import { filesOf } from '../../../../apply/source/unpack.ts';
+import { filesOf } from '../../../../source/read/unpack.ts';
 import { tarGzOf } from '../../../support/archive.ts';
 
 const map = (name: string, content: Partial<ConfigMap>): ConfigMap => ({

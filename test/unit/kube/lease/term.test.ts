@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { duringTerm, LeadershipOver, Term } from '../../../../kube/lease/term.ts';
 import { HttpServer, sendJson } from '../httpServer.ts';
-import { ManualClock } from '../time/manualClock.ts';
+import { ManualClock } from '../../runtime/time/manualClock.ts';
 import { errorOf, transportTo } from '../transport/transportFixture.ts';
 
 /** Simulates a process that was suspended: time has passed, but the timers have not fired yet. */

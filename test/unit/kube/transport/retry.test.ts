@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { ApiError, ConnectionError } from '../../../../kube/transport/errors.ts';
 import { withRetry } from '../../../../kube/transport/retry.ts';
 import type { ApiRequest, ApiResponse, Transport } from '../../../../kube/transport/transport.ts';
-import { ManualClock } from '../time/manualClock.ts';
+import { ManualClock } from '../../runtime/time/manualClock.ts';
 import { errorOf } from './transportFixture.ts';
 
 const GET: ApiRequest = { method: 'GET', path: '/version' };

@@ -2,7 +2,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { KubeObject } from '../../../../api/object.ts';
 import { Reflector, type ReflectorFault, type ReflectorOptions } from '../../../../kube/watch/reflector.ts';
 import { CollectionServer } from '../reflectorServer.ts';
-import { ManualClock } from '../time/manualClock.ts';
+import { ManualClock } from '../../runtime/time/manualClock.ts';
 
 /**
  * Records the calls of a handler: `add web@101`, `update web@102`, `delete web@103`; `delete? …` if the final

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { pause, systemClock } from '../../../../kube/time/clock.ts';
+import { pause, systemClock } from '../../../../runtime/time/clock.ts';
 import type { Interrupt } from '../../../../plugin/cli/io.ts';
 import { interruptible } from '../../../../plugin/cli/live.ts';
 

@@ -7,7 +7,7 @@ import type { Release } from '../../../../api/release.ts';
 import { planInput, releaseAmong } from '../../../../plugin/offline/input.ts';
 import { readManifests } from '../../../../plugin/offline/manifests.ts';
 import { planOffline, type PlanReport } from '../../../../plugin/offline/plan.ts';
-import { ensurePrograms } from '../../../programs/go.ts';
+import { ensurePrograms } from '../../../../tools/programs/go.ts';
 import { CHART } from '../../../sources/chart.ts';
 import { tarGzOf } from '../../../support/archive.ts';
 import { configMapYaml } from '../../../support/releases.ts';

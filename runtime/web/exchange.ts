@@ -1,0 +1,130 @@
+import { createHash } from 'node:crypto';
+import { open } from 'node:fs/promises';
+import { type Agent, request } from 'undici';
+import { NoResponse } from './errors.ts';
+
+/** An HTTP request. */
+export interface Message {
+  method: 'GET' | 'HEAD' | 'POST' | 'PUT' | 'DELETE';
+  url: URL;
+  headers?: Record<string, string>;
+  body?: Uint8Array;
+  signal: AbortSignal;
+  /** Stop reading the response after this size, in bytes. */
+  maxBytes: number;
+  /** Path of a new file for the body of a successful response, which is then not kept in memory. */
+  into?: string;
+}
+
+/** An HTTP response with any status. */
+export interface Answer {
+  status: number;
+  headers: Readonly<Record<string, string | string[] | undefined>>;
+  /** Empty if it was written to a file. */
+  body: Buffer;
+  /** Digest of the body: `sha256:<hex>`. */
+  digest: string;
+  /** Length of the body, in bytes. */
+  size: number;
+  /** True if the body was longer than `maxBytes`. */
+  isCut: boolean;
+}
+
+/** Limit for the time until the headers, and between two parts of the body, in milliseconds. */
+const IDLE_MS = 30_000;
+
+/** Size of the text of an error instead of a file, in bytes. */
+const MAX_ERROR = 64 * 1024;
+
+/**
+ * Sends one request and reads the response.
+ * @throws NoResponse if there is no response
+ */
+export async function exchange(agent: Agent, message: Message): Promise<Answer> {
+  const { method, url, headers = {}, body, signal, maxBytes, into } = message;
+  try {
+    const answer = await request(url, {
+      dispatcher: agent,
+      method,
+      headers,
+      body: body ?? null,
+      signal,
+      headersTimeout: IDLE_MS,
+      bodyTimeout: IDLE_MS,
+    });
+    const { statusCode: status } = answer;
+    const parts: Buffer[] = [];
+    const file = into !== undefined && status === 200 ? await open(into, 'w') : undefined;
+    const limit = into !== undefined && status !== 200 ? Math.min(maxBytes, MAX_ERROR) : maxBytes;
+    const keep = async (part: Buffer): Promise<unknown> =>
+      file === undefined ? parts.push(part) : await file.writeFile(part);
+    try {
+      const read = await readBody(answer.body as AsyncIterable<Buffer>, limit, keep);
+      return { status, headers: answer.headers, body: Buffer.concat(parts), ...read };
+    } finally {
+      await file?.close();
+    }
+  } catch (error) {
+    signal.throwIfAborted();
+    // Without the query, which may contain the signature of a download.
+    throw new NoResponse(`${method} ${url.origin}${url.pathname}`, error);
+  }
+}
+
+async function readBody(
+  body: AsyncIterable<Buffer>,
+  maxBytes: number,
+  keep: (part: Buffer) => Promise<unknown>,
+): Promise<Pick<Answer, 'digest' | 'size' | 'isCut'>> {
+  const hash = createHash('sha256');
+  let size = 0;
+  for await (const part of body) {
+    size += part.length;
+    // Leaving the loop closes the connection.
+    if (size > maxBytes) break;
+    hash.update(part);
+    await keep(part);
+  }
+  return { digest: `sha256:${hash.digest('hex')}`, size, isCut: size > maxBytes };
+}
+
+const MAX_REDIRECTS = 5;
+
+/**
+ * Sends a GET or HEAD request, and follows redirects.
+ * @param authorization headers for the server of `origin` only, since a redirect may lead to any other
+ * @throws NoResponse if there is no response; InsecureRedirect
+ */
+export async function follow(
+  agent: Agent,
+  message: Message,
+  { origin, authorization }: { origin: string; authorization: Record<string, string> },
+): Promise<Answer> {
+  let { url } = message;
+  for (let redirects = 0; ; redirects++) {
+    const own = url.origin === origin ? authorization : {};
+    const answer = await exchange(agent, { ...message, url, headers: { ...message.headers, ...own } });
+    const location = headerOf(answer, 'location');
+    const isRedirect = answer.status >= 301 && answer.status <= 308 && answer.status !== 304;
+    if (!isRedirect || location === undefined || redirects === MAX_REDIRECTS) return answer;
+    url = next(location, url);
+  }
+}
+
+/** A server redirects to an address without HTTPS. */
+export class InsecureRedirect extends Error {
+  override name = 'InsecureRedirect';
+}
+
+function next(location: string, from: URL): URL {
+  const url = URL.parse(location, from.href);
+  const isSafe = url?.protocol === 'https:' || (url?.protocol === 'http:' && from.protocol === 'http:');
+  if (url !== null && isSafe) return url;
+  throw new InsecureRedirect(`${from.host} redirects to an address without HTTPS, which is not secure`);
+}
+
+/** The first value of a header. */
+export function headerOf({ headers }: Pick<Answer, 'headers'>, name: string): string | undefined {
+  const value = headers[name];
+  return Array.isArray(value) ? value[0] : value;
+}

@@ -1,0 +1,102 @@
+import { mkdir, rm, writeFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import type { SourceFile } from '../../engine/source/files.ts';
+import { temporaryFolder } from '../../runtime/sandbox/temporary.ts';
+import { type ProgramFailed, type ProgramLimits, runProgram } from '../../runtime/sandbox/program.ts';
+
+/** A large chart needs more time and memory than a small one, in which only a loop without an end needs much. */
+function limitsFor(files: readonly SourceFile[]): ProgramLimits {
+  const mib = files.reduce((sum, { content }) => sum + content.length, 0) / 2 ** 20;
+  return {
+    timeoutMs: 20_000,
+    cpuSeconds: Math.min(20, 2 + Math.floor(16 * mib)),
+    memoryMiB: Math.min(512, 96 + Math.floor(32 * mib)),
+    fileMiB: 64,
+    outputBytes: 32 * 1024 * 1024,
+  };
+}
+
+/** Nothing listens there, so that the program cannot reach any server. */
+const CLOSED = 'http://127.0.0.1:9';
+
+/** A temporary folder with files for a program, which sees nothing else of this machine's configuration. */
+export class Scratch {
+  readonly #folder: string;
+  readonly #limits: ProgramLimits;
+
+  private constructor(folder: string, limits: ProgramLimits) {
+    this.#folder = folder;
+    this.#limits = limits;
+  }
+
+  /** Runs the work with a folder that contains the files. */
+  static async use<Result>(
+    files: readonly SourceFile[],
+    work: (scratch: Scratch) => Promise<Result>,
+  ): Promise<Result> {
+    const folder = await temporaryFolder();
+    try {
+      const scratch = new Scratch(folder, limitsFor(files));
+      await mkdir(scratch.source);
+      await mkdir(scratch.#home);
+      for (const { path, content } of files) await scratch.#write(path, content);
+      return await work(scratch);
+    } finally {
+      await rm(folder, { recursive: true, force: true });
+    }
+  }
+
+  /** The root of the files. */
+  get source(): string {
+    return join(this.#folder, 'source');
+  }
+
+  get #home(): string {
+    return join(this.#folder, 'home');
+  }
+
+  /** Writes a file beside those of the source. @returns its path */
+  async add(name: string, content: string): Promise<string> {
+    const file = join(this.#folder, name);
+    await writeFile(file, content);
+    return file;
+  }
+
+  /** Runs a program in the root of the files. @throws ProgramFailed */
+  async run(file: string, args: readonly string[], signal: AbortSignal): Promise<string> {
+    const env = {
+      PATH: '',
+      HOME: this.#home,
+      TMPDIR: this.#home,
+      http_proxy: CLOSED,
+      https_proxy: CLOSED,
+      HTTP_PROXY: CLOSED,
+      HTTPS_PROXY: CLOSED,
+      // Collects garbage before the limit of the operating system is reached.
+      GOMEMLIMIT: `${this.#limits.memoryMiB >> 1}MiB`,
+    };
+    const program = { file, args, cwd: this.source, env, limits: this.#limits };
+    return (await runProgram(program, signal)).toString();
+  }
+
+  /** Removes the path of the folder from a message. */
+  shorten(text: string): string {
+    return text.replaceAll(`${this.source}/`, '').replaceAll(this.source, '.');
+  }
+
+  async #write(path: string, content: string | Uint8Array): Promise<void> {
+    const file = join(this.source, path);
+    if (!file.startsWith(`${this.source}/`)) throw new Error(`${path} is outside of the source`);
+    await mkdir(dirname(file), { recursive: true });
+    await writeFile(file, content);
+  }
+}
+
+/** What a program wrote about its failure, on one line. */
+export function reasonOf(error: ProgramFailed, scratch: Scratch): string {
+  const said = error.limit === undefined && error.stderr !== '' ? error.stderr : error.message;
+  return scratch
+    .shorten(said)
+    .replace(/^Error: /i, '')
+    .replaceAll(/\s*\n\s*/g, ' ');
+}

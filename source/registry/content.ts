@@ -1,0 +1,172 @@
+import { RegistryError } from './errors.ts';
+import { digestOf, type Registry } from './registry.ts';
+import { headerOf } from '../../runtime/web/exchange.ts';
+
+/** A reference to a blob in a manifest. */
+export interface Descriptor {
+  mediaType: string;
+  digest: string;
+  /** In bytes. */
+  size: number;
+  annotations?: Record<string, string>;
+}
+
+/** The fields of an image manifest that Convoy uses. */
+export interface Manifest {
+  schemaVersion: 2;
+  mediaType: string;
+  artifactType?: string;
+  config: Descriptor;
+  layers: Descriptor[];
+  annotations?: Record<string, string>;
+}
+
+export const MANIFEST_TYPE = 'application/vnd.oci.image.manifest.v1+json';
+const ACCEPTED = `${MANIFEST_TYPE}, application/vnd.docker.distribution.manifest.v2+json`;
+
+/** The config of artifacts that have none (OCI image specification, "empty descriptor"). */
+export const EMPTY = Buffer.from('{}');
+export const EMPTY_DESCRIPTOR: Descriptor = {
+  mediaType: 'application/vnd.oci.empty.v1+json',
+  digest: digestOf(EMPTY),
+  size: EMPTY.length,
+};
+
+const PAGE = 1000;
+
+/** Returns a manifest by tag or digest; undefined if it does not exist. @throws RegistryError */
+export async function getManifest(registry: Registry, reference: string): Promise<Manifest | undefined> {
+  const headers = { accept: ACCEPTED };
+  const { status, body } = await registry.send(
+    { method: 'GET', at: `manifests/${reference}`, headers },
+    [200, 404],
+  );
+  if (status === 404) return undefined;
+  if (reference.startsWith('sha256:') && digestOf(body) !== reference) throw corrupt(registry, reference);
+  const manifest = manifestIn(body);
+  if (manifest === undefined)
+    throw new RegistryError(
+      `registry ${registry.repository.host}: ${registry.repository.name}:${reference} is not an image manifest, which Convoy needs: use another tag, or replace this one`,
+    );
+  return manifest;
+}
+
+/** Returns the digest of the manifest that a tag points to; undefined if the tag does not exist. @throws RegistryError */
+export async function digestOfTag(registry: Registry, tag: string): Promise<string | undefined> {
+  const request = { at: `manifests/${tag}`, headers: { accept: ACCEPTED } };
+  const answer = await registry.send({ method: 'HEAD', ...request }, [200, 404]);
+  if (answer.status === 404) return undefined;
+  const told = headerOf(answer, 'docker-content-digest');
+  return told ?? (await registry.send({ method: 'GET', ...request }, [200])).digest;
+}
+
+/** @throws RegistryError */
+export async function putManifest(registry: Registry, tag: string, manifest: Buffer): Promise<void> {
+  const headers = { 'content-type': MANIFEST_TYPE };
+  await registry.send({ method: 'PUT', at: `manifests/${tag}`, headers, body: manifest }, [200, 201]);
+}
+
+/** Deletes a manifest or a tag. Not found is fine. @throws RegistryError */
+export async function deleteManifest(registry: Registry, reference: string): Promise<void> {
+  await registry.send({ method: 'DELETE', at: `manifests/${reference}` }, [200, 202, 204, 404]);
+}
+
+/** @throws RegistryError */
+async function hasBlob(registry: Registry, digest: string): Promise<boolean> {
+  return (await registry.send({ method: 'HEAD', at: `blobs/${digest}` }, [200, 404])).status === 200;
+}
+
+/**
+ * Returns the content of a blob after verifying its digest.
+ * @returns undefined if it does not exist
+ * @throws RegistryError, ContentCorrupt
+ */
+export async function getBlob(registry: Registry, { digest, size }: Descriptor): Promise<Buffer | undefined> {
+  const request = { method: 'GET', at: `blobs/${digest}`, maxBytes: size } as const;
+  const { status, body, isCut } = await registry.send(request, [200, 404]);
+  if (status === 404) return undefined;
+  if (isCut || body.length !== size || digestOf(body) !== digest) throw corrupt(registry, digest);
+  return body;
+}
+
+/**
+ * Downloads a blob to a new file after verifying its digest.
+ * @throws RegistryError, ContentCorrupt
+ */
+export async function downloadBlob(
+  registry: Registry,
+  { digest, size }: Descriptor,
+  into: string,
+): Promise<void> {
+  const answer = await registry.send({ method: 'GET', at: `blobs/${digest}`, maxBytes: size, into }, [200]);
+  if (answer.isCut || answer.digest !== digest) throw corrupt(registry, digest);
+}
+
+/** Uploads a blob unless it exists. @returns true if it was uploaded @throws RegistryError */
+export async function putBlob(registry: Registry, content: Uint8Array): Promise<boolean> {
+  const digest = digestOf(content);
+  if (await hasBlob(registry, digest)) return false;
+  const begun = await registry.send({ method: 'POST', at: 'blobs/uploads/', body: new Uint8Array() }, [202]);
+  const location = URL.parse(headerOf(begun, 'location') ?? '', registry.urlOf('blobs/uploads/').href);
+  if (location === null)
+    throw new RegistryError(
+      `registry ${registry.repository.host} returned no upload location: see the log of the registry`,
+    );
+  location.searchParams.set('digest', digest);
+  const headers = { 'content-type': 'application/octet-stream' };
+  await registry.send({ method: 'PUT', at: location, headers, body: content }, [200, 201, 204]);
+  return true;
+}
+
+/** Returns the tags that start with a prefix, sorted. @throws RegistryError */
+export async function listTags(registry: Registry, prefix: string): Promise<string[]> {
+  const found = new Set<string>();
+  // Tags are listed in lexical order, in which everything that starts with the prefix follows it.
+  for (let last = prefix; ;) {
+    const at = `tags/list?n=${PAGE}&last=${encodeURIComponent(last)}`;
+    const answer = await registry.send({ method: 'GET', at }, [200, 404]);
+    const tags = answer.status === 404 ? [] : tagsIn(registry, answer.body);
+    for (const tag of tags) if (tag.startsWith(prefix)) found.add(tag);
+    const end = tags.at(-1) ?? '';
+    // Some registries have smaller pages than asked for, and say that there is another one.
+    const hasMore = tags.length >= PAGE || (headerOf(answer, 'link') ?? '').includes('next');
+    if (!hasMore || end <= last || !end.startsWith(prefix)) return [...found].sort();
+    last = end;
+  }
+}
+
+function tagsIn({ repository }: Registry, body: Buffer): string[] {
+  const list = parse<{ tags: string[] | null }>(body);
+  if (list === undefined)
+    throw new RegistryError(
+      `registry ${repository.host} returned a list of tags that is not JSON: see the log of the registry`,
+    );
+  return list.tags ?? [];
+}
+
+function manifestIn(body: Buffer): Manifest | undefined {
+  const manifest = parse<Manifest>(body);
+  return Array.isArray(manifest?.layers) ? (manifest as Manifest) : undefined;
+}
+
+/** @returns undefined for anything but a JSON object */
+function parse<T>(body: Buffer): Partial<T> | undefined {
+  try {
+    const value = JSON.parse(body.toString('utf8')) as Partial<T> | null;
+    return typeof value === 'object' && value !== null ? value : undefined;
+  } catch (error) {
+    if (!(error instanceof SyntaxError)) throw error;
+    return undefined;
+  }
+}
+
+function corrupt({ repository }: Registry, digest: string): ContentCorrupt {
+  return new ContentCorrupt(
+    `registry ${repository.host}: the content of ${repository.name} with digest ${digest} does not match its digest`,
+  );
+}
+
+/** The registry returned content that does not match its digest. */
+export class ContentCorrupt extends RegistryError {
+  override name = 'ContentCorrupt';
+}

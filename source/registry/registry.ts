@@ -1,0 +1,197 @@
+import { createHash } from 'node:crypto';
+import { setTimeout as delay } from 'node:timers/promises';
+import { backoffDelay } from '../../runtime/time/backoff.ts';
+import { NoResponse } from '../../runtime/web/errors.ts';
+import { Authorizer } from './authorizer.ts';
+import type { RegistryCredentials } from './credentials.ts';
+import { RegistryError, remedyFor } from './errors.ts';
+import type { Repository } from './reference.ts';
+import { webAgent, type WebAgentOptions } from '../../runtime/web/agent.ts';
+import { type Answer, exchange, follow, headerOf, type Message } from '../../runtime/web/exchange.ts';
+
+export interface RegistryOptions {
+  repository: Repository;
+  /** Called for each challenge, since credentials may be rotated; undefined for anonymous access. */
+  credentials: () => Promise<RegistryCredentials | undefined>;
+  userAgent: string;
+  /** Limit for one request including its retries, in milliseconds. */
+  timeoutMs?: number;
+  /** Where the registry may be, and those that it redirects to. */
+  networks?: WebAgentOptions['networks'];
+  /** Ends all requests. */
+  signal?: AbortSignal;
+  /** Called before each write; throws if this process may no longer write. */
+  mayWrite?: () => void;
+  /** Back-off between retries. */
+  backoff?: { baseMs: number; maxMs: number };
+}
+
+/** A request to a path below `/v2/NAME/`, or to a URL that the registry returned. */
+interface Request {
+  method: Message['method'];
+  at: string | URL;
+  headers?: Record<string, string>;
+  body?: Uint8Array;
+  maxBytes?: number;
+  into?: string;
+}
+
+const ATTEMPTS = 4;
+const TIMEOUT_MS = 5 * 60_000;
+const BACKOFF = { baseMs: 500, maxMs: 8_000 };
+/** Maximum size of responses other than blobs, in bytes. */
+const MAX_ANSWER = 4 * 1024 * 1024;
+/** Maximum length of an error text of the registry in our messages. */
+const MAX_ERROR_TEXT = 300;
+
+/**
+ * A client for one repository of an OCI registry (distribution specification 1.1). Requests without a response, or with status 429
+ * or 5xx, are retried. Errors are RegistryErrors and contain neither credentials nor content.
+ */
+export class Registry {
+  readonly repository: Repository;
+  readonly #options: RegistryOptions;
+  readonly #agent: ReturnType<typeof webAgent>;
+  readonly #authorizer: Authorizer;
+
+  constructor(options: RegistryOptions) {
+    this.#options = options;
+    this.repository = options.repository;
+    this.#agent = webAgent({ networks: options.networks });
+    const { host, origin } = options.repository;
+    this.#authorizer = new Authorizer({
+      host,
+      credentials: options.credentials,
+      plainHttp: origin.startsWith('http:'),
+      fetchToken: (url, headers) =>
+        this.#exchange({ method: 'GET', url, headers, signal: this.#limit(), maxBytes: MAX_ANSWER }),
+    });
+  }
+
+  /**
+   * Sends a request, authenticates if needed and follows redirects.
+   * @param accepted statuses that the caller handles; any other one is thrown
+   * @throws RegistryError
+   */
+  async send(request: Request, accepted: readonly number[]): Promise<Answer> {
+    const signal = this.#limit();
+    const isWrite = request.method !== 'GET' && request.method !== 'HEAD';
+    for (let attempt = 0; ; attempt++) {
+      if (isWrite) this.#options.mayWrite?.();
+      try {
+        const answer = await this.#authorized(request, signal);
+        if (accepted.includes(answer.status)) return answer;
+        throw this.#statusError(request, answer);
+      } catch (error) {
+        if (attempt + 1 >= ATTEMPTS || !isTemporary(error) || signal.aborted)
+          throw this.#requestError(request, error, signal);
+        await delay(backoffDelay(attempt, this.#options.backoff ?? BACKOFF, Math.random));
+      }
+    }
+  }
+
+  /** The URL of a request. */
+  urlOf(at: string | URL): URL {
+    const { origin, name } = this.repository;
+    return at instanceof URL ? at : new URL(`/v2/${name}/${at}`, origin);
+  }
+
+  async close(): Promise<void> {
+    await this.#agent.destroy();
+  }
+
+  async #authorized(request: Request, signal: AbortSignal): Promise<Answer> {
+    const answer = await this.#redirected(request, this.#authorizer.header, signal);
+    const challenge = headerOf(answer, 'www-authenticate');
+    if (answer.status !== 401 || challenge === undefined) return answer;
+    return await this.#redirected(request, await this.#authorizer.answer(challenge), signal);
+  }
+
+  /** Blobs are often stored on another host, which must not get the credentials. */
+  async #redirected(
+    { method, at, headers, maxBytes = MAX_ANSWER, ...others }: Request,
+    authorization: Record<string, string>,
+    signal: AbortSignal,
+  ): Promise<Answer> {
+    const agent = { 'user-agent': this.#options.userAgent };
+    const message = {
+      ...others,
+      method,
+      url: this.urlOf(at),
+      headers: { ...agent, ...headers },
+      signal,
+      maxBytes,
+    };
+    const { origin } = this.repository;
+    if (method === 'GET' || method === 'HEAD')
+      return await follow(this.#agent, message, { origin, authorization });
+    const own = message.url.origin === origin ? authorization : {};
+    return await this.#exchange({ ...message, headers: { ...message.headers, ...own } });
+  }
+
+  async #exchange(message: Message): Promise<Answer> {
+    return await exchange(this.#agent, message);
+  }
+
+  #limit(): AbortSignal {
+    const { timeoutMs = TIMEOUT_MS, signal } = this.#options;
+    const limit = AbortSignal.timeout(timeoutMs);
+    return signal === undefined ? limit : AbortSignal.any([limit, signal]);
+  }
+
+  #statusError(request: Request, answer: Answer): RegistryError {
+    const { status } = answer;
+    const text = this.#authorizer.redact(errorTextIn(answer.body)).slice(0, MAX_ERROR_TEXT);
+    const quoted = text === '' ? '' : ` (${text})`;
+    return new RegistryError(
+      `${this.#what(request)} failed with status ${status}${quoted} – ${remedyFor(status, text)}`,
+      {
+        status,
+      },
+    );
+  }
+
+  #requestError(request: Request, error: unknown, signal: AbortSignal): unknown {
+    if (error instanceof RegistryError) return error;
+    const why = signal.aborted ? 'timeout' : reasonOf(error);
+    return new RegistryError(
+      `${this.#what(request)} failed: ${why} – check the address and the network; Convoy retries automatically`,
+      { cause: error },
+    );
+  }
+
+  #what({ method, at }: Request): string {
+    const { origin, pathname } = this.urlOf(at);
+    return `registry ${this.repository.host}: ${method} ${origin}${pathname}`;
+  }
+}
+
+/** `sha256:<hex>` */
+export function digestOf(content: Uint8Array): string {
+  return `sha256:${createHash('sha256').update(content).digest('hex')}`;
+}
+
+function isTemporary(error: unknown): boolean {
+  if (error instanceof NoResponse) return true;
+  const { status = 0 } = error instanceof RegistryError ? error : {};
+  return status === 429 || (status >= 500 && status !== 501);
+}
+
+/** The message without the request, which the caller has already added. */
+function reasonOf(error: unknown): string {
+  const message = error instanceof Error ? error.message : String(error);
+  return error instanceof NoResponse ? message.replace(/^\S+ \S+: /, '') : message;
+}
+
+/** The `errors` of a response in the format of the distribution specification. Other texts are dropped, such as HTML pages. */
+function errorTextIn(body: Buffer): string {
+  try {
+    const { errors = [] } = JSON.parse(body.toString('utf8')) as {
+      errors?: { code?: string; message?: string }[];
+    };
+    return errors.map(({ code = '', message = '' }) => `${code} ${message}`.trim()).join('; ');
+  } catch (error) {
+    if (!(error instanceof SyntaxError)) throw error;
+    return '';
+  }
+}

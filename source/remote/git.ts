@@ -1,0 +1,221 @@
+import { mkdir, rm, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { Release } from '../../api/release.ts';
+import { SourceError } from '../../engine/source/fetched.ts';
+import { Redaction } from '../../engine/source/redaction.ts';
+import { newest } from '../../engine/source/semver.ts';
+import { ProgramFailed, type ProgramLimits, runProgram } from '../../runtime/sandbox/program.ts';
+import { authorizationOf, credentialsOf, type SourceCredentials, type SourceSecret } from './credentials.ts';
+import { type FetchOptions, MAX_DOWNLOAD, type Remote, type RemoteContent } from './remote.ts';
+import { sshCommand } from './ssh.ts';
+import { Tunnel } from './tunnel.ts';
+
+export type GitSource = NonNullable<Release['spec']['source']['git']>;
+
+/** Git needs more disk than the archive that it makes. */
+const LIMITS: ProgramLimits = {
+  timeoutMs: 60_000,
+  cpuSeconds: 30,
+  memoryMiB: 256,
+  fileMiB: (4 * MAX_DOWNLOAD) >> 20,
+  outputBytes: 16 * 1024 * 1024,
+};
+
+/** Options that a repository or its server cannot change. */
+const OPTIONS = {
+  'protocol.version': '2',
+  'http.followRedirects': 'initial',
+  'http.lowSpeedLimit': '1000',
+  'http.lowSpeedTime': '20',
+  'fetch.recurseSubmodules': 'false',
+  'core.hooksPath': '/dev/null',
+  'gc.auto': '0',
+};
+
+/** A git repository, read by the program git. */
+export function gitRemote(source: GitSource, secret: SourceSecret | undefined): Remote {
+  const { url, branch, tag, semver, commit } = source;
+  const credentials = credentialsOf(secret, ['username', 'password', 'token', 'ca', 'sshKey', 'knownHosts']);
+  return {
+    id: JSON.stringify(['git', url, branch, tag, semver, commit, credentials]),
+    label: url,
+    fetch: async (options) => await new GitFetch(source, credentials, options).run(),
+  };
+}
+
+/** A commit, and the branch, tag or commit that led to it. */
+interface Target {
+  name: string;
+  /** What the server is asked for. */
+  ref: string;
+  commit: string;
+}
+
+class GitFetch {
+  readonly #source: GitSource;
+  readonly #credentials: SourceCredentials;
+  readonly #options: FetchOptions;
+  readonly #repository: string;
+  readonly #redaction = new Redaction();
+
+  constructor(source: GitSource, credentials: SourceCredentials, options: FetchOptions) {
+    this.#source = source;
+    this.#credentials = credentials;
+    this.#options = options;
+    this.#repository = join(options.folder, 'repository');
+    const authorization = authorizationOf(credentials);
+    this.#redaction.hide(
+      [credentials.password, credentials.token, authorization].filter((one) => one !== undefined),
+    );
+  }
+
+  /** Asks for the newest commit, and fetches it unless it is the one of the last time. @throws SourceError */
+  async run(): Promise<RemoteContent> {
+    const { last } = this.#options;
+    const { url } = this.#source;
+    const { hostname, port, protocol } = new URL(url);
+    const only = authorizationOf(this.#credentials) && `${hostname}:${port || '443'}`;
+    const tunnel = protocol === 'https:' ? await Tunnel.open(this.#options.networks, only) : undefined;
+    try {
+      await mkdir(this.#repository);
+      const env = await this.#environment(tunnel);
+      const target = await this.#target(env);
+      if (last?.revision === revisionOf(target)) return last;
+      return await this.#fetch(target, env);
+    } catch (error) {
+      throw error instanceof ProgramFailed ? this.#explained(error, tunnel) : error;
+    } finally {
+      tunnel?.close();
+      await rm(this.#repository, { recursive: true, force: true });
+    }
+  }
+
+  async #target(env: Record<string, string>): Promise<Target> {
+    const { url, branch, tag, semver, commit } = this.#source;
+    if (commit !== undefined) return { name: commit, ref: commit, commit };
+    const pattern = branch === undefined ? `refs/tags/${tag ?? '*'}` : `refs/heads/${branch}`;
+    const listed = await this.#git(['ls-remote', '--', url, pattern, `${pattern}^{}`], env);
+    const refs = new Map(
+      listed
+        .split('\n')
+        .filter((line) => line !== '')
+        .map((line): [string, string] => {
+          const [id = '', ref = ''] = line.split('\t');
+          return [ref, id];
+        }),
+    );
+    const name = semver === undefined ? (branch ?? tag ?? '') : newest(semver, tagsIn(refs));
+    const ref = `${branch === undefined ? 'refs/tags/' : 'refs/heads/'}${name ?? ''}`;
+    // An annotated tag is an object of its own, and its commit is listed separately.
+    const id = refs.get(`${ref}^{}`) ?? refs.get(ref);
+    if (name !== undefined && id !== undefined) return { name, ref, commit: id };
+    const wanted =
+      semver === undefined
+        ? branch === undefined
+          ? `tag ${name}`
+          : `branch ${name}`
+        : `tag in the range ${semver}`;
+    throw new SourceError(`${url} has no ${wanted}: correct spec.source.git, or push it`);
+  }
+
+  async #fetch({ name, ref }: Target, env: Record<string, string>): Promise<RemoteContent> {
+    const { url } = this.#source;
+    const file = join(this.#options.folder, 'source.tar.gz');
+    await this.#git(['init', '--quiet', '--bare', '.'], env);
+    // Attributes in the repository must not leave files out or change them.
+    await mkdir(join(this.#repository, 'info'), { recursive: true });
+    await writeFile(join(this.#repository, 'info', 'attributes'), '* -export-ignore -export-subst\n');
+    await this.#git(['fetch', '--quiet', '--depth=1', '--no-tags', '--', url, ref], env);
+    // The branch may have moved since it was listed.
+    const commit = (await this.#git(['rev-parse', 'FETCH_HEAD^{commit}'], env)).trim();
+    await this.#git(['archive', '--format=tar.gz', `--output=${file}`, commit], env);
+    return {
+      revision: revisionOf({ name, commit }),
+      files: [],
+      archives: [{ folder: '', label: url, content: file }],
+    };
+  }
+
+  async #git(args: readonly string[], env: Record<string, string>): Promise<string> {
+    const program = { file: 'git', args, cwd: this.#repository, env, limits: LIMITS };
+    return (await runProgram(program, this.#options.signal)).toString();
+  }
+
+  /** Git reads no configuration but this. */
+  async #environment(tunnel: Tunnel | undefined): Promise<Record<string, string>> {
+    const { url } = this.#source;
+    const { folder } = this.#options;
+    const authorization = authorizationOf(this.#credentials);
+    const config: Record<string, string> = { ...OPTIONS };
+    if (tunnel !== undefined) config['http.proxy'] = tunnel.url;
+    if (authorization !== undefined) config[`http.${url}.extraHeader`] = `Authorization: ${authorization}`;
+    if (this.#credentials.ca !== undefined) {
+      const file = join(folder, 'ca.crt');
+      await writeFile(file, this.#credentials.ca);
+      config['http.sslCAInfo'] = file;
+    }
+    return {
+      PATH: '/usr/local/bin:/usr/bin:/bin',
+      HOME: folder,
+      LC_ALL: 'C',
+      GIT_CONFIG_NOSYSTEM: '1',
+      GIT_CONFIG_GLOBAL: '/dev/null',
+      GIT_TERMINAL_PROMPT: '0',
+      GIT_ALLOW_PROTOCOL: 'https:ssh',
+      ...(url.startsWith('ssh:') && {
+        GIT_SSH_COMMAND: await sshCommand(url, this.#credentials, this.#options),
+        GIT_SSH_VARIANT: 'ssh',
+      }),
+      ...configVariables(config),
+    };
+  }
+
+  #explained({ message, stderr, limit }: ProgramFailed, tunnel: Tunnel | undefined): SourceError {
+    const reported = tunnel?.problem ?? (limit === undefined ? stderr : message);
+    const remedy =
+      REMEDIES.find(([pattern]) => pattern.test(reported))?.[1] ?? 'check the URL and the network';
+    const why = this.#redaction.apply(firstLine(reported));
+    return new SourceError(`${this.#source.url} cannot be fetched: ${why}: ${remedy}`);
+  }
+}
+
+/** What to do, by what git reports. */
+const REMEDIES: readonly (readonly [RegExp, string])[] = [
+  [/ENOENT|git: not found/, 'install git where the controller runs'],
+  [
+    /Authentication failed|could not read Username|Permission denied|error: 40[13]/i,
+    'correct the Secret that spec.source.git.secretRef names',
+  ],
+  [/Host key verification failed/i, 'add the key of the server to known_hosts in the Secret'],
+  [/certificate/i, 'add the certificate authority of the server to the Secret as ca.crt'],
+  [/not found|does not exist/i, 'correct the URL, or add the credentials for it'],
+  [/more memory|took longer|File too large/i, 'use a smaller repository'],
+  [/redirects to/, 'set the URL to this address'],
+  [/loopback/, 'use another server, or start the controller with --allow-loopback-sources'],
+];
+
+/** The first line that says why. */
+function firstLine(text: string): string {
+  const lines = text.split('\n').filter((line) => line.trim() !== '' && !/^warning: /i.test(line));
+  return (lines[0] ?? 'no reason given').replace(/^(?:fatal|error|remote): /, '').replace(/[.\s]+$/, '');
+}
+
+/** `main@sha1:…`, as Flux writes it. */
+function revisionOf({ name, commit }: Pick<Target, 'name' | 'commit'>): string {
+  const digest = `${commit.length === 40 ? 'sha1' : 'sha256'}:${commit}`;
+  return name === commit ? digest : `${name}@${digest}`;
+}
+
+function tagsIn(refs: ReadonlyMap<string, string>): string[] {
+  return [...refs.keys()].flatMap((ref) => (ref.endsWith('^{}') ? [] : ref.replace('refs/tags/', '')));
+}
+
+function configVariables(config: Readonly<Record<string, string>>): Record<string, string> {
+  const entries = Object.entries(config);
+  const variables: Record<string, string> = { GIT_CONFIG_COUNT: String(entries.length) };
+  for (const [index, [key, value]] of entries.entries()) {
+    variables[`GIT_CONFIG_KEY_${index}`] = key;
+    variables[`GIT_CONFIG_VALUE_${index}`] = value;
+  }
+  return variables;
+}

@@ -1,0 +1,100 @@
+import { join } from 'node:path';
+import type { Release } from '../../api/release.ts';
+import { SourceError } from '../../engine/source/fetched.ts';
+import { NoResponse } from '../../runtime/web/errors.ts';
+import { webAgent } from '../../runtime/web/agent.ts';
+import { type Answer, follow, headerOf, InsecureRedirect } from '../../runtime/web/exchange.ts';
+import { authorizationOf, credentialsOf, type SourceCredentials, type SourceSecret } from './credentials.ts';
+import { type FetchOptions, MAX_DOWNLOAD, type Remote, type RemoteContent } from './remote.ts';
+
+export type HttpSource = NonNullable<Release['spec']['source']['http']>;
+
+/** A file on an HTTP server: a tar.gz archive or a YAML file. */
+export function httpRemote({ url, digest }: HttpSource, secret: SourceSecret | undefined): Remote {
+  const credentials = credentialsOf(secret, ['username', 'password', 'token', 'ca']);
+  return {
+    id: JSON.stringify(['http', url, digest, credentials]),
+    label: withoutQuery(url),
+    fetch: async (options) => await download({ url, digest, credentials }, options),
+  };
+}
+
+export interface RemoteFile {
+  url: string;
+  /** The digest that the file must have. */
+  digest: string | undefined;
+  credentials?: SourceCredentials;
+}
+
+/** Downloads a file, unless the server says that it has not changed. @throws SourceError */
+export async function download(remote: RemoteFile, options: FetchOptions): Promise<RemoteContent> {
+  const { digest } = remote;
+  const url = withoutQuery(remote.url);
+  const file = join(options.folder, 'download');
+  const answer = await get(remote, { ...options, file });
+  const { status } = answer;
+  if (status === 304 && options.last !== undefined) return options.last;
+  if (status !== 200)
+    throw new SourceError(
+      `${url} cannot be fetched: the server answered with status ${status}: ${REMEDIES[status] ?? 'see the log of the server'}`,
+    );
+  if (answer.isCut)
+    throw new SourceError(
+      `${url} is larger than ${MAX_DOWNLOAD >> 20} MiB: remove what the Release does not need`,
+    );
+  if (digest !== undefined && answer.digest !== digest)
+    throw new SourceError(
+      `${url} has the digest ${answer.digest} instead of ${digest}: correct the digest, or the file on the server`,
+    );
+  const etag = headerOf(answer, 'etag');
+  const name = new URL(url).pathname.split('/').at(-1) ?? '';
+  return {
+    revision: answer.digest,
+    files: [],
+    archives: [{ folder: '', label: url, content: file, name }],
+    ...(etag === undefined ? {} : { etag }),
+  };
+}
+
+/** For messages: a query may contain a signature or a token. */
+function withoutQuery(url: string): string {
+  return url.replace(/[?#].*$/s, '');
+}
+
+const REMEDIES: Readonly<Record<number, string>> = {
+  401: 'name a Secret with the credentials in secretRef',
+  403: 'name a Secret with other credentials in secretRef',
+  404: 'correct the URL, or upload the file',
+  410: 'correct the URL, or upload the file',
+};
+
+async function get(
+  { url, credentials = {} }: RemoteFile,
+  { last, networks, signal, file }: FetchOptions & { file: string },
+): Promise<Answer> {
+  const agent = webAgent({ networks, ca: credentials.ca });
+  const authorization = authorizationOf(credentials);
+  const { etag } = last ?? {};
+  const headers = { 'user-agent': 'convoy', ...(etag !== undefined && { 'if-none-match': etag }) };
+  const own = {
+    origin: new URL(url).origin,
+    authorization: authorization === undefined ? {} : { authorization },
+  };
+  try {
+    return await follow(
+      agent,
+      { method: 'GET', url: new URL(url), headers, signal, maxBytes: MAX_DOWNLOAD, into: file },
+      own,
+    );
+  } catch (error) {
+    if (!(error instanceof NoResponse || error instanceof InsecureRedirect)) throw error;
+    throw new SourceError(
+      `${withoutQuery(url)} cannot be fetched: ${error.message}: check the URL and the network`,
+      {
+        cause: error,
+      },
+    );
+  } finally {
+    await agent.destroy();
+  }
+}

@@ -1,0 +1,31 @@
+import type { Fetched } from '../../engine/source/fetched.ts';
+import type { AllowedNetworks } from '../../runtime/web/allowedNetworks.ts';
+
+/** The content of a source outside of the cluster. */
+export interface RemoteContent extends Fetched {
+  /** `ETag` of an HTTP server, with which it says whether the content has changed. */
+  etag?: string;
+}
+
+export interface FetchOptions {
+  /** The result of the last fetch, which is returned again if the source has not changed. */
+  last: RemoteContent | undefined;
+  /** An empty folder for the files of the result. What is left in it after an error is removed by the caller. */
+  folder: string;
+  /** Where the servers may be. */
+  networks: AllowedNetworks;
+  signal: AbortSignal;
+}
+
+/** A source outside of the cluster, with the credentials for it. */
+export interface Remote {
+  /** Identifies the source, its version and the credentials: Releases with the same id get the same content. */
+  id: string;
+  /** The source in messages, such as `https://git.example/shop.git`. */
+  label: string;
+  /** @throws SourceError */
+  fetch(options: FetchOptions): Promise<RemoteContent>;
+}
+
+/** Limit for what is downloaded for one source (bytes). */
+export const MAX_DOWNLOAD = 64 * 1024 * 1024;

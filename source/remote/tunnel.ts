@@ -1,0 +1,72 @@
+import { once } from 'node:events';
+import { createServer, type IncomingMessage, type Server } from 'node:http';
+import { type AddressInfo, connect, type Socket } from 'node:net';
+import type { Duplex } from 'node:stream';
+import { pipeline } from 'node:stream/promises';
+import type { AllowedNetworks } from '../../runtime/web/allowedNetworks.ts';
+
+/**
+ * An HTTP proxy on this machine through which a program reaches other servers. So every connection is checked, also after a redirect,
+ * and if a name resolves to another address than before.
+ */
+export class Tunnel {
+  readonly #server: Server;
+  readonly #networks: AllowedNetworks;
+  readonly #only: string | undefined;
+  readonly #sockets = new Set<Duplex>();
+  /** Why the last connection failed. */
+  problem: string | undefined;
+
+  private constructor(networks: AllowedNetworks, only: string | undefined) {
+    this.#networks = networks;
+    this.#only = only;
+    this.#server = createServer((_, response) => response.writeHead(405).end());
+    this.#server.on('connect', (request, socket, head) => void this.#join(request, socket, head));
+  }
+
+  /** @param only `host:port` of the one server that may be reached, since the program sends credentials to it */
+  static async open(networks: AllowedNetworks, only?: string): Promise<Tunnel> {
+    const tunnel = new Tunnel(networks, only);
+    tunnel.#server.listen(0, '127.0.0.1');
+    await once(tunnel.#server, 'listening');
+    return tunnel;
+  }
+
+  get url(): string {
+    return `http://127.0.0.1:${(this.#server.address() as AddressInfo).port}`;
+  }
+
+  close(): void {
+    this.#server.close();
+    this.#server.closeAllConnections();
+    for (const socket of this.#sockets) socket.destroy();
+  }
+
+  async #join({ url = '' }: IncomingMessage, client: Duplex, head: Buffer): Promise<void> {
+    this.#sockets.add(client);
+    // The program can end before the server is connected.
+    client.on('error', () => client.destroy());
+    try {
+      const server = await this.#connect(url);
+      client.write('HTTP/1.1 200 Connection established\r\n\r\n');
+      server.write(head);
+      // Ends when either side does, which is not an error.
+      await pipeline(client, server, client).catch(() => undefined);
+    } catch (error) {
+      this.problem = error instanceof Error ? error.message : String(error);
+      client.destroy();
+    }
+  }
+
+  async #connect(authority: string): Promise<Socket> {
+    if (this.#only !== undefined && authority !== this.#only)
+      throw new Error(`it redirects to ${authority}, which must not get the credentials`);
+    const { href, hostname, port } = new URL(`https://${authority}`);
+    this.#networks.checkUrl(href);
+    const host = hostname.replace(/^\[(.*)\]$/, '$1');
+    const server = connect({ host, port: Number(port || '443'), lookup: this.#networks.lookup });
+    this.#sockets.add(server);
+    await once(server, 'connect');
+    return server;
+  }
+}

@@ -1,0 +1,80 @@
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, expect, test } from 'vitest';
+import { Sandboxes, type SandboxesOptions } from '../../../../runtime/sandbox/sandboxes.ts';
+import type { TestJob } from './testJobs.ts';
+
+const never = new AbortController().signal;
+const at = { group: 'one', signal: never };
+let open: Sandboxes<TestJob, unknown>[] = [];
+
+function sandboxes(options: Partial<SandboxesOptions> = {}): Sandboxes<TestJob, unknown> {
+  const file = new URL('testJobs.ts', import.meta.url);
+  const made = new Sandboxes<TestJob, unknown>({
+    ...{ file, places: 4, heapMiB: 64, timeoutMs: 20_000, idleMs: 5_000 },
+    ...options,
+  });
+  open.push(made);
+  return made;
+}
+
+afterEach(() => {
+  for (const one of open) one.close();
+  open = [];
+});
+
+test('maps, sets and bytes arrive as they are', async () => {
+  const value = { map: new Map([['a', new Set([1])]]), bytes: new Uint8Array([1, 2]) };
+  expect(await sandboxes().run({ do: 'echo', value }, at)).toEqual(value);
+});
+
+test('a job that throws fails alone, and its process takes the next one', async () => {
+  const made = sandboxes();
+  await expect(made.run({ do: 'throw' }, at)).rejects.toThrow('the job threw');
+  expect(await made.run({ do: 'echo', value: 1 }, at)).toBe(1);
+});
+
+test('a job that needs too much memory or time is ended, and says so', async () => {
+  const made = sandboxes({ timeoutMs: 8_000 });
+  const memory = made.run({ do: 'parse', values: 20_000_000 }, at);
+  await expect(memory).rejects.toMatchObject({ name: 'SandboxEnded', limit: 'memory' });
+  await expect(made.run({ do: 'loop' }, at)).rejects.toMatchObject({ name: 'SandboxEnded', limit: 'time' });
+  expect(await made.run({ do: 'parse', values: 10 }, at)).toBe(11);
+}, 60_000);
+
+test('a job ends with its signal, whether it runs or waits', async () => {
+  const made = sandboxes();
+  const stop = new AbortController();
+  const jobs = [0, 1].map(() => made.run({ do: 'loop' }, { group: 'one', signal: stop.signal }));
+  const ends = Promise.allSettled(jobs);
+  stop.abort(new Error('not needed any more'));
+  for (const end of await ends)
+    expect(end).toMatchObject({ status: 'rejected', reason: { message: 'not needed any more' } });
+  expect(await made.run({ do: 'echo', value: 1 }, at)).toBe(1);
+});
+
+test('a group has a quarter of the places, and the time limit begins with the work', async () => {
+  const made = sandboxes({ timeoutMs: 3_000 });
+  const order: string[] = [];
+  const run = async (group: string, ms: number): Promise<void> => {
+    await made.run({ do: 'wait', ms }, { group, signal: never });
+    order.push(group);
+  };
+  const slow = [0, 1, 2].map(() => run('slow', 1_500));
+  await run('quick', 0);
+  await Promise.all(slow);
+  expect(order).toEqual(['quick', 'slow', 'slow', 'slow']);
+}, 30_000);
+
+test('a job can neither write files nor start connections', async () => {
+  const server = createServer((_, response) => response.end());
+  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
+  const made = sandboxes();
+  const path = join(tmpdir(), 'sandbox-test');
+  await expect(made.run({ do: 'write', path }, at)).rejects.toThrow('restricted');
+  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  await expect(made.run({ do: 'fetch', url }, at)).rejects.toThrow();
+  server.close();
+});

@@ -1,0 +1,105 @@
+import { gzipSync } from 'node:zlib';
+import { describe, expect, test } from 'vitest';
+import { sourceRoom, unpack } from '../../../../source/read/archive.ts';
+import { type ArchiveEntry, tarGzOf, tarOf } from '../../../support/archive.ts';
+
+const MIB = 1024 * 1024;
+const FILES = [
+  { path: './deploy/web.yaml', content: 'a: 1\n' },
+  { path: 'deploy', type: 'Directory' },
+  { path: 'readme.md', content: '' },
+] as const satisfies ArchiveEntry[];
+
+const read = (archive: Buffer, room = sourceRoom()) =>
+  unpack({ folder: 'map/', label: 'ConfigMap web, key app.tar.gz' }, [archive], room);
+const one = (entry: ArchiveEntry): Buffer => tarGzOf([entry]);
+
+// Large archives can take several seconds on a busy machine.
+describe('An archive', { timeout: 30_000 }, () => {
+  test('is unpacked to the given folder', async () => {
+    const files = await read(tarGzOf(FILES));
+    expect(files.map(({ path, content }) => [path, Buffer.from(content).toString()])).toEqual([
+      ['map/deploy/web.yaml', 'a: 1\n'],
+      ['map/readme.md', ''],
+    ]);
+  });
+
+  test('has the files that its links lead to, directly, through a folder or through other links', async () => {
+    const link = (path: string, linkpath: string): ArchiveEntry => ({ path, type: 'SymbolicLink', linkpath });
+    const files = await read(
+      tarGzOf([
+        { path: 'base/a.yaml', content: 'a' },
+        link('b.yaml', 'base/a.yaml'),
+        link('prod/base', '../base'),
+        link('chain', 'prod/base'),
+        link('nothing.yaml', 'base/missing.yaml'),
+      ]),
+    );
+    expect(files.map(({ path }) => path).sort()).toEqual([
+      'map/b.yaml',
+      'map/base/a.yaml',
+      'map/chain/a.yaml',
+      'map/prod/base/a.yaml',
+    ]);
+  });
+
+  test('preserves binary content', async () => {
+    const [file] = await read(tarGzOf([{ path: 'a.yaml', content: 'x' }]));
+    expect(file?.content).toBeInstanceOf(Uint8Array);
+  });
+
+  test.each([
+    ['is outside of the archive', one({ path: '../evil.yaml' }), '"../evil.yaml" is outside of the archive'],
+    [
+      'leaves the archive through a subfolder',
+      one({ path: 'a/../../evil.yaml' }),
+      '"a/../../evil.yaml" is outside of the archive',
+    ],
+    ['is absolute', one({ path: '/etc/evil.yaml' }), '"/etc/evil.yaml" is outside of the archive'],
+    [
+      'is a symbolic link',
+      one({ path: 'l', type: 'SymbolicLink', linkpath: '/etc/passwd' }),
+      'the link "l" leads out of the archive',
+    ],
+    ['is a hard link', one({ path: 'l', type: 'Link', linkpath: 'x' }), '"l" is a Link'],
+    ['is a device', one({ path: 'tty', type: 'CharacterDevice' }), '"tty" is a CharacterDevice'],
+  ])('is rejected if a path %s', async (_, archive, message) => {
+    await expect(read(archive)).rejects.toThrow(`ConfigMap web, key app.tar.gz: ${message}`);
+  });
+
+  const whole = tarGzOf(FILES);
+  test.each([
+    ['empty', Buffer.alloc(0)],
+    ['not compressed with gzip', Buffer.from('kind: ConfigMap')],
+    ['an uncompressed tar file', tarOf(FILES)],
+    ['a truncated gzip file', whole.subarray(0, -20)],
+    ['a truncated tar file', gzipSync(tarOf(FILES).subarray(0, 600))],
+    ['compressed text', gzipSync('kind: ConfigMap\n'.repeat(100))],
+    ['compressed zeros', gzipSync(Buffer.alloc(4096))],
+  ])('is rejected if it is %s', async (_, archive) => {
+    await expect(read(archive)).rejects.toThrow('it is not a readable tar.gz archive: ');
+  });
+
+  test('is rejected before it is fully unpacked if it exceeds 64 MiB', async () => {
+    const bomb = gzipSync(Buffer.alloc(112 * MIB), { level: 1 });
+    await expect(read(bomb)).rejects.toThrow('it unpacks to more than 64 MiB');
+  });
+
+  test('of 48 MiB of zeros is rejected in time', async () => {
+    await expect(read(gzipSync(Buffer.alloc(48 * MIB), { level: 1 }))).rejects.toThrow(
+      'it is not a readable tar.gz archive',
+    );
+  });
+
+  test('is rejected if it contains more than 10,000 files', async () => {
+    const entries = Array.from({ length: 10_001 }, (_, index) => ({ path: `${index}.yaml` }));
+    await expect(read(tarGzOf(entries))).rejects.toThrow('more than 10000 files');
+  });
+
+  test('shares its limits with the other archives of a source', async () => {
+    const room = sourceRoom();
+    const large = tarGzOf([{ path: 'a.yaml', content: ' '.repeat(33 * MIB) }]);
+    await read(large, room);
+    await expect(read(large, room)).rejects.toThrow('more than 64 MiB');
+  });
+});

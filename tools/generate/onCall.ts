@@ -1,0 +1,205 @@
+import type { Cluster } from '../../api/cluster.ts';
+import { CLUSTER_REASONS, READY_MEANINGS, RULE_SET_REASONS } from '../../api/conditions.ts';
+import { API_VERSION } from '../../api/group.ts';
+import { clusterRemedy } from '../../engine/summary/clusterRemedies.ts';
+import {
+  CLUSTER_CONSEQUENCES,
+  CONSEQUENCES,
+  RULE_SET_CONSEQUENCES,
+  type TroubleReason,
+} from '../../engine/summary/consequences.ts';
+import { remedyFor, RULE_SET_REMEDIES } from '../../engine/summary/remedies.ts';
+import { standingOf, STATES, type StateName } from '../../engine/summary/standing.ts';
+import { recordedOutput } from './output.ts';
+
+const FOLDER = 'docs/on-call';
+const HEADER = '<!-- Generated from engine/summary by `node tools/generate/generate.ts`. Do not edit. -->\n';
+const hook = { name: 'migrate', phase: 'preSync', namespace: 'apps', job: 'shop-migrate', uid: '1' } as const;
+const EXAMPLE = {
+  namespace: 'apps',
+  name: 'shop',
+  hooks: [
+    { ...hook, state: 'Running' },
+    { ...hook, state: 'Failed' },
+  ],
+} as unknown as Parameters<typeof remedyFor>[1];
+const REASONS = Object.keys(CONSEQUENCES) as TroubleReason[];
+
+/** What does not fit into a terminal. */
+const MORE: Readonly<Partial<Record<TroubleReason, string>>> = {
+  Retrying: `The API server is busy, a webhook does not answer, a quota is used up, or a Namespace is being deleted or does not exist yet.
+No \`syncFailed\` hook starts.`,
+  OwnershipConflict: `The annotation \`convoy.kumodo.io/adoption-policy: Always\` takes the object from the other Release, which then stops. With
+\`Never\`, Convoy also rejects objects that exist and belong to nobody.`,
+  Deleting: `To delete a Release without waiting for its objects, which then stay:
+
+    kubectl annotate release shop -n apps convoy.kumodo.io/force-finalize=true`,
+  RolledBack: 'See also [rollout and rollback](../rollout.md).',
+  AccessDenied: 'See also [teams and rights](../tenancy.md).',
+  WaitingForStage: `Objects wait for a CRD, an APIService or a Namespace that is not ready, for a Service without an endpoint, or for the health of
+[earlier stages](../waves.md).`,
+};
+
+const CLUSTER = {
+  apiVersion: API_VERSION,
+  kind: 'Cluster',
+  metadata: { namespace: 'apps', name: 'prod' },
+  spec: { kubeconfig: { secretRef: { name: 'prod' } } },
+} as const satisfies Cluster;
+
+/** A page for a reason. */
+interface Reason {
+  /** Path without `.md`. */
+  path: string;
+  reason: string;
+  /** The kind, if it is not a Release. */
+  kind?: string;
+  meaning: string;
+  check: string;
+  /** As in the terminal. */
+  fix: readonly string[];
+  /** What does not fit into a terminal. */
+  more?: string | undefined;
+  otherwise: string;
+}
+
+const OF_RELEASES = REASONS.map((reason): Reason => ({
+  path: reason,
+  reason,
+  meaning: READY_MEANINGS[reason].meaning,
+  check: 'kubectl convoy release why shop -n apps',
+  fix: remedyFor(reason, EXAMPLE),
+  more: MORE[reason],
+  otherwise: CONSEQUENCES[reason],
+}));
+
+/** A Cluster has some reasons that a Release has, too. */
+const OF_CLUSTERS = keysOf(CLUSTER_CONSEQUENCES).map((reason): Reason => ({
+  path: `cluster/${reason}`,
+  kind: 'Cluster',
+  reason,
+  meaning: CLUSTER_REASONS[reason].meaning,
+  check: 'kubectl convoy cluster status prod -n apps',
+  fix: clusterRemedy(CLUSTER, reason),
+  more: 'See also [other clusters](../../clusters.md).',
+  otherwise: CLUSTER_CONSEQUENCES[reason],
+}));
+
+const OF_RULE_SETS = keysOf(RULE_SET_CONSEQUENCES).map((reason): Reason => ({
+  path: `rule-set/${reason}`,
+  kind: 'GlobalHealthRuleSet',
+  reason,
+  meaning: RULE_SET_REASONS[reason].meaning,
+  check: 'kubectl describe globalhealthrulesets.core.convoy.kumodo.io NAME',
+  fix: RULE_SET_REMEDIES[reason],
+  more: 'See also [rules of your own](../../health.md#rules-of-your-own).',
+  otherwise: RULE_SET_CONSEQUENCES[reason],
+}));
+
+function keysOf<T extends string>(table: Readonly<Record<T, unknown>>): T[] {
+  return Object.keys(table) as T[];
+}
+
+/** One page for each reason that needs attention, and a list of them, by path. */
+export function onCallPages(): [path: string, text: string][] {
+  return [
+    [`${FOLDER}/README.md`, overview()],
+    ...[...OF_RELEASES, ...OF_CLUSTERS, ...OF_RULE_SETS].map((reason): [string, string] => [
+      `${FOLDER}/${reason.path}.md`,
+      pageOf(reason),
+    ]),
+  ];
+}
+
+function overview(): string {
+  const byState = Map.groupBy(OF_RELEASES, ({ reason }) => stateOf(reason as TroubleReason));
+  const order = (Object.keys(STATES) as StateName[]).filter((state) => byState.has(state));
+  const sections = order.map((state) => `## ${STATES[state].word}\n\n${tableOf(byState.get(state) ?? [])}`);
+  return `${HEADER}# A Release is not ready
+
+    kubectl convoy release why shop -n apps
+
+This says what the Release waits for, and what to do. Its first line names the reason, which has a page here.
+See also: [a Cluster is not connected](#a-cluster-is-not-connected), [a health rule does not work](#a-health-rule-does-not-work),
+[the rollout of a fleet is paused](../fleet-paused.md).
+
+${sections.join('\n')}
+## A Cluster is not connected
+
+    kubectl convoy cluster get -A
+
+${tableOf(OF_CLUSTERS)}
+## A health rule does not work
+
+    kubectl get globalhealthrulesets.core.convoy.kumodo.io
+
+${tableOf(OF_RULE_SETS)}`;
+}
+
+function tableOf(reasons: readonly Reason[]): string {
+  const rows = reasons.map(({ path, reason, meaning }) => `| [\`${reason}\`](${path}.md) | ${meaning} |`);
+  return `| reason | what it means |\n|---|---|\n${rows.join('\n')}\n`;
+}
+
+function stateOf(reason: TroubleReason): StateName {
+  const release = {
+    apiVersion: API_VERSION,
+    kind: 'Release' as const,
+    metadata: { name: '' },
+    spec: { source: {} },
+  };
+  return standingOf(release, { reason, message: '' }).state;
+}
+
+function pageOf({ path, reason, kind, meaning, check, fix, more, otherwise }: Reason): string {
+  const [first, ...others] = meaning;
+  return `${HEADER}# ${reason}${kind === undefined ? '' : ` of a ${kind}`}
+
+${first?.toUpperCase() ?? ''}${others.join('')}.
+
+## How to check
+
+    ${check}
+
+For example:
+
+\`\`\`text
+${exampleOf(path)}
+\`\`\`
+
+## How to fix it
+
+${steps(fix)}${more === undefined ? '' : `\n\n${more}`}
+
+## If you do nothing
+
+${otherwise}
+`;
+}
+
+/** Without the advice at its end, which is the next part of the page. */
+function exampleOf(path: string): string {
+  return recordedOutput(path)
+    .replace(/^(?:What to do|Note):?\n[^]*/m, '')
+    .trimEnd();
+}
+
+/** In the terminal, these lines follow the objects. */
+const OF_PAGE: readonly [terminal: string, page: string][] = [
+  ['listed above', 'that the command lists'],
+  ['named above', 'that the message names'],
+  ['the cause above', 'the cause that the message names'],
+];
+
+/** Commands are indented, as in all docs. */
+function steps(terminal: readonly string[]): string {
+  const lines = terminal.map((line) => OF_PAGE.reduce((text, [from, to]) => text.replace(from, to), line));
+  return lines
+    .map((line, index) => {
+      const isCommand = line.startsWith('kubectl ');
+      const wasCommand = lines[index - 1]?.startsWith('kubectl ') === true;
+      const gap = index === 0 ? '' : isCommand && wasCommand ? '\n' : '\n\n';
+      return `${gap}${isCommand ? `    ${line}` : line}`;
+    })
+    .join('');
+}
