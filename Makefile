@@ -9,8 +9,9 @@ export PATH := $(CURDIR)/node_modules/.bin:$(PATH)
 
 INSTALLED := node_modules/.package-lock.json
 CHECKS := types lint format direction deadcode generated compatible
-# Tests that draw their cases or repeat faults have a short and a long form.
-LONG_TESTS = $(shell grep -lw sized test/e2e/*.test.ts)
+tests-naming = $(shell grep -rlwE '$(1)' test --include='*.test.ts')
+LONG_TESTS = $(sort $(call tests-naming,sized|LONG_ONLY) $(shell find test -name '*.long.test.ts'))
+TIMED_TESTS = $(sort test/integration/tenants $(call tests-naming,expectWithin))
 DEMO_FLAGS = $(if $(PINNED),,--conda)
 # Programs are built before the tests start, whose time limits a build would exceed. Unit tests get only those that they name;
 # conda.test.ts builds with a fake Go.
@@ -19,7 +20,7 @@ UNIT_NEEDS = tools $(call if-named,ensureBinaries,kubernetes) $(call if-named,en
   $(call if-named,registryServer,registry) $(call if-named,sshServer|debian\.ts,debian)
 TEST_NEEDS = $(if $(filter-out test/unit test/unit/%,$(or $(TESTS),test)),controlplane,$(UNIT_NEEDS))
 
-.PHONY: help install demo demo-fleet test test-long check $(CHECKS:%=check-%) build controlplane kubernetes kubectl registry debian tools image chart release generate pictures links bench-apply bench-waves bench-cluster-waves bench-cli bench-steady bench-drift bench-large bench-fleet bench-dashboard leader-kills watch-cuts clean
+.PHONY: help install demo demo-fleet test test-long check $(CHECKS:%=check-%) build controlplane kubernetes kubectl registry debian tools image chart release generate pictures links bench-apply bench-waves bench-cluster-waves bench-cli bench-steady bench-drift bench-large bench-fleet bench-dashboard bench-limits leader-kills watch-cuts clean
 
 help: ## list the targets
 	@sed -n 's/^\([a-z-]*\):.*## /  make \1\t/p' $(firstword $(MAKEFILE_LIST)) | expand -t 21
@@ -33,7 +34,7 @@ demo-fleet: install build ## a version rolled out to 40 Releases in waves, and a
 test: install build $(TEST_NEEDS) ## the whole suite (TESTS=path narrows it)
 	@node test/run/main.ts $(TESTS)
 
-test-long: install build controlplane ## the long forms of tests that draw their cases or repeat faults, about an hour
+test-long: install build controlplane ## slow tests, and the long forms of those that draw their cases or repeat faults
 	@CONVOY_TEST_LONG=1 node test/run/main.ts $(or $(TESTS),$(LONG_TESTS))
 
 check: install ## types, lint, format, dependency direction, dead code, generated files
@@ -116,6 +117,9 @@ bench-fleet: build kubernetes ## a version rolled out to 10,000 members: what a 
 
 bench-dashboard: build kubernetes ## the dashboard with 500 Releases and with 10,000 members: times, memory, and CPU at rest
 	@node test/bench/dashboard.ts
+
+bench-limits: install build controlplane ## the tests that have limits of time, one at a time, with these limits checked
+	@CONVOY_TEST_LONG=1 CONVOY_TEST_TIMES=1 node test/run/main.ts $(or $(TESTS),$(TIMED_TESTS))
 
 leader-kills: build kubernetes ## the leading one of two controllers killed or frozen 50 times: how soon the other one acts, and that one acts at a time
 	@node test/faults/killedLeaders.ts

@@ -1,6 +1,6 @@
 import type { TestOptions } from 'vitest';
 
-/** `make test-long` runs the long forms of tests that draw their cases or repeat faults. */
+/** `make test-long` runs slow tests, and the long forms of those that draw their cases or repeat faults. */
 const isLong = process.env['CONVOY_TEST_LONG'] === '1';
 
 export function sized<Size>({ short, long }: { short: Size; long: Size }): Size {

@@ -1,6 +1,5 @@
 import { execFile } from 'node:child_process';
-import { cp, mkdtemp, readFile, rm, symlink } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
@@ -14,20 +13,10 @@ const ROOT = new URL('../../../', import.meta.url).pathname;
 const BLOCK_MS = 180_000;
 const cluster = useEmptyCluster();
 
-/** The commands below a heading of the README. */
-async function readmeBlock(heading: string): Promise<string> {
+/** The block of commands in the README that has this one. */
+async function readmeBlock(command: string): Promise<string> {
   const readme = await readFile(join(ROOT, 'README.md'), 'utf8');
-  const [, section = ''] = readme.split(`## ${heading}\n`);
-  return /(?:^ {4}.*\n)+/m.exec(section)?.[0] ?? '';
-}
-
-/** A checkout without anything built, so that building it disturbs no other test. */
-async function freshCheckout(): Promise<string> {
-  const folder = await mkdtemp(join(tmpdir(), 'convoy-checkout-'));
-  const isSource = (path: string): boolean => !/\/(node_modules|dist|\.git)$/.test(path);
-  await cp(ROOT, folder, { recursive: true, preserveTimestamps: true, filter: isSource });
-  await symlink(join(ROOT, 'node_modules'), join(folder, 'node_modules'));
-  return folder;
+  return readme.match(/(?:^ {4}.*\n)+/gm)?.find((block) => block.includes(command)) ?? '';
 }
 
 test('Without Convoy, the dashboard says so, and does not wait', async () => {
@@ -43,14 +32,13 @@ test(
   'The commands of the README install Convoy on an empty cluster, and a Release becomes healthy',
   async () => {
     const { plane, convoy } = cluster;
-    const cwd = await freshCheckout();
     const env = convoy.environment();
     const path = `${plane.binDir}:${env['PATH'] ?? ''}`;
-    const block = await readmeBlock('Install it on a cluster');
-    expect(block).toContain('kubectl convoy install');
+    const block = await readmeBlock('kubectl convoy install');
+    expect(block).toContain('kubectl convoy dashboard');
     // The last command runs until it is interrupted.
     const [before = '', last = ''] = block.split(/^ *(?=kubectl convoy dashboard)/m);
-    const options = { cwd, env: { ...env, PATH: path } };
+    const options = { cwd: ROOT, env: { ...env, PATH: path } };
     await run(...tied('bash', ['-euo', 'pipefail', '-c', before]), options);
     const dashboard = convoy.start(last.trim().replace('kubectl convoy ', '').split(' '));
     await dashboard.says('/releases/default/hello#token=');
@@ -60,7 +48,6 @@ test(
     expect(release.status?.conditions).toContainEqual(
       expect.objectContaining({ type: 'Healthy', status: 'True', reason: 'AllHealthy' }),
     );
-    await rm(cwd, { recursive: true });
   },
   BLOCK_MS,
 );

@@ -103,7 +103,7 @@ test('the message of a health rule cannot control the terminal of an admin', asy
     const { code, stdout, stderr } = await convoy(command);
     expect({ code, stderr }, command.join(' ')).toEqual({ code: 0, stderr: '' });
     expect(stdout, command.join(' ')).not.toMatch(/[\u001b\u0007\u202e]/);
-    if (stdout.includes('\ufffd]0;pwned\ufffd')) shown.push(command.slice(0, 2).join(' '));
+    if (stdout.includes(']0;pwned')) shown.push(command.slice(0, 2).join(' '));
   }
   expect(shown).toEqual(['waves status', 'release status', 'release why']);
   expect(platform.controller.log.filter((line) => line['level'] === undefined)).toEqual([]);
