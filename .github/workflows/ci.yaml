@@ -4,6 +4,8 @@ on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: '17 2 * * *'
 
 permissions:
   contents: read
@@ -11,8 +13,8 @@ permissions:
 jobs:
   ci:
     runs-on: ubuntu-latest
-    # The first run builds Kubernetes, helm and kustomize.
-    timeout-minutes: 90
+    # The first run builds Kubernetes, helm and kustomize, and the long tests take hours.
+    timeout-minutes: 300
     # The tests get their servers and Chromium from Debian's packages, and run the image in kernel namespaces.
     container:
       image: golang:1.26-bookworm
@@ -25,6 +27,8 @@ jobs:
       - uses: actions/cache@v4
         with:
           path: ~/.cache/convoy
-          key: programs-${{ hashFiles('test/**/go.sum', 'test/controlplane/binaries.ts') }}
+          key: programs-${{ hashFiles('test/**/go.sum', 'tools/**/go.sum', 'test/controlplane/binaries.ts') }}
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: .ci/run
+      - run: make test-long
+        if: github.event_name == 'schedule'

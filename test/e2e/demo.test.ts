@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { processesNaming, tied } from '../controlplane/processes.ts';
 import { deploymentHistory, expectFrontendHeld } from '../support/shopHistory.ts';
+import { LONG_ONLY } from '../support/size.ts';
 
 const DEMO = join(import.meta.dirname, '../demo/demo.ts');
 const LIMIT_MS = 240_000;
@@ -114,6 +115,7 @@ it(
 
 it(
   'The demo stops everything that it started when it is interrupted',
+  { ...LONG_ONLY, timeout: LIMIT_MS },
   async () => {
     const demo = await startDemo();
     killWhenApplying(demo, 'SIGINT');
@@ -121,16 +123,15 @@ it(
     expect(demo.output()).toContain('interrupted, everything stopped after');
     await expectNothingLeft(demo);
   },
-  LIMIT_MS,
 );
 
 it(
   'Everything that the demo started stops when the demo is killed',
+  { ...LONG_ONLY, timeout: LIMIT_MS },
   async () => {
     const demo = await startDemo();
     killWhenApplying(demo, 'SIGKILL');
     await demo.code;
     await expectNothingLeft(demo);
   },
-  LIMIT_MS,
 );

@@ -11,7 +11,6 @@ const SETS = [
   { name: 'ingress-nginx', path: '.', home: 'ingress-nginx' },
 ] as const;
 type Set = (typeof SETS)[number];
-/** In the short form, kubePrometheus.test.ts covers the deletion after the installation. */
 const INSTALLED = sized<readonly Set[]>({ short: [], long: SETS });
 const BEING_INSTALLED = sized<readonly Set[]>({ short: SETS.slice(1), long: SETS });
 

@@ -1,4 +1,4 @@
-import { writeFileSync } from 'node:fs';
+import { globSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import {
   createVitest,
@@ -8,6 +8,7 @@ import {
   type Vitest,
 } from 'vitest/node';
 import { ensurePrograms } from '../../tools/programs/go.ts';
+import { sized } from '../support/size.ts';
 import { startClusters } from './clusters.ts';
 import { countTests, type FileOutcome, summary } from './counts.ts';
 import { useTable } from './use.ts';
@@ -44,6 +45,9 @@ const specifications = await vitest.globTestSpecifications(process.argv.slice(2)
 const outcome = await run(specifications);
 const table = useTable(vitest.state.getTestModules().map((module) => module.meta()));
 await vitest.close();
+
+const long = sized({ short: globSync('test/**/*.long.test.ts'), long: [] });
+if (long.length > 0) table.push(`${long.length} files named *.long.test.ts only run in \`make test-long\``);
 
 const counts = countTests(outcome.files, outcome.errors);
 for (const line of [...table, ...counts.notes, summary(counts)]) console.log(line);

@@ -7,6 +7,7 @@ import { tied } from '../../controlplane/processes.ts';
 import { mayDo } from '../../support/mayDo.ts';
 import { configMapYaml, createRelease, releasesPath, waitForReady } from '../../support/releases.ts';
 import { useEmptyCluster } from './installed.ts';
+import { LONG_ONLY } from '../../support/size.ts';
 
 const run = promisify(execFile);
 const ROOT = new URL('../../../', import.meta.url).pathname;
@@ -82,6 +83,17 @@ test('The installed webhook rejects an invalid Release, and gives an object of a
     .toMatchObject({ 'convoy.kumodo.io/sync-wave': '3' });
 });
 
+test('Doctor finds nothing wrong, then names a right that the webhook lacks, and its advice repairs it', async () => {
+  const { plane, convoy } = cluster;
+  expect((await convoy(['doctor'])).stdout).toMatch(/^✔ \d+ checks passed\n$/);
+  await plane.api.must('DELETE', '/apis/rbac.authorization.k8s.io/v1/clusterrolebindings/convoy-webhook');
+  await expect
+    .poll(async () => (await convoy(['doctor'])).stdout)
+    .toMatch(/convoy-webhook in convoy-system lacks rights[^]*kubectl convoy upgrade/i);
+  expect(await convoy(['upgrade'])).toMatchObject({ code: 0 });
+  expect(await convoy(['doctor'])).toMatchObject({ code: 0 });
+});
+
 test('An upgrade keeps the settings and the rights of Releases', async () => {
   const { plane, convoy } = cluster;
   const { code, stdout, stderr } = await convoy(['upgrade']);
@@ -93,7 +105,7 @@ test('An upgrade keeps the settings and the rights of Releases', async () => {
   });
 });
 
-test('Install says if it removes an earlier grant', async () => {
+test('Install says if it removes an earlier grant', LONG_ONLY, async () => {
   const removed = 'The earlier grant is removed: ClusterRoleBinding convoy-deployer';
   expect((await cluster.convoy(['install', '--grant', 'cluster-admin'])).stdout).not.toContain(removed);
   expect((await cluster.convoy(['install', '--grant', 'edit'])).stdout).toContain(removed);
@@ -135,7 +147,7 @@ test('Uninstall removes Convoy, and keeps Releases and their objects', async () 
   await api.must('PATCH', `${releasesPath('default')}/hello`, { metadata: { labels: { tier: 'back' } } });
 });
 
-test('Installed for one namespace, Convoy works there without rights in others', async () => {
+test('Installed for one namespace, Convoy works there without rights in others', LONG_ONLY, async () => {
   const { plane, convoy } = cluster;
   const namespace = 'convoy-system';
   const { code, stderr } = await convoy(['install', '--namespaced', '-n', namespace, '--grant', 'edit']);

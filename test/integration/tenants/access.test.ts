@@ -105,7 +105,7 @@ test('the message of a health rule cannot control the terminal of an admin', asy
     expect(stdout, command.join(' ')).not.toMatch(/[\u001b\u0007\u202e]/);
     if (stdout.includes(']0;pwned')) shown.push(command.slice(0, 2).join(' '));
   }
-  expect(shown).toEqual(['waves status', 'release status', 'release why']);
+  expect(shown).toEqual(['release status', 'release why']);
   expect(platform.controller.log.filter((line) => line['level'] === undefined)).toEqual([]);
 });
 

@@ -6,6 +6,7 @@ import { tarGzOf } from '../../support/archive.ts';
 import { processUse } from '../../support/processUse.ts';
 import { releasesPath } from '../../support/releases.ts';
 import { configMap, inline, usePlatform } from './platform.ts';
+import { LONG_ONLY } from '../../support/size.ts';
 
 const platform = usePlatform();
 afterEach(() => platform.endAttack());
@@ -55,7 +56,7 @@ test.each([
   await platform.refuses(spec, why);
 });
 
-test('Releases with an interval of one second take little of the controller', async () => {
+test('Releases with an interval of one second take little of the controller', LONG_ONLY, async () => {
   const { pid } = platform.controller;
   for (let index = 0; index < 30; index += 1)
     await platform.create(`quick-${index}`, { ...inline(configMap(`quick-${index}`)), interval: '1s' });
@@ -92,7 +93,7 @@ async function servesNeighbours(): Promise<void> {
 test.each([
   ['more than the limit', 75_000_000],
   ['almost the limit', 22_000_000],
-])('a forged render that unpacks to %s harms only its own Release', async (_, objects) => {
+])('a forged render that unpacks to %s harms only its own Release', LONG_ONLY, async (_, objects) => {
   const name = `forged-${objects}`;
   const { mallory, home } = platform;
   const { metadata } = (await platform.create(name)).body;
@@ -146,7 +147,7 @@ async function createArchives(
 test.each([
   ['slow', 3, { files: 40, items: 500_000 }],
   ['huge', 8, { files: 1, items: 3_500_000 }],
-])('archives that are small but %s to read hold up nobody else', async (name, count, content) => {
+])('archives that are small but %s to read hold up nobody else', LONG_ONLY, async (name, count, content) => {
   await createArchives(name, count, content);
   await isAtWork();
   for (let index = 0; index < 3; index += 1) await servesNeighbours();

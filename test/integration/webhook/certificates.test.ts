@@ -4,6 +4,7 @@ import { configMapYaml, releasesPath } from '../../support/releases.ts';
 import { exchange } from '../../support/tlsExchange.ts';
 import type { WebhookProcess } from '../../support/webhookProcess.ts';
 import { release, useAdmission, WEBHOOK_NAMESPACE } from './fixture.ts';
+import { LONG_ONLY } from '../../support/size.ts';
 
 const admission = useAdmission({ replicas: 0 });
 const INSTALL = new URL('../../../manifests/install', import.meta.url).pathname;
@@ -100,7 +101,7 @@ test('replicas that start together share one certificate, and one new certificat
   for (const webhook of [one, other]) expect(await webhook.stop()).toBe(0);
 });
 
-test('certificates and authorities are renewed without a failed request', async () => {
+test('certificates and authorities are renewed without a failed request', LONG_ONLY, async () => {
   await admission.api.must('DELETE', SECRET);
   await Promise.all(
     ['validatingwebhookconfigurations', 'mutatingwebhookconfigurations'].map((plural) =>

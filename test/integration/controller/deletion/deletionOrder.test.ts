@@ -4,6 +4,7 @@ import { configMapYaml } from '../../../support/releases.ts';
 import { isByConvoy } from '../../../support/auditOrder.ts';
 import { documents, NAME, useAuditedReleases } from '../fixture.ts';
 import { boatCrdYaml, boatYaml, namespaceYaml } from '../objects.ts';
+import { LONG_ONLY } from '../../../support/size.ts';
 
 const { releases, audit } = useAuditedReleases();
 
@@ -105,15 +106,19 @@ async function mark(verb: string): Promise<string> {
   return event.auditID;
 }
 
-test('Objects that leave the source are deleted in order, each stage after the one before it is gone', async () => {
-  await releases.create({
-    source: { inline: documents(OBJECTS, configMapYaml('keep')) },
-    syncPolicy: { prune: { orphaned: true } },
-  });
-  await releases.ready('Applied');
-  await releases.inline(configMapYaml('keep'));
-  await expectInOrder('PruneFailed', await mark('patch'), () => releases.ready('Applied'));
-});
+test(
+  'Objects that leave the source are deleted in order, each stage after the one before it is gone',
+  LONG_ONLY,
+  async () => {
+    await releases.create({
+      source: { inline: documents(OBJECTS, configMapYaml('keep')) },
+      syncPolicy: { prune: { orphaned: true } },
+    });
+    await releases.ready('Applied');
+    await releases.inline(configMapYaml('keep'));
+    await expectInOrder('PruneFailed', await mark('patch'), () => releases.ready('Applied'));
+  },
+);
 
 test('A deleted Release deletes its objects in order, each stage after the one before it is gone', async () => {
   await releases.create({ source: { inline: OBJECTS } });

@@ -2,10 +2,13 @@ import { expect, test } from 'vitest';
 import { useFleet } from './fixture.ts';
 import { RUNS } from './runs.ts';
 import { expectWithin } from '../../../support/timeLimits.ts';
+import { sized } from '../../../support/size.ts';
 
 const fleet = useFleet();
 
-test.for(RUNS)('%s', async ([, run]) => {
+const QUICK = RUNS.filter(([name]) => !name.startsWith('an infrastructure fault'));
+
+test.for(sized({ short: QUICK, long: RUNS }))('%s', async ([, run]) => {
   await run(fleet);
 });
 
