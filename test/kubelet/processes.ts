@@ -6,6 +6,7 @@ import { IMAGE_FOLDER } from '../../tools/image/build.ts';
 import { writeKubeconfig } from '../controlplane/kubeconfig.ts';
 import { startProgram } from './program.ts';
 import type { PodToRun, RunningPod, Runtime } from './runtime.ts';
+import { folderOf } from '../../tools/programs/go.ts';
 
 /**
  * Runs the programs of the image as processes of this machine. It needs no rights, no image and no fixed port, so it works wherever
@@ -26,7 +27,7 @@ export class Processes implements Runtime {
     const { child, ended, log } = startProgram([program, ...args, '--listen=127.0.0.1:0'], {
       cwd: IMAGE_FOLDER,
       env: {
-        PATH: [dirname(process.execPath), process.env['PATH']].join(delimiter),
+        PATH: [dirname(process.execPath), await folderOf('render'), process.env['PATH']].join(delimiter),
         HOME: folder,
         TMPDIR: folder,
         KUBECONFIG: kubeconfig,

@@ -19,9 +19,14 @@ type Module = keyof typeof MODULES;
 
 type Say = (line: string) => void;
 
+/** The folder in which the programs of a module are, once they are built. */
+export async function folderOf(module: Module): Promise<string> {
+  return join(cacheFolder(module), await cacheKey(module));
+}
+
 /** Returns the folder with the programs of a module. Builds them if they are not cached. */
 export async function ensurePrograms(module: Module, say: Say): Promise<string> {
-  const folder = join(cacheFolder(module), await cacheKey(module));
+  const folder = await folderOf(module);
   if (existsSync(folder)) return folder;
   await mkdir(dirname(folder), { recursive: true });
   await withLock(

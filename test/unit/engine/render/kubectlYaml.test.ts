@@ -1,4 +1,4 @@
-import { existsSync, globSync, readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -10,6 +10,7 @@ import { ensureKubectl } from '../../../controlplane/build.ts';
 import { asPrinted, readByKubectl } from '../../../support/kubectlYaml.ts';
 import { messageOf } from './support.ts';
 import { ACCEPTED, REFUSED, SAME } from './yamlCases.ts';
+import { NEEDS_DATA } from '../../../support/manifests.ts';
 
 /** The programs are built if they are missing, which takes several minutes. */
 const BUILD_LIMIT_MS = 30 * 60_000;
@@ -77,11 +78,7 @@ test('Convoy reads some files that kubectl refuses or ignores in part', async ()
   }
 });
 
-test('Convoy reads the files of real projects like kubectl', async ({ skip }) => {
-  if (!existsSync(DATA)) {
-    expect(process.env['CI'], `${DATA} is missing`).toBeUndefined();
-    skip(`${DATA} is missing`);
-  }
+test('Convoy reads the files of real projects like kubectl', NEEDS_DATA, async () => {
   const paths = globSync('**/*.yaml', { cwd: DATA }).map((path) => join(DATA, path));
   const ours = paths.flatMap((path) =>
     parseYaml(readFileSync(path, 'utf8'), path)
