@@ -58,7 +58,8 @@ export class Sandbox {
       ],
     });
     // Others must not have to wait for this work.
-    if (this.#process.pid !== undefined) setPriority(this.#process.pid, constants.priority.PRIORITY_LOW);
+    if (this.#process.pid !== undefined && process.env['CONVOY_SANDBOX_PRIORITY'] !== 'normal')
+      setPriority(this.#process.pid, constants.priority.PRIORITY_LOW);
     this.#process.on('exit', () => (this.#isOver = true));
     this.#process.on('error', () => (this.#isOver = true));
   }

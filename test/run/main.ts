@@ -34,6 +34,9 @@ console.log(`CONVOY_TEST_SEED=${process.env['CONVOY_TEST_SEED']}`);
 process.env['NODE_COMPILE_CACHE'] ??= join(process.cwd(), 'node_modules/.cache/compiled');
 delete process.env['NODE_EXTRA_CA_CERTS'];
 
+// A sandbox has the lowest priority. In a pod it only yields to Convoy; here it would yield to all clusters, and miss its time limit.
+if (process.env['CONVOY_TEST_TIMES'] !== '1') process.env['CONVOY_SANDBOX_PRIORITY'] = 'normal';
+
 // Convoy finds the programs that render charts and kustomizations on the PATH.
 const programs = await ensurePrograms('render', (line) => console.log(line));
 process.env['PATH'] = `${programs}${delimiter}${process.env['PATH'] ?? ''}`;

@@ -41,7 +41,8 @@ test('kubectl apply of a Release with a questionable annotation succeeds with a 
 
 test('a large source is reviewed in a worker thread, with the same messages', async () => {
   // Just above the size that the main process reads: the worker has eight seconds, also on a machine that does other work.
-  const many = Array.from({ length: 1_000 }, (_, index) => configMapYaml(`web-${index}`)).join('---\n');
+  const data = { text: 'x'.repeat(7_000) };
+  const many = Array.from({ length: 10 }, (_, index) => configMapYaml(`web-${index}`, data)).join('---\n');
   expect(many.length).toBeGreaterThan(64 * 1024);
   expect((await admission.apply(release({ source: { inline: many } }), ['--server-side'])).code).toBe(0);
   const twice = `${many}---\n${configMapYaml('web-7')}`;
