@@ -18,6 +18,16 @@ const helm = object('How the chart is rendered.', {
     }),
   ),
   values: optional(freeForm('Helm values; they override valuesFrom.')),
+  valuesFiles: optional(
+    list(
+      'Values files in the source; later entries override earlier ones, and valuesFrom overrides them.',
+      object('A values file.', {
+        path: string('Path of the file, relative to the root of the source.', 1024, { minLength: 1 }),
+        optional: optional(boolean('If true, the file may be missing.', { documentedDefault: false })),
+      }),
+      { maxItems: 32 },
+    ),
+  ),
   valuesFrom: optional(
     list(
       'Helm values from ConfigMaps and Secrets; later entries override earlier ones.',

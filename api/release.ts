@@ -35,6 +35,7 @@ export type HistoryEntry = NonNullable<ReleaseStatus['history']>[number];
 export type HookStatus = NonNullable<ReleaseStatus['hooks']>[number];
 export type SyncFailure = (typeof SYNC_FAILURES)[number];
 export type JobRecord = NonNullable<ReleaseStatus['jobs']>[number];
+export type ChartRender = NonNullable<ReleaseStatus['chart']>['renders'][number];
 export type HookSync = NonNullable<ReleaseStatus['hookSync']>;
 export type HealthCounts = NonNullable<ReleaseStatus['health']>;
 

@@ -182,6 +182,23 @@ const historyEntry = object('A render that was applied.', {
   by: optional(actor('The user who requested the sync.')),
 });
 
+const chartRender = object('A render of the chart.', {
+  input: digest('Digest of the files of the chart, the values, the release name and the namespace.'),
+  revision: integer('The `.Release.Revision` that its templates see.', { minimum: 1 }),
+  renderRef: renderRef(),
+  output: optional(
+    digest('Digest of the stored output of helm; only if it has random values, the time or a lookup.'),
+  ),
+});
+
+const chart = object('How the chart was rendered. It is rendered once for each input.', {
+  revision: integer('The highest `.Release.Revision` so far.', { minimum: 1 }),
+  rerender: optional(requestId('The last sync request that asked to render the chart again.')),
+  renders: list('The current render, then the last applied and the last healthy one.', chartRender, {
+    maxItems: 3,
+  }),
+});
+
 const health = object('Number of objects in each health state.', {
   healthy: integer('Number of Healthy objects.'),
   progressing: integer('Number of Progressing objects.'),
@@ -245,6 +262,7 @@ export const releaseStatus = object('Observed state of the Release; written only
       failure: optional(failure),
     }),
   ),
+  chart: optional(chart),
   lastSuccessful: optional(object('The last render that was applied completely.', record)),
   lastHealthy: optional(object('The last render that was healthy; a rollback applies it again.', record)),
   waves: optional(

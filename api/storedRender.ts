@@ -80,6 +80,9 @@ function corrupt(renderRef: string, why: string, isTooLarge = false): RenderUnre
  */
 export const RENDER_SECRET_TYPE = 'convoy.kumodo.io/render';
 
+/** Type of the Secrets that store outputs of helm which cannot be made again. They have the format of renders. */
+export const OUTPUT_SECRET_TYPE = 'convoy.kumodo.io/chart-output';
+
 /**
  * One of the Secrets that together store a render. All fields are part of its name, so edited labels or owners do no
  * harm.

@@ -6,31 +6,37 @@ export interface SyncRequest {
   id: string;
   /** Resets the states Failed and RolledBack, restarts the timeouts of the waves and skips the dry run. */
   force: boolean;
+  /** Renders a chart again although its input is the same. */
+  rerender?: true;
   /** Ids of requests that this one replaced before they were handled, latest first. */
   supersedes: readonly string[];
 }
+
+/** What a client asks for. */
+export type SyncWish = Omit<SyncRequest, 'supersedes'>;
 
 /** Whether a client waits for the existing request or writes its own. */
 export type SyncDecision = { join: SyncRequest } | { write: SyncRequest };
 
 /**
- * Parses the annotation. `force` and `supersedes` are optional, and unknown fields are ignored.
+ * Parses the annotation. All fields but `id` are optional, and unknown fields are ignored.
  * @returns the request, or the reason why the text is invalid
  */
 export function parseSyncRequest(text: string): SyncRequest | { invalid: string } {
   const parsed = parseObject(text);
   if (parsed === undefined) return { invalid: 'it is not a JSON object: write {"id": "…", "force": false}' };
-  const { id, force = false, supersedes = [] } = parsed;
+  const { id, force = false, rerender = false, supersedes = [] } = parsed;
   if (!isRequestId(id)) return { invalid: `id is not a string of 1 to ${MAX_REQUEST_ID} characters` };
   if (typeof force !== 'boolean') return { invalid: 'force is neither true nor false' };
+  if (typeof rerender !== 'boolean') return { invalid: 'rerender is neither true nor false' };
   if (!Array.isArray(supersedes) || supersedes.length > MAX_SUPERSEDED || !supersedes.every(isRequestId))
     return { invalid: `supersedes is not a list of at most ${MAX_SUPERSEDED} ids` };
-  return { id, force, supersedes };
+  return { id, force, ...(rerender && { rerender }), supersedes };
 }
 
 /** Formats the annotation so that parseSyncRequest can read it. */
-export function formatSyncRequest({ id, force, supersedes }: SyncRequest): string {
-  return JSON.stringify({ id, force, ...(supersedes.length === 0 ? {} : { supersedes }) });
+export function formatSyncRequest({ id, force, rerender, supersedes }: SyncRequest): string {
+  return JSON.stringify({ id, force, rerender, ...(supersedes.length === 0 ? {} : { supersedes }) });
 }
 
 /**
@@ -38,21 +44,22 @@ export function formatSyncRequest({ id, force, supersedes }: SyncRequest): strin
  * annotation with the resourceVersion of the Release that it read.
  * @param annotation current value of the annotation; undefined if it is not set
  * @param handled ids in `status.sync.recent`
- * @param request id of the client's own request, and whether it is forced
+ * @param wish the client's own request
  * @returns `join` if the pending request does at least as much as the client's own, otherwise `write` with the
  * request to write
  */
 export function joinOrReplace(
   annotation: string | undefined,
   handled: readonly string[],
-  { id, force }: Pick<SyncRequest, 'id' | 'force'>,
+  wish: SyncWish,
 ): SyncDecision {
   const waiting = unhandledRequest(annotation, handled);
-  if (waiting === undefined) return { write: { id, force, supersedes: [] } };
-  if (waiting.force || !force) return { join: waiting };
-  return {
-    write: { id, force, supersedes: [waiting.id, ...waiting.supersedes].slice(0, MAX_SUPERSEDED) },
-  };
+  if (waiting === undefined) return { write: { ...wish, supersedes: [] } };
+  const force = waiting.force || wish.force;
+  if (force === waiting.force && (wish.rerender ?? waiting.rerender) === waiting.rerender)
+    return { join: waiting };
+  const supersedes = [waiting.id, ...waiting.supersedes].slice(0, MAX_SUPERSEDED);
+  return { write: { ...waiting, ...wish, force, supersedes } };
 }
 
 /**

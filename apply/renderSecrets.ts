@@ -39,11 +39,15 @@ export function chunkRef({ metadata }: RenderOwner, chunk: Chunk): ObjectName & 
 }
 
 /** The chunks of all renders of a Release, without their content. @throws the errors of KubeClient */
-export async function listChunks(client: KubeClient, { metadata }: RenderOwner): Promise<FoundChunk[]> {
+export async function listChunks(
+  client: KubeClient,
+  { metadata }: RenderOwner,
+  type: string = RENDER_SECRET_TYPE,
+): Promise<FoundChunk[]> {
   const { namespace = '', uid = '' } = metadata;
   const { items } = await client.listAll(SECRETS, {
     namespace,
-    fieldSelector: `type=${RENDER_SECRET_TYPE}`,
+    fieldSelector: `type=${type}`,
     metadataOnly: true,
   });
   return items.flatMap(({ metadata: { name, deletionTimestamp } }) => {

@@ -114,7 +114,16 @@ export class Controller {
   constructor(
     base: Pick<
       Services,
-      'home' | 'transport' | 'renderer' | 'renders' | 'events' | 'metrics' | 'log' | 'now' | 'lease'
+      | 'home'
+      | 'transport'
+      | 'renderer'
+      | 'renders'
+      | 'outputs'
+      | 'events'
+      | 'metrics'
+      | 'log'
+      | 'now'
+      | 'lease'
     >,
     {
       time,

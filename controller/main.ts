@@ -16,6 +16,7 @@ import { type Options, parseOptions, USAGE, UsageError } from './options.ts';
 import { Renderer } from './render/renderer.ts';
 import { serve } from './server.ts';
 import { openStore } from './store/open.ts';
+import { ChartOutputs } from './store/outputs.ts';
 import { Renders } from './store/renders.ts';
 import { timed } from './store/timed.ts';
 import { SyncEndpoint } from './sync/endpoint.ts';
@@ -117,6 +118,7 @@ function createController(unfenced: Transport, fence: Fence, shared: Shared): Co
       transport,
       renderer,
       renders,
+      outputs: new ChartOutputs(home.client),
       events,
       metrics,
       log,

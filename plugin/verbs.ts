@@ -92,7 +92,7 @@ export const VERBS: readonly Verb[] = [
     path: ['release', 'sync'],
     positional: '<NAME>',
     summary: 'Request a sync now; use --wait to wait for the result',
-    flags: ['namespace', 'force', 'wait', 'timeout', 'output'],
+    flags: ['namespace', 'force', 'rerender', 'wait', 'timeout', 'output'],
     flagTexts: { output: 'table, json, yaml' },
     examples: [
       ['release sync podinfo -n apps', 'Request a sync and return immediately'],
@@ -410,6 +410,22 @@ export const VERBS: readonly Verb[] = [
       ['health check -f - --rules manifests/health -o json', 'Read objects from stdin and print JSON'],
     ],
     load: async () => (await import('./offline/commands.ts')).healthCheck,
+  },
+  {
+    path: ['render'],
+    positional: '[NAME]',
+    summary: 'Print the objects that a Release, a chart or a folder would apply',
+    flags: ['filename', 'namespace', 'show-secrets', 'target-context', 'output'],
+    flagTexts: {
+      namespace: 'Namespace of the Release. With -f: namespace for objects that have none',
+      output: 'yaml (default), json, name',
+    },
+    examples: [
+      ['render podinfo -n apps', 'Render a Release with its current source. Values of Secrets are hidden'],
+      ['render -f charts/shop', 'Render a chart, a kustomization or plain manifests, offline'],
+      ['render -f release.yaml -f .', 'Render a Release from the repository in this folder, offline'],
+    ],
+    load: async () => (await import('./print/render.ts')).render,
   },
   {
     path: ['lint'],

@@ -95,8 +95,9 @@ async function applyRelease(run: ReleaseRun, request: SyncRequest | undefined): 
         const source = await readSource(run, request);
         found = { revision: source.content.revision };
         problem = source.problem && haltOf(source.problem);
-        return await renderSource(run, source.content);
+        return await renderSource(run, source.content, request);
       });
+      found = { ...found, chart: wanted.chart };
     } else {
       const pinned = await loadPinned(run, release.spec.pin);
       found = { pin: pinned.pin };

@@ -4,7 +4,6 @@ import type { Pin, Release, ReleaseStatus } from '../../api/release.ts';
 import { RenderUnreadable } from '../../api/storedRender.ts';
 import type { SyncRequest } from '../../api/syncRequest.ts';
 import { fetchInCluster, fetchValues, fetchVariables } from '../../source/read/read.ts';
-import { type ProgramWork, programWorkOf } from '../../source/programs/work.ts';
 import { remoteOf } from '../../source/read/remoteOf.ts';
 import { RenderError } from '../../engine/objects/errors.ts';
 import { renderHookProblems } from '../../engine/hooks/problems.ts';
@@ -14,12 +13,13 @@ import type { ReleaseRender } from '../../engine/render/releaseRender.ts';
 import { notHeld, rendersToKeep, resolvePin } from '../../engine/rollout/renders.ts';
 import type { Fetched, SourceError } from '../../engine/source/fetched.ts';
 import { secretValues } from '../../engine/source/variables.ts';
-import { serverVersion } from '../../kube/serverVersion.ts';
+import type { CurrentChart } from '../../engine/status/chartStatus.ts';
 import { Halt } from '../base/halt.ts';
 import type { PreparedRender } from '../render/rendered.ts';
 import { report } from '../run/report.ts';
 import type { ReleaseRun } from '../run/run.ts';
 import { releaseKey } from '../run/services.ts';
+import { chartContextOf, keepOutput } from './chart.ts';
 import { intervalMs } from './result.ts';
 
 /** The render that the spec of a Release selects. */
@@ -27,6 +27,7 @@ export interface WantedRender {
   rendered: PreparedRender;
   /** Revision of the source. */
   revision: string;
+  chart?: CurrentChart | undefined;
 }
 
 /** What a Release is rendered from. */
@@ -54,27 +55,21 @@ export async function readSource(
 }
 
 /** @throws SourceError of the variables, Halt `RenderFailed` */
-export async function renderSource(run: ReleaseRun, source: Fetched): Promise<WantedRender> {
+export async function renderSource(
+  run: ReleaseRun,
+  source: Fetched,
+  request: SyncRequest | undefined,
+): Promise<WantedRender> {
   const { services, release, redaction, signal } = run;
   const variables = await fetchVariables(services.sourceReader, release);
-  const { texts, hidden } = await fetchValues(services.sourceReader, release);
-  redaction.hide([...secretValues(variables), ...hidden]);
-  const program = await programOf(run, texts);
-  const input = { source, variables, program, hidden };
-  const rendered = await services.renderer.render(services.target, release, input, signal);
-  return { rendered, revision: source.revision };
-}
-
-/** @param values texts of `helm.valuesFrom` */
-async function programOf(
-  { services, release }: ReleaseRun,
-  values: readonly string[],
-): Promise<ProgramWork | undefined> {
-  if (release.spec.content?.type === undefined || release.spec.content.type === 'yaml') return undefined;
-  const { resources } = await services.target.discovery.all();
-  const version = await serverVersion(services.transport);
+  const values = await fetchValues(services.sourceReader, release);
+  redaction.hide([...secretValues(variables), ...values.hidden]);
+  const chart = await chartContextOf(run, source, request);
+  const input = { source, variables, values, chart, keep: keepOutput.bind(undefined, run) };
   try {
-    return await programWorkOf(release, values, { version, served: resources });
+    const rendered = await services.renderer.render(services.target, release, input, signal);
+    const current = rendered.chart && { render: rendered.chart.render, rerender: chart.rerender };
+    return { rendered, revision: source.revision, chart: current };
   } catch (error) {
     if (!(error instanceof RenderError)) throw error;
     throw new Halt(error.message, { reason: 'RenderFailed', stage: 'Render', resume: 'change' });
@@ -169,9 +164,10 @@ export async function keepRender(run: ReleaseRun, rendered: PreparedRender): Pro
 export async function collectRenders(run: ReleaseRun, status: ReleaseStatus): Promise<void> {
   const { services, release, signal } = run;
   const applied = status.conditions?.find(({ type }) => type === 'Applied');
-  // During a rollback, every render may still be needed.
-  if (applied?.status !== 'True' || applied.reason === 'RolledBack') return;
   try {
+    await services.outputs.collect(release, status);
+    // During a rollback, every render may still be needed.
+    if (applied?.status !== 'True' || applied.reason === 'RolledBack') return;
     await services.renders.collect(release, rendersToKeep(release, status));
   } catch (error) {
     signal.throwIfAborted();

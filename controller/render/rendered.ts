@@ -1,3 +1,4 @@
+import type { ChartRender } from '../../api/release.ts';
 import type { ReleaseRender } from '../../engine/render/releaseRender.ts';
 
 /** Up to this size, a reconcile mostly waits for the API server and needs little memory. */
@@ -7,6 +8,8 @@ const LIGHT = { objects: 100, characters: 64 * 1024 };
 export interface PreparedRender extends ReleaseRender {
   /** The compressed form for the render store; undefined if the render was loaded from there. */
   packed?: Uint8Array;
+  /** Undefined unless it was made from a chart. */
+  chart?: { render: ChartRender; hidden: readonly string[] };
 }
 
 /** True if many reconciles with renders of this size can run in parallel. */

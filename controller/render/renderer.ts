@@ -1,11 +1,14 @@
 import { createHash } from 'node:crypto';
+import { isDeepStrictEqual } from 'node:util';
 import { LRUCache } from 'lru-cache';
 import { DEFAULTS } from '../../api/limits.ts';
 import { versionOf } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import type { PackedRender } from '../../api/storedRender.ts';
 import type { TargetCluster } from '../../apply/cluster.ts';
-import type { ProgramWork } from '../../source/programs/work.ts';
+import type { ChartContext } from '../../source/chart/build.ts';
+import { apiVersionsOf, build } from '../../source/pipeline/build.ts';
+import type { FetchedValues } from '../../source/read/read.ts';
 import type { RenderOwner } from '../../apply/renderSecrets.ts';
 import type { RenderJob, RenderResult } from '../../engine/render/job.ts';
 import {
@@ -36,10 +39,10 @@ export interface RestoredRender {
 export interface RendererInput {
   source: Fetched;
   variables: FetchedVariables;
-  /** Undefined for plain YAML. */
-  program: ProgramWork | undefined;
-  /** Values from Secrets that the program gets. */
-  hidden: readonly string[];
+  values: FetchedValues;
+  chart: Omit<ChartContext, 'steps'>;
+  /** Stores an output of helm that cannot be made again. */
+  keep: (output: PackedRender) => Promise<void>;
 }
 
 /** Renders sources and reads stored renders, and caches the latest results of sources. */
@@ -52,6 +55,7 @@ export class Renderer {
     sizeCalculation: (rendered) =>
       1 +
       (rendered.packed?.length ?? 0) +
+      (rendered.chart?.hidden ?? []).reduce((sum, { length }) => sum + length, 0) +
       Array.from(rendered.bodies.values()).reduce((sum, { text }) => sum + text.length, 0),
   });
 
@@ -62,35 +66,49 @@ export class Renderer {
 
   /**
    * @throws Halt `RenderFailed` with each problem: where it is, what is wrong, and what to do
-   * @throws SourceError if an archive is invalid
+   * @throws RenderError; SourceError if an archive is invalid
    * @throws DiscoveryIncomplete if it is unknown whether a kind exists
    */
   async render(
     cluster: TargetCluster,
     release: Release,
-    { source, variables, program, hidden }: RendererInput,
+    input: RendererInput,
     signal: AbortSignal,
   ): Promise<PreparedRender> {
+    const { source, variables, values, chart } = input;
     const plain = renderJobOf(release, { source, variables }, await servedScopes(cluster));
-    const job = { ...plain, hidden };
-    const id = digestOf(release, source, job, program);
+    const id = digestOf(release, plain, input);
     const kept = this.#cache.get(id);
-    if (kept !== undefined) return kept;
+    if (kept !== undefined && isRecorded(kept, release)) {
+      chart.hide(kept.chart?.hidden ?? []);
+      return kept;
+    }
     const startedMs = performance.now();
-    const { content = {} } = release.spec;
-    const path = program === undefined ? (content.path ?? DEFAULTS.contentPath) : undefined;
-    const { files, archives } = await this.#small.unpack(source, path);
+    const { path = DEFAULTS.contentPath, type = DEFAULTS.contentType } = release.spec.content ?? {};
+    const unpacked = await this.#small.unpack(source, type === 'yaml' ? path : undefined);
+    const of = workOf(release, signal);
+    let hidden: readonly string[] = [];
+    const hide = (found: readonly string[]): void => {
+      hidden = hidden.concat(found);
+      chart.hide(found);
+    };
+    const context = { ...chart, hide, steps: this.#sandboxes.chartSteps(of) };
+    const built = await build(release, { source: unpacked, values: values.texts }, context);
+    const { files, archives } = built.chart === undefined ? unpacked : { files: [], archives: [] };
+    const job = { ...plain, hidden: [...values.hidden, ...hidden] };
     const run = async (render: RenderJob): Promise<PackedResult> =>
-      await this.#sandboxes.render(
-        { render: withFiles(render, files), archives, program },
-        workOf(release, signal),
-      );
+      await this.#sandboxes.render({ render: withFiles(render, files), archives, recipe: built.recipe }, of);
     let result = await run(job);
     if (await servesAny(cluster, result.unknown))
       result = await run({ ...job, scopes: await servedScopes(cluster) });
     this.#onRendered(performance.now() - startedMs);
     refuseUnknown(result);
-    const rendered = { ...releaseRenderOf(result), packed: result.packed };
+    const rendered: PreparedRender = { ...releaseRenderOf(result), packed: result.packed };
+    if (built.chart !== undefined) {
+      const { render, output, isStored } = built.chart;
+      if (render.output !== undefined && !isStored) await input.keep(output);
+      rendered.chart = { render: { ...render, renderRef: result.renderRef }, hidden };
+    }
     // A render with unknown kinds is not cached: their CRDs may be installed soon.
     if (rendered.unknown.size === 0) this.#cache.set(id, rendered);
     return rendered;
@@ -116,6 +134,13 @@ export class Renderer {
   close(): void {
     this.#sandboxes.close();
   }
+}
+
+/** The status decides about the revision of a chart and its stored output, so a render that it does not name is made again. */
+function isRecorded({ chart }: PreparedRender, { status }: Release): boolean {
+  if (chart === undefined) return true;
+  const known = status?.chart?.renders.find(({ input }) => input === chart.render.input);
+  return isDeepStrictEqual(known, chart.render);
 }
 
 function withFiles(job: RenderJob, files: SourceFile[]): RenderJob {
@@ -148,12 +173,7 @@ function refuseUnknown(result: Pick<RenderResult, 'unknown'>): void {
 }
 
 /** Cache key of a render: a digest of all its input except the scopes of kinds, which do not change. */
-function digestOf(
-  release: Release,
-  source: Fetched,
-  job: RenderJob,
-  program: ProgramWork | undefined,
-): string {
+function digestOf(release: Release, job: RenderJob, { source, values, chart }: RendererInput): string {
   const { targetNamespace, mutations, allowEmpty, labels, variables } = job;
   const parts = [
     source.digest ?? source.revision,
@@ -164,7 +184,10 @@ function digestOf(
     labels,
     variables === undefined ? null : [...variables].sort(([a], [b]) => (a < b ? -1 : 1)),
     release.metadata.uid,
-    program,
+    values.texts,
+    chart.rerender,
+    chart.cluster?.version,
+    apiVersionsOf(chart.cluster?.served ?? []),
   ];
   return createHash('sha256').update(JSON.stringify(parts)).digest('hex');
 }

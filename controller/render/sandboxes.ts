@@ -6,8 +6,10 @@ import type { SourceFile } from '../../engine/source/files.ts';
 import { SandboxEnded } from '../../runtime/sandbox/sandbox.ts';
 import type { WorkOf } from '../../runtime/queue/fairTurns.ts';
 import { Sandboxes } from '../../runtime/sandbox/sandboxes.ts';
+import type { ChartSteps } from '../../source/chart/steps.ts';
 import { Halt, type Resume } from '../base/halt.ts';
 import {
+  type ChartStep,
   type Failed,
   type PackedResult,
   readStored,
@@ -39,7 +41,7 @@ export class RenderSandboxes {
   readonly #small: Sandboxes<SourceWork | StoredWork, unknown>;
   readonly #large: Sandboxes<SourceWork | StoredWork, unknown>;
   /** For the programs of content types, which have limits of their own. */
-  readonly #programs: Sandboxes<SourceWork, unknown>;
+  readonly #programs: Sandboxes<SourceWork | ChartStep, unknown>;
 
   constructor(timeoutMs = 30_000) {
     const shared = { file: FILE, timeoutMs };
@@ -53,14 +55,21 @@ export class RenderSandboxes {
 
   /** @throws Halt `RenderFailed`; SourceError if an archive is invalid */
   async render(work: SourceWork, of: WorkOf): Promise<PackedResult> {
-    if (work.program !== undefined)
-      return resultOf((await this.#programs.run(work, of).catch(asRenderFailed)) as PackedResult | Failed);
+    if (work.recipe !== undefined) return await this.#withPrograms(work, of);
     const size = sizeOf(work.render);
     if (size <= LITTLE && work.archives.length === 0) {
       const done = await renderSource({ ...work, render: { ...work.render, limits: LITTLE_LIMITS } });
       if (!('isTooLarge' in done && done.isTooLarge)) return resultOf(done);
     }
     return resultOf(await this.#run<PackedResult>(work, size > LARGE, of).catch(asRenderFailed));
+  }
+
+  /** Its steps throw like `render`. */
+  chartSteps(of: WorkOf): ChartSteps {
+    return {
+      identify: (identify) => this.#withPrograms({ identify }, of),
+      template: (template) => this.#withPrograms({ template }, of),
+    };
   }
 
   /** @throws RenderUnreadable */
@@ -81,6 +90,10 @@ export class RenderSandboxes {
     this.#small.close();
     this.#large.close();
     this.#programs.close();
+  }
+
+  async #withPrograms<Result extends object>(work: SourceWork | ChartStep, of: WorkOf): Promise<Result> {
+    return resultOf((await this.#programs.run(work, of).catch(asRenderFailed)) as Result | Failed);
   }
 
   async #run<Result>(work: SourceWork | StoredWork, isLarge: boolean, of: WorkOf): Promise<Result | Failed> {

@@ -1,7 +1,15 @@
 import { type PackedRender, packRender, RenderUnreadable, unpackRender } from '../../api/storedRender.ts';
 import { type Refused, type RenderJob, type RenderResult, runRender } from '../../engine/render/job.ts';
 import { restoredResult } from '../../engine/render/releaseRender.ts';
-import { type ProgramWork, runWork } from '../../source/programs/work.ts';
+import {
+  chartSteps,
+  type Identified,
+  type IdentifyStep,
+  type Templated,
+  type TemplateStep,
+} from '../../source/chart/steps.ts';
+import type { Recipe } from '../../source/pipeline/build.ts';
+import { manifestsOf } from '../../source/pipeline/manifests.ts';
 import { filesOf } from '../../source/read/unpack.ts';
 import { RenderError } from '../../engine/objects/errors.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
@@ -14,9 +22,11 @@ import { memoryToParse } from '../../kube/transport/jsonSize.ts';
 export interface SourceWork {
   render: RenderJob;
   archives: readonly SourceArchive[];
-  /** The program that makes the manifests; undefined for plain YAML. */
-  program?: ProgramWork | undefined;
+  /** Undefined for plain YAML. */
+  recipe?: Recipe | undefined;
 }
+
+export type ChartStep = { identify: IdentifyStep } | { template: TemplateStep };
 
 /** A stored render, which others may have changed. */
 export interface StoredWork {
@@ -51,19 +61,36 @@ export async function renderSource(work: SourceWork, signal = NEVER): Promise<Pa
     if ('refused' in outcome) return outcome;
     return isTooMuch(outcome) ? { refused: TOO_MUCH } : packed(work.render, outcome);
   } catch (error) {
-    if (error instanceof SourceError) return { unreadableSource: error.message };
-    if (error instanceof RenderError) return { refused: error.message };
-    throw error;
+    return failureOf(error);
   }
 }
 
-/** Unpacks the archives, and runs the program. */
-async function prepared({ render, archives, program }: SourceWork, signal: AbortSignal): Promise<RenderJob> {
+/** @param signal ends helm */
+export async function runChartStep(
+  step: ChartStep,
+  signal: AbortSignal,
+): Promise<Identified | Templated | Failed> {
+  const steps = chartSteps(signal);
+  return await ('identify' in step ? steps.identify(step.identify) : steps.template(step.template)).catch(
+    failureOf,
+  );
+}
+
+function failureOf(error: unknown): Failed {
+  if (error instanceof SourceError) return { unreadableSource: error.message };
+  if (error instanceof RenderError) return { refused: error.message };
+  throw error;
+}
+
+/** Unpacks the archives, or makes the manifests with a program. */
+async function prepared({ render, archives, recipe }: SourceWork, signal: AbortSignal): Promise<RenderJob> {
   if (!('files' in render.source)) return render;
-  const files = await filesOf({ files: render.source.files, archives });
-  if (program === undefined) return { ...render, source: { ...render.source, files } };
-  const texts = await runWork(files, program, render.variables, signal);
-  return { ...render, source: { texts } };
+  const source = { files: render.source.files, archives: [...archives] };
+  if (recipe === undefined) return { ...render, source: { ...render.source, files: await filesOf(source) } };
+  return {
+    ...render,
+    source: { texts: await manifestsOf(recipe, { source, variables: render.variables }, signal) },
+  };
 }
 
 /** The main process parses the objects: their text can be small and their values many. */

@@ -1,11 +1,19 @@
 import { serveJobs } from '../../runtime/sandbox/serveJobs.ts';
-import { readStored, renderSource, type SourceWork, type StoredWork } from './work.ts';
+import {
+  type ChartStep,
+  readStored,
+  renderSource,
+  runChartStep,
+  type SourceWork,
+  type StoredWork,
+} from './work.ts';
 
 /** Ends a running program and removes its files before this process is killed. */
 const ended = new AbortController();
 process.once('SIGTERM', () => ended.abort());
 
 /** The program of the sandboxes in which sources are rendered and stored renders are read. */
-serveJobs(async (work: SourceWork | StoredWork) =>
-  'stored' in work ? await readStored(work) : await renderSource(work, ended.signal),
-);
+serveJobs(async (work: SourceWork | StoredWork | ChartStep) => {
+  if ('stored' in work) return await readStored(work);
+  return 'render' in work ? await renderSource(work, ended.signal) : await runChartStep(work, ended.signal);
+});

@@ -18,6 +18,7 @@ import type { Reports } from '../reports/reports.ts';
 import type { RemoteSources } from '../source/remoteSources.ts';
 import type { SourceWatches } from '../source/watches.ts';
 import type { KnownInventories } from '../store/inventory.ts';
+import type { ChartOutputs } from '../store/outputs.ts';
 import type { Renders } from '../store/renders.ts';
 import type { ServiceAccounts } from './serviceAccounts.ts';
 
@@ -45,6 +46,7 @@ export interface Services {
   renderer: Renderer;
   renderTurns: RenderTurns;
   renders: Renders;
+  outputs: ChartOutputs;
   reports: Reports;
   sources: SourceWatches;
   remoteSources: RemoteSources;

@@ -5,6 +5,7 @@ import type { KubeObject } from '../../api/object.ts';
 import {
   completeRenders,
   MAX_CHUNKS,
+  OUTPUT_SECRET_TYPE,
   type PackedRender,
   RENDER_SECRET_TYPE,
   RenderUnreadable,
@@ -22,12 +23,14 @@ import { isAlreadyExists, isForbidden } from '../../kube/transport/errors.ts';
 import { removeOwn } from '../base/own.ts';
 import { type RenderStore, RenderTooLarge, type Unpack } from './renderStore.ts';
 
-/** Deletes all Secrets with renders of a Release, even if the controller now uses another render store. */
+/** Deletes all Secrets with renders and chart outputs of a Release, even if the controller now uses another render store. */
 export async function clearRenders(client: KubeClient, owner: RenderOwner): Promise<void> {
-  await new SecretStore(client).collect(owner, new Set()).catch((error: unknown) => {
-    // Without the right to list Secrets, the controller has not created any.
-    if (!isForbidden(error)) throw error;
-  });
+  for (const type of [RENDER_SECRET_TYPE, OUTPUT_SECRET_TYPE]) {
+    await new SecretStore(client, type).collect(owner, new Set()).catch((error: unknown) => {
+      // Without the right to list Secrets, the controller has not created any.
+      if (!isForbidden(error)) throw error;
+    });
+  }
 }
 
 /** In bytes. The API server accepts Secrets of up to 1 MiB. */
@@ -42,9 +45,11 @@ const CONCURRENCY = 4;
 export class SecretStore implements RenderStore {
   readonly isOutside = false;
   readonly #client: KubeClient;
+  readonly #type: string;
 
-  constructor(client: KubeClient) {
+  constructor(client: KubeClient, type: string = RENDER_SECRET_TYPE) {
     this.#client = client;
+    this.#type = type;
   }
 
   async put(owner: RenderOwner, render: PackedRender): Promise<void> {
@@ -56,16 +61,20 @@ export class SecretStore implements RenderStore {
   }
 
   async get<T>(owner: RenderOwner, renderRef: string, unpack: Unpack<T>): Promise<T> {
-    const chunks = await listChunks(this.#client, owner);
+    const chunks = await listChunks(this.#client, owner, this.#type);
     return await readRender(this.#client, owner, { renderRef, chunks }, unpack);
   }
 
   async held(owner: RenderOwner): Promise<string[]> {
-    return completeRenders((await listChunks(this.#client, owner)).filter(({ isGoing }) => !isGoing));
+    return completeRenders(
+      (await listChunks(this.#client, owner, this.#type)).filter(({ isGoing }) => !isGoing),
+    );
   }
 
   async collect(owner: RenderOwner, keep: ReadonlySet<string>): Promise<number> {
-    const going = (await listChunks(this.#client, owner)).filter(({ renderRef }) => !keep.has(renderRef));
+    const going = (await listChunks(this.#client, owner, this.#type)).filter(
+      ({ renderRef }) => !keep.has(renderRef),
+    );
     const { namespace = '' } = owner.metadata;
     await pMap(going, ({ name }) => removeOwn(this.#client, SECRETS, { namespace, name }), {
       concurrency: CONCURRENCY,
@@ -85,7 +94,8 @@ export class SecretStore implements RenderStore {
       async (part, index): Promise<boolean> => {
         const ref = chunkRef(owner, { renderRef, index, total: parts.length });
         try {
-          await this.#client.create(SECRETS, secretOf(owner, ref, part), { fieldManager: FIELD_MANAGER });
+          const secret = { ...secretOf(owner, ref, part), type: this.#type };
+          await this.#client.create(SECRETS, secret, { fieldManager: FIELD_MANAGER });
           return false;
         } catch (error) {
           if (isAlreadyExists(error)) return true;
@@ -103,7 +113,7 @@ export class SecretStore implements RenderStore {
     { renderRef, packed }: PackedRender,
     parts: readonly Uint8Array[],
   ): Promise<boolean> {
-    const chunks = (await listChunks(this.#client, owner)).filter(
+    const chunks = (await listChunks(this.#client, owner, this.#type)).filter(
       (chunk) => chunk.renderRef === renderRef && chunk.total === parts.length,
     );
     if (chunks.length < parts.length || chunks.some(({ isGoing }) => isGoing)) return false;
@@ -155,7 +165,6 @@ function secretOf({ metadata }: RenderOwner, ref: ObjectName, part: Uint8Array):
         { apiVersion: API_VERSION, kind: 'Release', name, uid, controller: true, blockOwnerDeletion: true },
       ],
     },
-    type: RENDER_SECRET_TYPE,
     immutable: true,
     data: { render: Buffer.from(part).toString('base64') },
   };

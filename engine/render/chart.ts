@@ -53,28 +53,6 @@ export function hasRemoteSchema(files: readonly SourceFile[]): boolean {
   return files.some((file) => file.path.endsWith('values.schema.json') && REMOTE_SCHEMA.test(textOf(file)));
 }
 
-const RANDOM =
-  /\{\{[^}]*\b(?:rand\w+|gen(?:CA|PrivateKey|SelfSigned|Signed)\w*|uuidv4|shuffle|htpasswd|bcrypt)\b/;
-
-/** Whether the templates may render something else each time. */
-export function mayBeRandom(files: readonly SourceFile[]): boolean {
-  return files.some((file) => RANDOM.test(textOf(file)));
-}
-
-/**
- * Compares two renders of the same chart.
- * @throws RenderError that names a template whose result is random: it would replace, for example, a password each time
- */
-export function refuseRandom(first: readonly TextFile[], second: readonly TextFile[]): void {
-  const changed = first.find(({ text }, index) => text !== second[index]?.text);
-  if (changed === undefined) return;
-  throw problem(
-    changed.path,
-    'the chart renders a random value, which would change with each render',
-    'set the value, or use the name of an existing Secret',
-  );
-}
-
 /** Splits the output of `helm template` by the templates that it names. */
 export function splitByTemplate(output: string): TextFile[] {
   const files = new Map<string, string[]>();

@@ -17,7 +17,10 @@ import { KubernetesLexer } from './lexer.ts';
 import { resolvePlain, type Scalar } from './scalar.ts';
 
 /** Size limits for one document. */
-export type DocumentLimits = Pick<RenderLimits, 'depth' | 'document' | 'aliasText'>;
+export type DocumentLimits = Pick<RenderLimits, 'depth' | 'document' | 'aliasText'> & {
+  /** Reads keys as Helm does: the last of repeated ones counts, and numbers and booleans become strings. */
+  isLenient?: boolean;
+};
 
 /** The end of library messages that quote the source, which may contain a password. */
 const QUOTED_SOURCE = /((?:characters|token|stream)): .*$/s;
@@ -181,7 +184,7 @@ class NodeReader {
         continue;
       }
       const name = this.key(key, depth);
-      checkKey(own.has(name), name, key.range[0]);
+      checkKey(own.has(name) && this.limits.isLenient !== true, name, key.range[0]);
       own.add(name);
       map[name] = this.read(value, depth);
     }
@@ -191,6 +194,8 @@ class NodeReader {
   private key(node: ParsedNode, depth: number): string {
     const key = this.read(node, depth);
     if (typeof key === 'string') return key;
+    if (this.limits.isLenient === true && (typeof key === 'number' || typeof key === 'boolean'))
+      return String(key);
     const what = isScalar(node)
       ? `the key ${node.source} is ${typeName(key)}, not a string`
       : 'a key is not a string';

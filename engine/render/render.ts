@@ -134,8 +134,8 @@ function readObjects(
       );
     }
     try {
-      for (const source of toObjects(parseYaml(text, path, limits), path, limits, warnings))
-        sources.push({ ...source, madeBy });
+      const documents = parseYaml(text, path, { ...limits, isLenient: madeBy === 'helm' });
+      for (const source of toObjects(documents, path, limits, warnings)) sources.push({ ...source, madeBy });
     } catch (error) {
       problems.absorb(error);
     }

@@ -1,4 +1,5 @@
 import { posix } from 'node:path';
+import type { SourceFile } from '../source/files.ts';
 
 /** The folder of a chart, or of a chart that it depends on, at any depth. */
 const CHART = String.raw`^(?:charts/[^/]+/)*`;
@@ -18,49 +19,80 @@ export function partOfChart(path: string, folder: string): ChartPart | undefined
   return DEPENDENCY.test(below) ? 'dependency' : 'data';
 }
 
-const STATEFUL = String.raw`(?<![\w.$-])(?:lookup|now)(?![\w-])`;
-/** In an action: a comment, the three kinds of literals, its end, or one of the functions. */
+/** In an action: a comment, the three kinds of literals, what ends a command, an opening parenthesis, or the name of a function. */
 const TOKEN = new RegExp(
   String.raw`/\*[^]*?(?:\*/|$)|"(?:\\.|[^"\\\n])*"?|'(?:\\.|[^'\\\n])*'?|` +
     '`[^`]*`?' +
-    `|\\}\\}|${STATEFUL}`,
+    String.raw`|(?:\s-)?\}\}|[()|]|(?<![\w.$])[a-z]\w*`,
   'g',
 );
-/** `index` fails for the arguments of both functions. */
-const FAILS = 'index';
 
 /**
- * A template in which calls of `lookup` and `now` fail. `lookup` would need access to the cluster, and a render that depends on what is
- * applied already can never settle; with the time, each render would restart pods. Charts that only define such templates stay usable.
- * Text, strings and comments stay as they are.
+ * A template in which each call `NAME A B` is `list A B | PIPELINE`. Text, strings, comments and line numbers stay as they are.
+ * @param pipelines by the name of the function that they replace
  */
-export function withoutState(template: string): string {
+export function withCallsPiped(template: string, pipelines: ReadonlyMap<string, string>): string {
   let result = '';
   let copied = 0;
+  const replace = (from: number, to: number, text: string): void => {
+    result += template.slice(copied, from) + text;
+    copied = to;
+  };
   for (let start = template.indexOf('{{'); start >= 0;) {
+    /** For each open parenthesis, what follows the arguments of its current command. */
+    const waiting: (string | undefined)[] = [undefined];
     TOKEN.lastIndex = start + 2;
     let token = TOKEN.exec(template);
-    for (; token !== null && token[0] !== '}}'; token = TOKEN.exec(template)) {
-      if (token[0] !== 'lookup' && token[0] !== 'now') continue;
-      result += template.slice(copied, token.index) + FAILS;
-      copied = TOKEN.lastIndex;
+    for (; token !== null; token = TOKEN.exec(template)) {
+      const { 0: text, index } = token;
+      const isEnd = /^(\s-)?\}\}$/.test(text);
+      if (isEnd || text === ')' || text === '|') {
+        const pipeline = waiting.pop();
+        if (pipeline !== undefined) replace(index, index, ` | ${pipeline}`);
+      }
+      if (isEnd) break;
+      if (text === '(' || text === '|') waiting.push(undefined);
+      if (!pipelines.has(text)) continue;
+      replace(index, TOKEN.lastIndex, 'list');
+      waiting.splice(-1, 1, pipelines.get(text));
     }
     start = token === null ? -1 : template.indexOf('{{', TOKEN.lastIndex);
   }
   return result + template.slice(copied);
 }
 
+/** Functions whose results differ, but may be the same in two renders in a row. */
+const SELDOM_DIFFERENT = /(?<![\w.$])(?:now|ago|randInt|shuffle)\b/g;
+const RANDOM =
+  /(?<![\w.$])(?:rand[A-Z]|gen(?:CA|PrivateKey|SelfSigned|Signed)|uuidv4|htpasswd|bcrypt|encryptAES)/;
+
 /**
- * The same for everything that looks like an action, also in strings and data, which a chart can run with `tpl`. This changes
- * data, so the result only serves to find out whether the chart calls the functions.
+ * Makes the calls of the time and of small random choices fail, also in data, which a chart can run with `tpl`. This changes data, so
+ * the result only serves to find out whether a render can be repeated.
  */
-export function withoutAnyState(text: string): string {
+export function withoutChance(text: string): string {
   return text
     .split('{{')
-    .map((part, index) => (index === 0 || !part.includes('}}') ? part : withoutState(`{{${part}`).slice(2)))
+    .map((part, index) => {
+      const end = index === 0 ? -1 : part.indexOf('}}');
+      return end < 0 ? part : part.slice(0, end).replaceAll(SELDOM_DIFFERENT, 'fail') + part.slice(end);
+    })
     .join('{{');
 }
 
-/** The failure of a template in which a function was replaced, with its position. */
-export const STATE_FAILED =
-  /([\w./-]+:\d+)[^<]*<index[^>]*>: (?:error calling index: cannot index slice\/array with type string|wrong number of args for index)/;
+/** Whether a text names a function with a random result. */
+export function mayBeRandom(text: string): boolean {
+  return text.includes('{{') && RANDOM.test(text);
+}
+
+/**
+ * A template that sets `.Release.Revision`, for which `helm template` has no flag. All templates share `.Release`, and helm runs the one
+ * with the deepest path first.
+ */
+export function revisionTemplate(chart: readonly SourceFile[], folder: string, revision: number): SourceFile {
+  const depth = chart.reduce((most, { path }) => Math.max(most, path.split('/').length), 0);
+  return {
+    path: posix.join(folder, 'templates', 'c/'.repeat(depth), 'convoy-revision.yaml'),
+    content: `{{- $_ := set .Release "Revision" ${revision} -}}`,
+  };
+}

@@ -2,6 +2,7 @@ import type { Attempt, JobRecord, LastAttempted, ReleaseStatus, WaveProgress } f
 import type { HookRecord } from '../hooks/sync.ts';
 import type { Plan } from '../plan/plan.ts';
 import type { Rollout } from '../rollout/rollout.ts';
+import type { CurrentChart } from './chartStatus.ts';
 import type { Observation } from './conditions.ts';
 import type { RenderHealth } from './renderHealth.ts';
 import type { Stop } from './stop.ts';
@@ -33,6 +34,8 @@ export interface Progress {
   revision?: string;
   /** The render that the reconcile works on. */
   render?: RenderId;
+  /** Undefined if the source is no chart. */
+  chart?: CurrentChart | undefined;
   pin?: ReleaseStatus['pin'] | undefined;
   sync?: ReleaseStatus['sync'] | undefined;
   attempt?: Attempt | undefined;

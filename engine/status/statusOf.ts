@@ -11,6 +11,7 @@ import type {
 import type { HookRecord } from '../hooks/sync.ts';
 import { rendersToKeep } from '../rollout/renders.ts';
 import type { Rollout } from '../rollout/rollout.ts';
+import { chartStatusOf } from './chartStatus.ts';
 import { cut, timestamp } from './conditions.ts';
 import type { Progress, RenderId } from './progress.ts';
 import { appliedObservation, conditionsOf } from './releaseConditions.ts';
@@ -52,6 +53,7 @@ export function statusOf(release: Release, progress: Progress, at: Date): Releas
   return defined({
     ...status,
     conditions: conditionsOf(next, progress, now),
+    chart: 'chart' in progress ? chartStatusOf(status, progress.chart) : status.chart,
     jobs: jobsOf(release, status, progress),
     ...wavesOf(status, progress, { isApplied, active: requests.active, now }),
   });

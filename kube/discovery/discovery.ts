@@ -44,6 +44,7 @@ export class Discovery {
   readonly #invalidatedAt = new Map<string, number>();
   #allInvalidatedAt = 0;
   #ticks = 0;
+  #recent: ApiResource[] = [];
   #snapshot: Snapshot | undefined;
   #fetching: { askedAt: number; result: Promise<Snapshot> } | undefined;
 
@@ -89,6 +90,21 @@ export class Discovery {
     );
     const incomplete = Array.from(groups).filter(([, versions]) => versions.some(({ stale }) => stale));
     return { resources: [...known, ...learned], incomplete: incomplete.map(([group]) => group) };
+  }
+
+  /**
+   * Returns the resources as they were at most this time ago. A group that is unavailable keeps those that it had before, so that an
+   * outage does not look like its removal.
+   */
+  async recent(maxAgeMs: number): Promise<ApiResource[]> {
+    if (this.#now() - (this.#snapshot?.fetchedAt ?? -Infinity) >= maxAgeMs) await this.#fetch();
+    const { resources, incomplete } = await this.all();
+    const listed = new Set(resources.map(registryKey));
+    const absent = this.#recent.filter(
+      (one) => incomplete.includes(one.group) && !listed.has(registryKey(one)),
+    );
+    this.#recent = [...resources, ...absent];
+    return this.#recent;
   }
 
   /**

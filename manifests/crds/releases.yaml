@@ -329,6 +329,25 @@ spec:
                           type: object
                           description: Helm values; they override valuesFrom.
                           x-kubernetes-preserve-unknown-fields: true
+                        valuesFiles:
+                          type: array
+                          items:
+                            type: object
+                            required:
+                              - path
+                            properties:
+                              path:
+                                type: string
+                                description: Path of the file, relative to the root of the source.
+                                minLength: 1
+                                maxLength: 1024
+                              optional:
+                                type: boolean
+                                description: "If true, the file may be missing. Default: false."
+                            description: A values file.
+                          description: Values files in the source; later entries override earlier ones, and valuesFrom overrides them.
+                          maxItems: 32
+                          x-kubernetes-list-type: atomic
                         valuesFrom:
                           type: array
                           items:
@@ -1324,6 +1343,58 @@ spec:
                           maxLength: 32768
                       description: Why the reconcile failed.
                   description: The last render that Convoy tried to apply.
+                chart:
+                  type: object
+                  required:
+                    - revision
+                    - renders
+                  properties:
+                    revision:
+                      type: integer
+                      description: The highest `.Release.Revision` so far.
+                      format: int64
+                      minimum: 1
+                      maximum: 9007199254740991
+                    rerender:
+                      type: string
+                      description: The last sync request that asked to render the chart again.
+                      minLength: 1
+                      maxLength: 64
+                    renders:
+                      type: array
+                      items:
+                        type: object
+                        required:
+                          - input
+                          - revision
+                          - renderRef
+                        properties:
+                          input:
+                            type: string
+                            description: Digest of the files of the chart, the values, the release name and the namespace.
+                            pattern: ^sha256:[0-9a-f]{64}$
+                            maxLength: 71
+                          revision:
+                            type: integer
+                            description: The `.Release.Revision` that its templates see.
+                            format: int64
+                            minimum: 1
+                            maximum: 9007199254740991
+                          renderRef:
+                            type: string
+                            description: Digest of the render.
+                            pattern: ^sha256:[0-9a-f]{64}$
+                            maxLength: 71
+                          output:
+                            type: string
+                            description: Digest of the stored output of helm; only if it has random values, the time or a lookup.
+                            pattern: ^sha256:[0-9a-f]{64}$
+                            maxLength: 71
+                        description: A render of the chart.
+                      description: The current render, then the last applied and the last healthy one.
+                      maxItems: 3
+                      x-kubernetes-list-type: atomic
+                  description: How the chart was rendered. It is rendered once for each input.
                 lastSuccessful:
                   type: object
                   required:

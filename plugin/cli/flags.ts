@@ -60,6 +60,11 @@ export const FLAGS = {
     description:
       'Restart the rollout: clear the state Failed or RolledBack, restart the timeouts of waves, and skip the dry run',
   },
+  rerender: {
+    type: 'boolean',
+    description: 'Render the chart again, with new random values and new answers to lookup',
+  },
+  'show-secrets': { type: 'boolean', description: 'Also print the values of Secrets' },
   wait: { type: 'boolean', description: 'Wait until the Release is applied and ready, or has failed' },
   timeout: {
     type: 'string',
@@ -180,6 +185,8 @@ export interface Flags {
   headers: boolean;
   watch: boolean;
   force: boolean;
+  rerender: boolean;
+  showSecrets: boolean;
   wait: boolean;
   /** Milliseconds. */
   timeoutMs: number | undefined;
@@ -230,6 +237,8 @@ export function readFlags(parsed: Readonly<Record<string, unknown>>): Flags {
     headers: !on('no-headers'),
     watch: on('watch'),
     force: on('force'),
+    rerender: on('rerender'),
+    showSecrets: on('show-secrets'),
     wait: on('wait'),
     timeoutMs: timeout(text('timeout')),
     logs: on('logs'),

@@ -34,14 +34,14 @@ export interface Sessions {
  */
 export async function diffRelease(
   { session, target }: Sessions,
-  { release, texts, stored, notes }: DiffInput,
+  { release, local, stored, notes }: DiffInput,
   onProgress: OnProgress,
 ): Promise<DiffReport> {
   const discovery = new Discovery(target.transport);
   const [live, entries] = await Promise.all([
     stored === undefined
-      ? renderRelease(session, discovery, release, texts)
-      : restoreRelease(session, discovery, release, stored),
+      ? renderRelease({ session, target, discovery }, release, local)
+      : restoreRelease({ session, target, discovery }, release, stored),
     readInventory(session, release),
   ]);
   const { render } = live;

@@ -1,7 +1,6 @@
 import { ALLOW_EMPTY } from '../../api/annotations.ts';
 import { RESOURCES } from '../../api/group.ts';
 import type { Release } from '../../api/release.ts';
-import type { TextFile } from '../../engine/source/files.ts';
 import { findLive } from '../../kube/find.ts';
 import type { Flags } from '../cli/flags.ts';
 import type { Io } from '../cli/io.ts';
@@ -14,7 +13,8 @@ import {
   StoredRenders,
 } from '../history/stored.ts';
 import { releaseIn } from '../offline/input.ts';
-import { readManifests } from '../offline/manifests.ts';
+import { readLocal } from '../offline/manifests.ts';
+import type { LocalSource } from '../render/renderRelease.ts';
 import { getRelease } from '../session/get.ts';
 import type { Session } from '../session/session.ts';
 
@@ -22,7 +22,7 @@ import type { Session } from '../session/session.ts';
 export interface DiffInput {
   release: Release;
   /** Manifests that replace its source; undefined: its source is used. */
-  texts: readonly TextFile[] | undefined;
+  local: LocalSource | undefined;
   /** A stored render, with its canonical JSON, that replaces the render of its source; undefined: none does. */
   stored?: { renderRef: string; text: string } | undefined;
   notes: string[];
@@ -42,16 +42,20 @@ export async function diffInput(
   if (to !== undefined) return await storedInput(session, name, parseReference(to, '--to'));
   if (filenames.length === 0) {
     const release = await getRelease(session, name);
-    return { release, texts: undefined, notes: stateNotes(release) };
+    return { release, local: undefined, notes: stateNotes(release) };
   }
-  const texts = await readManifests(filenames, stdin, () => getRelease(session, name));
-  const proposed = await releaseIn(texts);
+  const live = await findLive<Release>(session.client, RESOURCES.Release, {
+    namespace: session.namespace,
+    name,
+  });
+  const local = await readLocal(filenames, stdin, { releaseOf: () => live, namespace: session.namespace });
+  const proposed = local.contents.length === 0 ? await releaseIn(local.texts) : undefined;
   if (proposed === undefined) {
-    const release = await getRelease(session, name);
-    return { release, texts, notes: stateNotes(release) };
+    const release = live ?? (await getRelease(session, name));
+    return { release, local, notes: stateNotes(release) };
   }
   refuseAnother(proposed, name, session.namespace);
-  return await inPlaceOfSpec(session, proposed);
+  return inPlaceOfSpec(session, proposed, live);
 }
 
 async function storedInput(session: Session, name: string, reference: Reference): Promise<DiffInput> {
@@ -60,7 +64,7 @@ async function storedInput(session: Session, name: string, reference: Reference)
   const named = resolveReference(reference, release, store.held);
   const stored = { renderRef: named.renderRef, text: await store.read(named) };
   const note = `this is what a sync would change if the Release was pinned to ${nameOf(named)}`;
-  return { release, texts: undefined, stored, notes: [note, ...stateNotes(release, true)] };
+  return { release, local: undefined, stored, notes: [note, ...stateNotes(release, true)] };
 }
 
 function refuseAnother({ metadata }: Release, name: string, namespace: string): void {
@@ -72,20 +76,16 @@ function refuseAnother({ metadata }: Release, name: string, namespace: string): 
   );
 }
 
-async function inPlaceOfSpec(session: Session, proposed: Release): Promise<DiffInput> {
+function inPlaceOfSpec(session: Session, proposed: Release, live: Release | undefined): DiffInput {
   const { name } = proposed.metadata;
-  const live = await findLive<Release>(session.client, RESOURCES.Release, {
-    namespace: session.namespace,
-    name,
-  });
   if (live === undefined) {
     const release = { ...proposed, metadata: { ...proposed.metadata, namespace: session.namespace } };
-    return { release, texts: undefined, notes: [`the Release ${name} does not exist: it would be created`] };
+    return { release, local: undefined, notes: [`the Release ${name} does not exist: it would be created`] };
   }
   const allowEmpty = proposed.metadata.annotations?.[ALLOW_EMPTY] ?? 'false';
   const annotations = { ...live.metadata.annotations, [ALLOW_EMPTY]: allowEmpty };
   const release = { ...live, metadata: { ...live.metadata, annotations }, spec: proposed.spec };
-  return { release, texts: undefined, notes: stateNotes(release) };
+  return { release, local: undefined, notes: stateNotes(release) };
 }
 
 /** What blocks a sync, whatever the render is. @param isPin the render is one to pin the Release to */

@@ -4,11 +4,11 @@ import { completeRenders, RenderUnreadable, unpackRender } from '../../api/store
 import { type FoundChunk, listChunks, readRender } from '../../apply/renderSecrets.ts';
 import { compareKeys } from '../../engine/objects/canonical.ts';
 import { isMap, sameJson } from '../../engine/objects/value.ts';
-import { Discovery } from '../../kube/discovery/discovery.ts';
 import { ApiError, isForbidden } from '../../kube/transport/errors.ts';
 import { CliProblem, usageProblem } from '../cli/problem.ts';
 import type { Pair } from '../compare/mask.ts';
 import { type Secrecy, secrecyOf } from '../compare/secrecy.ts';
+import { homeOf } from '../render/renderRelease.ts';
 import { secretsOfStored } from '../render/restoreRelease.ts';
 import { findControllers } from '../session/inventory.ts';
 import type { Session } from '../session/session.ts';
@@ -226,7 +226,7 @@ export interface Telling {
 
 /** @throws the errors of KubeClient */
 export async function tellingOf(session: Session, release: Release): Promise<Telling> {
-  const known = await secretsOfStored(session, new Discovery(session.transport), release);
+  const known = await secretsOfStored(homeOf(session, release), release);
   return { secrecy: secrecyOf(known), notes: known.notes ?? [] };
 }
 

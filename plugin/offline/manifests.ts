@@ -1,11 +1,16 @@
+import { existsSync } from 'node:fs';
 import { readdir, readFile, stat } from 'node:fs/promises';
 import { basename, dirname, join, relative, resolve } from 'node:path';
+import { API_VERSION } from '../../api/group.ts';
 import { DEFAULTS } from '../../api/limits.ts';
 import type { Release } from '../../api/release.ts';
 import { Problems } from '../../engine/objects/errors.ts';
 import { referencesIn } from '../../engine/render/kustomization.ts';
-import type { SourceFile, TextFile } from '../../engine/source/files.ts';
+import { isArchive, safePath, type SourceFile, type TextFile } from '../../engine/source/files.ts';
 import { CliProblem } from '../cli/problem.ts';
+import type { Content } from '../render/manifests.ts';
+import type { LocalSource } from '../render/renderRelease.ts';
+import { releaseAmong } from './input.ts';
 import { readFiles } from './readFiles.ts';
 
 type ContentType = NonNullable<NonNullable<Release['spec']['content']>['type']>;
@@ -18,56 +23,107 @@ const MARKS: Readonly<Record<string, ContentType>> = {
   Kustomization: 'kustomize',
 };
 
+export interface LocalOptions {
+  /** The Release among the other files, or the one on the cluster, whose `content` is used. */
+  releaseOf: (texts: readonly TextFile[]) => Release | undefined;
+  /** For a chart without a Release. */
+  namespace: string;
+}
+
 /**
- * Reads the manifests that `-f` names. A folder with a chart or a kustomization, and the archive of a chart, are rendered as a sync
- * would do it.
- * @param releaseOf the Release among the other files, or the one on the cluster, whose `content` is used
+ * Reads what `-f` names: manifests, folders with a chart or a kustomization, and archives of charts. A folder that has the
+ * `content.path` of the Release is the root of its source.
  * @throws CliProblem; RenderError
  */
+export async function readLocal(
+  names: readonly string[],
+  stdin: AsyncIterable<Uint8Array>,
+  { releaseOf, namespace }: LocalOptions,
+): Promise<LocalSource> {
+  const isFile = await Promise.all(names.map(async (name) => !isArchive(name) && !(await isFolder(name))));
+  const texts = await readFiles(
+    names.filter((_, index) => isFile[index]),
+    stdin,
+  );
+  const others = names.filter((_, index) => isFile[index] !== true);
+  const path = others.length === 0 ? undefined : releaseOf(texts)?.spec.content?.path;
+  const places = await Promise.all(others.map((name) => placeOf(name, path)));
+  const plain = places.filter(({ type }) => type === 'yaml');
+  texts.push(
+    ...(await readFiles(
+      plain.map((place) => join(place.root, place.path)),
+      stdin,
+    )),
+  );
+  const built = places.filter((place) => !plain.includes(place));
+  const release = built.length === 0 ? undefined : releaseOf(texts);
+  return { texts, contents: await Promise.all(built.map((place) => contentAt(place, release, namespace))) };
+}
+
+/** Like readLocal, and renders charts and kustomizations as a sync would do it, but without a cluster. */
 export async function readManifests(
   names: readonly string[],
   stdin: AsyncIterable<Uint8Array>,
-  releaseOf: (texts: readonly TextFile[]) => Promise<Release | undefined>,
-): Promise<TextFile[]> {
-  const types = await Promise.all(names.map(typeOf));
-  const texts = await readFiles(
-    names.filter((_, index) => types[index] === 'yaml'),
-    stdin,
-  );
-  if (types.every((type) => type === 'yaml')) return texts;
-  const release = await releaseOf(texts);
-  for (const [index, name] of names.entries()) {
-    const type = types[index] ?? 'yaml';
-    if (type !== 'yaml') texts.push(...(await render(name, type, release)));
+  namespace: string,
+): Promise<{ texts: TextFile[]; notes: string[] }> {
+  const releaseOf = (read: readonly TextFile[]): Release | undefined => releaseAmong(read)?.release;
+  const local = await readLocal(names, stdin, { releaseOf, namespace });
+  const result = { texts: [...local.texts], notes: [] as string[] };
+  for (const { release, files } of local.contents) {
+    const { runPipeline } = await import('../render/pipeline.ts');
+    const { metadata, spec } = release;
+    const { variables: given, helm } = spec.content ?? {};
+    const variables = given && new Map(Object.entries(given));
+    const { texts, notes } = await runPipeline({ metadata, spec }, { files, values: [], variables });
+    result.texts.push(...texts);
+    result.notes.push(...notes);
+    if (helm?.valuesFrom !== undefined)
+      result.notes.push('the values of valuesFrom are not available offline');
   }
-  return texts;
+  return result;
+}
+
+/** Content at a path below a folder. */
+interface Place {
+  root: string;
+  path: string;
+  type: ContentType;
+}
+
+async function placeOf(root: string, contentPath: string = DEFAULTS.contentPath): Promise<Place> {
+  const inner = safePath(contentPath) ?? '';
+  const path = inner !== '' && existsSync(join(root, inner)) ? inner : DEFAULTS.contentPath;
+  return { root, path, type: await typeOf(join(root, path)) };
 }
 
 async function typeOf(name: string): Promise<ContentType> {
-  if (name === '-') return 'yaml';
-  if (/\.(tgz|tar\.gz)$/.test(name)) return 'helm';
-  // readFiles reports a path that does not exist.
+  if (isArchive(name)) return 'helm';
   const mark = (await isFolder(name))
     ? (await readdir(name)).find((file) => MARKS[file] !== undefined)
     : undefined;
   return MARKS[mark ?? ''] ?? 'yaml';
 }
 
-async function render(name: string, type: ContentType, release: Release | undefined): Promise<TextFile[]> {
-  const { programWorkOf, runWork } = await import('../../source/programs/work.ts');
-  const content = release?.spec.content ?? {};
-  const { files, path } =
-    type === 'kustomize'
-      ? await kustomizationAt(name)
-      : { files: await filesIn(name), path: DEFAULTS.contentPath };
-  const named = {
-    metadata: release?.metadata ?? { name: releaseName(name) },
-    spec: { source: {}, ...release?.spec, content: { ...content, type, path } },
-  };
-  const work = await programWorkOf(named, [], { version: undefined, served: [] });
-  if (work === undefined) return [];
-  const variables = content.variables === undefined ? undefined : new Map(Object.entries(content.variables));
-  return await runWork(files, work, variables, new AbortController().signal);
+async function contentAt(place: Place, release: Release | undefined, namespace: string): Promise<Content> {
+  const { type } = place;
+  const name = join(place.root, place.path);
+  const { content = {}, ...spec } = release?.spec ?? { source: {} };
+  const { files, path } = type === 'kustomize' ? await kustomizationAt(name) : await chartAt(place, content);
+  const metadata = { name: releaseName(resolve(name)), namespace, ...release?.metadata };
+  const named = { apiVersion: API_VERSION, kind: 'Release' as const, ...release, metadata };
+  return { files, release: { ...named, spec: { ...spec, content: { ...content, type, path } } } };
+}
+
+/** Reads a chart, and the values files, which can be outside of its folder. @returns files relative to the root */
+async function chartAt(
+  { root, path }: Place,
+  { helm }: NonNullable<Release['spec']['content']>,
+): Promise<{ files: SourceFile[]; path: string }> {
+  const own = await filesIn(join(root, path));
+  const files = new Map(own.map(({ path: inner, content }) => [join(path, inner), content]));
+  for (const file of (helm?.valuesFiles ?? []).flatMap((entry) => safePath(entry.path) ?? []))
+    if (existsSync(join(root, file))) files.set(file, await readFile(join(root, file)));
+  return { files: Array.from(files, ([file, content]) => ({ path: file, content })), path };
 }
 
 /** Reads a kustomization with its bases, which can be outside of its folder. @returns files relative to a folder above all of them */
@@ -119,7 +175,10 @@ async function filesIn(name: string): Promise<SourceFile[]> {
     return await filesOf({ files: [], archives: [{ folder: '', label: name, content: name }] });
   }
   const entries = await readdir(name, { recursive: true, withFileTypes: true });
-  const paths = entries.filter((entry) => entry.isFile()).map((entry) => join(entry.parentPath, entry.name));
+  const paths = entries
+    .filter((entry) => entry.isFile())
+    .map((entry) => join(entry.parentPath, entry.name))
+    .filter((path) => !relative(name, path).startsWith('.git/'));
   if (paths.length > MAX_FILES)
     throw new CliProblem(`${name} contains too many files: the limit is ${MAX_FILES}`);
   return await Promise.all(

@@ -73,18 +73,26 @@ export interface PlanReport {
  * @param namespace for objects that have none, unless the Release sets one
  * @throws RenderError if the manifests cannot be rendered
  */
-export function planOffline({ texts, release, allowEmpty }: PlanInput, namespace: string): PlanReport {
+export function planOffline(input: PlanInput, namespace: string): PlanReport {
+  const rendered = renderOffline(input, namespace);
+  return { ...planReport(rendered.objects, input.release, rendered.warnings), notes: rendered.notes };
+}
+
+/** The objects of planOffline. @throws RenderError */
+export function renderOffline(
+  { texts, release, allowEmpty }: PlanInput,
+  namespace: string,
+): { objects: KubeObject[]; warnings: string[]; notes: string[] } {
   const guessed = new Set<string>();
   const targetNamespace = release?.spec.targetNamespace ?? release?.metadata.namespace ?? namespace;
-  const rendered = renderTexts(texts, {
+  const { objects, warnings } = renderTexts(texts, {
     targetNamespace,
     scopeOf: guessingScopes(guessed),
     mutations: release?.spec.mutations ?? [],
     allowEmpty,
     variables: variablesOf(release),
   });
-  const report = planReport(rendered.objects, release, rendered.warnings);
-  return { ...report, notes: notes(guessed, rendered.objects, targetNamespace) };
+  return { objects, warnings, notes: notes(guessed, objects, targetNamespace) };
 }
 
 /**

@@ -1,4 +1,3 @@
-import { randomUUID } from 'node:crypto';
 import { formatDuration } from '../../api/duration.ts';
 import type { Release } from '../../api/release.ts';
 import { LONGEST_TIMER_MS } from '../../runtime/time/clock.ts';
@@ -18,6 +17,7 @@ import {
   requestSync,
   SyncFollower,
   type SyncState,
+  wishOf,
 } from './requestSync.ts';
 import { doneText, syncLines, syncPage, type SyncView, waitsFor } from './syncPage.ts';
 
@@ -32,7 +32,7 @@ const CLOCK_MS = 1000;
  */
 export async function followSync(invocation: Invocation): Promise<number> {
   const { flags, name = '', io } = invocation;
-  const wish = { id: randomUUID(), force: flags.force };
+  const wish = wishOf(flags);
   return await interruptible(io, (interrupted) =>
     withSession(flags, io.env, async (session) => {
       const asked = await requestSync(session, name, wish);

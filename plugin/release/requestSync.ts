@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import { SYNC } from '../../api/annotations.ts';
 import { RESOURCES } from '../../api/group.ts';
 import type { Release } from '../../api/release.ts';
@@ -6,8 +7,10 @@ import {
   joinOrReplace,
   parseSyncRequest,
   type SyncRequest,
+  type SyncWish,
 } from '../../api/syncRequest.ts';
 import { isConflict } from '../../kube/transport/errors.ts';
+import type { Flags } from '../cli/flags.ts';
 import { CliProblem } from '../cli/problem.ts';
 import { getRelease } from '../session/get.ts';
 import type { Session } from '../session/session.ts';
@@ -23,7 +26,7 @@ export function askedText({ request, joined, release }: Asked): string {
   const notes = [
     ...request.supersedes
       .slice(0, joined ? 0 : 1)
-      .map((id) => `It replaces request ${id}, which was not forced.`),
+      .map((id) => `It replaces request ${id}${request.rerender ? '' : ', which was not forced'}.`),
     ...(release.spec.suspend === true
       ? [
           'The Release is suspended: this request does not apply anything.',
@@ -47,6 +50,11 @@ export function askedData({ request, joined, release }: Asked): Record<string, u
   return { namespace, name, ...request, joined, ready: { status, reason, message, since } };
 }
 
+/** The request that the flags of `release sync` ask for. */
+export function wishOf({ force, rerender }: Flags): SyncWish {
+  return { id: randomUUID(), force, ...(rerender && { rerender }) };
+}
+
 /** A sync request that the controller has not handled yet. */
 export interface Asked {
   request: SyncRequest;
@@ -65,11 +73,7 @@ const MAX_TRIES = 20;
  * @param wish the request, with a unique id
  * @throws CliProblem if the Release does not exist or is being deleted, and the errors of KubeClient
  */
-export async function requestSync(
-  session: Session,
-  name: string,
-  wish: Pick<SyncRequest, 'id' | 'force'>,
-): Promise<Asked> {
+export async function requestSync(session: Session, name: string, wish: SyncWish): Promise<Asked> {
   for (let tries = 1; ; tries += 1) {
     const release = await getRelease(session, name);
     rejectDeleted(release);

@@ -1,10 +1,9 @@
-import { randomUUID } from 'node:crypto';
 import type { Command, Invocation } from '../cli/command.ts';
 import { dataText } from '../cli/printObjects.ts';
 import { usageProblem } from '../cli/problem.ts';
 import { asShown } from '../session/controllers.ts';
 import { withSession } from '../session/session.ts';
-import { askedData, askedText, requestSync } from './requestSync.ts';
+import { askedData, askedText, requestSync, wishOf } from './requestSync.ts';
 
 /** `release sync NAME`: requests a sync, and with --wait waits for its result. */
 export const releaseSync: Command = async (invocation) => {
@@ -14,7 +13,7 @@ export const releaseSync: Command = async (invocation) => {
     const { followSync } = await import('./followSync.ts');
     return await followSync(invocation);
   }
-  const wish = { id: randomUUID(), force: flags.force };
+  const wish = wishOf(flags);
   const asked = await withSession(flags, io.env, async (session) => {
     const made = await requestSync(session, name, wish);
     const [release] = await asShown(session, [made.release] as const, io.stderr);

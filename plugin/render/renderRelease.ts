@@ -1,11 +1,8 @@
-import { DEFAULTS } from '../../api/limits.ts';
 import { type KubeObject, versionOf } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
-import { type FetchedValues, fetchInCluster, fetchValues, fetchVariables } from '../../source/read/read.ts';
+import { fetchInCluster, fetchValues, fetchVariables } from '../../source/read/read.ts';
 import { RenderError } from '../../engine/objects/errors.ts';
-import { maskedValues } from '../../engine/render/chartValues.ts';
 import {
-  masked,
   type RenderJob,
   type RenderOutcome,
   type RenderResult,
@@ -15,6 +12,7 @@ import {
 import {
   type ReleaseRender,
   releaseRenderOf,
+  type RenderInput,
   renderJobOf,
   scopesOf,
   unknownKindsProblem,
@@ -23,12 +21,34 @@ import { filesOf } from '../../source/read/unpack.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
 import type { SourceFile, TextFile } from '../../engine/source/files.ts';
 import { withoutSecretValues } from '../../engine/source/secretObject.ts';
-import { type FetchedVariables, secretValues } from '../../engine/source/variables.ts';
+import { secretValues } from '../../engine/source/variables.ts';
 import { serverVersion } from '../../kube/serverVersion.ts';
-import type { Discovery } from '../../kube/discovery/discovery.ts';
+import { Discovery } from '../../kube/discovery/discovery.ts';
 import { CliProblem } from '../cli/problem.ts';
 import { missingRight, rightText } from '../session/inventory.ts';
 import type { Session } from '../session/session.ts';
+import { type Content, manifestsFor } from './manifests.ts';
+
+/** Where a Release is read and rendered. */
+export interface RenderPlace {
+  /** The cluster that the Release is on. */
+  session: Session;
+  /** The cluster that its objects are on; undefined if you are not connected to it: then a chart looks up nothing. */
+  target: Session | undefined;
+  discovery: Discovery;
+}
+
+/** The place for a command that only connects to the cluster of the Release. */
+export function homeOf(session: Session, { spec }: Release): RenderPlace {
+  const target = spec.clusterRef === undefined ? session : undefined;
+  return { session, target, discovery: new Discovery(session.transport) };
+}
+
+/** What `-f` names instead of the source: manifests, and charts and kustomizations. */
+export interface LocalSource {
+  texts: readonly TextFile[];
+  contents: readonly Content[];
+}
 
 /** A render, and which parts of it come from Secrets. */
 export interface LiveRender {
@@ -45,39 +65,52 @@ export interface LiveRender {
 
 /**
  * Renders a Release as the controller does: its source, variables and mutations, with the kinds that the cluster serves.
- * @param texts manifests to use instead of its source
+ * @param local to use instead of its source
  * @throws CliProblem if a sync could not read or render it; the errors of KubeClient
  */
 export async function renderRelease(
-  session: Session,
-  discovery: Discovery,
+  { session, target, discovery }: RenderPlace,
   release: Release,
-  texts?: readonly TextFile[],
+  local?: LocalSource,
 ): Promise<LiveRender> {
-  const [source, variables, values, served] = await Promise.all([
-    texts === undefined ? explained(release, readSource(session, release)) : { texts },
+  const [contents, variables, values, { resources: served }] = await Promise.all([
+    local?.contents ??
+      explained(release, readSource(session, release)).then(({ files }) => [{ release, files }]),
     explained(release, fetchVariables(session.client, release)),
     explained(release, fetchValues(session.client, release)),
     discovery.all(),
   ]);
-  const jobOf = async (isBlind: boolean): Promise<RenderJob> => {
-    const made =
-      'texts' in source
-        ? source
-        : await built(session, release, source, { variables, values, served, isBlind });
-    return renderJobOf(release, { source: made, variables }, scopesOf(served.resources));
-  };
+  const hasChart = contents.some((content) => content.release.spec.content?.type === 'helm');
+  const cluster =
+    hasChart && target !== undefined
+      ? { client: target.client, discovery, served, version: await serverVersion(target.transport) }
+      : undefined;
   const secrets = [...secretValues(variables), ...values.hidden];
-  const result = await withoutValues(secrets, async () => {
-    const made = rendered(await jobOf(false));
-    await refuseUnknown(discovery, made);
-    return made;
+  const hide = (found: readonly string[]): void => found.forEach((value) => secrets.push(value));
+  const input = { home: session.client, variables, values, cluster, hide };
+  const jobOf = (parts: readonly RenderInput['source'][]): RenderJob => {
+    const texts = [...(local?.texts ?? []), ...parts.flatMap((part) => ('texts' in part ? part.texts : []))];
+    const source = parts.find((part) => 'files' in part) ?? { texts };
+    return renderJobOf(release, { source, variables }, scopesOf(served));
+  };
+  const { made, result } = await withoutValues(secrets, async () => {
+    const all = await explained(
+      release,
+      Promise.all(contents.map((content) => manifestsFor(content, input))),
+    );
+    const outcome = rendered(jobOf(all.map(({ source }) => source)));
+    await refuseUnknown(discovery, outcome);
+    return { made: all, result: outcome };
   });
-  const blind = secrets.length === 0 ? result : await blindRender(() => jobOf(true));
+  const blind =
+    secrets.length === 0
+      ? result
+      : await blindRender(async () => jobOf(await Promise.all(made.map((one) => one.blind()))));
   return {
     render: releaseRenderOf(result),
     blind: 'refused' in blind ? undefined : releaseRenderOf(blind),
     secrets,
+    notes: made.flatMap(({ notes }) => notes),
   };
 }
 
@@ -85,7 +118,8 @@ export async function renderRelease(
 async function withoutValues<T>(secrets: readonly string[], work: () => Promise<T>): Promise<T> {
   try {
     return await work();
-  } catch (error) {
+  } catch (thrown) {
+    const error = thrown instanceof RenderError ? cannotRender(thrown.message) : thrown;
     if (!(error instanceof CliProblem)) throw error;
     const why = withoutSecretValues(error.why.join('\n'), [], secrets).split('\n');
     throw new CliProblem(error.message, { why, hints: error.hints });
@@ -97,43 +131,8 @@ async function blindRender(jobOf: () => Promise<RenderJob>): Promise<RenderOutco
   try {
     return runRender(withoutSecrets(await jobOf()));
   } catch (error) {
-    if (error instanceof CliProblem) return { refused: error.message };
+    if (error instanceof RenderError || error instanceof SourceError) return { refused: error.message };
     throw error;
-  }
-}
-
-interface BuildInput {
-  variables: FetchedVariables;
-  values: FetchedValues;
-  served: Awaited<ReturnType<Discovery['all']>>;
-  /** Whether the values of Secrets are replaced. */
-  isBlind: boolean;
-}
-
-/** The manifests of a source: its files, or what a program makes of them. @throws CliProblem */
-async function built(
-  { transport }: Session,
-  release: Release,
-  source: { files: SourceFile[] },
-  { variables, values, served, isBlind }: BuildInput,
-): Promise<{ files: SourceFile[] } | { texts: readonly TextFile[] }> {
-  if ((release.spec.content?.type ?? DEFAULTS.contentType) === 'yaml') return source;
-  const { programWorkOf, runWork } = await import('../../source/programs/work.ts');
-  const texts = values.texts.map((text) => (isBlind && values.secret.has(text) ? maskedValues(text) : text));
-  const given = [...(variables.values ?? [])].map(([name, value]): [string, string] => [
-    name,
-    isBlind && variables.secret.has(name) ? masked(value) : value,
-  ]);
-  try {
-    const cluster = { version: await serverVersion(transport), served: served.resources };
-    const work = await programWorkOf(release, texts, cluster);
-    if (work === undefined) return source;
-    const isGiven = variables.values !== undefined;
-    const { signal } = new AbortController();
-    return { texts: await runWork(source.files, work, isGiven ? new Map(given) : undefined, signal) };
-  } catch (error) {
-    if (!(error instanceof RenderError)) throw error;
-    throw cannotRender(error.message);
   }
 }
 

@@ -1,21 +1,16 @@
 import type { Release } from '../../api/release.ts';
 import { restoredRender, scopesOf } from '../../engine/render/releaseRender.ts';
-import type { Discovery } from '../../kube/discovery/discovery.ts';
+import { outputsToKeep } from '../../engine/status/chartStatus.ts';
 import { CliProblem } from '../cli/problem.ts';
-import type { Session } from '../session/session.ts';
-import { type LiveRender, renderRelease } from './renderRelease.ts';
+import { type LiveRender, type RenderPlace, renderRelease } from './renderRelease.ts';
 
 /** Does the same as renderRelease for a stored render. @throws the errors of KubeClient */
 export async function restoreRelease(
-  session: Session,
-  discovery: Discovery,
+  place: RenderPlace,
   release: Release,
   stored: { renderRef: string; text: string },
 ): Promise<LiveRender> {
-  const [{ resources }, known] = await Promise.all([
-    discovery.all(),
-    secretsOfStored(session, discovery, release),
-  ]);
+  const [{ resources }, known] = await Promise.all([place.discovery.all(), secretsOfStored(place, release)]);
   return { ...known, render: restoredRender(release, stored, scopesOf(resources)) };
 }
 
@@ -24,15 +19,15 @@ export async function restoreRelease(
  * If that fails, all values are hidden.
  */
 export async function secretsOfStored(
-  session: Session,
-  discovery: Discovery,
+  place: RenderPlace,
   release: Release,
 ): Promise<Omit<LiveRender, 'render'>> {
   const { variablesFrom = [], helm } = release.spec.content ?? {};
-  if (![...variablesFrom, ...(helm?.valuesFrom ?? [])].some(({ kind }) => kind === 'Secret'))
+  const namesSecret = [...variablesFrom, ...(helm?.valuesFrom ?? [])].some(({ kind }) => kind === 'Secret');
+  if (!namesSecret && outputsToKeep(release.status ?? {}).size === 0)
     return { blind: undefined, secrets: [] };
   try {
-    const { render, blind, secrets } = await renderRelease(session, discovery, release);
+    const { render, blind, secrets } = await renderRelease(place, release);
     return { blind, secrets, source: render.objects };
   } catch (error) {
     if (!(error instanceof CliProblem)) throw error;

@@ -6,7 +6,7 @@ import type { Flags } from '../cli/flags.ts';
 import { textOf } from '../cli/io.ts';
 import { dataText } from '../cli/printObjects.ts';
 import { CliProblem, usageProblem } from '../cli/problem.ts';
-import { planInput, releaseAmong } from '../offline/input.ts';
+import { planInput } from '../offline/input.ts';
 import { readManifests } from '../offline/manifests.ts';
 import { planOffline, type PlanReport, type PlanStage, type PlanWave } from '../offline/plan.ts';
 import { count, joinSections, type Page, section } from '../page/page.ts';
@@ -44,11 +44,10 @@ async function planFor({ flags, name, io }: Invocation): Promise<PlanReport> {
       'nothing to plan',
       'pass the name of a Release, or manifests: kubectl convoy waves plan -f FILE',
     );
-  const texts = await readManifests(flags.filenames, io.stdin, (read) =>
-    Promise.resolve(releaseAmong(read)?.release),
-  );
-  const input = await planInput(texts);
-  return planOffline(input, flags.namespace ?? 'default');
+  const { filenames, namespace = 'default' } = flags;
+  const { texts, notes } = await readManifests(filenames, io.stdin, namespace);
+  const plan = planOffline(await planInput(texts), namespace);
+  return { ...plan, notes: [...plan.notes, ...notes] };
 }
 
 function planProblem({ problems }: PlanReport): CliProblem {

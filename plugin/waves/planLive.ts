@@ -1,7 +1,6 @@
 import { Redaction } from '../../engine/source/redaction.ts';
-import { Discovery } from '../../kube/discovery/discovery.ts';
 import { type PlanReport, planReport } from '../offline/plan.ts';
-import { renderRelease } from '../render/renderRelease.ts';
+import { homeOf, renderRelease } from '../render/renderRelease.ts';
 import { getRelease } from '../session/get.ts';
 import { type Session } from '../session/session.ts';
 
@@ -11,10 +10,10 @@ import { type Session } from '../session/session.ts';
  */
 export async function planLive(session: Session, name: string): Promise<PlanReport> {
   const release = await getRelease(session, name);
-  const { render, secrets } = await renderRelease(session, new Discovery(session.transport), release);
+  const { render, secrets, notes = [] } = await renderRelease(homeOf(session, release), release);
   const redaction = new Redaction();
   redaction.hide(secrets);
   const report = planReport(render.objects, release, render.warnings);
   const redacted = (texts: readonly string[]): string[] => texts.map((text) => redaction.apply(text));
-  return { ...report, warnings: redacted(report.warnings), problems: redacted(report.problems) };
+  return { ...report, notes, warnings: redacted(report.warnings), problems: redacted(report.problems) };
 }

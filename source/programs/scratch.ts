@@ -100,3 +100,9 @@ export function reasonOf(error: ProgramFailed, scratch: Scratch): string {
     .replace(/^Error: /i, '')
     .replaceAll(/\s*\n\s*/g, ' ');
 }
+
+/** What the user can do if a program exceeds a limit. */
+export function remedyFor(limit: NonNullable<ProgramFailed['limit']>): string {
+  const split = 'split the source into several Releases';
+  return limit === 'output' ? split : `look for a loop without an end, or ${split}`;
+}

@@ -43,27 +43,12 @@ describe('A Helm chart', () => {
 
   test.each([
     [
-      'reads the cluster by lookup',
-      { 'shop/templates/config.yaml': 'data: {{ (lookup "v1" "Secret" "a" "b").data }}\n' },
-      /^shop\/templates\/config\.yaml:1: the chart uses `lookup` or `now`/,
-    ],
-    [
-      'contains the time',
-      { 'shop/templates/config.yaml': 'data: {{ now | unixEpoch }}\n' },
-      /^shop\/templates\/config\.yaml:1: the chart uses `lookup` or `now`/,
-    ],
-    [
       'lacks a chart that it depends on',
       {
         'shop/Chart.yaml':
           'apiVersion: v2\nname: shop\nversion: 1.0.0\ndependencies: [{name: db, version: 1.x.x}]\n',
       },
       /^shop\/Chart\.yaml: the charts that it depends on are not in the source: db: add them by `helm dependency build`/,
-    ],
-    [
-      'contains random values',
-      { 'shop/templates/config.yaml': 'data: {{ randAlphaNum 12 }}\n' },
-      /^shop\/templates\/config\.yaml: the chart renders a random value/,
     ],
     [
       'has an invalid template',

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { partOfChart, withoutState } from '../../../../engine/render/templates.ts';
+import { partOfChart, withCallsPiped } from '../../../../engine/render/templates.ts';
 
 test.each([
   ['shop/templates/a/b.yaml', 'template'],
@@ -15,21 +15,25 @@ test.each([
   expect(partOfChart(path, 'shop')).toBe(part);
 });
 
+const piped = (template: string) => withCallsPiped(template, new Map([['lookup', 'F']]));
+
 test.each([
-  ['{{ now }} now {{- (lookup "v1" "now") | a -}}', '{{ index }} now {{- (index "v1" "now") | a -}}'],
-  ['{{ printf "}}" now }}', '{{ printf "}}" index }}'],
-  ['{{/* it\'s "a */}}{{ now }}', '{{/* it\'s "a */}}{{ index }}'],
-  ["{{ eq '\"' now }}", "{{ eq '\"' index }}"],
+  ['{{ lookup a b }} lookup', '{{ list a b  | F}} lookup'],
+  ['{{- $s := lookup "}}" (f "|" (g)) -}}', '{{- $s := list "}}" (f "|" (g)) | F -}}'],
+  ['{{ if (lookup a (lookup b).x).data }}', '{{ if (list a (list b | F).x | F).data }}'],
+  ['{{ $name | lookup a | toYaml }}', '{{ $name | list a  | F| toYaml }}'],
+  ['{{/* it\'s "a */}}{{ lookup\n  a}}', '{{/* it\'s "a */}}{{ list\n  a | F}}'],
+  ["{{ eq '\"' (lookup a) }}", "{{ eq '\"' (list a | F) }}"],
 ])('The calls in %s are replaced', (template, replaced) => {
-  expect(withoutState(template)).toBe(replaced);
+  expect(piped(template)).toBe(replaced);
 });
 
 test.each([
-  'now {{ .Values.now }} {{ $now }} lookup',
-  '{{ "{{ now }}" }}',
-  '{{`{{ a }} {{ now | date }}`}}',
-  '{{ "{{" }} now {{ "}}" }}',
-  '{{/* now */}}',
+  'lookup {{ .Values.lookup }} {{ $lookup }} {{ lookups }} lookup',
+  '{{ "{{ lookup }}" }}',
+  '{{`{{ a }} {{ lookup a | date }}`}}',
+  '{{ "{{" }} lookup {{ "}}" }}',
+  '{{/* lookup */}}',
 ])('%s stays as it is', (template) => {
-  expect(withoutState(template)).toBe(template);
+  expect(piped(template)).toBe(template);
 });

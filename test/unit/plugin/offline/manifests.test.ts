@@ -3,8 +3,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { Readable } from 'node:stream';
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
-import type { Release } from '../../../../api/release.ts';
-import { planInput, releaseAmong } from '../../../../plugin/offline/input.ts';
+import { planInput } from '../../../../plugin/offline/input.ts';
 import { readManifests } from '../../../../plugin/offline/manifests.ts';
 import { planOffline, type PlanReport } from '../../../../plugin/offline/plan.ts';
 import { ensurePrograms } from '../../../../tools/programs/go.ts';
@@ -29,9 +28,8 @@ async function folderWith(files: Readonly<Record<string, string | Buffer>>): Pro
 
 /** Like `waves plan -f`. */
 async function plan(...names: string[]): Promise<PlanReport> {
-  const releaseOf = (texts: Parameters<typeof releaseAmong>[0]): Promise<Release | undefined> =>
-    Promise.resolve(releaseAmong(texts)?.release);
-  return planOffline(await planInput(await readManifests(names, Readable.from([]), releaseOf)), 'shop');
+  const { texts } = await readManifests(names, Readable.from([]), 'shop');
+  return planOffline(await planInput(texts), 'shop');
 }
 
 const namesIn = ({ waves }: PlanReport): string[] =>
@@ -70,4 +68,41 @@ test('The folder of a kustomization is built with the bases beside it', async ()
     'base/a.yaml': configMapYaml('web'),
   });
   expect(namesIn(await plan(join(folder, 'prod')))).toEqual(['prod-web']);
+});
+
+const releaseWith = (content: object): string =>
+  JSON.stringify({
+    ...{ apiVersion: 'core.convoy.kumodo.io/v1alpha1', kind: 'Release', metadata: { name: 'store' } },
+    spec: { source: { git: { url: 'https://git.example/shop', branch: 'main' } }, content },
+  });
+
+test.each([
+  [{ path: 'plain' }, ['plain']],
+  [{ type: 'kustomize', path: 'live' }, ['live-web']],
+  [{ type: 'helm', path: 'chart', helm: { valuesFiles: [{ path: 'values/live.yaml' }] } }, ['from-file']],
+])('A folder beside a Release with the content %j is the root of its source', async (content, names) => {
+  const folder = await folderWith({
+    'release.yaml': releaseWith(content),
+    'repo/plain/a.yaml': configMapYaml('plain'),
+    'repo/base/kustomization.yaml': 'resources: [a.yaml]\n',
+    'repo/base/a.yaml': configMapYaml('web'),
+    'repo/live/kustomization.yaml': 'resources: [../base]\nnamePrefix: live-\n',
+    'repo/chart/Chart.yaml': 'apiVersion: v2\nname: a\nversion: 1.0.0\n',
+    'repo/chart/templates/a.yaml':
+      'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: "{{ .Values.name }}"}\n',
+    'repo/values/live.yaml': 'name: from-file\n',
+  });
+  expect(namesIn(await plan(join(folder, 'release.yaml'), join(folder, 'repo')))).toEqual(names);
+});
+
+test('A chart may do what Helm accepts: look up, choose at random, repeat a key, and use a number as a key', async () => {
+  const folder = await folderWith({
+    'Chart.yaml': 'apiVersion: v2\nname: a\nversion: 1.0.0\n',
+    'templates/a.yaml': `apiVersion: v1
+kind: ConfigMap
+metadata: {name: first, name: "last-{{ .Release.Namespace }}-{{ len (lookup "v1" "Secret" "a" "b") }}"}
+data: {8080: "{{ randAlpha 5 }}"}
+`,
+  });
+  expect(namesIn(await plan(folder))).toEqual(['last-shop-0']);
 });

@@ -1,0 +1,57 @@
+import type { PackedRender } from '../../api/storedRender.ts';
+import type { SyncRequest } from '../../api/syncRequest.ts';
+import type { Fetched } from '../../engine/source/fetched.ts';
+import { serverVersion } from '../../kube/serverVersion.ts';
+import { KubeError } from '../../kube/transport/errors.ts';
+import type { ChartCluster } from '../../source/chart/cluster.ts';
+import { Halt } from '../base/halt.ts';
+import type { RendererInput } from '../render/renderer.ts';
+import type { ReleaseRun } from '../run/run.ts';
+import { RenderTooLarge } from '../store/renderStore.ts';
+import { intervalMs } from './result.ts';
+
+/** What the chart of a Release is rendered with. Other content costs no request. */
+export async function chartContextOf(
+  run: ReleaseRun,
+  source: Fetched,
+  request: SyncRequest | undefined,
+): Promise<RendererInput['chart']> {
+  const { services, release, redaction } = run;
+  const { spec, metadata, status = {} } = release;
+  const isChanged =
+    status.observedGeneration !== metadata.generation || status.source?.revision !== source.revision;
+  const maxAgeMs = isChanged || request !== undefined ? 0 : intervalMs(release);
+  return {
+    cluster: spec.content?.type === 'helm' ? await clusterOf(run, maxAgeMs) : undefined,
+    rerender: request?.rerender === true ? request.id : status.chart?.rerender,
+    hide: (values) => redaction.hide(values),
+    load: (digest) =>
+      services.outputs.get(release, digest, async (output) => ({
+        output,
+        hidden: await services.renderer.hiddenIn(release, output),
+      })),
+  };
+}
+
+async function clusterOf({ services }: ReleaseRun, maxAgeMs: number): Promise<ChartCluster> {
+  const { client, discovery } = services.target;
+  const [served, version] = await Promise.all([
+    discovery.recent(maxAgeMs),
+    serverVersion(services.transport),
+  ]);
+  return { client, discovery, served, version };
+}
+
+/** Stores an output of helm that cannot be made again. @throws Halt `RenderFailed`: without it, a restart would replace passwords */
+export async function keepOutput({ services, release }: ReleaseRun, output: PackedRender): Promise<void> {
+  try {
+    await services.outputs.put(release, output);
+  } catch (error) {
+    if (!(error instanceof KubeError || error instanceof RenderTooLarge)) throw error;
+    const where = `a Secret in ${release.metadata.namespace ?? ''}`;
+    throw new Halt(
+      `nothing is applied: the chart has random values, the time or a lookup, and its output cannot be stored in ${where}: ${error.message}`,
+      { reason: 'RenderFailed', stage: 'Render', resume: 'retry', cause: error },
+    );
+  }
+}

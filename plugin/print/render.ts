@@ -1,0 +1,80 @@
+import type { KubeObject } from '../../api/object.ts';
+import { isRawNumber } from '../../engine/objects/value.ts';
+import { parseJson } from '../../engine/render/json.ts';
+import { Discovery } from '../../kube/discovery/discovery.ts';
+import type { Command, Invocation } from '../cli/command.ts';
+import { objectsText } from '../cli/printObjects.ts';
+import { usageProblem } from '../cli/problem.ts';
+import { Secrecy, secrecyOf } from '../compare/secrecy.ts';
+import { toldObject } from '../history/stored.ts';
+import { planInput } from '../offline/input.ts';
+import { readManifests } from '../offline/manifests.ts';
+import { renderOffline } from '../offline/plan.ts';
+import { renderRelease } from '../render/renderRelease.ts';
+import { getRelease } from '../session/get.ts';
+import { withSession } from '../session/session.ts';
+import { withTarget } from '../session/target.ts';
+import { printable } from '../text/text.ts';
+
+interface Rendered {
+  objects: readonly KubeObject[];
+  secrecy: Secrecy;
+  warnings: readonly string[];
+}
+
+/** `render NAME` and `render -f FILE…`: prints the objects that a sync would apply. */
+export const render: Command = async (invocation) => {
+  const { flags, name, io } = invocation;
+  const { output, filenames, showSecrets } = flags;
+  if (output === 'wide')
+    throw usageProblem('invalid value "wide" for --output', 'use one of: yaml, json, name');
+  if ((name === undefined) === (filenames.length === 0))
+    throw usageProblem(
+      name === undefined ? 'nothing to render' : 'the name of a Release and -f cannot be used together',
+      'pass either the name of a Release, or files: kubectl convoy render -f FILE',
+    );
+  const { objects, secrecy, warnings } = await (name === undefined
+    ? offline(invocation)
+    : live(invocation, name));
+  for (const warning of warnings) io.stderr.write(`Warning: ${printable(secrecy.say(warning))}\n`);
+  const shown = showSecrets ? objects : objects.map((object) => toldObject(object, secrecy));
+  io.stdout.write(
+    output === 'json' || output === 'name' ? await objectsText(shown, output) : await documents(shown),
+  );
+  return 0;
+};
+
+async function offline({ flags, io }: Invocation): Promise<Rendered> {
+  const { filenames, namespace = 'default' } = flags;
+  const { texts, notes } = await readManifests(filenames, io.stdin, namespace);
+  const { objects, warnings } = renderOffline(await planInput(texts), namespace);
+  return { objects, secrecy: new Secrecy([], undefined), warnings: [...warnings, ...notes] };
+}
+
+async function live({ flags, io }: Invocation, name: string): Promise<Rendered> {
+  return await withSession(flags, io.env, async (session) => {
+    const release = await getRelease(session, name);
+    const made = await withTarget({ session, release }, { flags, env: io.env }, (target) =>
+      renderRelease({ session, target, discovery: new Discovery(target.transport) }, release),
+    );
+    const { bodies, warnings } = made.render;
+    // Only the bodies have large numbers exactly; but hiding compares the objects.
+    const exact = (): KubeObject[] =>
+      Array.from(bodies.values(), ({ text }) => parseJson(text) as KubeObject);
+    return {
+      objects: made.secrets.length === 0 || flags.showSecrets ? exact() : made.render.objects,
+      secrecy: secrecyOf(made),
+      warnings,
+    };
+  });
+}
+
+async function documents(objects: readonly KubeObject[]): Promise<string> {
+  const { stringify } = await import('yaml');
+  const exact = (_: unknown, value: unknown): unknown => {
+    if (!isRawNumber(value)) return value;
+    return /^-?\d+$/.test(value.rawJSON) ? BigInt(value.rawJSON) : Number(value.rawJSON);
+  };
+  const options = { version: '1.1', lineWidth: 0, aliasDuplicateObjects: false } as const;
+  return objects.map((object) => `---\n${stringify(object, exact, options)}`).join('');
+}

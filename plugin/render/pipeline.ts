@@ -1,0 +1,41 @@
+import type { Release } from '../../api/release.ts';
+import type { SourceFile, TextFile } from '../../engine/source/files.ts';
+import type { ChartContext } from '../../source/chart/build.ts';
+import { chartSteps } from '../../source/chart/steps.ts';
+import { build } from '../../source/pipeline/build.ts';
+import { manifestsOf } from '../../source/pipeline/manifests.ts';
+
+export interface PipelineInput {
+  files: SourceFile[];
+  /** Texts of `helm.valuesFrom`. */
+  values: readonly string[];
+  variables: ReadonlyMap<string, string> | undefined;
+}
+
+/** Without a cluster, nothing is looked up and nothing was stored. */
+const OFFLINE: Omit<ChartContext, 'steps'> = {
+  cluster: undefined,
+  rerender: undefined,
+  hide: () => undefined,
+  load: () => Promise.reject(new Error('a Release without a status has no stored output')),
+};
+
+/** Runs helm or kustomize as the controller does, but in this process. @throws RenderError, SourceError */
+export async function runPipeline(
+  release: Pick<Release, 'metadata' | 'spec' | 'status'>,
+  { files, values, variables }: PipelineInput,
+  context = OFFLINE,
+): Promise<{ texts: TextFile[]; notes: string[]; revision: number }> {
+  const { signal } = new AbortController();
+  const source = { files, archives: [] };
+  const { recipe, chart } = await build(
+    release,
+    { source, values },
+    { ...context, steps: chartSteps(signal) },
+  );
+  return {
+    texts: recipe === undefined ? [] : await manifestsOf(recipe, { source, variables }, signal),
+    notes: chart?.notes ?? [],
+    revision: chart?.render.revision ?? 1,
+  };
+}

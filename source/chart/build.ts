@@ -1,0 +1,116 @@
+import type { ChartRender, ReleaseStatus } from '../../api/release.ts';
+import { type PackedRender, RenderUnreadable } from '../../api/storedRender.ts';
+import { problem } from '../../engine/objects/errors.ts';
+import type { Fetched } from '../../engine/source/fetched.ts';
+import { nextRevision } from '../../engine/status/chartStatus.ts';
+import { answer, type ChartCluster, helmRecordOf, MAX_ANSWERS } from './cluster.ts';
+import type { ChartWork } from './files.ts';
+import type { ChartSteps, TemplateStep } from './steps.ts';
+
+/** What differs between the controller, `release diff` and the offline commands. */
+export interface ChartContext {
+  steps: ChartSteps;
+  /** Undefined offline. */
+  cluster: ChartCluster | undefined;
+  /** Reads a stored output. @throws RenderUnreadable */
+  load: (digest: string) => Promise<{ output: PackedRender; hidden: readonly string[] }>;
+  /** Gets the values of Secrets before any error can quote them. */
+  hide: (values: readonly string[]) => void;
+  /** Id of the last request to render again. */
+  rerender: string | undefined;
+  /** Renders a known input again, with other values in the Secrets that it looks up. */
+  blind?: Pick<ChartRender, 'revision'>;
+}
+
+export interface BuiltChart {
+  output: PackedRender;
+  /** For the status. If it names the output, that must be stored before it is applied. */
+  render: Omit<ChartRender, 'renderRef'>;
+  isStored: boolean;
+  notes: string[];
+}
+
+/**
+ * Renders a chart once for each input, as `helm upgrade --install` would (docs/content-helm.md, "When a chart is rendered").
+ * @throws RenderError, SourceError
+ */
+export async function buildChart(
+  status: ReleaseStatus,
+  { source, work }: { source: Pick<Fetched, 'files' | 'archives'>; work: ChartWork },
+  context: ChartContext,
+): Promise<BuiltChart> {
+  const { steps, cluster, rerender, blind } = context;
+  const mayTakeOver = cluster !== undefined && blind === undefined && status.lastSuccessful === undefined;
+  const record = mayTakeOver ? await helmRecordOf(cluster, work.input) : undefined;
+  const hasCluster = cluster !== undefined;
+  const { input, types, isRecorded, mayLookUp } = await steps.identify({
+    source,
+    work,
+    record,
+    rerender,
+    hasCluster,
+  });
+  const known = status.chart?.renders.find((render) => render.input === input);
+  if (known?.output !== undefined && blind === undefined) {
+    const render = { input, revision: known.revision, output: known.output };
+    return { output: await stored(known.output, context), render, isStored: true, notes: [] };
+  }
+  const revision =
+    (blind ?? known)?.revision ?? nextRevision(status, record && { ...record, isSame: isRecorded });
+  const apiVersions = [...work.input.apiVersions, ...types];
+  const step = { source, work: { ...work, input: { ...work.input, apiVersions } }, revision };
+  const { output, isRepeatable } = await answered(
+    { ...step, record: isRecorded ? record : undefined },
+    context,
+  );
+  return {
+    output,
+    render: { input, revision, ...(isRepeatable ? {} : { output: output.renderRef }) },
+    isStored: false,
+    notes: mayLookUp && !hasCluster ? ['the chart calls lookup, which finds nothing offline'] : [],
+  };
+}
+
+async function stored(digest: string, { load, hide }: ChartContext): Promise<PackedRender> {
+  try {
+    const { output, hidden } = await load(digest);
+    hide(hidden);
+    return output;
+  } catch (error) {
+    if (!(error instanceof RenderUnreadable)) throw error;
+    throw problem(
+      'the chart',
+      `its stored output cannot be read: ${error.why}`,
+      'restore it, or render the chart again with new random values: kubectl convoy release sync NAME --rerender',
+    );
+  }
+}
+
+const MAX_LOOKUPS = 100;
+const MAX_MS = 120_000;
+
+/** Runs helm until it has no more questions. */
+async function answered(
+  step: Omit<TemplateStep, 'answers' | 'secrets'>,
+  { steps, cluster, hide, blind }: ChartContext,
+): Promise<{ output: PackedRender; isRepeatable: boolean }> {
+  const answers = new Map<string, string>();
+  const startedMs = performance.now();
+  let secrets: string[] = [];
+  let room = MAX_ANSWERS;
+  for (let count = 0; ; count++) {
+    const outcome = await steps.template({ ...step, answers: cluster && answers, secrets });
+    if ('output' in outcome) return outcome;
+    if (cluster === undefined || count >= MAX_LOOKUPS || performance.now() - startedMs > MAX_MS)
+      throw problem(
+        'the chart',
+        `it still calls lookup after ${count} answers, and the limit is ${MAX_LOOKUPS} or ${MAX_MS / 1000}s`,
+        'look up one list instead of each object, and use no random name',
+      );
+    const found = await answer(cluster, outcome.question, { room, isBlind: blind !== undefined });
+    hide(found.secrets);
+    secrets = secrets.concat(found.secrets);
+    room -= found.text.length;
+    answers.set(outcome.question.key, found.text);
+  }
+}

@@ -1,0 +1,116 @@
+import { groupOf, type KubeObject, versionOf } from '../../api/object.ts';
+import type { HelmRecord } from '../../engine/render/helmRecord.ts';
+import { masked } from '../../engine/render/job.ts';
+import { answerOf, type Lookup } from '../../engine/render/lookups.ts';
+import { SourceError } from '../../engine/source/fetched.ts';
+import { isSecretObject } from '../../engine/source/secretObject.ts';
+import type { KubeClient } from '../../kube/client.ts';
+import type { Discovery } from '../../kube/discovery/discovery.ts';
+import { findLive } from '../../kube/find.ts';
+import { type ApiResource, SECRETS } from '../../kube/resource.ts';
+import { isForbidden } from '../../kube/transport/errors.ts';
+import type { ChartInput } from '../programs/helm.ts';
+import { unreadable } from '../read/unreadable.ts';
+
+/** The cluster that a chart is rendered for. */
+export interface ChartCluster {
+  /** Such as `v1.37.2`; undefined if it is not known. */
+  version: string | undefined;
+  served: readonly Pick<ApiResource, 'group' | 'version' | 'kind'>[];
+  /** With the identity that the Release acts as. */
+  client: KubeClient;
+  discovery: Discovery;
+}
+
+export interface Answer {
+  text: string;
+  /** The values of the Secrets in it. */
+  secrets: string[];
+}
+
+/** Limit for all answers of one render, in characters. */
+export const MAX_ANSWERS = 16 * 1024 * 1024;
+/** Each object can have 1 MiB. */
+const PAGE = 50;
+
+/**
+ * Reads what a `lookup` asks for. The answer is only empty if the object or its type does not exist: charts replace a password then.
+ * @param room characters that the answer may have
+ * @param isBlind whether the values of Secrets are replaced by others
+ * @throws SourceError
+ */
+export async function answer(
+  { client, discovery }: ChartCluster,
+  lookup: Lookup,
+  { room, isBlind }: { room: number; isBlind: boolean },
+): Promise<Answer> {
+  const { apiVersion, kind, namespace, name } = lookup;
+  const what = `${name === '' ? `the list of ${kind}` : `${kind} ${name}`}${namespace === '' ? '' : ` in ${namespace}`}`;
+  const secrets: string[] = [];
+  let left = room;
+  const seen = (object: KubeObject): KubeObject => {
+    const { managedFields: _, ...metadata } = object.metadata;
+    const shown = { ...object, metadata };
+    left -= JSON.stringify(shown).length;
+    if (left < 0)
+      throw new SourceError(
+        `with ${what}, the chart looks up more than ${MAX_ANSWERS >> 20} MiB: set the value that replaces this lookup`,
+      );
+    if (!isSecretObject(object)) return shown;
+    const data = Object.entries((object['data'] ?? {}) as Record<string, string>).map(
+      ([key, value]) => [key, Buffer.from(value, 'base64').toString()] as const,
+    );
+    secrets.push(...data.map(([, value]) => value));
+    if (!isBlind) return shown;
+    return { ...shown, data: Object.fromEntries(data.map(([key, value]) => [key, btoa(masked(value))])) };
+  };
+  try {
+    const resource = await discovery.resourceFor(groupOf(apiVersion), kind, versionOf(apiVersion));
+    const found = resource && (await read(client, resource, lookup, seen));
+    return { text: answerOf(found ?? {}), secrets };
+  } catch (error) {
+    throw error instanceof SourceError ? error : unreadable(error, `${what}, which the chart looks up,`);
+  }
+}
+
+async function read(
+  client: KubeClient,
+  resource: ApiResource,
+  { apiVersion, kind, namespace, name }: Lookup,
+  seen: (object: KubeObject) => KubeObject,
+): Promise<object | undefined> {
+  if (name !== '') {
+    if (resource.namespaced && namespace === '') return undefined;
+    const object = await findLive(client, resource, resource.namespaced ? { namespace, name } : { name });
+    return object && seen(object);
+  }
+  const items: KubeObject[] = [];
+  for (let next = {}; ;) {
+    const page = await client.list(resource, { namespace, limit: PAGE, ...next });
+    items.push(...page.items.map(seen));
+    if (page.continue === undefined) return { apiVersion, kind: `${kind}List`, metadata: {}, items };
+    next = { continue: page.continue };
+  }
+}
+
+/** The deployed Helm release of this name. A Release that may not list Secrets sees none. @throws SourceError */
+export async function helmRecordOf(
+  { client }: ChartCluster,
+  { releaseName, namespace }: ChartInput,
+): Promise<HelmRecord | undefined> {
+  try {
+    const labelSelector = `owner=helm,name=${releaseName},status=deployed`;
+    const { items } = await client.list(SECRETS, { namespace, labelSelector, limit: 10 });
+    const records = items.map(({ metadata, data }) => ({
+      revision: Number(metadata.labels?.['version']),
+      data: (data as Record<string, string> | undefined)?.['release'] ?? '',
+    }));
+    const valid = records.filter(
+      ({ revision }) => Number.isInteger(revision) && revision > 0 && revision < 2 ** 30,
+    );
+    return valid.sort((a, b) => b.revision - a.revision)[0];
+  } catch (error) {
+    if (isForbidden(error)) return undefined;
+    throw unreadable(error, `the Helm release ${releaseName} in ${namespace}`);
+  }
+}

@@ -1,0 +1,89 @@
+import { randomUUID } from 'node:crypto';
+import { type PackedRender, packRender } from '../../api/storedRender.ts';
+import { type HelmRecord, recordedOutput } from '../../engine/render/helmRecord.ts';
+import { mayLookUp, type Question } from '../../engine/render/lookups.ts';
+import type { Fetched } from '../../engine/source/fetched.ts';
+import type { TextFile } from '../../engine/source/files.ts';
+import { isTold } from '../../engine/source/redaction.ts';
+import { filesOf } from '../read/unpack.ts';
+import { type Chart, chartIn, type ChartWork, inputDigest, sha256 } from './files.ts';
+import { type ChartState, crdsOf, isRepeatable, ownTypes, template } from './template.ts';
+
+// The steps that read the content of a chart. They take and return plain data, so that the controller can run them in a sandbox.
+
+interface Step {
+  source: Pick<Fetched, 'files' | 'archives'>;
+  work: ChartWork;
+  /** The Helm release that is taken over. */
+  record: HelmRecord | undefined;
+}
+
+export interface IdentifyStep extends Step {
+  /** Id of the last request to render again. */
+  rerender: string | undefined;
+  hasCluster: boolean;
+}
+
+export interface Identified {
+  /** See inputDigest. */
+  input: string;
+  /** Types that the chart itself adds to those of the cluster. */
+  types: string[];
+  /** Whether the Helm release has the same chart and values. */
+  isRecorded: boolean;
+  mayLookUp: boolean;
+}
+
+export interface TemplateStep extends Step, ChartState {
+  /** Values of the Secrets among the answers. */
+  secrets: readonly string[];
+}
+
+/** The output is the JSON of TextFiles, stored like a render. */
+export type Templated = { question: Question } | { output: PackedRender; isRepeatable: boolean };
+
+export interface ChartSteps {
+  /** @throws RenderError, SourceError */
+  identify: (step: IdentifyStep) => Promise<Identified>;
+  /** @throws RenderError, SourceError */
+  template: (step: TemplateStep) => Promise<Templated>;
+}
+
+/** Runs the steps in this process. @param signal ends helm */
+export function chartSteps(signal: AbortSignal): ChartSteps {
+  return { identify: (step) => identify(step, signal), template: (step) => templated(step, signal) };
+}
+
+async function identify(step: IdentifyStep, signal: AbortSignal): Promise<Identified> {
+  const chart = await chartIn(await filesOf(step.source), step.work);
+  return {
+    input: inputDigest(chart, step.rerender),
+    types: step.hasCluster ? await ownTypes(chart, signal) : [],
+    isRecorded: step.rerender === undefined && ofHelm(step, chart) !== undefined,
+    mayLookUp: mayLookUp(chart.files),
+  };
+}
+
+async function templated(step: TemplateStep, signal: AbortSignal): Promise<Templated> {
+  const chart = await chartIn(await filesOf(step.source), step.work);
+  const outcome = await template(chart, step, signal);
+  if ('question' in outcome) return outcome;
+  if (await isRepeatable(chart, step, { ...outcome, signal }))
+    return { output: packed(outcome.texts, []), isRepeatable: true };
+  const recorded = ofHelm(step, chart);
+  const texts = recorded === undefined ? outcome.texts : [...(await crdsOf(chart, signal)), ...recorded];
+  return { output: packed(texts, step.secrets), isRepeatable: false };
+}
+
+function ofHelm({ record }: Step, { files, folder, input }: Chart): TextFile[] | undefined {
+  return record && recordedOutput(record, files, { folder, values: input.values });
+}
+
+/** Of the Secrets that the chart has read, it keeps only what its texts contain anyway. */
+function packed(texts: readonly TextFile[], secrets: readonly string[]): PackedRender {
+  const text = JSON.stringify(texts);
+  // The texts may have values in a form that cannot be recognized, so that readers must know that there are any.
+  const hidden =
+    secrets.length === 0 ? [] : [randomUUID(), ...secrets.filter((value) => isTold(value, text))];
+  return packRender(sha256(text), { text, hidden });
+}

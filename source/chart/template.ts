@@ -1,0 +1,128 @@
+import { problem } from '../../engine/objects/errors.ts';
+import { isMap } from '../../engine/objects/value.ts';
+import { textOf } from '../../engine/render/chart.ts';
+import {
+  type Answers,
+  mayLookUp,
+  type Question,
+  questionIn,
+  withAnswers,
+} from '../../engine/render/lookups.ts';
+import { mayBeRandom, partOfChart, revisionTemplate, withoutChance } from '../../engine/render/templates.ts';
+import { parseParts } from '../../engine/render/yaml.ts';
+import type { SourceFile, TextFile } from '../../engine/source/files.ts';
+import { type HelmOutcome, helmTemplate } from '../programs/helm.ts';
+import type { Chart } from './files.ts';
+
+/** What a chart learns about its release and the cluster. */
+export interface ChartState {
+  /** `.Release.Revision`; 1 is an install. */
+  revision: number;
+  /** Undefined without a cluster: then each `lookup` is empty. */
+  answers: Answers | undefined;
+}
+
+/** Renders a chart, or returns the first `lookup` that has no answer yet. @throws RenderError */
+export async function template(
+  chart: Chart,
+  state: ChartState,
+  signal: AbortSignal,
+): Promise<{ texts: TextFile[] } | { question: Question }> {
+  let outcome = await run(chart, state, signal);
+  if ('failure' in outcome && notesNeedCluster(outcome.failure, chart))
+    outcome = await run(withoutNotes(chart), state, signal);
+  if ('texts' in outcome) return outcome;
+  const question = questionIn(outcome.failure);
+  if (question === undefined) throw rejected(chart, outcome.failure);
+  return { question };
+}
+
+/** Whether the same input gives these texts again, which it does not with a random value or the time. */
+export async function isRepeatable(
+  chart: Chart,
+  state: ChartState,
+  { texts, signal }: { texts: readonly TextFile[]; signal: AbortSignal },
+): Promise<boolean> {
+  if (state.answers?.size !== 0) return false;
+  const { files, input } = withoutNotes(chart);
+  const all = [...files.map(textOf), ...input.values];
+  if (!all.some((text) => mayBeRandom(text) || withoutChance(text) !== text)) return true;
+  const probe = files.map((file) => {
+    const content = withoutChance(textOf(file));
+    return content === textOf(file) ? file : { ...file, content };
+  });
+  const values = input.values.map(withoutChance);
+  const again = await run({ ...chart, files: probe, input: { ...input, values } }, state, signal);
+  return 'texts' in again && JSON.stringify(again.texts) === JSON.stringify(texts);
+}
+
+/** The files in `crds/` of the chart and of those dependencies that are enabled. @throws RenderError */
+export async function crdsOf(chart: Chart, signal: AbortSignal): Promise<TextFile[]> {
+  if (!chart.input.includeCRDs || !chart.files.some(isCrd)) return [];
+  const files = chart.files.filter(({ path }) => partOfChart(path, chart.folder) === 'data');
+  const outcome = await run({ ...chart, files }, { revision: 1, answers: undefined }, signal);
+  if ('failure' in outcome) throw rejected(chart, outcome.failure);
+  return outcome.texts;
+}
+
+/** The types that the CRDs of the chart add to the cluster: Helm creates them before it renders the templates. */
+export async function ownTypes(chart: Chart, signal: AbortSignal): Promise<string[]> {
+  // CRDs are large, so they are only parsed if the chart can ask for a group that is not served yet.
+  const served = new Set(chart.input.apiVersions.map((name) => name.split('/')[0]));
+  const others = [...chart.files.filter((file) => !isCrd(file)).map(textOf), ...chart.input.values];
+  const groupsIn = (text: string): string[] =>
+    Array.from(text.matchAll(/\bgroup"?:\s*["']?([\w.-]+)/g), ([, group = '']) => group);
+  const groups = new Set(chart.files.filter(isCrd).flatMap((file) => groupsIn(textOf(file))));
+  const asked = [...groups].filter(
+    (group) => !served.has(group) && others.some((text) => text.includes(group)),
+  );
+  if (asked.length === 0 || !others.some((text) => text.includes('APIVersions'))) return [];
+  // What cannot be parsed is reported when the objects are read.
+  return (await crdsOf(chart, signal))
+    .flatMap(({ text, path }) => [...parseParts(text, path)])
+    .flatMap((part) => ('documents' in part ? part.documents : []))
+    .flatMap(({ value }) => typesOf(isMap(value) ? value['spec'] : undefined));
+}
+
+function typesOf(spec: unknown): string[] {
+  const { group, names, versions } = isMap(spec) ? spec : {};
+  const kind = isMap(names) ? names['kind'] : undefined;
+  if (typeof group !== 'string' || typeof kind !== 'string' || !Array.isArray(versions)) return [];
+  return versions
+    .filter(isMap)
+    .flatMap(({ name, served }) =>
+      served === true && typeof name === 'string' ? [`${group}/${name}`, `${group}/${name}/${kind}`] : [],
+    );
+}
+
+function isCrd({ path }: SourceFile): boolean {
+  return /(^|\/)crds\/.*\.(ya?ml|json)$/.test(path) && !/(^|\/)templates\//.test(path);
+}
+
+async function run(
+  { program, folder, files, input }: Chart,
+  { revision, answers }: ChartState,
+  signal: AbortSignal,
+): Promise<HelmOutcome> {
+  const answered =
+    answers === undefined ? files : withAnswers(files, folder, { answers, values: input.values });
+  const isUpgrade = revision > 1;
+  const all = isUpgrade ? [...answered, revisionTemplate(files, folder, revision)] : answered;
+  return await helmTemplate(all, { program, path: folder, signal }, { ...input, isUpgrade });
+}
+
+/** NOTES.txt may check the values. But it makes no objects, so the Release needs no right for what it looks up. */
+function notesNeedCluster(failure: string, { files }: Chart): boolean {
+  const [first = ''] = /[\w./-]+:\d+/.exec(failure) ?? [];
+  if (!first.includes('/NOTES.txt:')) return false;
+  const isCheck = failure.includes('execution error at');
+  return questionIn(failure) !== undefined || (!isCheck && mayLookUp(files));
+}
+
+function withoutNotes(chart: Chart): Chart {
+  return { ...chart, files: chart.files.filter(({ path }) => partOfChart(path, chart.folder) !== 'notes') };
+}
+
+function rejected({ folder }: Chart, failure: string): Error {
+  return problem(folder, `helm failed: ${failure}`, 'correct the chart or its values');
+}

@@ -1,0 +1,71 @@
+import { DEFAULTS } from '../../api/limits.ts';
+import type { Release } from '../../api/release.ts';
+import type { PackedRender } from '../../api/storedRender.ts';
+import { canonicalJson } from '../../engine/objects/canonical.ts';
+import { problem } from '../../engine/objects/errors.ts';
+import type { Fetched } from '../../engine/source/fetched.ts';
+import { buildChart, type BuiltChart, type ChartContext } from '../chart/build.ts';
+import type { ChartCluster } from '../chart/cluster.ts';
+import { findProgram, missingProgram, type ProgramName } from '../programs/find.ts';
+
+/** How manifests are made of the files of a source, as plain data that can be sent to another process. See manifestsOf. */
+export type Recipe = { kustomize: { program: string; path: string } } | { output: PackedRender };
+
+export interface Built {
+  /** Undefined for plain YAML. */
+  recipe: Recipe | undefined;
+  chart?: BuiltChart;
+}
+
+/**
+ * Decides how the content of a Release becomes manifests, and renders it if it is a chart. The controller and all commands use this and
+ * then manifestsOf, so that they cannot disagree.
+ * @param values texts of `helm.valuesFrom`
+ * @throws RenderError, SourceError
+ */
+export async function build(
+  { metadata, spec, status = {} }: Pick<Release, 'metadata' | 'spec' | 'status'>,
+  { source, values }: { source: Pick<Fetched, 'files' | 'archives'>; values: readonly string[] },
+  context: ChartContext,
+): Promise<Built> {
+  const {
+    path = DEFAULTS.contentPath,
+    type = DEFAULTS.contentType,
+    helm = {},
+    ...content
+  } = spec.content ?? {};
+  if (type === 'yaml') return { recipe: undefined };
+  if (type === 'kustomize') return { recipe: { kustomize: { program: await installed(type), path } } };
+  if (content.variables !== undefined || content.variablesFrom !== undefined)
+    throw problem(
+      'spec.content.variables',
+      'charts do not use variables',
+      'set spec.content.helm.values or valuesFrom instead',
+    );
+  const input = {
+    releaseName: helm.releaseName ?? metadata.name,
+    namespace: spec.targetNamespace ?? metadata.namespace ?? '',
+    values: helm.values === undefined ? values : [...values, canonicalJson(helm.values)],
+    includeCRDs: helm.includeCRDs ?? DEFAULTS.includeCRDs,
+    kubeVersion: context.cluster?.version,
+    apiVersions: apiVersionsOf(context.cluster?.served ?? []),
+  };
+  const work = { program: await installed(type), path, valuesFiles: helm.valuesFiles ?? [], input };
+  const chart = await buildChart(status, { source, work }, context);
+  return { recipe: { output: chart.output }, chart };
+}
+
+async function installed(name: ProgramName): Promise<string> {
+  const program = await findProgram(name);
+  if (program === undefined) throw missingProgram(name);
+  return program;
+}
+
+/** The names under which `.Capabilities.APIVersions` has the types. */
+export function apiVersionsOf(served: ChartCluster['served']): string[] {
+  const names = served.flatMap(({ group, version, kind }) => {
+    const api = group === '' ? version : `${group}/${version}`;
+    return [api, `${api}/${kind}`];
+  });
+  return [...new Set(names)].sort();
+}

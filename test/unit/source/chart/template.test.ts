@@ -1,0 +1,188 @@
+import { join } from 'node:path';
+import { beforeAll, expect, test } from 'vitest';
+import { answerOf } from '../../../../engine/render/lookups.ts';
+import { chartIn, inputDigest } from '../../../../source/chart/files.ts';
+import { isRepeatable, ownTypes, template } from '../../../../source/chart/template.ts';
+import type { ChartInput } from '../../../../source/programs/helm.ts';
+import { filesOf } from '../../../../source/read/unpack.ts';
+import { ensurePrograms } from '../../../../tools/programs/go.ts';
+import { CHART } from '../../../sources/chart.ts';
+import { tarGzOf } from '../../../support/archive.ts';
+
+let program = '';
+beforeAll(async () => {
+  program = join(await ensurePrograms('render', (line) => console.log(line)), 'helm');
+});
+
+const { signal } = new AbortController();
+type Files = Readonly<Record<string, string | Uint8Array>>;
+
+function chartOf(files: Files, given: Partial<ChartInput> = {}, valuesFiles: { path: string }[] = []) {
+  const all = { 'Chart.yaml': 'apiVersion: v2\nname: shop\nversion: 1.0.0\n', ...files };
+  const source = Object.entries(all).map(([path, content]) => ({ path, content }));
+  const input = {
+    ...{ releaseName: 'shop', namespace: 'apps', values: [], includeCRDs: true },
+    ...{ kubeVersion: undefined, apiVersions: [], ...given },
+  };
+  return chartIn(source, { program, path: '.', valuesFiles, input });
+}
+
+/** Renders a chart on a cluster that has these objects, by `kind/namespace/name`. */
+async function render(
+  files: Files,
+  { objects = {} as Record<string, object>, revision = 1, input = {} } = {},
+) {
+  const chart = await chartOf(files, input);
+  const state = { revision, answers: new Map<string, string>() };
+  const asked: string[] = [];
+  for (;;) {
+    const outcome = await template(chart, state, signal);
+    if ('texts' in outcome) {
+      const text = outcome.texts.map((one) => one.text).join('');
+      return { text, asked, isRepeatable: () => isRepeatable(chart, state, { ...outcome, signal }) };
+    }
+    const { key, kind, namespace, name } = outcome.question;
+    asked.push(`${kind}/${namespace}/${name}`);
+    state.answers.set(key, answerOf(objects[`${kind}/${namespace}/${name}`] ?? {}));
+  }
+}
+
+const only = (text: string) => ({ 'templates/a.yaml': `a: ${text}\n` });
+const SECRET = { 'Secret/apps/db': { data: { password: 'b2xk' } } };
+const LOOKUP = '{{ (lookup "v1" "Secret" .Release.Namespace (printf "%s" "db")).data.password }}';
+
+test.each([
+  ['a template', only(LOOKUP), {}],
+  [
+    'a helper',
+    { ...only('{{ include "h" . }}'), 'templates/_h.tpl': `{{ define "h" }}${LOOKUP}{{ end }}` },
+    {},
+  ],
+  ['a pipeline', only('{{ "db" | lookup "v1" "Secret" "apps" | dig "data" "password" "" }}'), {}],
+  ['a value that `tpl` runs', only('{{ tpl .Values.a . }}'), { values: [JSON.stringify({ a: LOOKUP })] }],
+  ['a file that `tpl` runs', { ...only('{{ tpl (.Files.Get "f") . }}'), f: LOOKUP }, {}],
+  [
+    'a packed subchart',
+    {
+      'charts/db-1.0.0.tgz': tarGzOf([
+        { path: 'db/Chart.yaml', content: 'apiVersion: v2\nname: db\nversion: 1.0.0\n' },
+        { path: 'db/templates/a.yaml', content: `a: ${LOOKUP}\n` },
+      ]),
+    },
+    {},
+  ],
+])('A lookup in %s is answered', async (_, files, input) => {
+  const { text, asked } = await render(files, { objects: SECRET, input });
+  expect(text).toContain('a: b2xk');
+  expect(asked).toEqual(['Secret/apps/db']);
+});
+
+test('An answer reaches the template exactly, with integers as integers, however large it is', async () => {
+  const object = {
+    texts: ['', '{{ a }}', '"\\\'', 'a\nb\t\u0000\u007f', 'ä😀\u2028', '2026-01-01T00:00:00Z', 'true'],
+    'a.b/c': { '': [[], {}, [{ x: [{ y: 1 }, { y: 2 }] }, { x: [] }]] },
+    numbers: [0, -1, 1_000_620_000, 0.5],
+    yes: true,
+  };
+  const fields =
+    '{{ omit $o "large" | toJson | b64enc }} {{ index $o.numbers 2 }} {{ eq (first $o.numbers) 0 }}';
+  const { text } = await render(only(`{{ $o := lookup "v1" "A" "" "a" }}${fields} {{ len $o.large }}`), {
+    objects: { 'A//a': { ...object, none: null, large: '"'.repeat(3_000_000) } },
+  });
+  const [, json = '', rest] = /a: (\S+) (.*)/.exec(text) ?? [];
+  expect(JSON.parse(Buffer.from(json, 'base64').toString())).toEqual(object);
+  expect(rest).toBe('1000620000 true 3000000');
+});
+
+test.each([
+  ['{{ .Release.Name }}', true],
+  ['{{ default (randAlphaNum 9) "given" }}', true],
+  ['x{{ if false }}{{ now }}{{ lookup "v1" "A" "" "" }}{{ end }}', true],
+  ['{{ randAlphaNum 12 }}', false],
+  ['{{ now | date "2006" }}', false],
+  ['{{ tpl "{{ randInt 0 1 }}" . }}', false],
+  ['{{ len (lookup "v1" "A" "" "a") }}', false],
+])('Whether %s can be rendered again is %s', async (text, expected) => {
+  expect(await (await render(only(text))).isRepeatable()).toBe(expected);
+});
+
+test('All templates know whether this is an install or an upgrade, and the revision', async () => {
+  const state = 'a: {{ .Release.IsInstall }} {{ .Release.IsUpgrade }} {{ .Release.Revision }}\n';
+  const files = {
+    'templates/z/z.yaml': state,
+    'charts/db/Chart.yaml': 'apiVersion: v2\nname: db\nversion: 1.0.0\n',
+    'charts/db/templates/z/z/z.yaml': state,
+  };
+  const lines = async (revision: number) => (await render(files, { revision })).text.match(/a: .*/g);
+  expect(await lines(1)).toEqual(['a: true false 1', 'a: true false 1']);
+  expect(await lines(7)).toEqual(['a: false true 7', 'a: false true 7']);
+});
+
+test('NOTES.txt can reject the values, but looks up nothing', async () => {
+  const withNotes = (notes: string) => render({ ...only('b'), 'templates/NOTES.txt': notes });
+  await expect(withNotes('{{ fail "set owner" }}')).rejects.toThrow('set owner');
+  expect(await withNotes('{{ len (lookup "v1" "Pod" "" "").items }}')).toMatchObject({ asked: [] });
+});
+
+test('Values, files and strings reach the objects as they are', async () => {
+  const fields = '{{ .Values.message }}, {{ .Files.Get "files/alert.txt" }}, {{ `{{ now }}` }}';
+  const { text } = await render({
+    'values.yaml': "message: 'sent at {{ now }}'\n",
+    'files/alert.txt': '{{ lookup "a" }}',
+    'files/latin1.txt': Buffer.from([0xe4]),
+    ...only(`${fields}, {{ tpl "x" . }}, {{ .Files.Get "files/latin1.txt" | b64enc }}`),
+  });
+  expect(text).toContain('a: sent at {{ now }}, {{ lookup "a" }}, {{ now }}, x, 5A==\n');
+});
+
+test('A chart sees the types of its own CRDs, unless they are left out', async () => {
+  const files = {
+    'crds/crd.yaml': CHART['shop/crds/crd.yaml'] ?? '',
+    ...only('{{ .Capabilities.APIVersions.Has "shop.example/v1" }}'),
+  };
+  expect(await ownTypes(await chartOf(files), signal)).toEqual(['shop.example/v1', 'shop.example/v1/Order']);
+  expect(await ownTypes(await chartOf(files, { includeCRDs: false }), signal)).toEqual([]);
+});
+
+test('Values files of the source are weaker than other values, and must be in it', async () => {
+  const files = { 'prod.yaml': 'a: 1\n' };
+  const chart = await chartOf(files, { values: ['a: 2\n'] }, [{ path: './prod.yaml' }]);
+  expect(chart.input.values).toEqual(['a: 1\n', 'a: 2\n']);
+  await expect(chartOf(files, {}, [{ path: 'test.yaml' }])).rejects.toThrow('it is not in the source');
+  await expect(chartOf(files, {}, [{ path: '../prod.yaml' }])).rejects.toThrow('outside of the source');
+});
+
+test('The digest of an input stays what statuses have recorded, and ignores the cluster', async () => {
+  const digest = async (input: Partial<ChartInput>) =>
+    inputDigest(await chartOf(only('b'), input), undefined);
+  expect(await digest({})).toBe('sha256:9758706c27dbe5de0393a3f1055ed3782a08385d09905f823c6f41829e222e38');
+  expect(await digest({ kubeVersion: 'v1.30.0', apiVersions: ['a/v1'] })).toBe(await digest({}));
+  for (const other of [
+    { values: ['a: b'] },
+    { releaseName: 'a' },
+    { namespace: 'a' },
+    { includeCRDs: false },
+  ])
+    expect(await digest(other)).not.toBe(await digest({}));
+});
+
+test('A schema cannot make helm read files of the machine', async () => {
+  const schema = JSON.stringify({ $ref: 'file:///etc/hostname' });
+  expect((await render({ 'values.schema.json': schema, ...only('b') })).text).toContain('a: b');
+});
+
+test('A chart sees the types of a cluster with thousands of them', async () => {
+  const apiVersions = Array.from(
+    { length: 5_000 },
+    (_, index) => `group-${index}.example.com/v1/Kind${index}`,
+  );
+  const files = only('{{ .Capabilities.APIVersions.Has "group-4999.example.com/v1/Kind4999" }}');
+  expect((await render(files, { input: { apiVersions } })).text).toContain('a: true');
+});
+
+test('A single file of an artifact cannot leave the source', async () => {
+  const archive = { folder: '', label: 'oci://a/b', content: Buffer.from('a: b'), name: '../../evil.yaml' };
+  await expect(filesOf({ files: [], archives: [archive] })).rejects.toThrow(
+    '"../../evil.yaml" is outside of the source',
+  );
+});
