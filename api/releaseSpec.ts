@@ -20,6 +20,7 @@ import {
   oneOf,
   optional,
   string,
+  stringMap,
 } from './schema.ts';
 import { source } from './source.ts';
 import { clusterWave, strategy } from './wave.ts';
@@ -87,6 +88,15 @@ const syncPolicy = object(
       ),
     ),
     waveStrategy: optional(clusterWave),
+    createNamespace: optional(
+      object(
+        'Creates the target namespace if it does not exist; `{}` is enough. Convoy never updates or deletes it.',
+        {
+          labels: optional(stringMap('Its labels.', { maxProperties: 64, maxLength: 63 })),
+          annotations: optional(stringMap('Its annotations.', { maxProperties: 64, maxLength: 4096 })),
+        },
+      ),
+    ),
     prune: optional(
       object('What happens to objects that the render no longer contains.', {
         orphaned: optional(

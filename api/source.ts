@@ -2,7 +2,7 @@ import { boolean, digest, exactlyOne, object, objectName, oneOf, optional, strin
 import { dataKey, restrictingSelector, secretRef } from './fragments.ts';
 
 /** The source types, in the order of the documentation. */
-const SOURCE_KINDS = ['inline', 'configMap', 'oci', 'git', 'http', 'flux'] as const;
+const SOURCE_KINDS = ['inline', 'configMap', 'oci', 'git', 'http', 'chart', 'flux'] as const;
 
 const FLUX_KINDS = ['GitRepository', 'OCIRepository', 'Bucket', 'HelmChart'] as const;
 /** Leaves room for the rest of the Release: the API server limits an object to about 1.5 MiB. */
@@ -80,6 +80,21 @@ const http = object('A tar.gz archive or a YAML file.', {
   secretRef: optional(secretRef('User name and password, a bearer token, or a CA.')),
 });
 
+const chart = object(
+  'A chart in a Helm repository. It implies `content.type: helm`.',
+  {
+    url: string('The address for `helm repo add`, or oci://REGISTRY/FOLDER.', 2048, {
+      pattern: '^(https?|oci)://[^/]+.*$',
+      expected: 'an http://, https:// or oci:// URL',
+    }),
+    name: string('Name of the chart.', 253, { pattern: '^[A-Za-z0-9][A-Za-z0-9._-]*$' }),
+    version: optional(string('The exact version.', 128, { pattern: '^[A-Za-z0-9][A-Za-z0-9_.+-]*$' })),
+    semver: optional(semver()),
+    secretRef: optional(secretRef('As for `http`, or as for `oci` if the URL starts with oci://.')),
+  },
+  { rules: [exactlyOne(['version', 'semver'], 'set exactly one of version and semver')] },
+);
+
 const flux = object('The artifact of a Flux source in the namespace of the Release. It is watched.', {
   kind: oneOf('Kind of the Flux source.', FLUX_KINDS),
   name: objectName('Name of the Flux source.'),
@@ -93,7 +108,10 @@ export const source = object(
     oci: optional(oci),
     git: optional(git),
     http: optional(http),
+    chart: optional(chart),
     flux: optional(flux),
   },
-  { rules: [exactlyOne(SOURCE_KINDS, 'set exactly one of inline, configMap, oci, git, http and flux')] },
+  {
+    rules: [exactlyOne(SOURCE_KINDS, 'set exactly one of inline, configMap, oci, git, http, chart and flux')],
+  },
 );

@@ -11,6 +11,7 @@ import { CONCURRENCY, type TargetCluster } from './cluster.ts';
 import { entryKey } from './inventory.ts';
 import { type Deletable, LiveObjects, outlineOf } from './liveObjects.ts';
 import { type Instances, instancesLeft, instancesText, keptInside } from './takenAlong.ts';
+import { wantedNamespace } from './targetNamespace.ts';
 
 /** What a deletion has to know to decide about an object. */
 export interface DeletionScope {
@@ -64,6 +65,8 @@ async function decide(
   objects: LiveObjects,
   entry: InventoryEntry,
 ): Promise<DeletionDecision> {
+  if (isNamespace(entry) && entry.name === wantedNamespace(release)?.metadata.name)
+    return { entry, action: 'leave', why: 'spec.syncPolicy.createNamespace keeps it' };
   if (namespacesInUse([entry], left).length > 0) {
     const inside = left.filter(({ namespace }) => namespace === entry.name);
     return { entry, action: 'leave', why: `${firstOf(inside)} is left in it` };

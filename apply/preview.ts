@@ -1,6 +1,6 @@
 import pMap from 'p-map';
 import { UPDATE_POLICY } from '../api/annotations.ts';
-import { keyString, type KubeObject, versionOf } from '../api/object.ts';
+import { keyOf, keyString, type KubeObject, versionOf } from '../api/object.ts';
 import { comparable, cutTo } from '../engine/drift/comparable.ts';
 import { FIELD_MANAGER } from '../api/group.ts';
 import { afterTakeOver, LAST_APPLIED, takenOver } from '../engine/drift/takeOver.ts';
@@ -9,12 +9,13 @@ import { sameJson } from '../engine/objects/value.ts';
 import { objectsOfPlan, type PlannedObject } from '../engine/plan/plan.ts';
 import { findLive } from '../kube/find.ts';
 import { ApiError, isUnserved } from '../kube/transport/errors.ts';
-import { applyErrorOf, type ApplyError } from './applyError.ts';
+import { applyErrorOf, type ApplyError, DryRunRefused } from './applyError.ts';
 import type { ObjectPreview, PreviewScope } from './objectPreview.ts';
 import { previewDeletions } from './previewDeletions.ts';
 import { CONCURRENCY } from './cluster.ts';
 import { testObjects, type TestedObject } from './dryRun.ts';
 import { ownershipOf } from './ownership.ts';
+import { createNamespace } from './targetNamespace.ts';
 
 /**
  * Finds out what a sync would do, without changing anything. It takes the same steps as the controller: the dry run, the ownership of
@@ -27,14 +28,45 @@ export async function previewSync(scope: PreviewScope): Promise<ObjectPreview[]>
   const { bodies, unknown } = render;
   const tested = await testObjects({ cluster, plan, bodies, unknown, signal, ...(onTested && { onTested }) });
   const later = objectsOfPlan(plan).filter(({ key }) => unknown.has(keyString(key)));
-  const previews = await pMap(tested, (one) => previewObject(scope, one), { concurrency: CONCURRENCY });
+  const namespace = await previewNamespace(scope);
+  const isInNew = ({ error }: TestedObject): boolean =>
+    namespace.some(({ key }) => key.name === error?.namespace);
+  const previews = await pMap(
+    tested,
+    async (one) => (isInNew(one) ? creation(one.planned) : await previewObject(scope, one)),
+    {
+      concurrency: CONCURRENCY,
+    },
+  );
+  const rendered = new Set(objectsOfPlan(plan).map(({ key }) => keyString(key)));
   return [
+    ...namespace.filter(({ key }) => !rendered.has(keyString(key))),
     ...previews,
     ...later.map((planned) =>
       creation(planned, 'the cluster does not serve its type: it waits until something installs it'),
     ),
     ...(await previewDeletions(scope)),
   ];
+}
+
+/** The Namespace of `syncPolicy.createNamespace`, if it does not exist. */
+async function previewNamespace({ target, release, plan, signal }: PreviewScope): Promise<ObjectPreview[]> {
+  const wave = plan.waves[0]?.number ?? 0;
+  try {
+    const made = await createNamespace(target, release, { dryRun: true, signal });
+    return made === undefined
+      ? []
+      : [{ key: keyOf(made), wave, action: 'create', remarks: [], after: made, rendered: made }];
+  } catch (caught) {
+    if (!(caught instanceof DryRunRefused)) throw caught;
+    return caught.errors.map((error) => ({
+      key: error.key,
+      wave,
+      action: 'refused',
+      remarks: [error.why],
+      error,
+    }));
+  }
 }
 
 async function previewObject(scope: PreviewScope, tested: TestedObject): Promise<ObjectPreview> {

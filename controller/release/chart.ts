@@ -9,6 +9,7 @@ import type { RendererInput } from '../render/renderer.ts';
 import type { ReleaseRun } from '../run/run.ts';
 import { RenderTooLarge } from '../store/renderStore.ts';
 import { intervalMs } from './result.ts';
+import { contentTypeOf } from '../../engine/source/contentType.ts';
 
 /** What the chart of a Release is rendered with. Other content costs no request. */
 export async function chartContextOf(
@@ -22,7 +23,7 @@ export async function chartContextOf(
     status.observedGeneration !== metadata.generation || status.source?.revision !== source.revision;
   const maxAgeMs = isChanged || request !== undefined ? 0 : intervalMs(release);
   return {
-    cluster: spec.content?.type === 'helm' ? await clusterOf(run, maxAgeMs) : undefined,
+    cluster: contentTypeOf(spec) === 'helm' ? await clusterOf(run, maxAgeMs) : undefined,
     rerender: request?.rerender === true ? request.id : status.chart?.rerender,
     hide: (values) => redaction.hide(values),
     load: (digest) =>

@@ -3,8 +3,8 @@ import type { KubeObject } from '../../api/object.ts';
 import type { Pin, Release, ReleaseStatus } from '../../api/release.ts';
 import { RenderUnreadable } from '../../api/storedRender.ts';
 import type { SyncRequest } from '../../api/syncRequest.ts';
-import { fetchInCluster, fetchValues, fetchVariables } from '../../source/read/read.ts';
-import { remoteOf } from '../../source/read/remoteOf.ts';
+import { fetchValues, fetchVariables } from '../../source/read/read.ts';
+import { openSource } from '../../source/read/kinds.ts';
 import { RenderError } from '../../engine/objects/errors.ts';
 import { renderHookProblems } from '../../engine/hooks/problems.ts';
 import { orderProblems, recordProblem } from '../../engine/plan/order.ts';
@@ -21,6 +21,7 @@ import type { ReleaseRun } from '../run/run.ts';
 import { releaseKey } from '../run/services.ts';
 import { chartContextOf, keepOutput } from './chart.ts';
 import { intervalMs } from './result.ts';
+import { behindIndex } from '../source/remoteSources.ts';
 
 /** The render that the spec of a Release selects. */
 export interface WantedRender {
@@ -44,14 +45,22 @@ export async function readSource(
 ): Promise<ReadSource> {
   const key = releaseKey(release);
   await services.sources.follow(key, release, signal);
-  const remote = await remoteOf(services.sourceReader, release);
-  if (remote === undefined) {
+  const opened = await openSource(services.sourceReader, release);
+  if (!('fetch' in opened)) {
     services.remoteSources.forget(key);
-    return { content: await fetchInCluster(services.sourceReader, release) };
+    return { content: opened };
   }
   const { namespace = '' } = release.metadata;
   const reader = { release: key, namespace, maxAgeMs: intervalMs(release), request: request?.id };
-  return await services.remoteSources.read(remote, reader, signal);
+  const first = await services.remoteSources.read(opened, reader, signal);
+  const next = await opened.leadsTo?.(first.content, (step) =>
+    services.renderer.search(release, step, signal),
+  );
+  if (next === undefined) return first;
+  return {
+    ...first,
+    ...(await services.remoteSources.read(next, { ...reader, release: behindIndex(key) }, signal)),
+  };
 }
 
 /** @throws SourceError of the variables, Halt `RenderFailed` */

@@ -21,6 +21,7 @@ import { earlier, type Found } from './found.ts';
 import { healthReader, isAssessed } from './health.ts';
 import { isWhollyApplied } from './listing.ts';
 import { asRolloutFailure, decideAgain, restartDeadline } from './rollout.ts';
+import { createNamespace } from '../../apply/targetNamespace.ts';
 
 /** A dry run that takes longer is reported in the status (ms). */
 const LONG_TEST_MS = 1_000;
@@ -31,7 +32,7 @@ export interface SyncInput {
 }
 
 /**
- * Applies the render to the cluster: cluster wave, dry run, preSync hooks, waves, prune, postSync hooks. What was decided is stored
+ * Applies the render to the cluster: cluster wave, namespace, dry run, preSync hooks, waves, prune, postSync hooks. What was decided is stored
  * before the first hook or object, so that the next reconcile continues if this one is interrupted.
  * @returns what was found, with `stop` if the sync ended early; `apply`: `lastHealthy` if the rollout has failed and rolls back
  * @throws errors that say nothing about the Release
@@ -59,6 +60,9 @@ export async function sync(
       throw closed;
     }
 
+    const isSettled =
+      found.attempt === undefined && conditionOf(release.status?.conditions, 'Ready')?.status === 'True';
+    if (!isSettled) await createNamespace(services.target, release, { dryRun: false, signal });
     await test(run, current, { ...found, hooks: hooks.record });
     found = { ...found, attempt: found.attempt && { ...found.attempt, dryRunPassed: true } };
 

@@ -27,6 +27,9 @@ import type { PreparedRender } from './rendered.ts';
 import { RenderSandboxes } from './sandboxes.ts';
 import { SmallSources } from './smallSources.ts';
 import type { PackedResult } from './work.ts';
+import { contentTypeOf } from '../../engine/source/contentType.ts';
+import type { IndexEntry } from '../../source/remote/chartIndex.ts';
+import type { IndexSearch } from '../../source/remote/remote.ts';
 
 const CACHE_CHARACTERS = 32 * 1024 * 1024;
 
@@ -84,8 +87,11 @@ export class Renderer {
       return kept;
     }
     const startedMs = performance.now();
-    const { path = DEFAULTS.contentPath, type = DEFAULTS.contentType } = release.spec.content ?? {};
-    const unpacked = await this.#small.unpack(source, type === 'yaml' ? path : undefined);
+    const { path = DEFAULTS.contentPath } = release.spec.content ?? {};
+    const unpacked = await this.#small.unpack(
+      source,
+      contentTypeOf(release.spec) === 'yaml' ? path : undefined,
+    );
     const of = workOf(release, signal);
     let hidden: readonly string[] = [];
     const hide = (found: readonly string[]): void => {
@@ -129,6 +135,11 @@ export class Renderer {
   /** The values of Secrets in a stored render. @throws RenderUnreadable */
   async hiddenIn(release: RenderOwner, stored: PackedRender): Promise<readonly string[]> {
     return (await this.#sandboxes.read({ stored }, workOf(release))).hidden;
+  }
+
+  /** Searches the index of a Helm repository. @throws SourceError, Halt `RenderFailed` */
+  async search(release: RenderOwner, step: IndexSearch, signal: AbortSignal): Promise<IndexEntry> {
+    return await this.#sandboxes.search(step, workOf(release, signal));
   }
 
   close(): void {
@@ -178,6 +189,7 @@ function digestOf(release: Release, job: RenderJob, { source, values, chart }: R
   const parts = [
     source.digest ?? source.revision,
     release.spec.content,
+    contentTypeOf(release.spec),
     targetNamespace,
     mutations,
     allowEmpty,

@@ -18,6 +18,8 @@ import {
   type StoredResult,
   type StoredWork,
 } from './work.ts';
+import type { IndexEntry } from '../../source/remote/chartIndex.ts';
+import type { IndexSearch } from '../../source/remote/remote.ts';
 
 /** What stays this small (in characters) is done in the main process, which is faster than starting another one. */
 const LITTLE = 64 * 1024;
@@ -70,6 +72,11 @@ export class RenderSandboxes {
       identify: (identify) => this.#withPrograms({ identify }, of),
       template: (template) => this.#withPrograms({ template }, of),
     };
+  }
+
+  /** Throws like `render`. */
+  async search(search: IndexSearch, of: WorkOf): Promise<IndexEntry> {
+    return await this.#withPrograms({ search }, of);
   }
 
   /** @throws RenderUnreadable */

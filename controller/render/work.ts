@@ -17,6 +17,9 @@ import type { SourceArchive } from '../../engine/source/files.ts';
 import { isTold } from '../../engine/source/redaction.ts';
 import { secretValues } from '../../engine/source/variables.ts';
 import { memoryToParse } from '../../kube/transport/jsonSize.ts';
+import type { IndexEntry } from '../../source/remote/chartIndex.ts';
+import type { IndexSearch } from '../../source/remote/remote.ts';
+import { searchIndex } from '../../source/remote/searchIndex.ts';
 
 /** The files of a source, and the archives that contain more of them. */
 export interface SourceWork {
@@ -26,7 +29,7 @@ export interface SourceWork {
   recipe?: Recipe | undefined;
 }
 
-export type ChartStep = { identify: IdentifyStep } | { template: TemplateStep };
+export type ChartStep = { search: IndexSearch } | { identify: IdentifyStep } | { template: TemplateStep };
 
 /** A stored render, which others may have changed. */
 export interface StoredWork {
@@ -69,7 +72,8 @@ export async function renderSource(work: SourceWork, signal = NEVER): Promise<Pa
 export async function runChartStep(
   step: ChartStep,
   signal: AbortSignal,
-): Promise<Identified | Templated | Failed> {
+): Promise<IndexEntry | Identified | Templated | Failed> {
+  if ('search' in step) return await searchIndex(step.search).catch(failureOf);
   const steps = chartSteps(signal);
   return await ('identify' in step ? steps.identify(step.identify) : steps.template(step.template)).catch(
     failureOf,

@@ -36,6 +36,13 @@ export interface RemoteResult {
   problem?: SourceError;
 }
 
+const BEHIND = ' behind its index';
+
+/** The name under which a Release reads the archive that its index leads to. */
+export function behindIndex(release: string): string {
+  return release + BEHIND;
+}
+
 /** The Release that asked for a new revision is applied before all others that use the source. */
 const HEAD_START_MS = 1_000;
 /** Downloaded files that are kept (bytes). */
@@ -89,7 +96,7 @@ export class RemoteSources {
   #root: Promise<string> | undefined;
 
   constructor(options: RemoteSourcesOptions) {
-    this.#options = options;
+    this.#options = { ...options, wake: (reader) => options.wake(reader.replace(BEHIND, '')) };
   }
 
   /**
@@ -122,6 +129,7 @@ export class RemoteSources {
 
   /** Called for a Release that does not read its source any more, or not for now. */
   forget(release: string): void {
+    if (!release.endsWith(BEHIND)) this.forget(behindIndex(release));
     this.#requests.delete(release);
     const id = this.#ofRelease.get(release);
     const known = this.#known.get(id ?? '');

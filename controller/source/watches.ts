@@ -1,8 +1,7 @@
 import type { KubeObject } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
-import { fluxResource } from '../../source/read/flux.ts';
+import { watchedFor } from '../../source/read/kinds.ts';
 import type { KubeClient } from '../../kube/client.ts';
-import { labelSelectorText } from '../../kube/find.ts';
 import { type ApiResource, CONFIG_MAPS, SECRETS } from '../../kube/resource.ts';
 import { unlessAborted } from '../../runtime/time/clock.ts';
 import type { WatchScope } from '../../kube/watch/listWatch.ts';
@@ -129,20 +128,14 @@ function watchFailed(error: unknown): Halt {
 /** The objects that a Release reads its source, the credentials for it, and its variables from. */
 function placesOf({ metadata, spec }: Release): WatchedSource[] {
   const { namespace = '' } = metadata;
-  const named = (type: ApiResource, name: string): WatchedSource => ({
+  const references = [...(spec.content?.variablesFrom ?? []), ...(spec.content?.helm?.valuesFrom ?? [])];
+  const all = [
+    ...references.map(({ kind, name }) => ({ type: RESOURCES[kind], name })),
+    ...watchedFor(spec.source),
+  ];
+  return all.map(({ type, ...which }) => ({
     type,
     namespace,
-    fieldSelector: `metadata.name=${name}`,
-  });
-  const { configMap, git, oci, http, flux } = spec.source;
-  const secret = (git ?? oci ?? http)?.secretRef;
-  const places = [...(spec.content?.variablesFrom ?? []), ...(spec.content?.helm?.valuesFrom ?? [])].map(
-    ({ kind, name }) => named(RESOURCES[kind], name),
-  );
-  if (secret !== undefined) places.push(named(SECRETS, secret.name));
-  if (flux !== undefined) places.push(named(fluxResource(flux.kind), flux.name));
-  if (configMap?.name !== undefined) places.push(named(CONFIG_MAPS, configMap.name));
-  else if (configMap !== undefined)
-    places.push({ type: CONFIG_MAPS, namespace, labelSelector: labelSelectorText(configMap.selector ?? {}) });
-  return places;
+    ...('name' in which ? { fieldSelector: `metadata.name=${which.name}` } : which),
+  }));
 }

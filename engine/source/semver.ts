@@ -1,18 +1,42 @@
-import semver from 'semver';
+import semver, { type SemVer } from 'semver';
 import { SourceError } from './fetched.ts';
 
 /**
- * Returns the tag with the highest version in a range. Tags may start with `v`; those that are no versions are ignored.
- * @param range like `^1.2`, `>=1.0 <2.0` or `1.x`; a comma means the same as a space
+ * Returns the tag with the highest version in a range, by the rules of Helm and Flux (docs/sources.md, "Ranges of versions").
  * @throws SourceError if the range is not valid
  */
 export function newest(range: string, tags: readonly string[]): string | undefined {
-  const wanted = range.replaceAll(',', ' ');
-  if (semver.validRange(wanted) === null)
+  const alternatives = range.split('||').map((text) => alternativeOf(text, range));
+  const versions = tags.flatMap((tag) => {
+    const version = versionOf(tag);
+    return version !== null && alternatives.some((allows) => allows(version)) ? [{ tag, version }] : [];
+  });
+  return versions.sort((a, b) => semver.compareBuild(b.version, a.version))[0]?.tag;
+}
+
+/** Tags of registries cannot have `+`, so Helm writes `_`. A single number is more often a date or a commit than a version. */
+function versionOf(tag: string): SemVer | null {
+  const whole = tag.replace('_', '+').replace(/^(v?\d+\.\d+)(?=$|[-+])/, '$1.0');
+  return semver.parse(whole, { loose: true });
+}
+
+const EXCLUDED = /!=\s*(\S+)/g;
+const PRERELEASE = /[\dxX*]-[0-9A-Za-z]/;
+
+/** Unlike for npm, a prerelease in any condition allows those of all versions. */
+function alternativeOf(text: string, range: string): (version: SemVer) => boolean {
+  const plain = text
+    .replaceAll(',', ' ')
+    .replaceAll(/=([<>])/g, '$1=')
+    .replaceAll(/(?<![\w.+-])(v?\d+(?:\.\d+)?)(-[0-9A-Za-z])/g, (_, head: string, rest: string) =>
+      head.includes('.') ? `${head}.0${rest}` : `${head}.0.0${rest}`,
+    );
+  const options = { includePrerelease: PRERELEASE.test(plain) };
+  const wanted = plain.replaceAll(EXCLUDED, ' ');
+  const excluded = Array.from(plain.matchAll(EXCLUDED), ([, version = '']) => version);
+  if ([wanted, ...excluded].some((part) => semver.validRange(part) === null))
     throw new SourceError(`"${range}" is not a range of versions: write one such as ^1.2 or ">=1.0 <2.0"`);
-  const versions = tags
-    .map((tag) => ({ tag, version: semver.parse(tag, { loose: true }) }))
-    .filter(({ version }) => version !== null && semver.satisfies(version, wanted))
-    .sort((a, b) => semver.compareBuild(b.version ?? '', a.version ?? ''));
-  return versions[0]?.tag;
+  return (version) =>
+    semver.satisfies(version, wanted, options) &&
+    !excluded.some((part) => semver.satisfies(version, part, options));
 }

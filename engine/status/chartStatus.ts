@@ -16,12 +16,12 @@ export function chartStatusOf(
   status: ReleaseStatus,
   current: CurrentChart | undefined,
 ): ReleaseStatus['chart'] {
-  if (current === undefined) return undefined;
   const { chart, lastSuccessful, lastHealthy } = status;
-  const { render, rerender } = current;
   const earlier = [...new Set([lastSuccessful?.renderRef, lastHealthy?.renderRef])]
-    .filter((ref) => ref !== render.renderRef)
+    .filter((ref) => ref !== current?.render.renderRef)
     .flatMap((ref) => chart?.renders.find(({ renderRef }) => renderRef === ref) ?? []);
+  if (current === undefined) return chart && earlier.length > 0 ? { ...chart, renders: earlier } : undefined;
+  const { render, rerender } = current;
   return {
     revision: Math.max(render.revision, chart?.revision ?? 0),
     ...(rerender === undefined ? {} : { rerender }),

@@ -278,6 +278,48 @@ spec:
                               maxLength: 253
                           description: User name and password, a bearer token, or a CA.
                       description: A tar.gz archive or a YAML file.
+                    chart:
+                      type: object
+                      required:
+                        - url
+                        - name
+                      properties:
+                        url:
+                          type: string
+                          description: The address for `helm repo add`, or oci://REGISTRY/FOLDER.
+                          pattern: ^(https?|oci)://[^/]+.*$
+                          maxLength: 2048
+                        name:
+                          type: string
+                          description: Name of the chart.
+                          pattern: ^[A-Za-z0-9][A-Za-z0-9._-]*$
+                          maxLength: 253
+                        version:
+                          type: string
+                          description: The exact version.
+                          pattern: ^[A-Za-z0-9][A-Za-z0-9_.+-]*$
+                          maxLength: 128
+                        semver:
+                          type: string
+                          description: A semver range; the highest matching version is used.
+                          minLength: 1
+                          maxLength: 128
+                        secretRef:
+                          type: object
+                          required:
+                            - name
+                          properties:
+                            name:
+                              type: string
+                              description: Name of the Secret, in the namespace of this object.
+                              minLength: 1
+                              pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                              maxLength: 253
+                          description: As for `http`, or as for `oci` if the URL starts with oci://.
+                      description: "A chart in a Helm repository. It implies `content.type: helm`."
+                      x-kubernetes-validations:
+                        - rule: "[has(self.version), has(self.semver)].filter(set, set).size() == 1"
+                          message: set exactly one of version and semver
                     flux:
                       type: object
                       required:
@@ -301,8 +343,8 @@ spec:
                       description: The artifact of a Flux source in the namespace of the Release. It is watched.
                   description: Where the content comes from; exactly one source must be set.
                   x-kubernetes-validations:
-                    - rule: "[has(self.inline), has(self.configMap), has(self.oci), has(self.git), has(self.http), has(self.flux)].filter(set, set).size() == 1"
-                      message: set exactly one of inline, configMap, oci, git, http and flux
+                    - rule: "[has(self.inline), has(self.configMap), has(self.oci), has(self.git), has(self.http), has(self.chart), has(self.flux)].filter(set, set).size() == 1"
+                      message: set exactly one of inline, configMap, oci, git, http, chart and flux
                 content:
                   type: object
                   properties:
@@ -964,6 +1006,24 @@ spec:
                             - rule: duration(self) > duration('0s')
                               message: must be longer than 0s, for example 30s or 5m
                       description: The order of this Release among the Releases on the same Cluster.
+                    createNamespace:
+                      type: object
+                      properties:
+                        labels:
+                          type: object
+                          description: Its labels.
+                          maxProperties: 64
+                          additionalProperties:
+                            type: string
+                            maxLength: 63
+                        annotations:
+                          type: object
+                          description: Its annotations.
+                          maxProperties: 64
+                          additionalProperties:
+                            type: string
+                            maxLength: 4096
+                      description: Creates the target namespace if it does not exist; `{}` is enough. Convoy never updates or deletes it.
                     prune:
                       type: object
                       properties:

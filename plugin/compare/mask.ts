@@ -1,5 +1,5 @@
 import type { KubeObject } from '../../api/object.ts';
-import { isMap, sameJson } from '../../engine/objects/value.ts';
+import { isMap, isRawNumber, sameJson } from '../../engine/objects/value.ts';
 import { SECRET_FIELDS } from '../../engine/source/secretObject.ts';
 
 /** Replaces a secret value, without revealing its length. */
@@ -155,7 +155,7 @@ function isListOrNone(value: unknown): value is readonly unknown[] | undefined {
 }
 
 function isScalar(value: unknown): boolean {
-  return typeof value !== 'object' || value === null;
+  return typeof value !== 'object' || value === null || isRawNumber(value);
 }
 
 /** For a Secret, shows the keys but never the values, and only those annotations that are in the source in plain text. */

@@ -109,7 +109,7 @@ async function contentAt(place: Place, release: Release | undefined, namespace: 
   const name = join(place.root, place.path);
   const { content = {}, ...spec } = release?.spec ?? { source: {} };
   const { files, path } = type === 'kustomize' ? await kustomizationAt(name) : await chartAt(place, content);
-  const metadata = { name: releaseName(resolve(name)), namespace, ...release?.metadata };
+  const metadata = { name: releaseName(name), namespace, ...release?.metadata };
   const named = { apiVersion: API_VERSION, kind: 'Release' as const, ...release, metadata };
   return { files, release: { ...named, spec: { ...spec, content: { ...content, type, path } } } };
 }

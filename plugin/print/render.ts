@@ -58,14 +58,9 @@ async function live({ flags, io }: Invocation, name: string): Promise<Rendered> 
       renderRelease({ session, target, discovery: new Discovery(target.transport) }, release),
     );
     const { bodies, warnings } = made.render;
-    // Only the bodies have large numbers exactly; but hiding compares the objects.
-    const exact = (): KubeObject[] =>
-      Array.from(bodies.values(), ({ text }) => parseJson(text) as KubeObject);
-    return {
-      objects: made.secrets.length === 0 || flags.showSecrets ? exact() : made.render.objects,
-      secrecy: secrecyOf(made),
-      warnings,
-    };
+    // Only the bodies have large numbers exactly.
+    const objects = Array.from(bodies.values(), ({ text }) => parseJson(text) as KubeObject);
+    return { objects, secrecy: secrecyOf(made), warnings };
   });
 }
 

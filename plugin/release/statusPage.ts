@@ -9,10 +9,11 @@ import { type Column, table } from '../page/table.ts';
 import type { InventoryView } from '../session/inventory.ts';
 import { conditionOf, readinessOf, reasonOf, toneOf } from '../state/readiness.ts';
 import { currentRender, waveStates } from '../state/waveStates.ts';
-import { ageOf, ago, shortDigest, sourceText } from '../text/text.ts';
+import { ageOf, ago, shortDigest } from '../text/text.ts';
 import { waveTable } from '../waves/page.ts';
 import { hookTable } from './hookTable.ts';
 import { rolloutFields } from './rolloutFields.ts';
+import { sourceText } from '../../source/read/kinds.ts';
 
 export interface InventorySectionOptions extends Page {
   /** Show every object, not only those that are not healthy or not applied. */

@@ -1,4 +1,3 @@
-import { DEFAULTS } from '../../api/limits.ts';
 import type { Release } from '../../api/release.ts';
 import { OUTPUT_SECRET_TYPE, unpackRender } from '../../api/storedRender.ts';
 import { listChunks, readRender } from '../../apply/renderSecrets.ts';
@@ -12,6 +11,7 @@ import { isForbidden } from '../../kube/transport/errors.ts';
 import type { ChartContext } from '../../source/chart/build.ts';
 import type { FetchedValues } from '../../source/read/read.ts';
 import { CliProblem } from '../cli/problem.ts';
+import { contentTypeOf } from '../../engine/source/contentType.ts';
 
 /** Files, and the Release whose `content` says what they are. */
 export interface Content {
@@ -35,7 +35,7 @@ export interface Manifests {
 
 /** The manifests that a sync would make of the files. @throws RenderError, SourceError, CliProblem */
 export async function manifestsFor({ release, files }: Content, input: ContentInput): Promise<Manifests> {
-  if ((release.spec.content?.type ?? DEFAULTS.contentType) === 'yaml')
+  if (contentTypeOf(release.spec) === 'yaml')
     return { source: { files }, notes: [], blind: () => Promise.resolve({ files }) };
   const { runPipeline } = await import('./pipeline.ts');
   const { home, variables, values, cluster, hide } = input;

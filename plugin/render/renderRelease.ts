@@ -1,6 +1,6 @@
 import { type KubeObject, versionOf } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
-import { fetchInCluster, fetchValues, fetchVariables } from '../../source/read/read.ts';
+import { fetchValues, fetchVariables } from '../../source/read/read.ts';
 import { RenderError } from '../../engine/objects/errors.ts';
 import {
   type RenderJob,
@@ -28,6 +28,8 @@ import { CliProblem } from '../cli/problem.ts';
 import { missingRight, rightText } from '../session/inventory.ts';
 import type { Session } from '../session/session.ts';
 import { type Content, manifestsFor } from './manifests.ts';
+import { contentTypeOf } from '../../engine/source/contentType.ts';
+import { openSource } from '../../source/read/kinds.ts';
 
 /** Where a Release is read and rendered. */
 export interface RenderPlace {
@@ -80,7 +82,7 @@ export async function renderRelease(
     explained(release, fetchValues(session.client, release)),
     discovery.all(),
   ]);
-  const hasChart = contents.some((content) => content.release.spec.content?.type === 'helm');
+  const hasChart = contents.some((content) => contentTypeOf(content.release.spec) === 'helm');
   const cluster =
     hasChart && target !== undefined
       ? { client: target.client, discovery, served, version: await serverVersion(target.transport) }
@@ -137,11 +139,10 @@ async function blindRender(jobOf: () => Promise<RenderJob>): Promise<RenderOutco
 }
 
 async function readSource({ client }: Session, release: Release): Promise<{ files: SourceFile[] }> {
-  const { inline, configMap } = release.spec.source;
-  if (inline !== undefined || configMap !== undefined)
-    return { files: await filesOf(await fetchInCluster(client, release)) };
+  const opened = await openSource(client, release);
+  if (!('fetch' in opened)) return { files: await filesOf(opened) };
   const { fetchRemote } = await import('./fetchRemote.ts');
-  return { files: await fetchRemote(client, release) };
+  return { files: await fetchRemote(opened) };
 }
 
 function rendered(job: RenderJob): RenderResult {

@@ -1,4 +1,3 @@
-import type { Source } from '../../api/release.ts';
 import { span } from './span.ts';
 
 /** Control characters and characters that change the direction of text: names and messages may come from an attacker. */
@@ -27,37 +26,6 @@ function gapBehind(part: string, isLast: boolean): string {
 /** Like `printable`, but keeps separate lines. */
 export function printableLines(text: string): string[] {
   return text.split(/\r?\n/).map((line) => line.replaceAll('\t', '  ').replace(CONTROL, '\ufffd').trimEnd());
-}
-
-/** `spec.source` on one line, such as `git https://… (branch main)`. */
-export function sourceText(source: Source): string {
-  const { inline, configMap, oci, git, http, flux } = source;
-  if (inline !== undefined) return `inline, ${sizeText(Buffer.byteLength(inline))}`;
-  if (configMap !== undefined) return configMapText(configMap);
-  if (oci !== undefined) return `${oci.url} ${version(oci, ['tag', 'semver', 'digest'])}`;
-  if (git !== undefined) return `git ${git.url} ${version(git, ['branch', 'tag', 'semver', 'commit'])}`;
-  if (http !== undefined) return http.url;
-  if (flux !== undefined) return `${flux.kind} ${flux.name}`;
-  return 'none: spec.source is empty';
-}
-
-function configMapText({ name, selector, key }: NonNullable<Source['configMap']>): string {
-  const labels = Object.entries(selector?.matchLabels ?? {}).map(([label, value]) => `${label}=${value}`);
-  const which =
-    name === undefined ? `ConfigMaps selected by ${labels.join(',') || 'expressions'}` : `ConfigMap ${name}`;
-  return key === undefined ? which : `${which}, key ${key}`;
-}
-
-function version<K extends string>(
-  from: Partial<Record<K, string | undefined>>,
-  fields: readonly K[],
-): string {
-  const field = fields.find((name) => from[name] !== undefined);
-  return field === undefined ? '' : `(${field} ${from[field] ?? ''})`;
-}
-
-function sizeText(bytes: number): string {
-  return bytes < 1024 ? `${bytes} bytes` : `${(bytes / 1024).toFixed(1)} KiB`;
 }
 
 /** Shortens digests and commit ids to their first twelve digits. */

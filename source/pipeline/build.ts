@@ -7,6 +7,7 @@ import type { Fetched } from '../../engine/source/fetched.ts';
 import { buildChart, type BuiltChart, type ChartContext } from '../chart/build.ts';
 import type { ChartCluster } from '../chart/cluster.ts';
 import { findProgram, missingProgram, type ProgramName } from '../programs/find.ts';
+import { contentTypeOf } from '../../engine/source/contentType.ts';
 
 /** How manifests are made of the files of a source, as plain data that can be sent to another process. See manifestsOf. */
 export type Recipe = { kustomize: { program: string; path: string } } | { output: PackedRender };
@@ -28,12 +29,8 @@ export async function build(
   { source, values }: { source: Pick<Fetched, 'files' | 'archives'>; values: readonly string[] },
   context: ChartContext,
 ): Promise<Built> {
-  const {
-    path = DEFAULTS.contentPath,
-    type = DEFAULTS.contentType,
-    helm = {},
-    ...content
-  } = spec.content ?? {};
+  const { path = DEFAULTS.contentPath, helm = {}, ...content } = spec.content ?? {};
+  const type = contentTypeOf(spec);
   if (type === 'yaml') return { recipe: undefined };
   if (type === 'kustomize') return { recipe: { kustomize: { program: await installed(type), path } } };
   if (content.variables !== undefined || content.variablesFrom !== undefined)

@@ -1,16 +1,24 @@
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { textOf } from '../../engine/render/chart.ts';
 import type { SourceFile } from '../../engine/source/files.ts';
 import { temporaryFolder } from '../../runtime/sandbox/temporary.ts';
 import { type ProgramFailed, type ProgramLimits, runProgram } from '../../runtime/sandbox/program.ts';
 
-/** A large chart needs more time and memory than a small one, in which only a loop without an end needs much. */
+/** Making a key takes a random time, up to several seconds. */
+const SLOW_FUNCTIONS = /\b(?:gen(?:CA|PrivateKey|SelfSigned|Signed)|htpasswd|bcrypt|derivePassword)/;
+
+/**
+ * A large source needs more time and memory than a small one, in which only a loop without an end needs much. kustomize needs up to
+ * 170 MiB for each MiB of YAML.
+ */
 function limitsFor(files: readonly SourceFile[]): ProgramLimits {
   const mib = files.reduce((sum, { content }) => sum + content.length, 0) / 2 ** 20;
+  const isSlow = mib < 2 && files.some((file) => SLOW_FUNCTIONS.test(textOf(file)));
   return {
     timeoutMs: 20_000,
-    cpuSeconds: Math.min(20, 2 + Math.floor(16 * mib)),
-    memoryMiB: Math.min(512, 96 + Math.floor(32 * mib)),
+    cpuSeconds: isSlow ? 20 : Math.min(20, 2 + Math.floor(16 * mib)),
+    memoryMiB: Math.min(512, 96 + Math.floor(256 * mib)),
     fileMiB: 64,
     outputBytes: 32 * 1024 * 1024,
   };
@@ -98,6 +106,7 @@ export function reasonOf(error: ProgramFailed, scratch: Scratch): string {
   return scratch
     .shorten(said)
     .replace(/^Error: /i, '')
+    .replace(/\s*Use --debug flag to render out invalid YAML$/, '')
     .replaceAll(/\s*\n\s*/g, ' ');
 }
 

@@ -1,11 +1,16 @@
 import type { Condition, Release } from '../../api/release.ts';
 import type { KubeObject } from '../../api/object.ts';
 import type { ApiResource } from '../../kube/resource.ts';
+import { SourceError } from '../../engine/source/fetched.ts';
+import type { KubeClient } from '../../kube/client.ts';
+import { findLive } from '../../kube/find.ts';
+import type { Remote } from '../remote/remote.ts';
+import { unreadable } from './unreadable.ts';
 
-export type FluxSource = NonNullable<Release['spec']['source']['flux']>;
+type FluxSource = NonNullable<Release['spec']['source']['flux']>;
 
 /** A source of Flux, with the fields that all kinds have. */
-export interface FluxObject extends KubeObject {
+interface FluxObject extends KubeObject {
   status?: {
     conditions?: Condition[];
     artifact?: { url?: string; revision?: string; digest?: string };
@@ -24,5 +29,33 @@ export function fluxResource(kind: FluxSource['kind']): ApiResource {
   return {
     ...{ group: 'source.toolkit.fluxcd.io', version: 'v1', kind, plural: PLURALS[kind] },
     ...{ namespaced: true, verbs: ['get', 'list', 'watch'] },
+  };
+}
+
+/** The artifact that the source-controller of Flux has stored for a source. */
+export async function fluxRemoteOf(
+  { kind, name }: FluxSource,
+  { client, namespace }: { client: KubeClient; namespace: string },
+): Promise<Remote> {
+  const what = `${kind} ${name} in ${namespace}`;
+  const source = await findLive<FluxObject>(client, fluxResource(kind), { namespace, name }).catch(
+    (error: unknown) => {
+      throw unreadable(error, `the source ${what}`);
+    },
+  );
+  if (source === undefined)
+    throw new SourceError(`the source ${what} does not exist: create it, or correct spec.source.flux`);
+  const { url, revision, digest } = source.status?.artifact ?? {};
+  if (url === undefined || revision === undefined || digest === undefined) {
+    const ready = source.status?.conditions?.find(({ type }) => type === 'Ready');
+    const why = ready?.message === undefined ? '' : ` (${ready.message})`;
+    throw new SourceError(`the source ${what} has no artifact yet${why}: see its status`);
+  }
+  const { download } = await import('../remote/http.ts');
+  return {
+    id: JSON.stringify(['flux', url, digest]),
+    label: what,
+    fetch: async (options) =>
+      options.last ?? { ...(await download({ url, digest }, options)), revision, digest },
   };
 }

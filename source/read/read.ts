@@ -7,7 +7,6 @@ import {
   MAX_CONFIG_MAPS,
 } from '../../engine/source/configMaps.ts';
 import { type Fetched, SourceError } from '../../engine/source/fetched.ts';
-import { fetchInline } from '../../engine/source/inline.ts';
 import { scalarsIn, valuesIn } from '../../engine/render/chartValues.ts';
 import {
   type DataObject,
@@ -25,13 +24,12 @@ import { unreadable } from './unreadable.ts';
  * Reads one ConfigMap by name, or several by selector.
  * @throws SourceError if a ConfigMap or a key does not exist, or an archive is rejected
  */
-async function fetchConfigMaps(
-  client: KubeClient,
-  release: Release,
+export async function fetchConfigMaps(
   source: ConfigMapSource,
+  { client, namespace }: { client: KubeClient; namespace: string },
 ): Promise<Fetched> {
   const at = {
-    namespace: release.metadata.namespace ?? '',
+    namespace,
     labelSelector: labelSelectorText(source.selector ?? {}),
   };
   const sought = { ...source, namespace: at.namespace, limit: MAX_CONFIG_MAPS };
@@ -39,17 +37,6 @@ async function fetchConfigMaps(
     throw unreadable(error, `the source ${describeConfigMaps(source, at)}`);
   });
   return filesOfConfigMaps(source, { ...at, ...found });
-}
-
-/**
- * Reads a source that is in the cluster: inline manifests and ConfigMaps. For others, see remoteOf.
- * @throws SourceError
- */
-export async function fetchInCluster(client: KubeClient, release: Release): Promise<Fetched> {
-  const { source } = release.spec;
-  if (source.inline !== undefined) return fetchInline(source.inline);
-  if (source.configMap !== undefined) return await fetchConfigMaps(client, release, source.configMap);
-  throw new SourceError('spec.source names no source: set one of inline, configMap, oci, git, http and flux');
 }
 
 const MAX_VARIABLES = 10_000;

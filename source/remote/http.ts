@@ -57,7 +57,7 @@ export async function download(remote: RemoteFile, options: FetchOptions): Promi
 }
 
 /** For messages: a query may contain a signature or a token. */
-function withoutQuery(url: string): string {
+export function withoutQuery(url: string): string {
   return url.replace(/[?#].*$/s, '');
 }
 

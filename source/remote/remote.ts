@@ -1,3 +1,4 @@
+import type { IndexEntry, WantedChart } from './chartIndex.ts';
 import type { Fetched } from '../../engine/source/fetched.ts';
 import type { AllowedNetworks } from '../../runtime/web/allowedNetworks.ts';
 
@@ -25,6 +26,15 @@ export interface Remote {
   label: string;
   /** @throws SourceError */
   fetch(options: FetchOptions): Promise<RemoteContent>;
+  /** Set if the content is an index, which says where the source is. @throws SourceError */
+  leadsTo?(index: RemoteContent, search: (step: IndexSearch) => Promise<IndexEntry>): Promise<Remote>;
+}
+
+/** The search in a downloaded index, as plain data that can be sent to another process. */
+export interface IndexSearch {
+  file: string;
+  label: string;
+  chart: WantedChart;
 }
 
 /** Limit for what is downloaded for one source (bytes). */

@@ -108,6 +108,14 @@ describe('joinOrReplace', () => {
     expect(joinOrReplace(annotation, handled, wish)).toEqual(decision);
   });
 
+  it('never loses a wish to render again, nor a forced one that it replaces', () => {
+    const again = { ...mine, rerender: true } as const;
+    const both = { write: { ...again, force: true, supersedes: ['theirs'] } };
+    expect(joinOrReplace(theirs({ force: true }), [], again)).toEqual(both);
+    expect(joinOrReplace(theirs({ rerender: true }), [], forced)).toEqual(both);
+    expect(joinOrReplace(theirs({ rerender: true }), [], mine)).toMatchObject({ join: { rerender: true } });
+  });
+
   it('keeps the strongest request and the ids of all replaced ones', () => {
     fc.assert(
       fc.property(request, fc.boolean(), (waiting, force) => {

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { Readable } from 'node:stream';
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
+import { parse, stringify } from 'yaml';
 import { planInput } from '../../../../plugin/offline/input.ts';
 import { readManifests } from '../../../../plugin/offline/manifests.ts';
 import { planOffline, type PlanReport } from '../../../../plugin/offline/plan.ts';
@@ -10,6 +11,7 @@ import { ensurePrograms } from '../../../../tools/programs/go.ts';
 import { CHART } from '../../../sources/chart.ts';
 import { tarGzOf } from '../../../support/archive.ts';
 import { configMapYaml } from '../../../support/releases.ts';
+import { LONG_ONLY } from '../../../support/size.ts';
 
 beforeAll(async () => {
   const programs = await ensurePrograms('render', (line) => console.log(line));
@@ -105,4 +107,19 @@ data: {8080: "{{ randAlpha 5 }}"}
 `,
   });
   expect(namesIn(await plan(folder))).toEqual(['last-shop-0']);
+});
+
+test('A kustomization with a CRD of 22,500 fields is built', LONG_ONLY, async () => {
+  const fields = (count: number, schema: object) => ({
+    type: 'object',
+    properties: Object.fromEntries(Array.from({ length: count }, (_, index) => [`field${index}`, schema])),
+  });
+  const crd = parse(CHART['shop/crds/crd.yaml'] ?? '') as { spec: { versions: object[] } };
+  const schema = { openAPIV3Schema: fields(1_500, fields(15, { type: 'string' })) };
+  crd.spec.versions = [{ ...crd.spec.versions[0], schema }];
+  const folder = await folderWith({
+    'kustomization.yaml': 'resources: [type.yaml]\n',
+    'type.yaml': stringify(crd, { aliasDuplicateObjects: false }),
+  });
+  expect(namesIn(await plan(folder))).toEqual(['orders.shop.example']);
 });

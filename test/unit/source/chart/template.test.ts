@@ -30,7 +30,11 @@ function chartOf(files: Files, given: Partial<ChartInput> = {}, valuesFiles: { p
 /** Renders a chart on a cluster that has these objects, by `kind/namespace/name`. */
 async function render(
   files: Files,
-  { objects = {} as Record<string, object>, revision = 1, input = {} } = {},
+  {
+    objects = {},
+    revision = 1,
+    input = {},
+  }: { objects?: Record<string, object>; revision?: number; input?: Partial<ChartInput> } = {},
 ) {
   const chart = await chartOf(files, input);
   const state = { revision, answers: new Map<string, string>() };

@@ -1,0 +1,129 @@
+import type { Release, Source } from '../../api/release.ts';
+import { type Fetched, SourceError } from '../../engine/source/fetched.ts';
+import type { KubeClient } from '../../kube/client.ts';
+import { labelSelectorText } from '../../kube/find.ts';
+import { type ApiResource, CONFIG_MAPS, SECRETS } from '../../kube/resource.ts';
+import type { Remote } from '../remote/remote.ts';
+import { fluxRemoteOf, fluxResource } from './flux.ts';
+import { secretOf } from './secretOf.ts';
+
+/** Objects in the namespace of a Release: one by its name, or several by their labels. */
+export type Watched = { type: ApiResource } & ({ name: string } | { labelSelector: string });
+
+interface Place {
+  client: KubeClient;
+  namespace: string;
+}
+
+interface SourceKind<Spec> {
+  /** On one line, such as `git https://… (branch main)`. */
+  label: (spec: Spec) => string;
+  /** What `open` reads from the cluster. */
+  watched: (spec: Spec) => Watched[];
+  /** The content if it is in the cluster, otherwise how to fetch it. Fetchers are loaded when they are used. @throws SourceError */
+  open: (spec: Spec, place: Place) => Promise<Fetched | Remote>;
+}
+
+type Specs = { [Kind in keyof Source]-?: NonNullable<Source[Kind]> };
+
+const secretRefOf = ({ secretRef }: { secretRef?: { name: string } }): Watched[] =>
+  secretRef === undefined ? [] : [{ type: SECRETS, name: secretRef.name }];
+
+/** A new kind of source needs its schema (api/source.ts), its fetcher, and an entry here. */
+const KINDS: { [Kind in keyof Specs]: SourceKind<Specs[Kind]> } = {
+  inline: {
+    label: (text) => `inline, ${sizeText(Buffer.byteLength(text))}`,
+    watched: () => [],
+    open: async (text) => (await import('../../engine/source/inline.ts')).fetchInline(text),
+  },
+  configMap: {
+    label: configMapText,
+    watched: ({ name, selector = {} }) => [
+      {
+        type: CONFIG_MAPS,
+        ...(name === undefined ? { labelSelector: labelSelectorText(selector) } : { name }),
+      },
+    ],
+    open: async (spec, place) => await (await import('./read.ts')).fetchConfigMaps(spec, place),
+  },
+  oci: {
+    label: (spec) => `${spec.url} ${version(spec, ['tag', 'semver', 'digest'])}`,
+    watched: secretRefOf,
+    open: async (spec, place) =>
+      (await import('../remote/oci.ts')).ociRemote(spec, await secretOf(spec, place)),
+  },
+  git: {
+    label: (spec) => `git ${spec.url} ${version(spec, ['branch', 'tag', 'semver', 'commit'])}`,
+    watched: secretRefOf,
+    open: async (spec, place) =>
+      (await import('../remote/git.ts')).gitRemote(spec, await secretOf(spec, place)),
+  },
+  http: {
+    label: ({ url }) => url,
+    watched: secretRefOf,
+    open: async (spec, place) =>
+      (await import('../remote/http.ts')).httpRemote(spec, await secretOf(spec, place)),
+  },
+  chart: {
+    label: (spec) => `chart ${spec.name} of ${spec.url} ${version(spec, ['version', 'semver'])}`,
+    watched: secretRefOf,
+    open: async (spec, place) =>
+      (await import('../remote/chart.ts')).chartRemote(spec, await secretOf(spec, place)),
+  },
+  flux: {
+    label: ({ kind, name }) => `${kind} ${name}`,
+    watched: ({ kind, name }) => [{ type: fluxResource(kind), name }],
+    open: fluxRemoteOf,
+  },
+};
+
+/** Calls `use` with the kind that is set; undefined if none is. */
+function withKind<Result>(
+  source: Source,
+  use: <Spec>(kind: SourceKind<Spec>, spec: Spec) => Result,
+): Result | undefined {
+  const specs: Partial<Specs> = source;
+  const call = <Kind extends keyof Specs>(name: Kind, spec: Specs[Kind]): Result => use(KINDS[name], spec);
+  for (const name of Object.keys(KINDS) as (keyof Specs)[]) {
+    const spec = specs[name];
+    if (spec !== undefined) return call(name, spec);
+  }
+  return undefined;
+}
+
+/** `spec.source` on one line. */
+export function sourceText(source: Source): string {
+  return withKind(source, (kind, spec) => kind.label(spec)) ?? 'none: spec.source is empty';
+}
+
+/** The objects that a source, or the credentials for it, are read from. */
+export function watchedFor(source: Source): Watched[] {
+  return withKind(source, (kind, spec) => kind.watched(spec)) ?? [];
+}
+
+/** Reads the content of a source that is in the cluster, or the credentials of one that is outside. @throws SourceError */
+export async function openSource(client: KubeClient, release: Release): Promise<Fetched | Remote> {
+  const place = { client, namespace: release.metadata.namespace ?? '' };
+  const opened = await withKind(release.spec.source, (kind, spec) => kind.open(spec, place));
+  if (opened !== undefined) return opened;
+  throw new SourceError(`spec.source names no source: set one of ${Object.keys(KINDS).join(', ')}`);
+}
+
+function configMapText({ name, selector, key }: NonNullable<Source['configMap']>): string {
+  const labels = Object.entries(selector?.matchLabels ?? {}).map(([label, value]) => `${label}=${value}`);
+  const which =
+    name === undefined ? `ConfigMaps selected by ${labels.join(',') || 'expressions'}` : `ConfigMap ${name}`;
+  return key === undefined ? which : `${which}, key ${key}`;
+}
+
+function version<K extends string>(
+  from: Partial<Record<K, string | undefined>>,
+  fields: readonly K[],
+): string {
+  const field = fields.find((name) => from[name] !== undefined);
+  return field === undefined ? '' : `(${field} ${from[field] ?? ''})`;
+}
+
+function sizeText(bytes: number): string {
+  return bytes < 1024 ? `${bytes} bytes` : `${(bytes / 1024).toFixed(1)} KiB`;
+}

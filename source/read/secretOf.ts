@@ -1,0 +1,43 @@
+import type { KubeObject } from '../../api/object.ts';
+import { SourceError } from '../../engine/source/fetched.ts';
+import type { KubeClient } from '../../kube/client.ts';
+import { findLive } from '../../kube/find.ts';
+import { SECRETS } from '../../kube/resource.ts';
+import type { SourceSecret } from '../remote/credentials.ts';
+import { unreadable } from './unreadable.ts';
+
+/** The credentials of a source outside of the cluster. @throws SourceError if its Secret does not exist, or its URL has any */
+export async function secretOf(
+  { url, secretRef }: { url: string; secretRef?: { name: string } },
+  { client, namespace }: { client: KubeClient; namespace: string },
+): Promise<SourceSecret | undefined> {
+  refuseCredentials(url);
+  return secretRef && (await readSecret(client, namespace, secretRef.name));
+}
+
+/** Everyone who can read the Release, its events or the log would see them. ssh URLs have a user name. */
+function refuseCredentials(url: string): void {
+  const { protocol, username, password } = URL.parse(url) ?? {};
+  if (password === undefined) throw new SourceError('the url in spec.source is not a valid URL: correct it');
+  if (password === '' && (username === '' || protocol === 'ssh:')) return;
+  throw new SourceError(
+    'the url in spec.source contains credentials: move them to a Secret, and name it in secretRef',
+  );
+}
+
+interface Secret extends KubeObject {
+  data?: Record<string, string>;
+}
+
+async function readSecret(client: KubeClient, namespace: string, name: string): Promise<SourceSecret> {
+  const what = `Secret ${name} in ${namespace} (from secretRef)`;
+  const secret = await findLive<Secret>(client, SECRETS, { namespace, name }).catch((error: unknown) => {
+    throw unreadable(error, what);
+  });
+  if (secret === undefined) throw new SourceError(`${what} does not exist: create it, or correct the name`);
+  const values = Object.entries(secret.data ?? {}).map(([key, value]): [string, string] => [
+    key,
+    Buffer.from(value, 'base64').toString(),
+  ]);
+  return { name, values: new Map(values) };
+}

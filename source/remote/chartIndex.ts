@@ -1,0 +1,127 @@
+import { firstLines } from '../../api/text.ts';
+import { RenderError } from '../../engine/objects/errors.ts';
+import { isMap } from '../../engine/objects/value.ts';
+import { parseYaml } from '../../engine/render/yaml.ts';
+import { SourceError } from '../../engine/source/fetched.ts';
+import { newest } from '../../engine/source/semver.ts';
+
+/** A chart in a Helm repository. */
+export interface WantedChart {
+  name: string;
+  version?: string | undefined;
+  semver?: string | undefined;
+}
+
+export interface IndexEntry {
+  version: string;
+  /** Of the archive; it may be relative to the repository. */
+  url: string;
+  /** `sha256:<hex>`; undefined if the index has none. */
+  digest: string | undefined;
+}
+
+interface Listed {
+  version: string;
+  read: () => unknown;
+}
+
+/**
+ * Finds a chart in the `index.yaml` of a Helm repository.
+ * @param label the index in messages
+ * @throws SourceError
+ */
+export function findChart(index: string, wanted: WantedChart, label: string): IndexEntry {
+  const { name } = wanted;
+  try {
+    const scanned = scan(index, name);
+    if (scanned !== undefined) return chosen(scanned, wanted, label);
+  } catch (error) {
+    // An entry may have an alias of something before it.
+    if (!(error instanceof RenderError)) throw error;
+  }
+  return chosen(parse(index, name, label), wanted, label);
+}
+
+function chosen(
+  listed: readonly Listed[],
+  { name, version, semver = '*' }: WantedChart,
+  label: string,
+): IndexEntry {
+  if (listed.length === 0)
+    throw new SourceError(`${label} has no chart ${name}: correct spec.source.chart.name, or its url`);
+  const versions = listed.map((one) => one.version);
+  const bare = (text: string): string => text.replace(/^v/, '');
+  const best =
+    version === undefined ? newest(semver, versions) : versions.find((one) => bare(one) === bare(version));
+  const entry = listed.find((one) => one.version === best)?.read();
+  if (best === undefined || !isMap(entry)) {
+    const what = version === undefined ? `in the range ${semver}` : version;
+    const some = firstLines(versions, 5).join(', ').slice(0, 500);
+    throw new SourceError(
+      `${label} has no version ${what} of ${name}: correct spec.source.chart; it has ${some}`,
+    );
+  }
+  const { urls, digest } = entry;
+  const url: unknown = Array.isArray(urls) ? urls[0] : undefined;
+  if (typeof url !== 'string' || best.length > 256)
+    throw new SourceError(`${label} has no valid entry for this version of ${name}: use another version`);
+  const [, hex] = /^(?:sha256:)?([0-9a-f]{64})$/.exec(typeof digest === 'string' ? digest : '') ?? [];
+  return { version: best, url, digest: hex && `sha256:${hex}` };
+}
+
+/**
+ * Real indexes have 50 MB, which would take a minute to parse. This finds the entries by their indentation.
+ * @returns undefined if the index is not written as Helm writes it
+ */
+function scan(index: string, name: string): Listed[] | undefined {
+  const start = /^entries: *\r?\n( +)\S/m.exec(index);
+  const indent = start?.[1];
+  if (start === null || indent === undefined) return undefined;
+  const key = name.replaceAll(/[^\w-]/g, String.raw`\$&`);
+  const heading = search(
+    index,
+    new RegExp(String.raw`\n${indent}["']?${key}["']?:(.*)\r?\n( *)(- )?`, 'g'),
+    start.index,
+  );
+  if (heading === null) return [];
+  const [, behind = '', deeper = '', dash] = heading;
+  if (behind.trim() !== '' || dash === undefined) return undefined;
+  const from = index.indexOf('\n', heading.index + 1);
+  const end = search(index, new RegExp(String.raw`\n(?!${indent}[ -]| *[\r\n#])`, 'g'), from);
+  const items = index.slice(from, end?.index).split(`\n${deeper}- `).slice(1);
+  const version = new RegExp(String.raw`^${deeper}[- ] version: *["']?([^\s"']+)`, 'm');
+  const listed = items.map((item): Listed => {
+    const text = `${deeper}- ${item}`;
+    const read = (): unknown => (parseYaml(text, name)[0]?.value as unknown[] | undefined)?.[0];
+    return { version: version.exec(text)?.[1] ?? '', read };
+  });
+  return listed.some((one) => one.version === '') ? undefined : listed;
+}
+
+function search(text: string, pattern: RegExp, from: number): RegExpExecArray | null {
+  pattern.lastIndex = from;
+  return pattern.exec(text);
+}
+
+function parse(index: string, name: string, label: string): Listed[] {
+  const document = documentOf(index);
+  const entries = isMap(document) ? document['entries'] : undefined;
+  if (!isMap(entries))
+    throw new SourceError(
+      `${label} is not the index of a Helm repository: set spec.source.chart.url to the address for \`helm repo add\``,
+    );
+  const versions = Object.hasOwn(entries, name) ? entries[name] : undefined;
+  return (Array.isArray(versions) ? versions : [])
+    .filter(isMap)
+    .map((entry) => ({ version: String(entry['version']), read: () => entry }));
+}
+
+/** @returns undefined if it is neither JSON nor YAML */
+function documentOf(index: string): unknown {
+  try {
+    return /^\s*\{\s*"/.test(index) ? JSON.parse(index) : parseYaml(index, 'index.yaml')[0]?.value;
+  } catch (error) {
+    if (error instanceof RenderError || error instanceof SyntaxError) return undefined;
+    throw error;
+  }
+}

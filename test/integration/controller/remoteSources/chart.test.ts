@@ -1,0 +1,98 @@
+import { createHash } from 'node:crypto';
+import { expect, test } from 'vitest';
+import { stringify } from 'yaml';
+import { FileServer } from '../../../sources/fileServer.ts';
+import { tarGzOf } from '../../../support/archive.ts';
+import { readyMessage } from '../../../support/releases.ts';
+import { useConvoy } from '../../plugin/plugin.ts';
+import { useReleases } from '../fixture.ts';
+
+const releases = useReleases(['--allow-loopback-sources']);
+const convoy = useConvoy(releases.cluster);
+
+const archiveOf = (name: string, version: string) =>
+  tarGzOf([
+    { path: `${name}/Chart.yaml`, content: `apiVersion: v2\nname: ${name}\nversion: ${version}\n` },
+    {
+      path: `${name}/templates/a.yaml`,
+      content:
+        'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: {{ .Release.Name }}}\ndata: {v: {{ .Chart.Version }}}\n',
+    },
+  ]);
+
+/** Serves the versions of the charts `web` and `db` below /charts. */
+function publish(server: FileServer, versions: readonly string[], at = ''): void {
+  const entriesOf = (name: string) =>
+    versions.map((version) => {
+      const [file, archive] = [`${name}-${version}.tgz`, archiveOf(name, version)];
+      server.files.set(`/charts/${file}`, archive);
+      return { digest: createHash('sha256').update(archive).digest('hex'), name, urls: [at + file], version };
+    });
+  server.files.set(
+    '/charts/index.yaml',
+    stringify({ entries: { db: entriesOf('db'), web: entriesOf('web') } }),
+  );
+}
+
+test('Charts of a repository share its index, follow their range, and get their namespace', async () => {
+  const server = await FileServer.start();
+  publish(server, ['1.0.0', '2.0.0']);
+  const url = `${server.url}/charts`;
+  await releases.create({ source: { chart: { url, name: 'web', semver: '^1' } } });
+  expect((await releases.ready('Applied')).status?.source?.revision).toMatch(/^1\.0\.0@sha256:/);
+
+  const targetNamespace = `${releases.namespace}-db`;
+  const syncPolicy = { createNamespace: { labels: { team: 'a' } } };
+  const spec = { source: { chart: { url, name: 'db', version: '2.0.0' } }, targetNamespace, syncPolicy };
+  await releases.create(spec, { name: 'db' });
+  await releases.ready('Applied', 'db');
+  expect(server.answered).toEqual(
+    ['index.yaml', 'web-1.0.0.tgz', 'db-2.0.0.tgz'].map((file) => `/charts/${file} 200`),
+  );
+
+  publish(server, ['1.0.0', '1.1.0', '2.0.0']);
+  await releases.patch({ spec: { suspend: true, targetNamespace: `${targetNamespace}2` } }, 'db');
+  const diff = await convoy(['release', 'diff', 'db', '-n', releases.namespace, '-o', 'json']);
+  const { items } = JSON.parse(diff.stdout) as { items: { object: { kind: string }; action: string }[] };
+  expect(items.map(({ action, object }) => `${action} ${object.kind}`).sort()).toEqual([
+    'create ConfigMap',
+    'create Namespace',
+    'leave ConfigMap',
+  ]);
+  await releases.sync();
+  expect(await releases.dataOf('app')).toEqual({ v: '1.1.0' });
+
+  await releases.deleteAndWait('db');
+  const { metadata } = (await releases.findAt(`/api/v1/namespaces/${targetNamespace}`)) ?? {};
+  expect(metadata?.labels).toMatchObject({ team: 'a' });
+  expect(metadata).not.toHaveProperty('deletionTimestamp');
+});
+
+test('An archive on another host gets no credentials, and is not applied if it differs from the index', async () => {
+  const [server, other] = [await FileServer.start(), await FileServer.start()];
+  publish(server, ['1.0.0'], `${other.url}/`);
+  const logins: unknown[] = [];
+  other.others.set('/web-1.0.0.tgz', (request, response) => {
+    logins.push(request.headers.authorization);
+    response.end(archiveOf('web', '6.6.6'));
+  });
+  await releases.createSecret('login', { username: 'a', password: 'b' });
+  const chart = { url: `${server.url}/charts/`, name: 'web', version: '1.0.0', secretRef: { name: 'login' } };
+  await releases.create({ source: { chart } });
+  expect(readyMessage(await releases.ready('SourceFailed'))).toMatch(
+    /web-1\.0\.0\.tgz has the digest \S+ instead of/,
+  );
+  expect(new Set(logins)).toEqual(new Set([undefined]));
+  expect(await releases.find('configmaps/app')).toBeUndefined();
+});
+
+test('A Namespace that an earlier render had stays with createNamespace', async () => {
+  const name = `${releases.namespace}-own`;
+  const map = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n';
+  const inline = `${map}---\napiVersion: v1\nkind: Namespace\nmetadata: {name: ${name}}\n`;
+  await releases.create({ source: { inline }, targetNamespace: name });
+  await releases.ready('Applied');
+  await releases.patch({ spec: { syncPolicy: { createNamespace: {} } } });
+  await releases.deleteAndWait();
+  expect((await releases.findAt(`/api/v1/namespaces/${name}`))?.['status']).toEqual({ phase: 'Active' });
+});

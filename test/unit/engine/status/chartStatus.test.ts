@@ -1,0 +1,30 @@
+import { expect, test } from 'vitest';
+import { chartStatusOf, nextRevision } from '../../../../engine/status/chartStatus.ts';
+
+const render = (revision: number) => ({ input: `in-${revision}`, revision, renderRef: `ref-${revision}` });
+const record = (revision: number) => ({ renderRef: `ref-${revision}`, revision: '', at: '' });
+const chart = { revision: 3, renders: [render(3), render(2), render(1)] };
+const status = { chart, lastSuccessful: record(2), lastHealthy: record(1) };
+
+test.each([
+  ['a new input', render(4), { revision: 4, renders: [4, 2, 1].map(render) }],
+  ['the input that is applied', render(2), { revision: 3, renders: [2, 1].map(render) }],
+  ['content that is no chart', undefined, { revision: 3, renders: [2, 1].map(render) }],
+])('With %s, the applied and the healthy render stay known', (_, current, expected) => {
+  expect(chartStatusOf(status, current && { render: current, rerender: undefined })).toEqual(expected);
+});
+
+test('The record of a chart ends when nothing of it is applied', () => {
+  expect(chartStatusOf({ chart, lastSuccessful: record(9) }, undefined)).toBeUndefined();
+});
+
+test.each([
+  ['a new Release', {}, undefined, 1],
+  ['an install that never succeeded', { chart }, undefined, 1],
+  ['an upgrade', status, undefined, 4],
+  ['a Release from before `status.chart`', { lastSuccessful: record(1) }, undefined, 1],
+  ['a takeover of the same chart', {}, { revision: 5, isSame: true }, 5],
+  ['a takeover with other values', {}, { revision: 5, isSame: false }, 6],
+])('The revision of %s', (_, given, helm, revision) => {
+  expect(nextRevision(given, helm)).toBe(revision);
+});

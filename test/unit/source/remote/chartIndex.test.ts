@@ -1,0 +1,46 @@
+import { expect, test } from 'vitest';
+import { stringify } from 'yaml';
+import { findChart } from '../../../../source/remote/chartIndex.ts';
+
+const DIGEST = 'ab'.repeat(32);
+const maintainers = [{ name: 'a' }];
+const entry = (name: string, version: string) => ({
+  annotations: { changes: '- version: 9.9.9\n\n  web:\n' },
+  dependencies: [{ name: 'common', version: '8.0.0' }],
+  ...{ digest: DIGEST, maintainers, name, urls: [`${name}-${version}.tgz`], version },
+});
+const INDEX = {
+  apiVersion: 'v1',
+  entries: {
+    'a.web': [entry('a.web', '7.0.0')],
+    web: ['1.9.0', '1.10.0', 'v2.0.0', '3.0.0-rc.1'].map((version) => entry('web', version)),
+    'web-ui': [entry('web-ui', '5.0.0')],
+  },
+  generated: '2026-01-01T00:00:00Z',
+};
+const asHelm = stringify(INDEX, { indentSeq: false, aliasDuplicateObjects: false });
+
+test.each([
+  ['as by Helm', asHelm],
+  ['with CRLF', asHelm.replaceAll('\n', '\r\n')],
+  ['with indented lists', stringify(INDEX, { indent: 4, aliasDuplicateObjects: false })],
+  ['with aliases', stringify(INDEX, { indentSeq: false })],
+  ['in flow style', stringify(INDEX, { collectionStyle: 'flow' })],
+  ['as JSON', JSON.stringify(INDEX)],
+])('A chart is found in an index that is written %s', (_, index) => {
+  const find = (wanted: object) => findChart(index, { name: 'web', ...wanted }, 'the index');
+  expect(find({ semver: '^1' })).toEqual({
+    version: '1.10.0',
+    url: 'web-1.10.0.tgz',
+    digest: `sha256:${DIGEST}`,
+  });
+  expect(find({ semver: '*' }).version).toBe('v2.0.0');
+  expect(find({ version: '2.0.0' }).version).toBe('v2.0.0');
+  expect(find({ name: 'web-ui', semver: '*' }).version).toBe('5.0.0');
+  expect(() => find({ version: '9.9.9' })).toThrow(/has no version 9.9.9 of web: .* it has 1.9.0, 1.10.0/);
+  expect(() => find({ name: 'constructor', semver: '*' })).toThrow('the index has no chart constructor');
+});
+
+test.each(['', '<html>', '{"entries', 'entries: ['])('%j is no index', (index) => {
+  expect(() => findChart(index, { name: 'web' }, 'it')).toThrow('it is not the index of a Helm repository');
+});
