@@ -94,7 +94,7 @@ export class SecretStore implements RenderStore {
       async (part, index): Promise<boolean> => {
         const ref = chunkRef(owner, { renderRef, index, total: parts.length });
         try {
-          const secret = { ...secretOf(owner, ref, part), type: this.#type };
+          const secret = secretOf(owner, ref, { part, type: this.#type });
           await this.#client.create(SECRETS, secret, { fieldManager: FIELD_MANAGER });
           return false;
         } catch (error) {
@@ -152,7 +152,11 @@ function split({ renderRef, packed }: PackedRender): Uint8Array[] {
   );
 }
 
-function secretOf({ metadata }: RenderOwner, ref: ObjectName, part: Uint8Array): KubeObject {
+function secretOf(
+  { metadata }: RenderOwner,
+  ref: ObjectName,
+  { part, type }: { part: Uint8Array; type: string },
+): KubeObject {
   const { name, uid = '' } = metadata;
   return {
     apiVersion: 'v1',
@@ -160,11 +164,13 @@ function secretOf({ metadata }: RenderOwner, ref: ObjectName, part: Uint8Array):
     metadata: {
       ...ref,
       labels: { [MANAGED_BY_LABEL]: MANAGED_BY },
-      finalizers: [FINALIZER],
+      // An output can exist without an inventory, by which abandoned finalizers are found; and no deletion needs it.
+      ...(type === RENDER_SECRET_TYPE && { finalizers: [FINALIZER] }),
       ownerReferences: [
         { apiVersion: API_VERSION, kind: 'Release', name, uid, controller: true, blockOwnerDeletion: true },
       ],
     },
+    type,
     immutable: true,
     data: { render: Buffer.from(part).toString('base64') },
   };

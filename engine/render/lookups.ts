@@ -44,7 +44,7 @@ export function withAnswers(
       return content === text ? file : { ...file, content };
     });
   let files = piped(chart, 'lookup', LOOKUP);
-  if ([...values, ...files.map(textOf)].some((text) => IN_DATA.test(text))) files = piped(files, 'tpl', TPL);
+  if (mayLookUp(files) || values.some((text) => IN_DATA.test(text))) files = piped(files, 'tpl', TPL);
   if (files.every((file, index) => file === chart[index])) return chart;
   const added = helpersFor(answers).map((content, index) => ({
     path: posix.join(folder, 'templates', `_convoy-${index}.tpl`),
@@ -95,7 +95,7 @@ const nested = (depth: number): string =>
 const CALL = `(\\{\\{(?:[^}]*?[^\\w.$}])?)lookup((?:\\s+(?:${STRING}|[\\w.$]+|${nested(4)}[\\w.]*)){3,4})`;
 /** Does to the text of a `tpl` what withCallsPiped does to templates. Each pass replaces one call in each action. */
 const TPL_HELPER = [
-  '{{ define "convoy.tpl" }}{{ $text := first . }}{{ range until 8 }}',
+  '{{ define "convoy.tpl" }}{{ $text := first . }}{{ range until (ternary 8 0 (contains "lookup" $text)) }}',
   `{{ $text = regexReplaceAll ${JSON.stringify(CALL)} $text ${JSON.stringify(`\${1}list\${2} | ${LOOKUP}`)} }}`,
   '{{ end }}{{ tpl $text (last .) }}{{ end }}',
 ].join('');

@@ -152,6 +152,12 @@ export const REFUSED: readonly RefusedCase[] = [
     path: 'spec.source.oci',
     message: ONE_OCI,
   },
+  {
+    name: 'a chart without a version',
+    object: release({ source: { chart: { url: 'https://charts.example', name: 'shop' } } }),
+    path: 'spec.source.chart',
+    message: 'set exactly one of version and semver',
+  },
   { name: 'a git source without a revision', object: git({}), path: 'spec.source.git', message: ONE_GIT },
   {
     name: 'a git source with branch and commit',

@@ -90,6 +90,8 @@ describe('flags', () => {
       headers: true,
       watch: false,
       force: false,
+      rerender: false,
+      showSecrets: false,
       wait: false,
       timeoutMs: undefined,
       logs: false,

@@ -11,7 +11,7 @@ async function words(...args: string[]): Promise<string[]> {
 
 describe('completion', () => {
   it.each<[string[], string[]]>([
-    [['re'], ['release', ':4']],
+    [['re'], ['release', 'render', ':4']],
     [
       ['release', 'st'],
       ['status', ':4'],
@@ -44,7 +44,7 @@ describe('completion', () => {
   });
 
   it('offers all nouns and single-word commands at the beginning', async () => {
-    const single = ['lint', 'dashboard', 'install', 'upgrade', 'uninstall', 'doctor', 'version'];
+    const single = ['render', 'lint', 'dashboard', 'install', 'upgrade', 'uninstall', 'doctor', 'version'];
     expect(await words('')).toEqual([...Object.keys(NOUNS), ...single, ':4']);
   });
 });
