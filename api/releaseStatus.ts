@@ -185,6 +185,13 @@ const historyEntry = object('A render that was applied.', {
 const chartRender = object('A render of the chart.', {
   input: digest('Digest of the files of the chart, the values, the release name and the namespace.'),
   revision: integer('The `.Release.Revision` that its templates see.', { minimum: 1 }),
+  hooks: optional(
+    oneOf('Which hooks of the chart it has; if absent, those of both install and upgrade.', [
+      'Install',
+      'Upgrade',
+      'None',
+    ] as const),
+  ),
   renderRef: renderRef(),
   output: optional(
     digest('Digest of the stored output of helm; only if it has random values, the time or a lookup.'),

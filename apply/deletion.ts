@@ -12,6 +12,8 @@ import { entryKey } from './inventory.ts';
 import { type Deletable, LiveObjects, outlineOf } from './liveObjects.ts';
 import { type Instances, instancesLeft, instancesText, keptInside } from './takenAlong.ts';
 import { wantedNamespace } from './targetNamespace.ts';
+import { isLastingHook } from '../engine/render/chartObjects.ts';
+import { contentTypeOf } from '../engine/source/contentType.ts';
 
 /** What a deletion has to know to decide about an object. */
 export interface DeletionScope {
@@ -77,6 +79,9 @@ async function decide(
   if (keptUids.has(live.metadata.uid ?? '')) return { entry, action: 'moved' };
   const why = reasonToLeave(live, release, entry, home);
   if (why !== undefined) return { entry, action: 'leave', why };
+  const isPruned = release.metadata.deletionTimestamp === undefined;
+  if (isPruned && contentTypeOf(release.spec) === 'helm' && isLastingHook(live))
+    return { entry, action: 'leave', why: 'it is a hook of the chart, which Helm would keep' };
   return { entry, action: 'delete', target: { key: entryKey(entry), resource, live: outlineOf(live) } };
 }
 

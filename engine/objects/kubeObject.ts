@@ -1,6 +1,7 @@
 import type { KubeObject } from '../../api/object.ts';
 import { isMap } from './value.ts';
 import { quote } from './syntax.ts';
+import type { ChartRender } from '../../api/release.ts';
 
 const GROUP_VERSION = /^(?:[a-z0-9](?:[-a-z0-9.]*[a-z0-9])?\/)?[a-z0-9](?:[-a-z0-9]*[a-z0-9])?$/;
 const KIND = /^[A-Za-z][A-Za-z0-9]*$/;
@@ -89,4 +90,6 @@ export interface SourceObject {
   where: string;
   /** See TextFile. */
   madeBy?: 'kustomize' | 'helm' | undefined;
+  /** Set for the objects of a chart. */
+  occasion?: Pick<ChartRender, 'revision' | 'hooks'> | undefined;
 }

@@ -124,7 +124,7 @@ function readObjects(
 ): SourceObject[] {
   let characters = 0;
   const sources: SourceObject[] = [];
-  for (const { path, text, madeBy } of texts) {
+  for (const { path, text, madeBy, occasion } of texts) {
     characters += text.length;
     if (characters > limits.text) {
       throw tooLarge(
@@ -135,7 +135,8 @@ function readObjects(
     }
     try {
       const documents = parseYaml(text, path, { ...limits, isLenient: madeBy === 'helm' });
-      for (const source of toObjects(documents, path, limits, warnings)) sources.push({ ...source, madeBy });
+      for (const source of toObjects(documents, path, limits, warnings))
+        sources.push({ ...source, madeBy, occasion });
     } catch (error) {
       problems.absorb(error);
     }

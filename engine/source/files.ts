@@ -1,3 +1,4 @@
+import type { ChartRender } from '../../api/release.ts';
 import { firstLines } from '../../api/text.ts';
 import { Problems } from '../objects/errors.ts';
 
@@ -31,6 +32,8 @@ export interface TextFile {
   text: string;
   /** The program that has made the text; undefined for a file of the source. */
   madeBy?: 'kustomize' | 'helm';
+  /** Set for the output of helm. */
+  occasion?: Pick<ChartRender, 'revision' | 'hooks'>;
 }
 
 const YAML_FILE = /\.(?:ya?ml|json)$/i;

@@ -34,15 +34,23 @@ export function outputsToKeep({ chart }: ReleaseStatus): Set<string> {
   return new Set(chart?.renders.flatMap(({ output }) => output ?? []));
 }
 
+/** What a render of a chart is for Helm. */
+export type Occasion = Pick<ChartRender, 'revision' | 'hooks'>;
+
 /**
- * `.Release.Revision` for a new input. A Release that was applied without `status.chart` was rendered as an install, and stays so until
- * its input changes.
- * @param helm the Helm release that is taken over
+ * The occasion for a new input. A Release that was rendered without `status.chart` had revision 1 and all hooks, and keeps them until its
+ * input changes.
+ * @param helm the Helm release that is taken over; with the same input, its hooks have run already
  */
-export function nextRevision(
-  { chart, lastSuccessful }: ReleaseStatus,
+export function nextOccasion(
+  { chart, lastSuccessful, lastAttempted }: ReleaseStatus,
   helm: { revision: number; isSame: boolean } | undefined,
-): number {
-  if (lastSuccessful !== undefined) return (chart?.revision ?? 0) + 1;
-  return helm === undefined ? 1 : helm.revision + (helm.isSame ? 0 : 1);
+): Occasion {
+  if (chart === undefined && (lastSuccessful ?? lastAttempted)?.renderRef !== undefined)
+    return { revision: 1 };
+  if (lastSuccessful !== undefined) return { revision: (chart?.revision ?? 0) + 1, hooks: 'Upgrade' };
+  if (helm === undefined) return { revision: 1, hooks: 'Install' };
+  return helm.isSame
+    ? { revision: helm.revision, hooks: 'None' }
+    : { revision: helm.revision + 1, hooks: 'Upgrade' };
 }

@@ -1440,6 +1440,13 @@ spec:
                             format: int64
                             minimum: 1
                             maximum: 9007199254740991
+                          hooks:
+                            type: string
+                            enum:
+                              - Install
+                              - Upgrade
+                              - None
+                            description: Which hooks of the chart it has; if absent, those of both install and upgrade.
                           renderRef:
                             type: string
                             description: Digest of the render.

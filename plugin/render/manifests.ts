@@ -58,7 +58,7 @@ export async function manifestsFor({ release, files }: Content, input: ContentIn
           ]),
         ),
     };
-    const { texts } = await runPipeline(release, others, { ...context, blind: { revision: made.revision } });
+    const { texts } = await runPipeline(release, others, { ...context, blind: made.occasion });
     return { texts };
   };
   return { source: { texts: made.texts }, notes: made.notes, blind };

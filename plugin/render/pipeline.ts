@@ -4,6 +4,7 @@ import type { ChartContext } from '../../source/chart/build.ts';
 import { chartSteps } from '../../source/chart/steps.ts';
 import { build } from '../../source/pipeline/build.ts';
 import { manifestsOf } from '../../source/pipeline/manifests.ts';
+import type { Occasion } from '../../engine/status/chartStatus.ts';
 
 export interface PipelineInput {
   files: SourceFile[];
@@ -25,7 +26,7 @@ export async function runPipeline(
   release: Pick<Release, 'metadata' | 'spec' | 'status'>,
   { files, values, variables }: PipelineInput,
   context = OFFLINE,
-): Promise<{ texts: TextFile[]; notes: string[]; revision: number }> {
+): Promise<{ texts: TextFile[]; notes: string[]; occasion: Occasion }> {
   const { signal } = new AbortController();
   const source = { files, archives: [] };
   const { recipe, chart } = await build(
@@ -36,6 +37,6 @@ export async function runPipeline(
   return {
     texts: recipe === undefined ? [] : await manifestsOf(recipe, { source, variables }, signal),
     notes: chart?.notes ?? [],
-    revision: chart?.render.revision ?? 1,
+    occasion: chart?.render ?? { revision: 1 },
   };
 }

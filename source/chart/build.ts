@@ -2,7 +2,7 @@ import type { ChartRender, ReleaseStatus } from '../../api/release.ts';
 import { type PackedRender, RenderUnreadable } from '../../api/storedRender.ts';
 import { problem } from '../../engine/objects/errors.ts';
 import type { Fetched } from '../../engine/source/fetched.ts';
-import { nextRevision } from '../../engine/status/chartStatus.ts';
+import { nextOccasion, type Occasion } from '../../engine/status/chartStatus.ts';
 import { answer, type ChartCluster, helmRecordOf, MAX_ANSWERS } from './cluster.ts';
 import type { ChartWork } from './files.ts';
 import type { ChartSteps, TemplateStep } from './steps.ts';
@@ -19,7 +19,7 @@ export interface ChartContext {
   /** Id of the last request to render again. */
   rerender: string | undefined;
   /** Renders a known input again, with other values in the Secrets that it looks up. */
-  blind?: Pick<ChartRender, 'revision'>;
+  blind?: Occasion;
 }
 
 export interface BuiltChart {
@@ -51,12 +51,13 @@ export async function buildChart(
     hasCluster,
   });
   const known = status.chart?.renders.find((render) => render.input === input);
+  const { revision, hooks } =
+    blind ?? known ?? nextOccasion(status, record && { ...record, isSame: isRecorded });
+  const render = { input, revision, ...(hooks && { hooks }) };
   if (known?.output !== undefined && blind === undefined) {
-    const render = { input, revision: known.revision, output: known.output };
-    return { output: await stored(known.output, context), render, isStored: true, notes: [] };
+    const output = await stored(known.output, context);
+    return { output, render: { ...render, output: known.output }, isStored: true, notes: [] };
   }
-  const revision =
-    (blind ?? known)?.revision ?? nextRevision(status, record && { ...record, isSame: isRecorded });
   const apiVersions = [...work.input.apiVersions, ...types];
   const step = { source, work: { ...work, input: { ...work.input, apiVersions } }, revision };
   const { output, isRepeatable } = await answered(
@@ -65,7 +66,7 @@ export async function buildChart(
   );
   return {
     output,
-    render: { input, revision, ...(isRepeatable ? {} : { output: output.renderRef }) },
+    render: isRepeatable ? render : { ...render, output: output.renderRef },
     isStored: false,
     notes: mayLookUp && !hasCluster ? ['the chart calls lookup, which finds nothing offline'] : [],
   };

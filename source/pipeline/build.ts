@@ -8,9 +8,12 @@ import { buildChart, type BuiltChart, type ChartContext } from '../chart/build.t
 import type { ChartCluster } from '../chart/cluster.ts';
 import { findProgram, missingProgram, type ProgramName } from '../programs/find.ts';
 import { contentTypeOf } from '../../engine/source/contentType.ts';
+import type { Occasion } from '../../engine/status/chartStatus.ts';
 
 /** How manifests are made of the files of a source, as plain data that can be sent to another process. See manifestsOf. */
-export type Recipe = { kustomize: { program: string; path: string } } | { output: PackedRender };
+export type Recipe =
+  | { kustomize: { program: string; path: string } }
+  | { output: PackedRender; occasion: Occasion };
 
 export interface Built {
   /** Undefined for plain YAML. */
@@ -49,7 +52,7 @@ export async function build(
   };
   const work = { program: await installed(type), path, valuesFiles: helm.valuesFiles ?? [], input };
   const chart = await buildChart(status, { source, work }, context);
-  return { recipe: { output: chart.output }, chart };
+  return { recipe: { output: chart.output, occasion: chart.render }, chart };
 }
 
 async function installed(name: ProgramName): Promise<string> {

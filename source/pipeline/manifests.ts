@@ -21,7 +21,10 @@ export async function manifestsOf(
   }: { source: Pick<Fetched, 'files' | 'archives'>; variables: ReadonlyMap<string, string> | undefined },
   signal: AbortSignal,
 ): Promise<TextFile[]> {
-  if ('output' in recipe) return JSON.parse((await unpackRender(recipe.output)).text) as TextFile[];
+  if ('output' in recipe) {
+    const texts = JSON.parse((await unpackRender(recipe.output)).text) as TextFile[];
+    return texts.map((text) => ({ ...text, occasion: recipe.occasion }));
+  }
   const prepare = (needed: readonly SourceFile[]): readonly SourceFile[] =>
     variables === undefined ? needed : substituted(needed, variables);
   return await kustomize(await filesOf(source), { ...recipe.kustomize, signal }, prepare);

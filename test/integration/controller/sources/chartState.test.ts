@@ -108,14 +108,6 @@ test('Taking back values that were rejected changes nothing, and a lost output r
   await expect.poll(storedOutputs).toHaveLength(1);
   const [output = ''] = await storedOutputs();
   const { cluster, namespace } = releases;
-  await cluster.kubectl(
-    'patch',
-    output,
-    '-n',
-    namespace,
-    '--type=merge',
-    '-p={"metadata":{"finalizers":null}}',
-  );
   await cluster.kubectl('delete', output, '-n', namespace);
   await releases.restartController();
   expect(readyMessage(await releases.ready('RenderFailed'))).toMatch(
@@ -123,6 +115,39 @@ test('Taking back values that were rejected changes nothing, and a lost output r
   );
   expect(await releases.dataOf('web')).toMatchObject({ token: first['token'] });
   expect(await command('release', 'sync', 'app', '--rerender', '--wait')).toMatchObject({ code: 0 });
+});
+
+test('Hooks run in the phases that they name; an upgrade waits for its migration, and keeps what only the install makes', async () => {
+  const hook = (name: string, phases: string) =>
+    `metadata: {name: ${name}, annotations: {helm.sh/hook: "${phases}"}}`;
+  const fails = ' {{ if eq (int .Values.round) 4 }}convoy.kumodo.io/test-fail: exit{{ end }} ';
+  const job = (name: string, phases: string) =>
+    `apiVersion: batch/v1\nkind: Job\n${hook(name, phases)}\nspec: {backoffLimit: 0, template: {metadata: {annotations: {${fails}}}, spec: {restartPolicy: Never, containers: [{name: a, image: a}]}}}\n`;
+  const objects = [
+    configMap('round: "{{ .Values.round }}"'),
+    `apiVersion: v1\nkind: Secret\n${hook('db', 'pre-install')}\nstringData: {password: {{ randAlpha 9 }}}\n`,
+    `apiVersion: v1\nkind: ServiceAccount\n${hook('migrate', 'pre-upgrade')}\n`,
+    job('migrate', 'pre-upgrade'),
+    job('seed', 'post-install'),
+  ];
+  await create(objects.join('---\n'), { syncPolicy: { prune: { orphaned: true } }, healthAssessment: {} });
+  const hooks = async () => (await releases.get()).status?.hooks?.map(({ name }) => name) ?? [];
+  const migration = async () => (await releases.find('jobs/migrate', '/apis/batch/v1'))?.metadata.uid;
+  const { password } = await applied();
+  expect([await hooks(), await migration()]).toEqual([['seed'], undefined]);
+
+  const runs = new Set<string | undefined>([undefined]);
+  for (const round of [2, 3]) {
+    await setRound(round);
+    expect(await applied()).toEqual({ round: String(round), password });
+    expect(await hooks()).toEqual([]);
+    runs.add(await migration());
+  }
+  expect(runs.size).toBe(3);
+
+  await setRound(4);
+  await releases.until((release) => /Job migrate .*Degraded/.test(readyMessage(release) ?? ''));
+  expect(await releases.dataOf('web')).toEqual({ round: '3' });
 });
 
 test('A takeover from Helm keeps its random values, and continues its revisions', async () => {

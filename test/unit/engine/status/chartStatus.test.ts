@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { chartStatusOf, nextRevision } from '../../../../engine/status/chartStatus.ts';
+import { chartStatusOf, nextOccasion } from '../../../../engine/status/chartStatus.ts';
 
 const render = (revision: number) => ({ input: `in-${revision}`, revision, renderRef: `ref-${revision}` });
 const record = (revision: number) => ({ renderRef: `ref-${revision}`, revision: '', at: '' });
@@ -19,12 +19,13 @@ test('The record of a chart ends when nothing of it is applied', () => {
 });
 
 test.each([
-  ['a new Release', {}, undefined, 1],
-  ['an install that never succeeded', { chart }, undefined, 1],
-  ['an upgrade', status, undefined, 4],
-  ['a Release from before `status.chart`', { lastSuccessful: record(1) }, undefined, 1],
-  ['a takeover of the same chart', {}, { revision: 5, isSame: true }, 5],
-  ['a takeover with other values', {}, { revision: 5, isSame: false }, 6],
-])('The revision of %s', (_, given, helm, revision) => {
-  expect(nextRevision(given, helm)).toBe(revision);
+  ['a new Release', {}, undefined, 1, 'Install'],
+  ['an install that never succeeded', { chart }, undefined, 1, 'Install'],
+  ['an upgrade', status, undefined, 4, 'Upgrade'],
+  ['a Release from before `status.chart`', { lastSuccessful: record(1) }, undefined, 1, undefined],
+  ['such a Release that is being installed', { lastAttempted: record(1) }, undefined, 1, undefined],
+  ['a takeover of the same chart', {}, { revision: 5, isSame: true }, 5, 'None'],
+  ['a takeover with other values', {}, { revision: 5, isSame: false }, 6, 'Upgrade'],
+])('The revision and the hooks of %s', (_, given, helm, revision, hooks) => {
+  expect(nextOccasion(given, helm)).toEqual({ revision, hooks });
 });
