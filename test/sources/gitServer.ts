@@ -6,6 +6,7 @@ import type { AddressInfo } from 'node:net';
 import { buffer } from 'node:stream/consumers';
 import { onTestFinished } from 'vitest';
 import type { CertificateAuthority } from '../controlplane/certificates.ts';
+import { endInput } from '../support/input.ts';
 
 export interface GitServerOptions {
   ca: CertificateAuthority;
@@ -77,7 +78,7 @@ async function answer(root: string, request: IncomingMessage, response: ServerRe
       REMOTE_ADDR: '127.0.0.1',
     },
   });
-  child.stdin.end(await buffer(request));
+  endInput(child, await buffer(request));
   const output = await buffer(child.stdout);
   const end = output.indexOf('\r\n\r\n');
   const headers = output

@@ -5,6 +5,7 @@ import { PLUGIN_FILE } from '../../../tools/plugin/build.ts';
 import type { Cluster } from '../../controlplane/cluster.ts';
 import { tied } from '../../controlplane/processes.ts';
 import { refuseCanary } from '../../support/canary.ts';
+import { endInput } from '../../support/input.ts';
 
 export interface Answer {
   code: number;
@@ -110,6 +111,6 @@ function run(
     child.stdin?.on('error', (error: NodeJS.ErrnoException) => {
       if (error.code !== 'EPIPE') reject(error);
     });
-    child.stdin?.end(stdin);
+    endInput(child, stdin);
   });
 }

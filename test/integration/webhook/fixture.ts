@@ -12,6 +12,7 @@ import type { Cluster } from '../../controlplane/cluster.ts';
 import { useCluster, useNamespace } from '../../controlplane/fixture.ts';
 import { tied } from '../../controlplane/processes.ts';
 import { WebhookProcess } from '../../support/webhookProcess.ts';
+import { endInput } from '../../support/input.ts';
 
 export const WEBHOOK_NAMESPACE = 'convoy-system';
 const WEBHOOK_USER = `system:serviceaccount:${WEBHOOK_NAMESPACE}:convoy-webhook`;
@@ -98,7 +99,7 @@ export class Admission {
           else reject(new Error('kubectl did not run', { cause: error }));
         },
       );
-      child.stdin?.end(stdin);
+      endInput(child, stdin);
     });
   }
 
