@@ -78,8 +78,11 @@ async function answer(root: string, request: IncomingMessage, response: ServerRe
       REMOTE_ADDR: '127.0.0.1',
     },
   });
-  endInput(child, await buffer(request));
-  const output = await buffer(child.stdout);
+  // Node discards output that nobody reads when the program ends.
+  const [output] = await Promise.all([
+    buffer(child.stdout),
+    buffer(request).then((body) => endInput(child, body)),
+  ]);
   const end = output.indexOf('\r\n\r\n');
   const headers = output
     .subarray(0, end)
