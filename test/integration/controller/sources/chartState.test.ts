@@ -146,7 +146,7 @@ test('Hooks run in the phases that they name; an upgrade waits for its migration
   expect(runs.size).toBe(3);
 
   await setRound(4);
-  await releases.until((release) => /Job migrate .*Degraded/.test(readyMessage(release) ?? ''));
+  await releases.until((release) => /Job migrate .*Degraded/.test(readyMessage(release)));
   expect(await releases.dataOf('web')).toEqual({ round: '3' });
 });
 
