@@ -20,7 +20,7 @@ UNIT_NEEDS = tools $(call if-named,ensureBinaries,kubernetes) $(call if-named,en
   $(call if-named,registryServer,registry) $(call if-named,sshServer|debian\.ts,debian)
 TEST_NEEDS = $(if $(filter-out test/unit test/unit/%,$(or $(TESTS),test)),controlplane,$(UNIT_NEEDS))
 
-.PHONY: help install demo demo-fleet test test-long check $(CHECKS:%=check-%) build controlplane kubernetes kubectl registry debian tools image chart release generate pictures links bench-apply bench-waves bench-cluster-waves bench-cli bench-steady bench-drift bench-large bench-fleet bench-dashboard bench-limits leader-kills watch-cuts clean
+.PHONY: help install demo demo-fleet test test-long check $(CHECKS:%=check-%) build controlplane kubernetes kubectl registry debian tools image chart release generate pictures links bench-apply bench-waves bench-cluster-waves bench-cli bench-steady bench-drift bench-large bench-index bench-fleet bench-dashboard bench-limits leader-kills watch-cuts clean
 
 help: ## list the targets
 	@sed -n 's/^\([a-z-]*\):.*## /  make \1\t/p' $(firstword $(MAKEFILE_LIST)) | expand -t 21
@@ -111,6 +111,9 @@ bench-drift: build kubernetes ## 2,000 objects that somebody edits and deletes: 
 
 bench-large: build kubernetes ## 5,000 objects applied, pruned to 10 and deleted: the controller's memory and its answers
 	@node test/bench/large.ts
+
+bench-index: build kubernetes tools ## a chart from an index of 50 MB: the time until it is applied, and the memory of all processes
+	@node test/bench/chartIndex.ts
 
 bench-fleet: build kubernetes ## a version rolled out to 10,000 members: what a tick costs in which nothing changes, memory and writes
 	@node test/bench/fleet.ts

@@ -11,6 +11,7 @@ export const APPLY_ORDER = `${PREFIX}apply-order`;
 export const DELETE_ORDER = `${PREFIX}delete-order`;
 export const PURGE_ORDER = `${PREFIX}purge-order`;
 export const HOOK = `${PREFIX}hook`;
+export const CHART_HOOK = `${PREFIX}chart-hook`;
 export const PRUNE = `${PREFIX}prune`;
 export const UPDATE_POLICY = `${PREFIX}update-policy`;
 export const ADOPTION_POLICY = `${PREFIX}adoption-policy`;
@@ -56,7 +57,11 @@ export const DEFAULT_SYNC_STRATEGY: SyncStrategy = 'waitForApplied';
 export const DEFAULT_SYNC_TIMEOUT = '30s';
 
 export const HOOK_PHASES = ['preSync', 'postSync', 'syncFailed'] as const;
-export type HookPhase = (typeof HOOK_PHASES)[number];
+export const DELETE_PHASES = ['preDelete', 'postDelete'] as const;
+export const CHART_PHASES = ['preSync', 'postSync', ...DELETE_PHASES] as const;
+export type ChartPhase = (typeof CHART_PHASES)[number];
+export const ALL_PHASES = [...HOOK_PHASES, ...DELETE_PHASES] as const;
+export type HookPhase = (typeof ALL_PHASES)[number];
 
 export const PRUNE_DISABLED = 'disabled';
 export const HEALTH_IGNORE = 'ignore';
@@ -134,6 +139,13 @@ export const ANNOTATION_DOCS: readonly AnnotationDoc[] = [
     default: '',
     meaning:
       'makes a Job a lifecycle hook instead of a resource; `sync-wave` is its position in the phase, `sync-timeout` its timeout (default 5m)',
+  },
+  {
+    name: CHART_HOOK,
+    on: 'rendered object',
+    values: `a list of ${oneOf(CHART_PHASES)}`,
+    default: '',
+    meaning: 'set by Convoy on the hooks of a chart: the phases in which this install or upgrade runs them',
   },
   {
     name: PRUNE,

@@ -1,6 +1,7 @@
-import { dataKey } from './fragments.ts';
+import { dataKey, secretRef } from './fragments.ts';
 import { DEFAULTS } from './limits.ts';
 import { boolean, freeForm, list, object, objectName, oneOf, optional, string, stringMap } from './schema.ts';
+import { source } from './source.ts';
 
 const CONTENT_TYPES = ['yaml', 'kustomize', 'helm'] as const;
 const REFERENCED = ['ConfigMap', 'Secret'] as const;
@@ -18,9 +19,14 @@ const helm = object('How the chart is rendered.', {
     }),
   ),
   values: optional(freeForm('Helm values; they override valuesFrom.')),
+  valuesSource: optional({
+    ...source,
+    description:
+      'Where valuesFiles are read from, with the fields of spec.source. Default: the source of the chart.',
+  }),
   valuesFiles: optional(
     list(
-      'Values files in the source; later entries override earlier ones, and valuesFrom overrides them.',
+      'Values files in the source, or in valuesSource; later entries override earlier ones, and valuesFrom overrides them.',
       object('A values file.', {
         path: string('Path of the file, relative to the root of the source.', 1024, { minLength: 1 }),
         optional: optional(boolean('If true, the file may be missing.', { documentedDefault: false })),
@@ -43,6 +49,11 @@ const helm = object('How the chart is rendered.', {
       documentedDefault: DEFAULTS.includeCRDs,
     }),
   ),
+  deleteHooks: optional(
+    boolean('Whether the pre-delete and post-delete hooks of the chart run when the Release is deleted.', {
+      documentedDefault: false,
+    }),
+  ),
 });
 
 export const content = object('How the source is rendered into objects.', {
@@ -55,6 +66,19 @@ export const content = object('How the source is rendered into objects.', {
     oneOf('The format of the content.', CONTENT_TYPES, { documentedDefault: DEFAULTS.contentType }),
   ),
   helm: optional(helm),
+  remotes: optional(
+    list(
+      'Where the charts that a chart depends on may be fetched from.',
+      object('An address, with everything below it.', {
+        url: string('A host, or a folder on it.', 2048, {
+          pattern: '^(https?|oci)://[^/]+.*$',
+          expected: 'an http://, https:// or oci:// URL',
+        }),
+        secretRef: optional(secretRef('As for `source.chart`.')),
+      }),
+      { maxItems: 32 },
+    ),
+  ),
   variables: optional(
     stringMap('Replaces ${NAME} in plain YAML; the render fails if a name has no value.', {
       maxProperties: 256,

@@ -83,7 +83,7 @@ export const SYNC_HISTORY = 20;
 /** Maximum number of pods whose reports are combined for one Release. */
 export const MAX_REPORTING_PODS = 500;
 /** Maximum number of hooks of a Release in all phases. */
-export const MAX_HOOKS = 64;
+export const MAX_HOOKS = 256;
 /** Maximum number of members in one FleetWave object. */
 export const MEMBERS_PER_SHARD = 500;
 /** Maximum number of versions in `status.completedVersions`. */
@@ -92,3 +92,7 @@ export const MAX_COMPLETED_VERSIONS = 50;
 export const MAX_VERSIONS = 20;
 /** Maximum number of members in `status.failing`. */
 export const MAX_FAILING = 20;
+/** Maximum number of charts that are fetched for one chart. */
+export const MAX_DEPENDENCIES = 32;
+/** Maximum number of types in `status.chart.renders[].missingTypes`. */
+export const MAX_MISSING_TYPES = 32;

@@ -114,3 +114,4 @@ export const RELEASE: KindDefinition = {
     },
   ],
 };
+export type ChartDependency = NonNullable<NonNullable<ReleaseStatus['chart']>['dependencies']>[number];

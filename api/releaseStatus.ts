@@ -1,10 +1,12 @@
-import { HOOK_PHASES } from './annotations.ts';
+import { ALL_PHASES, DELETE_PHASES } from './annotations.ts';
 import { FAILURE_STAGES } from './conditions.ts';
 import { commonStatus, leaseStatus, message } from './fragments.ts';
 import {
   MAX_ACTOR,
   MAX_HOOKS,
+  MAX_DEPENDENCIES,
   MAX_JOBS,
+  MAX_MISSING_TYPES,
   MAX_REPORTING_PODS,
   MAX_REQUEST_ID,
   MAX_SIGNALS,
@@ -28,7 +30,7 @@ import { waveNumber } from './wave.ts';
 
 const ROLLOUT_STATES = ['Progressing', 'Succeeded', 'Failed', 'RolledBack'] as const;
 const HOOK_STATES = ['Pending', 'Running', 'Succeeded', 'Failed', 'Skipped'] as const;
-const SYNC_STEPS = ['preSync', 'apply', 'postSync'] as const;
+const SYNC_STEPS = ['preSync', 'apply', 'postSync', ...DELETE_PHASES] as const;
 /** Reasons of the Applied condition that start the syncFailed hooks. */
 export const SYNC_FAILURES = ['WaveFailed', 'RolloutFailed', 'HookFailed', 'ApplyFailed'] as const;
 const HISTORY_MAX = 50;
@@ -125,10 +127,22 @@ const sync = object('Sync requests.', {
 });
 
 const hook = object('One hook of the last sync.', {
-  name: string('Name of the hook in spec.lifecycleHooks, or of its Job in the render.', 253),
-  phase: oneOf('The phase of the hook.', HOOK_PHASES),
+  name: string('Name of the hook in spec.lifecycleHooks, or of its object in the render.', 253),
+  phase: oneOf('The phase of the hook.', ALL_PHASES),
   state: oneOf('State of the hook. Pending: not started yet; Skipped: it will not run.', HOOK_STATES),
   namespace: string('Namespace of the Job.', 63),
+  object: optional(
+    object('Only for the hook of a chart, which can be of any kind and keeps its name.', {
+      apiVersion: string('Its apiVersion.', 317),
+      kind: string('Its kind.', 63),
+      deleteIf: optional(
+        list('Results after which it is deleted.', oneOf('A result.', ['Succeeded', 'Failed'] as const), {
+          maxItems: 2,
+        }),
+      ),
+      deleted: optional(boolean('Whether it was deleted after its result.')),
+    }),
+  ),
   job: optional(string('Name of the Job; absent until the hook starts.', 253)),
   uid: optional(string('UID of the Job; absent until the Job exists.', 128)),
   startedAt: optional(time('When the hook started.')),
@@ -192,6 +206,20 @@ const chartRender = object('A render of the chart.', {
       'None',
     ] as const),
   ),
+  passed: optional(
+    list(
+      'Phases whose hooks have succeeded; they do not run again for this input.',
+      oneOf('A phase.', ['preSync', 'postSync'] as const),
+      { maxItems: 2 },
+    ),
+  ),
+  missingTypes: optional(
+    list(
+      'Types that the templates of a stored output name, and that the cluster did not serve then.',
+      string('group/version, or group/version/kind.', 381),
+      { maxItems: MAX_MISSING_TYPES },
+    ),
+  ),
   renderRef: renderRef(),
   output: optional(
     digest('Digest of the stored output of helm; only if it has random values, the time or a lookup.'),
@@ -201,6 +229,18 @@ const chartRender = object('A render of the chart.', {
 const chart = object('How the chart was rendered. It is rendered once for each input.', {
   revision: integer('The highest `.Release.Revision` so far.', { minimum: 1 }),
   rerender: optional(requestId('The last sync request that asked to render the chart again.')),
+  dependencies: optional(
+    list(
+      'The charts that were fetched through content.remotes. A version stays until its range changes, or until a request to render again.',
+      object('A chart that this one depends on.', {
+        name: string('Its name.', 253),
+        repository: string('Its repository.', 2048),
+        range: string('The version in Chart.lock, or else the range in Chart.yaml.', 256),
+        version: string('The version that was fetched.', 256),
+      }),
+      { maxItems: MAX_DEPENDENCIES },
+    ),
+  ),
   renders: list('The current render, then the last applied and the last healthy one.', chartRender, {
     maxItems: 3,
   }),
@@ -294,6 +334,11 @@ export const releaseStatus = object('Observed state of the Release; written only
     list('Hooks of the last sync, in the order in which they run.', hook, { maxItems: MAX_HOOKS }),
   ),
   hookSync: optional(hookSync),
+  finalizing: optional(
+    boolean(
+      'If true, the deletion is done with objects and hooks, and only removes the records of the Release.',
+    ),
+  ),
   jobs: optional(
     list(
       'Finished Jobs of each stored render, including deleted ones. They do not run again for that render.',

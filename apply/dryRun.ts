@@ -102,10 +102,11 @@ function neededBy(instances: readonly PlannedObject[], definitions: readonly Kub
 }
 
 async function testAll(
-  { cluster, bodies, signal, onTested }: DryRunInput,
+  { cluster, plan, bodies, signal, onTested }: DryRunInput,
   objects: readonly PlannedObject[],
-  render: readonly PlannedObject[],
+  all: readonly PlannedObject[],
 ): Promise<TestedObject[]> {
+  const render = [...all, ...plan.hooks.map(({ object }) => ({ key: keyOf(object), object }))];
   const test = async (planned: PlannedObject): Promise<TestedObject> => {
     try {
       const body = bodies.get(keyString(planned.key))?.text ?? '';

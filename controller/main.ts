@@ -38,7 +38,7 @@ async function run(options: Options): Promise<void> {
   const metrics = createMetrics({ fleetMembers: options.fleetMemberMetrics });
   const shared = {
     options,
-    renderer: new Renderer((ms) => metrics.renders.observe(ms / 1000)),
+    renderer: new Renderer((ms) => metrics.renders.observe(ms / 1000), options.renderBudget),
     metrics,
     log: createLog(options.logLevel),
   };

@@ -5,6 +5,7 @@ import type { ControllerShard } from '../engine/shards/shard.ts';
 import type { ElectionTimes } from '../kube/lease/election.ts';
 import { AllowedNetworks } from '../runtime/web/allowedNetworks.ts';
 import { storeLocation, type StoreLocation } from './store/open.ts';
+import { type Budget, budgetOf } from '../source/programs/budget.ts';
 
 /** Flags of leader election. */
 export interface ElectionFlags {
@@ -123,6 +124,7 @@ export interface Options {
   metricsListen: string | undefined;
   /** Number of Releases that are reconciled in parallel. */
   concurrency: number;
+  renderBudget: Budget;
   renderStore: StoreLocation;
   /** Undefined if leader election is off. */
   election: ElectionFlags | undefined;
@@ -158,6 +160,9 @@ export const USAGE = `convoy-controller: applies Releases and keeps them applied
   --metrics-listen HOST:PORT
                        serve /metrics at this address instead (default: with the others)
   --concurrency N      Releases to reconcile in parallel (default 8); a small one counts as 1/32
+  --render-memory SIZE memory of helm or kustomize for one source (default 512Mi)
+  --render-time DURATION
+                       CPU time of one run of them (default 20s)
   --render-store STORE where to store renders for rollbacks: secrets, none or oci://HOST/REPOSITORY (default secrets)
   --render-store-credentials FILE
                        Docker configuration file for oci://… (default $DOCKER_CONFIG/config.json or ~/.docker/config.json)
@@ -207,7 +212,13 @@ export function parseOptions(args: string[]): Options | undefined {
     plainHttp: values['render-store-plain-http'] ?? false,
   });
   if ('problem' in renderStore) throw new UsageError(renderStore.problem);
+  const renderBudget = budgetOf({ memory: values['render-memory'], time: values['render-time'] });
+  if ('invalid' in renderBudget) {
+    const flag = `render-${renderBudget.invalid}` as const;
+    throw new UsageError(`--${flag} ${values[flag] ?? ''}: ${renderBudget.expected}`);
+  }
   return {
+    renderBudget,
     kubeconfig: values.kubeconfig,
     context: values.context,
     namespace: namespaceOf(values.namespace),
@@ -296,6 +307,8 @@ function parse(args: string[]) {
         listen: { type: 'string' },
         'metrics-listen': { type: 'string' },
         concurrency: { type: 'string' },
+        'render-memory': { type: 'string' },
+        'render-time': { type: 'string' },
         'render-store': { type: 'string' },
         'render-store-credentials': { type: 'string' },
         'render-store-plain-http': { type: 'boolean' },

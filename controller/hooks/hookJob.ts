@@ -1,15 +1,20 @@
 import { FIELD_MANAGER } from '../../api/group.ts';
-import { describe, keyOf, type KubeObject } from '../../api/object.ts';
-import type { HookStatus, Release } from '../../api/release.ts';
+import { describe, keyOf } from '../../api/object.ts';
+import type { HookStatus, HookSync, Release } from '../../api/release.ts';
 import { applyErrorOf } from '../../apply/applyError.ts';
-import type { Hook } from '../../engine/hooks/hook.ts';
-import { hookJob, type HookOccasion } from '../../engine/hooks/job.ts';
+import { type Hook, isDeletePhase } from '../../engine/hooks/hook.ts';
+import { chartHookObject, hookJob, hookJobName, type HookOccasion } from '../../engine/hooks/job.ts';
 import { hasEnded, heldBy, type HookOutcome, outcomeOf } from '../../engine/hooks/outcome.ts';
 import { findLive } from '../../kube/find.ts';
-import { JOBS } from '../../kube/resource.ts';
+import { type ApiResource, JOBS, PODS } from '../../kube/resource.ts';
 import { isAlreadyExists, isConflict } from '../../kube/transport/errors.ts';
 import type { ReleaseRun } from '../run/run.ts';
 import { releaseKey, type Services } from '../run/services.ts';
+import { isOwnedBy } from '../../api/ownership.ts';
+import { NotServed } from '../../apply/errors.ts';
+import { hookKey, isSpent } from '../../engine/hooks/chartHook.ts';
+import { runsToEnd } from '../../engine/objects/helmAnnotations.ts';
+import { createChartObject, deleteChartObject, type HookObject } from './chartObject.ts';
 
 /**
  * Deletes the Jobs of hooks, with the pods of those that are still running.
@@ -23,17 +28,26 @@ export async function endHooks(
   why: string,
 ): Promise<HookStatus[]> {
   const left: HookStatus[] = [];
-  for (const hook of hooks) if (!(await isGone(services, release, hook, why))) left.push(hook);
+  for (const hook of hooks.toReversed()) {
+    // What a hook of a chart has left stays, as in Helm, unless its policy says otherwise.
+    if (isSpent(hook)) await deleteChartObject(services, hook);
+    else if (hook.object !== undefined && hook.state !== 'Running') continue;
+    else if (!(await isGone(services, release, hook, why))) left.unshift(hook);
+  }
   return left;
 }
 
 async function isGone(services: Services, release: Release, hook: HookStatus, why: string): Promise<boolean> {
-  if (hook.job === undefined) return true;
+  const key = hookKey(hook);
+  if (key.name === '' || !runsToEnd(key)) return true;
+  const resource = runnerOf(hook);
   const { client } = services.target;
   const at = placeOf(hook);
-  const job = await findLive(client, JOBS, at);
+  const job = await findLive(client, resource, at);
   const { uid = '', deletionTimestamp } = job?.metadata ?? {};
   if (job === undefined || uid !== (hook.uid ?? uid)) return true;
+  // It has the name of a hook that was not created yet.
+  if (hook.object !== undefined && !isOwnedBy(job, release)) return true;
   // A failed hook may still have terminating pods.
   const mayRun = hook.state !== 'Succeeded';
   // Foreground deletes the pods before the Job, even if a foreign finalizer blocks the deletion of the Job.
@@ -41,9 +55,9 @@ async function isGone(services: Services, release: Release, hook: HookStatus, wh
   const after =
     deletionTimestamp !== undefined
       ? job
-      : await client.delete(JOBS, at, { uid, propagationPolicy }).catch(async (error: unknown) => {
+      : await client.delete(resource, at, { uid, propagationPolicy }).catch(async (error: unknown) => {
           if (isConflict(error)) return undefined;
-          const still = await findLive(client, JOBS, at);
+          const still = await findLive(client, resource, at);
           if (still === undefined) return undefined;
           throw error;
         });
@@ -53,7 +67,7 @@ async function isGone(services: Services, release: Release, hook: HookStatus, wh
     services.hookJobs.forget(uid);
     return true;
   }
-  services.hookJobs.follow({ release: releaseKey(release), uid, ...at });
+  services.hookJobs.follow({ release: releaseKey(release), uid, resource, ...at });
   return false;
 }
 
@@ -70,10 +84,8 @@ function tellEnded({ events }: Services, release: Release, hook: HookStatus, why
 /** Reports that a foreign finalizer blocks the deletion of a Job. Nothing waits for this deletion. */
 function tellHeld({ events, log }: Services, release: Release, hook: HookStatus, finalizers: string[]): void {
   if (finalizers.length === 0) return;
-  const { namespace, name } = placeOf(hook);
-  const key = { group: 'batch', kind: 'Job', namespace, name };
   const message =
-    `${describe(key)} of the ${hook.phase} hook ${hook.name} cannot be deleted: it is held by the finalizer ` +
+    `${describe(hookKey(hook))} of the ${hook.phase} hook ${hook.name} cannot be deleted: it is held by the finalizer ` +
     `${finalizers.join(', ')}, which its controller has to remove`;
   log.warn({ release: releaseKey(release) }, message);
   events.record({ regarding: release, type: 'Warning', reason: 'HookHeld', action: 'RunHook', message });
@@ -87,11 +99,9 @@ export interface HookContext {
   run: ReleaseRun;
   /** Undefined if the hook was removed from the Release. */
   hook: Hook | undefined;
+  sync: HookSync;
   occasion: HookOccasion;
 }
-
-/** The Job of a hook, or why the API server rejects it. */
-type Found = { job: KubeObject | undefined } | { refused: string; isRetryable: boolean };
 
 /**
  * Determines the state of a running hook, and creates its Job if it does not exist yet. The status already names the Job, so that an
@@ -107,6 +117,9 @@ export async function lookAtHook(status: HookStatus, context: HookContext): Prom
   };
   if ('refused' in found) {
     const message = found.refused;
+    // It would block the deletion of that Namespace, or wait for one that will not come back.
+    if (found.hasNoNamespace === true && isDeletePhase(status.phase))
+      return { ...status, state: 'Skipped', message: `its Namespace ${status.namespace} is deleted` };
     const isTriedAgain = found.isRetryable && clock.now < clock.startedAt + clock.timeoutMs;
     return withOutcome(status, { state: isTriedAgain ? 'Running' : 'Failed', message }, context);
   }
@@ -122,34 +135,42 @@ function withOutcome(status: HookStatus, outcome: HookOutcome, context: HookCont
 }
 
 /** Creates the Job, or returns the one that an interrupted attempt has created. */
-async function makeJob(status: HookStatus, { run, hook, occasion }: HookContext): Promise<Found> {
+async function makeJob(status: HookStatus, { run, hook, sync, occasion }: HookContext): Promise<HookObject> {
   const { services, release, signal } = run;
   const { client } = services.target;
   const at = placeOf(status);
   if (hook === undefined) return { job: await findLive(client, JOBS, at, { signal }) };
-  const job = hookJob(hook, release, at.name, occasion);
+  const { chart } = hook;
+  const name = hookJobName(hook, release, sync);
+  const job =
+    chart === undefined
+      ? hookJob(hook, release, at.name, occasion)
+      : chartHookObject({ hook, object: chart.object }, release, { run: name, occasion });
   try {
+    if (chart !== undefined) return await createChartObject(run, chart, job);
     return { job: await client.create(JOBS, job, { fieldManager: FIELD_MANAGER, signal }) };
   } catch (error) {
     signal.throwIfAborted();
     if (isAlreadyExists(error)) return { job: await findLive(client, JOBS, at, { signal }) };
-    const { retryable, message } = applyErrorOf(keyOf(job), error);
-    return { refused: message, isRetryable: retryable };
+    const { retryable, message, namespace } = applyErrorOf(keyOf(job), error, { sent: job });
+    const isRetryable = retryable || error instanceof NotServed;
+    return { refused: message, isRetryable, hasNoNamespace: namespace !== undefined };
   }
 }
 
 /** Returns the Job, or its last seen state if it was deleted. A Job with the same name but another UID does not count. */
-async function findJob(status: HookStatus, { run }: HookContext): Promise<Found> {
+async function findJob(status: HookStatus, { run }: HookContext): Promise<HookObject> {
   const { services, signal } = run;
   const { uid = '' } = status;
-  const job = await findLive(services.target.client, JOBS, placeOf(status), { signal });
+  const job = await findLive(services.target.client, runnerOf(status), placeOf(status), { signal });
   return { job: job?.metadata.uid === uid ? job : services.hookJobs.lastSeen(uid) };
 }
 
 function running(status: HookStatus, { message }: HookOutcome, { run }: HookContext): HookStatus {
   const { services, release, redaction } = run;
   const { uid } = status;
-  if (uid !== undefined) services.hookJobs.follow({ release: releaseKey(release), uid, ...placeOf(status) });
+  const job = { release: releaseKey(release), resource: runnerOf(status), ...placeOf(status) };
+  if (uid !== undefined) services.hookJobs.follow({ ...job, uid });
   return { ...status, message: redaction.apply(message) };
 }
 
@@ -162,6 +183,12 @@ function ended(status: HookStatus, { state, message }: HookOutcome, { run }: Hoo
 }
 
 /** Namespace and name of the Job of a hook. */
-export function placeOf({ namespace, job = '' }: HookStatus): { namespace: string; name: string } {
-  return { namespace, name: job };
+export function placeOf(status: HookStatus): { namespace: string; name: string } {
+  const { namespace, name } = hookKey(status);
+  return { namespace, name };
+}
+
+/** The type of a hook that is running. */
+function runnerOf({ object }: HookStatus): ApiResource {
+  return object?.kind === 'Pod' ? PODS : JOBS;
 }

@@ -1,8 +1,5 @@
-import type { HookPhase } from '../../api/annotations.ts';
-import { describe } from '../../api/object.ts';
 import type { HookStatus } from '../../api/release.ts';
-import { type Hook, hooksOf, isSameHook } from '../../engine/hooks/hook.ts';
-import { hookJobName, type HookOccasion, withheldTtl } from '../../engine/hooks/job.ts';
+import { type Hook, hooksOf, isDeletePhase } from '../../engine/hooks/hook.ts';
 import { hookProblems } from '../../engine/hooks/problems.ts';
 import {
   beginFailure,
@@ -20,21 +17,17 @@ import {
   withHook,
 } from '../../engine/hooks/sync.ts';
 import { isUnpinned } from '../../engine/status/attempt.ts';
-import { withHooks } from '../../engine/status/statusOf.ts';
-import { JOBS } from '../../kube/resource.ts';
-import { isNotFound } from '../../kube/transport/errors.ts';
+import { passedFor } from '../../engine/status/chartStatus.ts';
 import { Halt } from '../base/halt.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
 import { releaseKey } from '../run/services.ts';
-import { endHooks, lookAtHook, placeOf } from './hookJob.ts';
+import { endHooks } from './hookJob.ts';
+import { failureText, HookRunner, objectOf, textOf } from './hookRunner.ts';
 
-/** How often to check a hook whose Job cannot be watched (ms). */
-const UNWATCHED_INTERVAL_MS = 10_000;
-/** When to try again to create a Job that the API server rejected for now (ms). */
-const RETRY_MS = 2_000;
+const UNTIL_HEALTHY = 'it runs when all objects are healthy';
 
 /** Phases that a sync waits for; syncFailed hooks run beside it. */
-export type SyncPhase = Exclude<HookPhase, 'syncFailed'>;
+export type SyncPhase = 'preSync' | 'postSync';
 
 const STAGES = { preSync: 'PreSync', postSync: 'PostSync' } as const satisfies Record<SyncPhase, string>;
 
@@ -45,9 +38,8 @@ const STAGES = { preSync: 'PreSync', postSync: 'PostSync' } as const satisfies R
 export class LifecycleHooks {
   readonly #run: ReleaseRun;
   readonly #current: CurrentRender;
-  readonly #hooks: readonly Hook[];
+  readonly #runner: HookRunner;
   readonly #wanted: WantedSync;
-  #record: HookRecord;
   #lookAt = Infinity;
 
   /** @param request id of the sync request that authorizes the render */
@@ -56,19 +48,19 @@ export class LifecycleHooks {
     const { status = {} } = release;
     this.#run = run;
     this.#current = current;
-    this.#hooks = hooksOf(release, current.plan);
+    const hooks = hooksOf(release, current.plan).filter(({ phase }) => !isDeletePhase(phase));
+    this.#runner = new HookRunner(run, hooks, current.revision);
     this.#wanted = {
       renderRef: current.rendered.renderRef,
       request,
       lastSuccessful: status.lastSuccessful?.renderRef,
       isUnpinned: isUnpinned(release),
     };
-    this.#record = { sync: status.hookSync, hooks: status.hooks ?? [] };
   }
 
   /** What the status says about hooks. */
   get record(): HookRecord {
-    return this.#record;
+    return this.#runner.record;
   }
 
   /** When to check syncFailed hooks, milliseconds since the epoch; Infinity if watches report their changes. */
@@ -78,9 +70,7 @@ export class LifecycleHooks {
 
   /** Updates the record of running hooks, whatever this reconcile does next. */
   async observe(): Promise<void> {
-    if (this.#record.sync?.ended === true) return;
-    const running = this.#record.hooks.filter(({ state }) => state === 'Running');
-    for (const status of running) await this.#check(status);
+    await this.#runner.observe();
   }
 
   /** Starts the record of a new sync, or continues that of the last one. @throws Halt `WaitingForHook`, `RenderFailed` */
@@ -88,29 +78,43 @@ export class LifecycleHooks {
     const problems = hookProblems(this.#run.release, this.#current.plan);
     if (problems.length > 0)
       throw new Halt(problems.join('\n'), { reason: 'RenderFailed', stage: 'Render', resume: 'change' });
-    const { sync, hooks } = this.#record;
+    const { sync, hooks } = this.#runner.record;
     if (!isNewSync(sync, this.#wanted)) {
-      this.#record = skipRemoved(this.#record, this.#hooks);
+      this.#runner.record = skipRemoved(this.#runner.record, this.#runner.hooks);
       return;
     }
     const { services, release } = this.#run;
     const why = `replaced by another sync (render ${this.#wanted.renderRef})`;
     const left = await endHooks(services, release, hooks, why);
     if (left.length > 0 && sync !== undefined) {
-      this.#record = { sync: { ...sync, ended: true }, hooks };
-      const names = left.map((status) => `${status.phase} hook ${status.name} (${jobOf(status)})`).join(', ');
-      throw this.#wait(
+      this.#runner.record = { sync: { ...sync, ended: true }, hooks };
+      const names = left
+        .map((status) => `${status.phase} hook ${status.name} (${objectOf(status)})`)
+        .join(', ');
+      throw this.#runner.wait(
         `waiting until the previous sync has stopped: ${names} is terminating`,
         left,
         Infinity,
       );
     }
-    this.#record = beginSync(this.#hooks, this.#wanted, this.#now);
+    this.#runner.record = beginSync(
+      this.#runner.hooks.filter((hook) => this.#isWanted(hook)),
+      this.#wanted,
+      this.#runner.now,
+    );
   }
 
   /** True if a hook of the phase has not started yet. */
   isDue(phase: SyncPhase): boolean {
-    return !hasPassed(this.#record, phase) && nextHook(this.#record, this.#hooks, phase).next === 'start';
+    return (
+      !hasPassed(this.#runner.record, phase) &&
+      nextHook(this.#runner.record, this.#runner.hooks, phase).next === 'start'
+    );
+  }
+
+  /** The hooks before the apply that have not started yet. */
+  pendingBefore(): HookStatus[] {
+    return this.record.hooks.filter(({ phase, state }) => phase === 'preSync' && state === 'Pending');
   }
 
   /** Runs the hooks before the apply. @throws Halt `WaitingForHook`, `HookFailed` */
@@ -118,33 +122,46 @@ export class LifecycleHooks {
     await this.#runPhase('preSync');
   }
 
-  /** Runs the hooks after everything is applied and pruned. @throws Halt `WaitingForHook`, `HookFailed` */
-  async postSync(): Promise<void> {
-    this.#record = waveFixed(pass(this.#record, 'apply'));
-    await this.#runPhase('postSync');
-    if (!isFailing(this.#record))
-      this.#record = skipPending(this.#record, ['syncFailed'], 'the sync did not fail');
+  /**
+   * Runs the hooks after everything is applied and pruned. Those of a chart begin when the objects are healthy.
+   * @returns false if they wait for that
+   * @throws Halt `WaitingForHook`, `HookFailed`
+   */
+  async postSync({ isHealthy }: { isHealthy: boolean }): Promise<boolean> {
+    this.#runner.record = waveFixed(pass(this.#runner.record, 'apply'));
+    const hasBegun = this.record.hooks.some(
+      ({ phase, state, object }) => phase === 'postSync' && object !== undefined && state !== 'Pending',
+    );
+    if (!(await this.#runPhase('postSync', ({ chart }) => chart === undefined || isHealthy || hasBegun)))
+      return false;
+    if (!isFailing(this.#runner.record))
+      this.#runner.record = skipPending(this.#runner.record, ['syncFailed'], 'the sync did not fail');
+    return true;
   }
 
   /** The sync stopped: starts the syncFailed hooks if this is a failure that they are for. */
   async failed({ reason }: Halt): Promise<void> {
-    if (reason === 'WaitingForWaveHealth') this.#record = waveFixed(this.#record);
-    this.#record = beginFailure(this.#record, reason, this.#now);
+    if (reason === 'WaitingForWaveHealth') this.#runner.record = waveFixed(this.#runner.record);
+    this.#runner.record = beginFailure(this.#runner.record, reason, this.#runner.now);
     await this.continueFailed();
   }
 
   /** Runs the syncFailed hooks that were started, one after another, whatever happens to the sync meanwhile. */
   async continueFailed(): Promise<void> {
-    while (isFailing(this.#record)) {
-      const due = nextHook(this.#record, this.#hooks, 'syncFailed');
+    while (isFailing(this.#runner.record)) {
+      const due = nextHook(this.#runner.record, this.#runner.hooks, 'syncFailed');
       if (due.next === 'start') {
-        await this.#start(due.status, due.hook);
+        await this.#runner.start(due.status, due.hook);
         continue;
       }
       if (due.next === 'wait')
-        this.#lookAt = Math.min(this.#lookAt, this.#waitFor(due.status, due.hook).dueAt ?? Infinity);
+        this.#lookAt = Math.min(this.#lookAt, this.#runner.waitFor(due.status, due.hook).dueAt ?? Infinity);
       if (due.next === 'failed')
-        this.#record = skipPending(this.#record, ['syncFailed'], `${textOf(due.status)} failed`);
+        this.#runner.record = skipPending(
+          this.#runner.record,
+          ['syncFailed'],
+          `${textOf(due.status)} failed`,
+        );
       return;
     }
   }
@@ -152,14 +169,14 @@ export class LifecycleHooks {
   /** Another render is applied instead of this one, without running hooks. */
   async rolledBack(): Promise<void> {
     const why = 'the render was rolled back';
-    this.#record = skipPending(this.#record, ['preSync', 'postSync'], why);
-    const running = this.#record.hooks.filter(
+    this.#runner.record = skipPending(this.#runner.record, ['preSync', 'postSync'], why);
+    const running = this.#runner.record.hooks.filter(
       ({ phase, state }) => phase !== 'syncFailed' && state === 'Running',
     );
     for (const status of running) await this.#stop(status, why);
     await this.continueFailed();
-    if (!isFailing(this.#record))
-      this.#record = skipPending(this.#record, ['syncFailed'], `${why}, without hooks`);
+    if (!isFailing(this.#runner.record))
+      this.#runner.record = skipPending(this.#runner.record, ['syncFailed'], `${why}, without hooks`);
   }
 
   /** Stops a hook. An error must not block the rollback, so the hook is then stopped later. */
@@ -175,108 +192,40 @@ export class LifecycleHooks {
       );
       return;
     }
-    const skipped = { ...status, state: 'Skipped', completedAt: this.#now, message: why } as const;
-    this.#record = withHook(this.#record, skipped);
+    const skipped = { ...status, state: 'Skipped', completedAt: this.#runner.now, message: why } as const;
+    this.#runner.record = withHook(this.#runner.record, skipped);
   }
 
-  async #runPhase(phase: SyncPhase): Promise<void> {
-    while (!hasPassed(this.#record, phase)) {
-      const due = nextHook(this.#record, this.#hooks, phase);
-      if (due.next === 'passed') {
-        this.#record = pass(this.#record, phase);
-        return;
-      }
-      if (due.next === 'failed') throw this.#failureOf(phase, due.status);
-      if (due.next === 'wait') throw this.#waitFor(due.status, due.hook);
-      await this.#start(due.status, due.hook);
-    }
+  /** @returns false if a hook is held back. @throws Halt `WaitingForHook`, `HookFailed` */
+  async #runPhase(phase: SyncPhase, mayStart?: (hook: Hook) => boolean): Promise<boolean> {
+    const runner = this.#runner;
+    const due = await runner.advance(phase, mayStart);
+    if (due.next === 'failed') throw this.#failureOf(phase, due.status);
+    if (due.next === 'wait') throw runner.waitFor(due.status, due.hook);
+    if (due.next === 'start')
+      runner.record = withHook(runner.record, { ...due.status, message: UNTIL_HEALTHY });
+    return due.next === 'passed';
   }
 
-  /** Writes the name of the Job to the status before it creates the Job, so that an interruption cannot cause a second one. */
-  async #start({ phase, name, namespace }: HookStatus, hook: Hook): Promise<void> {
-    const { sync } = this.#record;
-    if (sync === undefined) return;
-    const job = hookJobName(hook, this.#run.release, sync);
-    const running: HookStatus = { phase, name, namespace, state: 'Running', job, startedAt: this.#now };
-    this.#record = withHook(this.#record, running);
-    await this.#store();
-    await this.#check(running);
-  }
-
-  /** Checks a hook. Its result is stored before its Job may be deleted. */
-  async #check(status: HookStatus): Promise<void> {
-    const hook = this.#hooks.find((candidate) => isSameHook(candidate, status));
-    const occasion = this.#occasionOf(status.phase);
-    const seen = await lookAtHook(status, { run: this.#run, hook, occasion });
-    this.#record = withHook(this.#record, seen);
-    if (seen.state === 'Running') return;
-    await this.#store();
-    if (seen.uid !== undefined) this.#run.services.hookJobs.forget(seen.uid);
-    const ttl = hook === undefined ? undefined : withheldTtl(hook);
-    if (ttl !== undefined) await this.#setTtl(seen, ttl);
-  }
-
-  async #setTtl(status: HookStatus, ttlSecondsAfterFinished: number): Promise<void> {
-    const patch = { spec: { ttlSecondsAfterFinished } };
-    await this.#run.services.target.client
-      .patch(JOBS, placeOf(status), { type: 'merge', patch })
-      .catch((error: unknown) => {
-        if (!isNotFound(error)) throw error;
-      });
-  }
-
-  #occasionOf(phase: HookPhase): HookOccasion {
-    const { sync } = this.#record;
-    const { rendered, revision } = this.#current;
-    const asked = sync?.request === undefined ? 'NewRender' : 'SyncRequest';
-    const reason = phase === 'syncFailed' ? (sync?.failure?.reason ?? '') : asked;
-    return { renderRef: sync?.renderRef ?? rendered.renderRef, revision, reason };
+  /** The hooks of a chart run once for each of its inputs, and never for a render that is pinned. */
+  #isWanted({ phase, chart }: Hook): boolean {
+    const { release } = this.#run;
+    if (chart === undefined) return true;
+    if (release.spec.pin !== undefined) return false;
+    const input = this.#current.rendered.chart?.render.input ?? '';
+    return !passedFor(release.status ?? {}, input).some((passed) => passed === phase);
   }
 
   #failureOf(phase: SyncPhase, status: HookStatus): Halt {
-    const why = `${textOf(status)} failed`;
-    this.#record = skipPending(this.#record, ['preSync', 'postSync'], why);
-    const details = status.message === undefined ? '' : `: ${status.message}`;
+    this.#runner.record = skipPending(
+      this.#runner.record,
+      ['preSync', 'postSync'],
+      `${textOf(status)} failed`,
+    );
     const nothing = phase === 'preSync' ? '; nothing was applied' : '';
     const message =
-      `${why} (${jobOf(status)})${details}${nothing} – fix it, then change the source or request a sync: ` +
+      `${failureText(status)}${nothing} – fix it, then change the source or request a sync: ` +
       'a failed hook is not retried automatically';
     return new Halt(message, { reason: 'HookFailed', stage: STAGES[phase], resume: 'change' });
   }
-
-  #waitFor(status: HookStatus, hook: Hook | undefined): Halt {
-    const startedAt = Date.parse(status.startedAt ?? this.#now);
-    const dueAt = hook === undefined ? Infinity : startedAt + hook.timeoutMs;
-    const how = status.message === undefined ? '' : `: ${status.message}`;
-    const where = status.job === undefined ? '' : ` (${jobOf(status)})`;
-    return this.#wait(`${textOf(status)} runs${where}${how}`, [status], dueAt);
-  }
-
-  #wait(message: string, awaited: readonly HookStatus[], dueAt: number): Halt {
-    const { hookJobs, now } = this.#run.services;
-    const pauses = awaited.map(({ uid }) => {
-      if (uid === undefined) return RETRY_MS;
-      return hookJobs.isFollowed(uid) ? Infinity : UNWATCHED_INTERVAL_MS;
-    });
-    const lookAt = now().getTime() + Math.min(...pauses);
-    return new Halt(message, { reason: 'WaitingForHook', resume: 'event', dueAt: Math.min(dueAt, lookAt) });
-  }
-
-  /** Writes the hooks and leaves everything else of the stored status as it is. */
-  async #store(): Promise<void> {
-    const { stored } = this.#run;
-    await stored.write(withHooks(stored.release.status ?? {}, this.#record));
-  }
-
-  get #now(): string {
-    return this.#run.services.now().toISOString();
-  }
-}
-
-function textOf({ phase, name }: HookStatus): string {
-  return `${phase} hook ${name}`;
-}
-
-function jobOf(status: HookStatus): string {
-  return describe({ group: 'batch', kind: 'Job', ...placeOf(status) });
 }

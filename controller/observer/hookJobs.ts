@@ -1,6 +1,6 @@
 import type { KubeObject } from '../../api/object.ts';
 import type { KubeClient } from '../../kube/client.ts';
-import { JOBS } from '../../kube/resource.ts';
+import { type ApiResource, JOBS } from '../../kube/resource.ts';
 import { followObjects } from '../../kube/watch/followObjects.ts';
 import type { ReflectorFault } from '../../kube/watch/reflector.ts';
 
@@ -11,6 +11,8 @@ export interface RunningJob {
   namespace: string;
   name: string;
   uid: string;
+  /** Default: Jobs. */
+  resource?: ApiResource;
 }
 
 interface WatchedJob extends RunningJob {
@@ -72,11 +74,11 @@ export class HookJobs {
   }
 
   async #follow(followed: WatchedJob): Promise<void> {
-    const { namespace, name, uid, stop, release } = followed;
+    const { namespace, name, uid, stop, release, resource = JOBS } = followed;
     try {
       await followObjects({
         client: this.#client,
-        resource: JOBS,
+        resource,
         namespace,
         fieldSelector: `metadata.name=${name}`,
         names: () => (followed.isGone ? [] : [name]),

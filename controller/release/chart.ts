@@ -10,6 +10,10 @@ import type { ReleaseRun } from '../run/run.ts';
 import { RenderTooLarge } from '../store/renderStore.ts';
 import { intervalMs } from './result.ts';
 import { contentTypeOf } from '../../engine/source/contentType.ts';
+import type { ChartRender } from '../../api/release.ts';
+import type { CurrentChart } from '../../engine/status/chartStatus.ts';
+import { apiVersionsOf } from '../../source/pipeline/build.ts';
+import type { WholeSource } from '../../source/pipeline/fetch.ts';
 
 /** What the chart of a Release is rendered with. Other content costs no request. */
 export async function chartContextOf(
@@ -31,6 +35,27 @@ export async function chartContextOf(
         output,
         hidden: await services.renderer.hiddenIn(release, output),
       })),
+  };
+}
+
+/** What the status says about the chart. */
+export function currentChart(
+  render: ChartRender,
+  { dependencies = [] }: WholeSource,
+  { cluster, rerender }: RendererInput['chart'],
+): CurrentChart {
+  const { missingTypes = [] } = render;
+  const served = new Set(missingTypes.length === 0 ? [] : apiVersionsOf(cluster?.served ?? []));
+  return {
+    render,
+    rerender,
+    dependencies: dependencies.map(({ name, repository, range, version }) => ({
+      name,
+      repository,
+      range,
+      version,
+    })),
+    newTypes: missingTypes.filter((name) => served.has(name)),
   };
 }
 

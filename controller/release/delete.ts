@@ -27,16 +27,22 @@ import { announce } from './events.ts';
 import { listBeforeApply } from './listing.ts';
 import { planRender } from './render.ts';
 import type { Result } from './result.ts';
+import pMap from 'p-map';
+import { isOwnedByAnother } from '../../api/ownership.ts';
+import { CONCURRENCY } from '../../apply/cluster.ts';
+import { LiveObjects } from '../../apply/liveObjects.ts';
+import { hasDeleteHooks, withDeleteHooks } from '../hooks/deleteHooks.ts';
 
 /** Maximum number of objects that an event names. */
 const NAMED = 10;
 /** Short, because a user who deletes a Release wants to see what blocks (ms). */
 const WAIT_MS = 1_500;
+const CASCADE_ORPHAN = 'the Release was deleted with --cascade=orphan';
 
 /**
  * Deletes everything that the Release has applied, then its inventory, then removes its finalizer (docs/waves.md, "Prune and deletion").
- * The status says what blocks. `spec.suspend` does not stop a deletion. With deletionPolicy Orphan, and with the annotation
- * `force-finalize`, the Release is deleted without its objects.
+ * The status says what blocks. `spec.suspend` does not stop a deletion. With deletionPolicy Orphan, `--cascade=orphan`
+ * or the annotation `force-finalize`, the Release is deleted without its objects.
  *
  * The objects are deleted as the ServiceAccount of the Release. If it lacks a right, the deletion waits, except if the namespace of the
  * Release is being deleted, too: its objects in other namespaces are then left behind, since nobody could grant the right any more.
@@ -53,17 +59,24 @@ export async function removeRelease(
   if (!(release.metadata.finalizers ?? []).includes(FINALIZER)) return { retry: false };
 
   const store = new InventoryStore(home.home.client, release, home.inventories);
+  const stored = new StoredRelease(home, release);
   const reached = reachCluster(clusters, release);
   const { services = home } = reached;
   services.observer.forget(key);
-  const obstacle = await removeFromCluster(reached, release, store, signal);
+  const whyKept = await reasonToKeep(release, store);
+  const removal = { services, release, store, stored, whyKept, signal };
+  const obstacle =
+    release.status?.finalizing === true ? undefined : await removeFromCluster(reached, removal);
   const isOver = isForced(release) || reached.isGone === true || obstacle?.isForGood === true;
-  if (obstacle !== undefined && !isOver) return await reportObstacle(home, release, obstacle);
+  if (obstacle !== undefined && !isOver) return await reportObstacle(removal, obstacle);
 
   const left = (await store.read()).entries();
-  if (left.length > 0) reportLeftBehind(services, release, left, obstacle);
-  const refusal = await removeOwnObjects(services, release, store).catch(obstacleIn);
-  if (refusal !== undefined) return await reportObstacle(services, release, refusal);
+  if (left.length > 0) reportLeftBehind(removal, left, obstacle);
+  // The records that are removed next are what says that the objects stay, and which hooks there are.
+  if (whyKept === CASCADE_ORPHAN || release.spec.content?.helm?.deleteHooks === true)
+    await stored.write({ ...stored.release.status, finalizing: true });
+  const refusal = await removeOwnObjects(services, stored.release, store).catch(obstacleIn);
+  if (refusal !== undefined) return await reportObstacle(removal, refusal);
   services.log.info(
     { release: key },
     left.length > 0 ? 'deleted' : 'deleted with everything that it had applied',
@@ -71,8 +84,14 @@ export async function removeRelease(
   return { retry: false };
 }
 
-function isOrphaning({ spec }: Release): boolean {
-  return spec.syncPolicy?.deletionPolicy === 'Orphan';
+/**
+ * Why the objects stay; undefined if they are deleted. For `--cascade=orphan`, Kubernetes adds a finalizer, and removes it when the
+ * inventory has lost its owner. So one of the two shows it, whenever the controller looks.
+ */
+async function reasonToKeep({ metadata, spec }: Release, store: InventoryStore): Promise<string | undefined> {
+  if (spec.syncPolicy?.deletionPolicy === 'Orphan') return 'spec.syncPolicy.deletionPolicy is Orphan';
+  const isOrphaned = metadata.finalizers?.includes('orphan') === true || (await store.isOrphaned());
+  return isOrphaned ? CASCADE_ORPHAN : undefined;
 }
 
 function isForced({ metadata }: Release): boolean {
@@ -99,19 +118,20 @@ function reachCluster(clusters: Clusters, release: Release): ReachedCluster {
 
 interface Removal extends DeletionRun {
   store: InventoryStore;
+  stored: StoredRelease;
+  /** Set if the objects stay. */
+  whyKept: string | undefined;
 }
 
 async function removeFromCluster(
   { services, obstacle }: ReachedCluster,
-  release: Release,
-  store: InventoryStore,
-  signal: AbortSignal,
+  removal: Removal,
 ): Promise<Obstacle | undefined> {
-  if (services === undefined) return isOrphaning(release) ? undefined : obstacle;
-  const removal = { services, release, store, signal };
+  const { release, whyKept, signal } = removal;
+  if (services === undefined) return whyKept === undefined ? obstacle : undefined;
   return await unlessAnswered(signal, async () => {
     const found = await unlessAnswered(signal, () => removeHooksAndObjects(removal));
-    const isDenied = found?.isDenied === true && !isOrphaning(release);
+    const isDenied = found?.isDenied === true && whyKept === undefined;
     return isDenied && (await isNamespaceEnding(services, release)) ? await removeElsewhere(removal) : found;
   });
 }
@@ -131,10 +151,27 @@ async function unlessAnswered(
 
 /** Hooks end first, since they work on the objects. */
 async function removeHooksAndObjects(removal: Removal): Promise<Obstacle | undefined> {
-  const { services, release } = removal;
-  await endHooks(services, release, release.status?.hooks ?? [], 'the Release is deleted');
-  services.hookJobs.forgetRelease(releaseKey(release));
-  return isOrphaning(release) ? undefined : await removeObjects(removal);
+  const { services, release, whyKept } = removal;
+  const hasHooks = whyKept === undefined && (await runsDeleteHooks(removal));
+  if (!hasHooks || !hasDeleteHooks(release)) {
+    await endHooks(services, release, release.status?.hooks ?? [], 'the Release is deleted');
+    services.hookJobs.forgetRelease(releaseKey(release));
+  }
+  if (whyKept !== undefined) return undefined;
+  if (!hasHooks) return await removeObjects(removal);
+  return await withDeleteHooks({ ...removal, redaction: new Redaction() }, () => removeObjects(removal));
+}
+
+/** Delete hooks can destroy data, so they need consent, and never run if another Release goes on with the objects. */
+async function runsDeleteHooks({ services, release, store, signal }: Removal): Promise<boolean> {
+  if (release.spec.content?.helm?.deleteHooks !== true || isForced(release)) return false;
+  if (await isNamespaceEnding(services, release)) return false;
+  if (hasDeleteHooks(release)) return true;
+  const objects = new LiveObjects(services.target, signal);
+  const found = await pMap((await store.read()).entries(), (entry) => objects.find(entry), {
+    concurrency: CONCURRENCY,
+  });
+  return !found.some((one) => one !== undefined && isOwnedByAnother(one.live, release));
 }
 
 /**
@@ -209,13 +246,12 @@ async function removeOwnObjects(
 
 /** Reports the objects that stay on the cluster: without the inventory, nothing else lists them. */
 function reportLeftBehind(
-  services: Services,
-  release: Release,
+  { services, release, whyKept = '' }: Removal,
   entries: readonly InventoryEntry[],
   obstacle: Obstacle | undefined,
 ): void {
   const names = firstLines(entries, NAMED, (entry) => describe(entryKey(entry))).join(', ');
-  const why = obstacle === undefined ? 'spec.syncPolicy.deletionPolicy is Orphan' : obstacle.message;
+  const why = obstacle?.message ?? whyKept;
   if (obstacle !== undefined) services.metrics.leftBehind.inc(entries.length);
   const type = obstacle === undefined ? 'Normal' : 'Warning';
   const message = `left behind: ${names}: ${why}`;
@@ -239,15 +275,16 @@ function obstacleIn(error: unknown): Obstacle {
   return { message: `${error.message}${advice}`, resume: 'retry', isDenied, isOnlyDenied: isDenied };
 }
 
-async function reportObstacle(services: Services, release: Release, obstacle: Obstacle): Promise<Result> {
+async function reportObstacle({ services, release, stored }: Removal, obstacle: Obstacle): Promise<Result> {
   const redaction = new Redaction();
   redaction.hide(await services.renders.hidden(release, rendersToKeep(release, release.status ?? {})));
   const stop = new Halt(redaction.apply(obstacle.message), { reason: 'Deleting', resume: obstacle.resume });
-  const stored = new StoredRelease(services, release);
-  const status = statusOf(release, { stop }, services.now());
+  const status = statusOf(stored.release, { stop }, services.now());
   await stored.write(status);
   if (stored.release !== release) announce(services, release, status);
-  return { retry: obstacle.resume !== 'event' };
+  const { resume, dueAt = Infinity } = obstacle;
+  const look = dueAt === Infinity ? {} : { lookInMs: Math.max(0, dueAt - services.now().getTime()) };
+  return { retry: resume !== 'event', ...look };
 }
 
 /**

@@ -15,6 +15,8 @@ import type { ReleaseRun } from '../run/run.ts';
 import { releaseKey, type Services } from '../run/services.ts';
 import type { AppliedWaves, StoppedAt } from '../waves/applyWaves.ts';
 import { announceWaves } from './waveEvents.ts';
+import { hookKey, idleDeleteHooks } from '../../engine/hooks/chartHook.ts';
+import { runsToEnd } from '../../engine/objects/helmAnnotations.ts';
 
 /** Starts the line of a status message that names objects which differ from the applied render. */
 export const DRIFTED = 'Drifted: ';
@@ -98,6 +100,8 @@ function announceHooks(services: Services, release: Release, after: ReleaseStatu
     const { phase, name, state, job, message } = hook;
     const known = isSameSync ? before.find((other) => isSameHook(other, hook)) : undefined;
     if (!hasEnded(state) || (known?.state === state && known.job === job)) continue;
+    // The ServiceAccount of a hook, and the like, has done nothing by succeeding.
+    if (state === 'Succeeded' && !runsToEnd(hookKey(hook))) continue;
     services.metrics.hooks.inc({ phase, outcome: state });
     const text = `${phase} hook ${name} ${HOOK_ENDS[state]}${message === undefined ? '' : `: ${message}`}`;
     if (state === 'Skipped') {
@@ -201,6 +205,7 @@ export function warnOfRender(
     ...rendered.warnings,
     ...plan.invalid.map(invalidText),
     ...ignoredGates(release.spec, plan),
+    ...idleDeleteHooks(plan, release),
   ].map((text) => redaction.apply(text));
   if (warnings.length === 0) return;
   const message = firstLines(warnings, NAMED).join('\n');

@@ -26,18 +26,12 @@ import { earlier, type Found } from './found.ts';
 import { healthReader, isAssessed, rolloutHealth } from './health.ts';
 import { isWhollyApplied } from './listing.ts';
 import { migrate } from './migrate.ts';
-import {
-  collectRenders,
-  loadPinned,
-  planRender,
-  readSource,
-  renderSource,
-  type WantedRender,
-} from './render.ts';
+import { collectRenders, loadPinned, planRender, renderSource, type WantedRender } from './render.ts';
 import { type Result, resultOf } from './result.ts';
 import { rollBack } from './rollBack.ts';
 import { decide, failureOf, storedRollout } from './rollout.ts';
 import { sync, type SyncInput } from './sync.ts';
+import { readSource } from './source.ts';
 
 /**
  * Reconciles one Release: applies its render to its cluster, or takes the next step towards that.

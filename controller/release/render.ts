@@ -4,24 +4,20 @@ import type { Pin, Release, ReleaseStatus } from '../../api/release.ts';
 import { RenderUnreadable } from '../../api/storedRender.ts';
 import type { SyncRequest } from '../../api/syncRequest.ts';
 import { fetchValues, fetchVariables } from '../../source/read/read.ts';
-import { openSource } from '../../source/read/kinds.ts';
 import { RenderError } from '../../engine/objects/errors.ts';
 import { renderHookProblems } from '../../engine/hooks/problems.ts';
 import { orderProblems, recordProblem } from '../../engine/plan/order.ts';
 import { type Plan, planOf } from '../../engine/plan/plan.ts';
 import type { ReleaseRender } from '../../engine/render/releaseRender.ts';
 import { notHeld, rendersToKeep, resolvePin } from '../../engine/rollout/renders.ts';
-import type { Fetched, SourceError } from '../../engine/source/fetched.ts';
+import type { WholeSource } from '../../source/pipeline/fetch.ts';
 import { secretValues } from '../../engine/source/variables.ts';
 import type { CurrentChart } from '../../engine/status/chartStatus.ts';
 import { Halt } from '../base/halt.ts';
 import type { PreparedRender } from '../render/rendered.ts';
 import { report } from '../run/report.ts';
 import type { ReleaseRun } from '../run/run.ts';
-import { releaseKey } from '../run/services.ts';
-import { chartContextOf, keepOutput } from './chart.ts';
-import { intervalMs } from './result.ts';
-import { behindIndex } from '../source/remoteSources.ts';
+import { chartContextOf, currentChart, keepOutput } from './chart.ts';
 
 /** The render that the spec of a Release selects. */
 export interface WantedRender {
@@ -31,42 +27,10 @@ export interface WantedRender {
   chart?: CurrentChart | undefined;
 }
 
-/** What a Release is rendered from. */
-export interface ReadSource {
-  content: Fetched;
-  /** Why a newer revision cannot be fetched. */
-  problem?: SourceError;
-}
-
-/** Reads the source; changes after this call reconcile the Release again. @throws SourceError, Halt `SourceFailed` */
-export async function readSource(
-  { services, release, signal }: ReleaseRun,
-  request: SyncRequest | undefined,
-): Promise<ReadSource> {
-  const key = releaseKey(release);
-  await services.sources.follow(key, release, signal);
-  const opened = await openSource(services.sourceReader, release);
-  if (!('fetch' in opened)) {
-    services.remoteSources.forget(key);
-    return { content: opened };
-  }
-  const { namespace = '' } = release.metadata;
-  const reader = { release: key, namespace, maxAgeMs: intervalMs(release), request: request?.id };
-  const first = await services.remoteSources.read(opened, reader, signal);
-  const next = await opened.leadsTo?.(first.content, (step) =>
-    services.renderer.search(release, step, signal),
-  );
-  if (next === undefined) return first;
-  return {
-    ...first,
-    ...(await services.remoteSources.read(next, { ...reader, release: behindIndex(key) }, signal)),
-  };
-}
-
 /** @throws SourceError of the variables, Halt `RenderFailed` */
 export async function renderSource(
   run: ReleaseRun,
-  source: Fetched,
+  source: WholeSource,
   request: SyncRequest | undefined,
 ): Promise<WantedRender> {
   const { services, release, redaction, signal } = run;
@@ -77,7 +41,7 @@ export async function renderSource(
   const input = { source, variables, values, chart, keep: keepOutput.bind(undefined, run) };
   try {
     const rendered = await services.renderer.render(services.target, release, input, signal);
-    const current = rendered.chart && { render: rendered.chart.render, rerender: chart.rerender };
+    const current = rendered.chart && currentChart(rendered.chart.render, source, chart);
     return { rendered, revision: source.revision, chart: current };
   } catch (error) {
     if (!(error instanceof RenderError)) throw error;

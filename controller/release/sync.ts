@@ -22,6 +22,7 @@ import { healthReader, isAssessed } from './health.ts';
 import { isWhollyApplied } from './listing.ts';
 import { asRolloutFailure, decideAgain, restartDeadline } from './rollout.ts';
 import { createNamespace } from '../../apply/targetNamespace.ts';
+import { applyAhead } from './ahead.ts';
 
 /** A dry run that takes longer is reported in the status (ms). */
 const LONG_TEST_MS = 1_000;
@@ -66,7 +67,10 @@ export async function sync(
     await test(run, current, { ...found, hooks: hooks.record });
     found = { ...found, attempt: found.attempt && { ...found.attempt, dryRunPassed: true } };
 
-    if (hooks.isDue('preSync')) await storeAttempt(run, plan, { ...found, hooks: hooks.record });
+    if (hooks.isDue('preSync')) {
+      await storeAttempt(run, plan, { ...found, hooks: hooks.record });
+      await applyAhead(run, current, hooks.pendingBefore());
+    }
     await hooks.preSync();
 
     found = startApply(run, plan, found);
@@ -90,7 +94,7 @@ export async function sync(
     ({ found, apply } = await decideAgain(run, current, found, { isAuthorised, stop }));
     if (apply !== 'lastHealthy') {
       if (stop !== undefined) throw asRolloutFailure(stop, found.rollout);
-      await hooks.postSync();
+      await postSync(run, hooks, found);
     }
     await hooks.continueFailed();
   } catch (error) {
@@ -100,6 +104,14 @@ export async function sync(
     found = { ...found, stop };
   }
   return { found: { ...found, hooks: hooks.record, ...earlier(found.lookAt, hooks.lookAt) }, apply };
+}
+
+/** @throws Halt while a hook runs; in manual mode also while one waits for health, since only the sync request can start it */
+async function postSync({ release }: ReleaseRun, hooks: LifecycleHooks, { health }: Found): Promise<void> {
+  const unhealthy = typeof health === 'object' && health.reason !== 'AllHealthy' ? health : undefined;
+  const hasPassed = await hooks.postSync({ isHealthy: unhealthy === undefined });
+  if (hasPassed || unhealthy === undefined || release.spec.syncPolicy?.mode !== 'Manual') return;
+  throw new Halt(unhealthy.message, { reason: unhealthy.reason, resume: 'event' });
 }
 
 /** Why Releases of lower waves on the same cluster keep this one from being applied; undefined if they do not. */

@@ -30,6 +30,9 @@ import type { PackedResult } from './work.ts';
 import { contentTypeOf } from '../../engine/source/contentType.ts';
 import type { IndexEntry } from '../../source/remote/chartIndex.ts';
 import type { IndexSearch } from '../../source/remote/remote.ts';
+import type { Dependency } from '../../engine/render/dependencies.ts';
+import type { WholeSource } from '../../source/pipeline/fetch.ts';
+import { DEFAULT_BUDGET } from '../../source/programs/budget.ts';
 
 const CACHE_CHARACTERS = 32 * 1024 * 1024;
 
@@ -40,7 +43,7 @@ export interface RestoredRender {
 }
 
 export interface RendererInput {
-  source: Fetched;
+  source: WholeSource;
   variables: FetchedVariables;
   values: FetchedValues;
   chart: Omit<ChartContext, 'steps'>;
@@ -51,7 +54,11 @@ export interface RendererInput {
 /** Renders sources and reads stored renders, and caches the latest results of sources. */
 export class Renderer {
   readonly #onRendered: (ms: number) => void;
-  readonly #sandboxes = new RenderSandboxes();
+  readonly #sandboxes: RenderSandboxes;
+  readonly #missing = new LRUCache<string, Dependency[]>({
+    maxSize: CACHE_CHARACTERS >> 3,
+    sizeCalculation: (missing, key) => key.length + JSON.stringify(missing).length,
+  });
   readonly #small = new SmallSources();
   readonly #cache = new LRUCache<string, PreparedRender>({
     maxSize: CACHE_CHARACTERS,
@@ -63,7 +70,8 @@ export class Renderer {
   });
 
   /** @param onRendered called with the duration of each render that was not cached, including its time in the queue */
-  constructor(onRendered: (ms: number) => void = () => undefined) {
+  constructor(onRendered: (ms: number) => void = () => undefined, budget = DEFAULT_BUDGET) {
+    this.#sandboxes = new RenderSandboxes(budget);
     this.#onRendered = onRendered;
   }
 
@@ -89,7 +97,7 @@ export class Renderer {
     const startedMs = performance.now();
     const { path = DEFAULTS.contentPath } = release.spec.content ?? {};
     const unpacked = await this.#small.unpack(
-      source,
+      source.own,
       contentTypeOf(release.spec) === 'yaml' ? path : undefined,
     );
     const of = workOf(release, signal);
@@ -99,7 +107,9 @@ export class Renderer {
       chart.hide(found);
     };
     const context = { ...chart, hide, steps: this.#sandboxes.chartSteps(of) };
-    const built = await build(release, { source: unpacked, values: values.texts }, context);
+    const { values: elsewhere, dependencies = [] } = source;
+    const whole = { ...unpacked, dependencies, ...(elsewhere && { values: elsewhere }) };
+    const built = await build(release, { source: whole, values: values.texts }, context);
     const { files, archives } = built.chart === undefined ? unpacked : { files: [], archives: [] };
     const job = { ...plain, hidden: [...values.hidden, ...hidden] };
     const run = async (render: RenderJob): Promise<PackedResult> =>
@@ -142,6 +152,16 @@ export class Renderer {
     return await this.#sandboxes.search(step, workOf(release, signal));
   }
 
+  /** The charts that the chart of a Release depends on and lacks. @throws SourceError, Halt `RenderFailed` */
+  async missingIn(release: Release, source: Fetched, signal: AbortSignal): Promise<Dependency[]> {
+    const { path = DEFAULTS.contentPath } = release.spec.content ?? {};
+    const key = `${source.digest ?? source.revision} ${JSON.stringify(release.spec.source)} ${path}`;
+    const missing =
+      this.#missing.get(key) ?? (await this.#sandboxes.missingIn({ source, path }, workOf(release, signal)));
+    this.#missing.set(key, missing);
+    return missing;
+  }
+
   close(): void {
     this.#sandboxes.close();
   }
@@ -150,7 +170,8 @@ export class Renderer {
 /** The status decides about the revision of a chart and its stored output, so a render that it does not name is made again. */
 function isRecorded({ chart }: PreparedRender, { status }: Release): boolean {
   if (chart === undefined) return true;
-  const known = status?.chart?.renders.find(({ input }) => input === chart.render.input);
+  const { passed: _, ...known } =
+    status?.chart?.renders.find(({ input }) => input === chart.render.input) ?? {};
   return isDeepStrictEqual(known, chart.render);
 }
 

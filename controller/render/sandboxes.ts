@@ -1,7 +1,7 @@
 import { RenderUnreadable } from '../../api/storedRender.ts';
 import type { RenderJob } from '../../engine/render/job.ts';
 import type { RenderLimits } from '../../engine/objects/limits.ts';
-import { SourceError } from '../../engine/source/fetched.ts';
+import { type Files, SourceError } from '../../engine/source/fetched.ts';
 import type { SourceFile } from '../../engine/source/files.ts';
 import { SandboxEnded } from '../../runtime/sandbox/sandbox.ts';
 import type { WorkOf } from '../../runtime/queue/fairTurns.ts';
@@ -20,6 +20,8 @@ import {
 } from './work.ts';
 import type { IndexEntry } from '../../source/remote/chartIndex.ts';
 import type { IndexSearch } from '../../source/remote/remote.ts';
+import type { Dependency } from '../../engine/render/dependencies.ts';
+import { type Budget, CLOCK_FACTOR, DEFAULT_BUDGET, raiseAdvice } from '../../source/programs/budget.ts';
 
 /** What stays this small (in characters) is done in the main process, which is faster than starting another one. */
 const LITTLE = 64 * 1024;
@@ -35,6 +37,8 @@ const SMALL_IDLE_MS = 15_000;
 /** Short, so that its memory is free for the apply that follows. */
 const LARGE_IDLE_MS = 1_000;
 
+type ProgramWork = (SourceWork | ChartStep) & { budget: Budget };
+
 /**
  * Renders sources and reads stored renders in sandboxes (docs/operations.md, "Size"): several small ones, and one for what needs more
  * memory.
@@ -43,14 +47,29 @@ export class RenderSandboxes {
   readonly #small: Sandboxes<SourceWork | StoredWork, unknown>;
   readonly #large: Sandboxes<SourceWork | StoredWork, unknown>;
   /** For the programs of content types, which have limits of their own. */
-  readonly #programs: Sandboxes<SourceWork | ChartStep, unknown>;
+  readonly #programs: Sandboxes<ProgramWork, unknown>;
+  /** For what has failed there, with the whole budget. */
+  readonly #largeProgram: Sandboxes<ProgramWork, unknown>;
+  readonly #budget: Budget;
 
-  constructor(timeoutMs = 30_000) {
-    const shared = { file: FILE, timeoutMs };
+  constructor(budget = DEFAULT_BUDGET) {
+    this.#budget = budget;
+    const shared = { file: FILE, timeoutMs: 1.5 * budget.cpuMs };
+    const heapMiB = Math.max(192, Math.floor((budget.memoryMiB * 3) / 8));
     this.#small = new Sandboxes({ ...shared, places: 3, heapMiB: 64, idleMs: SMALL_IDLE_MS });
-    this.#large = new Sandboxes({ ...shared, places: 1, heapMiB: 192, idleMs: LARGE_IDLE_MS });
+    this.#large = new Sandboxes({ ...shared, places: 1, heapMiB, idleMs: LARGE_IDLE_MS });
     this.#programs = new Sandboxes({
       ...{ ...shared, places: 4, heapMiB: 192, idleMs: SMALL_IDLE_MS },
+      mayRunPrograms: true,
+    });
+    this.#largeProgram = new Sandboxes({
+      ...{
+        file: FILE,
+        timeoutMs: 2 * CLOCK_FACTOR * budget.cpuMs,
+        places: 1,
+        heapMiB,
+        idleMs: LARGE_IDLE_MS,
+      },
       mayRunPrograms: true,
     });
   }
@@ -79,6 +98,11 @@ export class RenderSandboxes {
     return await this.#withPrograms({ search }, of);
   }
 
+  /** Throws like `render`. */
+  async missingIn(missingIn: { source: Files; path: string }, of: WorkOf): Promise<Dependency[]> {
+    return (await this.#withPrograms<{ missing: Dependency[] }>({ missingIn }, of)).missing;
+  }
+
   /** @throws RenderUnreadable */
   async read(work: StoredWork, of: WorkOf): Promise<StoredResult> {
     const { packed, renderRef } = work.stored;
@@ -97,10 +121,22 @@ export class RenderSandboxes {
     this.#small.close();
     this.#large.close();
     this.#programs.close();
+    this.#largeProgram.close();
   }
 
   async #withPrograms<Result extends object>(work: SourceWork | ChartStep, of: WorkOf): Promise<Result> {
-    return resultOf((await this.#programs.run(work, of).catch(asRenderFailed)) as Result | Failed);
+    const budget = this.#budget;
+    try {
+      const done = (await this.#programs.run({ ...work, budget: { ...budget, isShared: true } }, of)) as
+        | Result
+        | Failed;
+      if (!('overBudget' in done)) return resultOf(done);
+    } catch (error) {
+      if (!(error instanceof SandboxEnded)) throw error;
+    }
+    return resultOf(
+      (await this.#largeProgram.run({ ...work, budget }, of).catch(asRenderFailed)) as Result | Failed,
+    );
   }
 
   async #run<Result>(work: SourceWork | StoredWork, isLarge: boolean, of: WorkOf): Promise<Result | Failed> {
@@ -116,7 +152,7 @@ export class RenderSandboxes {
 
 function asRenderFailed(error: unknown): never {
   if (!(error instanceof SandboxEnded)) throw error;
-  const message = `the source cannot be rendered: ${error.message}: split it into several Releases`;
+  const message = `the source cannot be rendered: ${error.message}: split it into several Releases, or ${raiseAdvice(error.limit)}`;
   // On a busy machine, the same source may be rendered in time when it is tried again.
   throw renderFailed(message, error.limit === 'time' ? 'retry' : 'change');
 }

@@ -12,7 +12,7 @@ import type { Recipe } from '../../source/pipeline/build.ts';
 import { manifestsOf } from '../../source/pipeline/manifests.ts';
 import { filesOf } from '../../source/read/unpack.ts';
 import { RenderError } from '../../engine/objects/errors.ts';
-import { SourceError } from '../../engine/source/fetched.ts';
+import { type Files, SourceError } from '../../engine/source/fetched.ts';
 import type { SourceArchive } from '../../engine/source/files.ts';
 import { isTold } from '../../engine/source/redaction.ts';
 import { secretValues } from '../../engine/source/variables.ts';
@@ -20,6 +20,9 @@ import { memoryToParse } from '../../kube/transport/jsonSize.ts';
 import type { IndexEntry } from '../../source/remote/chartIndex.ts';
 import type { IndexSearch } from '../../source/remote/remote.ts';
 import { searchIndex } from '../../source/remote/searchIndex.ts';
+import type { Dependency } from '../../engine/render/dependencies.ts';
+import { missingIn } from '../../source/chart/files.ts';
+import { OverBudget } from '../../source/programs/budget.ts';
 
 /** The files of a source, and the archives that contain more of them. */
 export interface SourceWork {
@@ -29,7 +32,11 @@ export interface SourceWork {
   recipe?: Recipe | undefined;
 }
 
-export type ChartStep = { search: IndexSearch } | { identify: IdentifyStep } | { template: TemplateStep };
+export type ChartStep =
+  | { search: IndexSearch }
+  | { missingIn: { source: Files; path: string } }
+  | { identify: IdentifyStep }
+  | { template: TemplateStep };
 
 /** A stored render, which others may have changed. */
 export interface StoredWork {
@@ -51,7 +58,7 @@ export interface StoredResult {
 
 /** Why the work cannot be done. Errors lose their class between processes. */
 export type Failed =
-  | Refused
+  | (Refused & { overBudget?: OverBudget['limit'] })
   | { unreadableSource: string }
   | { unreadableRender: string; why: string; isTooLarge: boolean };
 
@@ -72,8 +79,12 @@ export async function renderSource(work: SourceWork, signal = NEVER): Promise<Pa
 export async function runChartStep(
   step: ChartStep,
   signal: AbortSignal,
-): Promise<IndexEntry | Identified | Templated | Failed> {
+): Promise<IndexEntry | { missing: Dependency[] } | Identified | Templated | Failed> {
   if ('search' in step) return await searchIndex(step.search).catch(failureOf);
+  if ('missingIn' in step) {
+    const { source, path } = step.missingIn;
+    return await missingIn(source, path).then((missing) => ({ missing }), failureOf);
+  }
   const steps = chartSteps(signal);
   return await ('identify' in step ? steps.identify(step.identify) : steps.template(step.template)).catch(
     failureOf,
@@ -82,6 +93,7 @@ export async function runChartStep(
 
 function failureOf(error: unknown): Failed {
   if (error instanceof SourceError) return { unreadableSource: error.message };
+  if (error instanceof OverBudget) return { refused: error.message, overBudget: error.limit };
   if (error instanceof RenderError) return { refused: error.message };
   throw error;
 }

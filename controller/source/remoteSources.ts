@@ -23,6 +23,8 @@ export interface RemoteSourcesOptions {
 export interface Reader {
   /** Its key in the work queue. */
   release: string;
+  /** What it needs the source for. */
+  part?: string;
   namespace: string;
   /** The server is asked again after this time. */
   maxAgeMs: number;
@@ -36,12 +38,8 @@ export interface RemoteResult {
   problem?: SourceError;
 }
 
-const BEHIND = ' behind its index';
-
-/** The name under which a Release reads the archive that its index leads to. */
-export function behindIndex(release: string): string {
-  return release + BEHIND;
-}
+/** A Release can read several sources, each under a name of its own: its key, a space, and the part. */
+const releaseOf = (reader: string): string => reader.split(' ')[0] ?? '';
 
 /** The Release that asked for a new revision is applied before all others that use the source. */
 const HEAD_START_MS = 1_000;
@@ -81,6 +79,7 @@ export class RemoteSources {
   readonly #options: RemoteSourcesOptions;
   readonly #known = new Map<string, Known>();
   readonly #ofRelease = new Map<string, string>();
+  readonly #parts = new Map<string, Set<string>>();
   /** The last request of each Release, and when it was first seen. */
   readonly #requests = new Map<string, { id: string; seenMs: number }>();
   readonly #turns = new FairTurns(PLACES);
@@ -96,7 +95,7 @@ export class RemoteSources {
   #root: Promise<string> | undefined;
 
   constructor(options: RemoteSourcesOptions) {
-    this.#options = { ...options, wake: (reader) => options.wake(reader.replace(BEHIND, '')) };
+    this.#options = { ...options, wake: (reader) => options.wake(releaseOf(reader)) };
   }
 
   /**
@@ -104,7 +103,9 @@ export class RemoteSources {
    * @throws SourceError if there is no content
    * @throws Halt if the fetch takes long
    */
-  async read(remote: Remote, reader: Reader, signal: AbortSignal): Promise<RemoteResult> {
+  async read(remote: Remote, { part = '', ...given }: Reader, signal: AbortSignal): Promise<RemoteResult> {
+    this.#parts.set(given.release, (this.#parts.get(given.release) ?? new Set<string>()).add(part));
+    const reader = { ...given, release: `${given.release} ${part}` };
     const known = this.#follow(remote, reader);
     const requestedMs = this.#requestedAt(reader);
     while (!this.#isAnswered(known, reader, requestedMs)) {
@@ -127,9 +128,14 @@ export class RemoteSources {
     throw failure?.problem ?? new SourceError(`${remote.label} has no content`, { retryable: true });
   }
 
-  /** Called for a Release that does not read its source any more, or not for now. */
-  forget(release: string): void {
-    if (!release.endsWith(BEHIND)) this.forget(behindIndex(release));
+  /** Called for a Release that does not read its sources any more, or not for now. @param kept the parts that it still reads */
+  forget(release: string, kept: ReadonlySet<string> = new Set()): void {
+    for (const part of this.#parts.get(release) ?? []) if (!kept.has(part)) this.#leave(`${release} ${part}`);
+    if (kept.size === 0) this.#parts.delete(release);
+    else this.#parts.set(release, new Set(kept));
+  }
+
+  #leave(release: string): void {
     this.#requests.delete(release);
     const id = this.#ofRelease.get(release);
     const known = this.#known.get(id ?? '');
@@ -154,7 +160,7 @@ export class RemoteSources {
   }
 
   #follow(remote: Remote, { release, maxAgeMs }: Reader): Known {
-    if (this.#ofRelease.get(release) !== remote.id) this.forget(release);
+    if (this.#ofRelease.get(release) !== remote.id) this.#leave(release);
     const known = this.#known.get(remote.id) ?? {
       ...{ remote, releases: new Map(), asking: new Set(), latest: undefined, askedMs: -Infinity },
       ...{ running: undefined, failure: undefined, timer: undefined },

@@ -12,6 +12,7 @@ import { isNotFound } from '../../kube/transport/errors.ts';
 import type { Reflector } from '../../kube/watch/reflector.ts';
 import { isOlderVersion } from '../../kube/watch/watchTimes.ts';
 import { removeOwn } from '../base/own.ts';
+import { findLive } from '../../kube/find.ts';
 
 /** One shard as it was last read or written. */
 export interface InventoryShard {
@@ -165,6 +166,12 @@ export class InventoryStore {
     if (isSoon && inventory.isChangedInHealthAlone) return writtenAt + HEALTH_WRITES_APART_MS;
     await this.write(inventory, now);
     return undefined;
+  }
+
+  /** Whether the inventory has lost its owner. It asks the API server, since a cache may not know that yet. */
+  async isOrphaned(): Promise<boolean> {
+    const first = await findLive(this.#client, RESOURCES.ReleaseInventory, this.#ref(0));
+    return first !== undefined && (first.metadata.ownerReferences ?? []).length === 0;
   }
 
   /** Deletes all shards, once the Release has no objects left. */

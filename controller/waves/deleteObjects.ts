@@ -44,6 +44,8 @@ export interface Obstacle {
   message: string;
   /** `event`: a watch reports when it is deleted; `retry`: nothing reports it, so the deletion is retried. */
   resume: 'event' | 'retry';
+  /** When to look again at the latest, in milliseconds since the epoch. */
+  dueAt?: number | undefined;
   /** The deleting identity lacks a right. */
   isDenied?: boolean;
   /** Missing rights are all that blocks. */

@@ -1,10 +1,11 @@
-import { HOOK_PHASES, type HookPhase, SYNC_TIMEOUT } from '../../api/annotations.ts';
+import { ALL_PHASES, DELETE_PHASES, type HookPhase, SYNC_TIMEOUT } from '../../api/annotations.ts';
 import { parseDuration, parsePositiveDuration } from '../../api/duration.ts';
 import { DEFAULTS } from '../../api/limits.ts';
 import type { KubeObject } from '../../api/object.ts';
 import type { HookStatus, LifecycleHook, Release } from '../../api/release.ts';
 import { isMap } from '../objects/value.ts';
 import type { Plan, PlannedHook } from '../plan/plan.ts';
+import { type ChartHook, chartHookOf } from './chartHook.ts';
 
 /** A lifecycle hook, either from the spec of a Release or from its render. */
 export interface Hook {
@@ -19,10 +20,12 @@ export interface Hook {
   timeoutMs: number;
   /** Whether the sync fails if the hook fails. */
   isRequired: boolean;
+  /** Set for the hook of a chart, which can be of any kind. */
+  chart?: ChartHook;
 }
 
 /** Identifies a hook within a Release. */
-type HookId = Pick<HookStatus, 'phase' | 'namespace' | 'name'>;
+type HookId = Pick<HookStatus, 'phase' | 'namespace' | 'name' | 'object'> & Pick<Hook, 'chart'>;
 
 const DEFAULT_TIMEOUT_MS = parseDuration(DEFAULTS.hookTimeout) ?? NaN;
 
@@ -33,14 +36,26 @@ const DEFAULT_TIMEOUT_MS = parseDuration(DEFAULTS.hookTimeout) ?? NaN;
 export function hooksOf(release: Release, { hooks: planned }: Pick<Plan, 'hooks'>): Hook[] {
   const { spec, metadata } = release;
   const namespace = spec.targetNamespace ?? metadata.namespace ?? '';
-  return HOOK_PHASES.flatMap((phase) => [
-    ...(spec.lifecycleHooks?.[phase] ?? []).map((hook) => hookOfSpec(hook, phase, namespace)),
+  const ofSpec: Partial<Record<HookPhase, readonly LifecycleHook[]>> = spec.lifecycleHooks ?? {};
+  const phases = ALL_PHASES.filter(
+    (phase) => !isDeletePhase(phase) || spec.content?.helm?.deleteHooks === true,
+  );
+  return phases.flatMap((phase) => [
+    ...(ofSpec[phase] ?? []).map((hook) => hookOfSpec(hook, phase, namespace)),
     ...planned.filter((hook) => hook.phase === phase).map((hook) => hookOfRender(hook, namespace)),
   ]);
 }
 
 export function isSameHook(a: HookId, b: HookId): boolean {
-  return a.phase === b.phase && a.namespace === b.namespace && a.name === b.name;
+  return hookId(a) === hookId(b);
+}
+
+export function hookId({ phase, namespace, name, chart, object = chart?.object }: HookId): string {
+  return `${phase}/${namespace}/${name}/${object?.apiVersion ?? ''}/${object?.kind ?? ''}`;
+}
+
+export function isDeletePhase(phase: string): boolean {
+  return DELETE_PHASES.some((one) => one === phase);
 }
 
 function hookOfSpec(
@@ -52,8 +67,14 @@ function hookOfSpec(
   return { phase, name, namespace, metadata: {}, spec: job, timeoutMs, isRequired: onFailure === 'Fail' };
 }
 
-function hookOfRender({ object, phase }: PlannedHook, fallback: string): Hook {
-  const { name, namespace = fallback, labels = {}, annotations = {}, finalizers = [] } = object.metadata;
+function hookOfRender({ object, phase, ofChart }: PlannedHook, fallback: string): Hook {
+  const {
+    name,
+    namespace = ofChart ? '' : fallback,
+    labels = {},
+    annotations = {},
+    finalizers = [],
+  } = object.metadata;
   const timeoutMs = parsePositiveDuration(annotations[SYNC_TIMEOUT] ?? '') ?? DEFAULT_TIMEOUT_MS;
   const { spec } = object;
   return {
@@ -61,5 +82,6 @@ function hookOfRender({ object, phase }: PlannedHook, fallback: string): Hook {
     metadata: { labels, annotations, finalizers },
     spec: isMap(spec) ? spec : {},
     isRequired: true,
+    ...(ofChart && { chart: chartHookOf(object, ofChart) }),
   };
 }

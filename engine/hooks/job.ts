@@ -1,13 +1,14 @@
 import { createHash } from 'node:crypto';
-import { HOOK, MANAGED_BY, MANAGED_BY_LABEL } from '../../api/annotations.ts';
+import { HOOK, MANAGED_BY, MANAGED_BY_LABEL, PREFIX } from '../../api/annotations.ts';
 import { API_VERSION } from '../../api/group.ts';
-import type { KubeObject } from '../../api/object.ts';
+import { keyOf, type KubeObject } from '../../api/object.ts';
 import { ownerLabels } from '../../api/ownership.ts';
 import type { HookSync, Release } from '../../api/release.ts';
 import { listAt } from '../objects/podSpec.ts';
 import { isMap } from '../objects/value.ts';
 import { withoutNulls } from '../render/nulls.ts';
 import type { Hook } from './hook.ts';
+import { runsToEnd } from '../objects/helmAnnotations.ts';
 
 /** Maximum length of a Job name, which Kubernetes also uses as a label of its pods. */
 const MAX_NAME = 63;
@@ -68,6 +69,25 @@ export function hookJob(hook: Hook, release: Release, name: string, occasion: Ho
       template: withEnvironment(template, environment(hook, release, occasion)),
     },
   });
+}
+
+/** On the hook of a chart, which has the same name in each sync: the run that has created the object. */
+export const HOOK_RUN = `${PREFIX}hook-run`;
+
+/** The object that runs the hook of a chart. @param run result of hookJobName */
+export function chartHookObject(
+  { hook, object }: { hook: Hook; object: KubeObject },
+  release: Release,
+  { run, occasion }: { run: string; occasion: HookOccasion },
+): KubeObject {
+  const key = keyOf(object);
+  const made = runsToEnd(key) && key.kind === 'Job' ? hookJob(hook, release, key.name, occasion) : object;
+  // As with Helm, it stays when the Release is deleted.
+  const { ownerReferences: _, ...metadata } = made.metadata;
+  return {
+    ...made,
+    metadata: { ...object.metadata, ...metadata, annotations: { ...metadata.annotations, [HOOK_RUN]: run } },
+  };
 }
 
 /** Converts the timeout of a hook to `activeDeadlineSeconds`. */

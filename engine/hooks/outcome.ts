@@ -1,8 +1,9 @@
 import { formatDuration } from '../../api/duration.ts';
-import type { KubeObject } from '../../api/object.ts';
+import { keyOf, type KubeObject } from '../../api/object.ts';
 import { conditionOf, explain, isTrue } from '../health/conditions.ts';
 import { Fields } from '../health/subject.ts';
 import { deadlineSeconds } from './job.ts';
+import { runsToEnd } from '../objects/helmAnnotations.ts';
 
 /** Finalizers that Kubernetes removes itself when the dependents of the object are deleted. */
 const GARBAGE_COLLECTION: ReadonlySet<string> = new Set(['foregroundDeletion', 'orphan']);
@@ -30,6 +31,8 @@ export interface HookClock {
 export function outcomeOf(job: KubeObject | undefined, clock: HookClock): HookOutcome {
   if (job === undefined)
     return { state: 'Failed', message: 'its Job was deleted before its result was seen' };
+  if (!runsToEnd(keyOf(job))) return { state: 'Succeeded', message: '' };
+  if (job.kind === 'Pod') return outcomeOfPod(job, clock);
   const status = new Fields(job, '').map('status');
   if (isTrue(conditionOf(status, 'Complete'))) return { state: 'Succeeded', message: '' };
   const failed = conditionOf(status, 'Failed');
@@ -41,6 +44,17 @@ export function outcomeOf(job: KubeObject | undefined, clock: HookClock): HookOu
     return { state: 'Failed', message: `its Job was deleted before it finished${heldText(job)}` };
   if (clock.now >= clock.startedAt + clock.timeoutMs) return { state: 'Failed', message: tooLong(clock) };
   return { state: 'Running', message: progressOf(status) };
+}
+
+function outcomeOfPod(pod: KubeObject, clock: HookClock): HookOutcome {
+  const { phase = 'Pending', message = 'its Pod has failed' } = (pod['status'] ?? {}) as Record<
+    string,
+    string
+  >;
+  if (phase === 'Succeeded') return { state: 'Succeeded', message: '' };
+  if (phase === 'Failed') return { state: 'Failed', message };
+  if (clock.now >= clock.startedAt + clock.timeoutMs) return { state: 'Failed', message: tooLong(clock) };
+  return { state: 'Running', message: phase };
 }
 
 /** Returns the finalizers that block a deletion, except those of Kubernetes itself. */

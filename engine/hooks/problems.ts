@@ -3,7 +3,7 @@ import { MAX_HOOKS } from '../../api/limits.ts';
 import { describe, groupOf, keyOf, type KubeObject } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import type { Plan } from '../plan/plan.ts';
-import { hooksOf } from './hook.ts';
+import { hookId, hooksOf } from './hook.ts';
 
 /**
  * Checks the hooks in the render of a Release together with those in its spec.
@@ -16,7 +16,7 @@ export function hookProblems(release: Release, plan: Pick<Plan, 'hooks'>): strin
 /** Rejects hooks that are not Jobs, because no other kind completes. */
 export function renderHookProblems({ hooks }: Pick<Plan, 'hooks'>): string[] {
   return hooks
-    .filter(({ object }) => !isJob(object))
+    .filter(({ object, ofChart }) => ofChart === undefined && !isJob(object))
     .map(
       ({ object, phase }) =>
         `${describe(keyOf(object))}: annotation ${HOOK}: ${phase}: only a Job (batch/v1) can be a hook: ` +
@@ -30,10 +30,7 @@ function isJob({ apiVersion, kind }: KubeObject): boolean {
 
 /** Rejects hooks with the same name, which `status.hooks` could not distinguish. */
 function duplicates(release: Release, plan: Pick<Plan, 'hooks'>): string[] {
-  const groups = Map.groupBy(
-    hooksOf(release, plan),
-    ({ phase, namespace, name }) => `${phase}/${namespace}/${name}`,
-  );
+  const groups = Map.groupBy(hooksOf(release, plan), hookId);
   return [...groups.values()].flatMap(([hook, duplicate]) => {
     if (hook === undefined || duplicate === undefined) return [];
     const { phase, name, namespace } = hook;

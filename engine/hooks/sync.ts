@@ -45,8 +45,16 @@ export function beginSync(
   if (hooks.length === 0) return { sync: undefined, hooks: [] };
   return {
     sync: { renderRef, ...(request === undefined ? {} : { request }), startedAt: now },
-    hooks: hooks.map(({ phase, name, namespace }) => ({ phase, name, namespace, state: 'Pending' })),
+    hooks: hooks.map(pending),
   };
+}
+
+function pending({ phase, name, namespace, chart }: Hook): HookStatus {
+  const status = { phase, name, namespace, state: 'Pending' } as const;
+  if (chart === undefined) return status;
+  const { object, deleteIf } = chart;
+  const { apiVersion, kind } = object;
+  return { ...status, object: { apiVersion, kind, ...(deleteIf.length > 0 && { deleteIf }) } };
 }
 
 export type NextHook =

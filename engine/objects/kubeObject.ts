@@ -91,5 +91,8 @@ export interface SourceObject {
   /** See TextFile. */
   madeBy?: 'kustomize' | 'helm' | undefined;
   /** Set for the objects of a chart. */
-  occasion?: Pick<ChartRender, 'revision' | 'hooks'> | undefined;
+  occasion?: Occasion | undefined;
 }
+
+/** What a render of a chart is for Helm. `deleteHooks`: the Release asks for them. */
+export type Occasion = Pick<ChartRender, 'revision' | 'hooks'> & { deleteHooks?: boolean };

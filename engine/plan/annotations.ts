@@ -4,6 +4,9 @@ import {
   type AdoptionPolicy,
   ANNOTATION_DOCS,
   APPLY_ORDER,
+  CHART_HOOK,
+  CHART_PHASES,
+  type ChartPhase,
   DEFAULT_ADOPTION_POLICY,
   DEFAULT_DELETE_ORDER,
   DEFAULT_SYNC_TIMEOUT,
@@ -43,6 +46,8 @@ export interface ObjectAnnotations {
   deleteOrder: number;
   purgeOrder: number | undefined;
   hook: HookPhase | undefined;
+  /** Undefined unless it is a hook of a chart. */
+  chartPhases: ChartPhase[] | undefined;
   pruneDisabled: boolean;
   updatePolicy: UpdatePolicy;
   adoptionPolicy: AdoptionPolicy;
@@ -89,11 +94,24 @@ export function readAnnotations(object: KubeObject, invalid: InvalidAnnotation[]
     deleteOrder: order(DELETE_ORDER) ?? DEFAULT_DELETE_ORDER,
     purgeOrder: order(PURGE_ORDER),
     hook: choice(HOOK, HOOK_PHASES),
+    chartPhases: read(CHART_HOOK, `a list of ${CHART_PHASES.join(', ')}`, parsePhases),
     pruneDisabled: choice(PRUNE, [PRUNE_DISABLED]) !== undefined,
     updatePolicy: choice(UPDATE_POLICY, UPDATE_POLICIES) ?? DEFAULT_UPDATE_POLICY,
     adoptionPolicy: choice(ADOPTION_POLICY, ADOPTION_POLICIES) ?? DEFAULT_ADOPTION_POLICY,
     healthIgnored: choice(HEALTH, [HEALTH_IGNORE]) !== undefined,
   };
+}
+
+/** The phases in which an object is run as a hook of a chart; undefined for all other objects. */
+export function chartPhasesOf({ metadata }: KubeObject): ChartPhase[] | undefined {
+  const text = metadata.annotations?.[CHART_HOOK];
+  return text === undefined ? undefined : parsePhases(text);
+}
+
+function parsePhases(text: string): ChartPhase[] | undefined {
+  const names = new Set(text.split(','));
+  const phases = CHART_PHASES.filter((phase) => names.has(phase));
+  return phases.length === names.size ? phases : undefined;
 }
 
 function parseOrder(text: string): number | undefined {

@@ -1,7 +1,7 @@
 import { RESOURCES } from '../../api/group.ts';
 import { describe, keyOf, type KubeObject } from '../../api/object.ts';
 import { sortObjects } from '../objects/canonical.ts';
-import { type ObjectAnnotations, readAnnotations } from './annotations.ts';
+import { chartPhasesOf, type ObjectAnnotations, readAnnotations } from './annotations.ts';
 import { NeedsIndex } from './plan.ts';
 
 /**
@@ -10,11 +10,11 @@ import { NeedsIndex } from './plan.ts';
  * @returns a message for each violation, with both objects, both numbers and the solution
  */
 export function orderProblems(objects: readonly KubeObject[]): string[] {
-  const index = new NeedsIndex(objects);
+  const index = new NeedsIndex(objects.filter((object) => chartPhasesOf(object) === undefined));
   return sortObjects(objects).flatMap((object) => {
     const own = readAnnotations(object);
     // For a hook, `sync-wave` is only its position among the hooks of its phase.
-    if (own.hook !== undefined) return [];
+    if (own.hook !== undefined || own.chartPhases !== undefined) return [];
     const { type, namespace } = index.of(object);
     return [
       ...purgeProblems(object, own),

@@ -11,6 +11,7 @@ import { compareKeys } from '../objects/canonical.ts';
 import { typesOf } from '../objects/types.ts';
 import { isMap } from '../objects/value.ts';
 import { type InvalidAnnotation, type ObjectAnnotations, readAnnotations } from './annotations.ts';
+import { runsToEnd, weightOf } from '../objects/helmAnnotations.ts';
 
 /** Returns the references to Services that the API server calls because of an object. */
 const REFERENCES: Readonly<Record<string, (object: KubeObject) => unknown[]>> = {
@@ -132,18 +133,20 @@ export interface PlannedWave {
   stages: PlannedStage[];
 }
 
-/** A Job in the render that is run as a lifecycle hook instead of being applied. */
+/** An object of the render that is run as a hook instead of being applied. */
 export interface PlannedHook {
   object: KubeObject;
   phase: HookPhase;
   /** Position in the phase. */
   wave: number;
+  /** Set for the hook of a chart. `isShared`: the render also applies an object with its name. */
+  ofChart?: { isShared: boolean };
 }
 
 export interface Plan {
   /** In ascending order; waves without objects are omitted. */
   waves: PlannedWave[];
-  /** Sorted by wave, then by key. */
+  /** In the order in which they run: those of a chart come last. */
   hooks: PlannedHook[];
   defaultStrategy: SyncStrategy;
   /** Annotations with an invalid value, for which the default is used. */
@@ -161,15 +164,18 @@ export function planOf(objects: readonly KubeObject[], defaultStrategy?: SyncStr
     .map((object) => ({ object, key: keyOf(object) }))
     .sort((a, b) => compareKeys(a.key, b.key))
     .map((entry) => ({ ...entry, annotations: readAnnotations(entry.object, invalid) }));
-  const resources = sorted.filter(({ annotations }) => annotations.hook === undefined);
+  const resources = sorted.filter(
+    ({ annotations }) => (annotations.hook ?? annotations.chartPhases) === undefined,
+  );
   const strategy = defaultStrategyOf(
     resources.map(({ annotations }) => annotations),
     defaultStrategy,
   );
-  const index = new NeedsIndex(objects);
+  const index = new NeedsIndex(resources.map(({ object }) => object));
   const waves = new Map(resources.map(({ key, annotations }) => [keyString(key), annotations.wave]));
   const planned = resources.map((entry) => plannedObject(entry, strategy, index, waves));
-  return { waves: toWaves(planned), hooks: toHooks(sorted), defaultStrategy: strategy, invalid };
+  const hooks = [...toHooks(sorted), ...toChartHooks(sorted, waves)];
+  return { waves: toWaves(planned), hooks, defaultStrategy: strategy, invalid };
 }
 
 function toHooks(sorted: readonly { object: KubeObject; annotations: ObjectAnnotations }[]): PlannedHook[] {
@@ -178,6 +184,27 @@ function toHooks(sorted: readonly { object: KubeObject; annotations: ObjectAnnot
       phase === undefined ? [] : [{ object, phase, wave }],
     )
     .sort((a, b) => a.wave - b.wave);
+}
+
+/** In the order of Helm: by weight, then by name, and a Job after what it needs. */
+function toChartHooks(
+  sorted: readonly { object: KubeObject; key: ObjectKey; annotations: ObjectAnnotations }[],
+  resources: ReadonlyMap<string, number>,
+): PlannedHook[] {
+  const rank = (key: ObjectKey): number =>
+    2 * STAGE_ORDER.indexOf(stageOf(key)) + Number(isRoleBinding(key) || runsToEnd(key));
+  const byName = (a: ObjectKey, b: ObjectKey): number => Number(a.name > b.name) - Number(a.name < b.name);
+  return sorted
+    .filter(({ annotations }) => annotations.hook === undefined && annotations.chartPhases !== undefined)
+    .sort(
+      (a, b) => weightOf(a.object) - weightOf(b.object) || byName(a.key, b.key) || rank(a.key) - rank(b.key),
+    )
+    .flatMap(({ object, key, annotations: { chartPhases = [] } }) =>
+      chartPhases.map((phase) => ({
+        ...{ object, phase, wave: weightOf(object) },
+        ofChart: { isShared: resources.has(keyString(key)) },
+      })),
+    );
 }
 
 /** Returns the objects of a wave in the order of its stages. */

@@ -20,6 +20,7 @@ import {
 } from './job.ts';
 import { parseJson } from './json.ts';
 import { isBuiltInGroup } from './namespace.ts';
+import { chartPhasesOf } from '../plan/annotations.ts';
 
 /** The fetched input for rendering a Release. */
 export interface RenderInput {
@@ -106,8 +107,15 @@ export function releaseRenderOf({
     objects: parsed.map(({ object }) => object),
     warnings,
     unknown: new Set(unknown.map(({ key }) => keyString(key))),
-    bodies: new Map(parsed.map(({ object, body }) => [keyString(keyOf(object)), body])),
+    bodies: new Map(parsed.map(({ object, body }) => [bodyKey(object), body])),
   };
+}
+
+/** The hook of a chart may have the name of another object. */
+function bodyKey(object: KubeObject): string {
+  const key = keyString(keyOf(object));
+  const phases = chartPhasesOf(object);
+  return phases === undefined ? key : `${key} ${phases.join(',')}`;
 }
 
 /**

@@ -4,7 +4,7 @@ import { mutate } from '../mutations/mutate.ts';
 import { sortObjects } from '../objects/canonical.ts';
 import { problem, Problems, tooLarge } from '../objects/errors.ts';
 import { RENDER_LIMITS, type RenderLimits } from '../objects/limits.ts';
-import { readAnnotations } from '../plan/annotations.ts';
+import { chartPhasesOf, readAnnotations } from '../plan/annotations.ts';
 import { selectFiles, type SourceFile, type TextFile } from '../source/files.ts';
 import { adoptCharts } from './chartObjects.ts';
 import { type NamespaceOptions, placeInNamespaces } from './namespace.ts';
@@ -69,8 +69,11 @@ export function renderTexts(texts: readonly TextFile[], options: RenderOptions):
   const unknown = new Set<unknown>(prepare(sources, options, problems, warnings));
   const written = sortObjects(sources.map(({ object }) => object));
   const objects = written.map(withoutNulls);
+  // The type of a hook is only needed if it runs.
+  const isUnknown = (object: KubeObject, index: number): boolean =>
+    unknown.has(written[index]) && chartPhasesOf(object) === undefined;
   if (objects.every(isHook) && options.allowEmpty !== true) throw emptyRender(objects);
-  return { objects, written, warnings, unknown: objects.filter((_, index) => unknown.has(written[index])) };
+  return { objects, written, warnings, unknown: objects.filter(isUnknown) };
 }
 
 function substituteAll(
@@ -153,10 +156,11 @@ function rejectDuplicates(sources: readonly SourceObject[], problems: Problems):
   const first = new Map<string, string>();
   for (const { object, where } of sources) {
     const key = keyOf(object);
-    const id = keyString(key);
-    const other = first.get(id);
+    // Hooks of different phases may have the same name, and that of an ordinary object.
+    const ids = (chartPhasesOf(object) ?? ['']).map((phase) => `${phase} ${keyString(key)}`);
+    const other = ids.map((id) => first.get(id)).find((found) => found !== undefined);
     if (other === undefined) {
-      first.set(id, where);
+      for (const id of ids) first.set(id, where);
       continue;
     }
     problems.add({
@@ -169,6 +173,7 @@ function rejectDuplicates(sources: readonly SourceObject[], problems: Problems):
 
 /** Hooks do not count as objects, because they are run instead of applied. */
 function isHook(object: KubeObject): boolean {
+  if (chartPhasesOf(object) !== undefined) return true;
   return object.kind === 'Job' && readAnnotations(object).hook !== undefined;
 }
 

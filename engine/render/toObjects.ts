@@ -112,7 +112,7 @@ function isList(value: Record<string, unknown>): value is ObjectList {
   const { kind, items, metadata } = value;
   if (typeof kind !== 'string' || !kind.endsWith('List') || !(items === null || Array.isArray(items)))
     return false;
-  return !isMap(metadata) || (metadata['name'] ?? '') === '';
+  return value['apiVersion'] === 'v1' || !isMap(metadata) || (metadata['name'] ?? '') === '';
 }
 
 /** Adds apiVersion and kind to the items of a typed list (such as ConfigMapList), which may omit them. */

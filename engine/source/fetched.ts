@@ -1,4 +1,5 @@
 import type { SourceArchive, SourceFile } from './files.ts';
+import type { ChartDependency } from '../../api/release.ts';
 
 /** The fetched content of a source. */
 export interface Fetched {
@@ -9,6 +10,16 @@ export interface Fetched {
   files: SourceFile[];
   /** Not unpacked yet, since a small archive can contain any amount of data. */
   archives: SourceArchive[];
+}
+
+export type Files = Pick<Fetched, 'files' | 'archives'>;
+
+/** What a chart gets from elsewhere than its source. */
+export interface ChartParts {
+  /** The content of `helm.valuesSource`. */
+  values?: Files;
+  /** The charts that it depends on, fetched through `content.remotes`. */
+  dependencies?: readonly (ChartDependency & Files)[];
 }
 
 /** Thrown if a source cannot be read. The message says what failed, why, and what to do. */

@@ -1,4 +1,4 @@
-import type { ChartRender } from '../../api/release.ts';
+import type { Occasion } from '../objects/kubeObject.ts';
 import { firstLines } from '../../api/text.ts';
 import { Problems } from '../objects/errors.ts';
 
@@ -33,7 +33,7 @@ export interface TextFile {
   /** The program that has made the text; undefined for a file of the source. */
   madeBy?: 'kustomize' | 'helm';
   /** Set for the output of helm. */
-  occasion?: Pick<ChartRender, 'revision' | 'hooks'>;
+  occasion?: Occasion;
 }
 
 const YAML_FILE = /\.(?:ya?ml|json)$/i;

@@ -11,6 +11,7 @@ import { isOver, summaryOf } from '../summary/standing.ts';
 import { objectsOfPlan, type Plan } from '../plan/plan.ts';
 import { conditionOf, type Observation, withCondition } from './conditions.ts';
 import type { Progress } from './progress.ts';
+import { newTypesNote } from './chartStatus.ts';
 
 /**
  * The conditions after a reconcile. Ready follows from the others, unless the reconcile stopped early or continues.
@@ -39,8 +40,8 @@ export function conditionsOf(release: Release, progress: Progress, now: string):
 
 /** Undefined leaves the condition as it is: most failures say nothing about objects that are applied already. */
 export function appliedObservation(
-  { spec, status = {} }: Release,
-  { applied, stop, drift, rolloutFailure = '' }: Progress,
+  { metadata, spec, status = {} }: Release,
+  { applied, stop, drift, chart, rolloutFailure = '' }: Progress,
 ): Observation | undefined {
   if (stop !== undefined) {
     const { reason, message, stage, isNotApplied } = stop;
@@ -49,7 +50,9 @@ export function appliedObservation(
   }
   if (applied === undefined) return undefined;
   if (applied.by === 'Rollback') return { status: 'True', reason: 'RolledBack', message: rolloutFailure };
-  const what = whatIsApplied(applied.plan, spec);
+  const what = [whatIsApplied(applied.plan, spec), ...(chart ? newTypesNote(chart, metadata) : [])].join(
+    '\n',
+  );
   if (applied.by === 'Before' || status.pin === undefined)
     return { status: 'True', reason: 'Applied', message: withDrift(drift, what) };
   const why = spec.pin?.reason === undefined ? '' : ` (${spec.pin.reason})`;

@@ -53,7 +53,7 @@ export function statusOf(release: Release, progress: Progress, at: Date): Releas
   return defined({
     ...status,
     conditions: conditionsOf(next, progress, now),
-    chart: 'chart' in progress ? chartStatusOf(status, progress.chart) : status.chart,
+    chart: 'chart' in progress ? chartStatusOf(status, progress.chart, before) : status.chart,
     jobs: jobsOf(release, status, progress),
     ...wavesOf(status, progress, { isApplied, active: requests.active, now }),
   });

@@ -1,6 +1,7 @@
 import type { ReadyReason, RuleSetReason } from '../../api/conditions.ts';
 import { RESOURCES } from '../../api/group.ts';
 import type { HookStatus } from '../../api/release.ts';
+import { hookKey } from '../hooks/chartHook.ts';
 
 /** The Release that a remedy is for. */
 export interface Patient {
@@ -31,10 +32,11 @@ const retryCommand: Remedy = ({ namespace, name }) => [
 /** Commands that inspect the Jobs of the hooks in this state. */
 const jobCommands = (hooks: Patient['hooks'] = [], state: HookStatus['state']) =>
   hooks
-    .filter((hook) => hook.state === state && hook.uid !== undefined)
-    .flatMap(({ namespace, job = '' }) => [
-      `kubectl -n ${namespace} describe job ${job}`,
-      `kubectl -n ${namespace} logs job/${job} --all-containers`,
+    .filter((hook) => hook.state === state && hook.uid !== undefined && hook.object?.deleted !== true)
+    .map(hookKey)
+    .flatMap(({ namespace, kind, name }) => [
+      `kubectl -n ${namespace} describe ${kind.toLowerCase()} ${name}`,
+      `kubectl -n ${namespace} logs ${kind.toLowerCase()}/${name} --all-containers`,
     ]);
 const CONTINUES = 'No action is needed in Convoy. It continues automatically.';
 

@@ -371,6 +371,263 @@ spec:
                           type: object
                           description: Helm values; they override valuesFrom.
                           x-kubernetes-preserve-unknown-fields: true
+                        valuesSource:
+                          type: object
+                          properties:
+                            inline:
+                              type: string
+                              description: Kubernetes objects as YAML.
+                              maxLength: 1048576
+                            configMap:
+                              type: object
+                              properties:
+                                name:
+                                  type: string
+                                  description: Name of a single ConfigMap.
+                                  minLength: 1
+                                  pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                                  maxLength: 253
+                                selector:
+                                  type: object
+                                  properties:
+                                    matchLabels:
+                                      type: object
+                                      description: Labels that the object must have, with exactly these values.
+                                      maxProperties: 64
+                                      additionalProperties:
+                                        type: string
+                                        maxLength: 63
+                                    matchExpressions:
+                                      type: array
+                                      items:
+                                        type: object
+                                        required:
+                                          - key
+                                          - operator
+                                        properties:
+                                          key:
+                                            type: string
+                                            description: The key that the requirement applies to.
+                                            minLength: 1
+                                            maxLength: 316
+                                          operator:
+                                            type: string
+                                            enum:
+                                              - In
+                                              - NotIn
+                                              - Exists
+                                              - DoesNotExist
+                                            description: How the key and the values are compared.
+                                          values:
+                                            type: array
+                                            items:
+                                              type: string
+                                              description: A value.
+                                              maxLength: 63
+                                            description: At least one value for In and NotIn; none for the other operators.
+                                            maxItems: 64
+                                            x-kubernetes-list-type: atomic
+                                        description: One requirement.
+                                      description: Requirements that must all be met.
+                                      maxItems: 32
+                                      x-kubernetes-list-type: atomic
+                                  description: Selects several ConfigMaps, which are read in order of their names.
+                                  minProperties: 1
+                                key:
+                                  type: string
+                                  description: Reads only this key of `data` or `binaryData`. If absent, all keys are read, and archives (.tar.gz, .tgz) are unpacked.
+                                  minLength: 1
+                                  pattern: ^[-._a-zA-Z0-9]+$
+                                  maxLength: 253
+                              description: ConfigMaps in the namespace of the Release. They are watched, so a change is applied immediately.
+                              x-kubernetes-validations:
+                                - rule: "[has(self.name), has(self.selector)].filter(set, set).size() == 1"
+                                  message: set exactly one of name (one ConfigMap) and selector (several)
+                            oci:
+                              type: object
+                              required:
+                                - url
+                              properties:
+                                url:
+                                  type: string
+                                  description: oci://REGISTRY/REPOSITORY, without a tag.
+                                  pattern: ^oci://[^/]+/.+$
+                                  maxLength: 2048
+                                tag:
+                                  type: string
+                                  description: The tag to follow.
+                                  pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
+                                  maxLength: 128
+                                semver:
+                                  type: string
+                                  description: A semver range; the highest matching version is used.
+                                  minLength: 1
+                                  maxLength: 128
+                                digest:
+                                  type: string
+                                  description: Digest of the artifact.
+                                  pattern: ^sha256:[0-9a-f]{64}$
+                                  maxLength: 71
+                                secretRef:
+                                  type: object
+                                  required:
+                                    - name
+                                  properties:
+                                    name:
+                                      type: string
+                                      description: Name of the Secret, in the namespace of this object.
+                                      minLength: 1
+                                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                                      maxLength: 253
+                                  description: A kubernetes.io/dockerconfigjson Secret.
+                                insecure:
+                                  type: boolean
+                                  description: "If true, plain HTTP is used. Default: false."
+                              description: An artifact in an OCI registry.
+                              x-kubernetes-validations:
+                                - rule: "[has(self.tag), has(self.semver), has(self.digest)].filter(set, set).size() == 1"
+                                  message: set exactly one of tag, semver and digest
+                            git:
+                              type: object
+                              required:
+                                - url
+                              properties:
+                                url:
+                                  type: string
+                                  description: https://… or ssh://…
+                                  pattern: ^(https|ssh)://[^/]+/.+$
+                                  maxLength: 2048
+                                branch:
+                                  type: string
+                                  description: The branch to follow.
+                                  minLength: 1
+                                  maxLength: 255
+                                tag:
+                                  type: string
+                                  description: The tag to follow.
+                                  minLength: 1
+                                  maxLength: 255
+                                semver:
+                                  type: string
+                                  description: A semver range; the highest matching version is used.
+                                  minLength: 1
+                                  maxLength: 128
+                                commit:
+                                  type: string
+                                  description: Id of the commit.
+                                  pattern: ^([0-9a-f]{40}|[0-9a-f]{64})$
+                                  maxLength: 64
+                                secretRef:
+                                  type: object
+                                  required:
+                                    - name
+                                  properties:
+                                    name:
+                                      type: string
+                                      description: Name of the Secret, in the namespace of this object.
+                                      minLength: 1
+                                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                                      maxLength: 253
+                                  description: User name and token, an ssh key with known_hosts, or a CA.
+                              description: A git repository.
+                              x-kubernetes-validations:
+                                - rule: "[has(self.branch), has(self.tag), has(self.semver), has(self.commit)].filter(set, set).size() == 1"
+                                  message: set exactly one of branch, tag, semver and commit
+                            http:
+                              type: object
+                              required:
+                                - url
+                              properties:
+                                url:
+                                  type: string
+                                  description: http:// or https:// URL of the file.
+                                  pattern: ^https?://[^/]+.*$
+                                  maxLength: 2048
+                                digest:
+                                  type: string
+                                  description: Expected digest of the file.
+                                  pattern: ^sha256:[0-9a-f]{64}$
+                                  maxLength: 71
+                                secretRef:
+                                  type: object
+                                  required:
+                                    - name
+                                  properties:
+                                    name:
+                                      type: string
+                                      description: Name of the Secret, in the namespace of this object.
+                                      minLength: 1
+                                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                                      maxLength: 253
+                                  description: User name and password, a bearer token, or a CA.
+                              description: A tar.gz archive or a YAML file.
+                            chart:
+                              type: object
+                              required:
+                                - url
+                                - name
+                              properties:
+                                url:
+                                  type: string
+                                  description: The address for `helm repo add`, or oci://REGISTRY/FOLDER.
+                                  pattern: ^(https?|oci)://[^/]+.*$
+                                  maxLength: 2048
+                                name:
+                                  type: string
+                                  description: Name of the chart.
+                                  pattern: ^[A-Za-z0-9][A-Za-z0-9._-]*$
+                                  maxLength: 253
+                                version:
+                                  type: string
+                                  description: The exact version.
+                                  pattern: ^[A-Za-z0-9][A-Za-z0-9_.+-]*$
+                                  maxLength: 128
+                                semver:
+                                  type: string
+                                  description: A semver range; the highest matching version is used.
+                                  minLength: 1
+                                  maxLength: 128
+                                secretRef:
+                                  type: object
+                                  required:
+                                    - name
+                                  properties:
+                                    name:
+                                      type: string
+                                      description: Name of the Secret, in the namespace of this object.
+                                      minLength: 1
+                                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                                      maxLength: 253
+                                  description: As for `http`, or as for `oci` if the URL starts with oci://.
+                              description: "A chart in a Helm repository. It implies `content.type: helm`."
+                              x-kubernetes-validations:
+                                - rule: "[has(self.version), has(self.semver)].filter(set, set).size() == 1"
+                                  message: set exactly one of version and semver
+                            flux:
+                              type: object
+                              required:
+                                - kind
+                                - name
+                              properties:
+                                kind:
+                                  type: string
+                                  enum:
+                                    - GitRepository
+                                    - OCIRepository
+                                    - Bucket
+                                    - HelmChart
+                                  description: Kind of the Flux source.
+                                name:
+                                  type: string
+                                  description: Name of the Flux source.
+                                  minLength: 1
+                                  pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                                  maxLength: 253
+                              description: The artifact of a Flux source in the namespace of the Release. It is watched.
+                          description: "Where valuesFiles are read from, with the fields of spec.source. Default: the source of the chart."
+                          x-kubernetes-validations:
+                            - rule: "[has(self.inline), has(self.configMap), has(self.oci), has(self.git), has(self.http), has(self.chart), has(self.flux)].filter(set, set).size() == 1"
+                              message: set exactly one of inline, configMap, oci, git, http, chart and flux
                         valuesFiles:
                           type: array
                           items:
@@ -387,7 +644,7 @@ spec:
                                 type: boolean
                                 description: "If true, the file may be missing. Default: false."
                             description: A values file.
-                          description: Values files in the source; later entries override earlier ones, and valuesFrom overrides them.
+                          description: Values files in the source, or in valuesSource; later entries override earlier ones, and valuesFrom overrides them.
                           maxItems: 32
                           x-kubernetes-list-type: atomic
                         valuesFrom:
@@ -426,7 +683,38 @@ spec:
                         includeCRDs:
                           type: boolean
                           description: "Whether the render includes the objects in the chart’s crds/ folder. Default: true."
+                        deleteHooks:
+                          type: boolean
+                          description: "Whether the pre-delete and post-delete hooks of the chart run when the Release is deleted. Default: false."
                       description: How the chart is rendered.
+                    remotes:
+                      type: array
+                      items:
+                        type: object
+                        required:
+                          - url
+                        properties:
+                          url:
+                            type: string
+                            description: A host, or a folder on it.
+                            pattern: ^(https?|oci)://[^/]+.*$
+                            maxLength: 2048
+                          secretRef:
+                            type: object
+                            required:
+                              - name
+                            properties:
+                              name:
+                                type: string
+                                description: Name of the Secret, in the namespace of this object.
+                                minLength: 1
+                                pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                                maxLength: 253
+                            description: As for `source.chart`.
+                        description: An address, with everything below it.
+                      description: Where the charts that a chart depends on may be fetched from.
+                      maxItems: 32
+                      x-kubernetes-list-type: atomic
                     variables:
                       type: object
                       description: Replaces ${NAME} in plain YAML; the render fails if a name has no value.
@@ -1420,6 +1708,36 @@ spec:
                       description: The last sync request that asked to render the chart again.
                       minLength: 1
                       maxLength: 64
+                    dependencies:
+                      type: array
+                      items:
+                        type: object
+                        required:
+                          - name
+                          - repository
+                          - range
+                          - version
+                        properties:
+                          name:
+                            type: string
+                            description: Its name.
+                            maxLength: 253
+                          repository:
+                            type: string
+                            description: Its repository.
+                            maxLength: 2048
+                          range:
+                            type: string
+                            description: The version in Chart.lock, or else the range in Chart.yaml.
+                            maxLength: 256
+                          version:
+                            type: string
+                            description: The version that was fetched.
+                            maxLength: 256
+                        description: A chart that this one depends on.
+                      description: The charts that were fetched through content.remotes. A version stays until its range changes, or until a request to render again.
+                      maxItems: 32
+                      x-kubernetes-list-type: atomic
                     renders:
                       type: array
                       items:
@@ -1447,6 +1765,26 @@ spec:
                               - Upgrade
                               - None
                             description: Which hooks of the chart it has; if absent, those of both install and upgrade.
+                          passed:
+                            type: array
+                            items:
+                              type: string
+                              enum:
+                                - preSync
+                                - postSync
+                              description: A phase.
+                            description: Phases whose hooks have succeeded; they do not run again for this input.
+                            maxItems: 2
+                            x-kubernetes-list-type: atomic
+                          missingTypes:
+                            type: array
+                            items:
+                              type: string
+                              description: group/version, or group/version/kind.
+                              maxLength: 381
+                            description: Types that the templates of a stored output name, and that the cluster did not serve then.
+                            maxItems: 32
+                            x-kubernetes-list-type: atomic
                           renderRef:
                             type: string
                             description: Digest of the render.
@@ -1683,7 +2021,7 @@ spec:
                     properties:
                       name:
                         type: string
-                        description: Name of the hook in spec.lifecycleHooks, or of its Job in the render.
+                        description: Name of the hook in spec.lifecycleHooks, or of its object in the render.
                         maxLength: 253
                       phase:
                         type: string
@@ -1691,6 +2029,8 @@ spec:
                           - preSync
                           - postSync
                           - syncFailed
+                          - preDelete
+                          - postDelete
                         description: The phase of the hook.
                       state:
                         type: string
@@ -1705,6 +2045,35 @@ spec:
                         type: string
                         description: Namespace of the Job.
                         maxLength: 63
+                      object:
+                        type: object
+                        required:
+                          - apiVersion
+                          - kind
+                        properties:
+                          apiVersion:
+                            type: string
+                            description: Its apiVersion.
+                            maxLength: 317
+                          kind:
+                            type: string
+                            description: Its kind.
+                            maxLength: 63
+                          deleteIf:
+                            type: array
+                            items:
+                              type: string
+                              enum:
+                                - Succeeded
+                                - Failed
+                              description: A result.
+                            description: Results after which it is deleted.
+                            maxItems: 2
+                            x-kubernetes-list-type: atomic
+                          deleted:
+                            type: boolean
+                            description: Whether it was deleted after its result.
+                        description: Only for the hook of a chart, which can be of any kind and keeps its name.
                       job:
                         type: string
                         description: Name of the Job; absent until the hook starts.
@@ -1729,7 +2098,7 @@ spec:
                         maxLength: 32768
                     description: One hook of the last sync.
                   description: Hooks of the last sync, in the order in which they run.
-                  maxItems: 64
+                  maxItems: 256
                   x-kubernetes-list-type: atomic
                 hookSync:
                   type: object
@@ -1760,9 +2129,11 @@ spec:
                           - preSync
                           - apply
                           - postSync
+                          - preDelete
+                          - postDelete
                         description: A step.
                       description: Completed steps; their hooks do not run again.
-                      maxItems: 3
+                      maxItems: 5
                       x-kubernetes-list-type: atomic
                     failures:
                       type: array
@@ -1801,6 +2172,9 @@ spec:
                       type: boolean
                       description: If true, the next sync starts as soon as the running hooks of this one are deleted.
                   description: The sync that the hooks in status.hooks belong to.
+                finalizing:
+                  type: boolean
+                  description: If true, the deletion is done with objects and hooks, and only removes the records of the Release.
                 jobs:
                   type: array
                   items:

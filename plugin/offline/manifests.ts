@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { readdir, readFile, stat } from 'node:fs/promises';
-import { basename, dirname, join, relative, resolve } from 'node:path';
+import { basename, dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import { API_VERSION } from '../../api/group.ts';
 import { DEFAULTS } from '../../api/limits.ts';
 import type { Release } from '../../api/release.ts';
@@ -74,13 +74,25 @@ export async function readManifests(
     const { metadata, spec } = release;
     const { variables: given, helm } = spec.content ?? {};
     const variables = given && new Map(Object.entries(given));
-    const { texts, notes } = await runPipeline({ metadata, spec }, { files, values: [], variables });
+    const { texts, notes } = await runPipeline(
+      { metadata, spec: offline(spec) },
+      { files, values: [], variables },
+    );
     result.texts.push(...texts);
     result.notes.push(...notes);
     if (helm?.valuesFrom !== undefined)
       result.notes.push('the values of valuesFrom are not available offline');
+    if (helm?.valuesSource !== undefined)
+      result.notes.push('valuesSource is not fetched offline: only valuesFiles in the given folder are used');
   }
   return result;
+}
+
+function offline(spec: Release['spec']): Release['spec'] {
+  const helm = spec.content?.helm;
+  if (helm?.valuesSource === undefined) return spec;
+  const valuesFiles = (helm.valuesFiles ?? []).map((file) => ({ ...file, optional: true }));
+  return { ...spec, content: { ...spec.content, helm: { ...helm, valuesFiles } } };
 }
 
 /** Content at a path below a folder. */
@@ -114,7 +126,7 @@ async function contentAt(place: Place, release: Release | undefined, namespace: 
   return { files, release: { ...named, spec: { ...spec, content: { ...content, type, path } } } };
 }
 
-/** Reads a chart, and the values files, which can be outside of its folder. @returns files relative to the root */
+/** Reads a chart, with the values files and the `file://` dependencies, which can be outside of its folder. */
 async function chartAt(
   { root, path }: Place,
   { helm }: NonNullable<Release['spec']['content']>,
@@ -123,6 +135,17 @@ async function chartAt(
   const files = new Map(own.map(({ path: inner, content }) => [join(path, inner), content]));
   for (const file of (helm?.valuesFiles ?? []).flatMap((entry) => safePath(entry.path) ?? []))
     if (existsSync(join(root, file))) files.set(file, await readFile(join(root, file)));
+  const { dependenciesOf, localFolder } = await import('../../engine/render/dependencies.ts');
+  for (const dependency of dependenciesOf(own, '.')) {
+    const folder = localFolder(dependency, path);
+    if (folder === undefined || isAbsolute(folder) || !existsSync(join(root, folder, 'Chart.yaml'))) continue;
+    // The folder that `-f` names is not always the root of the source, so what is above it is added as helm would add it.
+    const isAbove = folder.startsWith('..');
+    const isVendored = own.some((file) => file.path.startsWith(`charts/${dependency.name}`));
+    if (isAbove && isVendored) continue;
+    const to = isAbove ? join(path, 'charts', basename(resolve(root, folder))) : folder;
+    for (const file of await filesIn(join(root, folder))) files.set(join(to, file.path), file.content);
+  }
   return { files: Array.from(files, ([file, content]) => ({ path: file, content })), path };
 }
 

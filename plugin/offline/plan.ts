@@ -18,6 +18,7 @@ import { guessingScopes } from '../../engine/render/namespace.ts';
 import { renderTexts } from '../../engine/render/render.ts';
 import { type Gate, gateOf } from '../../engine/waves/gate.ts';
 import type { PlanInput } from './input.ts';
+import { idleDeleteHooks } from '../../engine/hooks/chartHook.ts';
 
 export interface PlanStage {
   name: StageName;
@@ -46,6 +47,8 @@ export interface PlanDeleteWave {
 /** A lifecycle hook from the spec of the Release or from its source. */
 export interface PlanHook {
   phase: HookPhase;
+  /** Only for the hook of a chart, which need not be a Job. */
+  kind?: string;
   name: string;
   namespace: string;
 }
@@ -116,7 +119,7 @@ export function planReport(
     deleteWaves: deleteWaves(planned, kept),
     hooks: plannedHooks(plan, release),
     kept: kept.map(({ key }) => key),
-    warnings: [...warnings, ...plan.invalid.map(invalidText)],
+    warnings: [...warnings, ...plan.invalid.map(invalidText), ...idleDeleteHooks(plan, release)],
     notes: [],
     problems: [
       ...orderProblems(objects),
@@ -128,12 +131,16 @@ export function planReport(
 /** The hooks in the order in which they run. Plain manifests have only those from annotations. */
 function plannedHooks(plan: Plan, release: Release | undefined): PlanHook[] {
   if (release !== undefined)
-    return hooksOf(release, plan).map(({ phase, name, namespace }) => ({ phase, name, namespace }));
+    return hooksOf(release, plan).map(({ phase, name, namespace, chart }) => ({
+      ...{ phase, name, namespace },
+      ...(chart && { kind: chart.object.kind }),
+    }));
   return HOOK_PHASES.flatMap((phase) =>
     plan.hooks
       .filter((hook) => hook.phase === phase)
-      .map(({ object: { metadata } }) => ({
+      .map(({ object: { kind, metadata }, ofChart }) => ({
         phase,
+        ...(ofChart && { kind }),
         name: metadata.name,
         namespace: metadata.namespace ?? '',
       })),

@@ -7,7 +7,7 @@ import { objectsText } from '../cli/printObjects.ts';
 import { usageProblem } from '../cli/problem.ts';
 import { Secrecy, secrecyOf } from '../compare/secrecy.ts';
 import { toldObject } from '../history/stored.ts';
-import { planInput } from '../offline/input.ts';
+import { planInput, releaseAmong } from '../offline/input.ts';
 import { readManifests } from '../offline/manifests.ts';
 import { renderOffline } from '../offline/plan.ts';
 import { renderRelease } from '../render/renderRelease.ts';
@@ -15,8 +15,11 @@ import { getRelease } from '../session/get.ts';
 import { withSession } from '../session/session.ts';
 import { withTarget } from '../session/target.ts';
 import { printable } from '../text/text.ts';
+import type { Release } from '../../api/release.ts';
+import { isIdleHook } from '../../engine/hooks/chartHook.ts';
 
 interface Rendered {
+  release: Release | undefined;
   objects: readonly KubeObject[];
   secrecy: Secrecy;
   warnings: readonly string[];
@@ -33,10 +36,14 @@ export const render: Command = async (invocation) => {
       name === undefined ? 'nothing to render' : 'the name of a Release and -f cannot be used together',
       'pass either the name of a Release, or files: kubectl convoy render -f FILE',
     );
-  const { objects, secrecy, warnings } = await (name === undefined
-    ? offline(invocation)
-    : live(invocation, name));
+  const {
+    release,
+    objects: all,
+    secrecy,
+    warnings,
+  } = await (name === undefined ? offline(invocation) : live(invocation, name));
   for (const warning of warnings) io.stderr.write(`Warning: ${printable(secrecy.say(warning))}\n`);
+  const objects = all.filter((object) => !isIdleHook(object, release));
   const shown = showSecrets ? objects : objects.map((object) => toldObject(object, secrecy));
   io.stdout.write(
     output === 'json' || output === 'name' ? await objectsText(shown, output) : await documents(shown),
@@ -48,7 +55,12 @@ async function offline({ flags, io }: Invocation): Promise<Rendered> {
   const { filenames, namespace = 'default' } = flags;
   const { texts, notes } = await readManifests(filenames, io.stdin, namespace);
   const { objects, warnings } = renderOffline(await planInput(texts), namespace);
-  return { objects, secrecy: new Secrecy([], undefined), warnings: [...warnings, ...notes] };
+  return {
+    release: releaseAmong(texts)?.release,
+    objects,
+    secrecy: new Secrecy([], undefined),
+    warnings: [...warnings, ...notes],
+  };
 }
 
 async function live({ flags, io }: Invocation, name: string): Promise<Rendered> {
@@ -60,7 +72,7 @@ async function live({ flags, io }: Invocation, name: string): Promise<Rendered> 
     const { bodies, warnings } = made.render;
     // Only the bodies have large numbers exactly.
     const objects = Array.from(bodies.values(), ({ text }) => parseJson(text) as KubeObject);
-    return { objects, secrecy: secrecyOf(made), warnings };
+    return { release, objects, secrecy: secrecyOf(made), warnings };
   });
 }
 

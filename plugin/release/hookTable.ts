@@ -20,7 +20,7 @@ const TONES: Readonly<Record<HookStatus['state'], Tone>> = {
 export function hookTable(hooks: readonly HookStatus[], page: Page): string[] {
   if (hooks.length === 0) return [];
   const columns: Column<HookStatus>[] = [
-    { header: 'HOOK', cell: ({ name }) => name },
+    { header: 'HOOK', cell: ({ name, object }) => (object === undefined ? name : `${object.kind} ${name}`) },
     { header: 'PHASE', cell: ({ phase }) => phase },
     { header: 'STATE', cell: ({ state }) => ({ text: state, tone: TONES[state] }) },
     { header: 'STARTED', cell: ({ startedAt }) => ago(startedAt, page.now), dropAt: 1 },

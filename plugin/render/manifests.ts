@@ -12,11 +12,13 @@ import type { ChartContext } from '../../source/chart/build.ts';
 import type { FetchedValues } from '../../source/read/read.ts';
 import { CliProblem } from '../cli/problem.ts';
 import { contentTypeOf } from '../../engine/source/contentType.ts';
+import type { ChartParts } from '../../engine/source/fetched.ts';
 
 /** Files, and the Release whose `content` says what they are. */
 export interface Content {
   release: Release;
   files: SourceFile[];
+  parts?: ChartParts;
 }
 
 export interface ContentInput extends Pick<ChartContext, 'cluster' | 'hide'> {
@@ -34,7 +36,10 @@ export interface Manifests {
 }
 
 /** The manifests that a sync would make of the files. @throws RenderError, SourceError, CliProblem */
-export async function manifestsFor({ release, files }: Content, input: ContentInput): Promise<Manifests> {
+export async function manifestsFor(
+  { release, files, parts }: Content,
+  input: ContentInput,
+): Promise<Manifests> {
   if (contentTypeOf(release.spec) === 'yaml')
     return { source: { files }, notes: [], blind: () => Promise.resolve({ files }) };
   const { runPipeline } = await import('./pipeline.ts');
@@ -42,12 +47,13 @@ export async function manifestsFor({ release, files }: Content, input: ContentIn
   const context = { cluster, hide, load: loaderOf(home, release), rerender: release.status?.chart?.rerender };
   const made = await runPipeline(
     release,
-    { files, values: values.texts, variables: variables.values },
+    { files, parts, values: values.texts, variables: variables.values },
     context,
   );
   const blind = async (): Promise<RenderInput['source']> => {
     const others = {
       files,
+      parts,
       values: values.texts.map((text) => (values.secret.has(text) ? maskedValues(text) : text)),
       variables:
         variables.values &&

@@ -17,9 +17,8 @@ import {
   scopesOf,
   unknownKindsProblem,
 } from '../../engine/render/releaseRender.ts';
-import { filesOf } from '../../source/read/unpack.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
-import type { SourceFile, TextFile } from '../../engine/source/files.ts';
+import type { TextFile } from '../../engine/source/files.ts';
 import { withoutSecretValues } from '../../engine/source/secretObject.ts';
 import { secretValues } from '../../engine/source/variables.ts';
 import { serverVersion } from '../../kube/serverVersion.ts';
@@ -29,7 +28,7 @@ import { missingRight, rightText } from '../session/inventory.ts';
 import type { Session } from '../session/session.ts';
 import { type Content, manifestsFor } from './manifests.ts';
 import { contentTypeOf } from '../../engine/source/contentType.ts';
-import { openSource } from '../../source/read/kinds.ts';
+import { fetchContent } from './fetchContent.ts';
 
 /** Where a Release is read and rendered. */
 export interface RenderPlace {
@@ -75,9 +74,14 @@ export async function renderRelease(
   release: Release,
   local?: LocalSource,
 ): Promise<LiveRender> {
+  const wanted = local?.contents ?? [{ release, files: undefined }];
   const [contents, variables, values, { resources: served }] = await Promise.all([
-    local?.contents ??
-      explained(release, readSource(session, release)).then(({ files }) => [{ release, files }]),
+    withoutValues([], () =>
+      explained(
+        release,
+        Promise.all(wanted.map((one) => fetchContent(session.client, one.release, one.files))),
+      ),
+    ),
     explained(release, fetchVariables(session.client, release)),
     explained(release, fetchValues(session.client, release)),
     discovery.all(),
@@ -136,13 +140,6 @@ async function blindRender(jobOf: () => Promise<RenderJob>): Promise<RenderOutco
     if (error instanceof RenderError || error instanceof SourceError) return { refused: error.message };
     throw error;
   }
-}
-
-async function readSource({ client }: Session, release: Release): Promise<{ files: SourceFile[] }> {
-  const opened = await openSource(client, release);
-  if (!('fetch' in opened)) return { files: await filesOf(opened) };
-  const { fetchRemote } = await import('./fetchRemote.ts');
-  return { files: await fetchRemote(opened) };
 }
 
 function rendered(job: RenderJob): RenderResult {

@@ -110,7 +110,10 @@ export function planPage(plan: PlanReport, page: Page): string[] {
     ),
     bullets(
       'Hooks',
-      plan.hooks.map(({ phase, name, namespace }) => `${phase}: ${name} in ${namespace}`),
+      plan.hooks.map(
+        ({ phase, kind, name, namespace }) =>
+          `${phase}: ${kind === undefined ? '' : `${kind} `}${name}${namespace === '' ? '' : ` in ${namespace}`}`,
+      ),
       page,
     ),
     bullets('Never deleted', plan.kept.map(describe), page),

@@ -1,9 +1,10 @@
-import type { ChartRender, ReleaseStatus } from '../../api/release.ts';
+import type { ChartRender, Release } from '../../api/release.ts';
 import { type PackedRender, RenderUnreadable } from '../../api/storedRender.ts';
 import { problem } from '../../engine/objects/errors.ts';
-import type { Fetched } from '../../engine/source/fetched.ts';
-import { nextOccasion, type Occasion } from '../../engine/status/chartStatus.ts';
-import { answer, type ChartCluster, helmRecordOf, MAX_ANSWERS } from './cluster.ts';
+import type { ChartParts, Files } from '../../engine/source/fetched.ts';
+import type { Occasion } from '../../engine/objects/kubeObject.ts';
+import { nextOccasion } from '../../engine/status/chartStatus.ts';
+import { answer, asIfOfHelm, type ChartCluster, helmRecordOf, MAX_ANSWERS } from './cluster.ts';
 import type { ChartWork } from './files.ts';
 import type { ChartSteps, TemplateStep } from './steps.ts';
 
@@ -35,15 +36,16 @@ export interface BuiltChart {
  * @throws RenderError, SourceError
  */
 export async function buildChart(
-  status: ReleaseStatus,
-  { source, work }: { source: Pick<Fetched, 'files' | 'archives'>; work: ChartWork },
+  release: Pick<Release, 'metadata' | 'status'>,
+  { source, work }: { source: Files & ChartParts; work: ChartWork },
   context: ChartContext,
 ): Promise<BuiltChart> {
+  const { status = {} } = release;
   const { steps, cluster, rerender, blind } = context;
   const mayTakeOver = cluster !== undefined && blind === undefined && status.lastSuccessful === undefined;
   const record = mayTakeOver ? await helmRecordOf(cluster, work.input) : undefined;
   const hasCluster = cluster !== undefined;
-  const { input, types, isRecorded, mayLookUp } = await steps.identify({
+  const { input, types, isRecorded, mayLookUp, missingTypes } = await steps.identify({
     source,
     work,
     record,
@@ -56,20 +58,34 @@ export async function buildChart(
   const render = { input, revision, ...(hooks && { hooks }) };
   if (known?.output !== undefined && blind === undefined) {
     const output = await stored(known.output, context);
-    return { output, render: { ...render, output: known.output }, isStored: true, notes: [] };
+    return {
+      output,
+      render: withOutput(render, known.output, known.missingTypes),
+      isStored: true,
+      notes: [],
+    };
   }
   const apiVersions = [...work.input.apiVersions, ...types];
   const step = { source, work: { ...work, input: { ...work.input, apiVersions } }, revision };
   const { output, isRepeatable } = await answered(
+    release,
     { ...step, record: isRecorded ? record : undefined },
     context,
   );
   return {
     output,
-    render: isRepeatable ? render : { ...render, output: output.renderRef },
+    render: isRepeatable ? render : withOutput(render, output.renderRef, missingTypes),
     isStored: false,
     notes: mayLookUp && !hasCluster ? ['the chart calls lookup, which finds nothing offline'] : [],
   };
+}
+
+function withOutput(
+  render: BuiltChart['render'],
+  output: string,
+  missingTypes: string[] = [],
+): BuiltChart['render'] {
+  return { ...render, output, ...(missingTypes.length > 0 && { missingTypes }) };
 }
 
 async function stored(digest: string, { load, hide }: ChartContext): Promise<PackedRender> {
@@ -92,6 +108,7 @@ const MAX_MS = 120_000;
 
 /** Runs helm until it has no more questions. */
 async function answered(
+  release: Pick<Release, 'metadata'>,
   step: Omit<TemplateStep, 'answers' | 'secrets'>,
   { steps, cluster, hide, blind }: ChartContext,
 ): Promise<{ output: PackedRender; isRepeatable: boolean }> {
@@ -108,7 +125,11 @@ async function answered(
         `it still calls lookup after ${count} answers, and the limit is ${MAX_LOOKUPS} or ${MAX_MS / 1000}s`,
         'look up one list instead of each object, and use no random name',
       );
-    const found = await answer(cluster, outcome.question, { room, isBlind: blind !== undefined });
+    const found = await answer(cluster, outcome.question, {
+      room,
+      isBlind: blind !== undefined,
+      asHelm: (object) => asIfOfHelm(object, release, step.work.input),
+    });
     hide(found.secrets);
     secrets = secrets.concat(found.secrets);
     room -= found.text.length;

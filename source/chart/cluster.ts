@@ -11,6 +11,9 @@ import { type ApiResource, SECRETS } from '../../kube/resource.ts';
 import { isForbidden } from '../../kube/transport/errors.ts';
 import type { ChartInput } from '../programs/helm.ts';
 import { unreadable } from '../read/unreadable.ts';
+import { MANAGED_BY_LABEL } from '../../api/annotations.ts';
+import { isOwnedBy } from '../../api/ownership.ts';
+import { chartPhasesOf } from '../../engine/plan/annotations.ts';
 
 /** The cluster that a chart is rendered for. */
 export interface ChartCluster {
@@ -37,12 +40,13 @@ const PAGE = 50;
  * Reads what a `lookup` asks for. The answer is only empty if the object or its type does not exist: charts replace a password then.
  * @param room characters that the answer may have
  * @param isBlind whether the values of Secrets are replaced by others
+ * @param asHelm see asIfOfHelm
  * @throws SourceError
  */
 export async function answer(
   { client, discovery }: ChartCluster,
   lookup: Lookup,
-  { room, isBlind }: { room: number; isBlind: boolean },
+  { room, isBlind, asHelm }: { room: number; isBlind: boolean; asHelm: (object: KubeObject) => KubeObject },
 ): Promise<Answer> {
   const { apiVersion, kind, namespace, name } = lookup;
   const what = `${name === '' ? `the list of ${kind}` : `${kind} ${name}`}${namespace === '' ? '' : ` in ${namespace}`}`;
@@ -50,7 +54,7 @@ export async function answer(
   let left = room;
   const seen = (object: KubeObject): KubeObject => {
     const { managedFields: _, ...metadata } = object.metadata;
-    const shown = { ...object, metadata };
+    const shown = asHelm({ ...object, metadata });
     left -= JSON.stringify(shown).length;
     if (left < 0)
       throw new SourceError(
@@ -71,6 +75,25 @@ export async function answer(
   } catch (error) {
     throw error instanceof SourceError ? error : unreadable(error, `${what}, which the chart looks up,`);
   }
+}
+
+/** Charts tell their own objects by what Helm adds to them, and leave out those that seem to belong to others. */
+export function asIfOfHelm(
+  object: KubeObject,
+  release: Pick<KubeObject, 'metadata'>,
+  input: ChartInput,
+): KubeObject {
+  const { metadata } = object;
+  if (!isOwnedBy(object, release) || chartPhasesOf(object) !== undefined) return object;
+  const annotations = {
+    ...metadata.annotations,
+    'meta.helm.sh/release-name': input.releaseName,
+    'meta.helm.sh/release-namespace': input.namespace,
+  };
+  return {
+    ...object,
+    metadata: { ...metadata, annotations, labels: { ...metadata.labels, [MANAGED_BY_LABEL]: 'Helm' } },
+  };
 }
 
 async function read(

@@ -2,11 +2,20 @@ import { createHash } from 'node:crypto';
 import { posix } from 'node:path';
 import type { Content } from '../../api/release.ts';
 import { problem } from '../../engine/objects/errors.ts';
-import { chartFolder, checkDependencies, textOf } from '../../engine/render/chart.ts';
+import { chartFolder, textOf } from '../../engine/render/chart.ts';
 import { partOfChart } from '../../engine/render/templates.ts';
 import { isArchive, safePath, type SourceFile } from '../../engine/source/files.ts';
 import type { ChartInput } from '../programs/helm.ts';
 import { filesOf } from '../read/unpack.ts';
+import { isDeepStrictEqual } from 'node:util';
+import {
+  type Dependency,
+  localFolder,
+  missingDependencies,
+  notAvailable,
+} from '../../engine/render/dependencies.ts';
+import type { ChartParts, Files } from '../../engine/source/fetched.ts';
+import { sourceRoom } from '../read/archive.ts';
 
 /** How a chart is rendered, as plain data that can be sent to another process. */
 export interface ChartWork {
@@ -27,14 +36,70 @@ export interface Chart {
   input: ChartInput;
 }
 
-/** Finds the chart and the values files in a source. @throws RenderError, SourceError */
-export async function chartIn(source: readonly SourceFile[], work: ChartWork): Promise<Chart> {
+/** Finds the chart, its dependencies and the values files in a source. @throws RenderError, SourceError */
+export async function chartIn(
+  source: readonly SourceFile[],
+  work: ChartWork,
+  { values: elsewhere, dependencies = [] }: ChartParts = {},
+): Promise<Chart> {
   const { program, path, valuesFiles, input } = work;
+  const { folder, files: own, missing } = await ownFiles(source, path);
+  let files = own;
+  for (const wanted of missing) {
+    const fetched = dependencies.find(({ name, repository, range }) =>
+      isDeepStrictEqual({ name, repository, range }, wanted),
+    );
+    const found = fetched === undefined ? localChart(source, wanted, folder) : await filesOf(fetched);
+    if (found.length === 0) throw notAvailable(wanted, folder);
+    files = withSubchart(files, posix.join(folder, 'charts'), found);
+  }
+  const withValues = elsewhere === undefined ? source : await filesOf(elsewhere);
+  const values = [...valuesFiles.flatMap((file) => valuesIn(withValues, file)), ...input.values];
+  return { program, folder, files: await withSubcharts(files, folder), input: { ...input, values } };
+}
+
+/** The charts that the one at a path of the source depends on and lacks. @throws RenderError, SourceError */
+export async function missingIn(source: Files, path: string): Promise<Dependency[]> {
+  return (await ownFiles(await filesOf(source), path)).missing;
+}
+
+async function ownFiles(
+  source: readonly SourceFile[],
+  path: string,
+): Promise<{ folder: string; files: readonly SourceFile[]; missing: Dependency[] }> {
   const folder = chartFolder(source, path);
-  checkDependencies(source, folder);
   const own = source.filter((file) => partOfChart(file.path, folder) !== undefined);
-  const values = [...valuesFiles.flatMap((file) => valuesIn(source, file)), ...input.values];
-  return { program, folder, files: await withSubcharts(own, folder), input: { ...input, values } };
+  const files = await withSubcharts(own, folder);
+  return { folder, files, missing: missingDependencies(files, folder) };
+}
+
+/** The files of a `file://` dependency, in a folder with its name; none if the source does not have it. */
+function localChart(source: readonly SourceFile[], wanted: Dependency, folder: string): SourceFile[] {
+  const local = localFolder(wanted, folder);
+  if (local === undefined || !source.some(({ path }) => path === posix.join(local, 'Chart.yaml'))) return [];
+  return source
+    .filter(({ path }) => partOfChart(path, local) !== undefined)
+    .map(({ path, content }) => ({
+      path: posix.join(posix.basename(local), posix.relative(local, path)),
+      content,
+    }));
+}
+
+/** Adds a chart to a folder `charts`. Two versions of one chart have the same folder in their archives, and are kept apart. */
+function withSubchart(
+  files: readonly SourceFile[],
+  charts: string,
+  added: readonly SourceFile[],
+): SourceFile[] {
+  const [top = ''] = (added[0]?.path ?? '').split('/');
+  const taken = new Set(files.map(({ path }) => path));
+  let suffix = '';
+  while (taken.has(posix.join(charts, top + suffix, 'Chart.yaml'))) suffix += '-';
+  const moved = added.map(({ path, content }) => ({
+    path: posix.join(charts, path.startsWith(`${top}/`) ? top + suffix + path.slice(top.length) : path),
+    content,
+  }));
+  return [...files, ...moved];
 }
 
 function valuesIn(
@@ -60,18 +125,22 @@ const MAX_DEPTH = 5;
 
 /** Unpacks the archives that `helm dependency build` writes, so that their calls of `lookup` are answered, too. */
 async function withSubcharts(files: readonly SourceFile[], folder: string): Promise<readonly SourceFile[]> {
+  const room = sourceRoom();
   let all = files;
   for (let depth = 0; depth < MAX_DEPTH; depth++) {
     const isPacked = ({ path }: SourceFile): boolean =>
       isArchive(path) && partOfChart(path, folder) === 'dependency';
     const packed = all.filter(isPacked);
     if (packed.length === 0) return all;
-    const archives = packed.map(({ path, content }) => ({
-      folder: `${posix.dirname(path)}/`,
-      label: path,
-      content: typeof content === 'string' ? Buffer.from(content) : content,
-    }));
-    all = await filesOf({ files: all.filter((file) => !isPacked(file)), archives });
+    all = all.filter((file) => !isPacked(file));
+    for (const { path, content } of packed) {
+      const archive = {
+        folder: '',
+        label: path,
+        content: typeof content === 'string' ? Buffer.from(content) : content,
+      };
+      all = withSubchart(all, posix.dirname(path), await filesOf({ files: [], archives: [archive] }, room));
+    }
   }
   return all;
 }

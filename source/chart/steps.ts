@@ -2,17 +2,18 @@ import { randomUUID } from 'node:crypto';
 import { type PackedRender, packRender } from '../../api/storedRender.ts';
 import { type HelmRecord, recordedOutput } from '../../engine/render/helmRecord.ts';
 import { mayLookUp, type Question } from '../../engine/render/lookups.ts';
-import type { Fetched } from '../../engine/source/fetched.ts';
+import type { ChartParts, Files } from '../../engine/source/fetched.ts';
 import type { TextFile } from '../../engine/source/files.ts';
 import { isTold } from '../../engine/source/redaction.ts';
 import { filesOf } from '../read/unpack.ts';
 import { type Chart, chartIn, type ChartWork, inputDigest, sha256 } from './files.ts';
-import { type ChartState, crdsOf, isRepeatable, ownTypes, template } from './template.ts';
+import { type ChartState, crdsOf, isRepeatable, ownTypes, template, typesAskedFor } from './template.ts';
+import { MAX_MISSING_TYPES } from '../../api/limits.ts';
 
 // The steps that read the content of a chart. They take and return plain data, so that the controller can run them in a sandbox.
 
 interface Step {
-  source: Pick<Fetched, 'files' | 'archives'>;
+  source: Files & ChartParts;
   work: ChartWork;
   /** The Helm release that is taken over. */
   record: HelmRecord | undefined;
@@ -32,6 +33,8 @@ export interface Identified {
   /** Whether the Helm release has the same chart and values. */
   isRecorded: boolean;
   mayLookUp: boolean;
+  /** Types that its templates ask for, and that are not served. */
+  missingTypes: string[];
 }
 
 export interface TemplateStep extends Step, ChartState {
@@ -55,17 +58,21 @@ export function chartSteps(signal: AbortSignal): ChartSteps {
 }
 
 async function identify(step: IdentifyStep, signal: AbortSignal): Promise<Identified> {
-  const chart = await chartIn(await filesOf(step.source), step.work);
+  const chart = await chartIn(await filesOf(step.source), step.work, step.source);
+  const types = step.hasCluster ? await ownTypes(chart, signal) : [];
+  const served = new Set([...chart.input.apiVersions, ...types]);
+  const missingTypes = step.hasCluster ? typesAskedFor(chart).filter((name) => !served.has(name)) : [];
   return {
     input: inputDigest(chart, step.rerender),
-    types: step.hasCluster ? await ownTypes(chart, signal) : [],
+    types,
+    missingTypes: missingTypes.slice(0, MAX_MISSING_TYPES),
     isRecorded: step.rerender === undefined && ofHelm(step, chart) !== undefined,
     mayLookUp: mayLookUp(chart.files),
   };
 }
 
 async function templated(step: TemplateStep, signal: AbortSignal): Promise<Templated> {
-  const chart = await chartIn(await filesOf(step.source), step.work);
+  const chart = await chartIn(await filesOf(step.source), step.work, step.source);
   const outcome = await template(chart, step, signal);
   if ('question' in outcome) return outcome;
   if (await isRepeatable(chart, step, { ...outcome, signal }))

@@ -13,6 +13,7 @@ import { parseParts } from '../../engine/render/yaml.ts';
 import type { SourceFile, TextFile } from '../../engine/source/files.ts';
 import { type HelmOutcome, helmTemplate } from '../programs/helm.ts';
 import type { Chart } from './files.ts';
+import { isBuiltInGroup } from '../../engine/render/namespace.ts';
 
 /** What a chart learns about its release and the cluster. */
 export interface ChartState {
@@ -84,6 +85,19 @@ export async function ownTypes(chart: Chart, signal: AbortSignal): Promise<strin
     .flatMap(({ value }) => typesOf(isMap(value) ? value['spec'] : undefined));
 }
 
+/** The types in the strings of the templates, if these ask what the cluster serves. Helpers often get the name as an argument. */
+export function typesAskedFor({ files, folder }: Chart): string[] {
+  const texts = files.filter(({ path }) => partOfChart(path, folder) === 'template').map(textOf);
+  if (!texts.some((text) => text.includes('APIVersions'))) return [];
+  const lines = texts.flatMap((text) => text.split('\n').filter((line) => /\bhas\b/i.test(line)));
+  const names = lines.flatMap((line) => Array.from(line.matchAll(TYPE_NAME), ([, name = '']) => name));
+  // Types that a cluster may gain come first: Kubernetes only removes its own.
+  const isBuiltIn = (name: string): number => Number(isBuiltInGroup(name.split('/')[0] ?? ''));
+  return [...new Set(names)].sort().sort((a, b) => isBuiltIn(a) - isBuiltIn(b));
+}
+
+const TYPE_NAME = /["`]([a-z][a-z0-9.-]{0,252}\/v\d[a-z0-9]{0,20}(?:\/[A-Z]\w{0,62})?)["`]/g;
+
 function typesOf(spec: unknown): string[] {
   const { group, names, versions } = isMap(spec) ? spec : {};
   const kind = isMap(names) ? names['kind'] : undefined;
@@ -124,5 +138,9 @@ function withoutNotes(chart: Chart): Chart {
 }
 
 function rejected({ folder }: Chart, failure: string): Error {
-  return problem(folder, `helm failed: ${failure}`, 'correct the chart or its values');
+  return problem(
+    folder === '.' ? 'the chart' : folder,
+    `helm failed: ${failure.replace(/\.$/, '')}`,
+    'correct the chart or its values',
+  );
 }

@@ -3,12 +3,12 @@ import type { Release } from '../../api/release.ts';
 import type { PackedRender } from '../../api/storedRender.ts';
 import { canonicalJson } from '../../engine/objects/canonical.ts';
 import { problem } from '../../engine/objects/errors.ts';
-import type { Fetched } from '../../engine/source/fetched.ts';
+import type { ChartParts, Files } from '../../engine/source/fetched.ts';
 import { buildChart, type BuiltChart, type ChartContext } from '../chart/build.ts';
 import type { ChartCluster } from '../chart/cluster.ts';
 import { findProgram, missingProgram, type ProgramName } from '../programs/find.ts';
 import { contentTypeOf } from '../../engine/source/contentType.ts';
-import type { Occasion } from '../../engine/status/chartStatus.ts';
+import type { Occasion } from '../../engine/objects/kubeObject.ts';
 
 /** How manifests are made of the files of a source, as plain data that can be sent to another process. See manifestsOf. */
 export type Recipe =
@@ -29,7 +29,7 @@ export interface Built {
  */
 export async function build(
   { metadata, spec, status = {} }: Pick<Release, 'metadata' | 'spec' | 'status'>,
-  { source, values }: { source: Pick<Fetched, 'files' | 'archives'>; values: readonly string[] },
+  { source, values }: { source: Files & ChartParts; values: readonly string[] },
   context: ChartContext,
 ): Promise<Built> {
   const { path = DEFAULTS.contentPath, helm = {}, ...content } = spec.content ?? {};
@@ -51,8 +51,9 @@ export async function build(
     apiVersions: apiVersionsOf(context.cluster?.served ?? []),
   };
   const work = { program: await installed(type), path, valuesFiles: helm.valuesFiles ?? [], input };
-  const chart = await buildChart(status, { source, work }, context);
-  return { recipe: { output: chart.output, occasion: chart.render }, chart };
+  const chart = await buildChart({ metadata, status }, { source, work }, context);
+  const occasion = { ...chart.render, ...(helm.deleteHooks === true && { deleteHooks: true }) };
+  return { recipe: { output: chart.output, occasion }, chart };
 }
 
 async function installed(name: ProgramName): Promise<string> {

@@ -1,9 +1,9 @@
-import { problem } from '../../engine/objects/errors.ts';
 import { hasRemoteSchema, splitByTemplate } from '../../engine/render/chart.ts';
 import type { SourceFile, TextFile } from '../../engine/source/files.ts';
 import { ProgramFailed } from '../../runtime/sandbox/program.ts';
 import type { ProgramCall } from './kustomize.ts';
-import { reasonOf, remedyFor, Scratch } from './scratch.ts';
+import { reasonOf, Scratch } from './scratch.ts';
+import { OverBudget } from './budget.ts';
 
 /** What the templates of a chart see. */
 export interface ChartInput {
@@ -47,7 +47,7 @@ export async function helmTemplate(
       if (!(error instanceof ProgramFailed)) throw error;
       const failure = reasonOf(error, scratch);
       if (error.limit === undefined) return { failure };
-      throw problem(folder, `helm failed: ${failure}`, remedyFor(error.limit));
+      throw new OverBudget(folder, failure, error.limit);
     }
   });
 }

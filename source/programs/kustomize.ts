@@ -3,7 +3,8 @@ import { problem } from '../../engine/objects/errors.ts';
 import { kustomizationFiles } from '../../engine/render/kustomization.ts';
 import type { SourceFile, TextFile } from '../../engine/source/files.ts';
 import { ProgramFailed } from '../../runtime/sandbox/program.ts';
-import { reasonOf, remedyFor, Scratch } from './scratch.ts';
+import { reasonOf, Scratch } from './scratch.ts';
+import { OverBudget } from './budget.ts';
 
 export interface ProgramCall {
   /** Absolute path of the program. */
@@ -29,8 +30,8 @@ export async function kustomize(
       return [{ path: `kustomize build ${path}`, text, madeBy: 'kustomize' }];
     } catch (error) {
       if (!(error instanceof ProgramFailed)) throw error;
-      const remedy = error.limit === undefined ? 'correct the kustomization' : remedyFor(error.limit);
-      throw problem(path, `kustomize failed: ${reasonOf(error, scratch)}`, remedy);
+      if (error.limit !== undefined) throw new OverBudget(path, error.message, error.limit);
+      throw problem(path, `kustomize failed: ${reasonOf(error, scratch)}`, 'correct the kustomization');
     }
   });
 }

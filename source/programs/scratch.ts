@@ -1,28 +1,9 @@
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { textOf } from '../../engine/render/chart.ts';
 import type { SourceFile } from '../../engine/source/files.ts';
 import { temporaryFolder } from '../../runtime/sandbox/temporary.ts';
 import { type ProgramFailed, type ProgramLimits, runProgram } from '../../runtime/sandbox/program.ts';
-
-/** Making a key takes a random time, up to several seconds. */
-const SLOW_FUNCTIONS = /\b(?:gen(?:CA|PrivateKey|SelfSigned|Signed)|htpasswd|bcrypt|derivePassword)/;
-
-/**
- * A large source needs more time and memory than a small one, in which only a loop without an end needs much. kustomize needs up to
- * 170 MiB for each MiB of YAML.
- */
-function limitsFor(files: readonly SourceFile[]): ProgramLimits {
-  const mib = files.reduce((sum, { content }) => sum + content.length, 0) / 2 ** 20;
-  const isSlow = mib < 2 && files.some((file) => SLOW_FUNCTIONS.test(textOf(file)));
-  return {
-    timeoutMs: 20_000,
-    cpuSeconds: isSlow ? 20 : Math.min(20, 2 + Math.floor(16 * mib)),
-    memoryMiB: Math.min(512, 96 + Math.floor(256 * mib)),
-    fileMiB: 64,
-    outputBytes: 32 * 1024 * 1024,
-  };
-}
+import { limitsFor } from './budget.ts';
 
 /** Nothing listens there, so that the program cannot reach any server. */
 const CLOSED = 'http://127.0.0.1:9';
@@ -80,6 +61,8 @@ export class Scratch {
       https_proxy: CLOSED,
       HTTP_PROXY: CLOSED,
       HTTPS_PROXY: CLOSED,
+      // Each thread needs memory, so the result would depend on the size of the machine.
+      GOMAXPROCS: '2',
       // Collects garbage before the limit of the operating system is reached.
       GOMEMLIMIT: `${this.#limits.memoryMiB >> 1}MiB`,
     };
@@ -108,10 +91,4 @@ export function reasonOf(error: ProgramFailed, scratch: Scratch): string {
     .replace(/^Error: /i, '')
     .replace(/\s*Use --debug flag to render out invalid YAML$/, '')
     .replaceAll(/\s*\n\s*/g, ' ');
-}
-
-/** What the user can do if a program exceeds a limit. */
-export function remedyFor(limit: NonNullable<ProgramFailed['limit']>): string {
-  const split = 'split the source into several Releases';
-  return limit === 'output' ? split : `look for a loop without an end, or ${split}`;
 }

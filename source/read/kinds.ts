@@ -1,4 +1,4 @@
-import type { Release, Source } from '../../api/release.ts';
+import type { ReleaseSpec, Source } from '../../api/release.ts';
 import { type Fetched, SourceError } from '../../engine/source/fetched.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { labelSelectorText } from '../../kube/find.ts';
@@ -96,15 +96,18 @@ export function sourceText(source: Source): string {
   return withKind(source, (kind, spec) => kind.label(spec)) ?? 'none: spec.source is empty';
 }
 
-/** The objects that a source, or the credentials for it, are read from. */
-export function watchedFor(source: Source): Watched[] {
-  return withKind(source, (kind, spec) => kind.watched(spec)) ?? [];
+/** The objects that the sources of a Release, or the credentials for them, are read from. */
+export function watchedFor({ source, content = {} }: ReleaseSpec): Watched[] {
+  const sources = [source, content.helm?.valuesSource ?? {}];
+  return [
+    ...sources.flatMap((one) => withKind(one, (kind, spec) => kind.watched(spec)) ?? []),
+    ...(content.remotes ?? []).flatMap(secretRefOf),
+  ];
 }
 
 /** Reads the content of a source that is in the cluster, or the credentials of one that is outside. @throws SourceError */
-export async function openSource(client: KubeClient, release: Release): Promise<Fetched | Remote> {
-  const place = { client, namespace: release.metadata.namespace ?? '' };
-  const opened = await withKind(release.spec.source, (kind, spec) => kind.open(spec, place));
+export async function openSource(source: Source, place: Place): Promise<Fetched | Remote> {
+  const opened = await withKind(source, (kind, spec) => kind.open(spec, place));
   if (opened !== undefined) return opened;
   throw new SourceError(`spec.source names no source: set one of ${Object.keys(KINDS).join(', ')}`);
 }

@@ -17,6 +17,8 @@ import { HOLD, idOf, type World, worldOf } from '../model/world.ts';
 import { createRelease, patchRelease, waitForReady } from '../support/releases.ts';
 import { SEED, sized } from '../support/size.ts';
 import { useOwnController } from '../support/useController.ts';
+import type { ReleaseSpec } from '../../api/release.ts';
+import { chartArchive, ROUND } from '../sources/chart.ts';
 
 const RUNS = sized({ short: 3, long: 30 });
 const AT_ONCE = 3;
@@ -73,16 +75,56 @@ async function stepsOf(drawn: Scenario, what: string, target: Pick<Cluster, 'api
     if (index === 0)
       await createRelease(home.api, { ...at, spec: { source, syncPolicy, suspend: true, ...clusterRef } });
     else await patchRelease(home.api, at, { spec: { source, suspend: true } });
-    await waitForReady(home.api, at, 'Suspended');
-    const announced = await announcedChanges(namespace);
-    const before = await liveIn(target.api, world);
-    const from = new Date().toISOString();
-    await patchRelease(home.api, at, { spec: { suspend: false } });
-    await waitForReady(home.api, at, 'Applied');
-    const to = new Date().toISOString();
-    const after = await liveIn(target.api, world);
-    steps.push({ what: `${what}, step ${index + 1}`, world, announced, before, after, from, to });
+    steps.push(await resumed(`${what}, step ${index + 1}`, world, target));
   }
+  return steps;
+}
+
+async function resumed(what: string, world: World, target: Pick<Cluster, 'api'>): Promise<Step> {
+  const at = { namespace: world.home, name: NAME };
+  await waitForReady(home.api, at, 'Suspended');
+  const announced = await announcedChanges(world.home);
+  const before = await liveIn(target.api, world);
+  const from = new Date().toISOString();
+  await patchRelease(home.api, at, { spec: { suspend: false } });
+  await waitForReady(home.api, at, 'Applied');
+  const to = new Date().toISOString();
+  return { what, world, announced, before, after: await liveIn(target.api, world), from, to };
+}
+
+/** `kept` has a random value that a lookup keeps, and the others depend on the values. */
+const CHART = `{{ $old := lookup "v1" "ConfigMap" .Release.Namespace "kept" }}
+{apiVersion: v1, kind: ConfigMap, metadata: {name: kept}, data: {a: {{ dig "data" "a" (randAlpha 9) $old }} }}
+---
+{apiVersion: v1, kind: ConfigMap, metadata: {name: only-{{ .Values.round }} }}
+---
+${ROUND}`;
+
+/** A chart is installed, gets other values from a ConfigMap, and is synced without a change. */
+async function stepsOfChart(what: string, target: Pick<Cluster, 'api'>): Promise<Step[]> {
+  const namespace = await createNamespace(home.api, 'diff');
+  const isElsewhere = target.api !== home.api;
+  if (isElsewhere) await connect(namespace, target);
+  const maps = `/api/v1/namespaces/${namespace}/configmaps`;
+  const binaryData = { 'chart.tgz': chartArchive(CHART).toString('base64') };
+  await home.api.must('POST', maps, { metadata: { name: 'source' }, binaryData });
+  await home.api.must('POST', maps, { metadata: { name: 'values' } });
+  const at = { namespace, name: NAME };
+  const spec: ReleaseSpec = {
+    source: { configMap: { name: 'source' } },
+    content: { type: 'helm', helm: { valuesFrom: [{ kind: 'ConfigMap', name: 'values' }] } },
+    syncPolicy: { prune: { orphaned: true } },
+    ...(isElsewhere && { clusterRef: { name: ELSEWHERE } }),
+  };
+  await createRelease(home.api, { ...at, spec: { ...spec, suspend: true } });
+  const steps: Step[] = [];
+  for (const round of [1, 2, 2]) {
+    await patchRelease(home.api, at, { spec: { suspend: true } });
+    await waitForReady(home.api, at, 'Suspended');
+    await home.api.must('PATCH', `${maps}/values`, { data: { 'values.yaml': `round: ${round}` } });
+    steps.push(await resumed(`${what}, chart, step ${steps.length + 1}`, worldOf(namespace), target));
+  }
+  expect(steps.map(({ announced }) => Object.values(announced).flat().length)).toEqual([3, 3, 0]);
   return steps;
 }
 
@@ -156,6 +198,7 @@ async function holdAgainstAuditLog(what: string, target: Pick<Cluster, 'api' | '
   const steps = await pMap(drawn, (one, index) => stepsOf(one, `${what} ${index}`, target), {
     concurrency: AT_ONCE,
   });
+  steps.push(await stepsOfChart(what, target));
   const events = await target.audit.events();
   expect(steps.flat().length).toBeGreaterThan(RUNS);
   for (const step of steps.flat()) {

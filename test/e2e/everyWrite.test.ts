@@ -9,6 +9,7 @@ import { hook, hookStates, jobs } from '../integration/controller/hookObjects.ts
 import { ControllerProcess } from '../support/controllerProcess.ts';
 import { sized } from '../support/size.ts';
 import { configMapIn, deploymentIn, type Fate, sourceOf } from '../support/wavedObjects.ts';
+import { createChart, hookJob, WITH_PASSWORD } from '../sources/chart.ts';
 
 /** The short form kills the controller after every sixth write, starting at a different one in each scenario. */
 const STEP = sized({ short: 12, long: 1 });
@@ -102,6 +103,30 @@ test.each(SCENARIOS)(
   },
   600_000,
 );
+
+test('A chart ends with the password that its pods got, no matter after which write the controller is killed', async () => {
+  const template = `${WITH_PASSWORD}---\n${hookJob('seed', 'post-install')}`;
+  const { first, last } = sized({ short: { first: 6, last: 6 }, long: { first: 1, last: Infinity } });
+  for (let after = first, isCut = true; isCut && after <= last; after++) {
+    cutter.join();
+    controller = await ControllerProcess.start(kubeconfig, ['--act-as-controller']);
+    const cut = cutter.cutAfter(after);
+    await createChart(releases, template);
+    isCut = await Promise.race([cut.then(() => true), releases.ready('Applied').then(() => false)]);
+    await controller.kill();
+    const before = (await releases.find('secrets/db'))?.['data'];
+    cutter.join();
+    controller = await ControllerProcess.start(kubeconfig, ['--act-as-controller']);
+    await releases.ready('Applied');
+    const data = (await releases.find('secrets/db'))?.['data'];
+    const pods = { metadata: { generation: 1 }, spec: { template: { metadata: { annotations: data } } } };
+    expect(data, `killed after write ${after}`).toEqual(before ?? data);
+    expect(await releases.find('deployments/db', '/apis/apps/v1')).toMatchObject(pods);
+    await releases.deleteAndWait();
+    await cluster.kubectl('delete', 'configmap', 'source', '-n', releases.namespace);
+    await controller.stop();
+  }
+}, 600_000);
 
 /** @returns the final state, and the number of writes since `act` */
 async function play(

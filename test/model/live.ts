@@ -20,7 +20,7 @@ export async function liveIn(api: ApiAccess, world: World): Promise<Map<string, 
     for (const object of body['items'] as ApiObject[]) {
       const { name, namespace = '' } = object.metadata;
       const isOurs = namespace !== '' || name === world.own || name === `boats.${world.group}`;
-      const isApplied = object['type'] !== 'convoy.kumodo.io/render';
+      const isApplied = !String(object['type']).startsWith('convoy.kumodo.io/');
       if (isOurs && isApplied && !['kube-root-ca.crt', 'default'].includes(name))
         found.set(idOf({ kind, namespace, name }), object);
     }

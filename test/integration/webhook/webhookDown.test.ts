@@ -43,7 +43,7 @@ test.each(['background', 'foreground', 'orphan'])(
     ]);
     expect(answer).toMatchObject({ code: 0 });
     const path = `/api/v1/namespaces/${namespace}/configmaps/${cascade}`;
-    expect((await admission.api.request('GET', path)).status).toBe(404);
+    expect((await admission.api.request('GET', path)).status).toBe(cascade === 'orphan' ? 200 : 404);
   },
 );
 

@@ -6,6 +6,8 @@ import { tarGzOf } from '../../../support/archive.ts';
 import { readyMessage } from '../../../support/releases.ts';
 import { useConvoy } from '../../plugin/plugin.ts';
 import { useReleases } from '../fixture.ts';
+import { ROUND } from '../../../sources/chart.ts';
+import { LONG_ONLY } from '../../../support/size.ts';
 
 const releases = useReleases(['--allow-loopback-sources']);
 const convoy = useConvoy(releases.cluster);
@@ -95,4 +97,59 @@ test('A Namespace that an earlier render had stays with createNamespace', async 
   await releases.patch({ spec: { syncPolicy: { createNamespace: {} } } });
   await releases.deleteAndWait();
   expect((await releases.findAt(`/api/v1/namespaces/${name}`))?.['status']).toEqual({ phase: 'Active' });
+});
+
+test('A chart gets its dependencies through remotes, keeps their versions, and has its values elsewhere', async () => {
+  const server = await FileServer.start();
+  publish(server, ['1.0.0', '1.1.0', '2.0.0']);
+  const url = `${server.url}/charts`;
+  const dependencies = [
+    { name: 'db', repository: url, version: '^1' },
+    { name: 'common', repository: 'file://../common', version: '*' },
+  ];
+  const files = {
+    'shop/Chart.yaml': JSON.stringify({ apiVersion: 'v2', name: 'shop', version: '1.0.0', dependencies }),
+    'common/Chart.yaml': 'apiVersion: v2\nname: common\nversion: 1.0.0\n',
+    'common/templates/a.yaml': ROUND,
+  };
+  const archive = tarGzOf(Object.entries(files).map(([path, content]) => ({ path, content })));
+  await releases.createConfigMap('source', { binaryData: { 'a.tgz': archive.toString('base64') } });
+  await releases.createConfigMap('values', { data: { 'prod.yaml': 'common: {round: 1}' } });
+  const helm = { valuesSource: { configMap: { name: 'values' } }, valuesFiles: [{ path: 'prod.yaml' }] };
+  const content = { type: 'helm' as const, path: 'shop', helm, remotes: [{ url: `${server.url}/chart` }] };
+  await releases.create({ source: { configMap: { name: 'source' } }, content });
+  expect(readyMessage(await releases.ready('RenderFailed'))).toContain(
+    `add {url: "${url}"} to spec.content.remotes`,
+  );
+  expect(server.answered).toEqual([]);
+
+  await releases.patch({ spec: { content: { remotes: [{ url }] } } });
+  const { status } = await releases.ready('Applied');
+  expect(status?.chart?.dependencies).toEqual([
+    { name: 'db', repository: url, range: '^1', version: '1.1.0' },
+  ]);
+
+  publish(server, ['1.0.0', '1.1.0', '1.2.0']);
+  await releases.patchConfigMap('values', { data: { 'prod.yaml': 'common: {round: 2}' } });
+  await releases.sync();
+  expect([await releases.dataOf('web'), await releases.dataOf('app')]).toEqual([
+    { round: '2' },
+    { v: '1.1.0' },
+  ]);
+  expect(await convoy(['release', 'diff', 'app', '-n', releases.namespace])).toMatchObject({
+    code: 0,
+    stderr: '',
+  });
+  await releases.requestSyncAndWait('newer', { rerender: true });
+  expect(await releases.dataOf('app')).toEqual({ v: '1.2.0' });
+});
+
+test('100 Releases fetch an index once', LONG_ONLY, async () => {
+  const server = await FileServer.start();
+  publish(server, ['1.0.0']);
+  const source = { chart: { url: `${server.url}/charts`, name: 'web', semver: '^1' } };
+  const names = Array.from({ length: 100 }, (_, index) => `web-${index}`);
+  await Promise.all(names.map((name) => releases.create({ source }, { name })));
+  for (const name of names) await releases.ready('Applied', name);
+  expect(server.answered).toEqual(['/charts/index.yaml 200', '/charts/web-1.0.0.tgz 200']);
 });

@@ -5,6 +5,7 @@ import { useRegistry } from '../../../sources/registryServer.ts';
 import { tarGzOf } from '../../../support/archive.ts';
 import { configMapYaml, readyMessage } from '../../../support/releases.ts';
 import { useReleases } from '../fixture.ts';
+import { chartArchive } from '../../../sources/chart.ts';
 
 const releases = useReleases(['--allow-loopback-sources']);
 const registry = useRegistry();
@@ -33,6 +34,17 @@ describe('An OCI source', () => {
     expect(readyMessage(await releases.ready('SourceFailed', 'missing'))).toBe(
       `${url} has no tag latest: correct spec.source.oci, or push it`,
     );
+  });
+
+  test('can be a repository of charts', async () => {
+    const url = `oci://${registry().host}/charts`;
+    const mediaType = 'application/vnd.cncf.helm.chart.content.v1.tar+gzip';
+    await pushArtifact(`${url}/shop`, '1.0.0_build', [
+      { mediaType, content: chartArchive(configMapYaml('chart')) },
+    ]);
+    await releases.create({ source: { chart: { url, name: 'shop', semver: '^1' } } });
+    await releases.ready('Applied');
+    expect(await releases.listed()).toEqual(['chart']);
   });
 
   test('reads single files, as oras pushes them', async () => {

@@ -70,7 +70,7 @@ describe('A deleted Release', () => {
       const args = ['delete', 'release', NAME, '-n', releases.namespace, `--cascade=${cascade}`];
       await releases.cluster.kubectl(...args);
       expect(await secretNames()).toEqual([]);
-      expect(await releases.find('configmaps/web')).toBeUndefined();
+      expect((await releases.find('configmaps/web')) !== undefined).toBe(cascade === 'orphan');
     },
   );
 

@@ -6,7 +6,7 @@ import { promisify } from 'node:util';
 import { expect, onTestFinished, test } from 'vitest';
 import type { ReleaseSpec } from '../../../../api/release.ts';
 import { OUTPUT_SECRET_TYPE } from '../../../../api/storedRender.ts';
-import { tarGzOf } from '../../../support/archive.ts';
+import { chartArchive, createChart, setRound } from '../../../sources/chart.ts';
 import { readyMessage } from '../../../support/releases.ts';
 import { LONG_ONLY } from '../../../support/size.ts';
 import { useConvoy } from '../../plugin/plugin.ts';
@@ -28,21 +28,7 @@ data: {password: {{ $password }}}
 ---
 ${configMap(`token: "{{ randAlpha 20 }}", round: "{{ .Values.round }}", state: "${STATE}"`)}`;
 
-const archiveOf = (template: string) =>
-  tarGzOf([
-    { path: 'shop/Chart.yaml', content: 'apiVersion: v2\nname: shop\nversion: 1.0.0\n' },
-    { path: 'shop/templates/all.yaml', content: template },
-  ]);
-
-async function create(template: string, spec: Partial<ReleaseSpec> = {}): Promise<void> {
-  await releases.createConfigMap('source', {
-    binaryData: { 'chart.tgz': archiveOf(template).toString('base64') },
-  });
-  const content = { type: 'helm' as const, helm: { values: { round: 1 } } };
-  await releases.create({ source: { configMap: { name: 'source' } }, content, ...spec });
-}
-
-const setRound = (round: unknown) => releases.patch({ spec: { content: { helm: { values: { round } } } } });
+const create = (template: string, spec: Partial<ReleaseSpec> = {}) => createChart(releases, template, spec);
 const command = (...words: string[]) => convoy([...words, '-n', releases.namespace]);
 
 async function applied(): Promise<Record<string, string>> {
@@ -80,7 +66,7 @@ test('Random values stay until the chart or its values change, and a password th
   expect(await applied()).toEqual(first);
   expect(await command('release', 'diff', 'app')).toMatchObject({ code: 0, stderr: '' });
 
-  await setRound(2);
+  await setRound(releases, 2);
   const second = await applied();
   expect(second).toMatchObject({ round: '2', state: 'false 2', password: first['password'] });
   expect(second['token']).not.toBe(first['token']);
@@ -100,9 +86,9 @@ test('Random values stay until the chart or its values change, and a password th
 test('Taking back values that were rejected changes nothing, and a lost output replaces no password silently', async () => {
   await create(DATABASE.replace('{name: web}', '{name: web, labels: {round: "{{ .Values.round }}"}}'));
   const first = await applied();
-  await setRound('not a label');
+  await setRound(releases, 'not a label');
   await releases.until(({ status }) => status?.lastAttempted?.failure !== undefined);
-  await setRound(1);
+  await setRound(releases, 1);
   expect(await applied()).toEqual(first);
 
   await expect.poll(storedOutputs).toHaveLength(1);
@@ -117,43 +103,19 @@ test('Taking back values that were rejected changes nothing, and a lost output r
   expect(await command('release', 'sync', 'app', '--rerender', '--wait')).toMatchObject({ code: 0 });
 });
 
-test('Hooks run in the phases that they name; an upgrade waits for its migration, and keeps what only the install makes', async () => {
-  const hook = (name: string, phases: string) =>
-    `metadata: {name: ${name}, annotations: {helm.sh/hook: "${phases}"}}`;
-  const fails = ' {{ if eq (int .Values.round) 4 }}convoy.kumodo.io/test-fail: exit{{ end }} ';
-  const job = (name: string, phases: string) =>
-    `apiVersion: batch/v1\nkind: Job\n${hook(name, phases)}\nspec: {backoffLimit: 0, template: {metadata: {annotations: {${fails}}}, spec: {restartPolicy: Never, containers: [{name: a, image: a}]}}}\n`;
-  const objects = [
-    configMap('round: "{{ .Values.round }}"'),
-    `apiVersion: v1\nkind: Secret\n${hook('db', 'pre-install')}\nstringData: {password: {{ randAlpha 9 }}}\n`,
-    `apiVersion: v1\nkind: ServiceAccount\n${hook('migrate', 'pre-upgrade')}\n`,
-    job('migrate', 'pre-upgrade'),
-    job('seed', 'post-install'),
-  ];
-  await create(objects.join('---\n'), { syncPolicy: { prune: { orphaned: true } }, healthAssessment: {} });
-  const hooks = async () => (await releases.get()).status?.hooks?.map(({ name }) => name) ?? [];
-  const migration = async () => (await releases.find('jobs/migrate', '/apis/batch/v1'))?.metadata.uid;
-  const { password } = await applied();
-  expect([await hooks(), await migration()]).toEqual([['seed'], undefined]);
-
-  const runs = new Set<string | undefined>([undefined]);
-  for (const round of [2, 3]) {
-    await setRound(round);
-    expect(await applied()).toEqual({ round: String(round), password });
-    expect(await hooks()).toEqual([]);
-    runs.add(await migration());
-  }
-  expect(runs.size).toBe(3);
-
-  await setRound(4);
-  await releases.until((release) => /Job migrate .*Degraded/.test(readyMessage(release)));
-  expect(await releases.dataOf('web')).toEqual({ round: '3' });
+test('A chart that leaves out objects of other Helm releases keeps its own', async () => {
+  const owner = 'dig "metadata" "annotations" "meta.helm.sh/release-name" ""';
+  const old = '{{ $old := lookup "v1" "ConfigMap" .Release.Namespace "web" }}';
+  await create(`${old}\n${configMap(`round: "{{ .Values.round }}", owner: "{{ ${owner} $old }}"`)}`);
+  await applied();
+  await setRound(releases, 2);
+  expect(await applied()).toEqual({ round: '2', owner: 'app' });
 });
 
 test('A takeover from Helm keeps its random values, and continues its revisions', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'convoy-chart-'));
   onTestFinished(() => rm(folder, { recursive: true }));
-  await writeFile(join(folder, 'shop.tgz'), archiveOf(DATABASE));
+  await writeFile(join(folder, 'shop.tgz'), chartArchive(DATABASE));
   const { cluster, namespace } = releases;
   const flags = ['--set=round=1', '-n', namespace, '--kubeconfig', cluster.kubeconfigPath];
   for (const verb of ['install', 'upgrade'])
@@ -164,7 +126,7 @@ test('A takeover from Helm keeps its random values, and continues its revisions'
   await create(DATABASE);
   const first = await applied();
   expect(await releases.dataOf('web')).toEqual(ofHelm);
-  await setRound(2);
+  await setRound(releases, 2);
   expect(await applied()).toMatchObject({ state: 'false 3', password: first['password'] });
 });
 
@@ -193,15 +155,27 @@ ${configMap('url: "{{ printf "user:%s" $key | b64enc }}", round: "round-{{ .Valu
   }
   expect((await command('render', 'app', '--show-secrets')).stdout).toContain(url);
 
-  await setRound('fail');
+  await setRound(releases, 'fail');
   expect(readyMessage(await releases.ready('RenderFailed'))).toContain('(a value from a Secret)');
   expect((await command('release', 'diff', 'app')).stderr).toContain('(a value from a Secret)');
 });
 
-test('A chart sees a type that was added since the last sync, and stays an install', async () => {
+test('A chart sees a type that was added since the last sync, and stays an install; a stored output names it', async () => {
   const group = `${releases.namespace}.example.com`;
   await create(configMap(`served: "{{ .Capabilities.APIVersions.Has "${group}/v1" }}", state: "${STATE}"`));
   expect(await applied()).toEqual({ served: 'false', state: 'true 1' });
+  const random = configMap(`a: "{{ .Capabilities.APIVersions.Has "${group}/v1" }}{{ now }}"`).replace(
+    'web',
+    'time',
+  );
+  await releases.createConfigMap('random', {
+    binaryData: { 'chart.tgz': chartArchive(random).toString('base64') },
+  });
+  await releases.create(
+    { source: { configMap: { name: 'random' } }, content: { type: 'helm' } },
+    { name: 'stored' },
+  );
+  await releases.ready('Applied', 'stored');
   const { api } = releases.cluster;
   const crds = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';
   const versions = [
@@ -213,7 +187,10 @@ test('A chart sees a type that was added since the last sync, and stays an insta
   let round = 0;
   const synced = () => releases.requestSyncAndWait(`sync-${round++}`).then(applied);
   await expect.poll(synced).toEqual({ served: 'true', state: 'true 1' });
-  expect(await storedOutputs()).toEqual([]);
+  expect(await storedOutputs()).toHaveLength(1);
+  expect(readyMessage(await releases.sync('again', 'stored'))).toMatch(
+    `has gained ${group}/v1 since the chart was rendered`,
+  );
 });
 
 test('A chart that asks without end is rejected', LONG_ONLY, async () => {

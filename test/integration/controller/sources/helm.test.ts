@@ -48,7 +48,7 @@ describe('A Helm chart', () => {
         'shop/Chart.yaml':
           'apiVersion: v2\nname: shop\nversion: 1.0.0\ndependencies: [{name: db, version: 1.x.x}]\n',
       },
-      /^shop\/Chart\.yaml: the charts that it depends on are not in the source: db: add them by `helm dependency build`/,
+      /^shop\/Chart\.yaml: dependency db: it is not in charts\/: .* `helm dependency build`/,
     ],
     [
       'has an invalid template',

@@ -3,7 +3,7 @@ import { RenderSandboxes } from '../../../../controller/render/sandboxes.ts';
 import type { Scope } from '../../../../engine/objects/types.ts';
 
 test('a source that is not rendered in time is tried again: the machine may have been busy', async () => {
-  const sandboxes = new RenderSandboxes(1);
+  const sandboxes = new RenderSandboxes({ memoryMiB: 512, cpuMs: 1 });
   onTestFinished(() => sandboxes.close());
   const large = `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata: {a: ${'a'.repeat(100_000)}}\n`;
   const render = {

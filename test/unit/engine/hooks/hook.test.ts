@@ -96,7 +96,7 @@ test('Two hooks with the same phase, name and namespace are rejected', () => {
 });
 
 test('A Release with too many hooks is rejected', () => {
-  const jobs = Array.from({ length: 65 }, (_, index) => job(`a${index}`, { hook: 'preSync' }));
-  expect(hookProblems(releaseWith(), planOf(jobs))).toEqual([expect.stringContaining('65 hooks')]);
+  const jobs = Array.from({ length: 257 }, (_, index) => job(`a${index}`, { hook: 'preSync' }));
+  expect(hookProblems(releaseWith(), planOf(jobs))).toEqual([expect.stringContaining('257 hooks')]);
   expect(hookProblems(releaseWith(), planOf(jobs.slice(1)))).toEqual([]);
 });

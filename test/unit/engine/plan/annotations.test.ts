@@ -22,6 +22,7 @@ const DEFAULTS: ObjectAnnotations = {
   deleteOrder: 0,
   purgeOrder: undefined,
   hook: undefined,
+  chartPhases: undefined,
   pruneDisabled: false,
   updatePolicy: 'Apply',
   adoptionPolicy: 'IfUnowned',

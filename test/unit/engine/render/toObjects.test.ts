@@ -28,6 +28,12 @@ describe('A Kubernetes list', () => {
     expect(objects(`apiVersion: v1\nkind: List\nitems: [${inner}, ${named('b')}]\n`)).toHaveLength(2);
   });
 
+  test('of Kubernetes may have a name, as charts write it', () => {
+    expect(
+      objects(`apiVersion: v1\nkind: List\nmetadata: {name: all}\nitems: [${named('a')}, ${named('b')}]\n`),
+    ).toHaveLength(2);
+  });
+
   test('is not recognized if it has a name, because some custom kinds end in List', () => {
     const [found] = objects('apiVersion: x.io/v1\nkind: AllowList\nmetadata: {name: a}\nitems: [1]\n');
     expect(found?.object.kind).toBe('AllowList');

@@ -8,6 +8,7 @@ import { filesOf } from '../../../../source/read/unpack.ts';
 import { ensurePrograms } from '../../../../tools/programs/go.ts';
 import { CHART } from '../../../sources/chart.ts';
 import { tarGzOf } from '../../../support/archive.ts';
+import { withBudget } from '../../../../source/programs/budget.ts';
 
 let program = '';
 beforeAll(async () => {
@@ -188,5 +189,27 @@ test('A single file of an artifact cannot leave the source', async () => {
   const archive = { folder: '', label: 'oci://a/b', content: Buffer.from('a: b'), name: '../../evil.yaml' };
   await expect(filesOf({ files: [], archives: [archive] })).rejects.toThrow(
     '"../../evil.yaml" is outside of the source',
+  );
+});
+
+test('Two versions of one dependency are both rendered', async () => {
+  const packed = (version: string) =>
+    tarGzOf([
+      { path: 'db/Chart.yaml', content: `apiVersion: v2\nname: db\nversion: ${version}\n` },
+      { path: 'db/templates/a.yaml', content: 'a: {{ .Chart.Name }} {{ .Chart.Version }}\n' },
+    ]);
+  const dependencies = '[{name: db, version: 1.0.0, alias: old}, {name: db, version: 2.0.0, alias: new}]';
+  const { text } = await render({
+    'Chart.yaml': `apiVersion: v2\nname: shop\nversion: 1.0.0\ndependencies: ${dependencies}\n`,
+    'charts/db-1.0.0.tgz': packed('1.0.0'),
+    'charts/db-2.0.0.tgz': packed('2.0.0'),
+  });
+  expect(text.match(/a: .*/g)).toEqual(['a: new 2.0.0', 'a: old 1.0.0']);
+});
+
+test('A chart that exceeds a limit is told the limit and its flag', async () => {
+  const large = only('{{ len (until 90000000) }}');
+  await expect(withBudget({ memoryMiB: 96, cpuMs: 20_000 }, () => render(large))).rejects.toThrow(
+    /more memory than 96 MiB: .*--render-memory/,
   );
 });

@@ -1,0 +1,74 @@
+import { keyOf, type KubeObject } from '../../api/object.ts';
+import { isOwnedByAnother } from '../../api/ownership.ts';
+import type { HookStatus } from '../../api/release.ts';
+import { awaitGone, blockers } from '../../apply/gone.ts';
+import { applyObject, resourceOf } from '../../apply/object.ts';
+import { otherOwner } from '../../apply/ownership.ts';
+import { type ChartHook, hookKey } from '../../engine/hooks/chartHook.ts';
+import { HOOK_RUN } from '../../engine/hooks/job.ts';
+import { findLive } from '../../kube/find.ts';
+import type { ApiResource } from '../../kube/resource.ts';
+import { isConflict, isNotFound } from '../../kube/transport/errors.ts';
+import type { ReleaseRun } from '../run/run.ts';
+import type { Services } from '../run/services.ts';
+
+/** The object of a hook, or why it cannot be created. */
+export type HookObject =
+  | { job: KubeObject | undefined }
+  | { refused: string; isRetryable: boolean; hasNoNamespace?: boolean };
+
+/** How long a reconcile waits until the object of an earlier run is gone (ms). */
+const GONE_WITHIN_MS = 2_000;
+
+/**
+ * Creates the object of a hook of a chart in place of that of an earlier run, or returns the one that an interrupted attempt has created.
+ * @throws ApiError, ConnectionError, NotServed
+ */
+export async function createChartObject(
+  { services, release, signal }: ReleaseRun,
+  { isReplaced }: ChartHook,
+  object: KubeObject,
+): Promise<HookObject> {
+  const { target, home } = services;
+  const key = keyOf(object);
+  const resource = await resourceOf(target, object);
+  const live = await findLive(target.client, resource, object.metadata, { signal });
+  if (live?.metadata.annotations?.[HOOK_RUN] === object.metadata.annotations?.[HOOK_RUN])
+    return { job: live };
+  if (live !== undefined && isOwnedByAnother(live, release)) {
+    const owner = await otherOwner({ home: home.client, target, release }, { key, live });
+    const refused = `it belongs to the Release ${owner ?? ''}: rename one of the two objects`;
+    if (owner !== undefined) return { refused, isRetryable: false };
+  }
+  if (live !== undefined && (isReplaced || live.metadata.deletionTimestamp !== undefined)) {
+    const rest = await deleteLive(services, resource, live);
+    const limit = AbortSignal.any([signal, AbortSignal.timeout(GONE_WITHIN_MS)]);
+    const left = rest === undefined ? [] : await awaitGone(target, [{ key, resource, live: rest }], limit);
+    if (left.length > 0) return { refused: blockers(left.map((one) => one.live)), isRetryable: true };
+  }
+  const sent = await applyObject(target, { object, body: JSON.stringify(object) }, { signal });
+  return { job: sent.object };
+}
+
+/** Deletes the object of a hook that has ended. One with another UID is not the hook's. */
+export async function deleteChartObject(services: Services, status: HookStatus): Promise<void> {
+  const { group, kind } = hookKey(status);
+  const resource = await services.target.discovery.resourceFor(group, kind);
+  const { namespace, name, uid = '' } = status;
+  if (resource !== undefined) await deleteLive(services, resource, { metadata: { namespace, name, uid } });
+}
+
+/** @returns the object if it still exists */
+async function deleteLive(
+  { target }: Services,
+  resource: ApiResource,
+  { metadata }: Pick<KubeObject, 'metadata'>,
+): Promise<KubeObject | undefined> {
+  const { uid = '' } = metadata;
+  try {
+    return await target.client.delete(resource, metadata, { uid, propagationPolicy: 'Background' });
+  } catch (error) {
+    if (isNotFound(error) || isConflict(error)) return undefined;
+    throw error;
+  }
+}

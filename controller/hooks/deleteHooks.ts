@@ -1,0 +1,96 @@
+import { SYNC } from '../../api/annotations.ts';
+import type { HookStatus, Release } from '../../api/release.ts';
+import { RenderUnreadable } from '../../api/storedRender.ts';
+import { parseSyncRequest } from '../../api/syncRequest.ts';
+import { hooksOf, isDeletePhase } from '../../engine/hooks/hook.ts';
+import { beginSync, hasPassed, type HookRecord } from '../../engine/hooks/sync.ts';
+import { planOf } from '../../engine/plan/plan.ts';
+import { rendersToKeep } from '../../engine/rollout/renders.ts';
+import type { ReleaseRun } from '../run/run.ts';
+import type { Obstacle } from '../waves/deleteObjects.ts';
+import { failureText, HookRunner } from './hookRunner.ts';
+
+/** Whether the hooks in the status are those of the deletion. */
+export function hasDeleteHooks({ status }: Release): boolean {
+  return status?.hooks?.some(({ phase }) => isDeletePhase(phase)) === true;
+}
+
+/**
+ * Deletes the objects of a Release between the delete hooks of its chart (docs/content-helm.md, "Delete hooks"). Each hook runs once,
+ * unless it has failed and a user asks again.
+ * @returns what blocks the deletion
+ */
+export async function withDeleteHooks(
+  run: ReleaseRun,
+  deleteObjects: () => Promise<Obstacle | undefined>,
+): Promise<Obstacle | undefined> {
+  const { services, release, redaction } = run;
+  const { status = {} } = release;
+  // Without an inventory, nothing was applied that a hook could clean up.
+  const applied = status.lastSuccessful ?? (status.inventory && status.lastAttempted);
+  if (applied?.renderRef === undefined) return await deleteObjects();
+  const { renderRef, revision = '' } = applied;
+  const rendered = await services.renders
+    .load(services.target, release, renderRef)
+    .catch((error: unknown) => {
+      if (error instanceof RenderUnreadable) return error;
+      throw error;
+    });
+  if (rendered instanceof RenderUnreadable)
+    return {
+      message: `the delete hooks cannot be read: ${rendered.why}\n${without(release)}`,
+      resume: 'retry',
+    };
+  redaction.hide(await services.renders.hidden(release, rendersToKeep(release, status)));
+  const hooks = hooksOf(release, planOf(rendered.objects)).filter(({ phase }) => isDeletePhase(phase));
+  if (hooks.length === 0) return await deleteObjects();
+  const runner = new HookRunner(run, hooks, revision);
+  const fresh = beginSync(hooks, { renderRef, request: requestOf(release) }, runner.now);
+  runner.record = hasDeleteHooks(release) ? continued(runner.record, fresh) : fresh;
+  await runner.observe();
+  return (
+    (await runPhase(runner, release, 'preDelete')) ??
+    (await deleteObjects()) ??
+    (await runPhase(runner, release, 'postDelete'))
+  );
+}
+
+function requestOf({ metadata }: Release): string | undefined {
+  const request = parseSyncRequest(metadata.annotations?.[SYNC] ?? '');
+  return 'invalid' in request ? undefined : request.id;
+}
+
+/** A new request begins a phase that has failed again. */
+function continued(record: HookRecord, fresh: HookRecord): HookRecord {
+  const hasFailed = record.hooks.some(({ state }) => state === 'Failed');
+  if (!hasFailed || fresh.sync === undefined || record.sync?.request === fresh.sync.request) return record;
+  if (!hasPassed(record, 'preDelete')) return fresh;
+  const isBefore = ({ phase }: HookStatus): boolean => phase === 'preDelete';
+  return {
+    sync: { ...fresh.sync, passed: ['preDelete'] },
+    hooks: [...record.hooks.filter(isBefore), ...fresh.hooks.filter((hook) => !isBefore(hook))],
+  };
+}
+
+async function runPhase(
+  runner: HookRunner,
+  release: Release,
+  phase: 'preDelete' | 'postDelete',
+): Promise<Obstacle | undefined> {
+  const due = await runner.advance(phase);
+  await runner.store();
+  if (due.next === 'passed') return undefined;
+  if (due.next !== 'failed') {
+    const { message, dueAt } = runner.waitFor(due.status, due.hook);
+    return { message, resume: 'event', dueAt };
+  }
+  const { name, namespace = '' } = release.metadata;
+  const request = JSON.stringify({ id: `again-${Date.parse(due.status.startedAt ?? '')}` });
+  const again = `to run it again: kubectl -n ${namespace} annotate --overwrite release ${name} '${SYNC}=${request}'`;
+  return { message: [failureText(due.status), again, without(release)].join('\n'), resume: 'event' };
+}
+
+function without({ metadata: { name, namespace = '' } }: Release): string {
+  const patch = JSON.stringify({ spec: { content: { helm: { deleteHooks: false } } } });
+  return `to go on without delete hooks: kubectl -n ${namespace} patch release ${name} --type merge -p '${patch}'`;
+}

@@ -1,0 +1,165 @@
+import type { HookPhase } from '../../api/annotations.ts';
+import { describe } from '../../api/object.ts';
+import type { HookStatus } from '../../api/release.ts';
+import { hookKey, isSpent } from '../../engine/hooks/chartHook.ts';
+import { type Hook, isSameHook } from '../../engine/hooks/hook.ts';
+import { hookJobName, type HookOccasion, withheldTtl } from '../../engine/hooks/job.ts';
+import {
+  hasPassed,
+  type HookRecord,
+  type NextHook,
+  nextHook,
+  pass,
+  withHook,
+} from '../../engine/hooks/sync.ts';
+import { withHooks } from '../../engine/status/statusOf.ts';
+import { JOBS } from '../../kube/resource.ts';
+import { isNotFound } from '../../kube/transport/errors.ts';
+import { Halt } from '../base/halt.ts';
+import type { ReleaseRun } from '../run/run.ts';
+import { deleteChartObject } from './chartObject.ts';
+import { lookAtHook, placeOf } from './hookJob.ts';
+
+/** How often to check a hook whose Job cannot be watched (ms). */
+const UNWATCHED_INTERVAL_MS = 10_000;
+/** When to try again to create a Job that the API server rejected for now (ms). */
+const RETRY_MS = 2_000;
+
+/** Runs hooks one after another, and keeps their record in the status. Nothing blocks here. */
+export class HookRunner {
+  record: HookRecord;
+  readonly hooks: readonly Hook[];
+  readonly #run: ReleaseRun;
+  readonly #revision: string;
+
+  /** @param revision of the source */
+  constructor(run: ReleaseRun, hooks: readonly Hook[], revision: string) {
+    const { status = {} } = run.stored.release;
+    this.#run = run;
+    this.#revision = revision;
+    this.hooks = hooks;
+    this.record = { sync: status.hookSync, hooks: status.hooks ?? [] };
+  }
+
+  get now(): string {
+    return this.#run.services.now().toISOString();
+  }
+
+  /** Updates the record of running hooks. */
+  async observe(): Promise<void> {
+    if (this.record.sync?.ended === true) return;
+    for (const status of this.record.hooks.filter(({ state }) => state === 'Running'))
+      await this.#check(status);
+  }
+
+  /**
+   * Runs the hooks of a phase as far as possible now.
+   * @param mayStart holds a hook back if it returns false
+   * @returns what the phase has come to: `start` if that hook is held back
+   */
+  async advance(
+    phase: Exclude<HookPhase, 'syncFailed'>,
+    mayStart: (hook: Hook) => boolean = () => true,
+  ): Promise<NextHook> {
+    while (!hasPassed(this.record, phase)) {
+      const due = nextHook(this.record, this.hooks, phase);
+      if (due.next === 'wait' || (due.next === 'start' && !mayStart(due.hook))) return due;
+      if (due.next === 'start') {
+        await this.start(due.status, due.hook);
+        continue;
+      }
+      await this.#deleteSpent();
+      if (due.next === 'passed') this.record = pass(this.record, phase);
+      return due;
+    }
+    return { next: 'passed' };
+  }
+
+  /** Writes the name of the Job to the status before it creates the Job, so that an interruption cannot cause a second one. */
+  async start({ phase, name, namespace, object }: HookStatus, hook: Hook): Promise<void> {
+    const { sync } = this.record;
+    if (sync === undefined) return;
+    const what =
+      object === undefined
+        ? { job: hookJobName(hook, this.#run.release, sync) }
+        : { object, ...(object.kind === 'Job' && { job: name }) };
+    const running: HookStatus = { phase, name, namespace, state: 'Running', ...what, startedAt: this.now };
+    this.record = withHook(this.record, running);
+    await this.store();
+    await this.#check(running);
+  }
+
+  /** Ends the reconcile until a running hook changes or times out. */
+  waitFor(status: HookStatus, hook: Hook | undefined): Halt {
+    const startedAt = Date.parse(status.startedAt ?? this.now);
+    const dueAt = hook === undefined ? Infinity : startedAt + hook.timeoutMs;
+    const how = status.message === undefined ? '' : `: ${status.message}`;
+    return this.wait(`${textOf(status)} runs (${objectOf(status)})${how}`, [status], dueAt);
+  }
+
+  wait(message: string, awaited: readonly HookStatus[], dueAt: number): Halt {
+    const { hookJobs, now } = this.#run.services;
+    const pauses = awaited.map(({ uid }) => {
+      if (uid === undefined) return RETRY_MS;
+      return hookJobs.isFollowed(uid) ? Infinity : UNWATCHED_INTERVAL_MS;
+    });
+    const lookAt = now().getTime() + Math.min(...pauses);
+    return new Halt(message, { reason: 'WaitingForHook', resume: 'event', dueAt: Math.min(dueAt, lookAt) });
+  }
+
+  /** Writes the hooks and leaves everything else of the stored status as it is. */
+  async store(): Promise<void> {
+    const { stored } = this.#run;
+    await stored.write(withHooks(stored.release.status ?? {}, this.record));
+  }
+
+  /** Checks a hook. Its result is stored before its Job may be deleted. */
+  async #check(status: HookStatus): Promise<void> {
+    const { sync } = this.record;
+    if (sync === undefined) return;
+    const hook = this.hooks.find((candidate) => isSameHook(candidate, status));
+    const asked = sync.request === undefined ? 'NewRender' : 'SyncRequest';
+    const reason = status.phase === 'syncFailed' ? (sync.failure?.reason ?? '') : asked;
+    const occasion: HookOccasion = { renderRef: sync.renderRef, revision: this.#revision, reason };
+    const seen = await lookAtHook(status, { run: this.#run, hook, sync, occasion });
+    this.record = withHook(this.record, seen);
+    if (seen.state === 'Running') return;
+    await this.store();
+    if (seen.uid !== undefined) this.#run.services.hookJobs.forget(seen.uid);
+    const ttl = hook === undefined || seen.job === undefined ? undefined : withheldTtl(hook);
+    if (ttl !== undefined) await this.#setTtl(seen, ttl);
+  }
+
+  async #setTtl(status: HookStatus, ttlSecondsAfterFinished: number): Promise<void> {
+    const patch = { spec: { ttlSecondsAfterFinished } };
+    await this.#run.services.target.client
+      .patch(JOBS, placeOf(status), { type: 'merge', patch })
+      .catch((error: unknown) => {
+        if (!isNotFound(error)) throw error;
+      });
+  }
+
+  /** At the end of a phase, since later hooks may need the objects of earlier ones. */
+  async #deleteSpent(): Promise<void> {
+    for (const status of this.record.hooks.filter(isSpent).toReversed()) {
+      await deleteChartObject(this.#run.services, status);
+      const { object } = status;
+      if (object !== undefined)
+        this.record = withHook(this.record, { ...status, object: { ...object, deleted: true } });
+    }
+  }
+}
+
+export function textOf({ phase, name }: HookStatus): string {
+  return `${phase} hook ${name}`;
+}
+
+export function objectOf(status: HookStatus): string {
+  return describe(hookKey(status));
+}
+
+/** `preSync hook migrate failed (Job …): why` */
+export function failureText(status: HookStatus): string {
+  const details = status.message === undefined ? '' : `: ${status.message}`;
+  return `${textOf(status)} failed (${objectOf(status)})${details}`;
+}

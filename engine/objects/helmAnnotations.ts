@@ -1,0 +1,31 @@
+import type { KubeObject, ObjectKey } from '../../api/object.ts';
+
+// What the annotations of Helm say about an object of a chart.
+
+/** `helm.sh/hook`; empty for an object that is no hook. Helm 2 had `crd-install` for ordinary CRDs. */
+export function helmPhasesOf(object: KubeObject): string[] {
+  return listIn(object, 'helm.sh/hook').filter((phase) => phase !== 'crd-install');
+}
+
+export function weightOf({ metadata }: KubeObject): number {
+  return Math.trunc(Number(metadata.annotations?.['helm.sh/hook-weight'] ?? 0)) || 0;
+}
+
+/** `helm.sh/hook-delete-policy`, without its default. */
+export function deletePoliciesOf(object: KubeObject): string[] {
+  return listIn(object, 'helm.sh/hook-delete-policy');
+}
+
+export function isKeptByHelm({ metadata }: KubeObject): boolean {
+  return metadata.annotations?.['helm.sh/resource-policy'] === 'keep';
+}
+
+/** Whether a hook of this kind is waited for. All others have succeeded when they exist. */
+export function runsToEnd({ group, kind }: Pick<ObjectKey, 'group' | 'kind'>): boolean {
+  return (group === 'batch' && kind === 'Job') || (group === '' && kind === 'Pod');
+}
+
+function listIn({ metadata }: KubeObject, name: string): string[] {
+  const words = (metadata.annotations?.[name] ?? '').split(',');
+  return words.map((word) => word.trim()).filter((word) => word !== '');
+}

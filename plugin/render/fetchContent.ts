@@ -1,0 +1,72 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { DEFAULTS } from '../../api/limits.ts';
+import type { Release } from '../../api/release.ts';
+import type { Files } from '../../engine/source/fetched.ts';
+import type { SourceFile } from '../../engine/source/files.ts';
+import type { KubeClient } from '../../kube/client.ts';
+import { temporaryFolder } from '../../runtime/sandbox/temporary.ts';
+import { AllowedNetworks } from '../../runtime/web/allowedNetworks.ts';
+import { type Fetcher, fetchWhole } from '../../source/pipeline/fetch.ts';
+import { filesOf } from '../../source/read/unpack.ts';
+import type { RemoteContent } from '../../source/remote/remote.ts';
+import type { Content } from './manifests.ts';
+
+const TIMEOUT_MS = 90_000;
+
+/**
+ * Fetches what a Release is rendered from, as the controller does, but from where the user is.
+ * @param local files in place of its source
+ * @throws SourceError, RenderError
+ */
+export async function fetchContent(
+  client: KubeClient,
+  release: Release,
+  local?: SourceFile[],
+): Promise<Content> {
+  let root: Promise<string> | undefined;
+  const networks = new AllowedNetworks({ local: true });
+  const downloaded = new Map<string, RemoteContent>();
+  const { path = DEFAULTS.contentPath } = release.spec.content ?? {};
+  const fetcher: Fetcher = {
+    client,
+    download: async (remote) => {
+      const known = downloaded.get(remote.id);
+      if (known !== undefined) return known;
+      const folder = await mkdtemp(join(await (root ??= temporaryFolder()), 'fetch-'));
+      const content = await remote.fetch({
+        last: undefined,
+        folder,
+        networks,
+        signal: AbortSignal.timeout(TIMEOUT_MS),
+      });
+      downloaded.set(remote.id, content);
+      return content;
+    },
+    search: async (step) => await (await import('../../source/remote/searchIndex.ts')).searchIndex(step),
+    missingIn: async (source) => await (await import('../../source/chart/files.ts')).missingIn(source, path),
+  };
+  try {
+    const {
+      own,
+      values,
+      dependencies = [],
+    } = await fetchWhole(release, fetcher, {
+      ...(local && { own: { revision: '', files: local, archives: [] } }),
+      recorded: release.status?.chart?.dependencies ?? [],
+    });
+    const parts = {
+      ...(values && { values: await unpacked(values) }),
+      dependencies: await Promise.all(
+        dependencies.map(async (one) => ({ ...one, ...(await unpacked(one)) })),
+      ),
+    };
+    return { release, files: await filesOf(own), parts };
+  } finally {
+    if (root !== undefined) await rm(await root, { recursive: true, force: true });
+  }
+}
+
+async function unpacked(source: Files): Promise<Files> {
+  return { files: await filesOf(source), archives: [] };
+}

@@ -1,0 +1,132 @@
+import { createHash } from 'node:crypto';
+import { MAX_DEPENDENCIES } from '../../api/limits.ts';
+import type { ChartDependency, Release, Source } from '../../api/release.ts';
+import { addressOf, type Dependency, remoteFor } from '../../engine/render/dependencies.ts';
+import { contentTypeOf } from '../../engine/source/contentType.ts';
+import { type ChartParts, type Fetched, type Files, SourceError } from '../../engine/source/fetched.ts';
+import type { KubeClient } from '../../kube/client.ts';
+import { openSource } from '../read/kinds.ts';
+import type { IndexEntry } from '../remote/chartIndex.ts';
+import type { IndexSearch, Remote, RemoteContent } from '../remote/remote.ts';
+
+/** What differs between the controller and the plugin. */
+export interface Fetcher {
+  /** Reads ConfigMaps and credentials, with the identity that the Release acts as. */
+  client: KubeClient;
+  /** @param part names what the Release needs it for. @throws SourceError */
+  download: (remote: Remote, part: string) => Promise<RemoteContent>;
+  /** @throws SourceError */
+  search: (step: IndexSearch) => Promise<IndexEntry>;
+  /** The charts that the chart in a source depends on and lacks. @throws RenderError, SourceError */
+  missingIn: (source: Fetched) => Promise<Dependency[]>;
+}
+
+/** A source with everything else that is fetched for its render. */
+export interface WholeSource extends Fetched, ChartParts {
+  /** The content of `spec.source` alone, which other Releases may share. */
+  own: Fetched;
+}
+
+type Owner = Pick<Release, 'metadata' | 'spec'>;
+
+/**
+ * Fetches the source of a Release, its `valuesSource`, and the charts that its chart depends on.
+ * @param options `own`: replaces the source; `recorded`: the versions that ranges have led to before
+ * @throws SourceError, RenderError
+ */
+export async function fetchWhole(
+  release: Owner,
+  fetcher: Fetcher,
+  { own: given, recorded }: { own?: Fetched; recorded: readonly ChartDependency[] },
+): Promise<WholeSource> {
+  const { source, content = {} } = release.spec;
+  const own = given ?? (await fetchOne(release, source, fetcher, 'source'));
+  if (contentTypeOf(release.spec) !== 'helm') return { ...own, own };
+  const { valuesSource } = content.helm ?? {};
+  const values =
+    valuesSource &&
+    (await named('spec.content.helm.valuesSource', fetchOne(release, valuesSource, fetcher, 'values')));
+  const missing = content.remotes === undefined ? [] : await fetcher.missingIn(own);
+  const dependencies = await fetchDependencies(release, missing, fetcher, recorded);
+  const others = [...(values === undefined ? [] : [values]), ...dependencies];
+  if (others.length === 0) return { ...own, own };
+  const digests = [own, ...others].map(({ digest, revision }) => digest ?? revision);
+  return {
+    ...{ ...own, own, dependencies },
+    ...(values && { values, revision: `${own.revision}, values ${values.revision}` }),
+    digest: createHash('sha256').update(JSON.stringify(digests)).digest('hex'),
+  };
+}
+
+async function fetchOne(
+  { metadata }: Owner,
+  source: Source,
+  fetcher: Fetcher,
+  part: string,
+): Promise<Fetched> {
+  const opened = await openSource(source, { client: fetcher.client, namespace: metadata.namespace ?? '' });
+  if (!('fetch' in opened)) return opened;
+  const first = await fetcher.download(opened, part);
+  const next = await opened.leadsTo?.(first, fetcher.search);
+  return next === undefined ? first : await fetcher.download(next, `${part} archive`);
+}
+
+/** Those that no entry of `content.remotes` permits are reported when the chart is rendered. */
+async function fetchDependencies(
+  release: Owner,
+  missing: readonly Dependency[],
+  fetcher: Fetcher,
+  recorded: readonly ChartDependency[],
+): Promise<(ChartDependency & Fetched & Files)[]> {
+  const permitted = missing.flatMap((wanted) => {
+    const address = addressOf(wanted);
+    const entry = address && remoteFor(release.spec.content?.remotes ?? [], address);
+    return entry === undefined ? [] : [{ wanted, secretRef: entry.secretRef }];
+  });
+  if (permitted.length > MAX_DEPENDENCIES)
+    throw new SourceError(
+      `the chart depends on more than ${MAX_DEPENDENCIES} others that are not in it: add them with \`helm dependency build\``,
+    );
+  const fetched = [];
+  for (const [index, { wanted, secretRef }] of permitted.entries()) {
+    const { name, repository: url, range } = wanted;
+    if (URL.parse(url)?.password !== '' || url.length > 2048 || range.length > 256)
+      throw new SourceError(
+        `dependency ${name}: its repository has a password, or is too long: put credentials into the secretRef of spec.content.remotes`,
+      );
+    const known = recorded.find((one) => one.name === name && one.repository === url && one.range === range);
+    const version = known?.version ?? (EXACT.test(range) ? range : undefined);
+    const chart = {
+      url,
+      name,
+      ...(version === undefined ? { semver: range } : { version }),
+      ...(secretRef && { secretRef }),
+    };
+    const content = await named(
+      `dependency ${name}`,
+      fetchOne(release, { chart }, fetcher, `dependency ${index}`),
+    );
+    // Tags have `_` for the `+` of a version.
+    fetched.push({
+      ...content,
+      ...wanted,
+      version: (content.revision.split('@')[0] ?? '').replace('_', '+'),
+    });
+  }
+  return fetched;
+}
+
+const EXACT = /^v?\d+\.\d+\.\d+(?:[-+][\w.+-]+)?$/;
+
+/** The advice of a kind of source is about `spec.source`. */
+async function named<Result>(what: string, fetching: Promise<Result>): Promise<Result> {
+  try {
+    return await fetching;
+  } catch (error) {
+    if (!(error instanceof SourceError)) throw error;
+    const message = error.message
+      .replaceAll(/spec\.source\.\w+\./g, 'its ')
+      .replaceAll(/spec\.source\.\w+/g, 'it');
+    throw new SourceError(`${what}: ${message}`, { retryable: error.retryable, cause: error.cause });
+  }
+}
