@@ -96,3 +96,7 @@ export const MAX_FAILING = 20;
 export const MAX_DEPENDENCIES = 32;
 /** Maximum number of types in `status.chart.renders[].missingTypes`. */
 export const MAX_MISSING_TYPES = 32;
+/** Maximum number of objects in `status.notRestored`. */
+export const MAX_NOT_RESTORED = 10;
+/** Maximum number of objects in `status.awaited`. */
+export const MAX_AWAITED = 5000;

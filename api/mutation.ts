@@ -42,7 +42,7 @@ const imageChangesSomething: KeywordRule = {
 const JSON_PATCH_OPERATIONS = ['add', 'remove', 'replace', 'move', 'copy', 'test'] as const;
 const POINTER = '^(/([^~]|~[01])*)?$';
 
-const target = object('The objects to change; an absent field matches all objects.', {
+export const target = object('The objects to change; an absent field matches all objects.', {
   group: optional(string('API group; "" is the core group.', 253)),
   version: optional(string('API version.', 63)),
   kind: optional(string('Kind.', 63)),

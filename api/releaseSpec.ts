@@ -3,7 +3,7 @@ import { content } from './content.ts';
 import { labelSelector } from './fragments.ts';
 import { healthRules } from './healthRules.ts';
 import { DEFAULTS } from './limits.ts';
-import { mutation } from './mutation.ts';
+import { mutation, target } from './mutation.ts';
 import {
   boolean,
   digest,
@@ -107,7 +107,33 @@ const syncPolicy = object(
             },
           ),
         ),
+        after: optional(
+          oneOf(
+            'With Healthy, they stay until all objects of the render are healthy.',
+            ['Applied', 'Healthy'] as const,
+            {
+              documentedDefault: 'Applied',
+            },
+          ),
+        ),
       }),
+    ),
+    ignoreFields: optional(
+      list(
+        'Fields that others change. Convoy sends the rendered value until another manager takes the field.',
+        object('Fields of some objects.', {
+          target: optional({ ...target, description: 'The objects; an absent field matches all objects.' }),
+          paths: list(
+            'The fields.',
+            string('A JSON pointer, in which * stands for each item or key.', 512, {
+              pattern: '^(/([^~/]|~[01])+)+$',
+              expected: 'a JSON pointer such as /spec/replicas',
+            }),
+            { minItems: 1, maxItems: 32 },
+          ),
+        }),
+        { maxItems: 32 },
+      ),
     ),
     deletionPolicy: optional(
       oneOf('What happens to the objects when the Release is deleted.', DELETION_POLICIES, {

@@ -3,6 +3,8 @@ import { FAILURE_STAGES } from './conditions.ts';
 import { commonStatus, leaseStatus, message } from './fragments.ts';
 import {
   MAX_ACTOR,
+  MAX_AWAITED,
+  MAX_NOT_RESTORED,
   MAX_HOOKS,
   MAX_DEPENDENCIES,
   MAX_JOBS,
@@ -328,6 +330,20 @@ export const releaseStatus = object('Observed state of the Release; written only
       renderRef: renderRef(),
       history: optional(integer('The number in status.history that spec.pin selects.', { minimum: 1 })),
     }),
+  ),
+  notRestored: optional(
+    list('Objects that a rollback or a pin has left as they were, and why.', message('One object.'), {
+      maxItems: MAX_NOT_RESTORED,
+    }),
+  ),
+  awaited: optional(
+    list(
+      'UIDs of objects of other Releases that this one waits for; those hand them over instead of deleting them.',
+      string('A UID.', 128),
+      {
+        maxItems: MAX_AWAITED,
+      },
+    ),
   ),
   sync: optional(sync),
   hooks: optional(

@@ -71,6 +71,13 @@ const says = (pattern: RegExp) => (error: ApiError) => pattern.test(error.server
 
 /** First match wins. */
 const REMEDIES: readonly Advice[] = [
+  { applies: says(/duplicate entries for key/), advice: 'remove one of them' },
+  {
+    applies: (error) =>
+      immutableFields(error).length > 0 && /^PersistentVolume(Claim)? /.test(error.serverMessage),
+    advice:
+      'an existing volume cannot get this change, and deleting it can lose its data: keep the old value, or copy the data to a new one with another name',
+  },
   { applies: isTypedPatchError, advice: 'correct the name or the type of each field named' },
   { applies: says(/unknown field/), advice: 'correct the name of that field' },
   {

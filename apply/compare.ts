@@ -8,7 +8,9 @@ import { findLive } from '../kube/find.ts';
 import { refusalWords } from '../kube/refusal.ts';
 import { ApiError, isRetryable } from '../kube/transport/errors.ts';
 import type { TargetCluster } from './cluster.ts';
-import { applyObject } from './object.ts';
+import type { Sent } from './object.ts';
+import { applyOrRepair } from './repair.ts';
+import { withoutYielded } from './yielded.ts';
 
 interface CompareOptions {
   /** The object has not changed since it was seen last, so that it does not have to be read. */
@@ -25,14 +27,16 @@ const MISSING: Comparison = { live: undefined, difference: 'it does not exist' }
  */
 export async function compareObject(
   cluster: TargetCluster,
-  { object, updatePolicy }: PlannedObject,
+  planned: PlannedObject,
   body: string,
   { isSeenAs, signal }: CompareOptions,
 ): Promise<Comparison> {
+  const { object, updatePolicy } = planned;
   const { apiVersion, kind, metadata } = object;
   const resource = await cluster.discovery.resourceFor(groupOf(apiVersion), kind, versionOf(apiVersion));
   if (resource === undefined) return MISSING;
-  const wanted = updatePolicy === 'Once' ? undefined : await dryRun(cluster, object, body, signal);
+  const wanted = updatePolicy === 'Once' ? undefined : await dryRun(cluster, planned, body, signal);
+  if (wanted !== undefined && 'isRepaired' in wanted) return found(resource, wanted.object, 'changed');
   if (wanted !== undefined && 'object' in wanted && isSeenAs(wanted.object))
     return found(resource, wanted.object, undefined);
   const live = await findLive(cluster.client, resource, metadata, { signal });
@@ -52,12 +56,15 @@ function found(resource: ApiResource, object: KubeObject, difference: string | u
 /** @returns what an apply would make of the object, or why the API server rejects it */
 async function dryRun(
   cluster: TargetCluster,
-  object: KubeObject,
+  planned: PlannedObject,
   body: string,
   signal: AbortSignal,
-): Promise<{ object: KubeObject } | { refusal: string }> {
+): Promise<Sent | { refusal: string }> {
   try {
-    return await applyObject(cluster, { object, body }, { dryRun: true, signal });
+    return await applyOrRepair(cluster, await withoutYielded(cluster, planned, body, signal), {
+      dryRun: true,
+      signal,
+    });
   } catch (error) {
     if (!(error instanceof ApiError) || isRetryable(error, { conflict: true })) throw error;
     return { refusal: refusalWords(error) };

@@ -25,6 +25,8 @@ export interface DeletionScope {
   keptUids: ReadonlySet<string>;
   /** Objects that the same deletion has left in place so far. */
   left: readonly ObjectKey[];
+  /** The other Releases that wait for objects, by the UIDs of these. */
+  awaited?: ReadonlyMap<string, string>;
   /** UIDs of objects that are deleted earlier: a preview still finds them. */
   deletedBefore?: ReadonlySet<string>;
   signal: AbortSignal;
@@ -62,7 +64,7 @@ export async function decideDeletions(
 }
 
 async function decide(
-  { release, keptUids, left }: DeletionScope,
+  { release, keptUids, left, awaited }: DeletionScope,
   home: HomeNamespace,
   objects: LiveObjects,
   entry: InventoryEntry,
@@ -79,6 +81,8 @@ async function decide(
   if (keptUids.has(live.metadata.uid ?? '')) return { entry, action: 'moved' };
   const why = reasonToLeave(live, release, entry, home);
   if (why !== undefined) return { entry, action: 'leave', why };
+  const heir = awaited?.get(live.metadata.uid ?? '');
+  if (heir !== undefined) return { entry, action: 'leave', why: `it is handed over to the Release ${heir}` };
   const isPruned = release.metadata.deletionTimestamp === undefined;
   if (isPruned && contentTypeOf(release.spec) === 'helm' && isLastingHook(live))
     return { entry, action: 'leave', why: 'it is a hook of the chart, which Helm would keep' };
@@ -94,7 +98,9 @@ async function withoutLosses(
   const { entry, target } = decision;
   // One that is being deleted already takes them along anyway.
   if (target.live.metadata.deletionTimestamp !== undefined) return decision;
-  const kept = await keptInside(cluster, target.live, signal);
+  const { disabled: kept, ofOthers } = await keptInside(cluster, target.live, { release, signal });
+  if (ofOthers.length > 0)
+    return { entry, action: 'leave', why: `${firstOf(ofOthers)} in it is of another Release` };
   if (kept.length > 0)
     return { entry, action: 'leave', why: `${firstOf(kept)} in it says ${PRUNE}: ${PRUNE_DISABLED}` };
   const { found, more } = await instancesLeft(cluster, target.live, signal);

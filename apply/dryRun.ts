@@ -1,7 +1,7 @@
 import pMap from 'p-map';
 import { isNamespace, keyOf, keyString, type KubeObject, type ObjectKey } from '../api/object.ts';
 import { isDefinition } from '../engine/objects/types.ts';
-import { isExcusedRefusal } from '../engine/plan/existence.ts';
+import { isExcusedRefusal, rulesFor } from '../engine/plan/existence.ts';
 import { objectsOfPlan, type Plan, type PlannedObject } from '../engine/plan/plan.ts';
 import type { Body } from '../engine/render/job.ts';
 import { isOfEndingNamespace } from '../kube/refusal.ts';
@@ -11,6 +11,7 @@ import { type ApplyError, applyErrorOf, DryRunRefused } from './applyError.ts';
 import { CONCURRENCY, partition, type TargetCluster } from './cluster.ts';
 import type { Sent } from './object.ts';
 import { sendObject } from './updatePolicy.ts';
+import { compareObject } from './compare.ts';
 
 /** What a dry run sends, and where. */
 export interface DryRunInput {
@@ -20,6 +21,8 @@ export interface DryRunInput {
   /** Objects whose types the cluster does not serve yet. */
   unknown: ReadonlySet<string>;
   signal: AbortSignal;
+  /** The render is an earlier one. */
+  isGoingBack?: boolean;
   /** Called for each object that was sent. */
   onTested?: () => void;
 }
@@ -38,15 +41,18 @@ export interface TestedObject {
  * @returns the objects that exist, and those that could not be tested
  * @throws DryRunRefused that names each rejected object with the answer of the API server
  */
-export async function dryRun(
-  input: DryRunInput,
-): Promise<{ existing: { planned: PlannedObject; uid: string | undefined }[]; untested: PlannedObject[] }> {
+export async function dryRun(input: DryRunInput): Promise<{
+  existing: { planned: PlannedObject; uid: string | undefined; live: KubeObject }[];
+  untested: PlannedObject[];
+}> {
   const tested = await testObjects(input);
   const errors = tested.flatMap(({ error }) => error ?? []);
   if (errors.length > 0) throw new DryRunRefused(errors);
   return {
     existing: tested.flatMap(({ planned, sent }) =>
-      sent === undefined || sent.created ? [] : [{ planned, uid: sent.object.metadata.uid }],
+      sent === undefined || sent.created
+        ? []
+        : [{ planned, uid: sent.object.metadata.uid, live: sent.object }],
     ),
     untested: tested.flatMap(({ planned, sent }) => (sent === undefined ? [planned] : [])),
   };
@@ -102,15 +108,16 @@ function neededBy(instances: readonly PlannedObject[], definitions: readonly Kub
 }
 
 async function testAll(
-  { cluster, plan, bodies, signal, onTested }: DryRunInput,
+  input: DryRunInput,
   objects: readonly PlannedObject[],
   all: readonly PlannedObject[],
 ): Promise<TestedObject[]> {
+  const { cluster, plan, bodies, signal, onTested, isGoingBack = false } = input;
   const render = [...all, ...plan.hooks.map(({ object }) => ({ key: keyOf(object), object }))];
   const test = async (planned: PlannedObject): Promise<TestedObject> => {
     try {
       const body = bodies.get(keyString(planned.key))?.text ?? '';
-      const options = { dryRun: true, knownUid: undefined, signal };
+      const options = { dryRun: true, knownUid: undefined, isGoingBack, signal };
       return { planned, sent: await sendObject(cluster, planned, body, options) };
     } catch (error) {
       signal.throwIfAborted();
@@ -118,12 +125,30 @@ async function testAll(
         isOfEndingNamespace(error) ||
         (error instanceof ApiError && isExcusedRefusal(error.serverMessage, planned, render));
       if (isExcused) return { planned };
+      if (
+        error instanceof ApiError &&
+        (await isRuleChanged(input, rulesFor(error.serverMessage, planned, all)))
+      )
+        return { planned };
       return { planned, error: applyErrorOf(planned.key, error, { sent: planned.object }) };
     } finally {
       onTested?.();
     }
   };
   return await pMap(objects, test, { concurrency: CONCURRENCY });
+}
+
+/** Whether the render changes one of these objects, so that what they reject now says nothing. */
+async function isRuleChanged(
+  { cluster, bodies, signal }: DryRunInput,
+  rules: readonly PlannedObject[],
+): Promise<boolean> {
+  for (const rule of rules) {
+    const body = bodies.get(keyString(rule.key))?.text ?? '';
+    const { difference } = await compareObject(cluster, rule, body, { isSeenAs: () => false, signal });
+    if (difference === 'changed') return true;
+  }
+  return false;
 }
 
 /**

@@ -24,5 +24,7 @@ export class BeingRecreated extends Error {
 
 /** Objects of the render belong to somebody else; nothing was applied. */
 export class OwnershipConflict extends Error {
+  /** UIDs of the objects that the Release would take if their owner gave them up. */
+  awaited: readonly string[] = [];
   override name = 'OwnershipConflict';
 }

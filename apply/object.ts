@@ -23,6 +23,10 @@ export interface Sent {
   created: boolean;
   /** In a dry run: the object would be deleted and created again. */
   isRecreated?: true;
+  /** Fields that were in the way are removed. In a dry run, `object` is then the live one. */
+  isRepaired?: true;
+  /** Why the object stays as it is, although an earlier version was asked for. */
+  notRestored?: string;
 }
 
 export interface SendOptions {

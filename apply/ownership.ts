@@ -42,16 +42,20 @@ const NAMED = 10;
  * @throws OwnershipConflict that names each object, its owner and what to do
  */
 export async function refuseOwned(scope: OwnershipScope, objects: readonly PlannedObject[]): Promise<void> {
+  const awaited: string[] = [];
   const obstacleTo = async (planned: PlannedObject): Promise<string | undefined> => {
     const live = await readLive(scope.target, planned.key);
     if (live === undefined) return undefined;
     const { obstacle } = await ownershipOf(scope, planned, live);
+    if (obstacle !== undefined && planned.adoptionPolicy !== 'Never') awaited.push(live.metadata.uid ?? '');
     return obstacle === undefined ? undefined : `${describe(planned.key)} ${obstacle}`;
   };
   const obstacles = await pMap(objects, obstacleTo, { concurrency: CONCURRENCY });
   const lines = obstacles.filter((line) => line !== undefined);
   if (lines.length === 0) return;
-  throw new OwnershipConflict(`${firstLines(lines, NAMED).join('\n')}\nnothing was applied`);
+  const conflict = new OwnershipConflict(`${firstLines(lines, NAMED).join('\n')}\nnothing was applied`);
+  conflict.awaited = awaited.sort();
+  throw conflict;
 }
 
 /**

@@ -6,7 +6,7 @@ import { FIELD_MANAGER } from '../api/group.ts';
 import { afterTakeOver, LAST_APPLIED, takenOver } from '../engine/drift/takeOver.ts';
 import { isJob } from '../engine/health/workloads.ts';
 import { sameJson } from '../engine/objects/value.ts';
-import { objectsOfPlan, type PlannedObject } from '../engine/plan/plan.ts';
+import { objectsOfPlan, type PlannedObject, withIgnoredFields } from '../engine/plan/plan.ts';
 import { findLive } from '../kube/find.ts';
 import { ApiError, isUnserved } from '../kube/transport/errors.ts';
 import { applyErrorOf, type ApplyError, DryRunRefused } from './applyError.ts';
@@ -26,7 +26,15 @@ import { createNamespace } from './targetNamespace.ts';
 export async function previewSync(scope: PreviewScope): Promise<ObjectPreview[]> {
   const { target: cluster, render, plan, signal, onTested } = scope;
   const { bodies, unknown } = render;
-  const tested = await testObjects({ cluster, plan, bodies, unknown, signal, ...(onTested && { onTested }) });
+  const tested = await testObjects({
+    cluster,
+    plan: withIgnoredFields(plan, scope.release.spec),
+    isGoingBack: scope.release.spec.pin !== undefined,
+    bodies,
+    unknown,
+    signal,
+    ...(onTested && { onTested }),
+  });
   const later = objectsOfPlan(plan).filter(({ key }) => unknown.has(keyString(key)));
   const namespace = await previewNamespace(scope);
   const isInNew = ({ error }: TestedObject): boolean =>
@@ -93,7 +101,7 @@ async function previewObject(scope: PreviewScope, tested: TestedObject): Promise
 const ADOPTED = 'adopted: it exists already, and this Release has not applied it';
 /** Fields that kubectl has set cannot be distinguished from defaults. */
 const NOT_SHOWN =
-  'fields that kubectl has set and the source does not have are removed too, and are not shown';
+  'fields that kubectl or another tool has set and the source does not have are removed too, and are not shown';
 
 /** An object of a type that is not served yet does not exist. */
 async function readLive({ target }: PreviewScope, planned: PlannedObject): Promise<KubeObject | undefined> {
@@ -145,6 +153,14 @@ function compare(planned: PlannedObject, { live, sent, isOurs }: Existing): Obje
       action: 'recreate',
       remarks: [`a field that differs is immutable (${UPDATE_POLICY}: Recreate)`],
     };
+  if (sent.isRepaired === true)
+    return {
+      ...rendered,
+      action: 'change',
+      remarks: ['fields of others that contradict the source are removed'],
+    };
+  if (sent.notRestored !== undefined)
+    return { ...about(planned), action: 'unchanged', remarks: [sent.notRestored] };
   const before = comparable(live);
   const isTakenOver = !isOurs && takenOver(sent.object, FIELD_MANAGER) !== undefined;
   const after = comparable(isTakenOver ? afterTakeOver(sent.object) : sent.object);

@@ -9,6 +9,8 @@ import type { ApiResource } from '../kube/resource.ts';
 import { isForbidden, isNotFound } from '../kube/transport/errors.ts';
 import { CONCURRENCY, type TargetCluster } from './cluster.ts';
 import type { Deletable } from './liveObjects.ts';
+import { isOwnedByAnother } from '../api/ownership.ts';
+import type { Release } from '../api/release.ts';
 
 /** Instances that are listed: enough for a message. */
 const LIMIT = 500;
@@ -63,17 +65,17 @@ export function instancesText({ found, more }: Instances): string {
 }
 
 /**
- * Objects in a Namespace that a Release has applied and that are annotated `prune: disabled`, even if no inventory lists them any more:
- * they would be deleted with the Namespace. None for any other kind, and for a Namespace that is being deleted already.
+ * Objects in a Namespace that another Release has applied, or that are annotated `prune: disabled`, even if no inventory lists them any
+ * more: they would be deleted with the Namespace. None for any other kind, and for a Namespace that is being deleted already.
  * @throws ApiError, ConnectionError, DiscoveryIncomplete: objects that cannot be read are never taken for absent
  */
 export async function keptInside(
   { client, discovery }: TargetCluster,
   object: KubeObject,
-  signal: AbortSignal,
-): Promise<ObjectKey[]> {
+  { release, signal }: { release: Release; signal: AbortSignal },
+): Promise<{ disabled: ObjectKey[]; ofOthers: ObjectKey[] }> {
   const { name, deletionTimestamp } = object.metadata;
-  if (!isNamespace(keyOf(object)) || deletionTimestamp !== undefined) return [];
+  if (!isNamespace(keyOf(object)) || deletionTimestamp !== undefined) return { disabled: [], ofOthers: [] };
   const resources = await allTypes(discovery);
   const options = { namespace: name, labelSelector: RELEASE_LABEL, metadataOnly: true, signal };
   const found = await pMap(
@@ -81,7 +83,8 @@ export async function keptInside(
     async (resource) => await client.listAll(resource, options).then(({ items }) => items, unlessHidden),
     { concurrency: CONCURRENCY },
   );
-  return found.flat().filter(isKept).map(keyOf);
+  const ofOthers = found.flat().filter((live) => isOwnedByAnother(live, release) && !isLeftover(live));
+  return { disabled: found.flat().filter(isKept).map(keyOf), ofOthers: ofOthers.map(keyOf) };
 }
 
 /** Asks again for groups whose server did not answer the last time. */
@@ -109,4 +112,9 @@ function unlessHidden(error: unknown): KubeObject[] {
 
 function isKept({ metadata }: KubeObject): boolean {
   return metadata.annotations?.[PRUNE] === PRUNE_DISABLED;
+}
+
+/** Kubernetes copies labels to what it makes for an object, and removes that later. */
+function isLeftover({ kind, metadata }: KubeObject): boolean {
+  return metadata.deletionTimestamp !== undefined || kind === 'Endpoints' || kind === 'EndpointSlice';
 }

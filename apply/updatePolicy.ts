@@ -1,4 +1,4 @@
-import { PRUNE, PRUNE_DISABLED, type UpdatePolicy } from '../api/annotations.ts';
+import { PRUNE, PRUNE_DISABLED, UPDATE_POLICY, type UpdatePolicy } from '../api/annotations.ts';
 import { FIELD_MANAGER } from '../api/group.ts';
 import { groupOf, keyOf, type KubeObject } from '../api/object.ts';
 import { LAST_APPLIED, takenOver, withoutShared } from '../engine/drift/takeOver.ts';
@@ -7,12 +7,14 @@ import type { KubeClient } from '../kube/client.ts';
 import { findLive } from '../kube/find.ts';
 import { immutableFields } from '../kube/refusal.ts';
 import type { ApiResource } from '../kube/resource.ts';
-import { ApiError, isAlreadyExists, isConflict, isNotFound } from '../kube/transport/errors.ts';
+import { isAlreadyExists, isConflict, isInvalid, isNotFound } from '../kube/transport/errors.ts';
 import type { TargetCluster } from './cluster.ts';
 import { BeingRecreated, RecreateRefused } from './errors.ts';
 import { awaitGone, blockers } from './gone.ts';
 import { applyObject, resourceOf, type Sendable, type SendOptions, type Sent, whenServed } from './object.ts';
 import { instancesLeft, instancesText } from './takenAlong.ts';
+import { applyOrRepair, proveCreatable } from './repair.ts';
+import { refuseAtomic, withoutYielded } from './yielded.ts';
 
 /**
  * `update-policy: Once`: creates an object, or leaves it as it is if it exists. An apply would change an object that another client
@@ -43,9 +45,6 @@ async function createOnce(
 /** How long to wait until an object is gone that is to be created again (ms). */
 const GONE_WITHIN_MS = 60_000;
 
-/** The API server rejects the new object only because the old one still exists. */
-const IN_THE_WAY = /already allocated|exceeded quota/;
-
 /**
  * `update-policy: Recreate`: applies an object. If an immutable field differs, the object is deleted and created again, but only if a dry
  * run shows that it can be created. If this is interrupted in between, the next apply creates it.
@@ -57,7 +56,7 @@ async function applyOrRecreate(
   options: SendOptions,
 ): Promise<Sent> {
   try {
-    return await applyObject(cluster, sendable, options);
+    return await applyOrRepair(cluster, sendable, options);
   } catch (error) {
     if (immutableFields(error).length === 0) throw error;
   }
@@ -86,21 +85,6 @@ async function refuseDeletion(cluster: TargetCluster, live: KubeObject, signal: 
     throw new RecreateRefused(
       `an immutable field differs, and it is not recreated: ${instancesText(instances)} – delete them, or keep the old value`,
     );
-  }
-}
-
-/** The API server validates an object before it checks whether the name is taken. */
-async function proveCreatable(
-  { client }: TargetCluster,
-  resource: ApiResource,
-  { object, body }: Sendable,
-  signal: AbortSignal,
-): Promise<void> {
-  try {
-    await client.create(resource, object, { fieldManager: FIELD_MANAGER, dryRun: true, body, signal });
-  } catch (error) {
-    const isInTheWay = error instanceof ApiError && IN_THE_WAY.test(error.serverMessage);
-    if (!isAlreadyExists(error) && !isInTheWay) throw error;
   }
 }
 
@@ -150,7 +134,7 @@ function isStatefulSet({ apiVersion, kind }: KubeObject): boolean {
 const ATTEMPTS = 5;
 
 /**
- * After an object was adopted, takes ownership of the fields that kubectl has set: the next apply removes those that the render does
+ * After an object was adopted, takes ownership of the fields that kubectl or another tool has set: the next apply removes those that the render does
  * not have. Costs no request if there are none.
  * @param applied the object as the apply has left it
  * @returns whether the object has to be applied again
@@ -221,12 +205,14 @@ function handOver({ metadata }: KubeObject, managedFields: object[]): { type: 'j
 interface PolicyOptions extends SendOptions {
   /** UID of the object that the Release has applied before; an object with another UID is adopted. */
   knownUid: string | undefined;
+  /** An earlier render is applied again, by a rollback or a pin. */
+  isGoingBack?: boolean;
 }
 
 type Send = (cluster: TargetCluster, sendable: Sendable, options: SendOptions) => Promise<Sent>;
 
 const POLICIES: Readonly<Record<UpdatePolicy, Send>> = {
-  Apply: applyObject,
+  Apply: applyOrRepair,
   Recreate: applyOrRecreate,
   Once: createOnce,
 };
@@ -237,17 +223,58 @@ const POLICIES: Readonly<Record<UpdatePolicy, Send>> = {
  */
 export async function sendObject(
   cluster: TargetCluster,
-  { object, updatePolicy }: PlannedObject,
+  planned: PlannedObject,
   body: string,
   options: PolicyOptions,
 ): Promise<Sent> {
+  const { updatePolicy } = planned;
+  const { knownUid, isGoingBack = false, dryRun = false, signal } = options;
+  const sendable = await withoutYielded(cluster, planned, body, signal);
   const send = POLICIES[updatePolicy];
-  const sent = await send(cluster, { object, body }, options);
-  if (sent.created || updatePolicy === 'Once' || options.dryRun === true) return sent;
-  if (sent.object.metadata.uid === options.knownUid) {
-    await endSharing(cluster.client, sent.resource, sent.object, options.signal);
+  const sent = await send(cluster, sendable, options).catch(async (error: unknown) => {
+    if (!isGoingBack) throw error;
+    return await goBack(cluster, sendable, options, error);
+  });
+  refuseAtomic(sent.object, planned);
+  const isEnding = sent.object.metadata.deletionTimestamp !== undefined;
+  if (sent.created || updatePolicy === 'Once' || dryRun || isEnding || sent.notRestored !== undefined)
+    return sent;
+  if (sent.object.metadata.uid === knownUid) {
+    await endSharing(cluster.client, sent.resource, sent.object, signal);
     return sent;
   }
-  const isHandedOver = await takeOverFields(cluster.client, sent.resource, sent.object, options.signal);
-  return isHandedOver ? await send(cluster, { object, body }, options) : sent;
+  const isHandedOver = await takeOverFields(cluster.client, sent.resource, sent.object, signal);
+  return isHandedOver ? await send(cluster, sendable, options) : sent;
+}
+
+/** Changes that Kubernetes cannot undo, and with which the earlier version runs all the same. */
+const IRREVERSIBLE: Readonly<Record<string, { refusal: RegExp; why: string }>> = {
+  PersistentVolumeClaim: {
+    refusal: /requests\.storage: Forbidden: .*less than/,
+    why: 'a claim cannot shrink',
+  },
+  CustomResourceDefinition: {
+    refusal: /status\.storedVersions/,
+    why: 'a version that was stored cannot be removed',
+  },
+};
+
+/** Handles an earlier version that the API server rejects (docs/rollout.md, "What a rollback cannot restore"). */
+async function goBack(
+  cluster: TargetCluster,
+  sendable: Sendable,
+  options: SendOptions,
+  error: unknown,
+): Promise<Sent> {
+  if (!isInvalid(error)) throw error;
+  const { object } = sendable;
+  const resource = await resourceOf(cluster, object);
+  const live = await findLive(cluster.client, resource, object.metadata, { signal: options.signal });
+  if (live === undefined) throw error;
+  const known = Object.hasOwn(IRREVERSIBLE, object.kind) ? IRREVERSIBLE[object.kind] : undefined;
+  if (known?.refusal.test(error.serverMessage) === true)
+    return { object: live, resource, created: false, notRestored: `it stays as it is: ${known.why}` };
+  // The version that is taken back has allowed this, to get its own change in.
+  if (live.metadata.annotations?.[UPDATE_POLICY] !== 'Recreate') throw error;
+  return await applyOrRecreate(cluster, sendable, options);
 }

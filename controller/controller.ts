@@ -40,6 +40,7 @@ import { SourceWatches } from './source/watches.ts';
 import { findAbandoned, type InventoryOwner, removeAbandoned } from './store/abandoned.ts';
 import { watchInventoryEdits } from './store/inventoryEdits.ts';
 import { KnownInventories } from './store/inventory.ts';
+import { Heirs } from './observer/heirs.ts';
 
 /** Back-off for failed reconciles. */
 const BACKOFF = { baseMs: 200, maxMs: 120_000 };
@@ -195,6 +196,7 @@ export class Controller {
       watchFault: fault,
       rules,
       clusterWaves: new ClusterWaves((key, delayMs) => this.#queue.addAfter(key, delayMs)),
+      heirs: new Heirs(this.#releases, wake),
       wakeups: new Wakeups(wake, log),
       hookJobs: new HookJobs(home.client, { change: wake, fault }),
       renderTurns: new RenderTurns(),

@@ -27,6 +27,8 @@ export interface HaltOptions {
   namespaces?: readonly string[];
   /** The server did not answer. Retried often: a retry is cheap, and no event says when the server is back. */
   isUnanswered?: boolean;
+  /** UIDs of the objects of other Releases that it waits for. */
+  awaited?: readonly string[];
   cause?: unknown;
 }
 
@@ -41,6 +43,7 @@ export class Halt extends Error {
   readonly dueAt: number | undefined;
   readonly namespaces: readonly string[];
   readonly isUnanswered: boolean;
+  readonly awaited: readonly string[] | undefined;
   #failure: string | undefined;
 
   constructor(message: string, options: HaltOptions) {
@@ -55,6 +58,7 @@ export class Halt extends Error {
     this.dueAt = options.dueAt;
     this.namespaces = options.namespaces ?? [];
     this.isUnanswered = options.isUnanswered === true;
+    this.awaited = options.awaited;
     this.#failure = options.failure;
   }
 

@@ -38,7 +38,7 @@ function optionsOf(error: unknown): (HaltOptions & { message?: string }) | undef
     return { reason: 'SourceFailed', stage: 'Source', resume: error.retryable ? 'retry' : 'change' };
   if (error instanceof DryRunRefused) return dryRunOptions(error.errors);
   if (error instanceof OwnershipConflict)
-    return { reason: 'OwnershipConflict', stage: 'DryRun', resume: 'retry' };
+    return { reason: 'OwnershipConflict', stage: 'DryRun', resume: 'retry', awaited: error.awaited };
   if (error instanceof NotServed) return { reason: 'ApplyFailed', stage: 'Apply', resume: 'retry' };
   if (error instanceof RecreateRefused) return { reason: 'ApplyFailed', stage: 'Apply', resume: 'change' };
   if (error instanceof BeingRecreated) return { reason: 'Retrying', stage: 'Apply', resume: 'retry' };

@@ -13,7 +13,7 @@ import {
 import { unlessAborted } from '../../runtime/time/clock.ts';
 import { isForbidden, isNotFound } from '../../kube/transport/errors.ts';
 import { GROUP } from '../../api/group.ts';
-import { isBuiltInGroup } from '../../engine/render/namespace.ts';
+import { isBuiltInGroup } from '../../engine/objects/builtIn.ts';
 import { listWatchOf, type WatchScope } from '../../kube/watch/listWatch.ts';
 import { Reflector, type ReflectorFault } from '../../kube/watch/reflector.ts';
 import { storeKey } from '../../kube/watch/store.ts';

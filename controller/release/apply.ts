@@ -1,6 +1,6 @@
 import type { JobRecord } from '../../api/release.ts';
 import { objectsOfPlan } from '../../engine/plan/plan.ts';
-import type { HealthOf } from '../../engine/status/renderHealth.ts';
+import { type HealthOf, healthOfRender } from '../../engine/status/renderHealth.ts';
 import { withHealth } from '../../engine/status/waveEntries.ts';
 import { hasPods } from '../../kube/find.ts';
 import { haltOf } from '../base/haltOf.ts';
@@ -10,9 +10,13 @@ import { markEndedJobs, recordJobs } from './renderJobs.ts';
 import { reportChanges } from './events.ts';
 import { earlier, type Found } from './found.ts';
 import { healthReader, isAssessed, recordHealth } from './health.ts';
-import { listObjects } from './listing.ts';
+import { listObjects, redundantEntries } from './listing.ts';
 import { prune } from './prune.ts';
 import { keepRender } from './render.ts';
+import { describe } from '../../api/object.ts';
+import { Halt } from '../base/halt.ts';
+import type { Change } from '../waves/object.ts';
+import { replaceStuckPods } from './stuckPods.ts';
 
 export interface ApplyInput extends Omit<ApplyOptions, 'healthOf'> {
   jobs: readonly JobRecord[];
@@ -43,12 +47,16 @@ export async function applyRender(
     const result = await applyWaves(run, current, { ...input, healthOf: gates });
     reportChanges(run, rendered.renderRef, result);
     const waves = gates === undefined ? result.waves : withHealth(result.waves, plan, gates);
-    found = { waves: isRollback ? undefined : waves };
+    found = {
+      waves: isRollback ? undefined : waves,
+      notRestored: notRestored(run, result.changes, isRollback),
+    };
     let { stop } = result;
     if (!isRollback && result.stoppedAt !== undefined) found = { ...found, stoppedAt: result.stoppedAt };
     if (stop === undefined) {
       found = { ...found, applied: { render, by: isRollback ? 'Rollback' : 'Sync', plan } };
-      stop = await prune(run, current, { isRollingOut: areOldPodsRunning(run, current, gates) });
+      if (isRollback || run.release.spec.pin !== undefined) await replaceStuckPods(run, current, healthOf);
+      stop = await pruneInTime(run, current, gates);
     }
     if (stop !== undefined) found = { ...found, stop };
   } catch (error) {
@@ -59,6 +67,31 @@ export async function applyRender(
     if (!run.signal.aborted) found = { ...found, ...(await writeInventory(run, current)) };
   }
   return { ...found, ...earlier(found.lookAt, storeAt), jobs: recordJobs(run, current, jobs) };
+}
+
+/** An object that was not sent again is as it was in the last reconcile. */
+function notRestored({ release }: ReleaseRun, changes: readonly Change[], isRollback: boolean): string[] {
+  if (!isRollback && release.spec.pin === undefined) return [];
+  const before = release.status?.notRestored ?? [];
+  return changes.flatMap(({ key, action, notRestored: why }) => {
+    const start = `${describe(key)}: `;
+    if (action === 'unchanged') return before.filter((line) => line.startsWith(start));
+    return why === undefined ? [] : [start + why];
+  });
+}
+
+/** @returns why not everything is pruned; in manual mode, waiting for health keeps the sync request active */
+async function pruneInTime(
+  run: ReleaseRun,
+  current: CurrentRender,
+  healthOf: HealthOf | undefined,
+): Promise<Halt | undefined> {
+  const { prune: policy, mode } = run.release.spec.syncPolicy ?? {};
+  const isHeld = policy?.after === 'Healthy' && redundantEntries(current.inventory, current.plan).length > 0;
+  const health = isHeld && healthOf !== undefined ? healthOfRender(current.plan, healthOf) : undefined;
+  if (health === undefined || health.reason === 'AllHealthy')
+    return await prune(run, current, { isRollingOut: areOldPodsRunning(run, current, healthOf) });
+  return mode === 'Manual' ? new Halt(health.message, { reason: health.reason, resume: 'event' }) : undefined;
 }
 
 /** How healthy the render is; without spec.healthAssessment, it counts as healthy at once. */

@@ -77,6 +77,7 @@ export async function removeRelease(
     await stored.write({ ...stored.release.status, finalizing: true });
   const refusal = await removeOwnObjects(services, stored.release, store).catch(obstacleIn);
   if (refusal !== undefined) return await reportObstacle(removal, refusal);
+  services.heirs.wakeFor(release);
   services.log.info(
     { release: key },
     left.length > 0 ? 'deleted' : 'deleted with everything that it had applied',
@@ -167,11 +168,16 @@ async function runsDeleteHooks({ services, release, store, signal }: Removal): P
   if (release.spec.content?.helm?.deleteHooks !== true || isForced(release)) return false;
   if (await isNamespaceEnding(services, release)) return false;
   if (hasDeleteHooks(release)) return true;
+  await services.heirs.settled(release, signal);
+  const awaited = services.heirs.awaitedFrom(release);
   const objects = new LiveObjects(services.target, signal);
   const found = await pMap((await store.read()).entries(), (entry) => objects.find(entry), {
     concurrency: CONCURRENCY,
   });
-  return !found.some((one) => one !== undefined && isOwnedByAnother(one.live, release));
+  return !found.some(
+    (one) =>
+      one !== undefined && (isOwnedByAnother(one.live, release) || awaited.has(one.live.metadata.uid ?? '')),
+  );
 }
 
 /**

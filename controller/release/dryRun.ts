@@ -5,6 +5,9 @@ import { objectsOfPlan, type PlannedObject } from '../../engine/plan/plan.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
 import { followingOf } from '../run/following.ts';
 import { releaseKey } from '../run/services.ts';
+import { isNamespace } from '../../api/object.ts';
+import { blockers } from '../../apply/gone.ts';
+import { Halt } from '../base/halt.ts';
 
 export interface DryRunOptions {
   /** Skips the dry run: it has passed before, or a user has forced the sync. Ownership is always checked. */
@@ -44,7 +47,7 @@ export async function testRender(
 
 /** Objects that may exist, and that this Release has not applied as far as its inventory knows. */
 async function foreignObjects(
-  { services, signal }: ReleaseRun,
+  { services, release, signal }: ReleaseRun,
   { plan, rendered, inventory }: CurrentRender,
   known: ReadonlySet<string>,
   { isForced }: DryRunOptions,
@@ -52,9 +55,27 @@ async function foreignObjects(
   const isApplied = ({ key }: PlannedObject): boolean => inventory.get(key)?.uid !== undefined;
   if (isForced) return objectsOfPlan(plan).filter((planned) => !isApplied(planned));
   const { bodies, unknown } = rendered;
-  const found = await dryRun({ cluster: services.target, plan, bodies, unknown, signal });
+  const found = await dryRun({
+    cluster: services.target,
+    plan,
+    bodies,
+    unknown,
+    signal,
+    isGoingBack: release.spec.pin !== undefined,
+  });
+  const foreign = found.existing.filter(({ uid = '' }) => !known.has(uid));
+  // An adoption would remove fields of an object whose controller is cleaning up after it.
+  const ending = foreign.filter(
+    ({ planned, live }) => live.metadata.deletionTimestamp !== undefined && !isNamespace(planned.key),
+  );
+  if (ending.length > 0)
+    throw new Halt(`${blockers(ending.map(({ live }) => live))}\nnothing is applied until it is gone`, {
+      reason: 'Retrying',
+      stage: 'DryRun',
+      resume: 'retry',
+    });
   return [
-    ...found.existing.filter(({ uid = '' }) => !known.has(uid)).map(({ planned }) => planned),
+    ...foreign.map(({ planned }) => planned),
     ...found.untested.filter((planned) => !isApplied(planned)),
   ];
 }

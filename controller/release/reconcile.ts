@@ -213,6 +213,8 @@ async function finish(run: ReleaseRun, read: Release, found: Found): Promise<Res
   const status = statusOf(stored.release, progress, now);
   await stored.write(status);
   if (stored.release !== read) announce(services, read, status, found.stoppedAt);
+  if (status.lastSuccessful?.renderRef !== read.status?.lastSuccessful?.renderRef)
+    services.heirs.wakeFor(read);
   services.metrics.drifted(releaseKey(read), found.drifted ?? 0);
   await collectRenders(run, status);
   const light = found.isLight === undefined ? {} : { isLight: found.isLight };

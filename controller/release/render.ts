@@ -7,7 +7,7 @@ import { fetchValues, fetchVariables } from '../../source/read/read.ts';
 import { RenderError } from '../../engine/objects/errors.ts';
 import { renderHookProblems } from '../../engine/hooks/problems.ts';
 import { orderProblems, recordProblem } from '../../engine/plan/order.ts';
-import { type Plan, planOf } from '../../engine/plan/plan.ts';
+import { type Plan, planOf, withIgnoredFields } from '../../engine/plan/plan.ts';
 import type { ReleaseRender } from '../../engine/render/releaseRender.ts';
 import { notHeld, rendersToKeep, resolvePin } from '../../engine/rollout/renders.ts';
 import type { WholeSource } from '../../source/pipeline/fetch.ts';
@@ -96,10 +96,10 @@ const plans = new WeakMap<ReleaseRender, { configured: SyncStrategy | undefined;
 export function planRender(rendered: ReleaseRender, { spec }: Release): Plan {
   const configured = spec.syncPolicy?.defaultStrategy;
   const known = plans.get(rendered);
-  if (known !== undefined && known.configured === configured) return known.plan;
+  if (known !== undefined && known.configured === configured) return withIgnoredFields(known.plan, spec);
   const plan = planObjects(rendered.objects, configured);
   plans.set(rendered, { configured, plan });
-  return plan;
+  return withIgnoredFields(plan, spec);
 }
 
 function planObjects(objects: readonly KubeObject[], defaultStrategy: SyncStrategy | undefined): Plan {

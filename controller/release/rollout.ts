@@ -24,7 +24,7 @@ import { podReasons } from './podReasons.ts';
 
 /** Input of a rollout decision besides the spec. */
 export type RolloutInput = Pick<Situation, 'before' | 'health' | 'isAuthorised' | 'lastHealthy'> &
-  Partial<Pick<Situation, 'isForced' | 'wasPinned' | 'waveFailure'>>;
+  Partial<Pick<Situation, 'isForced' | 'wasPinned' | 'waveFailure' | 'applyFailure'>>;
 
 /**
  * Decides the rollout of the render, before it is applied and again after it (docs/rollout.md, "States"). If the rollout fails now, its
@@ -57,6 +57,8 @@ export async function decideAgain(
     health: rolloutHealth(current.rendered.renderRef, isAssessed(run.release) ? found.health : 'NotAssessed'),
     lastHealthy: found.healthy?.renderRef ?? run.release.status?.lastHealthy?.renderRef,
     waveFailure: stop?.reason === 'WaveFailed' ? stop.failure : undefined,
+    applyFailure:
+      stop?.reason === 'ApplyFailed' || stop?.reason === 'AccessDenied' ? stop.failure : undefined,
   });
   return { found: { ...found, rollout, ...earlier(found.lookAt, lookAt) }, apply: apply.what };
 }

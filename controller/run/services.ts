@@ -21,6 +21,7 @@ import type { KnownInventories } from '../store/inventory.ts';
 import type { ChartOutputs } from '../store/outputs.ts';
 import type { Renders } from '../store/renders.ts';
 import type { ServiceAccounts } from './serviceAccounts.ts';
+import type { Heirs } from '../observer/heirs.ts';
 
 /** The dependencies of a reconcile. Everything outside the process is reached through them. */
 export interface Services {
@@ -43,6 +44,7 @@ export interface Services {
   inventories: KnownInventories;
   rules: RuleCatalogue;
   clusterWaves: ClusterWaves;
+  heirs: Heirs;
   renderer: Renderer;
   renderTurns: RenderTurns;
   renders: Renders;

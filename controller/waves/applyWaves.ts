@@ -165,6 +165,7 @@ function gateInput(
   const isSuccessful = release.status?.lastSuccessful?.renderRef === renderRef;
   return {
     healthOf,
+    isRollback,
     isWatched: (planned) => observer.isWatched(planned),
     wasApplied: (key) =>
       isRollback ||

@@ -66,8 +66,12 @@ export async function deleteObjects(
   run: DeletionRun,
   options: DeletionOptions,
 ): Promise<Obstacle | undefined> {
+  const { services, release, signal } = run;
+  if (options.entries.some(({ kind }) => WITH_DATA.has(kind))) await services.heirs.settled(release, signal);
   return await new Deletion(run, options).run();
 }
+
+const WITH_DATA: ReadonlySet<string> = new Set(['PersistentVolumeClaim', 'PersistentVolume', 'StatefulSet']);
 
 class Deletion {
   readonly #run: DeletionRun;
@@ -148,6 +152,7 @@ class Deletion {
         release,
         keptUids: new Set(this.#kept.flatMap(({ uid }) => uid ?? [])),
         left: this.#left,
+        awaited: services.heirs.awaitedFrom(release),
         signal,
       },
       entries,

@@ -21,6 +21,7 @@ export interface GateInput {
   /** First apply of a wave for this render. */
   startedAt: (wave: number) => number;
   now: () => number;
+  isRollback: boolean;
 }
 
 /** How often to check whether a wave is healthy if its objects cannot be watched (ms). */

@@ -19,6 +19,8 @@ export interface Change {
   action: 'created' | 'configured' | 'unchanged';
   /** The change by another user that this apply has reverted. */
   reverted?: string;
+  /** Why it could not go back to the earlier version. */
+  notRestored?: string;
 }
 
 /** Applies single objects. Collects errors, so that one invalid object does not hide others. */
@@ -31,8 +33,10 @@ export class ObjectApplier {
   readonly #current: CurrentRender;
   readonly #prerequisites: Prerequisites;
   readonly #observer: ReleaseObjects;
+  readonly #isGoingBack: boolean;
 
-  constructor(run: ReleaseRun, current: CurrentRender, prerequisites: Prerequisites) {
+  constructor(run: ReleaseRun, current: CurrentRender, prerequisites: Prerequisites, isRollback: boolean) {
+    this.#isGoingBack = isRollback || run.release.spec.pin !== undefined;
     this.#run = run;
     this.#current = current;
     this.#prerequisites = prerequisites;
@@ -86,17 +90,34 @@ export class ObjectApplier {
     const { services, signal } = this.#run;
     const { inventory, plan } = this.#current;
     const isApplied = this.#observer.wasApplied(key, sent.renderRef);
-    const reverted = isApplied ? this.#observer.driftOf(key) : undefined;
+    // A field that is left to others is not reverted.
+    const reverted = isApplied && planned.yielded === undefined ? this.#observer.driftOf(key) : undefined;
     const apply = this.#observer.beginApply(key);
     try {
       const knownUid = inventory.get(key)?.uid;
-      const options = { fresh: planned.stage === 'Instances', knownUid, signal };
-      const { object, resource, created } = await sendObject(services.target, planned, body, options);
+      const options = {
+        fresh: planned.stage === 'Instances',
+        knownUid,
+        isGoingBack: this.#isGoingBack,
+        signal,
+      };
+      const { object, resource, created, notRestored } = await sendObject(
+        services.target,
+        planned,
+        body,
+        options,
+      );
       inventory.applied(key, object.metadata.uid ?? '', created);
       this.#prerequisites.observe(object);
       await apply.applied(resource, object, sent);
       const action = created ? 'created' : 'configured';
-      this.changes.push({ key, wave, action, ...(reverted === undefined ? {} : { reverted }) });
+      this.changes.push({
+        key,
+        wave,
+        action,
+        ...(reverted === undefined ? {} : { reverted }),
+        ...(notRestored === undefined ? {} : { notRestored }),
+      });
     } catch (error) {
       apply.failed();
       if (signal.aborted) return;

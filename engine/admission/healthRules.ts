@@ -10,7 +10,7 @@ import {
   type Rule,
   rulesOfSet,
 } from '../health/rule.ts';
-import { builtInScope } from '../render/namespace.ts';
+import { builtInScope } from '../objects/builtIn.ts';
 import { type Review, reviewSchema } from './review.ts';
 
 /**

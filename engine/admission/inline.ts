@@ -8,7 +8,7 @@ import type { RenderLimits } from '../objects/limits.ts';
 import { invalidText } from '../plan/annotations.ts';
 import { orderProblems, recordProblem } from '../plan/order.ts';
 import { type Plan, planOf } from '../plan/plan.ts';
-import { builtInScope } from '../render/namespace.ts';
+import { builtInScope } from '../objects/builtIn.ts';
 import { type RenderedObjects, renderTexts } from '../render/render.ts';
 import { selectFiles } from '../source/files.ts';
 import { annotationNameWarnings } from './annotationNames.ts';

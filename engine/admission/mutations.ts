@@ -2,7 +2,7 @@ import type { Mutation } from '../../api/release.ts';
 import { checkMutation } from '../mutations/mutate.ts';
 import { RENDER_LIMITS } from '../objects/limits.ts';
 import { hasContainers } from '../objects/podSpec.ts';
-import { builtInScope } from '../render/namespace.ts';
+import { builtInScope } from '../objects/builtIn.ts';
 import { keyProblem, labelValueProblem } from './labels.ts';
 import { keyAndValueProblems } from './selectors.ts';
 

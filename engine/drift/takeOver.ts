@@ -8,12 +8,26 @@ export const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 
 interface Predecessor {
   manager: string;
-  /** Which of its fields are taken over: all, or only those in the last applied manifest. */
-  fields: 'all' | 'last-applied';
+  /** Which of its fields are taken over: all, those that a manifest has, or only those in the last applied manifest. */
+  fields: 'all' | 'manifest' | 'last-applied';
 }
 
+/** Removes what is in the way of an apply. Its fields are taken over at once. */
+export const REPAIR_MANAGER = 'convoy-repair';
+const TOOLS = [
+  'helm',
+  'helm-controller',
+  'kustomize-controller',
+  'argocd-controller',
+  'argocd-application-controller',
+  'kapp',
+];
+/** What these tools add to a manifest. Some of it is in pod templates, and going back to the tool needs it. */
+const OF_TOOLS =
+  /^f:(?:meta\.helm\.sh|kapp\.k14s\.io|argocd\.argoproj\.io|(?:helm|kustomize)\.toolkit\.fluxcd\.io)\//;
+
 /**
- * Field managers of users who wrote whole manifests with kubectl. If they kept their fields, a field that the render
+ * Field managers of kubectl and other tools that write whole manifests. If they kept their fields, a field that the render
  * no longer contains would never be removed. `before-first-apply` stands for all earlier managers, including
  * controllers, so only part of its fields is taken over.
  */
@@ -23,10 +37,12 @@ const PREDECESSORS: readonly Predecessor[] = [
   { manager: 'kubectl-replace', fields: 'all' },
   { manager: 'kubectl-edit', fields: 'all' },
   { manager: 'before-first-apply', fields: 'last-applied' },
+  { manager: REPAIR_MANAGER, fields: 'all' },
+  ...TOOLS.map((manager) => ({ manager, fields: 'manifest' as const })),
 ];
 
 /**
- * Moves the fields that kubectl owns to the given manager, whose next apply then removes those it does not send.
+ * Moves the fields that kubectl or another tool owns to the given manager, whose next apply then removes those it does not send.
  * @returns the new managedFields; undefined if there is nothing to take over
  */
 export function takenOver(object: KubeObject, manager: string): ManagedFields[] | undefined {
@@ -46,7 +62,25 @@ export function takenOver(object: KubeObject, manager: string): ManagedFields[] 
   const gone = new Set(predecessors.map(({ entry }) => entry));
   return entries
     .filter((entry) => !gone.has(entry))
-    .map((entry) => (entry === own ? { ...own, fieldsV1: fields } : entry));
+    .map((entry) => (entry === own ? { ...own, fieldsV1: fields } : entry))
+    .concat(predecessors.flatMap(({ entry }) => restOf(entry)));
+}
+
+/** The fields that stay with a predecessor. A finalizer is a promise to someone else, and replicas may be an autoscaler's. */
+function restOf(entry: ManagedFields): ManagedFields[] {
+  const isTool = predecessorOf(entry)?.fields === 'manifest';
+  const stays = (path: string): boolean =>
+    path === '/f:metadata/f:finalizers' || (isTool && path === '/f:spec/f:replicas');
+  const pick = (set: FieldSet, path: string): FieldSet | undefined => {
+    const parts = Object.entries(set).flatMap(([element, below]) => {
+      const at = `${path}/${element}`;
+      const part = stays(at) || (isTool && OF_TOOLS.test(element)) ? below : pick(below, at);
+      return part === undefined ? [] : [[element, part] as const];
+    });
+    return parts.length === 0 ? undefined : Object.fromEntries(parts);
+  };
+  const fieldsV1 = pick(entry.fieldsV1 ?? {}, '');
+  return fieldsV1 === undefined ? [] : [{ ...entry, fieldsV1 }];
 }
 
 /**
@@ -71,7 +105,9 @@ export function withoutShared(object: KubeObject, manager: string): ManagedField
 }
 
 function isByHand({ manager = '', operation, subresource }: ManagedFields): boolean {
-  return operation === 'Update' && !subresource && manager.startsWith('kubectl');
+  return (
+    operation === 'Update' && !subresource && (manager.startsWith('kubectl') || manager === REPAIR_MANAGER)
+  );
 }
 
 /**
@@ -83,8 +119,15 @@ export function afterTakeOver(object: KubeObject): KubeObject {
   const entries = managedFieldsOf(object);
   const isHanded = (entry: ManagedFields): boolean => predecessorOf(entry) !== undefined;
   const sent = lastApplied(object);
-  const handed = entries.filter(isHanded).map(({ fieldsV1 = {} }) => within(fieldsV1, sent) ?? {});
-  const kept = entries.filter((entry) => !isHanded(entry)).map(({ fieldsV1 = {} }) => fieldsV1);
+  // An entry of server-side apply has no defaults.
+  const handed = entries
+    .filter(isHanded)
+    .map(({ operation, fieldsV1 = {} }) =>
+      operation === 'Apply' ? fieldsV1 : (within(fieldsV1, sent) ?? {}),
+    );
+  const kept = entries
+    .flatMap((entry) => (isHanded(entry) ? restOf(entry) : [entry]))
+    .map(({ fieldsV1 = {} }) => fieldsV1);
   return without(object, handed.reduce(union, {}), kept.reduce(union, {})) as KubeObject;
 }
 
@@ -93,16 +136,15 @@ function isOwn(entry: ManagedFields, manager: string): boolean {
 }
 
 function predecessorOf({ manager, operation, subresource }: ManagedFields): Predecessor | undefined {
-  if (operation !== 'Update' || subresource) return undefined;
-  return PREDECESSORS.find((predecessor) => predecessor.manager === manager);
+  const found = subresource ? undefined : PREDECESSORS.find((predecessor) => predecessor.manager === manager);
+  return operation === 'Update' || found?.fields === 'manifest' ? found : undefined;
 }
 
-function handedOver(
-  { fieldsV1 = {} }: ManagedFields,
-  { fields }: Predecessor,
-  object: KubeObject,
-): FieldSet | undefined {
-  return fields === 'all' ? fieldsV1 : within(fieldsV1, lastApplied(object));
+function handedOver(entry: ManagedFields, { fields }: Predecessor, object: KubeObject): FieldSet | undefined {
+  const { fieldsV1 = {} } = entry;
+  const all = fields === 'last-applied' ? within(fieldsV1, lastApplied(object)) : fieldsV1;
+  const rest = restOf(entry)[0]?.fieldsV1;
+  return all === undefined || rest === undefined ? all : minus(all, rest);
 }
 
 function lastApplied({ metadata }: KubeObject): unknown {

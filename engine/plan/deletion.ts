@@ -6,6 +6,7 @@ import { isOwnedBy, isOwnedByAnother } from '../../api/ownership.ts';
 import type { Release } from '../../api/release.ts';
 import { compareKeys } from '../objects/canonical.ts';
 import { STAGE_ORDER, stageOf } from './plan.ts';
+import { isBuiltInGroup } from '../objects/builtIn.ts';
 
 /** An object to delete, as recorded in the inventory. */
 export interface DeletionEntry extends ObjectKey {
@@ -93,6 +94,8 @@ function toStages<E extends DeletionEntry>(entries: readonly E[]): DeletionStage
 }
 
 function stageOfEntry(entry: DeletionEntry): StageName {
+  // Its operator may be among the workloads, even if the CRD is not in the render.
+  if (!isBuiltInGroup(entry.group) || entry.kind === 'Release') return 'Instances';
   return entry.stage ?? stageOf(entry);
 }
 

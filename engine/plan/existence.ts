@@ -1,6 +1,6 @@
 import { ADOPTION_POLICY, type AdoptionPolicy } from '../../api/annotations.ts';
 import { groupOf, type KubeObject } from '../../api/object.ts';
-import { isRoleBinding, type PlannedObject, RBAC } from './plan.ts';
+import { isRoleBinding, type PlannedObject, RBAC, STAGE_ORDER } from './plan.ts';
 
 export interface AdoptionFacts {
   adoptionPolicy: AdoptionPolicy;
@@ -113,6 +113,36 @@ const EXCUSES: readonly Excuse[] = [
   { kinds: ['RuntimeClass'], scope: 'cluster', pattern: /RuntimeClass "?([^"\s]+)"? not found/i },
   { kinds: ['Namespace'], scope: 'cluster', pattern: /namespaces "([^"]+)" not found/ },
 ];
+
+/** The kinds of objects whose rules a refusal is by. The first group is the name of one, if the message has it. */
+const RULES_OF_ADMISSION: readonly (readonly [RegExp, readonly string[]])[] = [
+  [/(?:exceeded|failed) quota: ([^\s,:]+)/, ['ResourceQuota']],
+  [/usage per (?:Container|Pod|PersistentVolumeClaim) is|limit to request ratio per/, ['LimitRange']],
+  [/violates PodSecurity/, ['Namespace']],
+  [/ValidatingAdmissionPolicy '([^']+)'/, ['ValidatingAdmissionPolicy']],
+  [/with binding '([^']+)'/, ['ValidatingAdmissionPolicyBinding']],
+];
+
+/** The objects of the render that are applied before a rejected one, and hold the rule that rejects it. */
+export function rulesFor(
+  message: string,
+  refused: PlannedObject,
+  render: readonly PlannedObject[],
+): PlannedObject[] {
+  const order = ({ stage }: PlannedObject): number => STAGE_ORDER.indexOf(stage);
+  const isEarlier = (rule: PlannedObject): boolean =>
+    (rule.wave - refused.wave || order(rule) - order(refused)) < 0;
+  const { namespace } = refused.key;
+  return RULES_OF_ADMISSION.flatMap(([pattern, kinds]) => {
+    const found = pattern.exec(message);
+    if (found === null) return [];
+    return render.filter((rule) => {
+      const { kind, name, namespace: home } = rule.key;
+      const isHere = kind === 'Namespace' ? name === namespace : home === '' || home === namespace;
+      return kinds.includes(kind) && isHere && name === (found[1] ?? name) && isEarlier(rule);
+    });
+  });
+}
 
 export const ADMISSION = 'admissionregistration.k8s.io';
 

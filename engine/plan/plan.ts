@@ -12,6 +12,9 @@ import { typesOf } from '../objects/types.ts';
 import { isMap } from '../objects/value.ts';
 import { type InvalidAnnotation, type ObjectAnnotations, readAnnotations } from './annotations.ts';
 import { runsToEnd, weightOf } from '../objects/helmAnnotations.ts';
+import type { ReleaseSpec } from '../../api/release.ts';
+import { REPLICAS, scaledIn } from '../drift/yielded.ts';
+import { targets } from '../mutations/target.ts';
 
 /** Returns the references to Services that the API server calls because of an object. */
 const REFERENCES: Readonly<Record<string, (object: KubeObject) => unknown[]>> = {
@@ -119,6 +122,8 @@ export interface PlannedObject {
   needs: ObjectKey[];
   /** Services in the same render that must be ready before a webhook configuration or an APIService is applied. */
   backends: ObjectKey[];
+  /** JSON pointers to fields that are left to other managers as soon as they take them. */
+  yielded?: string[];
 }
 
 export interface PlannedStage {
@@ -173,9 +178,27 @@ export function planOf(objects: readonly KubeObject[], defaultStrategy?: SyncStr
   );
   const index = new NeedsIndex(resources.map(({ object }) => object));
   const waves = new Map(resources.map(({ key, annotations }) => [keyString(key), annotations.wave]));
-  const planned = resources.map((entry) => plannedObject(entry, strategy, index, waves));
+  const scaled = scaledIn(objects);
+  const planned = resources.map((entry) => {
+    const { kind, namespace, name } = entry.key;
+    const made = plannedObject(entry, strategy, index, waves);
+    return scaled.has(`${kind}/${namespace}/${name}`) ? { ...made, yielded: [REPLICAS] } : made;
+  });
   const hooks = [...toHooks(sorted), ...toChartHooks(sorted, waves)];
   return { waves: toWaves(planned), hooks, defaultStrategy: strategy, invalid };
+}
+
+/** The plan with the fields of `spec.syncPolicy.ignoreFields`. */
+export function withIgnoredFields(plan: Plan, { syncPolicy }: Pick<ReleaseSpec, 'syncPolicy'>): Plan {
+  const { ignoreFields = [] } = syncPolicy ?? {};
+  if (ignoreFields.length === 0) return plan;
+  const planned = objectsOfPlan(plan).map((one) => {
+    const paths = ignoreFields
+      .filter(({ target }) => targets(target, one.object))
+      .flatMap((entry) => entry.paths);
+    return paths.length === 0 ? one : { ...one, yielded: [...(one.yielded ?? []), ...paths] };
+  });
+  return { ...plan, waves: toWaves(planned) };
 }
 
 function toHooks(sorted: readonly { object: KubeObject; annotations: ObjectAnnotations }[]): PlannedHook[] {

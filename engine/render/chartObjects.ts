@@ -46,7 +46,22 @@ export function adoptCharts(sources: SourceObject[], warnings: string[]): Source
   });
   const earlier = known.filter(({ occasion }) => occasion?.hooks === undefined);
   const current = known.filter(({ occasion }) => occasion?.hooks !== undefined);
-  return [...others, ...asInFormat2(earlier), ...current.filter(adopt)];
+  return [...others, ...asInFormat2(earlier), ...withoutSecondCopies(current.filter(adopt))];
+}
+
+/** Some charts also have their CRDs among the templates, because Helm never updates those in `crds/`. */
+function withoutSecondCopies(sources: readonly SourceObject[]): SourceObject[] {
+  const templated = new Map(
+    sources
+      .filter(({ object, where }) => isDefinition(object) && !IN_CRDS.test(where))
+      .map(({ object }) => [object.metadata.name, object]),
+  );
+  return sources.filter(({ object, where }) => {
+    const copy =
+      isDefinition(object) && IN_CRDS.test(where) ? templated.get(object.metadata.name) : undefined;
+    if (copy !== undefined) annotate(copy, { [PRUNE]: 'disabled' });
+    return copy === undefined;
+  });
 }
 
 /** @returns whether the object is part of this install or upgrade */

@@ -1,7 +1,7 @@
 import { GROUP } from '../../api/group.ts';
 import { groupOf, type KubeObject } from '../../api/object.ts';
 import { isMap } from '../objects/value.ts';
-import { isBuiltInGroup } from './namespace.ts';
+import { isBuiltInGroup } from '../objects/builtIn.ts';
 
 /** Where null has a meaning in the objects of a group. */
 interface NullRules {

@@ -19,7 +19,7 @@ import {
   type RenderSource,
 } from './job.ts';
 import { parseJson } from './json.ts';
-import { isBuiltInGroup } from './namespace.ts';
+import { isBuiltInGroup } from '../objects/builtIn.ts';
 import { chartPhasesOf } from '../plan/annotations.ts';
 
 /** The fetched input for rendering a Release. */

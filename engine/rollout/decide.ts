@@ -111,7 +111,11 @@ function failByDeadline(rollout: Rollout, situation: Situation): Rollout {
   const canRollBack = rollsBack(rollback) && 'renderRef' in target;
   if (rollout.state === 'Failed' && !canRollBack) return rollout;
   const headline = `release did not become healthy within ${formatDuration(deadlineMs)}`;
-  return ended(rollout, canRollBack, { headline, details: health?.unhealthy ?? '', situation });
+  return ended(rollout, canRollBack, {
+    headline,
+    details: situation.applyFailure ?? health?.unhealthy ?? '',
+    situation,
+  });
 }
 
 /**
@@ -168,13 +172,20 @@ export interface RolloutVerdict {
  */
 function judgeRollout(
   { state, renderRef, startedAt }: Rollout,
-  { health, deadlineMs, rollback, now }: Pick<Situation, 'health' | 'deadlineMs' | 'rollback' | 'now'>,
+  {
+    health,
+    applyFailure,
+    deadlineMs,
+    rollback,
+    now,
+  }: Pick<Situation, 'health' | 'applyFailure' | 'deadlineMs' | 'rollback' | 'now'>,
 ): RolloutVerdict {
   if (state === 'Succeeded' || state === 'RolledBack') return { outcome: 'waits' };
   if (allHealthy(health, renderRef)) return { outcome: 'succeeded' };
   const isOpen = state === 'Progressing' || rollsBack(rollback);
   const deadline = deadlineMs === undefined || !isOpen ? Infinity : startedAt + deadlineMs;
-  if (now >= deadline && anyUnhealthy(health, renderRef)) return { outcome: 'failed' };
+  if (now >= deadline && (applyFailure !== undefined || anyUnhealthy(health, renderRef)))
+    return { outcome: 'failed' };
   const lookAt = Math.min(
     now < deadline ? deadline : Infinity,
     state === 'Progressing' ? now + LOOK_EVERY_MS : Infinity,

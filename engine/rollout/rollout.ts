@@ -69,6 +69,8 @@ export interface Situation {
   health: RolloutHealth | undefined;
   /** Message of the gate if a wave failed in this reconcile. */
   waveFailure: string | undefined;
+  /** Why objects could not be applied in this reconcile, if no retry can help. */
+  applyFailure?: string | undefined;
   target: RollbackTarget;
   now: number;
 }

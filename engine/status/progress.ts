@@ -49,6 +49,8 @@ export interface Progress {
   jobs?: readonly JobRecord[];
   inventory?: { entries: number; shards: number };
   applied?: AppliedRender;
+  /** A line for each object that could not go back to an earlier version. */
+  notRestored?: readonly string[];
   /** One line about objects that differ from the applied render; empty if none does. */
   drift?: string;
   /** Result of the active sync request. */

@@ -49,10 +49,14 @@ export function appliedObservation(
     if (isNotApplied || reason in APPLIED_REASONS || isFirst) return { status: 'False', reason, message };
   }
   if (applied === undefined) return undefined;
-  if (applied.by === 'Rollback') return { status: 'True', reason: 'RolledBack', message: rolloutFailure };
-  const what = [whatIsApplied(applied.plan, spec), ...(chart ? newTypesNote(chart, metadata) : [])].join(
-    '\n',
-  );
+  const { notRestored = [] } = status;
+  if (applied.by === 'Rollback')
+    return { status: 'True', reason: 'RolledBack', message: [rolloutFailure, ...notRestored].join('\n') };
+  const what = [
+    whatIsApplied(applied.plan, spec),
+    ...notRestored,
+    ...(chart ? newTypesNote(chart, metadata) : []),
+  ].join('\n');
   if (applied.by === 'Before' || status.pin === undefined)
     return { status: 'True', reason: 'Applied', message: withDrift(drift, what) };
   const why = spec.pin?.reason === undefined ? '' : ` (${spec.pin.reason})`;
@@ -101,7 +105,12 @@ function readyObservation(
   if (healthy.status !== 'True') {
     const { rollout } = status;
     const [headline = ''] = (rollout?.message ?? '').split('\n');
-    const failed = rollout?.state === 'Failed' ? `the rollout has failed: ${headline}\n` : '';
+    const failed =
+      rollout?.state === 'Failed'
+        ? `the rollout has failed: ${headline}\n`
+        : applied.reason === 'RolledBack'
+          ? `the last healthy render is applied again, and is not healthy yet: ${headline}\n`
+          : '';
     return observationOf(healthy, { message: withDrift(drift, `${failed}${healthy.message}`) });
   }
   // An earlier render replaces one that failed: clients that wait for the new one must not see a success.

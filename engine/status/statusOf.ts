@@ -1,4 +1,4 @@
-import { DEFAULTS, MAX_WAVES } from '../../api/limits.ts';
+import { DEFAULTS, MAX_AWAITED, MAX_NOT_RESTORED, MAX_WAVES } from '../../api/limits.ts';
 import type {
   Attempt,
   HistoryEntry,
@@ -43,6 +43,8 @@ export function statusOf(release: Release, progress: Progress, at: Date): Releas
     lastSuccessful: recordOf(before.lastSuccessful, appliedNow, now),
     history: applied?.by === 'Sync' ? historyOf(release, applied.render, asked, now) : before.history,
     health: health === 'NotAssessed' ? undefined : (health?.counts ?? before.health),
+    notRestored: someOf(progress.notRestored ?? before.notRestored, MAX_NOT_RESTORED),
+    awaited: awaitedOf(before, progress),
     sync: requests.sync,
     inventory,
     ...(progress.hooks === undefined ? {} : hooksOf(progress.hooks)),
@@ -57,6 +59,16 @@ export function statusOf(release: Release, progress: Progress, at: Date): Releas
     jobs: jobsOf(release, status, progress),
     ...wavesOf(status, progress, { isApplied, active: requests.active, now }),
   });
+}
+
+function someOf(items: readonly string[] = [], most: number): string[] | undefined {
+  return items.length === 0 ? undefined : items.slice(0, most);
+}
+
+/** A reconcile that has not come to its objects says nothing about them. */
+function awaitedOf({ awaited }: ReleaseStatus, { stop, render, ready }: Progress): string[] | undefined {
+  const isUnknown = ready !== undefined || (render === undefined && stop?.reason !== 'Deleting');
+  return someOf(stop?.awaited ?? (isUnknown ? awaited : []), MAX_AWAITED);
 }
 
 function defined(status: Draft): ReleaseStatus {

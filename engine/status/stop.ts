@@ -19,6 +19,8 @@ export interface Stop {
   /** The message for `lastAttempted.failure`, which never contains the number of a wave. */
   failure: string;
   resume: Resume;
+  /** UIDs of the objects of other Releases that it waits for. */
+  awaited?: readonly string[] | undefined;
   /** Applied becomes False whatever the reason. */
   isNotApplied: boolean;
 }

@@ -1318,7 +1318,149 @@ spec:
                         orphaned:
                           type: boolean
                           description: "If true, they are deleted; if false, they remain on the cluster and Convoy no longer manages them. Default: false."
+                        after:
+                          type: string
+                          enum:
+                            - Applied
+                            - Healthy
+                          description: "With Healthy, they stay until all objects of the render are healthy. Default: Applied."
                       description: What happens to objects that the render no longer contains.
+                    ignoreFields:
+                      type: array
+                      items:
+                        type: object
+                        required:
+                          - paths
+                        properties:
+                          target:
+                            type: object
+                            properties:
+                              group:
+                                type: string
+                                description: API group; "" is the core group.
+                                maxLength: 253
+                              version:
+                                type: string
+                                description: API version.
+                                maxLength: 63
+                              kind:
+                                type: string
+                                description: Kind.
+                                maxLength: 63
+                              name:
+                                type: string
+                                description: Name, either exact or a glob with * and ?.
+                                maxLength: 253
+                              namespace:
+                                type: string
+                                description: Namespace.
+                                maxLength: 63
+                              labelSelector:
+                                type: object
+                                properties:
+                                  matchLabels:
+                                    type: object
+                                    description: Labels that the object must have, with exactly these values.
+                                    maxProperties: 64
+                                    additionalProperties:
+                                      type: string
+                                      maxLength: 63
+                                  matchExpressions:
+                                    type: array
+                                    items:
+                                      type: object
+                                      required:
+                                        - key
+                                        - operator
+                                      properties:
+                                        key:
+                                          type: string
+                                          description: The key that the requirement applies to.
+                                          minLength: 1
+                                          maxLength: 316
+                                        operator:
+                                          type: string
+                                          enum:
+                                            - In
+                                            - NotIn
+                                            - Exists
+                                            - DoesNotExist
+                                          description: How the key and the values are compared.
+                                        values:
+                                          type: array
+                                          items:
+                                            type: string
+                                            description: A value.
+                                            maxLength: 63
+                                          description: At least one value for In and NotIn; none for the other operators.
+                                          maxItems: 64
+                                          x-kubernetes-list-type: atomic
+                                      description: One requirement.
+                                    description: Requirements that must all be met.
+                                    maxItems: 32
+                                    x-kubernetes-list-type: atomic
+                                description: Labels of the object.
+                              annotationSelector:
+                                type: object
+                                properties:
+                                  matchLabels:
+                                    type: object
+                                    description: Labels that the object must have, with exactly these values.
+                                    maxProperties: 64
+                                    additionalProperties:
+                                      type: string
+                                      maxLength: 4096
+                                  matchExpressions:
+                                    type: array
+                                    items:
+                                      type: object
+                                      required:
+                                        - key
+                                        - operator
+                                      properties:
+                                        key:
+                                          type: string
+                                          description: The key that the requirement applies to.
+                                          minLength: 1
+                                          maxLength: 316
+                                        operator:
+                                          type: string
+                                          enum:
+                                            - In
+                                            - NotIn
+                                            - Exists
+                                            - DoesNotExist
+                                          description: How the key and the values are compared.
+                                        values:
+                                          type: array
+                                          items:
+                                            type: string
+                                            description: A value.
+                                            maxLength: 4096
+                                          description: At least one value for In and NotIn; none for the other operators.
+                                          maxItems: 64
+                                          x-kubernetes-list-type: atomic
+                                      description: One requirement.
+                                    description: Requirements that must all be met.
+                                    maxItems: 32
+                                    x-kubernetes-list-type: atomic
+                                description: Annotations of the object.
+                            description: The objects; an absent field matches all objects.
+                          paths:
+                            type: array
+                            items:
+                              type: string
+                              description: A JSON pointer, in which * stands for each item or key.
+                              pattern: ^(/([^~/]|~[01])+)+$
+                              maxLength: 512
+                            description: The fields.
+                            minItems: 1
+                            maxItems: 32
+                            x-kubernetes-list-type: atomic
+                        description: Fields of some objects.
+                      description: Fields that others change. Convoy sends the rendered value until another manager takes the field.
+                      maxItems: 32
+                      x-kubernetes-list-type: atomic
                     deletionPolicy:
                       type: string
                       enum:
@@ -1940,6 +2082,24 @@ spec:
                       minimum: 1
                       maximum: 9007199254740991
                   description: The pin that is applied; absent if spec.pin is not set.
+                notRestored:
+                  type: array
+                  items:
+                    type: string
+                    description: One object.
+                    maxLength: 32768
+                  description: Objects that a rollback or a pin has left as they were, and why.
+                  maxItems: 10
+                  x-kubernetes-list-type: atomic
+                awaited:
+                  type: array
+                  items:
+                    type: string
+                    description: A UID.
+                    maxLength: 128
+                  description: UIDs of objects of other Releases that this one waits for; those hand them over instead of deleting them.
+                  maxItems: 5000
+                  x-kubernetes-list-type: atomic
                 sync:
                   type: object
                   properties:

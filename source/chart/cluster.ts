@@ -13,7 +13,9 @@ import type { ChartInput } from '../programs/helm.ts';
 import { unreadable } from '../read/unreadable.ts';
 import { MANAGED_BY_LABEL } from '../../api/annotations.ts';
 import { isOwnedBy } from '../../api/ownership.ts';
-import { chartPhasesOf } from '../../engine/plan/annotations.ts';
+import { readAnnotations } from '../../engine/plan/annotations.ts';
+import { isKeptByHelm } from '../../engine/objects/helmAnnotations.ts';
+import { isDefinition } from '../../engine/objects/types.ts';
 
 /** The cluster that a chart is rendered for. */
 export interface ChartCluster {
@@ -84,7 +86,10 @@ export function asIfOfHelm(
   input: ChartInput,
 ): KubeObject {
   const { metadata } = object;
-  if (!isOwnedBy(object, release) || chartPhasesOf(object) !== undefined) return object;
+  // Helm adds nothing to hooks, or to what is in `crds/`.
+  const { chartPhases, pruneDisabled } = readAnnotations(object);
+  const isOfCrds = isDefinition(object) && pruneDisabled && !isKeptByHelm(object);
+  if (!isOwnedBy(object, release) || chartPhases !== undefined || isOfCrds) return object;
   const annotations = {
     ...metadata.annotations,
     'meta.helm.sh/release-name': input.releaseName,

@@ -13,7 +13,7 @@ import { parseParts } from '../../engine/render/yaml.ts';
 import type { SourceFile, TextFile } from '../../engine/source/files.ts';
 import { type HelmOutcome, helmTemplate } from '../programs/helm.ts';
 import type { Chart } from './files.ts';
-import { isBuiltInGroup } from '../../engine/render/namespace.ts';
+import { isBuiltInGroup } from '../../engine/objects/builtIn.ts';
 
 /** What a chart learns about its release and the cluster. */
 export interface ChartState {

@@ -39,7 +39,8 @@ await bench(async () => {
   const server = createServer(({ url = '' }, response) =>
     response.end(url.endsWith('.tgz') ? archive : index),
   );
-  await once(server.listen(0, '127.0.0.1').unref(), 'listening');
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  server.unref();
   const { port } = server.address() as AddressInfo;
   await onBenchCluster(
     say,

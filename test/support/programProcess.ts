@@ -12,10 +12,10 @@ const SHOWN_LINES = 30;
 /** The bundle from `make build`, which starts three times as fast as its sources. */
 const IMAGE = join(import.meta.dirname, '..', '..', 'dist', 'image');
 /** The bundle runs with the Node.js on the PATH. */
-const ENVIRONMENT = {
+const environment = (): NodeJS.ProcessEnv => ({
   ...process.env,
   PATH: `${dirname(process.execPath)}${delimiter}${process.env['PATH'] ?? ''}`,
-};
+});
 
 interface LogLine {
   msg: string;
@@ -43,7 +43,7 @@ export class ProgramProcess {
     this.#name = name;
     this.#child = spawn(...command(join(IMAGE, name, 'main.js'), args), {
       stdio: ['ignore', 'pipe', 'pipe'],
-      env: ENVIRONMENT,
+      env: environment(),
     });
     ProgramProcess.started += 1;
     ProgramProcess.running.add(this);

@@ -14,7 +14,7 @@ import { reviewObject } from '../../../engine/admission/reviewObject.ts';
 import { isMap } from '../../../engine/objects/value.ts';
 import { runRender } from '../../../engine/render/job.ts';
 import { MAP_FIELDS } from '../../../engine/render/nulls.ts';
-import { isBuiltInGroup } from '../../../engine/render/namespace.ts';
+import { isBuiltInGroup } from '../../../engine/objects/builtIn.ts';
 import { releaseRenderOf, renderJobOf, scopesOf } from '../../../engine/render/releaseRender.ts';
 import { checkHealth } from '../../../plugin/offline/health.ts';
 import { lint } from '../../../plugin/offline/lint.ts';

@@ -3,7 +3,7 @@ import { chartHookOf } from '../../../../engine/hooks/chartHook.ts';
 import type { Occasion } from '../../../../engine/objects/kubeObject.ts';
 import { objectsOfPlan, planOf } from '../../../../engine/plan/plan.ts';
 import { splitByTemplate } from '../../../../engine/render/chart.ts';
-import { builtInScope } from '../../../../engine/render/namespace.ts';
+import { builtInScope } from '../../../../engine/objects/builtIn.ts';
 import { renderTexts } from '../../../../engine/render/render.ts';
 import { CHART, hookObject } from '../../../sources/chart.ts';
 
@@ -54,6 +54,14 @@ test('All documents in crds/ are kept, and those of a folder with that name amon
   ]);
   const kept = objectsOfPlan(plan).filter(({ object }) => object.metadata.annotations !== undefined);
   expect(kept.map(({ key }) => key.name)).toEqual(['a.shop.example', 'b.shop.example']);
+});
+
+test('A CRD that is in crds/ and among the templates is applied once, and kept', () => {
+  const crd = CHART['shop/crds/crd.yaml'] ?? '';
+  const { plan } = planned([`# Source: shop/crds/a.yaml\n${crd}`, `# Source: shop/templates/a.yaml\n${crd}`]);
+  expect(objectsOfPlan(plan).filter(({ object }) => object.metadata.annotations !== undefined)).toHaveLength(
+    1,
+  );
 });
 
 test.each([

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { builtInScope, guessingScopes } from '../../../../engine/render/namespace.ts';
+import { guessingScopes } from '../../../../engine/render/namespace.ts';
+import { builtInScope } from '../../../../engine/objects/builtIn.ts';
 
 describe('The built-in scope', () => {
   it.each([

@@ -1,0 +1,103 @@
+import { FIELD_MANAGER } from '../api/group.ts';
+import type { KubeObject } from '../api/object.ts';
+import { withoutObstacles } from '../engine/drift/inTheWay.ts';
+import { managedFieldsOf } from '../engine/drift/mark.ts';
+import { REPAIR_MANAGER } from '../engine/drift/takeOver.ts';
+import { sameJson } from '../engine/objects/value.ts';
+import { findLive } from '../kube/find.ts';
+import { immutableFields } from '../kube/refusal.ts';
+import type { ApiResource } from '../kube/resource.ts';
+import { ApiError, isAlreadyExists, isInvalid, isTypedPatchError } from '../kube/transport/errors.ts';
+import type { TargetCluster } from './cluster.ts';
+import { applyObject, resourceOf, type Sendable, type SendOptions, type Sent } from './object.ts';
+
+/**
+ * Applies an object. If the manifest is valid and its merge with the live object is not, what is in the way is removed first
+ * (docs/waves.md, "Fields of others").
+ * @throws as applyObject
+ */
+export async function applyOrRepair(
+  cluster: TargetCluster,
+  sendable: Sendable,
+  options: SendOptions,
+): Promise<Sent> {
+  try {
+    return await applyObject(cluster, sendable, options);
+  } catch (error) {
+    if (!(error instanceof ApiError) || !(isOfMerge(error) || isOfOldVersion(error))) throw error;
+    const { dryRun = false, signal } = options;
+    const resource = await resourceOf(cluster, sendable.object);
+    const live = await findLive(cluster.client, resource, sendable.object.metadata, { signal });
+    const changes = live === undefined ? [] : repairOf(live, sendable.object, error);
+    if (live === undefined || changes.length === 0 || live.metadata.deletionTimestamp !== undefined)
+      throw error;
+    const patch = [
+      { op: 'replace', path: '/metadata/resourceVersion', value: live.metadata.resourceVersion },
+      ...changes,
+    ];
+    try {
+      await proveCreatable(cluster, resource, sendable, signal);
+      await cluster.client.patch(
+        resource,
+        live.metadata,
+        { type: 'json', patch },
+        { fieldManager: REPAIR_MANAGER, dryRun, signal },
+      );
+    } catch (other) {
+      // The first answer is about what the user has written.
+      throw other instanceof ApiError && other.status < 500 && other.status !== 409 ? error : other;
+    }
+    if (dryRun) return { object: live, resource, created: false, isRepaired: true };
+    return { ...(await applyObject(cluster, sendable, options)), isRepaired: true };
+  }
+}
+
+function isOfMerge(error: ApiError): boolean {
+  return isInvalid(error) && immutableFields(error).length === 0;
+}
+
+/** The API server compares fields in the version of each manager, whose schema may lack those of a newer one. */
+function isOfOldVersion(error: ApiError): boolean {
+  return (
+    error.status === 500 &&
+    !isTypedPatchError(error) &&
+    error.serverMessage.includes('not declared in schema')
+  );
+}
+
+function repairOf(live: KubeObject, manifest: KubeObject, error: ApiError): object[] {
+  if (isOfOldVersion(error)) {
+    const { apiVersion } = manifest;
+    const entries = managedFieldsOf(live);
+    if (entries.every((entry) => entry.apiVersion === apiVersion)) return [];
+    return [
+      {
+        op: 'replace',
+        path: '/metadata/managedFields',
+        value: entries.map((entry) => ({ ...entry, apiVersion })),
+      },
+    ];
+  }
+  const cleared = withoutObstacles(live, manifest, error.details?.causes ?? []) ?? {};
+  return Object.entries(cleared)
+    .filter(([field, value]) => !sameJson(value, live[field]))
+    .map(([field, value]: [string, unknown]) => ({ op: 'replace', path: `/${field}`, value }));
+}
+
+/** The API server rejects the new object only because the old one still exists. */
+const IN_THE_WAY = /already allocated|exceeded quota/;
+
+/** The API server validates an object before it checks whether the name is taken. @throws ApiError */
+export async function proveCreatable(
+  { client }: TargetCluster,
+  resource: ApiResource,
+  { object, body }: Sendable,
+  signal: AbortSignal,
+): Promise<void> {
+  try {
+    await client.create(resource, object, { fieldManager: FIELD_MANAGER, dryRun: true, body, signal });
+  } catch (error) {
+    const isInTheWay = error instanceof ApiError && IN_THE_WAY.test(error.serverMessage);
+    if (!isAlreadyExists(error) && !isInTheWay) throw error;
+  }
+}

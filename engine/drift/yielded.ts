@@ -1,0 +1,130 @@
+import { groupOf, type KubeObject } from '../../api/object.ts';
+import { isMap } from '../objects/value.ts';
+import type { FieldSet } from './fieldSet.ts';
+import { managedFieldsOf } from './mark.ts';
+
+// Fields that Convoy sends only until another manager takes them (docs/waves.md, "Fields of others").
+
+export const REPLICAS = '/spec/replicas';
+
+/** The workloads that autoscalers among these objects scale, as `kind/namespace/name`. */
+export function scaledIn(objects: readonly KubeObject[]): Set<string> {
+  const targets = objects.flatMap(({ apiVersion, kind, metadata, spec }) => {
+    const type = `${groupOf(apiVersion)}/${kind}`;
+    if (type !== 'autoscaling/HorizontalPodAutoscaler' && type !== 'keda.sh/ScaledObject') return [];
+    const { kind: scaled = 'Deployment', name } = (
+      isMap(spec) ? (spec['scaleTargetRef'] ?? {}) : {}
+    ) as Record<string, string>;
+    return [`${scaled}/${metadata.namespace ?? ''}/${name ?? ''}`];
+  });
+  return new Set(targets);
+}
+
+/** The manifest without those of the fields that only others own now. Replicas that it lacks keep their number until then. */
+export function yieldedManifest(
+  manifest: unknown,
+  live: KubeObject,
+  paths: readonly string[],
+  manager: string,
+): unknown {
+  const entries = managedFieldsOf(live).filter(({ subresource }) => subresource !== 'status');
+  const setsOf = (isOwn: boolean): FieldSet[] =>
+    entries.filter((entry) => (entry.manager === manager) === isOwn).map(({ fieldsV1 = {} }) => fieldsV1);
+  const owners = { own: setsOf(true), others: setsOf(false) };
+  const start = paths.includes(REPLICAS) ? withLiveReplicas(manifest, live) : manifest;
+  return paths.reduce((value, path) => leaveOut(value, stepsOf(path), owners), start);
+}
+
+function withLiveReplicas(manifest: unknown, { spec }: KubeObject): unknown {
+  const replicas = isMap(spec) ? spec['replicas'] : undefined;
+  if (replicas === undefined || !isMap(manifest) || !isMap(manifest['spec'])) return manifest;
+  return { ...manifest, spec: { replicas, ...manifest['spec'] } };
+}
+
+interface Owners {
+  own: readonly FieldSet[];
+  others: readonly FieldSet[];
+}
+
+/** @returns undefined if nothing is left of the value */
+function leaveOut(value: unknown, steps: readonly string[], owners: Owners): unknown {
+  if (owners.others.length === 0) return value;
+  if (steps.length === 0 && owners.own.length === 0) return undefined;
+  // Below a named field, each one is given up by itself.
+  const [step = '*', ...rest] = steps;
+  const below = (isIt: (element: string) => boolean): Owners => ({
+    own: childrenOf(owners.own, isIt),
+    others: childrenOf(owners.others, isIt),
+  });
+  if (Array.isArray(value))
+    return value.flatMap((item: unknown, index) => {
+      if (step !== '*' && step !== String(index)) return [item];
+      const left = leaveOut(
+        item,
+        rest,
+        below((element) => isKeyOf(item, element)),
+      );
+      return left === undefined ? [] : [left];
+    });
+  if (!isMap(value)) return value;
+  const fields = Object.entries(value).map(([name, field]): [string, unknown] => [
+    name,
+    step === '*' || step === name
+      ? leaveOut(
+          field,
+          rest,
+          below((element) => element === `f:${name}`),
+        )
+      : field,
+  ]);
+  return Object.fromEntries(fields.filter(([, field]) => field !== undefined));
+}
+
+function childrenOf(sets: readonly FieldSet[], isIt: (element: string) => boolean): FieldSet[] {
+  return sets.flatMap((set) =>
+    Object.entries(set).flatMap(([element, below]) => (isIt(element) ? [below] : [])),
+  );
+}
+
+function isKeyOf(item: unknown, element: string): boolean {
+  if (element.startsWith('v:')) return element.slice(2) === JSON.stringify(item);
+  if (!element.startsWith('k:') || !isMap(item)) return false;
+  const keys = Object.entries(JSON.parse(element.slice(2)) as Record<string, unknown>);
+  return keys.every(([key, value]) => item[key] === undefined || item[key] === value);
+}
+
+/** The first path that leads into a list which has one owner as a whole, so that no part of it can be given up. */
+export function pathIntoAtomic(object: KubeObject, paths: readonly string[]): string | undefined {
+  const enters = (value: unknown, [step, ...rest]: readonly string[], sets: readonly FieldSet[]): boolean => {
+    if (step === undefined || sets.length === 0) return false;
+    if (Array.isArray(value)) {
+      if (value.length > 0 && sets.every((set) => Object.keys(set).length === 0)) return true;
+      return value.some((item: unknown) =>
+        enters(
+          item,
+          rest,
+          childrenOf(sets, (element) => isKeyOf(item, element)),
+        ),
+      );
+    }
+    const fields = isMap(value)
+      ? Object.entries(value).filter(([name]) => step === '*' || step === name)
+      : [];
+    return fields.some(([name, field]) =>
+      enters(
+        field,
+        rest,
+        childrenOf(sets, (element) => element === `f:${name}`),
+      ),
+    );
+  };
+  const all = managedFieldsOf(object).map(({ fieldsV1 = {} }) => fieldsV1);
+  return paths.find((path) => enters(object, stepsOf(path), all));
+}
+
+function stepsOf(path: string): string[] {
+  return path
+    .split('/')
+    .slice(1)
+    .map((step) => step.replaceAll('~1', '/').replaceAll('~0', '~'));
+}

@@ -1,0 +1,70 @@
+import { expect, test } from 'vitest';
+import { readyMessage } from '../../../support/releases.ts';
+import { useReleases } from '../fixture.ts';
+
+const releases = useReleases();
+const kubectl = (...words: string[]) => releases.cluster.kubectl(...words, '-n', releases.namespace);
+const field = (object: string, path: string) => kubectl('get', object, '-o', `jsonpath={${path}}`);
+
+const web = (spec = '', container = '') =>
+  `{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {selector: {matchLabels: {a: b}},
+  template: {metadata: {labels: {a: b}}, spec: {containers: [{name: main, image: a, ${container}}]}}, ${spec}}}\n`;
+const service = (port: number) =>
+  `{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {ports: [{name: http, port: ${port}}]}}\n`;
+
+async function next(source: string): Promise<void> {
+  await releases.inline(source);
+  await releases.ready('Applied');
+}
+
+test('A default or an edit that contradicts the manifest is removed', async () => {
+  await releases.create({ source: { inline: `${web()}---\n${service(80)}` } });
+  await releases.ready('Applied');
+  await kubectl(
+    'patch',
+    'service/web',
+    '--type=json',
+    '-p=[{"op":"replace","path":"/spec/ports/0/port","value":83}]',
+  );
+  await expect.poll(() => field('service/web', '.spec.ports[*].port')).toBe('80');
+  await next(`${web('strategy: {type: Recreate}')}---\n${service(81)}`);
+  expect(await field('deployment/web', '.spec.strategy')).toBe('{"type":"Recreate"}');
+  expect(await field('service/web', '.spec.ports[*].port')).toBe('81');
+});
+
+test('An adoption takes over the fields of Helm, but not its annotations or finalizers', async () => {
+  const metadata = {
+    name: 'a',
+    finalizers: ['example.com/a'],
+    annotations: { 'meta.helm.sh/release-name': 'a' },
+  };
+  const path = `/api/v1/namespaces/${releases.namespace}/configmaps`;
+  await releases.cluster.api.must('POST', `${path}?fieldManager=helm`, {
+    metadata,
+    data: { a: 'b', debug: 'yes' },
+  });
+  await releases.create({
+    source: { inline: '{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {a: b}}' },
+  });
+  await releases.ready('Applied');
+  expect(await releases.find('configmaps/a')).toMatchObject({ metadata });
+  expect(await releases.dataOf('a')).toEqual({ a: 'b' });
+  await releases.patchConfigMap('a', { metadata: { finalizers: null } });
+});
+
+test('An ignored field is sent until another manager takes it, and keeps its number if the source drops it', async () => {
+  const ignoreFields = [{ target: { kind: 'Deployment' }, paths: ['/spec/replicas'] }];
+  await releases.create({ source: { inline: web('replicas: 2') }, syncPolicy: { ignoreFields } });
+  await releases.ready('Applied');
+  await next(web());
+  expect(await field('deployment/web', '.spec.replicas')).toBe('2');
+  await kubectl('scale', 'deployment/web', '--replicas=0');
+  await next(web('replicas: 3', 'args: [a]'));
+  expect(await field('deployment/web', '.spec.replicas')).toBe('0');
+
+  const paths = ['/spec/template/spec/containers/*/args/0'];
+  await releases.patch({
+    spec: { source: { inline: web('', 'args: [b]') }, syncPolicy: { ignoreFields: [{ paths }] } },
+  });
+  expect(readyMessage(await releases.ready('DryRunFailed'))).toContain('name the whole list');
+});
