@@ -6,6 +6,8 @@ export const CONDITION_TYPES = {
   Healthy: 'every object of the applied render is Healthy',
   RolloutSucceeded:
     'the last rollout became healthy before its deadline (only with `spec.failurePolicy`; the condition stays if the policy is removed)',
+  RollbackReady:
+    'by a dry run when the current render was applied, the last healthy one before it can be applied again (only with a rollback policy); it does not judge data',
 } as const;
 
 /** Conditions of a Fleet and a FleetRollout. */
@@ -100,6 +102,15 @@ export const ROLLOUT_REASONS = {
     meaning: 'the render did not become healthy; the last healthy render was applied again',
   },
   Progressing: { status: 'Unknown', meaning: 'the rollout is still running' },
+} as const satisfies Record<string, ReasonDoc>;
+
+export const ROLLBACK_READY_REASONS = {
+  Restorable: {
+    status: 'True',
+    meaning: 'the API server accepts every object in which the earlier render differs',
+  },
+  NotRestorable: { status: 'False', meaning: 'the message names what could not go back' },
+  NotTested: { status: 'Unknown', meaning: 'the dry run has failed for another reason' },
 } as const satisfies Record<string, ReasonDoc>;
 
 /**
@@ -207,6 +218,7 @@ export type FleetReadyReason = keyof typeof FLEET_READY_REASONS;
 export type ConditionReason =
   | ReadyReason
   | RolloutReason
+  | keyof typeof ROLLBACK_READY_REASONS
   | RuleSetReason
   | ClusterReason
   | FleetReadyReason
@@ -217,6 +229,7 @@ export const REASONS = {
   Applied: APPLIED_REASONS,
   Healthy: HEALTHY_REASONS,
   RolloutSucceeded: ROLLOUT_REASONS,
+  RollbackReady: ROLLBACK_READY_REASONS,
   Ready: READY_REASONS,
 } as const satisfies Record<ReleaseConditionType, Record<string, ReasonDoc>>;
 

@@ -68,6 +68,13 @@ const failurePolicy = object(
         { default: DEFAULTS.rollback },
       ),
     ),
+    postSync: optional(
+      oneOf(
+        'With FailRollout, a render is healthy only after its postSync hooks have passed, and one that fails ends the rollout at once.',
+        ['Ignore', 'FailRollout'] as const,
+        { documentedDefault: 'Ignore' },
+      ),
+    ),
   },
 );
 

@@ -26,6 +26,7 @@ import {
   oneOf,
   optional,
   string,
+  stringMap,
   time,
 } from './schema.ts';
 import { waveNumber } from './wave.ts';
@@ -311,6 +312,12 @@ export const releaseStatus = object('Observed state of the Release; written only
       failure: optional(failure),
     }),
   ),
+  inputs: optional(
+    stringMap('The version of each input of the current render that other Releases can have, too.', {
+      maxProperties: 66,
+      maxLength: 1024,
+    }),
+  ),
   chart: optional(chart),
   lastSuccessful: optional(object('The last render that was applied completely.', record)),
   lastHealthy: optional(object('The last render that was healthy; a rollback applies it again.', record)),
@@ -321,7 +328,8 @@ export const releaseStatus = object('Observed state of the Release; written only
     object('The rollout of the current render; only with spec.failurePolicy.', {
       state: oneOf('State of the rollout.', ROLLOUT_STATES),
       renderRef: renderRef(),
-      startedAt: time('When the rollout started.'),
+      startedAt: time('When the rollout started, moved by the time in which it was paused.'),
+      pausedAt: optional(time('Since when it only waits for a paused workload.')),
       message: optional(message('Details of the state.')),
     }),
   ),

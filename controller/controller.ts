@@ -185,7 +185,11 @@ export class Controller {
           );
         },
       });
-    this.#inventories = watchInventoryEdits(home.client, (owner) => this.#inventoryChanged(owner), fault);
+    this.#inventories = watchInventoryEdits(
+      home.client,
+      (owner, state) => this.#inventoryChanged(owner, state),
+      fault,
+    );
     const accounts = new ServiceAccounts(home.client, { wake, fault });
     this.#fleetCatalogue = new FleetCatalogue(home.client, home.onlyNamespace !== undefined, fault);
     this.#services = {
@@ -347,9 +351,12 @@ export class Controller {
   }
 
   /** Reconciles a Release whose inventory was edited. One that is being deleted deletes its inventory itself. */
-  #inventoryChanged({ namespace, name, uid }: InventoryOwner): void {
-    const release = this.#releases.get(`${namespace}/${name}`);
-    if (release?.metadata.uid !== uid || release.metadata.deletionTimestamp !== undefined) return;
+  #inventoryChanged(owner: InventoryOwner, { isEnding }: { isEnding: boolean }): void {
+    const release = this.#releases.get(`${owner.namespace}/${owner.name}`);
+    // Its finalizer would block the deletion of its Namespace.
+    if (isEnding && release === undefined && this.#releases.hasSynced && holdsTheRest(this.#shard))
+      this.#forget(owner);
+    if (release === undefined || release.metadata.deletionTimestamp !== undefined) return;
     if (!holdsRelease(this.#shard, release)) return;
     this.#queue.add(releaseKey(release));
   }

@@ -23,6 +23,7 @@ import type { CurrentRender, ReleaseRun } from '../run/run.ts';
 import { releaseKey } from '../run/services.ts';
 import { endHooks } from './hookJob.ts';
 import { failureText, HookRunner, objectOf, textOf } from './hookRunner.ts';
+import type { PostSyncVerdict } from '../../engine/rollout/rollout.ts';
 
 const UNTIL_HEALTHY = 'it runs when all objects are healthy';
 
@@ -41,6 +42,7 @@ export class LifecycleHooks {
   readonly #runner: HookRunner;
   readonly #wanted: WantedSync;
   #lookAt = Infinity;
+  #hasBegun = false;
 
   /** @param request id of the sync request that authorizes the render */
   constructor(run: ReleaseRun, current: CurrentRender, request: string | undefined) {
@@ -66,6 +68,24 @@ export class LifecycleHooks {
   /** When to check syncFailed hooks, milliseconds since the epoch; Infinity if watches report their changes. */
   get lookAt(): number {
     return this.#lookAt;
+  }
+
+  /** Whether the postSync hooks keep the render from counting as healthy. */
+  get verdict(): PostSyncVerdict {
+    const { spec, status } = this.#run.release;
+    const { record, hooks } = this.#runner;
+    if (
+      spec.failurePolicy?.postSync !== 'FailRollout' ||
+      status?.lastHealthy?.renderRef === this.#wanted.renderRef
+    )
+      return undefined;
+    if (!this.#hasBegun && isNewSync(record.sync, this.#wanted))
+      return hooks.some((hook) => hook.phase === 'postSync' && this.#isWanted(hook)) ? 'pending' : undefined;
+    const due = nextHook(record, hooks, 'postSync');
+    if (due.next === 'failed') return { failed: failureText(due.status) };
+    // Hooks are skipped after a failure before them.
+    const hasRun = record.hooks.every(({ phase, state }) => phase !== 'postSync' || state !== 'Skipped');
+    return hasPassed(record, 'postSync') || (due.next === 'passed' && hasRun) ? undefined : 'pending';
   }
 
   /** Updates the record of running hooks, whatever this reconcile does next. */
@@ -97,6 +117,7 @@ export class LifecycleHooks {
         Infinity,
       );
     }
+    this.#hasBegun = true;
     this.#runner.record = beginSync(
       this.#runner.hooks.filter((hook) => this.#isWanted(hook)),
       this.#wanted,

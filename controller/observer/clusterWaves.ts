@@ -10,6 +10,7 @@ import {
   type Standing,
   standingOf,
 } from '../../engine/waves/clusterWave.ts';
+import { lagsBehind } from '../../engine/waves/inputs.ts';
 
 /** Releases with the same wave and gate. They all wait for the same Releases. */
 interface Rank {
@@ -78,7 +79,7 @@ export class ClusterOrder {
   }
 
   #enter(key: string, place: ClusterWavePlace): void {
-    const id = [place.wave, place.strategy, place.limitMs].join();
+    const id = [place.wave, place.strategy, place.limitMs, place.parent].join();
     const rank = this.#ranks.get(id) ?? { place, releases: new Set(), message: this.#messageFor(place) };
     if (this.#rankOf.get(key) === rank) return;
     this.#leave(key);
@@ -117,6 +118,8 @@ export class ClusterWaves {
   readonly #clusters = new Map<string, string>();
   /** Clusters with changes that are not processed yet. */
   readonly #changed = new Set<string>();
+  /** Releases that wait for a version of their inputs, which their rank does not know; by cluster. */
+  readonly #forInputs = new Map<string, Set<string>>();
 
   /** @param wake adds a Release to the work queue after a delay */
   constructor(wake: (release: string, delayMs: number) => void) {
@@ -144,9 +147,24 @@ export class ClusterWaves {
   }
 
   /** Decides whether a Release may be applied now. @param now in milliseconds since the epoch */
-  judge(release: Release, now: number): ClusterVerdict {
-    const standings = this.#orders.get(clusterOf(release))?.standings ?? [];
-    return judgeClusterWave(placeOf(release), standings, now);
+  judge(
+    release: Release,
+    now: number,
+    render: Pick<ClusterWavePlace, 'inputs' | 'since'> = {},
+  ): ClusterVerdict {
+    const cluster = clusterOf(release);
+    const verdict = judgeClusterWave(
+      { ...placeOf(release), ...render },
+      this.#orders.get(cluster)?.standings ?? [],
+      now,
+    );
+    const key = `${release.metadata.namespace ?? ''}/${release.metadata.name}`;
+    if (
+      verdict.gate !== 'open' &&
+      verdict.failing.some(({ inputs }) => lagsBehind(inputs, render.inputs ?? {}))
+    )
+      this.#forInputs.set(cluster, (this.#forInputs.get(cluster) ?? new Set<string>()).add(key));
+    return verdict;
   }
 
   /** Collects changes until the next tick: a list may report thousands at once. */
@@ -158,6 +176,11 @@ export class ClusterWaves {
   #wakeAffected(): void {
     const changed = [...this.#changed];
     this.#changed.clear();
+    for (const cluster of changed) {
+      const waiting = this.#forInputs.get(cluster) ?? new Set<string>();
+      this.#forInputs.delete(cluster);
+      for (const release of waiting) this.#wake(release, NAMES_DELAY_MS.each * waiting.size);
+    }
     for (const cluster of changed)
       for (const { news, releases } of this.#orders.get(cluster)?.changes() ?? [])
         for (const release of releases) this.#wake(release, delayOf(news, releases.size));

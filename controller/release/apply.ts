@@ -17,6 +17,7 @@ import { describe } from '../../api/object.ts';
 import { Halt } from '../base/halt.ts';
 import type { Change } from '../waves/object.ts';
 import { replaceStuckPods } from './stuckPods.ts';
+import { clearHolders } from './holders.ts';
 
 export interface ApplyInput extends Omit<ApplyOptions, 'healthOf'> {
   jobs: readonly JobRecord[];
@@ -51,7 +52,7 @@ export async function applyRender(
       waves: isRollback ? undefined : waves,
       notRestored: notRestored(run, result.changes, isRollback),
     };
-    let { stop } = result;
+    let stop = result.stop && (await clearHolders(run, current, result.stop));
     if (!isRollback && result.stoppedAt !== undefined) found = { ...found, stoppedAt: result.stoppedAt };
     if (stop === undefined) {
       found = { ...found, applied: { render, by: isRollback ? 'Rollback' : 'Sync', plan } };

@@ -67,8 +67,8 @@ export function rolloutHealth(
 ): RolloutHealth | undefined {
   if (health === undefined) return undefined;
   if (health !== 'NotAssessed') {
-    const { counts, missing, unhealthy } = health;
-    return { renderRef, counts, missing, unhealthy };
+    const { counts, missing, unhealthy, isPaused } = health;
+    return { renderRef, counts, missing, unhealthy, ...(isPaused && { isPaused }) };
   }
   const counts = { healthy: 0, progressing: 0, degraded: 0, unknown: 0 };
   return { renderRef, counts, missing: 0, unhealthy: '' };

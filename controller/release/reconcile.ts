@@ -32,6 +32,8 @@ import { rollBack } from './rollBack.ts';
 import { decide, failureOf, storedRollout } from './rollout.ts';
 import { sync, type SyncInput } from './sync.ts';
 import { readSource } from './source.ts';
+import { adoptRestored } from './restored.ts';
+import { testRollback } from './rollbackReady.ts';
 
 /**
  * Reconciles one Release: applies its render to its cluster, or takes the next step towards that.
@@ -62,6 +64,7 @@ export async function reconcile(
   home.wakeups.clear(releaseKey(given));
   const read = await migrate(home, given);
   if (read.metadata.deletionTimestamp !== undefined) return await removeRelease(home, clusters, read, signal);
+  await adoptRestored(home, read);
   const stored = new StoredRelease(home, read);
   const request = await takeRequest(home, stored);
   let run: ReleaseRun = { services: home, release: stored.release, stored, redaction, signal };
@@ -91,7 +94,7 @@ async function applyRelease(run: ReleaseRun, request: SyncRequest | undefined): 
         problem = source.problem && haltOf(source.problem);
         return await renderSource(run, source.content, request);
       });
-      found = { ...found, chart: wanted.chart };
+      found = { ...found, chart: wanted.chart, inputs: wanted.inputs ?? {} };
     } else {
       const pinned = await loadPinned(run, release.spec.pin);
       found = { pin: pinned.pin };
@@ -135,7 +138,8 @@ async function rollOut(
   const hooks = new LifecycleHooks(run, current, attempted.attempt?.request?.id);
   try {
     await hooks.observe();
-    return await applyWanted(run, current, await decideFirst(run, current, found, request), { hooks, jobs });
+    const judged = { ...current, postSync: () => hooks.verdict };
+    return await applyWanted(run, judged, await decideFirst(run, judged, found, request), { hooks, jobs });
   } catch (error) {
     run.signal.throwIfAborted();
     return { ...found, hooks: hooks.record, stop: haltOf(error) };
@@ -151,6 +155,7 @@ async function applyWanted(
   let { found, apply } = decided;
   if (apply === 'render') {
     ({ found, apply } = await sync(run, current, found, { hooks, jobs }));
+    if (apply === 'render') found = { ...found, ...(await testRollback(run, current, found)) };
   } else if (apply === 'nothing') {
     await hooks.continueFailed();
     ({ found, apply } = await checkDrift(run, current, found, jobs));
@@ -181,7 +186,7 @@ async function decideFirst(
   const health = isKnown
     ? rolloutHealth(renderRef, healthOfRender(plan, healthReader(run, current)))
     : undefined;
-  const isHealthy = allHealthy(health, renderRef);
+  const isHealthy = allHealthy(health, renderRef) && current.postSync?.() === undefined;
   const { rollout, apply, lookAt } = await decide(run, current, {
     before: storedRollout(release, renderRef),
     health,

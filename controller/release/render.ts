@@ -18,6 +18,7 @@ import type { PreparedRender } from '../render/rendered.ts';
 import { report } from '../run/report.ts';
 import type { ReleaseRun } from '../run/run.ts';
 import { chartContextOf, currentChart, keepOutput } from './chart.ts';
+import { sourceInputs } from '../../engine/waves/inputs.ts';
 
 /** The render that the spec of a Release selects. */
 export interface WantedRender {
@@ -25,6 +26,8 @@ export interface WantedRender {
   /** Revision of the source. */
   revision: string;
   chart?: CurrentChart | undefined;
+  /** See `status.inputs`. */
+  inputs?: Record<string, string>;
 }
 
 /** @throws SourceError of the variables, Halt `RenderFailed` */
@@ -34,15 +37,17 @@ export async function renderSource(
   request: SyncRequest | undefined,
 ): Promise<WantedRender> {
   const { services, release, redaction, signal } = run;
-  const variables = await fetchVariables(services.sourceReader, release);
-  const values = await fetchValues(services.sourceReader, release);
+  const inputs = sourceInputs(release.spec, source);
+  const seen = (object: string, version: string): void => void (inputs[object] = version);
+  const variables = await fetchVariables(services.sourceReader, release, seen);
+  const values = await fetchValues(services.sourceReader, release, seen);
   redaction.hide([...secretValues(variables), ...values.hidden]);
   const chart = await chartContextOf(run, source, request);
   const input = { source, variables, values, chart, keep: keepOutput.bind(undefined, run) };
   try {
     const rendered = await services.renderer.render(services.target, release, input, signal);
     const current = rendered.chart && currentChart(rendered.chart.render, source, chart);
-    return { rendered, revision: source.revision, chart: current };
+    return { rendered, revision: source.revision, chart: current, inputs };
   } catch (error) {
     if (!(error instanceof RenderError)) throw error;
     throw new Halt(error.message, { reason: 'RenderFailed', stage: 'Render', resume: 'change' });

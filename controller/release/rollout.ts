@@ -48,9 +48,11 @@ export async function decide(
 export async function decideAgain(
   run: ReleaseRun,
   current: CurrentRender,
-  found: Found,
+  begun: Found,
   { isAuthorised, stop }: { isAuthorised: boolean; stop?: Halt | undefined },
 ): Promise<{ found: Found; apply: Wanted['what'] }> {
+  const { healthy: _, ...unproven } = begun;
+  const found: Found = current.postSync?.() === undefined ? begun : unproven;
   const { rollout, apply, lookAt } = await decide(run, current, {
     before: found.rollout,
     isAuthorised,
@@ -65,7 +67,7 @@ export async function decideAgain(
 
 function situationOf(
   { services, release }: ReleaseRun,
-  { rendered }: CurrentRender,
+  { rendered, postSync }: CurrentRender,
   input: RolloutInput,
 ): Situation {
   const { failurePolicy, syncPolicy, pin } = release.spec;
@@ -78,6 +80,7 @@ function situationOf(
     wasPinned: false,
     isForced: false,
     waveFailure: undefined,
+    postSync: postSync?.(),
     target: { none: 'the render store was not read' },
     now: services.now().getTime(),
     ...input,
@@ -113,9 +116,15 @@ export function restartDeadline(
 export function storedRollout(release: Release, renderRef: string): Rollout | undefined {
   const { rollout } = release.status ?? {};
   if (rollout === undefined) return undefined;
-  const { message = '', startedAt } = rollout;
+  const { message = '', startedAt, pausedAt } = rollout;
   const state = isRollingBack(release, renderRef) ? 'RolledBack' : rollout.state;
-  return { state, renderRef: rollout.renderRef, startedAt: Date.parse(startedAt), message };
+  return {
+    state,
+    renderRef: rollout.renderRef,
+    startedAt: Date.parse(startedAt),
+    message,
+    ...(pausedAt !== undefined && { pausedAt: Date.parse(pausedAt) }),
+  };
 }
 
 /** Why the rollout failed; undefined while it progresses, after a success and for a pin. */

@@ -10,7 +10,7 @@ import { clusterWaveMessage, placeOf } from '../../engine/waves/clusterWave.ts';
 import { waveProgress } from '../../engine/waves/health.ts';
 import { within } from '../../runtime/time/clock.ts';
 import { Halt } from '../base/halt.ts';
-import { haltOf } from '../base/haltOf.ts';
+import { haltOf, stopOf } from '../base/haltOf.ts';
 import type { LifecycleHooks } from '../hooks/lifecycleHooks.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
 import { followingOf } from '../run/following.ts';
@@ -55,7 +55,7 @@ export async function sync(
     const isApplied = isWhollyApplied(release, current);
     found = { ...found, attempt: syncAttempt(release, found.attempt, { renderRef, isApplied, now }) };
 
-    const closed = closedClusterWave(run);
+    const closed = closedClusterWave(run, found);
     if (closed !== undefined) {
       found = { ...found, ...(await assessApplied(run, current)) };
       throw closed;
@@ -94,7 +94,12 @@ export async function sync(
     ({ found, apply } = await decideAgain(run, current, found, { isAuthorised, stop }));
     if (apply !== 'lastHealthy') {
       if (stop !== undefined) throw asRolloutFailure(stop, found.rollout);
-      await postSync(run, hooks, found);
+      const before = hooks.verdict;
+      const failure = await stopOf(postSync(run, hooks, found), signal);
+      // The next reconcile decides the rollout by the result.
+      if (!isDeepStrictEqual(hooks.verdict, before))
+        found = { ...found, ...earlier(found.lookAt, services.now().getTime()) };
+      if (failure !== undefined) throw failure;
     }
     await hooks.continueFailed();
   } catch (error) {
@@ -115,8 +120,14 @@ async function postSync({ release }: ReleaseRun, hooks: LifecycleHooks, { health
 }
 
 /** Why Releases of lower waves on the same cluster keep this one from being applied; undefined if they do not. */
-function closedClusterWave({ services, release }: ReleaseRun): Halt | undefined {
-  const decision = services.clusterWaves.judge(release, services.now().getTime());
+function closedClusterWave({ services, release }: ReleaseRun, { attempt, inputs }: Found): Halt | undefined {
+  // Only a render that has not begun waits for versions.
+  const isNew =
+    attempt !== undefined &&
+    attempt.waves === undefined &&
+    attempt.renderRef !== release.status?.lastSuccessful?.renderRef;
+  const render = isNew && inputs !== undefined ? { inputs, since: Date.parse(attempt.startedAt) } : {};
+  const decision = services.clusterWaves.judge(release, services.now().getTime(), render);
   if (decision.gate === 'open') return undefined;
   const message = clusterWaveMessage(decision, placeOf(release));
   if (decision.gate === 'failed')

@@ -10,6 +10,7 @@ import { holdFinalizer, writeStatus } from '../base/own.ts';
 import type { PreparedRender } from '../render/rendered.ts';
 import type { InventoryStore } from '../store/inventory.ts';
 import type { Services } from './services.ts';
+import type { PostSyncVerdict } from '../../engine/rollout/rollout.ts';
 
 /** The context of one reconcile of one Release. Its steps do not change it. */
 export interface ReleaseRun {
@@ -30,6 +31,8 @@ export interface CurrentRender {
   revision: string;
   store: InventoryStore;
   inventory: Inventory;
+  /** What its postSync hooks say about it now. */
+  postSync?: () => PostSyncVerdict;
 }
 
 /** Writes the status and the finalizer of a Release. Each write sends the resourceVersion from the previous one. */

@@ -23,7 +23,13 @@ export async function findAbandoned(
   exists: (uid: string) => boolean,
 ): Promise<InventoryOwner[]> {
   const { items } = await client.listAll(RESOURCES.ReleaseInventory, { metadataOnly: true });
-  const owners = items.flatMap((shard) => ownerOf(shard) ?? []).filter(({ uid }) => !exists(uid));
+  // What a backup has restored has no owner, and waits for its Release.
+  const owners = items
+    .filter(
+      ({ metadata }) => metadata.ownerReferences !== undefined || metadata.deletionTimestamp !== undefined,
+    )
+    .flatMap((shard) => ownerOf(shard) ?? [])
+    .filter(({ uid }) => !exists(uid));
   return [...new Map(owners.map((owner) => [owner.uid, owner])).values()];
 }
 

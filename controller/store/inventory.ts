@@ -13,6 +13,7 @@ import type { Reflector } from '../../kube/watch/reflector.ts';
 import { isOlderVersion } from '../../kube/watch/watchTimes.ts';
 import { removeOwn } from '../base/own.ts';
 import { findLive } from '../../kube/find.ts';
+import { restoredFor } from './inventoryEdits.ts';
 
 /** One shard as it was last read or written. */
 export interface InventoryShard {
@@ -37,16 +38,37 @@ export class KnownInventories {
   readonly #watch: Reflector<KubeObject>;
   readonly #shards = new Map<string, Shards>();
   readonly #writtenAt = new Map<string, number>();
+  /** Names of the shards without an owner, by the Release in their labels. */
+  readonly #ownerless = new Map<string, Set<string>>();
   #deletions = 0;
 
   constructor(watch: Reflector<KubeObject>) {
     this.#watch = watch;
     watch.addHandler({
-      onDelete: ({ metadata }) => {
+      onAdd: (shard) => this.#note(shard, true),
+      onUpdate: (shard) => this.#note(shard, true),
+      onDelete: (shard) => {
+        const { metadata } = shard;
+        this.#note(shard, false);
         this.#deletions += 1;
         this.#shards.delete(uidOfShard(metadata.name) ?? '');
       },
     });
+  }
+
+  /** The shards without an owner whose labels name a Release, as after a restore, with the UIDs that they were made for. */
+  ownerless(labelled: string): { name: string; uid: string }[] {
+    return Array.from(this.#ownerless.get(labelled) ?? [], (name) => ({ name, uid: uidOfShard(name) ?? '' }));
+  }
+
+  #note(shard: KubeObject, exists: boolean): void {
+    const labelled = restoredFor(shard);
+    if (labelled === undefined) return;
+    const names = this.#ownerless.get(labelled) ?? new Set<string>();
+    if (exists && shard.metadata.deletionTimestamp === undefined) names.add(shard.metadata.name);
+    else names.delete(shard.metadata.name);
+    if (names.size > 0) this.#ownerless.set(labelled, names);
+    else this.#ownerless.delete(labelled);
   }
 
   /** Number of deleted shards so far; pass it to `keep`. */

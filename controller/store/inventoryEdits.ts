@@ -5,11 +5,19 @@ import type { KubeClient } from '../../kube/client.ts';
 import { listWatchOf } from '../../kube/watch/listWatch.ts';
 import { Reflector, type ReflectorFault } from '../../kube/watch/reflector.ts';
 import { type InventoryOwner, ownerOf } from './abandoned.ts';
+import { labelsOf } from '../../api/ownership.ts';
 
 /** The parts of a shard that are kept in memory. */
 interface SeenShard extends KubeObject {
   owner: InventoryOwner | undefined;
   isEdited: boolean;
+  isOwnerless: boolean;
+}
+
+/** `namespace/name` of the Release, as label values, of a watched shard that has no owner. */
+export function restoredFor(shard: KubeObject): string | undefined {
+  const { owner, isOwnerless } = shard as SeenShard;
+  return isOwnerless && owner !== undefined ? labelsOf(`${owner.namespace}/${owner.name}`) : undefined;
 }
 
 /**
@@ -20,7 +28,7 @@ interface SeenShard extends KubeObject {
  */
 export function watchInventoryEdits(
   client: KubeClient,
-  onEdit: (owner: InventoryOwner) => void,
+  onEdit: (owner: InventoryOwner, state: { isEnding: boolean }) => void,
   onFault: (fault: ReflectorFault) => void,
 ): Reflector<KubeObject> {
   const scope = { metadataOnly: true };
@@ -30,10 +38,11 @@ export function watchInventoryEdits(
   });
   const report = (shard: KubeObject): void => {
     const { owner } = shard as SeenShard;
-    if (owner !== undefined) onEdit(owner);
+    if (owner !== undefined) onEdit(owner, { isEnding: shard.metadata.deletionTimestamp !== undefined });
   };
   const reportIfEdited = (shard: KubeObject): void => {
-    if ((shard as SeenShard).isEdited) report(shard);
+    const { isEdited, isOwnerless, metadata } = shard as SeenShard;
+    if (isEdited || isOwnerless || metadata.deletionTimestamp !== undefined) report(shard);
   };
   watch.addHandler({ onAdd: reportIfEdited, onUpdate: reportIfEdited, onDelete: report });
   return watch;
@@ -41,11 +50,25 @@ export function watchInventoryEdits(
 
 function seen(shard: KubeObject): SeenShard {
   const { apiVersion, kind, metadata } = shard;
-  const { name, namespace = '', uid = '', resourceVersion = '' } = metadata;
+  const {
+    name,
+    namespace = '',
+    uid = '',
+    resourceVersion = '',
+    deletionTimestamp,
+    ownerReferences = [],
+  } = metadata;
   return {
     apiVersion,
     kind,
-    metadata: { name, namespace, uid, resourceVersion },
+    metadata: {
+      name,
+      namespace,
+      uid,
+      resourceVersion,
+      ...(deletionTimestamp !== undefined && { deletionTimestamp }),
+    },
+    isOwnerless: ownerReferences.length === 0,
     owner: ownerOf(shard),
     isEdited: !managedFieldsOf(shard).some(wroteEntries),
   };

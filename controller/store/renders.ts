@@ -45,7 +45,10 @@ export class Renders {
   }
 
   /** Stores a render unless it is already stored. @throws RenderTooLarge, or errors of the store */
-  async keep(owner: RenderOwner, { renderRef, packed }: PreparedRender): Promise<void> {
+  async keep(
+    owner: RenderOwner,
+    { renderRef, packed }: Pick<PreparedRender, 'renderRef' | 'packed'>,
+  ): Promise<void> {
     const { uid = '' } = owner.metadata;
     try {
       const held = await this.#heldBy(owner);

@@ -30,7 +30,10 @@ export function yieldedManifest(
   const entries = managedFieldsOf(live).filter(({ subresource }) => subresource !== 'status');
   const setsOf = (isOwn: boolean): FieldSet[] =>
     entries.filter((entry) => (entry.manager === manager) === isOwn).map(({ fieldsV1 = {} }) => fieldsV1);
-  const owners = { own: setsOf(true), others: setsOf(false) };
+  // Scaling to 0 leaves the field without any owner.
+  const scaler =
+    isMap(live['spec']) && live['spec']['replicas'] === 0 ? [{ 'f:spec': { 'f:replicas': {} } }] : [];
+  const owners = { own: setsOf(true), others: [...setsOf(false), ...scaler] };
   const start = paths.includes(REPLICAS) ? withLiveReplicas(manifest, live) : manifest;
   return paths.reduce((value, path) => leaveOut(value, stepsOf(path), owners), start);
 }

@@ -50,7 +50,17 @@ function open(situation: Situation): Rollout | undefined {
   if (rollback === undefined) return undefined;
   if (isPinned) return before;
   const isNew = before?.renderRef !== renderRef || isForced || wasPinned;
-  return isNew ? progressing(renderRef, situation) : before;
+  return isNew ? progressing(renderRef, situation) : withoutPauses(before, situation);
+}
+
+/** Moves the start by the time of a pause. A pause does not excuse other objects that are unhealthy meanwhile. */
+function withoutPauses(rollout: Rollout, { health, now }: Situation): Rollout {
+  if (health?.renderRef !== rollout.renderRef || health.missing > 0) return rollout;
+  const { pausedAt, ...running } = rollout;
+  const isPaused =
+    rollout.state === 'Progressing' && health.isPaused === true && !anyUnhealthy(health, rollout.renderRef);
+  if (isPaused) return { ...rollout, pausedAt: pausedAt ?? now };
+  return pausedAt === undefined ? rollout : { ...running, startedAt: rollout.startedAt + now - pausedAt };
 }
 
 type Settled = Pick<RolloutDecision, 'rollout' | 'lookAt'>;
@@ -110,6 +120,12 @@ function failByDeadline(rollout: Rollout, situation: Situation): Rollout {
   const { rollback, deadlineMs = 0, target, health } = situation;
   const canRollBack = rollsBack(rollback) && 'renderRef' in target;
   if (rollout.state === 'Failed' && !canRollBack) return rollout;
+  if (typeof situation.postSync === 'object')
+    return ended(rollout, canRollBack, {
+      headline: 'a postSync hook failed',
+      details: situation.postSync.failed,
+      situation,
+    });
   const headline = `release did not become healthy within ${formatDuration(deadlineMs)}`;
   return ended(rollout, canRollBack, {
     headline,
@@ -175,13 +191,15 @@ function judgeRollout(
   {
     health,
     applyFailure,
+    postSync,
     deadlineMs,
     rollback,
     now,
-  }: Pick<Situation, 'health' | 'applyFailure' | 'deadlineMs' | 'rollback' | 'now'>,
+  }: Pick<Situation, 'health' | 'applyFailure' | 'postSync' | 'deadlineMs' | 'rollback' | 'now'>,
 ): RolloutVerdict {
   if (state === 'Succeeded' || state === 'RolledBack') return { outcome: 'waits' };
-  if (allHealthy(health, renderRef)) return { outcome: 'succeeded' };
+  if (typeof postSync === 'object') return { outcome: 'failed' };
+  if (postSync === undefined && allHealthy(health, renderRef)) return { outcome: 'succeeded' };
   const isOpen = state === 'Progressing' || rollsBack(rollback);
   const deadline = deadlineMs === undefined || !isOpen ? Infinity : startedAt + deadlineMs;
   if (now >= deadline && (applyFailure !== undefined || anyUnhealthy(health, renderRef)))

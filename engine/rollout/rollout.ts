@@ -27,6 +27,8 @@ export interface Rollout {
   /** The render that is rolled out, or that failed if the state is RolledBack. */
   renderRef: string;
   startedAt: number;
+  /** Since when only paused workloads keep it from succeeding. */
+  pausedAt?: number;
   /** Explanation for users; may be empty. */
   message: string;
 }
@@ -41,7 +43,12 @@ export interface RolloutHealth {
   missing: number;
   /** Lists the objects that are not Healthy, for messages; may be empty. */
   unhealthy: string;
+  /** Whether a workload is paused. */
+  isPaused?: boolean;
 }
+
+/** What the postSync hooks say with `failurePolicy.postSync: FailRollout`; undefined if they have passed or do not count. */
+export type PostSyncVerdict = 'pending' | { failed: string } | undefined;
 
 /** The render that a rollback would apply, or the reason why none is possible. */
 export type RollbackTarget = { renderRef: string } | { none: string };
@@ -71,6 +78,7 @@ export interface Situation {
   waveFailure: string | undefined;
   /** Why objects could not be applied in this reconcile, if no retry can help. */
   applyFailure?: string | undefined;
+  postSync?: PostSyncVerdict;
   target: RollbackTarget;
   now: number;
 }

@@ -34,6 +34,8 @@ export interface Progress {
   revision?: string;
   /** The render that the reconcile works on. */
   render?: RenderId;
+  /** See `status.inputs`. */
+  inputs?: Readonly<Record<string, string>>;
   /** Undefined if the source is no chart. */
   chart?: CurrentChart | undefined;
   pin?: ReleaseStatus['pin'] | undefined;
@@ -49,6 +51,8 @@ export interface Progress {
   jobs?: readonly JobRecord[];
   inventory?: { entries: number; shards: number };
   applied?: AppliedRender;
+  /** Whether the render before the applied one could be applied again. */
+  rollbackReady?: Observation;
   /** A line for each object that could not go back to an earlier version. */
   notRestored?: readonly string[];
   /** One line about objects that differ from the applied render; empty if none does. */

@@ -12,6 +12,7 @@ import { objectsOfPlan, type Plan } from '../plan/plan.ts';
 import { conditionOf, type Observation, withCondition } from './conditions.ts';
 import type { Progress } from './progress.ts';
 import { newTypesNote } from './chartStatus.ts';
+import { rollsBack } from '../rollout/rollout.ts';
 
 /**
  * The conditions after a reconcile. Ready follows from the others, unless the reconcile stopped early or continues.
@@ -19,11 +20,15 @@ import { newTypesNote } from './chartStatus.ts';
  */
 export function conditionsOf(release: Release, progress: Progress, now: string): Condition[] {
   const context = { now, generation: release.metadata.generation ?? 0 };
-  const before = release.status?.conditions ?? [];
+  const isTested = rollsBack(release.spec.failurePolicy?.rollback) && progress.applied?.by !== 'Rollback';
+  const before = (release.status?.conditions ?? []).filter(
+    ({ type }) => isTested || type !== 'RollbackReady',
+  );
   const observed: readonly (readonly [ConditionType, Observation | undefined])[] = [
     ['Applied', appliedObservation(release, progress)],
     ['Healthy', healthyObservation(release, progress)],
     ['RolloutSucceeded', rolloutObservation(progress)],
+    ['RollbackReady', isTested ? progress.rollbackReady : undefined],
   ];
   const conditions = observed.reduce(
     (all, [type, observation]) =>

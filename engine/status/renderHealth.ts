@@ -12,6 +12,8 @@ export interface RenderHealth extends HealthSummary {
   missing: number;
   /** Names the objects that are not Healthy; empty if all are. */
   unhealthy: string;
+  /** Set if a workload is paused. */
+  isPaused?: true;
   message: string;
 }
 
@@ -23,7 +25,15 @@ export function healthOfRender(plan: Plan, healthOf: HealthOf): RenderHealth {
   const unhealthy = objects.filter(({ health }) => health !== undefined && health.state !== 'Healthy');
   const reason = summary.reason === 'AllHealthy' && missing > 0 ? 'Progressing' : summary.reason;
   const message = messageOf(objects.length, unhealthy, missing);
-  return { ...summary, reason, missing, unhealthy: nameUnhealthy(unhealthy), message };
+  const isPaused = states.some((one) => one.state === 'Unknown' && one.message.startsWith('paused'));
+  return {
+    ...summary,
+    reason,
+    missing,
+    unhealthy: nameUnhealthy(unhealthy),
+    message,
+    ...(isPaused && { isPaused }),
+  };
 }
 
 function messageOf(total: number, unhealthy: readonly ObservedObject[], missing: number): string {

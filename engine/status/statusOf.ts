@@ -36,6 +36,12 @@ export function statusOf(release: Release, progress: Progress, at: Date): Releas
     ...before,
     observedGeneration: metadata.generation ?? 0,
     source: sourceOf(before, progress, now),
+    inputs:
+      progress.inputs === undefined
+        ? before.inputs
+        : Object.keys(progress.inputs).length > 0
+          ? progress.inputs
+          : undefined,
     pin: 'pin' in progress ? progress.pin : before.pin,
     rollout: 'rollout' in progress ? rolloutOf(progress.rollout) : before.rollout,
     lastAttempted: lastAttemptedOf(before.lastAttempted, progress, now),
@@ -140,10 +146,11 @@ function historyOf(
 
 function rolloutOf(rollout: Rollout | undefined): RolloutStatus | undefined {
   if (rollout === undefined) return undefined;
-  const { state, renderRef, startedAt } = rollout;
+  const { state, renderRef, startedAt, pausedAt } = rollout;
   const message = cut(rollout.message);
   return {
     ...{ state, renderRef, startedAt: new Date(startedAt).toISOString() },
+    ...(pausedAt === undefined ? {} : { pausedAt: new Date(pausedAt).toISOString() }),
     ...(message === '' ? {} : { message }),
   };
 }

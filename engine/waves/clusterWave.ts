@@ -5,6 +5,8 @@ import { formatDuration, parseDuration } from '../../api/duration.ts';
 import { DEFAULTS } from '../../api/limits.ts';
 import type { Condition, Release } from '../../api/release.ts';
 import { timeText } from './gate.ts';
+import { labelledOwner, labelValue } from '../../api/ownership.ts';
+import { type Inputs, type InputStanding, inputStandingOf, lagsBehind } from './inputs.ts';
 
 /** Maximum number of Releases listed in a message. */
 const NAMED = 5;
@@ -39,10 +41,19 @@ export interface ClusterWavePlace {
   strategy: SyncStrategy;
   /** Time limit in milliseconds; if absent, the Release waits forever. */
   limitMs?: number;
+  /** Those of a new render: lower Releases that have them, too, must pass with the same versions. */
+  inputs?: Inputs;
+  /** When that render was first tried, in epoch milliseconds. */
+  since?: number;
+  /** The Release of its namespace that applies it, as a label value. */
+  parent?: string;
 }
 
 /** Reads `spec.syncPolicy.waveStrategy`. The timeout is ignored unless the strategy is waitForHealthyWithTimeout. */
-export function placeOf({ spec }: Pick<Release, 'spec'>): ClusterWavePlace {
+export function placeOf({
+  metadata,
+  spec,
+}: Pick<Release, 'spec'> & Partial<Pick<Release, 'metadata'>>): ClusterWavePlace {
   const {
     wave = DEFAULTS.clusterWave,
     strategy = DEFAULTS.syncStrategy,
@@ -50,7 +61,24 @@ export function placeOf({ spec }: Pick<Release, 'spec'>): ClusterWavePlace {
   } = spec.syncPolicy?.waveStrategy ?? {};
   const limitMs = timeout === undefined ? undefined : parseDuration(timeout);
   const isBounded = strategy === 'waitForHealthyWithTimeout' && limitMs !== undefined;
-  return { wave, strategy, ...(isBounded ? { limitMs } : {}) };
+  return { wave, strategy, ...(isBounded ? { limitMs } : {}), ...(metadata && parentOf(metadata)) };
+}
+
+function parentOf(metadata: Release['metadata']): { parent?: string } {
+  const [namespace, parent] = labelledOwner({ metadata }).split('/');
+  return parent !== undefined && namespace === labelValue(metadata.namespace ?? '') ? { parent } : {};
+}
+
+/** The Releases that apply this one, directly or not. They wait for it, so it must not wait for them. */
+function ancestorsOf(place: ClusterWavePlace, others: readonly Standing[]): Set<Standing> {
+  const found = new Set<Standing>();
+  for (let { parent } = place; parent !== undefined;) {
+    const name = parent;
+    const next = others.find((other) => labelValue(other.name) === name && !found.has(other));
+    if (next !== undefined) found.add(next);
+    parent = next?.parent;
+  }
+  return found;
 }
 
 /**
@@ -73,6 +101,9 @@ export interface Standing {
   changedAt: number;
   /** Short reason why the Release is not applied or not healthy; otherwise empty. */
   why: string;
+  inputs?: InputStanding;
+  /** See ClusterWavePlace. */
+  parent?: string;
 }
 
 /**
@@ -82,6 +113,7 @@ export interface Standing {
 export function standingOf(release: Release): Standing | undefined {
   const { name, creationTimestamp = '', deletionTimestamp } = release.metadata;
   if (deletionTimestamp !== undefined) return undefined;
+  const inputs = inputStandingOf(release);
   const changedAt = conditionOf(release, 'Applied')?.lastTransitionTime ?? creationTimestamp;
   return {
     name,
@@ -90,6 +122,8 @@ export function standingOf(release: Release): Standing | undefined {
     isHealthy: isTrue(release, 'Healthy'),
     changedAt: Date.parse(changedAt) || 0,
     why: whyNot(release),
+    ...parentOf(release.metadata),
+    ...(inputs && { inputs }),
   };
 }
 
@@ -148,7 +182,21 @@ export function judgeClusterWave(
   others: Iterable<Standing>,
   now: number,
 ): ClusterVerdict {
-  const failing = [...others].filter((other) => other.wave < place.wave && !passes(place, other));
+  const all = [...others];
+  const ancestors = ancestorsOf(place, all);
+  const failing = all
+    .filter((other) => other.wave < place.wave && !ancestors.has(other))
+    .flatMap((other) => {
+      if (!passes(place, other)) return [other];
+      if (!lagsBehind(other.inputs, place.inputs ?? {})) return [];
+      return [
+        {
+          ...other,
+          why: 'it does not run the new version of a common input',
+          changedAt: Math.max(other.changedAt, place.since ?? 0),
+        },
+      ];
+    });
   if (failing.length === 0) return { gate: 'open' };
   failing.sort(byWave);
   const since = failing.reduce((latest, { changedAt }) => Math.max(latest, changedAt), 0);

@@ -174,6 +174,7 @@ spec:
                           - Applied
                           - Healthy
                           - RolloutSucceeded
+                          - RollbackReady
                           - Converged
                         description: The type of the condition.
                       status:

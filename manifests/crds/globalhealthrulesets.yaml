@@ -149,6 +149,7 @@ spec:
                           - Applied
                           - Healthy
                           - RolloutSucceeded
+                          - RollbackReady
                           - Converged
                         description: The type of the condition.
                       status:

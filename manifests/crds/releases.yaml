@@ -1252,6 +1252,12 @@ spec:
                         - OnWaveFailure
                       description: "When to apply the last healthy render again: OnReleaseFailure at the deadline, OnWaveFailure also as soon as a wave fails."
                       default: Never
+                    postSync:
+                      type: string
+                      enum:
+                        - Ignore
+                        - FailRollout
+                      description: "With FailRollout, a render is healthy only after its postSync hooks have passed, and one that fails ends the rollout at once. Default: Ignore."
                   description: What to do if a new render does not become healthy. If absent, rollouts are not tracked.
                 syncPolicy:
                   type: object
@@ -1647,6 +1653,7 @@ spec:
                           - Applied
                           - Healthy
                           - RolloutSucceeded
+                          - RollbackReady
                           - Converged
                         description: The type of the condition.
                       status:
@@ -1833,6 +1840,13 @@ spec:
                           maxLength: 32768
                       description: Why the reconcile failed.
                   description: The last render that Convoy tried to apply.
+                inputs:
+                  type: object
+                  description: The version of each input of the current render that other Releases can have, too.
+                  maxProperties: 66
+                  additionalProperties:
+                    type: string
+                    maxLength: 1024
                 chart:
                   type: object
                   required:
@@ -2057,7 +2071,12 @@ spec:
                       maxLength: 71
                     startedAt:
                       type: string
-                      description: When the rollout started.
+                      description: When the rollout started, moved by the time in which it was paused.
+                      format: date-time
+                      maxLength: 64
+                    pausedAt:
+                      type: string
+                      description: Since when it only waits for a paused workload.
                       format: date-time
                       maxLength: 64
                     message:

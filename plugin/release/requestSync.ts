@@ -15,6 +15,7 @@ import { CliProblem } from '../cli/problem.ts';
 import { getRelease } from '../session/get.ts';
 import type { Session } from '../session/session.ts';
 import { conditionOf, isFailure, readinessOf } from '../state/readiness.ts';
+import { describe } from '../../api/object.ts';
 
 /** The output of `release sync`, with a note if the Release is suspended or pinned. */
 export function askedText({ request, joined, release }: Asked): string {
@@ -189,6 +190,7 @@ export class SyncFollower {
     const { status, reason, message } = readinessOf(release);
     const isOld = result === undefined && readyText(release) === this.#readyBefore;
     if (isFailure(reason) && !isOld) return { phase: 'failed', why: `${reason}: ${message}` };
+    if (!isOld && hasFailedJob(release)) return { phase: 'failed', why: `${reason}: ${message}` };
     if (result === undefined) return { phase: 'running' };
     const why = pinned(release) ?? this.#newRender(release) ?? failedRollout(release);
     if (why !== undefined) return { phase: 'failed', why };
@@ -207,6 +209,19 @@ function failedRollout({ status = {} }: Release): string | undefined {
   const { rollout, lastAttempted } = status;
   if (rollout?.state !== 'Failed' || rollout.renderRef !== lastAttempted?.renderRef) return undefined;
   return `RolloutFailed: ${rollout.message ?? ''}`;
+}
+
+/** A Job that has failed stays Degraded, so nothing can make this version healthy. */
+function hasFailedJob(release: Release): boolean {
+  const { jobs = [], lastAttempted } = release.status ?? {};
+  const { reason, message = '' } = conditionOf(release, 'Healthy') ?? {};
+  if (reason !== 'Degraded') return false;
+  return jobs.some(
+    ({ result, renderRef, namespace, name }) =>
+      result === 'Failed' &&
+      renderRef === lastAttempted?.renderRef &&
+      message.includes(`${describe({ group: 'batch', kind: 'Job', namespace, name })} (Degraded`),
+  );
 }
 
 function isApplied(result: string): boolean {

@@ -39,19 +39,27 @@ export async function fetchConfigMaps(
   return filesOfConfigMaps(source, { ...at, ...found });
 }
 
+/** Called with the version of each object that is read; it is empty if there is none. */
+type Seen = (object: string, version: string) => void;
+
 const MAX_VARIABLES = 10_000;
 
 /**
  * Reads the ConfigMaps and Secrets that `spec.content.variablesFrom` names, and merges them with `variables`.
  * @throws SourceError
  */
-export async function fetchVariables(client: KubeClient, release: Release): Promise<FetchedVariables> {
+export async function fetchVariables(
+  client: KubeClient,
+  release: Release,
+  seen?: Seen,
+): Promise<FetchedVariables> {
   const { content = {} } = release.spec;
   const { namespace = '' } = release.metadata;
   const found: (DataObject | undefined)[] = [];
   let count = 0;
   for (const reference of content.variablesFrom ?? []) {
     const object = await read(client, namespace, reference);
+    seen?.(`${reference.kind}/${reference.name}`, object?.metadata.resourceVersion ?? '');
     count += Object.keys(object?.data ?? {}).length;
     if (count > MAX_VARIABLES)
       throw new SourceError(
@@ -85,11 +93,16 @@ export interface FetchedValues {
 }
 
 /** Reads the ConfigMaps and Secrets that `spec.content.helm.valuesFrom` names. @throws SourceError */
-export async function fetchValues(client: KubeClient, { metadata, spec }: Release): Promise<FetchedValues> {
+export async function fetchValues(
+  client: KubeClient,
+  { metadata, spec }: Release,
+  seen?: Seen,
+): Promise<FetchedValues> {
   const { namespace = '' } = metadata;
   const found: FetchedValues = { texts: [], secret: new Set(), hidden: [] };
   for (const reference of spec.content?.helm?.valuesFrom ?? []) {
     const object = await read(client, namespace, reference);
+    seen?.(`${reference.kind}/${reference.name}`, object?.metadata.resourceVersion ?? '');
     const text = valuesIn(reference, namespace, object);
     if (text === undefined) continue;
     found.texts.push(text);

@@ -1,7 +1,10 @@
 import { expect, test } from 'vitest';
 import { configMapYaml, readyMessage } from '../../../support/releases.ts';
 import { deploymentIn, sourceOf } from '../../../support/wavedObjects.ts';
-import { documents, useReleases } from '../fixture.ts';
+import { condition, documents, rolloutIs, useReleases } from '../fixture.ts';
+import { hook } from '../hookObjects.ts';
+import { API_VERSION } from '../../../../api/group.ts';
+import type { KubeObject } from '../../../../api/object.ts';
 
 const releases = useReleases();
 
@@ -45,4 +48,73 @@ test('With prune.after: Healthy, a renamed Deployment stays until the new one is
   await releases.inline(sourceOf(deploymentIn({ wave: 0 }, 'new')));
   await releases.ready('Applied');
   expect(await releases.listed()).toEqual(['new']);
+});
+
+test('With postSync: FailRollout, a version whose smoke test fails is rolled back and never counts as healthy', async () => {
+  await releases.create({
+    source: { inline: configMapYaml('old') },
+    healthAssessment: { deadline: '5m' },
+    failurePolicy: { rollback: 'OnReleaseFailure', postSync: 'FailRollout' },
+    lifecycleHooks: { postSync: [hook('smoke')] },
+  });
+  const good = (await releases.until(rolloutIs('Succeeded'))).status?.lastHealthy;
+  const { job, ...smoke } = hook('smoke');
+  const template = {
+    ...(job['template'] as object),
+    metadata: { annotations: { 'convoy.kumodo.io/test-fail': 'exit' } },
+  };
+  const lifecycleHooks = { postSync: [{ ...smoke, job: { ...job, backoffLimit: 0, template } }] };
+  await releases.patch({ spec: { source: { inline: configMapYaml('new') }, lifecycleHooks } });
+  const { status } = await releases.ready('RolledBack');
+  expect(status?.rollout?.message).toMatch(/^a postSync hook failed; rolled back/);
+  expect([good?.renderRef, status?.lastHealthy]).toEqual([status?.lastSuccessful?.renderRef, good]);
+});
+
+test('RollbackReady names an object that could not go back', async () => {
+  const map = (value: string, isImmutable = false) =>
+    sourceOf({
+      apiVersion: 'v1',
+      kind: 'ConfigMap',
+      metadata: { name: 'a' },
+      data: { value },
+      immutable: isImmutable,
+    });
+  const failurePolicy = { rollback: 'OnReleaseFailure' as const };
+  await releases.create({
+    source: { inline: map('1') },
+    healthAssessment: { deadline: '5m' },
+    failurePolicy,
+  });
+  await releases.ready('Applied');
+  await releases.inline(map('2'));
+  expect(condition(await releases.ready('Applied'), 'RollbackReady')?.status).toBe('True');
+  await releases.inline(map('3', true));
+  expect(condition(await releases.ready('Applied'), 'RollbackReady')?.message).toMatch(
+    /data is not judged\nConfigMap a .*immutable/,
+  );
+});
+
+test('After a restore with new UIDs, a pinned Release has its render and its inventory', async () => {
+  const { cluster, namespace } = releases;
+  await releases.create({ source: { inline: configMapYaml('old') } });
+  const { renderRef = '' } = (await releases.ready('Applied')).status?.lastSuccessful ?? {};
+  const paths = [
+    `/api/v1/namespaces/${namespace}/secrets`,
+    `/apis/${API_VERSION}/namespaces/${namespace}/releaseinventories`,
+  ];
+  const saved = await Promise.all(
+    paths.map(async (path) => ({ path, list: await cluster.api.must('GET', path) })),
+  );
+  await releases.deleteAndWait();
+  for (const { path, list } of saved)
+    for (const { metadata, ...rest } of list['items'] as KubeObject[]) {
+      const { name, labels, finalizers } = metadata;
+      await cluster.api.must('POST', path, { ...rest, metadata: { name, labels, finalizers } });
+    }
+  const { uid = '' } = (
+    await releases.create({ source: { inline: configMapYaml('new') }, pin: { renderRef } })
+  ).metadata;
+  await releases.ready('Pinned');
+  expect((await releases.inventory()).map(({ metadata }) => metadata.name)).toEqual([`${uid}-0`]);
+  expect(await releases.listed()).toEqual(['old']);
 });

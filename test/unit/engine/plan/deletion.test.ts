@@ -10,6 +10,7 @@ import {
 } from '../../../../engine/plan/deletion.ts';
 import { planOf } from '../../../../engine/plan/plan.ts';
 import { consistentRender } from './support.ts';
+import { isBuiltInGroup } from '../../../../engine/objects/builtIn.ts';
 
 function entry(kind: string, rest: Partial<DeletionEntry> = {}): DeletionEntry {
   return { group: '', kind, namespace: '', name: 'a', ...rest };
@@ -100,7 +101,9 @@ test('Every object is deleted exactly once', () => {
 
 test('Within one delete-order, the stages are the reverse of those of the apply', () => {
   fc.assert(
-    fc.property(applied, (objects) => {
+    fc.property(applied, (all) => {
+      // Custom resources go first, whatever their stage was.
+      const objects = all.filter(({ key, stage }) => isBuiltInGroup(key.group) || stage === 'Instances');
       const entries = objects.map(({ key, stage }) => ({ ...key, stage }));
       const stagesOf = (list: readonly { stage: StageName }[]) => [
         ...new Set(list.map(({ stage }) => stage)),
@@ -138,4 +141,15 @@ test('No object is deleted before the objects that depend on it', () => {
       },
     ),
   );
+});
+
+test('A custom resource is deleted before its operator, even if the render lacks its CRD', () => {
+  const [operator, queue] = [
+    { group: 'apps', kind: 'Deployment', namespace: 'a', name: 'a', stage: 'Regular' as const },
+    { group: 'x.io', kind: 'Queue', namespace: 'a', name: 'a', stage: 'Regular' as const },
+  ];
+  expect(planDeletion([operator, queue])[0]?.stages.map(({ entries }) => entries)).toEqual([
+    [queue],
+    [operator],
+  ]);
 });

@@ -1,0 +1,50 @@
+import { createHash } from 'node:crypto';
+import type { Release, ReleaseSpec, Source } from '../../api/release.ts';
+import { canonicalJson } from '../objects/canonical.ts';
+
+/** The version of each input of a render, by a name that is the same in all Releases of a namespace. */
+export type Inputs = Readonly<Record<string, string>>;
+
+interface Revised {
+  revision: string;
+}
+
+/** The sources of a Release as inputs. An inline one is nobody else's. */
+export function sourceInputs(
+  { source, content }: ReleaseSpec,
+  { own, values }: { own: Revised; values?: object },
+): Record<string, string> {
+  const entry = (from: Source | undefined, read: Partial<Revised> | undefined): [string, string][] => {
+    if (from === undefined || from.inline !== undefined || read?.revision === undefined) return [];
+    return [
+      [
+        `source/${createHash('sha256').update(canonicalJson(from)).digest('hex').slice(0, 16)}`,
+        read.revision,
+      ],
+    ];
+  };
+  return Object.fromEntries([...entry(source, own), ...entry(content?.helm?.valuesSource, values)]);
+}
+
+/** What the conditions of a Release say about its inputs. */
+export interface InputStanding {
+  versions: Inputs;
+  /** Whether the render of these versions is the applied one. */
+  isRunning: boolean;
+}
+
+/** @returns undefined if the Release does not follow its inputs by itself, so that none can be waited for */
+export function inputStandingOf({ spec, status = {} }: Release): InputStanding | undefined {
+  const { inputs: versions, lastAttempted, lastSuccessful } = status;
+  const follows = spec.pin === undefined && spec.suspend !== true && spec.syncPolicy?.mode !== 'Manual';
+  if (!follows || versions === undefined) return undefined;
+  return { versions, isRunning: lastAttempted?.renderRef === lastSuccessful?.renderRef };
+}
+
+/** Whether a Release has one of these inputs, and does not run its version. */
+export function lagsBehind(other: InputStanding | undefined, wanted: Inputs): boolean {
+  return Object.entries(other?.versions ?? {}).some(
+    ([name, version]) =>
+      Object.hasOwn(wanted, name) && (wanted[name] !== version || other?.isRunning !== true),
+  );
+}
