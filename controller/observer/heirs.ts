@@ -11,16 +11,26 @@ const SETTLED_WITHIN_MS = 10_000;
 export class Heirs {
   readonly #releases: Reflector<Release>;
   readonly #wake: (release: string) => void;
+  /** Those that wait, by their UIDs: there are few among thousands. */
+  readonly #waiting = new Map<string | undefined, Release>();
   #changed = Promise.withResolvers<undefined>();
 
   constructor(releases: Reflector<Release>, wake: (release: string) => void) {
     this.#releases = releases;
     this.#wake = wake;
-    const changed = (): void => {
-      this.#changed.resolve(undefined);
-      this.#changed = Promise.withResolvers();
-    };
-    releases.addHandler({ onUpdate: changed, onDelete: changed });
+    const learn = (release: Release): void => this.#learn(release, release.status?.awaited !== undefined);
+    releases.addHandler({
+      onAdd: learn,
+      onUpdate: learn,
+      onDelete: (release) => this.#learn(release, false),
+    });
+  }
+
+  #learn(release: Release, isWaiting: boolean): void {
+    if (isWaiting) this.#waiting.set(release.metadata.uid, release);
+    else this.#waiting.delete(release.metadata.uid);
+    this.#changed.resolve(undefined);
+    this.#changed = Promise.withResolvers();
   }
 
   /**
@@ -29,7 +39,7 @@ export class Heirs {
    */
   awaitedFrom(release: Release): Map<string, string> {
     return new Map(
-      this.#neighbours(release).flatMap(({ metadata, status }) =>
+      neighboursOf(release, [...this.#waiting.values()]).flatMap(({ metadata, status }) =>
         (status?.awaited ?? []).map((uid) => [uid, metadata.name] as const),
       ),
     );
@@ -55,21 +65,21 @@ export class Heirs {
         status?.source?.revision !== (this.#latest(release).status?.source?.revision ?? '');
       return status?.observedGeneration !== metadata.generation || isTesting || hasOldRevision;
     };
-    while (this.#neighbours(release).some(isBehind) && performance.now() < until)
+    while (neighboursOf(release, this.#releases.list()).some(isBehind) && performance.now() < until)
       await unlessAborted(within(this.#changed.promise, until - performance.now()), signal);
   }
 
   #latest(release: Release): Release {
     return this.#releases.get(`${release.metadata.namespace ?? ''}/${release.metadata.name}`) ?? release;
   }
+}
 
-  #neighbours(release: Release): Release[] {
-    const { uid, namespace } = release.metadata;
-    return this.#releases
-      .list()
-      .filter(({ metadata }) => metadata.namespace === namespace && metadata.uid !== uid)
-      .filter(
-        (other) => other.metadata.deletionTimestamp === undefined && clusterOf(other) === clusterOf(release),
-      );
-  }
+function neighboursOf(release: Release, all: readonly Release[]): Release[] {
+  const cluster = clusterOf(release);
+  return all.filter(
+    (other) =>
+      other.metadata.uid !== release.metadata.uid &&
+      other.metadata.deletionTimestamp === undefined &&
+      clusterOf(other) === cluster,
+  );
 }

@@ -15,7 +15,8 @@ import type { ReleaseRun } from '../run/run.ts';
 import { releaseKey, type Services } from '../run/services.ts';
 import type { AppliedWaves, StoppedAt } from '../waves/applyWaves.ts';
 import { announceWaves } from './waveEvents.ts';
-import { hookKey, idleDeleteHooks } from '../../engine/hooks/chartHook.ts';
+import { hookKey } from '../../engine/hooks/chartHook.ts';
+import { idleDeleteHooks } from '../../engine/hooks/idleHooks.ts';
 import { runsToEnd } from '../../engine/objects/helmAnnotations.ts';
 
 /** Starts the line of a status message that names objects which differ from the applied render. */

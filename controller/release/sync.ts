@@ -142,8 +142,9 @@ async function assessApplied(run: ReleaseRun, current: CurrentRender): Promise<F
   const { rendered, inventory } = current;
   if (!isAssessed(release) || !inventory.isListedFor(rendered.renderRef)) return {};
   await services.observer.follow(releaseKey(release), followingOf(run, current, true), signal);
-  const health = assess(current, healthReader(run, current), false);
-  return { ...health, ...(await writeInventory(run, current)) };
+  const { healthy, ...health } = assess(current, healthReader(run, current), false);
+  const isProven = healthy !== undefined && current.postSync?.() === undefined;
+  return { ...health, ...(isProven && { healthy }), ...(await writeInventory(run, current)) };
 }
 
 async function test(run: ReleaseRun, current: CurrentRender, found: Found): Promise<void> {

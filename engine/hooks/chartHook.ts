@@ -1,10 +1,7 @@
-import { DELETE_PHASES, PRUNE, PRUNE_DISABLED } from '../../api/annotations.ts';
-import { describe, groupOf, keyOf, type KubeObject, type ObjectKey } from '../../api/object.ts';
-import type { HookStatus, Release } from '../../api/release.ts';
+import { PRUNE, PRUNE_DISABLED } from '../../api/annotations.ts';
+import { groupOf, keyOf, type KubeObject, type ObjectKey } from '../../api/object.ts';
+import type { HookStatus } from '../../api/release.ts';
 import { deletePoliciesOf, runsToEnd } from '../objects/helmAnnotations.ts';
-import { firstLines } from '../../api/text.ts';
-import { chartPhasesOf } from '../plan/annotations.ts';
-import type { Plan } from '../plan/plan.ts';
 
 type Result = 'Succeeded' | 'Failed';
 
@@ -52,20 +49,4 @@ export function hookKey({ namespace, name, job, object }: HookStatus): ObjectKey
 export function isSpent({ state, uid, object }: HookStatus): boolean {
   if (uid === undefined || object === undefined || object.deleted === true) return false;
   return object.deleteIf?.some((result) => result === state) === true;
-}
-
-/** Whether an object is only a delete hook, and the Release does not ask for these. */
-export function isIdleHook(object: KubeObject, release: Release | undefined): boolean {
-  if (release?.spec.content?.helm?.deleteHooks === true) return false;
-  return chartPhasesOf(object)?.every((phase) => DELETE_PHASES.some((one) => one === phase)) === true;
-}
-
-/** A warning if a chart has delete hooks that will not run. */
-export function idleDeleteHooks({ hooks }: Pick<Plan, 'hooks'>, release: Release | undefined): string[] {
-  const idle = hooks.filter(({ object }) => runsToEnd(keyOf(object)) && isIdleHook(object, release));
-  const names = [...new Set(idle.map(({ object }) => describe(keyOf(object))))];
-  if (names.length === 0) return [];
-  return [
-    `${firstLines(names, 3).join(', ')}: delete hooks run only with spec.content.helm.deleteHooks: true`,
-  ];
 }

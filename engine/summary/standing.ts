@@ -161,5 +161,8 @@ function notHealthy(release: Release): string {
 
 function objectsIn({ status = {} }: Release): number {
   const { healthy = 0, progressing = 0, degraded = 0, unknown = 0 } = status.health ?? {};
-  return status.inventory?.entries ?? healthy + progressing + degraded + unknown;
+  const entries = status.inventory?.entries ?? healthy + progressing + degraded + unknown;
+  // The inventory also has what is not pruned yet.
+  const applied = (status.waves ?? []).reduce((sum, { resources }) => sum + resources, 0);
+  return applied === healthy + progressing + degraded + unknown && applied > 0 ? applied : entries;
 }

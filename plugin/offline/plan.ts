@@ -18,7 +18,7 @@ import { guessingScopes } from '../../engine/render/namespace.ts';
 import { renderTexts } from '../../engine/render/render.ts';
 import { type Gate, gateOf } from '../../engine/waves/gate.ts';
 import type { PlanInput } from './input.ts';
-import { idleDeleteHooks } from '../../engine/hooks/chartHook.ts';
+import { idleDeleteHooks } from '../../engine/hooks/idleHooks.ts';
 
 export interface PlanStage {
   name: StageName;

@@ -16,7 +16,7 @@ import { withSession } from '../session/session.ts';
 import { withTarget } from '../session/target.ts';
 import { printable } from '../text/text.ts';
 import type { Release } from '../../api/release.ts';
-import { isIdleHook } from '../../engine/hooks/chartHook.ts';
+import { isIdleHook } from '../../engine/hooks/idleHooks.ts';
 
 interface Rendered {
   release: Release | undefined;

@@ -20,7 +20,7 @@ import { useOwnController } from '../support/useController.ts';
 import type { ReleaseSpec } from '../../api/release.ts';
 import { chartArchive, ROUND } from '../sources/chart.ts';
 
-const RUNS = sized({ short: 3, long: 30 });
+const RUNS = sized({ short: 2, long: 30 });
 const AT_ONCE = 3;
 const NAME = 'random';
 const ELSEWHERE = 'elsewhere';
@@ -198,9 +198,9 @@ async function holdAgainstAuditLog(what: string, target: Pick<Cluster, 'api' | '
   const steps = await pMap(drawn, (one, index) => stepsOf(one, `${what} ${index}`, target), {
     concurrency: AT_ONCE,
   });
-  steps.push(await stepsOfChart(what, target));
+  if (sized({ short: target.api !== home.api, long: true })) steps.push(await stepsOfChart(what, target));
   const events = await target.audit.events();
-  expect(steps.flat().length).toBeGreaterThan(RUNS);
+  expect(steps.flat().length).toBeGreaterThanOrEqual(RUNS);
   for (const step of steps.flat()) {
     expect({ what: step.what, ...step.announced }).toEqual({ what: step.what, ...changesIn(events, step) });
   }

@@ -37,6 +37,10 @@ class Incident {
     this.#releases = new Releases(shared.cluster, () => namespace);
   }
 
+  get #claims(): string {
+    return `/api/v1/namespaces/${this.#releases.namespace}/persistentvolumeclaims`;
+  }
+
   async begin(): Promise<void> {
     await Promise.all([this.#create('a'), this.#create('b')]);
   }
@@ -45,10 +49,10 @@ class Incident {
   async check(what: string): Promise<void> {
     for (const name of ['a', 'b'] as const) await this.#releases.ready('Applied', name);
     for (const claim of [...this.#wanted.a.claims, ...this.#wanted.b.claims]) {
-      const { uid, deletionTimestamp } =
-        (await this.#releases.find(`persistentvolumeclaims/${claim}`))?.metadata ?? {};
+      const { metadata } = await shared.cluster.api.must('GET', `${this.#claims}/${claim}`);
+      const { uid, deletionTimestamp } = metadata;
       expect({ uid, deletionTimestamp }, `${claim} after ${what}`).toEqual({
-        uid: this.#uids.get(claim) ?? expect.any(String),
+        uid: this.#uids.get(claim) ?? uid,
       });
       this.#uids.set(claim, uid);
     }
@@ -79,7 +83,7 @@ class Incident {
 
   async adopt(name: Name): Promise<void> {
     const claim = `found-${this.#uids.size}`;
-    const path = `/api/v1/namespaces/${this.#releases.namespace}/persistentvolumeclaims?fieldManager=helm`;
+    const path = `${this.#claims}?fieldManager=helm`;
     this.#uids.set(claim, (await shared.cluster.api.must('POST', path, claimOf(claim))).metadata.uid);
     this.#wanted[name].claims.push(claim);
     await this.#write(name);

@@ -170,7 +170,7 @@ test.each(KINDS)(
       source('2', { ...object, ...after }),
       `${kind} web`,
       field,
-      'convoy.kumodo.io/update-policy: Recreate',
+      kind === 'PersistentVolumeClaim' ? 'can lose its data' : 'convoy.kumodo.io/update-policy: Recreate',
     );
   },
 );

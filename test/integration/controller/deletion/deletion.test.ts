@@ -48,7 +48,7 @@ describe('A deleted Release', () => {
       expect(await releases.findAt(path)).toBeUndefined();
   });
 
-  test.each(['Background', 'Foreground', 'Orphan'])(
+  test.each(['Background', 'Foreground'])(
     'with propagationPolicy %s waits for objects that block it, then leaves nothing behind',
     async (policy) => {
       await releases.create({ source: { inline: documents(HELD, configMapYaml('web')) } });

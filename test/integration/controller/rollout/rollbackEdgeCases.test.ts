@@ -66,7 +66,7 @@ test('A paused Deployment does not fail the rollout at its deadline', async () =
   await applyFirstVersion();
   const paused = deploymentIn({ wave: 0 }, 'store', { fail: 'crash' }) as { spec: object };
   await releases.inline(sourceOf({ ...paused, spec: { ...paused.spec, paused: true } }));
-  const open = await releases.until(rolloutIs('Progressing'));
+  const open = await releases.until(({ status }) => status?.rollout?.pausedAt !== undefined);
   // A rollout that starts later fails at the same deadline.
   const later = { ...SPEC, source: { inline: version({ fail: 'crash' }).replaceAll('store', 'other') } };
   await releases.create({ ...later, failurePolicy: { rollback: 'Never' } }, { name: 'later' });
