@@ -21,6 +21,8 @@ export interface DryRunInput {
   /** Objects whose types the cluster does not serve yet. */
   unknown: ReadonlySet<string>;
   signal: AbortSignal;
+  /** Whether the apply deals with this refusal itself. */
+  isSolvable?: (refusal: string) => Promise<boolean>;
   /** The render is an earlier one. */
   isGoingBack?: boolean;
   /** Called for each object that was sent. */
@@ -125,6 +127,8 @@ async function testAll(
         isOfEndingNamespace(error) ||
         (error instanceof ApiError && isExcusedRefusal(error.serverMessage, planned, render));
       if (isExcused) return { planned };
+      if (error instanceof ApiError && (await input.isSolvable?.(error.serverMessage)) === true)
+        return { planned };
       if (
         error instanceof ApiError &&
         (await isRuleChanged(input, rulesFor(error.serverMessage, planned, all)))

@@ -8,6 +8,7 @@ import { releaseKey } from '../run/services.ts';
 import { isNamespace } from '../../api/object.ts';
 import { blockers } from '../../apply/gone.ts';
 import { Halt } from '../base/halt.ts';
+import { holdersOf } from './holders.ts';
 
 export interface DryRunOptions {
   /** Skips the dry run: it has passed before, or a user has forced the sync. Ownership is always checked. */
@@ -47,11 +48,13 @@ export async function testRender(
 
 /** Objects that may exist, and that this Release has not applied as far as its inventory knows. */
 async function foreignObjects(
-  { services, release, signal }: ReleaseRun,
-  { plan, rendered, inventory }: CurrentRender,
+  run: ReleaseRun,
+  current: CurrentRender,
   known: ReadonlySet<string>,
   { isForced }: DryRunOptions,
 ): Promise<PlannedObject[]> {
+  const { services, release, signal } = run;
+  const { plan, rendered, inventory } = current;
   const isApplied = ({ key }: PlannedObject): boolean => inventory.get(key)?.uid !== undefined;
   if (isForced) return objectsOfPlan(plan).filter((planned) => !isApplied(planned));
   const { bodies, unknown } = rendered;
@@ -61,6 +64,7 @@ async function foreignObjects(
     bodies,
     unknown,
     signal,
+    isSolvable: async (refusal) => (await holdersOf(run, current, refusal)).length > 0,
     isGoingBack: release.spec.pin !== undefined,
   });
   const foreign = found.existing.filter(({ uid = '' }) => !known.has(uid));

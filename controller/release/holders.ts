@@ -35,7 +35,8 @@ export async function clearHolders(run: ReleaseRun, current: CurrentRender, stop
   return new Halt(message, { reason: 'ApplyFailed', stage: 'Apply', resume: 'retry', cause: stop });
 }
 
-async function holdersOf(
+/** The Services that have left the source and hold what a refusal names. */
+export async function holdersOf(
   { services, signal }: ReleaseRun,
   { inventory, plan }: CurrentRender,
   message: string,

@@ -68,3 +68,16 @@ test('An ignored field is sent until another manager takes it, and keeps its num
   });
   expect(readyMessage(await releases.ready('DryRunFailed'))).toContain('name the whole list');
 });
+
+test('A renamed Service gets the node port of the old one', async () => {
+  const exposed = (name: string, port = '') =>
+    `{apiVersion: v1, kind: Service, metadata: {name: ${name}}, spec: {type: NodePort, ports: [{port: 80, ${port}}]}}`;
+  await releases.create({ source: { inline: exposed('old') }, syncPolicy: { prune: { orphaned: true } } });
+  await releases.ready('Applied');
+  const port = await field('service/old', '.spec.ports[0].nodePort');
+  await next(exposed('new', `nodePort: ${port}`));
+  expect([await releases.listed(), await field('service/new', '.spec.ports[0].nodePort')]).toEqual([
+    ['new'],
+    port,
+  ]);
+});
