@@ -1,6 +1,6 @@
 import { once } from 'node:events';
-import { watch } from 'node:fs';
-import { open, stat } from 'node:fs/promises';
+import { existsSync, watch } from 'node:fs';
+import { open } from 'node:fs/promises';
 import type { ApiObject } from './apiAccess.ts';
 import { WAIT_LIMIT_MS } from './limits.ts';
 
@@ -36,13 +36,25 @@ function eventsIn(lines: string): AuditEvent[] {
     .map((line) => JSON.parse(line) as AuditEvent);
 }
 
-/** Returns 0 before the first request, when the file does not exist yet. */
-async function sizeOf(path: string): Promise<number> {
+const CHUNK_BYTES = 16 * 1024;
+
+/**
+ * Returns where the last whole event ends. The size of the file does not tell: it grows page by page during a write.
+ * Returns 0 before the first request, when the file does not exist yet.
+ */
+async function endOfEvents(path: string): Promise<number> {
+  if (!existsSync(path)) return 0;
+  const file = await open(path);
   try {
-    return (await stat(path)).size;
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return 0;
-    throw error;
+    for (let end = (await file.stat()).size; end > 0; end -= CHUNK_BYTES) {
+      const start = Math.max(0, end - CHUNK_BYTES);
+      const { buffer } = await file.read(Buffer.alloc(end - start), 0, end - start, start);
+      const newline = buffer.lastIndexOf('\n');
+      if (newline >= 0) return start + newline + 1;
+    }
+    return 0;
+  } finally {
+    await file.close();
   }
 }
 
@@ -57,7 +69,7 @@ export class AuditLog {
 
   /** Ignores all events that have been logged so far. */
   async startHere(): Promise<void> {
-    this.#from = await sizeOf(this.#path);
+    this.#from = await endOfEvents(this.#path);
   }
 
   /** Returns the number of requests. */
@@ -90,7 +102,7 @@ export class AuditLog {
 
   /** Returns a reader for events that are logged from now on. */
   async tail(): Promise<AuditTail> {
-    return new AuditTail(this.#path, await sizeOf(this.#path));
+    return new AuditTail(this.#path, await endOfEvents(this.#path));
   }
 }
 
