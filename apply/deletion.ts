@@ -3,7 +3,12 @@ import { PRUNE, PRUNE_DISABLED } from '../api/annotations.ts';
 import type { InventoryEntry } from '../api/inventory.ts';
 import { describe, isNamespace, type ObjectKey } from '../api/object.ts';
 import type { Release } from '../api/release.ts';
-import { type HomeNamespace, namespacesInUse, reasonToLeave } from '../engine/plan/deletion.ts';
+import {
+  deletionRankOf,
+  type HomeNamespace,
+  namespacesInUse,
+  reasonToLeave,
+} from '../engine/plan/deletion.ts';
 import type { KubeClient } from '../kube/client.ts';
 import { NAMESPACES } from '../kube/resource.ts';
 import { isForbidden } from '../kube/transport/errors.ts';
@@ -40,7 +45,8 @@ export type DeletionDecision = { entry: InventoryEntry } & (
   | { action: 'leave'; why: string }
   /** A CustomResourceDefinition that is deleted when these instances are gone. */
   | { action: 'wait'; target: Deletable; instances: Instances }
-  | { action: 'delete'; target: Deletable }
+  /** Within a stage, higher ranks go first. */
+  | { action: 'delete'; target: Deletable; rank: number }
 );
 
 /**
@@ -86,7 +92,8 @@ async function decide(
   const isPruned = release.metadata.deletionTimestamp === undefined;
   if (isPruned && contentTypeOf(release.spec) === 'helm' && isLastingHook(live))
     return { entry, action: 'leave', why: 'it is a hook of the chart, which Helm would keep' };
-  return { entry, action: 'delete', target: { key: entryKey(entry), resource, live: outlineOf(live) } };
+  const target = { key: entryKey(entry), resource, live: outlineOf(live) };
+  return { entry, action: 'delete', target, rank: deletionRankOf(live) };
 }
 
 /** A Namespace takes along everything in it, a CustomResourceDefinition all its instances. */

@@ -9,7 +9,7 @@ import { firstLines } from '../api/text.ts';
 import { adoptionObstacle } from '../engine/plan/existence.ts';
 import type { PlannedObject } from '../engine/plan/plan.ts';
 import type { KubeClient } from '../kube/client.ts';
-import { isNotFound } from '../kube/transport/errors.ts';
+import { isForbidden, isNotFound } from '../kube/transport/errors.ts';
 import { CONCURRENCY, type TargetCluster } from './cluster.ts';
 import { OwnershipConflict } from './errors.ts';
 import { entryKey, type Inventory } from './inventory.ts';
@@ -47,7 +47,12 @@ export async function refuseOwned(scope: OwnershipScope, objects: readonly Plann
     const live = await readLive(scope.target, planned.key);
     if (live === undefined) return undefined;
     const { obstacle } = await ownershipOf(scope, planned, live);
-    if (obstacle !== undefined && planned.adoptionPolicy !== 'Never') awaited.push(live.metadata.uid ?? '');
+    if (
+      obstacle !== undefined &&
+      planned.adoptionPolicy !== 'Never' &&
+      (await mayWrite(scope.target, planned.key))
+    )
+      awaited.push(live.metadata.uid ?? '');
     return obstacle === undefined ? undefined : `${describe(planned.key)} ${obstacle}`;
   };
   const obstacles = await pMap(objects, obstacleTo, { concurrency: CONCURRENCY });
@@ -122,6 +127,19 @@ async function readOtherOwners(
       );
     }),
   );
+}
+
+/** Waiting for an object keeps it from being deleted, so the right to read it is not enough. */
+async function mayWrite({ client, discovery }: TargetCluster, key: ObjectKey): Promise<boolean> {
+  const resource = await discovery.resourceFor(key.group, key.kind);
+  if (resource === undefined) return false;
+  try {
+    await client.patch(resource, key, { type: 'merge', patch: {} }, { dryRun: true });
+    return true;
+  } catch (error) {
+    if (isForbidden(error) || isNotFound(error)) return false;
+    throw error;
+  }
 }
 
 async function readLive(

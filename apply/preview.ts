@@ -16,6 +16,7 @@ import { CONCURRENCY } from './cluster.ts';
 import { testObjects, type TestedObject } from './dryRun.ts';
 import { ownershipOf } from './ownership.ts';
 import { createNamespace } from './targetNamespace.ts';
+import { holdersOf } from './holders.ts';
 
 /**
  * Finds out what a sync would do, without changing anything. It takes the same steps as the controller: the dry run, the ownership of
@@ -26,9 +27,12 @@ import { createNamespace } from './targetNamespace.ts';
 export async function previewSync(scope: PreviewScope): Promise<ObjectPreview[]> {
   const { target: cluster, render, plan, signal, onTested } = scope;
   const { bodies, unknown } = render;
+  const { orphaned, after } = scope.release.spec.syncPolicy?.prune ?? {};
   const tested = await testObjects({
     cluster,
     plan: withIgnoredFields(plan, scope.release.spec),
+    isSolvable: async (refusal) =>
+      orphaned === true && after !== 'Healthy' && (await holdersOf(scope, refusal)).length > 0,
     isGoingBack: scope.release.spec.pin !== undefined,
     bodies,
     unknown,

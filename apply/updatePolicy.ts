@@ -207,6 +207,8 @@ interface PolicyOptions extends SendOptions {
   knownUid: string | undefined;
   /** An earlier render is applied again, by a rollback or a pin. */
   isGoingBack?: boolean;
+  /** The object was being deleted when it was last seen. If it still is, it is not written to. */
+  wasEnding?: boolean;
 }
 
 type Send = (cluster: TargetCluster, sendable: Sendable, options: SendOptions) => Promise<Sent>;
@@ -229,6 +231,11 @@ export async function sendObject(
 ): Promise<Sent> {
   const { updatePolicy } = planned;
   const { knownUid, isGoingBack = false, dryRun = false, signal } = options;
+  if (options.wasEnding === true && updatePolicy === 'Apply') {
+    const resource = await resourceOf(cluster, planned.object);
+    const live = await findLive(cluster.client, resource, planned.object.metadata, { signal });
+    if (live?.metadata.deletionTimestamp !== undefined) return { object: live, resource, created: false };
+  }
   const sendable = await withoutYielded(cluster, planned, body, signal);
   const send = POLICIES[updatePolicy];
   const sent = await send(cluster, sendable, options).catch(async (error: unknown) => {

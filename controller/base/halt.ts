@@ -1,4 +1,5 @@
 import type { AppliedReason, FailureStage, ReadyReason } from '../../api/conditions.ts';
+import type { ObjectKey } from '../../api/object.ts';
 
 /**
  * What continues the Release after a halt, besides `spec.interval` (`resultOf` in controller/release/result.ts):
@@ -29,6 +30,8 @@ export interface HaltOptions {
   isUnanswered?: boolean;
   /** UIDs of the objects of other Releases that it waits for. */
   awaited?: readonly string[];
+  /** The objects that the API server has rejected. */
+  refused?: readonly ObjectKey[];
   cause?: unknown;
 }
 
@@ -44,6 +47,7 @@ export class Halt extends Error {
   readonly namespaces: readonly string[];
   readonly isUnanswered: boolean;
   readonly awaited: readonly string[] | undefined;
+  readonly refused: readonly ObjectKey[];
   #failure: string | undefined;
 
   constructor(message: string, options: HaltOptions) {
@@ -59,6 +63,7 @@ export class Halt extends Error {
     this.namespaces = options.namespaces ?? [];
     this.isUnanswered = options.isUnanswered === true;
     this.awaited = options.awaited;
+    this.refused = options.refused ?? [];
     this.#failure = options.failure;
   }
 

@@ -57,7 +57,11 @@ function optionsOf(error: unknown): (HaltOptions & { message?: string }) | undef
 export function applyFailure(errors: readonly ApplyError[]): Halt {
   const outcome = outcomeOf(errors, 'ApplyFailed');
   const again = outcome.reason === 'Retrying' ? '\nConvoy retries automatically, at least every 2m' : '';
-  return new Halt(`${applyErrorLines(errors)}${again}`, { ...outcome, stage: 'Apply' });
+  return new Halt(`${applyErrorLines(errors)}${again}`, {
+    ...outcome,
+    stage: 'Apply',
+    refused: errors.map(({ key }) => key),
+  });
 }
 
 function dryRunOptions(errors: readonly ApplyError[]): HaltOptions & { message?: string } {

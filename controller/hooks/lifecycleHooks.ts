@@ -1,5 +1,5 @@
 import type { HookStatus } from '../../api/release.ts';
-import { type Hook, hooksOf, isDeletePhase } from '../../engine/hooks/hook.ts';
+import { type Hook, hooksOf, isDeletePhase, isSameHook } from '../../engine/hooks/hook.ts';
 import { hookProblems } from '../../engine/hooks/problems.ts';
 import {
   beginFailure,
@@ -134,8 +134,11 @@ export class LifecycleHooks {
   }
 
   /** The hooks before the apply that have not started yet. */
-  pendingBefore(): HookStatus[] {
-    return this.record.hooks.filter(({ phase, state }) => phase === 'preSync' && state === 'Pending');
+  pendingBefore(): Hook[] {
+    const pending = this.record.hooks.filter(
+      ({ phase, state }) => phase === 'preSync' && state === 'Pending',
+    );
+    return this.#runner.hooks.filter((hook) => pending.some((status) => isSameHook(status, hook)));
   }
 
   /** Runs the hooks before the apply. @throws Halt `WaitingForHook`, `HookFailed` */

@@ -34,6 +34,11 @@ export class ReleaseObjects {
     return this.#source.find(key)?.isUnchanged(digest) === true;
   }
 
+  /** True if the object is being deleted. */
+  isEnding(key: ObjectKey): boolean {
+    return this.#source.find(key)?.isEnding === true;
+  }
+
   /** The UID of an object; '' if unknown. */
   uidOf(key: ObjectKey): string {
     return this.#source.find(key)?.uid ?? '';

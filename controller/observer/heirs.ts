@@ -34,21 +34,23 @@ export class Heirs {
   }
 
   /**
-   * The names of the Releases that wait, by the UIDs of the objects. Only those of the same namespace count, so that no tenant keeps
-   * objects of another one.
+   * The Releases that wait, as `namespace/name`, by the UIDs of the objects. Those of other namespaces count only on the cluster of
+   * the Releases: the server of a tenant's Cluster could send any UID.
    */
   awaitedFrom(release: Release): Map<string, string> {
+    const isRelated = (other: Release): boolean =>
+      clusterOf(other) === clusterOf(release) ||
+      (other.spec.clusterRef ?? release.spec.clusterRef) === undefined;
     return new Map(
-      neighboursOf(release, [...this.#waiting.values()]).flatMap(({ metadata, status }) =>
-        (status?.awaited ?? []).map((uid) => [uid, metadata.name] as const),
-      ),
+      othersThan(release, [...this.#waiting.values()])
+        .filter(isRelated)
+        .flatMap((other) => (other.status?.awaited ?? []).map((uid) => [uid, keyOf(other)] as const)),
     );
   }
 
   /** Reconciles the Releases that wait, after this one has given up objects. */
   wakeFor(release: Release): void {
-    for (const name of new Set(this.awaitedFrom(release).values()))
-      this.#wake(`${release.metadata.namespace ?? ''}/${name}`);
+    for (const key of new Set(this.awaitedFrom(release).values())) this.#wake(key);
   }
 
   /** Waits for Releases that have changed at the same time: one commit can move an object. */
@@ -70,16 +72,21 @@ export class Heirs {
   }
 
   #latest(release: Release): Release {
-    return this.#releases.get(`${release.metadata.namespace ?? ''}/${release.metadata.name}`) ?? release;
+    return this.#releases.get(keyOf(release)) ?? release;
   }
+}
+
+function keyOf({ metadata }: Release): string {
+  return `${metadata.namespace ?? ''}/${metadata.name}`;
+}
+
+function othersThan(release: Release, all: readonly Release[]): Release[] {
+  return all.filter(
+    ({ metadata }) => metadata.uid !== release.metadata.uid && metadata.deletionTimestamp === undefined,
+  );
 }
 
 function neighboursOf(release: Release, all: readonly Release[]): Release[] {
   const cluster = clusterOf(release);
-  return all.filter(
-    (other) =>
-      other.metadata.uid !== release.metadata.uid &&
-      other.metadata.deletionTimestamp === undefined &&
-      clusterOf(other) === cluster,
-  );
+  return othersThan(release, all).filter((other) => clusterOf(other) === cluster);
 }

@@ -53,12 +53,18 @@ export interface Judging {
 /** Assesses a live object and keeps only the result. */
 export function observe(object: KubeObject, judging: Judging): Observed {
   const { now, facts, judges } = judging;
-  const { name, namespace = '', uid = '', resourceVersion = '' } = object.metadata;
+  const { name, namespace = '', uid = '', resourceVersion = '', deletionTimestamp } = object.metadata;
   const owner = labelledOwner(object);
   return {
     apiVersion: object.apiVersion,
     kind: object.kind,
-    metadata: { name, namespace, uid, resourceVersion },
+    metadata: {
+      name,
+      namespace,
+      uid,
+      resourceVersion,
+      ...(deletionTimestamp !== undefined && { deletionTimestamp }),
+    },
     assessment: assess(object, now, facts),
     judgedBy: undefined,
     ...(judges.length === 0 ? {} : { own: judgeByRules(object, judging) }),

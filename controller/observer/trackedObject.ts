@@ -32,6 +32,7 @@ interface Seen {
   resourceVersion: string;
   mark: string;
   isGone: boolean;
+  isEnding?: boolean;
 }
 
 /**
@@ -125,6 +126,11 @@ export class TrackedObject {
   /** True if it existed when it was last seen. */
   get exists(): boolean {
     return this.#seen?.isGone === false;
+  }
+
+  /** True if it was being deleted when it was last seen. */
+  get isEnding(): boolean {
+    return this.#seen?.isEnding === true;
   }
 
   /** True if the last apply sent this body. */
@@ -237,7 +243,7 @@ export class TrackedObject {
       if (this.#seen?.isGone === true) this.#losses.lost(now);
       return this.#isDrifted() ? 'drift' : undefined;
     }
-    this.#seen = { uid, resourceVersion, mark: observed.mark, isGone: false };
+    this.#seen = seenOf(observed);
     this.#owner = observed.owner;
     this.#ended = observed.ended;
     this.#judgedBy = observed.judgedBy;
@@ -255,9 +261,8 @@ export class TrackedObject {
 
   /** Like `seen`, but also updates the health of an unchanged object: it may depend on the time and on rules. */
   reassessed(observed: Observed, now: number): ObjectChange | undefined {
-    const { uid = '', resourceVersion = '' } = observed.metadata;
-    if (this.#isStale(resourceVersion)) return undefined;
-    this.#seen = { uid, resourceVersion, mark: observed.mark, isGone: false };
+    if (this.#isStale(observed.metadata.resourceVersion ?? '')) return undefined;
+    this.#seen = seenOf(observed);
     this.#editor = observed.editor;
     this.#edited = observed.edited;
     this.#owner = observed.owner;
@@ -335,6 +340,11 @@ export class TrackedObject {
     if (!isSameState) return 'state';
     return before.message === message ? undefined : 'message';
   }
+}
+
+function seenOf({ metadata, mark }: Observed): Seen {
+  const { uid = '', resourceVersion = '', deletionTimestamp } = metadata;
+  return { uid, resourceVersion, mark, isGone: false, isEnding: deletionTimestamp !== undefined };
 }
 
 function versionOf({ isGone, resourceVersion }: Seen): string {

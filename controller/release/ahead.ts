@@ -1,8 +1,6 @@
-import { isNamespace } from '../../api/object.ts';
-import type { HookStatus } from '../../api/release.ts';
-import { isDefinition } from '../../engine/objects/types.ts';
-import { readAnnotations } from '../../engine/plan/annotations.ts';
-import { objectsOfPlan, planOf, type PlannedObject } from '../../engine/plan/plan.ts';
+import type { Hook } from '../../engine/hooks/hook.ts';
+import { neededByHooks } from '../../engine/hooks/needs.ts';
+import { objectsOfPlan, planOf } from '../../engine/plan/plan.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
 import { applyWaves } from '../waves/applyWaves.ts';
 import { writeInventory } from './apply.ts';
@@ -10,22 +8,17 @@ import { reportChanges } from './events.ts';
 import { listObjects } from './listing.ts';
 
 /**
- * Creates what the preSync hooks need of their own render: their Namespaces, and the CRDs that Helm installs before the hooks of a chart.
+ * Creates what the preSync hooks need of their own render.
  * Objects that the Release has already stay as they are until the hooks have passed.
  * @throws Halt
  */
 export async function applyAhead(
   run: ReleaseRun,
   current: CurrentRender,
-  hooks: readonly HookStatus[],
+  hooks: readonly Hook[],
 ): Promise<void> {
-  const isOfChart = hooks.some(({ object }) => object !== undefined);
-  const isNeeded = ({ key, object }: PlannedObject): boolean =>
-    isNamespace(key)
-      ? hooks.some(({ namespace }) => namespace === key.name)
-      : isOfChart && isDefinition(object) && readAnnotations(object).pruneDisabled;
-  const missing = objectsOfPlan(current.plan).filter(
-    (planned) => current.inventory.get(planned.key)?.uid === undefined && isNeeded(planned),
+  const missing = neededByHooks(hooks, objectsOfPlan(current.plan)).filter(
+    ({ key }) => current.inventory.get(key)?.uid === undefined,
   );
   if (missing.length === 0) return;
   const part = { ...current, plan: planOf(missing.map(({ object }) => object)) };

@@ -58,6 +58,8 @@ export async function applyRender(
       found = { ...found, applied: { render, by: isRollback ? 'Rollback' : 'Sync', plan } };
       if (isRollback || run.release.spec.pin !== undefined) await replaceStuckPods(run, current, healthOf);
       stop = await pruneInTime(run, current, gates);
+    } else if (isRollback && stop.reason === 'ApplyFailed') {
+      await finishAround(run, current, stop, healthOf);
     }
     if (stop !== undefined) found = { ...found, stop };
   } catch (error) {
@@ -68,6 +70,21 @@ export async function applyRender(
     if (!run.signal.aborted) found = { ...found, ...(await writeInventory(run, current)) };
   }
   return { ...found, ...earlier(found.lookAt, storeAt), jobs: recordJobs(run, current, jobs) };
+}
+
+/**
+ * Finishes a rollback in which some objects cannot go back. A workload among them still runs the failed version, which may need
+ * anything that came with it, so then nothing is pruned. The status names the rejected objects, not what blocks the prune.
+ */
+async function finishAround(
+  run: ReleaseRun,
+  current: CurrentRender,
+  { refused }: Halt,
+  healthOf: HealthOf | undefined,
+): Promise<void> {
+  await replaceStuckPods(run, current, healthOf);
+  if (refused.length > 0 && !refused.some(hasPods))
+    await prune(run, current, { isRollingOut: areOldPodsRunning(run, current, healthOf) });
 }
 
 /** An object that was not sent again is as it was in the last reconcile. */

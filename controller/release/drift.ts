@@ -74,10 +74,11 @@ export async function checkDrift(
     const begunObjects = objectsOfPlan(current.plan).filter(
       ({ key }) => current.inventory.get(key)?.health?.renderRef === renderRef,
     );
-    if (begunObjects.length > 0) {
+    const refusal = failure?.stage === 'Apply' ? failure : undefined;
+    if (begunObjects.length > 0 || refusal !== undefined) {
       await compareRender(run, current, begunObjects, jobs);
       found = { ...found, ...(await assessWithoutApply(run, current, found, jobs)) };
-      ({ found, apply } = await decideAgain(run, current, found, { isAuthorised: false }));
+      ({ found, apply } = await decideAgain(run, current, found, { isAuthorised: false, stop: refusal }));
       if (apply === 'lastHealthy') return { found, apply };
     } else {
       found = { ...found, ...(await inspectLastSuccessful(run, current, found, jobs)) };

@@ -8,7 +8,7 @@ import { releaseKey } from '../run/services.ts';
 import { isNamespace } from '../../api/object.ts';
 import { blockers } from '../../apply/gone.ts';
 import { Halt } from '../base/halt.ts';
-import { holdersOf } from './holders.ts';
+import { holdersOf } from '../../apply/holders.ts';
 
 export interface DryRunOptions {
   /** Skips the dry run: it has passed before, or a user has forced the sync. Ownership is always checked. */
@@ -64,7 +64,8 @@ async function foreignObjects(
     bodies,
     unknown,
     signal,
-    isSolvable: async (refusal) => (await holdersOf(run, current, refusal)).length > 0,
+    isSolvable: async (refusal) =>
+      (await holdersOf({ ...current, target: services.target, signal }, refusal)).length > 0,
     isGoingBack: release.spec.pin !== undefined,
   });
   const foreign = found.existing.filter(({ uid = '' }) => !known.has(uid));

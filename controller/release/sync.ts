@@ -6,7 +6,7 @@ import { startClocks, syncAttempt } from '../../engine/status/attempt.ts';
 import { conditionOf, type Observation, timestamp } from '../../engine/status/conditions.ts';
 import { count } from '../../engine/status/releaseConditions.ts';
 import { statusOf } from '../../engine/status/statusOf.ts';
-import { clusterWaveMessage, placeOf } from '../../engine/waves/clusterWave.ts';
+import { clusterWaveMessage, newRenderOf, placeOf } from '../../engine/waves/clusterWave.ts';
 import { waveProgress } from '../../engine/waves/health.ts';
 import { within } from '../../runtime/time/clock.ts';
 import { Halt } from '../base/halt.ts';
@@ -121,12 +121,7 @@ async function postSync({ release }: ReleaseRun, hooks: LifecycleHooks, { health
 
 /** Why Releases of lower waves on the same cluster keep this one from being applied; undefined if they do not. */
 function closedClusterWave({ services, release }: ReleaseRun, { attempt, inputs }: Found): Halt | undefined {
-  // Only a render that has not begun waits for versions.
-  const isNew =
-    attempt !== undefined &&
-    attempt.waves === undefined &&
-    attempt.renderRef !== release.status?.lastSuccessful?.renderRef;
-  const render = isNew && inputs !== undefined ? { inputs, since: Date.parse(attempt.startedAt) } : {};
+  const render = newRenderOf({ attempt, inputs, lastSuccessful: release.status?.lastSuccessful });
   const decision = services.clusterWaves.judge(release, services.now().getTime(), render);
   if (decision.gate === 'open') return undefined;
   const message = clusterWaveMessage(decision, placeOf(release));

@@ -126,8 +126,18 @@ class Deletion {
   }
 
   async #deleteStage({ entries }: DeletionStage<InventoryEntry>): Promise<Obstacle | undefined> {
+    const ranks = Map.groupBy(await this.#decide(entries), (decision) =>
+      decision.action === 'delete' ? decision.rank : Number.MAX_SAFE_INTEGER,
+    );
+    for (const [, decisions] of [...ranks].sort(([a], [b]) => b - a)) {
+      const obstacle = await this.#deleteAll(decisions);
+      if (obstacle !== undefined) return obstacle;
+    }
+    return undefined;
+  }
+
+  async #deleteAll(decisions: readonly DeletionDecision[]): Promise<Obstacle | undefined> {
     const { services, signal } = this.#run;
-    const decisions = await this.#decide(entries);
     const targets = decisions.flatMap((decision) => (decision.action === 'delete' ? [decision.target] : []));
     const results = await pMap(targets, (target) => this.#delete(target), { concurrency: CONCURRENCY });
     const going = results.flatMap(({ going: target }) => target ?? []);

@@ -99,6 +99,7 @@ export class ObjectApplier {
         fresh: planned.stage === 'Instances',
         knownUid,
         isGoingBack: this.#isGoingBack,
+        wasEnding: this.#observer.isEnding(key),
         signal,
       };
       const { object, resource, created, notRestored } = await sendObject(

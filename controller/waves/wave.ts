@@ -120,8 +120,8 @@ export class WaveApplier {
 
   /** An instance that fails does not stop later stages, since they may contain what it needs, such as its webhook. */
   #isBlocked(wave: PlannedWave): boolean {
-    // A rollback restores all that it can.
-    if (this.#gate.isRollback) return false;
+    // Going back restores all that it can.
+    if (this.#gate.isRollback || this.#run.release.spec.pin !== undefined) return false;
     const early = new Set(instancesOf(wave).map(({ key }) => keyString(key)));
     return this.#applier.errors.some(({ key }) => !early.has(keyString(key)));
   }

@@ -1,12 +1,13 @@
 import { PRUNE, PRUNE_DISABLED } from '../../api/annotations.ts';
-import { FIELD_MANAGER } from '../../api/group.ts';
+import { FIELD_MANAGER, RESOURCES } from '../../api/group.ts';
 import type { InventoryEntry, StageName } from '../../api/inventory.ts';
-import { isNamespace, keyOf, type KubeObject, type ObjectKey } from '../../api/object.ts';
+import { groupOf, isNamespace, keyOf, type KubeObject, type ObjectKey } from '../../api/object.ts';
 import { isOwnedBy, isOwnedByAnother } from '../../api/ownership.ts';
 import type { Release } from '../../api/release.ts';
 import { compareKeys } from '../objects/canonical.ts';
 import { STAGE_ORDER, stageOf } from './plan.ts';
 import { isBuiltInGroup } from '../objects/builtIn.ts';
+import { DEFAULTS } from '../../api/limits.ts';
 
 /** An object to delete, as recorded in the inventory. */
 export interface DeletionEntry extends ObjectKey {
@@ -97,6 +98,14 @@ function stageOfEntry(entry: DeletionEntry): StageName {
   // Its operator may be among the workloads, even if the CRD is not in the render.
   if (!isBuiltInGroup(entry.group) || entry.kind === 'Release') return 'Instances';
   return entry.stage ?? stageOf(entry);
+}
+
+/** Within a stage, higher ranks are deleted first: custom resources, and then Releases from the highest cluster wave down. */
+export function deletionRankOf(live: KubeObject): number {
+  const isRelease = live.kind === 'Release' && groupOf(live.apiVersion) === RESOURCES.Release.group;
+  return isRelease
+    ? ((live as unknown as Release).spec.syncPolicy?.waveStrategy?.wave ?? DEFAULTS.clusterWave)
+    : Number.MAX_SAFE_INTEGER;
 }
 
 function isDefinition({ group, kind }: ObjectKey): boolean {

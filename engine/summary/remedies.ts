@@ -1,6 +1,6 @@
 import type { ReadyReason, RuleSetReason } from '../../api/conditions.ts';
 import { RESOURCES } from '../../api/group.ts';
-import type { HookStatus } from '../../api/release.ts';
+import type { HookStatus, Release } from '../../api/release.ts';
 import { hookKey } from '../hooks/chartHook.ts';
 
 /** The Release that a remedy is for. */
@@ -9,6 +9,14 @@ export interface Patient {
   name: string;
   /** Hooks of the last sync. */
   hooks?: readonly HookStatus[] | undefined;
+  /** An earlier version is applied, so a change of the source may not be what helps. */
+  goesBackBy?: 'Pin' | 'Rollback' | undefined;
+}
+
+export function patientOf({ metadata, spec, status }: Release): Patient {
+  const rollback = status?.rollout?.state === 'RolledBack' ? 'Rollback' : undefined;
+  const goesBackBy = spec.pin === undefined ? rollback : 'Pin';
+  return { namespace: metadata.namespace ?? '', name: metadata.name, hooks: status?.hooks, goesBackBy };
 }
 
 type Remedy = (release: Patient) => string[];
@@ -114,7 +122,8 @@ const REMEDIES: Readonly<Record<ReadyReason, Remedy>> = {
   ],
   OwnershipConflict: () => [
     'Remove the objects from one of the two sources. Convoy retries automatically.',
-    'Do not delete the other Release to resolve this: that deletes everything it has applied.',
+    'They are handed over, unless the Releases use different Clusters: then a prune deletes them, with their data.',
+    'Do not delete the other Release to resolve this: that deletes everything else it has applied.',
   ],
   AccessDenied: ({ namespace, name }) => [
     'Grant the missing rights to the user named above, or remove the objects from the source.',
@@ -155,11 +164,34 @@ const REMEDIES: Readonly<Record<ReadyReason, Remedy>> = {
   ],
 };
 
+const unhealthyAgain: Remedy = (release) => [
+  'The last healthy version is applied again, and is not healthy yet. If it stays so, the cause is outside the source,',
+  'such as data that the failed version has migrated. Check the objects and their pods:',
+  ...why(release),
+];
+
+/** Remedies that differ while an earlier version is applied. */
+const GOING_BACK: Readonly<Record<'Pin' | 'Rollback', Partial<Record<string, Remedy>>>> = {
+  Pin: {
+    DryRunFailed: ({ namespace, name }) => [
+      'Nothing was changed: the API server rejects objects of the pinned version. To apply all that it accepts:',
+      `kubectl convoy release sync ${name} -n ${namespace} --force`,
+    ],
+    ApplyFailed: ({ namespace, name }) => [
+      'The objects listed above cannot go back to the pinned version. Change or delete them on the cluster, or pin another version:',
+      `kubectl convoy release history ${name} -n ${namespace}`,
+    ],
+  },
+  Rollback: { Progressing: unhealthyAgain, Degraded: unhealthyAgain },
+};
+
 /**
  * @returns lines that say what to do about a Release with this reason; none if there is nothing to do or the reason is unknown
  */
 export function remedyFor(reason: string, release: Patient): string[] {
-  return Object.hasOwn(REMEDIES, reason) ? REMEDIES[reason as ReadyReason](release) : [];
+  if (!Object.hasOwn(REMEDIES, reason)) return [];
+  const special = release.goesBackBy && GOING_BACK[release.goesBackBy][reason];
+  return (special ?? REMEDIES[reason as ReadyReason])(release);
 }
 
 /** Remedy for the reason UnexpectedError, of any kind. */

@@ -64,6 +64,20 @@ export function placeOf({
   return { wave, strategy, ...(isBounded ? { limitMs } : {}), ...(metadata && parentOf(metadata)) };
 }
 
+/** What a new render adds to the place of its Release. Only one that has not begun waits for versions. */
+export function newRenderOf({
+  attempt,
+  inputs,
+  lastSuccessful,
+}: {
+  [Field in 'attempt' | 'inputs' | 'lastSuccessful']?: NonNullable<Release['status']>[Field] | undefined;
+}): Pick<ClusterWavePlace, 'inputs' | 'since'> {
+  if (attempt === undefined || inputs === undefined || attempt.waves !== undefined) return {};
+  return attempt.renderRef === lastSuccessful?.renderRef
+    ? {}
+    : { inputs, since: Date.parse(attempt.startedAt) };
+}
+
 function parentOf(metadata: Release['metadata']): { parent?: string } {
   const [namespace, parent] = labelledOwner({ metadata }).split('/');
   return parent !== undefined && namespace === labelValue(metadata.namespace ?? '') ? { parent } : {};

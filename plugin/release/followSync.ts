@@ -5,7 +5,7 @@ import type { Invocation } from '../cli/command.ts';
 import { Bell, interruptible, Live } from '../cli/live.ts';
 import { dataText } from '../cli/printObjects.ts';
 import { CliProblem } from '../cli/problem.ts';
-import { remedyFor } from '../../engine/summary/remedies.ts';
+import { patientOf, remedyFor } from '../../engine/summary/remedies.ts';
 import { type Followed, followReleases } from '../session/follow.ts';
 import { withSession } from '../session/session.ts';
 import { ChangeLines } from '../session/watch.ts';
@@ -140,7 +140,7 @@ function failed(release: Release, why: string): CliProblem {
   const { name, namespace = '' } = release.metadata;
   const remedies = why.startsWith('Superseded by')
     ? [`to wait for the new version: kubectl convoy release sync ${name} -n ${namespace} --wait`]
-    : remedyFor(reasonOf(why) ?? readinessOf(release).reason, { name, namespace });
+    : remedyFor(reasonOf(why) ?? readinessOf(release).reason, { ...patientOf(release), hooks: [] });
   return new CliProblem(`the sync of ${name} in ${namespace} failed`, {
     why: [why],
     hints: remedies.some((line) => line.includes('release why')) ? remedies : [...remedies, whyHint(release)],

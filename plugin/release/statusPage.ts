@@ -4,7 +4,7 @@ import { describe } from '../../api/object.ts';
 import type { HealthCounts, Release, RenderRecord } from '../../api/release.ts';
 import type { Tone } from '../cli/paint.ts';
 import { count, field, joinSections, type Page, paragraph, section, whatToDo } from '../page/page.ts';
-import { remedyFor, remedyForSilence } from '../../engine/summary/remedies.ts';
+import { patientOf, remedyFor, remedyForSilence } from '../../engine/summary/remedies.ts';
 import { type Column, table } from '../page/table.ts';
 import type { InventoryView } from '../session/inventory.ts';
 import { conditionOf, readinessOf, reasonOf, toneOf } from '../state/readiness.ts';
@@ -201,15 +201,7 @@ function failure(release: Release, page: Page): string[] {
 
 function toDo(release: Release, page: Page): string[] {
   const { reason, status } = readinessOf(release);
-  const { name, namespace = '' } = release.metadata;
-  const lines =
-    reason === '-'
-      ? remedyForSilence()
-      : remedyFor(reasonOf(release), {
-          name,
-          namespace,
-          hooks: release.status?.hooks,
-        });
+  const lines = reason === '-' ? remedyForSilence() : remedyFor(reasonOf(release), patientOf(release));
   return whatToDo(page, status, lines);
 }
 

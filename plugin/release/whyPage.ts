@@ -5,7 +5,7 @@ import type { HookStatus } from '../../api/release.ts';
 import { type PodGroup, podGroupText } from '../../engine/pods/podGroups.ts';
 import { STATES } from '../../engine/summary/standing.ts';
 import { count, field, headline, joinSections, type Page, paragraph, section } from '../page/page.ts';
-import { remedyFor, remedyForSilence } from '../../engine/summary/remedies.ts';
+import { patientOf, remedyFor, remedyForSilence } from '../../engine/summary/remedies.ts';
 import { reasonOf, standingIn } from '../state/readiness.ts';
 import { span } from '../text/span.ts';
 import { ageOf, printable, shortDigest } from '../text/text.ts';
@@ -225,12 +225,8 @@ function whatToDo(report: WhyReport, page: Page): string[] {
 
 /** The remedies of `release status`, without the command `release why` itself. */
 function remediesOf({ readiness, release }: WhyReport): string[] {
-  const { name, namespace = '' } = release.metadata;
   const { reason } = readiness;
-  const remedies =
-    reason === '-'
-      ? remedyForSilence()
-      : remedyFor(reasonOf(release), { name, namespace, hooks: release.status?.hooks });
+  const remedies = reason === '-' ? remedyForSilence() : remedyFor(reasonOf(release), patientOf(release));
   const isOwn = (line: string | undefined): boolean => line?.includes('release why') === true;
   return remedies.flatMap((line, index) => {
     if (isOwn(line)) return [];

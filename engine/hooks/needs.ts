@@ -1,0 +1,77 @@
+import { isNamespace, type KubeObject } from '../../api/object.ts';
+import { listAt } from '../objects/podSpec.ts';
+import { isDefinition } from '../objects/types.ts';
+import { isMap } from '../objects/value.ts';
+import { readAnnotations } from '../plan/annotations.ts';
+import { isRoleBinding, type PlannedObject } from '../plan/plan.ts';
+import type { Hook } from './hook.ts';
+
+/** The fields of a pod that name other objects: their kind, and the field below that has the name, if any. */
+const REFERENCES: Readonly<Record<string, readonly [kind: string, ...path: string[]]>> = {
+  serviceAccountName: ['ServiceAccount'],
+  priorityClassName: ['PriorityClass'],
+  configMap: ['ConfigMap', 'name'],
+  configMapRef: ['ConfigMap', 'name'],
+  configMapKeyRef: ['ConfigMap', 'name'],
+  secret: ['Secret', 'secretName', 'name'],
+  secretRef: ['Secret', 'name'],
+  secretKeyRef: ['Secret', 'name'],
+  imagePullSecrets: ['Secret', 'name'],
+  persistentVolumeClaim: ['PersistentVolumeClaim', 'claimName'],
+};
+
+/**
+ * The objects of a render without which hooks cannot run (docs/hooks.md, "What a hook needs"). Hooks of a chart get only what Helm
+ * would give them.
+ */
+export function neededByHooks(hooks: readonly Hook[], objects: readonly PlannedObject[]): PlannedObject[] {
+  const isOfChart = hooks.some(({ chart }) => chart !== undefined);
+  const named = new Set(
+    hooks
+      .filter(({ chart }) => chart === undefined)
+      .flatMap(({ spec, namespace }) =>
+        referencesIn(spec).map(([kind, name]) => idOf(kind, kind === 'PriorityClass' ? '' : namespace, name)),
+      ),
+  );
+  const bindings = objects.filter(
+    ({ key, object }) => isRoleBinding(key) && subjectsOf(object).some((subject) => named.has(subject)),
+  );
+  for (const { key, object } of bindings) {
+    const { kind = '', name = '' } = (object['roleRef'] ?? {}) as { kind?: string; name?: string };
+    named
+      .add(idOf(key.kind, key.namespace, key.name))
+      .add(idOf(kind, kind === 'Role' ? key.namespace : '', name));
+  }
+  const needed = objects.filter(({ key, object }) =>
+    isDefinition(object)
+      ? isOfChart && readAnnotations(object).pruneDisabled
+      : named.has(idOf(key.kind, key.namespace, key.name)),
+  );
+  const namespaces = new Set([...hooks, ...needed.map(({ key }) => key)].map(({ namespace }) => namespace));
+  return [...objects.filter(({ key }) => isNamespace(key) && namespaces.has(key.name)), ...needed];
+}
+
+function idOf(kind: string, namespace: string, name: string): string {
+  return `${kind}/${namespace}/${name}`;
+}
+
+function subjectsOf(binding: KubeObject): string[] {
+  return listAt(binding, ['subjects'])
+    .filter(isMap)
+    .map(({ kind, namespace = binding.metadata.namespace, name }) =>
+      idOf(String(kind), String(namespace), String(name)),
+    );
+}
+
+function referencesIn(value: unknown): (readonly [kind: string, name: string])[] {
+  if (Array.isArray(value)) return value.flatMap(referencesIn);
+  if (!isMap(value)) return [];
+  return Object.entries(value).flatMap(([field, below]) => {
+    const [kind, ...fields] = (Object.hasOwn(REFERENCES, field) ? REFERENCES[field] : undefined) ?? [];
+    if (kind === undefined) return referencesIn(below);
+    return [below]
+      .flat()
+      .flatMap((one) => (isMap(one) ? fields.map((name) => one[name]) : [one]))
+      .flatMap((name) => (typeof name === 'string' ? [[kind, name] as const] : []));
+  });
+}
