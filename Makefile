@@ -115,7 +115,7 @@ bench-large: build kubernetes ## 5,000 objects applied, pruned to 10 and deleted
 bench-index: build kubernetes tools ## a chart from an index of 50 MB: the time until it is applied, and the memory of all processes
 	@node test/bench/chartIndex.ts
 
-bench-fleet: build kubernetes ## a version rolled out to 10,000 members: what a tick costs in which nothing changes, memory and writes
+bench-fleet: build kubernetes ## a version rolled out to 10,000 members: what a tick costs in which nothing changes, memory and writes (BENCH_KIND=Instance: custom resources)
 	@node test/bench/fleet.ts
 
 bench-dashboard: build kubernetes ## the dashboard with 500 Releases and with 10,000 members: times, memory, and CPU at rest

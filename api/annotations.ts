@@ -206,4 +206,18 @@ export const ANNOTATION_DOCS: readonly AnnotationDoc[] = [
     default: '',
     meaning: 'who requested the sync; set by the webhook, which overwrites any value from a client',
   },
+  {
+    name: `${PREFIX}usage`,
+    on: 'Release',
+    values: 'a number, 0 or more',
+    default: '0',
+    meaning: 'for a member of a Fleet, of any kind: accounts with more usage are updated later',
+  },
+  {
+    name: FLEET_ATTEMPT,
+    on: 'Release',
+    values: '`ROLLOUT/ATTEMPT`',
+    default: '',
+    meaning: 'the last update of a member by its Fleet; set by the controller',
+  },
 ];

@@ -189,7 +189,8 @@ export const FLEET_READY_REASONS = {
   },
   Unsupported: {
     status: 'False',
-    meaning: 'the Fleet uses a feature that this version does not implement; no version is rolled out',
+    meaning:
+      'the Fleet is invalid, or names a kind or a Prometheus server that does not exist; no version is rolled out',
   },
   UnexpectedError: UNEXPECTED,
 } as const satisfies Record<string, ReasonDoc>;

@@ -25,3 +25,6 @@ export const RESOURCES = {
 } as const;
 
 export type ConvoyKind = keyof typeof RESOURCES;
+
+/** Field manager of the versions that a Fleet writes. By it, the webhook tells them from those of other writers. */
+export const FLEET_MANAGER = 'convoy-fleet';

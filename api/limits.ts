@@ -50,6 +50,7 @@ export const FLEET_DEFAULTS = {
   maxUnmeasured: '5%',
   sampleMaxAge: '60s',
   historyLimit: 10,
+  against: 'Before',
   over: 'Sum',
   scope: 'Member',
   absent: 'Inconclusive',
@@ -57,6 +58,10 @@ export const FLEET_DEFAULTS = {
   worse: 'Higher',
   onBreach: 'ResetSoak',
 } as const;
+/** Members of the canary that are followed through its soak. */
+export const MAX_WITNESSES = 20;
+/** Members that a list in the status of a Fleet names. */
+export const MAX_NAMED_MEMBERS = 20;
 /** Maximum number of signals of a Fleet, besides the standard ones. */
 export const MAX_SIGNALS = 32;
 

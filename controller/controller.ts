@@ -1,72 +1,40 @@
-import { FINALIZER } from '../api/annotations.ts';
 import { RESOURCES } from '../api/group.ts';
-import type { KubeObject } from '../api/object.ts';
 import type { Release } from '../api/release.ts';
 import type { TargetCluster } from '../apply/cluster.ts';
 import { type ControllerShard, holdsRelease, holdsTheRest } from '../engine/shards/shard.ts';
-import { Redaction } from '../engine/source/redaction.ts';
-import { conditionOf } from '../engine/status/conditions.ts';
 import type { Fence } from '../kube/lease/term.ts';
-import type { AllowedNetworks } from '../runtime/web/allowedNetworks.ts';
-import { WorkQueue } from '../runtime/queue/workQueue.ts';
-import type { SteadyTime } from '../runtime/time/steadyTime.ts';
-import { ConnectionError } from '../kube/transport/errors.ts';
 import { listWatchOf } from '../kube/watch/listWatch.ts';
 import { Reflector, type ReflectorFault } from '../kube/watch/reflector.ts';
-import type { Log } from './base/log.ts';
-import type { Metrics } from './base/metrics.ts';
-import { UnexpectedErrors } from './base/unexpected.ts';
+import type { WorkQueue } from '../runtime/queue/workQueue.ts';
+import type { SteadyTime } from '../runtime/time/steadyTime.ts';
+import type { AllowedNetworks } from '../runtime/web/allowedNetworks.ts';
+import { Manager, remembering, running } from './base/manager.ts';
 import { Wakeups } from './base/wakeups.ts';
 import { Clusters } from './clusters/clusters.ts';
 import { FleetCatalogue } from './fleet/catalogue.ts';
 import { Fleets } from './fleet/fleets.ts';
 import { RuleCatalogue } from './health/ruleCatalogue.ts';
 import { RuleSetStatuses } from './health/ruleSetStatuses.ts';
-import { LatestReleases } from './latest.ts';
 import { ClusterWaves } from './observer/clusterWaves.ts';
+import { Heirs } from './observer/heirs.ts';
 import { HookJobs } from './observer/hookJobs.ts';
 import { Observer } from './observer/observer.ts';
-import type { ObjectChange, TrackedObject } from './observer/trackedObject.ts';
-import { type Result, UNANSWERED_MS } from './release/result.ts';
-import { reportRuleFault, warnOfFight } from './release/events.ts';
-import { failureOf } from './release/failure.ts';
-import { reconcile } from './release/reconcile.ts';
+import { reportRuleFault } from './release/events.ts';
+import { createReleaseQueue, ReleaseLoop } from './releaseLoop.ts';
 import { RenderTurns } from './render/turns.ts';
 import { Reports } from './reports/reports.ts';
 import { ServiceAccounts } from './run/serviceAccounts.ts';
-import { releaseKey, type Services } from './run/services.ts';
+import type { Services } from './run/services.ts';
 import { RemoteSources } from './source/remoteSources.ts';
 import { SourceWatches } from './source/watches.ts';
-import { findAbandoned, type InventoryOwner, removeAbandoned } from './store/abandoned.ts';
-import { watchInventoryEdits } from './store/inventoryEdits.ts';
 import { KnownInventories } from './store/inventory.ts';
-import { Heirs } from './observer/heirs.ts';
-
-/** Back-off for failed reconciles. */
-const BACKOFF = { baseMs: 200, maxMs: 120_000 };
-
-/**
- * Delay between a change of an object and the reconcile of its Release, in milliseconds. A new message is not urgent, so that
- * several become one status update; the corrections in a fight with another writer are slowed down.
- */
-const CHANGE_DELAY_MS: Readonly<Record<ObjectChange | 'fight', number>> = {
-  drift: 0,
-  state: 0,
-  message: 1_000,
-  fight: 1_000,
-};
-
-/** Releases with a small render use only part of a worker, so that hundreds that become due at once all start. */
-const LIGHT_WEIGHT = 1 / 32;
+import { watchInventoryEdits } from './store/inventoryEdits.ts';
 
 /** A ConfigMap can have 80,000 keys, which take 30 times its size in memory. Each key counts twice, because of its managed field. */
 const MAX_SOURCE_VALUES = 20_000;
 
 /** How long the last Events may delay the end of the controller (ms). */
 const EVENTS_MS = 5_000;
-
-/** A system time that is further ahead was set, or the machine was suspended (ms). */
-const SET_MS = 1_000;
 
 export interface ControllerOptions {
   /** The clock behind `now`. */
@@ -82,170 +50,68 @@ export interface ControllerOptions {
   /** Only Releases of this shard are reconciled. */
   shard: ControllerShard;
   fence: Fence;
+  /** Number of Releases that are reconciled at the same time. */
+  concurrency: number;
   /** URLs of Prometheus servers by the names that Fleets use. */
   prometheus: ReadonlyMap<string, string>;
 }
 
-/**
- * Reconciles Releases. Every event that concerns a Release adds its key to the work queue, and each key is processed by one worker
- * at a time. Nothing is polled.
- */
+type BaseServices = Pick<
+  Services,
+  'home' | 'transport' | 'renderer' | 'renders' | 'outputs' | 'events' | 'metrics' | 'log' | 'now' | 'lease'
+>;
+
+/** Connects the parts of the controller. Each one that runs, stops or remembers Releases is added to the manager where it is created. */
 export class Controller {
-  readonly #services: Services;
+  readonly #manager = new Manager();
+  readonly #base: BaseServices;
+  readonly #options: ControllerOptions;
   readonly #queue: WorkQueue;
   readonly #releases: Reflector<Release>;
-  readonly #inventories: Reflector<KubeObject>;
-  readonly #ruleSets: RuleSetStatuses;
-  readonly #clusters: Clusters;
-  readonly #fleetCatalogue: FleetCatalogue;
+  readonly #catalogue: FleetCatalogue;
+  readonly #rules: RuleCatalogue;
+  readonly #services: Services;
+  readonly #loop: ReleaseLoop;
   readonly #fleets: Fleets | undefined;
-  readonly #shard: ControllerShard;
-  readonly #time: SteadyTime;
-  /** Number of Releases in this shard. */
-  #count = 0;
-  /** Deleted Releases that may have left an inventory behind, by UID. */
-  readonly #gone = new Map<string, InventoryOwner>();
-  readonly #errors: UnexpectedErrors<Release>;
-  readonly #latest = new LatestReleases();
-  /** Releases whose render was small at the last reconcile. */
-  readonly #light = new Set<string>();
-  /** Aborts the running reconcile of a Release. */
-  readonly #running = new Map<string, AbortController>();
 
-  constructor(
-    base: Pick<
-      Services,
-      | 'home'
-      | 'transport'
-      | 'renderer'
-      | 'renders'
-      | 'outputs'
-      | 'events'
-      | 'metrics'
-      | 'log'
-      | 'now'
-      | 'lease'
-    >,
-    {
-      time,
-      clusterNetworks,
-      podNetworks,
-      sourceNetworks,
-      defaultServiceAccount,
-      shard,
-      fence,
-      prometheus,
-    }: ControllerOptions,
-  ) {
-    const { log, metrics, home } = base;
-    this.#shard = shard;
-    this.#time = time;
-    this.#queue = createQueue(log, metrics);
-    this.#errors = new UnexpectedErrors('Release', base);
-    const wake = (key: string): void => this.#queue.add(key);
-    const fault = ({ during, error }: ReflectorFault): void => {
-      metrics.watchFaults.inc({ during });
-      log.warn({ during, err: error }, 'a list or watch failed; restarting it');
-    };
-    this.#releases = new Reflector<Release>(listWatchOf<Release>(home.client, RESOURCES.Release), {
-      onFault: fault,
+  constructor(base: BaseServices, options: ControllerOptions) {
+    const { home, events, renders } = base;
+    const { time, clusterNetworks: networks, defaultServiceAccount, shard, fence, concurrency } = options;
+    const manager = this.#manager;
+    this.#base = base;
+    this.#options = options;
+    manager.add(renders, () => ({ stop: () => renders.close() }));
+    manager.add(events, () => ({ stop: () => events.close(EVENTS_MS) }));
+    const queue = createReleaseQueue(base.log, base.metrics);
+    const releases = new Reflector(listWatchOf<Release>(home.client, RESOURCES.Release), {
+      onFault: this.#fault,
     });
-    const rules = new RuleCatalogue({
-      client: home.client,
-      onFault: fault,
-      onChange: wake,
-      onLocalFault: (key, fault) => {
-        const release = this.#releases.get(key);
-        if (release !== undefined) reportRuleFault(this.#services, release, fault);
-      },
-      onRuleSet: (name) => {
-        // Rule sets are cluster-scoped, so only one shard, without --namespace, writes their status.
-        if (holdsTheRest(shard) && home.onlyNamespace === undefined) this.#ruleSets.add(name);
-      },
-    });
-    this.#ruleSets = new RuleSetStatuses({
-      client: home.client,
-      find: (name) => rules.find(name),
-      now: base.now,
-      log,
-    });
-    const observe = (target: TargetCluster, onFault: (fault: ReflectorFault) => void): Observer =>
-      new Observer({
-        ...target,
-        now: base.now,
-        rulesOf: (release) => rules.rulesOf(release),
-        onRuleFault: (rule, release, fault) => rules.failed(rule, release, fault),
-        onNews: (change, object) => this.#objectChanged(change, object),
-        onFault,
-        onMissed: (type, objects) => {
-          metrics.missedEvents.inc(objects);
-          log.warn(
-            { cluster: target.name, type, objects },
-            'a watch missed changes; listing all objects of the type again',
-          );
-        },
-      });
-    this.#inventories = watchInventoryEdits(
-      home.client,
-      (owner, state) => this.#inventoryChanged(owner, state),
-      fault,
+    this.#queue = queue;
+    this.#releases = manager.add(releases, running);
+    this.#catalogue = manager.add(
+      new FleetCatalogue(home.client, home.onlyNamespace !== undefined, this.#fault),
+      running,
     );
-    const accounts = new ServiceAccounts(home.client, { wake, fault });
-    this.#fleetCatalogue = new FleetCatalogue(home.client, home.onlyNamespace !== undefined, fault);
-    this.#services = {
-      ...base,
-      homeAccounts: accounts,
-      accounts,
-      inventories: new KnownInventories(this.#inventories),
-      watchFault: fault,
-      rules,
-      clusterWaves: new ClusterWaves((key, delayMs) => this.#queue.addAfter(key, delayMs)),
-      heirs: new Heirs(this.#releases, wake),
-      wakeups: new Wakeups(wake, log),
-      hookJobs: new HookJobs(home.client, { change: wake, fault }),
-      renderTurns: new RenderTurns(),
-      reports: new Reports({
-        home: home.client,
-        networks: { home: podNetworks, others: clusterNetworks },
-        fieldsOf: (key) => {
-          const release = this.#releases.get(key);
-          return release === undefined ? [] : this.#fleetCatalogue.podFieldsOf(release);
-        },
-        onReport: (key) => this.#memberChanged(this.#releases.get(key)),
+    this.#rules = this.#addRules();
+    this.#services = this.#addServices();
+    const clusters = manager.add(
+      new Clusters(this.#services, {
+        networks,
+        defaultServiceAccount,
+        shard,
+        fence,
+        observe: this.#observe,
+        wake: this.#wake,
       }),
-      sources: new SourceWatches(home.client, { change: wake, fault }),
-      remoteSources: new RemoteSources({
-        networks: sourceNetworks,
-        wake,
-        onLeftover: (error) => log.warn({ err: error }, 'deleting the files of a source failed'),
-      }),
-      target: home,
-      sourceReader: home.client.limitedTo(MAX_SOURCE_VALUES),
-      actsAs: undefined,
-      observer: observe(home, fault),
-    };
-    this.#clusters = new Clusters(this.#services, {
-      networks: clusterNetworks,
-      defaultServiceAccount,
-      shard,
-      fence,
-      observe,
-      wake,
-    });
+      running,
+    );
+    const forget = (key: string): void => manager.forget(key);
+    this.#loop = manager.add(
+      new ReleaseLoop(this.#services, { queue, releases, clusters, shard, time, concurrency, forget }),
+      running,
+    );
     // One controller sees all members of a Fleet.
-    this.#fleets = holdsTheRest(shard)
-      ? new Fleets(this.#services, {
-          catalogue: this.#fleetCatalogue,
-          prometheus,
-          networks: clusterNetworks,
-          releases: this.#releases,
-          isOwn: (release) => holdsRelease(shard, release),
-          isPaused: (release) => this.#clusters.isPaused(release),
-          isReachable: (release) => this.#clusters.isReachable(release),
-          defaultServiceAccount,
-        })
-      : undefined;
-    this.#enqueueChanges();
+    this.#fleets = holdsTheRest(shard) ? this.#addFleets(clusters) : undefined;
   }
 
   /** True if the first list of Releases is complete. */
@@ -253,250 +119,128 @@ export class Controller {
     return this.#releases.hasSynced;
   }
 
-  /** Runs until the signal aborts, which also aborts the running reconciles. */
-  async run(concurrency: number, signal: AbortSignal): Promise<void> {
-    const { states } = this.#services.metrics;
-    states.show(() => this.#releases.list().filter((release) => holdsRelease(this.#shard, release)));
-    const watching = [
-      this.#releases.run(signal),
-      this.#inventories.run(signal),
-      this.#services.rules.run(signal),
-      this.#ruleSets.run(signal),
-      this.#clusters.run(signal),
-      this.#fleetCatalogue.run(signal),
-      this.#fleets?.run(signal),
-    ];
-    const searching = holdsTheRest(this.#shard) ? this.#findAbandoned(signal) : undefined;
-    const weightOf = (key: string): number => (this.#light.has(key) ? LIGHT_WEIGHT : 1);
-    await this.#queue.run((key) => this.#reconcile(key, signal), { concurrency, weightOf, signal });
-    await this.#queue.shutDown();
-    states.show(() => []);
-    this.#services.wakeups.stop();
-    this.#services.hookJobs.stop();
-    await this.#services.reports.stop();
-    this.#services.accounts.stop();
-    this.#services.sources.stop();
-    await this.#services.remoteSources.stop();
-    this.#services.observer.stop();
-    await Promise.all([...watching, searching]);
-    await this.#services.events.close(EVENTS_MS);
-    await this.#services.renders.close();
+  /** Runs until the signal aborts. */
+  async run(signal: AbortSignal): Promise<void> {
+    await this.#manager.run(signal);
   }
 
-  #enqueueChanges(): void {
-    const holds = (release: Release): boolean => holdsRelease(this.#shard, release);
-    this.#releases.addHandler({
-      onAdd: (release) => {
-        this.#memberChanged(release);
-        this.#clusters.learn(releaseKey(release), release);
-        if (holds(release)) this.#add(release);
+  readonly #wake = (key: string): void => this.#queue.add(key);
+
+  readonly #fault = ({ during, error }: ReflectorFault): void => {
+    this.#base.metrics.watchFaults.inc({ during });
+    this.#base.log.warn({ during, err: error }, 'a list or watch failed; restarting it');
+  };
+
+  readonly #observe = (target: TargetCluster, onFault: (fault: ReflectorFault) => void): Observer =>
+    new Observer({
+      ...target,
+      now: this.#base.now,
+      rulesOf: (release) => this.#rules.rulesOf(release),
+      onRuleFault: (rule, release, fault) => this.#rules.failed(rule, release, fault),
+      onNews: (change, object) => this.#loop.objectChanged(change, object),
+      onFault,
+      onMissed: (type, objects) => {
+        this.#base.metrics.missedEvents.inc(objects);
+        this.#base.log.warn(
+          { cluster: target.name, type, objects },
+          'a watch missed changes; listing all objects of the type again',
+        );
       },
-      onUpdate: (release, previous) => {
-        this.#memberChanged(release);
-        this.#clusters.learn(releaseKey(release), release);
-        // The shard changes if a Release was deleted and created again for another cluster, and the watch missed the deletion.
-        if (holds(previous) && !holds(release)) this.#remove(previous);
-        else if (!holds(previous) && holds(release)) this.#add(release);
-        else if (holds(release)) this.#change(release, previous);
+    });
+
+  #addRules(): RuleCatalogue {
+    const { home, now, log } = this.#base;
+    const statuses = new RuleSetStatuses({
+      client: home.client,
+      find: (name) => this.#rules.find(name),
+      now,
+      log,
+    });
+    const rules = new RuleCatalogue({
+      client: home.client,
+      onFault: this.#fault,
+      onChange: this.#wake,
+      onLocalFault: (key, fault) => {
+        const release = this.#releases.get(key);
+        if (release !== undefined) reportRuleFault(this.#services, release, fault);
       },
-      onDelete: (release) => {
-        this.#fleets?.releaseDeleted(release);
-        this.#clusters.forget(releaseKey(release));
-        if (holds(release)) this.#remove(release);
+      onRuleSet: (name) => {
+        // Rule sets are cluster-scoped, so only one shard, without --namespace, writes their status.
+        if (holdsTheRest(this.#options.shard) && home.onlyNamespace === undefined) statuses.add(name);
+      },
+    });
+    this.#manager.add(statuses, running);
+    return this.#manager.add(rules, running);
+  }
+
+  #addServices(): Services {
+    const { home, log } = this.#base;
+    const [manager, wake, fault] = [this.#manager, this.#wake, this.#fault];
+    const inventories = watchInventoryEdits(
+      home.client,
+      (owner, state) => this.#loop.inventoryChanged(owner, state),
+      fault,
+    );
+    const observer = manager.add(this.#observe(home, fault), remembering);
+    const accounts = manager.add(new ServiceAccounts(home.client, { wake, fault }), (part) => ({
+      stop: () => part.stop(),
+    }));
+    const remoteSources = new RemoteSources({
+      networks: this.#options.sourceNetworks,
+      wake,
+      onLeftover: (error) => log.warn({ err: error }, 'deleting the files of a source failed'),
+    });
+    return {
+      ...this.#base,
+      ...{ observer, accounts, homeAccounts: accounts, target: home, actsAs: undefined, watchFault: fault },
+      inventories: new KnownInventories(manager.add(inventories, running)),
+      rules: this.#rules,
+      clusterWaves: new ClusterWaves((key, delayMs) => this.#queue.addAfter(key, delayMs)),
+      heirs: new Heirs(this.#releases, wake),
+      renderTurns: new RenderTurns(),
+      sourceReader: home.client.limitedTo(MAX_SOURCE_VALUES),
+      remoteSources: manager.add(remoteSources, remembering),
+      reports: manager.add(this.#reports(), remembering),
+      sources: manager.add(new SourceWatches(home.client, { change: wake, fault }), (part) => ({
+        stop: () => part.stop(),
+        forget: (key) => part.unfollow(key),
+      })),
+      hookJobs: manager.add(new HookJobs(home.client, { change: wake, fault }), (part) => ({
+        stop: () => part.stop(),
+        forget: (key) => part.forgetRelease(key),
+      })),
+      wakeups: manager.add(new Wakeups(wake, log), (part) => ({
+        stop: () => part.stop(),
+        forget: (key) => part.clear(key),
+      })),
+    };
+  }
+
+  #reports(): Reports {
+    return new Reports({
+      home: this.#base.home.client,
+      networks: { home: this.#options.podNetworks, others: this.#options.clusterNetworks },
+      fieldsOf: (key) => {
+        const release = this.#releases.get(key);
+        return release === undefined ? [] : this.#catalogue.podFieldsOf(release);
+      },
+      onReport: (key) => {
+        const release = this.#releases.get(key);
+        if (release !== undefined) this.#fleets?.releaseChanged(release);
       },
     });
   }
 
-  #memberChanged(release: Release | undefined): void {
-    if (release !== undefined) this.#fleets?.releaseChanged(release);
+  #addFleets(clusters: Clusters): Fleets {
+    const { prometheus, clusterNetworks: networks, shard, defaultServiceAccount } = this.#options;
+    const fleets = new Fleets(this.#services, {
+      ...{ prometheus, networks, defaultServiceAccount },
+      catalogue: this.#catalogue,
+      releases: this.#releases,
+      isOwn: (release) => holdsRelease(shard, release),
+      isPaused: (release) => clusters.isPaused(release),
+      isReachable: (release) => clusters.isReachable(release),
+    });
+    return this.#manager.add(fleets, running);
   }
-
-  #add(release: Release): void {
-    this.#addToCount(1);
-    this.#queue.add(releaseKey(release));
-    this.#learn(release);
-  }
-
-  #change(release: Release, previous: Release): void {
-    const key = releaseKey(release);
-    if (supersedes(release, previous)) this.#running.get(key)?.abort();
-    if (concerns(release, previous)) this.#queue.add(key);
-    this.#learn(release);
-  }
-
-  #remove(release: Release): void {
-    const key = releaseKey(release);
-    this.#addToCount(-1);
-    this.#services.rules.forget(key);
-    this.#services.clusterWaves.forget(key);
-    this.#forget({ ...named(release), uid: release.metadata.uid ?? '' });
-  }
-
-  #learn(release: Release): void {
-    this.#services.rules.learn(releaseKey(release), release);
-    this.#services.clusterWaves.learn(releaseKey(release), release);
-  }
-
-  #addToCount(change: number): void {
-    this.#count += change;
-    this.#services.metrics.releases.set(this.#count);
-  }
-
-  #objectChanged(change: ObjectChange | 'fight', object: TrackedObject): void {
-    this.#queue.addAfter(object.release, CHANGE_DELAY_MS[change]);
-    const release = this.#releases.get(object.release);
-    // In manual mode drift is not corrected, so there is no fight.
-    if (change === 'fight' && release !== undefined && !isManual(release))
-      warnOfFight(this.#services, release, object);
-  }
-
-  /** Reconciles a Release whose inventory was edited. One that is being deleted deletes its inventory itself. */
-  #inventoryChanged(owner: InventoryOwner, { isEnding }: { isEnding: boolean }): void {
-    const release = this.#releases.get(`${owner.namespace}/${owner.name}`);
-    // Its finalizer would block the deletion of its Namespace.
-    if (isEnding && release === undefined && this.#releases.hasSynced && holdsTheRest(this.#shard))
-      this.#forget(owner);
-    if (release === undefined || release.metadata.deletionTimestamp !== undefined) return;
-    if (!holdsRelease(this.#shard, release)) return;
-    this.#queue.add(releaseKey(release));
-  }
-
-  /** Cleans up in the work queue, so that no reconcile of the Release runs at the same time. */
-  #forget(release: InventoryOwner): void {
-    this.#gone.set(release.uid, release);
-    this.#queue.add(`${release.namespace}/${release.name}`);
-  }
-
-  /** Finds the Releases that were deleted while no controller was running. */
-  async #findAbandoned(signal: AbortSignal): Promise<void> {
-    const { home, log } = this.#services;
-    try {
-      await this.#releases.synced;
-      const known = new Set(this.#releases.list().map(({ metadata }) => metadata.uid));
-      for (const gone of await findAbandoned(home.client, (uid) => known.has(uid))) this.#forget(gone);
-    } catch (error) {
-      if (!signal.aborted) log.warn({ err: error }, 'searching for inventories of deleted Releases failed');
-    }
-  }
-
-  async #cleanUp(key: string): Promise<void> {
-    const { home, log, wakeups, hookJobs, reports, sources, remoteSources, observer, inventories, metrics } =
-      this.#services;
-    const gone = [...this.#gone.values()].filter(({ namespace, name }) => `${namespace}/${name}` === key);
-    for (const release of gone) {
-      wakeups.clear(key);
-      hookJobs.forgetRelease(key);
-      reports.forget(key);
-      sources.unfollow(key);
-      remoteSources.forget(key);
-      observer.forget(key);
-      inventories.forget(release.uid);
-      metrics.drifted(key, 0);
-      const shards = await removeAbandoned(home.client, release);
-      if (shards > 0)
-        log.warn(
-          { release: key, shards },
-          'the Release was deleted without its finalizer; its objects are left behind',
-        );
-      this.#gone.delete(release.uid);
-    }
-  }
-
-  async #reconcile(key: string, signal: AbortSignal): Promise<void> {
-    await this.#cleanUp(key);
-    const release = this.#latest.of(key, this.#releases.get(key));
-    if (release === undefined || !holdsRelease(this.#shard, release)) {
-      this.#light.delete(key);
-      this.#errors.forget(key);
-      return;
-    }
-    this.#takeOverTime();
-    const { metrics } = this.#services;
-    const superseded = new AbortController();
-    this.#running.set(key, superseded);
-    const run = { signal: AbortSignal.any([signal, superseded.signal]), redaction: new Redaction() };
-    try {
-      if (!this.#clusters.isKnown(release)) return;
-      const next = await reconcile(this.#services, this.#clusters, release, run);
-      this.#errors.forget(key);
-      metrics.reconciles.inc({ result: next.retry ? 'failed' : 'done' });
-      if (next.isLight === true) this.#light.add(key);
-      else if (next.isLight === false) this.#light.delete(key);
-      if (next.release !== undefined) this.#latest.written(key, next.release);
-      this.#schedule(key, next);
-    } catch (error) {
-      // The change that aborted this reconcile has already requeued the Release.
-      if (run.signal.aborted) return;
-      metrics.reconciles.inc({ result: 'error' });
-      const reported = await this.#errors.report(
-        release,
-        failureOf(this.#services, release, { error, ...run }),
-      );
-      if (reported?.written !== undefined) this.#latest.written(key, reported.written);
-      // A long back-off alone would delay the Release after the API server is back.
-      this.#schedule(key, {
-        retry: true,
-        ...(error instanceof ConnectionError && { lookInMs: UNANSWERED_MS }),
-      });
-    } finally {
-      this.#running.delete(key);
-    }
-  }
-
-  /** Takes over a system time that was set forward as soon as no Release waits, so that no time limit ends early. */
-  #takeOverTime(): void {
-    if (this.#time.behindMs < SET_MS || this.#running.size > 0) return;
-    const isWaiting = (release: Release): boolean => {
-      const { status } = this.#latest.of(releaseKey(release), release) ?? release;
-      return conditionOf(status?.conditions, 'Ready')?.status === 'False';
-    };
-    if (!this.#releases.list().some(isWaiting)) this.#time.catchUp();
-  }
-
-  /** The only place that decides when a Release is reconciled again without a change. */
-  #schedule(key: string, { retry, afterMs, lookInMs }: Result): void {
-    if (!retry) this.#queue.forget(key);
-    else if (afterMs === undefined) this.#queue.addRateLimited(key);
-    if (afterMs !== undefined) this.#queue.addAfter(key, afterMs);
-    if (lookInMs !== undefined) this.#queue.addAfter(key, lookInMs);
-  }
-}
-
-/** True if the running reconcile is obsolete and must be aborted, so that it does not delay the next one. */
-function supersedes({ metadata: now }: Release, { metadata: before }: Release): boolean {
-  const isGoing = now.deletionTimestamp !== undefined && before.deletionTimestamp === undefined;
-  return isGoing || now.uid !== before.uid || now.generation !== before.generation;
-}
-
-/** True if the Release has to be reconciled. Its status does not count, since Convoy itself writes it. */
-function concerns(release: Release, previous: Release): boolean {
-  const [now, before] = [release.metadata, previous.metadata];
-  return (
-    now.uid !== before.uid ||
-    now.generation !== before.generation ||
-    now.deletionTimestamp !== before.deletionTimestamp ||
-    (isHeld(previous) && !isHeld(release)) ||
-    JSON.stringify(now.annotations) !== JSON.stringify(before.annotations)
-  );
-}
-
-function isManual({ spec }: Release): boolean {
-  return spec.syncPolicy?.mode === 'Manual';
-}
-
-function isHeld({ metadata }: Release): boolean {
-  return metadata.finalizers?.includes(FINALIZER) ?? false;
-}
-
-function named({ metadata }: Release): { namespace: string; name: string } {
-  return { namespace: metadata.namespace ?? '', name: metadata.name };
-}
-
-function createQueue(log: Log, metrics: Metrics): WorkQueue {
-  return new WorkQueue({
-    onHandlerError: (key, error) => log.error({ release: key, err: error }, 'the reconcile failed; retrying'),
-    groupOf: (key) => key.slice(0, key.indexOf('/')),
-    backoff: BACKOFF,
-    hooks: metrics.queue,
-  });
 }

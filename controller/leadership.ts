@@ -27,7 +27,6 @@ interface LeadershipOptions {
   shard: ControllerShard;
   /** Called for each term, since the in-memory state is stale after another replica has led. */
   createController: (fence: Fence) => Controller;
-  concurrency: number;
   metrics: Metrics;
   log: Log;
 }
@@ -77,10 +76,10 @@ export class Leadership {
   }
 
   async #control(fence: Fence, signal: AbortSignal): Promise<void> {
-    const { createController, concurrency, metrics } = this.#options;
+    const { createController, metrics } = this.#options;
     this.#controller = createController(fence);
     metrics.leader.set(1);
-    await this.#controller.run(concurrency, signal);
+    await this.#controller.run(signal);
     this.#controller = undefined;
     metrics.leader.set(0);
     metrics.releases.set(0);

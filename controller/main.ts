@@ -59,7 +59,6 @@ async function run(options: Options): Promise<void> {
     election: options.election,
     shard: options.shard,
     createController: (fence) => createController(transport, fence, shared),
-    concurrency: options.concurrency,
     metrics,
     log,
   });
@@ -134,6 +133,7 @@ function createController(unfenced: Transport, fence: Fence, shared: Shared): Co
       shard: options.shard,
       fence,
       prometheus: options.prometheus,
+      concurrency: options.concurrency,
     },
   );
 }

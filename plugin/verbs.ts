@@ -31,7 +31,10 @@ export const NOUNS: Readonly<Record<string, { aliases: readonly string[]; summar
     aliases: ['clusters', 'ccl'],
     summary: 'Inspect Clusters and the Releases on them',
   },
-  fleet: { aliases: ['fleets', 'flt'], summary: 'Roll versions out to many Releases in waves' },
+  fleet: {
+    aliases: ['fleets', 'flt'],
+    summary: 'Roll versions out to many Releases or other objects in waves',
+  },
   health: { aliases: [], summary: 'Assess objects from files' },
 };
 
@@ -390,6 +393,15 @@ export const VERBS: readonly Verb[] = [
     load: async () => (await import('./fleet/act.ts')).fleetSetVersion,
   },
   {
+    path: ['fleet', 'approve'],
+    positional: '<NAME>',
+    summary: 'Let a wave begin that waits for an approval',
+    flags: [...ACTION_FLAGS, 'wave'],
+    flagTexts: ACTION_TEXTS,
+    examples: [['fleet approve kura --wave 2 --reason CHG-1234', 'Approve wave 2']],
+    load: async () => (await import('./fleet/act.ts')).fleetApprove,
+  },
+  {
     path: ['fleet', 'clear-hold'],
     positional: '<NAME>',
     summary: 'Roll out the version of the spec again, after set-version has replaced it',
@@ -460,7 +472,7 @@ export const VERBS: readonly Verb[] = [
     path: ['install'],
     summary: 'Install Convoy in the cluster, and wait until it works',
     flags: [
-      ...['namespace', 'namespaced', 'grant', 'team', 'image', 'push', 'filename'],
+      ...['namespace', 'namespaced', 'grant', 'team', 'members', 'image', 'push', 'filename'],
       ...['force', 'timeout', 'dry-run', 'output'],
     ] as const,
     flagTexts: { ...INSTALL_TEXTS, output: 'With --dry-run: yaml (default), json' },

@@ -20,6 +20,8 @@ import { SecureServer } from './server/listen.ts';
 import { NotReady } from './server/notReady.ts';
 import { ReleaseCache } from './validate/releaseCache.ts';
 import { validate } from './validate/validate.ts';
+import { memberWebhooks } from './fleet/memberWebhooks.ts';
+import { hasFleetVerb } from './fleet/verbs.ts';
 
 export interface WebhookServices {
   client: KubeClient;
@@ -95,6 +97,7 @@ export class Webhook {
             onFault,
             onChange: () => this.#upkeep.add(REGISTRATION),
           });
+    this.#fleets.onChange(() => this.#upkeep.add(REGISTRATION));
   }
 
   /** Serves until the signal aborts, then finishes the open requests. */
@@ -134,7 +137,7 @@ export class Webhook {
   }
 
   #app() {
-    const { metrics, log, options } = this.#services;
+    const { client, metrics, log, options } = this.#services;
     const { controllerUsers } = options;
     const services = { releases: this.#releases, fleets: this.#fleets, controllerUsers };
     const whenReady =
@@ -142,7 +145,13 @@ export class Webhook {
       async (body, signal) => {
         if (!this.#releases.ready)
           throw new NotReady('the webhook is starting: the list of Releases is not loaded yet');
-        const request = await this.#reviewer.review({ body, isValidated }, signal);
+        const request = await this.#reviewer.review(
+          { body, isValidated, places: isValidated ? [] : this.#fleets.places },
+          signal,
+        );
+        const verb = request.operation === 'CREATE' ? request.fleetVerb : undefined;
+        const isNeeded = isValidated ? verb === 'approve' : verb === 'bypass' && this.#hasWindows(request);
+        if (verb !== undefined && isNeeded) request.hasFleetVerb = await hasFleetVerb(client, request, verb);
         return { request, verdict: request.obstacle ?? decide(request) };
       };
     const handlers = {
@@ -158,6 +167,12 @@ export class Webhook {
       isWithoutMetrics: options.metricsListen !== undefined,
       log,
     });
+  }
+
+  /** A Fleet that is not known yet may have some. */
+  #hasWindows({ namespace, fleet = '' }: ReviewedRequest): boolean {
+    const known = this.#fleets.named(namespace, fleet);
+    return known === undefined || known.spec.windows !== undefined;
   }
 
   /** Nobody but the API server may call the webhook, which would tell what it knows about the Releases of others. */
@@ -183,6 +198,8 @@ export class Webhook {
       if (this.#material !== undefined) {
         const { secretPath } = this.#material;
         await this.#registration?.write({ bundle: bundleOf(this.#material), secretPath });
+        const { entitled } = this.#fleets;
+        if (entitled !== undefined) await this.#registration?.writeMembers(memberWebhooks(entitled));
       }
       this.#upkeep.forget(task);
       return;

@@ -64,6 +64,11 @@ const spec = object(
       boolean('For SetVersion: update all members at once, after wave 0 if the version is new to the Fleet.'),
     ),
     skipCanary: optional(boolean('With expedite: do not wait for wave 0.')),
+    mayBypass: optional(
+      boolean(
+        'Whether the user may expedite in a closed window. The webhook sets it and replaces any other value.',
+      ),
+    ),
     acceptLevels: optional(boolean('For Resume: accept the present values of the signals.')),
   },
   { rules: [immutable, setVersionNeedsVersion, skipCanaryNeedsExpedite] },

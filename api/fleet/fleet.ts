@@ -1,11 +1,17 @@
 import type { Static } from 'typebox';
 import { commonStatus, leaseStatus, labelSelector, restrictingSelector, secretRef } from '../fragments.ts';
 import type { KindDefinition } from '../kind.ts';
-import { FLEET_DEFAULTS, MAX_COMPLETED_VERSIONS, MAX_SIGNALS, MAX_VERSIONS } from '../limits.ts';
+import {
+  FLEET_DEFAULTS,
+  MAX_COMPLETED_VERSIONS,
+  MAX_NAMED_MEMBERS,
+  MAX_SIGNALS,
+  MAX_VERSIONS,
+} from '../limits.ts';
 import type { KubeObject } from '../object.ts';
 import {
   countOrPercentage,
-  freeForm,
+  duration,
   integer,
   interval,
   type KeywordRule,
@@ -18,11 +24,12 @@ import {
   time,
 } from '../schema.ts';
 import { MAX_EXPRESSION, signal } from './signal.ts';
+import { timeWindow } from './window.ts';
 
 const FLEET_MODES = ['Progressive', 'Expedited'] as const;
 /** CanaryFirst: in waves until wave 0 has completed, then Expedited. */
 export const ROLLOUT_MODES = ['Progressive', 'CanaryFirst', 'Expedited'] as const;
-const APPROVALS = ['Required'] as const;
+export const APPROVALS = ['Required'] as const;
 const PRESETS = ['Default', 'None'] as const;
 const MAX_WAVES = 20;
 const RELEASE = 'Release';
@@ -60,11 +67,31 @@ const kindImmutable: KeywordRule = {
   message: 'members.kind is immutable: create another Fleet for members of another kind',
 };
 
+interface MembersLike {
+  apiVersion?: string;
+  kind?: string;
+  versionPath?: string;
+  observedVersionPath?: string;
+  container?: string;
+}
+
 const otherKindNeedsPaths: KeywordRule = {
-  rule: "self.kind == 'Release' || (has(self.versionPath) && has(self.observedVersionPath))",
-  message: 'members of another kind than Release need versionPath and observedVersionPath',
-  check: (self: { kind?: string; versionPath?: string; observedVersionPath?: string }) =>
-    self.kind === RELEASE || (self.versionPath !== undefined && self.observedVersionPath !== undefined),
+  rule: "self.kind == 'Release' || has(self.container) || (has(self.versionPath) && has(self.observedVersionPath))",
+  message: 'members of another kind than Release need versionPath and observedVersionPath, or container',
+  check: ({ kind, container, versionPath, observedVersionPath }: MembersLike) =>
+    kind === RELEASE ||
+    container !== undefined ||
+    (versionPath !== undefined && observedVersionPath !== undefined),
+};
+
+const containerNeedsWorkload: KeywordRule = {
+  rule: "!has(self.container) || (self.apiVersion == 'apps/v1' && self.kind in ['Deployment', 'StatefulSet', 'DaemonSet'] && !has(self.versionPath) && !has(self.observedVersionPath))",
+  message: 'container is for a Deployment, StatefulSet or DaemonSet of apps/v1, in place of both paths',
+  check: ({ apiVersion, kind = '', container, versionPath, observedVersionPath }: MembersLike) =>
+    container === undefined ||
+    (apiVersion === 'apps/v1' &&
+      ['Deployment', 'StatefulSet', 'DaemonSet'].includes(kind) &&
+      (versionPath ?? observedVersionPath) === undefined),
 };
 
 const members = object(
@@ -88,8 +115,15 @@ const members = object(
         FLEET_DEFAULTS.observedVersionPath,
       ),
     ),
+    container: optional(
+      string('For workloads: the version is the image tag of this container.', 63, { minLength: 1 }),
+    ),
     reportPath: optional(
-      fieldPath('status', 'The field with the combined report.', FLEET_DEFAULTS.reportPath),
+      fieldPath(
+        'status',
+        'For custom resources: the field with the combined report.',
+        FLEET_DEFAULTS.reportPath,
+      ),
     ),
     failedWhen: optional(
       string('A CEL expression that is true if an update has failed for good.', MAX_EXPRESSION, {
@@ -98,14 +132,14 @@ const members = object(
     ),
     skipWhen: optional(
       string(
-        'A CEL expression; while it is true, the member is left out. Default: the Release is suspended or pinned, or its Cluster is paused.',
+        'A CEL expression; while it is true, the member is left out. Default: a Release is suspended or pinned or its Cluster is paused, or a Deployment is paused.',
         MAX_EXPRESSION,
         { minLength: 1 },
       ),
     ),
     regionLabel: optional(key('The label with the region of a member.', FLEET_DEFAULTS.regionLabel)),
   },
-  { rules: [kindImmutable, otherKindNeedsPaths] },
+  { rules: [kindImmutable, otherKindNeedsPaths, containerNeedsWorkload] },
 );
 
 const soak = (documentedDefault: string) =>
@@ -117,7 +151,10 @@ const approval = optional(oneOf('If Required, the wave waits for an approval.', 
 const wave = object('One wave. Without percent and selector: all remaining accounts.', {
   name: optional(string('A name for messages.', 63, { minLength: 1 })),
   percent: optional(
-    integer('Percentage of the accounts that are not in wave 0, rounded up.', { minimum: 1, maximum: 100 }),
+    integer(
+      'Percentage of the accounts that are not in wave 0, rounded up. With selector: of those that match, by default all.',
+      { minimum: 1, maximum: 100 },
+    ),
   ),
   selector: optional(restrictingSelector('Only accounts whose members all have these labels.')),
   soak: soak(FLEET_DEFAULTS.soak),
@@ -130,9 +167,10 @@ interface WaveLike {
 }
 
 const wavesAddUp: KeywordRule = {
-  rule: 'self.map(wave, has(wave.percent) ? wave.percent : 0).sum() <= 100',
+  rule: 'self.map(wave, has(wave.percent) && !has(wave.selector) ? wave.percent : 0).sum() <= 100',
   message: 'the percentages of all waves must not add up to more than 100',
-  check: (self: readonly WaveLike[]) => self.reduce((sum, { percent = 0 }) => sum + percent, 0) <= 100,
+  check: (self: readonly WaveLike[]) =>
+    self.reduce((sum, { percent = 0, selector }) => sum + (selector === undefined ? percent : 0), 0) <= 100,
 };
 
 const restIsLast: KeywordRule = {
@@ -203,7 +241,20 @@ const gate = object(
     sampleMaxAge: optional(
       interval('An older report counts as missing.', { documentedDefault: FLEET_DEFAULTS.sampleMaxAge }),
     ),
-    baseline: optional(freeForm('How the state before the update is measured.')),
+    baseline: optional(
+      object('What the signals of an updated member are compared with.', {
+        window: optional(
+          interval('The baseline is the median over this time before the update. Default: the last value.'),
+        ),
+        against: optional(
+          oneOf(
+            'BeforeAndControl: a member fails only if it has also changed more than the median of the members that are not updated yet.',
+            ['Before', 'BeforeAndControl'],
+            { documentedDefault: FLEET_DEFAULTS.against },
+          ),
+        ),
+      }),
+    ),
     signals: optional(list('Signals of the application.', signal, { maxItems: MAX_SIGNALS, keys: ['name'] })),
   },
   { rules: [noneNeedsSignals] },
@@ -213,6 +264,13 @@ const notification = object('A receiver of messages about rollouts.', {
   format: oneOf('The format of the message.', ['Slack', 'JSON']),
   secretRef: secretRef('The Secret with the https URL under the key `url`.'),
 });
+
+const requirement = object('A Fleet of the same namespace.', {
+  fleet: optional(objectName('Its name. Required.')),
+  completedFor: optional(duration('How long ago it must have completed the version.')),
+});
+
+const memberName = string('Namespace and name of the member.', 317);
 
 const spec = object('The members, their version, and how a new one is rolled out.', {
   version: optional(
@@ -262,9 +320,9 @@ const spec = object('The members, their version, and how a new one is rolled out
   ),
   pace: optional(pace),
   gate: optional(gate),
-  windows: optional(list('When members may be updated.', freeForm('A time window.'), { maxItems: 20 })),
+  windows: optional(list('When members may be updated.', timeWindow, { maxItems: 20 })),
   requires: optional(
-    list('Fleets that must have completed the version before.', freeForm('A Fleet.'), { maxItems: 10 }),
+    list('Fleets that must have completed the version before.', requirement, { maxItems: 10 }),
   ),
   rolloutHistoryLimit: optional(
     integer('Number of rollouts to keep.', {
@@ -308,8 +366,27 @@ const status = object('Observed state of the Fleet; written only by the controll
       updated: integer('Members that run the wanted version.'),
       ready: integer('Members that are healthy and ready.'),
       skipped: integer('Members that are left out, see spec.members.skipWhen.'),
+      readyUpdated: optional(integer('Members that run the wanted version and are ready.')),
+      manual: optional(integer('Members in manual mode.')),
     }),
   ),
+  leftOut: optional(
+    list(
+      'The first members that are left out.',
+      object('One member.', { member: memberName, why: string('Why.', 63) }),
+      { maxItems: MAX_NAMED_MEMBERS },
+    ),
+  ),
+  manual: optional(
+    list(
+      'The first members in manual mode. An update also applies the changes that they hold back.',
+      memberName,
+      {
+        maxItems: MAX_NAMED_MEMBERS,
+      },
+    ),
+  ),
+  memberResource: optional(string('Plural name of the kind of the members, unless they are Releases.', 63)),
   accounts: optional(integer('Number of accounts.')),
   versions: optional(
     list(
@@ -343,7 +420,8 @@ export const FLEET: KindDefinition = {
   kind: 'Fleet',
   singular: 'fleet',
   shortName: 'flt',
-  description: 'Releases that run the same version, which is rolled out to them in health-gated waves.',
+  description:
+    'Releases or other objects that run the same version, which is rolled out to them in health-gated waves.',
   spec,
   status,
   columns: [

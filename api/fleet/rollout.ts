@@ -1,8 +1,8 @@
 import type { Static } from 'typebox';
-import { fleetVersion, ROLLOUT_MODES } from './fleet.ts';
+import { APPROVALS, fleetVersion, ROLLOUT_MODES } from './fleet.ts';
 import { commonStatus, message } from '../fragments.ts';
 import type { KindDefinition } from '../kind.ts';
-import { MAX_FAILING } from '../limits.ts';
+import { MAX_FAILING, MAX_WITNESSES } from '../limits.ts';
 import type { KubeObject } from '../object.ts';
 import {
   boolean,
@@ -21,7 +21,16 @@ import {
 const ROLLOUT_STATES = ['Running', 'Paused', 'Completed', 'Aborted', 'Superseded'] as const;
 export const WAVE_STEPS = ['Waiting', 'Updating', 'Soaking'] as const;
 /** What a rollout can wait for. */
-export const WAITS = ['Measurement', 'Update', 'Gate', 'Soak', 'Decision'] as const;
+export const WAITS = [
+  'Measurement',
+  'Update',
+  'Gate',
+  'Soak',
+  'Decision',
+  'Requirement',
+  'Approval',
+  'Window',
+] as const;
 /** Wave 0, at most 20 of the spec, and the rest. */
 const MAX_WAVES = 22;
 
@@ -48,6 +57,7 @@ const spec = object(
         accounts: integer('Number of accounts.'),
         members: integer('Number of members.'),
         soak: string('How long the gate must hold after the wave is updated, as a duration.', 32),
+        approval: optional(oneOf('If Required, the wave waits for an approval.', APPROVALS)),
       }),
       { maxItems: MAX_WAVES },
     ),
@@ -88,6 +98,9 @@ const status = object('Progress of the rollout; written only by the controller.'
     object('What the rollout waits for.', {
       for: oneOf('Kind of the reason.', WAITS),
       since: time('Since when.'),
+      until: optional(
+        time('When the wait ends, or else the rollout pauses. Absent if it waits for a person.'),
+      ),
       message: message('In one sentence.'),
     }),
   ),
@@ -103,6 +116,33 @@ const status = object('Progress of the rollout; written only by the controller.'
         deadlineFrom: optional(seconds('The reading from which the deadline of the wave runs.')),
         healthyFrom: optional(seconds('The reading from which the soak runs.')),
       },
+    ),
+  ),
+  canary: optional(
+    object('The evidence for a version that the Fleet never completed.', {
+      wave: integer('The wave that has to prove it: the first one with members.', { maximum: MAX_WAVES }),
+      witnesses: optional(
+        list('UIDs of its members that have held the gate since the soak began.', string('A UID.', 128), {
+          maxItems: MAX_WITNESSES,
+        }),
+      ),
+      provenBy: optional(string('The member that has held the gate for the whole soak.', 317)),
+      skippedBy: optional(objectName('The FleetAction that has skipped the canary.')),
+    }),
+  ),
+  approved: optional(list('The waves that were approved.', waveNumber, { maxItems: MAX_WAVES })),
+  bypassesWindows: optional(boolean('Whether it was expedited by a user who may bypass the windows.')),
+  lastFailed: optional(object('The member that last made the soak of this wave start over.', failing)),
+  late: optional(
+    list(
+      'The first members that do not run the version yet, although it is their turn.',
+      object('One member.', {
+        member: failing.member,
+        region: failing.region,
+        why: message('What the rollout waits for.'),
+        detail: optional(message('What the member says.')),
+      }),
+      { maxItems: MAX_FAILING },
     ),
   ),
   lastAction: optional(objectName('The last FleetAction that changed this rollout.')),
@@ -126,6 +166,7 @@ const status = object('Progress of the rollout; written only by the controller.'
         converged: integer('Members that run the version.'),
         failed: integer('Members whose update has failed.'),
         unreachable: optional(integer('Members on clusters that do not answer.')),
+        skipped: optional(integer('Members that are left out and do not run the version.')),
         exempt: integer('Members that the gate does not check.'),
         failing: integer('Updated members that fail the gate.'),
       }),

@@ -2,27 +2,17 @@ import type { Static } from 'typebox';
 import type { KindDefinition } from '../kind.ts';
 import { MAX_SIGNALS, MEMBERS_PER_SHARD } from '../limits.ts';
 import type { KubeObject } from '../object.ts';
-import {
-  boolean,
-  integer,
-  list,
-  namespaceName,
-  number,
-  numberMap,
-  object,
-  objectName,
-  oneOf,
-  optional,
-  string,
-} from '../schema.ts';
+import { boolean, integer, list, number, numberMap, object, oneOf, optional, string } from '../schema.ts';
 
 /** States of the update of one member. */
 const MEMBER_STATES = ['Waiting', 'Scheduled', 'Converged', 'Failed', 'Unreachable'] as const;
 const EXEMPTIONS = ['Unhealthy', 'Unmeasured'] as const;
 
+const levels = (description: string) => optional(numberMap(description, { maxProperties: MAX_SIGNALS + 8 }));
+
 const member = object('One member.', {
-  namespace: namespaceName('Namespace of the member.'),
-  name: objectName('Name of the member.'),
+  namespace: string('Namespace of the member; empty if it has none.', 63),
+  name: string('Name of the member.', 253),
   uid: string('UID of the member.', 128),
   account: string('Its account.', 317),
   from: optional(string('The version that it had when the rollout was created.', 1024)),
@@ -39,9 +29,16 @@ const member = object('One member.', {
       EXEMPTIONS,
     ),
   ),
-  baseline: optional(
-    numberMap('Its signals before the update, by name.', { maxProperties: MAX_SIGNALS + 8 }),
+  baseline: levels('Its signals before the update, by name.'),
+  kept: optional(
+    object('If it has a version that never completed: what it had before that one.', {
+      baseline: levels('Its signals.'),
+      exempt: optional(oneOf('Why the gate did not check it.', EXEMPTIONS)),
+    }),
   ),
+  failedBefore: optional(boolean('It has had a failure since before its update, which does not count.')),
+  reference: levels('While it belongs to the control group: its signals when the rollout began.'),
+  control: levels('How much the control group had changed when it was scheduled.'),
 });
 
 const spec = object('The members and the state of their updates.', {

@@ -1,5 +1,5 @@
 import type { CelValue } from '@bufbuild/cel';
-import type { Release } from '../../api/release.ts';
+import type { KubeObject } from '../../api/object.ts';
 import { COST_LIMIT, FEW_STEPS } from '../../engine/cel/cost.ts';
 import { bindingsOf, compileExpression, type Expression, METER } from '../../engine/cel/evaluate.ts';
 import { ExpressionError } from '../../engine/cel/parse.ts';
@@ -15,7 +15,7 @@ export class MemberExpressions {
   readonly #now: () => Date;
   /** Undefined for an expression with an error. */
   readonly #compiled = new Map<string, Expression | undefined>();
-  readonly #answers = new WeakMap<Release, Map<string, CelValue | undefined>>();
+  readonly #answers = new WeakMap<KubeObject, Map<string, CelValue | undefined>>();
 
   constructor(now: () => Date) {
     this.#now = now;
@@ -25,24 +25,24 @@ export class MemberExpressions {
    * @param namespace of the Fleet
    * @returns undefined if the expression fails, for example because a field is missing
    */
-  evaluate(text: string, release: Release, namespace: string): CelValue | undefined {
-    const known = this.#answers.get(release) ?? new Map<string, CelValue | undefined>();
+  evaluate(text: string, object: KubeObject, namespace: string): CelValue | undefined {
+    const known = this.#answers.get(object) ?? new Map<string, CelValue | undefined>();
     if (known.has(text)) return known.get(text);
     const share = this.#budget.shareOf(namespace);
     if (share.isUsedUp()) return undefined;
     const expression = this.#compile(text, share.use);
     METER.start();
-    const outcome = expression?.evaluate(bindingsOf(release, this.#now(), METER));
+    const outcome = expression?.evaluate(bindingsOf(object, this.#now(), METER));
     const steps = COST_LIMIT - METER.left;
     if (steps > FEW_STEPS) share.use(steps);
     const value = outcome !== undefined && 'value' in outcome ? outcome.value : undefined;
-    if (expression?.usesNow !== true) this.#answers.set(release, known.set(text, value));
+    if (expression?.usesNow !== true) this.#answers.set(object, known.set(text, value));
     return value;
   }
 
-  /** Whether the expressions of a namespace are not evaluated now. */
-  isUsedUp(namespace: string): boolean {
-    return this.#budget.shareOf(namespace).isUsedUp();
+  /** False if `evaluate` gives no answer only because the namespace has used up its share. */
+  isAnswered(text: string, object: KubeObject, namespace: string): boolean {
+    return this.#answers.get(object)?.has(text) === true || !this.#budget.shareOf(namespace).isUsedUp();
   }
 
   #compile(text: string, use: (steps: number) => void): Expression | undefined {

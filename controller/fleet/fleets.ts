@@ -1,4 +1,3 @@
-import { unsupportedFleetFields } from '../../api/available.ts';
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import type { FleetAction } from '../../api/fleet/action.ts';
 import type { FleetRollout } from '../../api/fleet/rollout.ts';
@@ -7,7 +6,7 @@ import { type ConvoyKind, RESOURCES } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { byAge } from '../../engine/fleet/membership.ts';
-import type { Obstacle, Write } from '../../engine/fleet/situation.ts';
+import type { Observation, Obstacle, Write } from '../../engine/fleet/situation.ts';
 import { type Decision, tick } from '../../engine/fleet/tick.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { WorkQueue } from '../../runtime/queue/workQueue.ts';
@@ -25,34 +24,38 @@ import { isWaiting, type Known, learn, refusalOf } from './known.ts';
 import { Notifier } from './notifier.ts';
 import { OwnWrites } from './ownWrites.ts';
 import { Queries } from './queries.ts';
-import { FleetRights } from './rights.ts';
+import { type MemberSource, type ReleaseMembers, releaseSource } from './source.ts';
+import { MemberSources } from './sources.ts';
+import type { Promoting } from '../../engine/fleet/promotion.ts';
+import { areReleases } from '../../engine/members/kinds.ts';
 import { Samples } from './samples.ts';
 import { signalValues } from './values.ts';
-import { makeWrites } from './writer.ts';
+import { makeWrites, MEMBER } from './writer.ts';
 
 const BACKOFF = { baseMs: 200, maxMs: 30_000 };
 const CONCURRENCY = 4;
 /** Changes that come faster share a tick. */
 const APART_MS = 1_000;
 /** Time until the next tick without a change. */
-const AGAIN_MS = { Running: 5_000, Paused: 30_000 } as const;
+const AGAIN_MS = { Running: 5_000, Paused: 30_000, blocked: 10_000, sampling: 30_000 } as const;
 
-export interface FleetsOptions {
+export interface FleetsOptions extends ReleaseMembers {
   catalogue: FleetCatalogue;
   /** URLs of Prometheus servers by name. */
   prometheus: ReadonlyMap<string, string>;
   /** Where receivers of notifications may be. */
   networks: AllowedNetworks;
-  /** All Releases, which the controller watches anyway. */
-  releases: Reflector<Release>;
   /** Whether this controller reconciles a Release. */
   isOwn: (release: Release) => boolean;
-  isPaused: (release: Release) => boolean;
-  /** Whether its Cluster answers. */
-  isReachable: (release: Release) => boolean;
   /** ServiceAccount for Fleets without `spec.serviceAccountName`; undefined for the identity of the controller. */
   defaultServiceAccount: string | undefined;
 }
+
+/** What a tick knows about the members, and when they were read. */
+type Seen = Pick<Observation, 'members' | 'obstacle' | 'unanswered' | 'memberResource'> & {
+  answersAgeMs?: number;
+  askedMs?: number;
+};
 
 /** Rolls versions out over Fleets. Each change of a Fleet, its members, actions or reports leads to a tick of the engine. */
 export class Fleets {
@@ -65,11 +68,11 @@ export class Fleets {
   readonly #rollouts: Reflector<FleetRollout>;
   readonly #waves: Reflector<FleetWave>;
   readonly #actions: Reflector<FleetAction>;
-  readonly #rights = new FleetRights((fleet) => this.#clientOf(fleet));
+  readonly #sources: MemberSources;
   readonly #samples: Samples;
   readonly #expressions: MemberExpressions;
-  /** `skipWhen`, which signals must not deprive of its CPU time. */
-  readonly #skipping: MemberExpressions;
+  /** `skipWhen` and `failedWhen`, which signals must not deprive of their CPU time. */
+  readonly #conditions: MemberExpressions;
   readonly #queries: Queries;
   readonly #notifier: Notifier;
   readonly #errors: UnexpectedErrors<Fleet>;
@@ -84,7 +87,13 @@ export class Fleets {
     this.#errors = new UnexpectedErrors('Fleet', services);
     this.#samples = new Samples(services.reports, options.isOwn);
     this.#expressions = new MemberExpressions(services.now);
-    this.#skipping = new MemberExpressions(services.now);
+    this.#conditions = new MemberExpressions(services.now);
+    this.#sources = new MemberSources(services, {
+      releases: releaseSource(options, this.#samples),
+      prometheus: options.prometheus,
+      clientOf: (fleet) => this.#clientOf(fleet),
+      wake: (fleet) => this.#wake(fleet),
+    });
     this.#queries = new Queries({
       servers: options.prometheus,
       onAnswer: (fleet) => this.#wake(fleet),
@@ -133,7 +142,7 @@ export class Fleets {
     await this.#queue.run((key) => this.#process(key, signal), { concurrency: CONCURRENCY, signal });
     await this.#queue.shutDown();
     this.#accounts.stop();
-    await Promise.all([this.#queries.stop(), this.#notifier.stop()]);
+    await Promise.all([this.#queries.stop(), this.#notifier.stop(), this.#sources.stop()]);
     this.#services.metrics.fleets.show(() => []);
     await Promise.all(watching);
   }
@@ -141,11 +150,6 @@ export class Fleets {
   /** Call this if a Release, or the report of its pods, has changed. */
   releaseChanged(release: Release): void {
     for (const fleet of this.#catalogue.selecting(release)) this.#wake(keyOf(fleet));
-  }
-
-  releaseDeleted(release: Release): void {
-    this.#samples.forget(release);
-    this.releaseChanged(release);
   }
 
   get #records(): Pick<Reflector<KubeObject>, 'run' | 'synced' | 'hasSynced'>[] {
@@ -160,10 +164,6 @@ export class Fleets {
     return hasRecords && this.#catalogue.hasSynced && this.#options.releases.hasSynced;
   }
 
-  get #isNamespaced(): boolean {
-    return this.#services.home.onlyNamespace !== undefined;
-  }
-
   #wakeOnChanges(): void {
     const on = <T extends KubeObject>(
       watch: Reflector<T>,
@@ -175,6 +175,16 @@ export class Fleets {
       };
       watch.addHandler({ onAdd: wake, onUpdate: wake, onDelete: wake });
     };
+    const changed = (release: Release): void => this.releaseChanged(release);
+    this.#options.releases.addHandler({
+      onAdd: changed,
+      // A Release that has lost its label was a member before.
+      onUpdate: (release, previous) => [release, previous].forEach(changed),
+      onDelete: (release) => {
+        this.#samples.forget(release);
+        changed(release);
+      },
+    });
     this.#catalogue.onNamespace((fleet) => this.#wake(keyOf(fleet)));
     on(this.#fleets, ({ metadata }) => metadata.name);
     on(this.#rollouts, ({ spec }) => spec.fleet);
@@ -198,15 +208,21 @@ export class Fleets {
       this.#queries.forget(key);
       this.#known.delete(key);
       this.#errors.forget(key);
+      await this.#sources.forget(key);
       return;
     }
     const known = this.#knownOf(key, fleet);
     try {
-      if (!this.#hasLists() || !known.written.areSeen) {
+      const source = this.#hasLists() && known.written.areSeen ? await this.#sources.of(fleet) : undefined;
+      const seen =
+        source &&
+        ('reason' in source ? { members: [], obstacle: source } : await this.#see(fleet, known, source));
+      if (seen === undefined) {
         this.#queue.addAfter(key, APART_MS);
         return;
       }
-      await this.#write(key, fleet, { known, decision: await this.#tick(fleet, known) });
+      await this.#write(key, fleet, { known, decision: this.#tick(fleet, known, seen) });
+      if (seen.obstacle !== undefined) this.#queue.addAfter(key, AGAIN_MS.blocked);
       this.#errors.forget(key);
     } catch (error) {
       // What was written before stays; the next tick continues from there.
@@ -217,22 +233,50 @@ export class Fleets {
     }
   }
 
-  async #tick(fleet: Fleet, known: Known): Promise<Decision> {
-    const obstacle = await this.#obstacleOf(fleet);
-    const nowMs = performance.now();
-    const found = obstacle === undefined ? await this.#membersOf(fleet) : { own: [], taken: [] };
+  /** @returns undefined if it is not known yet for all members whether they are left out or have failed */
+  async #see(fleet: Fleet, known: Known, source: MemberSource): Promise<Seen | undefined> {
+    known.source = source;
+    const older = this.#fleets
+      .list()
+      .filter(
+        (other) =>
+          other !== fleet && other.spec.members.kind === fleet.spec.members.kind && byAge(other, fleet) < 0,
+      );
+    const entitled = await Promise.all(older.map((other) => this.#sources.isEntitled(other)));
+    const askedMs = performance.now();
+    const values = signalValues(fleet, { expressions: this.#expressions, queries: this.#queries });
+    const { own, taken, isIncomplete } = membersOf(fleet, {
+      source,
+      older: older.filter((_, index) => entitled[index]),
+      labelsOf: this.#catalogue.labelsOf,
+      expressions: this.#conditions,
+      valuesOf: values.of,
+    });
+    if (isIncomplete) return undefined;
+    const { members: before } = known.view;
+    const isSame = before.length === own.length && own.every((member, index) => member === before[index]);
+    return {
+      // The engine remembers what it knows about the same list.
+      members: isSame ? before : own,
+      obstacle: refusalOf(known) ?? conflictOf(fleet, taken),
+      unanswered: values.unanswered,
+      answersAgeMs: this.#queries.ageMs(keyOf(fleet), askedMs),
+      memberResource: areReleases(fleet.spec.members) ? undefined : source.resource.plural,
+      askedMs,
+    };
+  }
+
+  #tick(fleet: Fleet, known: Known, { askedMs: nowMs = performance.now(), ...seen }: Seen): Decision {
     const elapsedMs = nowMs - known.lastMs;
     known.lastMs = nowMs;
-    const { members: before } = known.view;
-    const isSame =
-      before.length === found.own.length && found.own.every((member, index) => member === before[index]);
-    // The engine remembers what it knows about the same list.
-    const members = isSame ? before : found.own;
+    const { members } = seen;
     const decision = tick({
+      answersAgeMs: 0,
+      ...seen,
       fleet,
-      rollouts: ofFleet(fleet, this.#rollouts.list()).sort((a, b) => a.spec.number - b.spec.number),
+      rollouts: this.#rolloutsOf(fleet),
+      others: this.#requiredBy(fleet),
       waves: this.#waves.list().filter(({ metadata }) => metadata.namespace === fleet.metadata.namespace),
-      members,
       actions: ofFleet(fleet, this.#actions.list()).sort(byAge),
       memory: known.memory,
       lease: this.#services.lease,
@@ -242,8 +286,6 @@ export class Fleets {
       elapsedMs,
       unstoredMs: known.unstoredMs,
       sinceSummaryMs: nowMs - known.summarizedMs,
-      answersAgeMs: this.#queries.ageMs(keyOf(fleet), nowMs),
-      obstacle: obstacle ?? refusalOf(known) ?? conflictOf(found.taken),
     });
     this.#services.metrics.fleets.ticked(performance.now() - nowMs);
     known.view = { members, verdicts: decision.verdicts, tickedAt: this.#services.now() };
@@ -262,7 +304,7 @@ export class Fleets {
       known.summarizedMs = known.lastMs;
     const refusals = await makeWrites(writes, {
       ...{ fleet, events, own: home.client, members: this.#clientOf(fleet), written: known.written },
-      cached: (release) => this.#options.releases.get(release),
+      source: known.source ?? { resource: RESOURCES.Release, get: () => undefined },
     });
     learn(known, decision, refusals);
     this.#announce(fleet, writes);
@@ -273,8 +315,21 @@ export class Fleets {
   #announce(fleet: Fleet, writes: readonly Write[]): void {
     this.#services.metrics.fleets.wrote(writes);
     for (const write of writes)
-      if (write.do === 'event' && write.reason.startsWith('Rollout'))
-        this.#notifier.send(fleet, write.message);
+      if (write.do === 'event' && write.rollout !== undefined)
+        this.#notifier.send(fleet, { ...write, rollout: write.rollout });
+  }
+
+  #rolloutsOf(fleet: Fleet): FleetRollout[] {
+    return ofFleet(fleet, this.#rollouts.list()).sort((a, b) => a.spec.number - b.spec.number);
+  }
+
+  #requiredBy({ metadata: { namespace = '' }, spec: { requires = [] } }: Fleet): Map<string, Promoting> {
+    return new Map(
+      requires.flatMap(({ fleet: name = '' }) => {
+        const fleet = this.#fleets.get(`${namespace}/${name}`);
+        return fleet === undefined ? [] : [[name, { fleet, rollouts: this.#rolloutsOf(fleet) }] as const];
+      }),
+    );
   }
 
   #views(): FleetView[] {
@@ -294,6 +349,7 @@ export class Fleets {
     const state = fleet && this.#rolloutOf(fleet)?.status?.state;
     if (isBusy) this.#queue.addAfter(key, APART_MS);
     else if (state === 'Running' || state === 'Paused') this.#queue.addAfter(key, AGAIN_MS[state]);
+    else if (fleet?.spec.gate?.baseline?.window !== undefined) this.#queue.addAfter(key, AGAIN_MS.sampling);
   }
 
   #knownOf(key: string, { metadata: { uid = '' } }: Fleet): Known {
@@ -305,7 +361,9 @@ export class Fleets {
       summarizedMs: -Infinity,
       refused: new Map(),
       view: { members: [], verdicts: undefined, tickedAt: this.#services.now() },
-      written: new OwnWrites((kind, object) => this.#cacheOf(kind)?.get(object)),
+      written: new OwnWrites((kind, object) =>
+        (kind === MEMBER ? created.source : this.#cacheOf(kind))?.get(object),
+      ),
     };
     this.#known.set(key, created);
     return created;
@@ -317,7 +375,6 @@ export class Fleets {
       FleetRollout: this.#rollouts,
       FleetWave: this.#waves,
       FleetAction: this.#actions,
-      Release: this.#options.releases,
     };
     return caches[kind];
   }
@@ -332,58 +389,11 @@ export class Fleets {
     return client.as({ user }, () => this.#accounts.require(actor));
   }
 
-  async #obstacleOf(fleet: Fleet): Promise<Obstacle | undefined> {
-    const problems = unsupportedFleetFields(fleet.spec);
-    if (this.#isNamespaced && fleet.spec.members.namespaceSelector !== undefined)
-      problems.push('spec.members.namespaceSelector: this controller manages only one namespace');
-    if (problems.length > 0) return { reason: 'Unsupported', message: problems.join('\n'), isBlocking: true };
-    const unknown = serversOf(fleet).filter((server) => !this.#options.prometheus.has(server));
-    if (unknown.length > 0) {
-      const message = `spec.gate.signals: the controller does not know the Prometheus server ${unknown.join(', ')}: start it with --prometheus ${unknown[0]}=URL`;
-      return { reason: 'Unsupported', message, isBlocking: true };
-    }
-    const missing = await this.#rights.missing(fleet);
-    return missing === undefined ? undefined : { reason: 'AccessDenied', message: missing, isBlocking: true };
-  }
-
-  async #membersOf(fleet: Fleet): Promise<Members> {
-    const all = this.#fleets.list();
-    const missing = await Promise.all(all.map((other) => this.#rights.missing(other)));
-    return membersOf(fleet, {
-      releases: this.#options.releases.list(),
-      fleets: all.filter((_, index) => missing[index] === undefined),
-      labelsOf: this.#catalogue.labelsOf,
-      isSkipped: (release) => this.#isSkipped(fleet, release),
-      isReachable: this.#options.isReachable,
-      sampleOf: (release) => this.#samples.of(release),
-      valuesOf: signalValues(fleet, { expressions: this.#expressions, queries: this.#queries }),
-    });
-  }
-
-  /** By default, a Release is left out that does not take changes now. */
-  #isSkipped({ metadata, spec }: Fleet, release: Release): boolean {
-    const { skipWhen } = spec.members;
-    if (skipWhen !== undefined) {
-      const { namespace = '' } = metadata;
-      const answer = this.#skipping.evaluate(skipWhen, release, namespace);
-      // An expression that fails leaves nobody out; one that waits for its turn does.
-      return answer === true || (answer === undefined && this.#skipping.isUsedUp(namespace));
-    }
-    const { suspend = false, pin } = release.spec;
-    return suspend || pin !== undefined || this.#options.isPaused(release);
-  }
-
   #warn(key: string, reason: string, message: string): void {
     const fleet = this.#fleets.get(key);
     if (fleet === undefined) return;
     this.#services.events.record({ regarding: fleet, type: 'Warning', reason, action: 'Check', message });
   }
-}
-
-/** The Prometheus servers that the signals of a Fleet name. */
-function serversOf({ spec }: Fleet): string[] {
-  const servers = (spec.gate?.signals ?? []).flatMap(({ prometheus }) => prometheus?.server ?? []);
-  return [...new Set(servers)];
 }
 
 /** Those of the Fleet itself, not of an earlier one with the same name. */
@@ -400,11 +410,11 @@ function ofFleet<T extends FleetRollout | FleetAction>({ metadata }: Fleet, obje
   });
 }
 
-function conflictOf(taken: Members['taken']): Obstacle | undefined {
+function conflictOf({ spec }: Fleet, taken: Members['taken']): Obstacle | undefined {
   const [first] = taken;
   if (first === undefined) return undefined;
   const more = taken.length === 1 ? '' : `, and ${taken.length - 1} more`;
-  const message = `Release ${first.member} belongs to Fleet ${first.by}, which is older${more}: change the selector of one of them`;
+  const message = `${spec.members.kind} ${first.member} belongs to Fleet ${first.by}, which is older${more}: change the selector of one of them`;
   return { reason: 'MemberConflict', message, isBlocking: false };
 }
 

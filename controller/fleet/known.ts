@@ -4,6 +4,7 @@ import type { Obstacle, Write } from '../../engine/fleet/situation.ts';
 import type { Decision } from '../../engine/fleet/tick.ts';
 import type { OwnWrites } from './ownWrites.ts';
 import type { Refusal } from './writer.ts';
+import type { MemberSource } from './source.ts';
 
 /** Time until a member whose update was refused is tried again. */
 const REFUSED_MS = 30_000;
@@ -14,6 +15,8 @@ export interface Known {
   view: Pick<FleetView, 'members' | 'verdicts' | 'tickedAt'>;
   uid: string;
   written: OwnWrites;
+  /** Where its members were found last. */
+  source?: MemberSource;
   memory: Memory;
   unstoredMs: number;
   firstMs: number;

@@ -1,55 +1,66 @@
 import type { Fleet } from '../../api/fleet/fleet.ts';
-import type { Release } from '../../api/release.ts';
-import { memberOf, type Member, type Sample } from '../../engine/fleet/member.ts';
-import { byAge, isSelected, keeperOf, type LabelsOf } from '../../engine/fleet/membership.ts';
-import { releaseKey } from '../run/services.ts';
+import type { KubeObject } from '../../api/object.ts';
+import { type Member, memberKey, memberOf } from '../../engine/fleet/member.ts';
+import { isSelected, keeperOf, type LabelsOf } from '../../engine/fleet/membership.ts';
+import type { MemberExpressions } from './expressions.ts';
+import type { MemberSource } from './source.ts';
 
 interface MembersOptions {
-  releases: readonly Release[];
-  /** All Fleets that may have members. */
-  fleets: readonly Fleet[];
+  source: MemberSource;
+  /** The older Fleets that may have members. */
+  older: readonly Fleet[];
   labelsOf: LabelsOf;
-  /** Whether the Release is left out. */
-  isSkipped: (release: Release) => boolean;
-  /** Whether its Cluster answers. */
-  isReachable: (release: Release) => boolean;
-  sampleOf: (release: Release) => Sample | undefined;
+  /** For `skipWhen` and `failedWhen`. */
+  expressions: MemberExpressions;
   /** Reads the signals that pods do not report. */
-  valuesOf: (release: Release) => Pick<Member, 'values' | 'idle'>;
+  valuesOf: (object: KubeObject) => Pick<Member, 'values' | 'idle'>;
 }
 
 /** The members of a Fleet, and those that an older Fleet keeps. */
 export interface Members {
   own: readonly Member[];
   taken: readonly { member: string; by: string }[];
+  /** Whether `skipWhen` or `failedWhen` waits for its share of the CPU time for some of them. */
+  isIncomplete: boolean;
 }
 
 export function membersOf(
   fleet: Fleet,
-  { releases, fleets, labelsOf, isSkipped, isReachable, sampleOf, valuesOf }: MembersOptions,
+  { source, older, labelsOf, expressions, valuesOf }: MembersOptions,
 ): Members {
-  const own: Member[] = [];
-  const taken: { member: string; by: string }[] = [];
-  const older = fleets.filter(
-    (other) => other.metadata.uid !== fleet.metadata.uid && byAge(other, fleet) < 0,
-  );
-  for (const release of releases) {
-    if (!isSelected(fleet, release, labelsOf)) continue;
-    const keeper = older.length === 0 ? undefined : keeperOf(release, older, labelsOf);
+  const { namespace = '' } = fleet.metadata;
+  const { skipWhen, failedWhen } = fleet.spec.members;
+  const members = { own: [] as Member[], taken: [] as { member: string; by: string }[], isIncomplete: false };
+  // An expression that fails, for example for a field that is missing, is false.
+  const isTrue = (text: string | undefined, object: KubeObject): boolean => {
+    if (text === undefined) return false;
+    const answer = expressions.evaluate(text, object, namespace);
+    members.isIncomplete ||= !expressions.isAnswered(text, object, namespace);
+    return answer === true;
+  };
+  for (const object of source.list()) {
+    if (!isSelected(fleet, object, labelsOf)) continue;
+    const keeper = older.length === 0 ? undefined : keeperOf(object, older, labelsOf);
     if (keeper !== undefined) {
-      taken.push({
-        member: releaseKey(release),
-        by: `${keeper.metadata.namespace ?? ''}/${keeper.metadata.name}`,
-      });
+      members.taken.push({ member: memberKey(object.metadata), by: memberKey(keeper.metadata) });
       continue;
     }
-    const circumstances = {
-      isSkipped: isSkipped(release),
-      isReachable: isReachable(release),
-      sample: sampleOf(release),
-      ...valuesOf(release),
-    };
-    own.push(memberOf(release, fleet.spec, circumstances));
+    const isPaused = skipWhen === undefined && source.isOnPausedCluster(object);
+    const { values, idle } = valuesOf(object);
+    members.own.push(
+      memberOf(object, fleet.spec, {
+        skippedBy: isTrue(skipWhen, object)
+          ? 'selected by skipWhen'
+          : isPaused
+            ? 'on a paused Cluster'
+            : undefined,
+        hasFailed: isTrue(failedWhen, object),
+        isReachable: source.isReachable(object),
+        sample: source.sampleOf(object, fleet),
+        values,
+        idle,
+      }),
+    );
   }
-  return { own, taken };
+  return members;
 }

@@ -6,6 +6,7 @@ import type { KubeObject } from '../../api/object.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { SECRETS } from '../../kube/resource.ts';
 import type { AllowedNetworks } from '../../runtime/web/allowedNetworks.ts';
+import type { FleetRollout } from '../../api/fleet/rollout.ts';
 
 const TIMEOUT_MS = 5_000;
 const TRIES = 3;
@@ -21,6 +22,43 @@ export interface NotifierOptions {
   onError: (fleet: Fleet, message: string) => void;
 }
 
+/** What has happened to a rollout. */
+export interface News {
+  reason: string;
+  message: string;
+  rollout: FleetRollout;
+}
+
+const BODIES: Readonly<Record<'Slack' | 'JSON', (fleet: Fleet, news: News) => object>> = {
+  Slack: ({ metadata: { name, namespace = '' } }, { message }) => {
+    // A reason or a member could otherwise mention a whole channel.
+    const text = message.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
+    return {
+      text: `Fleet ${name} in ${namespace}, ${text}\n\`kubectl convoy fleet why ${name} -n ${namespace}\``,
+    };
+  },
+  JSON: (
+    { metadata: { name: fleet, namespace } },
+    { reason: event, message, rollout: { metadata, spec, status = {} } },
+  ) => {
+    const { state, mode, wave, pause } = status;
+    const { version, sourceVersion } = spec;
+    return {
+      event,
+      namespace,
+      fleet,
+      rollout: metadata.name,
+      version,
+      sourceVersion,
+      state,
+      mode,
+      wave,
+      pause,
+      message,
+    };
+  },
+};
+
 /** Tells people about rollouts. A message may be lost, and none ever delays a rollout. */
 export class Notifier {
   readonly #options: NotifierOptions;
@@ -34,12 +72,12 @@ export class Notifier {
   }
 
   /** Returns at once. */
-  send(fleet: Fleet, message: string): void {
-    const { name, namespace = '' } = fleet.metadata;
-    const text = `Fleet ${name} in ${namespace}, ${message}\n\`kubectl convoy fleet why ${name} -n ${namespace}\``;
-    for (const { secretRef } of fleet.spec.notifications ?? [])
+  send(fleet: Fleet, news: News): void {
+    for (const { format, secretRef } of fleet.spec.notifications ?? [])
       if (this.#limit.pendingCount < MAX_WAITING)
-        void this.#limit(() => this.#deliver(fleet, secretRef.name, text));
+        void this.#limit(() =>
+          this.#deliver(fleet, secretRef.name, JSON.stringify(BODIES[format](fleet, news))),
+        );
   }
 
   async stop(): Promise<void> {
@@ -87,7 +125,7 @@ export class Notifier {
     const { statusCode, body } = await request(url, {
       method: 'POST',
       headers: { 'content-type': 'application/json' },
-      body: JSON.stringify({ text }),
+      body: text,
       dispatcher: this.#agent,
       signal: AbortSignal.any([this.#end.signal, AbortSignal.timeout(TIMEOUT_MS)]),
     });

@@ -1,5 +1,6 @@
 import type { KubeObject, ObjectMeta } from '../../api/object.ts';
 import { isOlderVersion } from '../../kube/watch/watchTimes.ts';
+import { storeKey } from '../../kube/watch/store.ts';
 
 /** A watch that lags for longer is restarted, and reads everything again (ms). */
 const PATIENCE_MS = 10_000;
@@ -41,10 +42,6 @@ export class OwnWrites {
   }
 
   #expect(kind: string, metadata: ObjectMeta, version: string | undefined): void {
-    this.#expected.set(`${kind} ${keyOf(metadata)}`, { version, atMs: performance.now() });
+    this.#expected.set(`${kind} ${storeKey(metadata)}`, { version, atMs: performance.now() });
   }
-}
-
-function keyOf({ namespace = '', name }: ObjectMeta): string {
-  return `${namespace}/${name}`;
 }

@@ -11,11 +11,13 @@ const TIMEOUT_MS = 10_000;
 const MAX_BYTES = 32 * 1024 * 1024;
 
 /** The results of a query by the values of the labels that join them with members. */
-export type Results = ReadonlyMap<string, number>;
+export type Results = ReadonlyMap<string, readonly number[]>;
 
 interface Asked {
   results: Results | undefined;
   answeredMs: number;
+  /** Why the last request has failed. */
+  error?: string | undefined;
   askedMs: number;
   isAsking: boolean;
   /** When its results were last used. */
@@ -43,9 +45,8 @@ export class Queries {
   /**
    * The last results. Asks again if they are old; the Fleet is woken by the answer.
    * @param fleet key of the Fleet
-   * @returns undefined if there is no recent answer
    */
-  resultsOf(fleet: string, query: string, { server, join = {} }: Prometheus): Results | undefined {
+  resultsOf(fleet: string, query: string, { server, join = {} }: Prometheus): Results | { why: string } {
     const id = JSON.stringify([fleet, server, query, Object.keys(join)]);
     const nowMs = performance.now();
     const asked = this.#asked.get(id) ?? {
@@ -59,7 +60,8 @@ export class Queries {
     this.#asked.set(id, asked);
     if (!asked.isAsking && nowMs - asked.askedMs >= EVERY_MS)
       void this.#ask(asked, { fleet, server, query, labels: Object.keys(join) });
-    return nowMs - asked.answeredMs <= VALID_MS ? asked.results : undefined;
+    const results = nowMs - asked.answeredMs <= VALID_MS ? asked.results : undefined;
+    return results ?? { why: asked.error ?? `Prometheus ${server} has not answered yet` };
   }
 
   /**
@@ -96,9 +98,11 @@ export class Queries {
     try {
       asked.results = resultsIn(await this.#answerOf(servers.get(server) ?? '', query), labels);
       asked.answeredMs = performance.now();
+      asked.error = undefined;
       onAnswer(fleet);
     } catch (error) {
       const why = error instanceof Error ? error.message : String(error);
+      asked.error = `Prometheus ${server} does not answer: ${why.slice(0, 300)}`;
       if (!this.#end.signal.aborted)
         onError(fleet, `Prometheus ${server} does not answer \`${query}\`: ${why}`);
     } finally {
@@ -141,11 +145,13 @@ function resultsIn(data: unknown, labels: readonly string[]): Results {
         : [];
   if (resultType !== 'scalar' && resultType !== 'vector')
     throw new Error(`the result is a ${resultType ?? 'nothing'}, but must be a vector or a scalar`);
-  const values = samples.map(
-    ({ metric, value: [, text] }) =>
-      [joinKey(labels.map((label) => metric[label] ?? '')), Number(text)] as const,
+  const series = Map.groupBy(samples, ({ metric }) => joinKey(labels.map((label) => metric[label] ?? '')));
+  return new Map(
+    [...series].map(([key, its]) => [
+      key,
+      its.map(({ value: [, text] }) => Number(text.replace('Inf', 'Infinity'))),
+    ]),
   );
-  return new Map(values.filter(([, value]) => Number.isFinite(value)));
 }
 
 export function joinKey(values: readonly string[]): string {

@@ -1,7 +1,8 @@
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import type { FleetSignal } from '../../api/fleet/signal.ts';
-import type { Release } from '../../api/release.ts';
+import type { KubeObject } from '../../api/object.ts';
 import type { Member } from '../../engine/fleet/member.ts';
+import { worstOf } from '../../engine/fleet/signals.ts';
 import type { MemberExpressions } from './expressions.ts';
 import { joinKey, type Queries } from './queries.ts';
 
@@ -10,52 +11,61 @@ type Prometheus = NonNullable<FleetSignal['prometheus']>;
 
 const NONE: Values = { values: {}, idle: new Set() };
 
-/** Returns a function that reads the signals of a member which its pods do not report. */
+/** The signals of the members that their pods do not report. */
+export interface SignalValues {
+  of: (object: KubeObject) => Values;
+  /** Why a query that the gate needs has no recent answer. */
+  unanswered: string | undefined;
+}
+
 export function signalValues(
   fleet: Fleet,
   { expressions, queries }: { expressions: MemberExpressions; queries: Queries },
-): (release: Release) => Values {
+): SignalValues {
   const { namespace = '', name } = fleet.metadata;
   const signals = (fleet.spec.gate?.signals ?? []).filter(({ pods }) => pods === undefined);
-  if (signals.length === 0) return () => NONE;
-  const evaluate = (text: string, release: Release) => expressions.evaluate(text, release, namespace);
-  const joined = (query: string, prometheus: Prometheus): ((release: Release) => number | undefined) => {
+  const found: SignalValues = { of: () => NONE, unanswered: undefined };
+  if (signals.length === 0) return found;
+  const evaluate = (text: string, object: KubeObject) => expressions.evaluate(text, object, namespace);
+  /** The series of a member; undefined if they are not known. */
+  const joined = (signal: FleetSignal, query: string, prometheus: Prometheus) => {
     const results = queries.resultsOf(`${namespace}/${name}`, query, prometheus);
-    if (results === undefined) return () => undefined;
-    const { join = {}, scope, absent } = prometheus;
-    if (scope === 'Fleet') return () => [...results.values()][0] ?? (absent === 'Zero' ? 0 : undefined);
-    const parts = Object.values(join);
-    return (release) => {
-      const labels = parts.map((part) => textOf(evaluate(part, release)));
-      if (labels.includes(undefined)) return undefined;
-      return results.get(joinKey(labels as string[])) ?? (absent === 'Zero' ? 0 : undefined);
+    if ('why' in results && signal.onBreach !== 'Observe')
+      found.unanswered ??= `${signal.name}: ${results.why}`;
+    const { join = {}, scope } = prometheus;
+    const all = 'why' in results ? undefined : [...results.values()].flat();
+    return (object: KubeObject): readonly number[] | undefined => {
+      if ('why' in results || scope === 'Fleet') return all;
+      const labels = Object.values(join).map((part) => textOf(evaluate(part, object)));
+      return labels.includes(undefined) ? undefined : (results.get(joinKey(labels as string[])) ?? []);
     };
   };
-  const readers = signals.map(({ name: signal, member, prometheus }) => {
+  const readers = signals.map((signal): ((object: KubeObject) => number | 'idle' | undefined) => {
+    const { member = '', prometheus } = signal;
     if (prometheus === undefined)
-      return {
-        signal,
-        read: (release: Release) => numberOf(evaluate(member ?? '', release)),
-        isIdle: () => false,
-      };
-    const { traffic } = prometheus;
-    const trafficOf = traffic && joined(traffic.query, { ...prometheus, absent: 'Zero' });
-    return {
-      signal,
-      read: joined(prometheus.query, prometheus),
-      isIdle: (release: Release) => (trafficOf?.(release) ?? Infinity) < (traffic?.atLeast ?? 0),
+      return (object) => worstOf([numberOf(evaluate(member, object)) ?? NaN], signal);
+    const { traffic, absent } = prometheus;
+    const seriesOf = joined(signal, prometheus.query, prometheus);
+    const trafficOf = traffic && joined(signal, traffic.query, prometheus);
+    return (object) => {
+      const requests = trafficOf?.(object);
+      if (requests !== undefined && Math.max(0, ...requests.map((one) => one || 0)) < (traffic?.atLeast ?? 0))
+        return 'idle';
+      const series = seriesOf(object);
+      return series?.length === 0 && absent === 'Zero' ? 0 : worstOf(series ?? [], signal);
     };
   });
-  return (release) => {
+  found.of = (object) => {
     const values: Record<string, number> = {};
     const idle = new Set<string>();
-    for (const { signal, read, isIdle } of readers) {
-      const value = read(release);
-      if (isIdle(release)) idle.add(signal);
+    for (const [index, { name: signal }] of signals.entries()) {
+      const value = readers[index]?.(object);
+      if (value === 'idle') idle.add(signal);
       else if (value !== undefined) values[signal] = value;
     }
     return { values, idle };
   };
+  return found;
 }
 
 /** Labels of Prometheus are texts. */
@@ -64,7 +74,7 @@ function textOf(value: unknown): string | undefined {
 }
 
 function numberOf(value: unknown): number | undefined {
-  if (typeof value !== 'number' && typeof value !== 'bigint' && typeof value !== 'boolean') return undefined;
-  const number = Number(value);
-  return Number.isFinite(number) ? number : undefined;
+  return typeof value === 'number' || typeof value === 'bigint' || typeof value === 'boolean'
+    ? Number(value)
+    : undefined;
 }

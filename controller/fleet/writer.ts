@@ -1,25 +1,28 @@
 import pLimit from 'p-limit';
-import { FLEET_ATTEMPT, SYNC } from '../../api/annotations.ts';
+import { FLEET_ATTEMPT } from '../../api/annotations.ts';
 import type { Fleet } from '../../api/fleet/fleet.ts';
-import { type ConvoyKind, FIELD_MANAGER, RESOURCES } from '../../api/group.ts';
-import { FLEET_DEFAULTS, MAX_SUPERSEDED } from '../../api/limits.ts';
+import { type ConvoyKind, FIELD_MANAGER, FLEET_MANAGER, RESOURCES } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';
-import type { Release } from '../../api/release.ts';
-import { formatSyncRequest, unhandledRequest } from '../../api/syncRequest.ts';
 import type { Member } from '../../engine/fleet/member.ts';
-import { patchAt } from '../../engine/objects/pointer.ts';
-import type { MemberChange, Write } from '../../engine/fleet/situation.ts';
+import type { Write } from '../../engine/fleet/situation.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import type { EventRecorder } from '../../kube/events.ts';
 import { adviceOnRights } from '../../kube/refusal.ts';
 import { ApiError, isConflict, isForbidden, isNotFound } from '../../kube/transport/errors.ts';
 import { writeStatus } from '../base/own.ts';
 import type { OwnWrites } from './ownWrites.ts';
+import type { MemberChange } from '../../engine/members/adapter.ts';
+import { adapterOf } from '../../engine/members/adapters.ts';
+import { areReleases } from '../../engine/members/kinds.ts';
+import type { MemberSource } from './source.ts';
 
 /** Members that are written at the same time. */
 const AT_ONCE = 50;
 /** The status of a Release changes often, and each change causes a conflict. */
 const MAX_TRIES = 20;
+
+/** Stands for the kind of the members among the own writes. */
+export const MEMBER = 'Member';
 
 export interface WriterOptions {
   fleet: Fleet;
@@ -27,8 +30,7 @@ export interface WriterOptions {
   own: KubeClient;
   /** Writes the members, as the ServiceAccount of the Fleet. */
   members: KubeClient;
-  /** A Release as the watch last reported it, by `namespace/name`. */
-  cached: (key: string) => Release | undefined;
+  source: Pick<MemberSource, 'resource' | 'get'>;
   events: EventRecorder;
   written: OwnWrites;
 }
@@ -51,7 +53,8 @@ export async function makeWrites(writes: readonly Write[], options: WriterOption
     writes.filter((write) => write.do === 'updateMember'),
     async ({ member, change }) => {
       try {
-        await updateMember(member, change, options);
+        const message = await updateMember(member, change, options);
+        if (message !== undefined) refusals.push({ member: member.key, message });
       } catch (error) {
         if (!(error instanceof ApiError)) throw error;
         const advice = isForbidden(error) ? ` – ${adviceOnRights(error)}` : '';
@@ -100,47 +103,32 @@ function unlessGone(error: unknown): undefined {
   if (!isNotFound(error)) throw error;
 }
 
+/** @returns why the member cannot be changed */
 async function updateMember(
   { key, name, namespace, uid }: Member,
   change: MemberChange,
-  { own, members, cached, fleet, written }: WriterOptions,
-): Promise<void> {
-  const at = { namespace, name };
-  for (let tries = 1; ; tries += 1) {
+  { own, members, source, fleet, written }: WriterOptions,
+): Promise<string | undefined> {
+  const at = { name, ...(namespace !== '' && { namespace }) };
+  const { resource } = source;
+  const adapter = adapterOf(fleet.spec.members);
+  // Only the patch of a Release depends on its resourceVersion. For others, a conflict means that they were created again.
+  const maxTries = areReleases(fleet.spec.members) ? MAX_TRIES : 1;
+  for (let tries = 1; tries <= maxTries; tries += 1) {
     try {
-      const known = tries === 1 ? cached(key) : undefined;
-      const release = known ?? (await own.get<Release>(RESOURCES.Release, at));
-      const { attempt } = change;
-      const isWritten = attempt !== undefined && release.metadata.annotations?.[FLEET_ATTEMPT] === attempt.id;
-      if (release.metadata.uid !== uid || isWritten) return;
-      const patch = memberPatch(release, fleet, change);
-      const options = { fieldManager: FIELD_MANAGER };
-      written.wrote(await members.patch(RESOURCES.Release, at, { type: 'merge', patch }, options));
-      return;
+      const object = tries === 1 ? source.get(key) : await own.get(resource, at);
+      const isWritten =
+        change.attempt !== undefined && object?.metadata.annotations?.[FLEET_ATTEMPT] === change.attempt.id;
+      if (object?.metadata.uid !== uid || isWritten) break;
+      const patch = adapter.patch(object, fleet.spec.members, change);
+      if ('refused' in patch) return `${resource.kind} ${key}: ${patch.refused}`;
+      const after = await members.patch(resource, at, patch, { fieldManager: FLEET_MANAGER });
+      written.wrote({ ...after, kind: MEMBER });
+      break;
     } catch (error) {
-      if (isNotFound(error)) return;
+      if (isNotFound(error)) break;
       if (!isConflict(error) || tries === MAX_TRIES) throw error;
     }
   }
-}
-
-/** The version, and the request to sync it, which replaces a waiting one. */
-function memberPatch(
-  { metadata, status }: Release,
-  { spec }: Fleet,
-  { version, attempt }: MemberChange,
-): Record<string, unknown> {
-  const { resourceVersion } = metadata;
-  const change = patchAt(spec.members.versionPath ?? FLEET_DEFAULTS.versionPath, version);
-  if (attempt === undefined) return { ...change, metadata: { resourceVersion } };
-  const { id, isForced } = attempt;
-  const handled = status?.sync?.recent?.map((request) => request.id) ?? [];
-  const waiting = unhandledRequest(metadata.annotations?.[SYNC], handled);
-  const request = formatSyncRequest({
-    id,
-    force: isForced || waiting?.force === true,
-    supersedes: waiting === undefined ? [] : [waiting.id, ...waiting.supersedes].slice(0, MAX_SUPERSEDED),
-  });
-  const annotations = { [FLEET_ATTEMPT]: id, [SYNC]: request };
-  return { ...change, metadata: { resourceVersion, annotations } };
+  return undefined;
 }

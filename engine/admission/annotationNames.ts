@@ -1,6 +1,7 @@
 import { ANNOTATION_DOCS, type AnnotationDoc, PREFIX, RELEASE_LABEL } from '../../api/annotations.ts';
 import { closest } from '../../api/text.ts';
 import type { ObjectMeta } from '../../api/object.ts';
+import { FLEET_DEFAULTS } from '../../api/limits.ts';
 
 const DOMAIN = PREFIX.slice(0, -1);
 const NAMES = ANNOTATION_DOCS.map(({ name }) => name.slice(PREFIX.length));
@@ -36,7 +37,8 @@ function misspelled(name: string): string | undefined {
 }
 
 function misplaced({ name, on: place }: AnnotationDoc, on: AnnotationDoc['on']): string | undefined {
-  if (place === on) return undefined;
+  // Any object can be a member of a Fleet.
+  if (place === on || name === FLEET_DEFAULTS.usageAnnotation) return undefined;
   return place === 'Release'
     ? `${name} has no effect here: it belongs on a Release`
     : `${name} has no effect on a Release: it belongs on the objects of its source`;

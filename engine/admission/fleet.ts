@@ -1,4 +1,3 @@
-import { unsupportedFleetFields } from '../../api/available.ts';
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import type { FleetAction } from '../../api/fleet/action.ts';
 import type { KubeObject } from '../../api/object.ts';
@@ -6,21 +5,26 @@ import { compileExpression } from '../cel/evaluate.ts';
 import { ExpressionError } from '../cel/parse.ts';
 import { type Review, reviewSchema } from './review.ts';
 import { problemsOf } from './selectors.ts';
+import { fleetProblems } from '../fleet/problems.ts';
 
 /** Reviews a Fleet, see reviewObject. */
 export async function reviewFleet(object: KubeObject): Promise<Review> {
   const { problems, warnings } = await reviewSchema(object);
   // The checks below rely on the types of the schema.
   if (problems.length > 0) return { problems, warnings };
-  const { spec } = object as Fleet;
+  const fleet = object as Fleet;
+  const { spec } = fleet;
   const { selector, namespaceSelector } = spec.members;
   const selectors = {
     'spec.members.selector': selector,
     'spec.members.namespaceSelector': namespaceSelector,
+    ...Object.fromEntries(
+      (spec.waves ?? []).map((wave, index) => [`spec.waves[${index}].selector`, wave.selector]),
+    ),
   };
   return {
     problems: [
-      ...unsupportedFleetFields(spec),
+      ...fleetProblems(fleet),
       ...emptySelector(spec),
       ...problemsOf(selectors),
       ...expressionProblems(spec),
@@ -48,7 +52,11 @@ function expressionsIn({ members, gate }: Fleet['spec']): [string, string | unde
       ]),
     ],
   );
-  return [['spec.members.skipWhen', members.skipWhen], ...ofSignals];
+  return [
+    ['spec.members.skipWhen', members.skipWhen],
+    ['spec.members.failedWhen', members.failedWhen],
+    ...ofSignals,
+  ];
 }
 
 function expressionProblems(spec: Fleet['spec']): string[] {
@@ -68,10 +76,9 @@ function expressionProblems(spec: Fleet['spec']): string[] {
 export async function reviewFleetAction(object: KubeObject): Promise<Review> {
   const { problems, warnings } = await reviewSchema(object);
   const { verb } = (object as Partial<FleetAction>).spec ?? {};
-  const later = verb === 'Approve' ? ['spec.verb: not available yet (approvals)'] : [];
   const own =
     verb === 'Edit'
       ? ['spec.verb: Edit is written only by the controller: change the spec of the Fleet']
       : [];
-  return { problems: [...problems, ...own, ...later], warnings };
+  return { problems: [...problems, ...own], warnings };
 }

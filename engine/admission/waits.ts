@@ -27,6 +27,7 @@ export function waitWarnings(spec: ReleaseSpec, plan: Plan | undefined): string[
   return [
     ...(spec.healthAssessment === undefined ? gates.map(withoutHealth) : []),
     ...shortDeadline(spec, gates),
+    ...idleDeadline(spec),
     ...idleTimeouts(spec),
     ...idleAnnotations(spec, plan),
     ...endlessWait(spec),
@@ -80,6 +81,14 @@ function shortDeadline({ healthAssessment }: ReleaseSpec, gates: readonly AskedG
         'increase the deadline, or reduce the timeout',
     ];
   });
+}
+
+function idleDeadline({ healthAssessment, failurePolicy }: ReleaseSpec): string[] {
+  return healthAssessment?.deadline !== undefined && failurePolicy === undefined
+    ? [
+        'spec.healthAssessment.deadline has no effect without spec.failurePolicy: set failurePolicy.rollback, also to Never',
+      ]
+    : [];
 }
 
 function idleTimeouts({ syncPolicy, mutations = [] }: ReleaseSpec): string[] {

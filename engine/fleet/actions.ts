@@ -1,6 +1,6 @@
 import type { Fleet, FleetStatus } from '../../api/fleet/fleet.ts';
 import type { FleetAction, FleetActionStatus } from '../../api/fleet/action.ts';
-import type { FleetRollout, FleetRolloutStatus } from '../../api/fleet/rollout.ts';
+import type { FleetRollout } from '../../api/fleet/rollout.ts';
 import { FLEET_DEFAULTS } from '../../api/limits.ts';
 import { timestamp } from '../status/conditions.ts';
 import type { StatusChange } from './look.ts';
@@ -11,6 +11,8 @@ import { completedVersions } from './completed.ts';
 import { declaredVersion, declaresAnother } from './edits.ts';
 import { numberOf } from './start.ts';
 import { countsOf } from './summary.ts';
+import { canaryOf, isProven, resumedCanary } from './canary.ts';
+import { closureAt } from './windows.ts';
 
 /** What a verb does: the writes of one object, or the result if there is nothing to write. */
 type Effect = { writes: Write[] } | { done: string } | { refused: string };
@@ -52,13 +54,17 @@ const EXPIRES_MS = 10 * 60_000;
 
 /** What was right for a paused rollout may be wrong long after. */
 function isExpired({ spec, metadata }: FleetAction, { now }: Situation): boolean {
-  const mayExpire = spec.verb === 'Resume' || spec.verb === 'Expedite';
+  const mayExpire = spec.verb === 'Resume' || spec.verb === 'Expedite' || spec.verb === 'Approve';
   return mayExpire && now.getTime() - Date.parse(metadata.creationTimestamp ?? '') > EXPIRES_MS;
 }
 
 /** Verbs for a rollout that has not ended. */
 function onRollout(
-  decide: (rollout: FleetRollout, action: FleetAction) => StatusChange | { refused: string },
+  decide: (
+    rollout: FleetRollout,
+    action: FleetAction,
+    situation: Situation,
+  ) => StatusChange | { refused: string },
 ): Verb {
   return (situation, action) => {
     const rollout = currentRollout(situation);
@@ -69,7 +75,7 @@ function onRollout(
       (named !== undefined && named !== rollout.metadata.name)
     )
       return { refused: `${named ?? 'the last rollout'} has ended` };
-    const change = decide(rollout, action);
+    const change = decide(rollout, action, situation);
     if ('refused' in change) return change;
     const status = defined({ ...rollout.status, ...change, lastAction: action.metadata.name });
     const object = { ...rollout, status: withReady(rollout, status, situation.now) };
@@ -92,30 +98,41 @@ const VERBS: Readonly<Record<FleetAction['spec']['verb'], Verb>> = {
       };
     })(situation, action),
 
-  Resume: onRollout(({ status = {} }) =>
-    status.state === 'Paused' ? resumed(status) : { refused: 'the rollout is not paused' },
+  Resume: onRollout((rollout, _, situation) =>
+    rollout.status?.state === 'Paused'
+      ? resumed(rollout, situation)
+      : { refused: 'the rollout is not paused' },
   ),
 
-  Expedite: onRollout(({ status = {}, spec }, { spec: { skipCanary } }) => {
-    const isCanaryDone = spec.completedBefore || skipCanary === true || (status.wave ?? 0) > 0;
-    if (!isCanaryDone && status.state === 'Paused')
+  Expedite: onRollout((rollout, action, situation) => {
+    const { status = {}, spec } = rollout;
+    const { skipCanary = false, mayBypass = false } = action.spec;
+    const closed = closedWindow(situation, action);
+    if (closed !== undefined) return closed;
+    const canary = canaryOf(rollout);
+    const wasProven = isProven(rollout);
+    if (!wasProven && !skipCanary && status.state === 'Paused')
       return {
-        refused: `wave 0 is paused, and this Fleet never completed ${spec.version}: use --skip-canary to update all members anyway`,
+        refused: `wave ${canary.wave} is paused, and this Fleet never completed ${spec.version}: use --skip-canary to update all members anyway`,
       };
-    const mode = isCanaryDone ? 'Expedited' : 'CanaryFirst';
-    if (status.state === 'Paused') return { ...resumed(status), mode };
-    const { now = 0, deadlineFrom = now } = status.clock ?? {};
-    // Only wave 0 of a new version still soaks.
-    return mode === 'CanaryFirst'
-      ? { mode }
-      : { mode, healthySince: undefined, clock: { now, deadlineFrom } };
+    const change: StatusChange = {
+      mode: wasProven || skipCanary ? 'Expedited' : 'CanaryFirst',
+      ...(!wasProven && skipCanary && { canary: { wave: canary.wave, skippedBy: action.metadata.name } }),
+      ...(mayBypass && { bypassesWindows: true }),
+    };
+    if (status.state === 'Paused') return { ...resumed(rollout, situation), ...change };
+    const now = status.clock?.now ?? 0;
+    // Only the canary of a new version still soaks.
+    return change.mode === 'CanaryFirst'
+      ? change
+      : { ...change, healthySince: undefined, clock: { now, deadlineFrom: now } };
   }),
 
   Abort: (situation, action) =>
     onRollout(() => ({
       state: 'Aborted',
       endedAt: timestamp(situation.now),
-      ...{ step: undefined, waiting: undefined, pause: undefined, healthySince: undefined },
+      ...{ step: undefined, waiting: undefined, late: undefined, pause: undefined, healthySince: undefined },
     }))(situation, action),
 
   SetVersion: (situation, action) => {
@@ -126,7 +143,10 @@ const VERBS: Readonly<Record<FleetAction['spec']['verb'], Verb>> = {
       if (action.spec.expedite === true && isActive(current)) return VERBS.Expedite(situation, action);
       return { done: `${version} was already the wanted version; its rollout is unchanged` };
     }
-    return want(situation, action, version);
+    return (
+      (action.spec.expedite === true ? closedWindow(situation, action) : undefined) ??
+      want(situation, action, version)
+    );
   },
 
   ClearHold: (situation, action) => {
@@ -145,18 +165,39 @@ const VERBS: Readonly<Record<FleetAction['spec']['verb'], Verb>> = {
       : want(situation, action, version);
   },
 
-  Approve: () => ({ refused: 'approvals are not available yet' }),
+  Approve: onRollout(({ spec, status = {} }, action) => {
+    const { approved = [] } = status;
+    const open = spec.waves.flatMap(({ number, approval }) =>
+      approval && !approved.includes(number) ? [number] : [],
+    );
+    const { wave = status.wave ?? 0 } = action.spec;
+    if (open.includes(wave)) return { approved: [...approved, wave] };
+    const others = open.length === 0 ? 'no wave does' : `these waves do: ${open.join(', ')}`;
+    return { refused: `wave ${wave} does not wait for an approval; ${others}` };
+  }),
 };
 
+/** Expediting in a closed window needs its own right. */
+function closedWindow({ fleet, now }: Situation, { spec }: FleetAction): { refused: string } | undefined {
+  const closure = spec.mayBypass === true ? undefined : closureAt(fleet.spec.windows, now.getTime());
+  return (
+    closure && {
+      refused: `${closure.why}: to expedite now, ${spec.actor ?? 'the user'} needs the verb bypass on this Fleet`,
+    }
+  );
+}
+
 /** A new attempt: whoever has not converged is updated again. */
-function resumed({ attempt = 1, step, clock }: FleetRolloutStatus): StatusChange {
+function resumed(rollout: FleetRollout, { updates }: Situation): StatusChange {
+  const { attempt = 1, step, clock } = rollout.status ?? {};
   const now = clock?.now ?? 0;
   return {
     state: 'Running',
     attempt: attempt + 1,
     step: step === 'Waiting' ? step : 'Updating',
     clock: { now, deadlineFrom: now },
-    ...{ pause: undefined, waiting: undefined },
+    canary: resumedCanary(rollout, updates),
+    ...{ pause: undefined, waiting: undefined, lastFailed: undefined },
   };
 }
 
@@ -175,15 +216,22 @@ function want(situation: Situation, action: FleetAction, version: string): Effec
   const { fleet } = situation;
   const { mode = FLEET_DEFAULTS.mode } = fleet.spec;
   const { expedite, skipCanary } = action.spec;
-  const isProven = skipCanary === true || fleet.status?.completedVersions?.includes(version) === true;
-  const asked = expedite !== true ? mode : isProven ? 'Expedited' : 'CanaryFirst';
+  const completed = completedVersions(fleet, currentRollout(situation));
+  const isKnown =
+    (completed.completedVersions ?? fleet.status?.completedVersions)?.includes(version) === true;
+  const asked =
+    expedite !== true || mode === 'Expedited'
+      ? mode
+      : isKnown || skipCanary === true
+        ? 'Expedited'
+        : 'CanaryFirst';
   const declared = action.spec.verb === 'SetVersion' ? declaredVersion(fleet) : undefined;
   const hold =
     declared === undefined || declared === version
       ? undefined
       : { declared, version, action: action.metadata.name, since: timestamp(situation.now) };
   const change = {
-    ...completedVersions(fleet, currentRollout(situation)),
+    ...completed,
     ...{ version, mode, hold, rollout: nextName(situation) },
     // The counts are of the wanted version.
     ...(fleet.status?.members !== undefined && countsOf(situation.members, version)),

@@ -4,9 +4,11 @@ import type { Member } from './member.ts';
 import { currentRollout, isActive, type Situation, type Write } from './situation.ts';
 import { newRecord, partsWith } from './start.ts';
 import { Versions } from './versions.ts';
+import { canaryOf, isProven } from './canary.ts';
+import { isLive } from './updates.ts';
 
 /**
- * Adds members that were created during a rollout to the wave of their account, if that has not started. Those of new accounts join the
+ * Adds members that were created during a rollout to the wave of their account, if that has not started or is a canary without members. Those of new accounts join the
  * last wave.
  */
 export function joinWaves(situation: Situation): Write[] | undefined {
@@ -23,7 +25,11 @@ export function joinWaves(situation: Situation): Write[] | undefined {
     ({ account }) => waveOf.get(account) ?? lastWave,
   );
   const writes = [...added].flatMap(([wave, its]): Write[] => {
-    if (wave <= (rollout.status?.wave ?? 0)) return [];
+    const isNeeded =
+      !isProven(rollout) &&
+      wave === canaryOf(rollout).wave &&
+      !updates.some((one) => one.wave === wave && isLive(one));
+    if (wave <= (rollout.status?.wave ?? 0) && !isNeeded) return [];
     const parts = [...new Set(updates.filter((update) => update.wave === wave).map(({ part }) => part))];
     const last = waves.find(({ metadata }) => metadata.name === parts.at(-1));
     if (last !== undefined && last.spec.members.length + its.length <= MEMBERS_PER_SHARD)

@@ -24,11 +24,13 @@ export interface Measured extends Gating {
   baseline: Baseline | undefined;
   /** The report before the last one, from which the growth of counters is known. If absent, they start at the baseline. */
   before: Report | undefined;
+  /** How much each signal has changed meanwhile on the members that are not updated. */
+  drift?: Baseline | undefined;
 }
 
 /** Judges one member by every signal that it has. */
 export function judge(member: Member, measured: Measured): Verdict {
-  const { signals, baseline = {}, before } = measured;
+  const { signals, baseline = {}, before, drift = {} } = measured;
   if (!isMeasured(member, measured)) return { is: 'unmeasured' };
   for (const signal of signals) {
     const { name } = signal;
@@ -39,11 +41,13 @@ export function judge(member: Member, measured: Measured): Verdict {
       if (signal.isOwn === true || baseline[name] !== undefined) return { is: 'unmeasured', signal: name };
       continue;
     }
-    const isBreached =
+    const isBreached = (level: number): boolean =>
       signal.inReport === undefined
-        ? isOutside(value, signal) || isWorse(value, signal, baseline[name])
-        : hasGrown(value - ((before && signal.inReport(before)) ?? baseline[name] ?? 0), signal);
-    if (isBreached) return breachOf(signal, value, baseline[name]);
+        ? isWorse(level, signal, baseline[name])
+        : hasGrown(level - ((before && signal.inReport(before)) ?? baseline[name] ?? 0), signal);
+    const isOut = !Number.isFinite(value) || (signal.inReport === undefined && isOutside(value, signal));
+    if (isOut || (isBreached(value) && isBreached(value - (drift[name] ?? 0))))
+      return breachOf(signal, value, baseline[name]);
   }
   return PASSING;
 }
@@ -77,13 +81,15 @@ export function levelsOf(member: Member, signals: readonly Signal[]): Baseline {
   const levels: Baseline = {};
   for (const signal of signals) {
     const value = signal.of(member);
-    if (value !== undefined) levels[signal.name] = value;
+    if (value !== undefined && Number.isFinite(value)) levels[signal.name] = value;
   }
   return levels;
 }
 
 function breachOf(signal: Signal, value: number, baseline: number | undefined): Breach {
-  return { is: 'failing', signal, value, ...(baseline !== undefined && { baseline }) };
+  // JSON has no infinity.
+  const finite = Math.min(Math.max(value, -Number.MAX_VALUE), Number.MAX_VALUE);
+  return { is: 'failing', signal, value: finite, ...(baseline !== undefined && { baseline }) };
 }
 
 function isOutside(value: number, { min = -Infinity, max = Infinity }: Signal): boolean {

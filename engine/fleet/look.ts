@@ -10,7 +10,10 @@ import type { Schedule } from './schedule.ts';
 import type { Gating } from './signals.ts';
 import type { Situation } from './situation.ts';
 import { isMeasured, levelsOf } from './judge.ts';
-import { isLive, type LiveUpdate, type Update } from './updates.ts';
+import { isDue, isLive, type LiveUpdate, type Update } from './updates.ts';
+import { controlOf } from './baseline.ts';
+import { type Canary, canaryOf, isProven } from './canary.ts';
+import { firstUnapproved, type Hold, holdOf } from './holds.ts';
 
 /** What changes in the status of a rollout; undefined removes a field. */
 export type StatusChange = { [Field in keyof FleetRolloutStatus]?: FleetRolloutStatus[Field] | undefined };
@@ -26,6 +29,10 @@ export interface Look {
   live: readonly LiveUpdate[];
   behind: Behind;
   schedule: Schedule;
+  /** Set while the current wave has to prove the version. */
+  canary: Canary | undefined;
+  /** What keeps the next members from being scheduled. */
+  hold: Hold | undefined;
 }
 
 export function lookAt(situation: Situation, rollout: FleetRollout): Look {
@@ -37,16 +44,23 @@ export function lookAt(situation: Situation, rollout: FleetRollout): Look {
   const passed = later(status.clock, passedMs);
   const observed = observeUpdates(updates, attemptOf(rollout, spec, passed), memory, upMs);
   const accepted = acceptsLevels(situation, rollout) ? acceptLevels(observed, attempt, gating) : observed;
-  const gate = judgeUpdates(accepted, rollout, { spec, memory, gating });
+  const control = controlOf(accepted, { spec, memory, gating });
+  const canary = isProven(rollout) || canaryOf(rollout).wave !== wave ? undefined : canaryOf(rollout);
+  const gate = judgeUpdates(accepted, rollout, { spec, memory, gating, control, canaryWave: canary?.wave });
   const live = gate.updates.filter(isLive);
   const behind = leftBehind(live, spec, attempt);
   const isGivenUp = observed.some((update, index) => isNewlyBehind(update, updates[index]));
   const isWithinBudgets = !haveTooManyFailed(behind) && !areTooManyUnreachable(behind);
   const clock = isGivenUp && isWithinBudgets ? { ...passed, deadlineFrom: passed.now } : passed;
+  const next =
+    status.mode === 'Expedited' ? live.find(({ record }) => isDue(record, attempt))?.wave : undefined;
   return {
-    ...{ situation, rollout, status, clock, gate, live, behind },
+    ...{ situation, rollout, status, clock, gate, live, behind, canary },
+    hold: status.state === 'Running' ? holdOf(situation, rollout, next ?? wave) : undefined,
     schedule: {
-      ...{ rollout, spec, gating, memory, upMs, attempt, wave, clock: clock.now },
+      ...{ rollout, spec, gating, memory, upMs, attempt, wave, control, clock: clock.now },
+      completed: fleet.status?.completedVersions ?? [],
+      unapproved: firstUnapproved(situation, rollout),
       acceptsLevels: acceptsLevels(situation, rollout),
     },
   };

@@ -2,11 +2,9 @@ import { FLEET_ATTEMPT } from '../../api/annotations.ts';
 import { type FleetSpec, VERSION_PATTERN } from '../../api/fleet/fleet.ts';
 import { FLEET_DEFAULTS } from '../../api/limits.ts';
 import type { KubeObject } from '../../api/object.ts';
-import type { Release } from '../../api/release.ts';
+import type { MemberState } from '../members/adapter.ts';
+import { adapterOf } from '../members/adapters.ts';
 import type { Report } from '../reports/combine.ts';
-import { conditionOf, hasUnexpectedError } from '../status/conditions.ts';
-import { textAt } from '../objects/pointer.ts';
-import { type Progress, progressOf } from './progress.ts';
 
 const VERSION = new RegExp(VERSION_PATTERN, 'u');
 
@@ -18,31 +16,23 @@ export interface Sample {
 }
 
 /** A member of a Fleet, as it is now. */
-export interface Member {
+export interface Member extends Omit<MemberState, 'heldBy' | 'isAskedForVersion'> {
   /** `namespace/name` */
   key: string;
+  /** Empty for a cluster-scoped one. */
   namespace: string;
   name: string;
   uid: string;
   account: string;
   region: string | undefined;
   usage: number;
-  /** Whether it is left out: suspended, pinned, on a paused Cluster, or being deleted. */
-  isSkipped: boolean;
+  labels: Readonly<Record<string, string>>;
+  /** Why it is left out, such as `suspended`; undefined if it is not. */
+  skippedBy: string | undefined;
   /** Whether its Cluster answers. */
   isReachable: boolean;
-  /** What stands in the field for the version. */
-  version: string | undefined;
-  /** The version that it says it runs; undefined if it does not say. */
-  running: string | undefined;
   /** `<rollout>/<attempt>` of the last update by a Fleet. */
   attempt: string | undefined;
-  progress: Progress;
-  /** Undefined if its health is not assessed. */
-  isHealthy: boolean | undefined;
-  isDegraded: boolean;
-  /** Whether its pods are asked for reports. */
-  reports: boolean;
   /** Undefined until the first report. */
   sample: Sample | undefined;
   /** Values of signals of the Fleet that are not read from pods, by name. */
@@ -51,32 +41,30 @@ export interface Member {
   idle: ReadonlySet<string>;
 }
 
-/** What a Release itself does not say. */
-export type Circumstances = Pick<Member, 'isSkipped' | 'isReachable' | 'sample' | 'values' | 'idle'>;
+/** What the object itself does not say. */
+export interface Circumstances extends Pick<Member, 'isReachable' | 'sample' | 'values' | 'idle'> {
+  /** Why `skipWhen` or its Cluster leaves it out. */
+  skippedBy: string | undefined;
+  /** Whether `failedWhen` is true. */
+  hasFailed: boolean;
+}
+
+/** Reading thousands of objects at each tick takes long, and few of them change in between. */
+const read = new WeakMap<KubeObject, { spec: FleetSpec; now: Circumstances; member: Member }>();
 
 /** @returns the same object as before if nothing has changed */
-export function memberOf(release: Release, spec: FleetSpec, now: Circumstances): Member {
-  const known = read.get(release);
-  if (known?.spec === spec && isAsBefore(known.member, known.said.isGoing, now)) return known.member;
-  const { isSkipped, sample, ...circumstances } = now;
-  const { isGoing, ...said } = known?.spec === spec ? known.said : readRelease(release, spec);
-  const { observedVersionPath = FLEET_DEFAULTS.observedVersionPath } = spec.members;
-  const member: Member = {
-    ...said,
-    ...(observedVersionPath === FLEET_DEFAULTS.observedVersionPath && {
-      running: versionIn(sample?.report.version),
-    }),
-    ...circumstances,
-    isSkipped: isSkipped || isGoing,
-    sample,
-  };
-  read.set(release, { spec, said: { ...said, isGoing }, member });
+export function memberOf(object: KubeObject, spec: FleetSpec, now: Circumstances): Member {
+  const known = read.get(object);
+  if (known?.spec === spec && isAsBefore(known.now, now)) return known.member;
+  const member = readMember(object, spec, now);
+  read.set(object, { spec, now, member });
   return member;
 }
 
-function isAsBefore(before: Member, isGoing: boolean, now: Circumstances): boolean {
+function isAsBefore(before: Circumstances, now: Circumstances): boolean {
   return (
-    before.isSkipped === (now.isSkipped || isGoing) &&
+    before.skippedBy === now.skippedBy &&
+    before.hasFailed === now.hasFailed &&
     before.isReachable === now.isReachable &&
     before.sample?.report === now.sample?.report &&
     before.sample?.seenMs === now.sample?.seenMs &&
@@ -85,35 +73,57 @@ function isAsBefore(before: Member, isGoing: boolean, now: Circumstances): boole
   );
 }
 
-/** What the Release itself says. */
-type Said = Omit<Member, keyof Circumstances> & { isGoing: boolean };
-
-/** Reading thousands of Releases at each tick takes long, and few of them change in between. */
-const read = new WeakMap<Release, { spec: FleetSpec; said: Said; member: Member }>();
-
-function readRelease(release: Release, spec: FleetSpec): Said {
+function readMember(object: KubeObject, spec: FleetSpec, now: Circumstances): Member {
   const { members } = spec;
-  const { metadata } = release;
-  const { name, namespace = '', uid = '', labels = {}, annotations = {} } = metadata;
-  const { observedVersionPath = FLEET_DEFAULTS.observedVersionPath } = members;
-  const health = conditionOf(release.status?.conditions, 'Healthy');
+  const { name, namespace = '', uid = '', annotations = {}, deletionTimestamp } = object.metadata;
+  const state = adapterOf(members).read(object, members);
+  const { key, account, usage, labels } = placeOf(object, spec);
+  const { isTaken, isHealthy, isDegraded, reports, isManual, isEmpty, detail } = state;
+  const { isReachable, sample, values, idle } = now;
+  const version = versionIn(state.version);
+  const isByPods = state.isAskedForVersion && sample?.report.pods !== 0;
+  const running = versionIn(isByPods ? sample?.report.version : state.running);
+  const held = now.skippedBy ?? (members.skipWhen === undefined ? state.heldBy : undefined);
+  const failed = now.hasFailed
+    ? {
+        reason: 'FailedWhen',
+        message: detail || 'spec.members.failedWhen is true',
+        mayPass: false,
+        mayBeOld: true,
+      }
+    : undefined;
+  // One literal, so that thousands of members share a compact shape.
   return {
-    ...placeOf(release, spec),
-    ...{ namespace, name, uid },
-    region: labels[members.regionLabel ?? FLEET_DEFAULTS.regionLabel],
-    isGoing: metadata.deletionTimestamp !== undefined,
-    version: versionIn(textAt(release, members.versionPath ?? FLEET_DEFAULTS.versionPath)),
-    running: versionIn(textAt(release, observedVersionPath)),
+    key,
+    namespace,
+    name,
+    uid,
+    account,
+    usage,
+    labels,
+    region: labels[members.regionLabel ?? FLEET_DEFAULTS.regionLabel]?.slice(0, 63),
+    skippedBy: deletionTimestamp === undefined ? held : 'being deleted',
     attempt: annotations[FLEET_ATTEMPT],
-    progress: progressOf(release),
-    isHealthy: hasUnexpectedError(release.status?.conditions)
-      ? false
-      : health === undefined || health.reason === 'NotAssessed'
-        ? undefined
-        : health.status === 'True' && health.observedGeneration === metadata.generation,
-    isDegraded: health?.reason === 'Degraded',
-    reports: release.spec.healthAssessment?.report !== undefined,
+    version,
+    running: isSameVersion(running, version) ? version : running,
+    failure: failed ?? state.failure,
+    isTaken,
+    isHealthy,
+    isDegraded,
+    reports,
+    isManual,
+    isEmpty,
+    detail,
+    isReachable,
+    sample,
+    values,
+    idle,
   };
+}
+
+/** Tags often have a `v` that the program does not report, or the reverse. */
+function isSameVersion(one = '', other = ''): boolean {
+  return one !== '' && (one === other || one === `v${other}` || other === `v${one}`);
 }
 
 /** A member without the label is an account of its own. */
@@ -121,17 +131,25 @@ export function accountOf(
   { metadata }: KubeObject,
   { accountLabel }: Pick<FleetSpec, 'accountLabel'>,
 ): string {
-  const { namespace = '', name, labels = {} } = metadata;
-  return labels[accountLabel ?? FLEET_DEFAULTS.accountLabel] ?? `${namespace}/${name}`;
+  return metadata.labels?.[accountLabel ?? FLEET_DEFAULTS.accountLabel] ?? memberKey(metadata);
+}
+
+/** `namespace/name`, or the name of a cluster-scoped member. */
+export function memberKey({ namespace = '', name }: { namespace?: string; name: string }): string {
+  return namespace === '' ? name : `${namespace}/${name}`;
 }
 
 /** What decides about the wave of a member, read from its metadata. */
-export function placeOf(release: KubeObject, spec: FleetSpec): Pick<Member, 'key' | 'account' | 'usage'> {
-  const { namespace = '', name, annotations = {} } = release.metadata;
+export function placeOf(
+  object: KubeObject,
+  spec: FleetSpec,
+): Pick<Member, 'key' | 'account' | 'usage' | 'labels'> {
+  const { labels = {}, annotations = {} } = object.metadata;
   return {
-    key: `${namespace}/${name}`,
-    account: accountOf(release, spec),
+    key: memberKey(object.metadata),
+    account: accountOf(object, spec),
     usage: usageOf(annotations[spec.usageAnnotation ?? FLEET_DEFAULTS.usageAnnotation]),
+    labels,
   };
 }
 
@@ -145,14 +163,12 @@ function usageOf(text: string | undefined): number {
   return text !== undefined && usage >= 0 && Number.isFinite(usage) ? usage : 0;
 }
 
-/** True if the member runs the version: all its pods do, or, if they do not say so, the version is applied. */
-export function runs({ version, running, reports, sample, progress }: Member, target: string): boolean {
-  if (version !== target) return false;
-  const saysNothing = running === undefined && (!reports || sample?.report.pods === 0);
-  return saysNothing ? progress.isApplied : running === target;
+/** True if the member has the version, and runs it. */
+export function runs({ version, running }: Member, target: string): boolean {
+  return version === target && running === target;
 }
 
 /** True if the member is known to be healthy, and its pods call themselves ready. */
 export function isReady({ isHealthy, reports, sample }: Member): boolean {
-  return isHealthy === true && (!reports || sample?.report.ready === true);
+  return isHealthy === true && (!reports || (sample?.report.ready === true && !sample.report.stale));
 }

@@ -2,17 +2,18 @@ import type { Fleet } from '../../api/fleet/fleet.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { selects } from '../mutations/target.ts';
 import { conditionOf, hasUnexpectedError } from '../status/conditions.ts';
+import { isOfKind } from '../members/kinds.ts';
 
 /** Returns the labels of a Namespace, which always has at least one; undefined if it is not known. */
 export type LabelsOf = (namespace: string) => Readonly<Record<string, string>> | undefined;
 
-/** The Fleet to which a Release belongs: the oldest one that selects it. */
+/** The Fleet to which an object belongs: the oldest one that selects it. */
 export function keeperOf(
-  release: KubeObject,
+  object: KubeObject,
   fleets: readonly Fleet[],
   labelsOf: LabelsOf,
 ): Fleet | undefined {
-  return fleets.filter((fleet) => isSelected(fleet, release, labelsOf)).sort(byAge)[0];
+  return fleets.filter((fleet) => isSelected(fleet, object, labelsOf)).sort(byAge)[0];
 }
 
 /** False if the Fleet may not have the members that it selects, as the controller has found out. */
@@ -25,10 +26,12 @@ export function hasRights({ metadata, status = {} }: Fleet): boolean {
   return isJudged && (members?.total ?? 0) > 0;
 }
 
-/** True if the Fleet selects the Release, whoever keeps it. */
-export function isSelected({ metadata, spec }: Fleet, release: KubeObject, labelsOf: LabelsOf): boolean {
+/** True if the Fleet selects the object, whoever keeps it. */
+export function isSelected({ metadata, spec }: Fleet, object: KubeObject, labelsOf: LabelsOf): boolean {
   const { selector, namespaceSelector } = spec.members;
-  const { namespace = '', labels = {} } = release.metadata;
+  const { namespace = '', labels = {} } = object.metadata;
+  if (!isOfKind(spec.members, object)) return false;
+  if (namespace === '') return selects(selector, labels);
   if (namespaceSelector === undefined) return namespace === metadata.namespace && selects(selector, labels);
   // A namespace that is not known yet may have a label that excludes it.
   const ofNamespace = labelsOf(namespace);

@@ -1,6 +1,6 @@
 import type { Report } from '../reports/combine.ts';
 import type { Member } from './member.ts';
-import { fixedBreach } from './judge.ts';
+import { type Baseline, fixedBreach } from './judge.ts';
 import type { Signal } from './signals.ts';
 
 /**
@@ -26,6 +26,8 @@ export interface Remembered {
   correctedAtMs: number | undefined;
   /** True if somebody else has changed the version again soon after. */
   isContested: boolean;
+  /** Its levels with the version that it runs, for `gate.baseline.window`. */
+  history: readonly { atMs: number; levels: Baseline }[];
 }
 
 const MINUTE_MS = 60_000;
@@ -43,6 +45,7 @@ const NOTHING: Remembered = {
   reportBefore: undefined,
   correctedAtMs: undefined,
   isContested: false,
+  history: [],
 };
 
 /** The memory of members about which time alone changes nothing. */
@@ -73,9 +76,9 @@ function next(
   if (before.member === member && before.reportBefore === before.report) return before;
   const since = (isSo: boolean, known: number | undefined): number | undefined =>
     isSo ? (known ?? nowMs) : undefined;
-  const { running, isDegraded, progress, sample } = member;
+  const { running, isDegraded, failure, sample } = member;
   const unwellSinceMs = since(fixedBreach(member, signals) !== undefined, before.unwellSinceMs);
-  const troubledSinceMs = since(progress.failure?.mayPass === true, before.troubledSinceMs);
+  const troubledSinceMs = since(failure?.mayPass === true, before.troubledSinceMs);
   const degradedSinceMs = since(isDegraded, before.running === running ? before.degradedSinceMs : undefined);
   const report = sample?.report;
   const isNewReport = report?.sampledAt !== undefined && report.sampledAt !== before.report?.sampledAt;
@@ -88,12 +91,17 @@ function next(
     ...before,
     ...{ member, running, unwellSinceMs, troubledSinceMs, degradedSinceMs },
     ...(isNewReport && { report, reportedMs: nowMs, reportBefore: before.report }),
+    ...(before.running !== running && { history: NOTHING.history }),
     ...(isSettled && { reportBefore: before.report }),
   };
 }
 
 /** A member that fails for less is restarting or being updated. */
 const UNWELL_MS = 5 * MINUTE_MS;
+
+export function isUnwell(memory: Memory, { key }: Member): boolean {
+  return memory.get(key)?.unwellSinceMs !== undefined;
+}
 
 export function isLongUnwell(memory: Memory, { key }: Member, nowMs: number): boolean {
   return lasts(memory.get(key)?.unwellSinceMs, UNWELL_MS, nowMs);

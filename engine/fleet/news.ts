@@ -7,7 +7,7 @@ export function newsOf(before: FleetRolloutStatus | undefined, rollout: FleetRol
   const reason = reasonOf(before, status);
   if (reason === undefined) return [];
   const type = reason === 'RolloutPaused' || reason === 'RolloutAborted' ? 'Warning' : 'Normal';
-  return [{ do: 'event', type, reason, message: `${metadata.name}: ${textOf(reason, rollout)}` }];
+  return [{ do: 'event', type, reason, message: `${metadata.name}: ${textOf(reason, rollout)}`, rollout }];
 }
 
 type Reason =
@@ -21,11 +21,12 @@ type Reason =
 
 function reasonOf(
   before: FleetRolloutStatus | undefined,
-  { state, mode }: FleetRolloutStatus,
+  { state, mode, canary }: FleetRolloutStatus,
 ): Reason | undefined {
   if (state === 'Running') {
     if (before?.state === undefined) return 'RolloutStarted';
-    if (before.mode !== mode && before.mode !== 'CanaryFirst') return 'RolloutExpedited';
+    const isPlanned = before.mode === 'CanaryFirst' && canary?.skippedBy === undefined;
+    if (before.mode !== mode && !isPlanned) return 'RolloutExpedited';
     return before.state === 'Paused' ? 'RolloutResumed' : undefined;
   }
   return state === undefined || state === before?.state ? undefined : `Rollout${state}`;
@@ -37,7 +38,7 @@ function textOf(reason: Reason, { spec, status = {} }: FleetRollout): string {
   if (reason === 'RolloutStarted')
     return `rolling out ${version}${sourceVersion === undefined ? '' : `, after ${sourceVersion},`} to ${members} members in ${waves.length} waves`;
   if (reason === 'RolloutExpedited')
-    return `updating ${status.mode === 'CanaryFirst' ? 'all members at once after wave 0' : 'all members at once'} to ${version}`;
+    return `updating ${status.mode === 'CanaryFirst' ? 'all members at once after the canary' : 'all members at once'} to ${version}`;
   if (reason === 'RolloutResumed') return `attempt ${status.attempt ?? 1} to roll out ${version}`;
   const said = status.conditions?.[0]?.message ?? version;
   if (reason !== 'RolloutPaused') return said;

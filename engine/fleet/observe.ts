@@ -22,10 +22,17 @@ export function observeUpdates(
 ): Update[] {
   return updates.map((update) => {
     if (!isLive(update) || isDue(update.record, attempt.number)) return update;
-    const hasFailed = problemOf(update, memory, upMs) !== undefined;
-    const record = observed(update, attempt, hasFailed);
+    const seen = withoutOldFailure(update);
+    const record = observed(seen, attempt, problemOf(seen, memory, upMs) !== undefined);
     return record === update.record ? update : { ...update, record };
   });
+}
+
+/** A failure from before the update counts once it has gone and come back. */
+function withoutOldFailure(update: LiveUpdate): LiveUpdate {
+  if (update.record.failedBefore !== true || update.member.failure !== undefined) return update;
+  const { failedBefore: _, ...record } = update.record;
+  return { ...update, record };
 }
 
 function observed(
@@ -40,8 +47,7 @@ function observed(
   const failed = { ...record, state: 'Failed' as const, attempt: number };
   const isLate = record.state === 'Scheduled' && sinceMs(clock, record.clock) >= memberDeadlineMs;
   const isReached = member.attempt === attemptId(rollout, record.attempt ?? 0);
-  if (record.state === 'Scheduled' && !(isReached && member.progress.isTaken))
-    return isLate ? failed : record;
+  if (record.state === 'Scheduled' && !(isReached && member.isTaken)) return isLate ? failed : record;
   if (hasFailed) return record.state === 'Failed' ? record : failed;
   if (record.state !== 'Converged' && runs(member, target)) return { ...record, state: 'Converged' };
   return isLate ? failed : record;
@@ -57,7 +63,7 @@ export function problemOf(
   if (record.attempt === undefined) return undefined;
   if (memory.get(member.key)?.isContested === true)
     return { reason: 'Contested', message: 'something else keeps writing another version to it' };
-  const { failure } = member.progress;
+  const failure = record.failedBefore === true ? undefined : member.failure;
   if (failure !== undefined && (!failure.mayPass || isLongTroubled(memory, member, upMs))) return failure;
   const wasWell = record.exempt === undefined || record.passed === true;
   if (record.state === 'Scheduled' || !wasWell || !isLongDegraded(memory, member, upMs)) return undefined;

@@ -14,11 +14,12 @@ type Reason = Omit<Pause, 'by' | 'wave' | 'at'>;
 
 /** Why the rollout has to be paused now; undefined if it continues (docs/fleet.md, "What pauses a rollout"). */
 export function reasonToPause(look: Look): Reason | undefined {
-  const { status, live, gate, schedule, behind } = look;
+  const { status, live, gate, schedule, behind, clock, hold } = look;
   const isExpedited = status.mode === 'Expedited';
   // A failure does not keep an expedited rollout from reaching the other members.
-  if (isExpedited && live.some(({ record }) => isDue(record, schedule.attempt))) return undefined;
-  if (isOverdue(look)) return ofDeadline(look);
+  if (isExpedited && hold === undefined && live.some(({ record }) => isDue(record, schedule.attempt)))
+    return undefined;
+  if (clock.healthyFrom === undefined && isPastDeadline(look)) return ofDeadline(look);
   if (haveTooManyFailed(behind)) return ofFailure(look);
   return gate.critical !== undefined && !isExpedited ? ofSignal(gate.critical) : undefined;
 }
@@ -62,22 +63,31 @@ function ofSignal(failing: Failing): Reason {
   return { ...breach, message: `${signal} of ${member} is ${value ?? 'unknown'} since its update${rule}` };
 }
 
-function isOverdue({ clock, situation: { fleet } }: Look): boolean {
-  const { waveDeadline = FLEET_DEFAULTS.waveDeadline } = fleet.spec.pace ?? {};
-  const isSoaking = clock.healthyFrom !== undefined;
-  return !isSoaking && sinceMs(clock, clock.deadlineFrom) >= (parseDuration(waveDeadline) ?? 0);
+export function waveDeadlineOf({ situation: { fleet } }: Look): string {
+  return fleet.spec.pace?.waveDeadline ?? FLEET_DEFAULTS.waveDeadline;
 }
 
-function ofDeadline({ status, gate, live, schedule, situation: { fleet } }: Look): Reason {
-  const { waveDeadline = FLEET_DEFAULTS.waveDeadline } = fleet.spec.pace ?? {};
-  const within = `within ${waveDeadline}`;
-  if (status.step === 'Waiting')
-    return inconclusive(`${status.waiting?.message ?? 'nothing was measured'} ${within}`);
+export function isPastDeadline(look: Look): boolean {
+  return sinceMs(look.clock, look.clock.deadlineFrom) >= (parseDuration(waveDeadlineOf(look)) ?? 0);
+}
+
+export function ofDeadline(look: Look): Reason {
+  const { status, gate, live, schedule, canary } = look;
+  const within = `within ${waveDeadlineOf(look)}`;
+  const waited = status.waiting?.message ?? 'nothing was measured';
+  if (status.step === 'Waiting') return inconclusive(`${within}, ${waited}`);
   const message = `wave ${schedule.wave} did not complete ${within}`;
   const [failing] = gate.failing;
   if (failing !== undefined) return { ...breachOf(failing), message };
   const late = live.find(({ wave, record }) => wave <= schedule.wave && record.state !== 'Converged');
-  return { ...(late && placeOf(late)), message };
+  if (late !== undefined)
+    return {
+      ...placeOf(late),
+      signal: late.record.state === 'Waiting' ? 'NotUpdated' : 'NotConverged',
+      message,
+    };
+  if (status.lastFailed !== undefined) return { ...status.lastFailed, message };
+  return canary === undefined ? { message: `${message}: ${waited}` } : inconclusive(`${within}, ${waited}`);
 }
 
 /** The gate could not judge the wave. */

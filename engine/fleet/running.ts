@@ -8,11 +8,16 @@ import { isAway } from './budget.ts';
 import { sinceMs } from './clock.ts';
 import type { Failing, Verdicts } from './gate.ts';
 import { isStarting, type Look, lookAt, type StatusChange } from './look.ts';
-import { breachOf, paused, reasonToPause } from './pause.ts';
+import { breachOf, paused, reasonToPause, waveDeadlineOf } from './pause.ts';
 import { newsOf } from './news.ts';
 import type { Situation, Write } from './situation.ts';
-import { expedite, type Step, STEPS } from './steps.ts';
+import { expedite, STEPS } from './steps.ts';
+import { lateMembers } from './late.ts';
+import { soakMsOf } from './soak.ts';
+import type { Step } from './wave.ts';
+import { parseDuration } from '../../api/duration.ts';
 import { attemptId, changedParts, isDue, isLive, isUnderWay, partsOf, type Update } from './updates.ts';
+import { runs } from './member.ts';
 
 /** One tick of a rollout that is running or paused (docs/fleet.md, "How a wave proceeds"). */
 export function continueRollout(
@@ -64,6 +69,7 @@ function phaseOf({
   waiting,
   pause,
   clock,
+  canary,
 }: FleetRolloutStatus = {}): object {
   return {
     state,
@@ -72,6 +78,7 @@ function phaseOf({
     wave,
     step,
     pause,
+    canary,
     for: waiting?.for,
     isHealthy: clock?.healthyFrom !== undefined,
   };
@@ -101,7 +108,27 @@ function stepOf(look: Look): Step {
       : status.mode === 'Expedited'
         ? expedite(look)
         : STEPS[status.step ?? 'Waiting'](look);
-  return { updates: gate.updates, ...step, status: { clock, ...step.status } };
+  return { updates: gate.updates, ...step, status: withEnd(look, { clock, ...step.status }) };
+}
+
+const TIMED: ReadonlySet<string> = new Set(['Measurement', 'Update', 'Gate', 'Soak']);
+/** The end of a wait is stored again if it has moved by more, as it does while no controller runs (ms). */
+const MOVED_MS = 5_000;
+
+/** Starts the deadline after a hold, and says when the wait ends. */
+function withEnd(look: Look, change: StatusChange): StatusChange {
+  const { waiting, state, clock = look.clock } = { ...look.status, ...change };
+  if (state !== 'Running' || (waiting !== undefined && !TIMED.has(waiting.for))) return change;
+  const running = { deadlineFrom: clock.now, ...clock };
+  if (waiting === undefined) return { ...change, clock: running };
+  const leftMs =
+    waiting.for === 'Soak'
+      ? soakMsOf(look) - sinceMs(running, running.healthyFrom)
+      : (parseDuration(waveDeadlineOf(look)) ?? 0) - sinceMs(running, running.deadlineFrom);
+  const end = new Date(look.situation.now.getTime() + leftMs);
+  const { until: before = '' } = look.status.waiting ?? {};
+  const until = Math.abs(Date.parse(before) - end.getTime()) < MOVED_MS ? before : timestamp(end);
+  return { ...change, clock: running, waiting: { ...waiting, until } };
 }
 
 /** While a rollout is paused, the updates that have not reached their members are taken back. */
@@ -116,7 +143,7 @@ function withoutUnreached({ gate, rollout }: Look): Update[] {
         ...update,
         record: { ...record, state: 'Failed', attempt: Math.max(1, (record.attempt ?? 1) - 1) },
       };
-    const { attempt: _, clock: __, exempt: ___, baseline: ____, ...waiting } = record;
+    const { attempt: _, clock: __, exempt: ___, baseline: ____, failedBefore: _____, ...waiting } = record;
     return { ...update, record: { ...waiting, state: 'Waiting' } };
   });
 }
@@ -130,6 +157,7 @@ function statusAfter(look: Look, change: StatusChange, updates: readonly Update[
     signals: situation.gating.signals.filter((signal) =>
       look.live.some(({ member }) => signal.of(member) !== undefined),
     ).length,
+    late: change.endedAt === undefined ? lateMembers({ ...look, live: updates.filter(isLive) }) : undefined,
     failing: worst(gate.failing, status, timestamp(situation.now)),
   });
   return withReady(rollout, next, situation.now);
@@ -157,12 +185,13 @@ export function withReady(
 }
 
 /** The members that the rollout has left behind. */
-function exceptions({ waves = [] }: FleetRolloutStatus): string {
-  const sum = (field: 'failed' | 'unreachable'): number =>
+export function exceptions({ waves = [] }: FleetRolloutStatus): string {
+  const sum = (field: 'failed' | 'unreachable' | 'skipped'): number =>
     waves.reduce((total, { [field]: members = 0 }) => total + members, 0);
   const parts = [
     { members: sum('failed'), why: 'whose update failed' },
     { members: sum('unreachable'), why: 'whose Cluster does not answer' },
+    { members: sum('skipped'), why: 'left out' },
   ].filter(({ members }) => members > 0);
   if (parts.length === 0) return '';
   return `, except for ${parts.map(({ members, why }) => `${members} ${why}`).join(' and ')}`;
@@ -175,12 +204,16 @@ function countsOf(
   updates: readonly Update[],
   failing: readonly Failing[],
 ): WaveCounts[] {
-  const waves = spec.waves.map(({ number }): Required<WaveCounts> => ({
+  const waves = spec.waves.map(({ number }): WaveCounts & { unreachable: number } => ({
     ...{ number, members: 0, converged: 0, failed: 0, unreachable: 0, exempt: 0, failing: 0 },
   }));
   for (const update of updates) {
     const counts = waves[update.wave];
-    if (counts === undefined || !isLive(update)) continue;
+    if (counts === undefined || update.member === undefined) continue;
+    if (!isLive(update)) {
+      if (!runs(update.member, spec.version)) counts.skipped = (counts.skipped ?? 0) + 1;
+      continue;
+    }
     const { state, exempt } = update.record;
     counts.members += 1;
     if (isAway(update)) counts.unreachable += 1;
@@ -217,10 +250,11 @@ function isNews(before: FleetRolloutStatus | undefined, after: FleetRolloutStatu
 }
 
 /** The parts of a status that do not change with each report. */
-function lasting({ clock, failing, ...status }: FleetRolloutStatus = {}): object {
+function lasting({ clock, failing, late, ...status }: FleetRolloutStatus = {}): object {
   return {
     ...status,
     from: [clock?.deadlineFrom, clock?.healthyFrom],
+    late: late?.map(({ member, why }) => [member, why]),
     failing: failing?.map(({ member, signal }) => [member, signal]),
   };
 }

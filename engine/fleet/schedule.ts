@@ -4,11 +4,12 @@ import type { FleetSpec } from '../../api/fleet/fleet.ts';
 import type { FleetRollout } from '../../api/fleet/rollout.ts';
 import { allowed, leftBehind } from './budget.ts';
 import { isFinished } from './gate.ts';
-import { fixedBreach, isMeasured, levelsOf } from './judge.ts';
+import { type Baseline, fixedBreach, isMeasured, levelsOf } from './judge.ts';
 import { type Member, runs } from './member.ts';
 import { isLongUnwell, type Memory } from './memory.ts';
 import type { Gating } from './signals.ts';
 import { isDue, isLive, type LiveUpdate, type Update } from './updates.ts';
+import { baselineOf } from './baseline.ts';
 
 /** Members that an expedited rollout updates at a time. */
 const EXPEDITED_AT_ONCE = 200;
@@ -26,6 +27,12 @@ export interface Schedule {
   acceptsLevels: boolean;
   /** Members of later waves are not updated. */
   wave: number;
+  /** The first wave that waits for an approval. */
+  unapproved: number;
+  /** The versions that the Fleet has completed. */
+  completed: readonly string[];
+  /** See controlOf. */
+  control: Baseline | undefined;
 }
 
 /** Members of the current wave whose health has to be known before anything is updated. */
@@ -40,8 +47,10 @@ export function measure(updates: readonly Update[], { spec, gating, wave, attemp
   // Members on clusters that do not answer have a budget of their own.
   const reachable = live.filter(({ member }) => member.isReachable);
   const unmeasured = reachable.filter(
-    ({ record, member }) =>
-      record.exempt === 'Unmeasured' || (isDue(record, attempt) && !isMeasured(member, gating)),
+    (update) =>
+      !needsVersion(update) &&
+      (update.record.exempt === 'Unmeasured' ||
+        (isDue(update.record, attempt) && !isMeasured(update.member, gating))),
   );
   const budget = allowed(spec.gate?.maxUnmeasured ?? FLEET_DEFAULTS.maxUnmeasured, live.length, 'up');
   const isEnough =
@@ -54,27 +63,57 @@ export function isCandidate({ wave, record }: Update, schedule: Schedule): boole
   return wave === schedule.wave || (wave < schedule.wave && record.attempt !== undefined);
 }
 
+/** A member without a version, or with one that did not complete, cannot wait until it is well or measured. */
+function needsVersion({ record }: Update): boolean {
+  return record.kept !== undefined || record.from === undefined;
+}
+
 /** Schedules the members that are next, account by account. */
 export function scheduleNext(updates: readonly Update[], schedule: Schedule): readonly Update[] {
-  const { rollout, spec, attempt } = schedule;
-  const { maxConcurrent = FLEET_DEFAULTS.maxConcurrent } = spec.pace ?? {};
-  const isOpen = (update: Update): boolean =>
-    isLive(update) &&
-    !isDue(update.record, attempt) &&
-    !isFinished(update, rollout) &&
-    update.record.state !== 'Failed' &&
-    update.record.state !== 'Unreachable';
-  let places = maxConcurrent - updates.filter(isOpen).length;
   const mayBeUnmeasured = measure(updates, schedule).isEnough;
   let placesAway = awayLeft(updates, schedule);
-  return updates.map((update) => {
-    if (places <= 0 || !isLive(update) || !isCandidate(update, schedule) || !isDue(update.record, attempt))
-      return update;
+  return fill(updates, schedule, (update) => {
+    if (!isCandidate(update, schedule)) return undefined;
     // All of them would be updated at once when their Cluster answers again.
-    if (!update.member.isReachable && (placesAway -= 1) < 0) return update;
-    const record = ranItBefore(update, schedule) ?? begun(update, schedule, mayBeUnmeasured);
+    if (!update.member.isReachable && (placesAway -= 1) < 0) return undefined;
+    return ranItBefore(update, schedule) ?? begun(update, schedule, mayBeUnmeasured);
+  });
+}
+
+/** Schedules the members of later waves that have been unhealthy for long. */
+export function scheduleSick(updates: readonly Update[], schedule: Schedule): readonly Update[] {
+  const { memory, upMs, unapproved } = schedule;
+  return fill(updates, schedule, (update) => {
+    const { wave, member } = update;
+    if (wave >= unapproved || !member.isReachable || !isLongUnwell(memory, member, upMs)) return undefined;
+    const record = begun(update, schedule, false);
+    return record?.exempt === 'Unhealthy' ? record : undefined;
+  });
+}
+
+/** Fills the places that `pace` leaves. @param begin returns the record of a member that may be scheduled */
+function fill(
+  updates: readonly Update[],
+  { rollout, spec: { pace = {} }, attempt }: Schedule,
+  begin: (update: LiveUpdate) => FleetWaveMember | undefined,
+): readonly Update[] {
+  const { maxConcurrent = FLEET_DEFAULTS.maxConcurrent, perGroup } = pace;
+  const groupOf = ({ member }: LiveUpdate): string => (perGroup && member.labels[perGroup.label]) ?? '';
+  const inGroup = new Map<string, number>();
+  let places = maxConcurrent;
+  const take = (update: LiveUpdate): void => {
+    const { state } = update.record;
+    if (isFinished(update, rollout) || state === 'Failed' || state === 'Unreachable') return;
+    places -= 1;
+    inGroup.set(groupOf(update), (inGroup.get(groupOf(update)) ?? 0) + 1);
+  };
+  for (const update of updates) if (isLive(update) && !isDue(update.record, attempt)) take(update);
+  return updates.map((update) => {
+    if (places <= 0 || !isLive(update) || !isDue(update.record, attempt)) return update;
+    if ((inGroup.get(groupOf(update)) ?? 0) >= (perGroup?.maxConcurrent ?? Infinity)) return update;
+    const record = begin(update);
     if (record === undefined) return update;
-    if (!isFinished({ ...update, record }, rollout)) places -= 1;
+    take({ ...update, record });
     return { ...update, record };
   });
 }
@@ -87,18 +126,22 @@ function awayLeft(updates: readonly Update[], { spec, attempt }: Schedule): numb
 
 /** Schedules members of all waves, whatever their health. */
 export function scheduleAll(updates: readonly Update[], schedule: Schedule): readonly Update[] {
-  const { attempt, clock } = schedule;
+  const { attempt, unapproved, gating, memory } = schedule;
   let places = EXPEDITED_AT_ONCE;
   return updates.map((update) => {
-    if (places <= 0 || !isLive(update) || !isDue(update.record, attempt)) return update;
+    if (places <= 0 || !isLive(update) || !isDue(update.record, attempt) || update.wave >= unapproved)
+      return update;
     places -= 1;
     const ran = ranItBefore(update, schedule);
     if (ran !== undefined) return { ...update, record: ran };
     const { record, member } = update;
     const exempt = exemptionOf(member, schedule) ?? record.exempt;
+    // A later rollout may need it.
+    const isNew = record.state === 'Waiting' && record.kept === undefined && isMeasured(member, gating);
+    const baseline = isNew ? baselineOf(member, gating, memory) : (record.baseline ?? record.kept?.baseline);
     return {
       ...update,
-      record: { ...record, state: 'Scheduled', attempt, clock, ...(exempt !== undefined && { exempt }) },
+      record: { ...scheduled(update, schedule), ...(exempt && { exempt }), ...(baseline && { baseline }) },
     };
   });
 }
@@ -113,26 +156,47 @@ function exemptionOf(member: Member, { rollout, gating }: Schedule): FleetWaveMe
 /** A member that already runs the version is not written. */
 function ranItBefore({ record, member }: LiveUpdate, { rollout }: Schedule): FleetWaveMember | undefined {
   const isNew = record.state === 'Waiting' && record.attempt === undefined;
-  return isNew && runs(member, rollout.spec.version) ? { ...record, state: 'Converged' } : undefined;
+  if (!isNew || !runs(member, rollout.spec.version)) return undefined;
+  return { ...record, ...(!rollout.spec.completedBefore && record.kept), state: 'Converged' };
+}
+
+function scheduled({ record, member }: LiveUpdate, { attempt, clock }: Schedule): FleetWaveMember {
+  const { passed: _, failedBefore: __, reference: ___, ...known } = record;
+  return {
+    ...known,
+    state: 'Scheduled',
+    attempt,
+    clock,
+    ...(member.failure?.mayBeOld === true && { failedBefore: true }),
+  };
 }
 
 /** @returns undefined if the member has to wait until its health is known */
 function begun(
-  { record, member }: LiveUpdate,
-  { rollout, gating, memory, upMs, attempt, clock, acceptsLevels }: Schedule,
+  update: LiveUpdate,
+  schedule: Schedule,
   mayBeUnmeasured: boolean,
 ): FleetWaveMember | undefined {
+  const { record, member } = update;
+  const { rollout, gating, memory, upMs, acceptsLevels, completed, control } = schedule;
   const { signals } = gating;
-  const { passed: _, ...known } = record;
-  const scheduled = { ...known, state: 'Scheduled' as const, attempt, clock };
-  if (member.version === rollout.spec.version) {
-    // What it has got from this version must not become its baseline, nor an excuse.
+  const kept = record.state === 'Waiting' && !rollout.spec.completedBefore ? record.kept : undefined;
+  if (member.version === rollout.spec.version || kept !== undefined) {
+    // What it has got from a version that never completed must not become its baseline, nor an excuse.
     const renewed = signals.filter(({ inReport }) => acceptsLevels || inReport !== undefined);
-    return { ...scheduled, baseline: { ...record.baseline, ...levelsOf(member, renewed) } };
+    const before = { ...scheduled(update, schedule), ...kept };
+    const baseline = { ...before.baseline, ...levelsOf(member, renewed) };
+    return before.baseline === undefined && Object.keys(baseline).length === 0
+      ? before
+      : { ...before, baseline };
   }
-  const { exempt: __, baseline: ___, ...fresh } = scheduled;
+  const { exempt: _, baseline: __, ...fresh } = scheduled(update, schedule);
   if (!member.isReachable) return fresh;
-  if (!isMeasured(member, gating)) return mayBeUnmeasured ? { ...fresh, exempt: 'Unmeasured' } : undefined;
-  if (fixedBreach(member, signals) === undefined) return { ...fresh, baseline: levelsOf(member, signals) };
-  return isLongUnwell(memory, member, upMs) ? { ...fresh, exempt: 'Unhealthy' } : undefined;
+  if (!isMeasured(member, gating))
+    return mayBeUnmeasured || needsVersion(update) ? { ...fresh, exempt: 'Unmeasured' } : undefined;
+  const measured = { ...fresh, baseline: baselineOf(member, gating, memory), ...(control && { control }) };
+  if (fixedBreach(member, signals) === undefined) return measured;
+  const mustWait =
+    completed.includes(member.version ?? '') && !needsVersion(update) && !isLongUnwell(memory, member, upMs);
+  return mustWait ? undefined : { ...measured, exempt: 'Unhealthy' };
 }

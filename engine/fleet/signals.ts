@@ -105,6 +105,21 @@ function ownSignal(signal: FleetSignal): Signal {
   };
 }
 
+/**
+ * The value that counts if a member has several series. An infinite one fails every limit.
+ * @returns undefined without a series, or if one is not a number
+ */
+export function worstOf(
+  values: readonly number[],
+  { min = -Infinity, max = Infinity, worse }: FleetSignal,
+): number | undefined {
+  const outside = values.find((value) => Math.abs(value) === Infinity || value < min || value > max);
+  if (outside !== undefined || values.length === 0 || values.some(Number.isNaN)) return outside;
+  return values.reduce((worst, value) =>
+    worse === 'Lower' ? Math.min(worst, value) : Math.max(worst, value),
+  );
+}
+
 function ruleOf({ min, max, tolerance, worse, type }: FleetSignal): string {
   const { percent, floor } = tolerance ?? {};
   if (type === 'Counter') return `it may grow by ${floor ?? max ?? 0} between two reports`;

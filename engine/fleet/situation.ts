@@ -10,6 +10,9 @@ import type { Member } from './member.ts';
 import { type Memory, remember } from './memory.ts';
 import { type Gating, signalsOf } from './signals.ts';
 import { partsOf, type Update, updatesOf } from './updates.ts';
+import type { MemberChange } from '../members/adapter.ts';
+import { withHistory } from './baseline.ts';
+import type { Promoting } from './promotion.ts';
 
 /** What the controller sees of a Fleet. */
 export interface Observation {
@@ -37,6 +40,12 @@ export interface Observation {
   sinceSummaryMs: number;
   /** Time since the oldest answer to a query for its signals; 0 if it has none. */
   answersAgeMs: number;
+  /** Why a query that the gate needs has no recent answer. */
+  unanswered?: string | undefined;
+  /** The Fleets that `spec.requires` names. */
+  others?: ReadonlyMap<string, Promoting>;
+  /** For `status.memberResource`. */
+  memberResource?: string | undefined;
   /** What keeps the Fleet from its members. */
   obstacle?: Obstacle | undefined;
 }
@@ -63,13 +72,7 @@ export interface Obstacle {
 export type Write =
   | { do: 'create' | 'update' | 'writeStatus' | 'delete'; object: KubeObject }
   | { do: 'updateMember'; member: Member; change: MemberChange }
-  | { do: 'event'; type: 'Normal' | 'Warning'; reason: string; message: string };
-
-export interface MemberChange {
-  version: string;
-  /** The update that the member begins; absent for a correction. */
-  attempt?: { id: string; isForced: boolean };
-}
+  | { do: 'event'; type: 'Normal' | 'Warning'; reason: string; message: string; rollout?: FleetRollout };
 
 export function situationOf(observation: Observation): Situation {
   const { fleet, waves, members, memory, upMs } = observation;
@@ -77,9 +80,10 @@ export function situationOf(observation: Observation): Situation {
   const { sampleMaxAge = FLEET_DEFAULTS.sampleMaxAge } = fleet.spec.gate ?? {};
   const maxAgeMs = parseDuration(sampleMaxAge) ?? 0;
   const gating = { signals: signalsOf(fleet.spec), freshFromMs: observation.nowMs - maxAgeMs };
+  const remembered = remember(memory, members, { signals: gating.signals, nowMs: upMs });
   return {
     ...observation,
-    memory: remember(memory, members, { signals: gating.signals, nowMs: upMs }),
+    memory: withHistory(remembered, members, { spec: fleet.spec, gating, upMs }),
     ...(rollout === undefined ? NO_UPDATES : updatesIn(rollout, waves, members)),
     gating,
     maxAgeMs,

@@ -10,8 +10,10 @@ import { type Member, runs } from './member.ts';
 import { withReady } from './running.ts';
 import { newsOf } from './news.ts';
 import { isActive, type Situation, type Write } from './situation.ts';
-import { partName, partsOf } from './updates.ts';
+import { partName, partsOf, updatesOf } from './updates.ts';
 import { type Account, type PlannedWave, planWaves } from './waves.ts';
+import { keptOf } from './baseline.ts';
+import { firstCanary } from './canary.ts';
 
 /**
  * Records the rollout of the wanted version: the FleetRollout, its FleetWaves, and then its state, without which nothing is updated. If
@@ -25,14 +27,24 @@ export function recordRollout(situation: Situation): Write[] | undefined {
   if (name === undefined || version === undefined || members.length === 0) return undefined;
   if (recorded?.status?.state !== undefined) return undefined;
   const common = mostCommon(members.flatMap((member) => member.running ?? member.version ?? []));
-  if (currentVersion === undefined && common !== undefined) return [adoptVersion(fleet, common)];
+  // What an earlier rollout has written without completing proves nothing.
+  if (currentVersion === undefined && common !== undefined && lastRecorded(rollouts) === undefined)
+    return [adoptVersion(fleet, common)];
   const waves = planWaves(fleet.spec, members, oldestFirst(situation));
   if (recorded === undefined) {
     const sourceVersion = lastRecorded(rollouts)?.spec.version ?? currentVersion;
     return [{ do: 'create', object: newRollout(fleet, waves, { name, version, sourceVersion }) }];
   }
   const parts = partsOf(recorded, situation.waves);
-  const planned = waves.flatMap((wave) => newParts(recorded, wave));
+  const recordOf = recorderOf(situation);
+  const planned = waves.flatMap(({ number, accounts }) =>
+    partsWith(
+      recorded,
+      number,
+      0,
+      accounts.flatMap((account) => account.members.map(recordOf)),
+    ),
+  );
   const missing = planned.filter(
     ({ metadata }) => !parts.some((part) => part.metadata.name === metadata.name),
   );
@@ -113,13 +125,21 @@ export function numberOf(rollout: string): number {
   return parseInt(rollout.slice(rollout.lastIndexOf('-') + 1), 10);
 }
 
-function newParts(rollout: FleetRollout, { number, accounts }: PlannedWave): FleetWave[] {
-  return partsWith(
-    rollout,
-    number,
-    0,
-    accounts.flatMap(({ members }) => members.map(newRecord)),
+/** Returns a function for the first record of a member, with what it keeps from the rollout before. */
+function recorderOf({ fleet, rollouts, waves }: Situation): (member: Member) => FleetWaveMember {
+  const rollout = lastRecorded(rollouts);
+  if (rollout === undefined) return newRecord;
+  const records = new Map(
+    partsOf(rollout, waves).flatMap(({ spec }) => spec.members.map((one) => [one.uid, one] as const)),
   );
+  return (member) => {
+    const kept = keptOf(
+      member,
+      { rollout, record: records.get(member.uid) },
+      fleet.status?.completedVersions ?? [],
+    );
+    return { ...newRecord(member), ...(kept && { kept }) };
+  };
 }
 
 /** @param first number of the first new part */
@@ -149,8 +169,8 @@ export function newRecord({ namespace, name, uid, account, version }: Member): F
 }
 
 function countsOf(waves: readonly PlannedWave[]): FleetRollout['spec']['waves'] {
-  return waves.map(({ number, name, soak, accounts }) => ({
-    ...{ number, name, soak },
+  return waves.map(({ number, name, soak, approval, accounts }) => ({
+    ...{ number, name, soak, ...(approval && { approval }) },
     accounts: accounts.length,
     members: accounts.reduce((sum, { members }) => sum + members.length, 0),
   }));
@@ -162,24 +182,39 @@ function sizesOf(waves: FleetRollout['spec']['waves']): string {
 
 function isPlanned({ metadata, spec }: FleetWave, planned: readonly FleetWave[]): boolean {
   const wanted = planned.find((part) => part.metadata.name === metadata.name);
-  return isDeepStrictEqual(wanted?.spec, spec);
+  // What a member keeps depends on what it runs, which changes all the time.
+  const stable = (records: readonly FleetWaveMember[] = []): object[] =>
+    records.map(({ kept: _, ...record }) => record);
+  return isDeepStrictEqual(stable(wanted?.spec.members), stable(spec.members));
 }
 
-function started({ fleet, members, now }: Situation, rollout: FleetRollout): FleetRollout {
+function started({ fleet, members, now, waves, actions }: Situation, rollout: FleetRollout): FleetRollout {
   const { name: lastAction, mode = 'Progressive' } = fleet.status?.lastAction ?? {};
   const { completedBefore, version } = rollout.spec;
   const at = timestamp(now);
   const isDone = completedBefore && members.every((member) => runs(member, version));
+  const { skipCanary, expedite, mayBypass } =
+    actions.find(({ metadata }) => metadata.name === lastAction)?.spec ?? {};
+  const skipped = skipCanary === true && lastAction !== undefined && { skippedBy: lastAction };
   const status: FleetRolloutStatus = {
     state: isDone ? 'Completed' : 'Running',
     mode,
     attempt: 1,
     wave: 0,
-    ...(isDone ? { endedAt: at } : { step: 'Waiting' }),
+    ...(isDone ? { endedAt: at, waves: rollout.spec.waves.map(converged) } : { step: 'Waiting' }),
+    ...(!completedBefore && { canary: { ...firstCanary(updatesOf(rollout, waves, members)), ...skipped } }),
+    ...(expedite === true && mayBypass === true && { bypassesWindows: true }),
     startedAt: at,
     waveStartedAt: at,
     clock: { now: 0, deadlineFrom: 0 },
     ...(lastAction !== undefined && { lastAction }),
   };
   return { ...rollout, status: withReady(rollout, status, now) };
+}
+
+function converged({
+  number,
+  members,
+}: FleetRollout['spec']['waves'][number]): NonNullable<FleetRolloutStatus['waves']>[number] {
+  return { number, members, converged: members, failed: 0, exempt: 0, failing: 0 };
 }

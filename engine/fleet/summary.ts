@@ -2,12 +2,14 @@ import { isDeepStrictEqual } from 'node:util';
 import { CONVERGED_REASONS, FLEET_READY_REASONS, type FleetReadyReason } from '../../api/conditions.ts';
 import type { FleetStatus } from '../../api/fleet/fleet.ts';
 import type { FleetRollout } from '../../api/fleet/rollout.ts';
-import { MAX_VERSIONS } from '../../api/limits.ts';
+import { MAX_NAMED_MEMBERS, MAX_VERSIONS } from '../../api/limits.ts';
 import { timestamp, withCondition } from '../status/conditions.ts';
 import { completedVersions } from './completed.ts';
 import { isMeasured } from './judge.ts';
-import { isReady, type Member } from './member.ts';
+import { isReady, type Member, runs } from './member.ts';
 import { currentRollout, type Obstacle, type Situation, type Write } from './situation.ts';
+import { firstLines, sentence } from '../../api/text.ts';
+import { exceptions } from './running.ts';
 
 /** Writes the status of the Fleet if it has changed. */
 export function summarize(situation: Situation): Write[] {
@@ -16,18 +18,24 @@ export function summarize(situation: Situation): Write[] {
   const { generation = 1 } = fleet.metadata;
   const context = { now: timestamp(now), generation };
   const ready = readyOf(situation, rollout);
+  const counts = isStarting(situation) ? undefined : countsOf(members, fleet.status?.version);
+  const { leftOut: _, manual: __, ...before } = fleet.status ?? {};
   const status: FleetStatus = {
-    ...fleet.status,
+    ...(counts === undefined ? fleet.status : before),
     ...completedVersions(fleet, rollout),
     observedGeneration: generation,
     ...(situation.lease === undefined ? {} : { lease: situation.lease }),
     conditions: withCondition(fleet.status?.conditions ?? [], 'Ready', ready, context),
-    ...(isStarting(situation) ? {} : countsOf(members, fleet.status?.version)),
+    ...counts,
+    ...(situation.memberResource !== undefined && { memberResource: situation.memberResource }),
   };
   if (rollout?.status?.state !== undefined) {
     const { state, wave } = rollout.status;
     const reason = state === 'Superseded' ? 'Running' : state;
-    const { message = '' } = rollout.status.conditions?.[0] ?? {};
+    const message =
+      state === 'Completed'
+        ? completedText(rollout, members)
+        : (rollout.status.conditions?.[0]?.message ?? '');
     const converged = { status: CONVERGED_REASONS[reason].status, reason, message };
     status.conditions = withCondition(status.conditions ?? [], 'Converged', converged, context);
     if (wave !== undefined) status.wave = wave;
@@ -37,10 +45,25 @@ export function summarize(situation: Situation): Write[] {
   return [{ do: 'writeStatus', object: { ...fleet, status } }];
 }
 
-/** True if this controller has just started, and does not know all reports yet. */
+/** Members that were left out get the version when they return, so those that are left out now are named. */
+function completedText({ spec, status = {} }: FleetRollout, members: readonly Member[]): string {
+  const others = exceptions({ waves: (status.waves ?? []).map((wave) => ({ ...wave, skipped: 0 })) });
+  const out = members.filter((member) => member.skippedBy !== undefined && !runs(member, spec.version));
+  const names = firstLines(out, 5, ({ key, skippedBy = '' }) => `${key} (${skippedBy})`).join(', ');
+  const left =
+    out.length === 0 ? '' : `${others === '' ? ', except for' : ' and'} ${out.length} left out: ${names}`;
+  return sentence(`all members run ${spec.version}${others}${left}`);
+}
+
+/** True if this controller has just started and does not know all reports yet, and what it knows is no worse than the stored counts. */
 function isStarting({ fleet, members, gating, upMs, maxAgeMs }: Situation): boolean {
-  const isUnknown = (member: Member): boolean => !member.isSkipped && !isMeasured(member, gating);
-  return fleet.status?.members !== undefined && upMs < maxAgeMs && members.some(isUnknown);
+  const { members: stored, version = '' } = fleet.status ?? {};
+  if (stored === undefined || upMs >= maxAgeMs) return false;
+  const active = members.filter(({ skippedBy }) => skippedBy === undefined);
+  const hopeful = active.filter((member) =>
+    isMeasured(member, gating) ? isReady(member) && runs(member, version) : member.isHealthy !== false,
+  );
+  return active.some((member) => !isMeasured(member, gating)) && hopeful.length >= (stored.readyUpdated ?? 0);
 }
 
 /** In a large Fleet, the counts change at nearly every tick. */
@@ -55,7 +78,7 @@ function areOnlyCounts(before: FleetStatus | undefined, after: FleetStatus): boo
 }
 
 function withoutCounts(before: FleetStatus = {}): object {
-  const { members: _, versions: __, accounts: ___, ...status } = before;
+  const { members: _, versions: __, accounts: ___, leftOut: ____, manual: _____, ...status } = before;
   const conditions = status.conditions?.map(({ type, status: is, reason }) => [type, is, reason]);
   return { ...status, conditions };
 }
@@ -70,17 +93,18 @@ function readyOf(
     (version === undefined
       ? { reason: 'NoVersion', message: 'set spec.version, or run `kubectl convoy fleet set-version`' }
       : members.length === 0
-        ? { reason: 'NoMembers', message: 'no Release matches spec.members' }
+        ? { reason: 'NoMembers', message: `no ${fleet.spec.members.kind} matches spec.members` }
         : { reason: 'Recorded', message: `the rollout of ${version} is ${rollout?.metadata.name ?? ''}` });
   const { reason, message } = found;
   return { reason, message, status: FLEET_READY_REASONS[reason].status };
 }
 
-function runsNow({ running, version }: Member): string | undefined {
-  return running ?? version;
+/** A member that is left out does not say what it runs unless its pods do, but a suspension changes nothing. */
+function runsNow({ running, version, skippedBy, failure }: Member): string | undefined {
+  return running ?? (skippedBy === 'suspended' && failure === undefined ? version : undefined);
 }
 
-type Counts = Pick<FleetStatus, 'members' | 'accounts' | 'versions'>;
+type Counts = Pick<FleetStatus, 'members' | 'accounts' | 'versions' | 'leftOut' | 'manual'>;
 
 const counted = new WeakMap<readonly Member[], { wanted: string | undefined; counts: Counts }>();
 
@@ -93,19 +117,32 @@ export function countsOf(members: readonly Member[], wanted: string | undefined)
 }
 
 function count(members: readonly Member[], wanted: string | undefined): Counts {
-  const counts = { total: members.length, updated: 0, ready: 0, skipped: 0 };
+  const counts = { total: members.length, updated: 0, ready: 0, readyUpdated: 0 };
   const accounts = new Set<string>();
   const versions = new Map<string, number>();
   for (const member of members) {
     const version = runsNow(member);
     if (version === wanted) counts.updated += 1;
-    if (member.isSkipped) counts.skipped += 1;
-    else if (isReady(member)) counts.ready += 1;
+    if (member.skippedBy === undefined && isReady(member)) {
+      counts.ready += 1;
+      if (runs(member, wanted ?? '')) counts.readyUpdated += 1;
+    }
     accounts.add(member.account);
     versions.set(version ?? 'unknown', (versions.get(version ?? 'unknown') ?? 0) + 1);
   }
   const byNumber = [...versions]
     .map(([version, its]) => ({ version, members: its }))
     .sort((a, b) => b.members - a.members || (a.version < b.version ? -1 : 1));
-  return { members: counts, accounts: accounts.size, versions: byNumber.slice(0, MAX_VERSIONS) };
+  const leftOut = members.flatMap(({ key, skippedBy }) =>
+    skippedBy === undefined ? [] : [{ member: key, why: skippedBy }],
+  );
+  const manual = members.flatMap(({ key, isManual }) => (isManual ? [key] : [])).sort();
+  leftOut.sort((a, b) => (a.member < b.member ? -1 : 1));
+  return {
+    members: { ...counts, skipped: leftOut.length, ...(manual.length > 0 && { manual: manual.length }) },
+    accounts: accounts.size,
+    versions: byNumber.slice(0, MAX_VERSIONS),
+    ...(leftOut.length > 0 && { leftOut: leftOut.slice(0, MAX_NAMED_MEMBERS) }),
+    ...(manual.length > 0 && { manual: manual.slice(0, MAX_NAMED_MEMBERS) }),
+  };
 }

@@ -62,7 +62,7 @@ function endFormer({ fleet, rollouts, now }: Situation): Write[] | undefined {
   );
   if (former.length === 0) return undefined;
   return former.flatMap((rollout): Write[] => {
-    const { pause: _, waiting: __, step: ___, ...status } = rollout.status ?? {};
+    const { pause: _, waiting: __, step: ___, late: ____, ...status } = rollout.status ?? {};
     const ended = { ...status, state: 'Superseded' as const, endedAt: timestamp(now) };
     const object = { ...rollout, status: withReady(rollout, ended, now) };
     return [{ do: 'writeStatus', object }, ...newsOf(rollout.status, object)];

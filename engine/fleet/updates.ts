@@ -18,7 +18,7 @@ export interface Update {
 export type LiveUpdate = Update & { member: Member };
 
 export function isLive(update: Update): update is LiveUpdate {
-  return update.member !== undefined && !update.member.isSkipped;
+  return update.member !== undefined && update.member.skippedBy === undefined;
 }
 
 /** True if the member is being updated, whether its Cluster answers or not. */

@@ -4,6 +4,7 @@ import type { Member } from './member.ts';
 import { currentRollout, type Situation } from './situation.ts';
 import { mostCommon } from './start.ts';
 import type { Update } from './updates.ts';
+import { isProven } from './canary.ts';
 
 /** Which version a member has to have (docs/fleet.md, "Versions of members"). */
 export class Versions {
@@ -47,7 +48,8 @@ export class Versions {
     return before !== undefined && completedVersions.includes(before) ? before : currentVersion;
   }
 
-  #hasCompleted({ status = {} }: FleetRollout, wave: number): boolean {
-    return status.state === 'Completed' || wave < (status.wave ?? 0);
+  #hasCompleted(rollout: FleetRollout, wave: number): boolean {
+    const { state, wave: current = 0 } = rollout.status ?? {};
+    return state === 'Completed' || (wave < current && isProven(rollout));
   }
 }

@@ -1,9 +1,10 @@
 import type { FleetSpec } from '../../api/fleet/fleet.ts';
 import { FLEET_DEFAULTS } from '../../api/limits.ts';
 import type { Member } from './member.ts';
+import { selects } from '../mutations/target.ts';
 
 /** What decides about the wave of a member. */
-export type Placed = Pick<Member, 'key' | 'account' | 'usage'>;
+export type Placed = Pick<Member, 'key' | 'account' | 'usage' | 'labels'>;
 
 export interface Account<M extends Placed = Member> {
   name: string;
@@ -15,14 +16,11 @@ export interface PlannedWave<M extends Placed = Member> {
   number: number;
   name: string;
   soak: string;
+  approval?: 'Required';
   accounts: readonly Account<M>[];
 }
 
-interface WantedWave {
-  name?: string;
-  percent?: number;
-  soak?: string;
-}
+type WantedWave = NonNullable<FleetSpec['waves']>[number];
 
 /**
  * Assigns the members to waves (docs/fleet.md, "Waves"). The same members always give the same waves.
@@ -36,29 +34,41 @@ export function planWaves<M extends Placed>(
   const own = new Set(ownAccounts);
   const accounts = accountsOf(members);
   const others = accounts.filter(({ name }) => !own.has(name)).sort(inOrder(isFirst));
-  const planned = [
+  const planned: Omit<PlannedWave<M>, 'number'>[] = [
     {
       name: 'own accounts',
       soak: canary?.soak ?? FLEET_DEFAULTS.canarySoak,
+      ...(canary?.approval && { approval: canary.approval }),
       accounts: accounts.filter(({ name }) => own.has(name)),
     },
   ];
-  let taken = 0;
+  const left = new Set(others);
   for (const wave of withRest(waves ?? FLEET_DEFAULTS.waves)) {
-    const size = wave.percent === undefined ? others.length : Math.ceil((wave.percent * others.length) / 100);
-    planned.push({
-      name: wave.name ?? (wave.percent === undefined ? 'the rest' : `${wave.percent} %`),
-      soak: wave.soak ?? FLEET_DEFAULTS.soak,
-      accounts: others.slice(taken, taken + size),
-    });
-    taken += size;
+    const { selector, percent = 100, soak = FLEET_DEFAULTS.soak, approval } = wave;
+    const matching = others.filter(
+      (account) => selector === undefined || account.members.every(({ labels }) => selects(selector, labels)),
+    );
+    const taken = matching
+      .filter((account) => left.has(account))
+      .slice(0, Math.ceil((percent * matching.length) / 100));
+    for (const account of taken) left.delete(account);
+    planned.push({ name: nameOf(wave), soak, ...(approval && { approval }), accounts: taken });
   }
   return planned.map((wave, number) => ({ number, ...wave }));
 }
 
+function nameOf({ name, percent, selector }: WantedWave): string {
+  if (name !== undefined) return name;
+  const share = percent === undefined ? undefined : `${percent} %`;
+  if (selector === undefined) return share ?? 'the rest';
+  const labels = Object.values(selector.matchLabels ?? {}).join(', ') || 'the selected';
+  return (share === undefined ? labels : `${share} of ${labels}`).slice(0, 63);
+}
+
 /** Accounts that no wave takes form the last one. */
 function withRest(waves: readonly WantedWave[]): readonly WantedWave[] {
-  return waves.at(-1)?.percent === undefined && waves.length > 0 ? waves : [...waves, {}];
+  const last = waves.at(-1);
+  return last !== undefined && (last.percent ?? last.selector) === undefined ? waves : [...waves, {}];
 }
 
 function accountsOf<M extends Placed>(members: readonly M[]): Account<M>[] {

@@ -17,7 +17,7 @@ export function writeMembers(situation: Situation): { writes: Write[]; memory: M
   const learned = new Map<string, Remembered>();
   const writes: Write[] = [];
   for (const member of members) {
-    if (member.isSkipped || writes.length >= MAX_WRITES) continue;
+    if (member.skippedBy !== undefined || writes.length >= MAX_WRITES) continue;
     const known = situation.memory.get(member.key);
     const update = begins.get(member.uid);
     if (update !== undefined) {
@@ -84,7 +84,7 @@ function correct(
       after: { ...known, correctedAtMs: upMs, isContested: false },
     };
   if (isContested) return { after: known };
-  const message = `Release ${member.name} in ${member.namespace}: something else has changed its version from ${version} to ${member.version ?? 'none'} twice: leave the version out of its manifest`;
+  const message = `${member.key}: something else has changed its version from ${version} to ${member.version ?? 'none'} twice: leave the version out of its manifest`;
   return {
     write: { do: 'event', type: 'Warning', reason: 'Contested', message },
     after: { ...known, isContested: true },

@@ -55,6 +55,30 @@ export function grantObjects(
   ];
 }
 
+/**
+ * Returns the rights for Fleets in some namespaces to have members of other kinds there.
+ * @param resources such as `databases.example.com`
+ */
+export function memberGrants(resources: readonly string[], teams: readonly string[]): KubeObject[] {
+  const roles = resources.flatMap((resource): KubeObject[] => {
+    const [plural = '', ...group] = resource.split('.');
+    const name = `convoy-members-${resource}`;
+    const rules = [{ apiGroups: [group.join('.')], resources: [plural], verbs: [...READS, 'patch'] }];
+    return [
+      { apiVersion: `${RBAC}/v1`, kind: 'ClusterRole', metadata: { name }, rules },
+      ...teams.map((namespace) =>
+        binding({ name, namespace }, name, { kind: 'ServiceAccount', name: ACCOUNT, namespace }),
+      ),
+    ];
+  });
+  const accounts = teams.map((namespace) => ({
+    apiVersion: 'v1',
+    kind: 'ServiceAccount',
+    metadata: { name: ACCOUNT, namespace },
+  }));
+  return resources.length === 0 ? [] : [...accounts, ...roles];
+}
+
 /** The bindings that a smaller or another grant for the same namespaces replaces. */
 export function replacedBindings(
   grant: Grant,

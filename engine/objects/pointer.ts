@@ -1,7 +1,7 @@
 import { isMap } from './value.ts';
 
 /** The keys of a JSON Pointer: `/spec/a~1b` → `spec`, `a/b`. */
-function keysOf(pointer: string): string[] {
+export function keysOf(pointer: string): string[] {
   return pointer
     .split('/')
     .slice(1)

@@ -44,9 +44,10 @@ export function substitute(
 }
 
 function undefinedName(name: string): { what: string; remedy: string } {
+  const ofFleet = name === 'version' ? '. A member of a Fleet gets it from the Fleet' : '';
   return {
     what: `the variable ${name} has no value`,
-    remedy: `set it in spec.content.variables or variablesFrom, add a default (\${${name}:=…}), or write $\${${name}} to keep the text unchanged`,
+    remedy: `set it in spec.content.variables or variablesFrom, add a default (\${${name}:=…}), or write $\${${name}} to keep the text unchanged${ofFleet}`,
   };
 }
 

@@ -128,6 +128,9 @@ spec:
                 skipCanary:
                   type: boolean
                   description: "With expedite: do not wait for wave 0."
+                mayBypass:
+                  type: boolean
+                  description: Whether the user may expedite in a closed window. The webhook sets it and replaces any other value.
                 acceptLevels:
                   type: boolean
                   description: "For Resume: accept the present values of the signals."

@@ -139,6 +139,11 @@ spec:
                         type: string
                         description: How long the gate must hold after the wave is updated, as a duration.
                         maxLength: 32
+                      approval:
+                        type: string
+                        enum:
+                          - Required
+                        description: If Required, the wave waits for an approval.
                     description: One wave.
                   description: The waves, in order.
                   maxItems: 22
@@ -261,10 +266,18 @@ spec:
                         - Gate
                         - Soak
                         - Decision
+                        - Requirement
+                        - Approval
+                        - Window
                       description: Kind of the reason.
                     since:
                       type: string
                       description: Since when.
+                      format: date-time
+                      maxLength: 64
+                    until:
+                      type: string
+                      description: When the wait ends, or else the rollout pauses. Absent if it waits for a person.
                       format: date-time
                       maxLength: 64
                     message:
@@ -307,6 +320,104 @@ spec:
                       type: number
                       description: The reading from which the soak runs.
                   description: Seconds that the rollout was running under a live controller. Soaks and deadlines are measured with it.
+                canary:
+                  type: object
+                  required:
+                    - wave
+                  properties:
+                    wave:
+                      type: integer
+                      description: "The wave that has to prove it: the first one with members."
+                      format: int32
+                      minimum: 0
+                      maximum: 22
+                    witnesses:
+                      type: array
+                      items:
+                        type: string
+                        description: A UID.
+                        maxLength: 128
+                      description: UIDs of its members that have held the gate since the soak began.
+                      maxItems: 20
+                      x-kubernetes-list-type: atomic
+                    provenBy:
+                      type: string
+                      description: The member that has held the gate for the whole soak.
+                      maxLength: 317
+                    skippedBy:
+                      type: string
+                      description: The FleetAction that has skipped the canary.
+                      minLength: 1
+                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                      maxLength: 253
+                  description: The evidence for a version that the Fleet never completed.
+                approved:
+                  type: array
+                  items:
+                    type: integer
+                    description: Number of the wave, starting with 0 for the own accounts.
+                    format: int32
+                    minimum: 0
+                    maximum: 22
+                  description: The waves that were approved.
+                  maxItems: 22
+                  x-kubernetes-list-type: atomic
+                bypassesWindows:
+                  type: boolean
+                  description: Whether it was expedited by a user who may bypass the windows.
+                lastFailed:
+                  type: object
+                  required:
+                    - member
+                    - signal
+                  properties:
+                    member:
+                      type: string
+                      description: Namespace and name of the member.
+                      maxLength: 317
+                    region:
+                      type: string
+                      description: Its region.
+                      maxLength: 63
+                    signal:
+                      type: string
+                      description: The signal that fails.
+                      maxLength: 63
+                    value:
+                      type: number
+                      description: The value of the signal.
+                    baseline:
+                      type: number
+                      description: Its value before the update.
+                  description: The member that last made the soak of this wave start over.
+                late:
+                  type: array
+                  items:
+                    type: object
+                    required:
+                      - member
+                      - why
+                    properties:
+                      member:
+                        type: string
+                        description: Namespace and name of the member.
+                        maxLength: 317
+                      region:
+                        type: string
+                        description: Its region.
+                        maxLength: 63
+                      why:
+                        type: string
+                        description: What the rollout waits for.
+                        maxLength: 32768
+                      detail:
+                        type: string
+                        description: What the member says.
+                        maxLength: 32768
+                    description: One member.
+                  description: The first members that do not run the version yet, although it is their turn.
+                  maxItems: 20
+                  x-kubernetes-list-type: atomic
                 lastAction:
                   type: string
                   description: The last FleetAction that changed this rollout.
@@ -400,6 +511,12 @@ spec:
                       unreachable:
                         type: integer
                         description: Members on clusters that do not answer.
+                        format: int64
+                        minimum: 0
+                        maximum: 9007199254740991
+                      skipped:
+                        type: integer
+                        description: Members that are left out and do not run the version.
                         format: int64
                         minimum: 0
                         maximum: 9007199254740991

@@ -59,7 +59,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: Releases that run the same version, which is rolled out to them in health-gated waves.
+          description: Releases or other objects that run the same version, which is rolled out to them in health-gated waves.
           required:
             - spec
           properties:
@@ -212,9 +212,14 @@ spec:
                       description: "The field with the version that the member runs. Default: /status/report/version."
                       pattern: ^/status(/[^/]+)+$
                       maxLength: 512
+                    container:
+                      type: string
+                      description: "For workloads: the version is the image tag of this container."
+                      minLength: 1
+                      maxLength: 63
                     reportPath:
                       type: string
-                      description: "The field with the combined report. Default: /status/report."
+                      description: "For custom resources: the field with the combined report. Default: /status/report."
                       pattern: ^/status(/[^/]+)+$
                       maxLength: 512
                     failedWhen:
@@ -224,7 +229,7 @@ spec:
                       maxLength: 4096
                     skipWhen:
                       type: string
-                      description: "A CEL expression; while it is true, the member is left out. Default: the Release is suspended or pinned, or its Cluster is paused."
+                      description: "A CEL expression; while it is true, the member is left out. Default: a Release is suspended or pinned or its Cluster is paused, or a Deployment is paused."
                       minLength: 1
                       maxLength: 4096
                     regionLabel:
@@ -237,8 +242,10 @@ spec:
                   x-kubernetes-validations:
                     - rule: self.kind == oldSelf.kind
                       message: "members.kind is immutable: create another Fleet for members of another kind"
-                    - rule: self.kind == 'Release' || (has(self.versionPath) && has(self.observedVersionPath))
-                      message: members of another kind than Release need versionPath and observedVersionPath
+                    - rule: self.kind == 'Release' || has(self.container) || (has(self.versionPath) && has(self.observedVersionPath))
+                      message: members of another kind than Release need versionPath and observedVersionPath, or container
+                    - rule: "!has(self.container) || (self.apiVersion == 'apps/v1' && self.kind in ['Deployment', 'StatefulSet', 'DaemonSet'] && !has(self.versionPath) && !has(self.observedVersionPath))"
+                      message: container is for a Deployment, StatefulSet or DaemonSet of apps/v1, in place of both paths
                 accountLabel:
                   type: string
                   description: "The label with the account of a member. A member without it is an account of its own. Default: convoy.kumodo.io/account."
@@ -290,7 +297,7 @@ spec:
                         maxLength: 63
                       percent:
                         type: integer
-                        description: Percentage of the accounts that are not in wave 0, rounded up.
+                        description: "Percentage of the accounts that are not in wave 0, rounded up. With selector: of those that match, by default all."
                         format: int32
                         minimum: 1
                         maximum: 100
@@ -358,7 +365,7 @@ spec:
                   maxItems: 20
                   x-kubernetes-list-type: atomic
                   x-kubernetes-validations:
-                    - rule: "self.map(wave, has(wave.percent) ? wave.percent : 0).sum() <= 100"
+                    - rule: "self.map(wave, has(wave.percent) && !has(wave.selector) ? wave.percent : 0).sum() <= 100"
                       message: the percentages of all waves must not add up to more than 100
                     - rule: self.filter(wave, !has(wave.percent) && !has(wave.selector)).size() == 0 || (self.filter(wave, !has(wave.percent) && !has(wave.selector)).size() == 1 && !has(self[self.size() - 1].percent) && !has(self[self.size() - 1].selector))
                       message: "only the last wave may have neither percent nor selector: it takes all remaining accounts"
@@ -445,8 +452,22 @@ spec:
                           message: must be 1s or longer, for example 10m
                     baseline:
                       type: object
-                      description: How the state before the update is measured.
-                      x-kubernetes-preserve-unknown-fields: true
+                      properties:
+                        window:
+                          type: string
+                          description: "The baseline is the median over this time before the update. Default: the last value."
+                          pattern: ^([0-9]+(\.[0-9]+)?(ns|us|µs|ms|s|m|h))+$
+                          maxLength: 32
+                          x-kubernetes-validations:
+                            - rule: duration(self) >= duration('1s')
+                              message: must be 1s or longer, for example 10m
+                        against:
+                          type: string
+                          enum:
+                            - Before
+                            - BeforeAndControl
+                          description: "BeforeAndControl: a member fails only if it has also changed more than the median of the members that are not updated yet. Default: Before."
+                      description: What the signals of an updated member are compared with.
                     signals:
                       type: array
                       items:
@@ -611,8 +632,50 @@ spec:
                   type: array
                   items:
                     type: object
-                    description: A time window.
-                    x-kubernetes-preserve-unknown-fields: true
+                    properties:
+                      name:
+                        type: string
+                        description: A name for messages.
+                        minLength: 1
+                        maxLength: 63
+                      kind:
+                        type: string
+                        enum:
+                          - Allow
+                          - Deny
+                        description: "Allow: members are updated only in such windows. Deny: never in this one. Required."
+                      schedule:
+                        type: string
+                        description: When it begins, as five fields of cron, such as `0 9 * * 1-4`.
+                        minLength: 1
+                        maxLength: 128
+                      duration:
+                        type: string
+                        description: How long it lasts each time.
+                        pattern: ^([0-9]+(\.[0-9]+)?(ns|us|µs|ms|s|m|h))+$
+                        maxLength: 32
+                        x-kubernetes-validations:
+                          - rule: duration(self) >= duration('1s')
+                            message: must be 1s or longer, for example 10m
+                      timeZone:
+                        type: string
+                        description: "The time zone of the schedule, such as `Europe/Berlin`. Default: UTC."
+                        minLength: 1
+                        maxLength: 64
+                      from:
+                        type: string
+                        description: When it begins, once.
+                        format: date-time
+                        maxLength: 64
+                      to:
+                        type: string
+                        description: When it ends.
+                        format: date-time
+                        maxLength: 64
+                    description: A period in which members may be updated, or may not. It recurs by a schedule, or has fixed times.
+                    x-kubernetes-validations:
+                      - rule: has(self.kind) && has(self.schedule) == has(self.duration) && has(self.from) == has(self.to) && has(self.schedule) != has(self.from)
+                        message: set kind, and either schedule and duration, or from and to
                   description: When members may be updated.
                   maxItems: 20
                   x-kubernetes-list-type: atomic
@@ -620,8 +683,22 @@ spec:
                   type: array
                   items:
                     type: object
-                    description: A Fleet.
-                    x-kubernetes-preserve-unknown-fields: true
+                    properties:
+                      fleet:
+                        type: string
+                        description: Its name. Required.
+                        minLength: 1
+                        pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                        maxLength: 253
+                      completedFor:
+                        type: string
+                        description: How long ago it must have completed the version.
+                        pattern: ^([0-9]+(\.[0-9]+)?(ns|us|µs|ms|s|m|h))+$
+                        maxLength: 32
+                        x-kubernetes-validations:
+                          - rule: duration(self) > duration('0s')
+                            message: must be longer than 0s, for example 30s or 5m
+                    description: A Fleet of the same namespace.
                   description: Fleets that must have completed the version before.
                   maxItems: 10
                   x-kubernetes-list-type: atomic
@@ -843,7 +920,52 @@ spec:
                       format: int64
                       minimum: 0
                       maximum: 9007199254740991
+                    readyUpdated:
+                      type: integer
+                      description: Members that run the wanted version and are ready.
+                      format: int64
+                      minimum: 0
+                      maximum: 9007199254740991
+                    manual:
+                      type: integer
+                      description: Members in manual mode.
+                      format: int64
+                      minimum: 0
+                      maximum: 9007199254740991
                   description: Number of members.
+                leftOut:
+                  type: array
+                  items:
+                    type: object
+                    required:
+                      - member
+                      - why
+                    properties:
+                      member:
+                        type: string
+                        description: Namespace and name of the member.
+                        maxLength: 317
+                      why:
+                        type: string
+                        description: Why.
+                        maxLength: 63
+                    description: One member.
+                  description: The first members that are left out.
+                  maxItems: 20
+                  x-kubernetes-list-type: atomic
+                manual:
+                  type: array
+                  items:
+                    type: string
+                    description: Namespace and name of the member.
+                    maxLength: 317
+                  description: The first members in manual mode. An update also applies the changes that they hold back.
+                  maxItems: 20
+                  x-kubernetes-list-type: atomic
+                memberResource:
+                  type: string
+                  description: Plural name of the kind of the members, unless they are Releases.
+                  maxLength: 63
                 accounts:
                   type: integer
                   description: Number of accounts.

@@ -57,15 +57,11 @@ spec:
                     properties:
                       namespace:
                         type: string
-                        description: Namespace of the member.
-                        minLength: 1
-                        pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                        description: Namespace of the member; empty if it has none.
                         maxLength: 63
                       name:
                         type: string
                         description: Name of the member.
-                        minLength: 1
-                        pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                         maxLength: 253
                       uid:
                         type: string
@@ -109,6 +105,37 @@ spec:
                       baseline:
                         type: object
                         description: Its signals before the update, by name.
+                        maxProperties: 40
+                        additionalProperties:
+                          type: number
+                      kept:
+                        type: object
+                        properties:
+                          baseline:
+                            type: object
+                            description: Its signals.
+                            maxProperties: 40
+                            additionalProperties:
+                              type: number
+                          exempt:
+                            type: string
+                            enum:
+                              - Unhealthy
+                              - Unmeasured
+                            description: Why the gate did not check it.
+                        description: "If it has a version that never completed: what it had before that one."
+                      failedBefore:
+                        type: boolean
+                        description: It has had a failure since before its update, which does not count.
+                      reference:
+                        type: object
+                        description: "While it belongs to the control group: its signals when the rollout began."
+                        maxProperties: 40
+                        additionalProperties:
+                          type: number
+                      control:
+                        type: object
+                        description: How much the control group had changed when it was scheduled.
                         maxProperties: 40
                         additionalProperties:
                           type: number

@@ -83,10 +83,11 @@ export const FLAGS = {
     value: 'TEXT',
     description: 'Why you pin it, such as a ticket; shown in the status',
   },
+  wave: { type: 'string', value: 'NUMBER', description: 'The wave to approve (default: the current one)' },
   expedite: { type: 'boolean', description: 'Update all members at once' },
   'skip-canary': {
     type: 'boolean',
-    description: 'Do not wait for wave 0, even if the version is new to the Fleet',
+    description: 'Do not wait for the canary, even if the version is new to the Fleet',
   },
   'accept-levels': {
     type: 'boolean',
@@ -133,6 +134,12 @@ export const FLAGS = {
     value: 'NAMESPACE',
     description:
       'Namespace whose Releases get the rights of --grant; repeatable (default: that of the context)',
+  },
+  members: {
+    type: 'string',
+    array: true,
+    value: 'RESOURCE.GROUP',
+    description: 'Let Fleets in the namespaces of --team have members of this kind; repeatable',
   },
   port: {
     type: 'string',
@@ -194,6 +201,7 @@ export interface Flags {
   live: boolean;
   to: string | undefined;
   reason: string | undefined;
+  wave: number | undefined;
   expedite: boolean;
   skipCanary: boolean;
   acceptLevels: boolean;
@@ -206,6 +214,7 @@ export interface Flags {
   push: string | undefined;
   grant: Grant | undefined;
   teams: string[];
+  members: string[];
   dryRun: boolean;
   port: number | undefined;
   readOnly: boolean;
@@ -245,6 +254,7 @@ export function readFlags(parsed: Readonly<Record<string, unknown>>): Flags {
     live: on('live'),
     to: text('to'),
     reason: text('reason'),
+    wave: text('wave') === undefined ? undefined : wholeNumber('wave', text('wave')),
     expedite: on('expedite'),
     skipCanary: on('skip-canary'),
     acceptLevels: on('accept-levels'),
@@ -257,6 +267,7 @@ export function readFlags(parsed: Readonly<Record<string, unknown>>): Flags {
     push: text('push'),
     grant: text('grant') === undefined ? undefined : choice('grant', text('grant'), GRANTS, 'none'),
     teams: listOf(parsed['team']),
+    members: listOf(parsed['members']).map(resourceName),
     dryRun: on('dry-run'),
     port: portOf(text('port')),
     readOnly: on('read-only'),
@@ -289,6 +300,14 @@ function choice<T extends string>(
       `use one of: ${choices.join(', ')}`,
     );
   return chosen;
+}
+
+function resourceName(text: string): string {
+  if (/^[a-z][-a-z0-9]*(\.[a-z0-9][-a-z0-9]*)*$/.test(text)) return text;
+  throw usageProblem(
+    `invalid value ${JSON.stringify(text)} for --members`,
+    'use the plural name and the group, as in databases.example.com',
+  );
 }
 
 function wholeNumber(flag: string, value = '0'): number {

@@ -4,20 +4,18 @@ import type { FleetWaveMember } from '../../api/fleet/wave.ts';
 import { signalsOf } from '../../engine/fleet/signals.ts';
 import type { FleetState } from '../fleet/read.ts';
 import { soaked, waveState } from '../fleet/statusPage.ts';
-import { failingText, MAX_NAMED, nextText } from '../fleet/whyPage.ts';
-import { readinessOf } from '../state/readiness.ts';
+import { failingText, lateText, MAX_NAMED, nextText } from '../fleet/whyPage.ts';
+import { verbText } from '../fleet/lists.ts';
 import { printable } from '../text/text.ts';
 import { fleetOffers } from './offers.ts';
 import type { FleetActionLine, FleetPage, FleetWaveLine, MemberLine, RolloutLine } from './protocol.ts';
 import { fleetRow } from './rows.ts';
-import type { Watched } from './watched.ts';
 
 /** Members and actions that are sent at first. */
 const SHOWN = 50;
 
 /** Everything that the page of a Fleet shows. @param find text in the names of members */
 export function fleetView(
-  watched: Watched,
   { state, actions }: { state: FleetState; actions: readonly FleetAction[] },
   { lacks, find }: { lacks: string | undefined; find: string },
 ): FleetPage {
@@ -32,7 +30,9 @@ export function fleetView(
     change: rollout === undefined ? '' : changeText(rollout.spec.sourceVersion, rollout.spec.version),
     version: fleet.status?.version ?? '',
     ...{ updated, total },
-    troubles: isActive ? [...failing(state), ...late(watched, state)] : [],
+    troubles: isActive
+      ? [...failing(state), ...(rollout.status?.late ?? []).map((one) => printable(lateText(one)))]
+      : [],
     ...(isActive ? { then: nextText(rollout) } : {}),
     waves: rollout === undefined ? [] : rollout.spec.waves.map((wave) => waveLine(wave, rollout)),
     members: firstMembers(found),
@@ -60,22 +60,6 @@ function failing({ fleet, rollout }: FleetState): string[] {
   return (rollout?.status?.failing ?? [])
     .slice(0, MAX_NAMED)
     .map((one) => printable(failingText(one, signals)));
-}
-
-/** Members that were updated and do not run the version. */
-function late(watched: Watched, { rollout, members }: FleetState): string[] {
-  const { wave = 0 } = rollout?.status ?? {};
-  return members
-    .filter((member) => member.wave <= wave && (member.state === 'Scheduled' || member.state === 'Failed'))
-    .slice(0, MAX_NAMED)
-    .flatMap(({ namespace, name }) => {
-      const release = watched.release(namespace, name);
-      if (release === undefined) return [];
-      const region = release.metadata.labels?.['topology.kubernetes.io/region'];
-      const place = `${namespace}/${name}${region === undefined ? '' : ` in ${region}`}`;
-      const { summary } = readinessOf(release);
-      return [printable(`${place}: does not run ${rollout?.spec.version ?? ''} yet. ${summary}`)];
-    });
 }
 
 function waveLine(wave: FleetRollout['spec']['waves'][number], { status = {} }: FleetRollout): FleetWaveLine {
@@ -107,7 +91,7 @@ function actionLine({ metadata, spec, status = {} }: FleetAction): FleetActionLi
   return {
     id: metadata.name,
     at: metadata.creationTimestamp ?? '',
-    verb: spec.verb,
+    verb: verbText(spec),
     actor: printable(spec.actor ?? 'not known'),
     reason: printable(spec.reason),
     change: changeText(sourceVersion, targetVersion),

@@ -91,7 +91,7 @@ export function fleetOf(watched: Watched, at: Place, find: string): View {
   const fresh = onlyNew();
   return async () => {
     const known = watched.fleet(at.namespace, at.name);
-    const page = known && fleetView(watched, known, { lacks: await lacks(), find });
+    const page = known && fleetView(known, { lacks: await lacks(), find });
     return fresh(page ?? gone(at), 'page');
   };
 }

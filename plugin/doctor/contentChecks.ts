@@ -23,6 +23,16 @@ export const CONTENT_CHECKS: Readonly<Record<string, Check>> = {
     );
   },
 
+  'Fleets reach their members': ({ fleets }) =>
+    fleets.flatMap((fleet) => {
+      const { name, namespace = '' } = fleet.metadata;
+      const { reason, message = '' } = readyOf(fleet) ?? {};
+      if (reason !== 'AccessDenied' && reason !== 'Unsupported') return [];
+      const [why = '', command] = message.split(/: (?=kubectl )/);
+      const fix = command ?? `kubectl convoy fleet why ${name} -n ${namespace}`;
+      return warning(`Fleet ${name} in ${namespace} cannot update its members`, [fix], why);
+    }),
+
   'Clusters answer': ({ clusters }) =>
     clusters.filter(isNotReady).flatMap((cluster) => {
       const { name, namespace = '' } = cluster.metadata;

@@ -50,6 +50,7 @@ export interface Facts {
   webhookTrouble: string | undefined;
   releases: Release[];
   clusters: Cluster[];
+  fleets: KubeObject[];
   ruleSets: KubeObject[];
   /** What you may not read. */
   unread: string[];
@@ -77,12 +78,13 @@ export async function readFacts({ client, transport }: Session, now: () => Date)
 
   const { headers, body } = await transport.request({ method: 'GET', path: '/version' });
   const serverTime = Date.parse([headers['date']].flat()[0] ?? '');
-  const [deployments, pods, leases, releases, clusters, ruleSets] = await Promise.all([
+  const [deployments, pods, leases, releases, clusters, fleets, ruleSets] = await Promise.all([
     listed<Program>('Deployments', DEPLOYMENTS, { labelSelector: PART }),
     listed<Pod>('pods', PODS, { labelSelector: PART }),
     listed<Lease>('Leases', LEASES),
     listed<Release>('Releases', RESOURCES.Release),
     listed<Cluster>('Clusters', RESOURCES.Cluster),
+    listed('Fleets', RESOURCES.Fleet),
     listed('health rules', RESOURCES.GlobalHealthRuleSet),
   ]);
   const foundOf = async (name: string): Promise<Found[]> =>
@@ -144,6 +146,7 @@ export async function readFacts({ client, transport }: Session, now: () => Date)
         : await tolerant('admission', () => webhookTrouble(client, namespace), undefined),
     releases,
     clusters,
+    fleets,
     ruleSets,
     unread: [...new Set(unread)],
   };

@@ -21,6 +21,9 @@ export const fleetResume = command('Resume', ({ flags }) =>
 export const fleetExpedite = command('Expedite', ({ flags }) =>
   flags.skipCanary ? { skipCanary: true } : {},
 );
+export const fleetApprove = command('Approve', ({ flags }) =>
+  flags.wave === undefined ? {} : { wave: flags.wave },
+);
 export const fleetAbort = command('Abort');
 export const fleetClearHold = command('ClearHold');
 export const fleetSetVersion = command('SetVersion', ({ flags, words: [version, ...more] }) => {
@@ -93,7 +96,7 @@ async function resultOf({ client }: Session, asked: FleetAction, limitMs: number
       `the controller has not carried out FleetAction ${name} within ${limitText(limitMs)}`,
       {
         hints: [
-          'it stays recorded, and is carried out when the controller is back; resume and expedite expire after 10 minutes',
+          'it stays recorded, and is carried out when the controller is back; resume, expedite and approve expire after 10 minutes',
           'check that the controller is running: kubectl -n convoy-system get pods',
         ],
         exitCode: 124,

@@ -1,17 +1,15 @@
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import { RESOURCES } from '../../api/group.ts';
-import type { Release } from '../../api/release.ts';
-import { findLive } from '../../kube/find.ts';
 import type { Command } from '../cli/command.ts';
 import { textOf } from '../cli/io.ts';
 import { dataText, isDataOutput } from '../cli/printObjects.ts';
 import { asShown } from '../session/controllers.ts';
 import { getObjects } from '../session/get.ts';
-import { type Session, withSession } from '../session/session.ts';
-import { type FleetState, readFleet } from './read.ts';
+import { withSession } from '../session/session.ts';
+import { readFleet } from './read.ts';
 import { fleetPage } from './statusPage.ts';
 import { fleetTable } from './table.ts';
-import { MAX_NAMED, whyPage } from './whyPage.ts';
+import { whyPage } from './whyPage.ts';
 
 export const fleetGet = getObjects<Fleet>(RESOURCES.Fleet, fleetTable);
 
@@ -34,26 +32,11 @@ export const fleetStatus: Command = async (invocation) => {
 
 /** `fleet why NAME`: what the rollout waits for, and what to do. */
 export const fleetWhy: Command = async ({ flags, name = '', io, paint, width }) => {
-  const { state, late } = await withSession(flags, io.env, async (session) => {
+  const state = await withSession(flags, io.env, async (session) => {
     const found = await readFleet(session, name);
     const [fleet] = await asShown(session, [found.fleet] as const, io.stderr);
-    return { state: { ...found, fleet }, late: await lateMembers(session, found) };
+    return { ...found, fleet };
   });
-  io.stdout.write(textOf(whyPage(state, late, { now: io.now(), width, paint })));
+  io.stdout.write(textOf(whyPage(state, { now: io.now(), width, paint })));
   return 0;
 };
-
-/** The first members that were updated and do not run the version. */
-async function lateMembers({ client }: Session, { rollout, members }: FleetState): Promise<Release[]> {
-  const { state, wave = 0 } = rollout?.status ?? {};
-  if (state !== 'Running' && state !== 'Paused') return [];
-  const late = members.filter(
-    (member) => member.wave <= wave && (member.state === 'Scheduled' || member.state === 'Failed'),
-  );
-  const found = await Promise.all(
-    late
-      .slice(0, MAX_NAMED)
-      .map(({ namespace, name }) => findLive<Release>(client, RESOURCES.Release, { namespace, name })),
-  );
-  return found.filter((release) => release !== undefined);
-}

@@ -1,7 +1,5 @@
 import { limitText } from '../../api/duration.ts';
-import type { FleetRollout } from '../../api/fleet/rollout.ts';
 import { RESOURCES } from '../../api/group.ts';
-import { conditionOf, hasUnexpectedError } from '../../engine/status/conditions.ts';
 import { LONGEST_TIMER_MS } from '../../runtime/time/clock.ts';
 import type { Command } from '../cli/command.ts';
 import { Bell, interruptible } from '../cli/live.ts';
@@ -10,13 +8,15 @@ import { getNamed } from '../session/get.ts';
 import { withSession } from '../session/session.ts';
 import type { FleetState } from './read.ts';
 import { followFleet } from './watch.ts';
+import { promotionOf } from '../../engine/fleet/promotion.ts';
+import { leftOutText } from './statusPage.ts';
 
 const DEFAULT_TIMEOUT_MS = 600_000;
 
 /**
  * `fleet gate NAME --version V`: waits until the version is rolled out.
  * @returns 0 when the rollout has completed and all members are ready
- * @throws CliProblem with exit code 1 if the rollout was paused, aborted or superseded, 124 if it took too long
+ * @throws CliProblem with exit code 1 if the rollout was paused, aborted or replaced, 124 if it took too long
  */
 export const fleetGate: Command = async ({ flags, name = '', io }) => {
   const { version, allowUnready, timeoutMs = DEFAULT_TIMEOUT_MS } = flags;
@@ -69,33 +69,17 @@ function judge(
   allowUnready: number,
 ): { passed: string } | { waits: string } {
   if (state === undefined) throw new CliProblem(`Fleet ${name} was deleted`);
-  const rollout = state.rollouts.findLast(({ spec }: FleetRollout) => spec.version === version);
-  const phase = rollout?.status?.state;
-  const doubt = doubtAbout(state);
-  if (doubt !== undefined && (phase === undefined || phase === 'Running' || phase === 'Completed'))
-    return { waits: doubt };
-  if (phase === undefined) return { waits: `no rollout of ${version} is recorded` };
-  if (phase !== 'Running' && phase !== 'Completed')
-    throw new CliProblem(`the rollout of ${version} is ${phase}`, {
-      why: [rollout?.status?.pause?.message ?? ''].filter((line) => line !== ''),
-      hints: [`to see why: kubectl convoy fleet why ${name} -n ${state.fleet.metadata.namespace ?? ''}`],
+  const promotion = promotionOf(state, version, allowUnready);
+  if (promotion.is === 'waiting') return { waits: promotion.why };
+  const { metadata, status = {} } = state.fleet;
+  if (promotion.is === 'failed')
+    throw new CliProblem(promotion.why, {
+      why: [promotion.rollout.status?.pause?.message ?? []].flat(),
+      hints: [`to see why: kubectl convoy fleet why ${name} -n ${metadata.namespace ?? ''}`],
     });
-  if (phase === 'Running')
-    return { waits: rollout?.status?.waiting?.message ?? `${version} is being rolled out` };
-  const { total = 0, ready = 0, skipped = 0 } = state.fleet.status?.members ?? {};
-  if (total === 0) return { waits: 'the Fleet has no members' };
-  const unready = total - skipped - ready;
-  return unready > allowUnready
-    ? { waits: `${unready} members are not ready` }
-    : { passed: `Fleet ${name} has completed ${version}, and ${ready} of ${total} members are ready` };
-}
-
-/** Why the status of the Fleet, with its counts of members, may be old; undefined if it is current. */
-function doubtAbout({ fleet: { metadata, status = {} }, silence }: FleetState): string | undefined {
-  if (silence !== undefined) return silence;
-  if (hasUnexpectedError(status.conditions)) return conditionOf(status.conditions, 'Ready')?.message;
-  const { observedGeneration = metadata.generation } = status;
-  return observedGeneration === metadata.generation
-    ? undefined
-    : 'the controller has not reconciled the last change of the Fleet yet';
+  const { total = 0, ready = 0, readyUpdated = ready } = status.members ?? {};
+  const out = leftOutText(status);
+  return {
+    passed: `Fleet ${name} has completed ${version}, and ${readyUpdated} of ${total} members are ready${out === '' ? '' : `; left out: ${out}`}`,
+  };
 }

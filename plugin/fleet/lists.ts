@@ -76,11 +76,30 @@ function durationOf({ status = {} }: FleetRollout, now: Date): string {
   return startedAt === undefined ? '-' : span(end - Date.parse(startedAt));
 }
 
+/** The verb with the options that make it riskier. */
+export function verbText({
+  verb,
+  expedite,
+  skipCanary,
+  acceptLevels,
+  mayBypass,
+  wave,
+}: FleetAction['spec']): string {
+  const options = [
+    expedite === true && 'expedited',
+    skipCanary === true && 'canary skipped',
+    acceptLevels === true && 'levels accepted',
+    mayBypass === true && 'windows bypassed',
+    wave !== undefined && `wave ${wave}`,
+  ].filter((option) => option !== false);
+  return options.length === 0 ? verb : `${verb} (${options.join(', ')})`;
+}
+
 /** `fleet audit NAME`: who has decided what, and why. */
 export const fleetAudit = listOf<FleetAction>(RESOURCES.FleetAction, (now) => [
   { header: 'AGE', cell: ({ metadata }) => ageOf(metadata.creationTimestamp, now) },
   { header: 'ACTOR', cell: ({ spec }) => spec.actor ?? '-', shrinkTo: 12 },
-  { header: 'VERB', cell: ({ spec }) => spec.verb },
+  { header: 'VERB', cell: ({ spec }) => verbText(spec) },
   { header: 'VERSION', cell: ({ spec, status }) => spec.version ?? status?.targetVersion ?? '-' },
   {
     header: 'RESULT',

@@ -1,7 +1,6 @@
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import type { FleetRollout } from '../../api/fleet/rollout.ts';
 import { RESOURCES } from '../../api/group.ts';
-import type { Release } from '../../api/release.ts';
 import { memberOf } from '../../engine/fleet/member.ts';
 import { keeperOf } from '../../engine/fleet/membership.ts';
 import { planNext } from '../../engine/fleet/start.ts';
@@ -10,15 +9,22 @@ import { NAMESPACES } from '../../kube/resource.ts';
 import type { Command } from '../cli/command.ts';
 import { textOf } from '../cli/io.ts';
 import { dataText } from '../cli/printObjects.ts';
-import { type Page, paragraph } from '../page/page.ts';
+import { field, joinSections, type Page, paragraph } from '../page/page.ts';
 import { table } from '../page/table.ts';
 import { getNamed } from '../session/get.ts';
 import { type Session, withSession } from '../session/session.ts';
+import { groupOf, type KubeObject, versionOf } from '../../api/object.ts';
+import { areReleases } from '../../engine/members/kinds.ts';
+import { Discovery } from '../../kube/discovery/discovery.ts';
+import { labelSelectorText } from '../../kube/find.ts';
+import { CliProblem } from '../cli/problem.ts';
+import { manualText, named } from './statusPage.ts';
 
 /** Accounts that are named in the table. */
 const MAX_ACCOUNTS = 4;
 const UNKNOWN = {
-  isSkipped: false,
+  skippedBy: undefined,
+  hasFailed: false,
   isReachable: true,
   sample: undefined,
   values: {},
@@ -38,28 +44,46 @@ async function planOf(session: Session, name: string): Promise<PlannedWave[]> {
   const { client, namespace } = session;
   const fleet = await getNamed<Fleet>(session, RESOURCES.Fleet, name);
   const isEverywhere = fleet.spec.members.namespaceSelector !== undefined;
-  const [releases, fleets, rollouts, namespaces] = await Promise.all([
-    client.listAll<Release>(RESOURCES.Release, isEverywhere ? {} : { namespace }),
+  const [objects, fleets, rollouts, namespaces] = await Promise.all([
+    candidatesOf(session, fleet),
     client.listAll<Fleet>(RESOURCES.Fleet, isEverywhere ? {} : { namespace }),
     client.listAll<FleetRollout>(RESOURCES.FleetRollout, { namespace }),
     isEverywhere ? client.listAll(NAMESPACES, { metadataOnly: true }) : { items: [] },
   ]);
   const labels = new Map(namespaces.items.map(({ metadata }) => [metadata.name, metadata.labels ?? {}]));
-  const members = releases.items
-    .filter((release) => {
-      const keeper = keeperOf(release, fleets.items, (its) => labels.get(its) ?? {});
+  const members = objects
+    .filter((object) => {
+      const keeper = keeperOf(object, fleets.items, (its) => labels.get(its) ?? {});
       return keeper?.metadata.uid === fleet.metadata.uid;
     })
-    .map((release) => memberOf(release, fleet.spec, UNKNOWN));
+    .map((object) => memberOf(object, fleet.spec, UNKNOWN));
   const own = rollouts.items
     .filter(({ spec }) => spec.fleet === name)
     .sort((a, b) => a.spec.number - b.spec.number);
   return planNext({ fleet, rollouts: own, members });
 }
 
-function dataOf({ number, name, soak, accounts }: PlannedWave): object {
+/** The objects that the selector of a Fleet matches. */
+async function candidatesOf(
+  { client, transport, namespace }: Session,
+  { spec: { members } }: Fleet,
+): Promise<KubeObject[]> {
+  const { apiVersion, kind, selector, namespaceSelector } = members;
+  const resource = areReleases(members)
+    ? RESOURCES.Release
+    : await new Discovery(transport).resourceFor(groupOf(apiVersion), kind, versionOf(apiVersion));
+  if (resource === undefined)
+    throw new CliProblem(`the cluster has no kind ${kind} in ${apiVersion}`, {
+      hints: ['install its CRD, or correct spec.members'],
+    });
+  const scope = resource.namespaced && namespaceSelector === undefined ? { namespace } : {};
+  const { items } = await client.listAll(resource, { ...scope, labelSelector: labelSelectorText(selector) });
+  return items.map((object) => ({ apiVersion, kind, ...(object as Pick<KubeObject, 'metadata'>) }));
+}
+
+function dataOf({ number, name, soak, approval, accounts }: PlannedWave): object {
   return {
-    ...{ number, name, soak },
+    ...{ number, name, soak, approval },
     accounts: accounts.map(({ name: account, usage, members }) => ({
       name: account,
       usage,
@@ -72,8 +96,21 @@ function planPage(waves: readonly PlannedWave[], page: Page, isWide: boolean): s
   const members = (wave: PlannedWave): number =>
     wave.accounts.reduce((sum, one) => sum + one.members.length, 0);
   const total = waves.reduce((sum, wave) => sum + members(wave), 0);
-  if (total === 0) return paragraph(page, 'The Fleet has no members: no Release matches spec.members.', '');
-  return table<PlannedWave>(
+  if (total === 0) return paragraph(page, 'The Fleet has no members: nothing matches spec.members.', '');
+  const all = waves.flatMap(({ accounts }) => accounts.flatMap((account) => account.members));
+  const leftOut = all.flatMap(({ key, skippedBy }) =>
+    skippedBy === undefined ? [] : [`${key} (${skippedBy})`],
+  );
+  const manual = all.flatMap(({ key, isManual }) => (isManual ? [key] : []));
+  const approvals = waves.flatMap(({ number, approval }) =>
+    approval === undefined ? [] : [`wave ${number}`],
+  );
+  const notes = [
+    ...(approvals.length === 0 ? [] : field(page, 'Approval', `before ${approvals.join(', ')}`)),
+    ...(leftOut.length === 0 ? [] : field(page, 'Left out', named(leftOut, leftOut.length))),
+    ...(manual.length === 0 ? [] : field(page, 'Manual', manualText(manual, manual.length))),
+  ];
+  const rows = table<PlannedWave>(
     [
       { header: 'WAVE', cell: ({ number, name }) => `${number} ${name}` },
       { header: 'ACCOUNTS', cell: ({ accounts }) => String(accounts.length) },
@@ -84,6 +121,7 @@ function planPage(waves: readonly PlannedWave[], page: Page, isWide: boolean): s
     waves,
     page,
   );
+  return joinSections([rows, notes]);
 }
 
 function accountsText({ accounts }: PlannedWave, isWide: boolean): string {

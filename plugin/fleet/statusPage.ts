@@ -6,6 +6,9 @@ import { type Column, table } from '../page/table.ts';
 import { ago } from '../text/text.ts';
 import type { FleetState } from './read.ts';
 import { conditionOf } from './table.ts';
+import type { FleetStatus } from '../../api/fleet/fleet.ts';
+import { span } from '../text/span.ts';
+import { storeKey } from '../../kube/watch/store.ts';
 
 /** The page of `fleet status`: what the Fleet does, and how far each wave is. */
 export function fleetPage(state: FleetState, page: Page): string[] {
@@ -23,7 +26,7 @@ export function fleetPage(state: FleetState, page: Page): string[] {
       rollout?.status === undefined ? [] : details(state, rollout, page),
     ]);
   }
-  const { tone, text } = verdict(rollout, rollout.status);
+  const { tone, text } = verdict(state, rollout, page.now);
   return joinSections([
     [...headline(page, subject, ` ${text}`, tone), ...details(state, rollout, page)],
     waves(rollout, page),
@@ -31,14 +34,59 @@ export function fleetPage(state: FleetState, page: Page): string[] {
 }
 
 function verdict(
-  { spec }: FleetRollout,
-  status: FleetRolloutStatus,
+  { fleet }: FleetState,
+  { spec, status = {} }: FleetRollout,
+  now: Date,
 ): { tone: 'good' | 'bad' | 'warn' | 'plain'; text: string } {
   const { state, pause, waiting, wave = 0 } = status;
-  if (state === 'Completed') return { tone: 'good', text: `runs ${spec.version}` };
+  const { total = 0, updated = total } = fleet.status?.members ?? {};
+  if (state === 'Completed')
+    return updated < total
+      ? {
+          tone: 'warn',
+          text: `has completed ${spec.version}, which ${total - updated} of ${total} members do not run`,
+        }
+      : { tone: 'good', text: `runs ${spec.version}` };
   if (state === 'Paused') return { tone: 'bad', text: `is paused: ${pause?.message ?? ''}` };
   if (state === 'Aborted') return { tone: 'warn', text: `has stopped on the way to ${spec.version}` };
-  return { tone: 'plain', text: `is updating wave ${wave}: ${waiting?.message ?? 'the wave begins'}` };
+  return {
+    tone: 'plain',
+    text: `is updating wave ${wave}: ${waiting?.message ?? 'the wave begins'}${endText(waiting, now)}`,
+  };
+}
+
+/** When a wait ends, to follow its message. */
+export function endText(waiting: FleetRolloutStatus['waiting'], now: Date): string {
+  if (waiting?.until === undefined) return '';
+  const left = span(Math.max(0, Date.parse(waiting.until) - now.getTime()));
+  if (waiting.for === 'Soak') return ` (${left} left)`;
+  return waiting.for === 'Window' || waiting.for === 'Requirement'
+    ? ` (until ${waiting.until}, in ${left})`
+    : ` (it pauses in ${left} otherwise)`;
+}
+
+/** The first of so many. */
+export function named(names: readonly string[], all: number): string {
+  const shown = names.slice(0, MAX_NAMED);
+  return [...shown, ...(all > shown.length ? [`${all - shown.length} more`] : [])].join(', ');
+}
+
+export function leftOutText({ leftOut = [], members }: FleetStatus): string {
+  return named(
+    leftOut.map(({ member, why }) => `${member} (${why})`),
+    members?.skipped ?? 0,
+  );
+}
+
+export function manualText(names: readonly string[], all: number): string {
+  return `${named(names, all)}: in manual mode; an update also applies the changes that they hold back`;
+}
+
+function canaryText({ canary }: FleetRolloutStatus): string | undefined {
+  if (canary?.skippedBy !== undefined) return `skipped by ${canary.skippedBy}`;
+  return canary?.provenBy === undefined
+    ? undefined
+    : `${canary.provenBy} has held the gate in wave ${canary.wave}`;
 }
 
 function details(state: FleetState, { metadata, spec, status = {} }: FleetRollout, page: Page): string[] {
@@ -49,7 +97,8 @@ function details(state: FleetState, { metadata, spec, status = {} }: FleetRollou
     sourceVersion === undefined || sourceVersion === version ? version : `${sourceVersion} → ${version}`;
   const { updated = 0, total = 0 } = fleet.status?.members ?? {};
   const rollout = `(${metadata.name}, attempt ${status.attempt ?? 1})`;
-  const { hold } = fleet.status ?? {};
+  const { hold, manual = [], members } = fleet.status ?? {};
+  const [out, canary] = [leftOutText(fleet.status ?? {}), canaryText(status)];
   return [
     ...field(page, 'Version', `${change} ${rollout}, on ${number(updated)} of ${number(total)} members`),
     ...(status.mode === undefined || status.mode === 'Progressive'
@@ -57,6 +106,9 @@ function details(state: FleetState, { metadata, spec, status = {} }: FleetRollou
       : field(page, 'Mode', modeText(status.mode))),
     ...(status.pause === undefined ? [] : field(page, 'Paused', pauseText(status.pause, page.now))),
     ...(status.signals === undefined ? [] : field(page, 'Gated by', gateText(status.signals, state))),
+    ...(canary === undefined ? [] : field(page, 'Canary', canary)),
+    ...(out === '' ? [] : field(page, 'Left out', out)),
+    ...(manual.length === 0 ? [] : field(page, 'Manual', manualText(manual, members?.manual ?? 0))),
     ...(behind === '' ? [] : field(page, 'Left behind', behind)),
     ...(hold === undefined
       ? []
@@ -73,18 +125,12 @@ const MAX_NAMED = 5;
 
 function leftBehind({ members }: FleetState): string {
   const behind = members.filter(({ state }) => state === 'Failed' || state === 'Unreachable');
-  const names = behind
-    .slice(0, MAX_NAMED)
-    .map(
-      ({ namespace, name, state }) =>
-        `${namespace}/${name} (${state === 'Failed' ? 'failed' : 'unreachable'})`,
-    );
-  const more = behind.length - names.length;
-  return [...names, ...(more > 0 ? [`${more} more`] : [])].join(', ');
+  const names = behind.slice(0, MAX_NAMED).map((one) => `${storeKey(one)} (${one.state.toLowerCase()})`);
+  return named(names, behind.length);
 }
 
 function modeText(mode: 'CanaryFirst' | 'Expedited'): string {
-  return mode === 'Expedited' ? 'expedited: all members at once' : 'all members at once after wave 0';
+  return mode === 'Expedited' ? 'expedited: all members at once' : 'all members at once after the canary';
 }
 
 function pauseText(
@@ -147,8 +193,16 @@ export function waveState(wave: Wave, status: FleetRolloutStatus): string {
 }
 
 export function soaked(wave: Wave, status: FleetRolloutStatus): string {
-  if (!isBegun(wave, status) || status.mode === 'Expedited') return '-';
   const { now = 0, healthyFrom = now } = status.clock ?? {};
+  const isEmpty = status.waves?.[wave.number]?.members === 0;
+  // A Fleet whose members ran the version from the start has completed it without a soak.
+  if (
+    !isBegun(wave, status) ||
+    status.mode === 'Expedited' ||
+    isEmpty ||
+    (status.state === 'Completed' && now === 0)
+  )
+    return '-';
   const isCurrent = wave.number === status.wave && status.state !== 'Completed';
   return `${isCurrent ? limitText((now - healthyFrom) * 1000) : wave.soak} of ${wave.soak}`;
 }

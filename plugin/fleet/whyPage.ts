@@ -1,10 +1,9 @@
 import { UNEXPECTED_ERROR } from '../../api/conditions.ts';
 import type { FleetRollout, FleetRolloutStatus } from '../../api/fleet/rollout.ts';
-import type { Release } from '../../api/release.ts';
 import { type Signal, signalsOf } from '../../engine/fleet/signals.ts';
 import { remedyForError } from '../../engine/summary/remedies.ts';
 import { count, field, headline, joinSections, type Page, paragraph } from '../page/page.ts';
-import { readinessOf } from '../state/readiness.ts';
+import { endText, leftOutText } from './statusPage.ts';
 import { ageOf } from '../text/text.ts';
 import type { FleetState } from './read.ts';
 import { conditionOf } from './table.ts';
@@ -13,7 +12,7 @@ import { conditionOf } from './table.ts';
 export const MAX_NAMED = 5;
 
 /** The page of `fleet why`: what the Fleet waits for, and the commands that help. */
-export function whyPage(state: FleetState, late: readonly Release[], page: Page): string[] {
+export function whyPage(state: FleetState, page: Page): string[] {
   const { fleet, rollout } = state;
   const { name, namespace = '' } = fleet.metadata;
   const subject = `Fleet ${name} in ${namespace}`;
@@ -26,21 +25,27 @@ export function whyPage(state: FleetState, late: readonly Release[], page: Page)
         paragraph(page, line),
       ),
     ];
-  const { state: phase } = rollout.status;
+  const { state: phase, late = [] } = rollout.status;
+  const out = leftOutText(fleet.status ?? {});
+  const leftOut = out === '' ? [] : field(page, 'Left out', out);
   if (phase !== 'Running' && phase !== 'Paused')
-    return headline(
-      page,
-      subject,
-      ` waits for nothing: ${rollout.metadata.name} is ${phase ?? 'not started'}`,
-      'good',
-    );
+    return [
+      ...headline(
+        page,
+        subject,
+        ` waits for nothing: ${rollout.metadata.name} is ${phase ?? 'not started'}`,
+        'good',
+      ),
+      ...leftOut,
+    ];
   return joinSections([
     [
       ...verdict(subject, rollout.status, page),
       ...(rollout.status.failing ?? [])
         .slice(0, MAX_NAMED)
         .flatMap((one) => paragraph(page, failingText(one, signals), '')),
-      ...late.flatMap((release) => paragraph(page, lateText(release, rollout, page), '')),
+      ...late.flatMap((one) => paragraph(page, lateText(one), '')),
+      ...leftOut,
       ...field(page, 'Then', nextText(rollout)),
       ...commands(state, rollout, page),
     ],
@@ -65,7 +70,7 @@ function verdict(
   return headline(
     page,
     subject,
-    ` waits for ${ageOf(waiting?.since, page.now)}: ${waiting?.message ?? `wave ${wave} begins`}`,
+    ` waits for ${ageOf(waiting?.since, page.now)}: ${waiting?.message ?? `wave ${wave} begins`}${endText(waiting, page.now)}`,
   );
 }
 
@@ -82,22 +87,26 @@ export function failingText(
       ? `${place}: it has not reported in time`
       : `${place}: there is no data for ${signal}`;
   const before = baseline === undefined ? '' : `, was ${baseline} before the update`;
-  return `${place}: ${signal} ${value}${before}; ${rule ?? 'it must pass again'}`;
+  const shown = Math.abs(value) === Number.MAX_VALUE ? 'is infinite' : value;
+  return `${place}: ${signal} ${shown}${before}; ${rule ?? 'it must pass again'}`;
 }
 
-function lateText(release: Release, { spec }: FleetRollout, { now }: Page): string {
-  const { namespace = '', name, labels = {} } = release.metadata;
-  const region = labels['topology.kubernetes.io/region'];
-  const place = region === undefined ? `${namespace}/${name}` : `${namespace}/${name} in ${region}`;
-  const { message, since } = readinessOf(release);
-  const time = since === undefined ? '' : ` for ${ageOf(since, now)}`;
-  return `${place}: does not run ${spec.version} yet${time}: ${message}`;
+export function lateText({
+  member,
+  region,
+  why,
+  detail,
+}: NonNullable<FleetRolloutStatus['late']>[number]): string {
+  return `${region === undefined ? member : `${member} in ${region}`}: ${why}${detail === undefined ? '' : `: ${detail}`}`;
 }
 
 export function nextText({ spec, status = {} }: FleetRollout): string {
   const { wave = 0, mode, state } = status;
   if (state === 'Paused') return 'no other member is updated until you resume, and nothing is rolled back';
-  const [current, next] = [spec.waves[wave], spec.waves[wave + 1]];
+  const [current, next] = [
+    spec.waves[wave],
+    spec.waves.find(({ number, members }) => number > wave && members > 0),
+  ];
   if (mode === 'Expedited') return 'the rollout is complete when all members run the version and are ready';
   if (next === undefined || current === undefined)
     return `the rollout is complete when wave ${wave} has held for ${current?.soak ?? '0s'}`;

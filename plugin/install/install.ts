@@ -1,6 +1,12 @@
 import { setMaxListeners } from 'node:events';
 import type { KubeObject } from '../../api/object.ts';
-import { type Grant, grantObjects, grantText, replacedBindings } from '../../engine/installation/grants.ts';
+import {
+  type Grant,
+  grantObjects,
+  grantText,
+  memberGrants,
+  replacedBindings,
+} from '../../engine/installation/grants.ts';
 import {
   DEFAULT_INSTALL_NAMESPACE,
   type Installation,
@@ -35,7 +41,11 @@ export const install: Command = async (call) => {
   }
   const namespace = flags.namespace ?? DEFAULT_INSTALL_NAMESPACE;
   const settings = { ...settingsOf(call, undefined, namespace), isNamespaced: flags.namespaced };
-  const grants = grantObjects(flags.grant ?? 'none', teamsOf(call, namespace, settings), settings);
+  const teams = teamsOf(call, namespace, settings);
+  const grants = merged(
+    grantObjects(flags.grant ?? 'none', teams, settings),
+    memberGrants(flags.members, teams),
+  );
   const objects = [...objectsOf(installation(shippedManifests(), settings)), ...grants];
   const texts = await Promise.all(
     objects.map((object) => dataText(object, flags.output === 'json' ? 'json' : 'yaml')),
@@ -162,7 +172,7 @@ async function bring({ call, session, settings, before, grant, signal }: Change)
   }
   const parts = installation(shippedManifests(), settings);
   const teams = teamsOf(call, session.namespace, settings);
-  const grants = grantObjects(grant, teams, settings);
+  const grants = merged(grantObjects(grant, teams, settings), memberGrants(flags.members, teams));
   await applyObjects(client, parts.namespace, options);
   const objects = objectsOf(parts);
   await writeRecord(client, {
@@ -186,8 +196,10 @@ async function bring({ call, session, settings, before, grant, signal }: Change)
     for (const object of replaced)
       if (await deleteInstalled(client, object)) removed.push(`${object.kind} ${object.metadata.name}`);
     const where = teams.join(', ');
-    const rights =
+    const own =
       grant === 'none' ? 'those of Convoy itself' : `Releases in ${where} may ${grantText(grant, where)}`;
+    const rights =
+      flags.members.length === 0 ? own : `${own}. Fleets in ${where} may update ${flags.members.join(', ')}`;
     return removed.length === 0 ? rights : `${rights}. The earlier grant is removed: ${removed.join(', ')}`;
   });
   await runPrograms(steps, { session, parts, settings, options });

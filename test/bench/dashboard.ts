@@ -7,7 +7,7 @@ import { createNamespace } from '../controlplane/fixture.ts';
 import { configMapIn, deploymentIn, sourceOf } from '../support/wavedObjects.ts';
 import { type BenchCluster, onBenchCluster } from './benchCluster.ts';
 import { changeReleases } from './eventStorm.ts';
-import { APP, createMembers, namespacesOutside, OtherShards } from './fleetMembers.ts';
+import { APP, createMembers, namespacesOutside, MemberController, RELEASE_MEMBERS } from './fleetMembers.ts';
 import { createReleases } from './manyReleases.ts';
 import { bench, report, rounded } from './measure.ts';
 import { MeasuredDashboard, pageUse, untilShown } from './measuredDashboard.ts';
@@ -163,7 +163,9 @@ async function suspend(client: KubeClient, namespace: string, name: string): Pro
 async function withFleet({ cluster, transport }: BenchCluster): Promise<Record<string, Figures>> {
   const client = new KubeClient(transport);
   const namespaces = await namespacesOutside(SHARD, cluster.api, NAMESPACES);
-  const others = new OtherShards(client, (error) => say(`a member could not report: ${String(error)}`));
+  const others = new MemberController(client, RELEASE_MEMBERS, (error) =>
+    say(`a member could not report: ${String(error)}`),
+  );
   await createMembers(client, { namespaces, members: MEMBERS, version: '1.0.0' });
   say(`${MEMBERS} members`);
   const namespace = await createNamespace(cluster.api, 'dashboard');

@@ -8,12 +8,21 @@ import { createNamespace } from '../controlplane/fixture.ts';
 import type { ControllerProcess } from '../support/controllerProcess.ts';
 import { processUse } from '../support/processUse.ts';
 import { type BenchCluster, onBenchCluster } from './benchCluster.ts';
-import { APP, createMembers, namespacesOutside, OtherShards } from './fleetMembers.ts';
+import {
+  APP,
+  createMembers,
+  INSTANCE_MEMBERS,
+  MemberController,
+  namespacesOutside,
+  RELEASE_MEMBERS,
+} from './fleetMembers.ts';
 import { metricsOf, requestsBetween, until } from './manyReleases.ts';
 import { bench, report, rounded } from './measure.ts';
 
 /** BENCH_MEMBERS and BENCH_SECONDS reduce the numbers; `make test` uses them to keep the benchmark short. */
 const MEMBERS = Number(process.env['BENCH_MEMBERS'] ?? 10_000);
+/** With BENCH_KIND=Instance, the members are custom resources. */
+const KIND = process.env['BENCH_KIND'] === 'Instance' ? INSTANCE_MEMBERS : RELEASE_MEMBERS;
 const QUIET_SECONDS = Number(process.env['BENCH_SECONDS'] ?? 60);
 /** The status of a Fleet says up to 30 seconds late that the soak began, and the soak must outlast the quiet time. */
 const SOAK = `${QUIET_SECONDS + 60}s`;
@@ -30,8 +39,11 @@ await bench(async () => {
 async function measure({ cluster, transport, controller }: BenchCluster): Promise<void> {
   const client = new KubeClient(transport);
   const namespaces = await namespacesOutside(SHARD, cluster.api, NAMESPACES);
-  const others = new OtherShards(client, (error) => say(`a member could not report: ${String(error)}`));
-  await createMembers(client, { namespaces, members: MEMBERS, version: '1.0.0' });
+  await KIND.install?.(cluster.api);
+  const others = new MemberController(client, KIND, (error) =>
+    say(`a member could not report: ${String(error)}`),
+  );
+  await createMembers(client, { kind: KIND, namespaces, members: MEMBERS, version: '1.0.0' });
   say(`${MEMBERS} members`);
   const namespace = await createNamespace(cluster.api, 'fleet');
   const at = { namespace, name: FLEET };
@@ -78,6 +90,7 @@ async function measure({ cluster, transport, controller }: BenchCluster): Promis
       peakMiB < BARS.residentMiB &&
       writesPerMember <= BARS.writesPerMember,
     details: {
+      kind: KIND.resource.kind,
       members: MEMBERS,
       quiet,
       peakMiB: rounded(peakMiB, 0),
@@ -90,7 +103,7 @@ async function measure({ cluster, transport, controller }: BenchCluster): Promis
 }
 
 function specOf(): FleetSpec {
-  const members = { apiVersion: API_VERSION, kind: 'Release', selector: { matchLabels: { app: APP } } };
+  const members = { ...KIND.members, selector: { matchLabels: { app: APP } } };
   return {
     version: '1.0.0',
     members: { ...members, namespaceSelector: {} },
@@ -98,6 +111,8 @@ function specOf(): FleetSpec {
     canary: { soak: '1s' },
     waves: [{ percent: 5, soak: '1s' }, { percent: 25, soak: '1s' }, { soak: SOAK }],
     pace: { maxConcurrent: Math.ceil(MEMBERS / 10) },
+    // The members report only when they change.
+    gate: { sampleMaxAge: '1h' },
   };
 }
 

@@ -8,6 +8,11 @@ import { listWatchOf } from '../../kube/watch/listWatch.ts';
 import { Reflector } from '../../kube/watch/reflector.ts';
 import type { ApiAccess } from '../controlplane/apiAccess.ts';
 import { createNamespace } from '../controlplane/fixture.ts';
+import type { FleetSpec } from '../../api/fleet/fleet.ts';
+import { groupOf, type KubeObject } from '../../api/object.ts';
+import { textAt, valueAt } from '../../engine/objects/pointer.ts';
+import type { ApiResource } from '../../kube/resource.ts';
+import { INSTANCES, installInstances, instanceStatus } from '../support/instances.ts';
 
 export const APP = 'kura';
 const AT_ONCE = 16;
@@ -26,63 +31,93 @@ export async function namespacesOutside(
   return found;
 }
 
-/** Creates Releases that are members of a Fleet, all with this version. */
+/** A kind of members, and what their controller says about them. */
+export interface BenchKind {
+  resource: ApiResource;
+  members: Omit<FleetSpec['members'], 'selector'>;
+  specOf: (version: string) => object;
+  statusOf: (member: KubeObject) => object;
+  install?: (api: ApiAccess) => Promise<void>;
+}
+
+export const RELEASE_MEMBERS: BenchKind = {
+  resource: RESOURCES.Release,
+  members: { apiVersion: API_VERSION, kind: 'Release' },
+  specOf: (version) => ({
+    source: { inline: 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: "${version}"}\n' },
+    content: { variables: { version } },
+    healthAssessment: { report: { podSelector: {}, port: 80 } },
+  }),
+  statusOf: (member) => statusOf(member.metadata, (member as Release).spec),
+};
+
+export const INSTANCE_MEMBERS: BenchKind = {
+  resource: {
+    ...RESOURCES.Release,
+    group: groupOf(INSTANCES.apiVersion),
+    version: 'v1',
+    kind: 'Instance',
+    plural: 'instances',
+  },
+  members: INSTANCES,
+  specOf: (version) => ({ version }),
+  statusOf: (member) => instanceStatus(textAt(member, INSTANCES.versionPath), member.metadata.generation),
+  install: installInstances,
+};
+
+/** Creates objects that are members of a Fleet, all with this version. */
 export async function createMembers(
   client: KubeClient,
-  { namespaces, members, version }: { namespaces: readonly string[]; members: number; version: string },
+  {
+    kind = RELEASE_MEMBERS,
+    namespaces,
+    members,
+    version,
+  }: { kind?: BenchKind; namespaces: readonly string[]; members: number; version: string },
 ): Promise<void> {
   await pMap(
     Array.from({ length: members }, (_, index) => index),
     (index) =>
-      client.create(RESOURCES.Release, {
-        apiVersion: API_VERSION,
-        kind: 'Release',
+      client.create(kind.resource, {
+        apiVersion: kind.members.apiVersion,
+        kind: kind.members.kind,
         metadata: {
           name: `m-${index}`,
           namespace: namespaces[index % namespaces.length] ?? '',
           labels: { app: APP, 'convoy.kumodo.io/account': index === 0 ? 'own' : `a-${index}` },
           annotations: { 'convoy.kumodo.io/usage': String(index) },
         },
-        spec: {
-          source: { inline: 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: "${version}"}\n' },
-          content: { variables: { version } },
-          healthAssessment: { report: { podSelector: {}, port: 80 } },
-        },
+        spec: kind.specOf(version),
       }),
     { concurrency: AT_ONCE },
   );
 }
 
-/** Stands for the controllers of the other shards: reports each change of a member as applied and healthy. */
-export class OtherShards {
-  readonly #client: KubeClient;
-  readonly #releases: Reflector<Release>;
+/** Stands for the controllers of the other shards, or for an operator: reports each change of a member as applied and healthy. */
+export class MemberController {
   readonly #stop = new AbortController();
   readonly #running: Promise<void>;
 
-  constructor(client: KubeClient, onError: (error: unknown) => void) {
-    this.#client = client;
-    this.#releases = new Reflector<Release>(listWatchOf<Release>(client, RESOURCES.Release), {
-      onFault: ({ error }) => onError(error),
-    });
-    const changed = (release: Release): void => {
-      if (release.status?.observedGeneration !== release.metadata.generation)
-        this.#report(release).catch(onError);
+  constructor(
+    client: KubeClient,
+    { resource, statusOf: statusFor }: BenchKind,
+    onError: (error: unknown) => void,
+  ) {
+    const members = new Reflector(listWatchOf(client, resource), { onFault: ({ error }) => onError(error) });
+    const options = { fieldManager: 'bench', subresource: 'status' } as const;
+    const changed = (member: KubeObject): void => {
+      if (valueAt(member, '/status/observedGeneration') === member.metadata.generation) return;
+      client
+        .patch(resource, member.metadata, { type: 'merge', patch: { status: statusFor(member) } }, options)
+        .catch(onError);
     };
-    this.#releases.addHandler({ onAdd: changed, onUpdate: changed });
-    this.#running = this.#releases.run(this.#stop.signal);
+    members.addHandler({ onAdd: changed, onUpdate: changed });
+    this.#running = members.run(this.#stop.signal);
   }
 
   async stop(): Promise<void> {
     this.#stop.abort();
     await this.#running;
-  }
-
-  async #report({ metadata, spec }: Release): Promise<void> {
-    const { name, namespace = '' } = metadata;
-    const patch = { status: statusOf(metadata, spec) };
-    const options = { fieldManager: 'bench', subresource: 'status' } as const;
-    await this.#client.patch(RESOURCES.Release, { namespace, name }, { type: 'merge', patch }, options);
   }
 }
 

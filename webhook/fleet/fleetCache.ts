@@ -2,7 +2,6 @@ import type { Fleet } from '../../api/fleet/fleet.ts';
 import type { FleetRollout } from '../../api/fleet/rollout.ts';
 import type { FleetWave } from '../../api/fleet/wave.ts';
 import { type ConvoyKind, RESOURCES } from '../../api/group.ts';
-import { FLEET_DEFAULTS } from '../../api/limits.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { firstLines } from '../../api/text.ts';
 import { accountOf, placeOf } from '../../engine/fleet/member.ts';
@@ -16,6 +15,7 @@ import type { KubeClient } from '../../kube/client.ts';
 import { NAMESPACES } from '../../kube/resource.ts';
 import { listWatchOf } from '../../kube/watch/listWatch.ts';
 import { Reflector, type ReflectorFault } from '../../kube/watch/reflector.ts';
+import { type VersionPlace, versionPlaceOf } from '../../engine/members/versionPatch.ts';
 
 /** Knows which version a new member of a Fleet has to start with. Until its lists are complete, the controller corrects members. */
 export class FleetCache {
@@ -23,6 +23,8 @@ export class FleetCache {
   readonly #rollouts: Reflector<FleetRollout>;
   readonly #waves: Reflector<FleetWave>;
   readonly #namespaces: Reflector<KubeObject>;
+  /** By UID. An edited Fleet stays as it was until the controller has judged the edit: one commit may change it and its members. */
+  readonly #entitled = new Map<string | undefined, Fleet>();
 
   constructor(client: KubeClient, onFault: (fault: ReflectorFault) => void) {
     const reflect = <T extends KubeObject>(kind: ConvoyKind): Reflector<T> =>
@@ -31,6 +33,20 @@ export class FleetCache {
     this.#rollouts = reflect<FleetRollout>('FleetRollout');
     this.#waves = reflect<FleetWave>('FleetWave');
     this.#namespaces = new Reflector(listWatchOf(client, NAMESPACES, { metadataOnly: true }), { onFault });
+    const learn = (fleet: Fleet): void => {
+      const { uid, generation, deletionTimestamp } = fleet.metadata;
+      const ready = conditionOf(fleet.status?.conditions, 'Ready');
+      if (deletionTimestamp === undefined && ready?.observedGeneration !== generation) return;
+      const isEntitled =
+        deletionTimestamp === undefined && hasRights(fleet) && ready?.reason !== 'Unsupported';
+      if (isEntitled) this.#entitled.set(uid, fleet);
+      else this.#entitled.delete(uid);
+    };
+    this.#fleets.addHandler({
+      onAdd: learn,
+      onUpdate: learn,
+      onDelete: ({ metadata }) => this.#entitled.delete(metadata.uid),
+    });
   }
 
   async run(signal: AbortSignal): Promise<void> {
@@ -41,16 +57,34 @@ export class FleetCache {
     return this.#fleets.get(`${namespace}/${name}`);
   }
 
-  /** @returns undefined if no Fleet decides about the version of this new Release */
-  versionOf(release: KubeObject): string | undefined {
-    if (!this.#all.every(({ hasSynced }) => hasSynced)) return undefined;
-    const fleet = keeperOf(release, this.#fleets.list().filter(isAllowed), this.#labelsOf);
-    if (
-      fleet === undefined ||
-      (fleet.spec.members.versionPath !== undefined &&
-        fleet.spec.members.versionPath !== FLEET_DEFAULTS.versionPath)
-    )
-      return undefined;
+  /** The Fleets that may write their members; undefined until they are known. */
+  get entitled(): Fleet[] | undefined {
+    return this.#all.every(({ hasSynced }) => hasSynced) ? [...this.#entitled.values()] : undefined;
+  }
+
+  /** Where the members of all Fleets have their versions, each place once. */
+  get places(): VersionPlace[] {
+    const places = (this.entitled ?? []).map(({ spec }) => versionPlaceOf(spec.members));
+    return [...new Map(places.map((place) => [JSON.stringify(place), place])).values()];
+  }
+
+  /** Calls `changed` when the lists are complete, and whenever a Fleet changes. */
+  onChange(changed: () => void): void {
+    this.#fleets.addHandler({ onAdd: changed, onUpdate: changed, onDelete: changed });
+    Promise.all(this.#all.map(({ synced }) => synced)).then(changed, () => undefined);
+  }
+
+  /** @param namespace of the request; a new object need not name it */
+  keeperOf(object: KubeObject, namespace: string): Fleet | undefined {
+    return keeperOf(
+      { ...object, metadata: { ...object.metadata, namespace } },
+      this.entitled ?? [],
+      this.#labelsOf,
+    );
+  }
+
+  /** @returns undefined if the Fleet leaves the version to this new member */
+  versionOf(fleet: Fleet, member: KubeObject): string | undefined {
     const { namespace, name } = fleet.metadata;
     const isHere = ({ metadata }: KubeObject): boolean => metadata.namespace === namespace;
     const rollouts = this.#rollouts
@@ -59,7 +93,7 @@ export class FleetCache {
     const rollout = currentRollout({ fleet, rollouts });
     const updates = rollout === undefined ? [] : updatesOf(rollout, this.#waves.list().filter(isHere), []);
     const versions = new Versions({ fleet, rollouts, updates, updateOf: new Map() });
-    return versions.of({ uid: '', account: accountOf(release, fleet.spec) });
+    return versions.of({ uid: '', account: accountOf(member, fleet.spec) });
   }
 
   /** Says what is probably a mistake in a Fleet, given all Releases. */
@@ -100,13 +134,4 @@ const MAX_NAMED = 5;
 
 function named(names: readonly string[]): string {
   return firstLines(names, MAX_NAMED).join(', ');
-}
-
-/** The controller has found that the Fleet, as it is now, may write its members. */
-function isAllowed(fleet: Fleet): boolean {
-  const { metadata, status } = fleet;
-  const ready = conditionOf(status?.conditions, 'Ready');
-  if (metadata.deletionTimestamp !== undefined || ready?.observedGeneration !== metadata.generation)
-    return false;
-  return hasRights(fleet) && ready?.reason !== 'Unsupported';
 }

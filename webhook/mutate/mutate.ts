@@ -9,13 +9,13 @@ import { type ReleasesByLabels, waveAnnotations } from './syncWave.ts';
 
 export interface MutateServices {
   releases: ReleasesByLabels;
-  fleets: Pick<FleetCache, 'versionOf' | 'named'>;
+  fleets: Pick<FleetCache, 'keeperOf' | 'versionOf' | 'named'>;
   /** User names of the controllers. Only they may set the requester of a sync to another user. */
   controllerUsers: readonly string[];
 }
 
 /**
- * Adds what only the webhook knows: the waves of an object, who asked for a sync or an action, and the version of a new member of a Fleet.
+ * Adds what only the webhook knows: the waves of an object, who asked for a sync or an action, and the version of a member of a Fleet.
  * Idempotent.
  */
 export function mutate(
@@ -28,12 +28,13 @@ export function mutate(
     ...(is('Release', request) ? requesterAnnotations(request) : {}),
     ...(is('Fleet', request) ? editorAnnotations(request) : {}),
   };
+  const { patch: version, warnings } = versionPatch(request, fleets);
   const patch = [
     ...annotationPatch(request.object.metadata.annotations, wanted),
     ...(is('FleetAction', request) ? [...actorPatch(request), ...ownerPatch(request, fleets)] : []),
-    ...(is('Release', request) ? versionPatch(request, fleets) : []),
+    ...version,
   ];
-  return { allowed: true, patch };
+  return { allowed: true, patch, ...(warnings.length > 0 && { warnings }) };
 }
 
 function is(name: ConvoyKind, { kind: { group, kind } }: MutableRequest): boolean {

@@ -11,6 +11,7 @@ import type { ApiResource } from '../../kube/resource.ts';
 import { listWatchOf } from '../../kube/watch/listWatch.ts';
 import { Reflector, type ReflectorFault } from '../../kube/watch/reflector.ts';
 import type { Log } from '../base/log.ts';
+import { MEMBER_WEBHOOKS } from '../fleet/memberWebhooks.ts';
 
 export const VALIDATE_PATH = '/validate';
 export const MUTATE_PATH = '/mutate';
@@ -109,6 +110,24 @@ export class Configurations {
       const access = { bundle, path: `${path}/${secretPath}` };
       if (configuration !== undefined) await this.#patch(resource, configuration, access);
     }
+  }
+
+  /** Makes the webhooks for members of Fleets be these. They reach this server in the same way as the first one. */
+  async writeMembers(wanted: readonly { name: string }[]): Promise<void> {
+    const { client, name } = this.#options;
+    const { resource, found } = this.#kinds.find(({ path }) => path === MUTATE_PATH) ?? {};
+    const { webhooks = [] } = found?.get(name) ?? {};
+    const has = (all: readonly { name: string }[], one: { name: string }): boolean =>
+      all.some((other) => other.name === one.name);
+    const { clientConfig } = webhooks.find((webhook) => !webhook.name.endsWith(MEMBER_WEBHOOKS)) ?? {};
+    const changes = [
+      ...wanted.filter((webhook) => !has(webhooks, webhook)).map((webhook) => ({ ...webhook, clientConfig })),
+      ...webhooks
+        .filter((webhook) => webhook.name.endsWith(MEMBER_WEBHOOKS) && !has(wanted, webhook))
+        .map((webhook) => ({ name: webhook.name, $patch: 'delete' })),
+    ];
+    if (resource !== undefined && clientConfig !== undefined && changes.length > 0)
+      await client.patch(resource, { name }, { type: 'strategic', patch: { webhooks: changes } });
   }
 
   async #patch(

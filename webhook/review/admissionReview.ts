@@ -16,6 +16,8 @@ export interface AdmissionRequest {
   operation: (typeof OPERATIONS)[number];
   /** User name, as authenticated by the API server. */
   user: string;
+  /** What else the API server knows about the user, for a review of access. */
+  identity?: { uid?: unknown; groups?: unknown; extra?: unknown };
   /** Undefined for a deletion. The name is empty if the API server generates it. */
   object: KubeObject | undefined;
   /** Undefined for a creation. */
@@ -65,6 +67,9 @@ function readRequest(request: Record<string, unknown>): AdmissionRequest {
     name: text(request['name'], 'request.name'),
     operation,
     user: text(userInfo['username'], 'request.userInfo.username'),
+    ...(kind['kind'] === 'FleetAction' && {
+      identity: { uid: userInfo['uid'], groups: userInfo['groups'], extra: userInfo['extra'] },
+    }),
     object: object(request['object'], 'request.object'),
     oldObject: object(request['oldObject'], 'request.oldObject'),
     fieldManager: typeof fieldManager === 'string' ? fieldManager : undefined,

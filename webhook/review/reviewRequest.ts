@@ -8,12 +8,15 @@ import { isUnchanged } from './unchanged.ts';
 import { type AdmissionRequest, MalformedReview, readReview } from './admissionReview.ts';
 import { isMap, isTooDeep } from './json.ts';
 import type { AdmissionDecision } from './verdict.ts';
+import { type Slots, slotsOf, type VersionPlace } from '../../engine/members/versionPatch.ts';
 
 /** The body of a request. */
 export interface ReviewJob {
   body: Uint8Array;
   /** False for the webhook that only writes annotations. */
   isValidated: boolean;
+  /** Where the members of all Fleets have their versions. */
+  places?: readonly VersionPlace[];
 }
 
 /** A request, and the review of its object; undefined if it needs none. Of the objects, only the metadata is left, except for Fleets. */
@@ -23,15 +26,19 @@ export interface ReviewedRequest extends AdmissionRequest {
   isFleetEdit?: boolean;
   /** The Fleet that an action is for. */
   fleet?: string;
-  /** Fields of a Release in which the version of a Fleet can be written. */
-  has?: { content: boolean; variables: boolean };
+  /** The custom verb on that Fleet that the action needs, or can use. */
+  fleetVerb?: 'approve' | 'bypass';
+  /** Whether the user has it. */
+  hasFleetVerb?: boolean;
+  /** Where the version of a Fleet can be written. */
+  slots?: Slots;
   /** Why it could not be reviewed. */
   obstacle?: AdmissionDecision;
 }
 
 /** Parses the body of a request and reviews its object. @throws MalformedReview */
 export async function reviewRequest(
-  { body, isValidated }: ReviewJob,
+  { body, isValidated, places = [] }: ReviewJob,
   limits?: Partial<RenderLimits>,
 ): Promise<ReviewedRequest> {
   const request = readReview(parsed(body));
@@ -48,7 +55,7 @@ export async function reviewRequest(
     oldObject: oldObject && metadataOf(oldObject),
     review,
     isFleetEdit: isFleetEdit(object, oldObject),
-    has: partsOf(object),
+    ...(object !== undefined && places.length > 0 && { slots: slotsOf(places, object, oldObject) }),
     ...fleetOf(object),
   };
 }
@@ -60,16 +67,12 @@ function isFleetEdit(object: KubeObject | undefined, oldObject: KubeObject | und
   return spec !== undefined && (version !== before?.version || mode !== before?.mode);
 }
 
-function fleetOf(object: KubeObject | undefined): Pick<ReviewedRequest, 'fleet'> {
-  const spec = object?.['spec'];
-  const fleet = isMap(spec) ? spec['fleet'] : undefined;
-  return typeof fleet === 'string' ? { fleet } : {};
-}
-
-function partsOf(object: KubeObject | undefined): NonNullable<ReviewedRequest['has']> {
-  const spec = object?.['spec'];
-  const content = isMap(spec) ? spec['content'] : undefined;
-  return { content: isMap(content), variables: isMap(content) && isMap(content['variables']) };
+function fleetOf(object: KubeObject | undefined): Pick<ReviewedRequest, 'fleet' | 'fleetVerb'> {
+  const spec = object?.kind === RESOURCES.FleetAction.kind ? object['spec'] : undefined;
+  const { fleet, verb, expedite } = isMap(spec) ? spec : {};
+  if (typeof fleet !== 'string') return {};
+  if (verb === 'Approve') return { fleet, fleetVerb: 'approve' };
+  return verb === 'Expedite' || expedite === true ? { fleet, fleetVerb: 'bypass' } : { fleet };
 }
 
 function parsed(body: Uint8Array): unknown {

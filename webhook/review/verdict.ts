@@ -7,7 +7,7 @@ export type AdmissionDecision =
   | { allowed: true; warnings?: readonly string[]; patch?: readonly PatchOperation[] }
   | { allowed: false; message: string; reason: keyof typeof CODES; warnings?: readonly string[] };
 
-const CODES = { Invalid: 422, Conflict: 409, TooManyRequests: 429 } as const;
+const CODES = { Forbidden: 403, Invalid: 422, Conflict: 409, TooManyRequests: 429 } as const;
 
 export const ALLOWED: AdmissionDecision = { allowed: true };
 

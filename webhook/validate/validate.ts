@@ -8,6 +8,7 @@ import type { ReviewedRequest } from '../review/reviewRequest.ts';
 import { isExempt } from '../review/exempt.ts';
 import { type AdmissionDecision, ALLOWED } from '../review/verdict.ts';
 import type { ReleaseCache } from './releaseCache.ts';
+import { areReleases } from '../../engine/members/kinds.ts';
 
 export interface ValidateServices {
   releases: ReleaseCache;
@@ -25,9 +26,15 @@ const MAX_PROBLEMS = 20;
 export function validate(request: ReviewedRequest, services: ValidateServices): AdmissionDecision {
   if (request.kind.group !== GROUP || isExempt(request, services.controllerUsers)) return ALLOWED;
   if (request.operation === 'DELETE') return validateDeletion(request, services.releases);
+  if (request.fleetVerb === 'approve' && request.hasFleetVerb === false) {
+    const message = `${request.user} may not approve waves of Fleet ${request.fleet ?? ''}: grant the verb approve on fleets, for example with the ClusterRole convoy-approve`;
+    return { allowed: false, reason: 'Forbidden', message };
+  }
   const decision = validateWrite(request);
   if (!decision.allowed || request.object?.kind !== RESOURCES.Fleet.kind) return decision;
   const fleet = request.object as Fleet;
+  // The webhook does not know members of other kinds.
+  if (!areReleases(fleet.spec.members)) return decision;
   const releases = services.releases.list();
   const warnings = services.fleets.warningsAbout(fleet, releases);
   const plan = request.isDryRun ? services.fleets.planOf(fleet, releases) : [];

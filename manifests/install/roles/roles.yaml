@@ -38,3 +38,19 @@ rules:
   - apiGroups: [core.convoy.kumodo.io]
     resources: [fleetactions]
     verbs: [create]
+---
+# Approving a wave of a Fleet, and expediting while its windows are closed.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: convoy-approve
+  labels:
+    app.kubernetes.io/part-of: convoy
+    rbac.authorization.k8s.io/aggregate-to-admin: 'true'
+rules:
+  - apiGroups: [core.convoy.kumodo.io]
+    resources: [fleets]
+    verbs: [approve, bypass]
+  - apiGroups: [core.convoy.kumodo.io]
+    resources: [fleetactions]
+    verbs: [create]

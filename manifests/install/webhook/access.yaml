@@ -13,7 +13,11 @@ rules:
   - apiGroups: ['']
     resources: [namespaces]
     verbs: [list, watch]
-  # To write the CA bundle and the users of controllers into its own webhook configurations only.
+  # For the verbs `approve` and `bypass` on Fleets.
+  - apiGroups: [authorization.k8s.io]
+    resources: [subjectaccessreviews]
+    verbs: [create]
+  # To write the CA bundle, the users of controllers and the kinds of members into its own webhook configurations only.
   - apiGroups: [admissionregistration.k8s.io]
     resources: [validatingwebhookconfigurations, mutatingwebhookconfigurations]
     resourceNames: [convoy]

@@ -5,6 +5,7 @@ import type { Release } from '../../../api/release.ts';
 import type { ApiObject } from '../../controlplane/apiAccess.ts';
 import { configMapYaml } from '../../support/releases.ts';
 import { useAdmission } from './fixture.ts';
+import { INSTANCES, installInstances, instancesPath } from '../../support/instances.ts';
 
 const admission = useAdmission();
 /** Not that of any other test: one of the Fleets here selects Releases in all namespaces. */
@@ -66,13 +67,15 @@ test('an action belongs to its Fleet, whoever creates it', async () => {
     .toMatchObject([{ kind: 'Fleet', name: 'owner', uid: metadata['uid'] }]);
 });
 
-test('a Fleet that would select every Release, or uses what is not available yet, is refused', async () => {
+test('a Fleet that would select every Release, or has an invalid window, is refused', async () => {
   const everything = await apply('Fleet', 'all', {
     spec: { members: { ...MEMBERS, selector: { matchLabels: {} } } },
   });
   expect(everything.stderr).toContain('spec.members.selector: must not be empty');
-  const windows = await apply('Fleet', 'windows', { spec: { members: MEMBERS, windows: [{}] } });
-  expect(windows.stderr).toContain('spec.windows: not available yet');
+  const windows = await apply('Fleet', 'windows', {
+    spec: { members: MEMBERS, windows: [{ kind: 'Allow', schedule: '0 25 * * *', duration: '1h' }] },
+  });
+  expect(windows.stderr).toContain('spec.windows[0].schedule: use five fields of cron');
   const skipWhen = await apply('Fleet', 'skip', {
     spec: { members: { ...MEMBERS, skipWhen: 'spec.suspnd ==' } },
   });
@@ -104,7 +107,7 @@ test('a Fleet with own accounts without members gets a warning', async () => {
 });
 
 /** Creates a Fleet with the status that a controller would write. */
-async function createFleet(name: string, spec: object, reason = 'Recorded'): Promise<Fleet> {
+async function createFleet(name: string, spec: object, reason = 'Recorded', more = {}): Promise<Fleet> {
   await admission.api.must('POST', path('fleets'), {
     apiVersion: API_VERSION,
     kind: 'Fleet',
@@ -120,7 +123,7 @@ async function createFleet(name: string, spec: object, reason = 'Recorded'): Pro
     observedGeneration: 1,
   };
   const members = { total: 0, updated: 0, ready: 0, skipped: 0 };
-  const status = { conditions: [ready], version: '1.1.0', members };
+  const status = { conditions: [ready], version: '1.1.0', members, ...more };
   return (await admission.api.must('PATCH', `${path('fleets')}/${name}/status`, {
     status,
   })) as unknown as Fleet;
@@ -166,4 +169,56 @@ test('a new Release gets the version of a Fleet that selects its namespace by a 
   });
   let count = 0;
   await expect.poll(() => versionOf(`wide-${(count += 1)}`, labels)).toBe('1.1.0');
+});
+
+test('a custom resource starts with the version of its Fleet, and keeps it when it is applied with another one', async () => {
+  await installInstances(admission.api);
+  const members = { ...INSTANCES, selector: MEMBERS.selector };
+  await createFleet('instances', { members }, 'Recorded', { memberResource: 'instances' });
+  const instances = instancesPath(admission.namespace);
+  const instance = {
+    apiVersion: INSTANCES.apiVersion,
+    kind: 'Instance',
+    metadata: { name: 'a', labels: { app: APP } },
+  };
+  const specOf = async (...request: Parameters<typeof admission.api.must>) =>
+    (await admission.api.must(...request))['spec'];
+  await expect.poll(() => specOf('POST', `${instances}?dryRun=All`, instance)).toEqual({ version: '1.1.0' });
+  await admission.api.must('POST', instances, instance);
+
+  const { stderr } = await admission.apply({ ...instance, spec: { version: '9.9.9' } }, [
+    '--server-side',
+    '--force-conflicts',
+  ]);
+  expect(stderr).toContain('the version stays 1.1.0: Fleet instances sets it');
+  expect(await specOf('GET', `${instances}/a`)).toEqual({ version: '1.1.0' });
+  const next = { spec: { version: '1.2.0' } };
+  expect(await specOf('PATCH', `${instances}/a?fieldManager=convoy-fleet`, next)).toEqual(next.spec);
+
+  await admission.api.must('DELETE', path('fleets'));
+  const configuration = '/apis/admissionregistration.k8s.io/v1/mutatingwebhookconfigurations/convoy';
+  await expect.poll(async () => (await admission.api.must('GET', configuration))['webhooks']).toHaveLength(2);
+});
+
+test('approving needs the verb approve, and only a user with the verb bypass may expedite in a closed window', async () => {
+  const rules = [
+    { apiGroups: ['core.convoy.kumodo.io'], resources: ['fleetactions'], verbs: ['create', 'get'] },
+  ];
+  const rbac = `/apis/rbac.authorization.k8s.io/v1/namespaces/${admission.namespace}`;
+  await admission.api.must('POST', `${rbac}/roles`, { metadata: { name: 'act' }, rules });
+  const binding = { roleRef: { kind: 'Role', name: 'act' }, subjects: [{ kind: 'User', name: 'bob' }] };
+  await admission.api.must('POST', `${rbac}/rolebindings`, { metadata: { name: 'act' }, ...binding });
+  const asBob = await admission.cluster.kubeconfigFor('bob');
+  const act = (name: string, spec: object, kubeconfig: string) =>
+    apply('FleetAction', name, { spec: { fleet: 'closed', reason: 'a test', ...spec } }, kubeconfig);
+  await expect
+    .poll(async () => (await act('by-bob', { verb: 'Expedite', mayBypass: true }, asBob)).code)
+    .toBe(0);
+  await act('by-alice', { verb: 'Expedite' }, asAlice);
+  expect((await get('fleetactions', 'by-bob'))['spec']).toMatchObject({ mayBypass: false });
+  expect((await get('fleetactions', 'by-alice'))['spec']).toMatchObject({ mayBypass: true });
+  expect((await act('refused', { verb: 'Approve' }, asBob)).stderr).toContain(
+    'bob may not approve waves of Fleet closed',
+  );
+  expect(await act('approved', { verb: 'Approve' }, asAlice)).toMatchObject({ code: 0 });
 });

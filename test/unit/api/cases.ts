@@ -52,7 +52,19 @@ export const REFUSED: readonly RefusedCase[] = [
     name: 'a Fleet of another kind without the paths of its version',
     object: fleet({ members: { ...MEMBERS, kind: 'Deployment' } }),
     path: 'spec.members',
-    message: 'members of another kind than Release need versionPath and observedVersionPath',
+    message: 'members of another kind than Release need versionPath and observedVersionPath, or container',
+  },
+  {
+    name: 'a container of a Release',
+    object: fleet({ members: { ...MEMBERS, container: 'main' } }),
+    path: 'spec.members',
+    message: 'container is for a Deployment, StatefulSet or DaemonSet of apps/v1, in place of both paths',
+  },
+  {
+    name: 'a window without a duration',
+    object: fleet({ windows: [{ kind: 'Allow', schedule: '0 9 * * *' }] }),
+    path: 'spec.windows[0]',
+    message: 'set kind, and either schedule and duration, or from and to',
   },
   {
     name: 'waves with more than 100 %',

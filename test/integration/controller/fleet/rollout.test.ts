@@ -4,9 +4,10 @@ import { RUNS } from './runs.ts';
 import { expectWithin } from '../../../support/timeLimits.ts';
 import { sized } from '../../../support/size.ts';
 
-const fleet = useFleet();
+const fleet = useFleet({ pace: {} });
 
-const QUICK = RUNS.filter(([name]) => !name.startsWith('an infrastructure fault'));
+// All of them also run with custom resources, which takes far less time.
+const QUICK = RUNS.filter(([name]) => /^a (version goes out|degraded version)/.test(name));
 
 test.for(sized({ short: QUICK, long: RUNS }))('%s', async ([, run]) => {
   await run(fleet);

@@ -1,9 +1,6 @@
 import { expect } from 'vitest';
 import { stateOf, type Fleets } from './fixture.ts';
 
-/** For a wave that is expected to fail. */
-const SOON = { waveDeadline: '20s' };
-
 /** What an operator and a Fleet go through. Each ends in the same way, however often the controller is killed meanwhile. */
 export const RUNS: readonly [name: string, run: (fleet: Fleets) => Promise<void>][] = [
   [
@@ -29,8 +26,8 @@ export const RUNS: readonly [name: string, run: (fleet: Fleets) => Promise<void>
     'a degraded version that stays Ready is stopped in wave 0, and an earlier one returns in one command',
     async (fleet) => {
       fleet.members.behaviour = (version) => (version === '1.1.0' ? { outbox_messages: 500 } : {});
-      await fleet.edit({ version: '1.1.0', pace: SOON });
-      const { status } = await fleet.rollout('1.1.0', 'Paused');
+      await fleet.edit({ version: '1.1.0' });
+      const { status } = await fleet.pausedBy('1.1.0', 'outboxDepth');
       expect(status?.pause).toMatchObject({
         by: 'Gate',
         wave: 0,
@@ -55,8 +52,8 @@ export const RUNS: readonly [name: string, run: (fleet: Fleets) => Promise<void>
     async (fleet) => {
       fleet.members.behaviour = (version, member) =>
         version === '1.1.0' && member === 'a' ? { ready: false } : {};
-      await fleet.edit({ version: '1.1.0', pace: SOON });
-      const { status } = await fleet.rollout('1.1.0', 'Paused');
+      await fleet.edit({ version: '1.1.0' });
+      const { status } = await fleet.pausedBy('1.1.0', 'ready');
       expect(status?.pause).toMatchObject({ wave: 1, signal: 'ready' });
       fleet.members.behaviour = () => ({});
       expect((await fleet.act('Resume')).status?.result).toBe('Done');
@@ -73,7 +70,7 @@ export const RUNS: readonly [name: string, run: (fleet: Fleets) => Promise<void>
       const { spec, status } = await fleet.rollout('1.1.1', 'Running');
       expect(spec.sourceVersion).toBe('1.1.0');
       expect(status?.mode).toBe('CanaryFirst');
-      await fleet.releases.until((release) => release.status?.report?.version === '1.1.1', 'own');
+      await fleet.runs('own', '1.1.1');
       expect(await fleet.having('1.1.1')).toEqual(['own']);
       await fleet.act('Expedite', { skipCanary: true });
       await fleet.rollout('1.1.1', 'Completed');
@@ -83,23 +80,22 @@ export const RUNS: readonly [name: string, run: (fleet: Fleets) => Promise<void>
   [
     'members are left out while `skipWhen` is true',
     async (fleet) => {
-      const { apiVersion, kind, selector } = (await fleet.until(() => true)).spec.members;
       const skipWhen = "has(metadata.annotations) && 'moving' in metadata.annotations";
-      await fleet.edit({ members: { apiVersion, kind, selector, skipWhen } });
-      await fleet.releases.patch({ metadata: { annotations: { moving: '' } } }, 'a');
+      await fleet.edit({ members: { skipWhen } });
+      await fleet.patchMember('a', { metadata: { annotations: { moving: '' } } });
       await fleet.until(({ status }) => status?.members?.skipped === 1);
       await fleet.edit({ version: '1.1.0', mode: 'Expedited' });
       await fleet.rollout('1.1.0', 'Completed');
       expect(await fleet.having('1.0.0')).toEqual(['a']);
-      await fleet.releases.patch({ metadata: { annotations: { moving: null } } }, 'a');
-      await fleet.releases.until((release) => release.status?.report?.version === '1.1.0', 'a');
+      await fleet.patchMember('a', { metadata: { annotations: { moving: null } } });
+      await fleet.runs('a', '1.1.0');
     },
   ],
   [
     'abort ends a rollout, and members keep what they run',
     async (fleet) => {
       await fleet.edit({ version: '1.1.0', canary: { soak: '10m' } });
-      await fleet.releases.until((release) => release.status?.report?.version === '1.1.0', 'own');
+      await fleet.runs('own', '1.1.0');
       await fleet.act('Abort');
       await fleet.rollout('1.1.0', 'Aborted');
       expect(await fleet.having('1.1.0')).toEqual(['own']);
@@ -109,7 +105,7 @@ export const RUNS: readonly [name: string, run: (fleet: Fleets) => Promise<void>
     'critical memory pressure of an updated member pauses the rollout',
     async (fleet) => {
       await fleet.edit({ version: '1.1.0', canary: { soak: '10m' } });
-      await fleet.releases.until((release) => release.status?.report?.version === '1.1.0', 'own');
+      await fleet.runs('own', '1.1.0');
       fleet.members.behaviour = (version) => (version === '1.1.0' ? { memory_pressure_state: 2 } : {});
       const { status } = await fleet.rollout('1.1.0', 'Paused');
       const member = `${fleet.releases.namespace}/own`;

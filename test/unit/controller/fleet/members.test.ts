@@ -32,8 +32,8 @@ test('members whose join expression fails are not idle', () => {
       },
     },
   } as unknown as Fleet;
-  const queries = { resultsOf: () => new Map([['["acme"]', 100]]) } as unknown as Queries;
-  const read = signalValues(fleet, { expressions: new MemberExpressions(() => now), queries });
+  const queries = { resultsOf: () => new Map([['["acme"]', [100]]]) } as unknown as Queries;
+  const { of: read } = signalValues(fleet, { expressions: new MemberExpressions(() => now), queries });
   const release = (labels: object): Release =>
     ({
       apiVersion: 'v1',
@@ -62,9 +62,9 @@ test('a member whose update is refused with 400 does not stop the tick', async (
     change: { version: '2' },
   } as unknown as Write;
   const refusals = makeWrites([write], {
-    fleet: { metadata: { name: 'kura' }, spec: { members: {} } },
+    fleet: { metadata: { name: 'kura' }, spec: { members: { kind: 'Release' } } },
     members: { patch: async () => await Promise.reject(refused) },
-    cached: () => release,
+    source: { get: () => release },
     written: { wrote: () => undefined },
   } as unknown as WriterOptions);
   await expect(refusals).resolves.toHaveLength(1);
@@ -95,7 +95,7 @@ test('a Fleet of another namespace, without any rights, does not hide the signal
       metadata: { name: 'kura', namespace },
       status: { conditions: [{ type: 'Ready', status: 'True', reason }] },
       spec: {
-        members: { selector: { matchLabels: { app: 'kura' } }, namespaceSelector: {} },
+        members: { kind: 'Release', selector: { matchLabels: { app: 'kura' } }, namespaceSelector: {} },
         gate: { signals: fields.map((field) => ({ name: 'a', pods: { field }, max: 1 })) },
       },
     }) as unknown as Fleet;
@@ -106,9 +106,29 @@ test('a Fleet of another namespace, without any rights, does not hide the signal
   );
   Object.assign(catalogue.fleets, { list: () => [foreign, fleet('fleets', 'Recorded', ['/queue'])] });
   const release = {
+    apiVersion: 'core.convoy.kumodo.io/v1alpha1',
+    kind: 'Release',
     metadata: { name: 'a', namespace: 'fleets', labels: { app: 'kura' } },
   } as unknown as Release;
   expect(catalogue.podFieldsOf(release), 'before its namespace is known').toEqual([]);
   Object.assign(catalogue, { labelsOf: (name: string) => ({ 'kubernetes.io/metadata.name': name }) });
   expect(catalogue.podFieldsOf(release).map(({ field }) => field)).toContain('/queue');
+});
+
+test.for<[string, object, number[] | undefined, number | undefined]>([
+  ['two series', { max: 0.5 }, [1, 0], 1],
+  ['two series, if lower is worse', { tolerance: { floor: 1 }, worse: 'Lower' }, [5, 2], 2],
+  ['two series, of which one is below min', { min: 1, max: 9 }, [5, 0], 0],
+  ['infinity', { min: 1 }, [3, Infinity], Infinity],
+  ['NaN', { max: 1 }, [0, NaN], undefined],
+  ['no series', { max: 1 }, undefined, 0],
+])('With `absent: Zero`, a member with %s gets the value that counts', ([, limits, series, value]) => {
+  const prometheus = { server: 'main', query: 'errors', join: { name: 'metadata.name' }, absent: 'Zero' };
+  const fleet = {
+    metadata: {},
+    spec: { gate: { signals: [{ name: 'errors', prometheus, ...limits }] } },
+  } as Fleet;
+  const queries = { resultsOf: () => new Map(series && [['["a"]', series]]) } as unknown as Queries;
+  const { of } = signalValues(fleet, { expressions: new MemberExpressions(() => now), queries });
+  expect(of({ apiVersion: 'v1', kind: 'Release', metadata: { name: 'a' } }).values['errors']).toBe(value);
 });

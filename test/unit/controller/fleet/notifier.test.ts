@@ -8,7 +8,7 @@ import { text } from 'node:stream/consumers';
 import { getCACertificates, setDefaultCACertificates } from 'node:tls';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import type { Fleet } from '../../../../api/fleet/fleet.ts';
-import { Notifier } from '../../../../controller/fleet/notifier.ts';
+import { type News, Notifier } from '../../../../controller/fleet/notifier.ts';
 import type { KubeClient } from '../../../../kube/client.ts';
 import { AllowedNetworks } from '../../../../runtime/web/allowedNetworks.ts';
 import { CertificateAuthority } from '../../../controlplane/certificates.ts';
@@ -44,11 +44,24 @@ afterAll(async () => {
 
 const fleet = {
   metadata: { name: 'kura', namespace: 'shop' },
-  spec: { notifications: [{ format: 'Slack', secretRef: { name: 'slack' } }] },
+  spec: {},
 } as unknown as Fleet;
+const NEWS = {
+  reason: 'RolloutPaused',
+  message: 'kura-7: 1.43.0 is paused in wave 2: ready of acme/kura-eu is 0',
+  rollout: {
+    metadata: { name: 'kura-7' },
+    spec: { version: '1.43.0' },
+    status: { state: 'Paused', wave: 2 },
+  },
+} as News;
 
 /** @returns the errors that are reported */
-function notify(url: string, networks = new AllowedNetworks({ local: true })): Promise<string> {
+function notify(
+  url: string,
+  networks = new AllowedNetworks({ local: true }),
+  format: 'Slack' | 'JSON' = 'Slack',
+): Promise<string> {
   const failed = Promise.withResolvers<string>();
   const secret = { data: { url: Buffer.from(url).toString('base64') } };
   const notifier = new Notifier({
@@ -57,7 +70,10 @@ function notify(url: string, networks = new AllowedNetworks({ local: true })): P
     onError: (_, message) => failed.resolve(message),
   });
   notifiers.push(notifier);
-  notifier.send(fleet, 'kura-7: 1.43.0 is paused in wave 2: ready of acme/kura-eu is 0');
+  notifier.send(
+    { ...fleet, spec: { ...fleet.spec, notifications: [{ format, secretRef: { name: 'slack' } }] } },
+    NEWS,
+  );
   return failed.promise;
 }
 
@@ -82,4 +98,14 @@ test('A message that cannot be sent is reported without its URL', async () => {
   expect(refused).toBe('the notification of Secret slack was not sent: its receiver answers 403');
   expect(plain).toContain('it needs an https URL under the key url');
   expect(local).toContain('its receiver does not answer');
+});
+
+test('A JSON message has the event and the state of the rollout as fields', async () => {
+  received.length = 0;
+  void notify(address(), undefined, 'JSON');
+  await expect.poll(() => received).toHaveLength(1);
+  expect(JSON.parse(received[0] ?? '')).toEqual({
+    ...{ event: 'RolloutPaused', namespace: 'shop', fleet: 'kura', rollout: 'kura-7', version: '1.43.0' },
+    ...{ state: 'Paused', wave: 2, message: NEWS.message },
+  });
 });

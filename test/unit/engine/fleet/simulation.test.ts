@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { randomFrom } from '../../../support/random.ts';
-import { SEED } from '../../../support/size.ts';
+import { SEED, sized } from '../../../support/size.ts';
 import { type Behaviour, MINUTE, type SimulatedMember, World } from './world.ts';
 
-const MEMBERS = 500;
+const MEMBERS = sized({ short: 100, long: 500 });
 const VERSIONS = ['1.1.0', '1.2.0', '1.3.0', '1.4.0'];
 const GOOD = '2.0.0';
-const MAX_CONCURRENT = 60;
+const MAX_CONCURRENT = sized({ short: 15, long: 60 });
 const ROUNDS = 40;
 
 /** One version in four is bad for some members, in one of several ways. */

@@ -10,14 +10,15 @@ import type { Release } from '../../../../api/release.ts';
 import { compile } from '../../../../api/validation/ajv.ts';
 import { memberOf, type Member } from '../../../../engine/fleet/member.ts';
 import type { Memory } from '../../../../engine/fleet/memory.ts';
-import type { MemberChange, Observation, Write } from '../../../../engine/fleet/situation.ts';
+import type { MemberChange } from '../../../../engine/members/adapter.ts';
+import type { Observation, Write } from '../../../../engine/fleet/situation.ts';
 import { tick } from '../../../../engine/fleet/tick.ts';
 import type { Report } from '../../../../engine/reports/combine.ts';
 
 const SECOND = 1000;
 export const MINUTE = 60 * SECOND;
 export const HOUR = 60 * MINUTE;
-const START = Date.parse('2026-01-05T08:00:00Z');
+export const START = Date.parse('2026-01-05T08:00:00Z');
 /** Pods are asked for their reports at this interval. */
 const SAMPLE_MS = 10 * SECOND;
 /** Time between two ticks of a running rollout, and of any other. */
@@ -56,6 +57,11 @@ export interface SimulatedMember {
   /** The last attempt that failed, and why. Only a new one can succeed. */
   failure: { attempt: string | undefined; reason: string } | undefined;
   isSuspended: boolean;
+  /** The version that a pin has taken it back to. */
+  pinned?: string | undefined;
+  labels?: Record<string, string>;
+  /** Changes if it is created again. */
+  uid?: string;
   /** Whether its Cluster answers. */
   isReachable: boolean;
   /** Undefined if no pod answers. */
@@ -85,6 +91,13 @@ export class World {
   skewMs = 0;
   nowMs = 0;
   answersAgeMs = 0;
+  surroundings: Pick<Observation, 'others' | 'unanswered'> = {};
+  /** Called before each version that the Fleet writes. */
+  onUpdate?: (member: SimulatedMember, version: string) => void;
+  /** Called after each tick. */
+  onTick?: () => void;
+  /** Called when nothing is left to write. */
+  onSettled?: () => void;
   runningTickMs = TICK_MS.running;
   behaviour: NonNullable<Options['behaviour']>;
   #memory: Memory = new Map();
@@ -223,7 +236,7 @@ export class World {
 
   /** Ticks until nothing is left to write. */
   settle(): void {
-    for (let round = 0; round < 500; round += 1) if (this.tick() === 0) return;
+    for (let round = 0; round < 500; round += 1) if (this.tick() === 0) return this.onSettled?.();
     throw new Error(`the Fleet does not settle: ${JSON.stringify(this.fleet.status)}`);
   }
 
@@ -245,6 +258,7 @@ export class World {
       unstoredMs: this.#unstoredMs,
       sinceSummaryMs: this.nowMs - this.#summarizedMs,
       answersAgeMs: this.answersAgeMs,
+      ...this.surroundings,
     };
   }
 
@@ -258,6 +272,7 @@ export class World {
     for (const write of made) this.#write(write);
     this.writes += made.length;
     if (writes.length > 0 && made.length === this.maxWrites) this.restart();
+    this.onTick?.();
     return made.length;
   }
 
@@ -275,6 +290,7 @@ export class World {
   #updateMember({ name }: Member, { version, attempt }: MemberChange): void {
     const member = this.members.get(name);
     if (member === undefined) return;
+    this.onUpdate?.(member, version);
     member.history.push({ version, attempt: attempt?.id, at: this.nowMs });
     member.version = version;
     member.writtenAt = this.nowMs;
@@ -288,7 +304,8 @@ export class World {
       const { attempt } = member;
       if (fails !== undefined) member.failure = { attempt, reason: fails };
       else if (member.failure?.attempt !== attempt) member.failure = undefined;
-      if (this.nowMs - member.writtenAt >= updateMs && member.failure === undefined)
+      if (member.pinned !== undefined) member.running = member.pinned;
+      else if (this.nowMs - member.writtenAt >= updateMs && member.failure === undefined)
         member.running = member.version;
     }
   }
@@ -297,7 +314,8 @@ export class World {
     const sampledMs = Math.floor(this.nowMs / SAMPLE_MS) * SAMPLE_MS;
     return [...this.members.values()].map((member) =>
       memberOf(this.#releaseOf(member), this.fleet.spec, {
-        isSkipped: member.isSuspended,
+        skippedBy: undefined,
+        hasFailed: false,
         isReachable: member.isReachable,
         ...this.#ownValues(member),
         sample: { report: this.#reportOf(member, sampledMs), seenMs: sampledMs },
@@ -333,10 +351,31 @@ export class World {
 
   /** The Release takes a sync request at once, and applies its version unless that fails. */
   #releaseOf(member: SimulatedMember): Release {
-    const { name, account, usage, version, attempt } = member;
+    const {
+      name,
+      account,
+      usage,
+      version,
+      attempt,
+      isSuspended,
+      pinned,
+      labels,
+      uid = `uid-${name}`,
+    } = member;
     const fails = member.failure?.attempt === attempt ? member.failure?.reason : undefined;
     const { healthy = true } = this.behaviour(member, member.running ?? '', this);
-    const from = JSON.stringify([account, usage, version, attempt, fails, healthy, member.writtenAt]);
+    const from = JSON.stringify([
+      account,
+      usage,
+      version,
+      attempt,
+      fails,
+      healthy,
+      member.writtenAt,
+      isSuspended,
+      pinned,
+      uid,
+    ]);
     const known = this.#releases.get(name);
     if (known?.from === from) return known.release;
     const at = new Date(START + member.writtenAt).toISOString();
@@ -348,9 +387,9 @@ export class World {
       metadata: {
         name,
         namespace: account,
-        uid: `uid-${name}`,
+        uid,
         generation: 1,
-        labels: { app: 'kura', 'convoy.kumodo.io/account': account },
+        labels: { app: 'kura', 'convoy.kumodo.io/account': account, ...labels },
         annotations: {
           'convoy.kumodo.io/usage': String(usage),
           ...(attempt !== undefined && { [FLEET_ATTEMPT]: attempt, [SYNC]: JSON.stringify({ id: attempt }) }),
@@ -358,6 +397,8 @@ export class World {
       },
       spec: {
         source: { inline: '' },
+        suspend: isSuspended,
+        ...(pinned !== undefined && { pin: { history: 1 } }),
         healthAssessment: { report: { podSelector: {}, port: 80 } },
         ...(version !== undefined && { content: { variables: { version } } }),
       },

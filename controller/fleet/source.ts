@@ -1,0 +1,42 @@
+import type { Fleet } from '../../api/fleet/fleet.ts';
+import { RESOURCES } from '../../api/group.ts';
+import type { KubeObject } from '../../api/object.ts';
+import type { Release } from '../../api/release.ts';
+import type { Sample } from '../../engine/fleet/member.ts';
+import type { ApiResource } from '../../kube/resource.ts';
+import type { Reflector } from '../../kube/watch/reflector.ts';
+import type { Samples } from './samples.ts';
+
+/** Where the controller has the members of a Fleet from. */
+export interface MemberSource {
+  resource: ApiResource;
+  /** At least the members. */
+  list: () => readonly KubeObject[];
+  /** By the key of a member. */
+  get: (key: string) => KubeObject | undefined;
+  sampleOf: (object: KubeObject, fleet: Fleet) => Sample | undefined;
+  isOnPausedCluster: (object: KubeObject) => boolean;
+  /** Whether its Cluster answers. */
+  isReachable: (object: KubeObject) => boolean;
+}
+
+export interface ReleaseMembers {
+  /** All Releases, which the controller watches anyway. */
+  releases: Reflector<Release>;
+  isPaused: (release: Release) => boolean;
+  isReachable: (release: Release) => boolean;
+}
+
+export function releaseSource(
+  { releases, isPaused, isReachable }: ReleaseMembers,
+  samples: Samples,
+): MemberSource {
+  return {
+    resource: RESOURCES.Release,
+    list: () => releases.list(),
+    get: (key) => releases.get(key),
+    sampleOf: (object) => samples.of(object as Release),
+    isOnPausedCluster: (object) => isPaused(object as Release),
+    isReachable: (object) => isReachable(object as Release),
+  };
+}

@@ -1,0 +1,311 @@
+import { FINALIZER } from '../api/annotations.ts';
+import type { Release } from '../api/release.ts';
+import { type ControllerShard, holdsRelease, holdsTheRest } from '../engine/shards/shard.ts';
+import { Redaction } from '../engine/source/redaction.ts';
+import { conditionOf } from '../engine/status/conditions.ts';
+import { ConnectionError } from '../kube/transport/errors.ts';
+import type { Reflector } from '../kube/watch/reflector.ts';
+import { WorkQueue } from '../runtime/queue/workQueue.ts';
+import type { SteadyTime } from '../runtime/time/steadyTime.ts';
+import type { Log } from './base/log.ts';
+import type { Metrics } from './base/metrics.ts';
+import { UnexpectedErrors } from './base/unexpected.ts';
+import type { Clusters } from './clusters/clusters.ts';
+import { LatestReleases } from './latest.ts';
+import type { ObjectChange, TrackedObject } from './observer/trackedObject.ts';
+import { warnOfFight } from './release/events.ts';
+import { failureOf } from './release/failure.ts';
+import { reconcile } from './release/reconcile.ts';
+import { type Result, UNANSWERED_MS } from './release/result.ts';
+import { releaseKey, type Services } from './run/services.ts';
+import { findAbandoned, type InventoryOwner, removeAbandoned } from './store/abandoned.ts';
+
+/** Back-off for failed reconciles. */
+const BACKOFF = { baseMs: 200, maxMs: 120_000 };
+
+/**
+ * Delay between a change of an object and the reconcile of its Release, in milliseconds. A new message is not urgent, so that
+ * several become one status update; the corrections in a fight with another writer are slowed down.
+ */
+const CHANGE_DELAY_MS: Readonly<Record<ObjectChange | 'fight', number>> = {
+  drift: 0,
+  state: 0,
+  message: 1_000,
+  fight: 1_000,
+};
+
+/** Releases with a small render use only part of a worker, so that hundreds that become due at once all start. */
+const LIGHT_WEIGHT = 1 / 32;
+
+/** A system time that is further ahead was set, or the machine was suspended (ms). */
+const SET_MS = 1_000;
+
+export interface ReleaseLoopOptions {
+  queue: WorkQueue;
+  releases: Reflector<Release>;
+  clusters: Clusters;
+  shard: ControllerShard;
+  time: SteadyTime;
+  /** Number of workers. */
+  concurrency: number;
+  /** Makes all parts of the controller forget a Release that was deleted. */
+  forget: (key: string) => void;
+}
+
+/**
+ * Reconciles Releases. Every event that concerns a Release adds its key to the work queue, and each key is processed by one worker
+ * at a time. Nothing is polled.
+ */
+export class ReleaseLoop {
+  readonly #services: Services;
+  readonly #queue: WorkQueue;
+  readonly #releases: Reflector<Release>;
+  readonly #clusters: Clusters;
+  readonly #shard: ControllerShard;
+  readonly #time: SteadyTime;
+  readonly #concurrency: number;
+  readonly #forgetInAll: (key: string) => void;
+  /** Number of Releases in this shard. */
+  #count = 0;
+  /** Deleted Releases that may have left an inventory behind, by UID. */
+  readonly #gone = new Map<string, InventoryOwner>();
+  readonly #errors: UnexpectedErrors<Release>;
+  readonly #latest = new LatestReleases();
+  /** Releases whose render was small at the last reconcile. */
+  readonly #light = new Set<string>();
+  /** Aborts the running reconcile of a Release. */
+  readonly #running = new Map<string, AbortController>();
+
+  constructor(services: Services, options: ReleaseLoopOptions) {
+    this.#services = services;
+    this.#queue = options.queue;
+    this.#releases = options.releases;
+    this.#clusters = options.clusters;
+    this.#shard = options.shard;
+    this.#time = options.time;
+    this.#concurrency = options.concurrency;
+    this.#forgetInAll = options.forget;
+    this.#errors = new UnexpectedErrors('Release', services);
+    this.#enqueueChanges();
+  }
+
+  /** Runs until the signal aborts, which also aborts the running reconciles. */
+  async run(signal: AbortSignal): Promise<void> {
+    const { states } = this.#services.metrics;
+    states.show(() => this.#releases.list().filter((release) => holdsRelease(this.#shard, release)));
+    const searching = holdsTheRest(this.#shard) ? this.#findAbandoned(signal) : undefined;
+    const weightOf = (key: string): number => (this.#light.has(key) ? LIGHT_WEIGHT : 1);
+    await this.#queue.run((key) => this.#reconcile(key, signal), {
+      concurrency: this.#concurrency,
+      weightOf,
+      signal,
+    });
+    await this.#queue.shutDown();
+    states.show(() => []);
+    await searching;
+  }
+
+  #enqueueChanges(): void {
+    const holds = (release: Release): boolean => holdsRelease(this.#shard, release);
+    this.#releases.addHandler({
+      onAdd: (release) => {
+        this.#clusters.learn(releaseKey(release), release);
+        if (holds(release)) this.#add(release);
+      },
+      onUpdate: (release, previous) => {
+        this.#clusters.learn(releaseKey(release), release);
+        // The shard changes if a Release was deleted and created again for another cluster, and the watch missed the deletion.
+        if (holds(previous) && !holds(release)) this.#remove(previous);
+        else if (!holds(previous) && holds(release)) this.#add(release);
+        else if (holds(release)) this.#change(release, previous);
+      },
+      onDelete: (release) => {
+        this.#clusters.forget(releaseKey(release));
+        if (holds(release)) this.#remove(release);
+      },
+    });
+  }
+
+  #add(release: Release): void {
+    this.#addToCount(1);
+    this.#queue.add(releaseKey(release));
+    this.#learn(release);
+  }
+
+  #change(release: Release, previous: Release): void {
+    const key = releaseKey(release);
+    if (supersedes(release, previous)) this.#running.get(key)?.abort();
+    if (concerns(release, previous)) this.#queue.add(key);
+    this.#learn(release);
+  }
+
+  #remove(release: Release): void {
+    const key = releaseKey(release);
+    this.#addToCount(-1);
+    this.#services.rules.forget(key);
+    this.#services.clusterWaves.forget(key);
+    this.#forget({ ...named(release), uid: release.metadata.uid ?? '' });
+  }
+
+  #learn(release: Release): void {
+    this.#services.rules.learn(releaseKey(release), release);
+    this.#services.clusterWaves.learn(releaseKey(release), release);
+  }
+
+  #addToCount(change: number): void {
+    this.#count += change;
+    this.#services.metrics.releases.set(this.#count);
+  }
+
+  objectChanged(change: ObjectChange | 'fight', object: TrackedObject): void {
+    this.#queue.addAfter(object.release, CHANGE_DELAY_MS[change]);
+    const release = this.#releases.get(object.release);
+    // In manual mode drift is not corrected, so there is no fight.
+    if (change === 'fight' && release !== undefined && !isManual(release))
+      warnOfFight(this.#services, release, object);
+  }
+
+  /** Reconciles a Release whose inventory was edited. One that is being deleted deletes its inventory itself. */
+  inventoryChanged(owner: InventoryOwner, { isEnding }: { isEnding: boolean }): void {
+    const release = this.#releases.get(`${owner.namespace}/${owner.name}`);
+    // Its finalizer would block the deletion of its Namespace.
+    if (isEnding && release === undefined && this.#releases.hasSynced && holdsTheRest(this.#shard))
+      this.#forget(owner);
+    if (release === undefined || release.metadata.deletionTimestamp !== undefined) return;
+    if (!holdsRelease(this.#shard, release)) return;
+    this.#queue.add(releaseKey(release));
+  }
+
+  /** Cleans up in the work queue, so that no reconcile of the Release runs at the same time. */
+  #forget(release: InventoryOwner): void {
+    this.#gone.set(release.uid, release);
+    this.#queue.add(`${release.namespace}/${release.name}`);
+  }
+
+  /** Finds the Releases that were deleted while no controller was running. */
+  async #findAbandoned(signal: AbortSignal): Promise<void> {
+    const { home, log } = this.#services;
+    try {
+      await this.#releases.synced;
+      const known = new Set(this.#releases.list().map(({ metadata }) => metadata.uid));
+      for (const gone of await findAbandoned(home.client, (uid) => known.has(uid))) this.#forget(gone);
+    } catch (error) {
+      if (!signal.aborted) log.warn({ err: error }, 'searching for inventories of deleted Releases failed');
+    }
+  }
+
+  async #cleanUp(key: string): Promise<void> {
+    const { home, log, inventories, metrics } = this.#services;
+    const gone = [...this.#gone.values()].filter(({ namespace, name }) => `${namespace}/${name}` === key);
+    for (const release of gone) {
+      this.#forgetInAll(key);
+      inventories.forget(release.uid);
+      metrics.drifted(key, 0);
+      const shards = await removeAbandoned(home.client, release);
+      if (shards > 0)
+        log.warn(
+          { release: key, shards },
+          'the Release was deleted without its finalizer; its objects are left behind',
+        );
+      this.#gone.delete(release.uid);
+    }
+  }
+
+  async #reconcile(key: string, signal: AbortSignal): Promise<void> {
+    await this.#cleanUp(key);
+    const release = this.#latest.of(key, this.#releases.get(key));
+    if (release === undefined || !holdsRelease(this.#shard, release)) {
+      this.#light.delete(key);
+      this.#errors.forget(key);
+      return;
+    }
+    this.#takeOverTime();
+    const { metrics } = this.#services;
+    const superseded = new AbortController();
+    this.#running.set(key, superseded);
+    const run = { signal: AbortSignal.any([signal, superseded.signal]), redaction: new Redaction() };
+    try {
+      if (!this.#clusters.isKnown(release)) return;
+      const next = await reconcile(this.#services, this.#clusters, release, run);
+      this.#errors.forget(key);
+      metrics.reconciles.inc({ result: next.retry ? 'failed' : 'done' });
+      if (next.isLight === true) this.#light.add(key);
+      else if (next.isLight === false) this.#light.delete(key);
+      if (next.release !== undefined) this.#latest.written(key, next.release);
+      this.#schedule(key, next);
+    } catch (error) {
+      // The change that aborted this reconcile has already requeued the Release.
+      if (run.signal.aborted) return;
+      metrics.reconciles.inc({ result: 'error' });
+      const reported = await this.#errors.report(
+        release,
+        failureOf(this.#services, release, { error, ...run }),
+      );
+      if (reported?.written !== undefined) this.#latest.written(key, reported.written);
+      // A long back-off alone would delay the Release after the API server is back.
+      this.#schedule(key, {
+        retry: true,
+        ...(error instanceof ConnectionError && { lookInMs: UNANSWERED_MS }),
+      });
+    } finally {
+      this.#running.delete(key);
+    }
+  }
+
+  /** Takes over a system time that was set forward as soon as no Release waits, so that no time limit ends early. */
+  #takeOverTime(): void {
+    if (this.#time.behindMs < SET_MS || this.#running.size > 0) return;
+    const isWaiting = (release: Release): boolean => {
+      const { status } = this.#latest.of(releaseKey(release), release) ?? release;
+      return conditionOf(status?.conditions, 'Ready')?.status === 'False';
+    };
+    if (!this.#releases.list().some(isWaiting)) this.#time.catchUp();
+  }
+
+  /** The only place that decides when a Release is reconciled again without a change. */
+  #schedule(key: string, { retry, afterMs, lookInMs }: Result): void {
+    if (!retry) this.#queue.forget(key);
+    else if (afterMs === undefined) this.#queue.addRateLimited(key);
+    if (afterMs !== undefined) this.#queue.addAfter(key, afterMs);
+    if (lookInMs !== undefined) this.#queue.addAfter(key, lookInMs);
+  }
+}
+
+/** True if the running reconcile is obsolete and must be aborted, so that it does not delay the next one. */
+function supersedes({ metadata: now }: Release, { metadata: before }: Release): boolean {
+  const isGoing = now.deletionTimestamp !== undefined && before.deletionTimestamp === undefined;
+  return isGoing || now.uid !== before.uid || now.generation !== before.generation;
+}
+
+/** True if the Release has to be reconciled. Its status does not count, since Convoy itself writes it. */
+function concerns(release: Release, previous: Release): boolean {
+  const [now, before] = [release.metadata, previous.metadata];
+  return (
+    now.uid !== before.uid ||
+    now.generation !== before.generation ||
+    now.deletionTimestamp !== before.deletionTimestamp ||
+    (isHeld(previous) && !isHeld(release)) ||
+    JSON.stringify(now.annotations) !== JSON.stringify(before.annotations)
+  );
+}
+
+function isManual({ spec }: Release): boolean {
+  return spec.syncPolicy?.mode === 'Manual';
+}
+
+function isHeld({ metadata }: Release): boolean {
+  return metadata.finalizers?.includes(FINALIZER) ?? false;
+}
+
+function named({ metadata }: Release): { namespace: string; name: string } {
+  return { namespace: metadata.namespace ?? '', name: metadata.name };
+}
+
+export function createReleaseQueue(log: Log, metrics: Metrics): WorkQueue {
+  return new WorkQueue({
+    onHandlerError: (key, error) => log.error({ release: key, err: error }, 'the reconcile failed; retrying'),
+    groupOf: (key) => key.slice(0, key.indexOf('/')),
+    backoff: BACKOFF,
+    hooks: metrics.queue,
+  });
+}

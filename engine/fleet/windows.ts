@@ -1,0 +1,101 @@
+import { Cron } from 'croner';
+import { parseDuration } from '../../api/duration.ts';
+import type { FleetWindow } from '../../api/fleet/window.ts';
+
+/** Why no member may be updated now. */
+export interface Closure {
+  why: string;
+  /** When that ends, in epoch milliseconds; undefined if it never does, or not soon. */
+  until: number | undefined;
+}
+
+/** Windows that follow each other without a gap are followed this far. */
+const MAX_STEPS = 100;
+
+/** Evaluating a schedule in a time zone takes milliseconds, and the answer rarely changes. */
+const known = new WeakMap<
+  readonly FleetWindow[],
+  { from: number; to: number; closure: Closure | undefined }
+>();
+
+/** @returns undefined if members may be updated at this time (docs/fleet-pacing.md, "Windows") */
+export function closureAt(windows: readonly FleetWindow[] | undefined, at: number): Closure | undefined {
+  if (windows === undefined) return undefined;
+  const before = known.get(windows);
+  if (before !== undefined && before.from <= at && at < before.to) return before.closure;
+  const { why, changesAt } = stateAt(windows, at);
+  const closure = why === undefined ? undefined : { why, until: openingFrom(windows, changesAt) };
+  known.set(windows, { from: at, to: changesAt, closure });
+  return closure;
+}
+
+function openingFrom(windows: readonly FleetWindow[], from: number): number | undefined {
+  for (let step = 0, at = from; step < MAX_STEPS && at < Infinity; step += 1) {
+    const { why, changesAt } = stateAt(windows, at);
+    if (why === undefined) return at;
+    at = changesAt;
+  }
+  return undefined;
+}
+
+/** Whether the windows are closed, and until when that holds at least. */
+function stateAt(
+  windows: readonly FleetWindow[],
+  at: number,
+): { why: string | undefined; changesAt: number } {
+  const periods = windows.map((window, index) => ({ ...window, ...periodOf(window, at), index }));
+  const denying = periods.find(({ kind, start }) => kind === 'Deny' && start <= at);
+  if (denying !== undefined)
+    return { why: `the window ${denying.name ?? denying.index} denies updates`, changesAt: denying.end };
+  const allowing = periods.filter(({ kind }) => kind === 'Allow');
+  if (allowing.length > 0 && allowing.every(({ start }) => start > at)) {
+    const changesAt = Math.min(...allowing.map(({ start }) => start));
+    const next = allowing.find(({ start }) => start === changesAt);
+    return { why: `the window ${next?.name ?? next?.index ?? ''} is not open`, changesAt };
+  }
+  return {
+    why: undefined,
+    changesAt: Math.min(...periods.map(({ start, end }) => (start > at ? start : end))),
+  };
+}
+
+const NEVER = { start: Infinity, end: Infinity };
+
+/** The first period of a window that has not ended. */
+function periodOf(window: FleetWindow, at: number): { start: number; end: number } {
+  const { schedule, duration = '', from = '', to = '' } = window;
+  if (schedule === undefined)
+    return Date.parse(to) > at ? { start: Date.parse(from), end: Date.parse(to) } : NEVER;
+  const ms = parseDuration(duration) ?? 0;
+  const start = cronOf(window)
+    .nextRun(new Date(at - ms))
+    ?.getTime();
+  // In the hour that a change of the clock repeats, the library may answer with the past.
+  return start === undefined ? NEVER : { start, end: Math.max(start + ms, at + 1) };
+}
+
+function cronOf({ schedule = '', timeZone = 'UTC' }: FleetWindow): Cron {
+  return new Cron(schedule, { timezone: timeZone, mode: '5-part' });
+}
+
+/** What is wrong with a window that the schema accepts. */
+export function windowProblem(window: FleetWindow): string | undefined {
+  const { schedule, timeZone = 'UTC', from = '', to = '' } = window;
+  if (schedule === undefined)
+    return Date.parse(from) < Date.parse(to) ? undefined : 'to: must be later than from';
+  try {
+    new Date(0).toLocaleString('en', { timeZone });
+  } catch (error) {
+    if (!(error instanceof RangeError)) throw error;
+    return `timeZone: ${JSON.stringify(timeZone)} is not a time zone: use a name such as Europe/Berlin`;
+  }
+  const advice = 'use five fields of cron, such as "0 9 * * 1-4"';
+  try {
+    if (schedule.includes(':')) return `schedule: ${advice}, and timeZone for the time zone`;
+    return cronOf(window).nextRun(new Date(0)) === null
+      ? `schedule: this date does not exist: ${advice}`
+      : undefined;
+  } catch (error) {
+    return `schedule: ${advice} (${(error as Error).message})`;
+  }
+}

@@ -1,0 +1,79 @@
+import type { FleetSpec } from '../../api/fleet/fleet.ts';
+import type { KubeObject } from '../../api/object.ts';
+
+/** `spec.members` of a Fleet. */
+export type MembersSpec = FleetSpec['members'];
+
+/** A problem of a member that ends its update. */
+export interface Failure {
+  reason: string;
+  message: string;
+  /** If true, it counts only after a minute, because it often goes away by itself. */
+  mayPass: boolean;
+  /** The member does not say which update it belongs to, so it may be from before the last one. */
+  mayBeOld?: boolean;
+}
+
+/** What an object says about itself as a member of a Fleet, whatever its kind. */
+export interface MemberState {
+  /** What stands in the field for the version. */
+  version: string | undefined;
+  /** The version that it runs now; undefined while that is not known, for example during an update. */
+  running: string | undefined;
+  /** If true, its pods say which version it runs, as long as it has pods and they do. */
+  isAskedForVersion: boolean;
+  /** Whether it has noticed the last update by a Fleet. Before that, its status is about the time before. */
+  isTaken: boolean;
+  failure: Failure | undefined;
+  /** Undefined if its health is not assessed. */
+  isHealthy: boolean | undefined;
+  isDegraded: boolean;
+  /** Whether it has reports of pods. */
+  reports: boolean;
+  /** Why it takes no changes now, such as `suspended`. */
+  heldBy: string | undefined;
+  /** Whether an update also applies other changes that it holds back. */
+  isManual: boolean;
+  /** It has no pods, so its health says nothing about a version. */
+  isEmpty: boolean;
+  /** What it says about its state, in one line. */
+  detail: string;
+}
+
+export interface MemberChange {
+  version: string;
+  /** The update that the member begins; absent for a correction. */
+  attempt?: { id: string; isForced: boolean };
+}
+
+export interface MemberPatch {
+  type: 'merge' | 'strategic';
+  patch: Record<string, unknown>;
+}
+
+/** Where an object has its version, for a JSON patch. */
+export interface VersionSlot {
+  version: string | undefined;
+  /** The field, or the first of its parents that does not exist. */
+  path: string;
+  /** The fields below `path` that do not exist. */
+  below: readonly string[];
+  /** What stands before the version in the field. */
+  prefix: string;
+}
+
+/** All that Fleets know about one kind of members. */
+export interface MemberAdapter {
+  read: (object: KubeObject, members: MembersSpec) => MemberState;
+  /** @returns undefined if the object has no place for a version */
+  slotOf: (
+    object: KubeObject,
+    members: Pick<MembersSpec, 'versionPath' | 'container'>,
+  ) => VersionSlot | undefined;
+  /** @returns why the object cannot be changed, or the patch */
+  patch: (
+    object: KubeObject,
+    members: MembersSpec,
+    change: MemberChange,
+  ) => MemberPatch | { refused: string };
+}

@@ -1,0 +1,117 @@
+import { FLEET_ATTEMPT, SYNC } from '../../api/annotations.ts';
+import { FLEET_DEFAULTS, MAX_SUPERSEDED } from '../../api/limits.ts';
+import type { Release } from '../../api/release.ts';
+import { formatSyncRequest, type SyncRequest, unhandledRequest } from '../../api/syncRequest.ts';
+import { patchAt, textAt } from '../objects/pointer.ts';
+import { conditionOf, hasUnexpectedError } from '../status/conditions.ts';
+import type { Failure, MemberAdapter, MemberChange, MembersSpec, MemberState } from './adapter.ts';
+import { fieldSlotOf, firstLineOf } from './field.ts';
+
+/** A Release of Convoy. */
+export const RELEASE_MEMBERS: MemberAdapter = {
+  read: (object, members) => read(object as Release, members),
+  slotOf: fieldSlotOf,
+  patch: (object, members, change) => ({ type: 'merge', patch: patchOf(object as Release, members, change) }),
+};
+
+function read(release: Release, members: MembersSpec): MemberState {
+  const { metadata, spec, status = {} } = release;
+  const {
+    versionPath = FLEET_DEFAULTS.versionPath,
+    observedVersionPath = FLEET_DEFAULTS.observedVersionPath,
+  } = members;
+  const version = textAt(release, versionPath);
+  const id = metadata.annotations?.[FLEET_ATTEMPT];
+  const waiting = waitingRequest(release);
+  const isTaken = id !== undefined && waiting?.id !== id && waiting?.supersedes.includes(id) !== true;
+  const isByReport = observedVersionPath === FLEET_DEFAULTS.observedVersionPath;
+  const said = isByReport ? undefined : textAt(release, observedVersionPath);
+  const reports = spec.healthAssessment?.report !== undefined;
+  const health = conditionOf(status.conditions, 'Healthy');
+  const isAssessed = health !== undefined && health.reason !== 'NotAssessed';
+  const isHealthy = isAssessed
+    ? health.status === 'True' && health.observedGeneration === metadata.generation
+    : undefined;
+  return {
+    ...{ version, isTaken, reports },
+    running: said ?? (isApplied(release) && (isByReport || !reports) ? version : undefined),
+    // The version of a chart or a commit is not the one that pods report.
+    isAskedForVersion: reports && isByReport && !versionPath.startsWith('/spec/source/'),
+    failure: isTaken ? failureOf(release) : undefined,
+    isHealthy: hasUnexpectedError(status.conditions) ? false : isHealthy,
+    isDegraded: health?.reason === 'Degraded',
+    heldBy: spec.suspend === true ? 'suspended' : spec.pin === undefined ? undefined : 'pinned',
+    isManual: spec.syncPolicy?.mode === 'Manual',
+    isEmpty: false,
+    detail: firstLineOf(conditionOf(status.conditions, 'Ready')?.message),
+  };
+}
+
+function waitingRequest({ metadata, status }: Release): SyncRequest | undefined {
+  return unhandledRequest(metadata.annotations?.[SYNC], status?.sync?.recent?.map(({ id }) => id) ?? []);
+}
+
+/** Whether its present spec is applied. After a rollback or a pin, another one is. */
+function isApplied({ metadata, status }: Release): boolean {
+  const applied = conditionOf(status?.conditions, 'Applied');
+  return (
+    applied?.reason === 'Applied' &&
+    applied.status === 'True' &&
+    applied.observedGeneration === metadata.generation
+  );
+}
+
+const FINAL: ReadonlySet<string> = new Set(['WaveFailed', 'RolloutFailed', 'DryRunFailed', 'HookFailed']);
+/** Reasons for which a version is not even tried. */
+const NOT_TRIED: ReadonlySet<string> = new Set([
+  'SourceFailed',
+  'RenderFailed',
+  'OrderInvalid',
+  'OwnershipConflict',
+  'AccessDenied',
+]);
+
+function failureOf(release: Release): Failure | undefined {
+  const { metadata, status = {} } = release;
+  const [ready, applied] = (['Ready', 'Applied'] as const)
+    .map((type) => conditionOf(status.conditions, type))
+    .map((condition) => (condition?.observedGeneration === metadata.generation ? condition : undefined));
+  if (ready !== undefined && NOT_TRIED.has(ready.reason) && applied?.status !== 'True')
+    return {
+      reason: ready.reason,
+      message: ready.message.slice(ready.message.indexOf('\n') + 1),
+      mayPass: true,
+    };
+  if (applied === undefined) return undefined;
+  const { reason, message } = applied;
+  if (reason === 'Retrying') return { reason, message, mayPass: true };
+  // While the last request has no result, the conditions are about the time before it.
+  const last = status.sync?.recent?.[0];
+  if (last !== undefined && last.result === undefined) return undefined;
+  if (FINAL.has(reason)) return { reason, message, mayPass: false };
+  if (reason === 'ApplyFailed') return { reason, message, mayPass: true };
+  const { state, startedAt = '', message: why = '' } = status.rollout ?? {};
+  const isNew = last === undefined || Date.parse(startedAt) >= Date.parse(last.at);
+  if (isNew && (state === 'Failed' || state === 'RolledBack'))
+    return { reason: state, message: why, mayPass: false };
+  return undefined;
+}
+
+/** The version, and the request to sync it, which replaces a waiting one. */
+function patchOf(
+  release: Release,
+  { versionPath = FLEET_DEFAULTS.versionPath }: MembersSpec,
+  { version, attempt }: MemberChange,
+): Record<string, unknown> {
+  const { resourceVersion } = release.metadata;
+  const change = patchAt(versionPath, version);
+  if (attempt === undefined) return { ...change, metadata: { resourceVersion } };
+  const { id, isForced } = attempt;
+  const waiting = waitingRequest(release);
+  const request = formatSyncRequest({
+    id,
+    force: isForced || waiting?.force === true,
+    supersedes: waiting === undefined ? [] : [waiting.id, ...waiting.supersedes].slice(0, MAX_SUPERSEDED),
+  });
+  return { ...change, metadata: { resourceVersion, annotations: { [FLEET_ATTEMPT]: id, [SYNC]: request } } };
+}

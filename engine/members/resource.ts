@@ -1,0 +1,81 @@
+import { FLEET_DEFAULTS } from '../../api/limits.ts';
+import type { KubeObject } from '../../api/object.ts';
+import { assess } from '../health/assess.ts';
+import { listAt } from '../objects/podSpec.ts';
+import { patchAt, textAt, valueAt } from '../objects/pointer.ts';
+import { isMap } from '../objects/value.ts';
+import type { Report } from '../reports/combine.ts';
+import { PRESSURES } from '../reports/podReport.ts';
+import type { MemberAdapter, MembersSpec, MemberState } from './adapter.ts';
+import { fieldSlotOf, firstLineOf, markOf } from './field.ts';
+
+/** A custom resource whose operator runs the version. */
+export const RESOURCE_MEMBERS: MemberAdapter = {
+  read: (object, members) => {
+    const { versionPath = '', observedVersionPath = '', reportPath } = members;
+    const ready = listAt(object, ['status', 'conditions'])
+      .filter(isMap)
+      .find(({ type }) => type === 'Ready');
+    const isCurrent = [valueAt(object, '/status/observedGeneration'), ready?.['observedGeneration']].every(
+      (seen) => seen === undefined || Number(seen) >= (object.metadata.generation ?? 0),
+    );
+    const { isHealthy, detail } = ready === undefined ? assessed(object) : saidBy(ready);
+    return {
+      version: textAt(object, versionPath),
+      running: isCurrent ? textAt(object, observedVersionPath) : undefined,
+      isHealthy: isHealthy === undefined ? undefined : isHealthy && isCurrent,
+      detail: isCurrent ? detail : 'its operator has not seen the last change yet',
+      reports: reportPath !== undefined || reportIn(object, members) !== undefined,
+      ...{ isAskedForVersion: false, isTaken: true, failure: undefined, isDegraded: false },
+      ...{ heldBy: undefined, isManual: false, isEmpty: false },
+    };
+  },
+  slotOf: fieldSlotOf,
+  patch: (object, { versionPath = '' }, change) => ({
+    type: 'merge',
+    patch: { ...patchAt(versionPath, change.version), metadata: markOf(object, change) },
+  }),
+};
+
+type Health = Pick<MemberState, 'isHealthy' | 'detail'>;
+
+function saidBy({ status, message, reason }: Record<string, unknown>): Health {
+  const text = [message, reason].find((one) => typeof one === 'string' && one !== '');
+  return { isHealthy: status === 'True', detail: firstLineOf(text as string | undefined) };
+}
+
+/** Without the condition Ready, the built-in rules decide. That an object merely exists says nothing. */
+function assessed(object: KubeObject): Health {
+  const { state, message, isAssumed = false } = assess(object, new Date(0));
+  return { isHealthy: state === 'Unknown' || isAssumed ? undefined : state === 'Healthy', detail: message };
+}
+
+const FLAGS = ['ready', 'serving'] as const;
+const COUNTS = ['bootstrapInFlight', 'outboxDepth', 'fdWaitTimeouts', 'peerConnectionFailures'] as const;
+
+/**
+ * The combined report that the operator of a member publishes. Fields of another type count as missing.
+ * @returns undefined if there is none
+ */
+export function reportIn(
+  object: KubeObject,
+  { reportPath = FLEET_DEFAULTS.reportPath }: Pick<MembersSpec, 'reportPath'>,
+): Report | undefined {
+  const found = valueAt(object, reportPath);
+  if (!isMap(found) || typeof found['ready'] !== 'boolean') return undefined;
+  const { memoryPressure, sampledAt, stale, pods, reporting } = found;
+  const pressure = PRESSURES.find((name, level) => memoryPressure === name || memoryPressure === level);
+  const fields = [
+    ...FLAGS.filter((name) => typeof found[name] === 'boolean'),
+    ...COUNTS.filter((name) => typeof found[name] === 'number'),
+  ];
+  return {
+    ...Object.fromEntries(fields.map((name) => [name, found[name]])),
+    ...(pressure !== undefined && { memoryPressure: pressure }),
+    ...(typeof sampledAt === 'string' && { sampledAt }),
+    // A word that is not known may be worse than all that are.
+    stale: stale === true || (memoryPressure !== undefined && pressure === undefined),
+    pods: typeof pods === 'number' ? pods : 1,
+    reporting: typeof reporting === 'number' ? reporting : 1,
+  };
+}

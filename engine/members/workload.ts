@@ -1,0 +1,70 @@
+import type { KubeObject } from '../../api/object.ts';
+import { assess } from '../health/assess.ts';
+import { listAt } from '../objects/podSpec.ts';
+import { valueAt } from '../objects/pointer.ts';
+import { isMap } from '../objects/value.ts';
+import type { MemberAdapter, MembersSpec, VersionSlot } from './adapter.ts';
+import { markOf } from './field.ts';
+
+/** A Deployment, StatefulSet or DaemonSet. Its version is the image tag of one container. */
+export const WORKLOAD_MEMBERS: MemberAdapter = {
+  read: (object, members) => {
+    const { state, message } = assess(object, new Date(0));
+    const { version } = imageSlotOf(object, members) ?? {};
+    const { wanted, updated } = podsOf(object);
+    const isFailed = state === 'Degraded';
+    return {
+      version,
+      // With the strategy OnDelete or a partition, a healthy workload may still have pods of the version before.
+      running: state === 'Healthy' && updated >= wanted ? version : undefined,
+      failure: isFailed ? { reason: 'Degraded', message, mayPass: true, mayBeOld: true } : undefined,
+      isHealthy: state === 'Unknown' ? undefined : state === 'Healthy',
+      isDegraded: isFailed,
+      heldBy: valueAt(object, '/spec/paused') === true ? 'paused' : undefined,
+      isEmpty: wanted === 0,
+      detail: version === undefined ? withoutTag(members) : message,
+      ...{ isAskedForVersion: false, isTaken: true, reports: false, isManual: false },
+    };
+  },
+  slotOf: imageSlotOf,
+  patch: (object, members, change) => {
+    const slot = imageSlotOf(object, members);
+    if (slot === undefined)
+      return { refused: `${withoutTag(members)}: correct spec.members.container, or the selector` };
+    const containers = [{ name: members.container, image: slot.prefix + change.version }];
+    return {
+      type: 'strategic',
+      patch: { metadata: markOf(object, change), spec: { template: { spec: { containers } } } },
+    };
+  },
+};
+
+function withoutTag({ container = '' }: MembersSpec): string {
+  return `it has no container ${container} with an image tag`;
+}
+
+/** A digest is dropped with the tag: it would keep the old image running. */
+function imageSlotOf(
+  object: KubeObject,
+  { container }: Pick<MembersSpec, 'container'>,
+): VersionSlot | undefined {
+  const containers = listAt(object, ['spec', 'template', 'spec', 'containers']);
+  const index = containers.findIndex((one) => isMap(one) && one['name'] === container);
+  const image = valueAt(containers[index], '/image');
+  if (typeof image !== 'string') return undefined;
+  const [name = ''] = image.split('@', 1);
+  const colon = name.indexOf(':', name.lastIndexOf('/') + 1);
+  return {
+    version: colon < 0 ? undefined : name.slice(colon + 1),
+    path: `/spec/template/spec/containers/${index}/image`,
+    below: [],
+    prefix: `${colon < 0 ? name : name.slice(0, colon)}:`,
+  };
+}
+
+function podsOf(object: KubeObject): { wanted: number; updated: number } {
+  const count = (path: string, absent = 0): number => Number(valueAt(object, path) ?? absent);
+  return object.kind === 'DaemonSet'
+    ? { wanted: count('/status/desiredNumberScheduled'), updated: count('/status/updatedNumberScheduled') }
+    : { wanted: count('/spec/replicas', 1), updated: count('/status/updatedReplicas') };
+}

@@ -1,0 +1,202 @@
+import { expect, test } from 'vitest';
+import type { FleetSpec } from '../../../../api/fleet/fleet.ts';
+import type { FleetWindow } from '../../../../api/fleet/window.ts';
+import { planWaves } from '../../../../engine/fleet/waves.ts';
+import { closureAt, windowProblem } from '../../../../engine/fleet/windows.ts';
+import { HOUR, MINUTE, START, World } from './world.ts';
+
+const QUICK = {
+  canary: { soak: '1m' },
+  waves: [{ percent: 25, soak: '1m' }, { soak: '1m' }],
+  pace: { waveDeadline: '5m' },
+};
+
+function fleetWith(spec: Partial<FleetSpec>, others = 3): World {
+  return World.running('1.0.0', {
+    others,
+    spec: { ...QUICK, ...spec },
+    behaviour: () => ({ updateMs: 10_000 }),
+  });
+}
+const waiting = (world: World) => world.rollout.status?.waiting;
+const at = (ms: number) => new Date(START + ms).toISOString().replace('.000', '');
+
+test('A missing approval schedules nothing and uses up no deadline, also if the rollout is expedited', () => {
+  const world = fleetWith({
+    waves: [
+      { percent: 25, soak: '1m' },
+      { soak: '1m', approval: 'Required' },
+    ],
+  });
+  world.edit({ version: '1.1.0' });
+  world.run(20 * MINUTE);
+  world.act('Expedite');
+  const wrong = world.act('Approve', { wave: 1 });
+  world.run(10 * MINUTE);
+  expect([waiting(world)?.for, world.updated('1.1.0')]).toEqual(['Approval', ['own-0', 'a0001-0']]);
+  expect(world.action(wrong).status?.message).toBe('wave 1 does not wait for an approval; these waves do: 2');
+  world.act('Approve', { wave: 2 });
+  world.run(2 * MINUTE);
+  expect(world.state).toBe('Completed');
+  world.act('SetVersion', { version: '1.0.0', expedite: true });
+  world.settle();
+  expect(world.updated('1.0.0'), 'going back needs none').toHaveLength(4);
+});
+
+test('A closed window schedules nothing and uses up no deadline, and the rollout goes on when it opens', () => {
+  const windows: FleetWindow[] = [{ name: 'freeze', kind: 'Deny', from: at(100_000), to: at(HOUR / 2) }];
+  const world = fleetWith({ windows });
+  world.edit({ version: '1.1.0' });
+  world.run(20 * MINUTE);
+  expect(waiting(world)).toMatchObject({
+    for: 'Window',
+    message: 'the window freeze denies updates',
+    until: at(HOUR / 2),
+  });
+  expect(world.updated('1.1.0')).toEqual(['own-0']);
+  world.run(15 * MINUTE);
+  expect(world.state).toBe('Completed');
+});
+
+test('Expediting in a closed window needs the right to bypass it', () => {
+  const world = fleetWith({ windows: [{ kind: 'Allow', schedule: '0 22 * * *', duration: '1h' }] });
+  const wish = { version: '1.1.0', expedite: true };
+  const refused = world.act('SetVersion', wish);
+  world.settle();
+  expect(world.action(refused).status?.message).toContain('ana needs the verb bypass');
+  world.act('SetVersion', { ...wish, mayBypass: true });
+  world.run(5 * MINUTE);
+  expect([world.state, world.updated('1.1.0').length]).toEqual(['Completed', 4]);
+});
+
+const office: FleetWindow = {
+  kind: 'Allow',
+  schedule: '0 9 * * *',
+  duration: '7h',
+  timeZone: 'Europe/Berlin',
+};
+const night: FleetWindow = { ...office, schedule: '30 2 * * *', duration: '1h' };
+const weekend: FleetWindow = {
+  kind: 'Deny',
+  schedule: '0 0 * * 6',
+  duration: '48h',
+  timeZone: 'Europe/Berlin',
+};
+
+test.for<[string, FleetWindow[], string, string | undefined]>([
+  ['before summer time', [office], '2026-03-28T07:30:00Z', '2026-03-28T08:00:00.000Z'],
+  ['its last second before summer time', [office], '2026-03-28T14:59:59Z', undefined],
+  ['the night of the change', [office], '2026-03-28T15:00:00Z', '2026-03-29T07:00:00.000Z'],
+  ['its first second in summer time', [office], '2026-03-29T07:00:00Z', undefined],
+  ['the night of the change back', [office], '2026-10-24T14:00:00Z', '2026-10-25T08:00:00.000Z'],
+  ['a start in the hour that is skipped', [night], '2026-03-29T00:00:00Z', '2026-03-29T01:00:00.000Z'],
+  ['a start in the hour that is repeated', [night], '2026-10-24T23:00:00Z', '2026-10-25T00:30:00.000Z'],
+  ['after that hour', [night], '2026-10-25T03:00:00Z', '2026-10-26T01:30:00.000Z'],
+  [
+    'a Deny window over an Allow window',
+    [office, weekend],
+    '2026-03-28T10:00:00Z',
+    '2026-03-30T07:00:00.000Z',
+  ],
+])('Windows are right for %s', ([, windows, time, opens]) => {
+  const closure = closureAt(windows, Date.parse(time));
+  expect(closure && new Date(closure.until ?? NaN).toISOString()).toBe(opens);
+});
+
+test.for<[Partial<FleetWindow>, string]>([
+  [{ schedule: '0 25 * * *' }, 'schedule: use five fields'],
+  [{ schedule: '0 0 9 * * *' }, 'schedule: use five fields'],
+  [{ schedule: '2026-01-01T09:00:00' }, 'schedule: use five fields'],
+  [{ schedule: '0 9 30 2 *' }, 'schedule: this date does not exist'],
+  [{ timeZone: 'Berlin' }, 'timeZone: "Berlin" is not a time zone'],
+])('The window %j is refused', ([change, problem]) => {
+  expect(windowProblem({ ...office, ...change })).toContain(problem);
+});
+
+test('`requires` holds wave 0 until the other Fleet has completed the version for long enough', () => {
+  const canary = fleetWith({ mode: 'Expedited' });
+  const world = fleetWith({ requires: [{ fleet: 'canary', completedFor: '20m' }] });
+  world.surroundings = { others: new Map([['canary', canary]]) };
+  world.edit({ version: '1.1.0' });
+  world.run(10 * MINUTE);
+  expect(waiting(world)?.message).toBe(
+    'Fleet canary must have completed 1.1.0: no rollout of 1.1.0 is recorded',
+  );
+  canary.edit({ version: '1.1.0' });
+  canary.run(MINUTE);
+  world.run(5 * MINUTE);
+  expect([waiting(world)?.message, world.updated('1.1.0')]).toEqual([
+    'Fleet canary must have completed 1.1.0 for 20m',
+    [],
+  ]);
+  world.run(15 * MINUTE);
+  expect(world.state).toBe('Completed');
+});
+
+test('A wave with a selector takes its share of the accounts whose members all match', () => {
+  const members = [
+    ['a', 'eu'],
+    ['b', 'eu'],
+    ['b', 'us'],
+    ['c', 'eu'],
+    ['d', 'us'],
+  ].map(([account = '', region = ''], usage) => ({
+    ...{ key: String(usage), account, usage, labels: { region } },
+  }));
+  const selector = { matchLabels: { region: 'eu' } };
+  const spec = {
+    waves: [
+      { selector, percent: 50 },
+      { name: 'Europe', selector },
+    ],
+  } as unknown as FleetSpec;
+  const waves = planWaves(spec, members, () => false).map(
+    ({ name, accounts }) => `${name}: ${accounts.map((one) => one.name).join()}`,
+  );
+  expect(waves).toEqual(['own accounts: ', '50 % of eu: a', 'Europe: c', 'the rest: b,d']);
+});
+
+test('`perGroup` limits the members of one group that are updated at a time', () => {
+  const world = new World({
+    spec: { ...QUICK, waves: [{ soak: '1m' }], pace: { perGroup: { label: 'zone', maxConcurrent: 2 } } },
+  });
+  world.addAccounts(6, '1.0.0');
+  for (const member of world.members.values()) member.labels = { zone: member.usage < 6 ? 'a' : 'b' };
+  world.run(MINUTE);
+  world.edit({ version: '1.1.0' });
+  world.run(MINUTE);
+  expect(world.updated('1.1.0')).toEqual(['a0001-0', 'a0002-0', 'a0006-0']);
+});
+
+test.for([
+  ['all members', 'Soaking'],
+  ['the updated ones only', 'Paused'],
+] as const)('With a control group, an outbox that rises on %s ends as %s', ([where, state]) => {
+  const world = fleetWith(
+    { canary: { soak: '10m' }, gate: { baseline: { against: 'BeforeAndControl' } } },
+    20,
+  );
+  world.edit({ version: '1.1.0' });
+  world.run(MINUTE);
+  world.behaviour = (_, version) => ({
+    report: { outboxDepth: where === 'all members' || version === '1.1.0' ? 900 : 0 },
+  });
+  world.run(6 * MINUTE);
+  expect(world.state).toContain(state);
+});
+
+test.for([
+  [{}, 'Completed'],
+  [{ window: '10m' }, 'Paused'],
+] as const)(
+  'With the baseline %j, a version that stays at the level of a spike before its update is %s',
+  ([baseline, state]) => {
+    const world = fleetWith({ gate: { baseline } });
+    world.run(10 * MINUTE);
+    world.behaviour = () => ({ updateMs: 10_000, report: { outboxDepth: 900 } });
+    world.run(MINUTE);
+    world.edit({ version: '1.1.0' });
+    world.run(10 * MINUTE);
+    expect(world.state).toBe(state);
+  },
+);

@@ -1,0 +1,155 @@
+import { expect, test } from 'vitest';
+import type { FleetSpec } from '../../../api/fleet/fleet.ts';
+import type { KubeObject } from '../../../api/object.ts';
+import { memberOf, runs } from '../../../engine/fleet/member.ts';
+import { adapterOf } from '../../../engine/members/adapters.ts';
+import { reportIn } from '../../../engine/members/resource.ts';
+import { slotPatch } from '../../../engine/members/versionPatch.ts';
+import type { Report } from '../../../engine/reports/combine.ts';
+
+const selector = { matchLabels: { app: 'a' } };
+const RELEASES = { apiVersion: 'core.convoy.kumodo.io/v1alpha1', kind: 'Release', selector };
+const DATABASES = {
+  apiVersion: 'example.com/v1',
+  kind: 'Database',
+  selector,
+  versionPath: '/spec/version',
+  observedVersionPath: '/status/version',
+};
+const DEPLOYMENTS = { apiVersion: 'apps/v1', kind: 'Deployment', selector, container: 'main' };
+
+function read(members: FleetSpec['members'], object: object, report?: Partial<Report>) {
+  const { apiVersion, kind } = members;
+  const sample = report && { report: { stale: false, pods: 1, reporting: 1, ...report }, seenMs: 0 };
+  const now = {
+    skippedBy: undefined,
+    hasFailed: false,
+    isReachable: true,
+    sample,
+    values: {},
+    idle: new Set<string>(),
+  };
+  return memberOf({ apiVersion, kind, metadata: { name: 'a', generation: 2 }, ...object }, { members }, now);
+}
+
+const applied = (reason = 'Applied') => ({
+  conditions: [{ type: 'Applied', status: 'True', reason, observedGeneration: 2 }],
+});
+const healthAssessment = { report: {} };
+
+test.for([
+  [
+    'a tag with a v',
+    RELEASES,
+    { content: { variables: { version: 'v1.1.0' } }, healthAssessment },
+    'v1.1.0',
+    '1.1.0',
+    true,
+  ],
+  [
+    'a report with a v',
+    RELEASES,
+    { content: { variables: { version: '1.1.0' } }, healthAssessment },
+    '1.1.0',
+    'v1.1.0',
+    true,
+  ],
+  [
+    'pods of another version',
+    RELEASES,
+    { content: { variables: { version: '1.1.0' } }, healthAssessment },
+    '1.1.0',
+    '1.0.0',
+    false,
+  ],
+  [
+    'the version of a chart',
+    { ...RELEASES, versionPath: '/spec/source/chart/version' },
+    { source: { chart: { version: '1.1.0' } }, healthAssessment },
+    '1.1.0',
+    '7.0.0',
+    true,
+  ],
+] as const)('A Release with %s', ([, members, spec, target, version, isRunning]) => {
+  expect(runs(read(members, { spec, status: applied() }, { version }), target)).toBe(isRunning);
+});
+
+test('A Release that was rolled back does not run the version of its spec', () => {
+  const spec = { content: { variables: { version: '1.1.0' } } };
+  expect(read(RELEASES, { spec, status: applied('RolledBack') }).running).toBeUndefined();
+});
+
+const ready = (status: string, more = {}) => ({ conditions: [{ type: 'Ready', status, ...more }] });
+
+test.for([
+  [{ version: '2', ...ready('True') }, '2', true],
+  [{ version: '2', observedGeneration: 1, ...ready('True') }, undefined, false],
+  [{ version: '2', ...ready('True', { observedGeneration: 1 }) }, undefined, false],
+  [{ version: '1', observedGeneration: 2, ...ready('False') }, '1', false],
+  [{ version: '2', phase: 'Running' }, '2', true],
+  [{ version: '2' }, '2', undefined],
+  [{ version: 2, conditions: 'none' }, undefined, undefined],
+] as const)(
+  'A custom resource with the status %j runs %s, and its health is %s',
+  ([status, running, isHealthy]) => {
+    expect(read(DATABASES, { spec: { version: '2' }, status })).toMatchObject({
+      version: '2',
+      running,
+      isHealthy,
+    });
+  },
+);
+
+test('Fields of a report that have another type count as missing, and an unknown pressure makes it stale', () => {
+  const report = (fields: object) =>
+    reportIn({ status: { report: { ready: true, ...fields } } } as unknown as KubeObject, {});
+  expect(report({ outboxDepth: '3', serving: false })).toEqual({
+    ready: true,
+    serving: false,
+    stale: false,
+    pods: 1,
+    reporting: 1,
+  });
+  expect([report({ memoryPressure: 2 })?.memoryPressure, report({ memoryPressure: 'Dire' })?.stale]).toEqual([
+    'critical',
+    true,
+  ]);
+});
+
+test.for([
+  ['app:1.0', '1.0', 'app:2'],
+  ['registry:5000/team/app', undefined, 'registry:5000/team/app:2'],
+  ['registry:5000/app:v1@sha256:00', 'v1', 'registry:5000/app:2'],
+] as const)('The image %s has the version %s, and becomes %s', ([image, version, next]) => {
+  const object = {
+    spec: {
+      template: {
+        spec: {
+          containers: [
+            { name: 'proxy', image: 'proxy:9' },
+            { name: 'main', image },
+          ],
+        },
+      },
+    },
+  } as unknown as KubeObject;
+  const slot = adapterOf(DEPLOYMENTS).slotOf(object, DEPLOYMENTS);
+  expect([slot?.version, slot && slotPatch(slot, '2')]).toEqual([
+    version,
+    { op: 'add', path: '/spec/template/spec/containers/1/image', value: next },
+  ]);
+});
+
+test('A workload without the container is not given one', () => {
+  const object = { metadata: {}, spec: { template: { spec: { containers: [] } } } } as unknown as KubeObject;
+  expect(adapterOf(DEPLOYMENTS).patch(object, DEPLOYMENTS, { version: '2' })).toHaveProperty('refused');
+});
+
+test.for([
+  [{}, '/spec', { a: { 'b/c': '2' } }],
+  [{ spec: {} }, '/spec/a', { 'b/c': '2' }],
+  [{ spec: { a: { other: 1 } } }, '/spec/a/b~1c', '2'],
+] as const)('The version is added to %j at %s', ([object, path, value]) => {
+  const slot = adapterOf(DATABASES).slotOf(object as KubeObject, { versionPath: '/spec/a/b~1c' });
+  expect(slot && slotPatch(slot, '2')).toEqual({ op: 'add', path, value });
+});

@@ -1,0 +1,48 @@
+import { createHash } from 'node:crypto';
+import type { Fleet } from '../../api/fleet/fleet.ts';
+import { FLEET_MANAGER } from '../../api/group.ts';
+import { groupOf, versionOf } from '../../api/object.ts';
+import { byAge } from '../../engine/fleet/membership.ts';
+
+/** The end of the names of the webhooks that are added for Fleets. */
+export const MEMBER_WEBHOOKS = '.members.convoy.kumodo.io';
+/** The API server matches every write against each of them. The controller corrects the members of younger Fleets. */
+const MAX_WEBHOOKS = 100;
+
+/**
+ * The webhooks, without `clientConfig`, that send members of other kinds than Release here, so that they start with their version and
+ * keep it. They fail open. The name of each changes with its content.
+ * @param fleets those that may write their members
+ */
+export function memberWebhooks(fleets: readonly Fleet[]): { name: string }[] {
+  const webhooks = fleets.toSorted(byAge).flatMap(({ metadata, spec, status }) => {
+    if (status?.memberResource === undefined) return [];
+    const { apiVersion, selector, namespaceSelector } = spec.members;
+    const rule = {
+      apiGroups: [groupOf(apiVersion)],
+      apiVersions: [versionOf(apiVersion)],
+      resources: [status.memberResource],
+    };
+    const webhook = {
+      admissionReviewVersions: ['v1'],
+      sideEffects: 'None',
+      failurePolicy: 'Ignore',
+      timeoutSeconds: 2,
+      rules: [{ ...rule, operations: ['CREATE', 'UPDATE'] }],
+      objectSelector: selector,
+      namespaceSelector: namespaceSelector ?? {
+        matchLabels: { 'kubernetes.io/metadata.name': metadata.namespace },
+      },
+      matchConditions: [
+        {
+          name: 'not-by-the-fleet',
+          expression: `!has(request.options.fieldManager) || request.options.fieldManager != '${FLEET_MANAGER}'`,
+        },
+      ],
+    };
+    const name =
+      createHash('sha256').update(JSON.stringify(webhook)).digest('hex').slice(0, 16) + MEMBER_WEBHOOKS;
+    return [[name, { name, ...webhook }] as const];
+  });
+  return [...new Map(webhooks).values()].slice(0, MAX_WEBHOOKS);
+}
