@@ -27,7 +27,7 @@ import { Queries } from './queries.ts';
 import { type MemberSource, type ReleaseMembers, releaseSource } from './source.ts';
 import { MemberSources } from './sources.ts';
 import type { Promoting } from '../../engine/fleet/promotion.ts';
-import { areReleases } from '../../engine/members/kinds.ts';
+import { areReleases } from '../../api/fleet/memberKind.ts';
 import { Samples } from './samples.ts';
 import { signalValues } from './values.ts';
 import { makeWrites, MEMBER } from './writer.ts';

@@ -1,7 +1,7 @@
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import { DEFAULTS } from '../../api/limits.ts';
 import type { KubeObject } from '../../api/object.ts';
-import { areReleases } from '../../engine/members/kinds.ts';
+import { areReleases } from '../../api/fleet/memberKind.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { adviceOnRights } from '../../kube/refusal.ts';
 import { type ApiResource, SELF_SUBJECT_ACCESS_REVIEWS } from '../../kube/resource.ts';

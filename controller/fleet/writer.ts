@@ -13,7 +13,7 @@ import { writeStatus } from '../base/own.ts';
 import type { OwnWrites } from './ownWrites.ts';
 import type { MemberChange } from '../../engine/members/adapter.ts';
 import { adapterOf } from '../../engine/members/adapters.ts';
-import { areReleases } from '../../engine/members/kinds.ts';
+import { areReleases } from '../../api/fleet/memberKind.ts';
 import type { MemberSource } from './source.ts';
 
 /** Members that are written at the same time. */

@@ -12,7 +12,7 @@ import { declaredVersion, declaresAnother } from './edits.ts';
 import { numberOf } from './start.ts';
 import { countsOf } from './summary.ts';
 import { canaryOf, isProven, resumedCanary } from './canary.ts';
-import { closureAt } from './windows.ts';
+import { closureAt } from '../time/windows.ts';
 
 /** What a verb does: the writes of one object, or the result if there is nothing to write. */
 type Effect = { writes: Write[] } | { done: string } | { refused: string };

@@ -3,9 +3,9 @@ import type { FleetRollout } from '../../api/fleet/rollout.ts';
 import { timestamp } from '../status/conditions.ts';
 import { promotionOf } from './promotion.ts';
 import type { Situation } from './situation.ts';
-import { closureAt } from './windows.ts';
+import { closureAt } from '../time/windows.ts';
 
-/** Why members are not updated although the gate would allow it. This time counts toward no deadline (docs/fleet-pacing.md). */
+/** Why members are not updated although the gate would allow it. This time counts toward no deadline (docs/fleet-pacing.md, "When and where a Fleet updates"). */
 export interface Hold {
   for: 'Requirement' | 'Approval' | 'Window';
   message: string;

@@ -2,7 +2,7 @@ import type { Fleet } from '../../api/fleet/fleet.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { selects } from '../mutations/target.ts';
 import { conditionOf, hasUnexpectedError } from '../status/conditions.ts';
-import { isOfKind } from '../members/kinds.ts';
+import { isOfKind } from '../../api/fleet/memberKind.ts';
 
 /** Returns the labels of a Namespace, which always has at least one; undefined if it is not known. */
 export type LabelsOf = (namespace: string) => Readonly<Record<string, string>> | undefined;

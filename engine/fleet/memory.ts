@@ -51,14 +51,17 @@ const NOTHING: Remembered = {
 /** The memory of members about which time alone changes nothing. */
 const settled = new WeakMap<readonly Member[], Memory>();
 
-/** The memory after looking at all members. Those that are gone are forgotten. */
+/** The memory after looking at all members. Those that are gone, or were created again, are forgotten. */
 export function remember(
   memory: Memory,
   members: readonly Member[],
   at: { signals: readonly Signal[]; nowMs: number },
 ): Memory {
   if (settled.get(members) === memory) return memory;
-  const after = members.map((member) => next(memory.get(member.key) ?? NOTHING, member, at));
+  const after = members.map((member) => {
+    const known = memory.get(member.key);
+    return next(known?.member?.uid === member.uid ? known : NOTHING, member, at);
+  });
   const isSame =
     memory.size === members.length &&
     members.every(({ key }, index) => memory.has(key) && memory.get(key) === after[index]);

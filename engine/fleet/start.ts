@@ -6,7 +6,7 @@ import { API_VERSION } from '../../api/group.ts';
 import { MEMBERS_PER_SHARD } from '../../api/limits.ts';
 import { ownedBy } from '../../api/ownership.ts';
 import { timestamp } from '../status/conditions.ts';
-import { type Member, runs } from './member.ts';
+import { type Member, memberKey, runs } from './member.ts';
 import { withReady } from './running.ts';
 import { newsOf } from './news.ts';
 import { isActive, type Situation, type Write } from './situation.ts';
@@ -125,17 +125,17 @@ export function numberOf(rollout: string): number {
   return parseInt(rollout.slice(rollout.lastIndexOf('-') + 1), 10);
 }
 
-/** Returns a function for the first record of a member, with what it keeps from the rollout before. */
+/** Returns a function for the first record of a member, with what it, or one of its name, keeps from the rollout before. */
 function recorderOf({ fleet, rollouts, waves }: Situation): (member: Member) => FleetWaveMember {
   const rollout = lastRecorded(rollouts);
   if (rollout === undefined) return newRecord;
   const records = new Map(
-    partsOf(rollout, waves).flatMap(({ spec }) => spec.members.map((one) => [one.uid, one] as const)),
+    partsOf(rollout, waves).flatMap(({ spec }) => spec.members.map((one) => [memberKey(one), one] as const)),
   );
   return (member) => {
     const kept = keptOf(
       member,
-      { rollout, record: records.get(member.uid) },
+      { rollout, record: records.get(member.key) },
       fleet.status?.completedVersions ?? [],
     );
     return { ...newRecord(member), ...(kept && { kept }) };
@@ -184,7 +184,7 @@ function isPlanned({ metadata, spec }: FleetWave, planned: readonly FleetWave[])
   const wanted = planned.find((part) => part.metadata.name === metadata.name);
   // What a member keeps depends on what it runs, which changes all the time.
   const stable = (records: readonly FleetWaveMember[] = []): object[] =>
-    records.map(({ kept: _, ...record }) => record);
+    records.map((record) => ({ ...record, kept: undefined }));
   return isDeepStrictEqual(stable(wanted?.spec.members), stable(spec.members));
 }
 

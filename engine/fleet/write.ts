@@ -14,6 +14,7 @@ export function writeMembers(situation: Situation): { writes: Write[]; memory: M
   const { members, upMs } = situation;
   const versions = new Versions(situation);
   const begins = updatesToBegin(situation);
+  const isCompleted = currentRollout(situation)?.status?.state === 'Completed';
   const learned = new Map<string, Remembered>();
   const writes: Write[] = [];
   for (const member of members) {
@@ -26,7 +27,7 @@ export function writeMembers(situation: Situation): { writes: Write[]; memory: M
         learned.set(member.key, { ...known, isContested: false, correctedAtMs: undefined });
       continue;
     }
-    if (isUnreached(member, situation.updateOf.get(member.uid))) continue;
+    if (!isCompleted && isUnreached(member, situation.updateOf.get(member.uid))) continue;
     const version = versions.of(member);
     if (version === undefined || version === member.version || known === undefined) continue;
     const { write, after } = correct(member, version, known, upMs);
@@ -37,7 +38,7 @@ export function writeMembers(situation: Situation): { writes: Write[]; memory: M
   return { writes, memory };
 }
 
-/** True if an update was recorded and never began. After the end of its rollout, it never will. */
+/** True if an update was recorded and never began. If its rollout was stopped, it never will. */
 function isUnreached({ attempt }: Member, update: Update | undefined): boolean {
   if (update === undefined || !isUnderWay(update)) return false;
   const rollout = update.part.replace(/-\d+-\d+$/, '');

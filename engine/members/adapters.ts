@@ -1,10 +1,10 @@
 import type { MemberAdapter, MembersSpec } from './adapter.ts';
-import { areReleases } from './kinds.ts';
+import { areReleases } from '../../api/fleet/memberKind.ts';
 import { RELEASE_MEMBERS } from './release.ts';
 import { RESOURCE_MEMBERS } from './resource.ts';
 import { WORKLOAD_MEMBERS } from './workload.ts';
 
-/** How the members of a Fleet are read and written (docs/fleet-members.md). */
+/** How the members of a Fleet are read and written (docs/fleet-members.md, "Members of a Fleet"). */
 export function adapterOf(members: Omit<MembersSpec, 'selector'>): MemberAdapter {
   if (areReleases(members)) return RELEASE_MEMBERS;
   return members.container === undefined ? RESOURCE_MEMBERS : WORKLOAD_MEMBERS;

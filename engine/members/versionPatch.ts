@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../api/object.ts';
 import type { MembersSpec, VersionSlot } from './adapter.ts';
 import { adapterOf } from './adapters.ts';
-import { isOfKind } from './kinds.ts';
+import { isOfKind } from '../../api/fleet/memberKind.ts';
 
 /** The part of `spec.members` that says where members have their version. */
 export type VersionPlace = Pick<

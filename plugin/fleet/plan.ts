@@ -14,7 +14,7 @@ import { table } from '../page/table.ts';
 import { getNamed } from '../session/get.ts';
 import { type Session, withSession } from '../session/session.ts';
 import { groupOf, type KubeObject, versionOf } from '../../api/object.ts';
-import { areReleases } from '../../engine/members/kinds.ts';
+import { areReleases } from '../../api/fleet/memberKind.ts';
 import { Discovery } from '../../kube/discovery/discovery.ts';
 import { labelSelectorText } from '../../kube/find.ts';
 import { CliProblem } from '../cli/problem.ts';

@@ -139,7 +139,7 @@ function pauseText(
 ): string {
   if (by === 'Operator') return `${ago(at, now)} by an operator`;
   const place = region === undefined ? '' : ` (${region})`;
-  const who = member === undefined ? '' : ` of ${member}${place}`;
+  const who = member === undefined || signal === 'Inconclusive' ? '' : ` of ${member}${place}`;
   return `${ago(at, now)} by the gate${signal === undefined ? '' : `: ${signal}${who}`}`;
 }
 

@@ -15,7 +15,7 @@ import { ReleaseModel } from '../model/releaseModel.ts';
 import { renderOf, type Scenario, scenario, sourceOf } from '../model/scenario.ts';
 import { HOLD, idOf, type World, worldOf } from '../model/world.ts';
 import { createRelease, patchRelease, waitForReady } from '../support/releases.ts';
-import { SEED, sized } from '../support/size.ts';
+import { LONG_ONLY, SEED, sized } from '../support/size.ts';
 import { useOwnController } from '../support/useController.ts';
 import type { ReleaseSpec } from '../../api/release.ts';
 import { chartArchive, ROUND } from '../sources/chart.ts';
@@ -207,7 +207,7 @@ async function holdAgainstAuditLog(what: string, target: Pick<Cluster, 'api' | '
 }
 
 describe(`release diff names exactly the objects that the next sync creates, changes and deletes (CONVOY_TEST_SEED=${SEED})`, () => {
-  it('on the cluster of the Release', async () => {
+  it('on the cluster of the Release', LONG_ONLY, async () => {
     await holdAgainstAuditLog('here', home);
   });
 

@@ -90,7 +90,7 @@ const SCENARIOS: readonly Scenario[] = [
   },
 ];
 
-test.each(SCENARIOS)(
+test.each(sized({ short: SCENARIOS.filter(({ name }) => !name.endsWith(' sync')), long: SCENARIOS }))(
   '$name ends in the same state no matter after which write the controller is killed',
   async (scenario) => {
     const undisturbed = await play(scenario, Infinity);

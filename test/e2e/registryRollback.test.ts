@@ -7,6 +7,7 @@ import { RegistryServer } from '../sources/registryServer.ts';
 import { ControllerProcess } from '../support/controllerProcess.ts';
 import { UsedController } from '../support/useController.ts';
 import { deploymentIn, type Fate, sourceOf } from '../support/wavedObjects.ts';
+import { LONG_ONLY } from '../support/size.ts';
 
 const cluster = useCluster();
 let registry: RegistryServer;
@@ -62,15 +63,19 @@ test('A Release is rolled back to a render in a registry, and deletes its render
   expect(await kept(back)).toEqual([]);
 });
 
-test('A registry that is down is reported, and delays neither an apply nor a deletion', async () => {
-  await releases.create({ source: { inline: version({}) }, ...SPEC });
-  await releases.until(rolloutIs('Succeeded'));
-  await registry.stop();
-  await releases.inline(version({ delay: '100ms' }));
-  const where = `registry ${registry.host}: `;
-  const event = await releases.event('Warning', 'RenderNotStored', where);
-  expect(event['note']).toContain('connection refused');
-  await releases.until(rolloutIs('Succeeded'));
-  await cluster.kubectl('delete', 'release', NAME, '-n', releases.namespace);
-  await releases.event('Warning', 'RendersNotCollected', where);
-});
+test(
+  'A registry that is down is reported, and delays neither an apply nor a deletion',
+  LONG_ONLY,
+  async () => {
+    await releases.create({ source: { inline: version({}) }, ...SPEC });
+    await releases.until(rolloutIs('Succeeded'));
+    await registry.stop();
+    await releases.inline(version({ delay: '100ms' }));
+    const where = `registry ${registry.host}: `;
+    const event = await releases.event('Warning', 'RenderNotStored', where);
+    expect(event['note']).toContain('connection refused');
+    await releases.until(rolloutIs('Succeeded'));
+    await cluster.kubectl('delete', 'release', NAME, '-n', releases.namespace);
+    await releases.event('Warning', 'RendersNotCollected', where);
+  },
+);

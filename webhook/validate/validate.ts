@@ -8,7 +8,7 @@ import type { ReviewedRequest } from '../review/reviewRequest.ts';
 import { isExempt } from '../review/exempt.ts';
 import { type AdmissionDecision, ALLOWED } from '../review/verdict.ts';
 import type { ReleaseCache } from './releaseCache.ts';
-import { areReleases } from '../../engine/members/kinds.ts';
+import { areReleases } from '../../api/fleet/memberKind.ts';
 
 export interface ValidateServices {
   releases: ReleaseCache;

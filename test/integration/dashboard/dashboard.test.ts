@@ -20,6 +20,7 @@ import { useConvoy } from '../plugin/plugin.ts';
 import type { Dashboard } from './address.ts';
 import { usePages } from './browser.ts';
 import { expectWithin } from '../../support/timeLimits.ts';
+import { LONG_ONLY } from '../../support/size.ts';
 
 const cluster = useCluster();
 const namespace = useNamespace(cluster);
@@ -329,7 +330,7 @@ test('With the clock of the browser 5 minutes wrong, the time left is that of th
   expectWithin('the error of the countdown (ms)', offMs, 2_500);
 });
 
-test('A change of the state is announced once, and a countdown never', async () => {
+test('A change of the state is announced once, and a countdown never', LONG_ONLY, async () => {
   await troubled();
   const page = await open(await pages.start(), pathOf());
   await page.getByRole('status').getByText('Waiting: Wave 1 starts when wave 0 is healthy.').waitFor();

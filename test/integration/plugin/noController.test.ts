@@ -6,6 +6,7 @@ import { ControllerProcess } from '../../support/controllerProcess.ts';
 import { configMapYaml } from '../../support/releases.ts';
 import { Releases } from '../controller/fixture.ts';
 import { useConvoy } from './plugin.ts';
+import { LONG_ONLY } from '../../support/size.ts';
 
 const cluster = useCluster();
 const releases = new Releases(cluster, useNamespace(cluster));
@@ -76,7 +77,7 @@ test('Nothing is shown as ready while no controller runs, and pipelines wait unt
   expect(await waiting.ended).toMatchObject({ code: 0 });
 });
 
-test('A command that watches notices a controller that is killed', async () => {
+test('A command that watches notices a controller that is killed', LONG_ONLY, async () => {
   const election = ['--leader-elect', `--leader-elect-namespace=${releases.namespace}`];
   const times = ['lease-duration=4s', 'renew-deadline=3s', 'retry-period=500ms'].map(
     (flag) => `--leader-elect-${flag}`,

@@ -32,6 +32,14 @@ function argumentsIn(text: string): string[] {
 function problemOf(args: readonly string[]): string | undefined {
   // Which command it is, is known only when the program runs.
   if (args.slice(0, 2).includes(VALUE)) return undefined;
+  // The values of these flags have a form.
+  for (const [flag, value] of [
+    ['--wave', '1'],
+    ['--members', 'pods'],
+  ] as const) {
+    const at = args.indexOf(flag) + 1;
+    if (at > 0 && args[at] === VALUE) args[at] = value;
+  }
   try {
     const found = commandLine(args);
     if ('parsed' in found) readFlags(found.parsed);

@@ -104,6 +104,7 @@ describe('flags', () => {
       client: false,
       namespaced: false,
       teams: [],
+      members: [],
       dryRun: false,
       readOnly: false,
       color: 'auto',

@@ -3,6 +3,7 @@ import { FINALIZER } from '../../../../api/annotations.ts';
 import { configMapYaml, readyMessage, releasesPath } from '../../../support/releases.ts';
 import { condition, documents, NAME, useReleases } from '../fixture.ts';
 import { boatCrdYaml, boatYaml, namespaceYaml } from '../objects.ts';
+import { LONG_ONLY } from '../../../support/size.ts';
 
 const releases = useReleases();
 
@@ -144,30 +145,34 @@ describe('A deleted Release', () => {
     await releases.cluster.api.must('DELETE', `/api/v1/namespaces/${own}`);
   });
 
-  test('keeps a CRD that it reported as left behind, even if the instances are deleted before the Release is', async () => {
-    const group = `${releases.namespace}.convoy.kumodo.io`;
-    const own = `${releases.namespace}-own`;
-    const boats = `/apis/${group}/v1/namespaces/${own}/boats`;
-    const crd = `/apis/apiextensions.k8s.io/v1/customresourcedefinitions/boats.${group}`;
-    await releases.create({ source: { inline: documents(namespaceYaml(own), boatCrdYaml(group)) } });
-    await releases.ready('Applied');
-    await releases.cluster.api.must('POST', boats, {
-      apiVersion: `${group}/v1`,
-      kind: 'Boat',
-      metadata: { name: 'foreign' },
-    });
-    const holders = `/api/v1/namespaces/${own}/configmaps`;
-    await releases.cluster.api.must('POST', holders, { metadata: { name: 'held', finalizers: [HOLD] } });
-    await deleteRelease();
-    await releases.event('Warning', 'LeftBehind', `boats.${group} is left behind: 1 instance of it`);
-    await releases.ready('Deleting');
-    await releases.cluster.api.waitForGone(boats, 'foreign');
-    await releases.cluster.api.must('PATCH', `${holders}/held`, { metadata: { finalizers: null } });
-    await expectGone();
-    expect((await releases.findAt(crd))?.metadata['deletionTimestamp']).toBeUndefined();
-    expect(await releases.findAt(crd)).toBeDefined();
-    await releases.cluster.kubectl('delete', 'crd', `boats.${group}`);
-  });
+  test(
+    'keeps a CRD that it reported as left behind, even if the instances are deleted before the Release is',
+    LONG_ONLY,
+    async () => {
+      const group = `${releases.namespace}.convoy.kumodo.io`;
+      const own = `${releases.namespace}-own`;
+      const boats = `/apis/${group}/v1/namespaces/${own}/boats`;
+      const crd = `/apis/apiextensions.k8s.io/v1/customresourcedefinitions/boats.${group}`;
+      await releases.create({ source: { inline: documents(namespaceYaml(own), boatCrdYaml(group)) } });
+      await releases.ready('Applied');
+      await releases.cluster.api.must('POST', boats, {
+        apiVersion: `${group}/v1`,
+        kind: 'Boat',
+        metadata: { name: 'foreign' },
+      });
+      const holders = `/api/v1/namespaces/${own}/configmaps`;
+      await releases.cluster.api.must('POST', holders, { metadata: { name: 'held', finalizers: [HOLD] } });
+      await deleteRelease();
+      await releases.event('Warning', 'LeftBehind', `boats.${group} is left behind: 1 instance of it`);
+      await releases.ready('Deleting');
+      await releases.cluster.api.waitForGone(boats, 'foreign');
+      await releases.cluster.api.must('PATCH', `${holders}/held`, { metadata: { finalizers: null } });
+      await expectGone();
+      expect((await releases.findAt(crd))?.metadata['deletionTimestamp']).toBeUndefined();
+      expect(await releases.findAt(crd)).toBeDefined();
+      await releases.cluster.kubectl('delete', 'crd', `boats.${group}`);
+    },
+  );
 
   test('does not block the deletion of its own namespace', async () => {
     const own = `${releases.namespace}-home`;

@@ -5,6 +5,7 @@ import { configMapYaml, createRelease, readyMessage, releasesPath } from '../../
 import { isEstablished } from '../../kube/boats.ts';
 import { documents, NAME, useReleases } from '../fixture.ts';
 import { boatCrdYaml, boatYaml, namespaceYaml } from '../objects.ts';
+import { LONG_ONLY } from '../../../support/size.ts';
 
 const releases = useReleases();
 
@@ -154,7 +155,7 @@ describe('The deletion of a namespace', () => {
     await endNamespace(home);
   });
 
-  test('deletes the Release in it even if that is suspended', async () => {
+  test('deletes the Release in it even if that is suspended', LONG_ONLY, async () => {
     const home = await createNamespace(releases.cluster.api);
     await applied(home);
     await releases.cluster.api.must('PATCH', `${releasesPath(home)}/${NAME}`, { spec: { suspend: true } });
@@ -232,34 +233,38 @@ describe('A deleted Release', () => {
   });
 });
 
-test('An API group that failed once and was deleted since does not block the deletion of a Namespace', async () => {
-  const { api } = releases.cluster;
-  const services = '/apis/apiregistration.k8s.io/v1/apiservices';
-  const group = `${releases.namespace}.example.com`;
-  const name = `v1.${group}`;
-  await api.must('POST', services, {
-    metadata: { name },
-    spec: {
-      group,
-      version: 'v1',
-      groupPriorityMinimum: 1_000,
-      versionPriority: 10,
-      insecureSkipTLSVerify: true,
-      service: { namespace: releases.namespace, name: 'nobody' },
-    },
-  });
-  const own = `${releases.namespace}-own`;
-  try {
-    await api.waitForNamed(services, name, ({ status }) => JSON.stringify(status).includes('"False"'));
-    await releases.create({ source: { inline: documents(namespaceYaml(own), configMapYaml('web')) } });
-    await releases.ready('Applied');
-    // An unknown kind makes the controller read the served API groups.
-    const unknown = `apiVersion: ${group}/v1\nkind: Thing\nmetadata: {name: one}\n`;
-    await releases.create({ source: { inline: unknown } }, { name: 'other' });
-    await releases.until(({ status }) => status?.conditions !== undefined, 'other');
-  } finally {
-    await api.must('DELETE', `${services}/${name}`);
-  }
-  await releases.deleteAndWait(NAME, 'other');
-  expect(await releases.findAt(`/api/v1/namespaces/${own}`)).toBeUndefined();
-});
+test(
+  'An API group that failed once and was deleted since does not block the deletion of a Namespace',
+  LONG_ONLY,
+  async () => {
+    const { api } = releases.cluster;
+    const services = '/apis/apiregistration.k8s.io/v1/apiservices';
+    const group = `${releases.namespace}.example.com`;
+    const name = `v1.${group}`;
+    await api.must('POST', services, {
+      metadata: { name },
+      spec: {
+        group,
+        version: 'v1',
+        groupPriorityMinimum: 1_000,
+        versionPriority: 10,
+        insecureSkipTLSVerify: true,
+        service: { namespace: releases.namespace, name: 'nobody' },
+      },
+    });
+    const own = `${releases.namespace}-own`;
+    try {
+      await api.waitForNamed(services, name, ({ status }) => JSON.stringify(status).includes('"False"'));
+      await releases.create({ source: { inline: documents(namespaceYaml(own), configMapYaml('web')) } });
+      await releases.ready('Applied');
+      // An unknown kind makes the controller read the served API groups.
+      const unknown = `apiVersion: ${group}/v1\nkind: Thing\nmetadata: {name: one}\n`;
+      await releases.create({ source: { inline: unknown } }, { name: 'other' });
+      await releases.until(({ status }) => status?.conditions !== undefined, 'other');
+    } finally {
+      await api.must('DELETE', `${services}/${name}`);
+    }
+    await releases.deleteAndWait(NAME, 'other');
+    expect(await releases.findAt(`/api/v1/namespaces/${own}`)).toBeUndefined();
+  },
+);

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { configMapYaml, readyMessage } from '../../../support/releases.ts';
 import { condition, documents, useReleases } from '../fixture.ts';
 import { boatCrdYaml, boatYaml } from '../objects.ts';
+import { LONG_ONLY } from '../../../support/size.ts';
 
 const releases = useReleases();
 
@@ -30,7 +31,7 @@ describe('A prune', () => {
     expect(await releases.listed()).toEqual(['keep']);
   });
 
-  test('that is blocked does not delay a new render', async () => {
+  test('that is blocked does not delay a new render', LONG_ONLY, async () => {
     await releases.create({ source: { inline: documents(KEEP, configMapYaml('old')) }, syncPolicy: PRUNE });
     await releases.ready('Applied');
     await releases.patchConfigMap('old', { metadata: { finalizers: [HOLD] } });

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { isByConvoy, secondsOf } from '../../../support/auditOrder.ts';
 import { configMapYaml } from '../../../support/releases.ts';
 import { useAuditedReleases } from '../fixture.ts';
+import { LONG_ONLY } from '../../../support/size.ts';
 
 const { releases, audit } = useAuditedReleases();
 
@@ -36,7 +37,7 @@ test('Each type is listed once in each interval to detect missed events, and not
   );
 });
 
-test('Releases with the same types share these lists', async () => {
+test('Releases with the same types share these lists', LONG_ONLY, async () => {
   const before = (await listsOf('secrets')).length;
   const secret = (name: string): string => `apiVersion: v1\nkind: Secret\nmetadata: {name: ${name}}\n`;
   await releases.create({ source: { inline: secret('one') }, interval: '2s' });

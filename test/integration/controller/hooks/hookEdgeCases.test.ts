@@ -13,6 +13,7 @@ import {
   untilHook,
   untilJobExists,
 } from '../hookObjects.ts';
+import { LONG_ONLY } from '../../../support/size.ts';
 
 const releases = useReleases();
 
@@ -151,7 +152,7 @@ test('A rollback runs no hooks', async () => {
   ]);
 });
 
-test('A running hook is stopped and reported when its render is rolled back', async () => {
+test('A running hook is stopped and reported when its render is rolled back', LONG_ONLY, async () => {
   const spec = {
     healthAssessment: { deadline: '5s' },
     failurePolicy: { rollback: 'OnReleaseFailure' as const },

@@ -3,6 +3,7 @@ import type { Release, ReleaseSpec } from '../../../../api/release.ts';
 import { readyMessage } from '../../../support/releases.ts';
 import { configMapIn, deploymentIn, type Fate, sourceOf } from '../../../support/wavedObjects.ts';
 import { condition, NAME, rolloutIs, useReleases } from '../fixture.ts';
+import { LONG_ONLY } from '../../../support/size.ts';
 
 const releases = useReleases();
 
@@ -91,7 +92,7 @@ test('A rollback restores objects that the failed version deleted, and their Nam
   expect((await releases.listed()).sort()).toEqual(['inner', own, 'store'].sort());
 });
 
-test('A rollback does not run a purged Job again', async () => {
+test('A rollback does not run a purged Job again', LONG_ONLY, async () => {
   const job = (image: string): object => ({
     apiVersion: 'batch/v1',
     kind: 'Job',

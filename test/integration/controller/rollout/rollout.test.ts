@@ -4,6 +4,7 @@ import type { ApiObject } from '../../../controlplane/apiAccess.ts';
 import { readyMessage } from '../../../support/releases.ts';
 import { configMapIn, deploymentIn, type Fate, type Place, sourceOf } from '../../../support/wavedObjects.ts';
 import { condition, rolloutIs, useReleases } from '../fixture.ts';
+import { LONG_ONLY } from '../../../support/size.ts';
 
 const releases = useReleases();
 
@@ -255,18 +256,22 @@ describe('A Release that is rolled back', () => {
     expect(condition(done, 'Applied')).toMatchObject({ status: 'True', reason: 'Applied' });
   });
 
-  test('whose stored render is lost reports both errors, keeps its state and applies nothing', async () => {
-    const back = await rolledBack();
-    await loseRenders();
-    await releases.restartController();
-    const failed = await releases.ready('ApplyFailed');
-    expect(condition(failed, 'Applied')).toMatchObject({ status: 'False', reason: 'ApplyFailed' });
-    expect(readyMessage(failed)).toMatch(
-      /^rollback to sha256:\S+ failed: render \S+: the render store does not hold all of it [^\n]+\nrelease did not become healthy/,
-    );
-    expect(failed.status?.rollout).toEqual(back.status?.rollout);
-    expect(await deployed()).toBe('well');
-  });
+  test(
+    'whose stored render is lost reports both errors, keeps its state and applies nothing',
+    LONG_ONLY,
+    async () => {
+      const back = await rolledBack();
+      await loseRenders();
+      await releases.restartController();
+      const failed = await releases.ready('ApplyFailed');
+      expect(condition(failed, 'Applied')).toMatchObject({ status: 'False', reason: 'ApplyFailed' });
+      expect(readyMessage(failed)).toMatch(
+        /^rollback to sha256:\S+ failed: render \S+: the render store does not hold all of it [^\n]+\nrelease did not become healthy/,
+      );
+      expect(failed.status?.rollout).toEqual(back.status?.rollout);
+      expect(await deployed()).toBe('well');
+    },
+  );
 });
 
 test('A Release whose last healthy render is lost is not rolled back, and reports this', async () => {

@@ -11,6 +11,7 @@ import { ROOT } from '../../../support/pages.ts';
 import { configMapYaml } from '../../../support/releases.ts';
 import { useConvoy } from '../../plugin/plugin.ts';
 import { condition, Releases } from '../fixture.ts';
+import { sized } from '../../../support/size.ts';
 
 /** The steps of a reconcile, in their order, and those that write its status. */
 const STEPS = [
@@ -75,7 +76,7 @@ async function untilReason(plural: string, reason: string): Promise<void> {
   );
 }
 
-test.each(STEPS)(
+test.each(sized({ short: STEPS.filter((_, index) => index % 3 === 0), long: STEPS }))(
   'An error in the step %s shows in Ready, in an event and in `why`, until a retry succeeds',
   async (step) => {
     await ready();
@@ -151,7 +152,7 @@ test('An error in a Cluster shows there, and is retried', async () => {
   await cluster.api.must('DELETE', path);
 });
 
-test.each(['tick', 'makeWrites'])(
+test.each(sized({ short: ['tick'], long: ['tick', 'makeWrites'] }))(
   'An error in %s of a Fleet shows there, closes `fleet gate`, and is retried',
   async (step) => {
     await ready({ content: { variables: { version: '1.0.0' } } });

@@ -8,6 +8,7 @@ import { useOwnController } from '../../../support/useController.ts';
 import { configMapYaml, createRelease, readyMessage, waitForReady } from '../../../support/releases.ts';
 import { documents, NAME, Releases } from '../fixture.ts';
 import { createRole, createTenant, createVictim, giveRights, refusal, takeRights } from './tenantObjects.ts';
+import { LONG_ONLY } from '../../../support/size.ts';
 
 // The controller itself has all permissions, so every denied request is one of the tenant.
 const cluster = useCluster();
@@ -292,22 +293,26 @@ test('A Namespace and its Releases can be deleted even if the permissions of the
   expect(await theirs(elsewhere)).toBeDefined();
 });
 
-test('A Namespace can be deleted even if permissions in other Namespaces are missing, and the remaining objects are counted', async () => {
-  const [closed, open] = [await createVictim(releases), await createVictim(releases)];
-  const team = { cluster, namespace: await createNamespace(cluster.api) };
-  await createTenant(team, DEFAULT);
-  const rules = [{ apiGroups: [''], resources: ['configmaps'], verbs: ['*'] }];
-  for (const where of [closed, open])
-    await createRole(team, { name: 'guest', account: DEFAULT, rules, where });
-  const outside = [closed, open].map((where) => configMapYaml(`outside, namespace: ${where}`));
-  const at = { namespace: team.namespace, name: NAME };
-  await createRelease(cluster.api, { ...at, spec: inlined(documents(configMapYaml('web'), ...outside)) });
-  await waitForReady(cluster.api, at, 'Applied');
-  await takeRights(team, DEFAULT);
-  await takeRights({ cluster, namespace: closed }, 'guest');
-  await cluster.kubectl('delete', 'namespace', team.namespace);
-  const left = (where: string) => releases.findAt(`/api/v1/namespaces/${where}/configmaps/outside`);
-  expect(await left(open)).toBeUndefined();
-  expect(await left(closed)).toBeDefined();
-  expect(await controller.process.metrics()).toMatch(/^convoy_left_behind_objects_total [1-9]/m);
-});
+test(
+  'A Namespace can be deleted even if permissions in other Namespaces are missing, and the remaining objects are counted',
+  LONG_ONLY,
+  async () => {
+    const [closed, open] = [await createVictim(releases), await createVictim(releases)];
+    const team = { cluster, namespace: await createNamespace(cluster.api) };
+    await createTenant(team, DEFAULT);
+    const rules = [{ apiGroups: [''], resources: ['configmaps'], verbs: ['*'] }];
+    for (const where of [closed, open])
+      await createRole(team, { name: 'guest', account: DEFAULT, rules, where });
+    const outside = [closed, open].map((where) => configMapYaml(`outside, namespace: ${where}`));
+    const at = { namespace: team.namespace, name: NAME };
+    await createRelease(cluster.api, { ...at, spec: inlined(documents(configMapYaml('web'), ...outside)) });
+    await waitForReady(cluster.api, at, 'Applied');
+    await takeRights(team, DEFAULT);
+    await takeRights({ cluster, namespace: closed }, 'guest');
+    await cluster.kubectl('delete', 'namespace', team.namespace);
+    const left = (where: string) => releases.findAt(`/api/v1/namespaces/${where}/configmaps/outside`);
+    expect(await left(open)).toBeUndefined();
+    expect(await left(closed)).toBeDefined();
+    expect(await controller.process.metrics()).toMatch(/^convoy_left_behind_objects_total [1-9]/m);
+  },
+);

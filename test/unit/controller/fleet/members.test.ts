@@ -127,7 +127,7 @@ test.for<[string, object, number[] | undefined, number | undefined]>([
   const fleet = {
     metadata: {},
     spec: { gate: { signals: [{ name: 'errors', prometheus, ...limits }] } },
-  } as Fleet;
+  } as unknown as Fleet;
   const queries = { resultsOf: () => new Map(series && [['["a"]', series]]) } as unknown as Queries;
   const { of } = signalValues(fleet, { expressions: new MemberExpressions(() => now), queries });
   expect(of({ apiVersion: 'v1', kind: 'Release', metadata: { name: 'a' } }).values['errors']).toBe(value);

@@ -13,7 +13,7 @@ const waves = (annotations: Record<string, string>) => ({
 });
 const syncWave = (waveStrategy: object) => ({ mutations: [{ type: 'syncWave', waveStrategy }] });
 const ofRelease = (waveStrategy: object) => ({ syncPolicy: { waveStrategy } });
-const healthy = { healthAssessment: { deadline: '1m' } };
+const healthy = { healthAssessment: { deadline: '1m' }, failurePolicy: {} };
 
 async function warningsOf(spec: object): Promise<string[]> {
   return (await reviewOf(spec)).warnings;
@@ -65,6 +65,11 @@ describe('A Release causes a warning', () => {
       'a gate of the default strategy without health assessment',
       { syncPolicy: { defaultStrategy: 'waitForHealthy' } },
       `spec.syncPolicy.defaultStrategy uses waitForHealthy, ${NO_WAVE_WAITS}`,
+    ],
+    [
+      'a deadline without a failure policy',
+      { healthAssessment: { deadline: '1m' } },
+      'spec.healthAssessment.deadline has no effect without spec.failurePolicy',
     ],
     [
       'a deadline that is shorter than the timeout of an object',

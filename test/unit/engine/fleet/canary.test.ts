@@ -10,7 +10,7 @@ const QUICK: Partial<FleetSpec> = {
 };
 
 /** A small Fleet on 1.0.0 whose members behave in this way with other versions. */
-function fleetWith(after: Behaviour, { own = 1, spec = {}, before = {} as Behaviour } = {}): World {
+function fleetWith(after: Behaviour, { own = 1, spec = {}, before = {} } = {}): World {
   const behaviour = (_: unknown, version: string) => ({
     updateMs: 10_000,
     ...(version === '1.0.0' ? before : after),

@@ -14,6 +14,7 @@ import type { MemberChange } from '../../../../engine/members/adapter.ts';
 import type { Observation, Write } from '../../../../engine/fleet/situation.ts';
 import { tick } from '../../../../engine/fleet/tick.ts';
 import type { Report } from '../../../../engine/reports/combine.ts';
+import { sized } from '../../../support/size.ts';
 
 const SECOND = 1000;
 export const MINUTE = 60 * SECOND;
@@ -22,7 +23,7 @@ export const START = Date.parse('2026-01-05T08:00:00Z');
 /** Pods are asked for their reports at this interval. */
 const SAMPLE_MS = 10 * SECOND;
 /** Time between two ticks of a running rollout, and of any other. */
-const TICK_MS = { running: 5 * SECOND, other: 30 * SECOND };
+const TICK_MS = { running: sized({ short: 10, long: 5 }) * SECOND, other: 30 * SECOND };
 
 const validators = new Map<ConvoyKind, ReturnType<typeof compile>>();
 
@@ -292,6 +293,7 @@ export class World {
     if (member === undefined) return;
     this.onUpdate?.(member, version);
     member.history.push({ version, attempt: attempt?.id, at: this.nowMs });
+    if (member.version !== version) member.failure = undefined;
     member.version = version;
     member.writtenAt = this.nowMs;
     if (attempt !== undefined) member.attempt = attempt.id;

@@ -34,7 +34,7 @@ function patchOf(
   const object = { apiVersion, kind: kind.kind, metadata: { name: 'web', namespace: 'apps', ...metadata } };
   const verdict = mutate(readReview(reviewOf(requestOf({ kind, object, ...request }))), {
     releases,
-    fleets: { versionOf: () => undefined, named: () => undefined },
+    fleets: { keeperOf: () => undefined, versionOf: () => undefined, named: () => undefined },
     controllerUsers: ['another-controller', CONTROLLER],
   });
   return verdict.allowed ? (verdict.patch ?? []) : undefined;

@@ -1,6 +1,6 @@
 import type { Fleet } from '../../api/fleet/fleet.ts';
-import { areReleases } from '../members/kinds.ts';
-import { windowProblem } from './windows.ts';
+import { areReleases } from '../../api/fleet/memberKind.ts';
+import { windowProblem } from '../time/windows.ts';
 
 /** What keeps a Fleet from working although its schema is valid. The webhook rejects it, and without the webhook the controller says so. */
 export function fleetProblems({ metadata, spec }: Fleet): string[] {

@@ -1,8 +1,11 @@
-import { GROUP } from '../../api/group.ts';
-import { groupOf, type KubeObject } from '../../api/object.ts';
-import type { MembersSpec } from './adapter.ts';
+import { GROUP } from '../group.ts';
+import { groupOf, type KubeObject } from '../object.ts';
+import type { FleetSpec } from './fleet.ts';
 
-type KindOfMembers = Pick<MembersSpec, 'apiVersion' | 'kind' | 'versionPath' | 'observedVersionPath'>;
+type KindOfMembers = Pick<
+  FleetSpec['members'],
+  'apiVersion' | 'kind' | 'versionPath' | 'observedVersionPath'
+>;
 
 /** Other operators have a kind Release too. A Fleet of those has both paths. */
 export function areReleases({ apiVersion, kind, versionPath, observedVersionPath }: KindOfMembers): boolean {
