@@ -7,29 +7,46 @@ metadata:
   labels: { convoy.kumodo.io/rules: default }
 spec:
   rules:
-    # Healthy: it is STABLE, or suspended as its spec says.
-    # Source:
-    #  https://nightlies.apache.org/flink/flink-kubernetes-operator-docs-stable/docs/concepts/architecture/
-    #  (lifecycleState, error, observedGeneration).
+    # Healthy: its job runs or has finished, its session cluster is ready, or it is suspended as its spec says.
+    #  STABLE alone is not enough, because it stays while a job restarts.
+    # Source: checked against apache/flink-kubernetes-operator at 6e9caeb (2026-07-20):
+    #  flink-kubernetes-operator-api/src/main/java/org/apache/flink/kubernetes/operator/api/status/CommonStatus.java,
+    #  flink-kubernetes-operator/src/main/java/org/apache/flink/kubernetes/operator/reconciler/ReconciliationUtils.java.
     - target: { group: flink.apache.org, kind: FlinkDeployment }
       degraded: >-
         has(status.lifecycleState) && status.lifecycleState in ['FAILED', 'ROLLED_BACK']
         || has(status.jobManagerDeploymentStatus) && status.jobManagerDeploymentStatus == 'ERROR'
+        || has(status.reconciliationStatus) && has(status.reconciliationStatus.state)
+        && status.reconciliationStatus.state == 'ROLLED_BACK' || !has(status.lifecycleState)
+        && has(status.jobStatus) && has(status.jobStatus.state) && status.jobStatus.state == 'FAILED'
+        || has(status.error) && status.error.contains('ValidationException')
       progressing: >-
-        !has(status.lifecycleState)
-        || !(status.lifecycleState in ['STABLE', 'SUSPENDED', 'FAILED', 'ROLLED_BACK'])
-        || status.lifecycleState == 'SUSPENDED' && !(has(spec.job) && has(spec.job.state)
-        && spec.job.state == 'suspended')
-      healthy: >-
-        status.lifecycleState in ['STABLE', 'SUSPENDED']
+        has(status.error) && status.error != '' || has(status.lifecycleState)
+        && !(status.lifecycleState in ['STABLE', 'SUSPENDED']) && !(status.lifecycleState == 'DEPLOYED'
+        && has(spec.job) && has(status.jobStatus) && has(status.jobStatus.state)
+        && status.jobStatus.state == 'FINISHED') || has(status.reconciliationStatus)
+        && has(status.reconciliationStatus.state)
+        && status.reconciliationStatus.state in ['UPGRADING', 'ROLLING_BACK'] || !(has(spec.job)
+        && has(spec.job.state) && spec.job.state == 'suspended' ? (has(status.lifecycleState)
+        ? status.lifecycleState == 'SUSPENDED' : has(status.jobStatus) && has(status.jobStatus.state)
+        && status.jobStatus.state in ['FINISHED', 'CANCELED', 'SUSPENDED']) : has(status.lifecycleState)
+        && status.lifecycleState == 'SUSPENDED' ? false : has(spec.job) ? has(status.jobStatus)
+        && has(status.jobStatus.state) && status.jobStatus.state == 'FINISHED' || has(status.jobStatus)
+        && has(status.jobStatus.state) && status.jobStatus.state == 'RUNNING'
+        && (!has(status.jobManagerDeploymentStatus) || status.jobManagerDeploymentStatus == 'READY')
+        : has(status.jobManagerDeploymentStatus) && status.jobManagerDeploymentStatus == 'READY')
+      healthy: 'true'
       message: >-
-        has(status.error) && status.error != '' ? status.error : has(status.lifecycleState)
-        ? 'state ' + status.lifecycleState : 'no state'
+        has(status.error) && status.error != '' ? status.error : (has(status.lifecycleState) ? 'state '
+        + status.lifecycleState : 'no state') + (has(status.jobStatus) && has(status.jobStatus.state) ? ', job '
+        + status.jobStatus.state : '') + (has(status.jobManagerDeploymentStatus) ? ', JobManager '
+        + status.jobManagerDeploymentStatus : '')
 
     # Healthy: it has a recommendation, or no pod matches, for example because the target is scaled to zero.
     #  Then a message says so.
-    # Source: https://github.com/kubernetes/autoscaler/blob/master/vertical-pod-autoscaler/docs/api.md
-    #  (conditions RecommendationProvided, NoPodsMatched, ConfigUnsupported, ConfigDeprecated).
+    # Source: checked against kubernetes/autoscaler at 55c37cd (2026-08-22):
+    #  vertical-pod-autoscaler/pkg/apis/autoscaling.k8s.io/v1/types.go,
+    #  vertical-pod-autoscaler/pkg/recommender/model/vpa.go.
     - target: { group: autoscaling.k8s.io, kind: VerticalPodAutoscaler }
       degraded: >-
         has(status.conditions) && status.conditions.exists(c, c.type == 'ConfigUnsupported'
@@ -51,38 +68,46 @@ spec:
         : c.type + ' is ' + c.status) + (has(c.message) && c.message != '' ? ': ' + c.message : ''))[0]
         : has(status.conditions) ? 'there is a recommendation' : 'no condition'
 
-    # Healthy: its runs are scheduled. Each run is a separate SparkApplication.
-    # Source: https://github.com/kubeflow/spark-operator (type ScheduledSparkApplicationStatus: scheduleState, reason).
+    # Healthy: its runs are scheduled, or it is suspended. Each run is a separate SparkApplication.
+    # Source: checked against kubeflow/spark-operator at 38082f3 (2026-08-21):
+    #  api/v1beta2/scheduledsparkapplication_types.go, internal/controller/scheduledsparkapplication/controller.go.
     - target: { group: sparkoperator.k8s.io, kind: ScheduledSparkApplication }
       degraded: >-
-        has(status.scheduleState) && status.scheduleState == 'FailedValidation'
+        has(self.status) && has(status.scheduleState) && status.scheduleState == 'FailedValidation'
       progressing: >-
-        !has(status.scheduleState) || status.scheduleState != 'Scheduled'
-      healthy: >-
-        status.scheduleState == 'Scheduled'
+        !(has(spec.suspend) && spec.suspend) && (!has(status.scheduleState)
+        || status.scheduleState != 'Scheduled')
+      healthy: 'true'
       message: >-
-        has(status.reason) && status.reason != '' ? status.reason : status.scheduleState
+        has(self.status) && has(status.scheduleState) && status.scheduleState == 'FailedValidation'
+        && has(status.reason) ? status.reason : has(spec.suspend) && spec.suspend ? 'suspended'
+        : has(self.status) && has(status.scheduleState) ? status.scheduleState : 'not scheduled yet'
 
-    # Healthy: it runs with enough executors, or has succeeded. At the end, its state only says that its pods are
-    #  deleted. So the states before tell whether it has succeeded.
-    # Source: https://github.com/apache/spark-kubernetes-operator (ApplicationStateSummary: currentState,
-    #  stateTransitionHistory).
+    # Healthy: it runs with all of its executors, or its last attempt has succeeded. At the end, its state only says
+    #  that its pods are deleted. So the state before tells whether it has succeeded.
+    # Source: checked against apache/spark-kubernetes-operator at d5acafd (2026-08-18):
+    #  spark-operator-api/src/main/java/org/apache/spark/k8s/operator/status/ApplicationStateSummary.java,
+    #  spark-operator-api/src/main/java/org/apache/spark/k8s/operator/status/ApplicationStatus.java.
     - target: { group: spark.apache.org, kind: SparkApplication }
       degraded: >-
         has(status.currentState) && (status.currentState.currentStateSummary.matches('Fail|TimedOut|Evicted')
-        || status.currentState.currentStateSummary.contains('Release')
-        && !status.stateTransitionHistory.exists(i, status.stateTransitionHistory[i].currentStateSummary == 'Succeeded'))
+        || status.currentState.currentStateSummary.contains('Release') && !(has(status.stateTransitionHistory)
+        && status.stateTransitionHistory.exists(i, status.stateTransitionHistory[i].currentStateSummary == 'Succeeded'
+        && (!(string(int(i) + 1) in status.stateTransitionHistory) || status.stateTransitionHistory[string(int(i)
+        + 1)].currentStateSummary.contains('Release')))))
       progressing: >-
         !has(status.currentState)
         || !status.currentState.currentStateSummary.matches('RunningHealthy|Succeeded|Release')
       healthy: >-
         has(status.currentState)
       message: >-
-        status.currentState.currentStateSummary + (has(status.currentState.message)
-        ? ': ' + status.currentState.message : '')
+        !has(status.currentState) ? 'no state' : status.currentState.currentStateSummary
+        + (has(status.currentState.message) ? ': ' + status.currentState.message : '')
 
     # Healthy: it runs.
-    # Source: https://github.com/apache/spark-kubernetes-operator (ClusterStateSummary: currentState).
+    # Source: checked against apache/spark-kubernetes-operator at d5acafd (2026-08-18):
+    #  spark-operator-api/src/main/java/org/apache/spark/k8s/operator/status/ClusterStateSummary.java,
+    #  spark-operator/src/main/java/org/apache/spark/k8s/operator/reconciler/reconcilesteps/ClusterInitStep.java.
     - target: { group: spark.apache.org, kind: SparkCluster }
       degraded: >-
         has(status.currentState) && status.currentState.currentStateSummary.contains('Fail')
@@ -91,5 +116,5 @@ spec:
       healthy: >-
         has(status.currentState)
       message: >-
-        status.currentState.currentStateSummary + (has(status.currentState.message)
-        ? ': ' + status.currentState.message : '')
+        !has(status.currentState) ? 'no state' : status.currentState.currentStateSummary
+        + (has(status.currentState.message) ? ': ' + status.currentState.message : '')
