@@ -8,7 +8,8 @@ spec:
   rules:
     # Healthy: the schema is applied. While it waits, Ready is False with one of three
     #  reasons. All other reasons are steps that have failed.
-    # Source: https://atlasgo.io/integrations/kubernetes/operator (type AtlasSchemaStatus: condition Ready).
+    # Source: checked against ariga/atlas-operator at c120407 (2026-07-14): api/v1alpha1/atlasschema_types.go,
+    #  api/v1alpha1/reason.go.
     - target: { group: db.atlasgo.io, kind: AtlasSchema }
       degraded: >-
         has(status.conditions) && status.conditions.exists(c, c.type == 'Ready' && c.status == 'False'
@@ -18,12 +19,14 @@ spec:
       healthy: >-
         status.conditions.exists(c, c.type == 'Ready' && c.status == 'True')
       message: >-
-        has(status.conditions) ? status.conditions.filter(c, c.type == 'Ready').map(c, c.reason
-        + (has(c.message) && c.message != '' ? ': ' + c.message : ''))[0] : 'no conditions'
+        has(status.conditions) && status.conditions.exists(c, c.type == 'Ready')
+        ? status.conditions.filter(c, c.type == 'Ready').map(c, c.reason + (has(c.message) && c.message != ''
+        ? ': ' + c.message : ''))[0] : 'condition Ready is not set'
 
     # Healthy: the migrations are applied. While it waits, Ready is False with one of three
     #  reasons. All other reasons are steps that have failed.
-    # Source: https://atlasgo.io/integrations/kubernetes/operator (type AtlasMigrationStatus: condition Ready).
+    # Source: checked against ariga/atlas-operator at c120407 (2026-07-14): api/v1alpha1/atlasmigration_types.go,
+    #  api/v1alpha1/reason.go.
     - target: { group: db.atlasgo.io, kind: AtlasMigration }
       degraded: >-
         has(status.conditions) && status.conditions.exists(c, c.type == 'Ready' && c.status == 'False'
@@ -33,5 +36,6 @@ spec:
       healthy: >-
         status.conditions.exists(c, c.type == 'Ready' && c.status == 'True')
       message: >-
-        has(status.conditions) ? status.conditions.filter(c, c.type == 'Ready').map(c, c.reason
-        + (has(c.message) && c.message != '' ? ': ' + c.message : ''))[0] : 'no conditions'
+        has(status.conditions) && status.conditions.exists(c, c.type == 'Ready')
+        ? status.conditions.filter(c, c.type == 'Ready').map(c, c.reason + (has(c.message) && c.message != ''
+        ? ': ' + c.message : ''))[0] : 'condition Ready is not set'

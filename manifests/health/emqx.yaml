@@ -7,8 +7,8 @@ metadata:
 spec:
   rules:
     # Healthy: it is Ready.
-    # Source: https://github.com/emqx/emqx-operator (type EMQXStatus: conditions Initialized, CoreNodesProgressing,
-    #  CoreNodesReady, ReplicantNodesProgressing, ReplicantNodesReady, Available, Ready).
+    # Source: checked against emqx/emqx-operator at 2ca6a10 (2025-06-27): apis/apps/v2beta1/status.go,
+    #  controllers/apps/v2beta1/status_machine.go.
     - target: { group: apps.emqx.io, kind: EMQX }
       progressing: >-
         !has(status.conditions) || !status.conditions.exists(c, c.type == 'Ready' && c.status == 'True')
