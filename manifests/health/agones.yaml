@@ -7,8 +7,8 @@ metadata:
 spec:
   rules:
     # Healthy: each game server is ready or in use.
-    # Source: https://agones.dev/site/docs/reference/fleet/ (type FleetStatus: replicas, readyReplicas,
-    #  reservedReplicas, allocatedReplicas).
+    # Source: checked against googleforgames/agones at b19d5fe (2026-03-04): pkg/apis/agones/v1/fleet.go,
+    #  pkg/fleets/controller.go.
     - target: { group: agones.dev, kind: Fleet }
       progressing: >-
         !has(status.replicas) || status.replicas < (has(spec.replicas) ? spec.replicas : 0)
