@@ -9,29 +9,30 @@ spec:
   rules:
     # Healthy: Argo CD says Healthy and, if it syncs automatically, Synced; Suspended counts as Healthy, with a
     #  message.
-    # Source: https://argo-cd.readthedocs.io/en/stable/operator-manual/health/ (type ApplicationStatus: health,
-    #  sync, operationState).
+    # Source: checked against argoproj/argo-cd at 37ee009 (2026-08-22): pkg/apis/application/v1alpha1/types.go,
+    #  controller/appcontroller.go.
     - target: { group: argoproj.io, kind: Application }
       degraded: >-
         has(status.health) && has(status.health.status) && status.health.status == 'Degraded'
         || has(status.operationState) && has(status.operationState.phase)
         && status.operationState.phase in ['Failed', 'Error'] || has(status.conditions)
-        && status.conditions.exists(c, c.type in ['InvalidSpecError', 'ComparisonError'])
+        && status.conditions.exists(c, c.type in ['InvalidSpecError', 'ComparisonError', 'SyncError', 'UnknownError'])
       progressing: >-
         !has(status.health) || !has(status.health.status)
         || status.health.status in ['Progressing', 'Missing', 'Unknown'] || has(status.operationState)
         && has(status.operationState.phase) && status.operationState.phase in ['Running', 'Terminating']
-        || has(spec.syncPolicy) && has(spec.syncPolicy.automated) && (!has(status.sync)
-        || !has(status.sync.status) || status.sync.status != 'Synced')
+        || has(spec.syncPolicy) && has(spec.syncPolicy.automated) && (!has(spec.syncPolicy.automated.enabled)
+        || spec.syncPolicy.automated.enabled) && (!has(status.sync) || !has(status.sync.status)
+        || status.sync.status != 'Synced')
       healthy: >-
         status.health.status in ['Healthy', 'Suspended']
       message: >-
         has(status.conditions)
-        && status.conditions.exists(c, c.type in ['InvalidSpecError', 'ComparisonError'])
-        ? status.conditions.filter(c, c.type in ['InvalidSpecError', 'ComparisonError'])[0].message
+        && status.conditions.exists(c, c.type in ['InvalidSpecError', 'ComparisonError', 'SyncError', 'UnknownError'])
+        ? status.conditions.filter(c, c.type in ['InvalidSpecError', 'ComparisonError', 'SyncError', 'UnknownError'])[0].message
         : has(status.operationState) && has(status.operationState.phase)
-        && status.operationState.phase != 'Succeeded' && has(status.operationState.message)
-        ? 'sync ' + status.operationState.phase + ': ' + status.operationState.message : has(status.health)
+        && status.operationState.phase != 'Succeeded' && has(status.operationState.message) ? 'sync '
+        + status.operationState.phase + ': ' + status.operationState.message : has(status.health)
         && has(status.health.status) ? 'health ' + status.health.status + (has(status.sync)
-        && has(status.sync.status) ? ', sync ' + status.sync.status : '') + (has(status.health.message)
-        ? ': ' + status.health.message : '') : 'no health'
+        && has(status.sync.status) ? ', sync ' + status.sync.status : '') + (has(status.health.message) ? ': '
+        + status.health.message : '') : 'no health'

@@ -6,16 +6,14 @@ metadata:
   labels: { convoy.kumodo.io/rules: default }
 spec:
   rules:
-    # Healthy: its Secret contains a certificate that matches the spec and has not expired, also during a
-    #  renewal.
-    # Source: https://cert-manager.io/docs/usage/certificate/ and https://cert-manager.io/docs/troubleshooting/
-    #  (type CertificateCondition: Ready, Issuing).
+    # Healthy: its Secret contains a certificate that matches the spec and has not expired, also during a renewal,
+    #  unless the renewal has failed. A denied request passes its own reason on to Issuing.
+    # Source: checked against cert-manager/cert-manager at 2d0d7f7 (2026-08-22):
+    #  pkg/apis/certmanager/v1/types_certificate.go, pkg/controller/certificates/issuing/issuing_controller.go.
     - target: { group: cert-manager.io, kind: Certificate }
       degraded: >-
-        has(status.conditions) && !status.conditions.exists(c, c.type == 'Ready' && c.status == 'True'
-        && (!has(c.observedGeneration) || c.observedGeneration >= metadata.generation))
-        && status.conditions.exists(c, c.type == 'Issuing' && c.status == 'False' && has(c.reason)
-        && c.reason in ['Failed'] && (!has(c.observedGeneration)
+        has(status.conditions) && status.conditions.exists(c, c.type == 'Issuing' && c.status == 'False'
+        && has(c.reason) && c.reason != 'Issued' && (!has(c.observedGeneration)
         || c.observedGeneration >= metadata.generation))
       progressing: >-
         !has(status.conditions) || !status.conditions.exists(c, c.type == 'Ready' && c.status == 'True'

@@ -9,8 +9,9 @@ metadata:
 spec:
   rules:
     # Healthy: its composite resource is served (Established) and so are its claims, if it has any (Offered).
-    # Source: https://docs.crossplane.io/latest/composition/composite-resource-definitions/ (conditions
-    #  Established, Offered).
+    # Source: checked against crossplane/crossplane at 2d040d2 (2026-08-07): apis/apiextensions/v1/conditions.go,
+    #  internal/controller/apiextensions/definition/reconciler.go,
+    #  internal/controller/apiextensions/offered/reconciler.go.
     - target: { group: apiextensions.crossplane.io, kind: CompositeResourceDefinition }
       degraded: >-
         has(status.conditions) && status.conditions.exists(c, c.type in ['Established', 'Offered']

@@ -7,8 +7,8 @@ metadata:
 spec:
   rules:
     # Healthy: it is completed and has passed. If it has only reached the score for a warning, it is Unknown.
-    # Source: https://github.com/keptn/lifecycle-toolkit (type AnalysisStatus: state, pass, warning; false is not
-    #  written).
+    # Source: checked against keptn/lifecycle-toolkit at 40e195d (2025-08-06):
+    #  metrics-operator/api/v1/analysis_types.go, metrics-operator/controllers/analysis/controller.go.
     - target: { group: metrics.keptn.sh, kind: Analysis }
       degraded: >-
         has(status.state) && status.state == 'Completed' && !(has(status.pass) && status.pass)

@@ -7,7 +7,8 @@ metadata:
 spec:
   rules:
     # Healthy: the import is done. While the import waits for Keycloak, the operator reports this as an error.
-    # Source: https://github.com/keycloak/keycloak (KeycloakRealmImportController: conditions Done, Started, HasErrors).
+    # Source: checked against keycloak/keycloak at 0429ece (date unknown):
+    #  operator/src/main/java/org/keycloak/operator/controllers/KeycloakRealmImportController.java.
     - target: { group: k8s.keycloak.org, kind: KeycloakRealmImport }
       degraded: >-
         has(status.conditions) && status.conditions.exists(c, c.type == 'HasErrors'
@@ -18,10 +19,12 @@ spec:
       healthy: >-
         has(status.conditions)
       message: >-
-        status.conditions.filter(c, has(c.message) && c.message != '').map(c, c.message).join('; ')
+        !has(status.conditions) ? 'no conditions' : status.conditions.filter(c, has(c.message)
+        && c.message != '').map(c, c.message).join('; ')
 
     # Healthy: all of its resources are ready.
-    # Source: https://github.com/keycloak/keycloak-operator (type KeycloakStatus: phase, ready, message).
+    # Source: checked against keycloak/keycloak-operator at 4b9abfb (2022-11-16):
+    #  pkg/apis/keycloak/v1alpha1/keycloak_types.go, pkg/controller/keycloak/keycloak_controller.go.
     - target: { group: keycloak.org, kind: Keycloak }
       degraded: >-
         has(status.phase) && status.phase == 'failing'
@@ -30,10 +33,12 @@ spec:
       healthy: >-
         status.ready
       message: >-
-        has(status.message) && status.message != '' ? status.message : status.ready ? 'ready' : 'not ready'
+        has(status.message) && status.message != '' ? status.message : has(status.ready) && status.ready
+        ? 'ready' : 'not ready'
 
     # Healthy: the realm exists.
-    # Source: https://github.com/keycloak/keycloak-operator (type KeycloakRealmStatus: phase, ready, message).
+    # Source: checked against keycloak/keycloak-operator at 4b9abfb (2022-11-16):
+    #  pkg/apis/keycloak/v1alpha1/keycloakrealm_types.go, pkg/controller/keycloakrealm/keycloakrealm_controller.go.
     - target: { group: keycloak.org, kind: KeycloakRealm }
       degraded: >-
         has(status.phase) && status.phase == 'failing'
@@ -42,10 +47,13 @@ spec:
       healthy: >-
         status.ready
       message: >-
-        has(status.message) && status.message != '' ? status.message : status.ready ? 'ready' : 'not ready'
+        has(status.message) && status.message != '' ? status.message : has(status.ready) && status.ready
+        ? 'ready' : 'not ready'
 
     # Healthy: the client exists.
-    # Source: https://github.com/keycloak/keycloak-operator (type KeycloakClientStatus: phase, ready, message).
+    # Source: checked against keycloak/keycloak-operator at 4b9abfb (2022-11-16):
+    #  pkg/apis/keycloak/v1alpha1/keycloakclient_types.go,
+    #  pkg/controller/keycloakclient/keycloakclient_controller.go.
     - target: { group: keycloak.org, kind: KeycloakClient }
       degraded: >-
         has(status.phase) && status.phase == 'failing'
@@ -54,10 +62,13 @@ spec:
       healthy: >-
         status.ready
       message: >-
-        has(status.message) && status.message != '' ? status.message : status.ready ? 'ready' : 'not ready'
+        has(status.message) && status.message != '' ? status.message : has(status.ready) && status.ready
+        ? 'ready' : 'not ready'
 
     # Healthy: the backup is done.
-    # Source: https://github.com/keycloak/keycloak-operator (type KeycloakBackupStatus: phase, ready, message).
+    # Source: checked against keycloak/keycloak-operator at 4b9abfb (2022-11-16):
+    #  pkg/apis/keycloak/v1alpha1/keycloakbackup_types.go,
+    #  pkg/controller/keycloakbackup/keycloakbackup_controller.go.
     - target: { group: keycloak.org, kind: KeycloakBackup }
       degraded: >-
         has(status.phase) && status.phase == 'failing'
@@ -66,4 +77,5 @@ spec:
       healthy: >-
         status.ready
       message: >-
-        has(status.message) && status.message != '' ? status.message : status.ready ? 'ready' : 'not ready'
+        has(status.message) && status.message != '' ? status.message : has(status.ready) && status.ready
+        ? 'ready' : 'not ready'
