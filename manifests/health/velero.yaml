@@ -8,7 +8,8 @@ metadata:
 spec:
   rules:
     # Healthy: the bucket can be reached.
-    # Source: https://velero.io/docs/main/api-types/ (type BackupStorageLocationPhase).
+    # Source: checked against vmware-tanzu/velero at d30d389 (2026-05-20):
+    #  pkg/apis/velero/v1/backupstoragelocation_types.go, pkg/controller/backup_storage_location_controller.go.
     - target: { group: velero.io, kind: BackupStorageLocation }
       degraded: >-
         has(status.phase) && status.phase == 'Unavailable'
