@@ -7,130 +7,152 @@ metadata:
 spec:
   rules:
     # Healthy: Gloo has accepted it. Degraded with warnings, because a part of the configuration does not work.
-    # Source: https://docs.solo.io/gloo-edge/latest/ (type Status of solo-kit: Pending, Accepted, Rejected, Warning = 0 to 3).
+    # Source: checked against solo-io/gloo at 8d57572 (2026-08-07): projects/gateway/pkg/translator/translator.go;
+    #  solo-io/solo-kit at 0860a88 (2025-09-19): api/v1/status.proto, pkg/api/v2/reporter/reporter.go.
     - target: { group: gateway.solo.io, kind: Gateway }
       degraded: &refused >-
-        has(status.statuses) ? status.statuses.exists(by, status.statuses[by].state in [2, 3, 'Rejected', 'Warning'])
-        : has(status.state) && status.state in [2, 3, 'Rejected', 'Warning']
+        has(status.statuses) ? status.statuses.exists(by, has(status.statuses[by].state)
+        && status.statuses[by].state in [2, 3, 'Rejected', 'Warning']) : has(status.state)
+        && status.state in [2, 3, 'Rejected', 'Warning']
+      progressing: &waiting >-
+        has(status.statuses) ? size(status.statuses) == 0
+        || status.statuses.exists(by, !has(status.statuses[by].state)
+        || !(status.statuses[by].state in [1, 'Accepted'])) : !has(status.state)
+        || !(status.state in [1, 'Accepted'])
       healthy: &accepted >-
         has(status.statuses) ? status.statuses.all(by, status.statuses[by].state in [1, 'Accepted'])
         : has(status.state) && status.state in [1, 'Accepted']
-      progressing: &waiting >-
-        has(status.statuses) ? !status.statuses.all(by, status.statuses[by].state in [1, 'Accepted'])
-        : !has(status.state) || !(status.state in [1, 'Accepted'])
       message: &reason >-
         has(status.statuses) && status.statuses.exists(by, has(status.statuses[by].reason))
         ? status.statuses.filter(by, has(status.statuses[by].reason)).map(by, status.statuses[by].reason)[0]
         : has(status.reason) ? status.reason : 'judged by Gloo'
 
     # Healthy: Gloo has accepted it. Degraded with warnings, because a part of the configuration does not work.
-    # Source: https://docs.solo.io/gloo-edge/latest/ (type Status of solo-kit: Pending, Accepted, Rejected, Warning = 0 to 3).
+    # Source: checked against solo-io/gloo at 8d57572 (2026-08-07): projects/gateway/pkg/translator/translator.go;
+    #  solo-io/solo-kit at 0860a88 (2025-09-19): api/v1/status.proto, pkg/api/v2/reporter/reporter.go.
     - target: { group: gateway.solo.io, kind: VirtualService }
       degraded: *refused
-      healthy: *accepted
       progressing: *waiting
+      healthy: *accepted
       message: *reason
 
     # Healthy: Gloo has accepted it. Degraded with warnings, because a part of the configuration does not work.
-    # Source: https://docs.solo.io/gloo-edge/latest/ (type Status of solo-kit: Pending, Accepted, Rejected, Warning = 0 to 3).
+    # Source: checked against solo-io/gloo at 8d57572 (2026-08-07): projects/gateway/pkg/translator/translator.go;
+    #  solo-io/solo-kit at 0860a88 (2025-09-19): api/v1/status.proto, pkg/api/v2/reporter/reporter.go.
     - target: { group: gateway.solo.io, kind: RouteTable }
       degraded: *refused
-      healthy: *accepted
       progressing: *waiting
+      healthy: *accepted
       message: *reason
 
     # Healthy: Gloo has accepted it. Degraded with warnings, because a part of the configuration does not work.
-    # Source: https://docs.solo.io/gloo-edge/latest/ (type Status of solo-kit: Pending, Accepted, Rejected, Warning = 0 to 3).
+    # Source: checked against solo-io/gloo at 8d57572 (2026-08-07):
+    #  projects/gateway2/translator/plugins/routeoptions/route_options_plugin.go; solo-io/solo-kit at 0860a88
+    #  (2025-09-19): api/v1/status.proto, pkg/api/v2/reporter/reporter.go.
     - target: { group: gateway.solo.io, kind: RouteOption }
       degraded: *refused
-      healthy: *accepted
       progressing: *waiting
+      healthy: *accepted
       message: *reason
 
     # Healthy: Gloo has accepted it. Degraded with warnings, because a part of the configuration does not work.
-    # Source: https://docs.solo.io/gloo-edge/latest/ (type Status of solo-kit: Pending, Accepted, Rejected, Warning = 0 to 3).
+    # Source: checked against solo-io/gloo at 8d57572 (2026-08-07):
+    #  projects/gateway2/translator/plugins/virtualhostoptions/virtualhost_options_plugin.go; solo-io/solo-kit at
+    #  0860a88 (2025-09-19): api/v1/status.proto, pkg/api/v2/reporter/reporter.go.
     - target: { group: gateway.solo.io, kind: VirtualHostOption }
       degraded: *refused
-      healthy: *accepted
       progressing: *waiting
+      healthy: *accepted
       message: *reason
 
     # Healthy: Gloo has accepted it. Degraded with warnings, because a part of the configuration does not work.
-    # Source: https://docs.solo.io/gloo-edge/latest/ (type Status of solo-kit: Pending, Accepted, Rejected, Warning = 0 to 3).
+    # Source: unchecked: https://docs.solo.io/gloo-edge/latest/.
     - target: { group: gateway.solo.io, kind: MatchableHttpGateway }
       degraded: *refused
-      healthy: *accepted
       progressing: *waiting
+      healthy: *accepted
       message: *reason
 
     # Healthy: Gloo has accepted it. Degraded with warnings, because a part of the configuration does not work.
-    # Source: https://docs.solo.io/gloo-edge/latest/ (type Status of solo-kit: Pending, Accepted, Rejected, Warning = 0 to 3).
+    # Source: unchecked: https://docs.solo.io/gloo-edge/latest/.
     - target: { group: gateway.solo.io, kind: MatchableTcpGateway }
       degraded: *refused
-      healthy: *accepted
       progressing: *waiting
+      healthy: *accepted
       message: *reason
 
     # Healthy: Gloo has accepted it. Degraded with warnings, because a part of the configuration does not work.
-    # Source: https://docs.solo.io/gloo-edge/latest/ (type Status of solo-kit: Pending, Accepted, Rejected, Warning = 0 to 3).
+    # Source: unchecked: https://docs.solo.io/gloo-edge/latest/.
     - target: { group: gateway.solo.io, kind: HttpListenerOption }
       degraded: *refused
-      healthy: *accepted
       progressing: *waiting
+      healthy: *accepted
       message: *reason
 
     # Healthy: Gloo has accepted it. Degraded with warnings, because a part of the configuration does not work.
-    # Source: https://docs.solo.io/gloo-edge/latest/ (type Status of solo-kit: Pending, Accepted, Rejected, Warning = 0 to 3).
+    # Source: checked against solo-io/gloo at 8d57572 (2026-08-07):
+    #  projects/gateway2/translator/plugins/listeneroptions/listener_options_plugin.go; solo-io/solo-kit at 0860a88
+    #  (2025-09-19): api/v1/status.proto, pkg/api/v2/reporter/reporter.go.
     - target: { group: gateway.solo.io, kind: ListenerOption }
       degraded: *refused
-      healthy: *accepted
       progressing: *waiting
+      healthy: *accepted
       message: *reason
 
     # Healthy: Gloo has accepted it. Degraded with warnings, because a part of the configuration does not work.
-    # Source: https://docs.solo.io/gloo-edge/latest/ (type Status of solo-kit: Pending, Accepted, Rejected, Warning = 0 to 3).
+    # Source: checked against solo-io/gloo at 8d57572 (2026-08-07):
+    #  projects/gloo/pkg/syncer/envoy_translator_syncer.go; solo-io/solo-kit at 0860a88 (2025-09-19):
+    #  api/v1/status.proto, pkg/api/v2/reporter/reporter.go.
     - target: { group: gloo.solo.io, kind: Proxy }
       degraded: *refused
-      healthy: *accepted
       progressing: *waiting
+      healthy: *accepted
       message: *reason
 
     # Healthy: Gloo has accepted it. Degraded with warnings, because a part of the configuration does not work.
-    # Source: https://docs.solo.io/gloo-edge/latest/ (type Status of solo-kit: Pending, Accepted, Rejected, Warning = 0 to 3).
+    # Source: unchecked: https://docs.solo.io/gloo-edge/latest/.
     - target: { group: gloo.solo.io, kind: Settings }
       degraded: *refused
-      healthy: *accepted
       progressing: *waiting
+      healthy: *accepted
       message: *reason
 
     # Healthy: Gloo has accepted it. Degraded with warnings, because a part of the configuration does not work.
-    # Source: https://docs.solo.io/gloo-edge/latest/ (type Status of solo-kit: Pending, Accepted, Rejected, Warning = 0 to 3).
+    # Source: checked against solo-io/gloo at 8d57572 (2026-08-07):
+    #  projects/gloo/pkg/syncer/envoy_translator_syncer.go; solo-io/solo-kit at 0860a88 (2025-09-19):
+    #  api/v1/status.proto, pkg/api/v2/reporter/reporter.go.
     - target: { group: gloo.solo.io, kind: Upstream }
       degraded: *refused
-      healthy: *accepted
       progressing: *waiting
+      healthy: *accepted
       message: *reason
 
     # Healthy: Gloo has accepted it. Degraded with warnings, because a part of the configuration does not work.
-    # Source: https://docs.solo.io/gloo-edge/latest/ (type Status of solo-kit: Pending, Accepted, Rejected, Warning = 0 to 3).
+    # Source: checked against solo-io/gloo at 8d57572 (2026-08-07):
+    #  projects/gloo/pkg/syncer/envoy_translator_syncer.go; solo-io/solo-kit at 0860a88 (2025-09-19):
+    #  api/v1/status.proto, pkg/api/v2/reporter/reporter.go.
     - target: { group: gloo.solo.io, kind: UpstreamGroup }
       degraded: *refused
-      healthy: *accepted
       progressing: *waiting
+      healthy: *accepted
       message: *reason
 
     # Healthy: Gloo has accepted it. Degraded with warnings, because a part of the configuration does not work.
-    # Source: https://docs.solo.io/gloo-edge/latest/ (type Status of solo-kit: Pending, Accepted, Rejected, Warning = 0 to 3).
+    # Source: unchecked: https://docs.solo.io/gloo-edge/latest/.
     - target: { group: enterprise.gloo.solo.io, kind: AuthConfig }
       degraded: *refused
-      healthy: *accepted
       progressing: *waiting
+      healthy: *accepted
       message: *reason
 
-    # Healthy: Gloo has accepted it. Degraded with warnings, because a part of the configuration does not work.
-    # Source: https://docs.solo.io/gloo-edge/latest/ (type Status of solo-kit: Pending, Accepted, Rejected, Warning = 0 to 3).
+    # Healthy: Gloo has accepted it. This kind has a status of its own, with states in capitals.
+    # Source: checked against solo-io/gloo at 8d57572 (2026-08-07):
+    #  projects/gloo/api/external/solo/ratelimit/rate_limit_config.go.
     - target: { group: ratelimit.solo.io, kind: RateLimitConfig }
-      degraded: *refused
-      healthy: *accepted
-      progressing: *waiting
-      message: *reason
+      degraded: >-
+        has(status.state) && status.state in [2, 'REJECTED']
+      progressing: >-
+        !has(status.state) || !(status.state in [1, 'ACCEPTED'])
+      healthy: 'true'
+      message: >-
+        has(status.message) ? status.message : 'judged by Gloo'

@@ -7,79 +7,84 @@ metadata:
   labels: { convoy.kumodo.io/rules: default }
 spec:
   rules:
-    # Healthy: its addresses are not in another pool.
-    # Source: https://docs.cilium.io/en/stable/network/lb-ipam/ (condition cilium.io/PoolConflict, which is True
-    #  when something is wrong).
+    # Healthy: its addresses are not in another pool. The condition for conflicts keeps its generation until a
+    #  conflict begins or ends, so the other conditions tell whether a change was seen.
+    # Source: checked against cilium/cilium at 0267401 (date not known): operator/pkg/lbipam/lbipam.go; at 0c7848d:
+    #  pkg/k8s/apis/cilium.io/v2alpha1/lbipam_types.go.
     - target: { group: cilium.io, kind: CiliumLoadBalancerIPPool }
       degraded: >-
-        has(status.conditions) && status.conditions.exists(c, c.type == 'cilium.io/PoolConflict'
-        && c.status == 'True' && (!has(c.observedGeneration)
-        || c.observedGeneration >= metadata.generation))
+        has(status.conditions)
+        && status.conditions.exists(c, c.type in ['cilium.io/PoolConflict', 'io.cilium/conflict']
+        && c.status == 'True')
       progressing: >-
-        !has(status.conditions) || !status.conditions.exists(c, c.type == 'cilium.io/PoolConflict'
-        && c.status == 'False' && (!has(c.observedGeneration)
-        || c.observedGeneration >= metadata.generation))
-      healthy: >-
-        status.conditions.exists(c, c.type == 'cilium.io/PoolConflict' && c.status == 'False'
-        && (!has(c.observedGeneration) || c.observedGeneration >= metadata.generation))
+        !(has(status.conditions)
+        && status.conditions.exists(c, c.type in ['cilium.io/PoolConflict', 'io.cilium/conflict']
+        && c.status == 'False'))
+      healthy: 'true'
       message: >-
-        has(status.conditions) && status.conditions.exists(c, c.type == 'cilium.io/PoolConflict'
-        && c.status == 'True') ? status.conditions.filter(c, c.type == 'cilium.io/PoolConflict'
-        && c.status == 'True').map(c, (has(c.reason) && c.reason != '' ? c.reason
-        : c.type + ' is ' + c.status) + (has(c.message) && c.message != '' ? ': ' + c.message : ''))[0]
-        : 'no conflict is known'
+        has(status.conditions)
+        && status.conditions.exists(c, c.type in ['cilium.io/PoolConflict', 'io.cilium/conflict']
+        && c.status == 'True')
+        ? status.conditions.filter(c, c.type in ['cilium.io/PoolConflict', 'io.cilium/conflict']
+        && c.status == 'True').map(c, (has(c.reason) && c.reason != '' ? c.reason : c.type + ' is ' + c.status)
+        + (has(c.message) && c.message != '' ? ': ' + c.message : ''))[0] : 'no conflict is known'
 
-    # Healthy: it is valid and configured; the message contains the warning.
-    # Source: https://docs.nginx.com/nginx-ingress-controller/ (type VirtualServerStatus: state, reason,
-    #  message).
+    # Healthy: it is Valid. With a Warning, all or a part of it is not served: it is Degraded if it was refused, as
+    #  when its host is taken, and otherwise Progressing, because what it refers to may still come.
+    # Source: checked against nginx/kubernetes-ingress at 0eb3072 (2026-08-21): pkg/apis/configuration/v1/types.go,
+    #  internal/k8s/controller.go, internal/k8s/configuration.go.
     - target: { group: k8s.nginx.org, kind: VirtualServer }
       degraded: >-
-        has(status.state) && status.state == 'Invalid'
+        has(status.state) && (status.state == 'Invalid' || status.state == 'Warning' && has(status.reason)
+        && status.reason in ['Rejected', 'InvalidConfiguration', 'BundleFetchFailed'])
       progressing: >-
-        !has(status.state) || !(status.state in ['Valid', 'Warning', 'Invalid'])
-      healthy: >-
-        status.state in ['Valid', 'Warning']
+        !has(status.state) || status.state != 'Valid'
+      healthy: 'true'
       message: >-
         has(status.state) ? 'state ' + status.state + (has(status.message) && status.message != ''
         ? ': ' + status.message : '') : 'no state'
 
-    # Healthy: it is valid and configured; the message contains the warning.
-    # Source: https://docs.nginx.com/nginx-ingress-controller/ (type VirtualServerRouteStatus: state, reason,
-    #  message).
+    # Healthy: it is Valid. With a Warning, all or a part of it is not served: it is Degraded if it was refused, as
+    #  when its host is taken, and otherwise Progressing, because what it refers to may still come.
+    # Source: checked against nginx/kubernetes-ingress at 0eb3072 (2026-08-21): pkg/apis/configuration/v1/types.go,
+    #  internal/k8s/controller.go, internal/k8s/configuration.go.
     - target: { group: k8s.nginx.org, kind: VirtualServerRoute }
       degraded: >-
-        has(status.state) && status.state == 'Invalid'
+        has(status.state) && (status.state == 'Invalid' || status.state == 'Warning' && has(status.reason)
+        && status.reason in ['Rejected', 'InvalidConfiguration', 'BundleFetchFailed'])
       progressing: >-
-        !has(status.state) || !(status.state in ['Valid', 'Warning', 'Invalid'])
-      healthy: >-
-        status.state in ['Valid', 'Warning']
+        !has(status.state) || status.state != 'Valid'
+      healthy: 'true'
       message: >-
         has(status.state) ? 'state ' + status.state + (has(status.message) && status.message != ''
         ? ': ' + status.message : '') : 'no state'
 
-    # Healthy: it is valid and configured; the message contains the warning.
-    # Source: https://docs.nginx.com/nginx-ingress-controller/ (type TransportServerStatus: state, reason,
-    #  message).
+    # Healthy: it is Valid. With a Warning, all or a part of it is not served: it is Degraded if it was refused, as
+    #  when its host is taken, and otherwise Progressing, because what it refers to may still come.
+    # Source: checked against nginx/kubernetes-ingress at 0eb3072 (2026-08-21): pkg/apis/configuration/v1/types.go,
+    #  internal/k8s/transport_server.go, internal/k8s/configuration.go.
     - target: { group: k8s.nginx.org, kind: TransportServer }
       degraded: >-
-        has(status.state) && status.state == 'Invalid'
+        has(status.state) && (status.state == 'Invalid' || status.state == 'Warning' && has(status.reason)
+        && status.reason in ['Rejected', 'InvalidConfiguration', 'BundleFetchFailed'])
       progressing: >-
-        !has(status.state) || !(status.state in ['Valid', 'Warning', 'Invalid'])
-      healthy: >-
-        status.state in ['Valid', 'Warning']
+        !has(status.state) || status.state != 'Valid'
+      healthy: 'true'
       message: >-
         has(status.state) ? 'state ' + status.state + (has(status.message) && status.message != ''
         ? ': ' + status.message : '') : 'no state'
 
-    # Healthy: it is valid and configured; the message contains the warning.
-    # Source: https://docs.nginx.com/nginx-ingress-controller/ (type PolicyStatus: state, reason, message).
+    # Healthy: it is Valid. With a Warning, all or a part of it is not served: it is Degraded if it was refused, as
+    #  when its host is taken, and otherwise Progressing, because what it refers to may still come.
+    # Source: checked against nginx/kubernetes-ingress at 0eb3072 (2026-08-21): pkg/apis/configuration/v1/types.go,
+    #  internal/k8s/policy.go.
     - target: { group: k8s.nginx.org, kind: Policy }
       degraded: >-
-        has(status.state) && status.state == 'Invalid'
+        has(status.state) && (status.state == 'Invalid' || status.state == 'Warning' && has(status.reason)
+        && status.reason in ['Rejected', 'InvalidConfiguration', 'BundleFetchFailed'])
       progressing: >-
-        !has(status.state) || !(status.state in ['Valid', 'Warning', 'Invalid'])
-      healthy: >-
-        status.state in ['Valid', 'Warning']
+        !has(status.state) || status.state != 'Valid'
+      healthy: 'true'
       message: >-
         has(status.state) ? 'state ' + status.state + (has(status.message) && status.message != ''
         ? ': ' + status.message : '') : 'no state'
