@@ -7,14 +7,19 @@ metadata:
 spec:
   rules:
     # Healthy: its pipeline is deployed, and healthy or paused.
-    # Source: https://github.com/numaproj/numaplane (types Status and PipelineRolloutStatus; conditions ChildResourceDeployed,
-    #  ChildResourcesHealthy, PipelinePausingOrPaused, ProgressiveUpgradeSucceeded).
+    # Source: checked against numaproj/numaplane at 75c9dd5 (2026-06-29):
+    #  pkg/apis/numaplane/v1alpha1/status_types.go,
+    #  internal/controller/pipelinerollout/pipelinerollout_controller.go.
     - target: { group: numaplane.numaproj.io, kind: PipelineRollout }
       degraded: &failed >-
-        has(status.phase) && status.phase == 'Failed' || has(status.conditions) && status.conditions.exists(c,
-        c.status == 'False' && c.reason != 'Progressing' && !c.type.endsWith('PausingOrPaused'))
+        has(status.phase) && status.phase == 'Failed' || has(status.conditions)
+        && status.conditions.exists(c, c.status == 'False' && !(has(c.reason)
+        && c.reason in ['Progressing', 'PipelineDeleting']) && !c.type.endsWith('PausingOrPaused')
+        && (!has(c.observedGeneration) || c.observedGeneration >= metadata.generation))
       progressing: &waiting >-
         !has(status.phase) || status.phase != 'Deployed' || !has(status.conditions)
+        || status.conditions.exists(c, c.type.startsWith('ChildResource') && c.status == 'False'
+        || has(c.reason) && c.reason == 'PipelinePausing')
         || status.conditions.exists(c, c.type.startsWith('ChildResource') && c.status != 'True')
         && !status.conditions.exists(c, c.type.endsWith('PausingOrPaused') && c.status == 'True')
       healthy: 'true'
@@ -24,7 +29,9 @@ spec:
         : has(status.phase) ? 'phase ' + status.phase : 'no phase'
 
     # Healthy: its MonoVertex is deployed, and healthy or paused.
-    # Source: https://github.com/numaproj/numaplane (types Status and MonoVertexRolloutStatus).
+    # Source: checked against numaproj/numaplane at 75c9dd5 (2026-06-29):
+    #  pkg/apis/numaplane/v1alpha1/status_types.go,
+    #  internal/controller/monovertexrollout/monovertexrollout_controller.go.
     - target: { group: numaplane.numaproj.io, kind: MonoVertexRollout }
       degraded: *failed
       progressing: *waiting

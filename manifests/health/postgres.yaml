@@ -6,21 +6,38 @@ metadata:
   labels: { convoy.kumodo.io/rules: default }
 spec:
   rules:
-    # Healthy: all instances of each set are ready. One that is shut down is Healthy, with a message.
-    # Source: https://access.crunchydata.com/documentation/postgres-operator/latest/references/crd (type
-    #  PostgresClusterStatus: instances with replicas and readyReplicas; observedGeneration; condition
-    #  Progressing when paused).
+    # Healthy: each set has the instances of its spec, ready and up to date, or it is shut down and they are gone.
+    #  Degraded if a volume cannot be resized.
+    # Source: checked against CrunchyData/postgres-operator at 0fbac30 (2026-08-20):
+    #  pkg/apis/postgres-operator.crunchydata.com/v1beta1/postgrescluster_types.go,
+    #  internal/controller/postgrescluster/instance.go, internal/controller/postgrescluster/volumes.go.
     - target: { group: postgres-operator.crunchydata.com, kind: PostgresCluster }
+      degraded: >-
+        has(status.conditions) && status.conditions.exists(c, c.type == 'PersistentVolumeResizeError'
+        && c.status == 'True')
       progressing: >-
-        !(has(spec.shutdown) && spec.shutdown) && (!has(status.instances)
-        || size(status.instances) < size(spec.instances) || status.instances.exists(i, !has(i.replicas)
-        || !has(i.readyReplicas) || i.readyReplicas < i.replicas))
-      healthy: >-
-        has(spec.shutdown) && spec.shutdown || status.instances.all(i, i.readyReplicas >= i.replicas)
+        has(spec.shutdown) && spec.shutdown ? has(status.instances)
+        && status.instances.exists(i, has(i.replicas) && i.replicas > 0) : !has(status.instances)
+        || size(status.instances) != size(spec.instances)
+        || spec.instances.exists(s, !status.instances.exists(i, (has(s.name) && s.name != '' ? i.name == s.name
+        : i.name.matches('^[0-9]+$')) && [has(i.replicas) ? i.replicas : 0, has(i.readyReplicas)
+        ? i.readyReplicas : 0, has(i.updatedReplicas) ? i.updatedReplicas : 0].all(n, n == (has(s.replicas)
+        ? s.replicas : 1))))
+      healthy: 'true'
       message: >-
-        has(spec.shutdown) && spec.shutdown ? 'shut down' : has(status.instances)
-        && status.instances.exists(i, !has(i.readyReplicas) || !has(i.replicas)
-        || i.readyReplicas < i.replicas)
-        ? 'instances that are not ready: ' + status.instances.filter(i, !has(i.readyReplicas)
-        || !has(i.replicas) || i.readyReplicas < i.replicas)[0].name : has(status.instances)
-        ? 'all instances are ready' : 'no instances'
+        has(status.conditions) && status.conditions.exists(c, c.type == 'PersistentVolumeResizeError'
+        && c.status == 'True') ? status.conditions.filter(c, c.type == 'PersistentVolumeResizeError'
+        && c.status == 'True').map(c, (has(c.reason) && c.reason != '' ? c.reason : c.type + ' is ' + c.status)
+        + (has(c.message) && c.message != '' ? ': ' + c.message : ''))[0] : has(spec.shutdown) && spec.shutdown
+        ? (has(status.instances) && status.instances.exists(i, has(i.replicas) && i.replicas > 0)
+        ? 'shutting down' : 'shut down') : !has(status.instances) ? 'no instances'
+        : spec.instances.exists(s, !status.instances.exists(i, (has(s.name) && s.name != '' ? i.name == s.name
+        : i.name.matches('^[0-9]+$')) && [has(i.replicas) ? i.replicas : 0, has(i.readyReplicas)
+        ? i.readyReplicas : 0, has(i.updatedReplicas) ? i.updatedReplicas : 0].all(n, n == (has(s.replicas)
+        ? s.replicas : 1))))
+        ? 'instances that are not ready: ' + spec.instances.filter(s, !status.instances.exists(i, (has(s.name)
+        && s.name != '' ? i.name == s.name : i.name.matches('^[0-9]+$')) && [has(i.replicas) ? i.replicas
+        : 0, has(i.readyReplicas) ? i.readyReplicas : 0, has(i.updatedReplicas) ? i.updatedReplicas
+        : 0].all(n, n == (has(s.replicas) ? s.replicas : 1)))).map(s, has(s.name) && s.name != '' ? s.name
+        : 'the set without a name')[0] : size(status.instances) != size(spec.instances)
+        ? 'a set is being removed' : 'all instances are ready'

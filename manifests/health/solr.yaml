@@ -6,14 +6,14 @@ metadata:
   labels: { convoy.kumodo.io/rules: default }
 spec:
   rules:
-    # Healthy: all nodes are ready and have the latest specification. backupRestoreReady is False without backups.
-    # Source: https://apache.github.io/solr-operator/docs/ (type SolrCloudStatus: replicas, readyReplicas,
-    #  upToDateNodes).
+    # Healthy: it has the nodes of its spec, ready and up to date. backupRestoreReady is False without backups.
+    # Source: checked against apache/solr-operator at ed5c5c7 (2026-07-20): api/v1beta1/solrcloud_types.go,
+    #  controllers/solrcloud_controller.go.
     - target: { group: solr.apache.org, kind: SolrCloud }
       progressing: >-
-        !has(status.readyReplicas) || !has(status.upToDateNodes)
-        || [status.readyReplicas, status.upToDateNodes].exists(n, n < (has(spec.replicas) ? spec.replicas
-        : status.replicas))
+        !has(status.replicas) || !has(status.readyReplicas) || !has(status.upToDateNodes)
+        || !has(spec.replicas)
+        || [status.replicas, status.readyReplicas, status.upToDateNodes].exists(n, n != spec.replicas)
       healthy: >-
         has(status.readyReplicas)
       message: >-
@@ -21,7 +21,8 @@ spec:
         + string(status.upToDateNodes) + ' up to date' : 'no nodes'
 
     # Healthy: all collections are saved.
-    # Source: https://apache.github.io/solr-operator/docs/solr-backup/ (type SolrBackupStatus: finished, successful).
+    # Source: checked against apache/solr-operator at ed5c5c7 (2026-07-20): api/v1beta1/solrbackup_types.go,
+    #  controllers/solrbackup_controller.go.
     - target: { group: solr.apache.org, kind: SolrBackup }
       degraded: >-
         has(status.finished) && status.finished && !(has(status.successful) && status.successful)

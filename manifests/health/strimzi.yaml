@@ -8,21 +8,24 @@ metadata:
 spec:
   rules:
     # Healthy: it has the requested number of nodes. The Kafka object shows whether they are ready.
-    # Source: https://strimzi.io/docs/operators/latest/configuring (schema KafkaNodePoolStatus, with replicas
-    #  and nodeIds: conditions Ready, NotReady, Warning, ReconciliationPaused; observedGeneration).
+    # Source: checked against strimzi/strimzi-kafka-operator at 8541da1 (2026-08-22):
+    #  api/src/main/java/io/strimzi/api/kafka/model/nodepool/KafkaNodePoolStatus.java,
+    #  cluster-operator/src/main/java/io/strimzi/operator/cluster/model/KafkaPool.java.
     - target: { group: kafka.strimzi.io, kind: KafkaNodePool }
       progressing: >-
-        !has(status.replicas) || !has(status.nodeIds) || status.replicas != spec.replicas
-        || size(status.nodeIds) != spec.replicas
+        !has(status.replicas) || status.replicas != spec.replicas || (has(status.nodeIds)
+        ? size(status.nodeIds) : 0) != spec.replicas
       healthy: >-
         status.replicas == spec.replicas
       message: >-
         has(status.replicas) ? string(status.replicas) + ' of ' + string(spec.replicas) + ' nodes'
         : 'no nodes'
 
-    # Healthy: the connector and all its tasks run.
-    # Source: https://strimzi.io/docs/operators/latest/configuring (schema KafkaConnectorStatus: conditions
-    #  Ready, NotReady, Warning, ReconciliationPaused; observedGeneration).
+    # Healthy: the connector and all its tasks run, or are paused or stopped. The condition Ready only says that
+    #  none has failed.
+    # Source: checked against strimzi/strimzi-kafka-operator at 8541da1 (2026-08-22):
+    #  api/src/main/java/io/strimzi/api/kafka/model/connector/KafkaConnectorStatus.java,
+    #  cluster-operator/src/main/java/io/strimzi/operator/cluster/operator/assembly/KafkaConnectAssemblyOperator.java.
     - target: { group: kafka.strimzi.io, kind: KafkaConnector }
       degraded: >-
         has(status.conditions) && (status.conditions.exists(c, c.type == 'NotReady' && c.status == 'True'
@@ -33,6 +36,11 @@ spec:
       progressing: >-
         !has(status.conditions) || !status.conditions.exists(c, c.type == 'ReconciliationPaused'
         && c.status == 'True') && !status.conditions.exists(c, c.type == 'Ready' && c.status == 'True')
+        || has(status.connectorStatus) && (has(status.connectorStatus.connector)
+        && has(status.connectorStatus.connector.state)
+        && status.connectorStatus.connector.state in ['UNASSIGNED', 'RESTARTING']
+        || has(status.connectorStatus.tasks) && status.connectorStatus.tasks.exists(t, has(t.state)
+        && t.state in ['UNASSIGNED', 'RESTARTING']))
       healthy: >-
         status.conditions.exists(c, c.type == 'Ready' && c.status == 'True')
       message: >-
@@ -41,23 +49,35 @@ spec:
         : has(status.conditions)
         && status.conditions.exists(c, c.type in ['NotReady', 'ReconciliationPaused', 'Warning'])
         ? status.conditions.filter(c, c.type in ['NotReady', 'ReconciliationPaused', 'Warning']).map(c, (has(c.reason)
-        ? c.reason : c.type + ' is ' + c.status) + (has(c.message) && c.message != '' ? ': ' + c.message
-        : ''))[0] : 'ready'
+        && c.reason != '' ? c.reason : c.type + ' is ' + c.status) + (has(c.message) && c.message != ''
+        ? ': ' + c.message : ''))[0] : has(status.connectorStatus) && (has(status.connectorStatus.connector)
+        && has(status.connectorStatus.connector.state)
+        && status.connectorStatus.connector.state in ['UNASSIGNED', 'RESTARTING']
+        || has(status.connectorStatus.tasks) && status.connectorStatus.tasks.exists(t, has(t.state)
+        && t.state in ['UNASSIGNED', 'RESTARTING'])) ? 'the connector or a task does not run yet' : 'ready'
 
-    # Healthy: the rebalance is done. A proposal that waits for approval is Progressing.
-    # Source: https://strimzi.io/docs/operators/latest/configuring (schema KafkaRebalanceStatus; conditions New,
-    #  PendingProposal, ProposalReady, Rebalancing, Stopped, NotReady, Ready: conditions Ready, NotReady,
-    #  Warning, ReconciliationPaused; observedGeneration).
+    # Healthy: the rebalance is done, or it is a template, which never gets a status. A proposal that waits for
+    #  approval is Progressing.
+    # Source: checked against strimzi/strimzi-kafka-operator at 8541da1 (2026-08-22):
+    #  api/src/main/java/io/strimzi/api/kafka/model/rebalance/KafkaRebalanceState.java,
+    #  cluster-operator/src/main/java/io/strimzi/operator/cluster/operator/assembly/KafkaRebalanceAssemblyOperator.java.
     - target: { group: kafka.strimzi.io, kind: KafkaRebalance }
       degraded: >-
-        has(status.conditions) && status.conditions.exists(c, c.type == 'NotReady' && c.status == 'True')
+        !(has(metadata.annotations) && 'strimzi.io/rebalance-template' in metadata.annotations
+        && metadata.annotations['strimzi.io/rebalance-template'] == 'true') && has(status.conditions)
+        && status.conditions.exists(c, c.type == 'NotReady' && c.status == 'True')
       progressing: >-
-        !has(status.conditions)
+        !(has(metadata.annotations) && 'strimzi.io/rebalance-template' in metadata.annotations
+        && metadata.annotations['strimzi.io/rebalance-template'] == 'true') && (!has(status.conditions)
         || status.conditions.exists(c, c.type in ['New', 'PendingProposal', 'ProposalReady', 'Rebalancing']
-        && c.status == 'True')
+        && c.status == 'True'))
       healthy: >-
-        status.conditions.exists(c, c.type == 'Ready' && c.status == 'True')
+        has(metadata.annotations) && 'strimzi.io/rebalance-template' in metadata.annotations
+        && metadata.annotations['strimzi.io/rebalance-template'] == 'true'
+        || status.conditions.exists(c, c.type == 'Ready' && c.status == 'True')
       message: >-
-        has(status.conditions) && status.conditions.exists(c, c.status == 'True')
+        has(metadata.annotations) && 'strimzi.io/rebalance-template' in metadata.annotations
+        && metadata.annotations['strimzi.io/rebalance-template'] == 'true' ? 'a template'
+        : has(status.conditions) && status.conditions.exists(c, c.status == 'True')
         ? status.conditions.filter(c, c.status == 'True').map(c, c.type + (has(c.message) ? ': ' + c.message
         : ''))[0] : 'no condition'
