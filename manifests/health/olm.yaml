@@ -7,7 +7,9 @@ metadata:
 spec:
   rules:
     # Healthy: the operator is installed.
-    # Source: https://olm.operatorframework.io/docs/concepts/crds/clusterserviceversion/ (phase, message).
+    # Source: checked against operator-framework/operator-lifecycle-manager at 992bb09 (2026-08-19):
+    #  vendor/github.com/operator-framework/api/pkg/operators/v1alpha1/clusterserviceversion_types.go,
+    #  pkg/controller/operators/olm/operator.go.
     - target: { group: operators.coreos.com, kind: ClusterServiceVersion }
       degraded: >-
         has(status.phase) && status.phase == 'Failed'
@@ -19,10 +21,13 @@ spec:
         has(status.phase) ? 'phase ' + status.phase + (has(status.message) && status.message != ''
         ? ': ' + status.message : '') : 'no phase'
 
-    # Healthy: its registry can be reached.
-    # Source: https://olm.operatorframework.io/docs/concepts/crds/catalogsource/
-    #  (connectionState.lastObservedState).
+    # Healthy: its registry can be reached. The status has a reason only after an error.
+    # Source: checked against operator-framework/operator-lifecycle-manager at 992bb09 (2026-08-19):
+    #  vendor/github.com/operator-framework/api/pkg/operators/v1alpha1/catalogsource_types.go,
+    #  pkg/controller/operators/catalog/operator.go.
     - target: { group: operators.coreos.com, kind: CatalogSource }
+      degraded: >-
+        has(status.reason) && status.reason != ''
       progressing: >-
         !has(status.connectionState) || !has(status.connectionState.lastObservedState)
         || status.connectionState.lastObservedState != 'READY'

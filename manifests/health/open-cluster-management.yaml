@@ -7,8 +7,9 @@ metadata:
 spec:
   rules:
     # Healthy: its API server answers. If its agent has stopped to report, it is Unknown.
-    # Source: https://github.com/open-cluster-management-io/api (type ManagedClusterStatus: conditions
-    #  HubAcceptedManagedCluster, ManagedClusterConditionAvailable, ManagedClusterConditionClockSynced).
+    # Source: checked against open-cluster-management-io/ocm at 00f84c3 (2026-08-11):
+    #  vendor/open-cluster-management.io/api/cluster/v1/types.go, pkg/registration/hub/managedcluster/controller.go,
+    #  pkg/registration/hub/lease/controller.go.
     - target: { group: cluster.open-cluster-management.io, kind: ManagedCluster }
       degraded: >-
         has(status.conditions) && status.conditions.exists(c, c.status == 'False'
@@ -18,50 +19,59 @@ spec:
       healthy: >-
         status.conditions.exists(c, c.type == 'ManagedClusterConditionAvailable' && c.status == 'True')
       message: >-
-        status.conditions.filter(c, c.status == 'False' || c.type == 'ManagedClusterConditionAvailable')
-        .map(c, c.message).join('; ')
+        has(status.conditions) && status.conditions.exists(c, c.status == 'False'
+        || c.type == 'ManagedClusterConditionAvailable') ? status.conditions.filter(c, c.status == 'False'
+        || c.type == 'ManagedClusterConditionAvailable').map(c, has(c.message) ? c.message : c.type).join('; ')
+        : 'has not joined yet'
 
     # Healthy: the hub has counted its clusters. A set may be empty.
-    # Source: https://github.com/open-cluster-management-io/api (type ManagedClusterSetStatus: condition
-    #  ClusterSetEmpty).
+    # Source: checked against open-cluster-management-io/ocm at 00f84c3 (2026-08-11):
+    #  pkg/registration/hub/managedclusterset/controller.go.
     - target: { group: cluster.open-cluster-management.io, kind: ManagedClusterSet }
+      progressing: >-
+        !has(status.conditions)
       healthy: >-
         has(status.conditions)
       message: >-
-        status.conditions.map(c, c.message).join('; ')
+        has(status.conditions) ? status.conditions.map(c, has(c.message) ? c.message : c.type).join('; ')
+        : 'not counted yet'
 
     # Healthy: all clusters comply, or no cluster is selected, as for a DaemonSet. The field compliant is missing
     #  until all of them have answered. A disabled policy is Healthy.
-    # Source: https://github.com/open-cluster-management-io/governance-policy-propagator (type PolicyStatus:
-    #  compliant, placement, status).
+    # Source: checked against open-cluster-management-io/governance-policy-propagator at 19b1b7b (2026-08-17):
+    #  api/v1/policy_types.go, controllers/common/common_status_update.go.
     - target: { group: policy.open-cluster-management.io, kind: Policy }
       degraded: >-
-        has(status.compliant) && status.compliant == 'NonCompliant'
+        !(has(spec.disabled) && spec.disabled) && has(status.compliant) && status.compliant == 'NonCompliant'
       progressing: >-
-        !spec.disabled && (has(status.compliant) ? status.compliant == 'Pending'
+        !(has(spec.disabled) && spec.disabled) && (has(status.compliant) ? status.compliant == 'Pending'
         : !has(status.placement) || has(status.status))
       healthy: >-
-        !has(status.compliant) || status.compliant == 'Compliant'
+        has(spec.disabled) && spec.disabled || !has(status.compliant) || status.compliant == 'Compliant'
       message: >-
-        has(status.compliant) ? status.compliant : spec.disabled ? 'disabled'
+        has(spec.disabled) && spec.disabled ? 'disabled' : has(status.compliant) ? status.compliant
         : has(status.status) ? 'not all clusters have answered' : 'no cluster is selected'
 
-    # Healthy: all of its policies are complied with. If all of them are disabled, it is Unknown.
-    # Source: https://github.com/open-cluster-management-io/governance-policy-propagator (type PolicySetStatus:
-    #  compliant, statusMessage).
+    # Healthy: all of its policies exist and are complied with or disabled, or it has none.
+    # Source: checked against open-cluster-management-io/governance-policy-propagator at 19b1b7b (2026-08-17):
+    #  api/v1beta1/policyset_types.go, controllers/policyset/policyset_controller.go.
     - target: { group: policy.open-cluster-management.io, kind: PolicySet }
       degraded: >-
-        has(status.compliant) && status.compliant == 'NonCompliant'
+        !(has(spec.policies) && size(spec.policies) == 0) && has(status.compliant)
+        && status.compliant == 'NonCompliant'
       progressing: >-
-        !has(status.statusMessage) || status.statusMessage.contains('awaiting')
+        !(has(spec.policies) && size(spec.policies) == 0) && (!has(status.statusMessage)
+        || status.statusMessage.contains('awaiting') || status.statusMessage.contains('Deleted policies'))
       healthy: >-
-        has(status.compliant) && status.compliant == 'Compliant'
+        has(spec.policies) && size(spec.policies) == 0 || (has(status.compliant)
+        ? status.compliant == 'Compliant' : status.statusMessage.startsWith('Disabled policies'))
       message: >-
-        status.statusMessage
+        has(spec.policies) && size(spec.policies) == 0 ? 'no policies' : has(status.statusMessage)
+        ? status.statusMessage : 'not evaluated yet'
 
-    # Healthy: it is compliant. The condition is missing until all parts of the policy are evaluated.
-    # Source: https://github.com/open-cluster-management-io/config-policy-controller (type OperatorPolicyStatus:
-    #  compliant; condition Compliant).
+    # Healthy: it is compliant.
+    # Source: checked against open-cluster-management-io/config-policy-controller at ecf24b4 (2026-08-11):
+    #  api/v1beta1/operatorpolicy_types.go, controllers/operatorpolicy_status.go.
     - target: { group: policy.open-cluster-management.io, kind: OperatorPolicy }
       degraded: >-
         has(status.compliant) && status.compliant == 'NonCompliant'

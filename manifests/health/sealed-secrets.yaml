@@ -7,8 +7,8 @@ metadata:
 spec:
   rules:
     # Healthy: it is decrypted into its Secret.
-    # Source: https://github.com/bitnami-labs/sealed-secrets (type SealedSecretStatus, condition Synced,
-    #  observedGeneration).
+    # Source: checked against bitnami-labs/sealed-secrets at 86671a8 (2026-04-22):
+    #  pkg/apis/sealedsecrets/v1alpha1/types.go, pkg/controller/controller.go.
     - target: { group: bitnami.com, kind: SealedSecret }
       degraded: >-
         has(status.conditions) && status.conditions.exists(c, c.type == 'Synced' && c.status == 'False')
