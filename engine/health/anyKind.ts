@@ -10,15 +10,16 @@ import {
   unknown,
 } from './assessment.ts';
 import { readConditions } from './conditions.ts';
-import { saidByConditions } from './saidByConditions.ts';
+import { saidByConditions, setbacksIn } from './saidByConditions.ts';
 import { NOT_NOW, saidByFields } from './saidByFields.ts';
 import { isSeldomWritten } from './seldomWritten.ts';
-import type { Fields, HealthCheck, Subject } from './subject.ts';
+import { type Fields, type HealthCheck, ShapeError, type Subject } from './subject.ts';
 import { tellsFailure } from './words.ts';
 
 /**
  * Health of kinds without a rule, from what fields of a status usually mean (docs/health.md, "Any other kind"). The first level of
- * the status that says anything decides by its most urgent field, but a failure in the level below counts, too.
+ * the status that says anything decides by its most urgent field, but a failure in the level below counts, too, and so do
+ * conditions at any depth that report a setback.
  */
 export const anyKind: HealthCheck = (subject) => {
   const found = read(subject);
@@ -36,18 +37,39 @@ const MAX_PARTS = 300;
 const MAX_DEPTH = 6;
 
 function read(subject: Subject): Assessment | undefined {
-  let above: Assessment | undefined;
+  let decided: { found: Assessment; depth: number } | undefined;
+  const below: Assessment[] = [];
   let level = [subject.status];
   let fields = 0;
   for (let depth = 0; level.length > 0 && depth < MAX_DEPTH; depth += 1) {
     fields += level.reduce((sum, { names }) => sum + names.length, 0);
-    if (fields > MAX_FIELDS) return above ?? unknown(`its status has more than ${MAX_FIELDS} fields`);
-    const found = mostUrgent(level.flatMap((part) => findingsIn(subject, part, depth === 0)));
-    if (above !== undefined) return found?.state === 'Degraded' && above.state !== 'Degraded' ? found : above;
-    above = found;
+    if (fields > MAX_FIELDS) {
+      if (decided === undefined) return unknown(`its status has more than ${MAX_FIELDS} fields`);
+      break;
+    }
+    if (decided === undefined) {
+      const found = mostUrgent(level.flatMap((part) => findingsIn(subject, part, depth === 0)));
+      decided = found && { found, depth };
+    } else {
+      const isNext = depth === decided.depth + 1;
+      below.push(...level.flatMap((part) => setbacksOf(subject, part, isNext)));
+    }
     level = level.flatMap(partsOf).slice(0, MAX_PARTS);
   }
-  return above;
+  return decided && mostUrgent([decided.found, ...below]);
+}
+
+/** @param isNext whether the part is directly below the level that has decided */
+function setbacksOf(subject: Subject, part: Fields, isNext: boolean): Assessment[] {
+  const failures = isNext ? findingsIn(subject, part, false).filter(({ state }) => state === 'Degraded') : [];
+  if (!Array.isArray(part.value('conditions'))) return failures;
+  try {
+    return [...failures, ...setbacksIn(subject, readConditions(part))];
+  } catch (error) {
+    // Deep in a status, other things have this name, too.
+    if (error instanceof ShapeError) return failures;
+    throw error;
+  }
 }
 
 function findingsIn(subject: Subject, part: Fields, isTop: boolean): Assessment[] {

@@ -1,12 +1,25 @@
 import type { HealthState } from '../../api/healthRules.ts';
 import { type Assessment, progressing } from './assessment.ts';
 import { explain, isStale, type ObjectCondition, staleness } from './conditions.ts';
-import { SUMMARIES } from './saidByFields.ts';
+import { deniesFailure, namesFailure, reportedBy } from './failure.ts';
+import { saidByFields, SUMMARIES } from './saidByFields.ts';
 import type { Fields, Subject } from './subject.ts';
-import { isBegun, isWaiting, meaningOf, tellsFailure } from './words.ts';
+import { isBegun, isPartial, isWaiting, meaningOf, tellsFailure } from './words.ts';
 
 /** These count although another condition summarizes the object. */
-const INDEPENDENT = new Set([...SUMMARIES, 'Synced', 'Reconciled', 'Accepted', 'Programmed', 'ResolvedRefs']);
+const INDEPENDENT = new Set([
+  ...SUMMARIES,
+  'Synced',
+  'Reconciled',
+  'Accepted',
+  'Programmed',
+  'ResolvedRefs',
+  'Applied',
+  'Configured',
+]);
+
+/** So do these if they are False. Unknown only means that a check was not possible. */
+const VERDICTS = new Set(['Valid', 'Admitted', 'ReconcileSuccess']);
 
 /** An autoscaler that keeps to its limits works as it should. */
 const NEUTRAL = new Set(['ScalingLimited']);
@@ -30,11 +43,33 @@ export function saidByConditions(
   const isSummarized = current.some(({ type, status }) => status === 'True' && SUMMARIES.has(type));
   const said = current.flatMap((condition) => {
     const state = stateOf(condition, isSummarized, subject.kindEnds);
-    return state === undefined
-      ? []
-      : [{ state, message: explain(condition), by: `condition ${condition.type}` }];
+    return state === undefined ? [] : [finding(condition, state)];
   });
-  return said.length > 0 ? said : notUnderstood(current);
+  if (said.length > 0) return said;
+  // The conditions of a run never change after its end, so its phase knows better.
+  const hasPhase = subject.kindEnds && saidByFields(subject, owner, conditions).length > 0;
+  return hasPhase ? [] : notUnderstood(current);
+}
+
+/** A part that has done its work is not ready any more. */
+const ENDED = /(Completed|Succeeded|Finished)$/;
+
+/** What the conditions of a part say although the status above it has decided: failures, partial results, and that it is not ready. */
+export function setbacksIn(subject: Subject, conditions: readonly ObjectCondition[]): Assessment[] {
+  return conditions
+    .filter((condition) => !isStale(condition, subject) && counts(condition, conditions))
+    .flatMap((condition) => {
+      const { type, status, reason } = condition;
+      const state = stateOf(condition, true, false);
+      const isExpected = subject.kindEnds || subject.isSuspended || ENDED.test(reason);
+      const isUnmet =
+        (status === 'False' && INDEPENDENT.has(type) && !isExpected) || isPartial(type) || isPartial(reason);
+      return state === 'Degraded' || (state === 'Progressing' && isUnmet) ? [finding(condition, state)] : [];
+    });
+}
+
+function finding(condition: ObjectCondition, state: HealthState): Assessment {
+  return { state, message: explain(condition), by: `condition ${condition.type}` };
 }
 
 /** Operators built on operator-utils keep ReconcileError after a later success, and the other way round. */
@@ -58,9 +93,7 @@ function lacksAcceptance(owner: Fields, conditions: readonly ObjectCondition[]):
 /** If all conditions have unknown types, one that is False may mean that something is wrong. */
 function notUnderstood(conditions: readonly ObjectCondition[]): Assessment[] {
   const found = conditions.find(({ type, status }) => status === 'False' && meaningOf(type) === undefined);
-  return found === undefined
-    ? []
-    : [{ state: 'Unknown', message: explain(found), by: `condition ${found.type}` }];
+  return found === undefined ? [] : [finding(found, 'Unknown')];
 }
 
 const PLAIN = new Set(['True', 'False', 'Unknown']);
@@ -75,13 +108,17 @@ function stateOf(
   // Some operators write the state itself.
   const word = PLAIN.has(status) ? undefined : meaningOf(status);
   if (word === 'Healthy' || word === 'Progressing') return word;
+  const isAtWork = kindEnds && (isBegun(type) || type.endsWith('Running'));
+  // A run that has ended is not running either.
+  if (status === 'False' && isAtWork && !isBegun(type)) return reportedBy(condition);
   if (status !== 'True') return whenNotTrue(condition, isSummarized);
-  if (kindEnds && isBegun(type)) return isSummarized ? undefined : 'Progressing';
-  return whenTrue(condition);
+  if (isAtWork) return reportedBy(condition) ?? (isSummarized ? undefined : 'Progressing');
+  return whenTrue(condition, isSummarized);
 }
 
 /** A condition of type Scheduled is fulfilled, while an object in the phase Scheduled has yet to start. */
 function meaningOfType(type: string): HealthState | undefined {
+  if (namesFailure(type)) return 'Degraded';
   return type.endsWith('Scheduled') ? 'Healthy' : meaningOf(type);
 }
 
@@ -89,28 +126,36 @@ function meaningOfType(type: string): HealthState | undefined {
 const STEP = /(Created|Updated)$/;
 
 /** Deployments keep Progressing True when they are complete, with the reason NewReplicaSetAvailable. */
-function whenTrue({ type, reason }: ObjectCondition): HealthState | undefined {
+function whenTrue(condition: ObjectCondition, isSummarized: boolean): HealthState | undefined {
+  const { type, reason } = condition;
   // The operators of the Ansible Operator SDK run a playbook.
   if (type === 'Running' && reason === 'Running') return 'Progressing';
   const state = meaningOfType(type);
   const cause = meaningOf(reason);
-  if (state !== undefined && cause === 'Degraded') return cause;
-  const isOver = cause === 'Healthy' && !STEP.test(reason);
-  return isOver && (state === 'Progressing' || state === 'Degraded') ? undefined : state;
+  if (state === 'Degraded' || (state !== undefined && cause === 'Degraded')) return 'Degraded';
+  const reported = reportedBy(condition);
+  if (reported !== undefined) return reported;
+  // What is running may be the work itself, as in MigrationJobRunning.
+  const isOver = cause === 'Healthy' && !STEP.test(reason) && (isSummarized || !reason.endsWith('Running'));
+  return isOver && state === 'Progressing' && !isPartial(type) ? undefined : state;
 }
-
-const FAILURE = /(Failed|Failure|Error)$/;
 
 function whenNotTrue(condition: ObjectCondition, isSummarized: boolean): HealthState | undefined {
   const { type, status, reason, severity } = condition;
   const state = meaningOfType(type);
-  if (state === 'Healthy' && (!isSummarized || INDEPENDENT.has(type))) return unfulfilled(condition);
-  if (state === 'Degraded' || status === 'Unknown') return undefined;
-  const isFailed =
-    isSummarized && state !== 'Progressing' ? FAILURE.test(reason) : meaningOf(reason) === 'Degraded';
+  if (deniesFailure(type)) return status === 'False' ? 'Degraded' : undefined;
+  if (state === 'Healthy' && (!isSummarized || standsAlone(condition))) return unfulfilled(condition);
+  if (state === 'Degraded' || isPartial(type)) return undefined;
+  const reported = reportedBy(condition);
+  if (status === 'Unknown') return reported === 'Degraded' ? 'Unknown' : reported;
+  const isFailed = (!isSummarized || state === 'Progressing') && meaningOf(reason) === 'Degraded';
   if (isFailed || severity === 'Error') return 'Degraded';
-  if (state !== undefined || isSummarized) return undefined;
+  if (reported !== undefined || state !== undefined || isSummarized) return reported;
   return isWaiting(reason) ? 'Progressing' : meaningOf(reason) === 'Unknown' ? 'Unknown' : undefined;
+}
+
+function standsAlone({ type, status }: ObjectCondition): boolean {
+  return INDEPENDENT.has(type) || (status === 'False' && VERDICTS.has(type));
 }
 
 /** Conditions that are a decision: False is a refusal. */

@@ -16,7 +16,7 @@ export const SUMMARIES: ReadonlySet<string> = new Set([
 
 /** Fields that describe something else than the present state. */
 export const NOT_NOW =
-  /^(last(?!Operation)|previous|old|desired|target|expected|wanted|related|applied[A-Z]|(history|attempts|retries|events|outputs|conditions)$)|(Spec|Config|Refs?|History|Template)$/;
+  /^(last(?!Operation)|previous|old|desired|target|expected|wanted|related|applied[A-Z]|(history|attempts|retries|events|outputs|conditions|deprecated)$)|(Spec|Config|Refs?|History|Template)$/;
 
 /**
  * What the fields of a status, or of a part of it, say: words such as `phase: Failed`, flags such as `ready: false`, texts of errors,
@@ -81,7 +81,7 @@ function byFlag(part: Fields, name: string, flag: boolean): HealthState | undefi
 
 const STATE_FIELD = /(^|[a-z])(phase|state|status|health|stage|result)$/i;
 const GENERAL_STATE_FIELD = /^(phase|state|status|health)$/;
-const ERROR_FIELD = /^(error|errors|failure|errMsg)(Message|Reason)?$/;
+const ERROR_FIELD = /^(error|errors|failure|errMsg|problems)(Message|Reason)?$/;
 const NOTHING = /^(none|null|n\/a|no errors?|0|)$/i;
 const SHARE = /^(\d{1,6})\/(\d{1,6})$/;
 
@@ -96,16 +96,23 @@ function byText(subject: Subject, part: Fields, name: string, isSummarized: bool
   if (ERROR_FIELD.test(name)) return said(part, name, 'Degraded');
   if (!STATE_FIELD.test(name) && meaningOf(name) !== 'Healthy') return [];
   const state = meaningOf(value);
-  if (state === 'Healthy' && subject.kindEnds && isBegun(value)) return said(part, name, 'Progressing');
+  if (subject.kindEnds && isBegun(value)) return said(part, name, 'Progressing');
   return said(part, name, state ?? (GENERAL_STATE_FIELD.test(name) && !isSummarized ? 'Unknown' : undefined));
 }
 
 /** Returns the text of an error that is a map or a list, as in VolumeSnapshots; `''` if there is none. */
 function errorIn(value: unknown): string {
-  const error: unknown = Array.isArray(value) ? value[0] : value;
+  const error: unknown = Array.isArray(value) ? value.slice(0, MAX_ERRORS).find(isNoNotice) : value;
   if (typeof error !== 'object' || error === null) return textOf(error);
   const { message, description, reason, code } = error as Readonly<Record<string, unknown>>;
   return [message, description, reason, code].map(textOf).find((text) => text !== '') ?? '';
+}
+
+const MAX_ERRORS = 20;
+
+/** Lists of problems also name deprecated fields, which still work. */
+function isNoNotice(entry: unknown): boolean {
+  return !textOf(entry).includes('deprecated');
 }
 
 const READY_COUNT =

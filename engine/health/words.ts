@@ -22,9 +22,12 @@ export const WORDS: Readonly<Record<HealthState, Readonly<Record<string, string>
     'deadline exceeded': 'Deployment',
     degraded: 'NMState of nmstate.io',
     denied: 'Backup of velero.io',
+    'drift detected': 'Terraform of infra.contrib.fluxcd.io',
+    err: 'GitRepo of fleet.cattle.io',
     error: 'NMState of nmstate.io',
     errored: 'Account of jetstream.nats.io',
     errors: 'Keycloak of k8s.keycloak.org',
+    exhausted: 'ResourcePoolClaim of capsule.clastix.io',
     expired: 'NodeClaim of karpenter.sh',
     failed: 'Pod',
     failing: 'Keycloak of keycloak.org',
@@ -50,9 +53,11 @@ export const WORDS: Readonly<Record<HealthState, Readonly<Record<string, string>
     orphaned: 'HTTPProxy of projectcontour.io',
     'out of sync': 'Application of argoproj.io',
     partial: 'Application of astra.netapp.io',
+    partially: 'WAFPolicy of gateway.nginx.org',
     red: 'Tenant of minio.min.io',
     refused: 'BareMetalHost of metal3.io',
     rejected: 'Proxy of gloo.solo.io',
+    'retry limit reached': 'Terraform of infra.contrib.fluxcd.io',
     rollback: 'HelmRelease of helm.toolkit.fluxcd.io',
     'rolled back': 'FlinkDeployment of flink.apache.org',
     stalled: 'Stack of pulumi.com',
@@ -91,7 +96,9 @@ export const WORDS: Readonly<Record<HealthState, Readonly<Record<string, string>
     issuing: 'Certificate of cert-manager.io',
     migrating: 'AtlasMigration of db.atlasgo.io',
     new: 'Backup of velero.io',
+    'not started': 'HotBackup of hazelcast.com',
     pending: 'Pod',
+    persisting: 'Map of hazelcast.com',
     planning: 'InstallPlan of operators.coreos.com',
     prepared: 'DataDownload of velero.io',
     preparing: 'VirtualMachineInstanceMigration of kubevirt.io',
@@ -111,8 +118,10 @@ export const WORDS: Readonly<Record<HealthState, Readonly<Record<string, string>
     restoring: 'PerconaXtraDBClusterRestore of pxc.percona.com',
     resuming: 'SparkApplication of sparkoperator.k8s.io',
     retrying: 'RayJob of ray.io',
+    rolling: 'SpiceDBCluster of authzed.com',
     'rolling out': 'MachineDeployment of cluster.x-k8s.io',
     'rolling update': 'Dragonfly of dragonflydb.io',
+    rotating: 'TenantControlPlane of kamaji.clastix.io',
     scaling: 'MachinePool of cluster.x-k8s.io',
     scheduled: 'Volume of longhorn.io',
     scheduling: 'Volume of longhorn.io',
@@ -203,6 +212,7 @@ export const WORDS: Readonly<Record<HealthState, Readonly<Record<string, string>
     'up to date': 'ApplicationSet of argoproj.io',
     updated: 'Update of auto.pulumi.com',
     valid: 'Policy of k8s.nginx.org',
+    'well formed': 'Infinispan of infinispan.org',
   },
 };
 
@@ -240,7 +250,33 @@ function readName(name: string): HealthState | undefined {
   const known = MEANINGS.get(name.toLowerCase());
   if (known !== undefined) return known;
   const words = wordsOf(name);
-  const isNegated = words.some((word) => NEGATIONS.has(word));
+  if (FAILED_AT_START.test(words.join(' '))) return 'Degraded';
+  const state = readWords(words);
+  if (!isPartial(name)) return state;
+  const mayGrow = state === 'Progressing' || (state === 'Healthy' && words.some((word) => GROWING.has(word)));
+  return mayGrow ? 'Progressing' : 'Degraded';
+}
+
+/** What follows these words is what has failed: `FailedToBecomeReady`, `ErrApplied`. */
+const FAILED_AT_START = /^(failed|err|unable|cannot|could not) /;
+
+/** More pods may become ready, while what is partially applied or has partially succeeded stays so. */
+const GROWING = new Set(['ready', 'available', 'healthy', 'running', 'online']);
+
+/** Whether a name says that only a part is as it should be, such as `PartiallyReady`. */
+export function isPartial(name: string): boolean {
+  if (!/partial/i.test(name.slice(0, MAX_LENGTH))) return false;
+  const words = wordsOf(name);
+  const index = words.findIndex((word) => word === 'partial' || word === 'partially');
+  return index >= 0 && !isNegation(words[index - 1] ?? '');
+}
+
+export function isNegation(word: string): boolean {
+  return NEGATIONS.has(word);
+}
+
+function readWords(words: readonly string[]): HealthState | undefined {
+  const isNegated = words.some(isNegation);
   for (let end = words.length; end > 0; end -= 1) {
     const state = stateAt(words, end);
     if (state !== undefined) return isNegated && state === 'Healthy' ? 'Progressing' : state;
@@ -268,7 +304,8 @@ export function tellsFailure(text: string): boolean {
   );
 }
 
-function wordsOf(text: string): string[] {
+/** Returns the first words of a name or a sentence, in lower case. */
+export function wordsOf(text: string): string[] {
   const words = text.slice(0, MAX_LENGTH).match(WORD) ?? [];
   return words.slice(0, MAX_WORDS).map((word) => word.toLowerCase());
 }
