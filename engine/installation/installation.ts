@@ -85,7 +85,7 @@ export function isShared({ kind, metadata }: KubeObject): boolean {
 }
 
 /** They extend the roles of Kubernetes for everybody. */
-const SHARED_ROLES: ReadonlySet<string> = new Set(['convoy-view', 'convoy-edit']);
+const SHARED_ROLES: ReadonlySet<string> = new Set(['convoy-view', 'convoy-edit', 'convoy-approve']);
 
 function below(manifests: Manifests, folder: string): KubeObject[] {
   return Object.entries(manifests)

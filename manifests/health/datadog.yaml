@@ -7,7 +7,7 @@ metadata:
 spec:
   rules:
     # Healthy: it gets recommendations and can apply them as far as its policy allows, or its target is scaled to 0.
-    # Source: checked against DataDog/datadog-agent at 0506295 (date unknown):
+    # Source: checked against DataDog/datadog-agent at 0506295:
     #  pkg/clusteragent/autoscaling/workload/model/pod_autoscaler.go. Reasons at 06e5aaa:
     #  pkg/clusteragent/autoscaling/workload/controller_horizontal.go.
     - target: { group: datadoghq.com, kind: DatadogPodAutoscaler }
@@ -27,7 +27,7 @@ spec:
         && c.message != '' ? c.message : has(c.reason) ? c.reason : c.type) + ['no errors'])[0] : 'no conditions'
 
     # Healthy: its query has a value, or no autoscaler uses it, so that it is not Active.
-    # Source: checked against DataDog/datadog-agent at 0167253 (date unknown):
+    # Source: checked against DataDog/datadog-agent at 0167253:
     #  pkg/clusteragent/externalmetrics/model/datadogmetricinternal.go.
     - target: { group: datadoghq.com, kind: DatadogMetric }
       degraded: >-

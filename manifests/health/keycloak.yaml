@@ -7,7 +7,7 @@ metadata:
 spec:
   rules:
     # Healthy: the import is done. While the import waits for Keycloak, the operator reports this as an error.
-    # Source: checked against keycloak/keycloak at 0429ece (date unknown):
+    # Source: checked against keycloak/keycloak at 0429ece:
     #  operator/src/main/java/org/keycloak/operator/controllers/KeycloakRealmImportController.java.
     - target: { group: k8s.keycloak.org, kind: KeycloakRealmImport }
       degraded: >-

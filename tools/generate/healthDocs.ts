@@ -10,8 +10,9 @@ const INTRO = `# Health rules that come with Convoy
 Generated from manifests/health/ by \`node tools/generate/generate.ts\`. Do not edit.
 
 Convoy can read the status of most custom resources [without a rule](health.md#any-other-kind). The rules in
-[manifests/health](../manifests/health) are for kinds whose status means something else than usual. They follow the documentation of
-each operator. test/fixtures/health contains sample objects of these and of other operators, with the expected result.
+[manifests/health](../manifests/health) are for kinds whose status means something else than usual. The last column names the version
+of the operator whose types and status code a rule was checked against. A rule that is marked **unchecked** follows only the operator's
+documentation. test/fixtures/health contains sample objects of these and of other operators, with model-labelled results.
 
 Apply the rules you need and select them in your Releases:
 
@@ -106,11 +107,13 @@ function readEntry(rule: YAMLMap, where: string): KindEntry {
   const [, healthy, source] = /^Healthy: (.*) Source: (.*)$/.exec(sentence(rule.commentBefore ?? '')) ?? [];
   if (healthy === undefined || source === undefined)
     throw new Error(`${where} needs a comment "# Healthy: <when>" and "# Source: <page or type>" above it`);
+  if (!/^(checked against|unchecked:) /.test(source))
+    throw new Error(`${where}: the source must start with "checked against <version>" or "unchecked:"`);
   return {
     kind: String(rule.getIn(['target', 'kind'])),
     group: String(rule.getIn(['target', 'group'])),
     healthy: cell(healthy),
-    source: cell(source),
+    source: cell(source).replace(/^unchecked:/, '**unchecked**:'),
   };
 }
 

@@ -84,13 +84,13 @@ test('An installation for one namespace has no rights to write in others', async
   const writes = [...objects.values()]
     .filter(
       ({ kind, metadata }) =>
-        kind === 'ClusterRole' && !['convoy-edit', 'convoy-view'].includes(metadata.name),
+        kind === 'ClusterRole' && !['convoy-edit', 'convoy-view', 'convoy-approve'].includes(metadata.name),
     )
     .flatMap(({ rules }) => rules as { verbs: string[]; resources: string[] }[])
     .filter(({ verbs }) => verbs.some((verb) => !['get', 'list', 'watch'].includes(verb)))
     .flatMap(({ resources }) => resources);
-  // To authenticate callers of /sync, and the webhook's own configurations.
-  expect(writes.toSorted()).toEqual([
+  // To check callers of /sync and who approves a wave, and the webhook's own configurations.
+  expect([...new Set(writes)].toSorted()).toEqual([
     'mutatingwebhookconfigurations',
     'subjectaccessreviews',
     'tokenreviews',

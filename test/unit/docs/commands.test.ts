@@ -28,20 +28,19 @@ function argumentsIn(text: string): string[] {
     .filter((word) => word !== '');
 }
 
+/** The values of these flags have a form. */
+const SAMPLES = new Map([
+  ['--wave', '1'],
+  ['--members', 'pods'],
+]);
+
 /** Says what the plugin says about these arguments. A command can be named without its NAME. */
 function problemOf(args: readonly string[]): string | undefined {
   // Which command it is, is known only when the program runs.
   if (args.slice(0, 2).includes(VALUE)) return undefined;
-  // The values of these flags have a form.
-  for (const [flag, value] of [
-    ['--wave', '1'],
-    ['--members', 'pods'],
-  ] as const) {
-    const at = args.indexOf(flag) + 1;
-    if (at > 0 && args[at] === VALUE) args[at] = value;
-  }
+  const filled = args.map((arg, at) => (arg === VALUE ? (SAMPLES.get(args[at - 1] ?? '') ?? arg) : arg));
   try {
-    const found = commandLine(args);
+    const found = commandLine(filled);
     if ('parsed' in found) readFlags(found.parsed);
     return undefined;
   } catch (error) {
