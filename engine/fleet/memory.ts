@@ -24,6 +24,8 @@ export interface Remembered {
   reportBefore: Report | undefined;
   /** When its version was last corrected. */
   correctedAtMs: number | undefined;
+  /** The version that it got then. */
+  correctedTo?: string | undefined;
   /** True if somebody else has changed the version again soon after. */
   isContested: boolean;
   /** Its levels with the version that it runs, for `gate.baseline.window`. */

@@ -60,6 +60,7 @@ function isStarting({ fleet, members, gating, upMs, maxAgeMs }: Situation): bool
   const { members: stored, version = '' } = fleet.status ?? {};
   if (stored === undefined || upMs >= maxAgeMs) return false;
   const active = members.filter(({ skippedBy }) => skippedBy === undefined);
+  if (active.length !== stored.total - stored.skipped) return false;
   const hopeful = active.filter((member) =>
     isMeasured(member, gating) ? isReady(member) && runs(member, version) : member.isHealthy !== false,
   );

@@ -78,11 +78,11 @@ function correct(
   known: Remembered,
   upMs: number,
 ): { write?: Write; after: Remembered } {
-  const { correctedAtMs = -Infinity, isContested } = known;
-  if (upMs - correctedAtMs >= CONTESTED_MS)
+  const { correctedAtMs = -Infinity, correctedTo, isContested } = known;
+  if (upMs - correctedAtMs >= CONTESTED_MS || correctedTo !== version)
     return {
       write: { do: 'updateMember', member, change: { version } },
-      after: { ...known, correctedAtMs: upMs, isContested: false },
+      after: { ...known, correctedAtMs: upMs, correctedTo: version, isContested: false },
     };
   if (isContested) return { after: known };
   const message = `${member.key}: something else has changed its version from ${version} to ${member.version ?? 'none'} twice: leave the version out of its manifest`;

@@ -89,7 +89,14 @@ class Incident {
     world.act('SetVersion', { version: GOOD });
     world.settle();
     for (let tries = 0; tries < 10 && world.state !== 'Completed'; tries += 1) {
-      if (world.state === 'Paused') world.act('Resume');
+      // Members that a forced version has silenced can prove nothing.
+      const isBlind =
+        world.rollout.status?.pause?.signal === 'Inconclusive' &&
+        BAD.includes(world.fleet.status?.currentVersion ?? '');
+      if (isBlind) {
+        this.#skipped.add(GOOD);
+        world.act('Expedite', { skipCanary: true });
+      } else if (world.state === 'Paused') world.act('Resume');
       world.run(20 * MINUTE, () => !world.state.startsWith('Running'));
     }
     world.run(20_000);
@@ -201,21 +208,33 @@ class Incident {
   }
 }
 
+function failuresOf(seeds: readonly number[]): string[] {
+  return seeds.flatMap((seed) => {
+    try {
+      const incident = new Incident(seed);
+      incident.world.onSettled = () => incident.judgeGate();
+      incident.disturb();
+      incident.recover();
+      return [];
+    } catch (error) {
+      return [`CONVOY_TEST_SEED=${seed}: ${(error as Error).message}`];
+    }
+  });
+}
+
+test.each([
+  ['A member that was created during the last wave gets the version when the rollout completes', 1869828398],
+  ['A controller that has just started counts a member that was resumed', 1869828943],
+  ['An expedited fix reaches members that a forced version has silenced', 1869824887],
+])('%s', (_, seed) => {
+  expect(failuresOf([seed])).toEqual([]);
+});
+
 test(
   `In ${RUNS} incidents, no version passes the canary without evidence, and a good one completes afterwards`,
   { timeout: 3_600_000 },
   () => {
-    const failures = Array.from({ length: RUNS }, (_, run) => SEED + run).flatMap((seed) => {
-      try {
-        const incident = new Incident(seed);
-        incident.world.onSettled = () => incident.judgeGate();
-        incident.disturb();
-        incident.recover();
-        return [];
-      } catch (error) {
-        return [`CONVOY_TEST_SEED=${seed}: ${(error as Error).message}`];
-      }
-    });
+    const failures = failuresOf(Array.from({ length: RUNS }, (_, run) => SEED + run));
     expect(failures.slice(0, 5), `${failures.length} runs fail`).toEqual([]);
   },
 );
