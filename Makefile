@@ -67,8 +67,8 @@ debian: install
 tools: install ## the helm and kustomize that Convoy renders with, in a folder for your PATH (built once, then cached)
 	@node tools/programs/go.ts render
 
-image: install ## dist/convoy-image.tar: the image of controller and webhook, built without a container engine
-	@node tools/image/archive.ts "$$(node tools/programs/go.ts render | tail -1)"
+image: install ## dist/convoy-image.tar: the image of controller and webhook, built without a container engine (ARCH='amd64 arm64')
+	@node tools/image/archive.ts $(ARCH)
 
 chart: install ## dist/chart/convoy: the Helm chart, with the same objects as `kubectl convoy install`
 	@node tools/chart/chart.ts
@@ -77,8 +77,8 @@ chart: install ## dist/chart/convoy: the Helm chart, with the same objects as `k
 RELEASE_URL ?= https://example.com/convoy/releases
 
 release: install build ## dist/release: executables, archives, image, krew manifest, checksums and notes (RELEASE_URL=… for krew)
-	@tools="$$(node tools/programs/go.ts render | tail -1)"; signer="$$(node tools/programs/go.ts signer | tail -1)"; \
-	  node tools/release/main.ts "$$tools" "$$signer" '$(RELEASE_URL)'
+	@signer="$$(node tools/programs/go.ts signer | tail -1)"; \
+	  node tools/release/main.ts "$$signer" '$(RELEASE_URL)'
 
 generate: install ## CRDs, API reference, dashboard and alerts
 	@node tools/generate/generate.ts

@@ -269,3 +269,12 @@ export function exactlyOne(fields: readonly string[], message: string): KeywordR
       fields.filter((field) => self[field] !== undefined).length === 1,
   };
 }
+
+/** At most one of these fields is set. */
+export function atMostOne(fields: readonly string[], message: string): KeywordRule {
+  return {
+    rule: `[${fields.map((field) => `has(self.${field})`).join(', ')}].filter(set, set).size() <= 1`,
+    message,
+    check: (self: Record<string, unknown>) => fields.filter((field) => self[field] !== undefined).length <= 1,
+  };
+}

@@ -1,4 +1,14 @@
-import { boolean, digest, exactlyOne, object, objectName, oneOf, optional, string } from './schema.ts';
+import {
+  atMostOne,
+  boolean,
+  digest,
+  exactlyOne,
+  object,
+  objectName,
+  oneOf,
+  optional,
+  string,
+} from './schema.ts';
 import { dataKey, restrictingSelector, secretRef } from './fragments.ts';
 
 /** The source types, in the order of the documentation. */
@@ -40,7 +50,9 @@ const oci = object(
     tag: optional(string('The tag to follow.', 128, { pattern: '^[A-Za-z0-9_][A-Za-z0-9_.-]*$' })),
     semver: optional(semver()),
     digest: optional(digest('Digest of the artifact.')),
-    secretRef: optional(secretRef('A kubernetes.io/dockerconfigjson Secret.')),
+    secretRef: optional(
+      secretRef('A kubernetes.io/dockerconfigjson Secret, or user name and password; also a CA.'),
+    ),
     insecure: optional(boolean('If true, plain HTTP is used.', { documentedDefault: false })),
   },
   { rules: [exactlyOne(['tag', 'semver', 'digest'], 'set exactly one of tag, semver and digest')] },
@@ -49,11 +61,15 @@ const oci = object(
 const git = object(
   'A git repository.',
   {
-    url: string('https://… or ssh://…', 2048, {
-      pattern: '^(https|ssh)://[^/]+/.+$',
-      expected: 'an https:// or ssh:// URL',
+    url: string('https://…, ssh://… or USER@HOST:PATH.', 2048, {
+      pattern: '^((https|ssh)://[^/]+/|[A-Za-z0-9_][A-Za-z0-9_.-]*@[A-Za-z0-9][A-Za-z0-9.-]*:).+$',
+      expected: 'an https:// or ssh:// URL, or USER@HOST:PATH',
     }),
-    branch: optional(string('The branch to follow.', 255, { minLength: 1 })),
+    branch: optional(
+      string('The branch to follow. `HEAD`, or no version at all, is the default branch.', 255, {
+        minLength: 1,
+      }),
+    ),
     tag: optional(string('The tag to follow.', 255, { minLength: 1 })),
     semver: optional(semver()),
     commit: optional(
@@ -62,11 +78,13 @@ const git = object(
         expected: 'a full commit id',
       }),
     ),
-    secretRef: optional(secretRef('User name and token, an ssh key with known_hosts, or a CA.')),
+    secretRef: optional(
+      secretRef('User name and token, an ssh key with known_hosts, a GitHub App, or a CA.'),
+    ),
   },
   {
     rules: [
-      exactlyOne(['branch', 'tag', 'semver', 'commit'], 'set exactly one of branch, tag, semver and commit'),
+      atMostOne(['branch', 'tag', 'semver', 'commit'], 'set at most one of branch, tag, semver and commit'),
     ],
   },
 );

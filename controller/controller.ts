@@ -29,6 +29,7 @@ import { RemoteSources } from './source/remoteSources.ts';
 import { SourceWatches } from './source/watches.ts';
 import { KnownInventories } from './store/inventory.ts';
 import { watchInventoryEdits } from './store/inventoryEdits.ts';
+import type { PrometheusServer } from './fleet/prometheus.ts';
 
 /** A ConfigMap can have 80,000 keys, which take 30 times its size in memory. Each key counts twice, because of its managed field. */
 const MAX_SOURCE_VALUES = 20_000;
@@ -52,8 +53,8 @@ export interface ControllerOptions {
   fence: Fence;
   /** Number of Releases that are reconciled at the same time. */
   concurrency: number;
-  /** URLs of Prometheus servers by the names that Fleets use. */
-  prometheus: ReadonlyMap<string, string>;
+  /** Prometheus servers by the names that Fleets use. */
+  prometheus: ReadonlyMap<string, PrometheusServer>;
 }
 
 type BaseServices = Pick<
@@ -201,7 +202,7 @@ export class Controller {
       sourceReader: home.client.limitedTo(MAX_SOURCE_VALUES),
       remoteSources: manager.add(remoteSources, remembering),
       reports: manager.add(this.#reports(), remembering),
-      sources: manager.add(new SourceWatches(home.client, { change: wake, fault }), (part) => ({
+      sources: manager.add(new SourceWatches(home, { change: wake, fault }), (part) => ({
         stop: () => part.stop(),
         forget: (key) => part.unfollow(key),
       })),

@@ -6,6 +6,9 @@ import type { ElectionTimes } from '../kube/lease/election.ts';
 import { AllowedNetworks } from '../runtime/web/allowedNetworks.ts';
 import { storeLocation, type StoreLocation } from './store/open.ts';
 import { type Budget, budgetOf } from '../source/programs/budget.ts';
+import type { PrometheusServer } from './fleet/prometheus.ts';
+import { PROMETHEUS_FLAGS, PROMETHEUS_USAGE, prometheusServersOf } from './fleet/prometheusOptions.ts';
+import { type Address, parseAddress } from '../runtime/web/listen.ts';
 
 /** Flags of leader election. */
 export interface ElectionFlags {
@@ -118,10 +121,10 @@ export interface Options {
   context: string | undefined;
   /** Only reconciles Releases in this namespace, and only applies objects in it; undefined for all namespaces. */
   namespace: string | undefined;
-  /** `host:port` for `/healthz`, `/readyz`, `/metrics` and `/sync`. */
-  listen: string;
-  /** `host:port` for `/metrics`; undefined to serve it with the others. */
-  metricsListen: string | undefined;
+  /** For `/healthz`, `/readyz`, `/metrics` and `/sync`. */
+  listen: Address;
+  /** For `/metrics`; undefined to serve it with the others. */
+  metricsListen: Address | undefined;
   /** Number of Releases that are reconciled in parallel. */
   concurrency: number;
   renderBudget: Budget;
@@ -138,8 +141,8 @@ export interface Options {
   podNetworks: AllowedNetworks;
   /** Where git servers, registries and HTTP servers with sources may be. */
   sourceNetworks: AllowedNetworks;
-  /** URLs of Prometheus servers by the names that Fleets use. */
-  prometheus: ReadonlyMap<string, string>;
+  /** Prometheus servers by the names that Fleets use. */
+  prometheus: ReadonlyMap<string, PrometheusServer>;
   /** Whether there are metrics of each member of a Fleet. */
   fleetMemberMetrics: boolean;
 }
@@ -156,7 +159,7 @@ export const USAGE = `convoy-controller: applies Releases and keeps them applied
   --context NAME       context of the kubeconfig (default: its current context)
   --namespace NAME     only reconcile Releases in this namespace, and only apply objects in it; the controller then needs no
                        rights in other namespaces (default: all namespaces)
-  --listen HOST:PORT   address for /healthz, /readyz, /metrics and /sync (default 0.0.0.0:8080)
+  --listen HOST:PORT   address for /healthz, /readyz, /metrics and /sync (default :8080, all addresses of IPv4 and IPv6)
   --metrics-listen HOST:PORT
                        serve /metrics at this address instead (default: with the others)
   --concurrency N      Releases to reconcile in parallel (default 8); a small one counts as 1/32
@@ -181,10 +184,7 @@ export const USAGE = `convoy-controller: applies Releases and keeps them applied
   --allow-loopback-sources
                        also fetch sources from loopback and link-local addresses; this gives everyone who can write Releases
                        access to the services on this machine
-  --prometheus NAME=URL
-                       a Prometheus server that signals of Fleets can name (repeatable); everyone who can write
-                       Fleets can query it
-  --fleet-member-metrics
+${PROMETHEUS_USAGE}  --fleet-member-metrics
                        also serve the reports of each member of a Fleet as metrics: four series for each
 ${ELECTION_USAGE}${SHARD_USAGE}  --log-level LEVEL    ${LOG_LEVELS.join(', ')} (default info)
   --help               show this text
@@ -217,12 +217,14 @@ export function parseOptions(args: string[]): Options | undefined {
     const flag = `render-${renderBudget.invalid}` as const;
     throw new UsageError(`--${flag} ${values[flag] ?? ''}: ${renderBudget.expected}`);
   }
+  const prometheus = prometheusServersOf(values);
+  if ('problem' in prometheus) throw new UsageError(prometheus.problem);
   return {
     renderBudget,
     kubeconfig: values.kubeconfig,
     context: values.context,
     namespace: namespaceOf(values.namespace),
-    listen: addressOf('listen', values.listen ?? '0.0.0.0:8080'),
+    listen: addressOf('listen', values.listen ?? ':8080'),
     metricsListen: metricsListen === undefined ? undefined : addressOf('metrics-listen', metricsListen),
     concurrency,
     renderStore,
@@ -237,14 +239,15 @@ export function parseOptions(args: string[]): Options | undefined {
     clusterNetworks: networksOf(values['remote-networks'], values['allow-loopback-clusters']),
     sourceNetworks: new AllowedNetworks({ local: values['allow-loopback-sources'] ?? false }),
     fleetMemberMetrics: values['fleet-member-metrics'] ?? false,
-    prometheus: new Map((values.prometheus ?? []).map(serverOf)),
+    prometheus,
   };
 }
 
 /** @throws UsageError */
-function addressOf(flag: string, address: string): string {
-  if (!/^(\[[0-9a-fA-F:]+\]|[^:]+):\d{1,5}$/.test(address))
-    throw new UsageError(`--${flag} ${address}: it takes HOST:PORT, for example 127.0.0.1:8080`);
+function addressOf(flag: string, text: string): Address {
+  const address = parseAddress(text);
+  if (address === undefined)
+    throw new UsageError(`--${flag} ${text}: it takes HOST:PORT, for example 127.0.0.1:8080`);
   return address;
 }
 
@@ -271,17 +274,6 @@ function defaultServiceAccountOf(values: {
       `--default-service-account ${name}: it takes the name of a ServiceAccount, for example deployer`,
     );
   return actsAsController ? undefined : (name ?? DEFAULTS.serviceAccountName);
-}
-
-/**
- * Reads `main=http://prometheus:9090`.
- * @throws UsageError
- */
-function serverOf(text: string): [string, string] {
-  const [, name = '', url = ''] = /^([^=]+)=(https?:\/\/.+)$/.exec(text) ?? [];
-  if (!URL.canParse(url))
-    throw new UsageError(`--prometheus ${text}: it takes NAME=URL, for example main=http://prometheus:9090`);
-  return [name, url];
 }
 
 /** @throws UsageError */
@@ -318,7 +310,7 @@ function parse(args: string[]) {
         'remote-networks': { type: 'string' },
         'allow-loopback-clusters': { type: 'boolean' },
         'allow-loopback-sources': { type: 'boolean' },
-        prometheus: { type: 'string', multiple: true },
+        ...PROMETHEUS_FLAGS,
         'fleet-member-metrics': { type: 'boolean' },
         help: { type: 'boolean', short: 'h' },
       },

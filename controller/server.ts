@@ -1,5 +1,5 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
-import type { AddressInfo } from 'node:net';
+import { type Address, listenAt } from '../runtime/web/listen.ts';
 import type { Registry } from 'prom-client';
 import type { SyncEndpoint } from './sync/endpoint.ts';
 
@@ -15,20 +15,14 @@ export interface Pages {
 
 /**
  * Serves `/healthz` and the paths of these pages.
- * @param address `host:port`; port 0 selects a free port
+ * @param address port 0 selects a free port
  * @returns the server and the URL that it listens on
  */
-export async function serve(address: string, pages: Pages): Promise<{ server: Server; url: string }> {
-  const [host, port] = splitAddress(address);
+export async function serve(address: Address, pages: Pages): Promise<{ server: Server; url: string }> {
   const server = createServer((request, response) => {
     void answer(request, pages, response);
   });
-  const listening = Promise.withResolvers<undefined>();
-  server.once('error', listening.reject);
-  server.listen(Number(port), host, () => listening.resolve(undefined));
-  await listening.promise;
-  const { port: actual } = server.address() as AddressInfo;
-  return { server, url: `http://${host.includes(':') ? `[${host}]` : host}:${actual}` };
+  return { server, url: `http://${await listenAt(server, address)}` };
 }
 
 async function answer(request: IncomingMessage, pages: Pages, response: ServerResponse): Promise<void> {
@@ -71,9 +65,4 @@ function pathsOf({ notReady, registry, sync }: Pages): string[] {
     ...(registry === undefined ? [] : ['/metrics']),
     ...(sync === undefined ? [] : ['/sync/NAMESPACE/NAME']),
   ];
-}
-
-function splitAddress(address: string): [string, string] {
-  const colon = address.lastIndexOf(':');
-  return [address.slice(0, colon).replace(/^\[|\]$/g, ''), address.slice(colon + 1)];
 }

@@ -473,7 +473,7 @@ export const VERBS: readonly Verb[] = [
     summary: 'Install Convoy in the cluster, and wait until it works',
     flags: [
       ...['namespace', 'namespaced', 'grant', 'team', 'members', 'image', 'push', 'filename'],
-      ...['force', 'timeout', 'dry-run', 'output'],
+      ...['controller-arg', 'webhook-port', 'arch', 'force', 'timeout', 'dry-run', 'output'],
     ] as const,
     flagTexts: { ...INSTALL_TEXTS, output: 'With --dry-run: yaml (default), json' },
     examples: [
@@ -487,9 +487,22 @@ export const VERBS: readonly Verb[] = [
   {
     path: ['upgrade'],
     summary: 'Upgrade Convoy in the cluster to the version of this plugin',
-    flags: ['namespace', 'image', 'push', 'filename', 'force', 'timeout'],
+    flags: [
+      'namespace',
+      'image',
+      'push',
+      'filename',
+      'controller-arg',
+      'webhook-port',
+      'arch',
+      'force',
+      'timeout',
+    ],
     flagTexts: INSTALL_TEXTS,
-    examples: [['upgrade', 'Keep all settings of the installation']],
+    examples: [
+      ['upgrade', 'Keep all settings of the installation'],
+      ['upgrade --controller-arg=--concurrency=16', 'Also give the controller a flag'],
+    ],
     load: async () => (await import('./install/install.ts')).upgrade,
   },
   {

@@ -4,9 +4,9 @@ import { connect, loadConfig } from '../kube/config/config.ts';
 import packageJson from '../package.json' with { type: 'json' };
 import { createLog, type Log } from './base/log.ts';
 import { createMetrics, type Metrics } from './base/metrics.ts';
-import { type Address, type Options, parseOptions, USAGE, UsageError } from './options.ts';
+import { type Options, parseOptions, USAGE, UsageError } from './options.ts';
 import { createMetricsApp } from './server/app.ts';
-import { listenAt } from './server/listen.ts';
+import { type Address, listenAt } from '../runtime/web/listen.ts';
 import { Webhook } from './webhook.ts';
 
 /** Namespace of the install manifests. */

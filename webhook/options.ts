@@ -1,11 +1,7 @@
 import { parseArgs } from 'node:util';
 import { parsePositiveDuration } from '../api/duration.ts';
 import { CONTROLLER_USER } from '../engine/admission/registration.ts';
-
-export interface Address {
-  host: string;
-  port: number;
-}
+import { type Address, parseAddress } from '../runtime/web/listen.ts';
 
 export interface Options {
   kubeconfig: string | undefined;
@@ -39,7 +35,7 @@ export const USAGE = `convoy-webhook: the admission webhook of Convoy
 
   --kubeconfig FILE            kubeconfig file (default: $KUBECONFIG, ~/.kube/config, or in-cluster)
   --context NAME               kubeconfig context (default: the current context)
-  --listen HOST:PORT           address to serve HTTPS on (default 0.0.0.0:8443)
+  --listen HOST:PORT           address to serve HTTPS on (default :8443, all addresses of IPv4 and IPv6)
   --metrics-listen HOST:PORT   serve /metrics at this address instead, by HTTP (default: with the others, by HTTPS)
   --namespace NAME             namespace of the Secret and the Service (default: namespace of the pod, or convoy-system)
   --releases-namespace NAME    only read the Releases and Fleets in this namespace (default: all namespaces)
@@ -90,11 +86,11 @@ export function parseOptions(args: string[]): Options | undefined {
   };
 }
 
-function addressOf(flag: string, address: string): Address {
-  const [, host = '', port] = /^(\[[0-9a-fA-F:]+\]|[^:]+):(\d{1,5})$/.exec(address) ?? [];
-  if (port === undefined || Number(port) > 65_535)
-    throw new UsageError(`--${flag} ${address}: expected HOST:PORT, for example 127.0.0.1:8443`);
-  return { host: host.replace(/^\[|\]$/g, ''), port: Number(port) };
+function addressOf(flag: string, text: string): Address {
+  const address = parseAddress(text);
+  if (address === undefined)
+    throw new UsageError(`--${flag} ${text}: expected HOST:PORT, for example 127.0.0.1:8443`);
+  return address;
 }
 
 function lifetimeOf(lifetime: string): number {
@@ -119,7 +115,7 @@ function parse(args: string[]) {
       options: {
         kubeconfig: { type: 'string' },
         context: { type: 'string' },
-        listen: { type: 'string', default: '0.0.0.0:8443' },
+        listen: { type: 'string', default: ':8443' },
         'metrics-listen': { type: 'string' },
         namespace: { type: 'string' },
         'releases-namespace': { type: 'string' },

@@ -31,6 +31,7 @@ import { areReleases } from '../../api/fleet/memberKind.ts';
 import { Samples } from './samples.ts';
 import { signalValues } from './values.ts';
 import { makeWrites, MEMBER } from './writer.ts';
+import type { PrometheusServer } from './prometheus.ts';
 
 const BACKOFF = { baseMs: 200, maxMs: 30_000 };
 const CONCURRENCY = 4;
@@ -41,8 +42,8 @@ const AGAIN_MS = { Running: 5_000, Paused: 30_000, blocked: 10_000, sampling: 30
 
 export interface FleetsOptions extends ReleaseMembers {
   catalogue: FleetCatalogue;
-  /** URLs of Prometheus servers by name. */
-  prometheus: ReadonlyMap<string, string>;
+  /** Prometheus servers by name. */
+  prometheus: ReadonlyMap<string, PrometheusServer>;
   /** Where receivers of notifications may be. */
   networks: AllowedNetworks;
   /** Whether this controller reconciles a Release. */

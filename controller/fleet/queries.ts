@@ -1,5 +1,5 @@
-import { Agent, request } from 'undici';
 import type { FleetSignal } from '../../api/fleet/signal.ts';
+import { PrometheusClient, type PrometheusServer } from './prometheus.ts';
 
 type Prometheus = NonNullable<FleetSignal['prometheus']>;
 
@@ -7,8 +7,6 @@ type Prometheus = NonNullable<FleetSignal['prometheus']>;
 const EVERY_MS = 30_000;
 /** An older answer counts as missing. */
 const VALID_MS = 3 * EVERY_MS;
-const TIMEOUT_MS = 10_000;
-const MAX_BYTES = 32 * 1024 * 1024;
 
 /** The results of a query by the values of the labels that join them with members. */
 export type Results = ReadonlyMap<string, readonly number[]>;
@@ -25,8 +23,8 @@ interface Asked {
 }
 
 export interface QueriesOptions {
-  /** URLs of the Prometheus servers by name. */
-  servers: ReadonlyMap<string, string>;
+  /** The Prometheus servers by name. */
+  servers: ReadonlyMap<string, PrometheusServer>;
   onAnswer: (fleet: string) => void;
   onError: (fleet: string, message: string) => void;
 }
@@ -36,7 +34,7 @@ export class Queries {
   readonly #options: QueriesOptions;
   readonly #asked = new Map<string, Asked>();
   readonly #end = new AbortController();
-  readonly #agent = new Agent({ maxResponseSize: MAX_BYTES, connect: { timeout: TIMEOUT_MS } });
+  readonly #client = new PrometheusClient();
 
   constructor(options: QueriesOptions) {
     this.#options = options;
@@ -85,7 +83,7 @@ export class Queries {
 
   async stop(): Promise<void> {
     this.#end.abort();
-    await this.#agent.destroy();
+    await this.#client.stop();
   }
 
   async #ask(
@@ -96,7 +94,8 @@ export class Queries {
     asked.isAsking = true;
     asked.askedMs = performance.now();
     try {
-      asked.results = resultsIn(await this.#answerOf(servers.get(server) ?? '', query), labels);
+      const data = await this.#client.query(servers.get(server) ?? { url: '' }, query, this.#end.signal);
+      asked.results = resultsIn(data, labels);
       asked.answeredMs = performance.now();
       asked.error = undefined;
       onAnswer(fleet);
@@ -108,20 +107,6 @@ export class Queries {
     } finally {
       asked.isAsking = false;
     }
-  }
-
-  async #answerOf(server: string, query: string): Promise<unknown> {
-    const { body } = await request(`${server.replace(/\/$/, '')}/api/v1/query`, {
-      method: 'POST',
-      headers: { 'content-type': 'application/x-www-form-urlencoded' },
-      body: new URLSearchParams({ query }).toString(),
-      dispatcher: this.#agent,
-      signal: AbortSignal.any([this.#end.signal, AbortSignal.timeout(TIMEOUT_MS)]),
-    });
-    const answer = (await body.json()) as { status?: string; error?: string; data?: unknown };
-    if (answer.status !== 'success')
-      throw new Error(answer.error ?? 'the answer is not that of a Prometheus server');
-    return answer.data;
   }
 }
 

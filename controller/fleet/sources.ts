@@ -12,11 +12,12 @@ import type { Services } from '../run/services.ts';
 import { FleetRights, grantAdvice } from './rights.ts';
 import type { MemberSource } from './source.ts';
 import { scopeOf, WatchedMembers } from './watchedMembers.ts';
+import type { PrometheusServer } from './prometheus.ts';
 
 export interface SourcesOptions {
   releases: MemberSource;
-  /** URLs of Prometheus servers by name. */
-  prometheus: ReadonlyMap<string, string>;
+  /** Prometheus servers by name. */
+  prometheus: ReadonlyMap<string, PrometheusServer>;
   /** Returns a client that acts as the ServiceAccount of the Fleet. */
   clientOf: (fleet: Fleet) => KubeClient;
   wake: (fleet: string) => void;

@@ -180,6 +180,8 @@ export class RemoteSources {
 
   #isAnswered({ askedMs, latest, failure }: Known, { maxAgeMs }: Reader, requestedMs: number): boolean {
     const now = performance.now();
+    // Not even a sync request ends a pause that the server has asked for.
+    if (failure !== undefined && now - failure.endedMs < (failure.problem.retryAfterMs ?? 0)) return true;
     if (failure !== undefined) return failure.startedMs >= requestedMs && now - failure.endedMs < FAILED_MS;
     // Using the folder keeps it from being deleted.
     const hasFiles = latest !== undefined && this.#folders.get(latest.folder) !== undefined;
@@ -277,5 +279,6 @@ function problemOf(error: unknown, { label }: Remote): SourceError {
     error instanceof SourceError
       ? reason
       : `${label} cannot be fetched: ${/timeout/i.test(reason) ? `it took longer than ${TIMEOUT_MS / 1000}s` : reason}`;
-  return new SourceError(message, { retryable: true, cause: error });
+  const retryAfterMs = error instanceof SourceError ? error.retryAfterMs : undefined;
+  return new SourceError(message, { retryable: true, cause: error, retryAfterMs });
 }

@@ -8,6 +8,7 @@ import type { WatchScope } from '../../kube/watch/listWatch.ts';
 import type { Reflector, ReflectorFault } from '../../kube/watch/reflector.ts';
 import { versionReflector } from '../../kube/watch/versionWatch.ts';
 import { Halt } from '../base/halt.ts';
+import type { Discovery } from '../../kube/discovery/discovery.ts';
 
 const RESOURCES = { ConfigMap: CONFIG_MAPS, Secret: SECRETS } as const;
 
@@ -30,16 +31,18 @@ interface Watch {
  */
 export class SourceWatches {
   readonly #client: KubeClient;
+  readonly #discovery: Discovery;
   readonly #onChange: (release: string) => void;
   readonly #onFault: (fault: ReflectorFault) => void;
   readonly #watches = new Map<string, Watch>();
   readonly #byRelease = new Map<string, Set<string>>();
 
   constructor(
-    client: KubeClient,
+    { client, discovery }: { client: KubeClient; discovery: Discovery },
     on: { change: (release: string) => void; fault: (fault: ReflectorFault) => void },
   ) {
     this.#client = client;
+    this.#discovery = discovery;
     this.#onChange = on.change;
     this.#onFault = on.fault;
   }
@@ -49,7 +52,8 @@ export class SourceWatches {
    * @throws Halt `SourceFailed` if they cannot be watched; the Release is woken when they can
    */
   async follow(key: string, release: Release, signal: AbortSignal): Promise<void> {
-    const wanted = new Map(placesOf(release).map((place) => [JSON.stringify(place), place]));
+    const places = await Promise.all(placesOf(release).map((place) => this.#served(place)));
+    const wanted = new Map(places.map((place) => [JSON.stringify(place), place]));
     for (const id of this.#byRelease.get(key) ?? []) if (!wanted.has(id)) this.#leave(key, id);
     this.#byRelease.set(key, new Set(wanted.keys()));
     const watches = [...wanted].map(([id, place]) => this.#join(key, id, place));
@@ -65,6 +69,14 @@ export class SourceWatches {
   unfollow(key: string): void {
     for (const id of this.#byRelease.get(key) ?? []) this.#leave(key, id);
     this.#byRelease.delete(key);
+  }
+
+  /** The version of a custom resource depends on that of its operator. */
+  async #served(place: WatchedSource): Promise<WatchedSource> {
+    const { group, kind } = place.type;
+    return group === ''
+      ? place
+      : { ...place, type: (await this.#discovery.resourceFor(group, kind)) ?? place.type };
   }
 
   #join(key: string, id: string, place: WatchedSource): Watch {

@@ -63,7 +63,7 @@ export function validatingConfiguration(registration: Registration): KubeObject 
   return {
     apiVersion: API_VERSION,
     kind: 'ValidatingWebhookConfiguration',
-    metadata: { name },
+    metadata: metadataOf(name),
     webhooks: [
       {
         ...common('validate.convoy.kumodo.io', client),
@@ -86,7 +86,7 @@ export function mutatingConfiguration(registration: Registration): KubeObject {
   return {
     apiVersion: API_VERSION,
     kind: 'MutatingWebhookConfiguration',
-    metadata: { name },
+    metadata: metadataOf(name),
     webhooks: [
       {
         ...common('sync-requests.convoy.kumodo.io', client),
@@ -98,7 +98,7 @@ export function mutatingConfiguration(registration: Registration): KubeObject {
         matchConditions: [NOT_BEING_DELETED, notByController(controllerUser)],
       },
       {
-        ...common('sync-wave.convoy.kumodo.io', client),
+        ...common(SYNC_WAVE_WEBHOOK, client),
         failurePolicy: 'Ignore',
         timeoutSeconds: 2,
         reinvocationPolicy: 'IfNeeded',
@@ -110,6 +110,19 @@ export function mutatingConfiguration(registration: Registration): KubeObject {
       },
     ],
   };
+}
+
+/** The only webhook with a rule for all kinds. Releases work without it. */
+export const SYNC_WAVE_WEBHOOK = 'sync-wave.convoy.kumodo.io';
+
+export function withoutSyncWave(configuration: KubeObject): KubeObject {
+  const webhooks = configuration['webhooks'] as { name: string }[];
+  return { ...configuration, webhooks: webhooks.filter(({ name }) => name !== SYNC_WAVE_WEBHOOK) };
+}
+
+/** Without the annotation, AKS edits each namespace selector, and the next apply conflicts with that. */
+function metadataOf(name: string): KubeObject['metadata'] {
+  return { name, annotations: { 'admissions.enforcer/disabled': 'true' } };
 }
 
 /** Convoy's own requests already contain the annotations. `has()` is needed because fieldManager is optional. */

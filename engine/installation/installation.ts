@@ -11,6 +11,10 @@ export interface InstallSettings {
   /** Manage only the Releases in this namespace, without rights in others. */
   isNamespaced: boolean;
   image: string;
+  /** Those of the image; default: all that Convoy is built for. */
+  architectures?: readonly string[] | undefined;
+  /** Port of the pods of the webhook. */
+  webhookPort?: number | undefined;
 }
 
 /** The objects of an installation, by part, in the order in which they are applied. */
@@ -25,6 +29,9 @@ export interface Installation {
   webhooks: KubeObject[];
   healthRules: KubeObject[];
 }
+
+export const ARCHITECTURES = ['amd64', 'arm64'] as const;
+export const DEFAULT_WEBHOOK_PORT = 8443;
 
 /** The namespace in the manifests. */
 export const DEFAULT_INSTALL_NAMESPACE = 'convoy-system';
@@ -65,7 +72,7 @@ export function installation(manifests: Manifests, settings: InstallSettings): I
     namespace: [{ apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace } }],
     crds: below(manifests, 'crds/'),
     access: objects.filter((object) => !isProgram(object)),
-    programs: objects.filter(isProgram).map((object) => withImage(object, settings.image)),
+    programs: objects.filter(isProgram).map((object) => withSettings(object, settings)),
     webhooks: configurations(settings),
     healthRules: below(manifests, 'health/'),
   };
@@ -114,21 +121,50 @@ function configurations({ namespace, isNamespaced }: InstallSettings): KubeObjec
   return [validatingConfiguration(registration), mutatingConfiguration(registration)];
 }
 
+interface Container {
+  name: string;
+  image: string;
+  args: string[];
+  ports?: { containerPort: number }[];
+  resources?: object | undefined;
+}
+
 interface Deployment extends KubeObject {
-  spec: { template: { spec: { containers: { name: string; image: string; args: string[] }[] } } };
+  spec: { template: { spec: { containers: Partial<Container>[] } } };
 }
 
-function withImage(object: KubeObject, image: string): KubeObject {
-  return withContainers(object, (container) => ({ ...container, image }));
+function withSettings(program: KubeObject, settings: InstallSettings): KubeObject {
+  const { image, architectures = ARCHITECTURES, webhookPort: port = DEFAULT_WEBHOOK_PORT } = settings;
+  const placed = JSON.stringify(program).replace(
+    JSON.stringify(ARCHITECTURES),
+    JSON.stringify(architectures),
+  );
+  const { name, args, ports = [] } = containerOf(program);
+  const listening = name === 'webhook' &&
+    port !== DEFAULT_WEBHOOK_PORT && {
+      args: [...args, `--listen=:${port}`],
+      ports: ports.map((one) => ({ ...one, containerPort: port })),
+    };
+  return withContainer(JSON.parse(placed) as KubeObject, { image, ...listening });
 }
 
-type Container = Deployment['spec']['template']['spec']['containers'][number];
+/** The container of a Deployment. @param name needed for one from the cluster, which may have others */
+export function containerOf(program: KubeObject, name?: string): Container {
+  const { containers } = (program as Deployment).spec.template.spec;
+  return {
+    name: '',
+    image: '',
+    args: [],
+    ...containers.find((one) => name === undefined || one.name === name),
+  };
+}
 
-function withContainers(object: KubeObject, change: (container: Container) => Container): KubeObject {
-  const { spec } = object as Deployment;
+/** Changes the container of a Deployment of the manifests. */
+export function withContainer(program: KubeObject, change: Partial<Container>): KubeObject {
+  const { spec } = program as Deployment;
   const { template } = spec;
-  const containers = template.spec.containers.map(change);
-  return { ...object, spec: { ...spec, template: { ...template, spec: { ...template.spec, containers } } } };
+  const containers = template.spec.containers.map((container) => ({ ...container, ...change }));
+  return { ...program, spec: { ...spec, template: { ...template, spec: { ...template.spec, containers } } } };
 }
 
 /** Changes an object for an installation that manages one namespace. Names of cluster-scoped objects end with the namespace. */
@@ -137,9 +173,7 @@ function limited(object: KubeObject, namespace: string): KubeObject[] {
   const suffixed = (name: string): string => `${name}-${namespace}`;
   const { kind, metadata } = object;
   if (kind === 'Deployment')
-    return [
-      withContainers(object, (container) => ({ ...container, args: namespacedArgs(container, namespace) })),
-    ];
+    return [withContainer(object, { args: namespacedArgs(containerOf(object), namespace) })];
   if (kind === 'ClusterRole') return limitedRole(object as ClusterRole, suffixed, namespace);
   if (kind !== 'ClusterRoleBinding') return [object];
   const { roleRef } = object as unknown as { roleRef: { name: string } };

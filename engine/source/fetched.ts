@@ -26,10 +26,16 @@ export interface ChartParts {
 export class SourceError extends Error {
   /** Whether the same request may succeed later without any change by the user. */
   readonly retryable: boolean;
+  /** How long the server asks to wait. */
+  readonly retryAfterMs: number | undefined;
 
-  constructor(message: string, options: { retryable?: boolean; cause?: unknown } = {}) {
+  constructor(
+    message: string,
+    options: { retryable?: boolean; cause?: unknown; retryAfterMs?: number | undefined } = {},
+  ) {
     super(message, { cause: options.cause });
     this.name = 'SourceError';
     this.retryable = options.retryable ?? false;
+    this.retryAfterMs = options.retryAfterMs;
   }
 }

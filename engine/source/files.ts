@@ -17,7 +17,7 @@ export interface SourceArchive {
   label: string;
   /** A path if it was downloaded. */
   content: Uint8Array | string;
-  /** Name of the file, if it may also be a YAML file instead of an archive. */
+  /** Name of the file, if it may also be a plain file instead of an archive. */
   name?: string;
 }
 
@@ -37,6 +37,12 @@ export interface TextFile {
 }
 
 const YAML_FILE = /\.(?:ya?ml|json)$/i;
+
+/** A name with which a file is read as manifests. */
+export function asManifest(name: string): string {
+  return YAML_FILE.test(name) ? name : `${name}.yaml`;
+}
+
 const UTF8 = new TextDecoder('utf-8', { fatal: true });
 
 /**

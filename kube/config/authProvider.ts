@@ -1,5 +1,5 @@
 import type { ConnectionConfig, Credentials } from '../transport/connection.ts';
-import { isRecord, listOf, textOf } from '../transport/errors.ts';
+import { textOf } from '../transport/errors.ts';
 import { ConfigError } from './kubeconfig.ts';
 
 /** Result of a credential plugin in the form that client-node returns. */
@@ -10,11 +10,11 @@ interface PluginResult {
 }
 
 /**
- * Adds the credentials from an exec or auth-provider plugin. Loads client-node only when needed, because that
+ * Adds the credentials from an auth-provider, such as `oidc`. Loads client-node only when needed, because that
  * takes half a second.
  * @throws ConfigError if the plugin fails
  */
-export async function pluginConnection(
+export async function providerConnection(
   config: ConnectionConfig,
   user: Record<string, unknown>,
 ): Promise<ConnectionConfig> {
@@ -45,7 +45,6 @@ async function pluginRunner(
     const cluster = { name: 'cluster', server: config.server, skipTLSVerify: config.insecure ?? false };
     kubeConfig.loadFromClusterAndUser(cluster, {
       name: 'user',
-      exec: withExecInfo(user['exec'], config),
       authProvider: user['auth-provider'],
     });
     return kubeConfig;
@@ -64,31 +63,5 @@ async function pluginRunner(
       );
     }
     return answer;
-  };
-}
-
-/** Plugins read the protocol version from KUBERNETES_EXEC_INFO, which client-node does not set. */
-function withExecInfo(exec: unknown, config: ConnectionConfig): unknown {
-  if (!isRecord(exec)) return undefined;
-  const info = {
-    apiVersion: textOf(exec['apiVersion']),
-    kind: 'ExecCredential',
-    spec: {
-      interactive: false,
-      ...(exec['provideClusterInfo'] === true ? { cluster: clusterInfo(config) } : {}),
-    },
-  };
-  return {
-    ...exec,
-    env: [...listOf(exec['env']), { name: 'KUBERNETES_EXEC_INFO', value: JSON.stringify(info) }],
-  };
-}
-
-function clusterInfo({ server, caPem, serverName, insecure }: ConnectionConfig): Record<string, unknown> {
-  return {
-    server,
-    'insecure-skip-tls-verify': insecure,
-    'tls-server-name': serverName,
-    ...(caPem === undefined ? {} : { 'certificate-authority-data': Buffer.from(caPem).toString('base64') }),
   };
 }

@@ -1,7 +1,9 @@
+import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import type { ConnectionConfig, Impersonation } from '../transport/connection.ts';
 import { isRecord, listOf, textOf } from '../transport/errors.ts';
 import { ConfigError, parseKubeconfig, type SelectedContext, selectContext } from './kubeconfig.ts';
+import { InvalidProxyError, parseProxy } from '../../runtime/web/proxy.ts';
 
 /** What a kubeconfig may do in this process. */
 export interface Trust {
@@ -29,25 +31,28 @@ export async function untrustedConnection(kubeconfig: string): Promise<Connectio
  * @throws ConfigError if something is missing, malformed or not allowed
  */
 export async function contextConnection(
-  { cluster, user, namespace }: SelectedContext,
+  { cluster, user: named, namespace }: SelectedContext,
   trust: Trust,
 ): Promise<ConnectionConfig> {
+  const server = textOf(cluster['server']);
+  // Without a scheme, kubectl uses no TLS, and therefore sends no credentials.
+  const user = server.includes('://') ? named : {};
   const caPem = await pem(cluster, 'certificate-authority', trust);
   const tlsServerName = textOf(cluster['tls-server-name']);
   const proxyUrl = textOf(cluster['proxy-url']);
   const impersonate = impersonation(user);
   const config: ConnectionConfig = {
-    server: serverUrl(textOf(cluster['server'])),
+    server: serverUrl(server),
     ...(caPem === undefined ? {} : { caPem }),
     ...(tlsServerName === '' ? {} : { serverName: tlsServerName }),
-    ...(cluster['insecure-skip-tls-verify'] === true ? { insecure: true } : {}),
-    ...(proxyUrl === '' ? {} : { proxyUrl: httpProxy(proxyUrl) }),
+    ...(isTrue(cluster['insecure-skip-tls-verify']) ? { insecure: true } : {}),
+    ...(proxyUrl === '' ? {} : { proxyUrl: checkedProxy(proxyUrl) }),
     ...(impersonate === undefined ? {} : { impersonate }),
     ...(namespace === '' ? {} : { namespace }),
     ...(await userCredentials(user, trust)),
   };
   return isRecord(user['exec']) || isRecord(user['auth-provider'])
-    ? await withPlugin(config, user, trust)
+    ? await withPlugin(config, { cluster, user }, trust)
     : config;
 }
 
@@ -68,20 +73,26 @@ async function userCredentials(
     if (field === 'tokenFile') requireFileAccess(field, trust);
     found[field] = value;
   }
+  // As in kubectl, the token stands in for a file that is missing.
+  if (found.token !== undefined && found.tokenFile !== undefined && !existsSync(found.tokenFile))
+    delete found.tokenFile;
   return found;
 }
 
 async function withPlugin(
   config: ConnectionConfig,
-  user: Record<string, unknown>,
+  { cluster, user }: Omit<SelectedContext, 'namespace'>,
   trust: Trust,
 ): Promise<ConnectionConfig> {
   if (!trust.allowExec)
     throw new ConfigError(
-      'the user has a credential plugin (exec or auth-provider), which is not allowed here',
+      'the user has a credential plugin (exec or auth-provider), which is not allowed here: use the token of a ServiceAccount (docs/clusters.md, "Cloud clusters")',
     );
-  const { pluginConnection } = await import('./credentialPlugin.ts');
-  return await pluginConnection(config, user);
+  const { exec } = user;
+  if (!isRecord(exec)) return await (await import('./authProvider.ts')).providerConnection(config, user);
+  // As in kubectl, other credentials of the user come first.
+  if ((config.token ?? config.tokenFile ?? config.username ?? config.certPem) !== undefined) return config;
+  return await (await import('./execPlugin.ts')).execConnection(config, exec, cluster);
 }
 
 /** As in client-go, `…-data` (base64) takes precedence over the file. */
@@ -105,18 +116,21 @@ function requireFileAccess(field: string, { allowFiles }: Trust): void {
     );
 }
 
-function serverUrl(server: string): string {
+function serverUrl(given: string): string {
+  const server = given.includes('://') ? given : `http://${given}`;
   if (!URL.canParse(server) || !/^https?:$/.test(new URL(server).protocol)) {
-    throw new ConfigError(`server ${JSON.stringify(server)} is not an http or https URL`);
+    throw new ConfigError(`server ${JSON.stringify(given)} is not an http or https URL`);
   }
   return server;
 }
 
-function httpProxy(url: string): string {
-  if (!URL.canParse(url) || !/^https?:$/.test(new URL(url).protocol)) {
-    throw new ConfigError('proxy-url is not an http or https URL: other proxies are not supported');
+function checkedProxy(url: string): string {
+  try {
+    parseProxy(url, 'proxy-url');
+    return url;
+  } catch (error) {
+    throw error instanceof InvalidProxyError ? new ConfigError(error.message) : error;
   }
-  return url;
 }
 
 function impersonation(user: Record<string, unknown>): Impersonation | undefined {
@@ -137,4 +151,9 @@ function impersonation(user: Record<string, unknown>): Impersonation | undefined
       ? {}
       : { extra: Object.fromEntries(extra.map(([key, values]) => [key, listOf(values).map(textOf)])) }),
   };
+}
+
+/** kubectl reads YAML 1.1, which has more words for true. */
+function isTrue(value: unknown): boolean {
+  return value === true || /^(?:y|yes|on)$/i.test(textOf(value));
 }

@@ -27,6 +27,8 @@ export async function inClusterConnection(
     return {
       server: `https://${isIPv6(host) ? `[${host}]` : host}:${port}`,
       caPem,
+      // A proxy that is set for sources must not cut the pod off from its own cluster.
+      isDirect: true,
       tokenFile: join(folder, 'token'),
       namespace: namespace.trim(),
     };

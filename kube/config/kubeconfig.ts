@@ -59,7 +59,7 @@ export async function readKubeconfigFiles(files: string[]): Promise<Kubeconfig> 
 async function readKubeconfigFile(file: string): Promise<Kubeconfig> {
   try {
     if ((await stat(file)).size > MAX_BYTES) throw new ConfigError(`it is larger than ${MAX_BYTES} bytes`);
-    const config = await parseKubeconfig(await readFile(file, 'utf8'));
+    const config = await parseKubeconfig(decoded(await readFile(file)));
     for (const entry of [...config.clusters.values(), ...config.users.values()])
       resolveFiles(entry, dirname(file));
     return config;
@@ -70,11 +70,17 @@ async function readKubeconfigFile(file: string): Promise<Kubeconfig> {
   }
 }
 
+/** A redirection in Windows PowerShell writes UTF-16. */
+function decoded(bytes: Buffer): string {
+  if (bytes[0] === 0xfe && bytes[1] === 0xff) bytes.swap16();
+  return bytes.toString(bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf16le' : 'utf8').replace(/^\uFEFF/, '');
+}
+
 /** @throws ConfigError if the text is not a kubeconfig */
 export async function parseKubeconfig(text: string): Promise<Kubeconfig> {
   if (text.length > MAX_BYTES)
     throw new ConfigError(`a kubeconfig may not be larger than ${MAX_BYTES} bytes`);
-  const config: unknown = parsePlainYaml(text) ?? (await parseKubeconfigYaml(text));
+  const config: unknown = parsePlainYaml(text) ?? (await parseKubeconfigYaml(text)) ?? {};
   if (!isRecord(config)) throw new ConfigError('not a kubeconfig: the top level is not a mapping');
   return {
     currentContext: textOf(config['current-context']),
@@ -105,9 +111,13 @@ export function selectContext(config: Kubeconfig, name = config.currentContext):
 
 /** Loads the YAML library on demand, to keep the start-up of short-lived commands fast. */
 async function parseKubeconfigYaml(text: string): Promise<unknown> {
-  const { parse } = await import('yaml');
+  const { parseAllDocuments } = await import('yaml');
   try {
-    return parse(text, { maxAliasCount: 100 }) as unknown;
+    // kubectl reads only the first document, and of a repeated key the last value.
+    const [first] = parseAllDocuments(text, { merge: true, uniqueKeys: false });
+    const [problem] = first?.errors ?? [];
+    if (problem !== undefined) throw problem;
+    return first?.toJS({ maxAliasCount: 100 }) as unknown;
   } catch (cause) {
     // Do not include the message of the parser: it quotes the text, which may contain a secret.
     const place = cause instanceof Error && 'linePos' in cause ? lineOf(cause.linePos) : '';
@@ -134,4 +144,8 @@ function resolveFiles(entry: NamedEntry, folder: string): void {
     const path = textOf(entry[field]);
     if (path !== '') entry[field] = resolve(folder, path);
   }
+  // A bare name is searched in the PATH.
+  const { exec } = entry;
+  if (isRecord(exec) && /[/\\]/.test(textOf(exec['command'])))
+    exec['command'] = resolve(folder, textOf(exec['command']));
 }

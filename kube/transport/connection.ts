@@ -27,8 +27,10 @@ export interface ConnectionConfig {
   insecure?: boolean;
   certPem?: string;
   keyPem?: string;
-  /** URL of an HTTP(S) proxy. */
+  /** URL of an HTTP(S) or SOCKS5 proxy; default: that of the environment. */
   proxyUrl?: string;
+  /** Use no proxy of the environment. */
+  isDirect?: boolean;
   token?: string;
   /** File that is read again regularly, because tokens rotate; takes precedence over `token`. */
   tokenFile?: string;

@@ -1,5 +1,6 @@
 import { codeOf, whyNoResponse } from '../../runtime/web/errors.ts';
 import type { ResponseHeaders } from './transport.ts';
+import { retryAfterMs as pauseMs } from '../../runtime/web/retryAfter.ts';
 
 /**
  * Base class for all errors in the communication with an API server. The message is one line that users can
@@ -176,7 +177,7 @@ export function statusError(
   const isStatus = isRecord(body) && body['kind'] === 'Status' && body['apiVersion'] === 'v1';
   const status = isStatus ? body : {};
   const details = detailsOf(status['details']);
-  const retryAfterMs = retryAfter(headers) ?? secondsToMs(details?.retryAfterSeconds);
+  const retryAfterMs = pauseMs(headers['retry-after']) ?? secondsToMs(details?.retryAfterSeconds);
   return new ApiError({
     status: typeof status['code'] === 'number' && httpStatus < 400 ? status['code'] : httpStatus,
     reason: clip(textOf(status['reason'])),
@@ -210,11 +211,6 @@ function causeOf(value: Record<string, unknown>): StatusCause {
 }
 
 /** Parses `Retry-After` in seconds; the API server never sends a date. */
-function retryAfter(headers: ResponseHeaders): number | undefined {
-  const value = headers['retry-after'];
-  return typeof value === 'string' && /^\d{1,9}$/.test(value) ? Number(value) * 1000 : undefined;
-}
-
 function secondsToMs(seconds: number | undefined): number | undefined {
   return seconds !== undefined && seconds > 0 ? seconds * 1000 : undefined;
 }

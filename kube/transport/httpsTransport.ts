@@ -15,6 +15,7 @@ import {
   type WireMessage,
 } from './httpExchange.ts';
 import type { Transport } from './transport.ts';
+import { proxyOf, tlsOf } from './route.ts';
 
 export interface HttpsTransportOptions extends ExchangeOptions {
   /** Maximum number of connections for requests; each stream has its own connection. */
@@ -34,7 +35,7 @@ const KEEP_ALIVE_MS = 60_000;
  * @throws TypeError if the server is not a valid URL, RangeError if the connection needs a proxy
  */
 export function httpsTransport(config: ConnectionConfig, options: HttpsTransportOptions): Transport {
-  if (config.proxyUrl !== undefined) throw new RangeError('this transport does not support proxies');
+  if (proxyOf(config) !== undefined) throw new RangeError('this transport does not support proxies');
   return new HttpExchange(new HttpsWire(config, options), config, options);
 }
 
@@ -88,14 +89,7 @@ class HttpsWire implements Wire {
 function agent(config: ConnectionConfig, limits: { maxSockets?: number }): HttpAgent {
   const common = { ...limits, keepAlive: true, timeout: KEEP_ALIVE_MS };
   if (new URL(config.server).protocol === 'http:') return new HttpAgent(common);
-  return new HttpsAgent({
-    ...common,
-    ...(config.caPem === undefined ? {} : { ca: config.caPem }),
-    ...(config.certPem === undefined ? {} : { cert: config.certPem }),
-    ...(config.keyPem === undefined ? {} : { key: config.keyPem }),
-    ...(config.serverName === undefined ? {} : { servername: config.serverName }),
-    rejectUnauthorized: config.insecure !== true,
-  });
+  return new HttpsAgent({ ...common, ...tlsOf(config) });
 }
 
 /** Waits for the start of the response, with separate time limits for connecting and for the response. */

@@ -1,4 +1,4 @@
-import { type buildConnector, Client, type Dispatcher, errors, Pool, ProxyAgent } from 'undici';
+import { type buildConnector, Client, type Dispatcher, errors, Pool } from 'undici';
 import type { AllowedNetworks } from '../../runtime/web/allowedNetworks.ts';
 import type { ConnectionConfig } from './connection.ts';
 import {
@@ -9,6 +9,8 @@ import {
   type WireMessage,
 } from './httpExchange.ts';
 import { SilenceError } from './watchdog.ts';
+import { connector } from '../../runtime/web/connector.ts';
+import { proxyOf, tlsOf } from './route.ts';
 
 type ResponseController = Dispatcher.DispatchController;
 type Headers = Parameters<NonNullable<Dispatcher.DispatchHandler['onResponseStart']>>[2];
@@ -255,26 +257,20 @@ function dispatcher(
   connections: number | null,
   { connectTimeoutMs, networks }: { connectTimeoutMs: number; networks: AllowedNetworks | undefined },
 ): Dispatcher {
-  const tls = {
-    ...(config.caPem === undefined ? {} : { ca: config.caPem }),
-    ...(config.certPem === undefined ? {} : { cert: config.certPem }),
-    ...(config.keyPem === undefined ? {} : { key: config.keyPem }),
-    ...(config.serverName === undefined ? {} : { servername: config.serverName }),
-    rejectUnauthorized: config.insecure !== true,
-    ...(networks === undefined ? {} : { lookup: networks.lookup }),
-  };
-  const common = {
+  const connect = connector({
+    tls: () => tlsOf(config),
+    proxyOf: () => proxyOf(config),
+    networks,
+    timeoutMs: connectTimeoutMs,
+  });
+  return new Pool(origin, {
     connections,
-    connectTimeout: connectTimeoutMs,
+    connect,
     allowH2: false,
     keepAliveTimeout: KEEP_ALIVE_MS,
     keepAliveMaxTimeout: KEEP_ALIVE_MS,
-  };
-  if (config.proxyUrl !== undefined) {
-    const factory = (to: URL, options: object): Pool => new Pool(to, { ...options, factory: promptClient });
-    return new ProxyAgent({ ...common, uri: config.proxyUrl, requestTls: tls, factory });
-  }
-  return new Pool(origin, { ...common, connect: tls, factory: promptClient });
+    factory: promptClient,
+  });
 }
 
 /**

@@ -196,7 +196,7 @@ spec:
                               minLength: 1
                               pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                               maxLength: 253
-                          description: A kubernetes.io/dockerconfigjson Secret.
+                          description: A kubernetes.io/dockerconfigjson Secret, or user name and password; also a CA.
                         insecure:
                           type: boolean
                           description: "If true, plain HTTP is used. Default: false."
@@ -211,12 +211,12 @@ spec:
                       properties:
                         url:
                           type: string
-                          description: https://… or ssh://…
-                          pattern: ^(https|ssh)://[^/]+/.+$
+                          description: https://…, ssh://… or USER@HOST:PATH.
+                          pattern: ^((https|ssh)://[^/]+/|[A-Za-z0-9_][A-Za-z0-9_.-]*@[A-Za-z0-9][A-Za-z0-9.-]*:).+$
                           maxLength: 2048
                         branch:
                           type: string
-                          description: The branch to follow.
+                          description: The branch to follow. `HEAD`, or no version at all, is the default branch.
                           minLength: 1
                           maxLength: 255
                         tag:
@@ -245,11 +245,11 @@ spec:
                               minLength: 1
                               pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                               maxLength: 253
-                          description: User name and token, an ssh key with known_hosts, or a CA.
+                          description: User name and token, an ssh key with known_hosts, a GitHub App, or a CA.
                       description: A git repository.
                       x-kubernetes-validations:
-                        - rule: "[has(self.branch), has(self.tag), has(self.semver), has(self.commit)].filter(set, set).size() == 1"
-                          message: set exactly one of branch, tag, semver and commit
+                        - rule: "[has(self.branch), has(self.tag), has(self.semver), has(self.commit)].filter(set, set).size() <= 1"
+                          message: set at most one of branch, tag, semver and commit
                     http:
                       type: object
                       required:
@@ -479,7 +479,7 @@ spec:
                                       minLength: 1
                                       pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                       maxLength: 253
-                                  description: A kubernetes.io/dockerconfigjson Secret.
+                                  description: A kubernetes.io/dockerconfigjson Secret, or user name and password; also a CA.
                                 insecure:
                                   type: boolean
                                   description: "If true, plain HTTP is used. Default: false."
@@ -494,12 +494,12 @@ spec:
                               properties:
                                 url:
                                   type: string
-                                  description: https://… or ssh://…
-                                  pattern: ^(https|ssh)://[^/]+/.+$
+                                  description: https://…, ssh://… or USER@HOST:PATH.
+                                  pattern: ^((https|ssh)://[^/]+/|[A-Za-z0-9_][A-Za-z0-9_.-]*@[A-Za-z0-9][A-Za-z0-9.-]*:).+$
                                   maxLength: 2048
                                 branch:
                                   type: string
-                                  description: The branch to follow.
+                                  description: The branch to follow. `HEAD`, or no version at all, is the default branch.
                                   minLength: 1
                                   maxLength: 255
                                 tag:
@@ -528,11 +528,11 @@ spec:
                                       minLength: 1
                                       pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                       maxLength: 253
-                                  description: User name and token, an ssh key with known_hosts, or a CA.
+                                  description: User name and token, an ssh key with known_hosts, a GitHub App, or a CA.
                               description: A git repository.
                               x-kubernetes-validations:
-                                - rule: "[has(self.branch), has(self.tag), has(self.semver), has(self.commit)].filter(set, set).size() == 1"
-                                  message: set exactly one of branch, tag, semver and commit
+                                - rule: "[has(self.branch), has(self.tag), has(self.semver), has(self.commit)].filter(set, set).size() <= 1"
+                                  message: set at most one of branch, tag, semver and commit
                             http:
                               type: object
                               required:

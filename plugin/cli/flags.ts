@@ -141,6 +141,24 @@ export const FLAGS = {
     value: 'RESOURCE.GROUP',
     description: 'Let Fleets in the namespaces of --team have members of this kind; repeatable',
   },
+  'controller-arg': {
+    type: 'string',
+    array: true,
+    value: 'FLAG',
+    description:
+      'Give the controller a flag, written as --controller-arg=--NAME=VALUE; --NAME- removes it; repeatable',
+  },
+  'webhook-port': {
+    type: 'string',
+    value: 'PORT',
+    description: 'Port of the pods of the webhook (default 8443)',
+  },
+  arch: {
+    type: 'string',
+    array: true,
+    value: 'ARCH',
+    description: 'Architecture of the image; repeatable (default: those of --push, or amd64 and arm64)',
+  },
   port: {
     type: 'string',
     value: 'PORT',
@@ -215,6 +233,9 @@ export interface Flags {
   grant: Grant | undefined;
   teams: string[];
   members: string[];
+  controllerArgs: string[];
+  webhookPort: number | undefined;
+  architectures: string[];
   dryRun: boolean;
   port: number | undefined;
   readOnly: boolean;
@@ -268,8 +289,11 @@ export function readFlags(parsed: Readonly<Record<string, unknown>>): Flags {
     grant: text('grant') === undefined ? undefined : choice('grant', text('grant'), GRANTS, 'none'),
     teams: listOf(parsed['team']),
     members: listOf(parsed['members']).map(resourceName),
+    controllerArgs: listOf(parsed['controller-arg']).map(programFlag),
+    webhookPort: portOf('webhook-port', text('webhook-port')),
+    architectures: listOf(parsed['arch']).map((name) => choice('arch', name, ['amd64', 'arm64'], 'amd64')),
     dryRun: on('dry-run'),
-    port: portOf(text('port')),
+    port: portOf('port', text('port')),
     readOnly: on('read-only'),
     color: choice('color', text('color'), COLOURS, 'auto'),
     context: text('context'),
@@ -302,6 +326,14 @@ function choice<T extends string>(
   return chosen;
 }
 
+function programFlag(text: string): string {
+  if (/^--[a-z][-a-z0-9]*(=|$)/.test(text)) return text;
+  throw usageProblem(
+    'invalid value for --controller-arg',
+    'write it as in --controller-arg=--concurrency=16',
+  );
+}
+
 function resourceName(text: string): string {
   if (/^[a-z][-a-z0-9]*(\.[a-z0-9][-a-z0-9]*)*$/.test(text)) return text;
   throw usageProblem(
@@ -316,10 +348,11 @@ function wholeNumber(flag: string, value = '0'): number {
   return Number(value);
 }
 
-function portOf(text: string | undefined): number | undefined {
+function portOf(flag: string, text: string | undefined): number | undefined {
   if (text === undefined) return undefined;
-  const port = wholeNumber('port', text);
-  if (port < 1 || port > 65_535) throw usageProblem(`invalid value "${text}" for --port`, 'use 1 to 65535');
+  const port = wholeNumber(flag, text);
+  if (port < 1 || port > 65_535)
+    throw usageProblem(`invalid value "${text}" for --${flag}`, 'use 1 to 65535');
   return port;
 }
 

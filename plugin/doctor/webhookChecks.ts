@@ -2,6 +2,7 @@ import { X509Certificate } from 'node:crypto';
 import { isTrusted } from '../install/webhookCheck.ts';
 import { rightsFindings, troubleOf } from './controllerChecks.ts';
 import { type Check, error, UPGRADE } from './finding.ts';
+import { DEFAULT_WEBHOOK_PORT } from '../../engine/installation/installation.ts';
 
 /** Faults of the admission webhook. */
 export const WEBHOOK_CHECKS: Readonly<Record<string, Check>> = {
@@ -56,12 +57,13 @@ export const WEBHOOK_CHECKS: Readonly<Record<string, Check>> = {
 
   'webhook answers': ({ webhookTrouble, webhooks }) => {
     if (webhookTrouble === undefined || webhooks.length === 0) return [];
-    const { namespace = '' } = webhooks[0] ?? {};
+    const { namespace = '', args = [] } = webhooks[0] ?? {};
+    const port = /--listen[= ]\S*:(\d+)/.exec(args.join(' '))?.[1] ?? DEFAULT_WEBHOOK_PORT;
     return error(
       'the webhook does not check Releases',
       [
         `kubectl -n ${namespace} logs deployment/convoy-webhook`,
-        `Let the API server reach port 8443 of its pods: check firewalls and NetworkPolicies.`,
+        `Let the API server reach port ${port} of its pods: check firewalls and NetworkPolicies.`,
       ],
       webhookTrouble,
     );

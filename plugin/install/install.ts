@@ -8,6 +8,8 @@ import {
   replacedBindings,
 } from '../../engine/installation/grants.ts';
 import {
+  ARCHITECTURES,
+  containerOf,
   DEFAULT_INSTALL_NAMESPACE,
   type Installation,
   installation,
@@ -28,6 +30,9 @@ import { findRecords, type InstallRecord, writeRecord } from './record.ts';
 import { shippedManifests } from './shipped.ts';
 import { Steps } from './steps.ts';
 import { checkWebhook, untilTrusted } from './webhookCheck.ts';
+import { upgradePrograms, withGivenFlags, withOwnFlags } from './deployments.ts';
+import { requireNodes } from './nodes.ts';
+import { register } from './registration.ts';
 
 const DEFAULT_TIMEOUT_MS = 300_000;
 
@@ -46,7 +51,11 @@ export const install: Command = async (call) => {
     grantObjects(flags.grant ?? 'none', teams, settings),
     memberGrants(flags.members, teams),
   );
-  const objects = [...objectsOf(installation(shippedManifests(), settings)), ...grants];
+  const parts = installation(shippedManifests(), settings);
+  const objects = [
+    ...objectsOf({ ...parts, programs: withGivenFlags(parts.programs, flags.controllerArgs) }),
+    ...grants,
+  ];
   const texts = await Promise.all(
     objects.map((object) => dataText(object, flags.output === 'json' ? 'json' : 'yaml')),
   );
@@ -65,14 +74,16 @@ async function change(call: Invocation, verb: 'install' | 'upgrade'): Promise<nu
       const signal = AbortSignal.any([interrupted, timeout]);
       // Each of the requests that run at the same time listens to it.
       setMaxListeners(0, signal);
+      let isBegun = false;
       try {
         const before = await earlier(session, call, verb);
         const settings = settingsOf(call, before, session.namespace);
         const grant =
           flags.grant ?? (before === undefined ? await askGrant(call, session.namespace) : 'none');
-        await bring({ call, session, settings, before, grant, signal });
+        await bring({ call, session, settings, before, grant, signal }, () => (isBegun = true));
         return 0;
       } catch (error) {
+        if (isBegun as boolean) io.stderr.write(INCOMPLETE[verb]);
         if (error === timeout.reason) throw tooLate(call);
         throw error;
       }
@@ -126,6 +137,8 @@ function settingsOf(
     isNamespaced,
     namespace: flags.namespace ?? before?.settings.namespace ?? own,
     image: flags.image ?? (before === undefined ? `convoy:${CLIENT_VERSION}` : nextImage(before)),
+    architectures: flags.architectures.length > 0 ? flags.architectures : before?.settings.architectures,
+    webhookPort: flags.webhookPort ?? before?.settings.webhookPort,
   };
 }
 
@@ -155,7 +168,10 @@ interface Change {
 }
 
 /** Applies everything in an order in which nothing is blocked if a step fails. */
-async function bring({ call, session, settings, before, grant, signal }: Change): Promise<void> {
+async function bring(
+  { call, session, settings, before, grant, signal }: Change,
+  onFirstWrite: () => void,
+): Promise<void> {
   const { client, server, transport } = session;
   const { flags, io } = call;
   const steps = new Steps(call);
@@ -166,18 +182,30 @@ async function bring({ call, session, settings, before, grant, signal }: Change)
     const { push } = flags;
     await steps.run('image', async (note) => {
       const { pushImage } = await import('./pushImage.ts');
-      settings.image = await pushImage({ to: push, file: flags.filenames[0], env: io.env, note, signal });
+      Object.assign(
+        settings,
+        await pushImage({ to: push, file: flags.filenames[0], env: io.env, note, signal }),
+      );
       return settings.image;
     });
   }
-  const parts = installation(shippedManifests(), settings);
+  await requireNodes(client, settings.architectures ?? ARCHITECTURES);
+  const shipped = installation(shippedManifests(), settings);
+  const parts = {
+    ...shipped,
+    programs: await withOwnFlags(client, shipped.programs, { before, given: flags.controllerArgs }),
+  };
   const teams = teamsOf(call, session.namespace, settings);
   const grants = merged(grantObjects(grant, teams, settings), memberGrants(flags.members, teams));
   await applyObjects(client, parts.namespace, options);
+  onFirstWrite();
   const objects = objectsOf(parts);
   await writeRecord(client, {
     version: CLIENT_VERSION,
     settings,
+    flags: Object.fromEntries(
+      parts.programs.map((program) => [containerOf(program).name, containerOf(program).args]),
+    ),
     objects: merged(before?.objects ?? [], objects),
     grants: merged(before?.grants ?? [], grants),
   });
@@ -202,13 +230,14 @@ async function bring({ call, session, settings, before, grant, signal }: Change)
       flags.members.length === 0 ? own : `${own}. Fleets in ${where} may update ${flags.members.join(', ')}`;
     return removed.length === 0 ? rights : `${rights}. The earlier grant is removed: ${removed.join(', ')}`;
   });
-  await runPrograms(steps, { session, parts, settings, options });
+  await (before === undefined ? applyObjects : upgradePrograms)(client, parts.programs, options);
+  const leftOut = await untilWorking(steps, { session, parts, settings, options });
   await steps.run('health rules', async () => {
     await applyObjects(client, parts.healthRules, options);
     return `for ${parts.healthRules.length} operators`;
   });
   await removeOld(session, before, objects);
-  io.stdout.write(`\nConvoy works.\n${before === undefined && grant === 'none' ? NO_RIGHTS : ''}`);
+  io.stdout.write(`\nConvoy works.\n${leftOut}${before === undefined && grant === 'none' ? NO_RIGHTS : ''}`);
 }
 
 const OLDEST = 30;
@@ -222,7 +251,8 @@ function requireVersion(version: string | undefined): void {
     });
 }
 
-async function runPrograms(
+/** @returns what was left out */
+async function untilWorking(
   steps: Steps,
   {
     session,
@@ -235,22 +265,23 @@ async function runPrograms(
     settings: InstallSettings;
     options: { force: boolean; signal: AbortSignal };
   },
-): Promise<void> {
+): Promise<string> {
   const { client } = session;
   const { signal } = options;
-  await applyObjects(client, parts.programs, options);
+  let leftOut = '';
   for (const program of parts.programs) {
     const name = program.metadata.name.replace('convoy-', '');
     await steps.run(name, async (note) => {
       const text = await untilReady(session, program, { note, signal });
       if (name !== 'webhook') return text;
       // Only now: without an answer, these configurations would block all changes of Releases.
-      await applyObjects(client, parts.webhooks, options);
+      leftOut = await register(client, parts.webhooks, options);
       await untilTrusted(client, parts.webhooks, signal);
-      await checkWebhook(client, settings.namespace);
+      await checkWebhook(client, settings);
       return `${text}, and it checks Releases`;
     });
   }
+  return leftOut;
 }
 
 function isEstablished({ status }: KubeObject): boolean {
@@ -277,6 +308,13 @@ async function removeOld(
   for (const object of before?.objects ?? [])
     if (!now.has(nameOf(object))) await deleteInstalled(client, object);
 }
+
+const INCOMPLETE = {
+  install:
+    'The installation is not complete. Repeat the command to continue, or remove what is there: kubectl convoy uninstall\n',
+  upgrade:
+    'The upgrade is not complete: some parts have the earlier version. Repeat the command to continue.\n',
+};
 
 const NO_RIGHTS = `Releases cannot write anything yet. To change that for a namespace:
   kubectl convoy install --grant edit --team NAMESPACE

@@ -20,27 +20,82 @@ export function resourceOf({ apiVersion, kind, metadata }: KubeObject): ApiResou
   };
 }
 
+export interface ApplyOptions {
+  /** Also change fields that another tool has set. */
+  force: boolean;
+  /** Fields that are changed in any case. */
+  mayTake?: RegExp;
+  signal: AbortSignal;
+}
+
+/** The API server, or a policy of the cluster, does not accept an object. */
+export class Refused extends CliProblem {
+  readonly object: KubeObject;
+  readonly said: string;
+
+  constructor(object: KubeObject, cause: ApiError) {
+    super(`the cluster refuses ${describe(keyOf(object))}`, {
+      why: [cause.serverMessage],
+      hints: ['ask an administrator of the cluster for the right, or for an exception from the policy'],
+      cause,
+    });
+    this.object = object;
+    this.said = cause.serverMessage;
+  }
+}
+
+const REFUSALS: ReadonlySet<number> = new Set([400, 403, 422]);
+
 /**
  * Applies objects at the same time.
- * @param force also change fields that another tool has set
- * @throws CliProblem if another tool has set a field to another value
+ * @throws Refused; CliProblem if another tool has set a field to another value
  */
 export async function applyObjects(
   client: KubeClient,
   objects: readonly KubeObject[],
-  { force, signal }: { force: boolean; signal: AbortSignal },
+  options: ApplyOptions,
 ): Promise<void> {
-  const options = { fieldManager: INSTALLER, force, signal };
-  await Promise.all(
-    objects.map(async (object) => {
-      try {
-        await client.apply(resourceOf(object), object, options);
-      } catch (error) {
-        if (error instanceof ApiError && error.status === 409) throw conflict(object, error);
-        throw error;
-      }
-    }),
-  );
+  await Promise.all(objects.map((object) => applyObject(client, object, options)));
+}
+
+async function applyObject(
+  client: KubeClient,
+  object: KubeObject,
+  { force, mayTake, signal }: ApplyOptions,
+): Promise<void> {
+  try {
+    await client.apply(resourceOf(object), object, { fieldManager: INSTALLER, force, signal });
+  } catch (error) {
+    if (!(error instanceof ApiError)) throw error;
+    if (error.status !== 409) throw REFUSALS.has(error.status) ? new Refused(object, error) : error;
+    if (force || mayTake === undefined || !fieldsOf(error).every((field) => mayTake.test(field)))
+      throw conflict(object, error);
+    await applyObject(client, object, { force: true, signal });
+  }
+}
+
+/** The fields of an object that another tool has set to another value. Other faults are left to the apply. */
+export async function conflictsOf(
+  client: KubeClient,
+  object: KubeObject,
+  signal: AbortSignal,
+): Promise<string[]> {
+  try {
+    await client.apply(resourceOf(object), object, {
+      fieldManager: INSTALLER,
+      force: false,
+      dryRun: true,
+      signal,
+    });
+    return [];
+  } catch (error) {
+    if (!(error instanceof ApiError)) throw error;
+    return error.status === 409 ? fieldsOf(error) : [];
+  }
+}
+
+function fieldsOf({ details }: ApiError): string[] {
+  return (details?.causes ?? [{}]).map(({ field = '' }: { field?: string }) => field);
 }
 
 function conflict(object: KubeObject, error: ApiError): CliProblem {

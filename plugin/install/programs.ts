@@ -66,10 +66,11 @@ export async function untilReady(
 /** Pods of an earlier version have another image or other flags. */
 function isOf({ spec }: Program): (pod: Pod) => boolean {
   const same = ({ image, args }: { image: string; args?: string[] }): string => JSON.stringify([image, args]);
-  const wanted = spec.template.spec.containers.map(same).join();
+  const wanted = spec.template.spec.containers.map(same);
   return (pod) => {
     const { containers = [] } = (pod['spec'] ?? {}) as { containers?: { image: string; args?: string[] }[] };
-    return containers.map(same).join() === wanted;
+    // A service mesh adds containers to a pod.
+    return wanted.every((one) => containers.map(same).includes(one));
   };
 }
 

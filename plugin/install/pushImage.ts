@@ -2,8 +2,14 @@ import { createReadStream } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { Parser } from 'tar/parse';
-import { type Manifest, putBlob, putManifest } from '../../source/registry/content.ts';
-import { defaultCredentialsFile, readCredentials } from '../../source/registry/credentials.ts';
+import {
+  type Descriptor,
+  INDEX_TYPE,
+  type Manifest,
+  putBlob,
+  putManifest,
+} from '../../source/registry/content.ts';
+import { dockerLogin } from '../../source/registry/dockerLogin.ts';
 import { RegistryError } from '../../source/registry/errors.ts';
 import { parseRepository } from '../../source/registry/reference.ts';
 import { digestOf, Registry } from '../../source/registry/registry.ts';
@@ -23,10 +29,16 @@ export interface Push {
 
 /**
  * Uploads the image of Convoy to a registry.
- * @returns its reference, with the digest
+ * @returns its reference, with the digest, and the architectures that it has
  * @throws CliProblem
  */
-export async function pushImage({ to, file, env, note, signal }: Push): Promise<string> {
+export async function pushImage({
+  to,
+  file,
+  env,
+  note,
+  signal,
+}: Push): Promise<{ image: string; architectures: string[] }> {
   const repository = parseRepository(`oci://${to}`);
   if ('problem' in repository)
     throw usageProblem(
@@ -34,12 +46,12 @@ export async function pushImage({ to, file, env, note, signal }: Push): Promise<
       'use HOST/REPOSITORY, without a tag',
     );
   const blobs = await readArchive(file ?? join(dirname(__filename), 'convoy-image.tar'));
-  const { manifest, layers } = manifestIn(blobs);
-  const credentials = (): ReturnType<typeof readCredentials> =>
-    readCredentials(defaultCredentialsFile(env), repository, { isGiven: false });
+  const { top, mediaType, images } = contentOf(blobs);
+  const layers = images.flatMap(({ parts }) => parts);
   const registry = new Registry({
     repository,
-    credentials,
+    credentials: () => dockerLogin(repository, env),
+    maxPauseMs: 120_000,
     userAgent: `kubectl-convoy/${CLIENT_VERSION}`,
     signal,
   });
@@ -48,8 +60,13 @@ export async function pushImage({ to, file, env, note, signal }: Push): Promise<
       note(`part ${index + 1} of ${layers.length}, ${Math.ceil(size / 2 ** 20)} MiB`);
       await putBlob(registry, blobs.get(pathOf(digest)) ?? incomplete());
     }
-    await putManifest(registry, CLIENT_VERSION, manifest);
-    return `${to}:${CLIENT_VERSION}@${digestOf(manifest)}`;
+    if (mediaType === INDEX_TYPE)
+      for (const { manifest } of images) await putManifest(registry, digestOf(manifest), manifest);
+    await putManifest(registry, CLIENT_VERSION, top, mediaType);
+    return {
+      image: `${to}:${CLIENT_VERSION}@${digestOf(top)}`,
+      architectures: images.map(({ architecture }) => architecture),
+    };
   } catch (error) {
     if (!(error instanceof RegistryError)) throw error;
     throw new CliProblem(`the image cannot be uploaded to ${to}`, {
@@ -88,13 +105,27 @@ function pathOf(digest: string): string {
   return `blobs/${digest.replace(':', '/')}`;
 }
 
-function manifestIn(files: ReadonlyMap<string, Buffer>): { manifest: Buffer; layers: Manifest['layers'] } {
-  const index = JSON.parse(files.get('index.json')?.toString('utf8') ?? '{}') as {
-    manifests?: { digest: string }[];
-  };
-  const manifest = files.get(pathOf(index.manifests?.[0]?.digest ?? '')) ?? incomplete();
-  const { layers, config } = JSON.parse(manifest.toString('utf8')) as Manifest;
-  return { manifest, layers: [...layers, config] };
+/** The image for one architecture. */
+interface Image {
+  manifest: Buffer;
+  parts: Descriptor[];
+  architecture: string;
+}
+
+/** `top` is the manifest of the only image, or the index of several. */
+function contentOf(files: ReadonlyMap<string, Buffer>): { top: Buffer; mediaType: string; images: Image[] } {
+  const blob = ({ digest }: Descriptor): Buffer => files.get(pathOf(digest)) ?? incomplete();
+  const listed = (index: Buffer | undefined): Descriptor[] =>
+    (JSON.parse(index?.toString('utf8') ?? '{}') as { manifests?: Descriptor[] }).manifests ?? [];
+  const [first = incomplete()] = listed(files.get('index.json'));
+  const images = (first.mediaType === INDEX_TYPE ? listed(blob(first)) : [first])
+    .map(blob)
+    .map((manifest): Image => {
+      const { layers, config } = JSON.parse(manifest.toString('utf8')) as Manifest;
+      const { architecture } = JSON.parse(blob(config).toString('utf8')) as { architecture: string };
+      return { manifest, parts: [...layers, config], architecture };
+    });
+  return { top: blob(first), mediaType: first.mediaType, images };
 }
 
 function incomplete(): never {

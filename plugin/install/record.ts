@@ -9,6 +9,8 @@ import { INSTALLER } from './objects.ts';
 export interface InstallRecord {
   version: string;
   settings: InstallSettings;
+  /** Flags by program, for the case that its Deployment is deleted. */
+  flags?: Record<string, string[]>;
   /** Only the fields that name each object. */
   objects: KubeObject[];
   /** Rights of Releases. An upgrade keeps them. */

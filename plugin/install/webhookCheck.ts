@@ -5,6 +5,7 @@ import type { KubeClient } from '../../kube/client.ts';
 import { ApiError } from '../../kube/transport/errors.ts';
 import { CliProblem } from '../cli/problem.ts';
 import { resourceOf, untilObject } from './objects.ts';
+import { DEFAULT_WEBHOOK_PORT, type InstallSettings } from '../../engine/installation/installation.ts';
 
 const ATTEMPTS = 8;
 const FIRST_PAUSE_MS = 50;
@@ -49,7 +50,10 @@ export async function webhookTrouble(client: KubeClient, namespace: string): Pro
 }
 
 /** @throws CliProblem if the API server cannot reach the webhook */
-export async function checkWebhook(client: KubeClient, namespace: string): Promise<void> {
+export async function checkWebhook(
+  client: KubeClient,
+  { namespace, webhookPort = DEFAULT_WEBHOOK_PORT }: InstallSettings,
+): Promise<void> {
   let trouble: string | undefined;
   // API servers learn about a new configuration a moment later, and nothing reports when.
   for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
@@ -60,7 +64,8 @@ export async function checkWebhook(client: KubeClient, namespace: string): Promi
   throw new CliProblem('the webhook runs, but does not check Releases', {
     why: [trouble ?? ''],
     hints: [
-      `allow the API server to reach port 8443 of the pods in ${namespace}: check firewalls and NetworkPolicies`,
+      `allow the API server to reach port ${webhookPort} of the pods in ${namespace}: check firewalls and NetworkPolicies`,
+      'or use a port that is open, such as 10250 on private GKE clusters: --webhook-port PORT',
     ],
   });
 }

@@ -4,13 +4,14 @@ import { DEFAULTS } from '../../api/limits.ts';
 import type { Release } from '../../api/release.ts';
 import type { Files } from '../../engine/source/fetched.ts';
 import type { SourceFile } from '../../engine/source/files.ts';
-import type { KubeClient } from '../../kube/client.ts';
 import { temporaryFolder } from '../../runtime/sandbox/temporary.ts';
 import { AllowedNetworks } from '../../runtime/web/allowedNetworks.ts';
 import { type Fetcher, fetchWhole } from '../../source/pipeline/fetch.ts';
 import { filesOf } from '../../source/read/unpack.ts';
 import type { RemoteContent } from '../../source/remote/remote.ts';
 import type { Content } from './manifests.ts';
+import type { Session } from '../session/session.ts';
+import { withForwardedPort } from './forwardedPort.ts';
 
 const TIMEOUT_MS = 90_000;
 
@@ -20,7 +21,7 @@ const TIMEOUT_MS = 90_000;
  * @throws SourceError, RenderError
  */
 export async function fetchContent(
-  client: KubeClient,
+  { client, kubectlFlags }: Session,
   release: Release,
   local?: SourceFile[],
 ): Promise<Content> {
@@ -34,11 +35,13 @@ export async function fetchContent(
       const known = downloaded.get(remote.id);
       if (known !== undefined) return known;
       const folder = await mkdtemp(join(await (root ??= temporaryFolder()), 'fetch-'));
+      const signal = AbortSignal.timeout(TIMEOUT_MS);
       const content = await remote.fetch({
         last: undefined,
         folder,
         networks,
-        signal: AbortSignal.timeout(TIMEOUT_MS),
+        signal,
+        throughCluster: (url, use) => withForwardedPort(url, { kubectlFlags, signal }, use),
       });
       downloaded.set(remote.id, content);
       return content;

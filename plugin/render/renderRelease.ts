@@ -77,10 +77,7 @@ export async function renderRelease(
   const wanted = local?.contents ?? [{ release, files: undefined }];
   const [contents, variables, values, { resources: served }] = await Promise.all([
     withoutValues([], () =>
-      explained(
-        release,
-        Promise.all(wanted.map((one) => fetchContent(session.client, one.release, one.files))),
-      ),
+      explained(release, Promise.all(wanted.map((one) => fetchContent(session, one.release, one.files)))),
     ),
     explained(release, fetchVariables(session.client, release)),
     explained(release, fetchValues(session.client, release)),

@@ -16,6 +16,7 @@ import { withRetry } from '../../kube/transport/retry.ts';
 import type { Transport } from '../../kube/transport/transport.ts';
 import type { Flags } from '../cli/flags.ts';
 import { CLIENT_VERSION } from '../cli/version.ts';
+import { proxyOf } from '../../kube/transport/route.ts';
 
 export type ConnectionFlags = Pick<Flags, 'context' | 'kubeconfig' | 'cluster' | 'user' | 'as' | 'asGroups'>;
 
@@ -28,7 +29,12 @@ export async function connectionOf(
   env: NodeJS.ProcessEnv,
 ): Promise<ConnectionConfig> {
   const files = await kubeconfigFiles(flags.kubeconfig, env);
-  return impersonated(files.length === 0 ? await withoutFiles(env) : await fromFiles(files, flags), flags);
+  const config = await readKubeconfigFiles(files);
+  const isInPod = config.clusters.size === 0 && (env['KUBERNETES_SERVICE_HOST'] ?? '') !== '';
+  return impersonated(
+    files.length === 0 || isInPod ? await withoutFiles(env) : await fromFiles(config, flags),
+    flags,
+  );
 }
 
 /** The current context; undefined without a kubeconfig. */
@@ -40,8 +46,8 @@ export async function currentContext(
   return files.length === 0 ? undefined : (await readKubeconfigFiles(files)).currentContext;
 }
 
-async function fromFiles(files: string[], flags: ConnectionFlags): Promise<ConnectionConfig> {
-  const selected = select(await readKubeconfigFiles(files), flags);
+async function fromFiles(config: Kubeconfig, flags: ConnectionFlags): Promise<ConnectionConfig> {
+  const selected = select(config, flags);
   return await contextConnection(selected, { allowExec: true, allowFiles: true });
 }
 
@@ -65,12 +71,17 @@ function select(config: Kubeconfig, flags: ConnectionFlags): SelectedContext {
       `the kubeconfig has no context ${JSON.stringify(contextName)}${listed(config.contexts)}`,
     );
   const { namespace } = context;
+  const cluster = part(config.clusters, 'cluster', flags.cluster ?? context['cluster']);
+  const user = flags.user ?? context['user'] ?? '';
+  // A server without TLS, such as that of `kubectl proxy`, needs no user.
+  const isAnonymous =
+    user === '' ||
+    (String(cluster['server']).startsWith('http:') &&
+      flags.user === undefined &&
+      !config.users.has(user as string));
   return {
-    cluster: part(config.clusters, 'cluster', flags.cluster ?? context['cluster']),
-    user:
-      flags.user === undefined && context['user'] === undefined
-        ? {}
-        : part(config.users, 'user', flags.user ?? context['user']),
+    cluster,
+    user: isAnonymous ? {} : part(config.users, 'user', user),
     namespace: typeof namespace === 'string' ? namespace : '',
   };
 }
@@ -129,6 +140,8 @@ export interface Session {
   namespace: string;
   /** Address of the API server, for messages. */
   server: string;
+  /** The flags with which kubectl connects in the same way. */
+  kubectlFlags: string[];
 }
 
 export type SessionFlags = ConnectionFlags & Pick<Flags, 'namespace' | 'requestTimeoutMs'>;
@@ -157,10 +170,20 @@ export async function withConnection<T>(
       client: new KubeClient(transport),
       namespace: flags.namespace ?? config.namespace ?? 'default',
       server: config.server,
+      kubectlFlags: kubectlFlagsOf(flags),
     });
   } finally {
     await transport.close();
   }
+}
+
+function kubectlFlagsOf({ kubeconfig, context, cluster, user, as, asGroups }: ConnectionFlags): string[] {
+  return [
+    ...Object.entries({ kubeconfig, context, cluster, user, as }).flatMap(([name, value]) =>
+      value === undefined ? [] : `--${name}=${value}`,
+    ),
+    ...asGroups.map((group) => `--as-group=${group}`),
+  ];
 }
 
 /** Timeout without --request-timeout. It is long, because the handshake with a busy API server can be slow. */
@@ -177,7 +200,7 @@ async function transportFor(config: ConnectionConfig, timeoutMs: number | undefi
     connectTimeoutMs: limitMs ?? CONNECT_TIMEOUT_MS,
     ...(limitMs === undefined ? {} : { timeoutMs: limitMs }),
   };
-  if (config.proxyUrl === undefined) return httpsTransport(config, options);
+  if (proxyOf(config) === undefined) return httpsTransport(config, options);
   // Only undici supports proxies, and it takes ten times as long to load.
   const { UndiciTransport } = await import('../../kube/transport/undiciTransport.ts');
   return new UndiciTransport(config, options);

@@ -42,7 +42,9 @@ export class ProgramFailed extends Error {
 }
 
 /** Sets the limits of the operating system for the program and all processes that it starts. */
-const WITH_LIMITS = 'ulimit -d "$1" && ulimit -f "$2" && ulimit -t "$3" && shift 3 && exec "$@"';
+const WITH_LIMITS = 'ulimit -f "$2" && ulimit -t "$3" && shift 3 && exec "$@"';
+/** Only on Linux: macOS counts all address space that is mapped, and rejects even a limit of many GiB. */
+const WITH_MEMORY_LIMIT = `ulimit -d "$1" && ${WITH_LIMITS}`;
 /** Unit of `ulimit -f` (bytes). */
 const BLOCK = 512;
 const MAX_STDERR = 16 * 1024;
@@ -58,7 +60,8 @@ export async function runProgram(program: Program, signal: AbortSignal): Promise
   const sizes = [limits.memoryMiB * 1024, (limits.fileMiB * 1024 * 1024) / BLOCK, limits.cpuSeconds].map(
     String,
   );
-  const child = spawn('/bin/sh', ['-c', WITH_LIMITS, 'sh', ...sizes, file, ...args], {
+  const script = process.platform === 'linux' ? WITH_MEMORY_LIMIT : WITH_LIMITS;
+  const child = spawn('/bin/sh', ['-c', script, 'sh', ...sizes, file, ...args], {
     cwd,
     env,
     stdio: ['ignore', 'pipe', 'pipe'],

@@ -1,8 +1,14 @@
 import { lookup } from 'node:dns';
 import { BlockList, isIP, type LookupFunction } from 'node:net';
+import { setTimeout as delay } from 'node:timers/promises';
 
 /** Loopback, unspecified and link-local addresses: they could lead to services of the own machine. */
 const LOCAL = ['127.0.0.0/8', '0.0.0.0/8', '169.254.0.0/16', '::1/128', '::/128', 'fe80::/10'];
+
+/** Behind a proxy, the name server often does not answer for public names. */
+const PROXY_LOOKUP_MS = 3_000;
+/** Names that a proxy may resolve to its own machine, although they are unknown here. */
+const LOCAL_NAME = /(?:^|\.)localhost\.?$|^(?:metadata|metadata\.google\.internal|instance-data)\.?$/i;
 
 export interface AllowedNetworksOptions {
   /** Networks as CIDRs, such as `10.0.0.0/8`; default: all. */
@@ -61,6 +67,24 @@ export class AllowedNetworks {
       else reject(error);
     });
     return await promise;
+  }
+
+  /**
+   * Checks a host that a proxy connects to.
+   * @returns what to ask the proxy for: with `only`, the address that was checked; otherwise the name, which proxies filter by
+   * @throws RefusedAddressError; with `only`, the error of DNS
+   */
+  async forProxy(host: string): Promise<string> {
+    this.checkHost(host);
+    if (this.#only !== undefined) return await this.resolve(host);
+    if (this.#local) return host;
+    if (LOCAL_NAME.test(host)) throw new RefusedAddressError(host, host, true);
+    await Promise.race([this.resolve(host), delay(PROXY_LOOKUP_MS, undefined, { ref: false })]).catch(
+      (error: unknown) => {
+        if (error instanceof RefusedAddressError) throw error;
+      },
+    );
+    return host;
   }
 
   #refusedOf(host: string, addresses: readonly { address: string }[]): RefusedAddressError | undefined {

@@ -7,6 +7,23 @@ export class NoResponse extends Error {
   }
 }
 
+/** A proxy cannot be reached, or has refused a connection. The message does not contain its login. */
+export class ProxyError extends Error {
+  override name = 'ProxyError';
+
+  constructor({ host }: URL, what: string, cause?: unknown) {
+    super(`the proxy ${host} ${what}`, { cause });
+  }
+
+  static refusal(proxy: URL, server: string, status: number): ProxyError {
+    const what =
+      status === 407
+        ? 'requires another login (status 407): put USER:PASSWORD@ into its URL'
+        : `does not connect to ${server} (status ${status}): allow that there, or add the host to NO_PROXY`;
+    return new ProxyError(proxy, what);
+  }
+}
+
 /** Says in words why a connection has failed, followed by the code of the error. */
 export function whyNoResponse(cause: unknown): string {
   const code = codeOf(cause);

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { open } from 'node:fs/promises';
-import { type Agent, request } from 'undici';
+import type { WebAgent } from './agent.ts';
 import { NoResponse } from './errors.ts';
 
 /** An HTTP request. */
@@ -40,11 +40,10 @@ const MAX_ERROR = 64 * 1024;
  * Sends one request and reads the response.
  * @throws NoResponse if there is no response
  */
-export async function exchange(agent: Agent, message: Message): Promise<Answer> {
+export async function exchange(agent: WebAgent, message: Message): Promise<Answer> {
   const { method, url, headers = {}, body, signal, maxBytes, into } = message;
   try {
-    const answer = await request(url, {
-      dispatcher: agent,
+    const answer = await agent.request(url, {
       method,
       headers,
       body: body ?? null,
@@ -91,12 +90,12 @@ async function readBody(
 const MAX_REDIRECTS = 5;
 
 /**
- * Sends a GET or HEAD request, and follows redirects.
+ * Sends a request, and follows redirects. A body, which may contain credentials, is sent to no other server.
  * @param authorization headers for the server of `origin` only, since a redirect may lead to any other
  * @throws NoResponse if there is no response; InsecureRedirect
  */
 export async function follow(
-  agent: Agent,
+  agent: WebAgent,
   message: Message,
   { origin, authorization }: { origin: string; authorization: Record<string, string> },
 ): Promise<Answer> {
@@ -108,6 +107,7 @@ export async function follow(
     const isRedirect = answer.status >= 301 && answer.status <= 308 && answer.status !== 304;
     if (!isRedirect || location === undefined || redirects === MAX_REDIRECTS) return answer;
     url = next(location, url);
+    if (message.body !== undefined && url.origin !== origin) return answer;
   }
 }
 

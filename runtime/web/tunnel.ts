@@ -1,19 +1,26 @@
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, type Server } from 'node:http';
-import { type AddressInfo, connect, type Socket } from 'node:net';
+import { type AddressInfo, type Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
-import type { AllowedNetworks } from '../../runtime/web/allowedNetworks.ts';
+import { webProxyFor } from './agent.ts';
+import type { AllowedNetworks } from './allowedNetworks.ts';
+import { endpointOf } from './proxy.ts';
+import { openSocket } from './socket.ts';
+
+const CONNECT_MS = 20_000;
 
 /**
  * An HTTP proxy on this machine through which a program reaches other servers. So every connection is checked, also after a redirect,
- * and if a name resolves to another address than before.
+ * and if a name resolves to another address than before. It connects through the proxy of the environment, whose login the program
+ * never sees.
  */
 export class Tunnel {
   readonly #server: Server;
   readonly #networks: AllowedNetworks;
   readonly #only: string | undefined;
   readonly #sockets = new Set<Duplex>();
+  readonly #closed = new AbortController();
   /** Why the last connection failed. */
   problem: string | undefined;
 
@@ -37,6 +44,7 @@ export class Tunnel {
   }
 
   close(): void {
+    this.#closed.abort();
     this.#server.close();
     this.#server.closeAllConnections();
     for (const socket of this.#sockets) socket.destroy();
@@ -61,12 +69,14 @@ export class Tunnel {
   async #connect(authority: string): Promise<Socket> {
     if (this.#only !== undefined && authority !== this.#only)
       throw new Error(`it redirects to ${authority}, which must not get the credentials`);
-    const { href, hostname, port } = new URL(`https://${authority}`);
-    this.#networks.checkUrl(href);
-    const host = hostname.replace(/^\[(.*)\]$/, '$1');
-    const server = connect({ host, port: Number(port || '443'), lookup: this.#networks.lookup });
+    const url = new URL(`https://${authority}`);
+    const signal = AbortSignal.any([this.#closed.signal, AbortSignal.timeout(CONNECT_MS)]);
+    const server = await openSocket(endpointOf(url), {
+      proxy: webProxyFor(url),
+      networks: this.#networks,
+      signal,
+    });
     this.#sockets.add(server);
-    await once(server, 'connect');
     return server;
   }
 }

@@ -1,5 +1,5 @@
 import { posix } from 'node:path';
-import { Readable } from 'node:stream';
+import { PassThrough, Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { createGunzip } from 'node:zlib';
 import { Parser } from 'tar/parse';
@@ -31,12 +31,14 @@ type Links = Map<string, string>;
  * Unpacks an archive in memory. A link is replaced with the file or folder that it leads to.
  * @param chunks its content
  * @param room remaining capacity, which is reduced by the size of the archive
+ * @param options `isPlain`: it is not compressed
  * @throws SourceError if the archive is invalid or too large, or contains paths or links that leave it
  */
 export async function unpack(
   { folder, label }: Pick<SourceArchive, 'folder' | 'label'>,
   chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
   room: SourceRoom,
+  { isPlain = false } = {},
 ): Promise<SourceFile[]> {
   const errorOf = (what: string, cause?: unknown): SourceError =>
     new SourceError(`${label}: ${what}`, { cause });
@@ -76,9 +78,11 @@ export async function unpack(
     }
   };
   // The decompression of the parser takes quadratic time.
-  await pipeline(Readable.from(chunks), createGunzip(), parse).catch((error: unknown) => {
-    throw problem ?? errorOf(unreadable(error), error);
-  });
+  await pipeline(Readable.from(chunks), isPlain ? new PassThrough() : createGunzip(), parse).catch(
+    (error: unknown) => {
+      throw problem ?? errorOf(unreadable(error), error);
+    },
+  );
   parser.end();
   await ended.promise;
   addLinked(files, links, room);

@@ -4,8 +4,10 @@ import type { ApiResource } from '../../kube/resource.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { findLive } from '../../kube/find.ts';
-import type { Remote } from '../remote/remote.ts';
+import type { Remote, RemoteContent } from '../remote/remote.ts';
 import { unreadable } from './unreadable.ts';
+import { isUnserved } from '../../kube/transport/errors.ts';
+import { NoResponse } from '../../runtime/web/errors.ts';
 
 type FluxSource = NonNullable<Release['spec']['source']['flux']>;
 
@@ -38,11 +40,17 @@ export async function fluxRemoteOf(
   { client, namespace }: { client: KubeClient; namespace: string },
 ): Promise<Remote> {
   const what = `${kind} ${name} in ${namespace}`;
-  const source = await findLive<FluxObject>(client, fluxResource(kind), { namespace, name }).catch(
-    (error: unknown) => {
+  const find = (version: string): Promise<FluxObject | undefined> =>
+    findLive<FluxObject>(client, { ...fluxResource(kind), version }, { namespace, name });
+  const source = await find('v1')
+    .catch((error: unknown) => {
+      // Flux before 2.6 serves some kinds only in this version.
+      if (isUnserved(error)) return find('v1beta2');
+      throw error;
+    })
+    .catch((error: unknown) => {
       throw unreadable(error, `the source ${what}`);
-    },
-  );
+    });
   if (source === undefined)
     throw new SourceError(`the source ${what} does not exist: create it, or correct spec.source.flux`);
   const { url, revision, digest } = source.status?.artifact ?? {};
@@ -55,7 +63,19 @@ export async function fluxRemoteOf(
   return {
     id: JSON.stringify(['flux', url, digest]),
     label: what,
-    fetch: async (options) =>
-      options.last ?? { ...(await download({ url, digest }, options)), revision, digest },
+    fetch: async (options) => {
+      if (options.last !== undefined) return options.last;
+      const from = (at: string): Promise<RemoteContent> => download({ url: at, digest }, options);
+      const content = await from(url).catch(async (error: unknown) => {
+        if (!(error instanceof SourceError && error.cause instanceof NoResponse)) throw error;
+        const forwarded = await options.throughCluster?.(new URL(url), ({ href }) => from(href));
+        if (forwarded !== undefined) return forwarded;
+        throw new SourceError(
+          `the artifact of ${what} cannot be fetched: ${error.cause.message}: if the network policies of Flux block it, apply manifests/flux/networkpolicy.yaml (docs/source-flux.md, "Network policies")`,
+          { cause: error },
+        );
+      });
+      return { ...content, revision, digest };
+    },
   };
 }

@@ -53,7 +53,8 @@ const KINDS: { [Kind in keyof Specs]: SourceKind<Specs[Kind]> } = {
       (await import('../remote/oci.ts')).ociRemote(spec, await secretOf(spec, place)),
   },
   git: {
-    label: (spec) => `git ${spec.url} ${version(spec, ['branch', 'tag', 'semver', 'commit'])}`,
+    label: (spec) =>
+      `git ${spec.url} ${version(spec, ['branch', 'tag', 'semver', 'commit']) || '(default branch)'}`,
     watched: secretRefOf,
     open: async (spec, place) =>
       (await import('../remote/git.ts')).gitRemote(spec, await secretOf(spec, place)),

@@ -5,6 +5,7 @@ import { findLive } from '../../kube/find.ts';
 import { SECRETS } from '../../kube/resource.ts';
 import type { SourceSecret } from '../remote/credentials.ts';
 import { unreadable } from './unreadable.ts';
+import { parseGitUrl } from '../../engine/source/gitUrl.ts';
 
 /** The credentials of a source outside of the cluster. @throws SourceError if its Secret does not exist, or its URL has any */
 export async function secretOf(
@@ -15,13 +16,18 @@ export async function secretOf(
   return secretRef && (await readSecret(client, namespace, secretRef.name));
 }
 
-/** Everyone who can read the Release, its events or the log would see them. ssh URLs have a user name. */
-function refuseCredentials(url: string): void {
-  const { protocol, username, password } = URL.parse(url) ?? {};
-  if (password === undefined) throw new SourceError('the url in spec.source is not a valid URL: correct it');
-  if (password === '' && (username === '' || protocol === 'ssh:')) return;
+/**
+ * Everyone who can read the Release, its events or the log would see them. A user name alone may be a token, unless it is for ssh or
+ * also in the path, as in the clone URLs of Azure DevOps.
+ */
+function refuseCredentials(address: string): void {
+  const url = parseGitUrl(address);
+  if (url === null) throw new SourceError('the url in spec.source is not a valid URL: correct it');
+  const { protocol, username, password, host, pathname } = url;
+  const isPublic = username === '' || protocol === 'ssh:' || pathname.split('/').includes(username);
+  if (password === '' && isPublic) return;
   throw new SourceError(
-    'the url in spec.source contains credentials: move them to a Secret, and name it in secretRef',
+    `the url in spec.source contains credentials: set it to ${protocol}//${host}${pathname}, move them to a Secret, and name it in secretRef`,
   );
 }
 

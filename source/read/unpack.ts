@@ -2,7 +2,7 @@ import { createReadStream } from 'node:fs';
 import { open, readFile } from 'node:fs/promises';
 import { sourceRoom, type SourceRoom, unpack } from './archive.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
-import { safePath, type SourceArchive, type SourceFile } from '../../engine/source/files.ts';
+import { asManifest, safePath, type SourceArchive, type SourceFile } from '../../engine/source/files.ts';
 
 /**
  * The files of a source, with those in its archives.
@@ -20,23 +20,36 @@ export async function filesOf(
 
 async function filesIn(archive: SourceArchive, room: SourceRoom): Promise<SourceFile[]> {
   const { folder, label, content, name } = archive;
-  if (name !== undefined && !(await isGzip(content))) {
+  const format = await formatOf(content);
+  if (name !== undefined && format === undefined) {
     if (safePath(name) !== name)
       throw new SourceError(`${label}: "${name}" is outside of the source: use a path relative to its root`);
-    const path = /\.(ya?ml|json)$/.test(name) ? name : `${name}.yaml`;
     const whole = typeof content === 'string' ? await readFile(content) : content;
-    return [{ path: folder + path, content: whole }];
+    // Other files keep their names, by which a kustomization refers to them.
+    const isManifest =
+      /^\s*"?apiVersion"?:/m.test(Buffer.from(whole.subarray(0, 64 * 1024)).toString()) &&
+      !/\.md$/i.test(name);
+    return [{ path: folder + (isManifest ? asManifest(name) : name), content: whole }];
   }
-  return await unpack(archive, typeof content === 'string' ? createReadStream(content) : [content], room);
+  return await unpack(archive, typeof content === 'string' ? createReadStream(content) : [content], room, {
+    isPlain: format === 'tar',
+  });
 }
 
-const GZIP = Buffer.from([0x1f, 0x8b]);
+/** A tar file has its mark within so many bytes. */
+const HEAD = 262;
 
-async function isGzip(content: Uint8Array | string): Promise<boolean> {
-  if (typeof content !== 'string') return GZIP.equals(content.subarray(0, 2));
-  const file = await open(content);
+async function formatOf(content: Uint8Array | string): Promise<'gzip' | 'tar' | undefined> {
+  const head = typeof content === 'string' ? await headOf(content) : Buffer.from(content.subarray(0, HEAD));
+  if (head[0] === 0x1f && head[1] === 0x8b) return 'gzip';
+  // A text file has no zero bytes.
+  return head.toString('latin1', HEAD - 5) === 'ustar' && head.includes(0) ? 'tar' : undefined;
+}
+
+async function headOf(path: string): Promise<Buffer> {
+  const file = await open(path);
   try {
-    return GZIP.equals((await file.read(Buffer.alloc(2), 0, 2)).buffer);
+    return (await file.read(Buffer.alloc(HEAD), 0, HEAD)).buffer;
   } finally {
     await file.close();
   }

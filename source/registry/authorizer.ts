@@ -4,14 +4,17 @@ import type { RegistryCredentials } from './credentials.ts';
 import { RegistryError, remedyFor } from './errors.ts';
 import { isLoopback } from './reference.ts';
 import type { Answer } from '../../runtime/web/exchange.ts';
+import { retryAfterMs } from '../../runtime/web/retryAfter.ts';
+
+type Login = Extract<RegistryCredentials, { username: string }>;
 
 export interface AuthorizerOptions {
   /** Host of the registry, for messages. */
   host: string;
   /** Called for each challenge, since credentials may be rotated; undefined for anonymous access. */
   credentials: () => Promise<RegistryCredentials | undefined>;
-  /** Requests a token from the token service. */
-  fetchToken: (url: URL, headers: Record<string, string>) => Promise<Answer>;
+  /** Requests a token from the token service; with a form, by POST. */
+  fetchToken: (url: URL, headers: Record<string, string>, form?: URLSearchParams) => Promise<Answer>;
   /** Allows a token service without TLS. */
   plainHttp: boolean;
 }
@@ -57,8 +60,8 @@ export class Authorizer {
     return this.header;
   }
 
-  #needed(credentials: RegistryCredentials | undefined): RegistryCredentials {
-    if (credentials !== undefined) return credentials;
+  #needed(credentials: RegistryCredentials | undefined): Login {
+    if (credentials !== undefined && 'username' in credentials) return credentials;
     throw new RegistryError(
       `registry ${this.#options.host} requires a user name and password: add them to its credentials`,
       { status: 401 },
@@ -69,19 +72,38 @@ export class Authorizer {
     { realm = '', service, scope }: Readonly<Record<string, string>>,
     credentials: RegistryCredentials | undefined,
   ): Promise<string> {
-    const { host, fetchToken } = this.#options;
     const url = this.#realm(realm);
-    if (service !== undefined) url.searchParams.set('service', service);
-    for (const one of scope?.split(' ') ?? []) url.searchParams.append('scope', one);
-    const headers = credentials === undefined ? {} : { authorization: basic(credentials) };
-    const { status, body } = await fetchToken(url, { accept: 'application/json', ...headers });
-    const from = `registry ${host}: its token service ${url.origin}${url.pathname}`;
+    const from = `registry ${this.#options.host}: its token service ${url.origin}${url.pathname}`;
+    const query = new URLSearchParams(service === undefined ? {} : { service });
+    for (const one of scope?.split(' ') ?? []) query.append('scope', one);
+    const { status, headers, body } = await this.#ask(url, query, credentials);
     if (status !== 200)
-      throw new RegistryError(`${from} failed with status ${status} – ${remedyFor(status)}`, { status });
+      throw new RegistryError(`${from} failed with status ${status} – ${remedyFor(status)}`, {
+        status,
+        retryAfterMs: retryAfterMs(headers['retry-after']),
+      });
     const token = tokenIn(body);
     if (token === undefined) throw new RegistryError(`${from} returned no token: see its log`);
     this.#redaction.hide([token]);
     return token;
+  }
+
+  async #ask(
+    url: URL,
+    query: URLSearchParams,
+    credentials: RegistryCredentials | undefined,
+  ): Promise<Answer> {
+    const { fetchToken } = this.#options;
+    const accept = 'application/json';
+    if (credentials !== undefined && 'identityToken' in credentials) {
+      const form = new URLSearchParams({
+        ...{ grant_type: 'refresh_token', refresh_token: credentials.identityToken, client_id: 'convoy' },
+        ...{ service: query.get('service') ?? '', scope: query.getAll('scope').join(' ') },
+      });
+      return await fetchToken(url, { accept, 'content-type': 'application/x-www-form-urlencoded' }, form);
+    }
+    for (const [name, value] of query) url.searchParams.append(name, value);
+    return await fetchToken(url, { accept, ...(credentials && { authorization: basic(credentials) }) });
   }
 
   #realm(realm: string): URL {
@@ -97,12 +119,13 @@ export class Authorizer {
     return this.#options.plainHttp || isLoopback(host);
   }
 
-  #hide({ username, password }: RegistryCredentials): void {
-    this.#redaction.hide([password, `${username}:${password}`]);
+  #hide(credentials: RegistryCredentials): void {
+    if ('identityToken' in credentials) this.#redaction.hide([credentials.identityToken]);
+    else this.#redaction.hide([credentials.password, `${credentials.username}:${credentials.password}`]);
   }
 }
 
-function basic({ username, password }: RegistryCredentials): string {
+function basic({ username, password }: Login): string {
   return `Basic ${Buffer.from(`${username}:${password}`).toString('base64')}`;
 }
 

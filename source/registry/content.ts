@@ -22,7 +22,13 @@ export interface Manifest {
 }
 
 export const MANIFEST_TYPE = 'application/vnd.oci.image.manifest.v1+json';
-const ACCEPTED = `${MANIFEST_TYPE}, application/vnd.docker.distribution.manifest.v2+json`;
+export const INDEX_TYPE = 'application/vnd.oci.image.index.v1+json';
+const ACCEPTED = [
+  MANIFEST_TYPE,
+  INDEX_TYPE,
+  'application/vnd.docker.distribution.manifest.v2+json',
+  'application/vnd.docker.distribution.manifest.list.v2+json',
+].join(', ');
 
 /** The config of artifacts that have none (OCI image specification, "empty descriptor"). */
 export const EMPTY = Buffer.from('{}');
@@ -34,8 +40,21 @@ export const EMPTY_DESCRIPTOR: Descriptor = {
 
 const PAGE = 1000;
 
-/** Returns a manifest by tag or digest; undefined if it does not exist. @throws RegistryError */
-export async function getManifest(registry: Registry, reference: string): Promise<Manifest | undefined> {
+/** An entry of an index. */
+interface Listed extends Descriptor {
+  artifactType?: string;
+  platform?: { os?: string };
+}
+
+/** Indexes in indexes. */
+const MAX_DEPTH = 3;
+
+/** Returns a manifest by tag or digest, also through an index; undefined if it does not exist. @throws RegistryError */
+export async function getManifest(
+  registry: Registry,
+  reference: string,
+  depth = 0,
+): Promise<Manifest | undefined> {
   const headers = { accept: ACCEPTED };
   const { status, body } = await registry.send(
     { method: 'GET', at: `manifests/${reference}`, headers },
@@ -43,12 +62,29 @@ export async function getManifest(registry: Registry, reference: string): Promis
   );
   if (status === 404) return undefined;
   if (reference.startsWith('sha256:') && digestOf(body) !== reference) throw corrupt(registry, reference);
+  const listed = depth < MAX_DEPTH ? contentIn(parse<{ manifests: Listed[] }>(body)?.manifests) : undefined;
+  if (listed !== undefined) return await getManifest(registry, listed, depth + 1);
   const manifest = manifestIn(body);
   if (manifest === undefined)
     throw new RegistryError(
       `registry ${registry.repository.host}: ${registry.repository.name}:${reference} is not an image manifest, which Convoy needs: use another tag, or replace this one`,
     );
   return manifest;
+}
+
+/** The digest of the entry with a chart or manifests. An index may also list images, signatures and attestations. */
+function contentIn(entries: readonly Listed[] | undefined): string | undefined {
+  if (!Array.isArray(entries)) return undefined;
+  const valid = (entries as Listed[]).filter(({ digest }) => /^sha256:[\da-f]{64}$/.test(digest));
+  const content = valid.filter(
+    ({ artifactType = '', platform }) =>
+      platform?.os !== 'unknown' && !/sig|attest|spdx|cyclonedx|in-toto/.test(artifactType),
+  );
+  const best =
+    content.find(({ artifactType = '' }) => /cncf\.(?:helm|flux)/.test(artifactType)) ??
+    content.find(({ platform }) => platform === undefined) ??
+    content[0];
+  return best?.digest;
 }
 
 /** Returns the digest of the manifest that a tag points to; undefined if the tag does not exist. @throws RegistryError */
@@ -61,8 +97,13 @@ export async function digestOfTag(registry: Registry, tag: string): Promise<stri
 }
 
 /** @throws RegistryError */
-export async function putManifest(registry: Registry, tag: string, manifest: Buffer): Promise<void> {
-  const headers = { 'content-type': MANIFEST_TYPE };
+export async function putManifest(
+  registry: Registry,
+  tag: string,
+  manifest: Buffer,
+  mediaType = MANIFEST_TYPE,
+): Promise<void> {
+  const headers = { 'content-type': mediaType };
   await registry.send({ method: 'PUT', at: `manifests/${tag}`, headers, body: manifest }, [200, 201]);
 }
 
@@ -118,21 +159,46 @@ export async function putBlob(registry: Registry, content: Uint8Array): Promise<
   return true;
 }
 
-/** Returns the tags that start with a prefix, sorted. @throws RegistryError */
+/** Stops a registry whose pages never end. */
+const MAX_PAGES = 1_000;
+
+/**
+ * Returns the tags that start with a prefix, sorted. Reads all pages, since some registries do not sort their tags.
+ * @throws RegistryError
+ */
 export async function listTags(registry: Registry, prefix: string): Promise<string[]> {
   const found = new Set<string>();
-  // Tags are listed in lexical order, in which everything that starts with the prefix follows it.
-  for (let last = prefix; ;) {
-    const at = `tags/list?n=${PAGE}&last=${encodeURIComponent(last)}`;
-    const answer = await registry.send({ method: 'GET', at }, [200, 404]);
+  const asked = new Set<string>();
+  let at: URL | undefined = registry.urlOf(`tags/list?n=${PAGE}`);
+  let byTag = true;
+  while (at !== undefined && !asked.has(at.href)) {
+    if (asked.add(at.href).size > MAX_PAGES)
+      throw new RegistryError(
+        `registry ${registry.repository.host} has more than ${MAX_PAGES} pages of tags: name the tag, or delete old ones`,
+      );
+    const answer = await registry.send({ method: 'GET', at }, asked.size === 1 ? [200, 404] : [200]);
     const tags = answer.status === 404 ? [] : tagsIn(registry, answer.body);
     for (const tag of tags) if (tag.startsWith(prefix)) found.add(tag);
-    const end = tags.at(-1) ?? '';
-    // Some registries have smaller pages than asked for, and say that there is another one.
-    const hasMore = tags.length >= PAGE || (headerOf(answer, 'link') ?? '').includes('next');
-    if (!hasMore || end <= last || !end.startsWith(prefix)) return [...found].sort();
-    last = end;
+    const links = String(answer.headers['link'] ?? '');
+    byTag &&= links === '';
+    at = nextPage(at, links, { tags, byTag });
   }
+  return [...found].sort();
+}
+
+function nextPage(
+  at: URL,
+  links: string,
+  { tags, byTag }: { tags: readonly string[]; byTag: boolean },
+): URL | undefined {
+  const [, next] = /<([^>]*)>[^<]*\brel="?next/i.exec(links) ?? [];
+  const link = next === undefined ? null : URL.parse(next, at.href);
+  // A registry behind a proxy may not know its own address.
+  if (link !== null) return new URL(link.pathname + link.search, at.origin);
+  // A registry that sends no links may have more after a full page.
+  const last = tags.at(-1);
+  if (last === undefined || tags.length !== PAGE || !byTag) return undefined;
+  return new URL(`?n=${PAGE}&last=${encodeURIComponent(last)}`, at);
 }
 
 function tagsIn({ repository }: Registry, body: Buffer): string[] {

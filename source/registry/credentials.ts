@@ -4,9 +4,14 @@ import { join } from 'node:path';
 import { RegistryError } from './errors.ts';
 import type { Repository } from './reference.ts';
 
-export interface RegistryCredentials {
-  username: string;
-  password: string;
+/** An identity token, such as `az acr login` stores, is exchanged for access tokens. */
+export type RegistryCredentials = { username: string; password: string } | { identityToken: string };
+
+/** A Docker configuration file. */
+interface DockerConfig {
+  auths?: Record<string, AuthEntry>;
+  credsStore?: string;
+  credHelpers?: Record<string, string>;
 }
 
 /** An entry of `auths` in a Docker configuration file or a Secret of type `kubernetes.io/dockerconfigjson`. */
@@ -34,9 +39,17 @@ export async function readCredentials(
   repository: Pick<Repository, 'host' | 'name'>,
   { isGiven }: { isGiven: boolean },
 ): Promise<RegistryCredentials | undefined> {
-  let text: string;
+  const text = await readConfigText(file, { isGiven });
+  return text === undefined ? undefined : credentialsIn(text, file, repository);
+}
+
+/** @returns undefined if a file that the user has not configured is missing @throws RegistryError */
+export async function readConfigText(
+  file: string,
+  { isGiven }: { isGiven: boolean },
+): Promise<string | undefined> {
   try {
-    text = await readFile(file, 'utf8');
+    return await readFile(file, 'utf8');
   } catch (error) {
     const { code = '' } = error as NodeJS.ErrnoException;
     if (!isGiven && (code === 'ENOENT' || code === 'EACCES')) return undefined;
@@ -44,29 +57,32 @@ export async function readCredentials(
       `the credentials file ${file} cannot be read (${code}): correct the path or the file permissions`,
     );
   }
-  return credentialsIn(text, file, repository);
 }
 
 /**
  * Finds the credentials for a repository in the text of a Docker configuration file. The entry with the longest matching path wins.
  * @param from name of the file for messages
+ * @param options `isEmptyAnonymous`: an empty entry only marks that a credential helper once had the login
  * @throws RegistryError
  */
 export function credentialsIn(
   text: string,
   from: string,
   { host, name }: Pick<Repository, 'host' | 'name'>,
+  { isEmptyAnonymous = false } = {},
 ): RegistryCredentials | undefined {
-  const { auths = {} } = parse(text, from);
-  const wanted = `${host}/${name}/`;
+  const { auths = {} } = configIn(text, from);
+  const wanted = `${hostOf(host)}/${name}/`;
   const [found] = Object.entries(auths)
-    .map(([key, entry]) => ({ key: normalised(key), entry }))
+    .map(([key, entry]) => ({ key: hostOf(key), entry }))
+    .filter(({ entry }) => !isEmptyAnonymous || Object.keys(entry).length > 0)
     .filter(({ key }) => wanted.startsWith(`${key}/`))
     .sort((a, b) => b.key.length - a.key.length);
   return found === undefined ? undefined : read(found.entry, `${from}: the entry for ${found.key}`);
 }
 
-function parse(text: string, from: string): { auths?: Record<string, AuthEntry> } {
+/** @throws RegistryError */
+export function configIn(text: string, from: string): DockerConfig {
   try {
     const value: unknown = JSON.parse(text);
     if (typeof value === 'object' && value !== null) return value;
@@ -80,22 +96,19 @@ function parse(text: string, from: string): { auths?: Record<string, AuthEntry> 
 }
 
 /** The host of an entry, whose key may also be a URL such as `https://index.docker.io/v1/`. */
-function normalised(key: string): string {
+export function hostOf(key: string): string {
   const bare = key
     .replace(/^https?:\/\//, '')
     .replace(/\/v[12]\/?$/, '')
     .replace(/\/+$/, '');
-  return /^(?:index|registry-1)\.docker\.io$/.test(bare) ? 'docker.io' : bare;
+  return bare.replace(/^(?:index|registry-1)\.docker\.io(?=\/|$)/, 'docker.io');
 }
 
 function read(
   { auth = '', username = '', password = '', identitytoken = '' }: AuthEntry,
   what: string,
 ): RegistryCredentials {
-  if (identitytoken !== '')
-    throw new RegistryError(
-      `${what} has an identity token, which Convoy does not support: use a user name and password`,
-    );
+  if (identitytoken !== '') return { identityToken: identitytoken };
   if (username !== '') return { username, password };
   const decoded = Buffer.from(auth, 'base64').toString('utf8');
   const colon = decoded.indexOf(':');

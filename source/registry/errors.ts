@@ -3,10 +3,20 @@ export class RegistryError extends Error {
   override name = 'RegistryError';
   /** HTTP status of the response; undefined if there was none. */
   readonly status: number | undefined;
+  /** How long the registry asks to wait. */
+  readonly retryAfterMs: number | undefined;
 
-  constructor(message: string, { status, cause }: { status?: number; cause?: unknown } = {}) {
+  constructor(
+    message: string,
+    {
+      status,
+      cause,
+      retryAfterMs,
+    }: { status?: number; cause?: unknown; retryAfterMs?: number | undefined } = {},
+  ) {
     super(message, { cause });
     this.status = status;
+    this.retryAfterMs = retryAfterMs;
   }
 }
 
@@ -14,7 +24,7 @@ export class RegistryError extends Error {
 const REMEDIES: Readonly<Record<number, string>> = {
   400: 'check that the address belongs to an OCI registry',
   401: 'check the user name and password',
-  403: 'grant these credentials the rights to pull, push and delete',
+  403: 'use credentials that may pull from the repository',
   404: 'check the address, and create the repository if the registry does not create it automatically',
   405: 'the registry does not allow this',
   413: 'raise the limit of the registry, or of the proxy before it',
@@ -30,8 +40,9 @@ const FULL_STATUS = 507;
  * Returns what to do about an unexpected HTTP status.
  * @param text what the registry says about it
  */
-export function remedyFor(status: number, text = ''): string {
+export function remedyFor(status: number, text = '', { isWrite = false } = {}): string {
   if (status !== FULL_STATUS && FULL.test(text)) return remedyFor(FULL_STATUS);
+  if (status === 403 && isWrite) return 'grant these credentials the rights to pull, push and delete';
   return REMEDIES[status] ?? (status >= 500 ? 'Convoy retries automatically' : 'see the log of the registry');
 }
 

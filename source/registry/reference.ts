@@ -14,7 +14,7 @@ const HOST = /^(?:\[[0-9a-f:]+\]|[a-z0-9](?:[a-z0-9.-]*[a-z0-9])?)(?::\d{1,5})?$
 const NAME = /^[a-z0-9]+(?:(?:\.|_|__|-+)[a-z0-9]+)*(?:\/[a-z0-9]+(?:(?:\.|_|__|-+)[a-z0-9]+)*)*$/;
 const LOOPBACK = /^(?:localhost|127(?:\.\d{1,3}){3}|\[::1\])(?::\d+)?$/;
 /** The API of Docker Hub has another host than its image names. */
-const DOCKER_HUB = 'docker.io';
+const DOCKER_HUB = /^(?:index\.)?docker\.io$/;
 
 /**
  * Parses `oci://HOST/REPOSITORY`, without a tag.
@@ -33,7 +33,7 @@ export function parseRepository(
   if (slash < 0 || !HOST.test(host) || name.length > 255) return { problem };
   if (!NAME.test(name)) return { problem: `${problem}, in lower case and without a tag` };
   const scheme = plainHttp || isLoopback(host) ? 'http' : 'https';
-  return { host, name, origin: `${scheme}://${host === DOCKER_HUB ? 'registry-1.docker.io' : host}` };
+  return { host, name, origin: `${scheme}://${DOCKER_HUB.test(host) ? 'registry-1.docker.io' : host}` };
 }
 
 /** True for `localhost` and loopback addresses, with or without a port. */

@@ -6,8 +6,9 @@ import { Authorizer } from './authorizer.ts';
 import type { RegistryCredentials } from './credentials.ts';
 import { RegistryError, remedyFor } from './errors.ts';
 import type { Repository } from './reference.ts';
-import { webAgent, type WebAgentOptions } from '../../runtime/web/agent.ts';
+import { WebAgent, type WebAgentOptions } from '../../runtime/web/agent.ts';
 import { type Answer, exchange, follow, headerOf, type Message } from '../../runtime/web/exchange.ts';
+import { retryAfterMs } from '../../runtime/web/retryAfter.ts';
 
 export interface RegistryOptions {
   repository: Repository;
@@ -18,6 +19,9 @@ export interface RegistryOptions {
   timeoutMs?: number;
   /** Where the registry may be, and those that it redirects to. */
   networks?: WebAgentOptions['networks'];
+  ca?: WebAgentOptions['ca'];
+  /** If the registry asks for a longer pause, requests fail until it is over; default: 10 s. */
+  maxPauseMs?: number;
   /** Ends all requests. */
   signal?: AbortSignal;
   /** Called before each write; throws if this process may no longer write. */
@@ -37,6 +41,7 @@ interface Request {
 }
 
 const ATTEMPTS = 4;
+const MAX_PAUSE_MS = 10_000;
 const TIMEOUT_MS = 5 * 60_000;
 const BACKOFF = { baseMs: 500, maxMs: 8_000 };
 /** Maximum size of responses other than blobs, in bytes. */
@@ -51,20 +56,21 @@ const MAX_ERROR_TEXT = 300;
 export class Registry {
   readonly repository: Repository;
   readonly #options: RegistryOptions;
-  readonly #agent: ReturnType<typeof webAgent>;
+  readonly #agent: WebAgent;
   readonly #authorizer: Authorizer;
+  /** The last error with which the registry has asked for a pause. */
+  #pause: { error: RegistryError; untilMs: number } | undefined;
 
   constructor(options: RegistryOptions) {
     this.#options = options;
     this.repository = options.repository;
-    this.#agent = webAgent({ networks: options.networks });
+    this.#agent = new WebAgent({ networks: options.networks, ca: options.ca });
     const { host, origin } = options.repository;
     this.#authorizer = new Authorizer({
       host,
       credentials: options.credentials,
       plainHttp: origin.startsWith('http:'),
-      fetchToken: (url, headers) =>
-        this.#exchange({ method: 'GET', url, headers, signal: this.#limit(), maxBytes: MAX_ANSWER }),
+      fetchToken: (url, headers, form) => this.#token(url, headers, form),
     });
   }
 
@@ -77,14 +83,18 @@ export class Registry {
     const signal = this.#limit();
     const isWrite = request.method !== 'GET' && request.method !== 'HEAD';
     for (let attempt = 0; ; attempt++) {
+      await this.#awaitPause();
       if (isWrite) this.#options.mayWrite?.();
       try {
         const answer = await this.#authorized(request, signal);
         if (accepted.includes(answer.status)) return answer;
         throw this.#statusError(request, answer);
       } catch (error) {
+        if (error instanceof RegistryError && error.retryAfterMs !== undefined)
+          this.#pause = { error, untilMs: performance.now() + error.retryAfterMs };
         if (attempt + 1 >= ATTEMPTS || !isTemporary(error) || signal.aborted)
           throw this.#requestError(request, error, signal);
+        if ((this.#pause?.untilMs ?? 0) > performance.now()) continue;
         await delay(backoffDelay(attempt, this.#options.backoff ?? BACKOFF, Math.random));
       }
     }
@@ -98,6 +108,30 @@ export class Registry {
 
   async close(): Promise<void> {
     await this.#agent.destroy();
+  }
+
+  /** @throws RegistryError if the pause is too long to wait for */
+  async #awaitPause(): Promise<void> {
+    const { maxPauseMs = MAX_PAUSE_MS, signal } = this.#options;
+    const restMs = (this.#pause?.untilMs ?? 0) - performance.now();
+    if (this.#pause !== undefined && restMs > maxPauseMs) throw this.#pause.error;
+    if (restMs > 0) await delay(restMs, undefined, { signal });
+  }
+
+  /** The credentials follow a redirect only within the same server. */
+  async #token(
+    url: URL,
+    { authorization, ...headers }: Record<string, string>,
+    form: URLSearchParams | undefined,
+  ): Promise<Answer> {
+    const request = form
+      ? ({ method: 'POST', body: Buffer.from(form.toString()) } as const)
+      : ({ method: 'GET' } as const);
+    return await follow(
+      this.#agent,
+      { ...request, url, headers, signal: this.#limit(), maxBytes: MAX_ANSWER },
+      { origin: url.origin, authorization: authorization === undefined ? {} : { authorization } },
+    );
   }
 
   async #authorized(request: Request, signal: AbortSignal): Promise<Answer> {
@@ -143,12 +177,16 @@ export class Registry {
     const { status } = answer;
     const text = this.#authorizer.redact(errorTextIn(answer.body)).slice(0, MAX_ERROR_TEXT);
     const quoted = text === '' ? '' : ` (${text})`;
-    return new RegistryError(
-      `${this.#what(request)} failed with status ${status}${quoted} – ${remedyFor(status, text)}`,
-      {
-        status,
-      },
-    );
+    const isWrite = request.method !== 'GET' && request.method !== 'HEAD';
+    const pauseMs = retryAfterMs(answer.headers['retry-after']);
+    const remedy =
+      pauseMs === undefined
+        ? remedyFor(status, text, { isWrite })
+        : `it asks to wait ${Math.ceil(pauseMs / 1000)}s; Convoy retries then`;
+    return new RegistryError(`${this.#what(request)} failed with status ${status}${quoted} – ${remedy}`, {
+      status,
+      retryAfterMs: pauseMs,
+    });
   }
 
   #requestError(request: Request, error: unknown, signal: AbortSignal): unknown {

@@ -16,6 +16,11 @@ export interface SourceCredentials {
   /** Private ssh key. */
   sshKey?: string;
   knownHosts?: string;
+  /** A GitHub App: its id, installation, private key and API. */
+  appId?: string;
+  appInstallation?: string;
+  appKey?: string;
+  appApi?: string;
 }
 
 const KEYS: Readonly<Record<keyof SourceCredentials, readonly string[]>> = {
@@ -23,8 +28,12 @@ const KEYS: Readonly<Record<keyof SourceCredentials, readonly string[]>> = {
   password: ['password'],
   token: ['bearerToken'],
   ca: ['ca.crt', 'caFile'],
-  sshKey: ['identity', 'ssh-privatekey'],
+  sshKey: ['identity', 'ssh-privatekey', 'sshPrivateKey'],
   knownHosts: ['known_hosts'],
+  appId: ['githubAppID'],
+  appInstallation: ['githubAppInstallationID'],
+  appKey: ['githubAppPrivateKey'],
+  appApi: ['githubAppBaseURL', 'githubAppEnterpriseBaseUrl'],
 };
 
 /** @throws SourceError if the Secret has none of the keys that such a source reads */
@@ -33,16 +42,25 @@ export function credentialsOf(
   read: readonly (keyof SourceCredentials)[],
 ): SourceCredentials {
   if (secret === undefined) return {};
-  const found = read.flatMap((field) => {
-    const value = KEYS[field].map((key) => secret.values.get(key)).find((one) => one !== undefined);
-    return value === undefined ? [] : [[field, value] as const];
-  });
-  if (found.length > 0) return Object.fromEntries(found);
+  const found = credentialsIfAny(secret, read);
+  if (Object.keys(found).length > 0) return found;
   const known = read.map((field) => KEYS[field][0]).join(', ');
   const held = [...secret.values.keys()].join(', ') || 'none';
   throw new SourceError(
     `Secret ${secret.name} (from secretRef) has no key that this source reads: use ${known}; its keys: ${held}`,
   );
+}
+
+/** Those of these fields that the Secret has. */
+export function credentialsIfAny(
+  secret: SourceSecret,
+  read: readonly (keyof SourceCredentials)[],
+): SourceCredentials {
+  const found = read.flatMap((field) => {
+    const value = KEYS[field].map((key) => secret.values.get(key)).find((one) => one !== undefined);
+    return value === undefined ? [] : [[field, value] as const];
+  });
+  return Object.fromEntries(found);
 }
 
 /** The Authorization header for the credentials; undefined if there are none. */

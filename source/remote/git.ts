@@ -7,8 +7,11 @@ import { newest } from '../../engine/source/semver.ts';
 import { ProgramFailed, type ProgramLimits, runProgram } from '../../runtime/sandbox/program.ts';
 import { authorizationOf, credentialsOf, type SourceCredentials, type SourceSecret } from './credentials.ts';
 import { type FetchOptions, MAX_DOWNLOAD, type Remote, type RemoteContent } from './remote.ts';
-import { sshCommand } from './ssh.ts';
-import { Tunnel } from './tunnel.ts';
+import { sshVariables } from './ssh.ts';
+import { Tunnel } from '../../runtime/web/tunnel.ts';
+import { trustedCertificates } from '../../runtime/web/trust.ts';
+import { parseGitUrl } from '../../engine/source/gitUrl.ts';
+import { appLogin } from './githubApp.ts';
 
 export type GitSource = NonNullable<Release['spec']['source']['git']>;
 
@@ -32,14 +35,32 @@ const OPTIONS = {
   'gc.auto': '0',
 };
 
+const APP = ['appId', 'appInstallation', 'appKey', 'appApi'] as const;
+
 /** A git repository, read by the program git. */
 export function gitRemote(source: GitSource, secret: SourceSecret | undefined): Remote {
   const { url, branch, tag, semver, commit } = source;
-  const credentials = credentialsOf(secret, ['username', 'password', 'token', 'ca', 'sshKey', 'knownHosts']);
+  const credentials = credentialsOf(secret, [
+    'username',
+    'password',
+    'token',
+    'ca',
+    'sshKey',
+    'knownHosts',
+    ...APP,
+  ]);
+  const server = parseGitUrl(url);
+  if (server === null) throw new SourceError('spec.source.git.url is not a valid URL: correct it');
   return {
     id: JSON.stringify(['git', url, branch, tag, semver, commit, credentials]),
     label: url,
-    fetch: async (options) => await new GitFetch(source, credentials, options).run(),
+    fetch: async (options) => {
+      const login =
+        credentials.appKey === undefined ? credentials : await appLogin(server, credentials, options);
+      // With a user in the URL, git would ask for a password, although the header has the login.
+      const plain = { ...source, url: url.replace(/^https:\/\/[^/@]*@/, 'https://'), server };
+      return await new GitFetch(plain, login, options).run();
+    },
   };
 }
 
@@ -52,13 +73,13 @@ interface Target {
 }
 
 class GitFetch {
-  readonly #source: GitSource;
+  readonly #source: GitSource & { server: URL };
   readonly #credentials: SourceCredentials;
   readonly #options: FetchOptions;
   readonly #repository: string;
   readonly #redaction = new Redaction();
 
-  constructor(source: GitSource, credentials: SourceCredentials, options: FetchOptions) {
+  constructor(source: GitSource & { server: URL }, credentials: SourceCredentials, options: FetchOptions) {
     this.#source = source;
     this.#credentials = credentials;
     this.#options = options;
@@ -72,8 +93,7 @@ class GitFetch {
   /** Asks for the newest commit, and fetches it unless it is the one of the last time. @throws SourceError */
   async run(): Promise<RemoteContent> {
     const { last } = this.#options;
-    const { url } = this.#source;
-    const { hostname, port, protocol } = new URL(url);
+    const { hostname, port, protocol } = this.#source.server;
     const only = authorizationOf(this.#credentials) && `${hostname}:${port || '443'}`;
     const tunnel = protocol === 'https:' ? await Tunnel.open(this.#options.networks, only) : undefined;
     try {
@@ -93,6 +113,7 @@ class GitFetch {
   async #target(env: Record<string, string>): Promise<Target> {
     const { url, branch, tag, semver, commit } = this.#source;
     if (commit !== undefined) return { name: commit, ref: commit, commit };
+    if ((branch ?? tag ?? semver ?? 'HEAD') === 'HEAD') return await this.#defaultBranch(env);
     const pattern = branch === undefined ? `refs/tags/${tag ?? '*'}` : `refs/heads/${branch}`;
     const listed = await this.#git(['ls-remote', '--', url, pattern, `${pattern}^{}`], env);
     const refs = new Map(
@@ -116,6 +137,17 @@ class GitFetch {
           : `branch ${name}`
         : `tag in the range ${semver}`;
     throw new SourceError(`${url} has no ${wanted}: correct spec.source.git, or push it`);
+  }
+
+  async #defaultBranch(env: Record<string, string>): Promise<Target> {
+    const { url } = this.#source;
+    const listed = await this.#git(['ls-remote', '--symref', '--', url, 'HEAD'], env);
+    const commit = /^([\da-f]+)\tHEAD$/m.exec(listed)?.[1];
+    if (commit === undefined)
+      throw new SourceError(
+        `${url} has no default branch: push one, or name another in spec.source.git.branch`,
+      );
+    return { name: /^ref: refs\/heads\/(.+)\tHEAD$/m.exec(listed)?.[1] ?? 'HEAD', ref: 'HEAD', commit };
   }
 
   async #fetch({ name, ref }: Target, env: Record<string, string>): Promise<RemoteContent> {
@@ -143,29 +175,26 @@ class GitFetch {
 
   /** Git reads no configuration but this. */
   async #environment(tunnel: Tunnel | undefined): Promise<Record<string, string>> {
-    const { url } = this.#source;
+    const { url, server } = this.#source;
     const { folder } = this.#options;
     const authorization = authorizationOf(this.#credentials);
     const config: Record<string, string> = { ...OPTIONS };
     if (tunnel !== undefined) config['http.proxy'] = tunnel.url;
     if (authorization !== undefined) config[`http.${url}.extraHeader`] = `Authorization: ${authorization}`;
-    if (this.#credentials.ca !== undefined) {
+    if (tunnel !== undefined) {
       const file = join(folder, 'ca.crt');
-      await writeFile(file, this.#credentials.ca);
+      await writeFile(file, trustedCertificates(this.#credentials.ca).join('\n'));
       config['http.sslCAInfo'] = file;
     }
     return {
-      PATH: '/usr/local/bin:/usr/bin:/bin',
+      PATH: '/usr/local/bin:/usr/bin:/bin:/opt/homebrew/bin',
       HOME: folder,
       LC_ALL: 'C',
       GIT_CONFIG_NOSYSTEM: '1',
       GIT_CONFIG_GLOBAL: '/dev/null',
       GIT_TERMINAL_PROMPT: '0',
       GIT_ALLOW_PROTOCOL: 'https:ssh',
-      ...(url.startsWith('ssh:') && {
-        GIT_SSH_COMMAND: await sshCommand(url, this.#credentials, this.#options),
-        GIT_SSH_VARIANT: 'ssh',
-      }),
+      ...(server.protocol === 'ssh:' && (await sshVariables(server, this.#credentials, this.#options))),
       ...configVariables(config),
     };
   }
@@ -181,6 +210,7 @@ class GitFetch {
 
 /** What to do, by what git reports. */
 const REMEDIES: readonly (readonly [RegExp, string])[] = [
+  [/^the proxy /, 'check HTTPS_PROXY and NO_PROXY'],
   [/ENOENT|git: not found/, 'install git where the controller runs'],
   [
     /Authentication failed|could not read Username|Permission denied|error: 40[13]/i,

@@ -2,10 +2,12 @@ import { join } from 'node:path';
 import type { Release } from '../../api/release.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
 import { NoResponse } from '../../runtime/web/errors.ts';
-import { webAgent } from '../../runtime/web/agent.ts';
+import { WebAgent } from '../../runtime/web/agent.ts';
 import { type Answer, follow, headerOf, InsecureRedirect } from '../../runtime/web/exchange.ts';
 import { authorizationOf, credentialsOf, type SourceCredentials, type SourceSecret } from './credentials.ts';
 import { type FetchOptions, MAX_DOWNLOAD, type Remote, type RemoteContent } from './remote.ts';
+import { retryAfterMs } from '../../runtime/web/retryAfter.ts';
+import { asManifest } from '../../engine/source/files.ts';
 
 export type HttpSource = NonNullable<Release['spec']['source']['http']>;
 
@@ -37,6 +39,7 @@ export async function download(remote: RemoteFile, options: FetchOptions): Promi
   if (status !== 200)
     throw new SourceError(
       `${url} cannot be fetched: the server answered with status ${status}: ${REMEDIES[status] ?? 'see the log of the server'}`,
+      { retryAfterMs: retryAfterMs(answer.headers['retry-after']) },
     );
   if (answer.isCut)
     throw new SourceError(
@@ -51,7 +54,7 @@ export async function download(remote: RemoteFile, options: FetchOptions): Promi
   return {
     revision: answer.digest,
     files: [],
-    archives: [{ folder: '', label: url, content: file, name }],
+    archives: [{ folder: '', label: url, content: file, name: asManifest(name) }],
     ...(etag === undefined ? {} : { etag }),
   };
 }
@@ -66,13 +69,14 @@ const REMEDIES: Readonly<Record<number, string>> = {
   403: 'name a Secret with other credentials in secretRef',
   404: 'correct the URL, or upload the file',
   410: 'correct the URL, or upload the file',
+  429: 'Convoy retries automatically, and waits as long as the server asks',
 };
 
 async function get(
   { url, credentials = {} }: RemoteFile,
   { last, networks, signal, file }: FetchOptions & { file: string },
 ): Promise<Answer> {
-  const agent = webAgent({ networks, ca: credentials.ca });
+  const agent = new WebAgent({ networks, ca: credentials.ca });
   const authorization = authorizationOf(credentials);
   const { etag } = last ?? {};
   const headers = { 'user-agent': 'convoy', ...(etag !== undefined && { 'if-none-match': etag }) };

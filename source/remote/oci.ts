@@ -7,8 +7,9 @@ import { credentialsIn } from '../registry/credentials.ts';
 import { RegistryError } from '../registry/errors.ts';
 import { parseRepository } from '../registry/reference.ts';
 import { Registry } from '../registry/registry.ts';
-import type { SourceSecret } from './credentials.ts';
+import { credentialsIfAny, type SourceCredentials, type SourceSecret } from './credentials.ts';
 import { type FetchOptions, MAX_DOWNLOAD, type Remote, type RemoteContent } from './remote.ts';
+import { asManifest } from '../../engine/source/files.ts';
 
 export type OciSource = NonNullable<Release['spec']['source']['oci']>;
 
@@ -17,21 +18,17 @@ const DOCKER_CONFIG = '.dockerconfigjson';
 /** An artifact in an OCI registry, as `flux push artifact`, `oras push` and `helm push` write it. */
 export function ociRemote(source: OciSource, secret: SourceSecret | undefined): Remote {
   const { url, tag, semver, digest, insecure = false } = source;
-  const config = secret?.values.get(DOCKER_CONFIG);
-  if (secret !== undefined && config === undefined)
-    throw new SourceError(
-      `Secret ${secret.name} (from secretRef) has no key ${DOCKER_CONFIG}: create it with kubectl create secret docker-registry`,
-    );
+  const access = accessOf(secret);
   return {
-    id: JSON.stringify(['oci', url, tag, semver, digest, insecure, config]),
+    id: JSON.stringify(['oci', url, tag, semver, digest, insecure, access]),
     label: url,
     fetch: async (options) => {
-      const registry = registryOf(source, secret?.name ?? '', config, options);
+      const registry = registryOf(source, secret?.name ?? '', access, options);
       try {
         return await pull(registry, source, options);
       } catch (error) {
         if (!(error instanceof RegistryError)) throw error;
-        throw new SourceError(error.message, { cause: error });
+        throw new SourceError(error.message, { cause: error, retryAfterMs: error.retryAfterMs });
       } finally {
         await registry.close();
       }
@@ -39,22 +36,41 @@ export function ociRemote(source: OciSource, secret: SourceSecret | undefined): 
   };
 }
 
+interface Access extends SourceCredentials {
+  config?: string | undefined;
+}
+
+/** A Helm repository of Flux or Argo CD has `username` and `password` instead of a Docker configuration. */
+function accessOf(secret: SourceSecret | undefined): Access {
+  if (secret === undefined) return {};
+  const access = {
+    config: secret.values.get(DOCKER_CONFIG),
+    ...credentialsIfAny(secret, ['username', 'password', 'ca']),
+  };
+  if ((access.config ?? access.password ?? access.ca) !== undefined) return access;
+  throw new SourceError(
+    `Secret ${secret.name} (from secretRef) has no key ${DOCKER_CONFIG}, password or ca.crt: create it with kubectl create secret docker-registry`,
+  );
+}
+
 function registryOf(
   { url, insecure = false }: OciSource,
   secretName: string,
-  config: string | undefined,
+  { config, username = '', password, ca }: Access,
   { networks, signal }: FetchOptions,
 ): Registry {
   const repository = parseRepository(url, { plainHttp: insecure });
   if ('problem' in repository) throw new SourceError(`spec.source.oci.url ${repository.problem}`);
+  const login = password === undefined ? undefined : { username, password };
   return new Registry({
     repository,
     networks,
+    ca,
     signal,
     userAgent: 'convoy',
     credentials: () =>
       Promise.resolve(
-        config === undefined ? undefined : credentialsIn(config, `Secret ${secretName}`, repository),
+        config === undefined ? login : credentialsIn(config, `Secret ${secretName}`, repository),
       ),
   });
 }
@@ -85,7 +101,8 @@ async function pull(registry: Registry, source: OciSource, options: FetchOptions
       folder: '',
       label: source.url,
       content: file,
-      ...(title === undefined ? {} : { name: title }),
+      // A single file is the manifests, whatever its name.
+      ...(title !== undefined && { name: layers.length === 1 ? asManifest(title) : title }),
     });
   }
   return { revision, files: [], archives };

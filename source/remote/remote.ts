@@ -16,6 +16,11 @@ export interface FetchOptions {
   /** Where the servers may be. */
   networks: AllowedNetworks;
   signal: AbortSignal;
+  /** Outside of the cluster: runs `use` with an address that leads to a Service; undefined for another URL. */
+  throughCluster?: (
+    url: URL,
+    use: (local: URL) => Promise<RemoteContent>,
+  ) => Promise<RemoteContent | undefined>;
 }
 
 /** A source outside of the cluster, with the credentials for it. */

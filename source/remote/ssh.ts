@@ -1,4 +1,5 @@
 import { writeFile } from 'node:fs/promises';
+import { userInfo } from 'node:os';
 import { join } from 'node:path';
 import { SourceError } from '../../engine/source/fetched.ts';
 import type { SourceCredentials } from './credentials.ts';
@@ -8,20 +9,19 @@ const HOST = /^(?:[a-z0-9](?:[a-z0-9.-]*[a-z0-9])?|\[[0-9a-f:]+\])$/i;
 const DEFAULT_PORT = '22';
 
 /**
- * The command by which git connects to a server over ssh. Only the key and the known hosts of the Secret count, and the address is
+ * The variables with which git connects to a server over ssh. Only the key and the known hosts of the Secret count, and the address is
  * fixed after it was checked.
  * @throws SourceError if the Secret is incomplete
  */
-export async function sshCommand(
-  url: string,
-  { sshKey, knownHosts }: SourceCredentials,
+export async function sshVariables(
+  { href: url, hostname, port }: URL,
+  { sshKey, knownHosts, password }: SourceCredentials,
   { folder, networks }: Pick<FetchOptions, 'folder' | 'networks'>,
-): Promise<string> {
+): Promise<Record<string, string>> {
   if (sshKey === undefined || knownHosts === undefined)
     throw new SourceError(
       `${url} needs an ssh key: name a Secret in spec.source.git.secretRef, with the keys identity and known_hosts`,
     );
-  const { hostname, port } = new URL(url);
   if (!HOST.test(hostname))
     throw new SourceError(`${url}: "${hostname}" is not a host name: correct the URL`);
   const host = hostname.replace(/^\[(.*)\]$/, '$1');
@@ -39,18 +39,44 @@ export async function sshCommand(
     UserKnownHostsFile: known,
     GlobalKnownHostsFile: '/dev/null',
     StrictHostKeyChecking: 'yes',
-    BatchMode: 'yes',
+    BatchMode: password === undefined ? 'yes' : 'no',
+    // The passphrase is never sent to the server as a password.
+    PreferredAuthentications: 'publickey',
+    NumberOfPasswordPrompts: '1',
     ConnectTimeout: '10',
     HostName: address,
     // Without the alias, ssh would look for the key of the address.
     HostKeyAlias: port === '' || port === DEFAULT_PORT ? host : `[${host}]:${port}`,
   };
-  return [
-    'ssh',
-    '-F',
-    'none',
-    ...Object.entries(options).map(([name, value]) => `-o '${name}=${value}'`),
-  ].join(' ');
+  const flags = Object.entries(options).map(([name, value]) => `-o '${name}=${value}'`);
+  return {
+    GIT_SSH_COMMAND: ['ssh', '-F', 'none', ...flags].join(' '),
+    GIT_SSH_VARIANT: 'ssh',
+    ...(await accountVariables(folder)),
+    ...(password !== undefined && (await passphraseVariables(folder, password))),
+  };
+}
+
+/** Ssh needs an account for its user id, and a cluster may choose any id. The image has a library that provides one. */
+async function accountVariables(folder: string): Promise<Record<string, string>> {
+  try {
+    userInfo();
+    return {};
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'ERR_SYSTEM_ERROR') throw error;
+    const accounts = await write(
+      join(folder, 'passwd'),
+      `convoy:x:${process.getuid?.() ?? 0}:0::${folder}:/bin/false`,
+    );
+    return { LD_PRELOAD: 'libnss_wrapper.so', NSS_WRAPPER_PASSWD: accounts, NSS_WRAPPER_GROUP: '/etc/group' };
+  }
+}
+
+/** Ssh only takes the passphrase of a key from a program. */
+async function passphraseVariables(folder: string, passphrase: string): Promise<Record<string, string>> {
+  const program = join(folder, 'passphrase');
+  await writeFile(program, '#!/bin/sh\nprintf "%s\\n" "$PASSPHRASE"\n', { mode: 0o700 });
+  return { SSH_ASKPASS: program, SSH_ASKPASS_REQUIRE: 'force', PASSPHRASE: passphrase };
 }
 
 /** Ssh rejects a key that others can read, or that does not end with a line break. */

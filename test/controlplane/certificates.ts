@@ -1,5 +1,5 @@
 import 'reflect-metadata';
-import { generateKeyPairSync, webcrypto } from 'node:crypto';
+import { generateKeyPairSync, randomUUID, webcrypto } from 'node:crypto';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import * as x509 from '@peculiar/x509';
@@ -29,7 +29,8 @@ export class CertificateAuthority {
     const keys = await webcrypto.subtle.generateKey(ALGORITHM, true, ['sign', 'verify']);
     const certificate = await x509.X509CertificateGenerator.createSelfSigned({
       ...validity(),
-      name: [{ CN: ['convoy-test-ca'] }],
+      // Authorities that are trusted at the same time need different names.
+      name: [{ CN: [`convoy-test-ca-${randomUUID()}`] }],
       signingAlgorithm: ALGORITHM,
       keys,
       extensions: [

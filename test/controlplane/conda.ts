@@ -1,10 +1,10 @@
 import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { rm, writeFile } from 'node:fs/promises';
+import { copyFile, rm, writeFile } from 'node:fs/promises';
 import { delimiter, join } from 'node:path';
 import { promisify } from 'node:util';
 import { cacheFolder } from '../../tools/programs/cache.ts';
-import type { BinaryName } from './binaries.ts';
+import { BINARY_NAMES, type BinaryName } from './binaries.ts';
 import { type Binaries, ensureBinaries, isBuilt } from './build.ts';
 import { withLock } from '../../tools/programs/lock.ts';
 
@@ -22,8 +22,14 @@ interface Output {
 /** The programs that install from conda-forge, the fastest first. */
 const INSTALLERS = ['micromamba', 'mamba', 'conda'] as const;
 
+type Packages = Readonly<Record<string, readonly BinaryName[]>>;
+
+const OLDEST: Packages = {
+  'kubernetes-server=1.30.3': ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'],
+};
+
 /** The packages of conda-forge and their programs. It has no kwok. */
-const PACKAGES: Readonly<Record<string, readonly BinaryName[]>> = {
+const PACKAGES: Packages = {
   'kubernetes-server=1.34.3': ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'],
   'kubernetes-client=1.34.3': ['kubectl'],
   'etcd=3.4.16': ['etcd'],
@@ -56,9 +62,25 @@ export async function ensureBinariesWithConda(
   return { ...binaries, apiServerFlags: API_SERVER_FLAGS };
 }
 
+/** The oldest Kubernetes that Convoy supports, with the pinned etcd, kubectl and kwok. @throws Error if it cannot be installed */
+export async function oldestBinaries(say: Say): Promise<Binaries> {
+  const { env } = process;
+  const assets = await condaPrograms(say, env, OLDEST);
+  if (assets === undefined)
+    throw new Error('the oldest Kubernetes comes from conda-forge: install micromamba');
+  const pinned = await ensureBinaries(say, env);
+  for (const name of BINARY_NAMES)
+    if (!existsSync(join(assets, name))) await copyFile(join(pinned.binDir, name), join(assets, name));
+  return { ...pinned, binDir: assets };
+}
+
 /** Returns the folder with the programs from conda-forge, or says why there is none. */
-async function condaPrograms(say: Say, env: NodeJS.ProcessEnv): Promise<string | undefined> {
-  const prefix = join(cacheFolder('conda', env), Object.keys(PACKAGES).join('_').replaceAll('=', '-'));
+async function condaPrograms(
+  say: Say,
+  env: NodeJS.ProcessEnv,
+  wanted = PACKAGES,
+): Promise<string | undefined> {
+  const prefix = join(cacheFolder('conda', env), Object.keys(wanted).join('_').replaceAll('=', '-'));
   if (isInstalled(prefix)) return join(prefix, 'bin');
   const installer = INSTALLERS.find((name) => isOnPath(name, env));
   if (installer === undefined) {
@@ -68,7 +90,7 @@ async function condaPrograms(say: Say, env: NodeJS.ProcessEnv): Promise<string |
   try {
     await withLock(
       `${prefix}.lock`,
-      () => install(installer, prefix, say, env),
+      () => install(installer, { prefix, wanted }, say, env),
       (holder) => say(`waiting for process ${holder}, which is installing from conda-forge`),
     );
     return join(prefix, 'bin');
@@ -91,9 +113,14 @@ function isInstalled(prefix: string): boolean {
   return existsSync(markOf(prefix));
 }
 
-async function install(installer: string, prefix: string, say: Say, env: NodeJS.ProcessEnv): Promise<void> {
+async function install(
+  installer: string,
+  { prefix, wanted }: { prefix: string; wanted: Packages },
+  say: Say,
+  env: NodeJS.ProcessEnv,
+): Promise<void> {
   if (isInstalled(prefix)) return;
-  const packages = Object.keys(PACKAGES);
+  const packages = Object.keys(wanted);
   say(`${installer} installs ${packages.join(', ')} from conda-forge (about 150 MB)`);
   await rm(prefix, { recursive: true, force: true });
   const channel = ['--override-channels', '-c', 'conda-forge'];
@@ -103,7 +130,7 @@ async function install(installer: string, prefix: string, say: Say, env: NodeJS.
     maxBuffer: 64 * 1024 ** 2,
   });
   // A program that is missing or cannot run on this machine has to be found while Go can still take over.
-  for (const name of Object.values(PACKAGES).flat())
+  for (const name of Object.values(wanted).flat())
     await run(join(prefix, 'bin', name), name === 'kubectl' ? ['version', '--client'] : ['--version']);
   await writeFile(markOf(prefix), '');
 }

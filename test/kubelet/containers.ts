@@ -44,7 +44,7 @@ export class Containers implements Runtime {
     this.#apiPort = apiPort;
   }
 
-  async start({ container, ip, account, env, folder }: PodToRun): Promise<RunningPod> {
+  async start({ pod, container, ip, account, env, folder }: PodToRun): Promise<RunningPod> {
     const api = createServer((socket) => {
       const server = connect(this.#apiPort, '127.0.0.1');
       socket.pipe(server).pipe(socket);
@@ -56,8 +56,9 @@ export class Containers implements Runtime {
     const { root, config } = this.#image;
     const relay = join(import.meta.dirname, 'relay.ts');
     const isRoot = process.getuid?.() === 0;
+    const { runAsUser } = (pod['spec'] as { securityContext?: { runAsUser?: number } }).securityContext ?? {};
     // Without root, only one user exists in the container.
-    const user = isRoot ? config.User : '0:0';
+    const user = isRoot ? (runAsUser === undefined ? config.User : `${runAsUser}:0`) : '0:0';
     const args = [root, folder, account, ip, process.execPath, relay, user, config.WorkingDir];
     const { child, ended, log } = startProgram(
       [

@@ -6,7 +6,6 @@ import { promisify } from 'node:util';
 import { buildArchive } from '../../tools/image/archive.ts';
 import { withLock } from '../../tools/programs/lock.ts';
 import { cacheFolder } from '../../tools/programs/cache.ts';
-import { ensurePrograms } from '../../tools/programs/go.ts';
 
 const run = promisify(execFile);
 const ROOT = join(import.meta.dirname, '..', '..');
@@ -50,7 +49,7 @@ async function build(all: string, folder: string): Promise<void> {
   const part = `${folder}.part`;
   await mkdir(join(part, 'root'), { recursive: true });
   const archive = join(part, 'image.tar');
-  await buildArchive(archive, { tools: await ensurePrograms('render', console.log), say: () => undefined });
+  await buildArchive(archive, { say: () => undefined });
   await run('tar', ['-xf', archive, '-C', part]);
   for (const layer of (await describe(part)).layers)
     await run('tar', ['-xzf', layer, '-C', join(part, 'root')]);

@@ -7,6 +7,7 @@ import { buffer } from 'node:stream/consumers';
 import { onTestFinished } from 'vitest';
 import type { CertificateAuthority } from '../controlplane/certificates.ts';
 import { endInput } from '../support/input.ts';
+import { PROXIED_HOST } from '../support/loginProxy.ts';
 
 export interface GitServerOptions {
   ca: CertificateAuthority;
@@ -25,7 +26,7 @@ export class GitServer {
   }
 
   static async start(root: string, { ca, login }: GitServerOptions): Promise<GitServer> {
-    const server = createServer(await ca.issueServer(['localhost'], ['127.0.0.1']));
+    const server = createServer(await ca.issueServer(['localhost'], ['127.0.0.1', PROXIED_HOST]));
     const started = new GitServer(server);
     server.on('request', (request, response) => {
       started.received.push(`${request.method ?? ''} ${request.url ?? ''}`);

@@ -2,7 +2,8 @@ import { cp, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { stringify } from 'yaml';
 import type { KubeObject } from '../../api/object.ts';
-import { installation } from '../../engine/installation/installation.ts';
+import { SYNC_WAVE_WEBHOOK } from '../../engine/admission/registration.ts';
+import { DEFAULT_WEBHOOK_PORT, installation } from '../../engine/installation/installation.ts';
 import packageJson from '../../package.json' with { type: 'json' };
 import { readManifests } from '../generate/readManifests.ts';
 
@@ -10,7 +11,11 @@ import { readManifests } from '../generate/readManifests.ts';
 const CHART_FOLDER = join(import.meta.dirname, '..', '..', 'dist', 'chart', 'convoy');
 
 /** The objects are those of `kubectl convoy install`; Helm fills in the settings. */
-const SETTINGS = { namespace: '{{ .Release.Namespace }}', image: '{{ .Values.image }}' };
+const SETTINGS = {
+  namespace: '{{ .Release.Namespace }}',
+  image: '{{ .Values.image }}',
+  architectures: ['MORE architectures'],
+};
 
 /** Writes the chart. @param folder is replaced */
 export async function writeChart(folder = CHART_FOLDER): Promise<string> {
@@ -35,39 +40,79 @@ export async function writeChart(folder = CHART_FOLDER): Promise<string> {
     join(folder, 'templates', 'health-rules.yaml'),
     `{{- if .Values.healthRules }}\n${documents(healthRules)}{{- end }}\n`,
   );
+  await writeFile(join(folder, 'templates', 'ca.yaml'), CA);
   return folder;
 }
 
 /** The namespace is created by Helm. */
 function template({ access, programs, webhooks }: ReturnType<typeof installation>): string {
-  return documents([...access, ...programs.map(withValues), ...webhooks])
-    .replaceAll(/^( *)- ARGS-(\w+)$/gm, (_, space: string, name: string) =>
-      [`{{- with .Values.${name}.args }}`, `{{- toYaml . | nindent ${space.length} }}`, '{{- end }}'].join(
-        '\n',
-      ),
-    )
-    .replaceAll(/^( *)imagePullSecrets: PULL-SECRETS$/gm, (_, space: string) =>
-      [
-        '{{- with .Values.imagePullSecrets }}',
-        `${space}imagePullSecrets: {{- toYaml . | nindent ${space.length + 2} }}`,
-        '{{- end }}',
-      ].join('\n'),
-    )
-    .replaceAll('replicas: REPLICAS', 'replicas: {{ .Values.replicas }}');
+  const text = documents([...access, ...programs.map(withValues), ...webhooks]);
+  return (
+    text
+      // More entries of a list.
+      .replaceAll(/^( *)- MORE (\S+)$/gm, (_, space: string, value: string) =>
+        [`{{- with .Values.${value} }}`, `{{- toYaml . | nindent ${space.length} }}`, '{{- end }}'].join(
+          '\n',
+        ),
+      )
+      // A field that is left out if it is empty.
+      .replaceAll(/^( *)(\w+): OPTIONAL (\S+)$/gm, (_, space: string, field: string, value: string) =>
+        [
+          `{{- with .Values.${value} }}`,
+          `${space}${field}: {{- toYaml . | nindent ${space.length + 2} }}`,
+          '{{- end }}',
+        ].join('\n'),
+      )
+      .replaceAll(
+        /^( *)- LISTEN$/gm,
+        `{{- if ne (int .Values.webhook.port) ${DEFAULT_WEBHOOK_PORT} }}\n$1- --listen=:{{ .Values.webhook.port }}\n{{- end }}`,
+      )
+      .replace(`containerPort: ${DEFAULT_WEBHOOK_PORT}`, 'containerPort: {{ .Values.webhook.port }}')
+      .replaceAll('replicas: REPLICAS', 'replicas: {{ .Values.replicas }}')
+      // It is the last webhook of the last object.
+      .replace(
+        new RegExp(`^ *- name: ${SYNC_WAVE_WEBHOOK}\\n[^]*`, 'm'),
+        '{{- if .Values.webhook.syncWave }}\n$&{{- end }}\n',
+      )
+  );
 }
 
+type Lists = Partial<Record<'env' | 'volumes' | 'volumeMounts', unknown[]>>;
+
 interface Deployment extends KubeObject {
-  spec: { template: { spec: { containers: { name: string; args: string[] }[] } } };
+  spec: { template: { spec: Lists & { containers: [Lists & { name: string; args: string[] }] } } };
 }
 
 /** Adds places for the values that are not text. */
 function withValues(object: KubeObject): KubeObject {
   const { spec } = object as Deployment;
   const { template: pods } = spec;
-  const containers = pods.spec.containers.map((one) => ({ ...one, args: [...one.args, `ARGS-${one.name}`] }));
-  const podSpec = { imagePullSecrets: 'PULL-SECRETS', ...pods.spec, containers };
+  const [own] = pods.spec.containers;
+  const more = (holder: Lists, field: keyof Lists): unknown =>
+    holder[field] === undefined
+      ? `OPTIONAL ${own.name}.${field}`
+      : [...holder[field], `MORE ${own.name}.${field}`];
+  const args = [...own.args, ...(own.name === 'webhook' ? ['LISTEN'] : []), `MORE ${own.name}.args`];
+  const podSpec = {
+    ...Object.fromEntries(
+      ['imagePullSecrets', 'nodeSelector', 'tolerations'].map((field) => [field, `OPTIONAL ${field}`]),
+    ),
+    ...pods.spec,
+    containers: [{ ...own, args, env: more(own, 'env'), volumeMounts: more(own, 'volumeMounts') }],
+    volumes: more(pods.spec, 'volumes'),
+  };
   return { ...object, spec: { ...spec, replicas: 'REPLICAS', template: { ...pods, spec: podSpec } } };
 }
+
+/** The controller mounts it if it exists. */
+const CA = `{{- with .Values.ca }}
+apiVersion: v1
+kind: ConfigMap
+metadata: { name: convoy-ca, namespace: {{ $.Release.Namespace | quote }} }
+data:
+  ca.crt: {{ . | quote }}
+{{- end }}
+`;
 
 function documents(objects: readonly KubeObject[]): string {
   return objects

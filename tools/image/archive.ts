@@ -1,13 +1,16 @@
 import { createHash } from 'node:crypto';
-import { cp, mkdir, mkdtemp, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { cp, mkdir, mkdtemp, readdir, rename, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { create } from 'tar';
 import { buildImage } from './build.ts';
 import { copyDebian } from './debian.ts';
 import { type Blob, type Layer, writeLayer } from './layer.ts';
 import { imageNode } from './node.ts';
 import { softwareBill } from './sbom.ts';
+import { ensurePrograms } from '../programs/go.ts';
+import { type Architecture, architectureOf, OWN_ARCHITECTURE } from './architecture.ts';
+import packageJson from '../../package.json' with { type: 'json' };
 
 const ROOT = join(import.meta.dirname, '..', '..');
 /** The archive that `make image` writes. */
@@ -28,8 +31,8 @@ const ACCOUNTS = {
 };
 
 export interface ImageOptions {
-  /** Folder with helm and kustomize. */
-  tools: string;
+  /** Default: that of this machine. */
+  architectures?: readonly Architecture[];
   say: (line: string) => void;
 }
 
@@ -38,34 +41,24 @@ export interface ImageOptions {
  * The same versions of all parts result in the same bytes.
  * @param file the archive, which `docker load`, `ctr images import` and `kind load image-archive` read
  */
-export async function buildArchive(file: string, { tools, say }: ImageOptions): Promise<void> {
-  const node = imageNode(ROOT);
+export async function buildArchive(
+  file: string,
+  { architectures = [OWN_ARCHITECTURE], say }: ImageOptions,
+): Promise<void> {
   const work = await mkdtemp(join(tmpdir(), 'convoy-image-'));
   const blobs = join(work, 'image', 'blobs', 'sha256');
-  const folder = async (name: string): Promise<string> => {
-    await mkdir(join(work, name), { recursive: true });
-    return join(work, name);
-  };
   try {
     await mkdir(blobs, { recursive: true });
-    const programs = (await readdir(tools)).map((name) => join(tools, name));
-    say('copying git, ssh, certificates and time zones from packages of Debian …');
-    const system = await folder('system');
-    const debian = await copyDebian(system, [node]);
-    for (const [path, text] of Object.entries(ACCOUNTS)) await writeFile(join(system, path), text);
-    const runtime = await folder('runtime');
-    await cp(node, join(runtime, 'usr/bin/node'));
-    for (const program of programs)
-      await cp(program, join(runtime, 'usr/bin', program.split('/').at(-1) ?? ''));
-    const convoy = await folder('convoy');
-    await buildImage(join(convoy, 'convoy'));
-    await writeFile(join(convoy, 'convoy', 'sbom.spdx.json'), await softwareBill(debian, programs));
-    const layers: Layer[] = [];
-    for (const layer of [system, runtime, convoy]) {
-      say(`compressing ${layer.split('/').at(-1) ?? ''} …`);
-      layers.push(await writeLayer(layer, blobs));
+    const images: Image[] = [];
+    for (const architecture of architectures) {
+      const layers: Layer[] = [];
+      for (const folder of await writeFolders(join(work, architecture), architecture, say)) {
+        say(`compressing ${basename(folder)} for ${architecture} …`);
+        layers.push(await writeLayer(folder, blobs));
+      }
+      images.push(await writeManifest(blobs, architecture, layers));
     }
-    await writeIndex(join(work, 'image'), layers);
+    await writeIndex(join(work, 'image'), images);
     await mkdir(dirname(file), { recursive: true });
     await create({ file: `${file}.part`, cwd: join(work, 'image'), portable: true, mtime: new Date(0) }, [
       'oci-layout',
@@ -79,14 +72,50 @@ export async function buildArchive(file: string, { tools, say }: ImageOptions): 
   }
 }
 
-/** Writes the files that describe the image: those of OCI, and `manifest.json` for older versions of Docker. */
-async function writeIndex(folder: string, layers: readonly Layer[]): Promise<void> {
-  const { name, version, description } = JSON.parse(
-    await readFile(join(ROOT, 'package.json'), 'utf8'),
-  ) as Record<'name' | 'version' | 'description', string>;
-  const blobs = join(folder, 'blobs', 'sha256');
+/** @returns the folders that become the layers */
+async function writeFolders(
+  work: string,
+  architecture: Architecture,
+  say: ImageOptions['say'],
+): Promise<string[]> {
+  const [system, runtime, convoy] = [join(work, 'system'), join(work, 'runtime'), join(work, 'convoy')];
+  for (const folder of [system, runtime, convoy]) await mkdir(folder, { recursive: true });
+  const node = await imageNode(ROOT, architecture);
+  const tools = await ensurePrograms('render', say, architecture);
+  const programs = (await readdir(tools)).map((name) => join(tools, name));
+  say('copying git, ssh, certificates and time zones from packages of Debian …');
+  const debian = await copyDebian(system, architecture, [node]);
+  for (const [path, text] of Object.entries(ACCOUNTS)) await writeFile(join(system, path), text);
+  for (const program of [node, ...programs]) await cp(program, join(runtime, 'usr/bin', basename(program)));
+  await buildImage(join(convoy, 'convoy'));
+  await writeFile(
+    join(convoy, 'convoy', 'sbom.spdx.json'),
+    await softwareBill(debian, programs, architecture),
+  );
+  return [system, runtime, convoy];
+}
+
+/** The image for one architecture. */
+interface Image {
+  architecture: Architecture;
+  manifest: Blob;
+  config: Blob;
+  layers: readonly Layer[];
+}
+
+const { name, version, description } = packageJson;
+
+function described({ digest, size }: Blob, mediaType: string): object {
+  return { mediaType, digest: `sha256:${digest}`, size };
+}
+
+async function writeManifest(
+  blobs: string,
+  architecture: Architecture,
+  layers: readonly Layer[],
+): Promise<Image> {
   const config = await writeBlob(blobs, {
-    architecture: 'amd64',
+    architecture,
     os: 'linux',
     config: {
       User: `${USER}:${USER}`,
@@ -106,31 +135,42 @@ async function writeIndex(folder: string, layers: readonly Layer[]): Promise<voi
     },
     rootfs: { type: 'layers', diff_ids: layers.map(({ diffId }) => `sha256:${diffId}`) },
   });
-  const described = ({ digest, size }: Blob, mediaType: string) => ({
-    mediaType,
-    digest: `sha256:${digest}`,
-    size,
-  });
   const manifest = await writeBlob(blobs, {
     schemaVersion: 2,
     mediaType: TYPES.manifest,
     config: described(config, TYPES.config),
     layers: layers.map((layer) => described(layer, TYPES.layer)),
   });
+  return { architecture, manifest, config, layers };
+}
+
+/** Writes the files that describe the archive: those of OCI, and `manifest.json` for older versions of Docker, with the first image. */
+async function writeIndex(folder: string, images: readonly Image[]): Promise<void> {
+  const manifests = images.map(({ manifest, architecture }) => ({
+    ...described(manifest, TYPES.manifest),
+    platform: { architecture, os: 'linux' },
+  }));
+  const index = { schemaVersion: 2, mediaType: TYPES.index };
+  const top =
+    manifests.length === 1
+      ? manifests[0]
+      : described(await writeBlob(join(folder, 'blobs', 'sha256'), { ...index, manifests }), TYPES.index);
   const annotations = {
     'org.opencontainers.image.ref.name': version,
     'io.containerd.image.name': `docker.io/library/${name}:${version}`,
   };
   await write(folder, 'oci-layout', { imageLayoutVersion: '1.0.0' });
-  await write(folder, 'index.json', {
-    schemaVersion: 2,
-    mediaType: TYPES.index,
-    manifests: [{ ...described(manifest, TYPES.manifest), annotations }],
-  });
+  await write(folder, 'index.json', { ...index, manifests: [{ ...top, annotations }] });
   const pathOf = ({ digest }: Blob) => `blobs/sha256/${digest}`;
-  await write(folder, 'manifest.json', [
-    { Config: pathOf(config), RepoTags: [`${name}:${version}`], Layers: layers.map(pathOf) },
-  ]);
+  await write(
+    folder,
+    'manifest.json',
+    images.slice(0, 1).map(({ config, layers }) => ({
+      Config: pathOf(config),
+      RepoTags: [`${name}:${version}`],
+      Layers: layers.map(pathOf),
+    })),
+  );
 }
 
 async function writeBlob(blobs: string, value: object): Promise<Blob> {
@@ -140,13 +180,16 @@ async function writeBlob(blobs: string, value: object): Promise<Blob> {
   return { digest, size: Buffer.byteLength(text) };
 }
 
-async function write(folder: string, name: string, value: object): Promise<void> {
-  await writeFile(join(folder, name), JSON.stringify(value));
+async function write(folder: string, file: string, value: object): Promise<void> {
+  await writeFile(join(folder, file), JSON.stringify(value));
 }
 
 if (import.meta.main) {
-  const [tools = ''] = process.argv.slice(2);
-  await buildArchive(IMAGE_ARCHIVE, { tools, say: (line) => console.log(line) });
+  const architectures = process.argv.slice(2).map(architectureOf);
+  await buildArchive(IMAGE_ARCHIVE, {
+    ...(architectures.length > 0 && { architectures }),
+    say: (line) => console.log(line),
+  });
   console.log(
     `${IMAGE_ARCHIVE} is ready. Load it with one of: docker load -i FILE, kind load image-archive FILE`,
   );

@@ -1,8 +1,11 @@
 import { execFile } from 'node:child_process';
 import { cp, mkdir, mkdtemp, readdir, readFile, readlink, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { dirname, join, relative } from 'node:path';
+import { basename, dirname, join, relative } from 'node:path';
 import { promisify } from 'node:util';
+import { cacheFolder } from '../programs/cache.ts';
+import { type Architecture, ARCHITECTURES, OWN_ARCHITECTURE } from './architecture.ts';
+import { neededLibraries } from './elf.ts';
 
 const run = promisify(execFile);
 
@@ -18,14 +21,24 @@ interface Unpacked extends DebianPackage {
 }
 
 /** The packages with the programs and files below. Of the others that they need, only shared libraries are copied. */
-const PACKAGES = ['ca-certificates', 'dash', 'git', 'libatomic1', 'libstdc++6', 'openssh-client', 'tzdata'];
+const PACKAGES = [
+  'ca-certificates',
+  'dash',
+  'git',
+  'libatomic1',
+  'libnss-wrapper',
+  'libstdc++6',
+  'openssh-client',
+  'tzdata',
+];
 /** To fetch a commit, git needs no other of its programs. */
 const PROGRAMS = ['bin/dash', 'usr/bin/git', 'usr/bin/ssh', 'usr/lib/git-core/git-remote-http'];
 const TIME_ZONES = 'usr/share/zoneinfo';
 /** The same time zones again, for programs that count leap seconds. */
 const OTHER_ZONES = /zoneinfo\/(posix|right)$/;
 const CERTIFICATES = 'usr/share/ca-certificates/mozilla';
-const LOADER = 'ld-linux-x86-64.so.2';
+/** Lets ssh run with a user id that /etc/passwd does not have. */
+const PRELOADED = 'libnss_wrapper.so';
 /** Links that each Debian has, so that both paths of a file work. */
 const LINKS = { bin: 'usr/bin', lib: 'usr/lib', lib64: 'usr/lib64', 'usr/bin/sh': 'dash' };
 
@@ -35,10 +48,15 @@ const LINKS = { bin: 'usr/bin', lib: 'usr/lib', lib64: 'usr/lib64', 'usr/bin/sh'
  * @param others programs whose shared libraries are needed, too
  * @returns the packages that something was copied from
  */
-export async function copyDebian(target: string, others: readonly string[]): Promise<DebianPackage[]> {
+export async function copyDebian(
+  target: string,
+  architecture: Architecture,
+  others: readonly string[],
+): Promise<DebianPackage[]> {
+  const { libraries, loader } = ARCHITECTURES[architecture];
   const work = await mkdtemp(join(tmpdir(), 'convoy-debian-'));
   try {
-    const packages = await unpack(work);
+    const packages = await unpack(work, architecture);
     const used = new Set<Unpacked>();
     const copy = async (
       file: string,
@@ -54,8 +72,11 @@ export async function copyDebian(target: string, others: readonly string[]): Pro
     };
     const programs = await Promise.all(PROGRAMS.map((path) => find(packages, path)));
     for (const file of [...programs, await find(packages, TIME_ZONES)]) await copy(file);
-    for (const file of await librariesOf([...programs, ...others], packages)) await copy(file);
-    await copy(await find(packages, `lib/x86_64-linux-gnu/${LOADER}`), `usr/lib64/${LOADER}`);
+    const library = (name: string): Promise<string> =>
+      find(packages, `usr/lib/${libraries}/${name}`).catch(() => find(packages, `lib/${libraries}/${name}`));
+    for (const file of await librariesOf([...programs, ...others], library)) await copy(file);
+    await copy(await library(basename(loader)), loader);
+    await mkdir(join(target, 'usr/lib64'), { recursive: true });
     await writeCertificates(await find(packages, CERTIFICATES), target);
     for (const [path, to] of Object.entries(LINKS)) await symlink(to, join(target, path));
     await symlink('git-remote-http', join(target, 'usr/lib/git-core/git-remote-https'));
@@ -81,9 +102,11 @@ function inUsr(path: string): string {
 const DOWNLOAD = /^'([^']+)' ([^_]+)_([^_]+)_\S+\.deb \d+ (SHA256:[0-9a-f]{64})$/gm;
 
 /** Downloads the packages with all that they need, and unpacks each into its own folder. */
-async function unpack(work: string): Promise<Unpacked[]> {
+async function unpack(work: string, architecture: Architecture): Promise<Unpacked[]> {
   const packages: Unpacked[] = [];
-  for (const [, uri = '', name = '', version = '', hash = ''] of (await downloads()).matchAll(DOWNLOAD)) {
+  for (const [, uri = '', name = '', version = '', hash = ''] of (await downloads(architecture)).matchAll(
+    DOWNLOAD,
+  )) {
     const folder = join(work, name);
     const file = `${folder}.deb`;
     await run('/usr/lib/apt/apt-helper', ['download-file', uri, file, hash]);
@@ -94,9 +117,11 @@ async function unpack(work: string): Promise<Unpacked[]> {
 }
 
 /** @throws Error if apt-get is missing or does not find a package */
-async function downloads(): Promise<string> {
+async function downloads(architecture: Architecture): Promise<string> {
+  const foreign = architecture === OWN_ARCHITECTURE ? [] : await listsFor(architecture);
   // For a machine without any package, so that nothing is left out because it is installed here.
   const options = [
+    ...foreign,
     '-o',
     'Dir::State::status=/dev/null',
     '-o',
@@ -124,6 +149,21 @@ async function downloads(): Promise<string> {
   }
 }
 
+/** Downloads the lists of another architecture, without a change to the apt of this machine. @returns the options that use them */
+async function listsFor(architecture: Architecture): Promise<string[]> {
+  const folder = cacheFolder(`apt-${architecture}`);
+  await mkdir(join(folder, 'partial'), { recursive: true });
+  const settings = [
+    `APT::Architecture=${architecture}`,
+    `APT::Architectures=${architecture}`,
+    `Dir::State::lists=${folder}`,
+    `Dir::Cache=${folder}`,
+  ];
+  const options = settings.flatMap((setting) => ['-o', setting]);
+  await run('apt-get', [...options, 'update']);
+  return options;
+}
+
 /** @throws Error if no package contains the path */
 async function find(packages: readonly Unpacked[], path: string): Promise<string> {
   for (const { folder } of packages) {
@@ -133,24 +173,15 @@ async function find(packages: readonly Unpacked[], path: string): Promise<string
   throw new Error(`no package of Debian contains ${path}`);
 }
 
-/** Returns the shared libraries that programs load, as the loader of the packages finds them. */
-async function librariesOf(programs: readonly string[], packages: readonly Unpacked[]): Promise<string[]> {
-  const loader = await find(packages, `lib/x86_64-linux-gnu/${LOADER}`);
-  const folders = packages.flatMap(({ folder }) =>
-    ['lib', 'usr/lib'].map((path) => join(folder, path, 'x86_64-linux-gnu')),
-  );
-  const found = new Set<string>();
-  for (const program of programs) {
-    const { stdout } = await run(loader, [
-      '--inhibit-cache',
-      '--library-path',
-      folders.join(':'),
-      '--list',
-      program,
-    ]);
-    for (const [, library = ''] of stdout.matchAll(/=> (\S+)/g)) found.add(library);
-  }
-  return [...found].filter((file) => !file.endsWith(LOADER)).toSorted();
+/** Returns the shared libraries that programs load. @param library finds one by its name */
+async function librariesOf(
+  programs: readonly string[],
+  library: (name: string) => Promise<string>,
+): Promise<string[]> {
+  const files = new Set([...programs, await library(PRELOADED)]);
+  // The loop also visits what it adds.
+  for (const file of files) for (const name of await neededLibraries(file)) files.add(await library(name));
+  return [...files].slice(programs.length).toSorted();
 }
 
 async function writeCertificates(folder: string, target: string): Promise<void> {

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import packageJson from '../../package.json' with { type: 'json' };
 import type { DebianPackage } from './debian.ts';
-import { NODE_PACKAGE } from './node.ts';
+import { type Architecture, ARCHITECTURES } from './architecture.ts';
 
 const run = promisify(execFile);
 const ROOT = join(import.meta.dirname, '..', '..');
@@ -29,6 +29,7 @@ interface Component {
 export async function softwareBill(
   debian: readonly DebianPackage[],
   goPrograms: readonly string[],
+  architecture: Architecture = 'amd64',
 ): Promise<string> {
   const { name, version, license } = packageJson;
   const components: Component[] = [
@@ -37,7 +38,7 @@ export async function softwareBill(
       ...one,
       purl: `pkg:deb/debian/${one.name}@${encodeURIComponent(one.version)}`,
     })),
-    ...(await npmPackages()),
+    ...(await npmPackages(ARCHITECTURES[architecture].node)),
     ...(await Promise.all(goPrograms.map(goModules))).flat(),
   ];
   const unique = [...new Map(components.map((one) => [one.purl, one])).values()];
@@ -70,13 +71,11 @@ export async function softwareBill(
 }
 
 /** The packages that the bundled programs may contain, and Node. */
-async function npmPackages(): Promise<Component[]> {
+async function npmPackages(node: string): Promise<Component[]> {
   const { packages } = JSON.parse(await readFile(join(ROOT, 'package-lock.json'), 'utf8')) as {
     packages: Record<string, LockedPackage>;
   };
-  const shipped = new Set(
-    [...packageJson.shippedPackages, NODE_PACKAGE].map((name) => `node_modules/${name}`),
-  );
+  const shipped = new Set([...packageJson.shippedPackages, node].map((name) => `node_modules/${name}`));
   // The loop also visits what it adds.
   for (const path of shipped) {
     const { dependencies, optionalDependencies, peerDependencies } = packages[path] ?? {};

@@ -31,6 +31,7 @@ const POLYFILLS = [join(FOLDER, 'bundle', 'olderNode.ts')];
 const RARELY_NEEDED = [
   '@kubernetes/client-node/dist/config.js',
   'undici',
+  'socks',
   'typebox',
   'ajv',
   'tar/parse',

@@ -20,28 +20,33 @@ type Module = keyof typeof MODULES;
 type Say = (line: string) => void;
 
 /** The folder in which the programs of a module are, once they are built. */
-export async function folderOf(module: Module): Promise<string> {
-  return join(cacheFolder(module), await cacheKey(module));
+export async function folderOf(module: Module, linuxOn?: string): Promise<string> {
+  return join(cacheFolder(module), await cacheKey(module, linuxOn));
 }
 
-/** Returns the folder with the programs of a module. Builds them if they are not cached. */
-export async function ensurePrograms(module: Module, say: Say): Promise<string> {
-  const folder = await folderOf(module);
+/**
+ * Returns the folder with the programs of a module. Builds them if they are not cached.
+ * @param linuxOn an architecture of Go, such as `arm64`; default: for this machine
+ */
+export async function ensurePrograms(module: Module, say: Say, linuxOn?: string): Promise<string> {
+  const folder = await folderOf(module, linuxOn);
   if (existsSync(folder)) return folder;
   await mkdir(dirname(folder), { recursive: true });
   await withLock(
     `${folder}.lock`,
-    () => build(module, folder, say),
+    () => build(module, folder, say, linuxOn),
     (holder) => say(`waiting for process ${holder}, which is building ${module}`),
   );
   return folder;
 }
 
-async function cacheKey(module: Module): Promise<string> {
+async function cacheKey(module: Module, linuxOn: string | undefined): Promise<string> {
   const hash = createHash('sha256');
   const source = sourceOf(module);
   for (const file of ['go.mod', 'go.sum']) hash.update(await readFile(join(source, file)));
-  hash.update(JSON.stringify([MODULES[module], process.platform, process.arch, await goVersion(source)]));
+  const target =
+    linuxOn === undefined ? [process.platform, process.arch] : ['linux', linuxOn.replace('amd64', 'x64')];
+  hash.update(JSON.stringify([MODULES[module], ...target, await goVersion(source)]));
   return hash.digest('hex').slice(0, 16);
 }
 
@@ -50,7 +55,7 @@ function sourceOf(module: Module): string {
 }
 
 /** Moves the finished programs to the cache atomically. */
-async function build(module: Module, folder: string, say: Say): Promise<void> {
+async function build(module: Module, folder: string, say: Say, linuxOn: string | undefined): Promise<void> {
   if (existsSync(folder)) return;
   const work = `${folder}.building-${process.pid}`;
   try {
@@ -62,6 +67,7 @@ async function build(module: Module, folder: string, say: Say): Promise<void> {
         ldflags: '-s -w',
         output: `${work}/`,
         label: module,
+        linuxOn,
       },
       say,
     );

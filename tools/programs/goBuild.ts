@@ -17,18 +17,18 @@ const PROGRESS_EVERY_MS = 10_000;
  * shell or with `go env -w`. GOFLAGS contains the default of Go, because an empty value would not override
  * `go env -w`.
  */
-function goEnvironment(base: NodeJS.ProcessEnv = process.env): NodeJS.ProcessEnv {
+function goEnvironment(linuxOn: string | undefined): NodeJS.ProcessEnv {
   const fixed = { GOFLAGS: '-mod=readonly', GOWORK: 'off', CGO_ENABLED: '0' };
-  return { ...base, GOOS: undefined, GOARCH: undefined, GOEXPERIMENT: undefined, ...fixed };
+  return { ...process.env, GOOS: linuxOn && 'linux', GOARCH: linuxOn, GOEXPERIMENT: undefined, ...fixed };
 }
 
 /**
  * Runs `go` in a directory and returns its trimmed output.
  * @throws with the error message of Go
  */
-export async function goOutput(folder: string, args: readonly string[]): Promise<string> {
+export async function goOutput(folder: string, args: readonly string[], linuxOn?: string): Promise<string> {
   try {
-    const { stdout } = await run('go', [...args], { cwd: folder, env: goEnvironment() });
+    const { stdout } = await run('go', [...args], { cwd: folder, env: goEnvironment(linuxOn) });
     return stdout.trim();
   } catch (error) {
     throw new Error(explainGoFailure(args, error), { cause: error });
@@ -68,6 +68,8 @@ export interface GoBuild {
   output: string;
   /** Name of the build in progress messages. */
   label: string;
+  /** Builds for Linux on this architecture instead of this machine. */
+  linuxOn?: string | undefined;
 }
 
 /**
@@ -92,10 +94,14 @@ export async function goBuild(build: GoBuild, say: (line: string) => void): Prom
 }
 
 /** Counts the packages that are not in the build cache. Go downloads their modules for this. */
-async function countUncompiled({ folder, packages }: GoBuild): Promise<number> {
+async function countUncompiled({ folder, packages, linuxOn }: GoBuild): Promise<number> {
   // A main package is always stale, because it is not installed.
   const format = '{{if and .Stale (ne .Name "main")}}.{{end}}';
-  const marks = await goOutput(folder, ['list', ...COMPILE_FLAGS, '-deps', '-f', format, ...packages]);
+  const marks = await goOutput(
+    folder,
+    ['list', ...COMPILE_FLAGS, '-deps', '-f', format, ...packages],
+    linuxOn,
+  );
   return marks.split('.').length - 1;
 }
 
@@ -106,7 +112,7 @@ async function compile(build: GoBuild, onPackage: () => void): Promise<void> {
     ['build', '-v', ...COMPILE_FLAGS, '-ldflags', ldflags, '-o', output, ...packages],
     {
       cwd: folder,
-      env: goEnvironment(),
+      env: goEnvironment(build.linuxOn),
       stdio: ['ignore', 'ignore', 'pipe'],
     },
   );

@@ -18,8 +18,11 @@ export const ARTIFACTS: readonly ((release: Release) => Promise<void>)[] = [
   writeNotes,
 ];
 
-async function writeImage({ folder, version, tools, say }: Release): Promise<void> {
-  await buildArchive(join(folder, `convoy-image_${version}_linux_amd64.tar`), { tools, say });
+async function writeImage({ folder, version, say }: Release): Promise<void> {
+  await buildArchive(join(folder, `convoy-image_${version}_linux.tar`), {
+    architectures: ['amd64', 'arm64'],
+    say,
+  });
 }
 
 /** Writes the Helm chart as `helm package` does. */

@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { CHECKSUMS } from './checksums.ts';
-import { executableName, PLATFORMS } from './platforms.ts';
+import { executableName, PLATFORMS } from '../programs/platforms.ts';
 import type { Release } from './release.ts';
 import { verifySignature } from './signature.ts';
 

@@ -2,7 +2,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { stringify } from 'yaml';
 import { sha256 } from './checksums.ts';
-import { executableName, PLATFORMS } from './platforms.ts';
+import { executableName, PLATFORMS } from '../programs/platforms.ts';
 import type { Release } from './release.ts';
 
 const DESCRIPTION = `Shows what Releases, Clusters and Fleets of Convoy are waiting for, and what to do.

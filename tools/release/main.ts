@@ -6,13 +6,12 @@ import { checkRelease } from './check.ts';
 import { writeChecksums } from './checksums.ts';
 import type { Release } from './release.ts';
 
-const [tools = '', signer = '', url = ''] = process.argv.slice(2);
+const [signer = '', url = ''] = process.argv.slice(2);
 const folder = join(import.meta.dirname, '..', '..', 'dist', 'release');
 const release: Release = {
   folder,
   version: packageJson.version,
   url,
-  tools,
   signer,
   say: (line) => console.log(line),
 };

@@ -1,6 +1,6 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { PLATFORMS } from './platforms.ts';
+import { PLATFORMS } from '../programs/platforms.ts';
 import type { Release } from './release.ts';
 
 const CHANGELOG = join(import.meta.dirname, '..', '..', 'CHANGELOG.md');

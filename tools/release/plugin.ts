@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { writeArchive } from './archive.ts';
 import { buildExecutable } from './executable.ts';
-import { fetchNode } from './nodes.ts';
-import { executableName, type Platform, PLATFORMS } from './platforms.ts';
+import { fetchNode } from '../programs/nodes.ts';
+import { executableName, type Platform, PLATFORMS } from '../programs/platforms.ts';
 import type { Release } from './release.ts';
 
 const run = promisify(execFile);

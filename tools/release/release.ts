@@ -6,8 +6,6 @@ export interface Release {
   version: string;
   /** Address of the folder from which users download the artifacts. */
   url: string;
-  /** Folder with helm and kustomize, for the image. */
-  tools: string;
   /** Folder with quill, which signs programs for macOS. */
   signer: string;
   say: (line: string) => void;

@@ -1,8 +1,7 @@
-import type { RequestListener, Server as HttpServer } from 'node:http';
+import type { RequestListener } from 'node:http';
 import { createServer, type Server } from 'node:https';
-import type { AddressInfo } from 'node:net';
 import type { KeyPair } from '../certificates/material.ts';
-import type { Address } from '../options.ts';
+import { type Address, listenAt } from '../../runtime/web/listen.ts';
 
 /**
  * Longer than the API server keeps idle connections (90 s), so that it never uses a connection the webhook is
@@ -11,16 +10,6 @@ import type { Address } from '../options.ts';
 const KEEP_ALIVE_MS = 120_000;
 /** Longer than any API server waits for an answer. */
 const REQUEST_MS = 30_000;
-
-/** @returns the address that it listens on; port 0 selects a free port */
-export async function listenAt(server: HttpServer | Server, { host, port }: Address): Promise<string> {
-  const listening = Promise.withResolvers<undefined>();
-  server.once('error', listening.reject);
-  server.listen(port, host, () => listening.resolve(undefined));
-  await listening.promise;
-  const { port: actual } = server.address() as AddressInfo;
-  return `${host.includes(':') ? `[${host}]` : host}:${actual}`;
-}
 
 /** An HTTPS server whose certificate can be replaced without a restart. */
 export class SecureServer {

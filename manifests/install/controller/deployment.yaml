@@ -18,11 +18,17 @@ spec:
     spec:
       serviceAccountName: convoy-controller
       terminationGracePeriodSeconds: 30
+      # No user id: the image names one, and OpenShift chooses its own.
       securityContext:
         runAsNonRoot: true
-        runAsUser: 65532
         seccompProfile: { type: RuntimeDefault }
       affinity:
+        nodeAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            nodeSelectorTerms:
+              - matchExpressions:
+                  - { key: kubernetes.io/os, operator: NotIn, values: [windows] }
+                  - { key: kubernetes.io/arch, operator: In, values: [amd64, arm64] }
         podAntiAffinity:
           preferredDuringSchedulingIgnoredDuringExecution:
             - weight: 100
@@ -37,6 +43,11 @@ spec:
           # Releases without spec.serviceAccountName act as this ServiceAccount of their namespace, and not with the rights of
           # the controller.
           args: [--leader-elect-namespace=convoy-system, --default-service-account=deployer]
+          env:
+            - { name: SSL_CERT_DIR, value: /etc/convoy/ca }
+          # For HTTPS_PROXY and other variables that may contain a password.
+          envFrom:
+            - secretRef: { name: convoy-environment, optional: true }
           ports:
             - { name: http, containerPort: 8080, protocol: TCP }
           livenessProbe:
@@ -56,7 +67,11 @@ spec:
             capabilities: { drop: [ALL] }
           volumeMounts:
             - { name: work, mountPath: /tmp }
+            - { name: convoy-ca, mountPath: /etc/convoy/ca, readOnly: true }
       volumes:
         # Fetched sources, and the files that kustomize and helm read.
         - name: work
           emptyDir: { sizeLimit: 1Gi }
+        # Private certificate authorities.
+        - name: convoy-ca
+          configMap: { name: convoy-ca, optional: true }

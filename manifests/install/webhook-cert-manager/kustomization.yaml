@@ -11,8 +11,8 @@ patches:
   - target: { group: admissionregistration.k8s.io, name: convoy }
     patch: |
       - op: add
-        path: /metadata/annotations
-        value: {cert-manager.io/inject-ca-from: convoy-system/convoy-webhook}
+        path: /metadata/annotations/cert-manager.io~1inject-ca-from
+        value: convoy-system/convoy-webhook
   - target: { kind: ValidatingWebhookConfiguration, name: convoy }
     patch: |
       - {op: add, path: /webhooks/0/clientConfig/service/path, value: /validate}

@@ -3,6 +3,8 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingWebhookConfiguration
 metadata:
   name: convoy
+  annotations:
+    admissions.enforcer/disabled: "true"
 webhooks:
   - name: validate.convoy.kumodo.io
     clientConfig:
@@ -46,6 +48,8 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingWebhookConfiguration
 metadata:
   name: convoy
+  annotations:
+    admissions.enforcer/disabled: "true"
 webhooks:
   - name: sync-requests.convoy.kumodo.io
     clientConfig:

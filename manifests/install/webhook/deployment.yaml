@@ -14,11 +14,17 @@ spec:
     spec:
       serviceAccountName: convoy-webhook
       terminationGracePeriodSeconds: 30
+      # No user id: the image names one, and OpenShift chooses its own.
       securityContext:
         runAsNonRoot: true
-        runAsUser: 65532
         seccompProfile: { type: RuntimeDefault }
       affinity:
+        nodeAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            nodeSelectorTerms:
+              - matchExpressions:
+                  - { key: kubernetes.io/os, operator: NotIn, values: [windows] }
+                  - { key: kubernetes.io/arch, operator: In, values: [amd64, arm64] }
         podAntiAffinity:
           preferredDuringSchedulingIgnoredDuringExecution:
             - weight: 100

@@ -4,6 +4,7 @@ import { Containers } from '../../kubelet/containers.ts';
 import { unpackedImage } from '../../kubelet/image.ts';
 import { Kubelet } from '../../kubelet/kubelet.ts';
 import { type Convoy, useConvoy } from '../plugin/plugin.ts';
+import type { Binaries } from '../../controlplane/build.ts';
 
 /** An empty cluster may take this long to build the image and to start. */
 const START_MS = 300_000;
@@ -14,12 +15,16 @@ export interface EmptyCluster {
   readonly convoy: Convoy;
 }
 
-export function useEmptyCluster(): EmptyCluster {
+/** @param binariesOf default: the pinned Kubernetes */
+export function useEmptyCluster(binariesOf?: () => Promise<Binaries>): EmptyCluster {
   let plane: ControlPlane | undefined;
   let kubelet: Kubelet | undefined;
   beforeAll(async () => {
     const image = await unpackedImage();
-    plane = await startControlPlane({ podsOf: 'convoy-system' });
+    plane = await startControlPlane({
+      podsOf: 'convoy-system',
+      ...(binariesOf && { binaries: await binariesOf() }),
+    });
     kubelet = await Kubelet.start(plane, new Containers(image, plane.port));
   }, START_MS);
   afterAll(async () => {

@@ -18,7 +18,7 @@ test(
     const { host, url } = registry();
     const notes: string[] = [];
     const options = { file: archive, env: {}, signal: AbortSignal.timeout(LIMIT_MS) };
-    const image = await pushImage({
+    const { image } = await pushImage({
       to: `${host}/tools/convoy`,
       note: (text) => notes.push(text),
       ...options,

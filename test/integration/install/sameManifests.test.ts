@@ -79,6 +79,27 @@ test('The values of the Helm chart change the Deployments', async () => {
   });
 });
 
+test('The Helm chart has the settings of the flags, and takes variables, volumes and a CA', async () => {
+  const flags = ['--webhook-port=10250', '--arch=arm64', '--controller-arg=--concurrency=4'];
+  const values = 'webhook.port=10250,architectures={arm64},controller.args={--concurrency=4}';
+  expect(await charted('convoy-system', `--set=${values}`)).toEqual(
+    without(await installed(...flags), new Set(['Namespace'])),
+  );
+  const more =
+    'ca=PEM,webhook.syncWave=false,controller.env[0].name=A,webhook.env[0].name=B,controller.volumes[0].name=c';
+  const objects = [...(await charted('convoy-system', `--set=${more}`)).values()];
+  const text = JSON.stringify(objects.filter(({ kind }) => !SHARED.has(kind)));
+  for (const part of [
+    '"ca.crt":"PEM"',
+    ',{"name":"A"}]',
+    '"env":[{"name":"B"}]',
+    ',{"name":"c"}]',
+    'sync-requests.convoy',
+  ])
+    expect(text).toContain(part);
+  expect(text).not.toContain('sync-wave.convoy');
+});
+
 test('An installation for one namespace has no rights to write in others', async () => {
   const objects = await installed('--namespaced', '-n', 'team-a', '--grant', 'edit');
   const writes = [...objects.values()]

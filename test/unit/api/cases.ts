@@ -25,7 +25,7 @@ const ofHook = (timeout: string) =>
 const ONE_SOURCE = 'set exactly one of inline, configMap, oci, git, http, chart and flux';
 const ONE_CONFIG_MAP = 'set exactly one of name (one ConfigMap) and selector (several)';
 const ONE_OCI = 'set exactly one of tag, semver and digest';
-const ONE_GIT = 'set exactly one of branch, tag, semver and commit';
+const ONE_GIT = 'set at most one of branch, tag, semver and commit';
 const FIELD_OF_TYPE =
   'set exactly the field that belongs to the type: waveStrategy for syncWave, and the field of the same name for every other type';
 const IMAGE = 'set at least one of newName, newTag and digest';
@@ -170,7 +170,6 @@ export const REFUSED: readonly RefusedCase[] = [
     path: 'spec.source.chart',
     message: 'set exactly one of version and semver',
   },
-  { name: 'a git source without a revision', object: git({}), path: 'spec.source.git', message: ONE_GIT },
   {
     name: 'a git source with branch and commit',
     object: git({ branch: 'main', commit: 'a'.repeat(40) }),

@@ -5,7 +5,7 @@ it('the webhook has a default for each flag', () => {
   expect(parseOptions([])).toEqual({
     kubeconfig: undefined,
     context: undefined,
-    listen: { host: '0.0.0.0', port: 8443 },
+    listen: { host: '', port: 8443 },
     namespace: undefined,
     secretName: 'convoy-webhook-tls',
     service: 'convoy-webhook',

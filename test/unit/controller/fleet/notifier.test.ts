@@ -5,15 +5,13 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { getCACertificates, setDefaultCACertificates } from 'node:tls';
-import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
+import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
 import type { Fleet } from '../../../../api/fleet/fleet.ts';
 import { type News, Notifier } from '../../../../controller/fleet/notifier.ts';
 import type { KubeClient } from '../../../../kube/client.ts';
 import { AllowedNetworks } from '../../../../runtime/web/allowedNetworks.ts';
 import { CertificateAuthority } from '../../../controlplane/certificates.ts';
 
-const usual = getCACertificates();
 const received: string[] = [];
 let answers: number[] = [];
 let server: Server;
@@ -23,7 +21,7 @@ const notifiers: Notifier[] = [];
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'convoy-slack-'));
   const authority = await CertificateAuthority.create(folder);
-  setDefaultCACertificates([...usual, authority.pem]);
+  vi.stubEnv('SSL_CERT_DIR', folder);
   server = createServer(await authority.issueServer([], ['127.0.0.1']), (request, response) => {
     void text(request).then((body) => {
       received.push(body);
@@ -37,7 +35,7 @@ afterEach(async () => {
   await Promise.all(notifiers.map((notifier) => notifier.stop()));
 });
 afterAll(async () => {
-  setDefaultCACertificates(usual);
+  vi.unstubAllEnvs();
   server.close();
   await rm(folder, { recursive: true });
 });

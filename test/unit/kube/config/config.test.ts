@@ -143,9 +143,9 @@ describe('a kubeconfig', () => {
       'as-uid, as-groups and as-user-extra need "as"',
     ],
     [
-      'a SOCKS proxy',
-      kubeconfig({ cluster: { 'proxy-url': 'socks5://x' } }),
-      'proxy-url is not an http or https URL: other proxies are not supported',
+      'an FTP proxy',
+      kubeconfig({ cluster: { 'proxy-url': 'ftp://x' } }),
+      'proxy-url is not the URL of a proxy: use http://, https:// or socks5://HOST:PORT',
     ],
     ['a scalar', 'text', 'not a kubeconfig: the top level is not a mapping'],
     ['broken YAML, without quoting it', 'a: b\ntoken: "secret', 'not a kubeconfig: invalid YAML (line 2)'],
@@ -188,8 +188,7 @@ describe('a kubeconfig from an untrusted source', () => {
   });
 });
 
-// Loading client-node can take seconds on a busy machine.
-describe('a credential plugin', { timeout: 60_000 }, () => {
+describe('a credential plugin', () => {
   /** Returns a new token on each run and records the KUBERNETES_EXEC_INFO that it received. */
   const PLUGIN = `#!/bin/sh
 echo "$KUBERNETES_EXEC_INFO" > "$(dirname "$0")/info"
@@ -210,7 +209,7 @@ echo '{"apiVersion":"client.authentication.k8s.io/v1","kind":"ExecCredential","s
     const error = await errorOf(loadConfig({ kubeconfig: await pluginConfig(PLUGIN) }));
     expect(error).toHaveProperty(
       'message',
-      'the user has a credential plugin (exec or auth-provider), which is not allowed here',
+      expect.stringContaining('a credential plugin (exec or auth-provider), which is not allowed here'),
     );
   });
 
@@ -229,14 +228,17 @@ echo '{"apiVersion":"client.authentication.k8s.io/v1","kind":"ExecCredential","s
     expect(sent).toEqual(['Bearer token-1', 'Bearer token-2', 'Bearer token-2']);
   });
 
-  it('is quoted in the error if it fails', async () => {
+  it('is named in the error if it fails', async () => {
     const error = await errorOf(
       loadConfig({
-        kubeconfig: await pluginConfig('#!/bin/sh\necho "not logged in" >&2; exit 1\n'),
+        kubeconfig: await pluginConfig('#!/bin/sh\nexit 3\n'),
         allowExec: true,
       }),
     );
-    expect(error).toHaveProperty('message', 'the credential plugin failed: not logged in');
+    expect(error).toHaveProperty(
+      'message',
+      expect.stringMatching(/^the credential plugin .*plugin failed: it ended with exit code 3/),
+    );
   });
 });
 
@@ -247,6 +249,7 @@ describe('the configuration in a pod', () => {
     expect(await inClusterConnection(env, folder)).toEqual({
       server: 'https://[fd00::1]:443',
       caPem: 'CA',
+      isDirect: true,
       tokenFile: join(folder, 'token'),
       namespace: 'convoy-system',
     });

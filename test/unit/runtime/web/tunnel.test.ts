@@ -1,6 +1,6 @@
 import { connect } from 'node:net';
 import { expect, it, onTestFinished } from 'vitest';
-import { Tunnel } from '../../../../source/remote/tunnel.ts';
+import { Tunnel } from '../../../../runtime/web/tunnel.ts';
 import { AllowedNetworks } from '../../../../runtime/web/allowedNetworks.ts';
 
 it('continues if a program resets its connection while the name of the server is resolved', async () => {

@@ -36,11 +36,6 @@ test('credentials for Docker Hub are found under its legacy address', () => {
 test.each([
   ['invalid JSON', `{"auths": ${PASSWORD}`, 'the file is not a JSON object'],
   ['no password', JSON.stringify({ auths: { 'registry.example': {} } }), 'has no user name and password'],
-  [
-    'an identity token',
-    JSON.stringify({ auths: { 'registry.example': { identitytoken: PASSWORD } } }),
-    'has an identity token, which Convoy does not support',
-  ],
 ])('a file with %s causes an error that does not quote it', (_, text, message) => {
   const act = () => credentialsIn(text, 'the file', REPOSITORY);
   expect(act).toThrow(message);

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { mkdir, readdir, readFile, readlink, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { PLATFORMS } from '../../../../tools/release/platforms.ts';
+import { PLATFORMS } from '../../../../tools/programs/platforms.ts';
 import lock from '../../../../package-lock.json' with { type: 'json' };
 import packageJson from '../../../../package.json' with { type: 'json' };
 import { asUser, outsideFolder } from '../../../support/npm.ts';

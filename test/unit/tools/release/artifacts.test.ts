@@ -7,9 +7,9 @@ import { parse } from 'yaml';
 import { writeArchive } from '../../../../tools/release/archive.ts';
 import { sha256, writeChecksums } from '../../../../tools/release/checksums.ts';
 import { writeKrewManifest } from '../../../../tools/release/krew.ts';
-import { verifyIntegrity } from '../../../../tools/release/nodes.ts';
+import { verifyIntegrity } from '../../../../tools/programs/nodes.ts';
 import { releaseNotes } from '../../../../tools/release/notes.ts';
-import { executableName, PLATFORMS } from '../../../../tools/release/platforms.ts';
+import { executableName, PLATFORMS } from '../../../../tools/programs/platforms.ts';
 
 let folder = '';
 beforeEach(async () => {

@@ -1,0 +1,85 @@
+import { readFile } from 'node:fs/promises';
+import { WebAgent } from '../../runtime/web/agent.ts';
+import { exchange } from '../../runtime/web/exchange.ts';
+import { basicLoginOf } from '../../runtime/web/proxy.ts';
+import { retryAfterMs } from '../../runtime/web/retryAfter.ts';
+
+const TIMEOUT_MS = 10_000;
+const MAX_BYTES = 32 * 1024 * 1024;
+
+export interface PrometheusServer {
+  /** May contain a user name and password. */
+  url: string;
+  /** Read for each query, since tokens are rotated. */
+  tokenFile?: string | undefined;
+  headers?: Readonly<Record<string, string>>;
+}
+
+interface QueryAnswer {
+  status?: string;
+  error?: string;
+  warnings?: string[];
+  data?: unknown;
+}
+
+/** Sends queries to Prometheus servers. */
+export class PrometheusClient {
+  readonly #agent = new WebAgent();
+  /** When each server that has asked for a pause may be asked again. */
+  readonly #quietUntilMs = new Map<string, number>();
+
+  /** @returns `data` of a complete answer @throws Error without credentials in its message */
+  async query(server: PrometheusServer, query: string, signal: AbortSignal): Promise<unknown> {
+    const waitMs = (this.#quietUntilMs.get(server.url) ?? 0) - performance.now();
+    if (waitMs > 0)
+      throw new Error(`it has asked for a pause, which lasts ${Math.ceil(waitMs / 1000)}s more`);
+    const url = new URL(server.url);
+    url.pathname = `${url.pathname.replace(/\/$/, '')}/api/v1/query`;
+    const { status, headers, body, isCut } = await exchange(this.#agent, {
+      method: 'POST',
+      url,
+      headers: { 'content-type': 'application/x-www-form-urlencoded', ...(await headersOf(server)) },
+      body: Buffer.from(new URLSearchParams({ query }).toString()),
+      signal: AbortSignal.any([signal, AbortSignal.timeout(TIMEOUT_MS)]),
+      maxBytes: MAX_BYTES,
+    });
+    const pauseMs = retryAfterMs(headers['retry-after']);
+    if (pauseMs !== undefined) this.#quietUntilMs.set(server.url, performance.now() + pauseMs);
+    if (isCut) throw new Error(`the answer is larger than ${MAX_BYTES >> 20} MiB: aggregate the query`);
+    return dataIn(status, answerIn(body));
+  }
+
+  async stop(): Promise<void> {
+    await this.#agent.destroy();
+  }
+}
+
+async function headersOf({ url, tokenFile, headers }: PrometheusServer): Promise<Record<string, string>> {
+  const authorization =
+    tokenFile === undefined
+      ? basicLoginOf(new URL(url))
+      : `Bearer ${(await readFile(tokenFile, 'utf8')).trim()}`;
+  return { ...(authorization !== undefined && { authorization }), ...headers };
+}
+
+function dataIn(status: number, answer: QueryAnswer): unknown {
+  if (status === 401 || status === 403)
+    throw new Error(
+      `status ${status}: give the controller a login for it, in the URL or with --prometheus-token-file`,
+    );
+  if (answer.status !== 'success')
+    throw new Error(answer.error ?? `status ${status}, and the answer is not that of a Prometheus server`);
+  // A store that is down leaves out series, whose members would count as having no errors.
+  const [warning] = answer.warnings ?? [];
+  if (warning !== undefined) throw new Error(`the result may be incomplete: ${warning}`);
+  return answer.data;
+}
+
+function answerIn(body: Buffer): QueryAnswer {
+  try {
+    return (JSON.parse(body.toString()) as QueryAnswer | null) ?? {};
+  } catch (error) {
+    if (!(error instanceof SyntaxError)) throw error;
+    return {};
+  }
+}

@@ -1,0 +1,46 @@
+import type { PrometheusServer } from './prometheus.ts';
+
+export const PROMETHEUS_FLAGS = {
+  prometheus: { type: 'string', multiple: true },
+  'prometheus-token-file': { type: 'string', multiple: true },
+  'prometheus-header': { type: 'string', multiple: true },
+} as const;
+
+export const PROMETHEUS_USAGE = `  --prometheus NAME=URL
+                       a Prometheus server that signals of Fleets can name (repeatable); the URL may contain
+                       USER:PASSWORD@; everyone who can write Fleets can query it
+  --prometheus-token-file NAME=FILE
+                       a file with the bearer token for that server
+  --prometheus-header NAME=HEADER:VALUE
+                       a header for that server, such as X-Scope-OrgID (repeatable)
+`;
+
+type Values = { readonly [flag in keyof typeof PROMETHEUS_FLAGS]?: string[] | undefined };
+
+/** The servers by name. A problem quotes no value, which may contain a password. */
+export function prometheusServersOf(values: Values): Map<string, PrometheusServer> | { problem: string } {
+  const servers = new Map<string, PrometheusServer>();
+  for (const text of values.prometheus ?? []) {
+    const [, name = '', url = ''] = /^([^=]+)=(https?:\/\/.+)$/.exec(text) ?? [];
+    if (!URL.canParse(url))
+      return {
+        problem: `--prometheus ${text.replace(/[^=/]*@/, '…@')}: it takes NAME=URL, for example main=http://prometheus:9090`,
+      };
+    servers.set(name, { url });
+  }
+  for (const text of values['prometheus-token-file'] ?? []) {
+    const [, name = '', file] = /^([^=]+)=(.+)$/.exec(text) ?? [];
+    const server = servers.get(name);
+    if (server === undefined)
+      return { problem: '--prometheus-token-file: it takes NAME=FILE, with a NAME of --prometheus' };
+    server.tokenFile = file;
+  }
+  for (const text of values['prometheus-header'] ?? []) {
+    const [, name = '', header = '', value = ''] = /^([^=]+)=([\w-]+):\s*(.+)$/.exec(text) ?? [];
+    const server = servers.get(name);
+    if (server === undefined)
+      return { problem: '--prometheus-header: it takes NAME=HEADER:VALUE, with a NAME of --prometheus' };
+    server.headers = { ...server.headers, [header.toLowerCase()]: value };
+  }
+  return servers;
+}

@@ -1,0 +1,7 @@
+/** `git@github.com:team/shop.git`, which git reads as an address for ssh. */
+const SCP = /^([\w.-]+@[a-z\d][a-z\d.-]*):(?!\/\/)\/?(.+)$/i;
+
+/** The server, user and path of a repository; null if the address is invalid. */
+export function parseGitUrl(address: string): URL | null {
+  return URL.parse(address.replace(SCP, 'ssh://$1/$2'));
+}

@@ -1,0 +1,26 @@
+import { proxyFor } from '../../runtime/web/proxy.ts';
+import { type TlsOptions, trustedCertificates, trustedContext } from '../../runtime/web/trust.ts';
+import type { ConnectionConfig } from './connection.ts';
+
+/** The proxy of the kubeconfig, or else that of the environment. @throws InvalidProxyError */
+export function proxyOf({ server, proxyUrl, isDirect }: ConnectionConfig): URL | undefined {
+  if (isDirect === true) return undefined;
+  return proxyUrl === undefined ? proxyFor(new URL(server)) : new URL(proxyUrl);
+}
+
+export function tlsOf({
+  caPem,
+  certPem,
+  keyPem,
+  serverName,
+  insecure = false,
+}: ConnectionConfig): TlsOptions {
+  const common = {
+    rejectUnauthorized: !insecure,
+    ...(serverName !== undefined && { servername: serverName }),
+  };
+  const own = certPem !== undefined && keyPem !== undefined && { cert: certPem, key: keyPem };
+  if (insecure) return { ...common, ...own };
+  if (caPem === undefined && own === false) return { ...common, secureContext: trustedContext() };
+  return { ...common, ...own, ca: caPem ?? trustedCertificates() };
+}

@@ -1,0 +1,69 @@
+import type { KubeObject } from '../../api/object.ts';
+import { containerOf, installation, withContainer } from '../../engine/installation/installation.ts';
+import { mergedFlags } from '../../engine/installation/ownFlags.ts';
+import type { KubeClient } from '../../kube/client.ts';
+import { findLive } from '../../kube/find.ts';
+import { type ApplyOptions, applyObjects, conflictsOf } from './objects.ts';
+import { DEPLOYMENTS } from './programs.ts';
+import type { InstallRecord } from './record.ts';
+import { shippedManifests } from './shipped.ts';
+
+/**
+ * The Deployments with the flags of their users.
+ * @param given flags for the controller from the command line
+ */
+export async function withOwnFlags(
+  client: KubeClient,
+  programs: readonly KubeObject[],
+  { before, given }: { before: InstallRecord | undefined; given: readonly string[] },
+): Promise<KubeObject[]> {
+  if (before === undefined) return withGivenFlags(programs, given);
+  const earlier = installation(shippedManifests(), before.settings).programs;
+  return await Promise.all(
+    programs.map(async (program, index) => {
+      const { name, args: shipped } = containerOf(program);
+      const base = containerOf(earlier[index] ?? program).args;
+      const found = await findLive(client, DEPLOYMENTS, program.metadata);
+      const live = found === undefined ? (before.flags?.[name] ?? base) : containerOf(found, name).args;
+      const args = mergedFlags({ before: base, live, shipped, given: name === 'controller' ? given : [] });
+      return withContainer(program, { args });
+    }),
+  );
+}
+
+/** The same for a new installation. */
+export function withGivenFlags(programs: readonly KubeObject[], given: readonly string[]): KubeObject[] {
+  return programs.map((program) => {
+    const { name, args } = containerOf(program);
+    if (name !== 'controller') return program;
+    return withContainer(program, { args: mergedFlags({ before: args, live: args, shipped: args, given }) });
+  });
+}
+
+/** Applies the Deployments of an installation that exists. Replicas and resources that users have set stay. */
+export async function upgradePrograms(
+  client: KubeClient,
+  programs: readonly KubeObject[],
+  options: ApplyOptions,
+): Promise<void> {
+  const sized = await Promise.all(programs.map((program) => withOwnSize(client, program, options.signal)));
+  // The flags already include those of others.
+  await applyObjects(client, sized, { ...options, mayTake: /\.args$/ });
+}
+
+async function withOwnSize(
+  client: KubeClient,
+  program: KubeObject,
+  signal: AbortSignal,
+): Promise<KubeObject> {
+  const changed = await conflictsOf(client, program, signal);
+  const live = changed.length === 0 ? undefined : await findLive(client, DEPLOYMENTS, program.metadata);
+  if (live === undefined) return program;
+  const { resources } = containerOf(live, containerOf(program).name);
+  const resized = changed.some((field) => field.includes('.resources.'))
+    ? withContainer(program, { resources })
+    : program;
+  if (!changed.includes('.spec.replicas')) return resized;
+  const { replicas } = live['spec'] as { replicas: number };
+  return { ...resized, spec: { ...(resized['spec'] as object), replicas } };
+}

@@ -1,0 +1,34 @@
+import type { KubeClient } from '../../kube/client.ts';
+import type { ApiResource } from '../../kube/resource.ts';
+import { isForbidden } from '../../kube/transport/errors.ts';
+import { CliProblem } from '../cli/problem.ts';
+
+const NODES: ApiResource = {
+  group: '',
+  version: 'v1',
+  kind: 'Node',
+  plural: 'nodes',
+  namespaced: false,
+  verbs: [],
+};
+const ARCH = 'kubernetes.io/arch';
+
+/** A cluster without nodes may start them when pods need them. @throws CliProblem if it has only nodes that cannot run the image */
+export async function requireNodes(client: KubeClient, architectures: readonly string[]): Promise<void> {
+  const first = async (operator: string): Promise<string | undefined> => {
+    const labelSelector = `${ARCH},${ARCH} ${operator} (${architectures.join(',')})`;
+    return (await client.list(NODES, { labelSelector, limit: 1 })).items[0]?.metadata.labels?.[ARCH];
+  };
+  const other = await first('in')
+    .then(async (fitting) => (fitting === undefined ? await first('notin') : undefined))
+    .catch((error: unknown) => {
+      // An installation for one namespace needs no rights on nodes.
+      if (isForbidden(error)) return undefined;
+      throw error;
+    });
+  if (other !== undefined)
+    throw new CliProblem(`no node can run the image, which is for ${architectures.join(' and ')}`, {
+      why: [`the nodes are ${other}`],
+      hints: [`build it for them: make image ARCH=${other}`, `if the image is for them: add --arch ${other}`],
+    });
+}

@@ -1,0 +1,84 @@
+import { setTimeout as elapse } from 'node:timers/promises';
+import pLimit from 'p-limit';
+import { WebAgent } from './agent.ts';
+import type { AllowedNetworks } from './allowedNetworks.ts';
+import { NoResponse, ProxyError } from './errors.ts';
+import { exchange } from './exchange.ts';
+import { retryAfterMs } from './retryAfter.ts';
+
+const TIMEOUT_MS = 5_000;
+const TRIES = 3;
+/** A receiver that asks for pauses gets a message until this time after it was written. */
+const PATIENCE_MS = 30 * 60_000;
+const AT_ONCE = 10;
+/** More messages for one receiver wait only if it hangs. */
+const MAX_WAITING = 1_000;
+
+/** Its message contains no URL, which is a secret for most receivers. */
+export class NotDelivered extends Error {
+  override name = 'NotDelivered';
+}
+
+/** Posts JSON messages. Those for one URL are sent one after another, and wait as long as its server asks. */
+export class Outbox {
+  readonly #agent: WebAgent;
+  readonly #limit = pLimit(AT_ONCE);
+  readonly #end = new AbortController();
+  readonly #queues = new Map<string, ReturnType<typeof pLimit>>();
+
+  /** @param networks where receivers may be */
+  constructor(networks: AllowedNetworks) {
+    this.#agent = new WebAgent({ networks });
+  }
+
+  /** Also resolves if the outbox is stopped. @throws NotDelivered */
+  async post(url: string, message: object): Promise<void> {
+    const queue = this.#queues.get(url) ?? pLimit(1);
+    if (queue.pendingCount >= MAX_WAITING) throw new NotDelivered('too many messages wait for its receiver');
+    this.#queues.set(url, queue);
+    const untilMs = performance.now() + PATIENCE_MS;
+    await queue(async () => {
+      try {
+        await this.#deliver(new URL(url), Buffer.from(JSON.stringify(message)), untilMs);
+      } catch (error) {
+        if (!this.#end.signal.aborted) throw error;
+      } finally {
+        if (queue.pendingCount === 0) this.#queues.delete(url);
+      }
+    });
+  }
+
+  async stop(): Promise<void> {
+    this.#end.abort();
+    await this.#agent.destroy();
+  }
+
+  async #deliver(url: URL, body: Buffer, untilMs: number): Promise<void> {
+    for (let failures = 0; ;) {
+      const refusal = await this.#limit(() => this.#send(url, body));
+      if (refusal === undefined) return;
+      if (refusal.pauseMs === undefined) failures += 1;
+      const pauseMs = Math.max(refusal.pauseMs ?? failures * 1_000, 1_000);
+      if (failures === TRIES || performance.now() + pauseMs > untilMs) throw new NotDelivered(refusal.why);
+      await elapse(pauseMs, undefined, { signal: this.#end.signal });
+    }
+  }
+
+  async #send(url: URL, body: Buffer): Promise<{ why: string; pauseMs?: number | undefined } | undefined> {
+    this.#end.signal.throwIfAborted();
+    const signal = AbortSignal.any([this.#end.signal, AbortSignal.timeout(TIMEOUT_MS)]);
+    const message = { method: 'POST', url, body, signal, maxBytes: 64 * 1024 } as const;
+    try {
+      const { status, headers } = await exchange(this.#agent, {
+        ...message,
+        headers: { 'content-type': 'application/json' },
+      });
+      if (status < 300) return undefined;
+      return { why: `its receiver answers ${status}`, pauseMs: retryAfterMs(headers['retry-after']) };
+    } catch (error) {
+      if (!(error instanceof NoResponse || signal.aborted)) throw error;
+      const { cause } = error as Error;
+      return { why: cause instanceof ProxyError ? cause.message : 'its receiver does not answer' };
+    }
+  }
+}

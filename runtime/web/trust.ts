@@ -1,0 +1,65 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { delimiter, join } from 'node:path';
+import tls, { type ConnectionOptions, type SecureContext } from 'node:tls';
+
+export type TlsOptions = Pick<
+  ConnectionOptions,
+  'ca' | 'cert' | 'key' | 'servername' | 'rejectUnauthorized' | 'secureContext'
+>;
+
+let known: { places: string; certificates: string[]; context?: SecureContext } | undefined;
+
+/**
+ * The certificate authorities (PEM) of Node and of the system, which include `SSL_CERT_FILE`, `SSL_CERT_DIR` and
+ * `NODE_EXTRA_CA_CERTS`.
+ * @param ca a private one to trust besides: a server with its own authority may redirect to a public one
+ */
+export function trustedCertificates(ca?: string): string[] {
+  const { certificates } = usual();
+  return ca === undefined ? certificates : [...certificates, ca];
+}
+
+/** The same as a context, because reading hundreds of certificates for each connection is slow. */
+export function trustedContext(ca?: string): SecureContext {
+  if (ca !== undefined) return tls.createSecureContext({ ca: trustedCertificates(ca) });
+  return (usual().context ??= tls.createSecureContext({ ca: trustedCertificates() }));
+}
+
+function usual(): NonNullable<typeof known> {
+  const { SSL_CERT_FILE: file = '/etc/ssl/certs/ca-certificates.crt', SSL_CERT_DIR: folders = '' } =
+    process.env;
+  const places = JSON.stringify([file, folders]);
+  if (known?.places === places) return known;
+  // On macOS and Windows, Node ignores these variables.
+  const files = folders
+    .split(delimiter)
+    .flatMap((folder) => ifReadable(() => readdirSync(folder).map((name) => join(folder, name))));
+  const all = [...ofNode(), ...[file, ...files].flatMap(inFile)];
+  known = { places, certificates: [...new Set(all.map((pem) => pem.trim()))] };
+  return known;
+}
+
+function ofNode(): string[] {
+  // The plugin also runs on Node 20, which cannot list the certificates of the system.
+  const { getCACertificates } = tls as Partial<typeof tls>;
+  return getCACertificates
+    ? [...getCACertificates('default'), ...getCACertificates('system')]
+    : [...tls.rootCertificates, ...inFile(process.env['NODE_EXTRA_CA_CERTS'])];
+}
+
+function inFile(file = ''): string[] {
+  return ifReadable(
+    () =>
+      readFileSync(file, 'utf8').match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? [],
+  );
+}
+
+/** Other programs also go on without a file or folder that is missing. */
+function ifReadable(read: () => string[]): string[] {
+  try {
+    return read();
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === undefined) throw error;
+    return [];
+  }
+}

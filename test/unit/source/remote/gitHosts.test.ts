@@ -1,0 +1,97 @@
+import { execFile } from 'node:child_process';
+import { generateKeyPairSync, verify } from 'node:crypto';
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { expect, test } from 'vitest';
+import { parseGitUrl } from '../../../../engine/source/gitUrl.ts';
+import type { KubeClient } from '../../../../kube/client.ts';
+import { secretOf } from '../../../../source/read/secretOf.ts';
+import { gitRemote } from '../../../../source/remote/git.ts';
+import { GitServer } from '../../../sources/gitServer.ts';
+import { Repository } from '../../../sources/repository.ts';
+import { SshServer } from '../../../sources/sshServer.ts';
+import { fetched, secretWith, standIn, testAuthority, testFolder } from '../../../sources/standIn.ts';
+
+const FILES = { 'app.yaml': 'kind: ConfigMap' };
+
+async function served(login: string) {
+  const repository = await Repository.create();
+  const commit = await repository.commit(FILES);
+  await repository.git('branch', '--move', 'trunk');
+  const ca = await testAuthority();
+  const server = await GitServer.start(repository.root, { ca, login });
+  return { ca, commit, url: `${server.url}/shop.git/.git` };
+}
+
+test.each([{}, { branch: 'HEAD' }])(
+  '%j follows the default branch, also with a user in the URL',
+  async (version) => {
+    const { ca, commit, url } = await served('ana:token');
+    const secret = secretWith({ 'ca.crt': ca.pem, username: 'ana', password: 'token' });
+    const remote = gitRemote({ url: url.replace('//', '//contoso@'), ...version }, secret);
+    expect(await fetched(remote)).toEqual({ revision: `trunk@sha1:${commit}`, files: FILES });
+  },
+);
+
+test('A user in a URL is accepted if it is no secret; otherwise the error has the URL without it', async () => {
+  const check = (url: string) =>
+    secretOf({ url }, { client: {} as unknown as KubeClient, namespace: 'shop' });
+  await check('https://contoso@dev.azure.example/contoso/shop/_git/shop');
+  await check('git@git.example:team/shop.git');
+  await expect(check('https://t0ken@git.example/team/shop.git')).rejects.toThrow(
+    /^(?!.*t0ken).*set it to https:\/\/git\.example\/team\/shop\.git,/,
+  );
+  expect(parseGitUrl('git@git.example:team/shop.git')?.href).toBe('ssh://git@git.example/team/shop.git');
+});
+
+test('A GitHub App logs in with a token of its installation, which is requested once', async () => {
+  const { ca, url } = await served('x-access-token:of-the-app');
+  const { privateKey, publicKey } = generateKeyPairSync('rsa', { modulusLength: 2048 });
+  const asked: string[] = [];
+  const api = await standIn(ca, ({ method = '', url: path = '', headers }, response) => {
+    const [head = '', claims = '', signature = ''] = (headers.authorization ?? '')
+      .replace('Bearer ', '')
+      .split('.');
+    const isSigned = verify(
+      'sha256',
+      Buffer.from(`${head}.${claims}`),
+      publicKey,
+      Buffer.from(signature, 'base64url'),
+    );
+    const { iss } = JSON.parse(Buffer.from(claims, 'base64url').toString()) as { iss: string };
+    asked.push(`${method} ${path}`);
+    response.writeHead(isSigned && iss === '7' ? 201 : 401).end('{"token":"of-the-app"}');
+  });
+  const app = (githubAppID: string) =>
+    gitRemote(
+      { url },
+      secretWith({
+        ...{
+          'ca.crt': ca.pem,
+          githubAppID,
+          githubAppInstallationID: '8',
+          githubAppBaseURL: `https://${api}/api/v3`,
+        },
+        githubAppPrivateKey: privateKey.export({ type: 'pkcs1', format: 'pem' }),
+      }),
+    );
+  for (const remote of [app('7'), app('7')]) expect((await fetched(remote)).files).toEqual(FILES);
+  expect(asked).toEqual(['POST /api/v3/app/installations/8/access_tokens']);
+  await expect(fetched(app('6'))).rejects.toThrow('status 401: check githubAppID');
+});
+
+test('The password of a Secret with an ssh key is its passphrase', async () => {
+  const repository = await Repository.create();
+  await repository.commit(FILES);
+  const server = await SshServer.start();
+  const key = join(await testFolder(), 'key');
+  const password = `it's "$long"`;
+  await writeFile(key, server.identity, { mode: 0o600 });
+  await promisify(execFile)('ssh-keygen', ['-p', '-a', '1', '-P', '', '-N', password, '-f', key]);
+  const keys = { identity: await readFile(key, 'utf8'), known_hosts: server.knownHosts };
+  const remote = (more: object) =>
+    gitRemote({ url: server.urlOf(repository.folder) }, secretWith({ ...keys, ...more }));
+  expect((await fetched(remote({ password }))).files).toEqual(FILES);
+  await expect(fetched(remote({ password: 'other' }))).rejects.toThrow('correct the Secret');
+});
