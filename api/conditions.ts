@@ -47,6 +47,10 @@ export const APPLIED_REASONS = {
     status: 'False',
     meaning: 'Releases with a lower wave on the same Cluster are not ready yet',
   },
+  WaitingForDependency: {
+    status: 'False',
+    meaning: 'a new render waits for a Release in `syncPolicy.dependsOn`',
+  },
   WaitingForSync: {
     status: 'False',
     meaning: 'a new render waits for a sync request (`syncPolicy.mode: Manual`)',
@@ -56,6 +60,11 @@ export const APPLIED_REASONS = {
     meaning: 'a lifecycle hook is running, or a hook of the previous sync is being stopped',
   },
   ClusterWaveFailed: { status: 'False', meaning: 'Releases with a lower wave did not become ready in time' },
+  DependencyFailed: {
+    status: 'False',
+    meaning:
+      'a Release in `syncPolicy.dependsOn` did not become ready in time, or Releases wait for each other',
+  },
   WaveFailed: { status: 'False', meaning: 'a wave did not become healthy before its timeout' },
   RolloutFailed: {
     status: 'False',

@@ -1,6 +1,17 @@
 import { dataKey, secretRef } from './fragments.ts';
 import { DEFAULTS } from './limits.ts';
-import { boolean, freeForm, list, object, objectName, oneOf, optional, string, stringMap } from './schema.ts';
+import {
+  boolean,
+  freeForm,
+  integer,
+  list,
+  object,
+  objectName,
+  oneOf,
+  optional,
+  string,
+  stringMap,
+} from './schema.ts';
 import { source } from './source.ts';
 
 const CONTENT_TYPES = ['yaml', 'kustomize', 'helm'] as const;
@@ -50,11 +61,72 @@ const helm = object('How the chart is rendered.', {
     }),
   ),
   deleteHooks: optional(
-    boolean('Whether the pre-delete and post-delete hooks of the chart run when the Release is deleted.', {
-      documentedDefault: false,
+    boolean(
+      'Whether the pre-delete and post-delete hooks of the chart run when the Release is deleted. With compatibility ArgoCD, all delete hooks run unless this is false.',
+      {
+        documentedDefault: false,
+      },
+    ),
+  ),
+});
+
+const text = (description: string) => optional(string(description, 1024));
+
+const patch = object('A strategic merge patch, or a JSON patch with a target.', {
+  patch: string('The patch, as YAML or JSON.', 262_144, { minLength: 1 }),
+  target: optional(
+    object('The objects to patch, as in a kustomization.', {
+      group: text('API group.'),
+      version: text('API version.'),
+      kind: text('Kind.'),
+      name: text('Name, as a regular expression.'),
+      namespace: text('Namespace.'),
+      labelSelector: text('Labels, such as app=web.'),
+      annotationSelector: text('Annotations, in the same form.'),
     }),
   ),
 });
+
+const image = object('An entry of `images`.', {
+  name: string('The image in the manifests.', 512, { minLength: 1 }),
+  newName: text('Its new name.'),
+  newTag: text('Its new tag.'),
+  digest: text('Its new digest.'),
+});
+
+const replicas = object('An entry of `replicas`.', {
+  name: objectName('Name of the workload.'),
+  count: integer('Its replicas.', { minimum: 0 }),
+});
+
+const kustomize = object('Added to the kustomization at `path`. The fields mean what they mean there.', {
+  components: optional(
+    list('Components, relative to `path`.', string('A folder.', 1024, { minLength: 1 }), { maxItems: 32 }),
+  ),
+  patches: optional(list('Patches, after those of the kustomization.', patch, { maxItems: 64 })),
+  images: optional(list('Images; each replaces the entry with its name.', image, { maxItems: 64 })),
+  replicas: optional(list('Replicas; each replaces the entry with its name.', replicas, { maxItems: 64 })),
+  namespace: text('The namespace of all objects, also of those that name another one.'),
+  namePrefix: text('Comes before all names.'),
+  nameSuffix: text('Comes after all names.'),
+  commonLabels: optional(
+    stringMap('Labels for all objects and their selectors.', { maxProperties: 64, maxLength: 63 }),
+  ),
+  commonAnnotations: optional(
+    stringMap('Annotations for all objects.', { maxProperties: 64, maxLength: 4096 }),
+  ),
+});
+
+const patterns = (description: string) =>
+  optional(
+    list(
+      description,
+      string('A path relative to `path`, in which * stands for any text, also with slashes.', 256, {
+        minLength: 1,
+      }),
+      { maxItems: 32 },
+    ),
+  );
 
 export const content = object('How the source is rendered into objects.', {
   path: optional(
@@ -65,16 +137,33 @@ export const content = object('How the source is rendered into objects.', {
   type: optional(
     oneOf('The format of the content.', CONTENT_TYPES, { documentedDefault: DEFAULTS.contentType }),
   ),
+  include: patterns('In a plain folder, only these files are read.'),
+  exclude: patterns('In a plain folder, these files are not read.'),
   helm: optional(helm),
+  kustomize: optional(kustomize),
+  compatibility: optional(
+    list(
+      'Tools whose annotations and rules the manifests were written for.',
+      oneOf('ArgoCD or Flux.', ['ArgoCD', 'Flux'] as const),
+      { maxItems: 2 },
+    ),
+  ),
+  decryption: optional(
+    object('How encrypted files are decrypted.', {
+      sops: object('Files that SOPS has encrypted with age.', {
+        secretRef: secretRef('A Secret with age keys under names that end in .agekey.'),
+      }),
+    }),
+  ),
   remotes: optional(
     list(
-      'Where the charts that a chart depends on may be fetched from.',
+      'Where the dependencies of a chart, and the remote bases and files of a kustomization, may be fetched from.',
       object('An address, with everything below it.', {
         url: string('A host, or a folder on it.', 2048, {
-          pattern: '^(https?|oci)://[^/]+.*$',
-          expected: 'an http://, https:// or oci:// URL',
+          pattern: '^(https?|oci|ssh)://[^/]+.*$',
+          expected: 'an http://, https://, oci:// or ssh:// URL',
         }),
-        secretRef: optional(secretRef('As for `source.chart`.')),
+        secretRef: optional(secretRef('As for a source at that address.')),
       }),
       { maxItems: 32 },
     ),

@@ -99,6 +99,8 @@ export const MAX_VERSIONS = 20;
 export const MAX_FAILING = 20;
 /** Maximum number of charts that are fetched for one chart. */
 export const MAX_DEPENDENCIES = 32;
+/** Remote bases and files of a kustomization. */
+export const MAX_BASES = 64;
 /** Maximum number of types in `status.chart.renders[].missingTypes`. */
 export const MAX_MISSING_TYPES = 32;
 /** Maximum number of objects in `status.notRestored`. */

@@ -95,6 +95,24 @@ const syncPolicy = object(
       ),
     ),
     waveStrategy: optional(clusterWave),
+    dependsOn: optional(
+      list(
+        'Releases that must be ready before a new render is applied. The ServiceAccount needs the right to get them.',
+        object('Another Release.', {
+          namespace: optional(namespaceName('Its namespace. Default: that of this Release.')),
+          name: objectName('Its name.'),
+          strategy: optional(
+            strategy('The state that it must reach.', { documentedDefault: 'waitForHealthy' }),
+          ),
+          timeout: optional(
+            duration(
+              'With waitForHealthyWithTimeout: how long a new render waits before it is reported as failed.',
+            ),
+          ),
+        }),
+        { maxItems: 32 },
+      ),
+    ),
     createNamespace: optional(
       object(
         'Creates the target namespace if it does not exist; `{}` is enough. Convoy never updates or deletes it.',

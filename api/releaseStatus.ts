@@ -2,6 +2,7 @@ import { ALL_PHASES, DELETE_PHASES } from './annotations.ts';
 import { FAILURE_STAGES } from './conditions.ts';
 import { commonStatus, leaseStatus, message } from './fragments.ts';
 import {
+  MAX_BASES,
   MAX_ACTOR,
   MAX_AWAITED,
   MAX_NOT_RESTORED,
@@ -302,6 +303,13 @@ export const releaseStatus = object('Observed state of the Release; written only
     object('The last version that was fetched from the source.', {
       revision: revision(),
       fetchedAt: time('When.'),
+      bases: optional(
+        list(
+          'The remote bases and files of its kustomization.',
+          object('One of them.', { url: string('Its address, with its ref.', 2048), revision: revision() }),
+          { maxItems: MAX_BASES },
+        ),
+      ),
     }),
   ),
   lastAttempted: optional(

@@ -66,9 +66,13 @@ const git = object(
       expected: 'an https:// or ssh:// URL, or USER@HOST:PATH',
     }),
     branch: optional(
-      string('The branch to follow. `HEAD`, or no version at all, is the default branch.', 255, {
-        minLength: 1,
-      }),
+      string(
+        'The branch to follow, or else the tag of that name. `HEAD`, or no version at all, is the default branch.',
+        255,
+        {
+          minLength: 1,
+        },
+      ),
     ),
     tag: optional(string('The tag to follow.', 255, { minLength: 1 })),
     semver: optional(semver()),

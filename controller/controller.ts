@@ -30,6 +30,7 @@ import { SourceWatches } from './source/watches.ts';
 import { KnownInventories } from './store/inventory.ts';
 import { watchInventoryEdits } from './store/inventoryEdits.ts';
 import type { PrometheusServer } from './fleet/prometheus.ts';
+import { Dependents } from './observer/dependents.ts';
 
 /** A ConfigMap can have 80,000 keys, which take 30 times its size in memory. Each key counts twice, because of its managed field. */
 const MAX_SOURCE_VALUES = 20_000;
@@ -197,6 +198,9 @@ export class Controller {
       inventories: new KnownInventories(manager.add(inventories, running)),
       rules: this.#rules,
       clusterWaves: new ClusterWaves((key, delayMs) => this.#queue.addAfter(key, delayMs)),
+      dependents: manager.add(new Dependents(this.#releases, wake), (part) => ({
+        forget: (key) => part.forget(key),
+      })),
       heirs: new Heirs(this.#releases, wake),
       renderTurns: new RenderTurns(),
       sourceReader: home.client.limitedTo(MAX_SOURCE_VALUES),

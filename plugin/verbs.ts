@@ -440,6 +440,21 @@ export const VERBS: readonly Verb[] = [
     load: async () => (await import('./print/render.ts')).render,
   },
   {
+    path: ['import'],
+    positional: '[NAME]',
+    summary: 'Print Releases for applications of Argo CD, Flux or Helm, and how to hand them over',
+    flags: ['filename', 'namespace', 'repo', 'strict', 'show-secrets'],
+    flagTexts: {
+      namespace: 'Namespace of the Helm release. With -f: namespace for objects that have none',
+      'show-secrets': 'Print values of a Helm release that may be secret, instead of naming a Secret',
+    },
+    examples: [
+      ['import -f application.yaml', 'Read Applications, Kustomizations or HelmReleases, with their sources'],
+      ['import helm/shop -n apps --repo https://charts.example', 'Read an installed Helm release'],
+    ],
+    load: async () => (await import('./import/import.ts')).importCommand,
+  },
+  {
     path: ['lint'],
     summary: 'Check Releases and manifests with the rules of the admission webhook, offline',
     flags: ['filename', 'namespace', 'output'],

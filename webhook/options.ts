@@ -24,6 +24,8 @@ export interface Options {
   /** User names of all controllers. */
   controllerUsers: readonly string[];
   certificateLifetimeMs: number;
+  /** The controller stores renders in a registry. */
+  areRendersOutside: boolean;
   logLevel: string;
 }
 
@@ -48,6 +50,7 @@ export const USAGE = `convoy-webhook: the admission webhook of Convoy
                                Secret; implies --no-register
   --controller-user NAME       user name of another controller, whose requests are always allowed; can be repeated
                                (always included: ${CONTROLLER_USER})
+  --render-store STORE         that of the controller; with oci://…, Releases that decrypt files get a warning
   --certificate-lifetime TIME  lifetime of a serving certificate; renewed after two thirds of it (default 2160h)
   --log-level LEVEL            one of ${LOG_LEVELS.join(', ')} (default info)
   --help                       show this help
@@ -82,6 +85,7 @@ export function parseOptions(args: string[]): Options | undefined {
       values['no-register'] || values['given-certificates'] ? undefined : values['configuration-name'],
     controllerUsers: [CONTROLLER_USER, ...values['controller-user']],
     certificateLifetimeMs: lifetimeOf(values['certificate-lifetime']),
+    areRendersOutside: values['render-store']?.startsWith('oci://') ?? false,
     logLevel: levelOf(values['log-level']),
   };
 }
@@ -126,6 +130,7 @@ function parse(args: string[]) {
         'no-register': { type: 'boolean', default: false },
         'given-certificates': { type: 'boolean', default: false },
         'controller-user': { type: 'string', multiple: true, default: [] },
+        'render-store': { type: 'string' },
         'certificate-lifetime': { type: 'string', default: '2160h' },
         'log-level': { type: 'string', default: 'info' },
         help: { type: 'boolean', short: 'h', default: false },

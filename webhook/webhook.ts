@@ -138,8 +138,8 @@ export class Webhook {
 
   #app() {
     const { client, metrics, log, options } = this.#services;
-    const { controllerUsers } = options;
-    const services = { releases: this.#releases, fleets: this.#fleets, controllerUsers };
+    const { controllerUsers, areRendersOutside } = options;
+    const services = { releases: this.#releases, fleets: this.#fleets, controllerUsers, areRendersOutside };
     const whenReady =
       (decide: (request: ReviewedRequest) => AdmissionDecision, isValidated: boolean): Handler =>
       async (body, signal) => {

@@ -32,6 +32,7 @@ import { isOwnedByAnother } from '../../api/ownership.ts';
 import { CONCURRENCY } from '../../apply/cluster.ts';
 import { LiveObjects } from '../../apply/liveObjects.ts';
 import { hasDeleteHooks, withDeleteHooks } from '../hooks/deleteHooks.ts';
+import { wantsDeleteHooks } from '../../engine/hooks/hook.ts';
 
 /** Maximum number of objects that an event names. */
 const NAMED = 10;
@@ -73,7 +74,7 @@ export async function removeRelease(
   const left = (await store.read()).entries();
   if (left.length > 0) reportLeftBehind(removal, left, obstacle);
   // The records that are removed next are what says that the objects stay, and which hooks there are.
-  if (whyKept === CASCADE_ORPHAN || release.spec.content?.helm?.deleteHooks === true)
+  if (whyKept === CASCADE_ORPHAN || wantsDeleteHooks(release.spec))
     await stored.write({ ...stored.release.status, finalizing: true });
   const refusal = await removeOwnObjects(services, stored.release, store).catch(obstacleIn);
   if (refusal !== undefined) return await reportObstacle(removal, refusal);
@@ -165,7 +166,7 @@ async function removeHooksAndObjects(removal: Removal): Promise<Obstacle | undef
 
 /** Delete hooks can destroy data, so they need consent, and never run if another Release goes on with the objects. */
 async function runsDeleteHooks({ services, release, store, signal }: Removal): Promise<boolean> {
-  if (release.spec.content?.helm?.deleteHooks !== true || isForced(release)) return false;
+  if (!wantsDeleteHooks(release.spec) || isForced(release)) return false;
   if (await isNamespaceEnding(services, release)) return false;
   if (hasDeleteHooks(release)) return true;
   await services.heirs.settled(release, signal);

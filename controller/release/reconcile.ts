@@ -34,6 +34,7 @@ import { sync, type SyncInput } from './sync.ts';
 import { readSource } from './source.ts';
 import { adoptRestored } from './restored.ts';
 import { testRollback } from './rollbackReady.ts';
+import { baseText } from '../../engine/source/remoteBase.ts';
 
 /**
  * Reconciles one Release: applies its render to its cluster, or takes the next step towards that.
@@ -42,7 +43,7 @@ import { testRollback } from './rollbackReady.ts';
  * 2. The source is read and rendered, or the render that `spec.pin` names is loaded. The render is sorted into waves and stages.
  * 3. The rollout is decided by what is known about the objects: apply the render, apply the last healthy one in its place, or, in manual
  *    mode, apply nothing.
- * 4. A sync waits for the Releases of lower cluster waves, asks the API server by a dry run, and runs the preSync hooks. Then it applies
+ * 4. A sync waits for its dependencies and for lower cluster waves, asks the API server by a dry run, and runs the preSync hooks. Then it applies
  *    wave after wave. A wave whose predecessor is not healthy ends the reconcile; the next one skips what is applied already. When all
  *    waves are applied, objects that the render no longer has are pruned, and the postSync hooks run.
  * 5. The rollout is decided again by the health of the applied objects. If it has failed, the last healthy render is applied in one step.
@@ -90,7 +91,11 @@ async function applyRelease(run: ReleaseRun, request: SyncRequest | undefined): 
     if (release.spec.pin === undefined) {
       wanted = await services.renderTurns.take(release.metadata.namespace ?? '', signal, async () => {
         const source = await readSource(run, request);
-        found = { revision: source.content.revision };
+        const { revision, bases = [] } = source.content;
+        found = {
+          revision,
+          bases: bases.map((one) => ({ url: baseText(one.base).slice(0, 2048), revision: one.revision })),
+        };
         problem = source.problem && haltOf(source.problem);
         return await renderSource(run, source.content, request);
       });

@@ -4,6 +4,7 @@ import { type Fetcher, fetchWhole, type WholeSource } from '../../source/pipelin
 import type { ReleaseRun } from '../run/run.ts';
 import { releaseKey } from '../run/services.ts';
 import { intervalMs } from './result.ts';
+import { fetchKeys } from '../../source/sops/keys.ts';
 
 /** What a Release is rendered from. */
 export interface ReadSource {
@@ -34,6 +35,8 @@ export async function readSource(
     },
     search: (step) => renderer.search(release, step, signal),
     missingIn: (source) => renderer.missingIn(release, source, signal),
+    missingBases: (source, bases) => renderer.missingBases(release, { source, bases }, signal),
+    keys: () => fetchKeys(services.sourceReader, release),
   };
   const recorded = request?.rerender === true ? [] : (release.status?.chart?.dependencies ?? []);
   const content = await fetchWhole(release, fetcher, { recorded });

@@ -23,6 +23,7 @@ import { isWhollyApplied } from './listing.ts';
 import { asRolloutFailure, decideAgain, restartDeadline } from './rollout.ts';
 import { createNamespace } from '../../apply/targetNamespace.ts';
 import { applyAhead } from './ahead.ts';
+import { keepLastApplied, unmetDependencies } from './dependencies.ts';
 
 /** A dry run that takes longer is reported in the status (ms). */
 const LONG_TEST_MS = 1_000;
@@ -55,6 +56,12 @@ export async function sync(
     const isApplied = isWhollyApplied(release, current);
     found = { ...found, attempt: syncAttempt(release, found.attempt, { renderRef, isApplied, now }) };
 
+    const unmet = await unmetDependencies(run, found);
+    if (unmet !== undefined) {
+      const { stop = unmet, ...kept } = await keepLastApplied(run, current, jobs);
+      found = { ...found, ...kept };
+      throw stop;
+    }
     const closed = closedClusterWave(run, found);
     if (closed !== undefined) {
       found = { ...found, ...(await assessApplied(run, current)) };

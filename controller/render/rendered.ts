@@ -8,6 +8,8 @@ const LIGHT = { objects: 100, characters: 64 * 1024 };
 export interface PreparedRender extends ReleaseRender {
   /** The compressed form for the render store; undefined if the render was loaded from there. */
   packed?: Uint8Array;
+  /** The values that SOPS had encrypted. */
+  decrypted?: readonly string[];
   /** Undefined unless it was made from a chart. */
   chart?: { render: ChartRender; hidden: readonly string[] };
 }

@@ -18,7 +18,7 @@ import {
   scopesOf,
   unknownKindsProblem,
 } from '../../engine/render/releaseRender.ts';
-import type { Fetched } from '../../engine/source/fetched.ts';
+import type { Fetched, FetchedBase } from '../../engine/source/fetched.ts';
 import type { SourceFile } from '../../engine/source/files.ts';
 import type { FetchedVariables } from '../../engine/source/variables.ts';
 import type { WorkOf } from '../../runtime/queue/fairTurns.ts';
@@ -33,6 +33,7 @@ import type { IndexSearch } from '../../source/remote/remote.ts';
 import type { Dependency } from '../../engine/render/dependencies.ts';
 import type { WholeSource } from '../../source/pipeline/fetch.ts';
 import { DEFAULT_BUDGET } from '../../source/programs/budget.ts';
+import type { RemoteBase } from '../../engine/source/remoteBase.ts';
 
 const CACHE_CHARACTERS = 32 * 1024 * 1024;
 
@@ -55,7 +56,7 @@ export interface RendererInput {
 export class Renderer {
   readonly #onRendered: (ms: number) => void;
   readonly #sandboxes: RenderSandboxes;
-  readonly #missing = new LRUCache<string, Dependency[]>({
+  readonly #missing = new LRUCache<string, Dependency[] | RemoteBase[]>({
     maxSize: CACHE_CHARACTERS >> 3,
     sizeCalculation: (missing, key) => key.length + JSON.stringify(missing).length,
   });
@@ -65,7 +66,10 @@ export class Renderer {
     sizeCalculation: (rendered) =>
       1 +
       (rendered.packed?.length ?? 0) +
-      (rendered.chart?.hidden ?? []).reduce((sum, { length }) => sum + length, 0) +
+      [...(rendered.chart?.hidden ?? []), ...(rendered.decrypted ?? [])].reduce(
+        (sum, { length }) => sum + length,
+        0,
+      ) +
       Array.from(rendered.bodies.values()).reduce((sum, { text }) => sum + text.length, 0),
   });
 
@@ -91,7 +95,7 @@ export class Renderer {
     const id = digestOf(release, plain, input);
     const kept = this.#cache.get(id);
     if (kept !== undefined && isRecorded(kept, release)) {
-      chart.hide(kept.chart?.hidden ?? []);
+      chart.hide([...(kept.chart?.hidden ?? []), ...(kept.decrypted ?? [])]);
       return kept;
     }
     const startedMs = performance.now();
@@ -107,19 +111,28 @@ export class Renderer {
       chart.hide(found);
     };
     const context = { ...chart, hide, steps: this.#sandboxes.chartSteps(of) };
-    const { values: elsewhere, dependencies = [] } = source;
-    const whole = { ...unpacked, dependencies, ...(elsewhere && { values: elsewhere }) };
+    const { values: elsewhere, dependencies = [], bases = [], keys } = source;
+    const parts = { bases, ...(keys && { keys }) };
+    const whole = { ...unpacked, ...parts, dependencies, ...(elsewhere && { values: elsewhere }) };
     const built = await build(release, { source: whole, values: values.texts }, context);
     const { files, archives } = built.chart === undefined ? unpacked : { files: [], archives: [] };
     const job = { ...plain, hidden: [...values.hidden, ...hidden] };
     const run = async (render: RenderJob): Promise<PackedResult> =>
-      await this.#sandboxes.render({ render: withFiles(render, files), archives, recipe: built.recipe }, of);
+      await this.#sandboxes.render(
+        { render: withFiles(render, files), archives, ...parts, recipe: built.recipe },
+        of,
+      );
     let result = await run(job);
     if (await servesAny(cluster, result.unknown))
       result = await run({ ...job, scopes: await servedScopes(cluster) });
     this.#onRendered(performance.now() - startedMs);
+    chart.hide(result.decrypted);
     refuseUnknown(result);
-    const rendered: PreparedRender = { ...releaseRenderOf(result), packed: result.packed };
+    const rendered: PreparedRender = {
+      ...releaseRenderOf(result),
+      packed: result.packed,
+      decrypted: result.decrypted,
+    };
     if (built.chart !== undefined) {
       const { render, output, isStored } = built.chart;
       if (render.output !== undefined && !isStored) await input.keep(output);
@@ -157,7 +170,26 @@ export class Renderer {
     const { path = DEFAULTS.contentPath } = release.spec.content ?? {};
     const key = `${source.digest ?? source.revision} ${JSON.stringify(release.spec.source)} ${path}`;
     const missing =
-      this.#missing.get(key) ?? (await this.#sandboxes.missingIn({ source, path }, workOf(release, signal)));
+      (this.#missing.get(key) as Dependency[] | undefined) ??
+      (await this.#sandboxes.missingIn({ source, path }, workOf(release, signal)));
+    this.#missing.set(key, missing);
+    return missing;
+  }
+
+  /** The remote bases that the kustomization of a Release names and lacks. @throws SourceError, Halt `RenderFailed` */
+  async missingBases(
+    release: Release,
+    { source, bases }: { source: Fetched; bases: readonly FetchedBase[] },
+    signal: AbortSignal,
+  ): Promise<RemoteBase[]> {
+    const { content = {}, source: from } = release.spec;
+    const revisions = [source, ...bases].map(({ digest, revision }) => digest ?? revision);
+    const key = createHash('sha256')
+      .update(JSON.stringify([release.metadata.namespace, from, content, revisions]))
+      .digest('hex');
+    const missing =
+      (this.#missing.get(key) as RemoteBase[] | undefined) ??
+      (await this.#sandboxes.missingBases({ source, content, bases }, workOf(release, signal)));
     this.#missing.set(key, missing);
     return missing;
   }

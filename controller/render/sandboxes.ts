@@ -22,6 +22,8 @@ import type { IndexEntry } from '../../source/remote/chartIndex.ts';
 import type { IndexSearch } from '../../source/remote/remote.ts';
 import type { Dependency } from '../../engine/render/dependencies.ts';
 import { type Budget, CLOCK_FACTOR, DEFAULT_BUDGET, raiseAdvice } from '../../source/programs/budget.ts';
+import type { RemoteBase } from '../../engine/source/remoteBase.ts';
+import type { KustomizeStep } from '../../source/kustomize/build.ts';
 
 /** What stays this small (in characters) is done in the main process, which is faster than starting another one. */
 const LITTLE = 64 * 1024;
@@ -78,7 +80,8 @@ export class RenderSandboxes {
   async render(work: SourceWork, of: WorkOf): Promise<PackedResult> {
     if (work.recipe !== undefined) return await this.#withPrograms(work, of);
     const size = sizeOf(work.render);
-    if (size <= LITTLE && work.archives.length === 0) {
+    // Trying keys takes time.
+    if (size <= LITTLE && work.archives.length === 0 && work.keys === undefined) {
       const done = await renderSource({ ...work, render: { ...work.render, limits: LITTLE_LIMITS } });
       if (!('isTooLarge' in done && done.isTooLarge)) return resultOf(done);
     }
@@ -101,6 +104,11 @@ export class RenderSandboxes {
   /** Throws like `render`. */
   async missingIn(missingIn: { source: Files; path: string }, of: WorkOf): Promise<Dependency[]> {
     return (await this.#withPrograms<{ missing: Dependency[] }>({ missingIn }, of)).missing;
+  }
+
+  /** Throws like `render`. */
+  async missingBases(missingBases: KustomizeStep, of: WorkOf): Promise<RemoteBase[]> {
+    return (await this.#withPrograms<{ missing: RemoteBase[] }>({ missingBases }, of)).missing;
   }
 
   /** @throws RenderUnreadable */

@@ -9,10 +9,12 @@ import {
   type TemplateStep,
 } from '../../source/chart/steps.ts';
 import type { Recipe } from '../../source/pipeline/build.ts';
-import { manifestsOf } from '../../source/pipeline/manifests.ts';
-import { filesOf } from '../../source/read/unpack.ts';
+import { manifestsOf, plainFilesOf } from '../../source/pipeline/manifests.ts';
+import { type Decryption, withDecryption } from '../../source/sops/decryption.ts';
+import { type KustomizeStep, missingBases } from '../../source/kustomize/build.ts';
+import type { RemoteBase } from '../../engine/source/remoteBase.ts';
 import { RenderError } from '../../engine/objects/errors.ts';
-import { type Files, SourceError } from '../../engine/source/fetched.ts';
+import { type ChartParts, type Files, SourceError } from '../../engine/source/fetched.ts';
 import type { SourceArchive } from '../../engine/source/files.ts';
 import { isTold } from '../../engine/source/redaction.ts';
 import { secretValues } from '../../engine/source/variables.ts';
@@ -25,7 +27,7 @@ import { missingIn } from '../../source/chart/files.ts';
 import { OverBudget } from '../../source/programs/budget.ts';
 
 /** The files of a source, and the archives that contain more of them. */
-export interface SourceWork {
+export interface SourceWork extends Pick<ChartParts, 'bases' | 'keys'> {
   render: RenderJob;
   archives: readonly SourceArchive[];
   /** Undefined for plain YAML. */
@@ -35,6 +37,7 @@ export interface SourceWork {
 export type ChartStep =
   | { search: IndexSearch }
   | { missingIn: { source: Files; path: string } }
+  | { missingBases: KustomizeStep }
   | { identify: IdentifyStep }
   | { template: TemplateStep };
 
@@ -48,7 +51,7 @@ export interface StoredWork {
 }
 
 /** The result of a render, with the compressed form for the render store. */
-export type PackedResult = Omit<RenderResult, 'canonical'> & { packed: Uint8Array };
+export type PackedResult = Omit<RenderResult, 'canonical'> & { packed: Uint8Array; decrypted: string[] };
 
 export interface StoredResult {
   objects: Omit<RenderResult, 'canonical'> | undefined;
@@ -67,9 +70,12 @@ const NEVER = new AbortController().signal;
 /** Renders a source and compresses the result. @param signal ends the program */
 export async function renderSource(work: SourceWork, signal = NEVER): Promise<PackedResult | Failed> {
   try {
-    const outcome = runRender(await prepared(work, signal));
-    if ('refused' in outcome) return outcome;
-    return isTooMuch(outcome) ? { refused: TOO_MUCH } : packed(work.render, outcome);
+    const { result, secrets } = await withDecryption(work.keys, async (decryption) => {
+      const outcome = runRender(await prepared(work, decryption, signal));
+      if ('refused' in outcome) throw new RenderRefused(outcome);
+      return outcome;
+    });
+    return isTooMuch(result) ? { refused: TOO_MUCH } : packed(work.render, result, secrets);
   } catch (error) {
     return failureOf(error);
   }
@@ -79,19 +85,32 @@ export async function renderSource(work: SourceWork, signal = NEVER): Promise<Pa
 export async function runChartStep(
   step: ChartStep,
   signal: AbortSignal,
-): Promise<IndexEntry | { missing: Dependency[] } | Identified | Templated | Failed> {
+): Promise<IndexEntry | { missing: Dependency[] | RemoteBase[] } | Identified | Templated | Failed> {
   if ('search' in step) return await searchIndex(step.search).catch(failureOf);
   if ('missingIn' in step) {
     const { source, path } = step.missingIn;
     return await missingIn(source, path).then((missing) => ({ missing }), failureOf);
   }
+  if ('missingBases' in step)
+    return await missingBases(step.missingBases).then((missing) => ({ missing }), failureOf);
   const steps = chartSteps(signal);
   return await ('identify' in step ? steps.identify(step.identify) : steps.template(step.template)).catch(
     failureOf,
   );
 }
 
+/** The outcome of a render as an error. */
+class RenderRefused extends RenderError {
+  readonly outcome: Refused;
+
+  constructor(outcome: Refused) {
+    super([]);
+    this.outcome = outcome;
+  }
+}
+
 function failureOf(error: unknown): Failed {
+  if (error instanceof RenderRefused) return error.outcome;
   if (error instanceof SourceError) return { unreadableSource: error.message };
   if (error instanceof OverBudget) return { refused: error.message, overBudget: error.limit };
   if (error instanceof RenderError) return { refused: error.message };
@@ -99,13 +118,19 @@ function failureOf(error: unknown): Failed {
 }
 
 /** Unpacks the archives, or makes the manifests with a program. */
-async function prepared({ render, archives, recipe }: SourceWork, signal: AbortSignal): Promise<RenderJob> {
+async function prepared(
+  { render, archives, recipe, bases = [] }: SourceWork,
+  decryption: Decryption,
+  signal: AbortSignal,
+): Promise<RenderJob> {
   if (!('files' in render.source)) return render;
-  const source = { files: render.source.files, archives: [...archives] };
-  if (recipe === undefined) return { ...render, source: { ...render.source, files: await filesOf(source) } };
+  const { files, content } = render.source;
+  const source = { files, archives: [...archives], bases };
+  if (recipe === undefined)
+    return { ...render, source: { content, files: await plainFilesOf(source, content, decryption) } };
   return {
     ...render,
-    source: { texts: await manifestsOf(recipe, { source, variables: render.variables }, signal) },
+    source: { texts: await manifestsOf(recipe, { source, variables: render.variables, decryption }, signal) },
   };
 }
 
@@ -122,11 +147,12 @@ function isTooMuch({ bodies }: Pick<RenderResult, 'bodies'>): boolean {
 function packed(
   { variables, secret, hidden: others = [] }: RenderJob,
   { canonical, ...result }: RenderResult,
+  decrypted: string[],
 ): PackedResult {
-  const hidden = [...secretValues({ values: variables, secret }), ...others].filter((value) =>
+  const hidden = [...secretValues({ values: variables, secret }), ...others, ...decrypted].filter((value) =>
     isTold(value, canonical),
   );
-  return { ...result, packed: packRender(result.renderRef, { text: canonical, hidden }).packed };
+  return { ...result, decrypted, packed: packRender(result.renderRef, { text: canonical, hidden }).packed };
 }
 
 /** Reads a stored render. */

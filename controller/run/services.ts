@@ -22,6 +22,7 @@ import type { ChartOutputs } from '../store/outputs.ts';
 import type { Renders } from '../store/renders.ts';
 import type { ServiceAccounts } from './serviceAccounts.ts';
 import type { Heirs } from '../observer/heirs.ts';
+import type { Dependents } from '../observer/dependents.ts';
 
 /** The dependencies of a reconcile. Everything outside the process is reached through them. */
 export interface Services {
@@ -44,6 +45,7 @@ export interface Services {
   inventories: KnownInventories;
   rules: RuleCatalogue;
   clusterWaves: ClusterWaves;
+  dependents: Dependents;
   heirs: Heirs;
   renderer: Renderer;
   renderTurns: RenderTurns;

@@ -45,10 +45,15 @@ export function reviewInline(release: Release, options: InlineOptions): InlineRe
   }
 }
 
-/** Other content types, and content with variables, can only be checked when the controller renders them. */
+/** Other content types, and content with variables or encrypted values, can only be checked when the controller renders them. */
 function isPlain({ spec: { content = {} } }: Release): boolean {
-  const { type = DEFAULTS.contentType, variables = {}, variablesFrom = [] } = content;
-  return type === 'yaml' && Object.keys(variables).length === 0 && variablesFrom.length === 0;
+  const { type = DEFAULTS.contentType, variables = {}, variablesFrom = [], decryption } = content;
+  return (
+    type === 'yaml' &&
+    decryption === undefined &&
+    Object.keys(variables).length === 0 &&
+    variablesFrom.length === 0
+  );
 }
 
 function rendered(
@@ -61,6 +66,7 @@ function rendered(
     targetNamespace: spec.targetNamespace ?? namespace,
     scopeOf: builtInScope,
     unknownKinds: 'keep',
+    compatibility: spec.content?.compatibility,
     mutations,
     limits,
     allowEmpty: metadata.annotations?.[ALLOW_EMPTY] === 'true',

@@ -10,6 +10,7 @@ import { mutationProblems } from './mutations.ts';
 import { type Review, reviewSchema } from './review.ts';
 import { selectorProblems } from './selectors.ts';
 import { waitWarnings } from './waits.ts';
+import { contentTypeOf } from '../source/contentType.ts';
 
 /** Reviews a Release, see reviewObject. */
 export async function reviewRelease(
@@ -36,6 +37,7 @@ function reviewFields(release: Release, at: InlineOptions, warnings: readonly st
       ...localRuleWarnings(spec),
       ...waitWarnings(spec, inline.plan),
       ...rollbackWarnings(spec),
+      ...contentWarnings(spec),
       ...inline.warnings,
     ],
     ...(inline.isTooLarge === true ? { isTooLarge: true } : {}),
@@ -49,4 +51,9 @@ function rollbackWarnings({ failurePolicy, syncPolicy }: ReleaseSpec): string[] 
     `spec.failurePolicy.rollback: after a rollback (${rollback}), objects that exist only in the failed render remain on the cluster: ` +
       'set spec.syncPolicy.prune.orphaned: true to delete them',
   ];
+}
+
+function contentWarnings(spec: ReleaseSpec): string[] {
+  const isIdle = spec.content?.kustomize !== undefined && contentTypeOf(spec) !== 'kustomize';
+  return isIdle ? ['spec.content.kustomize has no effect: set spec.content.type: kustomize'] : [];
 }

@@ -37,13 +37,16 @@ export function hooksOf(release: Release, { hooks: planned }: Pick<Plan, 'hooks'
   const { spec, metadata } = release;
   const namespace = spec.targetNamespace ?? metadata.namespace ?? '';
   const ofSpec: Partial<Record<HookPhase, readonly LifecycleHook[]>> = spec.lifecycleHooks ?? {};
-  const phases = ALL_PHASES.filter(
-    (phase) => !isDeletePhase(phase) || spec.content?.helm?.deleteHooks === true,
-  );
+  const phases = ALL_PHASES.filter((phase) => !isDeletePhase(phase) || wantsDeleteHooks(spec));
   return phases.flatMap((phase) => [
     ...(ofSpec[phase] ?? []).map((hook) => hookOfSpec(hook, phase, namespace)),
     ...planned.filter((hook) => hook.phase === phase).map((hook) => hookOfRender(hook, namespace)),
   ]);
+}
+
+/** Delete hooks can destroy data, so they need consent. Manifests for Argo CD have it, since they ran there. */
+export function wantsDeleteHooks({ content = {} }: Release['spec']): boolean {
+  return content.helm?.deleteHooks ?? content.compatibility?.includes('ArgoCD') ?? false;
 }
 
 export function isSameHook(a: HookId, b: HookId): boolean {

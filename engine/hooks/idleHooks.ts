@@ -5,10 +5,11 @@ import { firstLines } from '../../api/text.ts';
 import { runsToEnd } from '../objects/helmAnnotations.ts';
 import { chartPhasesOf } from '../plan/annotations.ts';
 import type { Plan } from '../plan/plan.ts';
+import { wantsDeleteHooks } from './hook.ts';
 
 /** Whether an object is only a delete hook, and the Release does not ask for these. */
 export function isIdleHook(object: KubeObject, release: Release | undefined): boolean {
-  if (release?.spec.content?.helm?.deleteHooks === true) return false;
+  if (release !== undefined && wantsDeleteHooks(release.spec)) return false;
   return chartPhasesOf(object)?.every((phase) => DELETE_PHASES.some((one) => one === phase)) === true;
 }
 

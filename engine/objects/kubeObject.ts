@@ -89,7 +89,7 @@ export interface SourceObject {
   object: KubeObject;
   where: string;
   /** See TextFile. */
-  madeBy?: 'kustomize' | 'helm' | undefined;
+  madeBy?: 'kustomize' | 'helm' | 'sops' | undefined;
   /** Set for the objects of a chart. */
   occasion?: Occasion | undefined;
 }

@@ -5,13 +5,12 @@ import type { SourceFile, TextFile } from '../source/files.ts';
 const CHART_FILE = 'Chart.yaml';
 
 /** Returns the folder of the chart: the given one, or the only folder in it, as in the archives of `helm package`. @throws RenderError */
-export function chartFolder(files: readonly SourceFile[], path: string): string {
+export function chartFolder(paths: readonly string[], path: string): string {
   const base = posix.normalize(path).replace(/(.)\/$/, '$1');
-  const isAt = (folder: string): boolean =>
-    files.some((file) => file.path === posix.join(folder, CHART_FILE));
+  const isAt = (folder: string): boolean => paths.includes(posix.join(folder, CHART_FILE));
   if (isAt(base)) return base;
-  const inner = files
-    .map((file) => posix.relative(base, file.path).split('/'))
+  const inner = paths
+    .map((file) => posix.relative(base, file).split('/'))
     .filter((parts) => parts.length === 2 && parts[0] !== '..' && parts[1] === CHART_FILE);
   const [only] = inner;
   if (inner.length === 1 && only?.[0] !== undefined) return posix.join(base, only[0]);

@@ -133,8 +133,8 @@ function isJob({ apiVersion, kind }: KubeObject): boolean {
   return kind === 'Job' && apiVersion.startsWith('batch/');
 }
 
-/** Annotations that the chart sets itself are kept. */
-function annotate({ metadata }: KubeObject, annotations: Record<string, string>): void {
+/** Annotations that the object has already are kept. */
+export function annotate({ metadata }: KubeObject, annotations: Record<string, string>): void {
   metadata.annotations = { ...annotations, ...metadata.annotations };
 }
 

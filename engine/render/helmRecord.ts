@@ -18,7 +18,7 @@ interface StoredFile {
   data: string | null;
 }
 
-interface Recorded {
+export interface Recorded {
   chart: {
     metadata: { name: string; version: string; appVersion?: string };
     templates: StoredFile[] | null;
@@ -32,6 +32,25 @@ interface Recorded {
 
 const MAX_BYTES = 32 * 1024 * 1024;
 
+/** @param data see HelmRecord @returns undefined if it cannot be read */
+export function readRecord(data: string): Recorded | undefined {
+  try {
+    const packed = Buffer.from(Buffer.from(data, 'base64').toString(), 'base64');
+    return (
+      (JSON.parse(gunzipSync(packed, { maxOutputLength: MAX_BYTES }).toString()) as Recorded | null) ??
+      undefined
+    );
+  } catch (error) {
+    if (
+      error instanceof SyntaxError ||
+      error instanceof RangeError ||
+      (error instanceof Error && 'errno' in error)
+    )
+      return undefined;
+    throw error;
+  }
+}
+
 /**
  * What Helm has rendered, without the CRDs of `crds/`.
  * @returns undefined if that was another chart or other values, or if the record cannot be read: then the chart is an upgrade of it
@@ -41,9 +60,9 @@ export function recordedOutput(
   files: readonly SourceFile[],
   { folder, values }: { folder: string; values: readonly string[] },
 ): TextFile[] | undefined {
+  const recorded = readRecord(data);
+  if (recorded === undefined) return undefined;
   try {
-    const packed = Buffer.from(Buffer.from(data, 'base64').toString(), 'base64');
-    const recorded = JSON.parse(gunzipSync(packed, { maxOutputLength: MAX_BYTES }).toString()) as Recorded;
     const { chart, config, manifest = '', hooks = [] } = recorded;
     const own = new Map(files.map((file) => [posix.relative(folder, file.path), file]));
     if (!isSameChart(chart, own) || !sameJson(merged(values), config ?? {})) return undefined;
@@ -53,7 +72,7 @@ export function recordedOutput(
     const isUnreadable = [RenderError, SyntaxError, TypeError, RangeError].some(
       (type) => error instanceof type,
     );
-    if (isUnreadable || (error instanceof Error && 'errno' in error)) return undefined;
+    if (isUnreadable) return undefined;
     throw error;
   }
 }
@@ -85,7 +104,10 @@ function merged(texts: readonly string[]): Record<string, unknown> {
   return documents.filter(isMap).reduce(merge, {});
 }
 
-function merge(weak: Record<string, unknown>, strong: Record<string, unknown>): Record<string, unknown> {
+export function merge(
+  weak: Record<string, unknown>,
+  strong: Record<string, unknown>,
+): Record<string, unknown> {
   const fields = Object.entries(strong).map(([key, value]): [string, unknown] => {
     const before = weak[key];
     return [key, isMap(before) && isMap(value) ? merge(before, value) : value];

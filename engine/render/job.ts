@@ -46,6 +46,7 @@ export interface RenderJob {
   /** Scope of each type that the cluster serves, by `group/kind`. */
   scopes: Map<string, Scope>;
   labels: OwnerLabels;
+  compatibility?: RenderOptions['compatibility'];
   limits?: Partial<RenderLimits>;
   /** Values from Secrets that are in the texts already. */
   hidden?: readonly string[];
@@ -125,6 +126,7 @@ function renderOnce(job: RenderJob): RenderOutcome {
       mutations: job.mutations,
       allowEmpty: job.allowEmpty,
       variables: job.variables,
+      compatibility: job.compatibility,
       unknownKinds: 'assume',
       scopeOf: (group, kind) => job.scopes.get(`${group}/${kind}`),
       ...(job.limits === undefined ? {} : { limits: job.limits }),

@@ -1,127 +1,125 @@
 import { posix } from 'node:path';
-import { Problems } from '../objects/errors.ts';
+import type { Content } from '../../api/release.ts';
 import { isMap } from '../objects/value.ts';
-import type { SourceFile } from '../source/files.ts';
-import { parseYaml } from './yaml.ts';
 
-const NAMES = ['kustomization.yaml', 'kustomization.yml', 'Kustomization'];
-/** Lists whose entries can be folders with other kustomizations. Kustomize reads the names of fields in any case. */
-const REFERENCES: ReadonlySet<string> = new Set([
-  'resources',
-  'bases',
-  'components',
-  'generators',
-  'transformers',
-  'validators',
-  'configurations',
-  'crds',
-  'patchesstrategicmerge',
-]);
-/** Fields in which a URL is only text. */
-const TEXTS: ReadonlySet<string> = new Set([
-  'commonannotations',
-  'commonlabels',
-  'labels',
-  'annotations',
-  'literals',
-  'images',
-  'value',
-]);
-/** Also with the name of a key before it, as in `files` of a generator. */
-const REMOTE = /^(?:[^=\s]*=)?[a-z][a-z0-9+.-]*:\/\//i;
+/** The content of a `kustomization.yaml`. */
+export type Kustomization = Record<string, unknown>;
 
-/**
- * Returns the files that a kustomization is built from, and checks that everything it refers to is in the source.
- * @param path folder of the kustomization, relative to the root of the source
- * @throws RenderError that names each missing or remote reference
- */
-export function kustomizationFiles(files: readonly SourceFile[], path: string): SourceFile[] {
-  const byPath = new Map(files.map((file) => [file.path, file]));
-  const problems = new Problems();
-  const folders = new Set<string>();
-  const others = new Set<string>();
-  const waiting = [normalised(path)];
-  for (let folder = waiting.pop(); folder !== undefined; folder = waiting.pop()) {
-    if (folders.has(folder)) continue;
-    folders.add(folder);
-    const file = kustomizationIn(byPath, folder);
-    if (file === undefined) {
-      problems.add({
-        where: folder,
-        what: 'the folder has no kustomization.yaml',
-        remedy: 'correct spec.content.path or the reference to it, or add the file',
-      });
-      continue;
-    }
-    for (const reference of referencesIn(file, problems)) {
-      const target = normalised(posix.join(folder, reference));
-      const isFolder = files.some((one) => one.path.startsWith(`${target}/`));
-      if (reference.startsWith('/') || !(byPath.has(target) || isFolder))
-        problems.add(notInSource(file.path, reference));
-      else if (isFolder) waiting.push(target);
-      else others.add(target);
-    }
-  }
-  for (const other of others) refuseRemote(byPath.get(other), problems);
-  problems.throwIfAny();
-  return files.filter(
-    (file) =>
-      others.has(file.path) ||
-      [...folders].some((folder) => folder === '.' || file.path.startsWith(`${folder}/`)),
+export const KUSTOMIZATION_NAMES = ['kustomization.yaml', 'kustomization.yml', 'Kustomization'] as const;
+
+export function isKustomizationFile(path: string): boolean {
+  return (KUSTOMIZATION_NAMES as readonly string[]).includes(posix.basename(path));
+}
+
+/** Lists of files and folders. Some can also contain the text of an object. Kustomize reads the names of fields in any case. */
+const LISTS: ReadonlySet<string> = new Set([
+  ...['resources', 'bases', 'components', 'generators', 'transformers', 'validators'],
+  ...['configurations', 'crds', 'patchesstrategicmerge'],
+]);
+
+/** Fields with maps, and the fields of those that name files. */
+const HOLDERS: Readonly<Record<string, readonly string[]>> = {
+  patches: ['path'],
+  patchesjson6902: ['path'],
+  replacements: ['path'],
+  openapi: ['path'],
+  configmapgenerator: ['files', 'envs', 'env'],
+  secretgenerator: ['files', 'envs', 'env'],
+};
+
+/** Lists whose entries configure plugins, which name further files. */
+export const PLUGIN_LISTS: ReadonlySet<string> = new Set(['generators', 'transformers', 'validators']);
+
+/** A file or folder that a kustomization names. */
+export interface Reference {
+  /** In lower case, such as `resources`. */
+  field: string;
+  text: string;
+}
+
+/** The kustomization with other names for the files and folders in it. */
+export function withReferences(
+  kustomization: Kustomization,
+  replace: (reference: Reference) => string,
+): Kustomization {
+  return mapFields(kustomization, (field, value) => {
+    const one = (text: unknown): unknown =>
+      typeof text === 'string' && text !== '' && !isInline(text) ? replace({ field, text }) : text;
+    if (LISTS.has(field)) return mapEach(value, one);
+    const inner = Object.hasOwn(HOLDERS, field) ? HOLDERS[field] : undefined;
+    if (inner === undefined) return value;
+    // In `files`, a key can come before the path.
+    const keyed = (text: unknown): unknown => {
+      const [, key = '', path = text] = (typeof text === 'string' && /^([\w.-]+=)(.*)$/s.exec(text)) || [];
+      return key === '' ? one(text) : key + String(one(path));
+    };
+    return mapEach(value, (holder) =>
+      isMap(holder)
+        ? mapFields(holder, (name, named) =>
+            inner.includes(name) ? mapEach(named, name === 'files' ? keyed : one) : named,
+          )
+        : holder,
+    );
+  });
+}
+
+export function referencesOf(kustomization: Kustomization): Reference[] {
+  const found: Reference[] = [];
+  withReferences(kustomization, (reference) => {
+    found.push(reference);
+    return reference.text;
+  });
+  return found;
+}
+
+/** The entries of a field, whatever its case. */
+export function entriesOf(kustomization: Kustomization, field: string): unknown[] {
+  return Object.entries(kustomization).flatMap(([name, value]) =>
+    name.toLowerCase() === field ? (value ?? []) : [],
   );
 }
 
-function normalised(path: string): string {
-  return posix.normalize(path).replace(/(.)\/$/, '$1');
+export function isInline(text: string): boolean {
+  return text.includes('\n') || text.startsWith('{');
 }
 
-function kustomizationIn(byPath: ReadonlyMap<string, SourceFile>, folder: string): SourceFile | undefined {
-  return NAMES.map((name) => byPath.get(posix.join(folder, name))).find((file) => file !== undefined);
+function mapEach(value: unknown, map: (entry: unknown) => unknown): unknown {
+  return Array.isArray(value) ? value.map(map) : map(value);
 }
 
-function notInSource(where: string, reference: string): { where: string; what: string; remedy: string } {
-  return {
-    where,
-    what: `${JSON.stringify(reference.slice(0, 200))} is not in the source`,
-    remedy: 'add a copy of it to the source: Convoy does not fetch remote bases and files',
-  };
+function mapFields(fields: Kustomization, map: (field: string, value: unknown) => unknown): Kustomization {
+  return Object.fromEntries(
+    Object.entries(fields).map(([name, value]) => [name, map(name.toLowerCase(), value)]),
+  );
 }
 
-/** The files and folders that a kustomization lists. @param problems receives each URL in any other field */
-export function referencesIn(file: SourceFile, problems: Problems): string[] {
-  const listed: string[] = [];
-  for (const { value } of parseYaml(textOf(file), file.path)) {
-    if (!isMap(value)) continue;
-    for (const [field, entries] of Object.entries(value)) {
-      if (!REFERENCES.has(field.toLowerCase()) || !Array.isArray(entries)) {
-        findRemote({ [field]: entries }, file.path, problems);
-        continue;
-      }
-      const texts = (entries as unknown[]).filter((entry) => typeof entry === 'string');
-      // Some lists can also contain the text of an object.
-      for (const text of texts) {
-        if (text.includes('\n')) refuseRemote({ path: file.path, content: text }, problems);
-        else listed.push(text);
-      }
-    }
+/** Adds `spec.content.kustomize` to a kustomization, as Flux and Argo CD add their settings. */
+export function withSettings(
+  kustomization: Kustomization,
+  settings: Content['kustomize'] = {},
+): Kustomization {
+  const { components, patches, images, replicas, commonLabels, commonAnnotations, ...texts } = settings;
+  const result: Kustomization = { ...kustomization, ...texts };
+  for (const [field, added] of Object.entries({ components, patches }))
+    if (added) result[field] = [...entriesOf(kustomization, field), ...added];
+  for (const [field, added] of Object.entries({ images, replicas })) {
+    const isKept = (entry: unknown): boolean =>
+      !added?.some(({ name }) => isMap(entry) && entry['name'] === name);
+    if (added) result[field] = [...entriesOf(kustomization, field).filter(isKept), ...added];
   }
-  return listed;
+  for (const [field, added] of Object.entries({ commonLabels, commonAnnotations }))
+    if (added) result[field] = { ...(isMap(result[field]) && result[field]), ...added };
+  return result;
 }
 
-/** Generators can be in files of their own. Other manifests have URLs that kustomize does not open. */
-function refuseRemote(file: SourceFile | undefined, problems: Problems): void {
-  if (file === undefined || !/^\s*kind:\s*["']?\w*(?:Generator|Transformer)\b/m.test(textOf(file))) return;
-  for (const { value } of parseYaml(textOf(file), file.path)) findRemote(value, file.path, problems);
-}
-
-function findRemote(value: unknown, where: string, problems: Problems): void {
-  if (typeof value === 'string' && REMOTE.test(value)) problems.add(notInSource(where, value));
-  if (Array.isArray(value)) for (const entry of value) findRemote(entry, where, problems);
-  if (!isMap(value)) return;
-  for (const [field, entry] of Object.entries(value))
-    if (!TEXTS.has(field.toLowerCase())) findRemote(entry, where, problems);
-}
-
-function textOf({ content }: SourceFile): string {
-  return typeof content === 'string' ? content : Buffer.from(content).toString();
+/** The resources of a folder without a kustomization, as Flux finds them. @param paths of all files, relative to the folder */
+export function resourcesAmong(paths: readonly string[], isSelected: (path: string) => boolean): string[] {
+  const built = new Set(paths.filter(isKustomizationFile).map((path) => posix.dirname(path)));
+  const resources = paths.flatMap((path) => {
+    const parts = path.split('/');
+    if (parts.some((part) => part.startsWith('.')) || !isSelected(path)) return [];
+    const folder = parts.map((_, index) => parts.slice(0, index).join('/')).find((above) => built.has(above));
+    return folder ?? (/\.ya?ml$/.test(path) ? path : []);
+  });
+  return [...new Set(resources)].map((path) => `./${path}`);
 }

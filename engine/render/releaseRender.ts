@@ -45,6 +45,7 @@ export function renderJobOf(release: Release, input: RenderInput, scopes: Map<st
     allowEmpty: release.metadata.annotations?.[ALLOW_EMPTY] === 'true',
     scopes,
     labels: labelsFor(release),
+    compatibility: release.spec.content?.compatibility,
   };
 }
 
@@ -55,8 +56,8 @@ export function labelsFor(release: Release): OwnerLabels {
 
 function sourceOf({ spec }: Release, source: RenderInput['source']): RenderSource {
   if ('texts' in source) return source;
-  const { path = DEFAULTS.contentPath } = spec.content ?? {};
-  return { files: source.files, content: { path } };
+  const { path = DEFAULTS.contentPath, include, exclude } = spec.content ?? {};
+  return { files: source.files, content: { path, ...(include && { include }), ...(exclude && { exclude }) } };
 }
 
 /** Returns the scope of each served type by `group/kind`. */

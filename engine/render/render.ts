@@ -1,5 +1,5 @@
 import { describe, keyOf, keyString, type KubeObject } from '../../api/object.ts';
-import type { Mutation } from '../../api/release.ts';
+import type { Content, Mutation } from '../../api/release.ts';
 import { mutate } from '../mutations/mutate.ts';
 import { sortObjects } from '../objects/canonical.ts';
 import { problem, Problems, tooLarge } from '../objects/errors.ts';
@@ -12,13 +12,15 @@ import { normalise } from './normalise.ts';
 import { withoutNulls } from './nulls.ts';
 import { toObjects, tooMany } from './toObjects.ts';
 import { type SourceObject } from '../objects/kubeObject.ts';
-import { substitute, type Variables } from './variables.ts';
+import { substitute } from './variables.ts';
+import type { Variables } from './expansion.ts';
+import { adoptArgo, ignoredArgoAnnotations, nameHook } from './argoObjects.ts';
+import { adoptFlux } from './fluxObjects.ts';
+import { isEncrypted, withoutKey } from '../source/encrypted.ts';
 import { parseYaml } from './yaml.ts';
 
 /** The fields of `spec.content` that a plain YAML render uses. */
-export interface RenderContent {
-  path?: string;
-}
+export type RenderContent = Pick<Content, 'path' | 'include' | 'exclude'>;
 
 export interface RenderOptions extends NamespaceOptions {
   /** Whether a render without objects is allowed (`convoy.kumodo.io/allow-empty`). */
@@ -28,6 +30,7 @@ export interface RenderOptions extends NamespaceOptions {
   mutations?: readonly Mutation[];
   /** Values of the variables in the files; if undefined, no variables are replaced. */
   variables?: Variables | undefined;
+  compatibility?: Content['compatibility'] | undefined;
 }
 
 export interface RenderedObjects {
@@ -62,9 +65,11 @@ export function renderTexts(texts: readonly TextFile[], options: RenderOptions):
   const limits = { ...RENDER_LIMITS, ...options.limits };
   const problems = new Problems();
   const warnings: string[] = [];
+  for (const { path, text, madeBy } of texts)
+    if (madeBy === undefined && isEncrypted(text)) problems.add(withoutKey(path));
   const final = substituteAll(texts, { ...options, limits }, problems);
   problems.throwIfAny();
-  const read = adoptCharts(readObjects(final, limits, problems, warnings), warnings);
+  const read = adoptCharts(adopted(final, { ...options, limits }, problems, warnings), warnings);
   const sources = mutated(read, { ...options, limits }, problems, warnings);
   const unknown = new Set<unknown>(prepare(sources, options, problems, warnings));
   const written = sortObjects(sources.map(({ object }) => object));
@@ -78,14 +83,42 @@ export function renderTexts(texts: readonly TextFile[], options: RenderOptions):
 
 function substituteAll(
   texts: readonly TextFile[],
-  { variables, limits }: RenderOptions & { limits: RenderLimits },
+  { variables, limits, compatibility = [] }: RenderOptions & { limits: RenderLimits },
   problems: Problems,
 ): readonly TextFile[] {
   if (variables === undefined) return texts;
-  const room = { characters: limits.text };
-  return texts.map((text) =>
-    text.madeBy === undefined ? substitute(text, variables, room, problems) : text,
+  const isFlux = compatibility.includes('Flux');
+  const substitution = { variables, room: { characters: limits.text }, isFlux };
+  // Flux replaces them last, so also in the output of kustomize and in decrypted files.
+  const isDue = ({ madeBy }: TextFile): boolean => madeBy === undefined || (isFlux && madeBy !== 'helm');
+  return texts.map((text) => (isDue(text) ? substitute(text, substitution, problems) : text));
+}
+
+/** Reads the objects, and translates the annotations of the tools that they were written for. */
+function adopted(
+  texts: readonly TextFile[],
+  { compatibility = [], limits }: RenderOptions & { limits: RenderLimits },
+  problems: Problems,
+  warnings: string[],
+): SourceObject[] {
+  const isArgo = compatibility.includes('ArgoCD');
+  // Argo CD skips files that are not manifests.
+  const skipped = isArgo
+    ? texts.filter(
+        ({ text, madeBy }) =>
+          madeBy === undefined && !/apiVersion|kind"?:/.test(text) && /^\s*[^#\s-]/m.test(text),
+      )
+    : [];
+  for (const { path } of skipped) warnings.push(`${path}: skipped: it has no apiVersion and no kind`);
+  const read = readObjects(
+    texts.filter((text) => !skipped.includes(text)),
+    { limits, isArgo },
+    problems,
+    warnings,
   );
+  if (!isArgo) warnings.push(...ignoredArgoAnnotations(read.map(({ object }) => object)));
+  const sources = isArgo ? adoptArgo(read, warnings) : read;
+  return compatibility.includes('Flux') ? adoptFlux(sources, warnings) : sources;
 }
 
 /** Applies the mutations. The result has to be prepared again, because a mutation can change any field. */
@@ -121,7 +154,7 @@ function prepare(
 
 function readObjects(
   texts: readonly TextFile[],
-  limits: RenderLimits,
+  { limits, isArgo }: { limits: RenderLimits; isArgo: boolean },
   problems: Problems,
   warnings: string[],
 ): SourceObject[] {
@@ -138,6 +171,7 @@ function readObjects(
     }
     try {
       const documents = parseYaml(text, path, { ...limits, isLenient: madeBy === 'helm' });
+      if (isArgo) for (const { value } of documents) nameHook(value);
       for (const source of toObjects(documents, path, limits, warnings))
         sources.push({ ...source, madeBy, occasion });
     } catch (error) {

@@ -26,7 +26,7 @@ export function toObjects(
   for (const { value, line } of documents) {
     if (isKustomization(value, file)) {
       warnings.push(
-        `${file}:${line}: skipped: this is a kustomization, but the files are rendered without kustomize`,
+        `${file}:${line}: skipped: this is a kustomization, but the files are rendered without kustomize: set spec.content.type: kustomize to build it`,
       );
       continue;
     }

@@ -1,49 +1,108 @@
-import { type Problems, tooLarge } from '../objects/errors.ts';
+import { Lexer } from 'yaml';
+import { type Problems, RenderError, tooLarge } from '../objects/errors.ts';
 import { countLines, quote } from '../objects/syntax.ts';
+import { isMap } from '../objects/value.ts';
 import type { TextFile } from '../source/files.ts';
+import { expand, referenceEnd, type Variables } from './expansion.ts';
+import { parseYaml } from './yaml.ts';
 
-/** Variable values by name. */
-export type Variables = ReadonlyMap<string, string>;
+export interface Substitution {
+  variables: Variables;
+  /** How many characters the values may add; reduced by those that they add. */
+  room: { characters: number };
+  /** As in Flux, a name without a value is empty. */
+  isFlux?: boolean;
+}
 
-/** Matches `$$`, `${name}`, `${name:=default}`, and malformed references. */
-const REFERENCE = /\$(?:\$|\{(?:(?<name>[A-Za-z_][A-Za-z0-9_]*)(?::=(?<standard>[^}\n]*))?\}|[^}\n]*\}?))/g;
+/** With the value `disabled` as an annotation or label, an object keeps its text. */
+const SUBSTITUTE = 'kustomize.toolkit.fluxcd.io/substitute';
 
 /**
- * Replaces `${name}` and `${name:=default}` in a file, and `$$` with a dollar sign (docs/sources.md, "Variables").
- * References inside of values are not replaced.
- * @param room how many characters the values may add; reduced by those that they add
+ * Replaces the variables in a file, and `$$` with a dollar sign (docs/sources.md, "Variables"). References in values and in comments
+ * are not replaced.
  * @param problems receives an error for each variable without a value
  * @throws RenderError if the values add too much
  */
-export function substitute(
-  { path, text }: TextFile,
-  variables: Variables,
-  room: { characters: number },
-  problems: Problems,
-): TextFile {
-  const replaced = text.replace(REFERENCE, (found: string, ...rest: unknown[]) => {
-    if (found === '$$') return '$';
-    const { name, standard } = rest.at(-1) as { name?: string; standard?: string };
-    const value = name === undefined ? undefined : (variables.get(name) ?? standard);
-    room.characters -= value?.length ?? 0;
-    if (room.characters < 0)
-      throw tooLarge(
-        path,
-        'the values of its variables make it too large',
-        'use shorter values, or fewer references',
-      );
-    if (value !== undefined) return value;
-    const line = countLines(text, 0, rest.at(-3) as number) + 1;
-    problems.add({
-      where: `${path}:${line}`,
-      ...(name === undefined ? malformed(found) : undefinedName(name)),
-    });
-    return found;
+export function substitute(file: TextFile, substitution: Substitution, problems: Problems): TextFile {
+  const { path, text } = file;
+  let offset = 0;
+  const documents = text.split(/^(?=---(?:\s|$))/m).map((document) => {
+    const start = offset;
+    offset += document.length;
+    if (isDisabled(document, path)) return document;
+    return replaced(document, { ...substitution, path }, (at, finding) =>
+      problems.add({ where: `${path}:${countLines(text, 0, start + at) + 1}`, ...finding }),
+    );
   });
-  return { path, text: replaced };
+  return { ...file, text: documents.join('') };
 }
 
-function undefinedName(name: string): { what: string; remedy: string } {
+type Finding = { what: string; remedy: string };
+
+function replaced(
+  text: string,
+  { variables, room, isFlux = false, path }: Substitution & { path: string },
+  report: (at: number, finding: Finding) => void,
+): string {
+  const comments = commentsIn(text);
+  const starts = /\$[${]/g;
+  let result = '';
+  let done = 0;
+  for (let found = starts.exec(text); found !== null; found = starts.exec(text)) {
+    const { index } = found;
+    while ((comments.at(-1)?.end ?? Infinity) <= index) comments.pop();
+    if ((comments.at(-1)?.start ?? Infinity) <= index) continue;
+    const end = found[0] === '$$' ? index + 2 : referenceEnd(text, index);
+    const reference = text.slice(index, end);
+    const value =
+      reference === '$$' ? '$' : expand(reference, variables, { isFlux, maxLength: room.characters });
+    if (typeof value === 'string') {
+      room.characters -= value.length;
+      if (room.characters < 0)
+        throw tooLarge(
+          path,
+          'the values of its variables make it too large',
+          'use shorter values, or fewer references',
+        );
+    } else report(index, value.name === undefined ? malformed(reference) : undefinedName(value.name));
+    result += text.slice(done, index) + (typeof value === 'string' ? value : reference);
+    done = starts.lastIndex = end;
+  }
+  return result + text.slice(done);
+}
+
+/** The last one comes first. A `#` in a quoted or block text starts no comment. */
+function commentsIn(text: string): { start: number; end: number }[] {
+  if (!text.split('\n').some((line) => line.includes('#') && line.lastIndexOf('$') > line.indexOf('#')))
+    return [];
+  const comments = [];
+  let offset = 0;
+  let isText = false;
+  for (const token of new Lexer().lex(text)) {
+    if (!isText && token.startsWith('#')) comments.push({ start: offset, end: offset + token.length });
+    // The lexer marks the start of a document or of a text with a character that is not in the source.
+    if (isText || !['\u0002', '\u0018', '\u001f'].includes(token)) offset += token.length;
+    isText = !isText && token === '\u001f';
+  }
+  return comments.reverse();
+}
+
+function isDisabled(document: string, path: string): boolean {
+  if (!document.includes(SUBSTITUTE)) return false;
+  try {
+    const value = parseYaml(document, path)[0]?.value;
+    const metadata = isMap(value) && isMap(value['metadata']) ? value['metadata'] : {};
+    return [metadata['annotations'], metadata['labels']].some(
+      (map) => isMap(map) && map[SUBSTITUTE] === 'disabled',
+    );
+  } catch (error) {
+    // It may only be valid with its variables replaced.
+    if (error instanceof RenderError) return false;
+    throw error;
+  }
+}
+
+function undefinedName(name: string): Finding {
   const ofFleet = name === 'version' ? '. A member of a Fleet gets it from the Fleet' : '';
   return {
     what: `the variable ${name} has no value`,
@@ -51,7 +110,7 @@ function undefinedName(name: string): { what: string; remedy: string } {
   };
 }
 
-function malformed(found: string): { what: string; remedy: string } {
+function malformed(found: string): Finding {
   return {
     what: `${quote(found)} is not a valid variable`,
     remedy: 'write ${NAME} or ${NAME:=default}, or use $$ for a literal dollar sign',

@@ -1,5 +1,6 @@
 import type { SourceArchive, SourceFile } from './files.ts';
 import type { ChartDependency } from '../../api/release.ts';
+import type { RemoteBase } from './remoteBase.ts';
 
 /** The fetched content of a source. */
 export interface Fetched {
@@ -14,8 +15,26 @@ export interface Fetched {
 
 export type Files = Pick<Fetched, 'files' | 'archives'>;
 
-/** What a chart gets from elsewhere than its source. */
+export interface FetchedBase extends Fetched {
+  base: RemoteBase;
+}
+
+/** Keys of age, for files that SOPS has encrypted. */
+export interface Keys {
+  identities: readonly string[];
+  /** Where they are from, for messages. */
+  from: string;
+  /** What to do if there is none. */
+  whyNone: string;
+  /** Other text stands for each decrypted value. */
+  isBlind?: boolean;
+}
+
+/** What a render gets from elsewhere than its source. */
 export interface ChartParts {
+  /** Of a kustomization, fetched through `content.remotes`. */
+  bases?: readonly FetchedBase[];
+  keys?: Keys;
   /** The content of `helm.valuesSource`. */
   values?: Files;
   /** The charts that it depends on, fetched through `content.remotes`. */

@@ -7,6 +7,8 @@ export interface SourceFile {
   /** Relative to the root of the source, with forward slashes. */
   path: string;
   content: string | Uint8Array;
+  /** Set if it was decrypted. */
+  madeBy?: 'sops';
 }
 
 /** An archive in a source. */
@@ -31,7 +33,7 @@ export interface TextFile {
   path: string;
   text: string;
   /** The program that has made the text; undefined for a file of the source. */
-  madeBy?: 'kustomize' | 'helm';
+  madeBy?: 'kustomize' | 'helm' | 'sops';
   /** Set for the output of helm. */
   occasion?: Occasion;
 }
@@ -65,7 +67,11 @@ export function selectFiles(files: readonly SourceFile[], contentPath = '.'): Te
   const selected = files
     .map((file) => ({ file, path: checkedPath(file.path, problems) }))
     .filter(({ path }) => path !== undefined && isBelow(path, base) && YAML_FILE.test(path))
-    .map(({ file, path = '' }) => ({ path, text: decode(path, file.content, problems) }))
+    .map(({ file, path = '' }) => ({
+      path,
+      text: decode(path, file.content, problems),
+      ...(file.madeBy && { madeBy: file.madeBy }),
+    }))
     .sort((a, b) => (a.path < b.path ? -1 : a.path > b.path ? 1 : 0));
   checkTwice(selected, problems);
   if (selected.length === 0 && files.length > 0) {

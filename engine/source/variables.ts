@@ -29,7 +29,7 @@ const UTF8 = new TextDecoder('utf-8', { fatal: true });
  * @throws SourceError if a required object does not exist or a value is not text
  */
 export function variablesOf(
-  { variables = {}, variablesFrom = [] }: Content,
+  { variables = {}, variablesFrom = [], compatibility = [] }: Content,
   namespace: string,
   found: readonly (DataObject | undefined)[],
 ): FetchedVariables {
@@ -39,7 +39,8 @@ export function variablesOf(
   const values = new Map<string, string>();
   for (const [index, reference] of variablesFrom.entries()) {
     for (const [name, value] of entriesOf(reference, namespace, found[index])) {
-      values.set(name, value);
+      // Flux drops the line breaks, such as the one that ends a file.
+      values.set(name, compatibility.includes('Flux') ? value.replaceAll('\n', '') : value);
       if (reference.kind === 'Secret') secret.add(name);
       else secret.delete(name);
     }

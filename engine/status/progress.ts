@@ -32,6 +32,8 @@ export interface AppliedRender {
 export interface Progress {
   /** Of the source that was fetched. */
   revision?: string;
+  /** The remote bases that were fetched with it. */
+  bases?: { url: string; revision: string }[];
   /** The render that the reconcile works on. */
   render?: RenderId;
   /** See `status.inputs`. */

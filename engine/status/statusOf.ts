@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { DEFAULTS, MAX_AWAITED, MAX_NOT_RESTORED, MAX_WAVES } from '../../api/limits.ts';
 import type {
   Attempt,
@@ -91,8 +92,17 @@ function requestsAfter(requests: Requests, { requestResult, stop }: Progress): R
   return stop === undefined ? finished : requestsAfterStop(finished, stop);
 }
 
-function sourceOf({ source }: ReleaseStatus, { revision }: Progress, now: string): ReleaseStatus['source'] {
-  return revision === undefined || source?.revision === revision ? source : { revision, fetchedAt: now };
+function sourceOf(
+  { source }: ReleaseStatus,
+  { revision, bases = [] }: Progress,
+  now: string,
+): ReleaseStatus['source'] {
+  if (
+    revision === undefined ||
+    (source?.revision === revision && isDeepStrictEqual(source.bases ?? [], bases))
+  )
+    return source;
+  return { revision, fetchedAt: now, ...(bases.length > 0 && { bases }) };
 }
 
 /**

@@ -22,6 +22,10 @@ export const CONSEQUENCES: Readonly<Record<TroubleReason, string>> = {
     'The present version continues to run. The new one waits for as long as nobody requests a sync.',
   WaitingForHook:
     'The sync continues when the Job ends. If it takes longer than its time limit, the hook fails.',
+  WaitingForDependency:
+    'The new version is applied as soon as the other Release is ready. Until then, the last one is kept applied.',
+  DependencyFailed:
+    'The last version is kept applied. The new one is applied if the other Release becomes ready.',
   ClusterWaveFailed: 'The Release waits, and starts as soon as the Releases with a lower wave are ready.',
   WaveFailed: 'Later waves are not applied. If the objects become healthy after all, the Release continues.',
   RolloutFailed:

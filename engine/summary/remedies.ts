@@ -80,6 +80,13 @@ const REMEDIES: Readonly<Record<ReadyReason, Remedy>> = {
     `kubectl convoy cluster waves -n ${namespace}`,
     CONTINUES,
   ],
+  WaitingForDependency: () => [
+    'Check the last Release of each chain listed above, with `release why`.',
+    CONTINUES,
+  ],
+  DependencyFailed: () => [
+    'Check the last Release of each chain listed above, with `release why`. If they wait for each other, remove one from spec.syncPolicy.dependsOn.',
+  ],
   WaitingForSync: ({ namespace, name }) => [
     'A new version is ready. Convoy applies it when you request a sync (syncPolicy.mode: Manual):',
     `kubectl convoy release sync ${name} -n ${namespace} --wait`,

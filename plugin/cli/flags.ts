@@ -65,6 +65,12 @@ export const FLAGS = {
     description: 'Render the chart again, with new random values and new answers to lookup',
   },
   'show-secrets': { type: 'boolean', description: 'Also print the values of Secrets' },
+  repo: {
+    type: 'string',
+    value: 'URL',
+    description: 'Address of the chart, or of a source that is not in the input',
+  },
+  strict: { type: 'boolean', description: 'Fail if a field cannot be carried over' },
   wait: { type: 'boolean', description: 'Wait until the Release is applied and ready, or has failed' },
   timeout: {
     type: 'string',
@@ -233,6 +239,8 @@ export interface Flags {
   grant: Grant | undefined;
   teams: string[];
   members: string[];
+  repo: string | undefined;
+  strict: boolean;
   controllerArgs: string[];
   webhookPort: number | undefined;
   architectures: string[];
@@ -292,6 +300,8 @@ export function readFlags(parsed: Readonly<Record<string, unknown>>): Flags {
     controllerArgs: listOf(parsed['controller-arg']).map(programFlag),
     webhookPort: portOf('webhook-port', text('webhook-port')),
     architectures: listOf(parsed['arch']).map((name) => choice('arch', name, ['amd64', 'arm64'], 'amd64')),
+    repo: text('repo'),
+    strict: on('strict'),
     dryRun: on('dry-run'),
     port: portOf('port', text('port')),
     readOnly: on('read-only'),

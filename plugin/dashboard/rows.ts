@@ -57,6 +57,7 @@ export function releaseRow(release: Release, inventory: InventoryView | undefine
 /** For these reasons, an object that is not healthy is not the cause. */
 const NOT_ABOUT_HEALTH: ReadonlySet<string | undefined> = new Set([
   'WaitingForClusterWave',
+  'WaitingForDependency',
   'ClusterWaveFailed',
   'WaitingForSync',
   'SourceFailed',

@@ -49,7 +49,10 @@ export async function diffInput(
     name,
   });
   const local = await readLocal(filenames, stdin, { releaseOf: () => live, namespace: session.namespace });
-  const proposed = local.contents.length === 0 ? await releaseIn(local.texts) : undefined;
+  const proposed =
+    local.contents.length === 0
+      ? await releaseIn(local.texts, { name, namespace: session.namespace })
+      : undefined;
   if (proposed === undefined) {
     const release = live ?? (await getRelease(session, name));
     return { release, local, notes: stateNotes(release) };

@@ -19,24 +19,46 @@ export async function withOwnFlags(
 ): Promise<KubeObject[]> {
   if (before === undefined) return withGivenFlags(programs, given);
   const earlier = installation(shippedManifests(), before.settings).programs;
-  return await Promise.all(
-    programs.map(async (program, index) => {
-      const { name, args: shipped } = containerOf(program);
-      const base = containerOf(earlier[index] ?? program).args;
-      const found = await findLive(client, DEPLOYMENTS, program.metadata);
-      const live = found === undefined ? (before.flags?.[name] ?? base) : containerOf(found, name).args;
-      const args = mergedFlags({ before: base, live, shipped, given: name === 'controller' ? given : [] });
-      return withContainer(program, { args });
-    }),
+  return withRenderStore(
+    await Promise.all(
+      programs.map(async (program, index) => {
+        const { name, args: shipped } = containerOf(program);
+        const base = containerOf(earlier[index] ?? program).args;
+        const found = await findLive(client, DEPLOYMENTS, program.metadata);
+        const live = found === undefined ? (before.flags?.[name] ?? base) : containerOf(found, name).args;
+        const args = mergedFlags({ before: base, live, shipped, given: name === 'controller' ? given : [] });
+        return withContainer(program, { args });
+      }),
+    ),
   );
 }
 
 /** The same for a new installation. */
 export function withGivenFlags(programs: readonly KubeObject[], given: readonly string[]): KubeObject[] {
+  return withRenderStore(
+    programs.map((program) => {
+      const { name, args } = containerOf(program);
+      if (name !== 'controller') return program;
+      return withContainer(program, {
+        args: mergedFlags({ before: args, live: args, shipped: args, given }),
+      });
+    }),
+  );
+}
+
+/** The webhook warns about decrypted values in a registry, so it has to know where the controller stores renders. */
+function withRenderStore(programs: readonly KubeObject[]): KubeObject[] {
+  const isStore = (arg: string): boolean => arg.startsWith('--render-store=');
+  const ofController =
+    programs
+      .map((program) => containerOf(program))
+      .find(({ name }) => name === 'controller')
+      ?.args.filter(isStore) ?? [];
   return programs.map((program) => {
     const { name, args } = containerOf(program);
-    if (name !== 'controller') return program;
-    return withContainer(program, { args: mergedFlags({ before: args, live: args, shipped: args, given }) });
+    return name === 'webhook'
+      ? withContainer(program, { args: [...args.filter((arg) => !isStore(arg)), ...ofController] })
+      : program;
   });
 }
 

@@ -55,24 +55,36 @@ export function releaseAmong(texts: readonly TextFile[]): FoundFile | undefined 
 }
 
 /**
- * Reads a Release from a file that contains nothing else.
+ * Reads a Release from a file that contains nothing else, or the wanted one from a file that contains only Releases.
  * @returns undefined if there are other objects or files
  * @throws CliProblem if the Release is invalid; RenderError if the file is invalid
  */
-export async function releaseIn(texts: readonly TextFile[]): Promise<Release | undefined> {
-  const release = soleRelease(texts);
+export async function releaseIn(
+  texts: readonly TextFile[],
+  { name, namespace }: { name: string; namespace: string },
+): Promise<Release | undefined> {
+  const all = onlyReleases(texts);
+  const release =
+    all.length === 1
+      ? all[0]
+      : all.find(({ metadata }) => metadata.name === name && metadata.namespace === namespace);
   if (release !== undefined) await checkRelease(release);
   return release;
 }
 
 function soleRelease(texts: readonly TextFile[]): Release | undefined {
+  const all = onlyReleases(texts);
+  return all.length === 1 ? all[0] : undefined;
+}
+
+/** Empty if there are other objects or files. */
+function onlyReleases(texts: readonly TextFile[]): Release[] {
   const [only] = texts;
-  if (only === undefined || texts.length > 1 || !MAY_BE_RELEASE.test(only.text)) return undefined;
-  const objects = objectsOfFile(only);
-  const [source] = objects;
-  if (source === undefined || objects.length > 1) return undefined;
-  const { object } = source;
-  return object.apiVersion === API_VERSION && object.kind === 'Release' ? (object as Release) : undefined;
+  if (only === undefined || texts.length > 1 || !MAY_BE_RELEASE.test(only.text)) return [];
+  const objects = objectsOfFile(only).map(({ object }) => object);
+  return objects.every(({ apiVersion, kind }) => apiVersion === API_VERSION && kind === 'Release')
+    ? (objects as Release[])
+    : [];
 }
 
 async function checkRelease(release: Release): Promise<void> {

@@ -10,6 +10,7 @@ import { planOf } from '../../engine/plan/plan.ts';
 import { objectsOfFile } from '../../engine/render/toObjects.ts';
 import { type SourceObject } from '../../engine/objects/kubeObject.ts';
 import type { TextFile } from '../../engine/source/files.ts';
+import { ignoredArgoAnnotations } from '../../engine/render/argoObjects.ts';
 
 /** An error or warning about a file. */
 export interface LintFinding {
@@ -80,6 +81,7 @@ function reviewOther(object: KubeObject): Review {
     warnings: [
       ...planOf([object], undefined).invalid.map(invalidText),
       ...annotationNameWarnings(object.metadata, 'rendered object'),
+      ...ignoredArgoAnnotations([object]),
     ],
   };
 }

@@ -4,16 +4,18 @@ import { basename, dirname, isAbsolute, join, relative, resolve } from 'node:pat
 import { API_VERSION } from '../../api/group.ts';
 import { DEFAULTS } from '../../api/limits.ts';
 import type { Release } from '../../api/release.ts';
-import { Problems } from '../../engine/objects/errors.ts';
-import { referencesIn } from '../../engine/render/kustomization.ts';
 import { isArchive, safePath, type SourceFile, type TextFile } from '../../engine/source/files.ts';
 import { CliProblem } from '../cli/problem.ts';
 import type { Content } from '../render/manifests.ts';
 import type { LocalSource } from '../render/renderRelease.ts';
 import { releaseAmong } from './input.ts';
 import { readFiles } from './readFiles.ts';
+import { isEncrypted } from '../../engine/source/encrypted.ts';
+import { isSelected } from '../../engine/source/selection.ts';
+import { diskTree } from './diskTree.ts';
 
-type ContentType = NonNullable<NonNullable<Release['spec']['content']>['type']>;
+type ReleaseContent = NonNullable<Release['spec']['content']>;
+type ContentType = NonNullable<ReleaseContent['type']>;
 
 /** Files that show what a folder contains. */
 const MARKS: Readonly<Record<string, ContentType>> = {
@@ -46,37 +48,75 @@ export async function readLocal(
     stdin,
   );
   const others = names.filter((_, index) => isFile[index] !== true);
-  const path = others.length === 0 ? undefined : releaseOf(texts)?.spec.content?.path;
-  const places = await Promise.all(others.map((name) => placeOf(name, path)));
+  const content = (others.length === 0 ? undefined : releaseOf(texts)?.spec.content) ?? {};
+  const places = await Promise.all(others.map((name) => placeOf(name, content)));
   const plain = places.filter(({ type }) => type === 'yaml');
-  texts.push(
-    ...(await readFiles(
-      plain.map((place) => join(place.root, place.path)),
-      stdin,
-    )),
-  );
+  for (const folder of plain.map((place) => join(place.root, place.path)))
+    for (const file of await readFiles([folder], stdin))
+      if (isSelected(content, relative(folder, file.path))) texts.push(file);
   const built = places.filter((place) => !plain.includes(place));
   const release = built.length === 0 ? undefined : releaseOf(texts);
   return { texts, contents: await Promise.all(built.map((place) => contentAt(place, release, namespace))) };
 }
 
-/** Like readLocal, and renders charts and kustomizations as a sync would do it, but without a cluster. */
+/** Manifests without a cluster. */
+export interface OfflineManifests {
+  texts: TextFile[];
+  notes: string[];
+  /** The values that SOPS had encrypted. */
+  secrets: string[];
+  /** Makes the texts again, with other text in place of these values. */
+  blind: () => Promise<TextFile[]>;
+}
+
+/** Like readLocal, and decrypts and renders as a sync would do it, but without a cluster. */
 export async function readManifests(
   names: readonly string[],
   stdin: AsyncIterable<Uint8Array>,
   namespace: string,
-): Promise<{ texts: TextFile[]; notes: string[] }> {
+): Promise<OfflineManifests> {
   const releaseOf = (read: readonly TextFile[]): Release | undefined => releaseAmong(read)?.release;
   const local = await readLocal(names, stdin, { releaseOf, namespace });
-  const result = { texts: [...local.texts], notes: [] as string[] };
+  const isPlain = local.contents.length === 0 && !local.texts.some(({ text }) => isEncrypted(text));
+  if (isPlain)
+    return {
+      texts: [...local.texts],
+      notes: [],
+      secrets: [],
+      blind: () => Promise.resolve([...local.texts]),
+    };
+  // A Release that does not decrypt would fail, whatever keys the user has.
+  const { spec } = releaseOf(local.texts) ?? {};
+  const decrypts = spec === undefined || spec.content?.decryption !== undefined;
+  const made = await madeOffline(local, { decrypts, isBlind: false });
+  return { ...made, blind: async () => (await madeOffline(local, { decrypts, isBlind: true })).texts };
+}
+
+async function madeOffline(
+  local: LocalSource,
+  { decrypts, isBlind }: { decrypts: boolean; isBlind: boolean },
+): Promise<Omit<OfflineManifests, 'blind'>> {
+  const [{ runPipeline }, { decryptedTexts, ownKeys }, { Decryption }] = await Promise.all([
+    import('../render/pipeline.ts'),
+    import('../render/ownKeys.ts'),
+    import('../../source/sops/decryption.ts'),
+  ]);
+  const parts = decrypts ? { keys: { ...ownKeys(), isBlind } } : {};
+  const decryption = new Decryption(parts.keys);
+  const result = {
+    texts: await decryptedTexts(local.texts, decryption),
+    notes: [] as string[],
+    secrets: decryption.secrets,
+  };
+  const hide = (values: readonly string[]): void => values.forEach((value) => result.secrets.push(value));
   for (const { release, files } of local.contents) {
-    const { runPipeline } = await import('../render/pipeline.ts');
     const { metadata, spec } = release;
     const { variables: given, helm } = spec.content ?? {};
     const variables = given && new Map(Object.entries(given));
     const { texts, notes } = await runPipeline(
       { metadata, spec: offline(spec) },
-      { files, values: [], variables },
+      { files, parts, values: [], variables },
+      { hide },
     );
     result.texts.push(...texts);
     result.notes.push(...notes);
@@ -102,10 +142,12 @@ interface Place {
   type: ContentType;
 }
 
-async function placeOf(root: string, contentPath: string = DEFAULTS.contentPath): Promise<Place> {
-  const inner = safePath(contentPath) ?? '';
+async function placeOf(root: string, content: ReleaseContent): Promise<Place> {
+  const inner = safePath(content.path ?? '') ?? '';
   const path = inner !== '' && existsSync(join(root, inner)) ? inner : DEFAULTS.contentPath;
-  return { root, path, type: await typeOf(join(root, path)) };
+  const marked = await typeOf(join(root, path));
+  // With this type, a plain folder is built, too.
+  return { root, path, type: marked === 'yaml' && content.type === 'kustomize' ? 'kustomize' : marked };
 }
 
 async function typeOf(name: string): Promise<ContentType> {
@@ -120,7 +162,8 @@ async function contentAt(place: Place, release: Release | undefined, namespace: 
   const { type } = place;
   const name = join(place.root, place.path);
   const { content = {}, ...spec } = release?.spec ?? { source: {} };
-  const { files, path } = type === 'kustomize' ? await kustomizationAt(name) : await chartAt(place, content);
+  const { files, path } =
+    type === 'kustomize' ? await kustomizationAt(place, content) : await chartAt(place, content);
   const metadata = { name: releaseName(name), namespace, ...release?.metadata };
   const named = { apiVersion: API_VERSION, kind: 'Release' as const, ...release, metadata };
   return { files, release: { ...named, spec: { ...spec, content: { ...content, type, path } } } };
@@ -149,32 +192,33 @@ async function chartAt(
   return { files: Array.from(files, ([file, content]) => ({ path: file, content })), path };
 }
 
-/** Reads a kustomization with its bases, which can be outside of its folder. @returns files relative to a folder above all of them */
-async function kustomizationAt(name: string): Promise<{ files: SourceFile[]; path: string }> {
-  const folders = new Set<string>();
-  const waiting = [resolve(name)];
-  for (let folder = waiting.pop(); folder !== undefined; folder = waiting.pop()) {
-    if (folders.has(folder)) continue;
-    folders.add(folder);
-    const mark = (await readdir(folder)).find((file) => MARKS[file] === 'kustomize');
-    if (mark === undefined) continue;
-    const file = { path: join(folder, mark), content: await readFile(join(folder, mark)) };
-    for (const reference of referencesIn(file, new Problems())) {
-      const target = resolve(folder, reference);
-      if (await isFolder(target)) waiting.push(target);
-    }
-  }
-  let root = resolve(name);
-  while (![...folders].every((folder) => folder === root || folder.startsWith(join(root, '/'))))
-    root = dirname(root);
-  const files = new Map<string, SourceFile>();
-  for (const folder of folders) {
-    for (const { path, content } of await filesIn(folder)) {
-      const below = relative(root, join(folder, path));
-      files.set(below, { path: below, content });
-    }
-  }
-  return { files: [...files.values()], path: relative(root, resolve(name)) || DEFAULTS.contentPath };
+/**
+ * Reads what a kustomization names. If `-f` names its folder, and not the root of the source, that can be anywhere above it.
+ * @returns files relative to a folder above all of them
+ */
+export async function kustomizationAt(
+  { root, path }: Omit<Place, 'type'>,
+  content: ReleaseContent,
+): Promise<{ files: SourceFile[]; path: string }> {
+  const { Stage } = await import('../../source/kustomize/stage.ts');
+  const isRoot = path !== DEFAULTS.contentPath;
+  const [top, start] = isRoot ? [root, path] : ['/', relative('/', resolve(root))];
+  const tree = diskTree(top);
+  const { ownPaths } = await Stage.of(tree, {
+    content: { ...content, path: start },
+    bases: [],
+    prepare: (file) => file,
+  });
+  // A file whose name has a variable is not among them.
+  const named = content.variables === undefined ? [] : tree.below(start);
+  const files = await tree.read([...new Set([...ownPaths, ...named])]);
+  let common = isRoot ? '.' : start;
+  while (common !== '.' && !files.every((file) => file.path.startsWith(`${common}/`)))
+    common = dirname(common);
+  return {
+    files: files.map((file) => ({ ...file, path: relative(common, file.path) })),
+    path: relative(common, start) || DEFAULTS.contentPath,
+  };
 }
 
 async function isFolder(path: string): Promise<boolean> {

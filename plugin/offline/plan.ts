@@ -94,6 +94,7 @@ export function renderOffline(
     mutations: release?.spec.mutations ?? [],
     allowEmpty,
     variables: variablesOf(release),
+    compatibility: release?.spec.content?.compatibility,
   });
   return { objects, warnings, notes: notes(guessed, objects, targetNamespace) };
 }

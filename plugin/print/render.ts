@@ -1,5 +1,4 @@
-import type { KubeObject } from '../../api/object.ts';
-import { isRawNumber } from '../../engine/objects/value.ts';
+import { keyOf, keyString, type KubeObject } from '../../api/object.ts';
 import { parseJson } from '../../engine/render/json.ts';
 import { Discovery } from '../../kube/discovery/discovery.ts';
 import type { Command, Invocation } from '../cli/command.ts';
@@ -17,6 +16,8 @@ import { withTarget } from '../session/target.ts';
 import { printable } from '../text/text.ts';
 import type { Release } from '../../api/release.ts';
 import { isIdleHook } from '../../engine/hooks/idleHooks.ts';
+import { withoutDecrypted } from '../offline/decrypted.ts';
+import { documents } from './documents.ts';
 
 interface Rendered {
   release: Release | undefined;
@@ -53,13 +54,19 @@ export const render: Command = async (invocation) => {
 
 async function offline({ flags, io }: Invocation): Promise<Rendered> {
   const { filenames, namespace = 'default' } = flags;
-  const { texts, notes } = await readManifests(filenames, io.stdin, namespace);
-  const { objects, warnings } = renderOffline(await planInput(texts), namespace);
+  const manifests = await readManifests(filenames, io.stdin, namespace);
+  const { texts, notes, secrets } = manifests;
+  const { result, blind } = await withoutDecrypted(manifests, async (from) =>
+    renderOffline(await planInput(from), namespace),
+  );
   return {
     release: releaseAmong(texts)?.release,
-    objects,
-    secrecy: new Secrecy([], undefined),
-    warnings: [...warnings, ...notes],
+    objects: result.objects,
+    secrecy: new Secrecy(
+      secrets,
+      blind && new Map(blind.objects.map((object) => [keyString(keyOf(object)), object])),
+    ),
+    warnings: [...result.warnings, ...notes],
   };
 }
 
@@ -74,14 +81,4 @@ async function live({ flags, io }: Invocation, name: string): Promise<Rendered> 
     const objects = Array.from(bodies.values(), ({ text }) => parseJson(text) as KubeObject);
     return { release, objects, secrecy: secrecyOf(made), warnings };
   });
-}
-
-async function documents(objects: readonly KubeObject[]): Promise<string> {
-  const { stringify } = await import('yaml');
-  const exact = (_: unknown, value: unknown): unknown => {
-    if (!isRawNumber(value)) return value;
-    return /^-?\d+$/.test(value.rawJSON) ? BigInt(value.rawJSON) : Number(value.rawJSON);
-  };
-  const options = { version: '1.1', lineWidth: 0, aliasDuplicateObjects: false } as const;
-  return objects.map((object) => `---\n${stringify(object, exact, options)}`).join('');
 }

@@ -1,4 +1,4 @@
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { DEFAULTS } from '../../api/limits.ts';
 import type { Release } from '../../api/release.ts';
@@ -7,11 +7,12 @@ import type { SourceFile } from '../../engine/source/files.ts';
 import { temporaryFolder } from '../../runtime/sandbox/temporary.ts';
 import { AllowedNetworks } from '../../runtime/web/allowedNetworks.ts';
 import { type Fetcher, fetchWhole } from '../../source/pipeline/fetch.ts';
-import { filesOf } from '../../source/read/unpack.ts';
 import type { RemoteContent } from '../../source/remote/remote.ts';
 import type { Content } from './manifests.ts';
 import type { Session } from '../session/session.ts';
 import { withForwardedPort } from './forwardedPort.ts';
+import { fetchKeys } from '../../source/sops/keys.ts';
+import { ownKeys } from './ownKeys.ts';
 
 const TIMEOUT_MS = 90_000;
 
@@ -48,28 +49,42 @@ export async function fetchContent(
     },
     search: async (step) => await (await import('../../source/remote/searchIndex.ts')).searchIndex(step),
     missingIn: async (source) => await (await import('../../source/chart/files.ts')).missingIn(source, path),
+    missingBases: async (source, bases) =>
+      await (
+        await import('../../source/kustomize/build.ts')
+      ).missingBases({ source, bases, content: release.spec.content ?? {} }),
+    keys: async () => {
+      const own = release.spec.content?.decryption && ownKeys();
+      return own?.identities.length === 0 ? await fetchKeys(client, release) : own;
+    },
   };
   try {
     const {
       own,
       values,
       dependencies = [],
+      bases = [],
+      keys,
     } = await fetchWhole(release, fetcher, {
       ...(local && { own: { revision: '', files: local, archives: [] } }),
       recorded: release.status?.chart?.dependencies ?? [],
     });
     const parts = {
-      ...(values && { values: await unpacked(values) }),
-      dependencies: await Promise.all(
-        dependencies.map(async (one) => ({ ...one, ...(await unpacked(one)) })),
-      ),
+      ...(values && { values: await inMemory(values) }),
+      ...(keys && { keys }),
+      dependencies: await Promise.all(dependencies.map(inMemory)),
+      bases: await Promise.all(bases.map(inMemory)),
     };
-    return { release, files: await filesOf(own), parts };
+    return { release, ...(await inMemory({ files: own.files, archives: own.archives })), parts };
   } finally {
     if (root !== undefined) await rm(await root, { recursive: true, force: true });
   }
 }
 
-async function unpacked(source: Files): Promise<Files> {
-  return { files: await filesOf(source), archives: [] };
+/** The downloaded files are removed before the render. */
+async function inMemory<Source extends Files>(source: Source): Promise<Source> {
+  const archives = source.archives.map(async (archive) =>
+    typeof archive.content === 'string' ? { ...archive, content: await readFile(archive.content) } : archive,
+  );
+  return { ...source, archives: await Promise.all(archives) };
 }

@@ -3,21 +3,20 @@ import { OUTPUT_SECRET_TYPE, unpackRender } from '../../api/storedRender.ts';
 import { listChunks, readRender } from '../../apply/renderSecrets.ts';
 import { maskedValues } from '../../engine/render/chartValues.ts';
 import { masked } from '../../engine/render/job.ts';
-import type { RenderInput } from '../../engine/render/releaseRender.ts';
-import type { SourceFile } from '../../engine/source/files.ts';
+import type { SourceArchive, SourceFile, TextFile } from '../../engine/source/files.ts';
 import type { FetchedVariables } from '../../engine/source/variables.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { isForbidden } from '../../kube/transport/errors.ts';
 import type { ChartContext } from '../../source/chart/build.ts';
 import type { FetchedValues } from '../../source/read/read.ts';
 import { CliProblem } from '../cli/problem.ts';
-import { contentTypeOf } from '../../engine/source/contentType.ts';
 import type { ChartParts } from '../../engine/source/fetched.ts';
 
 /** Files, and the Release whose `content` says what they are. */
 export interface Content {
   release: Release;
   files: SourceFile[];
+  archives?: SourceArchive[];
   parts?: ChartParts;
 }
 
@@ -29,31 +28,30 @@ export interface ContentInput extends Pick<ChartContext, 'cluster' | 'hide'> {
 }
 
 export interface Manifests {
-  source: RenderInput['source'];
+  source: { texts: readonly TextFile[] };
   notes: string[];
   /** Makes them again, with other values in place of those from Secrets. */
-  blind: () => Promise<RenderInput['source']>;
+  blind: () => Promise<{ texts: readonly TextFile[] }>;
 }
 
 /** The manifests that a sync would make of the files. @throws RenderError, SourceError, CliProblem */
 export async function manifestsFor(
-  { release, files, parts }: Content,
+  { release, files, archives, parts }: Content,
   input: ContentInput,
 ): Promise<Manifests> {
-  if (contentTypeOf(release.spec) === 'yaml')
-    return { source: { files }, notes: [], blind: () => Promise.resolve({ files }) };
   const { runPipeline } = await import('./pipeline.ts');
   const { home, variables, values, cluster, hide } = input;
   const context = { cluster, hide, load: loaderOf(home, release), rerender: release.status?.chart?.rerender };
   const made = await runPipeline(
     release,
-    { files, parts, values: values.texts, variables: variables.values },
+    { files, archives, parts, values: values.texts, variables: variables.values },
     context,
   );
-  const blind = async (): Promise<RenderInput['source']> => {
+  const blind = async (): Promise<{ texts: readonly TextFile[] }> => {
     const others = {
       files,
-      parts,
+      archives,
+      parts: parts?.keys === undefined ? parts : { ...parts, keys: { ...parts.keys, isBlind: true } },
       values: values.texts.map((text) => (values.secret.has(text) ? maskedValues(text) : text)),
       variables:
         variables.values &&

@@ -1,16 +1,23 @@
 import type { Release } from '../../api/release.ts';
-import type { SourceFile, TextFile } from '../../engine/source/files.ts';
+import {
+  selectFiles,
+  type SourceArchive,
+  type SourceFile,
+  type TextFile,
+} from '../../engine/source/files.ts';
 import type { ChartContext } from '../../source/chart/build.ts';
 import { chartSteps } from '../../source/chart/steps.ts';
 import { build } from '../../source/pipeline/build.ts';
-import { manifestsOf } from '../../source/pipeline/manifests.ts';
+import { manifestsOf, plainFilesOf } from '../../source/pipeline/manifests.ts';
 import type { Occasion } from '../../engine/objects/kubeObject.ts';
 import type { ChartParts } from '../../engine/source/fetched.ts';
 import { type Budget, budgetOf, withBudget } from '../../source/programs/budget.ts';
 import { usageProblem } from '../cli/problem.ts';
+import { withDecryption } from '../../source/sops/decryption.ts';
 
 export interface PipelineInput {
   files: SourceFile[];
+  archives?: SourceArchive[] | undefined;
   parts?: ChartParts | undefined;
   /** Texts of `helm.valuesFrom`. */
   values: readonly string[];
@@ -25,22 +32,30 @@ const OFFLINE: Omit<ChartContext, 'steps'> = {
   load: () => Promise.reject(new Error('a Release without a status has no stored output')),
 };
 
-/** Runs helm or kustomize as the controller does, but in this process. @throws RenderError, SourceError */
+/** Makes the manifests of a source as the controller does, but in this process. @throws RenderError, SourceError */
 export async function runPipeline(
   release: Pick<Release, 'metadata' | 'spec' | 'status'>,
-  { files, parts, values, variables }: PipelineInput,
-  context = OFFLINE,
+  { files, archives = [], parts, values, variables }: PipelineInput,
+  given: Partial<Omit<ChartContext, 'steps'>>,
 ): Promise<{ texts: TextFile[]; notes: string[]; occasion: Occasion }> {
   const { signal } = new AbortController();
-  const source = { ...parts, files, archives: [] };
+  const source = { ...parts, files, archives };
+  const context = { ...OFFLINE, ...given };
   return await withBudget(budget(), async () => {
     const { recipe, chart } = await build(
       release,
       { source, values },
       { ...context, steps: chartSteps(signal) },
     );
+    const { content = {} } = release.spec;
+    const { result: texts, secrets } = await withDecryption(parts?.keys, async (decryption) =>
+      recipe === undefined
+        ? selectFiles(await plainFilesOf(source, content, decryption), content.path)
+        : await manifestsOf(recipe, { source, variables, decryption }, signal),
+    );
+    context.hide(secrets);
     return {
-      texts: recipe === undefined ? [] : await manifestsOf(recipe, { source, variables }, signal),
+      texts,
       notes: chart?.notes ?? [],
       occasion: chart?.render ?? { revision: 1 },
     };

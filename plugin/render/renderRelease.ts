@@ -12,7 +12,6 @@ import {
 import {
   type ReleaseRender,
   releaseRenderOf,
-  type RenderInput,
   renderJobOf,
   scopesOf,
   unknownKindsProblem,
@@ -29,6 +28,8 @@ import type { Session } from '../session/session.ts';
 import { type Content, manifestsFor } from './manifests.ts';
 import { contentTypeOf } from '../../engine/source/contentType.ts';
 import { fetchContent } from './fetchContent.ts';
+import { Decryption } from '../../source/sops/decryption.ts';
+import { decryptedTexts, ownKeys } from './ownKeys.ts';
 
 /** Where a Release is read and rendered. */
 export interface RenderPlace {
@@ -91,24 +92,32 @@ export async function renderRelease(
   const secrets = [...secretValues(variables), ...values.hidden];
   const hide = (found: readonly string[]): void => found.forEach((value) => secrets.push(value));
   const input = { home: session.client, variables, values, cluster, hide };
-  const jobOf = (parts: readonly RenderInput['source'][]): RenderJob => {
-    const texts = [...(local?.texts ?? []), ...parts.flatMap((part) => ('texts' in part ? part.texts : []))];
-    const source = parts.find((part) => 'files' in part) ?? { texts };
-    return renderJobOf(release, { source, variables }, scopesOf(served));
+  const keys = local && release.spec.content?.decryption && ownKeys();
+  const jobOf = async (
+    parts: readonly { texts: readonly TextFile[] }[],
+    isBlind = false,
+  ): Promise<RenderJob> => {
+    const decryption = new Decryption(keys && { ...keys, isBlind });
+    const texts = [
+      ...(await decryptedTexts(local?.texts ?? [], decryption)),
+      ...parts.flatMap((part) => part.texts),
+    ];
+    hide(decryption.secrets);
+    return renderJobOf(release, { source: { texts }, variables }, scopesOf(served));
   };
   const { made, result } = await withoutValues(secrets, async () => {
     const all = await explained(
       release,
       Promise.all(contents.map((content) => manifestsFor(content, input))),
     );
-    const outcome = rendered(jobOf(all.map(({ source }) => source)));
+    const outcome = rendered(await jobOf(all.map(({ source }) => source)));
     await refuseUnknown(discovery, outcome);
     return { made: all, result: outcome };
   });
   const blind =
     secrets.length === 0
       ? result
-      : await blindRender(async () => jobOf(await Promise.all(made.map((one) => one.blind()))));
+      : await blindRender(async () => await jobOf(await Promise.all(made.map((one) => one.blind())), true));
   return {
     render: releaseRenderOf(result),
     blind: 'refused' in blind ? undefined : releaseRenderOf(blind),

@@ -39,6 +39,7 @@ const NOT_AN_ERROR: ReadonlySet<string> = new Set([
   'Deleting',
   'Retrying',
   'WaitingForClusterWave',
+  'WaitingForDependency',
   'WaitingForHook',
   'WaitingForStage',
   'WaitingForSync',

@@ -12,6 +12,7 @@ import { planOffline, type PlanReport, type PlanStage, type PlanWave } from '../
 import { count, joinSections, type Page, section } from '../page/page.ts';
 import { withSession } from '../session/session.ts';
 import { cut, printable, wrap } from '../text/text.ts';
+import { withoutDecrypted } from '../offline/decrypted.ts';
 
 /**
  * `waves plan -f FILE…` shows offline how manifests would be applied; `waves plan NAME` does the same for a Release with its
@@ -45,9 +46,11 @@ async function planFor({ flags, name, io }: Invocation): Promise<PlanReport> {
       'pass the name of a Release, or manifests: kubectl convoy waves plan -f FILE',
     );
   const { filenames, namespace = 'default' } = flags;
-  const { texts, notes } = await readManifests(filenames, io.stdin, namespace);
-  const plan = planOffline(await planInput(texts), namespace);
-  return { ...plan, notes: [...plan.notes, ...notes] };
+  const manifests = await readManifests(filenames, io.stdin, namespace);
+  const { result: plan, blind = plan } = await withoutDecrypted(manifests, async (texts) =>
+    planOffline(await planInput(texts), namespace),
+  );
+  return { ...plan, warnings: blind.warnings, notes: [...plan.notes, ...manifests.notes] };
 }
 
 function planProblem({ problems }: PlanReport): CliProblem {

@@ -45,13 +45,14 @@ export async function buildChart(
   const mayTakeOver = cluster !== undefined && blind === undefined && status.lastSuccessful === undefined;
   const record = mayTakeOver ? await helmRecordOf(cluster, work.input) : undefined;
   const hasCluster = cluster !== undefined;
-  const { input, types, isRecorded, mayLookUp, missingTypes } = await steps.identify({
+  const { input, types, isRecorded, mayLookUp, missingTypes, decrypted } = await steps.identify({
     source,
     work,
     record,
     rerender,
     hasCluster,
   });
+  context.hide(decrypted);
   const known = status.chart?.renders.find((render) => render.input === input);
   const { revision, hooks } =
     blind ?? known ?? nextOccasion(status, record && { ...record, isSame: isRecorded });

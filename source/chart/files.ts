@@ -16,6 +16,8 @@ import {
 } from '../../engine/render/dependencies.ts';
 import type { ChartParts, Files } from '../../engine/source/fetched.ts';
 import { sourceRoom } from '../read/archive.ts';
+import { treeOf, type SourceTree } from '../read/tree.ts';
+import type { Decryption } from '../sops/decryption.ts';
 
 /** How a chart is rendered, as plain data that can be sent to another process. */
 export interface ChartWork {
@@ -38,51 +40,63 @@ export interface Chart {
 
 /** Finds the chart, its dependencies and the values files in a source. @throws RenderError, SourceError */
 export async function chartIn(
-  source: readonly SourceFile[],
+  source: Files & ChartParts,
   work: ChartWork,
-  { values: elsewhere, dependencies = [] }: ChartParts = {},
+  decryption: Decryption,
 ): Promise<Chart> {
   const { program, path, valuesFiles, input } = work;
-  const { folder, files: own, missing } = await ownFiles(source, path);
+  const { values: elsewhere, dependencies = [] } = source;
+  const tree = await treeOf(source);
+  const { folder, files: own, missing } = await ownFiles(tree, path);
   let files = own;
   for (const wanted of missing) {
     const fetched = dependencies.find(({ name, repository, range }) =>
       isDeepStrictEqual({ name, repository, range }, wanted),
     );
-    const found = fetched === undefined ? localChart(source, wanted, folder) : await filesOf(fetched);
+    const found = fetched === undefined ? await localChart(tree, wanted, folder) : await filesOf(fetched);
     if (found.length === 0) throw notAvailable(wanted, folder);
     files = withSubchart(files, posix.join(folder, 'charts'), found);
   }
-  const withValues = elsewhere === undefined ? source : await filesOf(elsewhere);
-  const values = [...valuesFiles.flatMap((file) => valuesIn(withValues, file)), ...input.values];
-  return { program, folder, files: await withSubcharts(files, folder), input: { ...input, values } };
+  const values: string[] = [];
+  for (const file of await valuesIn(elsewhere === undefined ? tree : await treeOf(elsewhere), valuesFiles))
+    values.push(textOf(await decryption.of(file)));
+  return {
+    program,
+    folder,
+    files: await withSubcharts(files, folder),
+    input: { ...input, values: [...values, ...input.values] },
+  };
 }
 
 /** The charts that the one at a path of the source depends on and lacks. @throws RenderError, SourceError */
 export async function missingIn(source: Files, path: string): Promise<Dependency[]> {
-  return (await ownFiles(await filesOf(source), path)).missing;
+  return (await ownFiles(await treeOf(source), path)).missing;
 }
 
 async function ownFiles(
-  source: readonly SourceFile[],
+  tree: SourceTree,
   path: string,
 ): Promise<{ folder: string; files: readonly SourceFile[]; missing: Dependency[] }> {
-  const folder = chartFolder(source, path);
-  const own = source.filter((file) => partOfChart(file.path, folder) !== undefined);
-  const files = await withSubcharts(own, folder);
+  const folder = chartFolder(
+    tree.below('.').filter((one) => one.endsWith('Chart.yaml')),
+    path,
+  );
+  const files = await withSubcharts(await filesOfChart(tree, folder), folder);
   return { folder, files, missing: missingDependencies(files, folder) };
 }
 
+async function filesOfChart(tree: SourceTree, folder: string): Promise<SourceFile[]> {
+  return await tree.read(tree.below(folder).filter((path) => partOfChart(path, folder) !== undefined));
+}
+
 /** The files of a `file://` dependency, in a folder with its name; none if the source does not have it. */
-function localChart(source: readonly SourceFile[], wanted: Dependency, folder: string): SourceFile[] {
+async function localChart(tree: SourceTree, wanted: Dependency, folder: string): Promise<SourceFile[]> {
   const local = localFolder(wanted, folder);
-  if (local === undefined || !source.some(({ path }) => path === posix.join(local, 'Chart.yaml'))) return [];
-  return source
-    .filter(({ path }) => partOfChart(path, local) !== undefined)
-    .map(({ path, content }) => ({
-      path: posix.join(posix.basename(local), posix.relative(local, path)),
-      content,
-    }));
+  if (local === undefined || tree.kindOf(posix.join(local, 'Chart.yaml')) !== 'file') return [];
+  return (await filesOfChart(tree, local)).map(({ path, content }) => ({
+    path: posix.join(posix.basename(local), posix.relative(local, path)),
+    content,
+  }));
 }
 
 /** Adds a chart to a folder `charts`. Two versions of one chart have the same folder in their archives, and are kept apart. */
@@ -102,22 +116,20 @@ function withSubchart(
   return [...files, ...moved];
 }
 
-function valuesIn(
-  source: readonly SourceFile[],
-  { path, optional }: ChartWork['valuesFiles'][number],
-): string[] {
-  const where = `spec.content.helm.valuesFiles ${JSON.stringify(path)}`;
-  const wanted = safePath(path);
-  if (wanted === undefined)
-    throw problem(where, 'it is outside of the source', 'use a path relative to its root, without ".."');
-  const found = source.find((file) => file.path === wanted);
-  if (found !== undefined) return [textOf(found)];
-  if (optional === true) return [];
-  throw problem(
-    where,
-    'it is not in the source',
-    'use a path relative to its root, or mark the entry as optional',
-  );
+async function valuesIn(tree: SourceTree, files: ChartWork['valuesFiles']): Promise<SourceFile[]> {
+  const paths = files.map(({ path, optional }) => {
+    const where = `spec.content.helm.valuesFiles ${JSON.stringify(path)}`;
+    const wanted = safePath(path);
+    if (wanted === undefined)
+      throw problem(where, 'it is outside of the source', 'use a path relative to its root, without ".."');
+    if (optional === true || tree.kindOf(wanted) === 'file') return wanted;
+    throw problem(
+      where,
+      'it is not in the source',
+      'use a path relative to its root, or mark the entry as optional',
+    );
+  });
+  return await tree.read(paths);
 }
 
 /** Charts that are in other charts, and so on. */

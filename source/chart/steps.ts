@@ -5,7 +5,7 @@ import { mayLookUp, type Question } from '../../engine/render/lookups.ts';
 import type { ChartParts, Files } from '../../engine/source/fetched.ts';
 import type { TextFile } from '../../engine/source/files.ts';
 import { isTold } from '../../engine/source/redaction.ts';
-import { filesOf } from '../read/unpack.ts';
+import { type Decryption, withDecryption } from '../sops/decryption.ts';
 import { type Chart, chartIn, type ChartWork, inputDigest, sha256 } from './files.ts';
 import { type ChartState, crdsOf, isRepeatable, ownTypes, template, typesAskedFor } from './template.ts';
 import { MAX_MISSING_TYPES } from '../../api/limits.ts';
@@ -35,6 +35,8 @@ export interface Identified {
   mayLookUp: boolean;
   /** Types that its templates ask for, and that are not served. */
   missingTypes: string[];
+  /** The values that were encrypted in its values files. */
+  decrypted: string[];
 }
 
 export interface TemplateStep extends Step, ChartState {
@@ -54,11 +56,20 @@ export interface ChartSteps {
 
 /** Runs the steps in this process. @param signal ends helm */
 export function chartSteps(signal: AbortSignal): ChartSteps {
-  return { identify: (step) => identify(step, signal), template: (step) => templated(step, signal) };
+  return {
+    identify: async (step) =>
+      (await withDecryption(step.source.keys, (decryption) => identify(step, decryption, signal))).result,
+    template: async (step) =>
+      (await withDecryption(step.source.keys, (decryption) => templated(step, decryption, signal))).result,
+  };
 }
 
-async function identify(step: IdentifyStep, signal: AbortSignal): Promise<Identified> {
-  const chart = await chartIn(await filesOf(step.source), step.work, step.source);
+async function identify(
+  step: IdentifyStep,
+  decryption: Decryption,
+  signal: AbortSignal,
+): Promise<Identified> {
+  const chart = await chartIn(step.source, step.work, decryption);
   const types = step.hasCluster ? await ownTypes(chart, signal) : [];
   const served = new Set([...chart.input.apiVersions, ...types]);
   const missingTypes = step.hasCluster ? typesAskedFor(chart).filter((name) => !served.has(name)) : [];
@@ -68,18 +79,23 @@ async function identify(step: IdentifyStep, signal: AbortSignal): Promise<Identi
     missingTypes: missingTypes.slice(0, MAX_MISSING_TYPES),
     isRecorded: step.rerender === undefined && ofHelm(step, chart) !== undefined,
     mayLookUp: mayLookUp(chart.files),
+    decrypted: decryption.secrets,
   };
 }
 
-async function templated(step: TemplateStep, signal: AbortSignal): Promise<Templated> {
-  const chart = await chartIn(await filesOf(step.source), step.work, step.source);
+async function templated(
+  step: TemplateStep,
+  decryption: Decryption,
+  signal: AbortSignal,
+): Promise<Templated> {
+  const chart = await chartIn(step.source, step.work, decryption);
   const outcome = await template(chart, step, signal);
   if ('question' in outcome) return outcome;
   if (await isRepeatable(chart, step, { ...outcome, signal }))
     return { output: packed(outcome.texts, []), isRepeatable: true };
   const recorded = ofHelm(step, chart);
   const texts = recorded === undefined ? outcome.texts : [...(await crdsOf(chart, signal)), ...recorded];
-  return { output: packed(texts, step.secrets), isRepeatable: false };
+  return { output: packed(texts, [...step.secrets, ...decryption.secrets]), isRepeatable: false };
 }
 
 function ofHelm({ record }: Step, { files, folder, input }: Chart): TextFile[] | undefined {

@@ -1,5 +1,5 @@
 import { DEFAULTS } from '../../api/limits.ts';
-import type { Release } from '../../api/release.ts';
+import type { Content, Release } from '../../api/release.ts';
 import type { PackedRender } from '../../api/storedRender.ts';
 import { canonicalJson } from '../../engine/objects/canonical.ts';
 import { problem } from '../../engine/objects/errors.ts';
@@ -9,10 +9,11 @@ import type { ChartCluster } from '../chart/cluster.ts';
 import { findProgram, missingProgram, type ProgramName } from '../programs/find.ts';
 import { contentTypeOf } from '../../engine/source/contentType.ts';
 import type { Occasion } from '../../engine/objects/kubeObject.ts';
+import { wantsDeleteHooks } from '../../engine/hooks/hook.ts';
 
 /** How manifests are made of the files of a source, as plain data that can be sent to another process. See manifestsOf. */
 export type Recipe =
-  | { kustomize: { program: string; path: string } }
+  | { kustomize: { program: string; content: Content } }
   | { output: PackedRender; occasion: Occasion };
 
 export interface Built {
@@ -35,7 +36,8 @@ export async function build(
   const { path = DEFAULTS.contentPath, helm = {}, ...content } = spec.content ?? {};
   const type = contentTypeOf(spec);
   if (type === 'yaml') return { recipe: undefined };
-  if (type === 'kustomize') return { recipe: { kustomize: { program: await installed(type), path } } };
+  if (type === 'kustomize')
+    return { recipe: { kustomize: { program: await installed(type), content: { ...content, path } } } };
   if (content.variables !== undefined || content.variablesFrom !== undefined)
     throw problem(
       'spec.content.variables',
@@ -52,7 +54,7 @@ export async function build(
   };
   const work = { program: await installed(type), path, valuesFiles: helm.valuesFiles ?? [], input };
   const chart = await buildChart({ metadata, status }, { source, work }, context);
-  const occasion = { ...chart.render, ...(helm.deleteHooks === true && { deleteHooks: true }) };
+  const occasion = { ...chart.render, ...(wantsDeleteHooks(spec) && { deleteHooks: true }) };
   return { recipe: { output: chart.output, occasion }, chart };
 }
 

@@ -3,11 +3,20 @@ import { MAX_DEPENDENCIES } from '../../api/limits.ts';
 import type { ChartDependency, Release, Source } from '../../api/release.ts';
 import { addressOf, type Dependency, remoteFor } from '../../engine/render/dependencies.ts';
 import { contentTypeOf } from '../../engine/source/contentType.ts';
-import { type ChartParts, type Fetched, type Files, SourceError } from '../../engine/source/fetched.ts';
+import {
+  type ChartParts,
+  type Fetched,
+  type FetchedBase,
+  type Files,
+  type Keys,
+  SourceError,
+} from '../../engine/source/fetched.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { openSource } from '../read/kinds.ts';
 import type { IndexEntry } from '../remote/chartIndex.ts';
 import type { IndexSearch, Remote, RemoteContent } from '../remote/remote.ts';
+import { baseText, type RemoteBase } from '../../engine/source/remoteBase.ts';
+import { fetchBases } from './bases.ts';
 
 /** What differs between the controller and the plugin. */
 export interface Fetcher {
@@ -19,6 +28,10 @@ export interface Fetcher {
   search: (step: IndexSearch) => Promise<IndexEntry>;
   /** The charts that the chart in a source depends on and lacks. @throws RenderError, SourceError */
   missingIn: (source: Fetched) => Promise<Dependency[]>;
+  /** The remote bases that the kustomization in a source names and lacks. @throws SourceError */
+  missingBases: (source: Fetched, bases: readonly FetchedBase[]) => Promise<RemoteBase[]>;
+  /** Undefined if the Release does not decrypt. @throws SourceError */
+  keys: () => Promise<Keys | undefined>;
 }
 
 /** A source with everything else that is fetched for its render. */
@@ -30,7 +43,7 @@ export interface WholeSource extends Fetched, ChartParts {
 type Owner = Pick<Release, 'metadata' | 'spec'>;
 
 /**
- * Fetches the source of a Release, its `valuesSource`, and the charts that its chart depends on.
+ * Fetches the source of a Release, its keys, and what its chart or kustomization needs from elsewhere.
  * @param options `own`: replaces the source; `recorded`: the versions that ranges have led to before
  * @throws SourceError, RenderError
  */
@@ -39,23 +52,45 @@ export async function fetchWhole(
   fetcher: Fetcher,
   { own: given, recorded }: { own?: Fetched; recorded: readonly ChartDependency[] },
 ): Promise<WholeSource> {
-  const { source, content = {} } = release.spec;
-  const own = given ?? (await fetchOne(release, source, fetcher, 'source'));
-  if (contentTypeOf(release.spec) !== 'helm') return { ...own, own };
-  const { valuesSource } = content.helm ?? {};
+  const own = given ?? (await fetchOne(release, release.spec.source, fetcher, 'source'));
+  const type = contentTypeOf(release.spec);
+  const { values, dependencies = [] } =
+    type === 'helm' ? await chartParts(release, own, fetcher, recorded) : {};
+  const bases = type === 'kustomize' ? await basesOf(release, own, fetcher) : [];
+  const keys = await fetcher.keys();
+  const others = [...(values === undefined ? [] : [values]), ...dependencies, ...bases];
+  if (others.length === 0 && keys === undefined) return { ...own, own };
+  const digests = [own, ...others].map(({ digest, revision }) => digest ?? revision);
+  return {
+    ...{ ...own, own, dependencies, bases },
+    ...(keys && { keys }),
+    ...(values && { values, revision: `${own.revision}, values ${values.revision}` }),
+    digest: createHash('sha256')
+      .update(JSON.stringify([digests, keys]))
+      .digest('hex'),
+  };
+}
+
+async function chartParts(
+  release: Owner,
+  own: Fetched,
+  fetcher: Fetcher,
+  recorded: readonly ChartDependency[],
+): Promise<{ values?: Fetched | undefined; dependencies?: (ChartDependency & Fetched)[] }> {
+  const { helm: { valuesSource } = {}, remotes } = release.spec.content ?? {};
   const values =
     valuesSource &&
     (await named('spec.content.helm.valuesSource', fetchOne(release, valuesSource, fetcher, 'values')));
-  const missing = content.remotes === undefined ? [] : await fetcher.missingIn(own);
-  const dependencies = await fetchDependencies(release, missing, fetcher, recorded);
-  const others = [...(values === undefined ? [] : [values]), ...dependencies];
-  if (others.length === 0) return { ...own, own };
-  const digests = [own, ...others].map(({ digest, revision }) => digest ?? revision);
-  return {
-    ...{ ...own, own, dependencies },
-    ...(values && { values, revision: `${own.revision}, values ${values.revision}` }),
-    digest: createHash('sha256').update(JSON.stringify(digests)).digest('hex'),
-  };
+  const missing = remotes === undefined ? [] : await fetcher.missingIn(own);
+  return { values, dependencies: await fetchDependencies(release, missing, fetcher, recorded) };
+}
+
+async function basesOf(release: Owner, own: Fetched, fetcher: Fetcher): Promise<FetchedBase[]> {
+  return await fetchBases(release.spec.content ?? {}, {
+    missingWith: (bases) => fetcher.missingBases(own, bases),
+    fetch: (source, base, index) =>
+      named(`remote base ${baseText(base)}`, fetchOne(release, source, fetcher, `base ${index}`)),
+  });
 }
 
 async function fetchOne(

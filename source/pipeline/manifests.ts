@@ -1,45 +1,73 @@
+import { posix } from 'node:path';
+import type { Content } from '../../api/release.ts';
 import { unpackRender } from '../../api/storedRender.ts';
 import { Problems } from '../../engine/objects/errors.ts';
 import { RENDER_LIMITS } from '../../engine/objects/limits.ts';
+import { textOf } from '../../engine/render/chart.ts';
 import { substitute } from '../../engine/render/variables.ts';
-import type { Fetched } from '../../engine/source/fetched.ts';
-import { manifestsBelow, type SourceFile, type TextFile } from '../../engine/source/files.ts';
-import { kustomize } from '../programs/kustomize.ts';
-import { filesOf } from '../read/unpack.ts';
+import type { ChartParts, Files } from '../../engine/source/fetched.ts';
+import { manifestsBelow, safePath, type SourceFile, type TextFile } from '../../engine/source/files.ts';
+import { isSelected } from '../../engine/source/selection.ts';
+import { kustomize } from '../kustomize/build.ts';
+import { treeOf } from '../read/tree.ts';
+import type { Decryption } from '../sops/decryption.ts';
 import type { Recipe } from './build.ts';
 
-/**
- * Makes the manifests of a source with a program.
- * @param variables replaced in the files before kustomize reads them
- * @throws RenderError, SourceError
- */
+export interface ManifestsInput {
+  source: Files & Pick<ChartParts, 'bases'>;
+  /** Replaced in the files before kustomize reads them. */
+  variables: ReadonlyMap<string, string> | undefined;
+  decryption: Decryption;
+}
+
+/** Makes the manifests of a source with a program. @throws RenderError, SourceError */
 export async function manifestsOf(
   recipe: Recipe,
-  {
-    source,
-    variables,
-  }: { source: Pick<Fetched, 'files' | 'archives'>; variables: ReadonlyMap<string, string> | undefined },
+  { source, variables, decryption }: ManifestsInput,
   signal: AbortSignal,
 ): Promise<TextFile[]> {
   if ('output' in recipe) {
     const texts = JSON.parse((await unpackRender(recipe.output)).text) as TextFile[];
     return texts.map((text) => ({ ...text, occasion: recipe.occasion }));
   }
-  const prepare = (needed: readonly SourceFile[]): readonly SourceFile[] =>
-    variables === undefined ? needed : substituted(needed, variables);
-  return await kustomize(await filesOf(source), { ...recipe.kustomize, signal }, prepare);
+  const { program, content } = recipe.kustomize;
+  const room = { characters: RENDER_LIMITS.text };
+  const isBefore = content.compatibility?.includes('Flux') !== true;
+  const prepare = (file: SourceFile): SourceFile => {
+    if (variables === undefined || !isBefore || !/\.(?:ya?ml|json)$/i.test(file.path)) return file;
+    const problems = new Problems();
+    const { text } = substitute({ path: file.path, text: textOf(file) }, { variables, room }, problems);
+    problems.throwIfAny();
+    return { path: file.path, content: text };
+  };
+  return await kustomize(
+    { source, content, bases: source.bases ?? [] },
+    { program, decryption, prepare, signal },
+  );
 }
 
-function substituted(files: readonly SourceFile[], variables: ReadonlyMap<string, string>): SourceFile[] {
-  const problems = new Problems();
-  const room = { characters: RENDER_LIMITS.text };
-  const manifests = new Set(manifestsBelow(files, '.'));
-  const result = files.map((file) => {
-    if (!manifests.has(file)) return file;
-    const { path, content } = file;
-    const text = typeof content === 'string' ? content : Buffer.from(content).toString();
-    return { path, content: substitute({ path, text }, variables, room, problems).text };
-  });
-  problems.throwIfAny();
-  return result;
+/** A message about a path without manifests names so many other files. */
+const NAMED = 100;
+
+/** The decrypted manifests of a plain source; if there are none, other files without their content. @throws RenderError, SourceError */
+export async function plainFilesOf(
+  source: Files,
+  content: Content,
+  decryption: Decryption,
+): Promise<SourceFile[]> {
+  const tree = await treeOf(source);
+  const { path: folder = '.' } = content;
+  const all = tree.below('.').map((path) => ({ path, content: '' }));
+  const manifests = new Set(manifestsBelow(all, folder).map(({ path }) => path));
+  // A path that is not valid is reported by the render.
+  const wanted = all
+    .map(({ path }) => path)
+    .filter(
+      (path) =>
+        safePath(path) !== path || (manifests.has(path) && isSelected(content, posix.relative(folder, path))),
+    );
+  if (wanted.length === 0) return all.filter(({ path }) => !manifests.has(path)).slice(0, NAMED);
+  const files: SourceFile[] = [];
+  for (const file of await tree.read(wanted)) files.push(await decryption.of(file));
+  return files;
 }

@@ -1,9 +1,16 @@
 import { hasRemoteSchema, splitByTemplate } from '../../engine/render/chart.ts';
 import type { SourceFile, TextFile } from '../../engine/source/files.ts';
 import { ProgramFailed } from '../../runtime/sandbox/program.ts';
-import type { ProgramCall } from './kustomize.ts';
 import { reasonOf, Scratch } from './scratch.ts';
 import { OverBudget } from './budget.ts';
+
+interface ProgramCall {
+  /** Absolute path of the program. */
+  program: string;
+  /** Folder of the chart, relative to the root of the source. */
+  path: string;
+  signal: AbortSignal;
+}
 
 /** What the templates of a chart see. */
 export interface ChartInput {

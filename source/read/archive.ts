@@ -27,36 +27,64 @@ export function sourceRoom(): SourceRoom {
 /** A link in an archive, by its path and the path that it leads to. */
 type Links = Map<string, string>;
 
+/** What is passed over in an archive of which only parts are read. */
+const MAX_PASSED = { bytes: 1024 * 1024 * 1024, files: 500_000 };
+
+/** The content of an archive. */
+export interface Listing {
+  /** Those that were wanted. */
+  files: SourceFile[];
+  /** Where each file is stored, which is another path if a link leads to it. */
+  paths: Map<string, string>;
+  /** Why entries cannot be read, by path. */
+  refused: Map<string, string>;
+}
+
+export interface UnpackOptions {
+  /** It is not compressed. */
+  isPlain?: boolean;
+  /** Only these files are read and count. Other entries are no fault, even if they could not be read. */
+  isWanted?: (path: string) => boolean;
+}
+
 /**
  * Unpacks an archive in memory. A link is replaced with the file or folder that it leads to.
  * @param chunks its content
  * @param room remaining capacity, which is reduced by the size of the archive
- * @param options `isPlain`: it is not compressed
  * @throws SourceError if the archive is invalid or too large, or contains paths or links that leave it
  */
 export async function unpack(
   { folder, label }: Pick<SourceArchive, 'folder' | 'label'>,
   chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
   room: SourceRoom,
-  { isPlain = false } = {},
-): Promise<SourceFile[]> {
+  { isPlain = false, isWanted }: UnpackOptions = {},
+): Promise<Listing> {
   const errorOf = (what: string, cause?: unknown): SourceError =>
     new SourceError(`${label}: ${what}`, { cause });
-  const files = new Map<string, Uint8Array>();
+  const contents = new Map<string, Uint8Array>();
+  const stored = new Map<string, string>();
+  const refused = new Map<string, string>();
   const links: Links = new Map();
+  const all = isWanted === undefined ? room : { ...MAX_PASSED };
   let problem: SourceError | undefined;
   const parser = new Parser({ strict: true, gzip: false });
   parser.on('entry', (entry: ReadEntry) => {
-    room.bytes -= entry.size;
-    if (entry.type !== 'Directory') room.files--;
-    const found = entryProblem(entry) ?? limitProblem(room);
-    if (found !== undefined) problem ??= errorOf(found);
     const path = entry.path.replace(/^(\.\/)+/, '');
-    if (problem !== undefined || entry.type === 'Directory') entry.resume();
-    else if (entry.type === 'SymbolicLink') {
-      links.set(path, targetOf(path, entry.linkpath ?? ''));
-      entry.resume();
-    } else collect(entry, (content) => files.set(path, content));
+    const isRead = isWanted?.(folder + path) ?? true;
+    for (const counted of new Set(isRead ? [room, all] : [all])) {
+      counted.bytes -= entry.size;
+      if (entry.type !== 'Directory') counted.files--;
+    }
+    const ofEntry = entryProblem(entry);
+    const found =
+      (isRead || isOutside(entry.path) ? ofEntry : undefined) ?? limitProblem(room) ?? limitProblem(all);
+    if (found !== undefined) problem ??= errorOf(found);
+    if (ofEntry !== undefined) refused.set(folder + path, `${label}: ${ofEntry}`);
+    else if (entry.type === 'SymbolicLink') links.set(path, targetOf(path, entry.linkpath ?? ''));
+    else if (entry.type !== 'Directory') stored.set(path, path);
+    if (problem === undefined && isRead && stored.has(path))
+      collect(entry, (content) => contents.set(path, content));
+    else entry.resume();
   });
   let isOver = false;
   parser.on('eof', () => (isOver = true));
@@ -67,7 +95,7 @@ export async function unpack(
     ended.resolve(undefined);
   });
   const parse = async (tar: AsyncIterable<Buffer>): Promise<void> => {
-    const maxSize = room.bytes + room.files * ENTRY_OVERHEAD;
+    const maxSize = all.bytes + all.files * ENTRY_OVERHEAD;
     let size = 0;
     for await (const chunk of tar) {
       size += chunk.length;
@@ -85,10 +113,14 @@ export async function unpack(
   );
   parser.end();
   await ended.promise;
-  addLinked(files, links, room);
-  problem ??= room.files < 0 ? errorOf(limitProblem(room) ?? '') : undefined;
+  addLinked(stored, links, all);
+  problem ??= all.files < 0 ? errorOf(limitProblem(all) ?? '') : undefined;
   if (problem !== undefined) throw problem;
-  return [...files].map(([path, content]) => ({ path: folder + path, content }));
+  const files = [...stored].flatMap(([path, at]) => {
+    const content = contents.get(at);
+    return content === undefined ? [] : [{ path: folder + path, content }];
+  });
+  return { files, refused, paths: new Map([...stored].map(([path, at]) => [folder + path, folder + at])) };
 }
 
 /** The path that a link leads to, relative to the root of the archive. */
@@ -100,7 +132,7 @@ function targetOf(path: string, link: string): string {
 const MAX_LINKS = 8;
 
 /** Adds the files that links lead to. A link to a file that the archive does not contain is left out. */
-function addLinked(files: Map<string, Uint8Array>, links: Links, room: SourceRoom): void {
+function addLinked(files: Map<string, string>, links: Links, room: SourceRoom): void {
   for (let depth = 0; depth < MAX_LINKS; depth++) {
     const paths = [...files.keys()].sort();
     const waiting = links.size;
@@ -110,16 +142,14 @@ function addLinked(files: Map<string, Uint8Array>, links: Links, room: SourceRoo
       links.delete(path);
       room.files -= found.length;
       if (room.files < 0) return;
-      for (const below of found) files.set(path + below, files.get(target + below) ?? EMPTY);
+      for (const below of found) files.set(path + below, files.get(target + below) ?? '');
     }
     if (links.size === waiting) return;
   }
 }
 
-const EMPTY = new Uint8Array();
-
 /** The rest of each path in a folder, with a leading slash. @param sorted all paths */
-function pathsBelow(sorted: readonly string[], folder: string): string[] {
+export function pathsBelow(sorted: readonly string[], folder: string): string[] {
   const prefix = `${folder}/`;
   let [start, end] = [0, sorted.length];
   while (start < end) {
@@ -167,10 +197,14 @@ function entryProblem(entry: ReadEntry): string | undefined {
   const path = entry.path;
   if (!PLAIN_TYPES.has(entry.type))
     return `"${path}" is a ${entry.type}, but only files and folders are allowed`;
-  if (path.startsWith('/') || path.includes('\\') || path.split('/').includes('..'))
+  if (isOutside(path) || path.includes('\\'))
     return `"${path}" is outside of the archive: use paths relative to its root`;
   const { type, linkpath = '' } = entry;
   if (type === 'SymbolicLink' && (linkpath.startsWith('/') || targetOf(path, linkpath).startsWith('..')))
     return `the link "${path}" leads out of the archive: replace it with a copy`;
   return undefined;
+}
+
+function isOutside(path: string): boolean {
+  return path.startsWith('/') || path.split('/').includes('..');
 }

@@ -103,6 +103,7 @@ export function watchedFor({ source, content = {} }: ReleaseSpec): Watched[] {
   return [
     ...sources.flatMap((one) => withKind(one, (kind, spec) => kind.watched(spec)) ?? []),
     ...(content.remotes ?? []).flatMap(secretRefOf),
+    ...secretRefOf(content.decryption?.sops ?? {}),
   ];
 }
 

@@ -1,6 +1,6 @@
 import { createReadStream } from 'node:fs';
 import { open, readFile } from 'node:fs/promises';
-import { sourceRoom, type SourceRoom, unpack } from './archive.ts';
+import { type Listing, sourceRoom, type SourceRoom, unpack, type UnpackOptions } from './archive.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
 import { asManifest, safePath, type SourceArchive, type SourceFile } from '../../engine/source/files.ts';
 
@@ -14,11 +14,17 @@ export async function filesOf(
   room = sourceRoom(),
 ): Promise<SourceFile[]> {
   const all = [...files];
-  for (const archive of archives) all.push(...(await filesIn(archive, room)));
+  for (const archive of archives)
+    for (const file of (await listingOf(archive, undefined, room)).files) all.push(file);
   return all;
 }
 
-async function filesIn(archive: SourceArchive, room: SourceRoom): Promise<SourceFile[]> {
+/** @param isWanted see UnpackOptions; undefined for all files @throws SourceError */
+export async function listingOf(
+  archive: SourceArchive,
+  isWanted: UnpackOptions['isWanted'],
+  room: SourceRoom,
+): Promise<Listing> {
   const { folder, label, content, name } = archive;
   const format = await formatOf(content);
   if (name !== undefined && format === undefined) {
@@ -29,10 +35,12 @@ async function filesIn(archive: SourceArchive, room: SourceRoom): Promise<Source
     const isManifest =
       /^\s*"?apiVersion"?:/m.test(Buffer.from(whole.subarray(0, 64 * 1024)).toString()) &&
       !/\.md$/i.test(name);
-    return [{ path: folder + (isManifest ? asManifest(name) : name), content: whole }];
+    const path = folder + (isManifest ? asManifest(name) : name);
+    return { files: [{ path, content: whole }], paths: new Map([[path, path]]), refused: new Map() };
   }
   return await unpack(archive, typeof content === 'string' ? createReadStream(content) : [content], room, {
     isPlain: format === 'tar',
+    ...(isWanted && { isWanted }),
   });
 }
 

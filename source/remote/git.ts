@@ -114,8 +114,10 @@ class GitFetch {
     const { url, branch, tag, semver, commit } = this.#source;
     if (commit !== undefined) return { name: commit, ref: commit, commit };
     if ((branch ?? tag ?? semver ?? 'HEAD') === 'HEAD') return await this.#defaultBranch(env);
-    const pattern = branch === undefined ? `refs/tags/${tag ?? '*'}` : `refs/heads/${branch}`;
-    const listed = await this.#git(['ls-remote', '--', url, pattern, `${pattern}^{}`], env);
+    // Kustomize and Argo CD have one field for both, so a tag can stand for a branch.
+    const tags = `refs/tags/${branch ?? tag ?? '*'}`;
+    const patterns = [tags, `${tags}^{}`, ...(branch === undefined ? [] : [`refs/heads/${branch}`])];
+    const listed = await this.#git(['ls-remote', '--', url, ...patterns], env);
     const refs = new Map(
       listed
         .split('\n')
@@ -126,7 +128,7 @@ class GitFetch {
         }),
     );
     const name = semver === undefined ? (branch ?? tag ?? '') : newest(semver, tagsIn(refs));
-    const ref = `${branch === undefined ? 'refs/tags/' : 'refs/heads/'}${name ?? ''}`;
+    const ref = `${refs.has(`refs/heads/${branch ?? ''}`) ? 'refs/heads/' : 'refs/tags/'}${name ?? ''}`;
     // An annotated tag is an object of its own, and its commit is listed separately.
     const id = refs.get(`${ref}^{}`) ?? refs.get(ref);
     if (name !== undefined && id !== undefined) return { name, ref, commit: id };

@@ -67,6 +67,10 @@ function template({ access, programs, webhooks }: ReturnType<typeof installation
         /^( *)- LISTEN$/gm,
         `{{- if ne (int .Values.webhook.port) ${DEFAULT_WEBHOOK_PORT} }}\n$1- --listen=:{{ .Values.webhook.port }}\n{{- end }}`,
       )
+      .replaceAll(
+        /^( *)- RENDER-STORE$/gm,
+        '{{- range .Values.controller.args }}{{ if hasPrefix "--render-store=" . }}\n$1- {{ . | quote }}\n{{- end }}{{ end }}',
+      )
       .replace(`containerPort: ${DEFAULT_WEBHOOK_PORT}`, 'containerPort: {{ .Values.webhook.port }}')
       .replaceAll('replicas: REPLICAS', 'replicas: {{ .Values.replicas }}')
       // It is the last webhook of the last object.
@@ -92,7 +96,11 @@ function withValues(object: KubeObject): KubeObject {
     holder[field] === undefined
       ? `OPTIONAL ${own.name}.${field}`
       : [...holder[field], `MORE ${own.name}.${field}`];
-  const args = [...own.args, ...(own.name === 'webhook' ? ['LISTEN'] : []), `MORE ${own.name}.args`];
+  const args = [
+    ...own.args,
+    ...(own.name === 'webhook' ? ['LISTEN', 'RENDER-STORE'] : []),
+    `MORE ${own.name}.args`,
+  ];
   const podSpec = {
     ...Object.fromEntries(
       ['imagePullSecrets', 'nodeSelector', 'tolerations'].map((field) => [field, `OPTIONAL ${field}`]),

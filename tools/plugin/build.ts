@@ -32,6 +32,7 @@ const RARELY_NEEDED = [
   '@kubernetes/client-node/dist/config.js',
   'undici',
   'socks',
+  'age-encryption',
   'typebox',
   'ajv',
   'tar/parse',

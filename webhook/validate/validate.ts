@@ -9,12 +9,15 @@ import { isExempt } from '../review/exempt.ts';
 import { type AdmissionDecision, ALLOWED } from '../review/verdict.ts';
 import type { ReleaseCache } from './releaseCache.ts';
 import { areReleases } from '../../api/fleet/memberKind.ts';
+import type { Release } from '../../api/release.ts';
 
 export interface ValidateServices {
   releases: ReleaseCache;
   fleets: FleetCache;
   /** User names of the controllers, whose requests are always allowed. */
   controllerUsers: readonly string[];
+  /** The controller stores renders in a registry. */
+  areRendersOutside?: boolean;
 }
 
 /** Maximum number of Releases listed in a message. */
@@ -31,6 +34,8 @@ export function validate(request: ReviewedRequest, services: ValidateServices): 
     return { allowed: false, reason: 'Forbidden', message };
   }
   const decision = validateWrite(request);
+  if (decision.allowed && services.areRendersOutside === true && decrypts(request.object))
+    return { ...decision, warnings: [...(decision.warnings ?? []), IN_REGISTRY] };
   if (!decision.allowed || request.object?.kind !== RESOURCES.Fleet.kind) return decision;
   const fleet = request.object as Fleet;
   // The webhook does not know members of other kinds.
@@ -39,6 +44,15 @@ export function validate(request: ReviewedRequest, services: ValidateServices): 
   const warnings = services.fleets.warningsAbout(fleet, releases);
   const plan = request.isDryRun ? services.fleets.planOf(fleet, releases) : [];
   return { ...decision, warnings: [...(decision.warnings ?? []), ...warnings, ...plan] };
+}
+
+const IN_REGISTRY =
+  'spec.content.decryption: the decrypted values are stored with each render in a registry, without encryption: let only administrators read it, or start the controller with --render-store=secrets';
+
+function decrypts(object: ReviewedRequest['object']): boolean {
+  return (
+    object?.kind === RESOURCES.Release.kind && (object as Release).spec.content?.decryption !== undefined
+  );
 }
 
 function validateWrite({ object, oldObject, review }: ReviewedRequest): AdmissionDecision {

@@ -105,6 +105,8 @@ describe('flags', () => {
       namespaced: false,
       teams: [],
       members: [],
+      repo: undefined,
+      strict: false,
       controllerArgs: [],
       webhookPort: undefined,
       architectures: [],

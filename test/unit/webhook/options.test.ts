@@ -11,6 +11,7 @@ it('the webhook has a default for each flag', () => {
     service: 'convoy-webhook',
     hostnames: [],
     givenCertificates: false,
+    areRendersOutside: false,
     configurationName: 'convoy',
     controllerUsers: ['system:serviceaccount:convoy-system:convoy-controller'],
     certificateLifetimeMs: 90 * 86_400_000,

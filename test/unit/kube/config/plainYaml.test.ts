@@ -71,7 +71,7 @@ test('Whatever is read without the library is what the library reads', () => {
         .join('\n'),
     );
   const plain = [...new Set(texts)].filter((text) => parsePlainYaml(text) !== undefined);
-  // About 65 of 5,000 are, depending on the seed.
+  // How many are depends on the seed, and can be below 50.
   expect(plain.length).toBeGreaterThan(20);
   for (const text of plain) expect(parsePlainYaml(text), text).toStrictEqual(parse(text));
 });

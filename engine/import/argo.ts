@@ -1,0 +1,224 @@
+import { ALLOW_EMPTY } from '../../api/annotations.ts';
+import type { KubeObject } from '../../api/object.ts';
+import { isMap } from '../objects/value.ts';
+import { argoContent } from './argoSource.ts';
+import { Fields, type Finding } from './fields.ts';
+import {
+  deleteStep,
+  type Foreign,
+  type Imported,
+  patchStep,
+  releaseWith,
+  type Surroundings,
+} from './imported.ts';
+import { textsOf } from './kustomizeSettings.ts';
+
+const APPLICATIONS = 'applications.argoproj.io';
+
+/** The Release is in the namespace of the destination: deleting that of Argo CD must not delete the applications. */
+export function importApplication(from: Foreign, around: Surroundings): Imported {
+  const findings: Finding[] = [];
+  const { metadata } = from.object;
+  const spec = Fields.of(from.object['spec'], 'spec', findings);
+  const rendered = argoContent(spec, from, around);
+  if (rendered === undefined) return { from, release: undefined, findings, steps: {} };
+  const destination = spec.at('destination');
+  const policy = spec.at('syncPolicy');
+  const automated = policy.at('automated');
+  const isAutomatic = policy.has('automated') && automated.flag('enabled') !== false;
+  if (isAutomatic && automated.flag('selfHeal') !== true)
+    automated.report('differs', 'selfHeal', 'Convoy always corrects drift');
+  automated.note('same', 'selfHeal');
+  policy.note('same', 'retry');
+  spec.note(
+    spec.text('project') === 'default' ? 'same' : 'differs',
+    'project',
+    'what a Release may do follows from the rights of its ServiceAccount',
+  );
+  spec.note('same', 'info');
+  const namespace = destination.text('namespace');
+  if (namespace === undefined)
+    destination.report(
+      'differs',
+      'namespace',
+      `it has none, so the Release is in ${metadata.namespace ?? ''}: deleting that namespace would delete the Release`,
+    );
+  const options = optionsIn(policy);
+  const deletes = metadata.finalizers?.some((name) => name.startsWith('resources-finalizer.argocd')) === true;
+  const history = spec.text('revisionHistoryLimit');
+  const release = releaseWith(
+    {
+      name: metadata.name,
+      namespace: namespace ?? metadata.namespace ?? '',
+      annotations: automated.flag('allowEmpty') === true ? { [ALLOW_EMPTY]: 'true' } : undefined,
+    },
+    {
+      ...rendered,
+      clusterRef: clusterOf(destination),
+      healthAssessment: {},
+      historyLimit: history && Math.min(Math.max(Number(history), 1), 50),
+      syncPolicy: {
+        mode: isAutomatic ? undefined : 'Manual',
+        createNamespace: options.has('CreateNamespace=true')
+          ? namespaceOf(policy.at('managedNamespaceMetadata'))
+          : undefined,
+        prune: {
+          orphaned: automated.flag('prune') === true || undefined,
+          after: options.has('PruneLast=true') ? 'Healthy' : undefined,
+        },
+        ignoreFields: spec.list('ignoreDifferences').flatMap(ignoredIn),
+        deletionPolicy: deletes && !options.has('Delete=false') ? undefined : 'Orphan',
+      },
+    },
+  );
+  if (metadata.annotations?.['argocd.argoproj.io/sync-wave'] !== undefined)
+    findings.push({
+      field: 'metadata.annotations',
+      fate: 'differs',
+      why: 'the sync-wave among Applications is not kept: use syncPolicy.dependsOn',
+    });
+  spec.reportRest();
+  const steps = {
+    stop: [patchStep(APPLICATIONS, metadata, { metadata: { finalizers: null } })],
+    remove: [deleteStep(APPLICATIONS, metadata)],
+  };
+  return { from, release, findings, steps };
+}
+
+function namespaceOf(managed: Fields): object {
+  const [labels, annotations] = [managed.textMap('labels'), managed.textMap('annotations')];
+  return { ...(labels && { labels }), ...(annotations && { annotations }) };
+}
+
+const CARRIED = /^(?:CreateNamespace=|PruneLast=|Delete=false)/;
+const BUILT_IN =
+  /^(?:ServerSideApply|ApplyOutOfSyncOnly|SkipDryRunOnMissingResource|RespectIgnoreDifferences|ClientSideApplyMigration|FailOnSharedResource)=|^(?:Validate=true|Replace=false)$/;
+
+function optionsIn(policy: Fields): ReadonlySet<string> {
+  const options = policy.texts('syncOptions');
+  for (const option of options.filter((one) => !CARRIED.test(one)))
+    policy.report(
+      BUILT_IN.test(option) ? 'same' : /^(?:Prune|Delete)=/.test(option) ? 'edit' : 'differs',
+      `syncOptions ${option}`,
+      'Convoy has no such option',
+    );
+  return new Set(options);
+}
+
+function clusterOf(destination: Fields): { name: string } | undefined {
+  const [server, named] = [destination.text('server'), destination.text('name')];
+  if (named === 'in-cluster' || /^https:\/\/kubernetes\.default(?:\.svc.*)?$/.test(server ?? ''))
+    return undefined;
+  const name = (named ?? URL.parse(server ?? '')?.hostname ?? 'unknown')
+    .toLowerCase()
+    .replaceAll(/[^a-z\d.-]/g, '-');
+  destination.report(
+    'differs',
+    '',
+    `create the Cluster ${name} in the namespace of the Release (docs/clusters.md)`,
+  );
+  return { name };
+}
+
+function ignoredIn(entry: Fields): object[] {
+  const { group = '', ...others } = textsOf(entry, ['group', 'kind', 'name', 'namespace']);
+  const target = {
+    ...others,
+    group: group === '*' ? undefined : group,
+    kind: others['kind'] === '*' ? undefined : others['kind'],
+  };
+  entry.note(
+    'differs',
+    'managedFieldsManagers',
+    'Convoy keeps the fields of others unless the manifest sets them: name those in syncPolicy.ignoreFields',
+  );
+  const ofJq = entry.texts('jqPathExpressions').flatMap((expression) => {
+    if (/^(?:\.[\w-]+(?:\[\]\??)?)+$/.test(expression))
+      return expression.replaceAll(/\[\]\??/g, '.*').replaceAll('.', '/');
+    entry.report(
+      'differs',
+      'jqPathExpressions',
+      `${expression} is not a plain path: if the manifest sets the field, name it in syncPolicy.ignoreFields`,
+    );
+    return [];
+  });
+  const paths = [...entry.texts('jsonPointers'), ...ofJq];
+  return paths.length === 0 ? [] : [{ target, paths }];
+}
+
+const RECIPE =
+  'write a small chart whose objects are Releases (docs/fleet-members.md, "Many Releases from a list")';
+
+/** One Release for each element of a list generator. */
+export function importApplicationSet(from: Foreign, around: Surroundings): Imported[] {
+  const findings: Finding[] = [];
+  const spec = Fields.of(from.object['spec'], 'spec', findings);
+  const generators = spec.list('generators');
+  const elements = generators.flatMap((one) => one.at('list').take('elements') ?? []).filter(isMap);
+  for (const one of generators.filter((generator) => !generator.at('list').has('elements')))
+    one.report('edit', '', `only list generators are expanded: ${RECIPE}`);
+  if (generators.length === 0)
+    spec.report('edit', 'generators', 'it has none, so it may be a patch: import the output of kustomize');
+  if (findings.length > 0) return [{ from, release: undefined, findings, steps: {} }];
+  const template = spec.take('template');
+  const keeps = spec.at('syncPolicy').flag('preserveResourcesOnDeletion') === true;
+  spec.note('same', ['goTemplate', 'goTemplateOptions']);
+  spec.reportRest();
+  const { namespace = '', name } = from.object.metadata;
+  const detach = [
+    'kubectl',
+    '-n',
+    namespace,
+    'delete',
+    'applicationsets.argoproj.io',
+    name,
+    '--cascade=orphan',
+  ];
+  return elements.map((element) => {
+    const unknown = new Set<string>();
+    const made = filled(template, element, unknown) as Partial<KubeObject>;
+    if (unknown.size > 0) {
+      const why = `only plain names are filled in, not ${[...unknown].join(', ')}: ${RECIPE}`;
+      return {
+        from,
+        release: undefined,
+        findings: [{ field: 'spec.template', fate: 'edit', why }],
+        steps: {},
+      };
+    }
+    const metadata = {
+      name,
+      ...(!keeps && { finalizers: ['resources-finalizer.argocd.argoproj.io'] }),
+      ...made.metadata,
+      namespace,
+    };
+    const one = importApplication(
+      { ...from, object: { ...made, apiVersion: from.object.apiVersion, kind: 'Application', metadata } },
+      around,
+    );
+    return {
+      ...one,
+      findings: [...findings, ...one.findings],
+      steps: { ...one.steps, stop: [detach, ...(one.steps.stop ?? [])] },
+    };
+  });
+}
+
+/** @param unknown receives the expressions that have no value */
+function filled(template: unknown, element: Record<string, unknown>, unknown: Set<string>): unknown {
+  if (Array.isArray(template)) return template.map((item) => filled(item, element, unknown));
+  if (isMap(template))
+    return Object.fromEntries(
+      Object.entries(template).map(([key, value]) => [key, filled(value, element, unknown)]),
+    );
+  if (typeof template !== 'string') return template;
+  return template.replaceAll(/\{\{\s*\.?(.*?)\s*\}\}/g, (found, path: string) => {
+    const value =
+      element[path] ??
+      path.split('.').reduce<unknown>((holder, key) => (isMap(holder) ? holder[key] : undefined), element);
+    if (typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean')
+      return String(value);
+    unknown.add(found);
+    return found;
+  });
+}

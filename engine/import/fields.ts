@@ -1,0 +1,113 @@
+import { isMap, isRawNumber } from '../objects/value.ts';
+
+/**
+ * What has become of a field that the Release has no field for:
+ * - `same`: Convoy behaves like that anyway
+ * - `differs`: the Release works, but not quite as before
+ * - `edit`: the Release is wrong or missing until somebody edits it
+ */
+export type Fate = 'same' | 'differs' | 'edit';
+
+export interface Finding {
+  field: string;
+  fate: Fate;
+  why: string;
+}
+
+interface Ledger {
+  read: Set<string>;
+  findings: Finding[];
+}
+
+/** A map in an object of another tool. It records which fields are read, so that none is dropped without a word. */
+export class Fields {
+  readonly path: string;
+  readonly #map: Record<string, unknown>;
+  readonly #ledger: Ledger;
+
+  /** @param findings receives those of this map and all below it */
+  static of(value: unknown, path: string, findings: Finding[]): Fields {
+    return new Fields(value, path, { read: new Set(), findings });
+  }
+
+  private constructor(value: unknown, path: string, ledger: Ledger) {
+    this.#map = isMap(value) ? value : {};
+    this.path = path;
+    this.#ledger = ledger;
+  }
+
+  has(name: string): boolean {
+    return (this.#map[name] ?? undefined) !== undefined;
+  }
+
+  at(name: string): Fields {
+    return new Fields(this.#map[name], `${this.path}.${name}`, this.#ledger);
+  }
+
+  list(name: string): Fields[] {
+    const items = this.#map[name];
+    return (Array.isArray(items) ? items : []).map(
+      (item, index) => new Fields(item, `${this.path}.${name}[${index}]`, this.#ledger),
+    );
+  }
+
+  /** The field with everything below it, as it is. */
+  take(name: string): unknown {
+    this.#ledger.read.add(`${this.path}.${name}`);
+    return this.#map[name] ?? undefined;
+  }
+
+  /** Undefined if it is empty. */
+  text(name: string): string | undefined {
+    const text = scalarText(this.#map[name]);
+    if (text !== undefined) this.take(name);
+    return text === '' ? undefined : text;
+  }
+
+  texts(name: string): string[] {
+    const items = this.take(name);
+    return (Array.isArray(items) ? items : []).flatMap((item) => scalarText(item) ?? []);
+  }
+
+  /** A map of texts; undefined if it is empty. */
+  textMap(name: string): Record<string, string> | undefined {
+    const map = this.take(name);
+    const entries = Object.entries(isMap(map) ? map : {}).map(
+      ([key, value]) => [key, scalarText(value) ?? ''] as const,
+    );
+    return entries.length === 0 ? undefined : Object.fromEntries(entries);
+  }
+
+  flag(name: string): boolean | undefined {
+    return typeof this.#map[name] === 'boolean' ? (this.take(name) as boolean) : undefined;
+  }
+
+  /** Reports the fields that are set. */
+  note(fate: Fate, names: string | readonly string[], why = ''): void {
+    for (const name of [names].flat()) {
+      const value = this.take(name);
+      if (value !== undefined) this.report(value === false && fate === 'edit' ? 'same' : fate, name, why);
+    }
+  }
+
+  report(fate: Fate, name: string, why: string): void {
+    this.#ledger.findings.push({ field: name === '' ? this.path : `${this.path}.${name}`, fate, why });
+  }
+
+  /** Reports the fields below this map that nothing has read. */
+  reportRest(): void {
+    const visit = (value: unknown, path: string): void => {
+      if (value === null || this.#ledger.read.has(path)) return;
+      if (Array.isArray(value)) value.forEach((item, index) => visit(item, `${path}[${index}]`));
+      else if (isMap(value))
+        for (const [name, field] of Object.entries(value)) visit(field, `${path}.${name}`);
+      else this.#ledger.findings.push({ field: path, fate: 'edit', why: 'Convoy has no such setting' });
+    };
+    visit(this.#map, this.path);
+  }
+}
+
+function scalarText(value: unknown): string | undefined {
+  if (isRawNumber(value)) return value.rawJSON;
+  return ['string', 'number', 'boolean'].includes(typeof value) ? String(value) : undefined;
+}

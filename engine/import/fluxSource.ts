@@ -1,0 +1,264 @@
+import { posix } from 'node:path';
+import { groupOf, type KubeObject } from '../../api/object.ts';
+import type { Source } from '../../api/release.ts';
+import { Fields, type Finding } from './fields.ts';
+import { chartSource, type Foreign, pathOf, type Surroundings } from './imported.ts';
+import { parseParts } from '../render/yaml.ts';
+
+/** A source of Flux as that of a Release. */
+export interface FluxSource {
+  source: Source;
+  /** The folder in it; undefined for its root. */
+  path: string | undefined;
+  interval: string | undefined;
+}
+
+/** The object that names a source. */
+export interface Consumer {
+  from: Foreign;
+  around: Surroundings;
+  findings: Finding[];
+}
+
+/** What is wanted of a source: a folder, or for a Helm repository the name and version of a chart. */
+interface Wanted {
+  path: string | undefined;
+  version?: string | undefined;
+}
+
+/** Finds the source that a reference names. Releases fetch it themselves, so that Flux can be removed. */
+export function fluxSourceOf(reference: Fields, wanted: Wanted, consumer: Consumer): FluxSource | undefined {
+  const { from, around } = consumer;
+  const own = from.object.metadata.namespace ?? '';
+  const [kind = '', name = '', namespace = own] = [
+    reference.text('kind'),
+    reference.text('name'),
+    reference.text('namespace'),
+  ];
+  reference.note('same', 'apiVersion');
+  if (kind === 'ExternalArtifact') return generated(name, reference, wanted, consumer);
+  const named = around.all.filter((one) => isNamed(one, kind, name));
+  // The namespace of a file is often set elsewhere.
+  const found =
+    nearest(
+      named.filter(({ object }) => object.metadata.namespace === namespace),
+      from,
+    ) ??
+    bootstrapped(kind, name, around) ??
+    nearest(
+      named.filter(({ object, file }) => file !== '' && object.metadata.uid === undefined),
+      from,
+    );
+  const converted = found && READERS[kind] && read(found, wanted, consumer);
+  if (converted !== undefined) return converted;
+  const path = pathOf(wanted.path);
+  const { repository } = around;
+  if (found === undefined && repository !== undefined) {
+    if (kind === 'HelmRepository')
+      return {
+        source: chartSource(repository, wanted.path ?? '', wanted.version),
+        path: undefined,
+        interval: undefined,
+      };
+    reference.report(
+      'differs',
+      '',
+      `${kind} ${name} is not in the input, so the Release follows the default version of --repo`,
+    );
+    return {
+      source:
+        kind === 'OCIRepository' ? { oci: { url: repository, tag: 'latest' } } : { git: { url: repository } },
+      path,
+      interval: undefined,
+    };
+  }
+  if (
+    namespace === own &&
+    (kind === 'GitRepository' || kind === 'OCIRepository' || kind === 'Bucket' || kind === 'HelmChart')
+  ) {
+    reference.report(
+      'differs',
+      '',
+      `the Release reads ${kind} ${name} through Flux, which has to stay${found ? '' : '; to fetch it without Flux, add it to the input'}`,
+    );
+    return { source: { flux: { kind, name } }, path, interval: undefined };
+  }
+  reference.report(
+    'edit',
+    '',
+    found === undefined
+      ? `${kind} ${name} in ${namespace} is not in the input: add it with -f, or give its address with --repo`
+      : `a ${kind} must be in the namespace of the Release`,
+  );
+  return undefined;
+}
+
+function isNamed(
+  { object: { apiVersion, kind: its, metadata } }: Foreign,
+  kind: string,
+  name: string,
+): boolean {
+  return groupOf(apiVersion) === 'source.toolkit.fluxcd.io' && its === kind && metadata.name === name;
+}
+
+/** A repository can have the same object for several clusters: the one in the closest folder counts. */
+function nearest(found: readonly Foreign[], { file }: Foreign): Foreign | undefined {
+  const distance = (one: Foreign): number => posix.relative(posix.dirname(file), one.file).split('/').length;
+  return found.toSorted((a, b) => distance(a) - distance(b))[0];
+}
+
+/** The source that the Flux Operator makes of a FluxInstance. */
+function bootstrapped(kind: string, name: string, { all }: Surroundings): Foreign | undefined {
+  for (const { object, file } of all) {
+    const sync = instanceIn(object).at('sync');
+    if (sync.text('kind') !== kind || (sync.text('name') ?? 'flux-system') !== name) continue;
+    const secret = sync.text('pullSecret');
+    const ref = { [kind === 'GitRepository' ? 'name' : 'tag']: sync.text('ref') };
+    const made = {
+      url: sync.text('url'),
+      ref,
+      interval: sync.text('interval') ?? '1m',
+      ...(secret !== undefined && { secretRef: { name: secret } }),
+    };
+    return { file, object: { apiVersion: '', kind, metadata: { ...object.metadata, name }, spec: made } };
+  }
+  return undefined;
+}
+
+/** The spec of a FluxInstance, which can also be in the values of its chart. */
+function instanceIn(object: KubeObject): Fields {
+  const spec = Fields.of(object['spec'], '', []);
+  if (object.kind === 'FluxInstance') return spec;
+  const text = Fields.of(object['data'], '', []).text('values.yaml') ?? '';
+  if (!/^instance:/m.test(text)) return spec.at('values').at('instance');
+  const [part] = parseParts(text.replace(/^---\n/m, ''), 'values.yaml');
+  return Fields.of(part && 'documents' in part ? part.documents[0]?.value : undefined, '', []).at('instance');
+}
+
+/** An artifact that an ArtifactGenerator copies from the folders of one source is read from there. */
+function generated(
+  name: string,
+  reference: Fields,
+  wanted: Wanted,
+  consumer: Consumer,
+): FluxSource | undefined {
+  const artifactIn = (one: Foreign): Fields | undefined =>
+    Fields.of(one.object['spec'], '', [])
+      .list('artifacts')
+      .find((artifact) => artifact.text('name') === name);
+  const generator = nearest(
+    consumer.around.all.filter(
+      (one) => one.object.kind === 'ArtifactGenerator' && artifactIn(one) !== undefined,
+    ),
+    consumer.from,
+  );
+  const moves = ((generator && artifactIn(generator)?.list('copy')) ?? []).map((copy) => {
+    const [, alias, folder] = /^@([^/]+)\/([^*?[]*?)\/?(?:\*\*)?$/.exec(copy.text('from') ?? '') ?? [];
+    const to = pathOf(copy.text('to')?.replace(/^@artifact/, '')) ?? '';
+    const isMove =
+      folder !== undefined &&
+      (to === '' || `/${folder}`.endsWith(`/${to}`)) &&
+      !copy.has('exclude') &&
+      !copy.has('strategy');
+    return isMove ? `${alias ?? ''}/${folder.slice(0, folder.length - to.length)}` : undefined;
+  });
+  const [alias, ...base] = new Set(moves).size === 1 ? (moves[0]?.split('/') ?? []) : [];
+  const origin = Fields.of(generator?.object['spec'], reference.path, consumer.findings)
+    .list('sources')
+    .find((one) => one.text('alias') === alias);
+  if (generator === undefined || origin === undefined || origin.text('kind') === 'ExternalArtifact') {
+    reference.report(
+      'edit',
+      '',
+      `ExternalArtifact ${name} is not a copy of folders of one source in the input: name the source and the folder yourself`,
+    );
+    return undefined;
+  }
+  const named = {
+    kind: origin.text('kind'),
+    name: origin.text('name'),
+    namespace: origin.text('namespace') ?? generator.object.metadata.namespace,
+  };
+  return fluxSourceOf(
+    Fields.of(named, reference.path, consumer.findings),
+    { path: posix.join(...base, wanted.path ?? '.') },
+    consumer,
+  );
+}
+
+function read({ object }: Foreign, wanted: Wanted, { from, findings }: Consumer): FluxSource | undefined {
+  const { kind, metadata } = object;
+  const spec = Fields.of(object['spec'], `${kind} ${metadata.name}: spec`, findings);
+  const secret = spec.at('secretRef').text('name');
+  if (secret !== undefined && metadata.namespace !== from.object.metadata.namespace)
+    spec.report(
+      'differs',
+      'secretRef',
+      `copy the Secret ${secret} from ${metadata.namespace ?? ''} to the namespace of the Release`,
+    );
+  spec.note(
+    ['generic', 'github'].includes(spec.text('provider') ?? '') ? 'same' : 'differs',
+    'provider',
+    'Convoy does not use the identity of a cloud: if the source is private, name a Secret in secretRef',
+  );
+  spec.note('same', ['timeout', 'passCredentials', 'sparseCheckout']);
+  spec.note('differs', 'verify', 'Convoy does not verify signatures: to keep that, use source.flux');
+  spec.note('differs', 'ignore', 'all files below the path are read: leave some out with content.exclude');
+  spec.note(
+    'differs',
+    ['certSecretRef', 'proxySecretRef'],
+    'put ca.crt into the Secret of secretRef; proxies are set for the controller',
+  );
+  spec.note('differs', 'suspend', 'a source cannot be suspended, only the Release');
+  spec.note('edit', ['recurseSubmodules', 'include'], 'Convoy fetches one repository: use source.flux');
+  const source = READERS[kind]?.(spec, secret === undefined ? undefined : { name: secret }, wanted);
+  const interval = spec.text('interval');
+  spec.reportRest();
+  return source && { source, path: kind === 'HelmRepository' ? undefined : pathOf(wanted.path), interval };
+}
+
+type Reader = (spec: Fields, secretRef: { name: string } | undefined, wanted: Wanted) => Source;
+
+/** The first of the fields of `ref` that is set, in the order of their precedence. */
+function versionIn(ref: Fields, names: readonly string[]): Record<string, string> | undefined {
+  const set = names.flatMap((name) => {
+    const value = ref.text(name);
+    return value === undefined ? [] : [{ [name]: value }];
+  });
+  return set[0];
+}
+
+const READERS: Readonly<Record<string, Reader>> = {
+  GitRepository: (spec, secretRef) => {
+    const { name, ...version } = versionIn(spec.at('ref'), ['commit', 'name', 'semver', 'tag', 'branch']) ?? {
+      branch: 'master',
+    };
+    const [, kind, short = ''] = /^refs\/(heads|tags)\/(.+)$/.exec(name ?? '') ?? [];
+    if (name !== undefined && kind === undefined)
+      spec.report('edit', 'ref.name', 'only branches and tags can be followed');
+    return {
+      git: {
+        url: spec.text('url') ?? '',
+        ...version,
+        ...(kind && { [kind === 'heads' ? 'branch' : 'tag']: short }),
+        ...(secretRef && { secretRef }),
+      },
+    };
+  },
+  OCIRepository: (spec, secretRef) => {
+    spec.note('same', 'layerSelector');
+    const version = versionIn(spec.at('ref'), ['digest', 'semver', 'tag']) ?? { tag: 'latest' };
+    return {
+      oci: {
+        url: spec.text('url') ?? '',
+        ...version,
+        ...(spec.flag('insecure') === true && { insecure: true }),
+        ...(secretRef && { secretRef }),
+      },
+    };
+  },
+  HelmRepository: (spec, secretRef, { path = '', version }) => {
+    spec.text('type');
+    return chartSource(spec.text('url') ?? '', path, version, secretRef);
+  },
+};

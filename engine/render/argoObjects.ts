@@ -1,0 +1,163 @@
+import {
+  CHART_HOOK,
+  CHART_PHASES,
+  DELETE_ORDER,
+  HOOK,
+  ORDER_MAX,
+  PRUNE,
+  SYNC_STRATEGY,
+  SYNC_WAVE,
+  UPDATE_POLICY,
+} from '../../api/annotations.ts';
+import { describe, keyOf, type KubeObject } from '../../api/object.ts';
+import { firstLines } from '../../api/text.ts';
+import { helmPhasesOf, runsToEnd } from '../objects/helmAnnotations.ts';
+import type { SourceObject } from '../objects/kubeObject.ts';
+import { isMap } from '../objects/value.ts';
+import { annotate } from './chartObjects.ts';
+
+const ARGO = 'argocd.argoproj.io/';
+/** Those that change what is applied, or when. */
+const MEANINGFUL = ['sync-wave', 'hook', 'sync-options'];
+
+const PHASES: Readonly<Record<string, string>> = {
+  PreSync: 'preSync',
+  PostSync: 'postSync',
+  PreDelete: 'preDelete',
+  PostDelete: 'postDelete',
+};
+/** Argo CD also runs hooks of Helm in plain manifests. */
+const OF_HELM: Readonly<Record<string, string>> = {
+  ...{
+    'pre-install': 'PreSync',
+    'pre-upgrade': 'PreSync',
+    'post-install': 'PostSync',
+    'post-upgrade': 'PostSync',
+  },
+  ...{ 'pre-delete': 'PreDelete', 'post-delete': 'PostDelete' },
+};
+/** Hooks are run like those of a chart, so they get the annotations of Helm for their order and deletion. */
+const POLICIES: Readonly<Record<string, string>> = {
+  BeforeHookCreation: 'before-hook-creation',
+  HookSucceeded: 'hook-succeeded',
+  HookFailed: 'hook-failed',
+};
+
+/** The warning for a render without `compatibility: [ArgoCD]`. */
+export function ignoredArgoAnnotations(objects: readonly KubeObject[]): string[] {
+  // Many charts mark their hooks for both.
+  const marked = objects.filter(
+    (object) =>
+      helmPhasesOf(object).length === 0 && MEANINGFUL.some((name) => listIn(object, name).length > 0),
+  );
+  if (marked.length === 0) return [];
+  const names = firstLines(marked, 3, (object) => describe(keyOf(object))).join(', ');
+  return [
+    `${names}: annotations of Argo CD (${ARGO}…) are ignored, so hooks are applied like other objects: set spec.content.compatibility: [ArgoCD] to follow them`,
+  ];
+}
+
+/** Gives a hook with `generateName` a name. Modifies the document. */
+export function nameHook(document: unknown): void {
+  const metadata = isMap(document) ? document['metadata'] : undefined;
+  if (
+    !isMap(metadata) ||
+    !isMap(metadata['annotations']) ||
+    metadata['annotations'][`${ARGO}hook`] === undefined
+  )
+    return;
+  const { name, generateName } = metadata;
+  if (typeof generateName !== 'string' || (name ?? '') !== '') return;
+  metadata['name'] = generateName.replace(/[-.]+$/, '');
+  delete metadata['generateName'];
+}
+
+/**
+ * Translates the annotations of Argo CD (docs/from-argo-cd.md, "Annotations"). Those of Convoy are kept. Modifies the objects.
+ * @returns those that are not left out
+ */
+export function adoptArgo(sources: readonly SourceObject[], warnings: string[]): SourceObject[] {
+  const resources: KubeObject[] = [];
+  const kept = sources.filter(({ object, where, madeBy }) => {
+    const warn = (text: string): void => void warnings.push(`${where}: ${describe(keyOf(object))}: ${text}`);
+    const own = listIn(object, 'hook');
+    const ofHelm = madeBy === 'helm' ? [] : helmPhasesOf(object).map((phase) => OF_HELM[phase] ?? 'Skip');
+    const phases =
+      own.length > 0
+        ? own
+        : ofHelm.some((phase) => phase !== 'Skip')
+          ? ofHelm.filter((phase) => phase !== 'Skip')
+          : ofHelm;
+    if (own.length > 0) delete object.metadata.annotations?.['helm.sh/hook'];
+    adoptOptions(object, warn);
+    if (phases.includes('Skip')) return false;
+    const unknown = phases.filter((phase) => !(phase in PHASES) && phase !== 'Sync' && phase !== 'SyncFail');
+    if (unknown.length > 0) warn(`${ARGO}hook: ${unknown.join(', ')} is not known`);
+    if (phases.length > 0 && !phases.includes('Sync')) return adoptHook(object, phases, warn);
+    if (phases.length > 1) warn('it is applied once, as an ordinary object, and not in its other phases');
+    if (phases.length > 0 && runsToEnd(keyOf(object))) annotate(object, { [UPDATE_POLICY]: 'Recreate' });
+    if (listIn(object, 'sync-wave').length > 0 && !isWave(listIn(object, 'sync-wave').join()))
+      warn(`${ARGO}sync-wave is not a number from -${ORDER_MAX} to ${ORDER_MAX}, and is ignored`);
+    if (helmPhasesOf(object).length === 0) resources.push(object);
+    return true;
+  });
+  adoptWaves(resources);
+  return kept;
+}
+
+function adoptWaves(objects: readonly KubeObject[]): void {
+  const first = objects.reduce((lowest, object) => Math.min(lowest, waveOf(object)), Infinity);
+  for (const object of objects) {
+    const wave = waveOf(object);
+    if (wave !== 0) annotate(object, { [SYNC_WAVE]: String(wave), [DELETE_ORDER]: String(-wave) });
+    if (wave > first) annotate(object, { [SYNC_STRATEGY]: 'waitForHealthy' });
+  }
+}
+
+/** @returns whether it runs in any phase */
+function adoptHook(object: KubeObject, phases: readonly string[], warn: (text: string) => void): boolean {
+  if (object.metadata.annotations?.[HOOK] !== undefined) return true;
+  const due = CHART_PHASES.filter((phase) => phases.some((name) => PHASES[name] === phase));
+  if (phases.includes('SyncFail')) {
+    if (due.length === 0 && object.kind === 'Job') {
+      annotate(object, { [HOOK]: 'syncFailed', [SYNC_WAVE]: String(waveOf(object)) });
+      return true;
+    }
+    warn('it does not run at SyncFail: such a hook must be a Job without other phases');
+  }
+  const policies = listIn(object, 'hook-delete-policy').flatMap((policy) => POLICIES[policy] ?? []);
+  annotate(object, {
+    [CHART_HOOK]: due.join(','),
+    ...(waveOf(object) !== 0 && { 'helm.sh/hook-weight': String(waveOf(object)) }),
+    ...(policies.length > 0 && { 'helm.sh/hook-delete-policy': policies.join(',') }),
+  });
+  return due.length > 0;
+}
+
+function adoptOptions(object: KubeObject, warn: (text: string) => void): void {
+  const options = listIn(object, 'sync-options');
+  const keeps = (option: string): boolean => /^(?:Prune|Delete)=(?:false|confirm)$/.test(option);
+  const recreating = ['Force=true', 'Replace=true'];
+  const recreates = recreating.every((option) => options.includes(option));
+  if (options.some(keeps)) annotate(object, { [PRUNE]: 'disabled' });
+  if (recreates) annotate(object, { [UPDATE_POLICY]: 'Recreate' });
+  const others = [
+    ...options.filter((option) => !keeps(option) && !(recreates && recreating.includes(option))),
+    ...listIn(object, 'compare-options'),
+  ];
+  if (others.length > 0) warn(`these options of Argo CD have no effect: ${others.join(', ').slice(0, 200)}`);
+}
+
+function isWave(text: string): boolean {
+  return /^[-+]?\d+$/.test(text) && Math.abs(Number(text)) <= ORDER_MAX;
+}
+
+function waveOf(object: KubeObject): number {
+  const text = listIn(object, 'sync-wave').join();
+  return isWave(text) ? Number(text) || 0 : 0;
+}
+
+function listIn({ metadata }: KubeObject, name: string): string[] {
+  const words = (metadata.annotations?.[ARGO + name] ?? '').split(',');
+  return words.map((word) => word.trim()).filter((word) => word !== '');
+}

@@ -1,0 +1,56 @@
+import { parseGitUrl } from './gitUrl.ts';
+
+/** What a kustomization names outside of its source: a git repository, or a file on a server. */
+export interface RemoteBase {
+  kind: 'git' | 'http';
+  url: string;
+  /** A branch, tag or commit; undefined for the default branch. */
+  ref?: string;
+}
+
+const SCHEME = /^[a-z][a-z0-9+.-]*:\/\//i;
+const SCP = /^[\w.-]+@[a-z\d][a-z\d.-]*:/i;
+const FILE = /\.(?:ya?ml|json|env|txt|properties)$|\/releases\/(?:latest\/)?download\/|^https?:\/\/raw\./i;
+
+/**
+ * Reads a reference as kustomize does: `https://host/team/shop.git/base?ref=v1`, `github.com/team/shop//base`, or the URL of a file.
+ * @returns undefined for a path; `folder` is the one in the repository
+ */
+export function remoteBaseOf(reference: string): { base: RemoteBase; folder: string } | undefined {
+  const plain = reference.replace(/^git::/i, '').replace(/^github\.com[/:]/i, 'https://github.com/');
+  if (!SCHEME.test(plain) && !SCP.test(plain)) return undefined;
+  const [address = '', query = ''] = plain.split(/\?(.*)/s);
+  const parameters = new URLSearchParams(query);
+  const ref = parameters.get('ref') ?? parameters.get('version') ?? '';
+  const [, server = '', path = ''] = /^([a-z+]+:\/\/[^/]*\/|[^:]*:)(.*)$/is.exec(address) ?? [];
+  const split =
+    /^(.*?_git\/[^/]+)(.*)$/s.exec(path) ??
+    /^(.+?)\/\/(.*)$/s.exec(path) ??
+    /^(.*?\.git)(\/.*|)$/s.exec(path) ??
+    /^([^/]+\/[^/]+)(.*)$/s.exec(path);
+  if (split === null || (/^https?:/i.test(address) && FILE.test(address)) || /^http:/i.test(address))
+    return { base: { kind: 'http', url: plain }, folder: '' };
+  const [, repository = '', folder = ''] = split;
+  return {
+    base: { kind: 'git', url: server + repository, ...(ref !== '' && { ref }) },
+    folder: folder.replace(/^\/+/, ''),
+  };
+}
+
+/** Without the query of a file, which may contain a token. */
+export function baseText({ kind, url, ref }: RemoteBase): string {
+  return kind === 'http' ? url.replace(/\?.*/s, '') : ref === undefined ? url : `${url}?ref=${ref}`;
+}
+
+export function isSameBase(a: RemoteBase, b: RemoteBase): boolean {
+  return a.kind === b.kind && a.url === b.url && a.ref === b.ref;
+}
+
+/** The addresses that an entry of `content.remotes` can be above; none if it cannot be fetched. */
+export function addressesOf({ url }: RemoteBase): URL[] {
+  const address = parseGitUrl(url);
+  if (address === null || !['http:', 'https:', 'ssh:'].includes(address.protocol) || address.password !== '')
+    return [];
+  const bare = Object.assign(new URL(address), { username: '', search: '', hash: '' });
+  return [Object.assign(new URL(bare), { pathname: bare.pathname.replace(/\.git$/, '') }), bare];
+}

@@ -1,0 +1,155 @@
+import type { SyncStrategy } from '../../api/annotations.ts';
+import { formatDuration, parseDuration } from '../../api/duration.ts';
+import type { Release } from '../../api/release.ts';
+import { firstLines } from '../../api/text.ts';
+import { standingOf } from './clusterWave.ts';
+import { type Inputs, lagsBehind } from './inputs.ts';
+
+/** An entry of `syncPolicy.dependsOn`, with its defaults. */
+export interface Dependency {
+  namespace: string;
+  name: string;
+  /** `namespace/name` */
+  key: string;
+  strategy: SyncStrategy;
+  limitMs: number | undefined;
+}
+
+export function dependenciesOf({ metadata, spec }: Release): Dependency[] {
+  return (spec.syncPolicy?.dependsOn ?? []).map(
+    ({ namespace = metadata.namespace ?? '', name, strategy = 'waitForHealthy', timeout }) => {
+      const limitMs =
+        strategy === 'waitForHealthyWithTimeout' && timeout !== undefined
+          ? parseDuration(timeout)
+          : undefined;
+      return { namespace, name, key: `${namespace}/${name}`, strategy, limitMs };
+    },
+  );
+}
+
+/** The Releases that were read, by key. `unreadable` does not tell whether one exists. */
+export type Known = ReadonlyMap<string, Release | 'missing' | 'unreadable'>;
+
+/** Why a new render is not applied (docs/waves.md, "Dependencies"). */
+export interface Unmet {
+  is: 'waiting' | 'failed';
+  message: string;
+  /** When a time limit ends, in epoch milliseconds. */
+  until?: number;
+}
+
+/** @param render its inputs, and when it was first tried. @returns undefined if all dependencies pass */
+export function judgeDependencies(
+  release: Release,
+  known: Known,
+  render: { inputs: Inputs; since: number },
+  now: number,
+): Unmet | undefined {
+  const open = openOf(release, known, render.inputs);
+  if (open.length === 0) return undefined;
+  const own = `${release.metadata.namespace ?? ''}/${release.metadata.name}`;
+  const cycle = cycleFrom(
+    open.map(({ key }) => key),
+    [own],
+    known,
+    new Set(),
+  );
+  if (cycle !== undefined)
+    return {
+      is: 'failed',
+      message: `Releases wait for each other: ${cycle.join(' → ')}: remove one of these entries of spec.syncPolicy.dependsOn`,
+    };
+  const chains = firstLines(open, 5, (one) => chainOf(one, known, new Set([own]))).join('; ');
+  const limitMs = Math.min(...open.map((one) => one.limitMs ?? Infinity));
+  if (limitMs === Infinity) return { is: 'waiting', message: `a new render waits for ${chains}` };
+  const until = render.since + limitMs;
+  if (now < until)
+    return {
+      is: 'waiting',
+      message: `a new render waits for ${chains}; for at most ${formatDuration(limitMs)}`,
+      until,
+    };
+  return {
+    is: 'failed',
+    message: `a new render has waited more than ${formatDuration(limitMs)} for ${chains}`,
+  };
+}
+
+/** Whether the dependencies of a Release can be the reason why it does not pass. */
+export function mayWait({ status, metadata }: Release): boolean {
+  const ready = status?.conditions?.find(({ type }) => type === 'Ready');
+  return (
+    ready?.observedGeneration !== metadata.generation ||
+    /^(?:WaitingForDependency|DependencyFailed)$/.test(ready?.reason ?? '')
+  );
+}
+
+type Open = Dependency & { why: string };
+
+function openOf(release: Release, known: Known, inputs: Inputs = release.status?.inputs ?? {}): Open[] {
+  return dependenciesOf(release).flatMap((dependency) => {
+    const why = whyNot(dependency, known.get(dependency.key), commonInputs(release, dependency, inputs));
+    return why === undefined ? [] : [{ ...dependency, why }];
+  });
+}
+
+function whyNot(
+  { strategy }: Dependency,
+  other: ReturnType<Known['get']>,
+  inputs: Inputs,
+): string | undefined {
+  if (other === 'missing') return 'it does not exist';
+  if (other === undefined || other === 'unreadable') return 'it cannot be read';
+  const standing = standingOf(other);
+  if (standing === undefined) return 'it is being deleted';
+  if (!standing.isApplied || (strategy !== 'waitForApplied' && !standing.isHealthy))
+    return standing.why || 'not ready';
+  return lagsBehind(standing.inputs, inputs) ? 'it does not run the same revision' : undefined;
+}
+
+/** In another namespace, an object with the same name is another input. */
+function commonInputs(
+  { metadata, spec: { source } }: Release,
+  { namespace }: Dependency,
+  inputs: Inputs,
+): Inputs {
+  if (namespace === metadata.namespace) return inputs;
+  const isOutside = source.configMap === undefined && source.flux === undefined;
+  return Object.fromEntries(
+    Object.entries(inputs).filter(([name]) => isOutside && name.startsWith('source/')),
+  );
+}
+
+function nextOf(key: string, known: Known): Open[] {
+  const other = known.get(key);
+  return typeof other === 'object' && mayWait(other)
+    ? openOf(other, known).filter((one) => known.has(one.key))
+    : [];
+}
+
+/** `shop/db (WaitingForDependency), which waits for net/dns (Progressing)` */
+function chainOf({ key, why }: Open, known: Known, seen: Set<string>): string {
+  const next = nextOf(key, known).find((one) => !seen.add(key).has(one.key));
+  return `${key} (${why})${next === undefined ? '' : `, which waits for ${chainOf(next, known, seen)}`}`;
+}
+
+/** A way back to the first key of the path. */
+function cycleFrom(
+  keys: readonly string[],
+  path: readonly string[],
+  known: Known,
+  seen: Set<string>,
+): string[] | undefined {
+  for (const key of keys) {
+    if (key === path[0]) return [...path, key];
+    if (seen.has(key)) continue;
+    const cycle = cycleFrom(
+      nextOf(key, known).map((one) => one.key),
+      [...path, key],
+      known,
+      seen.add(key),
+    );
+    if (cycle !== undefined) return cycle;
+  }
+  return undefined;
+}

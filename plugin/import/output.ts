@@ -1,0 +1,164 @@
+import { describe, keyOf } from '../../api/object.ts';
+import type { Release } from '../../api/release.ts';
+import { DEFAULTS } from '../../api/limits.ts';
+import type { Fate } from '../../engine/import/fields.ts';
+import type { Imported, Step } from '../../engine/import/imported.ts';
+import { documents } from '../print/documents.ts';
+import { printable } from '../text/text.ts';
+
+const FILE = 'releases.yaml';
+
+export function originOf({ from: { object, file } }: Imported): string {
+  return `${describe({ ...keyOf(object), group: '' })}${file === '' ? '' : ` (${file})`}`;
+}
+
+/** The findings that the user has to know, one per line. */
+export function lossesOf({ findings }: Imported): string[] {
+  const of = (fate: Fate, label: string): string[] =>
+    findings.filter((one) => one.fate === fate).map(({ field, why }) => `${label}: ${field}: ${why}`);
+  return [...new Set([...of('edit', 'needs an edit'), ...of('differs', 'differs')])];
+}
+
+export function needsEdit({ findings }: Imported): boolean {
+  return findings.some(({ fate }) => fate === 'edit');
+}
+
+/** The Releases as YAML, each after its findings, and then the steps of the handover. */
+export async function importText(all: readonly Imported[]): Promise<string> {
+  const parts: string[] = [];
+  for (const one of all) {
+    const same = one.findings.filter(({ fate }) => fate === 'same').map(({ field }) => field);
+    const notes = comments([
+      `${one.release === undefined ? 'Not imported:' : 'From'} ${originOf(one)}`,
+      ...lossesOf(one),
+      ...(same.length === 0 || one.release === undefined
+        ? []
+        : [`Convoy needs no setting for: ${same.join(', ')}`]),
+    ]);
+    parts.push(
+      one.release === undefined
+        ? `\n${notes}`
+        : (await documents([one.release])).replace('---\n', () => `---\n${notes}`),
+    );
+  }
+  const ready = all.filter((one) => one.release !== undefined);
+  return parts.join('') + (ready.length === 0 ? '' : `\n${comments(handover(ready))}`);
+}
+
+function comments(lines: readonly string[]): string {
+  return lines
+    .map((line) => `${`# ${printable(line.replaceAll(/[\n\r\u0085\u2028\u2029]/g, ' '))}`.trimEnd()}\n`)
+    .join('');
+}
+
+function handover(all: readonly Imported[]): string[] {
+  const releases = all.flatMap(({ release }) => release ?? []);
+  const of = (phase: keyof Imported['steps']): Step[] => all.flatMap(({ steps }) => steps[phase] ?? []);
+  const each = (verb: string, ...flags: string[]): Step[] =>
+    inOrder(releases)
+      .filter(({ spec }) => verb !== 'sync' || spec.suspend !== true)
+      .map(({ metadata }) => [
+        'kubectl',
+        'convoy',
+        'release',
+        verb,
+        metadata.name,
+        '-n',
+        metadata.namespace ?? '',
+        ...flags,
+      ]);
+  const hasFlux = all.some(({ from }) => from.object.apiVersion.includes('fluxcd'));
+  const phases: [text: string[], steps: Step[]][] = [
+    [['Create what the Releases need.'], [...of('prepare'), ...releases.flatMap(rightsOf)]],
+    [
+      ['See what would change. Exit code 1 means that something would, such as the labels of Convoy.'],
+      each('diff', '-f', FILE),
+    ],
+    [
+      [
+        'Stop the other tool, so that it deletes nothing. If its objects come from Git, first make the same change there,',
+        'and remove them from Git afterwards: otherwise they come back.',
+      ],
+      [...of('stop'), ...of('remove')],
+    ],
+    [['Let Convoy take the objects over.'], [['kubectl', 'apply', '-f', FILE], ...each('sync', '--wait')]],
+    [
+      [
+        "Delete Helm's records, so that nobody can uninstall the objects. To go back to Helm, save these Secrets first.",
+      ],
+      of('finish'),
+    ],
+  ];
+  const lines = phases
+    .filter(([, steps]) => steps.length > 0)
+    .flatMap(([[first = '', ...more], steps], index) => [
+      `${index + 1}. ${first}`,
+      ...more.map((line) => `   ${line}`),
+      ...new Set(steps.map((step) => `     ${step.map(quoted).join(' ')}`)),
+    ]);
+  return [
+    `To hand the objects over without deleting one, save this output as ${FILE}, and make the edits that it names.`,
+    `A Release acts as a ServiceAccount of its namespace, by default ${DEFAULTS.serviceAccountName}, which needs the rights for its objects (docs/tenancy.md).`,
+    'A private repository needs a Secret in secretRef.',
+    ...lines,
+    ...(hasFlux
+      ? [
+          'Deleting a namespace deletes its Releases with their objects. Uninstall Flux with --keep-namespace.',
+        ]
+      : []),
+  ];
+}
+
+/** Those that others depend on come first. */
+function inOrder(releases: readonly Release[]): Release[] {
+  const byKey = new Map(releases.map((one) => [`${one.metadata.namespace ?? ''}/${one.metadata.name}`, one]));
+  const [seen, order] = [new Set<Release>(), [] as Release[]];
+  const visit = (release: Release | undefined): void => {
+    if (release === undefined || seen.has(release)) return;
+    seen.add(release);
+    for (const { namespace = release.metadata.namespace ?? '', name } of release.spec.syncPolicy?.dependsOn ??
+      [])
+      visit(byKey.get(`${namespace}/${name}`));
+    order.push(release);
+  };
+  releases.forEach(visit);
+  return order;
+}
+
+/** The right to read the Releases that one depends on. */
+function rightsOf({ metadata: { namespace: own = '' }, spec }: Release): Step[] {
+  const { serviceAccountName: account = DEFAULTS.serviceAccountName } = spec;
+  return (spec.syncPolicy?.dependsOn ?? []).flatMap(({ namespace = own, name }) => {
+    if (namespace === own) return [];
+    const role = `convoy-depends-on-${name}`;
+    return [
+      [
+        'kubectl',
+        '-n',
+        namespace,
+        'create',
+        'role',
+        role,
+        '--verb=get',
+        '--resource=releases.core.convoy.kumodo.io',
+        `--resource-name=${name}`,
+      ],
+      [
+        'kubectl',
+        '-n',
+        namespace,
+        'create',
+        'rolebinding',
+        `${role}-${own}-${account}`,
+        `--role=${role}`,
+        `--serviceaccount=${own}:${account}`,
+      ],
+    ];
+  });
+}
+
+function quoted(word: string, index: number, { [index + 1]: next }: Step): string {
+  return /^[\w./:=,@-]+$/.test(word) || (word === '|' && next === 'kubectl')
+    ? word
+    : `'${word.replaceAll("'", "'\\''")}'`;
+}

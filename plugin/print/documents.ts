@@ -1,0 +1,13 @@
+import type { KubeObject } from '../../api/object.ts';
+import { isRawNumber } from '../../engine/objects/value.ts';
+
+/** Objects as YAML that kubectl reads back with the same values. */
+export async function documents(objects: readonly KubeObject[]): Promise<string> {
+  const { stringify } = await import('yaml');
+  const exact = (_: unknown, value: unknown): unknown => {
+    if (!isRawNumber(value)) return value;
+    return /^-?\d+$/.test(value.rawJSON) ? BigInt(value.rawJSON) : Number(value.rawJSON);
+  };
+  const options = { version: '1.1', lineWidth: 0, aliasDuplicateObjects: false } as const;
+  return objects.map((object) => `---\n${stringify(object, exact, options)}`).join('');
+}

@@ -1,0 +1,97 @@
+import { posix } from 'node:path';
+import { problem, type Problems } from '../../engine/objects/errors.ts';
+import { isMap } from '../../engine/objects/value.ts';
+import { textOf } from '../../engine/render/chart.ts';
+import { PLUGIN_LISTS } from '../../engine/render/kustomization.ts';
+import { parseYaml } from '../../engine/render/yaml.ts';
+import type { Content } from '../../api/release.ts';
+import type { FetchedBase, Files } from '../../engine/source/fetched.ts';
+import type { SourceFile, TextFile } from '../../engine/source/files.ts';
+import type { RemoteBase } from '../../engine/source/remoteBase.ts';
+import { ProgramFailed } from '../../runtime/sandbox/program.ts';
+import { OverBudget } from '../programs/budget.ts';
+import { reasonOf, Scratch } from '../programs/scratch.ts';
+import { treeOf } from '../read/tree.ts';
+import type { Decryption } from '../sops/decryption.ts';
+import { Stage, type StagedFile } from './stage.ts';
+
+/** A kustomization with the remote bases that are fetched so far, as plain data that can be sent to another process. */
+export interface KustomizeStep {
+  source: Files;
+  content: Content;
+  bases: readonly FetchedBase[];
+}
+
+export interface KustomizeCall {
+  /** Absolute path of the program. */
+  program: string;
+  decryption: Decryption;
+  /** Changes a file before kustomize reads it. */
+  prepare: (file: SourceFile) => SourceFile;
+  signal: AbortSignal;
+}
+
+/** The remote bases that a kustomization names and lacks. What else is wrong is reported when it is built. @throws SourceError */
+export async function missingBases({ source, content, bases }: KustomizeStep): Promise<RemoteBase[]> {
+  return (await Stage.of(await treeOf(source), { content, bases, prepare: (file) => file })).missing;
+}
+
+/** Builds the kustomization at `content.path`. @throws RenderError, SourceError */
+export async function kustomize(
+  { source, content, bases }: KustomizeStep,
+  { program, decryption, prepare, signal }: KustomizeCall,
+): Promise<TextFile[]> {
+  const { path = '.' } = content;
+  const stage = await Stage.of(await treeOf(source), { content, bases, prepare });
+  stage.problems.throwIfAny();
+  const files = [...stage.kustomizations];
+  for (const file of await stage.files()) {
+    try {
+      refuseUrls(file, stage.problems);
+      // An application may decrypt the file in its ConfigMap itself.
+      const mayStay = file.field === '' || file.field === 'configmapgenerator';
+      const { content: plain, madeBy } = await decryption.of({ ...file, path: file.label }, { mayStay });
+      files.push({
+        path: file.path,
+        content: madeBy === undefined ? prepare({ path: file.label, content: plain }).content : plain,
+      });
+    } catch (error) {
+      stage.problems.absorb(error);
+    }
+  }
+  stage.problems.throwIfAny();
+  return await Scratch.use(files, async (scratch) => {
+    try {
+      const text = await scratch.run(program, ['build', '--', posix.normalize(path)], signal);
+      return [{ path: `kustomize build ${path}`, text, madeBy: 'kustomize' }];
+    } catch (error) {
+      if (!(error instanceof ProgramFailed)) throw error;
+      if (error.limit !== undefined) throw new OverBudget(path, error.message, error.limit);
+      const why = stage.named(reasonOf(error, scratch));
+      const remedy = why.includes('external plugins disabled')
+        ? 'Convoy runs no plugins: use content.type: helm, mutations, or content.decryption'
+        : 'correct the kustomization';
+      throw problem(path, `kustomize failed: ${why}`, remedy);
+    }
+  });
+}
+
+/** Fields of the built-in plugins that name files. */
+const FILE_FIELDS = /^(?:paths?|files|envs?|targetFilePath)$/i;
+
+/** The configuration of a plugin is not rewritten, so what it names cannot be fetched. */
+function refuseUrls(file: StagedFile, problems: Problems): void {
+  if (!PLUGIN_LISTS.has(file.field)) return;
+  const search = (value: unknown, isFile: boolean): void => {
+    if (typeof value === 'string' && isFile && /^(?:[^=\s]*=)?[a-z][a-z0-9+.-]*:\/\//i.test(value))
+      problems.add({
+        where: file.label,
+        what: `${JSON.stringify(value.slice(0, 200))} is not in the source`,
+        remedy: 'add a copy of it: the files of a plugin are not fetched',
+      });
+    if (Array.isArray(value)) for (const entry of value) search(entry, isFile);
+    if (isMap(value))
+      for (const [field, entry] of Object.entries(value)) search(entry, FILE_FIELDS.test(field));
+  };
+  for (const { value } of parseYaml(textOf(file), file.label)) search(value, false);
+}

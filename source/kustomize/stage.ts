@@ -1,0 +1,276 @@
+import { posix } from 'node:path';
+import type { Content } from '../../api/release.ts';
+import { canonicalJson } from '../../engine/objects/canonical.ts';
+import { Problems } from '../../engine/objects/errors.ts';
+import { isMap } from '../../engine/objects/value.ts';
+import { textOf } from '../../engine/render/chart.ts';
+import {
+  entriesOf,
+  type Kustomization,
+  KUSTOMIZATION_NAMES,
+  PLUGIN_LISTS,
+  type Reference,
+  referencesOf,
+  resourcesAmong,
+  withReferences,
+  withSettings,
+} from '../../engine/render/kustomization.ts';
+import { parseYaml } from '../../engine/render/yaml.ts';
+import type { FetchedBase } from '../../engine/source/fetched.ts';
+import { safePath, type SourceFile } from '../../engine/source/files.ts';
+import { baseText, isSameBase, type RemoteBase, remoteBaseOf } from '../../engine/source/remoteBase.ts';
+import { isSelected } from '../../engine/source/selection.ts';
+import { type SourceTree, treeOf } from '../read/tree.ts';
+import { unfetched } from './unfetched.ts';
+
+export interface StageInput {
+  content: Content;
+  bases: readonly FetchedBase[];
+  /** Changes a kustomization before it is read. */
+  prepare: (file: SourceFile) => SourceFile;
+}
+
+/** The source itself, or a remote base. */
+interface Origin {
+  tree: SourceTree;
+  /** Its folder among the staged files. */
+  root: string;
+  /** Comes before its paths in messages. */
+  label: string;
+}
+
+/** A file that kustomize will read. */
+export interface StagedFile extends SourceFile {
+  /** Its name in messages. */
+  label: string;
+  /** The field of the kustomization that names it. */
+  field: string;
+}
+
+/** Folders for what is not where a kustomization names it. */
+const REMOTE = '.convoy-remote';
+const COPIES = '.convoy-copies';
+
+/**
+ * Collects what a kustomization reads, for a kustomize that has no network and reads only below the folder of each kustomization:
+ * other files are copied there, remote bases get a folder, and the references to both are rewritten.
+ */
+export class Stage {
+  readonly problems = new Problems();
+  /** Remote bases that are named and not fetched. */
+  readonly missing: RemoteBase[] = [];
+  /** The paths of the source that are used. */
+  readonly ownPaths = new Set<string>();
+  /** As they are staged; without variables that are left to replace. */
+  readonly kustomizations: SourceFile[] = [];
+  readonly #input: StageInput;
+  readonly #own: Origin;
+  readonly #remote = new Map<FetchedBase, Origin>();
+  readonly #visited = new Set<string>();
+  readonly #wanted = new Map<Origin, Map<string, { path: string; field: string }>>();
+  #copies = 0;
+
+  private constructor(tree: SourceTree, input: StageInput) {
+    this.#own = { tree, root: '.', label: '' };
+    this.#input = input;
+  }
+
+  /** @throws SourceError; what is wrong with the content is in `problems` */
+  static async of(tree: SourceTree, input: StageInput): Promise<Stage> {
+    const stage = new Stage(tree, input);
+    const { path = '.' } = input.content;
+    const folder = safePath(path);
+    if (folder === undefined) stage.problems.add(outside('spec.content.path', path));
+    else await stage.#visit(stage.#own, folder || '.', []);
+    return stage;
+  }
+
+  /** All files but the kustomizations. @throws SourceError */
+  async files(): Promise<StagedFile[]> {
+    const written = new Set(this.kustomizations.map(({ path }) => path));
+    const files: StagedFile[] = [];
+    for (const [{ tree, label }, wanted] of this.#wanted) {
+      const read = await tree.read([...wanted.values()].map(({ path }) => path));
+      const contents = new Map(read.map(({ path, content }) => [path, content]));
+      for (const [staged, { path, field }] of wanted)
+        if (!written.has(staged))
+          files.push({ path: staged, content: contents.get(path) ?? '', label: label + path, field });
+    }
+    return files;
+  }
+
+  /** Replaces the folders of remote bases in a message of kustomize with their addresses. */
+  named(message: string): string {
+    return [...this.#remote.values()].reduce(
+      (text, { root, label }) => text.replaceAll(`${root}/`, label),
+      message,
+    );
+  }
+
+  /** @param above the kustomizations that have led here */
+  async #visit(origin: Origin, folder: string, above: readonly string[]): Promise<void> {
+    const name = origin.label + folder;
+    if (above.includes(name)) {
+      const what = `it refers to itself: ${[...above.slice(above.indexOf(name)), name].join(' → ')}`;
+      this.problems.add({ where: name, what, remedy: 'remove one of these references' });
+      return;
+    }
+    if (this.#visited.has(name)) return;
+    this.#visited.add(name);
+    const found = await this.#kustomizationIn(origin, folder, above.length === 0);
+    if (found === undefined) return;
+    const { file, kustomization } = found;
+    const where = origin.label + file.path;
+    if (
+      entriesOf(kustomization, 'helmcharts').length +
+        entriesOf(kustomization, 'helmchartinflationgenerator').length >
+      0
+    )
+      this.problems.add({
+        where,
+        what: 'kustomize does not run helm here (helmCharts)',
+        remedy: 'use a Release with content.type: helm, and mutations in place of patches',
+      });
+    const references = referencesOf(kustomization);
+    const replaced: string[] = [];
+    for (const reference of references)
+      replaced.push(await this.#follow(reference, { origin, folder, where, above: [...above, name] }));
+    // Plugins name their files in configurations of their own.
+    if ([...PLUGIN_LISTS].some((field) => entriesOf(kustomization, field).length > 0))
+      for (const path of origin.tree.below(folder))
+        this.#want(origin, path, posix.join(origin.root, path), '');
+    const isSame = !found.isChanged && references.every(({ text }, index) => text === replaced[index]);
+    const content = isSame
+      ? file.content
+      : canonicalJson(withReferences(kustomization, () => replaced.shift() ?? ''));
+    this.kustomizations.push({ path: posix.join(origin.root, file.path), content });
+  }
+
+  async #kustomizationIn(
+    origin: Origin,
+    folder: string,
+    isTop: boolean,
+  ): Promise<{ file: SourceFile; kustomization: Kustomization; isChanged: boolean } | undefined> {
+    const { content, prepare } = this.#input;
+    const [read] = await origin.tree.read(KUSTOMIZATION_NAMES.map((name) => posix.join(folder, name)));
+    const settings = isTop ? content.kustomize : undefined;
+    if (read === undefined) {
+      const resources = isTop ? this.#resourcesIn(folder) : [];
+      const file = { path: posix.join(folder, KUSTOMIZATION_NAMES[0]), content: '' };
+      if (resources.length > 0)
+        return { file, kustomization: withSettings({ resources }, settings), isChanged: true };
+      const isChart = origin.tree.kindOf(posix.join(folder, 'Chart.yaml')) === 'file';
+      const remedy = isChart
+        ? 'it has a chart: set spec.content.type: helm'
+        : 'correct spec.content.path or the reference to it, or add the file';
+      this.problems.add({
+        where: origin.label + folder,
+        what: 'the folder has no kustomization.yaml',
+        remedy,
+      });
+      return undefined;
+    }
+    if (origin === this.#own) this.ownPaths.add(read.path);
+    try {
+      const file = prepare(read);
+      const value = parseYaml(textOf(file), origin.label + file.path)[0]?.value;
+      return {
+        file,
+        kustomization: withSettings(isMap(value) ? value : {}, settings),
+        isChanged: settings !== undefined,
+      };
+    } catch (error) {
+      this.problems.absorb(error);
+      return undefined;
+    }
+  }
+
+  #resourcesIn(folder: string): string[] {
+    const paths = this.#own.tree.below(folder).map((path) => posix.relative(folder, path));
+    return paths.includes('Chart.yaml')
+      ? []
+      : resourcesAmong(paths, (path) => isSelected(this.#input.content, path));
+  }
+
+  /** @returns the reference for kustomize */
+  async #follow(
+    { field, text }: Reference,
+    {
+      origin,
+      folder,
+      where,
+      above,
+    }: { origin: Origin; folder: string; where: string; above: readonly string[] },
+  ): Promise<string> {
+    const local = posix.join(folder, text, '.');
+    const remote = origin.tree.kindOf(local) === undefined ? remoteBaseOf(text) : undefined;
+    const from = remote === undefined ? origin : await this.#fetched(remote.base, where);
+    if (from === undefined) return text;
+    const path =
+      remote === undefined
+        ? local
+        : remote.base.kind === 'http'
+          ? (from.tree.below('.')[0] ?? '')
+          : posix.join(remote.folder, '.');
+    const isOutside = text.startsWith('/') || path === '..' || path.startsWith('../');
+    const kind = isOutside ? undefined : from.tree.kindOf(path);
+    if (kind === undefined) {
+      this.problems.add(
+        isOutside
+          ? outside(where, text)
+          : { where, what: `${quoted(text)} is not in the source`, remedy: 'correct the path, or add it' },
+      );
+      return text;
+    }
+    const here = posix.join(origin.root, folder);
+    const staged = posix.join(from.root, path);
+    const relative = posix.relative(`/${here}`, `/${staged}`);
+    if (kind === 'folder') {
+      await this.#visit(from, path, above);
+      return remote === undefined ? text : relative;
+    }
+    const isHere = remote === undefined && !relative.startsWith('../');
+    // The name stays, since a generator makes a key of it.
+    const name = isHere
+      ? relative
+      : `${COPIES}/${(this.#copies += 1)}/${posix.basename(remote?.base.url.replace(/\?.*/s, '') ?? path)}`;
+    this.#want(from, path, posix.join(here, name), field);
+    return isHere ? text : name;
+  }
+
+  #want(origin: Origin, path: string, staged: string, field: string): void {
+    const wanted = this.#wanted.get(origin) ?? new Map<string, { path: string; field: string }>();
+    if (field !== '' || !wanted.has(staged)) wanted.set(staged, { path, field });
+    this.#wanted.set(origin, wanted);
+    if (origin === this.#own) this.ownPaths.add(path);
+  }
+
+  async #fetched(base: RemoteBase, where: string): Promise<Origin | undefined> {
+    const { bases, content } = this.#input;
+    const fetched = bases.find((one) => isSameBase(one.base, base));
+    if (fetched === undefined) {
+      if (!this.missing.some((one) => isSameBase(one, base))) this.missing.push(base);
+      this.problems.add(unfetched(base, where, content.remotes ?? []));
+      return undefined;
+    }
+    const origin = this.#remote.get(fetched) ?? {
+      tree: await treeOf(fetched),
+      root: `${REMOTE}/${this.#remote.size}`,
+      label: `${baseText(base)}//`,
+    };
+    this.#remote.set(fetched, origin);
+    return origin;
+  }
+}
+
+function quoted(text: string): string {
+  return JSON.stringify(text.slice(0, 200));
+}
+
+function outside(where: string, path: string): { where: string; what: string; remedy: string } {
+  return {
+    where,
+    what: `${quoted(path)} is not in the source, but outside of it`,
+    remedy: 'use a relative path that stays within the source',
+  };
+}

@@ -1,0 +1,53 @@
+import { RenderError } from '../../engine/objects/errors.ts';
+import { textOf } from '../../engine/render/chart.ts';
+import { isEncrypted, withoutKey } from '../../engine/source/encrypted.ts';
+import type { Keys } from '../../engine/source/fetched.ts';
+import type { SourceFile } from '../../engine/source/files.ts';
+
+/** Decrypts the files that one render reads (docs/sops.md). */
+export class Decryption {
+  /** The values that were encrypted. No message may contain them. */
+  readonly secrets: string[] = [];
+  readonly #keys: Keys | undefined;
+
+  /** @param keys undefined if the Release does not decrypt */
+  constructor(keys: Keys | undefined) {
+    this.#keys = keys;
+  }
+
+  /**
+   * @param options `mayStay`: if the Release does not decrypt, the file is used as it is
+   * @returns the same file if it is not encrypted
+   * @throws RenderError
+   */
+  async of(file: SourceFile, { mayStay = false } = {}): Promise<SourceFile> {
+    const keys = this.#keys;
+    const { path } = file;
+    if ((keys === undefined && mayStay) || !isEncrypted(file.content)) return file;
+    if (keys === undefined || keys.identities.length === 0)
+      throw new RenderError([withoutKey(path, keys?.whyNone)]);
+    const { content, secrets } = await (await import('./formats.ts')).decrypt(path, textOf(file), keys);
+    for (const value of secrets) if (value !== '') this.secrets.push(value);
+    return { path, content, madeBy: 'sops' };
+  }
+}
+
+/**
+ * Runs work that reads decrypted files. Programs and parsers quote what they reject, so its error is that of a second run with other
+ * text in place of the values.
+ * @throws RenderError, and the other errors of the work
+ */
+export async function withDecryption<Result>(
+  keys: Keys | undefined,
+  work: (decryption: Decryption) => Promise<Result>,
+): Promise<{ result: Result; secrets: string[] }> {
+  const decryption = new Decryption(keys);
+  try {
+    return { result: await work(decryption), secrets: decryption.secrets };
+  } catch (error) {
+    if (!(error instanceof RenderError) || keys === undefined || decryption.secrets.length === 0) throw error;
+    await work(new Decryption({ ...keys, isBlind: true }));
+    const what = 'it cannot be rendered with the values that SOPS has encrypted, which are not shown';
+    throw new RenderError([{ where: 'the source', what, remedy: 'check them with `sops decrypt`' }]);
+  }
+}

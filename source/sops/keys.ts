@@ -1,0 +1,36 @@
+import type { Release } from '../../api/release.ts';
+import type { Keys } from '../../engine/source/fetched.ts';
+import type { DataObject } from '../../engine/source/variables.ts';
+import type { KubeClient } from '../../kube/client.ts';
+import { findLive } from '../../kube/find.ts';
+import { SECRETS } from '../../kube/resource.ts';
+import { unreadable } from '../read/unreadable.ts';
+
+/** The keys in the output of `age-keygen`. */
+export function identitiesIn(text: string): string[] {
+  return text.match(/^AGE-SECRET-KEY-[A-Z\d-]+/gm) ?? [];
+}
+
+/**
+ * The keys in the Secret that `content.decryption` names; undefined if it names none. A Secret without keys is no error until a file
+ * needs one.
+ * @throws SourceError
+ */
+export async function fetchKeys(
+  client: KubeClient,
+  { metadata, spec }: Pick<Release, 'metadata' | 'spec'>,
+): Promise<Keys | undefined> {
+  const { name } = spec.content?.decryption?.sops.secretRef ?? {};
+  if (name === undefined) return undefined;
+  const { namespace = '' } = metadata;
+  const from = `Secret ${name} in ${namespace}`;
+  const secret = await findLive<DataObject>(client, SECRETS, { namespace, name }).catch((error: unknown) => {
+    throw unreadable(error, `${from} (from spec.content.decryption)`);
+  });
+  const identities = Object.entries(secret?.data ?? {})
+    .filter(([key]) => key.endsWith('.agekey'))
+    .flatMap(([, value]) => identitiesIn(Buffer.from(value, 'base64').toString()));
+  const lack = secret === undefined ? 'does not exist' : 'has no age key under a name that ends in .agekey';
+  const whyNone = `${from} (from spec.content.decryption) ${lack}: kubectl -n ${namespace} create secret generic ${name} --from-file=identity.agekey=KEY_FILE`;
+  return { identities, from, whyNone };
+}
