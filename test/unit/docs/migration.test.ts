@@ -34,12 +34,7 @@ async function plannedAsChart(path: string, release: Release): Promise<PlanRepor
   return planReport(objects, release, warnings);
 }
 
-/** The rows of the table in which a guide says how its example is applied. */
-function rowsFor(releases: readonly Release[]): string[] {
-  const [only] = releases;
-  return releases.length === 1 && only !== undefined ? stepsOf(planned(only)) : releases.map(releaseRow);
-}
-
+/** The rows of a table that says how an example is applied. */
 function stepsOf({ hooks, waves }: PlanReport): string[] {
   return [
     ...hooks.map(({ phase, name }) => `| ${phase} hook | Job ${name} |`),
@@ -50,32 +45,38 @@ function stepsOf({ hooks, waves }: PlanReport): string[] {
   ];
 }
 
-function releaseRow(release: Release): string {
-  const { wave = 0, strategy } = release.spec.syncPolicy?.waveStrategy ?? {};
-  const gate = strategy === 'waitForHealthy' ? ', when the lower waves are healthy' : '';
-  const objects = planned(release).waves.map(objectsIn).join(', ');
-  return `| wave ${wave}${gate} | Release ${release.metadata.name} with ${objects} |`;
-}
-
 function objectsIn({ stages }: PlanWave): string {
   const objects = stages.flatMap((stage) => stage.objects);
   return objects.map(({ kind, name }) => `${kind} ${name}`).join(', ');
 }
 
 describe.each(TOOLS)('The guide for users of %s', (tool) => {
-  it('shows its example files as they are', async () => {
-    const shown = [...(await guideFor(tool)).matchAll(SHOWN_FILE)];
-    expect(shown.map(([, path]) => path)).toContain(`${exampleFolder(tool)}/after.yaml`);
-    for (const [, path = '', text] of shown) expect(text).toBe(await readFile(join(ROOT, path), 'utf8'));
+  it('links to its example, and shows files as they are', async () => {
+    const guide = await guideFor(tool);
+    expect(guide).toContain(`](../${exampleFolder(tool)}/after.yaml)`);
+    for (const [, path = '', text] of guide.matchAll(SHOWN_FILE))
+      expect(text).toBe(await readFile(join(ROOT, path), 'utf8'));
   });
 
-  it('has valid Releases, and says in which order their objects are applied', async () => {
+  it('has valid Releases', async () => {
     const releases = await releasesFor(tool);
     expect(await Promise.all(releases.map(validate))).toEqual(releases.map(() => []));
     for (const { warnings, problems } of releases.map(planned))
       expect({ warnings, problems }).toEqual({ warnings: [], problems: [] });
-    expect(await guideFor(tool)).toContain(`\n|---|---|\n${rowsFor(releases).join('\n')}\n\n`);
   });
+});
+
+it('The guide for users of kapp says in which order the objects of its example are applied', async () => {
+  const rows = (await releasesFor('kapp')).map(planned).flatMap(stepsOf);
+  expect(await guideFor('kapp')).toContain(`\n|---|---|\n${rows.join('\n')}\n\n`);
+});
+
+it('The example for users of Argo CD is applied in the order of its annotations', async () => {
+  expect((await releasesFor('argo-cd')).map(planned).flatMap(stepsOf)).toEqual([
+    '| preSync hook | Job backup |',
+    '| wave 0 | ConfigMap settings |',
+    '| wave 1, when wave 0 is healthy | Deployment web |',
+  ]);
 });
 
 describe('The guide for users of Helm', () => {

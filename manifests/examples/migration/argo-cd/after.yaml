@@ -3,26 +3,25 @@ kind: Release
 metadata: { name: shop }
 spec:
   healthAssessment: {}
-  syncPolicy:
-    defaultStrategy: waitForHealthy
-    prune: { orphaned: true }
+  syncPolicy: { prune: { orphaned: true } }
+  content: { compatibility: [ArgoCD] }
   source:
     inline: |
       apiVersion: batch/v1
       kind: Job
-      metadata: {name: backup, annotations: {convoy.kumodo.io/hook: preSync}}
+      metadata: {name: backup, annotations: {argocd.argoproj.io/hook: PreSync}}
       spec:
         template:
           spec: {restartPolicy: Never, containers: [{name: main, image: "busybox:1.37", command: ["true"]}]}
       ---
       apiVersion: v1
       kind: ConfigMap
-      metadata: {name: settings, annotations: {convoy.kumodo.io/prune: disabled}}
+      metadata: {name: settings, annotations: {argocd.argoproj.io/sync-options: "Prune=false,Delete=false"}}
       data: {currency: EUR}
       ---
       apiVersion: apps/v1
       kind: Deployment
-      metadata: {name: web, annotations: {convoy.kumodo.io/sync-wave: "1"}}
+      metadata: {name: web, annotations: {argocd.argoproj.io/sync-wave: "1"}}
       spec:
         selector: {matchLabels: {app: web}}
         template:

@@ -21,7 +21,7 @@ metadata: { name: web }
 spec:
   healthAssessment: {}
   syncPolicy:
-    waveStrategy: { wave: 1, strategy: waitForHealthy }
+    dependsOn: [{ name: database }]
     prune: { orphaned: true }
   source:
     inline: |
