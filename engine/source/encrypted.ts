@@ -1,9 +1,10 @@
 import type { RenderProblem } from '../objects/errors.ts';
 
 const MARK = 'ENC[AES256_GCM,';
-const METADATA = /^sops:|^\s*"sops"\s*:|^sops_(?:mac|version)=|^\[sops\]|[{,]\s*"sops"\s*:/m;
+/** Only at the top level: a ConfigMap can contain an encrypted file. */
+const METADATA = /^"?sops"?:|^sops_(?:mac|version)=|^\[sops\]/m;
 /** Custom resources that an operator decrypts, such as SopsSecret. */
-const FOR_OPERATOR = /^\s*"?kind"?\s*:\s*["']?Sops[A-Z]/m;
+const FOR_OPERATOR = /^"?kind"?: *["']?Sops[A-Z]/m;
 
 /** Whether a file was encrypted with SOPS, and is meant to be decrypted before it is applied. */
 export function isEncrypted(content: string | Uint8Array): boolean {
@@ -12,8 +13,20 @@ export function isEncrypted(content: string | Uint8Array): boolean {
   if (!bytes.includes(MARK)) return false;
   return bytes
     .toString()
-    .split(/^---/m)
-    .some((text) => text.includes(MARK) && METADATA.test(text) && !FOR_OPERATOR.test(text));
+    .split(/^---(?=\s)/m)
+    .some((text) => text.includes(MARK) && isSealed(text));
+}
+
+function isSealed(document: string): boolean {
+  const text = document.trimStart();
+  if (!text.startsWith('{')) return METADATA.test(text) && !FOR_OPERATOR.test(text);
+  try {
+    const { sops, kind } = JSON.parse(text) as { sops?: unknown; kind?: unknown };
+    return sops !== undefined && !(typeof kind === 'string' && /^Sops[A-Z]/.test(kind));
+  } catch {
+    // Damaged, or in the flow style of YAML.
+    return /[{,]\s*"?sops"?\s*:/.test(text) && !/[{,]\s*"?kind"?\s*:\s*["']?Sops[A-Z]/.test(text);
+  }
 }
 
 /** @param why there is no key, if the Release names one */

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import type { Keys } from '../../engine/source/fetched.ts';
@@ -10,20 +10,26 @@ import { identitiesIn } from '../../source/sops/keys.ts';
 /** The age keys of the user, from where `sops` takes them. */
 export function ownKeys(env: NodeJS.ProcessEnv = process.env): Keys {
   const home = env['HOME'] ?? homedir();
-  const settings =
-    env['XDG_CONFIG_HOME'] ??
-    join(home, process.platform === 'darwin' ? 'Library/Application Support' : '.config');
-  const files = [env['SOPS_AGE_KEY_FILE'] ?? '', join(settings, 'sops', 'age', 'keys.txt')].filter((file) =>
-    existsSync(file),
-  );
+  const { XDG_CONFIG_HOME: chosen = '', SOPS_AGE_KEY: given = '', SOPS_AGE_KEY_FILE: file = '' } = env;
+  const usual = join(home, process.platform === 'darwin' ? 'Library/Application Support' : '.config');
+  const files = [file, join(chosen === '' ? usual : chosen, 'sops', 'age', 'keys.txt')];
   return {
-    identities: [env['SOPS_AGE_KEY'] ?? '', ...files.map((file) => readFileSync(file, 'utf8'))].flatMap(
-      identitiesIn,
-    ),
+    identities: [given, ...files.map(textIfReadable)].flatMap(identitiesIn),
     from: 'SOPS_AGE_KEY, SOPS_AGE_KEY_FILE or sops/age/keys.txt',
     whyNone:
-      'set SOPS_AGE_KEY_FILE to the file with your age key; a Release needs spec.content.decryption.sops.secretRef',
+      file === ''
+        ? 'set SOPS_AGE_KEY_FILE to the file with your age key; a Release needs spec.content.decryption.sops.secretRef'
+        : `set SOPS_AGE_KEY_FILE to the file with your age key: ${identitiesIn(file).length > 0 ? 'it is a key, not a path' : `${file} cannot be read or has none`}`,
   };
+}
+
+/** A file of keys is no error until an encrypted file needs one. */
+function textIfReadable(file: string): string {
+  try {
+    return readFileSync(file, 'utf8');
+  } catch {
+    return '';
+  }
 }
 
 /** Decrypts manifests from `-f`. @throws RenderError */

@@ -4,7 +4,7 @@ import { isEncrypted, withoutKey } from '../../engine/source/encrypted.ts';
 import type { Keys } from '../../engine/source/fetched.ts';
 import type { SourceFile } from '../../engine/source/files.ts';
 
-/** Decrypts the files that one render reads (docs/sops.md). */
+/** Decrypts the files that one render reads (docs/sops.md, "What is decrypted"). */
 export class Decryption {
   /** The values that were encrypted. No message may contain them. */
   readonly secrets: string[] = [];

@@ -1,4 +1,15 @@
-import { type Document, isMap, isScalar, isSeq, type Node, parseAllDocuments, type Scalar } from 'yaml';
+import { isUtf8 } from 'node:buffer';
+import {
+  type Document,
+  isAlias,
+  isMap,
+  isScalar,
+  isSeq,
+  type Node,
+  parseAllDocuments,
+  type Scalar,
+  type ScalarTag,
+} from 'yaml';
 import { problem } from '../../engine/objects/errors.ts';
 import { masked } from '../../engine/render/job.ts';
 import type { Keys } from '../../engine/source/fetched.ts';
@@ -17,7 +28,7 @@ export async function decrypt(file: string, text: string, keys: Keys): Promise<O
     secrets.push(value);
     return keys.isBlind === true ? masked(value) : value;
   };
-  const open = /^sops_mac=|^\[sops\]\r?$/m.test(text) ? openLines : openTree;
+  const open = /^\[sops\]\r?$/m.test(text) ? openIni : /^sops_mac=/m.test(text) ? openDotenv : openTree;
   return { content: await open(text, { file, keys, reveal }), secrets };
 }
 
@@ -28,84 +39,180 @@ interface Opening {
   reveal: (value: string) => string;
 }
 
-/** dotenv and INI, whose metadata is flattened. */
-async function openLines(text: string, { file, keys, reveal }: Opening): Promise<string> {
-  const isIni = /^\[sops\]\r?$/m.test(text);
-  let section = 'DEFAULT';
-  const lines = text.split(/\r?\n/).map((line) => {
-    section = (isIni ? /^\[(.*)\]$/.exec(line)?.[1] : undefined) ?? section;
-    const [, start = line, key, value = ''] =
-      (isIni ? /^(([^;#=][^=]*?)\s*=\s*)(.*)$/ : /^(([^#=][^=]*)=)(.*)$/).exec(line) ?? [];
-    const own = isIni ? section === 'sops' : key?.startsWith('sops_') === true;
-    return { start, key, value, own, above: isIni ? [section] : [] };
-  });
-  const flat = new Map(
-    lines
-      .filter(({ own }) => own)
-      .map(({ key = '', value }) => [key.replace(/^sops_/, ''), value.replaceAll('\\n', '\n')]),
-  );
-  const age = [...flat].flatMap(([key, enc]) =>
-    /(?:^|_)age__list_\d+__map_enc$/.test(key)
-      ? [{ enc, recipient: flat.get(key.replace(/enc$/, 'recipient')) ?? '' }]
-      : [],
-  );
-  const metadata = {
-    age,
+/** The metadata of dotenv and INI, which is flattened. */
+function flatMetadata(entries: readonly (readonly [string, string])[]): Metadata {
+  const flat = new Map(entries.map(([key, value]) => [key, value.replaceAll('\\n', '\n')]));
+  return {
+    age: [...flat].flatMap(([key, enc]) =>
+      /(?:^|_)age__list_\d+__map_enc$/.test(key)
+        ? [{ enc, recipient: flat.get(key.replace(/enc$/, 'recipient')) ?? '' }]
+        : [],
+    ),
+    hasGroups: entries.some(([key]) => key.startsWith('key_groups__list_1_')),
     mac: flat.get('mac') ?? '',
     lastModified: flat.get('lastmodified') ?? '',
     isMacOfEncrypted: flat.get('mac_only_encrypted') === 'true',
   };
-  const seal = await Seal.open(file, metadata, keys);
+}
+
+const COMMENT = /ENC\[AES256_GCM,data:[\w+/=]*,iv:[\w+/=]+,tag:[\w+/=]+,type:comment\]/g;
+
+type Walk = Opening & { seal: Seal };
+
+function openComments(text: string, paths: readonly (readonly string[])[], { seal, reveal }: Walk): string {
+  return text.replaceAll(COMMENT, (comment) => reveal(seal.comment(comment, paths) ?? ''));
+}
+
+async function openDotenv(text: string, opening: Opening): Promise<string> {
+  const { file, keys, reveal } = opening;
+  // A carriage return is part of a value, unless a checkout has added one to every line.
+  const lines = text
+    .split(/^sops_mac=.*\r\n/m.test(text) ? '\r\n' : '\n')
+    .filter((line) => line !== '')
+    .map((line) => {
+      const [, key, value = ''] = /^([^#=][^=]*)=(.*)$/s.exec(line) ?? [];
+      return { line, key, value };
+    });
+  const own = lines.flatMap(({ key, value }) =>
+    key?.startsWith('sops_') === true ? [[key.slice('sops_'.length), value] as const] : [],
+  );
+  const seal = await Seal.open(file, flatMetadata(own), keys);
   const plain = lines
-    .filter(({ own }) => !own)
-    .map(({ start, key, value, above }) => {
-      if (key === undefined)
-        return start.replace(/ENC\[.*\]/, (comment) => reveal(seal.comment(comment, above) ?? ''));
-      const opened = seal.next(isIni ? value : value.replaceAll('\\n', '\n'), [...above, key]);
-      return start + (opened ? reveal(opened.bytes.toString()).replaceAll('\n', '\\n') : value);
+    .filter(({ key }) => key?.startsWith('sops_') !== true)
+    .map(({ line, key, value }) => {
+      if (key === undefined) {
+        if (!line.startsWith('#')) throw seal.changed();
+        return openComments(line, [[]], { ...opening, seal });
+      }
+      const opened = seal.next(value.replaceAll('\\n', '\n'), [key]);
+      return opened ? `${key}=${reveal(opened.bytes.toString()).replaceAll('\n', '\\n')}` : line;
     });
   seal.verify();
-  return `${plain.join('\n').replace(/\n+$/, '')}\n`;
+  return plain.map((line) => `${line}\n`).join('');
+}
+
+/** A line of INI, or several if the value is in triple quotes: what precedes the value, the key in it, and the value. */
+const INI_LINE = /(?:((`[^`\n]*` *|[^;#[=\n][^=\n]*)= ?)("""[^]*?"""|[^\n]*)|[^\n]*)(?:\n|$)/g;
+
+async function openIni(text: string, opening: Opening): Promise<string> {
+  const { file, keys, reveal } = opening;
+  const unquoted = (quoted: string): string =>
+    (/^"""(.*)"""$/s.exec(quoted) ?? /^`(.*)`$/s.exec(quoted) ?? /^"([^"]*)"$/.exec(quoted))?.[1] ?? quoted;
+  const sections = ['DEFAULT'];
+  const lines = [...text.replaceAll('\r\n', '\n').matchAll(INI_LINE)].map(
+    ([line, start, key = '', value = '']) => {
+      const name = /^\[(.*)\]\n$/.exec(line)?.[1];
+      if (name !== undefined) sections.push(name);
+      return {
+        line,
+        start,
+        key: unquoted(key.trim()),
+        value: unquoted(value.trim()),
+        at: sections.length - 1,
+      };
+    },
+  );
+  const own = lines
+    .filter(({ at }) => sections[at] === 'sops')
+    .map(({ key, value }) => [key, value] as const);
+  const seal = await Seal.open(file, flatMetadata(own), keys);
+  const plain = lines
+    .filter(({ at }) => sections[at] !== 'sops')
+    .map(({ line, start, key, value, at }) => {
+      const [section = '', next = ''] = sections.slice(at, at + 2);
+      if (start === undefined) return openComments(line, [[section], [next]], { ...opening, seal });
+      const opened = seal.next(value, [section, key]);
+      return opened ? `${start}${iniValue(reveal(opened.bytes.toString()))}\n` : line;
+    });
+  seal.verify();
+  return plain.join('').replace(/\n\n$/, '\n');
+}
+
+/** As SOPS quotes it. */
+function iniValue(value: string): string {
+  if (/[\n`]/.test(value)) return `"""${value}"""`;
+  if (/[#;]/.test(value)) return `\`${value}\``;
+  return value.trim() === value ? value : `"${value}"`;
 }
 
 /** Paths of an object that its status and inventory name anyway. */
 const PUBLIC = /^(?:apiVersion|kind|type|metadata:(?:name|namespace))$/;
 
+const MERGE = 'tag:yaml.org,2002:merge';
+const MERGE_KEY = Symbol('<<');
+/** SOPS writes a merge key as `!!merge <<`, and manifests can have it only without a tag and quotes. */
+const PLAIN_MERGE: ScalarTag = {
+  tag: '!plain-merge',
+  default: true,
+  identify: (value) => value === MERGE_KEY,
+  resolve: (text) => text,
+  stringify: () => '<<',
+};
+
 /** YAML, JSON, and binary files, which are JSON with the one field `data`. */
 async function openTree(text: string, opening: Opening): Promise<Opened['content']> {
   const { file, keys, reveal } = opening;
-  const documents: Document[] = parseAllDocuments(text, { intAsBigInt: true, compat: 'yaml-1.1' });
+  const documents: Document[] = parseAllDocuments(text, {
+    intAsBigInt: true,
+    compat: 'yaml-1.1',
+    resolveKnownTags: false,
+    customTags: [PLAIN_MERGE],
+  });
   if (documents.some(({ errors }) => errors.length > 0))
     throw problem(file, 'it is encrypted with SOPS, but is not valid YAML or JSON', 'restore it');
   const isJson = text.trimStart().startsWith('{');
   const sealed = documents.filter(
     (one) => isMap(one.contents) && isMap(one.get('sops')) && !/^Sops[A-Z]/.test(String(one.get('kind'))),
   );
-  const comments = new Map<string, string>();
   // The documents that were encrypted together have one MAC.
   for (const group of Map.groupBy(sealed, (one) => one.getIn(['sops', 'mac'])).values()) {
     const seal = await Seal.open(file, metadataOf(group[0]), keys);
     for (const document of group) document.delete('sops');
     const data = isJson && !/\.json$/i.test(file) ? soleData(group[0]) : undefined;
     if (data !== undefined) {
-      const bytes = seal.next(data, ['data'])?.bytes ?? Buffer.alloc(0);
+      const bytes = seal.next(data, ['data'])?.bytes ?? Buffer.from(data);
       seal.verify();
       return reveal(bytes.toString()) === bytes.toString() ? bytes : masked(bytes.toString());
     }
-    for (const { contents } of group) openNode(contents, [], { ...opening, seal, comments });
+    const walk = { ...opening, seal };
+    for (const document of group) {
+      openCommentsOf(document, [], walk);
+      openCommentsOf(document.contents, [], walk);
+      openNode(document.contents, [], walk);
+    }
     seal.verify();
   }
-  if (isJson) return `${JSON.stringify(documents[0]?.toJS(), exact, '\t')}\n`;
-  const plain = documents
-    .map((one) => one.toString({ indent: 4, lineWidth: 0, directives: false }))
-    .join('---\n');
-  return plain.replaceAll(/ENC\[[^\]]*type:comment\]/g, (comment) => comments.get(comment) ?? '');
+  if (isJson) return `${jsonOf(documents[0]?.contents, '\n')}\n`;
+  return documents
+    .map((one) => one.toString({ indent: 4, lineWidth: 0, directives: false, doubleQuotedAsJSON: true }))
+    .join('---\n')
+    .replaceAll(UNPRINTABLE, escaped);
 }
 
-function exact(_: string, value: unknown): unknown {
-  return typeof value === 'bigint'
-    ? (JSON as unknown as { rawJSON: (text: string) => unknown }).rawJSON(String(value))
-    : value;
+/** What the YAML of Go rejects or takes for a line break, and JSON does not escape. */
+const UNPRINTABLE = /[\u007F-\u009F\u2028\u2029\uFEFF\uFFFE\uFFFF]/g;
+/** Strings that some parser would read as another value without double quotes: numbers, and blocks with blanks at an end. */
+const AMBIGUOUS = /^[-+.\d][\w.+-]*$|^\s|\n[ \t]+\n*$/;
+const BINARY = 'tag:yaml.org,2002:binary';
+
+function escaped(letter: string): string {
+  return `\\u${letter.charCodeAt(0).toString(16).padStart(4, '0')}`;
+}
+
+/** As SOPS writes it, since the text of a file can be the value of a Secret. @param line what starts a line at this depth */
+function jsonOf(node: unknown, line: string): string {
+  if (!isMap(node) && !isSeq(node)) {
+    const value = isScalar(node) ? node.value : null;
+    return typeof value === 'bigint'
+      ? String(value)
+      : JSON.stringify(value).replaceAll(/[<>&\u2028\u2029]/g, escaped);
+  }
+  const inner = `${line}\t`;
+  const items = isMap(node)
+    ? node.items.map(({ key, value }) => `${jsonOf(key, inner)}: ${jsonOf(value, inner)}`)
+    : node.items.map((item) => jsonOf(item, inner));
+  const body = items.length === 0 ? '' : inner + items.join(`,${inner}`) + line;
+  return isMap(node) ? `{${body}}` : `[${body}]`;
 }
 
 function soleData(document: Document | undefined): string | undefined {
@@ -129,34 +236,61 @@ function metadataOf(document: Document | undefined): Metadata {
       recipient: text(one?.['recipient']),
       enc: text(one?.['enc']),
     })),
+    hasGroups: Array.isArray(stored.key_groups) && stored.key_groups.length > 1,
     mac: text(stored['mac']),
     lastModified: text(stored['lastmodified']),
     isMacOfEncrypted: stored['mac_only_encrypted'] === true,
   };
 }
 
-type Walk = Opening & { seal: Seal; comments: Map<string, string> };
-
 /** Decrypts in place. @returns false for a node that is only a comment */
 function openNode(node: unknown, path: readonly string[], walk: Walk): boolean {
+  // SOPS writes no alias, and its value would not be part of the MAC.
+  if (isAlias(node)) throw walk.seal.changed();
   if (isScalar(node)) return openScalar(node, path, walk);
-  if (!isMap(node) && !isSeq(node)) return true;
-  const children = isMap(node) ? node.items.flatMap(({ key, value }) => [key, value]) : node.items;
-  for (const { comment, commentBefore } of [node, ...children].map((one) => (one ?? {}) as Partial<Node>))
-    for (const text of `${comment ?? ''}\n${commentBefore ?? ''}`.match(/ENC\[[^\]]*\]/g) ?? []) {
-      const opened = walk.seal.comment(text, path);
-      if (opened !== undefined) walk.comments.set(text, walk.reveal(opened));
+  if (isMap(node))
+    for (const { key, value } of node.items) {
+      const below = [...path, String(key)];
+      openCommentsOf(key, path, walk);
+      openCommentsOf(value, below, walk);
+      openNode(value, below, walk);
+      if (isScalar(key) && key.tag === MERGE) {
+        key.value = MERGE_KEY;
+        delete key.tag;
+      }
     }
-  if (isSeq(node)) node.items = node.items.filter((item) => openNode(item, path, walk));
-  else for (const { key, value } of node.items) openNode(value, [...path, String(key)], walk);
+  if (!isSeq(node)) return true;
+  let comments: string[] = [];
+  node.items = (node.items as Node[]).filter((item) => {
+    openCommentsOf(item, path, walk);
+    const isValue = openNode(item, path, walk);
+    if (typeof item.commentBefore === 'string') comments.push(item.commentBefore);
+    if (!isValue) comments.push(openComments(String((item as Scalar).value), [path], walk));
+    else if (comments.length > 0) [item.commentBefore, comments] = [comments.join('\n'), []];
+    return isValue;
+  });
+  if (comments.length > 0) node.comment = [...comments, node.comment ?? []].flat().join('\n');
   return true;
+}
+
+function openCommentsOf(node: unknown, path: readonly string[], walk: Walk): void {
+  const commented = (node ?? {}) as Partial<Node>;
+  for (const field of ['commentBefore', 'comment'] as const) {
+    const text = commented[field];
+    if (typeof text !== 'string') continue;
+    commented[field] = openComments(text, [path, ...path.map((_, length) => path.slice(0, length))], walk);
+  }
 }
 
 function openScalar(node: Scalar, path: readonly string[], { seal, reveal }: Walk): boolean {
   if (node.value === null) return true;
-  const opened = seal.next(node.value as Value, path);
+  if (node.tag === MERGE) delete node.tag;
+  const stored = node.value as Value;
+  const opened = seal.next(node.tag === BINARY ? Buffer.from(String(stored), 'base64') : stored, path);
   if (!opened) return opened === undefined;
-  const { value } = opened;
+  const isText = isUtf8(opened.bytes);
+  const value = isText ? opened.value : opened.bytes.toString('base64');
+  if (!isText) node.tag = BINARY;
   const isHidden = typeof value !== 'boolean' && !PUBLIC.test(path.join(':'));
   const shown = isHidden ? reveal(String(value)) : String(value);
   // The data of a Secret is also told in its decoded form.
@@ -166,5 +300,7 @@ function openScalar(node: Scalar, path: readonly string[], { seal, reveal }: Wal
     shown === String(value) ? value : typeof value === 'string' ? shown : Number(value) === 1 ? 2 : 1;
   delete node.type;
   delete node.source;
+  if (typeof value === 'string' && (AMBIGUOUS.test(shown) || shown.search(UNPRINTABLE) >= 0))
+    node.type = 'QUOTE_DOUBLE';
   return true;
 }

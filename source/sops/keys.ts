@@ -8,7 +8,7 @@ import { unreadable } from '../read/unreadable.ts';
 
 /** The keys in the output of `age-keygen`. */
 export function identitiesIn(text: string): string[] {
-  return text.match(/^AGE-SECRET-KEY-[A-Z\d-]+/gm) ?? [];
+  return text.replaceAll(/#.*/g, '').match(/AGE-SECRET-KEY-[A-Z\d-]+/g) ?? [];
 }
 
 /**

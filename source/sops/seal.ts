@@ -1,11 +1,13 @@
 import { createDecipheriv, createHash } from 'node:crypto';
 import { Decrypter, armor } from 'age-encryption';
-import { problem } from '../../engine/objects/errors.ts';
+import { problem, type RenderError } from '../../engine/objects/errors.ts';
 
 /** What SOPS stores beside the values of a file. */
 export interface Metadata {
   /** The data key, encrypted for each recipient of age. */
   age: { recipient: string; enc: string }[];
+  /** Each group of keys has only a share of the data key. */
+  hasGroups: boolean;
   mac: string;
   lastModified: string;
   isMacOfEncrypted: boolean;
@@ -37,6 +39,12 @@ export class Seal {
     metadata: Metadata,
     { identities, from }: { identities: readonly string[]; from: string },
   ): Promise<Seal> {
+    if (metadata.hasGroups)
+      throw problem(
+        file,
+        'it is encrypted with SOPS for several groups of keys, which Convoy does not support',
+        'list the keys in one group in .sops.yaml, and run `sops updatekeys FILE`',
+      );
     const decrypter = new Decrypter();
     try {
       for (const identity of identities) decrypter.addIdentity(identity);
@@ -57,7 +65,7 @@ export class Seal {
     if (metadata.age.length === 0)
       throw problem(
         file,
-        'it is encrypted with SOPS, but not for an age key, or for several groups of keys',
+        'it is encrypted with SOPS, but not for an age key',
         'add a key: sops rotate -i --add-age RECIPIENT FILE',
       );
     const recipients = metadata.age.slice(0, 3).map(({ recipient }) => recipient.slice(0, 80));
@@ -72,26 +80,45 @@ export class Seal {
    * The next value of the file.
    * @param path the keys that lead to it
    * @returns undefined if it is not encrypted; a comment that SOPS has stored as an item of a list is `null`
+   * @throws RenderError
    */
-  next(value: Value, path: readonly string[]): { bytes: Buffer; value: Value } | null | undefined {
+  next(value: Value | Buffer, path: readonly string[]): { bytes: Buffer; value: Value } | null | undefined {
     const opened = typeof value === 'string' ? this.#open(value, `${path.join(':')}:`) : undefined;
-    if (opened?.type === 'comment') return null;
-    if (opened !== undefined) this.#hash.update(opened.bytes);
-    // A value that cannot be opened counts as it is, so that the MAC tells whether it was changed.
-    else if (!this.#metadata.isMacOfEncrypted) this.#hash.update(bytesOf(value));
-    return opened && { bytes: opened.bytes, value: typed(opened.bytes.toString(), opened.type) };
+    if (opened === undefined) {
+      // A value that cannot be opened counts as it is, so that the MAC tells whether it was changed.
+      if (!this.#metadata.isMacOfEncrypted || ENCRYPTED.test(String(value)))
+        this.#hash.update(bytesOf(value));
+      return undefined;
+    }
+    if (opened.type === 'comment') return null;
+    this.#hash.update(opened.bytes);
+    // The cipher does not protect the type.
+    const plain = typed(opened.bytes.toString(), opened.type);
+    if (plain === undefined) throw this.changed();
+    return { bytes: opened.bytes, value: plain };
   }
 
-  /** The text of a comment, which is not part of the MAC; undefined if it is not at this path. */
-  comment(text: string, path: readonly string[]): string | undefined {
-    return this.#open(text, `${path.join(':')}:`)?.bytes.toString();
+  /**
+   * The text of a comment, which is not part of the MAC; undefined if it is not encrypted.
+   * @param paths where it may belong, which parsers do not agree on
+   */
+  comment(text: string, paths: readonly (readonly string[])[]): string | undefined {
+    for (const path of paths) {
+      const opened = this.#open(text, `${path.join(':')}:`);
+      if (opened !== undefined) return opened.bytes.toString();
+    }
+    return undefined;
   }
 
   /** @throws RenderError if the file was changed after it was encrypted */
   verify(): void {
     const { mac, lastModified } = this.#metadata;
-    if (this.#open(mac, lastModified)?.bytes.toString() === this.#hash.digest('hex').toUpperCase()) return;
-    throw problem(
+    if (this.#open(mac, lastModified)?.bytes.toString() !== this.#hash.digest('hex').toUpperCase())
+      throw this.changed();
+  }
+
+  changed(): RenderError {
+    return problem(
       this.#file,
       'it was changed after it was encrypted with SOPS: its MAC does not match',
       'restore it, and change it only with `sops edit`',
@@ -114,14 +141,21 @@ export class Seal {
 }
 
 /** As Go writes it for the MAC. */
-function bytesOf(value: Value): string {
+function bytesOf(value: Value | Buffer): string | Buffer {
+  if (typeof value === 'object') return value;
   if (typeof value === 'boolean') return value ? 'True' : 'False';
+  if (value === Infinity || value === -Infinity) return value > 0 ? '+Inf' : '-Inf';
   if (typeof value !== 'number' || !String(value).includes('e')) return String(value);
   return value.toLocaleString('en', { useGrouping: false, maximumSignificantDigits: 17 });
 }
 
-function typed(text: string, type: string): Value {
-  if (type === 'int') return BigInt(text);
-  if (type === 'float') return Number(text);
-  return type === 'bool' ? text.toLowerCase() === 'true' : text;
+/** @returns undefined if the text is not of this type */
+function typed(text: string, type: string): Value | undefined {
+  if (type === 'int') return /^-?\d+$/.test(text) ? BigInt(text) : undefined;
+  if (type === 'float')
+    return /^(?:-?\d+(?:\.\d+)?|[+-]Inf|NaN)$/.test(text)
+      ? Number(text.replace('Inf', 'Infinity'))
+      : undefined;
+  if (type === 'bool') return /^(?:true|false)$/i.test(text) ? text.toLowerCase() === 'true' : undefined;
+  return ['str', 'bytes', 'time'].includes(type) ? text : undefined;
 }
