@@ -50,7 +50,7 @@ export function withReferences(
     if (inner === undefined) return value;
     // In `files`, a key can come before the path.
     const keyed = (text: unknown): unknown => {
-      const [, key = '', path = text] = (typeof text === 'string' && /^([\w.-]+=)(.*)$/s.exec(text)) || [];
+      const [, key = '', path = text] = (typeof text === 'string' && /^([^=]*=)(.*)$/s.exec(text)) || [];
       return key === '' ? one(text) : key + String(one(path));
     };
     return mapEach(value, (holder) =>
@@ -75,8 +75,13 @@ export function referencesOf(kustomization: Kustomization): Reference[] {
 /** The entries of a field, whatever its case. */
 export function entriesOf(kustomization: Kustomization, field: string): unknown[] {
   return Object.entries(kustomization).flatMap(([name, value]) =>
-    name.toLowerCase() === field ? (value ?? []) : [],
+    folded(name) === field ? (value ?? []) : [],
   );
+}
+
+/** A name as Go compares it with those of fields, for which `ſ` is an `s`. */
+export function folded(name: string): string {
+  return name.toUpperCase().toLowerCase();
 }
 
 export function isInline(text: string): boolean {
@@ -88,9 +93,7 @@ function mapEach(value: unknown, map: (entry: unknown) => unknown): unknown {
 }
 
 function mapFields(fields: Kustomization, map: (field: string, value: unknown) => unknown): Kustomization {
-  return Object.fromEntries(
-    Object.entries(fields).map(([name, value]) => [name, map(name.toLowerCase(), value)]),
-  );
+  return Object.fromEntries(Object.entries(fields).map(([name, value]) => [name, map(folded(name), value)]));
 }
 
 /** Adds `spec.content.kustomize` to a kustomization, as Flux and Argo CD add their settings. */

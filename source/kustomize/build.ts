@@ -1,9 +1,6 @@
 import { posix } from 'node:path';
-import { problem, type Problems } from '../../engine/objects/errors.ts';
-import { isMap } from '../../engine/objects/value.ts';
+import { problem } from '../../engine/objects/errors.ts';
 import { textOf } from '../../engine/render/chart.ts';
-import { PLUGIN_LISTS } from '../../engine/render/kustomization.ts';
-import { parseYaml } from '../../engine/render/yaml.ts';
 import type { Content } from '../../api/release.ts';
 import type { FetchedBase, Files } from '../../engine/source/fetched.ts';
 import type { SourceFile, TextFile } from '../../engine/source/files.ts';
@@ -13,7 +10,8 @@ import { OverBudget } from '../programs/budget.ts';
 import { reasonOf, Scratch } from '../programs/scratch.ts';
 import { treeOf } from '../read/tree.ts';
 import type { Decryption } from '../sops/decryption.ts';
-import { Stage, type StagedFile } from './stage.ts';
+import { printing, refuseUrls } from './plugins.ts';
+import { Stage } from './stage.ts';
 
 /** A kustomization with the remote bases that are fetched so far, as plain data that can be sent to another process. */
 export interface KustomizeStep {
@@ -47,14 +45,13 @@ export async function kustomize(
   const files = [...stage.kustomizations];
   for (const file of await stage.files()) {
     try {
-      refuseUrls(file, stage.problems);
       // An application may decrypt the file in its ConfigMap itself.
       const mayStay = file.field === '' || file.field === 'configmapgenerator';
       const { content: plain, madeBy } = await decryption.of({ ...file, path: file.label }, { mayStay });
-      files.push({
-        path: file.path,
-        content: madeBy === undefined ? prepare({ path: file.label, content: plain }).content : plain,
-      });
+      const read = { path: file.label, content: plain };
+      const final = madeBy === undefined ? prepare(read) : read;
+      if (file.isPlugin) refuseUrls({ path: file.label, text: textOf(final) }, stage.problems);
+      files.push({ path: file.path, content: final.content });
     } catch (error) {
       stage.problems.absorb(error);
     }
@@ -62,6 +59,15 @@ export async function kustomize(
   stage.problems.throwIfAny();
   return await Scratch.use(files, async (scratch) => {
     try {
+      // A folder can patch its configurations, so only its output shows what they name.
+      for (const [folder, label] of stage.pluginFolders) {
+        await scratch.add('kustomization.yaml', printing(posix.join(posix.basename(scratch.source), folder)));
+        refuseUrls(
+          { path: label, text: await scratch.run(program, ['build', '..'], signal) },
+          stage.problems,
+        );
+        stage.problems.throwIfAny();
+      }
       const text = await scratch.run(program, ['build', '--', posix.normalize(path)], signal);
       return [{ path: `kustomize build ${path}`, text, madeBy: 'kustomize' }];
     } catch (error) {
@@ -74,24 +80,4 @@ export async function kustomize(
       throw problem(path, `kustomize failed: ${why}`, remedy);
     }
   });
-}
-
-/** Fields of the built-in plugins that name files. */
-const FILE_FIELDS = /^(?:paths?|files|envs?|targetFilePath)$/i;
-
-/** The configuration of a plugin is not rewritten, so what it names cannot be fetched. */
-function refuseUrls(file: StagedFile, problems: Problems): void {
-  if (!PLUGIN_LISTS.has(file.field)) return;
-  const search = (value: unknown, isFile: boolean): void => {
-    if (typeof value === 'string' && isFile && /^(?:[^=\s]*=)?[a-z][a-z0-9+.-]*:\/\//i.test(value))
-      problems.add({
-        where: file.label,
-        what: `${JSON.stringify(value.slice(0, 200))} is not in the source`,
-        remedy: 'add a copy of it: the files of a plugin are not fetched',
-      });
-    if (Array.isArray(value)) for (const entry of value) search(entry, isFile);
-    if (isMap(value))
-      for (const [field, entry] of Object.entries(value)) search(entry, FILE_FIELDS.test(field));
-  };
-  for (const { value } of parseYaml(textOf(file), file.label)) search(value, false);
 }

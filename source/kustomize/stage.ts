@@ -6,6 +6,7 @@ import { isMap } from '../../engine/objects/value.ts';
 import { textOf } from '../../engine/render/chart.ts';
 import {
   entriesOf,
+  isInline,
   type Kustomization,
   KUSTOMIZATION_NAMES,
   PLUGIN_LISTS,
@@ -21,6 +22,7 @@ import { safePath, type SourceFile } from '../../engine/source/files.ts';
 import { baseText, isSameBase, type RemoteBase, remoteBaseOf } from '../../engine/source/remoteBase.ts';
 import { isSelected } from '../../engine/source/selection.ts';
 import { type SourceTree, treeOf } from '../read/tree.ts';
+import { refuseUrls } from './plugins.ts';
 import { unfetched } from './unfetched.ts';
 
 export interface StageInput {
@@ -45,6 +47,8 @@ export interface StagedFile extends SourceFile {
   label: string;
   /** The field of the kustomization that names it. */
   field: string;
+  /** Whether any field names it as the configuration of a plugin. */
+  isPlugin: boolean;
 }
 
 /** Folders for what is not where a kustomization names it. */
@@ -63,6 +67,9 @@ export class Stage {
   readonly ownPaths = new Set<string>();
   /** As they are staged; without variables that are left to replace. */
   readonly kustomizations: SourceFile[] = [];
+  /** The staged folders that make configurations of plugins, with their names in messages; each after those that it uses. */
+  readonly pluginFolders = new Map<string, string>();
+  readonly #pluginFiles = new Set<string>();
   readonly #input: StageInput;
   readonly #own: Origin;
   readonly #remote = new Map<FetchedBase, Origin>();
@@ -94,7 +101,13 @@ export class Stage {
       const contents = new Map(read.map(({ path, content }) => [path, content]));
       for (const [staged, { path, field }] of wanted)
         if (!written.has(staged))
-          files.push({ path: staged, content: contents.get(path) ?? '', label: label + path, field });
+          files.push({
+            path: staged,
+            content: contents.get(path) ?? '',
+            label: label + path,
+            field,
+            isPlugin: this.#pluginFiles.has(staged),
+          });
     }
     return files;
   }
@@ -136,7 +149,10 @@ export class Stage {
     for (const reference of references)
       replaced.push(await this.#follow(reference, { origin, folder, where, above: [...above, name] }));
     // Plugins name their files in configurations of their own.
-    if ([...PLUGIN_LISTS].some((field) => entriesOf(kustomization, field).length > 0))
+    const plugins = [...PLUGIN_LISTS].flatMap((field) => entriesOf(kustomization, field));
+    for (const text of plugins)
+      if (typeof text === 'string' && isInline(text)) this.#checkInline(text, where);
+    if (plugins.length > 0)
       for (const path of origin.tree.below(folder))
         this.#want(origin, path, posix.join(origin.root, path), '');
     const isSame = !found.isChanged && references.every(({ text }, index) => text === replaced[index]);
@@ -144,6 +160,14 @@ export class Stage {
       ? file.content
       : canonicalJson(withReferences(kustomization, () => replaced.shift() ?? ''));
     this.kustomizations.push({ path: posix.join(origin.root, file.path), content });
+  }
+
+  #checkInline(text: string, where: string): void {
+    try {
+      refuseUrls({ path: where, text }, this.problems);
+    } catch (error) {
+      this.problems.absorb(error);
+    }
   }
 
   async #kustomizationIn(
@@ -162,7 +186,9 @@ export class Stage {
       const isChart = origin.tree.kindOf(posix.join(folder, 'Chart.yaml')) === 'file';
       const remedy = isChart
         ? 'it has a chart: set spec.content.type: helm'
-        : 'correct spec.content.path or the reference to it, or add the file';
+        : isTop && (content.include ?? content.exclude) !== undefined
+          ? 'correct spec.content.path, include or exclude, or add the file'
+          : 'correct spec.content.path or the reference to it, or add the file';
       this.problems.add({
         where: origin.label + folder,
         what: 'the folder has no kustomization.yaml',
@@ -225,9 +251,12 @@ export class Stage {
     const here = posix.join(origin.root, folder);
     const staged = posix.join(from.root, path);
     const relative = posix.relative(`/${here}`, `/${staged}`);
+    // Kustomize would fetch what reads like a URL, even if the source has such a path.
+    const kept = remoteBaseOf(text) === undefined ? text : `./${relative}`;
     if (kind === 'folder') {
       await this.#visit(from, path, above);
-      return remote === undefined ? text : relative;
+      if (PLUGIN_LISTS.has(field)) this.pluginFolders.set(staged, from.label + path);
+      return kept;
     }
     const isHere = remote === undefined && !relative.startsWith('../');
     // The name stays, since a generator makes a key of it.
@@ -235,7 +264,8 @@ export class Stage {
       ? relative
       : `${COPIES}/${(this.#copies += 1)}/${posix.basename(remote?.base.url.replace(/\?.*/s, '') ?? path)}`;
     this.#want(from, path, posix.join(here, name), field);
-    return isHere ? text : name;
+    if (PLUGIN_LISTS.has(field)) this.#pluginFiles.add(posix.join(here, name));
+    return isHere ? kept : name;
   }
 
   #want(origin: Origin, path: string, staged: string, field: string): void {

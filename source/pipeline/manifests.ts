@@ -1,7 +1,7 @@
 import { posix } from 'node:path';
 import type { Content } from '../../api/release.ts';
 import { unpackRender } from '../../api/storedRender.ts';
-import { Problems } from '../../engine/objects/errors.ts';
+import { problem, Problems } from '../../engine/objects/errors.ts';
 import { RENDER_LIMITS } from '../../engine/objects/limits.ts';
 import { textOf } from '../../engine/render/chart.ts';
 import { substitute } from '../../engine/render/variables.ts';
@@ -66,7 +66,13 @@ export async function plainFilesOf(
       (path) =>
         safePath(path) !== path || (manifests.has(path) && isSelected(content, posix.relative(folder, path))),
     );
-  if (wanted.length === 0) return all.filter(({ path }) => !manifests.has(path)).slice(0, NAMED);
+  if (wanted.length === 0 && manifests.size > 0)
+    throw problem(
+      `content.path ${JSON.stringify(folder)}`,
+      'none of its .yaml, .yml and .json files is selected',
+      'correct spec.content.include or exclude, whose patterns are relative to the path',
+    );
+  if (wanted.length === 0) return all.slice(0, NAMED);
   const files: SourceFile[] = [];
   for (const file of await tree.read(wanted)) files.push(await decryption.of(file));
   return files;

@@ -1,0 +1,102 @@
+import { expect, test } from 'vitest';
+import type { Content } from '../../../../api/release.ts';
+import { type ArchiveEntry, tarOf } from '../../../support/archive.ts';
+import { built, builtByKustomize, configMap, filesFrom, namesIn, type Texts } from './support.ts';
+
+const component = (fields: object): object => ({
+  ...{ apiVersion: 'kustomize.config.k8s.io/v1alpha1', kind: 'Component' },
+  ...fields,
+});
+
+const FILES = {
+  'app/kustomization.yaml': { resources: ['web.yaml'], components: ['../tls'] },
+  'app/web.yaml': configMap('web'),
+  'tls/kustomization.yaml': component({ patches: [{ path: '../patches/tls.yaml' }] }),
+  'patches/tls.yaml': configMap('web', { tls: 'on' }),
+  'cache/kustomization.yaml': component({ resources: ['cache.yaml'] }),
+  'cache/cache.yaml': configMap('cache'),
+};
+
+test('The components and settings of a Release are added to those of its kustomization', async () => {
+  const kustomize = { components: ['../cache'], namePrefix: 'live-' };
+  const edited = { resources: ['web.yaml'], components: ['../tls', '../cache'], namePrefix: 'live-' };
+  const manifests = await built(FILES, { path: 'app', kustomize });
+  expect(manifests).toBe(await builtByKustomize({ ...FILES, 'app/kustomization.yaml': edited }, 'app'));
+  expect(namesIn(manifests)).toEqual(['live-cache', 'live-web']);
+});
+
+test.each<[Texts, Content, string]>([
+  [
+    {},
+    { kustomize: { components: ['../../cache'] } },
+    '"../../cache" is not in the source, but outside of it',
+  ],
+  [{}, { path: '../app' }, 'spec.content.path: "../app" is not in the source, but outside of it'],
+  [{}, { path: 'missing' }, 'missing: the folder has no kustomization.yaml'],
+  [{ 'tls/kustomization.yaml': { resources: ['../app'] } }, {}, 'it refers to itself: app → tls → app'],
+  [{ 'app/kustomization.yaml': { helmCharts: [{ name: 'a' }] } }, {}, 'content.type: helm, and mutations'],
+])('The files %j with the content %j are refused', async (files, content, message) => {
+  await expect(built({ ...FILES, ...files }, { path: 'app', ...content })).rejects.toThrow(message);
+});
+
+const PLAIN = {
+  'live/a.yaml': configMap('a'),
+  'live/more/b.yml': configMap('b'),
+  'live/more/b.test.yaml': configMap('test'),
+  'live/readme.md': 'text',
+  'other/c.yaml': configMap('c'),
+};
+
+test('Below a plain folder, a folder with a kustomization is built, and other files are read', async () => {
+  const files = {
+    ...PLAIN,
+    'live/.github/check.yaml': 'on: push',
+    'live/shop/kustomization.yaml': { resources: ['inner'], namePrefix: 'shop-' },
+    'live/shop/unused.yaml': configMap('unused'),
+    'live/shop/inner/kustomization.yaml': { resources: ['web.yaml'] },
+    'live/shop/inner/web.yaml': configMap('web'),
+  };
+  expect(namesIn(await built(files, { path: 'live', exclude: ['*.test.yaml'] }))).toEqual([
+    'a',
+    'b',
+    'shop-web',
+  ]);
+});
+
+test.each<[Content, string[]]>([
+  [{}, ['a', 'test', 'b']],
+  [{ include: ['more/*'] }, ['test', 'b']],
+  [{ exclude: ['*.test.yaml', 'a.yaml'] }, ['b']],
+  [{ include: ['*.yaml'], exclude: ['more/*'] }, ['a']],
+])('In a plain folder, %j selects %j', async (content, names) => {
+  expect(namesIn(await built(PLAIN, { type: 'yaml', path: 'live', ...content }))).toEqual(names);
+});
+
+test.each(['yaml', 'kustomize'] as const)(
+  'A selection without files is an error with the type %s',
+  async (type) => {
+    await expect(built(PLAIN, { type, path: 'live', include: ['none'] })).rejects.toThrow(
+      'include or exclude',
+    );
+  },
+);
+
+test.each<[string, () => ArchiveEntry, string]>([
+  ['exceeds the limits', () => ({ path: 'bad/a.yaml', content: ' '.repeat(65 << 20) }), 'more than 64 MiB'],
+  [
+    'leads out of it',
+    () => ({ path: 'bad/a.yaml', type: 'SymbolicLink', linkpath: '../../a.yaml' }),
+    'leads out of the archive',
+  ],
+])(
+  'A file of a repository that %s only counts if it is read',
+  { timeout: 30_000 },
+  async (_, entry, message) => {
+    const content = tarOf([entry(), ...filesFrom({ ...FILES, ...PLAIN })]);
+    const build = (settings: Content) =>
+      built({}, settings, { archives: [{ folder: '', label: 'all', content }] });
+    expect(await build({ path: 'app' })).toContain('tls: "on"');
+    expect(namesIn(await build({ type: 'yaml', path: 'other' }))).toEqual(['c']);
+    await expect(build({ type: 'yaml', path: 'bad' })).rejects.toThrow(message);
+  },
+);
