@@ -41,7 +41,7 @@ describe('A kustomization', () => {
   ])('is rejected before kustomize starts if it refers to %s', async (_, text) => {
     await createFrom({ 'kustomization.yaml': `${text}\n` }, {});
     expect(readyMessage(await releases.ready('RenderFailed'))).toMatch(
-      /^kustomization\.yaml: ".*" is not in the source: add a copy of it to the source/,
+      /^kustomization\.yaml: ".*" is not in the source(?:: add \{url: .*\} to spec\.content\.remotes|, but outside of it)/,
     );
   });
 

@@ -121,8 +121,16 @@ describe('An inline source', () => {
     expect(review.warnings[0]).toContain(words);
   });
 
+  it('causes a warning about a wave of Argo CD, unless it is followed', async () => {
+    const source = { inline: document('web', { 'argocd.argoproj.io/sync-wave': '1' }) };
+    expect((await reviewOf({ source })).warnings).toEqual([
+      expect.stringContaining('compatibility: [ArgoCD]'),
+    ]);
+    expect((await reviewOf({ source, content: { compatibility: ['ArgoCD'] } })).warnings).toEqual([]);
+  });
+
   it('causes no warning about annotations of other tools', async () => {
-    const others = { 'example.com/sync-wave': '1', 'argocd.argoproj.io/sync-wave': '1', description: 'x' };
+    const others = { 'example.com/sync-wave': '1', 'argocd.argoproj.io/tracking-id': 'a', description: 'x' };
     expect(await reviewOf({ source: { inline: document('web', others) } })).toEqual({
       problems: [],
       warnings: [],

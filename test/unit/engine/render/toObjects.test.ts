@@ -115,6 +115,6 @@ test.each([
   const warnings: string[] = [];
   expect(toObjects(parseYaml(text, path), path, undefined, warnings)).toEqual([]);
   expect(warnings).toEqual([
-    `${path}:1: skipped: this is a kustomization, but the files are rendered without kustomize`,
+    `${path}:1: skipped: this is a kustomization, but the files are rendered without kustomize: set spec.content.type: kustomize to build it`,
   ]);
 });

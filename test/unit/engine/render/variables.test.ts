@@ -9,11 +9,14 @@ const VALUES = new Map([
   ['empty', ''],
   ['money', '$5 ${name} $$ $&'],
   ['_n0', '3'],
+  ['file', 'a/b/c.tar.gz'],
+  ['loud', 'WEB'],
 ]);
 
-function replaced(text: string): string {
+function replaced(text: string, isFlux = false): string {
   const problems = new Problems();
-  const { text: result } = substitute({ path: 'a.yaml', text }, VALUES, { characters: 100 }, problems);
+  const substitution = { variables: VALUES, room: { characters: 100 }, isFlux };
+  const { text: result } = substitute({ path: 'a.yaml', text }, substitution, problems);
   problems.throwIfAny();
   return result;
 }
@@ -46,6 +49,40 @@ test.each([
   expect(replaced(text)).toBe(expected);
 });
 
+test.each([
+  ['${other:-x} ${empty:-x} ${name:-x} ${other=x} ${other:-${name}}', 'x x web x web'],
+  ['${#name} ${name^} ${name^^} ${loud,} ${loud,,}', '3 Web WEB wEB web'],
+  ['${file:2} ${file:2:3} ${file: -2}', 'b/c.tar.gz b/c gz'],
+  ['${file#*/} ${file##*/} ${file#a/} ${file#x}', 'b/c.tar.gz c.tar.gz b/c.tar.gz a/b/c.tar.gz'],
+  ['${file%.*} ${file%%.*} ${file%.gz} ${name%longer}', 'a/b/c.tar a/b/c a/b/c.tar web'],
+  ['${file/./-} ${file//./-} ${file//\\//-}', 'a/b/c-tar.gz a/b/c-tar-gz a-b-c.tar.gz'],
+  ['${name/#w/W} ${name/%b/B} ${name/#b/B} ${name/e/}', 'Web weB web wb'],
+])('The operators in %j give what a shell gives', (text, expected) => {
+  expect(replaced(text)).toBe(expected);
+  expect(replaced(text, true)).toBe(expected);
+});
+
+test('With the rules of Flux, a name without a value is empty, and an empty value gets the default', () => {
+  expect(replaced('<${other}> <${other^^}> <${empty:=x}>', true)).toBe('<> <> <x>');
+});
+
+test.each([
+  ['# ${other}\na: ${name} # ${other} $$\n', '# ${other}\na: web # ${other} $$\n'],
+  ['a: "x # ${name}"\nb: x#${name}\n', 'a: "x # web"\nb: x#web\n'],
+  ['a: |\n  # ${name}\n  x\n# ${other}\nb: ${name}\n', 'a: |\n  # web\n  x\n# ${other}\nb: web\n'],
+  ['a: [${name}, ${#name}] # ${other}\n', 'a: [web, 3] # ${other}\n'],
+  ['a: {b: ${file#*/}, c: ${name}}\n', 'a: {b: b/c.tar.gz, c: web}\n'],
+])('Only comments keep their references in %j', (text, expected) => {
+  expect(replaced(text)).toBe(expected);
+});
+
+test.each(['annotations', 'labels'])('An object can turn variables off in its %s', (field) => {
+  const marked = (value: string): string =>
+    `metadata:\n  ${field}: {kustomize.toolkit.fluxcd.io/substitute: ${value}}\n`;
+  const off = `${marked('disabled')}a: \${other} $$\n---\n`;
+  expect(replaced(`${off}${marked('enabled')}a: \${name}`)).toBe(`${off}${marked('enabled')}a: web`);
+});
+
 describe('Replacing variables fails with the line number', () => {
   test.each([
     ['if a variable has no value', 'a\n${other}', ['a.yaml:2: the variable other has no value']],
@@ -54,7 +91,9 @@ describe('Replacing variables fails with the line number', () => {
       '${a}\n${b}',
       ['a.yaml:1: the variable a has no value', 'a.yaml:2: the variable b has no value'],
     ],
-    ['if a default uses the syntax of a shell', '${a:-b}', ['a.yaml:1: "${a:-b}" is not a valid variable']],
+    ['if an argument is not valid', '${name:?b}', ['a.yaml:1: "${name:?b}" is not a valid variable']],
+    ['if a default has no value', '${a:-${b}}', ['a.yaml:1: the variable b has no value']],
+    ['in a later document', 'a: 1\n---\nb: ${b^^}', ['a.yaml:3: the variable b has no value']],
     ['if a name is invalid', '${1}', ['a.yaml:1: "${1}" is not a valid variable']],
     ['if a brace is not closed', 'x\n${name\n}', ['a.yaml:2: "${name" is not a valid variable']],
     ['if a name is empty', '${}', ['a.yaml:1: "${}" is not a valid variable']],

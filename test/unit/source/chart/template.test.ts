@@ -5,6 +5,7 @@ import { chartIn, inputDigest } from '../../../../source/chart/files.ts';
 import { isRepeatable, ownTypes, template } from '../../../../source/chart/template.ts';
 import type { ChartInput } from '../../../../source/programs/helm.ts';
 import { filesOf } from '../../../../source/read/unpack.ts';
+import { Decryption } from '../../../../source/sops/decryption.ts';
 import { ensurePrograms } from '../../../../tools/programs/go.ts';
 import { CHART } from '../../../sources/chart.ts';
 import { tarGzOf } from '../../../support/archive.ts';
@@ -25,7 +26,11 @@ function chartOf(files: Files, given: Partial<ChartInput> = {}, valuesFiles: { p
     ...{ releaseName: 'shop', namespace: 'apps', values: [], includeCRDs: true },
     ...{ kubeVersion: undefined, apiVersions: [], ...given },
   };
-  return chartIn(source, { program, path: '.', valuesFiles, input });
+  return chartIn(
+    { files: source, archives: [] },
+    { program, path: '.', valuesFiles, input },
+    new Decryption(undefined),
+  );
 }
 
 /** Renders a chart on a cluster that has these objects, by `kind/namespace/name`. */

@@ -10,8 +10,8 @@ const FILES = [
   { path: 'readme.md', content: '' },
 ] as const satisfies ArchiveEntry[];
 
-const read = (archive: Buffer, room = sourceRoom()) =>
-  unpack({ folder: 'map/', label: 'ConfigMap web, key app.tar.gz' }, [archive], room);
+const read = async (archive: Buffer, room = sourceRoom()) =>
+  (await unpack({ folder: 'map/', label: 'ConfigMap web, key app.tar.gz' }, [archive], room)).files;
 const one = (entry: ArchiveEntry): Buffer => tarGzOf([entry]);
 
 // Large archives can take several seconds on a busy machine.
