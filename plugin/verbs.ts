@@ -442,8 +442,8 @@ export const VERBS: readonly Verb[] = [
   {
     path: ['import'],
     positional: '[NAME]',
-    summary: 'Print Releases for applications of Argo CD, Flux or Helm, and how to hand them over',
-    flags: ['filename', 'namespace', 'repo', 'strict', 'show-secrets'],
+    summary: 'Print Releases for applications of Argo CD, Flux or Helm',
+    flags: ['filename', 'namespace', 'repo', 'variables', 'strict', 'show-secrets'],
     flagTexts: {
       namespace: 'Namespace of the Helm release. With -f: namespace for objects that have none',
       'show-secrets': 'Print values of a Helm release that may be secret, instead of naming a Secret',

@@ -21,9 +21,9 @@ export function importKustomization(from: Foreign, around: Surroundings): Import
   const findings: Finding[] = [];
   const { metadata } = from.object;
   const spec = Fields.of(from.object['spec'], 'spec', findings);
-  const found = spec.has('sourceRef')
-    ? fluxSourceOf(spec.at('sourceRef'), { path: spec.text('path') }, { from, around, findings })
-    : asPatch(spec, 'sourceRef');
+  const found = isPatch(spec, spec.has('sourceRef'), 'sourceRef')
+    ? undefined
+    : fluxSourceOf(spec.at('sourceRef'), { path: spec.text('path') }, { from, around, findings });
   if (found === undefined) return { from, release: undefined, findings, steps: {} };
   const targetNamespace = spec.text('targetNamespace');
   const prunes = spec.flag('prune') === true;
@@ -77,13 +77,11 @@ export function importKustomization(from: Foreign, around: Surroundings): Import
 }
 
 /** Reports an object that lacks what each whole one has. */
-export function asPatch(spec: Fields, field: string): undefined {
-  spec.report(
-    'edit',
-    field,
-    'it is missing, so this is a patch: import the objects from the cluster, or the folder of one cluster',
-  );
-  return undefined;
+export function isPatch(spec: Fields, isWhole: boolean, field: string): boolean {
+  const why =
+    'it is missing, so this is a patch: import the objects from the cluster, or the folder of one cluster';
+  if (!isWhole) spec.report('edit', field, why);
+  return !isWhole;
 }
 
 /** The fields of a Release that Kustomizations and HelmReleases have in common. */

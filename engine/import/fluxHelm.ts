@@ -3,7 +3,7 @@ import { RenderError } from '../objects/errors.ts';
 import { isMap } from '../objects/value.ts';
 import { parseYaml } from '../render/yaml.ts';
 import { Fields, type Finding } from './fields.ts';
-import { asPatch, commonOf } from './flux.ts';
+import { commonOf, isPatch } from './flux.ts';
 import { type Consumer, type FluxSource, fluxSourceOf } from './fluxSource.ts';
 import {
   deleteStep,
@@ -12,6 +12,7 @@ import {
   type Imported,
   patchStep,
   releaseWith,
+  type Step,
   type Surroundings,
 } from './imported.ts';
 import { textsOf } from './kustomizeSettings.ts';
@@ -72,12 +73,35 @@ export function importHelmRelease(from: Foreign, around: Surroundings): Imported
   noteTheRest(spec);
   const stored = spec.text('storageNamespace') ?? namespace;
   spec.reportRest();
+  const installed = targetNamespace ?? namespace;
   const steps = {
+    prepare: stored === installed ? [] : [copyRecordStep(releaseName, stored, installed)],
     stop: [patchStep(HELM_RELEASES, metadata, { spec: { suspend: true } })],
     remove: [deleteStep(HELM_RELEASES, metadata)],
-    finish: [forgetHelmStep(releaseName, stored)],
+    finish: [stored, installed].map((where) => forgetHelmStep(releaseName, where)),
   };
   return { from, release, findings, steps };
+}
+
+/** A Release continues Helm's record only in the namespace of the chart. Without it, passwords would be new and install hooks would run. */
+function copyRecordStep(name: string, from: string, to: string): Step {
+  const moved = JSON.stringify({ metadata: { namespace: to, resourceVersion: null, uid: null } });
+  return [
+    ...[
+      'kubectl',
+      '-n',
+      from,
+      'get',
+      'secrets',
+      '-l',
+      `owner=helm,name=${name},status=deployed`,
+      '-o',
+      'json',
+      '|',
+    ],
+    ...['kubectl', 'patch', '--local', '-f', '-', '--type', 'merge', '-p', moved, '-o', 'json', '|'],
+    ...['kubectl', 'create', '-f', '-'],
+  ];
 }
 
 /** The Kustomization that applies a HelmRelease often has the same name, and becomes a Release, too. */
@@ -95,7 +119,7 @@ function hasKustomization(name: string, namespace: string, { all }: Surroundings
 function chartOf(spec: Fields, consumer: Consumer): FluxSource | undefined {
   if (spec.has('chartRef')) return fluxSourceOf(spec.at('chartRef'), { path: undefined }, consumer);
   const chart = spec.at('chart').at('spec');
-  if (!chart.has('sourceRef') || !chart.has('chart')) return asPatch(spec, 'chart');
+  if (isPatch(spec, chart.has('sourceRef') && chart.has('chart'), 'chart')) return undefined;
   chart.note('same', 'reconcileStrategy');
   chart.note('differs', 'verify', 'Convoy does not verify signatures');
   const [found, interval] = [
@@ -144,7 +168,7 @@ function rolloutOf(spec: Fields): object {
     remediation.report(
       'differs',
       'retries',
-      'a version that was rolled back is tried again only by `release sync --force`',
+      'a version that was rolled back is tried again only by `kubectl convoy release sync NAME --force`',
     );
   if (!waits) return {};
   if (!(atLast ?? retries !== 0)) return { healthAssessment: {} };

@@ -42,7 +42,7 @@ function withDoubts(one: Imported, namesakes: readonly Imported[]): Imported {
         ]),
     ...(from.file !== '' && from.object.metadata.uid === undefined && hasVariable(one)
       ? [
-          `it has variables whose values are not known here: import the objects from the cluster, or let a Release with these variables apply this one`,
+          `it has variables whose values are not known here: import the objects from the cluster, or the folder of one cluster with --variables`,
         ]
       : []),
   ];

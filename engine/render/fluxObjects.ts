@@ -5,20 +5,22 @@ import { annotate } from './chartObjects.ts';
 
 /**
  * Translates the annotations and labels of Flux (docs/from-flux.md, "Annotations"). Those of Convoy are kept. Modifies the objects.
- * @returns those that are not left out
  */
-export function adoptFlux(sources: readonly SourceObject[], warnings: string[]): SourceObject[] {
-  return sources.filter(({ object, where }) => {
+export function adoptFlux(sources: readonly SourceObject[], warnings: string[]): void {
+  for (const { object, where } of sources) {
     const { annotations, labels } = object.metadata;
     const is = (name: string, value: string): boolean =>
       [annotations, labels].some(
         (map) => map?.[`kustomize.toolkit.fluxcd.io/${name}`]?.toLowerCase() === value,
       );
-    if (is('prune', 'disabled')) annotate(object, { [PRUNE]: 'disabled' });
-    if (is('ssa', 'ifnotpresent')) annotate(object, { [UPDATE_POLICY]: 'Once' });
+    // Leaving it out of the render would prune what was meant to be left alone.
+    const isLeftAlone = is('ssa', 'ignore') || is('reconcile', 'disabled');
+    if (isLeftAlone || is('prune', 'disabled')) annotate(object, { [PRUNE]: 'disabled' });
+    if (isLeftAlone || is('ssa', 'ifnotpresent')) annotate(object, { [UPDATE_POLICY]: 'Once' });
     if (is('force', 'enabled')) annotate(object, { [UPDATE_POLICY]: 'Recreate' });
-    if (!is('ssa', 'ignore') && !is('reconcile', 'disabled')) return true;
-    warnings.push(`${where}: ${describe(keyOf(object))} is left out: Flux does not apply it either`);
-    return false;
-  });
+    if (isLeftAlone)
+      warnings.push(
+        `${where}: ${describe(keyOf(object))} is neither changed nor deleted, but unlike Flux, Convoy creates it if it is missing`,
+      );
+  }
 }

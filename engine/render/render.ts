@@ -118,7 +118,8 @@ function adopted(
   );
   if (!isArgo) warnings.push(...ignoredArgoAnnotations(read.map(({ object }) => object)));
   const sources = isArgo ? adoptArgo(read, warnings) : read;
-  return compatibility.includes('Flux') ? adoptFlux(sources, warnings) : sources;
+  if (compatibility.includes('Flux')) adoptFlux(sources, warnings);
+  return sources;
 }
 
 /** Applies the mutations. The result has to be prepared again, because a mutation can change any field. */

@@ -85,7 +85,7 @@ const REMEDIES: Readonly<Record<ReadyReason, Remedy>> = {
     CONTINUES,
   ],
   DependencyFailed: () => [
-    'Check the last Release of each chain listed above, with `release why`. If they wait for each other, remove one from spec.syncPolicy.dependsOn.',
+    'Fix the last Release of each chain listed above. If they wait for each other, remove one from spec.syncPolicy.dependsOn.',
   ],
   WaitingForSync: ({ namespace, name }) => [
     'A new version is ready. Convoy applies it when you request a sync (syncPolicy.mode: Manual):',

@@ -216,7 +216,7 @@ spec:
                           maxLength: 2048
                         branch:
                           type: string
-                          description: The branch to follow. `HEAD`, or no version at all, is the default branch.
+                          description: The branch to follow, or else the tag of that name. `HEAD`, or no version at all, is the default branch.
                           minLength: 1
                           maxLength: 255
                         tag:
@@ -359,6 +359,26 @@ spec:
                         - kustomize
                         - helm
                       description: "The format of the content. Default: yaml."
+                    include:
+                      type: array
+                      items:
+                        type: string
+                        description: A path relative to `path`, in which * stands for any text, also with slashes.
+                        minLength: 1
+                        maxLength: 256
+                      description: In a plain folder, only these files are read.
+                      maxItems: 32
+                      x-kubernetes-list-type: atomic
+                    exclude:
+                      type: array
+                      items:
+                        type: string
+                        description: A path relative to `path`, in which * stands for any text, also with slashes.
+                        minLength: 1
+                        maxLength: 256
+                      description: In a plain folder, these files are not read.
+                      maxItems: 32
+                      x-kubernetes-list-type: atomic
                     helm:
                       type: object
                       properties:
@@ -499,7 +519,7 @@ spec:
                                   maxLength: 2048
                                 branch:
                                   type: string
-                                  description: The branch to follow. `HEAD`, or no version at all, is the default branch.
+                                  description: The branch to follow, or else the tag of that name. `HEAD`, or no version at all, is the default branch.
                                   minLength: 1
                                   maxLength: 255
                                 tag:
@@ -685,8 +705,183 @@ spec:
                           description: "Whether the render includes the objects in the chart’s crds/ folder. Default: true."
                         deleteHooks:
                           type: boolean
-                          description: "Whether the pre-delete and post-delete hooks of the chart run when the Release is deleted. Default: false."
+                          description: "Whether the pre-delete and post-delete hooks of the chart run when the Release is deleted. With compatibility ArgoCD, all delete hooks run unless this is false. Default: false."
                       description: How the chart is rendered.
+                    kustomize:
+                      type: object
+                      properties:
+                        components:
+                          type: array
+                          items:
+                            type: string
+                            description: A folder.
+                            minLength: 1
+                            maxLength: 1024
+                          description: Components, relative to `path`.
+                          maxItems: 32
+                          x-kubernetes-list-type: atomic
+                        patches:
+                          type: array
+                          items:
+                            type: object
+                            required:
+                              - patch
+                            properties:
+                              patch:
+                                type: string
+                                description: The patch, as YAML or JSON.
+                                minLength: 1
+                                maxLength: 262144
+                              target:
+                                type: object
+                                properties:
+                                  group:
+                                    type: string
+                                    description: API group.
+                                    maxLength: 1024
+                                  version:
+                                    type: string
+                                    description: API version.
+                                    maxLength: 1024
+                                  kind:
+                                    type: string
+                                    description: Kind.
+                                    maxLength: 1024
+                                  name:
+                                    type: string
+                                    description: Name, as a regular expression.
+                                    maxLength: 1024
+                                  namespace:
+                                    type: string
+                                    description: Namespace.
+                                    maxLength: 1024
+                                  labelSelector:
+                                    type: string
+                                    description: Labels, such as app=web.
+                                    maxLength: 1024
+                                  annotationSelector:
+                                    type: string
+                                    description: Annotations, in the same form.
+                                    maxLength: 1024
+                                description: The objects to patch, as in a kustomization.
+                            description: A strategic merge patch, or a JSON patch with a target.
+                          description: Patches, after those of the kustomization.
+                          maxItems: 64
+                          x-kubernetes-list-type: atomic
+                        images:
+                          type: array
+                          items:
+                            type: object
+                            required:
+                              - name
+                            properties:
+                              name:
+                                type: string
+                                description: The image in the manifests.
+                                minLength: 1
+                                maxLength: 512
+                              newName:
+                                type: string
+                                description: Its new name.
+                                maxLength: 1024
+                              newTag:
+                                type: string
+                                description: Its new tag.
+                                maxLength: 1024
+                              digest:
+                                type: string
+                                description: Its new digest.
+                                maxLength: 1024
+                            description: An entry of `images`.
+                          description: Images; each replaces the entry with its name.
+                          maxItems: 64
+                          x-kubernetes-list-type: atomic
+                        replicas:
+                          type: array
+                          items:
+                            type: object
+                            required:
+                              - name
+                              - count
+                            properties:
+                              name:
+                                type: string
+                                description: Name of the workload.
+                                minLength: 1
+                                pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                                maxLength: 253
+                              count:
+                                type: integer
+                                description: Its replicas.
+                                format: int64
+                                minimum: 0
+                                maximum: 9007199254740991
+                            description: An entry of `replicas`.
+                          description: Replicas; each replaces the entry with its name.
+                          maxItems: 64
+                          x-kubernetes-list-type: atomic
+                        namespace:
+                          type: string
+                          description: The namespace of all objects, also of those that name another one.
+                          maxLength: 1024
+                        namePrefix:
+                          type: string
+                          description: Comes before all names.
+                          maxLength: 1024
+                        nameSuffix:
+                          type: string
+                          description: Comes after all names.
+                          maxLength: 1024
+                        commonLabels:
+                          type: object
+                          description: Labels for all objects and their selectors.
+                          maxProperties: 64
+                          additionalProperties:
+                            type: string
+                            maxLength: 63
+                        commonAnnotations:
+                          type: object
+                          description: Annotations for all objects.
+                          maxProperties: 64
+                          additionalProperties:
+                            type: string
+                            maxLength: 4096
+                      description: Added to the kustomization at `path`. The fields mean what they mean there.
+                    compatibility:
+                      type: array
+                      items:
+                        type: string
+                        enum:
+                          - ArgoCD
+                          - Flux
+                        description: ArgoCD or Flux.
+                      description: Tools whose annotations and rules the manifests were written for.
+                      maxItems: 2
+                      x-kubernetes-list-type: atomic
+                    decryption:
+                      type: object
+                      required:
+                        - sops
+                      properties:
+                        sops:
+                          type: object
+                          required:
+                            - secretRef
+                          properties:
+                            secretRef:
+                              type: object
+                              required:
+                                - name
+                              properties:
+                                name:
+                                  type: string
+                                  description: Name of the Secret, in the namespace of this object.
+                                  minLength: 1
+                                  pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                                  maxLength: 253
+                              description: A Secret with age keys under names that end in .agekey.
+                          description: Files that SOPS has encrypted with age.
+                      description: How encrypted files are decrypted.
                     remotes:
                       type: array
                       items:
@@ -697,7 +892,7 @@ spec:
                           url:
                             type: string
                             description: A host, or a folder on it.
-                            pattern: ^(https?|oci)://[^/]+.*$
+                            pattern: ^(https?|oci|ssh)://[^/]+.*$
                             maxLength: 2048
                           secretRef:
                             type: object
@@ -710,9 +905,9 @@ spec:
                                 minLength: 1
                                 pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                 maxLength: 253
-                            description: As for `source.chart`.
+                            description: As for a source at that address.
                         description: An address, with everything below it.
-                      description: Where the charts that a chart depends on may be fetched from.
+                      description: Where the dependencies of a chart, and the remote bases and files of a kustomization, may be fetched from.
                       maxItems: 32
                       x-kubernetes-list-type: atomic
                     variables:
@@ -1300,6 +1495,44 @@ spec:
                             - rule: duration(self) > duration('0s')
                               message: must be longer than 0s, for example 30s or 5m
                       description: The order of this Release among the Releases on the same Cluster.
+                    dependsOn:
+                      type: array
+                      items:
+                        type: object
+                        required:
+                          - name
+                        properties:
+                          namespace:
+                            type: string
+                            description: "Its namespace. Default: that of this Release."
+                            minLength: 1
+                            pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                            maxLength: 63
+                          name:
+                            type: string
+                            description: Its name.
+                            minLength: 1
+                            pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                            maxLength: 253
+                          strategy:
+                            type: string
+                            enum:
+                              - waitForApplied
+                              - waitForHealthy
+                              - waitForHealthyWithTimeout
+                            description: "The state that it must reach. Default: waitForHealthy."
+                          timeout:
+                            type: string
+                            description: "With waitForHealthyWithTimeout: how long a new render waits before it is reported as failed."
+                            pattern: ^([0-9]+(\.[0-9]+)?(ns|us|µs|ms|s|m|h))+$
+                            maxLength: 32
+                            x-kubernetes-validations:
+                              - rule: duration(self) > duration('0s')
+                                message: must be longer than 0s, for example 30s or 5m
+                        description: Another Release.
+                      description: Releases that must be ready before a new render is applied. The ServiceAccount needs the right to get them.
+                      maxItems: 32
+                      x-kubernetes-list-type: atomic
                     createNamespace:
                       type: object
                       properties:
@@ -1792,6 +2025,26 @@ spec:
                       description: When.
                       format: date-time
                       maxLength: 64
+                    bases:
+                      type: array
+                      items:
+                        type: object
+                        required:
+                          - url
+                          - revision
+                        properties:
+                          url:
+                            type: string
+                            description: Its address, with its ref.
+                            maxLength: 2048
+                          revision:
+                            type: string
+                            description: The revision of the source.
+                            maxLength: 1024
+                        description: One of them.
+                      description: The remote bases and files of its kustomization.
+                      maxItems: 64
+                      x-kubernetes-list-type: atomic
                   description: The last version that was fetched from the source.
                 lastAttempted:
                   type: object

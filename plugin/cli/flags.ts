@@ -70,6 +70,11 @@ export const FLAGS = {
     value: 'URL',
     description: 'Address of the chart, or of a source that is not in the input',
   },
+  variables: {
+    type: 'string',
+    value: 'FILE',
+    description: 'ConfigMaps with variables of Flux that the folder does not define',
+  },
   strict: { type: 'boolean', description: 'Fail if a field cannot be carried over' },
   wait: { type: 'boolean', description: 'Wait until the Release is applied and ready, or has failed' },
   timeout: {
@@ -240,6 +245,7 @@ export interface Flags {
   teams: string[];
   members: string[];
   repo: string | undefined;
+  variables: string | undefined;
   strict: boolean;
   controllerArgs: string[];
   webhookPort: number | undefined;
@@ -301,6 +307,7 @@ export function readFlags(parsed: Readonly<Record<string, unknown>>): Flags {
     webhookPort: portOf('webhook-port', text('webhook-port')),
     architectures: listOf(parsed['arch']).map((name) => choice('arch', name, ['amd64', 'arm64'], 'amd64')),
     repo: text('repo'),
+    variables: text('variables'),
     strict: on('strict'),
     dryRun: on('dry-run'),
     port: portOf('port', text('port')),

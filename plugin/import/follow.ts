@@ -5,6 +5,7 @@ import { importKustomization } from '../../engine/import/flux.ts';
 import type { Foreign } from '../../engine/import/imported.ts';
 import { Problems, RenderError } from '../../engine/objects/errors.ts';
 import { RENDER_LIMITS } from '../../engine/objects/limits.ts';
+import { isMap } from '../../engine/objects/value.ts';
 import { KUSTOMIZATION_NAMES } from '../../engine/render/kustomization.ts';
 import { substitute } from '../../engine/render/variables.ts';
 import type { SourceFile, TextFile } from '../../engine/source/files.ts';
@@ -35,6 +36,8 @@ export interface Following {
   folder: string;
   /** The objects in its files. */
   written: readonly Foreign[];
+  /** Variables that every Kustomization has, although the files do not say so. */
+  given: Readonly<Record<string, string>>;
   warn: (text: string) => void;
 }
 
@@ -42,7 +45,7 @@ export interface Following {
  * The objects that Flux makes of a folder: it is built, and so are the folders that its Kustomizations name elsewhere in the checkout,
  * with their patches and variables.
  */
-export async function followed({ folder, written, warn }: Following): Promise<Foreign[]> {
+export async function followed({ folder, written, given, warn }: Following): Promise<Foreign[]> {
   const built = async (
     root: string,
     content: Content,
@@ -71,19 +74,30 @@ export async function followed({ folder, written, warn }: Following): Promise<Fo
     .toSorted((a, b) => Number(isOwn(b)) - Number(isOwn(a)))
     .map(({ object }) => keyString(keyOf(object)));
   for (const key of waiting) {
-    const one = all.get(key);
+    const found = all.get(key);
+    const one = found && withVariables(found, given);
     const place = done.has(key) ? undefined : one && placeOf(one, [...all.values()]);
     if (one === undefined || place === undefined) continue;
     done.add(key);
-    const variables = variablesOf(place.content, one.object, [...all.values()]);
+    const variables = variablesOf(place.content, one.object, [...all.values()], given);
     const made = (await built(place.root, place.content, variables)) ?? [];
     if (isOwn(one) && made.length > 0) for (const { object } of first) all.delete(keyString(keyOf(object)));
-    for (const found of [one, ...made]) {
-      all.set(keyString(keyOf(found.object)), found);
-      waiting.push(keyString(keyOf(found.object)));
+    for (const next of [one, ...made]) {
+      all.set(keyString(keyOf(next.object)), next);
+      waiting.push(keyString(keyOf(next.object)));
     }
   }
   return [...all.values()];
+}
+
+/** A Kustomization that names no objects with variables gets them itself, so that its Release has them. */
+function withVariables(one: Foreign, given: Following['given']): Foreign {
+  const { spec } = one.object;
+  if (!isMap(spec) || Object.keys(given).length === 0) return one;
+  const { substitute: own, substituteFrom } = isMap(spec['postBuild']) ? spec['postBuild'] : {};
+  if (substituteFrom !== undefined) return one;
+  const postBuild = { substitute: { ...given, ...(isMap(own) && own) } };
+  return { ...one, object: { ...one.object, spec: { ...spec, postBuild } } };
 }
 
 /** Where the content of a Kustomization is in the checkout; undefined for other objects, and if it is not there. */
@@ -106,6 +120,7 @@ function variablesOf(
   { variables = {}, variablesFrom = [] }: Content,
   { metadata }: KubeObject,
   all: readonly Foreign[],
+  given: Following['given'],
 ): Map<string, string> | undefined {
   const maps = variablesFrom.map(({ kind, name }) =>
     all.find(
@@ -117,10 +132,11 @@ function variablesOf(
     ),
   );
   const entries = [
+    given,
     ...maps.map((one) => (one?.object['data'] ?? {}) as Record<string, string>),
     variables,
   ].flatMap((data) => Object.entries(data));
-  if (maps.includes(undefined)) return new SomeVariables(entries);
+  if (maps.includes(undefined) || Object.keys(given).length > 0) return new SomeVariables(entries);
   return entries.length === 0 ? undefined : new Map(entries);
 }
 

@@ -2,6 +2,7 @@ import { validate } from '../../api/validation/validate.ts';
 import { importHelm } from '../../engine/import/helm.ts';
 import { importAll } from '../../engine/import/importAll.ts';
 import type { Foreign, Imported } from '../../engine/import/imported.ts';
+import { isMap } from '../../engine/objects/value.ts';
 import { readRecord } from '../../engine/render/helmRecord.ts';
 import { SECRETS } from '../../kube/resource.ts';
 import type { Command, Invocation } from '../cli/command.ts';
@@ -27,7 +28,9 @@ export const importCommand: Command = async (call) => {
       'nothing to import',
       'pass either files with -f, or an installed Helm release as helm/NAME',
     );
-  const warn = (text: string): void => void io.stderr.write(`Warning: ${printable(text)}\n`);
+  const warn = (text: string): void => {
+    io.stderr.write(`Warning: ${printable(text)}\n`);
+  };
   const all: Imported[] = [];
   for (const one of name === undefined
     ? await fromFiles(call, warn)
@@ -45,6 +48,7 @@ export const importCommand: Command = async (call) => {
 
 async function fromFiles({ flags, io }: Invocation, warn: (text: string) => void): Promise<Imported[]> {
   const found: Foreign[] = [];
+  const given = flags.variables === undefined ? {} : await variablesIn(flags.variables, io.stdin, warn);
   for (const name of flags.filenames) {
     const files = await readFiles([name], io.stdin);
     const read = files.flatMap((file) =>
@@ -52,7 +56,7 @@ async function fromFiles({ flags, io }: Invocation, warn: (text: string) => void
     );
     const written = inNamespaces(read, flags.namespace);
     for (const one of name !== '-' && diskTree(name).kindOf('.') === 'folder'
-      ? await followed({ folder: name, written, warn })
+      ? await followed({ folder: name, written, given, warn })
       : written)
       found.push(one);
   }
@@ -62,6 +66,25 @@ async function fromFiles({ flags, io }: Invocation, warn: (text: string) => void
     why: ['it has no Application or ApplicationSet of Argo CD, and no Kustomization or HelmRelease of Flux'],
     hints: ['for example: kubectl get applications.argoproj.io -A -o yaml | kubectl convoy import -f -'],
   });
+}
+
+/** The data of ConfigMaps. Secrets are not read, because their values would be printed. */
+async function variablesIn(
+  name: string,
+  stdin: Invocation['io']['stdin'],
+  warn: (text: string) => void,
+): Promise<Record<string, string>> {
+  const maps = objectsIn(await readFiles([name], stdin), warn).filter(({ kind }) => kind === 'ConfigMap');
+  if (maps.length === 0)
+    throw usageProblem(
+      `--variables: ${name} has no ConfigMap`,
+      'save one with: kubectl get configmap NAME -n flux-system -o yaml',
+    );
+  return Object.fromEntries(
+    maps.flatMap(({ data }) =>
+      Object.entries(isMap(data) ? data : {}).map(([key, value]) => [key, String(value)]),
+    ),
+  );
 }
 
 async function fromHelm({ flags, io }: Invocation, name: string): Promise<Imported> {

@@ -77,7 +77,7 @@ function handover(all: readonly Imported[]): string[] {
     [
       [
         'Stop the other tool, so that it deletes nothing. If its objects come from Git, first make the same change there,',
-        'and remove them from Git afterwards: otherwise they come back.',
+        'and remove them from Git afterwards: otherwise they come back. If they do not, save them first, to be able to go back.',
       ],
       [...of('stop'), ...of('remove')],
     ],

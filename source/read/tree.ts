@@ -27,7 +27,7 @@ export async function treeOf(source: Files): Promise<SourceTree> {
   }
 }
 
-export function treeOfFiles(files: readonly SourceFile[]): SourceTree {
+function treeOfFiles(files: readonly SourceFile[]): SourceTree {
   const byPath = Map.groupBy(files, ({ path }) => path);
   return treeWith(byPath, (paths) => Promise.resolve(paths.flatMap((path) => byPath.get(path) ?? [])));
 }

@@ -108,6 +108,10 @@ const CAUSES: Readonly<Record<TroubleReason, () => Promise<unknown>>> = {
     await withFinalizer();
     await cluster.api.must('DELETE', `${releasesPath(namespace())}/shop`);
   },
+  DependencyFailed: async () => {
+    await create(SETTINGS, { syncPolicy: { dependsOn: [{ name: 'shop' }] } }, 'database');
+    await create(SETTINGS, { syncPolicy: { dependsOn: [{ name: 'database' }] } });
+  },
   DryRunFailed: () => create(sourceOf(deploymentIn({ wave: 0 }, 'payment', {}, -1))),
   HookFailed: () => create(SETTINGS, { lifecycleHooks: { preSync: [{ name: 'migrate', job: FAILING }] } }),
   OrderInvalid: () => {
@@ -177,6 +181,11 @@ const CAUSES: Readonly<Record<TroubleReason, () => Promise<unknown>>> = {
     await create(SETTINGS);
   },
   WaitingForClusterWave: () => behindDatabase('10m'),
+  WaitingForDependency: async () => {
+    await create(sourceOf(deploymentIn({ wave: 0 }, 'postgres', { fail: 'unready' })), {}, 'database');
+    await waitForReady(cluster.api, at('database'), 'Progressing');
+    await create(SETTINGS, { syncPolicy: { dependsOn: [{ name: 'database' }] } });
+  },
   WaitingForHook: () => create(SETTINGS, { lifecycleHooks: { preSync: [{ name: 'migrate', job: SLOW }] } }),
   WaitingForStage: () =>
     create(sourceOf({ apiVersion: 'queues.example.com/v1', kind: 'Queue', metadata: { name: 'orders' } })),

@@ -84,7 +84,7 @@ const CASES: readonly Case[] = [
     name: 'a kustomization that reads a file of the machine',
     type: 'kustomize',
     file: files({ 'kustomization.yaml': 'configMapGenerator: [{name: a, files: [/etc/passwd]}]\n' }),
-    says: /kustomize failed: .*\/etc\/passwd/,
+    says: /"\/etc\/passwd" is not in the source, but outside of it/,
   },
   {
     name: 'a kustomization with a remote base',

@@ -106,6 +106,7 @@ describe('flags', () => {
       teams: [],
       members: [],
       repo: undefined,
+      variables: undefined,
       strict: false,
       controllerArgs: [],
       webhookPort: undefined,

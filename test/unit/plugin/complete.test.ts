@@ -44,7 +44,17 @@ describe('completion', () => {
   });
 
   it('offers all nouns and single-word commands at the beginning', async () => {
-    const single = ['render', 'lint', 'dashboard', 'install', 'upgrade', 'uninstall', 'doctor', 'version'];
+    const single = [
+      'render',
+      'import',
+      'lint',
+      'dashboard',
+      'install',
+      'upgrade',
+      'uninstall',
+      'doctor',
+      'version',
+    ];
     expect(await words('')).toEqual([...Object.keys(NOUNS), ...single, ':4']);
   });
 });

@@ -64,3 +64,20 @@ test('A git source over ssh needs the key and the known host of its Secret', asy
   });
   expect((await releases.ready('Applied')).status?.source?.revision).toBe(`main@sha1:${commit}`);
 });
+
+test('A remote base is fetched through content.remotes, and followed', async () => {
+  const repository = await Repository.create();
+  const base = { 'base/kustomization.yaml': 'resources: [a.yaml]\n', 'base/a.yaml': configMapYaml('one') };
+  const first = await repository.commit(base);
+  const { git } = await serveRepository(releases, repository, { login: LOGIN });
+  const text = `namePrefix: shop-\nresources: ["${git.url}//base?ref=main"]\n`;
+  await releases.createConfigMap('source', { data: { 'kustomization.yaml': text } });
+  await releases.create({ source: { configMap: { name: 'source' } }, content: { type: 'kustomize' } });
+  expect(readyMessage(await releases.ready('RenderFailed'))).toContain('content.remotes');
+
+  await releases.patch({ spec: { content: { remotes: [git] } } });
+  expect(JSON.stringify((await releases.ready('Applied')).status?.source?.bases)).toContain(first);
+  await repository.commit({ 'base/a.yaml': configMapYaml('one', { key: 'new' }) });
+  await releases.sync();
+  expect(await releases.dataOf('shop-one')).toEqual({ key: 'new' });
+});

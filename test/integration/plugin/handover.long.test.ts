@@ -1,0 +1,170 @@
+import { execFile } from 'node:child_process';
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { stringify } from 'yaml';
+import { createNamespace } from '../../controlplane/fixture.ts';
+import { chartArchive, WITH_PASSWORD } from '../../sources/chart.ts';
+import { FileServer } from '../../sources/fileServer.ts';
+import { Repository } from '../../sources/repository.ts';
+import { serveRepository } from '../../sources/servedRepository.ts';
+import { testFolder } from '../../sources/standIn.ts';
+import { configMapYaml } from '../../support/releases.ts';
+import { deploymentIn, sourceOf } from '../../support/wavedObjects.ts';
+import { documents, useReleases } from '../controller/fixture.ts';
+import { useConvoy } from './plugin.ts';
+
+// The real helm installs its release. The controllers of Argo CD and Flux do not run: their objects, field managers and labels are set here.
+
+const releases = useReleases(['--allow-loopback-sources']);
+const convoy = useConvoy(releases.cluster);
+const kubectl = (...words: string[]) => releases.cluster.kubectl(...words, '-n', releases.namespace);
+
+const RANDOM = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: id}\ndata: {id: {{ randAlpha 9 }}}\n';
+
+const TYPES = [
+  ['argoproj.io', 'v1alpha1', 'Application'],
+  ['kustomize.toolkit.fluxcd.io', 'v1', 'Kustomization'],
+  ['helm.toolkit.fluxcd.io', 'v2', 'HelmRelease'],
+] as const;
+const nameOf = ([group, , kind]: (typeof TYPES)[number]) => `${kind.toLowerCase()}s.${group}`;
+
+beforeAll(async () => {
+  for (const type of TYPES) {
+    const [group, name, kind] = type;
+    const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } };
+    await releases.cluster.api.must('POST', '/apis/apiextensions.k8s.io/v1/customresourcedefinitions', {
+      metadata: { name: nameOf(type) },
+      spec: {
+        ...{ group, scope: 'Namespaced', names: { kind, plural: `${kind.toLowerCase()}s` } },
+        versions: [{ name, served: true, storage: true, schema }],
+      },
+    });
+  }
+  await releases.cluster.kubectl('wait', '--for=condition=Established', 'crd', ...TYPES.map(nameOf));
+});
+afterAll(() => releases.cluster.kubectl('delete', 'crd', ...TYPES.map(nameOf)));
+
+async function shell(command: string, cwd: string): Promise<string> {
+  const env = convoy.environment();
+  const PATH = `${releases.cluster.binDir}:${env['PATH'] ?? ''}`;
+  return (await promisify(execFile)('sh', ['-ec', command], { cwd, env: { ...env, PATH } })).stdout;
+}
+
+async function identities(): Promise<string> {
+  const columns = 'NAME:.metadata.name,UID:.metadata.uid,DATA:.data,POD:.spec.template';
+  const all = ['deployments,replicasets,pods,configmaps,secrets', '-l', 'owner!=helm'];
+  const lines = (await kubectl('get', ...all, '-o', `custom-columns=${columns}`)).split('\n');
+  return lines
+    .filter((line) => !/^(?:convoy-|shop-values|NAME)/.test(line))
+    .join('\n')
+    .replaceAll(/ +/g, ' ');
+}
+
+/** Runs the commands that `import` prints. */
+async function handOver(input: string): Promise<void> {
+  await kubectl('wait', '--for=condition=Available', 'deployments', '--all');
+  const [before, folder] = [await identities(), await testFolder()];
+  const text = await shell(input, folder);
+  // The git server has a private CA.
+  await writeFile(
+    join(folder, 'releases.yaml'),
+    text.replace(/^ {4}git:$/m, '$&\n      secretRef: {name: git}'),
+  );
+  const steps = [...text.matchAll(/^# {6}(\S.*)/gm)].map(([, step = '']) => step);
+  for (const step of steps) await shell(step.includes(' diff ') ? `${step} || [ $? = 1 ]` : step, folder);
+  await releases.ready('Applied', 'shop');
+  for (const line of before.split('\n')) expect(await identities()).toContain(line);
+  expect((await kubectl('get', 'replicasets,pods', '-o', 'name')).trim().split('\n')).toHaveLength(2);
+  expect(await kubectl('get', TYPES.map(nameOf).join(), '-o', 'name')).toBe('');
+}
+
+async function apply(text: string, ...flags: string[]): Promise<void> {
+  const file = join(await testFolder(), 'objects.yaml');
+  await writeFile(file, text);
+  await kubectl('apply', '-f', file, ...flags);
+}
+
+/** @returns the URL of a repository whose objects are applied */
+async function appliedBy(...flags: string[]): Promise<string> {
+  const objects = documents(configMapYaml('settings'), sourceOf(deploymentIn({ wave: 0 }, 'web')));
+  const repository = await Repository.create();
+  await repository.commit({ 'app/all.yaml': objects, 'app/kustomization.yaml': 'resources: [all.yaml]' });
+  await apply(objects, ...flags);
+  return (await serveRepository(releases, repository)).git.url;
+}
+
+test('An Application of Argo CD is handed over by the printed steps', async () => {
+  const repoURL = await appliedBy('--field-manager=argocd-controller');
+  await apply(
+    stringify({
+      ...{ apiVersion: 'argoproj.io/v1alpha1', kind: 'Application' },
+      metadata: { name: 'shop', finalizers: ['resources-finalizer.argocd.argoproj.io'] },
+      spec: {
+        project: 'default',
+        source: { repoURL, path: 'app', targetRevision: 'HEAD' },
+        destination: { server: 'https://kubernetes.default.svc', namespace: releases.namespace },
+        syncPolicy: { automated: { prune: true, selfHeal: true } },
+      },
+    }),
+  );
+  await handOver(`kubectl get applications -n ${releases.namespace} -o yaml | kubectl convoy import -f -`);
+});
+
+test('A Kustomization of Flux is handed over by the printed steps', async () => {
+  const url = await appliedBy('--server-side', '--field-manager=kustomize-controller');
+  await apply(
+    stringify({
+      ...{ apiVersion: 'kustomize.toolkit.fluxcd.io/v1', kind: 'Kustomization', metadata: { name: 'shop' } },
+      spec: {
+        interval: '10m',
+        path: './app',
+        prune: true,
+        sourceRef: { kind: 'GitRepository', name: 'shop' },
+      },
+    }),
+  );
+  await handOver(
+    `kubectl get kustomizations -n ${releases.namespace} -o yaml | kubectl convoy import -f - --repo ${url}`,
+  );
+});
+
+/** @returns the address of the chart */
+async function installedByHelm(...flags: string[]): Promise<string> {
+  const server = await FileServer.start();
+  server.files.set('/shop.tgz', chartArchive(documents(WITH_PASSWORD, RANDOM)));
+  const entries = { shop: [{ name: 'shop', version: '1.0.0', urls: ['shop.tgz'] }] };
+  server.files.set('/index.yaml', stringify({ entries }));
+  const install = `helm install shop ${server.url}/shop.tgz ${flags.join(' ')}`;
+  await shell(install, await testFolder());
+  return server.url;
+}
+
+test('A release of Helm is handed over by the printed steps', async () => {
+  const url = await installedByHelm('-n', releases.namespace, '--set', 'apiToken=canary');
+  await handOver(`kubectl convoy import helm/shop -n ${releases.namespace} --repo ${url}`);
+  expect(await kubectl('get', 'secrets', '-l', 'owner=helm', '-o', 'name')).toBe('');
+});
+
+test('A HelmRelease whose record is in another namespace is continued, and not installed again', async () => {
+  const url = await installedByHelm('-n', releases.namespace);
+  const storageNamespace = await createNamespace(releases.cluster.api, 'storage');
+  const records = `kubectl get secrets -n ${releases.namespace} -l owner=helm -o yaml`;
+  await shell(
+    `${records} | sed 's/${releases.namespace}/${storageNamespace}/' | kubectl create -f -`,
+    await testFolder(),
+  );
+  await kubectl('delete', 'secrets', '-l', 'owner=helm');
+  const spec = { chart: 'shop', version: '1.0.0', sourceRef: { kind: 'HelmRepository', name: 'shop' } };
+  await apply(
+    stringify({
+      ...{ apiVersion: 'helm.toolkit.fluxcd.io/v2', kind: 'HelmRelease', metadata: { name: 'shop' } },
+      spec: { storageNamespace, chart: { spec } },
+    }),
+  );
+  await handOver(
+    `kubectl get helmreleases -n ${releases.namespace} -o yaml | kubectl convoy import -f - --repo ${url}`,
+  );
+  expect(await kubectl('get', 'secrets', '-l', 'owner=helm', '-o', 'name')).toBe('');
+});

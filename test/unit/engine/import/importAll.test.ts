@@ -1,0 +1,138 @@
+import { expect, test } from 'vitest';
+import { parseAllDocuments } from 'yaml';
+import type { KubeObject } from '../../../../api/object.ts';
+import { validate } from '../../../../api/validation/validate.ts';
+import { importHelm, type InstalledChart } from '../../../../engine/import/helm.ts';
+import { importAll } from '../../../../engine/import/importAll.ts';
+import { importText, lossesOf } from '../../../../plugin/import/output.ts';
+
+function imported(text: string) {
+  const all = parseAllDocuments(text).map((one) => ({ object: one.toJS() as KubeObject, file: '' }));
+  return importAll({ all, repository: undefined, typeAt: () => undefined });
+}
+
+const application = (spec: string) => `apiVersion: argoproj.io/v1alpha1
+kind: Application
+metadata: {name: shop, namespace: argocd}
+spec: {project: default, destination: {server: "https://kubernetes.default.svc", namespace: apps}, ${spec}}`;
+const GIT = 'repoURL: "https://git.example/shop", path: app';
+const CHART = 'repoURL: "https://charts.example", chart: shop';
+
+const flux = (kind: 'Kustomization' | 'HelmRelease', spec: string) => `
+apiVersion: ${kind === 'Kustomization' ? 'kustomize' : 'helm'}.toolkit.fluxcd.io/v1
+kind: ${kind}
+metadata: {name: shop, namespace: apps}
+spec: {${kind === 'Kustomization' ? 'path: ./app, sourceRef: {kind: GitRepository, name: a}' : 'chart: {spec: {chart: shop, version: 1.x, sourceRef: {kind: HelmRepository, name: a}}}'}, ${spec}}
+---
+{apiVersion: source.toolkit.fluxcd.io/v1, kind: GitRepository, metadata: {name: a, namespace: apps}, spec: {url: "https://git.example/shop", ref: {tag: v1}}}
+---
+{apiVersion: source.toolkit.fluxcd.io/v1, kind: HelmRepository, metadata: {name: a, namespace: apps}, spec: {url: "https://charts.example"}}`;
+
+test.each([
+  [
+    'an Application without automated sync or a finalizer',
+    application(`source: {${GIT}}`),
+    {
+      content: { path: 'app', compatibility: ['ArgoCD'] },
+      syncPolicy: { mode: 'Manual', deletionPolicy: 'Orphan' },
+    },
+  ],
+  [
+    'an Application of a chart',
+    application(
+      `source: {${CHART}, targetRevision: 1.2.3, helm: {values: "a: {b: 1}", parameters: [{name: a.c, value: x}]}}`,
+    ),
+    {
+      source: { chart: { name: 'shop', version: '1.2.3' } },
+      content: { helm: { values: { a: { b: 1, c: 'x' } } } },
+    },
+  ],
+  [
+    'ignoreDifferences',
+    application(
+      `source: {${GIT}}, ignoreDifferences: [{group: apps, kind: Deployment, jqPathExpressions: [".spec.a[].b"]}]`,
+    ),
+    { syncPolicy: { ignoreFields: [{ target: { kind: 'Deployment' }, paths: ['/spec/a/*/b'] }] } },
+  ],
+  [
+    'a Kustomization that does not prune',
+    flux(
+      'Kustomization',
+      'prune: false, dependsOn: [{name: db, namespace: data}], postBuild: {substitute: {A: b}}',
+    ),
+    {
+      source: { git: { url: 'https://git.example/shop', tag: 'v1' } },
+      content: { path: 'app', type: 'kustomize', compatibility: ['Flux'], variables: { A: 'b' } },
+      syncPolicy: { deletionPolicy: 'Orphan', dependsOn: [{ name: 'db', namespace: 'data' }] },
+    },
+  ],
+  [
+    'a HelmRelease with a target namespace and remediation',
+    flux('HelmRelease', 'targetNamespace: store, timeout: 9m, upgrade: {remediation: {retries: 2}}'),
+    {
+      source: { chart: { url: 'https://charts.example', semver: '1.x' } },
+      content: { helm: { releaseName: 'store-shop' } },
+      healthAssessment: { deadline: '9m' },
+      failurePolicy: { rollback: 'OnReleaseFailure' },
+    },
+  ],
+])('%s becomes a valid Release', async (_, text, spec) => {
+  const [one] = imported(text);
+  expect(one?.release).toMatchObject({ metadata: { name: 'shop', namespace: 'apps' }, spec });
+  expect(one?.findings.filter(({ fate }) => fate === 'edit')).toEqual([]);
+  expect(await validate(one?.release)).toEqual([]);
+});
+
+test.each([
+  [application(`source: {${GIT}}, future: {a: 1}`), 'spec.future.a'],
+  [application(`source: {${GIT}, plugin: {name: a}}`), 'spec.source.plugin'],
+  [application(`source: {${CHART}, helm: {future: [1]}}`), 'spec.source.helm.future[0]'],
+  [flux('Kustomization', 'future: true'), 'spec.future'],
+  [flux('HelmRelease', 'upgrade: {disableHooks: true}'), 'spec.upgrade.disableHooks'],
+  [
+    flux('HelmRelease', 'valuesFrom: [{kind: Secret, name: a, targetPath: b}]'),
+    'spec.valuesFrom[0].targetPath',
+  ],
+])('No field is dropped without a word: %#', (text, field) => {
+  expect(imported(text).flatMap(lossesOf).join('\n')).toContain(`needs an edit: ${field}: `);
+});
+
+test('A list generator is expanded, and another generator points to the recipe', () => {
+  const set = (generator: string) => `apiVersion: argoproj.io/v1alpha1
+kind: ApplicationSet
+metadata: {name: shops, namespace: argocd}
+spec:
+  generators: [${generator}]
+  template:
+    metadata: {name: "shop-{{.zone}}"}
+    spec: {source: {${GIT}}, destination: {name: in-cluster, namespace: "{{ zone }}"}}`;
+  expect(
+    imported(set('list: {elements: [{zone: eu}, {zone: us}]}')).map(({ release }) => release?.metadata),
+  ).toEqual([
+    { name: 'shop-eu', namespace: 'eu' },
+    { name: 'shop-us', namespace: 'us' },
+  ]);
+  expect(imported(set('clusters: {}')).flatMap(lossesOf).join()).toContain('Many Releases from a list');
+});
+
+test('Text of the input stays in the comments and quoted in the steps', async () => {
+  const text = await importText(
+    imported(flux('HelmRelease', `releaseName: "a'; id", "b\\nkind: Secret": 1`)),
+  );
+  expect(parseAllDocuments(text).map((one) => one.get('kind'))).toEqual(['Release']);
+  expect(text).toContain(`-l 'owner=helm,name=a'\\''; id'`);
+});
+
+test.each([
+  [{ auth: { password: 'canary' } }, '', false],
+  [{ env: [{ name: 'API_TOKEN', value: 'canary' }] }, '', false],
+  [{ a: 'canary' }, `kind: Secret\ndata: {a: ${btoa('canary')}}`, false],
+  [{ color: 'canary' }, 'kind: ConfigMap\ndata: {a: canary}', true],
+])('Values of Helm are printed only if none is secret: %j', (config, manifest, isPrinted) => {
+  const recorded = { chart: { metadata: { name: 'shop', version: '1.0.0' } }, config, manifest };
+  const { release } = importHelm({
+    ...{ name: 'shop', namespace: 'apps', repository: 'https://charts.example', showsSecrets: false },
+    recorded: recorded as InstalledChart['recorded'],
+  });
+  expect(JSON.stringify(release).includes('canary')).toBe(isPrinted);
+});
