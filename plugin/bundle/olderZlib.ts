@@ -5,6 +5,7 @@ import zlib from 'node:zlib';
 type Done = (error: Error | null, bytes?: Uint8Array) => void;
 
 interface LaterZlib {
+  zstdCompressSync?: (content: string | Uint8Array) => Uint8Array;
   createZstdDecompress?: (options?: never) => unknown;
   zstdDecompress?: (packed: Uint8Array, options: { maxOutputLength: number }, done: Done) => void;
 }
@@ -12,6 +13,8 @@ interface LaterZlib {
 (zlib as LaterZlib).zstdDecompress ??= (packed, { maxOutputLength }, done) => {
   unpacked(packed, maxOutputLength).then((bytes) => done(null, bytes), done);
 };
+
+(zlib as LaterZlib).zstdCompressSync ??= (content) => uncompressedFrame(Buffer.from(content));
 
 // undici binds it when it is loaded, and only uses it for answers that are compressed with zstd, which it does not ask for.
 (zlib as LaterZlib).createZstdDecompress ??= () => {
@@ -28,5 +31,20 @@ async function unpacked(packed: Uint8Array, limit: number): Promise<Uint8Array> 
     parts.push(part);
   });
   stream.push(packed, true);
+  return Buffer.concat(parts);
+}
+
+/** The magic number, no flags, and a window of 128 KiB (RFC 8878). */
+const FRAME = Buffer.from('28b52ffd0038', 'hex');
+const BLOCK = 128 * 1024;
+
+/** The plugin only packs what it reads again itself, so raw blocks will do. */
+function uncompressedFrame(content: Buffer): Buffer {
+  const parts: Buffer[] = [FRAME];
+  for (let from = 0; from === 0 || from < content.length; from += BLOCK) {
+    const [header, block] = [Buffer.alloc(3), content.subarray(from, from + BLOCK)];
+    header.writeUIntLE((block.length << 3) | Number(from + BLOCK >= content.length), 0, 3);
+    parts.push(header, block);
+  }
   return Buffer.concat(parts);
 }

@@ -2,9 +2,7 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { build as bundle, type Plugin } from 'esbuild';
 import type { Routes } from '../../plugin/dashboard/server.ts';
-import { compressed } from './packed.ts';
 
-const NAME = 'dashboard';
 const PAGE = join(import.meta.dirname, '..', '..', 'plugin', 'dashboard', 'page');
 /** Of script and style together, in bytes. */
 const MAX_GZIPPED = 60_000;
@@ -23,22 +21,15 @@ const HTML = `<!doctype html>
 const ICON =
   '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 16 16"><path fill="#0b6bcb" d="M1 9h4v4H1zm5-3h4v7H6zm5-4h4v11h-4z"/></svg>';
 
-/** Embeds the page of the dashboard as a compressed comment, like the packages in packed.ts. */
+/** Embeds the page of the dashboard. */
 export const dashboardPage: Plugin = {
-  name: NAME,
+  name: 'dashboard',
   setup(build) {
-    build.onLoad({ filter: /\/plugin\/dashboard\/assets\.ts$/ }, () => ({
-      contents: `import { unpack } from '../../plugin/bundle/unpack.ts';
-        export const pageFiles = () => unpack('${NAME}').${NAME};`,
-      loader: 'js',
+    build.onLoad({ filter: /\/plugin\/dashboard\/assets\.ts$/ }, async () => ({
+      contents: `export const pageFiles = () => (${JSON.stringify(await builtPage())});`,
     }));
   },
 };
-
-/** The comment to append to the program. @throws Error if the page is too large */
-export async function dashboardComment(): Promise<string> {
-  return compressed(NAME, `exports.${NAME} = ${JSON.stringify(await builtPage())};`);
-}
 
 /** The files of the page, by path. @throws Error if they are too large */
 export async function builtPage(): Promise<Routes['files']> {

@@ -6,8 +6,8 @@ import { promisify } from 'node:util';
 
 const run = promisify(execFile);
 
-/** Where the rarely used packages of the plugin start: tools/plugin appends them to the code as comments. */
-const PACKS = /\n\/\/pack:[^$]/;
+/** Where the chunks of the plugin start: tools/plugin appends them to the loader as comments. */
+const CHUNKS = /\n\/\/chunk:[^$]/;
 
 /** Compiled code depends on random numbers. V8 rejects it if more flags differ from those at run time. */
 const SAME_CODE = '--random-seed=1';
@@ -31,13 +31,13 @@ export async function buildExecutable(
   const work = await mkdtemp(join(tmpdir(), 'convoy-executable-'));
   try {
     const program = await readFile(plugin, 'latin1');
-    const end = program.search(PACKS);
+    const end = program.search(CHUNKS);
     if (end < 0) throw new Error(`${plugin} is not the bundled plugin: run \`make build\``);
     await writeFile(join(work, 'main.cjs'), program.slice(0, end), 'latin1');
-    await writeFile(join(work, 'packs'), program.slice(end), 'latin1');
+    await writeFile(join(work, 'chunks'), program.slice(end), 'latin1');
     const config = {
       main: 'main.cjs',
-      assets: { packs: 'packs' },
+      assets: { chunks: 'chunks' },
       executable: node,
       output,
       disableExperimentalSEAWarning: true,

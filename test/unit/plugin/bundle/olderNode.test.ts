@@ -9,6 +9,7 @@ const PARTS = [
   [JSON, 'rawJSON'],
   [JSON, 'isRawJSON'],
   [zlib, 'zstdDecompress'],
+  [zlib, 'zstdCompressSync'],
   [zlib, 'createZstdDecompress'],
 ] as const;
 const native = PARTS.map(([owner, name]) => Object.getOwnPropertyDescriptor(owner, name) ?? {});
@@ -34,6 +35,14 @@ describe('on Node 20', () => {
     expect(Map.groupBy(items, byLength)).toEqual(nativeGroupBy(items, byLength));
     expect([...Map.groupBy(items, (_, index) => index % 2).keys()]).toEqual([0, 1]);
   });
+
+  it.each([0, 5, 128 * 1024, 300_000])(
+    'zstdCompressSync writes a frame of %i bytes that zstd reads',
+    (size) => {
+      const text = 'ab'.repeat(size).slice(0, size);
+      expect(zlib.zstdDecompressSync(zlib.zstdCompressSync(text)).toString()).toBe(text);
+    },
+  );
 
   it('JSON.isRawJSON recognizes only raw numbers', () => {
     const raw = JSON.rawJSON('12345678901234567890');

@@ -1,0 +1,49 @@
+import { readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import type * as sea from 'node:sea';
+import { pathToFileURL } from 'node:url';
+import { compileFunction } from 'node:vm';
+
+const MARK = '//chunk:';
+
+const ofNode = createRequire(__filename);
+const loaded = new Map<string, { exports: object }>();
+const chunks = chunksIn(embedded());
+
+/** Runs a chunk that tools/plugin/chunks.ts has embedded in this program, once; other names are modules of Node. */
+export function load(name: string): unknown {
+  if (!name.startsWith('./')) return ofNode(name);
+  const known = loaded.get(name);
+  if (known !== undefined) return known.exports;
+  const text = chunks.get(name);
+  if (text === undefined)
+    throw new Error(`this copy of kubectl-convoy is incomplete: ${name} is missing. Install it again`);
+  const module = { exports: {} };
+  loaded.set(name, module);
+  const given = { module, exports: module.exports, require: load, bundleUrl: pathToFileURL(__filename).href };
+  // Strict, as every module is: otherwise the functions of CEL get their strings as objects.
+  const code = `"use strict";${JSON.parse(text.toString('latin1')) as string}`;
+  Reflect.apply(
+    compileFunction(code, Object.keys(given), { filename: name }),
+    undefined,
+    Object.values(given),
+  );
+  return module.exports;
+}
+
+function chunksIn(file: Buffer): Map<string, Buffer> {
+  const found = new Map<string, Buffer>();
+  for (let start = 0, end = file.indexOf(0x0a); end >= 0; start = end + 1, end = file.indexOf(0x0a, start)) {
+    if (file.toString('latin1', start, start + MARK.length) !== MARK) continue;
+    const colon = file.indexOf(':', start + MARK.length);
+    found.set(file.toString('latin1', start + MARK.length, colon), file.subarray(colon + 1, end));
+  }
+  return found;
+}
+
+/** A single executable has the chunks as an asset: to read its whole file would take a second. */
+function embedded(): Buffer {
+  if (__filename !== process.execPath) return readFileSync(__filename);
+  // Loaded only here, because the first versions of Node 20 do not have this module.
+  return Buffer.from((ofNode('node:sea') as typeof sea).getRawAsset('chunks'));
+}
