@@ -94,6 +94,18 @@ links: install ## check the links of the docs to other sites, which needs the in
 bench-apply: build kubernetes ## 500 ConfigMaps against a bare loop of applies
 	@node test/bench/apply.ts
 
+bench-chart: build kubernetes tools ## charts of 500 and 5,000 objects beside helm: an install, a change of one object, and an offline plan
+	@node test/bench/chart.ts
+
+bench-many: build kubernetes tools ## 100 Releases of a small chart beside helm: an install and an upgrade
+	@node test/bench/many.ts
+
+bench-shards: build kubernetes tools ## 1,000 Releases of a small chart on one shard and on three, and a shard that is killed
+	@node test/bench/shards.ts
+
+bench-memory: build kubernetes tools ## large charts that are rendered at once: the memory of all processes (BENCH_CHARTS: archives)
+	@node test/bench/renderMemory.ts
+
 bench-waves: build kubernetes ## 20 gated waves against one, and the time from a wave being ready to the next
 	@node test/bench/waves.ts
 

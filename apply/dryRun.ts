@@ -25,6 +25,8 @@ export interface DryRunInput {
   isSolvable?: (refusal: string) => Promise<boolean>;
   /** The render is an earlier one. */
   isGoingBack?: boolean;
+  /** Whether the object is known to be as the render wants it, so that an apply would not send it either. */
+  isUnchanged?: (planned: PlannedObject) => boolean;
   /** Called for each object that was sent. */
   onTested?: () => void;
 }
@@ -61,12 +63,13 @@ export async function dryRun(input: DryRunInput): Promise<{
 }
 
 /**
- * Sends every object with `dryRun=All`. Objects in a Namespace that the render creates, and instances of types that it creates or
+ * Sends every object that may change with `dryRun=All`. Objects in a Namespace that the render creates, and instances of types that it creates or
  * changes, are not sent: the API server would reject them only for now.
  */
 export async function testObjects(input: DryRunInput): Promise<TestedObject[]> {
   const objects = objectsOfPlan(input.plan).filter(({ key }) => !input.unknown.has(keyString(key)));
-  const [namespaces, others] = partition(objects, ({ key }) => isNamespace(key));
+  const [unchanged, due] = partition(objects, (planned) => input.isUnchanged?.(planned) === true);
+  const [namespaces, others] = partition(due, ({ key }) => isNamespace(key));
   const [instances, regular] = partition(others, isInstance);
   const tested = await testAll(input, namespaces, objects);
   const [laterRegular, nowRegular] = partition(regular, needsNewObject(tested));
@@ -75,7 +78,10 @@ export async function testObjects(input: DryRunInput): Promise<TestedObject[]> {
   const definitions = tested.flatMap(({ sent }) =>
     sent !== undefined && !sent.created && isDefinition(sent.object) ? [sent.object] : [],
   );
-  const standing = await standingTypes(input.cluster, neededBy(instances, definitions), input.signal);
+  const standing = new Set([
+    ...(await standingTypes(input.cluster, neededBy(instances, definitions), input.signal)),
+    ...unchanged.map(({ key }) => keyString(key)),
+  ]);
   const isWaiting = needsNewObject(tested);
   const [nowInstances, laterInstances] = partition(
     instances,

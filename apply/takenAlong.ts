@@ -88,7 +88,7 @@ export async function keptInside(
 }
 
 /** Asks again for groups whose server did not answer the last time. */
-async function allTypes(discovery: Discovery): Promise<ApiResource[]> {
+async function allTypes(discovery: Discovery): Promise<readonly ApiResource[]> {
   const [gap] = (await discovery.all()).incomplete;
   if (gap !== undefined) discovery.invalidate(gap);
   const { resources, incomplete } = await discovery.all();

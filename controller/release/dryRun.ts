@@ -5,7 +5,7 @@ import { objectsOfPlan, type PlannedObject } from '../../engine/plan/plan.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
 import { followingOf } from '../run/following.ts';
 import { releaseKey } from '../run/services.ts';
-import { isNamespace } from '../../api/object.ts';
+import { isNamespace, keyString } from '../../api/object.ts';
 import { blockers } from '../../apply/gone.ts';
 import { Halt } from '../base/halt.ts';
 import { holdersOf } from '../../apply/holders.ts';
@@ -58,12 +58,19 @@ async function foreignObjects(
   const isApplied = ({ key }: PlannedObject): boolean => inventory.get(key)?.uid !== undefined;
   if (isForced) return objectsOfPlan(plan).filter((planned) => !isApplied(planned));
   const { bodies, unknown } = rendered;
+  const observed = services.observer.of(releaseKey(release));
+  const isUnchanged = (planned: PlannedObject): boolean =>
+    isApplied(planned) &&
+    observed.isWatched(planned) &&
+    !observed.isEnding(planned.key) &&
+    observed.isUnchanged(planned.key, bodies.get(keyString(planned.key))?.digest ?? '');
   const found = await dryRun({
     cluster: services.target,
     plan,
     bodies,
     unknown,
     signal,
+    isUnchanged,
     isSolvable: async (refusal) =>
       (await holdersOf({ ...current, target: services.target, signal }, refusal)).length > 0,
     isGoingBack: release.spec.pin !== undefined,

@@ -2,7 +2,12 @@ import type { ApiResource } from '../resource.ts';
 import { KubeError } from '../transport/errors.ts';
 import type { Transport } from '../transport/transport.ts';
 import { compareVersions } from './crdResources.ts';
-import { fetchServedGroups, type ServedGroups, type ServedVersion } from './discoveryDocument.ts';
+import {
+  fetchServedGroups,
+  type ServedGroups,
+  type ServedVersion,
+  type Tagged,
+} from './discoveryDocument.ts';
 
 /**
  * It is unknown whether the group serves a kind, because the aggregated API server of the group is
@@ -42,9 +47,14 @@ export class Discovery {
   readonly #missIntervalMs: number;
   readonly #registered = new Map<string, ApiResource>();
   readonly #invalidatedAt = new Map<string, number>();
+  readonly #tagged: Tagged = new Map();
   #allInvalidatedAt = 0;
   #ticks = 0;
-  #recent: ApiResource[] = [];
+  #recent: readonly ApiResource[] = [];
+  #listed: { versions: readonly ServedVersion[]; resources: readonly ApiResource[] } = {
+    versions: [],
+    resources: [],
+  };
   #snapshot: Snapshot | undefined;
   #fetching: { askedAt: number; result: Promise<Snapshot> } | undefined;
 
@@ -77,28 +87,30 @@ export class Discovery {
     return found;
   }
 
-  /** Returns all known resources, and the groups whose list may be incomplete. */
-  async all(): Promise<{ resources: ApiResource[]; incomplete: string[] }> {
+  /** Returns all known resources, and the groups whose list may be incomplete. While nothing changes, it is the same array. */
+  async all(): Promise<{ resources: readonly ApiResource[]; incomplete: string[] }> {
     const validFrom = Math.max(this.#allInvalidatedAt, ...this.#invalidatedAt.values());
     const { groups } = await this.#since(validFrom);
-    const known = Array.from(groups.values(), (versions) =>
-      versions.flatMap(({ resources }) => resources),
-    ).flat();
+    const incomplete = Array.from(groups).flatMap(([group, versions]) =>
+      versions.some(({ stale }) => stale) ? [group] : [],
+    );
+    const known = this.#resourcesIn(groups);
+    if (this.#registered.size === 0) return { resources: known, incomplete };
     const listed = new Set(known.map(registryKey));
     const learned = Array.from(this.#registered.values()).filter(
       (resource) => !listed.has(registryKey(resource)),
     );
-    const incomplete = Array.from(groups).filter(([, versions]) => versions.some(({ stale }) => stale));
-    return { resources: [...known, ...learned], incomplete: incomplete.map(([group]) => group) };
+    return { resources: [...known, ...learned], incomplete };
   }
 
   /**
    * Returns the resources as they were at most this time ago. A group that is unavailable keeps those that it had before, so that an
    * outage does not look like its removal.
    */
-  async recent(maxAgeMs: number): Promise<ApiResource[]> {
+  async recent(maxAgeMs: number): Promise<readonly ApiResource[]> {
     if (this.#now() - (this.#snapshot?.fetchedAt ?? -Infinity) >= maxAgeMs) await this.#fetch();
     const { resources, incomplete } = await this.all();
+    if (incomplete.length === 0) return (this.#recent = resources);
     const listed = new Set(resources.map(registryKey));
     const absent = this.#recent.filter(
       (one) => incomplete.includes(one.group) && !listed.has(registryKey(one)),
@@ -125,6 +137,13 @@ export class Discovery {
     }
   }
 
+  #resourcesIn(groups: ServedGroups): readonly ApiResource[] {
+    const [versions, last] = [[...groups.values()].flat(), this.#listed.versions];
+    if (versions.length !== last.length || versions.some((version, index) => version !== last[index]))
+      this.#listed = { versions, resources: versions.flatMap(({ resources }) => resources) };
+    return this.#listed.resources;
+  }
+
   /** Returns a snapshot that was requested at or after `validFrom`. */
   async #since(validFrom: number): Promise<Snapshot> {
     if (this.#snapshot !== undefined && this.#snapshot.askedAt >= validFrom) return this.#snapshot;
@@ -139,7 +158,7 @@ export class Discovery {
 
   #start(): Promise<Snapshot> {
     const askedAt = ++this.#ticks;
-    const result = fetchServedGroups(this.#transport).then((groups) =>
+    const result = fetchServedGroups(this.#transport, this.#tagged).then((groups) =>
       this.#keep({ groups, askedAt, fetchedAt: this.#now() }),
     );
     const fetching = { askedAt, result };

@@ -1,6 +1,6 @@
 import type { ApiResource } from '../resource.ts';
 import { ApiError, isRecord, KubeError, listOf, textOf } from '../transport/errors.ts';
-import type { Transport } from '../transport/transport.ts';
+import type { ApiResponse, Transport } from '../transport/transport.ts';
 
 /** The resources of one version of an API group. */
 export interface ServedVersion {
@@ -13,6 +13,9 @@ export interface ServedVersion {
 
 /** Versions by group, the preferred one first. */
 export type ServedGroups = Map<string, ServedVersion[]>;
+
+/** The last documents by their path, with the tag that the API server gave them. */
+export type Tagged = Map<string, { etag: string; groups: ServedGroups }>;
 
 /** Aggregated discovery exists since Kubernetes 1.26; older servers answer with a different kind. */
 function isAggregated(body: unknown): boolean {
@@ -96,16 +99,40 @@ const AGGREGATED = [
 /**
  * Fetches everything that an API server serves: two requests, plus one per group version if the server has no
  * aggregated discovery. A group version that cannot be fetched is marked as stale.
+ * @param tagged is updated, so that a document that has not changed is neither sent nor parsed again
  * @throws if the list of groups cannot be fetched
  */
-export async function fetchServedGroups(transport: Transport): Promise<ServedGroups> {
-  const [core, named] = await Promise.all([fetchUnder(transport, '/api'), fetchUnder(transport, '/apis')]);
+export async function fetchServedGroups(transport: Transport, tagged: Tagged): Promise<ServedGroups> {
+  const [core, named] = await Promise.all([
+    fetchUnder(transport, '/api', tagged),
+    fetchUnder(transport, '/apis', tagged),
+  ]);
   return new Map([...core, ...named]);
 }
 
-async function fetchUnder(transport: Transport, root: '/api' | '/apis'): Promise<ServedGroups> {
-  const { body } = await transport.request({ method: 'GET', path: root, accept: AGGREGATED });
-  if (isAggregated(body)) return readAggregated(body);
+async function fetchUnder(
+  transport: Transport,
+  root: '/api' | '/apis',
+  tagged: Tagged,
+): Promise<ServedGroups> {
+  const known = tagged.get(root);
+  let answer: ApiResponse;
+  try {
+    const headers = known === undefined ? {} : { 'if-none-match': known.etag };
+    answer = await transport.request({ method: 'GET', path: root, accept: AGGREGATED, headers });
+  } catch (error) {
+    if (known !== undefined && error instanceof ApiError && error.status === 304) return known.groups;
+    throw error;
+  }
+  const {
+    body,
+    headers: { etag },
+  } = answer;
+  if (isAggregated(body)) {
+    const groups = readAggregated(body);
+    if (typeof etag === 'string') tagged.set(root, { etag, groups });
+    return groups;
+  }
   const groups = await Promise.all(
     Array.from(readGroupVersions(body), async ([group, versions]) => {
       const served = await Promise.all(

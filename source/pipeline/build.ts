@@ -64,11 +64,17 @@ async function installed(name: ProgramName): Promise<string> {
   return program;
 }
 
+const namesOf = new WeakMap<ChartCluster['served'], readonly string[]>();
+
 /** The names under which `.Capabilities.APIVersions` has the types. */
-export function apiVersionsOf(served: ChartCluster['served']): string[] {
+export function apiVersionsOf(served: ChartCluster['served']): readonly string[] {
+  const known = namesOf.get(served);
+  if (known !== undefined) return known;
   const names = served.flatMap(({ group, version, kind }) => {
     const api = group === '' ? version : `${group}/${version}`;
     return [api, `${api}/${kind}`];
   });
-  return [...new Set(names)].sort();
+  const sorted = [...new Set(names)].sort();
+  namesOf.set(served, sorted);
+  return sorted;
 }

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { access, constants } from 'node:fs/promises';
 import { delimiter, isAbsolute, join } from 'node:path';
 import { problem, type RenderError } from '../../engine/objects/errors.ts';
@@ -12,6 +13,7 @@ export async function findProgram(
 ): Promise<string | undefined> {
   for (const folder of path.split(delimiter).filter(isAbsolute)) {
     const file = join(folder, name);
+    if (!existsSync(file)) continue;
     const isFound = await access(file, constants.X_OK).then(
       () => true,
       () => false,

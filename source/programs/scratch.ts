@@ -7,15 +7,18 @@ import { limitsFor } from './budget.ts';
 
 /** Nothing listens there, so that the program cannot reach any server. */
 const CLOSED = 'http://127.0.0.1:9';
+const SMALL = 64 * 1024;
 
 /** A temporary folder with files for a program, which sees nothing else of this machine's configuration. */
 export class Scratch {
   readonly #folder: string;
   readonly #limits: ProgramLimits;
+  readonly #isSmall: boolean;
 
-  private constructor(folder: string, limits: ProgramLimits) {
+  private constructor(folder: string, files: readonly SourceFile[]) {
     this.#folder = folder;
-    this.#limits = limits;
+    this.#limits = limitsFor(files);
+    this.#isSmall = files.reduce((sum, { content }) => sum + content.length, 0) <= SMALL;
   }
 
   /** Runs the work with a folder that contains the files. */
@@ -25,7 +28,7 @@ export class Scratch {
   ): Promise<Result> {
     const folder = await temporaryFolder();
     try {
-      const scratch = new Scratch(folder, limitsFor(files));
+      const scratch = new Scratch(folder, files);
       await mkdir(scratch.source);
       await mkdir(scratch.#home);
       for (const { path, content } of files) await scratch.#write(path, content);
@@ -63,6 +66,8 @@ export class Scratch {
       HTTPS_PROXY: CLOSED,
       // Each thread needs memory, so the result would depend on the size of the machine.
       GOMAXPROCS: '2',
+      // A small run is mostly the start of the program, a third of which is spent on collecting garbage.
+      ...(this.#isSmall && { GOMAXPROCS: '1', GOGC: '400' }),
       // Collects garbage before the limit of the operating system is reached.
       GOMEMLIMIT: `${this.#limits.memoryMiB >> 1}MiB`,
     };

@@ -33,7 +33,7 @@ function sumOf(pid: number): number {
   return childrenOf(pid).reduce((sum, child) => sum + sumOf(child), ownMiB(pid));
 }
 
-function ownMiB(pid: number): number {
+export function ownMiB(pid: number): number {
   try {
     const status = readFileSync(`/proc/${pid}/status`, 'utf8');
     return Number(/^RssAnon:\s+(\d+) kB$/m.exec(status)?.[1] ?? 0) / 1024;

@@ -129,3 +129,11 @@ async function errorOrNone(promise: Promise<unknown>): Promise<unknown> {
     (error: unknown) => error,
   );
 }
+
+test('A document that has not changed is not read again, and one that has changed is', async () => {
+  const { discovery } = setup;
+  const group = 'tagged.test.convoy.kumodo.io';
+  await expect.poll(async () => (await discovery.recent(0)) === (await discovery.recent(0))).toBe(true);
+  await apply('apiextensions.k8s.io', 'CustomResourceDefinition', boatCrd(group));
+  await expect.poll(async () => (await discovery.recent(0)).map((one) => one.group)).toContain(group);
+});
