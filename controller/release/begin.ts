@@ -55,7 +55,7 @@ export async function begin(
 
 /**
  * A controller that is limited to one namespace sees nothing outside it: an object there would never be corrected, nor become healthy
- * (docs/operations.md, "In one namespace").
+ * (docs/install.md, "In one namespace").
  * @throws Halt `AccessDenied` that names each object outside
  */
 export function refuseOutside({ onlyNamespace }: TargetCluster, plan: Plan): void {

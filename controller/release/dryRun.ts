@@ -18,7 +18,7 @@ export interface DryRunOptions {
 }
 
 /**
- * Asks the API server and the other Releases whether the render can be applied, before anything changes (docs/waves.md, "Before
+ * Asks the API server and the other Releases whether the render can be applied, before anything changes (docs/applying.md, "Before
  * anything is applied").
  * @throws DryRunRefused, OwnershipConflict
  */

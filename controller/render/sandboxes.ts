@@ -42,7 +42,7 @@ const LARGE_IDLE_MS = 1_000;
 type ProgramWork = (SourceWork | ChartStep) & { budget: Budget };
 
 /**
- * Renders sources and reads stored renders in sandboxes (docs/operations.md, "Size"): several small ones, and one for what needs more
+ * Renders sources and reads stored renders in sandboxes (docs/controller.md, "Size"): several small ones, and one for what needs more
  * memory.
  */
 export class RenderSandboxes {

@@ -3,7 +3,7 @@ import { isMap } from '../objects/value.ts';
 import type { FieldSet } from './fieldSet.ts';
 import { managedFieldsOf } from './mark.ts';
 
-// Fields that Convoy sends only until another manager takes them (docs/waves.md, "Fields of others").
+// Fields that Convoy sends only until another manager takes them (docs/drift.md, "Fields of others").
 
 export const REPLICAS = '/spec/replicas';
 

@@ -1,7 +1,7 @@
 import type { HistoryEntry, Pin, Release, ReleaseStatus } from '../../api/release.ts';
 import { type Plan, STAGE_ORDER } from '../plan/plan.ts';
 
-/** Returns the digests of all renders that must remain in the render store (docs/operations.md, "Renders"). */
+/** Returns the digests of all renders that must remain in the render store (docs/controller.md, "Renders"). */
 export function rendersToKeep({ spec }: Pick<Release, 'spec'>, status: ReleaseStatus): Set<string> {
   const { lastAttempted, lastHealthy, lastSuccessful, rollout, pin, history = [] } = status;
   const named = [lastAttempted, lastHealthy, lastSuccessful, rollout, pin, ...history, spec.pin];

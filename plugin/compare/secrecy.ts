@@ -6,7 +6,7 @@ import { maskPair, maskSecretObject, type Pair, type Taint, taintOf } from './ma
 /** Shorter values appear in many texts by chance, so they are hidden only if they are the whole text. */
 const SHORTEST_PART = 4;
 
-/** Hides values of Secrets in everything that a command prints (docs/operations.md, "What would a sync change?"). */
+/** Hides values of Secrets in everything that a command prints (docs/diff.md, "Values of Secrets"). */
 export class Secrecy {
   readonly #values: readonly string[];
   /** The values in plain text and in base64, and their parts. */

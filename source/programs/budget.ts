@@ -5,7 +5,7 @@ import type { SourceFile } from '../../engine/source/files.ts';
 import type { ProgramFailed, ProgramLimits } from '../../runtime/sandbox/program.ts';
 import { parseDuration } from '../../api/duration.ts';
 
-/** What one run of helm or kustomize may use (docs/operations.md, "Size"). */
+/** What one run of helm or kustomize may use (docs/controller.md, "Size"). */
 export interface Budget {
   memoryMiB: number;
   cpuMs: number;

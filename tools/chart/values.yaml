@@ -14,7 +14,7 @@ healthRules: true
 # Private certificate authorities (PEM) of sources, registries and proxies.
 ca: ''
 controller:
-  # More flags (docs/operations.md), such as [--render-store=none].
+  # More flags (docs/controller.md), such as [--render-store=none].
   args: []
   # Such as [{name: HTTPS_PROXY, value: http://proxy.example:3128}].
   env: []
