@@ -1,7 +1,6 @@
 import { chmod, mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { build } from 'esbuild';
-import { chunksOf, ENTRY } from './chunks.ts';
+import { programOf } from './chunks.ts';
 import { dashboardPage } from './dashboardPage.ts';
 import { shippedManifests } from './shippedManifests.ts';
 
@@ -20,16 +19,12 @@ const COMPLETION = 'kubectl_complete-convoy';
  * The file is pure ASCII, because Node reads that faster; esbuild alone leaves other characters in regular expressions.
  */
 export async function buildPlugin(outfile = PLUGIN_FILE): Promise<void> {
-  const chunks = await chunksOf(join(FOLDER, 'main.ts'), {
+  const program = await programOf(join(FOLDER, 'main.ts'), {
     inject: [join(FOLDER, 'bundle', 'olderNode.ts')],
     plugins: [shippedManifests, dashboardPage],
   });
-  const { outputFiles } = await build({
-    stdin: { contents: `require('./load.ts').load('${ENTRY}');`, resolveDir: join(FOLDER, 'bundle') },
-    ...{ bundle: true, platform: 'node', target: 'node20', minify: true, write: false },
-  });
   await mkdir(dirname(outfile), { recursive: true });
-  await writeFile(outfile, `#!/usr/bin/env node\n${inAscii(`${outputFiles[0]?.text ?? ''}${chunks}`)}`);
+  await writeFile(outfile, `#!/usr/bin/env node\n${inAscii(program)}`);
   await chmod(outfile, 0o755);
   const completion = join(dirname(outfile), COMPLETION);
   await writeFile(completion, '#!/bin/sh\nexec kubectl-convoy __complete "$@"\n');

@@ -1,9 +1,10 @@
 import { basename, join } from 'node:path';
 import { build, type BuildOptions, type Plugin, transform } from 'esbuild';
 
-export const ENTRY = './main.js';
+const ENTRY = './main.js';
 
-const OLDER_ZLIB = join(import.meta.dirname, '..', '..', 'plugin', 'bundle', 'olderZlib.ts');
+const BUNDLE = join(import.meta.dirname, '..', '..', 'plugin', 'bundle');
+const OLDER_ZLIB = join(BUNDLE, 'olderZlib.ts');
 const TARGET = { platform: 'node', target: 'node20', minify: true } as const;
 
 /** Whatever uses zlib gets its polyfills, and other commands do not load it. */
@@ -22,26 +23,40 @@ const withOlderZlib: Plugin = {
   },
 };
 
+type Additions = Pick<BuildOptions, 'inject' | 'plugins'>;
+
+/** The text of a program in one file: a small loader, and after it the chunks. @param entry a file with the name `main` */
+export async function programOf(entry: string, additions: Additions): Promise<string> {
+  const { outputFiles } = await build({
+    stdin: { contents: `require('./load.ts').load('${ENTRY}');`, resolveDir: BUNDLE },
+    ...{ ...TARGET, bundle: true, write: false },
+  });
+  return `${outputFiles[0]?.text ?? ''}${await chunksOf(entry, additions)}`;
+}
+
 /**
  * Splits a program where it imports lazily. Each chunk is CommonJS, which Node starts faster than an ES module.
  * @returns a comment for each chunk, which plugin/bundle/load.ts reads
  */
-export async function chunksOf(
-  entry: string,
-  { inject = [], plugins = [] }: Pick<BuildOptions, 'inject' | 'plugins'>,
-): Promise<string> {
-  const { outputFiles } = await build({
+async function chunksOf(entry: string, { inject = [], plugins = [] }: Additions): Promise<string> {
+  const { outputFiles, metafile } = await build({
+    metafile: true,
     ...{ ...TARGET, entryPoints: [entry], inject, plugins: [...plugins, withOlderZlib] },
     ...{ bundle: true, splitting: true, format: 'esm', outdir: '/', write: false, logLevel: 'warning' },
     define: { 'import.meta.url': 'bundleUrl' },
   });
+  const commonJs = Object.entries(metafile.outputs)
+    .filter(([, { entryPoint = '' }]) => metafile.inputs[entryPoint]?.format === 'cjs')
+    .map(([path]) => basename(path));
   const comments = outputFiles.map(async ({ path, text }) => {
     const { code } = await transform(text, {
       ...TARGET,
       format: 'cjs',
       supported: { 'dynamic-import': false },
     });
-    return `//chunk:./${basename(path)}:${JSON.stringify(code)}\n`;
+    // esbuild gives a lazily imported CommonJS package only a default export, while Node also has the named ones.
+    const named = commonJs.includes(basename(path)) ? 'module.exports=module.exports.default;' : '';
+    return `//chunk:./${basename(path)}:${JSON.stringify(code + named)}\n`;
   });
   return (await Promise.all(comments)).join('');
 }

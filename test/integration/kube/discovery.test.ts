@@ -133,7 +133,11 @@ async function errorOrNone(promise: Promise<unknown>): Promise<unknown> {
 test('A document that has not changed is not read again, and one that has changed is', async () => {
   const { discovery } = setup;
   const group = 'tagged.test.convoy.kumodo.io';
-  await expect.poll(async () => (await discovery.recent(0)) === (await discovery.recent(0))).toBe(true);
+  const read = async () => {
+    await discovery.recent(0);
+    return (await discovery.all()).resources;
+  };
+  await expect.poll(async () => (await read()) === (await read())).toBe(true);
   await apply('apiextensions.k8s.io', 'CustomResourceDefinition', boatCrd(group));
   await expect.poll(async () => (await discovery.recent(0)).map((one) => one.group)).toContain(group);
 });
