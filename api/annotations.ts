@@ -25,6 +25,9 @@ export const SYNC = `${PREFIX}sync`;
 /** @public */
 export const SYNC_REQUESTED_BY = `${PREFIX}sync-requested-by`;
 
+/** On a Release: the emergency edits that it allows. On an object: a digest of the manifest that was last applied beside them. */
+export const ALLOWED_DRIFT = `${PREFIX}allowed-drift`;
+
 /** The last update of a member by its Fleet, `<rollout>/<attempt>`. */
 export const FLEET_ATTEMPT = `${PREFIX}fleet-attempt`;
 
@@ -205,6 +208,13 @@ export const ANNOTATION_DOCS: readonly AnnotationDoc[] = [
     values: 'a user name',
     default: '',
     meaning: 'who requested the sync; set by the webhook, which overwrites any value from a client',
+  },
+  {
+    name: ALLOWED_DRIFT,
+    on: 'Release',
+    values: 'a JSON list of entries as in `status.allowedDrift`',
+    default: '',
+    meaning: 'emergency edits; written by `release allow-drift`. The webhook sets `by`',
   },
   {
     name: `${PREFIX}usage`,

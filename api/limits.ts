@@ -107,3 +107,11 @@ export const MAX_MISSING_TYPES = 32;
 export const MAX_NOT_RESTORED = 10;
 /** Maximum number of objects in `status.awaited`. */
 export const MAX_AWAITED = 5000;
+
+export const MAX_ALLOWANCES = 32;
+export const MAX_ALLOWED_PATHS = 32;
+export const MAX_POINTER = 512;
+/** Versions that did not succeed, and whose renders are kept. */
+export const MAX_UNFINISHED = 3;
+/** Different failures of a Release that are remembered as announced. */
+export const MAX_ANNOUNCED = 8;

@@ -1,8 +1,8 @@
 import type { HOOK_PHASES } from './annotations.ts';
 import { content } from './content.ts';
-import { labelSelector } from './fragments.ts';
+import { labelSelector, secretRef } from './fragments.ts';
 import { healthRules } from './healthRules.ts';
-import { DEFAULTS } from './limits.ts';
+import { DEFAULTS, MAX_REASON } from './limits.ts';
 import { mutation, target } from './mutation.ts';
 import {
   boolean,
@@ -207,6 +207,20 @@ const pin = object(
   { rules: [exactlyOne(['renderRef', 'history'], 'set exactly one of renderRef and history')] },
 );
 
+const notification = object('A receiver of messages.', {
+  format: oneOf('The format of the messages.', ['Slack', 'JSON'] as const),
+  secretRef: secretRef(
+    'The Secret with the https URL under the key `url`. The ServiceAccount needs the right to get it.',
+  ),
+  events: optional(
+    list(
+      'What it hears of. Default: all but Succeeded.',
+      oneOf('An event.', ['Failed', 'Recovered', 'Succeeded', 'AllowedDriftEnding'] as const),
+      { minItems: 1, maxItems: 4 },
+    ),
+  ),
+});
+
 const rollbackNeedsDeadline: KeywordRule = {
   rule:
     "!has(self.failurePolicy) || !has(self.failurePolicy.rollback) || self.failurePolicy.rollback == 'Never' || " +
@@ -251,6 +265,7 @@ export const releaseSpec = object(
         documentedDefault: DEFAULTS.suspend,
       }),
     ),
+    suspendReason: optional(string('Why the Release is suspended.', MAX_REASON)),
     mutations: optional(list('Changes to the rendered objects, made in order.', mutation, { maxItems: 64 })),
     healthAssessment: optional(healthAssessment),
     failurePolicy: optional(failurePolicy),
@@ -264,6 +279,7 @@ export const releaseSpec = object(
       }),
     ),
     pin: optional(pin),
+    notifications: optional(list('Who hears of failures and recoveries.', notification, { maxItems: 10 })),
   },
   { rules: [rollbackNeedsDeadline, clusterRefImmutable] },
 );

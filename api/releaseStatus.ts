@@ -2,6 +2,12 @@ import { ALL_PHASES, DELETE_PHASES } from './annotations.ts';
 import { FAILURE_STAGES } from './conditions.ts';
 import { commonStatus, leaseStatus, message } from './fragments.ts';
 import {
+  MAX_ALLOWANCES,
+  MAX_ALLOWED_PATHS,
+  MAX_ANNOUNCED,
+  MAX_POINTER,
+  MAX_REASON,
+  MAX_UNFINISHED,
   MAX_BASES,
   MAX_ACTOR,
   MAX_AWAITED,
@@ -200,6 +206,48 @@ const historyEntry = object('A render that was applied.', {
   by: optional(actor('The user who requested the sync.')),
 });
 
+const unfinished = object('A render that reached the cluster, and did not succeed.', {
+  renderRef: renderRef(),
+  revision: revision(),
+  outcome: oneOf('Replaced: another render came before it was healthy.', [
+    'Failed',
+    'RolledBack',
+    'Replaced',
+  ] as const),
+  message: message('Why it failed, or what it waited for.'),
+  startedAt: time('When its first object was applied.'),
+  after: integer('The highest number in status.history when it ended; its own, if it has one.'),
+  next: optional(object('The render that was applied completely in its place.', record)),
+});
+
+const allowance = object('An emergency edit.', {
+  group: string('API group of the object; "" is the core group.', 253),
+  kind: string('Its kind.', 63),
+  namespace: string('Its namespace; "" if it has none.', 63),
+  name: string('Its name.', 253),
+  paths: list('The fields; none stands for all.', string('A JSON pointer.', MAX_POINTER), {
+    maxItems: MAX_ALLOWED_PATHS,
+  }),
+  since: time('When it was allowed.'),
+  until: time('When Convoy corrects the fields again.'),
+  reason: string('Why.', MAX_REASON),
+  by: optional(actor('The user who allowed it.')),
+  endsSoon: optional(boolean('Whether Convoy has warned of its end.')),
+});
+
+const notified = object('What the receivers of spec.notifications were told.', {
+  failures: list(
+    'The failures that were announced, newest first.',
+    string('A render, and a revision if that gave none.', 1200),
+    {
+      maxItems: MAX_ANNOUNCED,
+    },
+  ),
+  failedAt: optional(time('When the last one was announced.')),
+  failing: boolean('Whether its recovery is still to be announced.'),
+  succeeded: optional(digest('The last render that was announced as a success.')),
+});
+
 const chartRender = object('A render of the chart.', {
   input: digest('Digest of the files of the chart, the values, the release name and the namespace.'),
   revision: integer('The `.Release.Revision` that its templates see.', { minimum: 1 }),
@@ -379,6 +427,13 @@ export const releaseStatus = object('Observed state of the Release; written only
     ),
   ),
   history: optional(list('Applied renders, newest first.', historyEntry, { maxItems: HISTORY_MAX })),
+  unfinished: optional(
+    list('The last renders that did not succeed, newest first.', unfinished, { maxItems: MAX_UNFINISHED }),
+  ),
+  allowedDrift: optional(
+    list('The emergency edits that are allowed now.', allowance, { maxItems: MAX_ALLOWANCES }),
+  ),
+  notified: optional(notified),
   health: optional(health),
   report: optional(report),
   inventory: optional(

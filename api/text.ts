@@ -43,3 +43,11 @@ function distance(a: string, b: string): number {
 export function sentence(text: string): string {
   return `${text.charAt(0).toUpperCase()}${text.slice(1).replace(/\.$/, '')}.`;
 }
+
+/** Control characters and characters that change the direction of text: names and messages may come from an attacker. */
+const CONTROL = /[\u0000-\u001f\u007f-\u009f\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069]/g;
+
+/** Replaces characters that could move the cursor, change colors or reorder the text. */
+export function withoutControls(line: string): string {
+  return line.replace(CONTROL, '\ufffd');
+}

@@ -61,10 +61,8 @@ async function dryRun(
   signal: AbortSignal,
 ): Promise<Sent | { refusal: string }> {
   try {
-    return await applyOrRepair(cluster, await withoutYielded(cluster, planned, body, signal), {
-      dryRun: true,
-      signal,
-    });
+    const options = { dryRun: true, wasApplied: true, signal };
+    return await applyOrRepair(cluster, await withoutYielded(cluster, planned, body, options), options);
   } catch (error) {
     if (!(error instanceof ApiError) || isRetryable(error, { conflict: true })) throw error;
     return { refusal: refusalWords(error) };

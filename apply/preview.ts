@@ -30,7 +30,7 @@ export async function previewSync(scope: PreviewScope): Promise<ObjectPreview[]>
   const { orphaned, after } = scope.release.spec.syncPolicy?.prune ?? {};
   const tested = await testObjects({
     cluster,
-    plan: withIgnoredFields(plan, scope.release.spec),
+    plan: withIgnoredFields(plan, scope.release),
     isSolvable: async (refusal) =>
       orphaned === true && after !== 'Healthy' && (await holdersOf(scope, refusal)).length > 0,
     isGoingBack: scope.release.spec.pin !== undefined,

@@ -14,7 +14,7 @@ import { awaitGone, blockers } from './gone.ts';
 import { applyObject, resourceOf, type Sendable, type SendOptions, type Sent, whenServed } from './object.ts';
 import { instancesLeft, instancesText } from './takenAlong.ts';
 import { applyOrRepair, proveCreatable } from './repair.ts';
-import { refuseAtomic, withoutYielded } from './yielded.ts';
+import { applyBesideEdits, refuseAtomic, withoutYielded, type YieldOptions } from './yielded.ts';
 
 /**
  * `update-policy: Once`: creates an object, or leaves it as it is if it exists. An apply would change an object that another client
@@ -202,7 +202,7 @@ function handOver({ metadata }: KubeObject, managedFields: object[]): { type: 'j
   };
 }
 
-interface PolicyOptions extends SendOptions {
+interface PolicyOptions extends YieldOptions {
   /** UID of the object that the Release has applied before; an object with another UID is adopted. */
   knownUid: string | undefined;
   /** An earlier render is applied again, by a rollback or a pin. */
@@ -236,7 +236,11 @@ export async function sendObject(
     const live = await findLive(cluster.client, resource, planned.object.metadata, { signal });
     if (live?.metadata.deletionTimestamp !== undefined) return { object: live, resource, created: false };
   }
-  const sendable = await withoutYielded(cluster, planned, body, signal);
+  if (planned.allowed !== undefined && updatePolicy !== 'Once' && knownUid !== undefined && !dryRun) {
+    const beside = await applyBesideEdits(cluster, planned, body, options);
+    if (beside !== undefined) return beside;
+  }
+  const sendable = await withoutYielded(cluster, planned, body, options);
   const send = POLICIES[updatePolicy];
   const sent = await send(cluster, sendable, options).catch(async (error: unknown) => {
     if (!isGoingBack) throw error;

@@ -1,25 +1,85 @@
+import { createHash } from 'node:crypto';
+import { ALLOWED_DRIFT } from '../api/annotations.ts';
 import { FIELD_MANAGER } from '../api/group.ts';
 import type { KubeObject } from '../api/object.ts';
+import { besideEdits } from '../engine/drift/besideEdits.ts';
 import { pathIntoAtomic, yieldedManifest } from '../engine/drift/yielded.ts';
 import { canonicalJson } from '../engine/objects/canonical.ts';
 import type { PlannedObject } from '../engine/plan/plan.ts';
 import { parseJson } from '../engine/render/json.ts';
 import { findLive } from '../kube/find.ts';
+import { isConflict, isInvalid } from '../kube/transport/errors.ts';
 import type { TargetCluster } from './cluster.ts';
-import { resourceOf, type Sendable } from './object.ts';
+import { applyObject, resourceOf, type Sendable, type SendOptions, type Sent } from './object.ts';
 
-/** What is sent for an object. Only one with fields that others may take costs a request. @throws as applyObject */
+/**
+ * What is sent for an object. Only one with fields that others may take costs a request.
+ * @returns with `readAt`, the resourceVersion that it was decided by, if emergency edits are allowed
+ * @throws as applyObject
+ */
 export async function withoutYielded(
   cluster: TargetCluster,
-  { object, yielded }: PlannedObject,
+  { object, yielded, allowed }: PlannedObject,
   body: string,
-  signal: AbortSignal,
-): Promise<Sendable> {
-  if (yielded === undefined) return { object, body };
-  const live = await findLive(cluster.client, await resourceOf(cluster, object), object.metadata, { signal });
+  options: YieldOptions,
+): Promise<Sendable & { readAt?: string }> {
+  if (yielded === undefined && allowed === undefined) return { object, body };
+  const resource = await resourceOf(cluster, object);
+  const live = await findLive(cluster.client, resource, object.metadata, { signal: options.signal });
   if (live === undefined) return { object, body };
-  const text = canonicalJson(yieldedManifest(parseJson(body), live, yielded, FIELD_MANAGER));
-  return { object: JSON.parse(text) as KubeObject, body: text };
+  const manifest = yieldedManifest(parseJson(body), live, yielded ?? [], FIELD_MANAGER) as KubeObject;
+  if (allowed === undefined) return sendable(manifest);
+  // Says which manifest the object has had, also after a restart. A dry run must not show it as a change.
+  const digest = createHash('sha256').update(body).digest('hex').slice(0, 16);
+  const had = live.metadata.annotations?.[ALLOWED_DRIFT];
+  const isApplied = had === digest || options.wasApplied === true;
+  const { metadata, ...rest } = besideEdits(manifest, live, { paths: allowed, isApplied });
+  const mark = options.dryRun === true ? had : digest;
+  const marked =
+    mark === undefined ? {} : { annotations: { ...metadata.annotations, [ALLOWED_DRIFT]: mark } };
+  const readAt = live.metadata.resourceVersion ?? '';
+  return { ...sendable({ ...rest, metadata: { ...metadata, ...marked } }), readAt };
+}
+
+export interface YieldOptions extends SendOptions {
+  /** The object was applied for this render before. */
+  wasApplied?: boolean;
+}
+
+function sendable(manifest: unknown): Sendable {
+  const body = canonicalJson(manifest);
+  return { object: JSON.parse(body) as KubeObject, body };
+}
+
+/** The controller of an object may write its status several times in a row. */
+const ATTEMPTS = 10;
+
+/**
+ * Applies an object whose emergency edits are allowed, unless it has changed since it was read: that may be the next edit.
+ * @returns undefined if the object does not exist, or if a plain apply is not enough
+ * @throws as applyObject
+ */
+export async function applyBesideEdits(
+  cluster: TargetCluster,
+  planned: PlannedObject,
+  body: string,
+  options: YieldOptions,
+): Promise<Sent | undefined> {
+  for (let attempt = 1; ; attempt++) {
+    const { readAt, body: text } = await withoutYielded(cluster, planned, body, options);
+    if (readAt === undefined) return undefined;
+    const { metadata, ...rest } = parseJson(text) as KubeObject;
+    try {
+      return await applyObject(
+        cluster,
+        sendable({ ...rest, metadata: { ...metadata, resourceVersion: readAt } }),
+        options,
+      );
+    } catch (error) {
+      if (isInvalid(error)) return undefined;
+      if (!isConflict(error) || attempt === ATTEMPTS) throw error;
+    }
+  }
 }
 
 /** Only the answer of the API server shows which lists are atomic. @throws Error that the caller reports for the object */

@@ -31,6 +31,10 @@ import { KnownInventories } from './store/inventory.ts';
 import { watchInventoryEdits } from './store/inventoryEdits.ts';
 import type { PrometheusServer } from './fleet/prometheus.ts';
 import { Dependents } from './observer/dependents.ts';
+import { ReleaseNotifier } from './base/releaseNotifier.ts';
+import { Sender } from './base/sender.ts';
+import { actingFor } from './run/actingFor.ts';
+import { report } from './run/report.ts';
 
 /** A ConfigMap can have 80,000 keys, which take 30 times its size in memory. Each key counts twice, because of its managed field. */
 const MAX_SOURCE_VALUES = 20_000;
@@ -72,6 +76,7 @@ export class Controller {
   readonly #releases: Reflector<Release>;
   readonly #catalogue: FleetCatalogue;
   readonly #rules: RuleCatalogue;
+  readonly #sender: Sender;
   readonly #services: Services;
   readonly #loop: ReleaseLoop;
   readonly #fleets: Fleets | undefined;
@@ -95,6 +100,7 @@ export class Controller {
       running,
     );
     this.#rules = this.#addRules();
+    this.#sender = manager.add(new Sender(networks), (part) => ({ stop: () => part.stop() }));
     this.#services = this.#addServices();
     const clusters = manager.add(
       new Clusters(this.#services, {
@@ -197,6 +203,7 @@ export class Controller {
       ...{ observer, accounts, homeAccounts: accounts, target: home, actsAs: undefined, watchFault: fault },
       inventories: new KnownInventories(manager.add(inventories, running)),
       rules: this.#rules,
+      notifier: this.#notifier(),
       clusterWaves: new ClusterWaves((key, delayMs) => this.#queue.addAfter(key, delayMs)),
       dependents: manager.add(new Dependents(this.#releases, wake), (part) => ({
         forget: (key) => part.forget(key),
@@ -221,6 +228,23 @@ export class Controller {
     };
   }
 
+  #notifier(): ReleaseNotifier {
+    return new ReleaseNotifier({
+      sender: this.#sender,
+      clientOf: (release) =>
+        actingFor(release, this.#services, this.#options.defaultServiceAccount).sourceReader,
+      onError: (release, message) => {
+        this.#base.metrics.notificationsFailed.inc();
+        report(this.#base, release, {
+          type: 'Warning',
+          reason: 'NotificationFailed',
+          action: 'Notify',
+          message,
+        });
+      },
+    });
+  }
+
   #reports(): Reports {
     return new Reports({
       home: this.#base.home.client,
@@ -237,9 +261,11 @@ export class Controller {
   }
 
   #addFleets(clusters: Clusters): Fleets {
-    const { prometheus, clusterNetworks: networks, shard, defaultServiceAccount } = this.#options;
+    const { prometheus, shard, defaultServiceAccount } = this.#options;
     const fleets = new Fleets(this.#services, {
-      ...{ prometheus, networks, defaultServiceAccount },
+      prometheus,
+      defaultServiceAccount,
+      sender: this.#sender,
       catalogue: this.#catalogue,
       releases: this.#releases,
       isOwn: (release) => holdsRelease(shard, release),

@@ -19,6 +19,7 @@ import { reconcile } from './release/reconcile.ts';
 import { type Result, UNANSWERED_MS } from './release/result.ts';
 import { releaseKey, type Services } from './run/services.ts';
 import { findAbandoned, type InventoryOwner, removeAbandoned } from './store/abandoned.ts';
+import { deletionNews } from '../engine/notifications/news.ts';
 
 /** Back-off for failed reconciles. */
 const BACKOFF = { baseMs: 200, maxMs: 120_000 };
@@ -142,6 +143,7 @@ export class ReleaseLoop {
   #remove(release: Release): void {
     const key = releaseKey(release);
     this.#addToCount(-1);
+    this.#services.notifier.send(release, deletionNews(release));
     this.#services.rules.forget(key);
     this.#services.clusterWaves.forget(key);
     this.#forget({ ...named(release), uid: release.metadata.uid ?? '' });
@@ -237,11 +239,12 @@ export class ReleaseLoop {
       // The change that aborted this reconcile has already requeued the Release.
       if (run.signal.aborted) return;
       metrics.reconciles.inc({ result: 'error' });
-      const reported = await this.#errors.report(
-        release,
-        failureOf(this.#services, release, { error, ...run }),
-      );
-      if (reported?.written !== undefined) this.#latest.written(key, reported.written);
+      const failure = failureOf(this.#services, release, { error, ...run });
+      const { written } = (await this.#errors.report(release, failure)) ?? {};
+      if (written !== undefined) {
+        this.#latest.written(key, written);
+        this.#services.notifier.send(written, failure.news());
+      }
       // A long back-off alone would delay the Release after the API server is back.
       this.#schedule(key, {
         retry: true,

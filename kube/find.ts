@@ -76,6 +76,11 @@ export function hasPods({ group, kind }: ObjectKey): boolean {
   return Object.hasOwn(WORKLOADS, `${group}/${kind}`);
 }
 
+/** The resource of a kind that has a selector for its pods. */
+export function workloadOf({ group, kind }: ObjectKey): ApiResource | undefined {
+  return WORKLOADS[`${group}/${kind}`];
+}
+
 /**
  * Returns the pods of a workload, or the pod itself if the object is a Pod.
  * @returns undefined for a kind without pods
@@ -85,7 +90,7 @@ export async function podsOf<P extends KubeObject>(
   key: ObjectKey,
 ): Promise<P[] | undefined> {
   const { namespace, name } = key;
-  const workload = WORKLOADS[`${key.group}/${key.kind}`];
+  const workload = workloadOf(key);
   if (workload === undefined)
     return key.group === '' && key.kind === 'Pod'
       ? [await client.get<P>(PODS, { namespace, name })]

@@ -145,6 +145,18 @@ export const VERBS: readonly Verb[] = [
     load: async () => (await import('./history/history.ts')).releaseHistory,
   },
   {
+    path: ['release', 'changes'],
+    positional: '[NAME]',
+    summary: 'List what was applied lately, what it changed, and how to go back',
+    flags: ['namespace', 'all-namespaces', 'selector', 'since', 'output'],
+    flagTexts: { output: 'table, wide, json, yaml' },
+    examples: [
+      ['release changes -A --since 45m', 'Show what changed before an alert, in all namespaces'],
+      ['release changes podinfo -n apps', 'Show all versions of one Release, failed ones included'],
+    ],
+    load: async () => (await import('./history/changes.ts')).releaseChanges,
+  },
+  {
     path: ['release', 'pin'],
     positional: '<NAME>',
     summary: 'Pin a Release to a version of its history; changes of its source are ignored',
@@ -169,12 +181,37 @@ export const VERBS: readonly Verb[] = [
     load: async () => (await import('./release/pin.ts')).releaseUnpin,
   },
   {
+    path: ['release', 'allow-drift'],
+    positional: '<NAME>',
+    words: 'KIND/NAME [PATH...]',
+    summary: 'Keep your edits of one object for some time',
+    flags: ['namespace', 'for', 'reason', 'timeout', 'output'],
+    flagTexts: ACTION_TEXTS,
+    examples: [
+      [
+        'release allow-drift shop deploy/web --for 2h --reason INC-7',
+        'Keep all edits of a Deployment for two hours',
+      ],
+      [
+        'release allow-drift shop cm/a /data/x --for 1h --reason INC-7',
+        'Keep one field, and correct the others',
+      ],
+      ['release allow-drift shop deploy/web --for 0', 'End it now'],
+    ],
+    load: async () => (await import('./release/allowDrift.ts')).releaseAllowDrift,
+  },
+  {
     path: ['release', 'suspend'],
     positional: '<NAME>',
     summary: 'Suspend a Release; its objects stay on the cluster',
-    flags: ['namespace', 'output'],
-    flagTexts: { output: 'table, json, yaml, name' },
-    examples: [['release suspend podinfo -n apps', 'Stop applying changes, correcting drift and pruning']],
+    flags: ['namespace', 'reason', 'output'],
+    flagTexts: { reason: 'Why, such as a ticket; shown in the status', output: 'table, json, yaml, name' },
+    examples: [
+      [
+        'release suspend podinfo -n apps --reason INC-7',
+        'Stop applying changes, correcting drift and pruning',
+      ],
+    ],
     load: async () => (await import('./release/suspend.ts')).releaseSuspend,
   },
   {
@@ -474,8 +511,11 @@ export const VERBS: readonly Verb[] = [
     path: ['dashboard'],
     positional: '[NAME]',
     summary: 'Show Releases in your browser: what is wrong, why, and what to do',
-    flags: ['namespace', 'port', 'read-only'],
-    flagTexts: { namespace: 'Show only this namespace (default: all, if you may list them)' },
+    flags: ['namespace', 'all-namespaces', 'port', 'read-only'],
+    flagTexts: {
+      'all-namespaces': 'Show all namespaces, also with --namespace and NAME',
+      namespace: 'Show only this namespace (default: all, if you may list them)',
+    },
     examples: [
       ['dashboard', 'Show all Releases'],
       ['dashboard release/shop -n apps', 'Begin with one Release'],

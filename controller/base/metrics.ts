@@ -32,6 +32,7 @@ export interface Metrics {
   watchFaults: Counter<'during'>;
   missedEvents: Counter;
   droppedEvents: Counter;
+  notificationsFailed: Counter;
   /** Sets the number of objects of a Release that have drifted and are not corrected. */
   drifted: (release: string, objects: number) => void;
   releases: Gauge;
@@ -145,6 +146,11 @@ export function createMetrics(options: { fleetMembers: boolean }): Metrics {
     droppedEvents: new Counter({
       name: 'convoy_events_failed_total',
       help: 'Kubernetes Events that could not be written',
+      registers,
+    }),
+    notificationsFailed: new Counter({
+      name: 'convoy_notifications_failed_total',
+      help: 'Notifications of Releases that could not be sent',
       registers,
     }),
     drifted: driftOf(registers),

@@ -1,6 +1,7 @@
 import { Gauge, type Registry } from 'prom-client';
 import type { HealthCounts, Release } from '../../api/release.ts';
 import { conditionOf } from '../../engine/status/conditions.ts';
+import { fieldsText } from '../../engine/drift/allowances.ts';
 
 const HEALTH = {
   healthy: 'Healthy',
@@ -38,12 +39,32 @@ export class ReleaseMetrics {
         },
       }),
     );
+    registry.registerMetric(allowedDriftOf(releases));
   }
 
   /** @param releases returns all Releases that this process takes care of */
   show(releases: () => readonly Release[]): void {
     this.#releases = releases;
   }
+}
+
+/** Few edits are allowed at a time, so each one can have a series. */
+function allowedDriftOf(releases: () => readonly Release[]): Gauge {
+  return new Gauge({
+    name: 'convoy_allowed_drift_end_timestamp_seconds',
+    help: 'When an emergency edit ends, with who has allowed it and why',
+    labelNames: ['namespace', 'release', 'fields', 'by', 'reason'],
+    registers: [],
+    collect() {
+      this.reset();
+      for (const { metadata, status } of releases())
+        for (const one of status?.allowedDrift ?? []) {
+          const { namespace = '', name: release } = metadata;
+          const { by = '', reason, until } = one;
+          this.set({ namespace, release, fields: fieldsText(one), by, reason }, Date.parse(until) / 1000);
+        }
+    },
+  });
 }
 
 function isHeld({ status }: Release): boolean {

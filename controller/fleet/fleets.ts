@@ -10,7 +10,7 @@ import type { Observation, Obstacle, Write } from '../../engine/fleet/situation.
 import { type Decision, tick } from '../../engine/fleet/tick.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { WorkQueue } from '../../runtime/queue/workQueue.ts';
-import type { AllowedNetworks } from '../../runtime/web/allowedNetworks.ts';
+import type { Sender } from '../base/sender.ts';
 import { listWatchOf } from '../../kube/watch/listWatch.ts';
 import { Reflector, type ReflectorFault } from '../../kube/watch/reflector.ts';
 import type { FleetView } from '../base/fleetMetrics.ts';
@@ -44,8 +44,7 @@ export interface FleetsOptions extends ReleaseMembers {
   catalogue: FleetCatalogue;
   /** Prometheus servers by name. */
   prometheus: ReadonlyMap<string, PrometheusServer>;
-  /** Where receivers of notifications may be. */
-  networks: AllowedNetworks;
+  sender: Sender;
   /** Whether this controller reconciles a Release. */
   isOwn: (release: Release) => boolean;
   /** ServiceAccount for Fleets without `spec.serviceAccountName`; undefined for the identity of the controller. */
@@ -102,7 +101,7 @@ export class Fleets {
     });
     this.#notifier = new Notifier({
       clientOf: (fleet) => this.#clientOf(fleet),
-      networks: options.networks,
+      sender: options.sender,
       onError: (fleet, message) => {
         services.metrics.fleets.notificationsFailed.inc();
         this.#warn(keyOf(fleet), 'NotificationFailed', message);
@@ -143,7 +142,7 @@ export class Fleets {
     await this.#queue.run((key) => this.#process(key, signal), { concurrency: CONCURRENCY, signal });
     await this.#queue.shutDown();
     this.#accounts.stop();
-    await Promise.all([this.#queries.stop(), this.#notifier.stop(), this.#sources.stop()]);
+    await Promise.all([this.#queries.stop(), this.#sources.stop()]);
     this.#services.metrics.fleets.show(() => []);
     await Promise.all(watching);
   }

@@ -30,8 +30,8 @@ export class ReleaseObjects {
   }
 
   /** True if an apply of this body would change nothing. */
-  isUnchanged(key: ObjectKey, digest: string): boolean {
-    return this.#source.find(key)?.isUnchanged(digest) === true;
+  isUnchanged(key: ObjectKey, digest: string, allowed?: readonly string[]): boolean {
+    return this.#source.find(key)?.isUnchanged(digest, allowed) === true;
   }
 
   /** True if the object is being deleted. */
@@ -45,8 +45,8 @@ export class ReleaseObjects {
   }
 
   /** True if the difference between this body and the live object is known without a dry run. */
-  isCompared(key: ObjectKey, digest: string): boolean {
-    return this.#source.find(key)?.isCompared(digest) === true;
+  isCompared(key: ObjectKey, digest: string, allowed?: readonly string[]): boolean {
+    return this.#source.find(key)?.isCompared(digest, allowed) === true;
   }
 
   /** True if the answer of a dry run equals the last seen state, so that an apply would change nothing. */

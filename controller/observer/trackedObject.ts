@@ -18,6 +18,8 @@ export interface SentApply {
   renderRef: string;
   /** The object is only created, never updated, so edits are not drift. */
   isOnce?: boolean;
+  /** The fields whose emergency edits were left alone. */
+  allowed?: readonly string[] | undefined;
 }
 
 /** The object, and the Release that tracks it. */
@@ -164,15 +166,19 @@ export class TrackedObject {
   }
 
   /** True if an apply of this body would change nothing: it was the last one sent, and no applied field has changed since. */
-  isUnchanged(digest: string): boolean {
-    return this.#sent?.digest === digest && this.#difference === undefined && !this.#mayDiffer();
+  isUnchanged(digest: string, allowed?: readonly string[]): boolean {
+    return this.#isLastSent(digest, allowed) && this.#difference === undefined && !this.#mayDiffer();
   }
 
   /** True if the difference between this body and the live object is known without a dry run. */
-  isCompared(digest: string): boolean {
-    if (this.#difference === undefined) return this.isUnchanged(digest);
+  isCompared(digest: string, allowed?: readonly string[]): boolean {
+    if (this.#difference === undefined) return this.isUnchanged(digest, allowed);
     const at = this.#seen && versionOf(this.#seen);
-    return this.#sent?.digest === digest && this.#difference.at === at;
+    return this.#isLastSent(digest, allowed) && this.#difference.at === at;
+  }
+
+  #isLastSent(digest: string, allowed: readonly string[] | undefined): boolean {
+    return this.#sent?.digest === digest && this.#sent.allowed?.join() === allowed?.join();
   }
 
   /** True if this is the state that was last seen, with the applied fields unchanged. */

@@ -39,11 +39,13 @@ export async function begin(
   { services: home, release, stored, redaction, signal }: ReleaseRun,
   clusters: Clusters,
 ): Promise<ReleaseRun> {
-  const { suspend, pin } = release.spec;
+  const { suspend, suspendReason, pin } = release.spec;
   const readsSource = suspend !== true && pin === undefined && !clusters.isPaused(release);
   if (!readsSource) home.remoteSources.forget(releaseKey(release));
-  if (suspend === true)
-    throw new Halt('suspended by spec.suspend', { reason: 'Suspended', resume: 'change' });
+  if (suspend === true) {
+    const why = suspendReason === undefined ? '' : `: ${suspendReason}`;
+    throw new Halt(`suspended by spec.suspend${why}`, { reason: 'Suspended', resume: 'change' });
+  }
   if (clusters.isPaused(release))
     throw new Halt('its Cluster is paused by spec.paused', { reason: 'Suspended', resume: 'event' });
   const services = clusters.of(release);

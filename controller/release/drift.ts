@@ -204,10 +204,10 @@ async function compare(
   observer: ReleaseObjects,
   planned: PlannedObject,
 ): Promise<void> {
-  const { key, updatePolicy } = planned;
+  const { key, updatePolicy, allowed } = planned;
   const { text = '', digest = '' } = rendered.bodies.get(keyString(key)) ?? {};
-  const sent = { digest, renderRef: rendered.renderRef, isOnce: updatePolicy === 'Once' };
-  if (observer.isWatched(planned) && observer.isCompared(key, digest)) {
+  const sent = { digest, renderRef: rendered.renderRef, isOnce: updatePolicy === 'Once', allowed };
+  if (observer.isWatched(planned) && observer.isCompared(key, digest, allowed)) {
     observer.confirm(key, sent);
     return;
   }

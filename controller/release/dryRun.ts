@@ -63,7 +63,7 @@ async function foreignObjects(
     isApplied(planned) &&
     observed.isWatched(planned) &&
     !observed.isEnding(planned.key) &&
-    observed.isUnchanged(planned.key, bodies.get(keyString(planned.key))?.digest ?? '');
+    observed.isUnchanged(planned.key, bodies.get(keyString(planned.key))?.digest ?? '', planned.allowed);
   const found = await dryRun({
     cluster: services.target,
     plan,

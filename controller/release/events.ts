@@ -160,7 +160,7 @@ export function reportChanges(
     services.metrics.driftCorrected.inc();
     const message =
       `${describe(key)}: ${reverted}; Convoy has reverted it to the source. ` +
-      `To keep manual changes: kubectl convoy release suspend ${name} -n ${namespace}`;
+      `To keep manual changes: kubectl convoy release allow-drift ${name} ${key.kind.toLowerCase()}/${key.name} -n ${namespace} --for 2h --reason TEXT`;
     const event = { type: 'Normal', reason: 'DriftCorrected', action: 'Reconcile', message } as const;
     report(services, release, event, { render, wave });
   }

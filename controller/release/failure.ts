@@ -2,20 +2,31 @@ import { SYNC } from '../../api/annotations.ts';
 import { UNEXPECTED_ERROR } from '../../api/conditions.ts';
 import type { Release, ReleaseStatus } from '../../api/release.ts';
 import type { Redaction } from '../../engine/source/redaction.ts';
-import { timestamp } from '../../engine/status/conditions.ts';
+import { type ReleaseNews, withNews } from '../../engine/notifications/news.ts';
+import { timestamp, withCondition } from '../../engine/status/conditions.ts';
 import { endRequests, waitingRequest, withRequestTaken } from '../../engine/status/syncRequests.ts';
 import { detailsIn, summaryOf } from '../../engine/summary/standing.ts';
 import { ConnectionError } from '../../kube/transport/errors.ts';
 import type { Failure } from '../base/unexpected.ts';
 import type { Services } from '../run/services.ts';
 
-/** Describes an error that has ended the reconcile of a Release, for its report. */
+/** Describes an error that has ended the reconcile of a Release, for its report. `news` is what to send once that is stored. */
 export function failureOf(
   { now }: Services,
   release: Release,
   { error, redaction, signal }: { error: unknown; redaction: Redaction; signal: AbortSignal },
-): Failure<Release> {
+): Failure<Release> & { news: () => ReleaseNews[] } {
+  let news: ReleaseNews[] = [];
+  const notifiedOf = (current: Release, message: string): Pick<ReleaseStatus, 'notified'> => {
+    const ready = { status: 'False', reason: UNEXPECTED_ERROR, message } as const;
+    const conditions = withCondition([], 'Ready', ready, { now: timestamp(now()), generation: 0 });
+    const decided = withNews(current, { ...current.status, conditions }, now());
+    ({ news } = decided);
+    const { notified } = decided.status;
+    return notified === undefined ? {} : { notified };
+  };
   return {
+    news: () => news,
     ...{ error, signal },
     summary: summaryOf(release, UNEXPECTED_ERROR),
     redact: (text) => redaction.apply(text),
@@ -23,7 +34,15 @@ export function failureOf(
     statusOf: (current, message) =>
       error instanceof ConnectionError
         ? {}
-        : endedRequests(release, current, `${UNEXPECTED_ERROR}: ${detailsIn(message)}`, timestamp(now())),
+        : {
+            ...endedRequests(
+              release,
+              current,
+              `${UNEXPECTED_ERROR}: ${detailsIn(message)}`,
+              timestamp(now()),
+            ),
+            ...notifiedOf(current, message),
+          },
   };
 }
 

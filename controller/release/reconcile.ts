@@ -35,11 +35,14 @@ import { readSource } from './source.ts';
 import { adoptRestored } from './restored.ts';
 import { testRollback } from './rollbackReady.ts';
 import { baseText } from '../../engine/source/remoteBase.ts';
+import { nextChangeOf } from '../../engine/drift/allowances.ts';
+import { withNews } from '../../engine/notifications/news.ts';
+import { takeAllowances } from './allowedDrift.ts';
 
 /**
  * Reconciles one Release: applies its render to its cluster, or takes the next step towards that.
  *
- * 1. A pending sync request is accepted. It counts as handled from then on.
+ * 1. The emergency edits that are allowed now are stored. A pending sync request is accepted, and counts as handled from then on.
  * 2. The source is read and rendered, or the render that `spec.pin` names is loaded. The render is sorted into waves and stages.
  * 3. The rollout is decided by what is known about the objects: apply the render, apply the last healthy one in its place, or, in manual
  *    mode, apply nothing.
@@ -67,6 +70,7 @@ export async function reconcile(
   if (read.metadata.deletionTimestamp !== undefined) return await removeRelease(home, clusters, read, signal);
   await adoptRestored(home, read);
   const stored = new StoredRelease(home, read);
+  await takeAllowances(home, stored);
   const request = await takeRequest(home, stored);
   let run: ReleaseRun = { services: home, release: stored.release, stored, redaction, signal };
   let found: Found;
@@ -220,15 +224,17 @@ async function finish(run: ReleaseRun, read: Release, found: Found): Promise<Res
     await redact(run, found.stop, rendersToKeep(read, statusOf(stored.release, progress, now)));
     wakeWhenNamespacesExist(run, found.stop);
   }
-  const status = statusOf(stored.release, progress, now);
+  const { status, news, dueAt } = withNews(stored.release, statusOf(stored.release, progress, now), now);
   await stored.write(status);
+  services.notifier.send(stored.release, news);
   if (stored.release !== read) announce(services, read, status, found.stoppedAt);
   if (status.lastSuccessful?.renderRef !== read.status?.lastSuccessful?.renderRef)
     services.heirs.wakeFor(read);
   services.metrics.drifted(releaseKey(read), found.drifted ?? 0);
   await collectRenders(run, status);
   const light = found.isLight === undefined ? {} : { isLight: found.isLight };
-  return { ...resultOf(read, found, now.getTime()), ...light, release: stored.release };
+  const look = earlier(earlier(found.lookAt, dueAt).lookAt, nextChangeOf(status.allowedDrift));
+  return { ...resultOf(read, { ...found, ...look }, now.getTime()), ...light, release: stored.release };
 }
 
 /** An API server may quote objects of renders that were applied before, with the values that Secrets had then. */

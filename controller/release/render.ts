@@ -98,13 +98,13 @@ const plans = new WeakMap<ReleaseRender, { configured: SyncStrategy | undefined;
  * Sorts the objects of a render into waves and stages.
  * @throws Halt `RenderFailed` for objects that only Convoy writes and for hooks that are not Jobs; `OrderInvalid`
  */
-export function planRender(rendered: ReleaseRender, { spec }: Release): Plan {
-  const configured = spec.syncPolicy?.defaultStrategy;
+export function planRender(rendered: ReleaseRender, release: Release): Plan {
+  const configured = release.spec.syncPolicy?.defaultStrategy;
   const known = plans.get(rendered);
-  if (known !== undefined && known.configured === configured) return withIgnoredFields(known.plan, spec);
+  if (known !== undefined && known.configured === configured) return withIgnoredFields(known.plan, release);
   const plan = planObjects(rendered.objects, configured);
   plans.set(rendered, { configured, plan });
-  return withIgnoredFields(plan, spec);
+  return withIgnoredFields(plan, release);
 }
 
 function planObjects(objects: readonly KubeObject[], defaultStrategy: SyncStrategy | undefined): Plan {

@@ -52,7 +52,7 @@ async function dryRunOf(
       purgeOrder === undefined &&
       bodies.get(keyString(key))?.digest !== rendered.bodies.get(keyString(key))?.digest,
   );
-  const plan = withIgnoredFields(planOf(differing.map(({ object }) => object)), release.spec);
+  const plan = withIgnoredFields(planOf(differing.map(({ object }) => object)), release);
   const tested = await testObjects({
     cluster: services.target,
     plan,

@@ -23,6 +23,7 @@ import type { Renders } from '../store/renders.ts';
 import type { ServiceAccounts } from './serviceAccounts.ts';
 import type { Heirs } from '../observer/heirs.ts';
 import type { Dependents } from '../observer/dependents.ts';
+import type { ReleaseNotifier } from '../base/releaseNotifier.ts';
 
 /** The dependencies of a reconcile. Everything outside the process is reached through them. */
 export interface Services {
@@ -58,6 +59,7 @@ export interface Services {
   /** The Jobs of running hooks on `target`. */
   hookJobs: HookJobs;
   events: EventRecorder;
+  notifier: ReleaseNotifier;
   metrics: Metrics;
   /** Called for each list or watch that failed. It is restarted automatically. */
   watchFault: (fault: ReflectorFault) => void;

@@ -45,10 +45,10 @@ export class ObjectApplier {
 
   /** Sends an object that differs or may differ; an unchanged one costs no request. */
   async apply(planned: PlannedObject): Promise<void> {
-    const { key, wave } = planned;
+    const { key, wave, allowed } = planned;
     const { rendered, inventory } = this.#current;
     const { text = '', digest = '' } = rendered.bodies.get(keyString(key)) ?? {};
-    const sent = { digest, renderRef: rendered.renderRef, isOnce: planned.updatePolicy === 'Once' };
+    const sent = { digest, renderRef: rendered.renderRef, isOnce: planned.updatePolicy === 'Once', allowed };
     this.#noteEndOfJob(planned, digest);
     if (inventory.get(key)?.purged === true || inventory.endOf(key) !== undefined) {
       this.changes.push({ key, wave, action: 'unchanged' });
@@ -77,7 +77,8 @@ export class ObjectApplier {
   /** True if the object needs no apply. Objects that others need are applied until they are known to be ready. */
   #isAsWanted(planned: PlannedObject, digest: string): boolean {
     const { key } = planned;
-    if (!this.#observer.isWatched(planned) || !this.#observer.isUnchanged(key, digest)) return false;
+    if (!this.#observer.isWatched(planned) || !this.#observer.isUnchanged(key, digest, planned.allowed))
+      return false;
     return (
       !this.#prerequisites.isNeeded(key) ||
       this.#prerequisites.isUsable(key) ||
@@ -91,13 +92,17 @@ export class ObjectApplier {
     const { inventory, plan } = this.#current;
     const isApplied = this.#observer.wasApplied(key, sent.renderRef);
     // A field that is left to others is not reverted.
-    const reverted = isApplied && planned.yielded === undefined ? this.#observer.driftOf(key) : undefined;
+    const reverted =
+      isApplied && (planned.yielded ?? planned.allowed) === undefined
+        ? this.#observer.driftOf(key)
+        : undefined;
     const apply = this.#observer.beginApply(key);
     try {
       const knownUid = inventory.get(key)?.uid;
       const options = {
         fresh: planned.stage === 'Instances',
         knownUid,
+        wasApplied: isApplied,
         isGoingBack: this.#isGoingBack,
         wasEnding: this.#observer.isEnding(key),
         signal,

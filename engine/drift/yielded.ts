@@ -27,15 +27,20 @@ export function yieldedManifest(
   paths: readonly string[],
   manager: string,
 ): unknown {
+  const owners = ownersOf(live, manager);
+  const start = paths.includes(REPLICAS) ? withLiveReplicas(manifest, live) : manifest;
+  return paths.reduce((value, path) => leaveOut(value, stepsOf(path), owners), start);
+}
+
+/** The sets of fields of a manager, and those of all others. */
+export function ownersOf(live: KubeObject, manager: string): Owners {
   const entries = managedFieldsOf(live).filter(({ subresource }) => subresource !== 'status');
   const setsOf = (isOwn: boolean): FieldSet[] =>
     entries.filter((entry) => (entry.manager === manager) === isOwn).map(({ fieldsV1 = {} }) => fieldsV1);
   // Scaling to 0 leaves the field without any owner.
   const scaler =
     isMap(live['spec']) && live['spec']['replicas'] === 0 ? [{ 'f:spec': { 'f:replicas': {} } }] : [];
-  const owners = { own: setsOf(true), others: [...setsOf(false), ...scaler] };
-  const start = paths.includes(REPLICAS) ? withLiveReplicas(manifest, live) : manifest;
-  return paths.reduce((value, path) => leaveOut(value, stepsOf(path), owners), start);
+  return { own: setsOf(true), others: [...setsOf(false), ...scaler] };
 }
 
 function withLiveReplicas(manifest: unknown, { spec }: KubeObject): unknown {
@@ -44,7 +49,7 @@ function withLiveReplicas(manifest: unknown, { spec }: KubeObject): unknown {
   return { ...manifest, spec: { replicas, ...manifest['spec'] } };
 }
 
-interface Owners {
+export interface Owners {
   own: readonly FieldSet[];
   others: readonly FieldSet[];
 }
@@ -83,13 +88,13 @@ function leaveOut(value: unknown, steps: readonly string[], owners: Owners): unk
   return Object.fromEntries(fields.filter(([, field]) => field !== undefined));
 }
 
-function childrenOf(sets: readonly FieldSet[], isIt: (element: string) => boolean): FieldSet[] {
+export function childrenOf(sets: readonly FieldSet[], isIt: (element: string) => boolean): FieldSet[] {
   return sets.flatMap((set) =>
     Object.entries(set).flatMap(([element, below]) => (isIt(element) ? [below] : [])),
   );
 }
 
-function isKeyOf(item: unknown, element: string): boolean {
+export function isKeyOf(item: unknown, element: string): boolean {
   if (element.startsWith('v:')) return element.slice(2) === JSON.stringify(item);
   if (!element.startsWith('k:') || !isMap(item)) return false;
   const keys = Object.entries(JSON.parse(element.slice(2)) as Record<string, unknown>);
@@ -125,7 +130,7 @@ export function pathIntoAtomic(object: KubeObject, paths: readonly string[]): st
   return paths.find((path) => enters(object, stepsOf(path), all));
 }
 
-function stepsOf(path: string): string[] {
+export function stepsOf(path: string): string[] {
   return path
     .split('/')
     .slice(1)

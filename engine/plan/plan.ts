@@ -12,9 +12,10 @@ import { typesOf } from '../objects/types.ts';
 import { isMap } from '../objects/value.ts';
 import { type InvalidAnnotation, type ObjectAnnotations, readAnnotations } from './annotations.ts';
 import { runsToEnd, weightOf } from '../objects/helmAnnotations.ts';
-import type { ReleaseSpec } from '../../api/release.ts';
+import type { Release } from '../../api/release.ts';
 import { REPLICAS, scaledIn } from '../drift/yielded.ts';
 import { targets } from '../mutations/target.ts';
+import { ALL_FIELDS } from '../drift/besideEdits.ts';
 
 /** Returns the references to Services that the API server calls because of an object. */
 const REFERENCES: Readonly<Record<string, (object: KubeObject) => unknown[]>> = {
@@ -124,6 +125,8 @@ export interface PlannedObject {
   backends: ObjectKey[];
   /** JSON pointers to fields that are left to other managers as soon as they take them. */
   yielded?: string[];
+  /** JSON pointers to fields whose emergency edits are allowed now. */
+  allowed?: string[];
 }
 
 export interface PlannedStage {
@@ -188,15 +191,24 @@ export function planOf(objects: readonly KubeObject[], defaultStrategy?: SyncStr
   return { waves: toWaves(planned), hooks, defaultStrategy: strategy, invalid };
 }
 
-/** The plan with the fields of `spec.syncPolicy.ignoreFields`. */
-export function withIgnoredFields(plan: Plan, { syncPolicy }: Pick<ReleaseSpec, 'syncPolicy'>): Plan {
-  const { ignoreFields = [] } = syncPolicy ?? {};
-  if (ignoreFields.length === 0) return plan;
+/** The plan with the fields of `spec.syncPolicy.ignoreFields` and of `status.allowedDrift`. */
+export function withIgnoredFields(plan: Plan, { spec, status }: Pick<Release, 'spec' | 'status'>): Plan {
+  const { ignoreFields = [] } = spec.syncPolicy ?? {};
+  const { allowedDrift = [] } = status ?? {};
+  if (ignoreFields.length + allowedDrift.length === 0) return plan;
+  const allowances = Map.groupBy(allowedDrift, keyString);
   const planned = objectsOfPlan(plan).map((one) => {
     const paths = ignoreFields
       .filter(({ target }) => targets(target, one.object))
       .flatMap((entry) => entry.paths);
-    return paths.length === 0 ? one : { ...one, yielded: [...(one.yielded ?? []), ...paths] };
+    const allowed = allowances
+      .get(keyString(one.key))
+      ?.flatMap((entry) => (entry.paths.length === 0 ? [ALL_FIELDS] : entry.paths));
+    return {
+      ...one,
+      ...(paths.length > 0 && { yielded: [...(one.yielded ?? []), ...paths] }),
+      ...(allowed !== undefined && { allowed }),
+    };
   });
   return { ...plan, waves: toWaves(planned) };
 }

@@ -3,8 +3,17 @@ import { type Plan, STAGE_ORDER } from '../plan/plan.ts';
 
 /** Returns the digests of all renders that must remain in the render store (docs/controller.md, "Renders"). */
 export function rendersToKeep({ spec }: Pick<Release, 'spec'>, status: ReleaseStatus): Set<string> {
-  const { lastAttempted, lastHealthy, lastSuccessful, rollout, pin, history = [] } = status;
-  const named = [lastAttempted, lastHealthy, lastSuccessful, rollout, pin, ...history, spec.pin];
+  const { lastAttempted, lastHealthy, lastSuccessful, rollout, pin, history = [], unfinished = [] } = status;
+  const named = [
+    lastAttempted,
+    lastHealthy,
+    lastSuccessful,
+    rollout,
+    pin,
+    ...history,
+    ...unfinished,
+    spec.pin,
+  ];
   return new Set(named.map((entry) => entry?.renderRef).filter((ref) => ref !== undefined));
 }
 

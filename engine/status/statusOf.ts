@@ -17,6 +17,7 @@ import { cut, timestamp } from './conditions.ts';
 import type { Progress, RenderId } from './progress.ts';
 import { appliedObservation, conditionsOf } from './releaseConditions.ts';
 import { finishRequests, type Requests, requestsAfterStop, withoutRequest } from './syncRequests.ts';
+import { unfinishedOf } from './unfinished.ts';
 
 /** Undefined removes a field. */
 type Draft = { [Field in keyof ReleaseStatus]?: ReleaseStatus[Field] | undefined };
@@ -56,7 +57,7 @@ export function statusOf(release: Release, progress: Progress, at: Date): Releas
     inventory,
     ...(progress.hooks === undefined ? {} : hooksOf(progress.hooks)),
   };
-  const status = defined(records);
+  const status = defined({ ...records, unfinished: unfinishedOf(before, defined(records), progress, now) });
   const next = { ...release, status };
   const isApplied = appliedObservation(next, progress)?.status === 'True';
   return defined({

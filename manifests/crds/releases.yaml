@@ -980,6 +980,10 @@ spec:
                 suspend:
                   type: boolean
                   description: "If true, nothing is applied. Deleting the Release still works. Default: false."
+                suspendReason:
+                  type: string
+                  description: Why the Release is suspended.
+                  maxLength: 1024
                 mutations:
                   type: array
                   items:
@@ -1853,6 +1857,50 @@ spec:
                   x-kubernetes-validations:
                     - rule: "[has(self.renderRef), has(self.history)].filter(set, set).size() == 1"
                       message: set exactly one of renderRef and history
+                notifications:
+                  type: array
+                  items:
+                    type: object
+                    required:
+                      - format
+                      - secretRef
+                    properties:
+                      format:
+                        type: string
+                        enum:
+                          - Slack
+                          - JSON
+                        description: The format of the messages.
+                      secretRef:
+                        type: object
+                        required:
+                          - name
+                        properties:
+                          name:
+                            type: string
+                            description: Name of the Secret, in the namespace of this object.
+                            minLength: 1
+                            pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                            maxLength: 253
+                        description: The Secret with the https URL under the key `url`. The ServiceAccount needs the right to get it.
+                      events:
+                        type: array
+                        items:
+                          type: string
+                          enum:
+                            - Failed
+                            - Recovered
+                            - Succeeded
+                            - AllowedDriftEnding
+                          description: An event.
+                        description: "What it hears of. Default: all but Succeeded."
+                        minItems: 1
+                        maxItems: 4
+                        x-kubernetes-list-type: atomic
+                    description: A receiver of messages.
+                  description: Who hears of failures and recoveries.
+                  maxItems: 10
+                  x-kubernetes-list-type: atomic
               description: What to apply, where and how.
               x-kubernetes-validations:
                 - rule: "!has(self.failurePolicy) || !has(self.failurePolicy.rollback) || self.failurePolicy.rollback == 'Never' || (has(self.healthAssessment) && has(self.healthAssessment.deadline))"
@@ -2685,6 +2733,168 @@ spec:
                   description: Applied renders, newest first.
                   maxItems: 50
                   x-kubernetes-list-type: atomic
+                unfinished:
+                  type: array
+                  items:
+                    type: object
+                    required:
+                      - renderRef
+                      - revision
+                      - outcome
+                      - message
+                      - startedAt
+                      - after
+                    properties:
+                      renderRef:
+                        type: string
+                        description: Digest of the render.
+                        pattern: ^sha256:[0-9a-f]{64}$
+                        maxLength: 71
+                      revision:
+                        type: string
+                        description: The revision of the source.
+                        maxLength: 1024
+                      outcome:
+                        type: string
+                        enum:
+                          - Failed
+                          - RolledBack
+                          - Replaced
+                        description: "Replaced: another render came before it was healthy."
+                      message:
+                        type: string
+                        description: Why it failed, or what it waited for.
+                        maxLength: 32768
+                      startedAt:
+                        type: string
+                        description: When its first object was applied.
+                        format: date-time
+                        maxLength: 64
+                      after:
+                        type: integer
+                        description: The highest number in status.history when it ended; its own, if it has one.
+                        format: int64
+                        minimum: 0
+                        maximum: 9007199254740991
+                      next:
+                        type: object
+                        required:
+                          - renderRef
+                          - revision
+                          - at
+                        properties:
+                          renderRef:
+                            type: string
+                            description: Digest of the render.
+                            pattern: ^sha256:[0-9a-f]{64}$
+                            maxLength: 71
+                          revision:
+                            type: string
+                            description: The revision of the source.
+                            maxLength: 1024
+                          at:
+                            type: string
+                            description: When.
+                            format: date-time
+                            maxLength: 64
+                        description: The render that was applied completely in its place.
+                    description: A render that reached the cluster, and did not succeed.
+                  description: The last renders that did not succeed, newest first.
+                  maxItems: 3
+                  x-kubernetes-list-type: atomic
+                allowedDrift:
+                  type: array
+                  items:
+                    type: object
+                    required:
+                      - group
+                      - kind
+                      - namespace
+                      - name
+                      - paths
+                      - since
+                      - until
+                      - reason
+                    properties:
+                      group:
+                        type: string
+                        description: API group of the object; "" is the core group.
+                        maxLength: 253
+                      kind:
+                        type: string
+                        description: Its kind.
+                        maxLength: 63
+                      namespace:
+                        type: string
+                        description: Its namespace; "" if it has none.
+                        maxLength: 63
+                      name:
+                        type: string
+                        description: Its name.
+                        maxLength: 253
+                      paths:
+                        type: array
+                        items:
+                          type: string
+                          description: A JSON pointer.
+                          maxLength: 512
+                        description: The fields; none stands for all.
+                        maxItems: 32
+                        x-kubernetes-list-type: atomic
+                      since:
+                        type: string
+                        description: When it was allowed.
+                        format: date-time
+                        maxLength: 64
+                      until:
+                        type: string
+                        description: When Convoy corrects the fields again.
+                        format: date-time
+                        maxLength: 64
+                      reason:
+                        type: string
+                        description: Why.
+                        maxLength: 1024
+                      by:
+                        type: string
+                        description: The user who allowed it.
+                        maxLength: 1024
+                      endsSoon:
+                        type: boolean
+                        description: Whether Convoy has warned of its end.
+                    description: An emergency edit.
+                  description: The emergency edits that are allowed now.
+                  maxItems: 32
+                  x-kubernetes-list-type: atomic
+                notified:
+                  type: object
+                  required:
+                    - failures
+                    - failing
+                  properties:
+                    failures:
+                      type: array
+                      items:
+                        type: string
+                        description: A render, and a revision if that gave none.
+                        maxLength: 1200
+                      description: The failures that were announced, newest first.
+                      maxItems: 8
+                      x-kubernetes-list-type: atomic
+                    failedAt:
+                      type: string
+                      description: When the last one was announced.
+                      format: date-time
+                      maxLength: 64
+                    failing:
+                      type: boolean
+                      description: Whether its recovery is still to be announced.
+                    succeeded:
+                      type: string
+                      description: The last render that was announced as a success.
+                      pattern: ^sha256:[0-9a-f]{64}$
+                      maxLength: 71
+                  description: What the receivers of spec.notifications were told.
                 health:
                   type: object
                   required:

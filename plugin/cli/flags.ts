@@ -94,6 +94,12 @@ export const FLAGS = {
     value: 'TEXT',
     description: 'Why you pin it, such as a ticket; shown in the status',
   },
+  for: { type: 'string', value: 'TIME', description: 'How long, such as 2h; 0 ends it now (required)' },
+  since: {
+    type: 'string',
+    value: 'TIME',
+    description: 'How far to look back (default 1h, or all versions with NAME)',
+  },
   wave: { type: 'string', value: 'NUMBER', description: 'The wave to approve (default: the current one)' },
   expedite: { type: 'boolean', description: 'Update all members at once' },
   'skip-canary': {
@@ -230,6 +236,10 @@ export interface Flags {
   live: boolean;
   to: string | undefined;
   reason: string | undefined;
+  /** Milliseconds. */
+  forMs: number | undefined;
+  /** Milliseconds. */
+  sinceMs: number | undefined;
   wave: number | undefined;
   expedite: boolean;
   skipCanary: boolean;
@@ -289,6 +299,8 @@ export function readFlags(parsed: Readonly<Record<string, unknown>>): Flags {
     live: on('live'),
     to: text('to'),
     reason: text('reason'),
+    forMs: period('for', text('for')),
+    sinceMs: period('since', text('since')),
     wave: text('wave') === undefined ? undefined : wholeNumber('wave', text('wave')),
     expedite: on('expedite'),
     skipCanary: on('skip-canary'),
@@ -389,6 +401,20 @@ function timeout(text: string | undefined): number | undefined {
     throw usageProblem(
       `invalid value ${JSON.stringify(text)} for --timeout`,
       'use a duration longer than 0, such as 90s or 10m',
+    );
+  return milliseconds;
+}
+
+/** A number alone is not taken as seconds here: `--for 2` hardly means that. */
+function period(flag: string, text: string | undefined): number | undefined {
+  if (text === undefined) return undefined;
+  const milliseconds = parseDuration(
+    text.replace(/^(\d{1,4})d$/, (_, days: string) => `${Number(days) * 24}h`),
+  );
+  if (milliseconds === undefined || (milliseconds > 0 && milliseconds < 1000))
+    throw usageProblem(
+      `invalid value ${JSON.stringify(text)} for --${flag}`,
+      'use a duration such as 45m, 2h or 3d',
     );
   return milliseconds;
 }

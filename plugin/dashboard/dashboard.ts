@@ -25,7 +25,10 @@ export const dashboard: Command = async (call) => {
   return await interruptible(io, (signal) =>
     withSession(flags, io.env, async (session) => {
       const path = await pathOf(session, name);
-      const watched = await Watched.open(session, flags.namespace, { signal, stderr: io.stderr });
+      const watched = await Watched.open(session, flags.allNamespaces ? undefined : flags.namespace, {
+        signal,
+        stderr: io.stderr,
+      });
       const access = new Access();
       const hello = {
         type: 'hello',

@@ -1,6 +1,6 @@
 import type { FleetAction } from '../../api/fleet/action.ts';
 import type { FleetRollout } from '../../api/fleet/rollout.ts';
-import type { FleetWaveMember } from '../../api/fleet/wave.ts';
+import type { Fleet } from '../../api/fleet/fleet.ts';
 import { signalsOf } from '../../engine/fleet/signals.ts';
 import type { FleetState } from '../fleet/read.ts';
 import { soaked, waveState } from '../fleet/statusPage.ts';
@@ -8,21 +8,46 @@ import { failingText, lateText, MAX_NAMED, nextText } from '../fleet/whyPage.ts'
 import { verbText } from '../fleet/lists.ts';
 import { printable } from '../text/text.ts';
 import { fleetOffers } from './offers.ts';
-import type { FleetActionLine, FleetPage, FleetWaveLine, MemberLine, RolloutLine } from './protocol.ts';
+import type { FleetActionLine, FleetPage, FleetWaveLine, RolloutLine } from './protocol.ts';
 import { fleetRow } from './rows.ts';
+import { type Mark, versionMark } from './marks.ts';
+import { isOfReleases } from './membership.ts';
 
 /** Members and actions that are sent at first. */
 const SHOWN = 50;
 
-/** Everything that the page of a Fleet shows. @param find text in the names of members */
+type Member = FleetState['members'][number];
+
+/**
+ * Everything that the page of a Fleet shows.
+ * @param find text in the names of members
+ * @param isAiling whether a member says itself that it has failed
+ */
 export function fleetView(
   { state, actions }: { state: FleetState; actions: readonly FleetAction[] },
-  { lacks, find }: { lacks: string | undefined; find: string },
+  {
+    lacks,
+    find,
+    isAiling,
+  }: { lacks: string | undefined; find: string; isAiling: (member: Member) => boolean },
 ): FleetPage {
   const { fleet, rollout, rollouts, members } = state;
   const { updated = 0, total = 0 } = fleet.status?.members ?? {};
   const found = members.filter(({ namespace, name }) => `${namespace}/${name}`.includes(find));
   const isActive = rollout?.status?.state === 'Running' || rollout?.status?.state === 'Paused';
+  const versions = sharesOf(fleet.status ?? {});
+  const culprits = new Set(isActive ? rollout.status?.failing?.map(({ member }) => member) : []);
+  const isFailing = (one: Member): boolean =>
+    one.state === 'Failed' || culprits.has(nameOf(one)) || isAiling(one);
+  const versionOf = (one: Member): string =>
+    (one.state === 'Waiting' ? one.from : rollout?.spec.version) ?? '';
+  const markOf = (one: Member): Mark =>
+    isFailing(one)
+      ? 'f'
+      : (STATE_MARKS[one.state] ??
+        versionMark(versions.findIndex(({ version }) => version === versionOf(one))));
+  const byWave = Map.groupBy(members, ({ wave }) => wave);
+  const marksOf = (wave: number): string => (byWave.get(wave) ?? []).map(markOf).join('');
   return {
     type: 'fleet',
     row: fleetRow(fleet, rollout),
@@ -30,17 +55,30 @@ export function fleetView(
     change: rollout === undefined ? '' : changeText(rollout.spec.sourceVersion, rollout.spec.version),
     version: fleet.status?.version ?? '',
     ...{ updated, total },
-    troubles: isActive
-      ? [...failing(state), ...(rollout.status?.late ?? []).map((one) => printable(lateText(one)))]
-      : [],
+    troubles: isActive ? troublesOf(state) : [],
+    hasPages: isOfReleases(fleet),
     ...(isActive ? { then: nextText(rollout) } : {}),
-    waves: rollout === undefined ? [] : rollout.spec.waves.map((wave) => waveLine(wave, rollout)),
-    members: firstMembers(found),
+    waves:
+      rollout === undefined
+        ? []
+        : rollout.spec.waves.map((wave) => ({ ...waveLine(wave, rollout), marks: marksOf(wave.number) })),
+    members: firstMembers(found, isFailing).map((one) => ({
+      name: nameOf(one),
+      wave: one.wave,
+      state: culprits.has(nameOf(one))
+        ? 'Fails the gate'
+        : isAiling(one) && one.state !== 'Failed'
+          ? 'Not healthy'
+          : WORDS[one.state],
+      account: printable(one.account),
+      version: printable(versionOf(one)),
+      isFailing: isFailing(one),
+    })),
     moreMembers: Math.max(0, found.length - SHOWN),
-    versions: fleet.status?.versions ?? [],
+    versions,
     actions: actions.slice(0, SHOWN).map(actionLine),
     rollouts: rollouts.toReversed().map(rolloutLine),
-    offers: fleetOffers(fleet, rollout),
+    offers: fleetOffers(fleet, rollout, rollouts),
     ...(lacks === undefined ? {} : { lacks }),
   };
 }
@@ -55,14 +93,32 @@ function changeText(from: string | undefined, to = ''): string {
   return from === undefined || from === to ? to : `${from} → ${to}`;
 }
 
-function failing({ fleet, rollout }: FleetState): string[] {
-  const signals = signalsOf(fleet.spec);
-  return (rollout?.status?.failing ?? [])
-    .slice(0, MAX_NAMED)
-    .map((one) => printable(failingText(one, signals)));
+function nameOf({ namespace, name }: Member): string {
+  return namespace === '' ? name : `${namespace}/${name}`;
 }
 
-function waveLine(wave: FleetRollout['spec']['waves'][number], { status = {} }: FleetRollout): FleetWaveLine {
+/** The version of the Fleet comes first, even if no member runs it yet. */
+function sharesOf({ version = '', versions = [] }: NonNullable<Fleet['status']>): FleetPage['versions'] {
+  const own = versions.find((one) => one.version === version) ?? { version, members: 0 };
+  return [own, ...versions.filter((one) => one !== own)];
+}
+
+/** Each text begins with its member. */
+function troublesOf({ fleet, rollout }: FleetState): FleetPage['troubles'] {
+  const signals = signalsOf(fleet.spec);
+  const { failing = [], late = [] } = rollout?.status ?? {};
+  return [
+    ...failing
+      .slice(0, MAX_NAMED)
+      .map((one) => ({ member: one.member, text: printable(failingText(one, signals)) })),
+    ...late.map((one) => ({ member: one.member, text: printable(lateText(one)) })),
+  ];
+}
+
+function waveLine(
+  wave: FleetRollout['spec']['waves'][number],
+  { status = {} }: FleetRollout,
+): Omit<FleetWaveLine, 'marks'> {
   const { number, name } = wave;
   const counts = status.waves?.find((one) => one.number === number);
   const { members = wave.members, converged = 0, failing: fails = 0 } = counts ?? {};
@@ -70,20 +126,23 @@ function waveLine(wave: FleetRollout['spec']['waves'][number], { status = {} }: 
   return { number, name, state, members, converged, failing: fails, soaked: soaked(wave, status) };
 }
 
-const ORDER: readonly FleetWaveMember['state'][] = [
-  'Failed',
-  'Unreachable',
-  'Scheduled',
-  'Converged',
-  'Waiting',
-];
+/** In the order of the list. */
+const WORDS: Readonly<Record<Member['state'], string>> = {
+  Failed: 'Failed',
+  Unreachable: 'Not reachable',
+  Scheduled: 'Updating',
+  Converged: 'Updated',
+  Waiting: 'Waiting',
+};
+
+const STATE_MARKS: Partial<Record<Member['state'], Mark>> = { Scheduled: 'u', Unreachable: 'x' };
 
 /** There may be thousands, so they are not sorted. */
-function firstMembers(members: FleetState['members']): MemberLine[] {
-  const byState = Map.groupBy(members, ({ state }) => state);
-  return ORDER.flatMap((state) => byState.get(state)?.slice(0, SHOWN) ?? [])
-    .slice(0, SHOWN)
-    .map(({ namespace, name, wave, state }) => ({ name: `${namespace}/${name}`, wave, state }));
+function firstMembers(members: readonly Member[], isFailing: (member: Member) => boolean): Member[] {
+  const byState = Map.groupBy(members, (one): string => (isFailing(one) ? 'Failed' : one.state));
+  return Object.keys(WORDS)
+    .flatMap((state) => byState.get(state)?.slice(0, SHOWN) ?? [])
+    .slice(0, SHOWN);
 }
 
 function actionLine({ metadata, spec, status = {} }: FleetAction): FleetActionLine {
@@ -96,6 +155,7 @@ function actionLine({ metadata, spec, status = {} }: FleetAction): FleetActionLi
     reason: printable(spec.reason),
     change: changeText(sourceVersion, targetVersion),
     outcome: printable(result === undefined ? 'waits for the controller' : message || result),
+    isRefused: result === 'Refused',
   };
 }
 

@@ -1,17 +1,24 @@
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import type { FleetRollout } from '../../api/fleet/rollout.ts';
-import type { HistoryEntry, Release } from '../../api/release.ts';
+import type { Release } from '../../api/release.ts';
+import { goodVersionBefore, type Version, versionsOf } from '../../engine/rollout/versions.ts';
 import type { Offer } from './protocol.ts';
 import { standingNow } from './rows.ts';
 import type { Wish } from './wish.ts';
 
 type Draft = Omit<Offer, 'wish'> & { wish: Omit<Wish, 'namespace' | 'name'> };
 
-/** The actions that make sense for a Release now, the most likely one first. */
-export function releaseOffers(release: Release): Offer[] {
+/**
+ * The actions that make sense for a Release now, the most likely one first.
+ * @param isMember its Fleet decides about its version: a pin would take it out of the gate
+ */
+export function releaseOffers(release: Release, isMember: boolean): Offer[] {
   const { metadata, spec } = release;
   const at = { namespace: metadata.namespace ?? '', name: metadata.name };
-  const drafts = spec.suspend === true ? [RESUME] : draftsFor(release);
+  const drafts =
+    spec.suspend === true
+      ? [RESUME]
+      : draftsFor(release).filter(({ wish }) => !isMember || wish.verb !== 'release pin');
   return drafts.map(({ wish, ...draft }) => ({ ...draft, wish: { ...wish, ...at } }));
 }
 
@@ -21,69 +28,82 @@ const RESUME: Draft = {
   next: 'Convoy applies the current source, and corrects drift again.',
 };
 
+const SYNC: Draft = {
+  wish: { verb: 'release sync' },
+  label: 'Sync',
+  next: 'Convoy reads the source and applies it now.',
+  preview: {},
+};
+
+const START_AGAIN: Draft = {
+  wish: { verb: 'release sync', force: true },
+  label: 'Start again',
+  next: 'The rollout of this version starts from the beginning.',
+  preview: {},
+};
+
+const UNPIN: Draft = {
+  wish: { verb: 'release unpin' },
+  label: 'Unpin',
+  next: 'Convoy applies the current source again.',
+  preview: {},
+};
+
+const SUSPEND: Draft = {
+  wish: { verb: 'release suspend' },
+  label: 'Suspend',
+  next: 'Nothing is applied, and drift is not corrected, until you resume it.',
+  asks: ['optionalReason'],
+};
+
+/** What applies a version that has just failed never comes first. */
 function draftsFor(release: Release): Draft[] {
   const { state } = standingNow(release);
-  const back = versionBefore(release);
-  const drafts: Draft[] = [];
-  if (state === 'Failed' || state === 'RolledBack')
-    drafts.push({
-      wish: { verb: 'release sync', force: true },
-      label: 'Start again',
-      next: 'The rollout of this version starts from the beginning.',
-      preview: {},
-    });
-  if (release.spec.pin !== undefined)
-    drafts.push({
-      wish: { verb: 'release unpin' },
-      label: 'Unpin',
-      next: 'Convoy applies the current source again.',
-      preview: {},
-    });
-  else if (back !== undefined)
-    drafts.push({
-      wish: { verb: 'release pin', to: back.number },
-      label: `Go back to #${back.number}`,
-      next: `It then stays at #${back.number}, whatever its source says, until you unpin it.`,
-      asks: ['reason'],
-      preview: { to: String(back.number) },
-    });
-  drafts.push(
-    {
-      wish: { verb: 'release sync' },
-      label: 'Sync',
-      next: 'Convoy reads the source and applies it now.',
-      preview: {},
-    },
-    {
-      wish: { verb: 'release suspend' },
-      label: 'Suspend',
-      next: 'Nothing is applied, and drift is not corrected, until you resume it.',
-    },
-  );
-  return drafts;
+  const again = state === 'Failed' || state === 'RolledBack' ? [START_AGAIN] : [];
+  if (release.spec.pin !== undefined) return [UNPIN, SYNC, ...again, SUSPEND];
+  const { number } = versionBefore(release) ?? {};
+  if (number === undefined) return [SYNC, ...again, SUSPEND];
+  const back: Draft = {
+    wish: { verb: 'release pin', to: number },
+    label: `${state === 'RolledBack' ? 'Stay at' : 'Go back to'} #${number}`,
+    next: `It then stays at #${number}, whatever its source says, until you unpin it.`,
+    asks: ['reason'],
+    preview: { to: String(number) },
+  };
+  return [back, SYNC, ...again, SUSPEND];
 }
 
-/** The version to go back to: the last healthy one, unless it is the current one. */
-export function versionBefore({ status = {} }: Release): HistoryEntry | undefined {
-  const { history = [], lastHealthy, lastAttempted } = status;
-  const others = history.filter(({ renderRef }) => renderRef !== lastAttempted?.renderRef);
-  return others.find(({ renderRef }) => renderRef === lastHealthy?.renderRef) ?? others[0];
+/** The version to go back to: the last healthy one, or if that is the current one, the last good one before it. */
+export function versionBefore(release: Release): Pick<Version, 'number' | 'renderRef'> | undefined {
+  const { history = [], lastHealthy, lastAttempted } = release.status ?? {};
+  const healthy = history.find(({ renderRef }) => renderRef === lastHealthy?.renderRef);
+  if (healthy !== undefined && healthy.renderRef !== lastAttempted?.renderRef) return healthy;
+  const versions = versionsOf(release);
+  // A render that was applied again is older than those that it has replaced.
+  return goodVersionBefore(
+    versions,
+    versions.findLastIndex(({ renderRef }) => renderRef === lastAttempted?.renderRef),
+  );
 }
 
 /** The actions that make sense for a Fleet now. Each is recorded with its reason. */
-export function fleetOffers({ metadata, status = {} }: Fleet, rollout: FleetRollout | undefined): Offer[] {
+export function fleetOffers(
+  { metadata, status = {} }: Fleet,
+  rollout: FleetRollout | undefined,
+  rollouts: readonly FleetRollout[],
+): Offer[] {
   const at = { namespace: metadata.namespace ?? '', name: metadata.name };
   const state = rollout?.status?.state;
   const isActive = state === 'Running' || state === 'Paused';
   const [next, ...faster] = isActive && rollout !== undefined ? whileActive(rollout) : [];
-  const drafts = [
-    ...(next === undefined ? [] : [next]),
-    ...backTo(status, rollout?.spec.version),
-    ...faster,
-    ...(status.hold === undefined ? [] : [clearHold(status.hold)]),
-    SET_VERSION,
-    ...(isActive ? [STOP] : []),
-  ];
+  const back = backTo(status, rollout?.spec.version, abandonedIn(rollouts));
+  const held = status.hold === undefined ? [] : [clearHold(status.hold)];
+  const drafts =
+    next !== undefined
+      ? [next, ...back, ...faster, SET_VERSION, ...held, STOP]
+      : state === 'Aborted'
+        ? [...back, SET_VERSION, ...held]
+        : [SET_VERSION, ...back, ...held];
   return drafts.map(({ wish, ...draft }) => ({
     ...draft,
     asks: ['reason', ...(draft.asks ?? [])],
@@ -120,12 +140,28 @@ function whileActive({ spec, status = {} }: FleetRollout): Draft[] {
   ];
 }
 
+/** Versions that the Fleet has left for an earlier one, and has not rolled out since. @param rollouts oldest first */
+function abandonedIn(rollouts: readonly FleetRollout[]): Set<string | undefined> {
+  const firstTry = (version: string | undefined): number =>
+    rollouts.findIndex(({ spec }) => spec.version === version && !spec.completedBefore);
+  const abandoned = new Set<string | undefined>();
+  for (const { spec } of rollouts) {
+    if (spec.completedBefore && firstTry(spec.version) <= firstTry(spec.sourceVersion))
+      abandoned.add(spec.sourceVersion);
+    abandoned.delete(spec.version);
+  }
+  return abandoned;
+}
+
 /** Only versions that this Fleet has completed before. */
 function backTo(
   { currentVersion, completedVersions = [] }: NonNullable<Fleet['status']>,
-  now?: string,
+  now: string | undefined,
+  abandoned: ReadonlySet<string | undefined>,
 ): Draft[] {
-  const version = [currentVersion, ...completedVersions].find((one) => one !== undefined && one !== now);
+  const version = [currentVersion, ...completedVersions].find(
+    (one) => one !== undefined && one !== now && !abandoned.has(one),
+  );
   if (version === undefined) return [];
   return [
     {

@@ -60,7 +60,9 @@ function nameOf({ metadata }: Release): string {
 }
 
 function firstOfEach(releases: readonly Release[], limit: number): Release[] {
-  const byState = Map.groupBy(releases, (release) => standingNow(release).state);
+  const byState = Map.groupBy(releases, (release) =>
+    release.status?.allowedDrift === undefined ? standingNow(release).state : 'edited',
+  );
   return [...byState.values()].flatMap((some) => some.slice(0, limit));
 }
 

@@ -1,4 +1,8 @@
+import type { HealthState } from '../../api/healthRules.ts';
+import type { ObjectKey } from '../../api/object.ts';
+import type { Severity } from '../../engine/pods/podState.ts';
 import type { Standing, StateName } from '../../engine/summary/standing.ts';
+import type { Version } from '../../engine/rollout/versions.ts';
 import type { Wish } from './wish.ts';
 
 // What the server sends to the page. Times are RFC 3339, of the clock of the API server.
@@ -21,6 +25,11 @@ export interface Row extends Standing {
   kind: 'release' | 'fleet';
   namespace: string;
   name: string;
+  /** What runs, such as `#3 · 6.1.0`. */
+  version: string;
+  source: string;
+  /** When the first emergency edit ends. */
+  editedUntil?: string;
   /** The first object that is in trouble, and what it says. */
   cause?: string;
   since?: string;
@@ -48,14 +57,34 @@ export interface Overview {
   more: number;
 }
 
+export interface WaveObject extends ObjectKey {
+  /** `Applied` if health is not checked; `Pending` if this version has not reached it yet. */
+  state: HealthState | 'Applied' | 'Pending';
+  message: string;
+  /** As they are on the cluster now. */
+  images: string[];
+  hasPods: boolean;
+}
+
+export interface PodLine {
+  name: string;
+  severity: Severity;
+  /** Such as `CrashLoopBackOff, 3 restarts`. */
+  state: string;
+  images: string[];
+}
+
+/** The pods of one object, the worst first. */
+export type Pods = { pods: PodLine[]; more: number } | { unreadable: string };
+
 export interface WaveLine {
   number: number;
   objects: number;
   applied: number;
   healthy: number | null;
   state: 'done' | 'applied' | 'waits' | 'failed' | 'due' | 'behind';
-  /** Objects that are not healthy. */
-  unhealthy: string[];
+  /** The first objects: those that are not healthy, then those with images. */
+  shown: WaveObject[];
   startedAt?: string;
   completedAt?: string;
   /** The gate before this wave. */
@@ -76,13 +105,43 @@ export interface TroubledObject {
   command: string;
 }
 
-export interface HistoryLine {
-  number: number;
-  revision: string;
-  appliedAt: string;
-  by?: string;
+export interface HistoryLine extends Version {
   isCurrent: boolean;
   isHealthy: boolean;
+}
+
+/** How a version differs from the one before it. */
+export interface Difference {
+  renderRef: string;
+  before?: string;
+  /** The first objects, such as `Deployment web: api:2.0 → 2.1`, or why they are not known. */
+  lines: string[];
+}
+
+/** An emergency edit. */
+export interface EditLine {
+  fields: string;
+  /** Why, and by whom. */
+  excuse: string;
+  since: string;
+  until: string;
+  endsSoon: boolean;
+}
+
+/** The Fleet that sets the version of a Release. */
+export interface Membership {
+  namespace: string;
+  name: string;
+  /** The version that the member runs, if that is known. */
+  running?: string;
+  /** The version of the Fleet. */
+  wanted: string;
+  /** Such as `wave 2, account acme`. */
+  place?: string;
+  /** Such as `outboxDepth 3`. */
+  signals: string[];
+  /** How it fails the gate. */
+  failing: string[];
 }
 
 /** An action that makes sense now. */
@@ -92,7 +151,7 @@ export interface Offer {
   label: string;
   /** What happens next. */
   next: string;
-  asks?: ('reason' | 'version' | 'skipCanary')[];
+  asks?: ('reason' | 'optionalReason' | 'version' | 'skipCanary')[];
   /** The version that must be typed to skip wave 0. */
   typed?: string;
   /** The action changes objects: which ones, says a diff with this version. */
@@ -118,8 +177,12 @@ export interface ReleasePage extends Detail {
   waves: WaveLine[];
   objects: TroubledObject[];
   history: HistoryLine[];
-  /** The version to compare with, if there is one. */
-  before?: number;
+  /** The version that was tried last, and the good one before it. */
+  compared?: { from: string; to: string; title: string };
+  /** More lines about why it has failed. */
+  causes: string[];
+  edits: EditLine[];
+  member?: Membership;
 }
 
 export interface FleetWaveLine {
@@ -131,12 +194,17 @@ export interface FleetWaveLine {
   converged: number;
   failing: number;
   soaked: string;
+  /** One letter for each member (marks.ts). */
+  marks: string;
 }
 
 export interface MemberLine {
   name: string;
   wave: number;
   state: string;
+  account: string;
+  version: string;
+  isFailing: boolean;
 }
 
 export interface FleetActionLine {
@@ -148,6 +216,7 @@ export interface FleetActionLine {
   /** Such as `1.42.3 → 1.43.0`. */
   change: string;
   outcome: string;
+  isRefused: boolean;
 }
 
 export interface RolloutLine {
@@ -166,11 +235,14 @@ export interface FleetPage extends Detail {
   updated: number;
   total: number;
   /** The members that fail the gate or are late, and how. */
-  troubles: string[];
+  troubles: { member: string; text: string }[];
+  /** Whether members are Releases, which have pages. */
+  hasPages: boolean;
   waves: FleetWaveLine[];
   /** The first ones that match the search, failed ones first. */
   members: MemberLine[];
   moreMembers: number;
+  /** The version of the Fleet first. */
   versions: { version: string; members: number }[];
   actions: FleetActionLine[];
   rollouts: RolloutLine[];

@@ -1,5 +1,5 @@
 import { limitText } from '../../api/duration.ts';
-import type { Release } from '../../api/release.ts';
+import type { AllowedDrift, Release } from '../../api/release.ts';
 import { type PodGroup, podGroupText } from '../../engine/pods/podGroups.ts';
 import { hasPods } from '../../kube/find.ts';
 import { withPods } from '../release/why.ts';
@@ -9,28 +9,42 @@ import type { WaveState } from '../state/waveStates.ts';
 import { printable, shortDigest } from '../text/text.ts';
 import { nextLimit } from './limit.ts';
 import { releaseOffers, versionBefore } from './offers.ts';
-import type { HistoryLine, ReleasePage, TroubledObject, WaveLine } from './protocol.ts';
-import { releaseRow } from './rows.ts';
+import type {
+  EditLine,
+  HistoryLine,
+  Membership,
+  ReleasePage,
+  TroubledObject,
+  WaveLine,
+  WaveObject,
+} from './protocol.ts';
+import { hasOwnRevisions, releaseRow, rollbackCauses, shortRevision } from './rows.ts';
 import type { Watched } from './watched.ts';
+import { excuseText, fieldsText } from '../../engine/drift/allowances.ts';
+import { versionsOf } from '../../engine/rollout/versions.ts';
+import { versionName } from '../text/versions.ts';
+import { readWaveObjects } from './waveObjects.ts';
 
 /** Objects of which the page names the health. */
 const NAMED = 20;
+const CAUSES = 5;
 
 /** Everything that the page of one Release shows. @param lacks the right that the user lacks to change it */
 export async function releaseView(
   watched: Watched,
   release: Release,
-  lacks: string | undefined,
+  { lacks, member }: { lacks: string | undefined; member: Membership | undefined },
 ): Promise<ReleasePage> {
   const now = watched.now();
   const inventory = await readInventory(watched.session, release);
   const report = whyReport(release, inventory, now);
   const { name: cluster } = release.spec.clusterRef ?? {};
-  const looked =
-    cluster === undefined ? await withPods(watched.session, report, true) : elsewhere(report, cluster);
+  const [looked, objectsOf] = await Promise.all([
+    cluster === undefined ? withPods(watched.session, report, true) : elsewhere(report, cluster),
+    readWaveObjects(watched.session, release, 'unreadable' in inventory ? [] : inventory),
+  ]);
   const { source } = release.status ?? {};
   const then = nextLimit(report)?.outcome;
-  const before = versionBefore(release);
   return {
     type: 'release',
     row: releaseRow(release, inventory, now),
@@ -38,11 +52,14 @@ export async function releaseView(
     revision: shortRevision(source?.revision),
     ...(source?.fetchedAt === undefined ? {} : { revisionAt: source.fetchedAt }),
     ...(then === undefined ? {} : { then }),
-    waves: report.waves.map((wave) => waveLine(wave, report)),
+    waves: report.waves.map((wave) => waveLine(wave, objectsOf(wave))),
     objects: looked.objects.slice(0, NAMED).map(objectLine),
     history: historyOf(release),
-    ...(before === undefined ? {} : { before: before.number }),
-    offers: releaseOffers(release),
+    ...comparedIn(release),
+    causes: rollbackCauses(release).slice(0, -1).slice(0, CAUSES),
+    edits: (release.status?.allowedDrift ?? []).map(editLine),
+    ...(member !== undefined && { member }),
+    offers: releaseOffers(release, member !== undefined),
     ...(lacks === undefined ? {} : { lacks }),
   };
 }
@@ -52,7 +69,7 @@ function elsewhere(report: WhyReport, cluster: string): WhyReport {
   return { ...report, objects: report.objects.map((one) => (hasPods(one.key) ? { ...one, pods } : one)) };
 }
 
-function waveLine(wave: WaveState, { objects }: WhyReport): WaveLine {
+function waveLine(wave: WaveState, shown: WaveObject[]): WaveLine {
   const { number, applied, healthy, standing, gate, startedAt, completedAt } = wave;
   const until = 'verdict' in standing ? standing.verdict.until : undefined;
   return {
@@ -61,7 +78,7 @@ function waveLine(wave: WaveState, { objects }: WhyReport): WaveLine {
     applied,
     healthy: healthy ?? null,
     state: standing.phase,
-    unhealthy: objects.filter((object) => object.wave === number).map(({ key }) => key.name),
+    shown,
     ...(startedAt === undefined ? {} : { startedAt }),
     ...(completedAt === undefined ? {} : { completedAt }),
     ...(gate === undefined
@@ -106,22 +123,39 @@ function podLine(group: PodGroup): string {
   return `${podGroupText(group)}${saysMore ? `: ${group.message}` : ''}`;
 }
 
-function shortRevision(revision = ''): string {
-  return shortDigest(revision).replace('sha256:', '');
+/** From the last good version to the one that was tried last, even if that was rolled back. */
+function comparedIn(release: Release): Pick<ReleasePage, 'compared'> {
+  const { renderRef: to } = release.status?.lastAttempted ?? {};
+  const before = versionBefore(release);
+  if (to === undefined || before === undefined) return {};
+  const tried = release.status?.history?.find(({ renderRef }) => renderRef === to) ?? { renderRef: to };
+  return {
+    compared: { from: before.renderRef, to, title: `from ${versionName(before)} to ${versionName(tried)}` },
+  };
 }
 
-/** After a version was pinned and unpinned, its render is in the history twice: the newest entry counts. */
-function historyOf({ status = {} }: Release): HistoryLine[] {
-  const { history = [], lastAttempted, lastHealthy } = status;
-  const newest = (of: { renderRef?: string } | undefined): number | undefined =>
-    history.find(({ renderRef }) => renderRef === of?.renderRef)?.number;
-  const [current, healthy] = [newest(lastAttempted), newest(lastHealthy)];
-  return history.map(({ number, revision, appliedAt, by }) => ({
-    number,
-    revision: shortRevision(revision),
-    appliedAt,
-    isCurrent: number === current,
-    isHealthy: number === healthy,
-    ...(by === undefined ? {} : { by: printable(by) }),
+function editLine(allowance: AllowedDrift): EditLine {
+  const { since, until, endsSoon = false } = allowance;
+  return {
+    fields: printable(fieldsText(allowance)),
+    excuse: printable(excuseText(allowance)),
+    since,
+    until,
+    endsSoon,
+  };
+}
+
+/** If a render was applied several times, its newest entry counts. */
+function historyOf(release: Release): HistoryLine[] {
+  const versions = versionsOf(release);
+  const { lastHealthy } = release.status ?? {};
+  const healthy = versions.find(({ renderRef }) => renderRef === lastHealthy?.renderRef);
+  return versions.map((version, index) => ({
+    ...version,
+    revision: hasOwnRevisions(release.spec) ? shortRevision(version.revision) : '',
+    ...(version.by !== undefined && { by: printable(version.by) }),
+    ...(version.message !== undefined && { message: shortDigest(printable(version.message.slice(0, 600))) }),
+    isCurrent: index === 0,
+    isHealthy: version === healthy,
   }));
 }

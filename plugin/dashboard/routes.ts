@@ -9,6 +9,8 @@ import { type Stream, Tab, type View } from './tab.ts';
 import { fleetOf, framed, releaseOf } from './views.ts';
 import type { Watched } from './watched.ts';
 import { argumentsOf, isVerb, type Wish } from './wish.ts';
+import { differencesOf } from './differences.ts';
+import { podLines } from './waveObjects.ts';
 
 /** The requests of the page for data. */
 export function dataRoutes(
@@ -32,10 +34,26 @@ export function dataRoutes(
       sendJson(response, await previewOf(call, placeIn(searchParams), searchParams.get('to')));
     },
 
+    /** All fields that differ between two versions. */
     'GET /api/changes': async (_, response, { searchParams }) => {
       const { namespace, name } = placeIn(searchParams);
-      const to = searchParams.get('to') ?? '';
-      sendJson(response, await runCommand(call, ['release', 'diff', name, '-n', namespace, '--to', to]));
+      const versions = [searchParams.get('from') ?? '', searchParams.get('to') ?? ''];
+      sendJson(
+        response,
+        await runCommand(call, ['release', 'history', name, 'diff', ...versions, '-n', namespace]),
+      );
+    },
+
+    'GET /api/differences': async (_, response, { searchParams }) => {
+      const { namespace, name } = placeIn(searchParams);
+      sendJson(response, await differencesOf(watched.session, watched.release(namespace, name)));
+    },
+
+    'GET /api/pods': async (_, response, { searchParams }) => {
+      const { namespace, name } = placeIn(searchParams);
+      const [group = '', kind = '', at = '', object = ''] = (searchParams.get('object') ?? '').split('|');
+      const key = { group, kind, namespace: at, name: object };
+      sendJson(response, await podLines(watched.session, watched.release(namespace, name), key));
     },
 
     /** The objects of a version. Values of Secrets are hidden. */

@@ -12,6 +12,8 @@ import { readinessOf, standingIn } from '../state/readiness.ts';
 import { printable, shortDigest } from '../text/text.ts';
 import { nextLimit } from './limit.ts';
 import type { Row } from './protocol.ts';
+import { sourceText } from '../../source/read/kinds.ts';
+import { count } from '../page/page.ts';
 
 const ORDER = Object.keys(STATES) as StateName[];
 /** States whose details need the inventory. */
@@ -39,12 +41,16 @@ export function releaseRow(release: Release, inventory: InventoryView | undefine
   const { readiness, objects } = report;
   const standing = standingNow(release);
   const [first] = objects;
+  const [editedUntil] = (release.status?.allowedDrift ?? []).map((one) => one.until).sort();
   const { until, since = 0 } = nextLimit(report) ?? {};
   return {
     ...standing,
     kind: 'release',
     namespace,
     name,
+    version: versionText(release),
+    source: printable(sourceText(release.spec.source)),
+    ...(editedUntil !== undefined && { editedUntil }),
     place: { cluster: release.spec.clusterRef?.name ?? '', wave: placeOf(release).wave },
     ...(readiness.since === undefined ? {} : { since: readiness.since }),
     ...(until === undefined
@@ -54,25 +60,55 @@ export function releaseRow(release: Release, inventory: InventoryView | undefine
   };
 }
 
-/** For these reasons, an object that is not healthy is not the cause. */
-const NOT_ABOUT_HEALTH: ReadonlySet<string | undefined> = new Set([
-  'WaitingForClusterWave',
-  'WaitingForDependency',
-  'ClusterWaveFailed',
-  'WaitingForSync',
-  'SourceFailed',
-  'RenderFailed',
-  'OrderInvalid',
-  'DryRunFailed',
+/** What is applied. The revision of manifests in the cluster is only a digest, which says nothing. */
+function versionText({ spec, status = {} }: Release): string {
+  const { lastSuccessful, history = [], report } = status;
+  if (lastSuccessful === undefined) return '';
+  const number = history.find(({ renderRef }) => renderRef === lastSuccessful.renderRef)?.number;
+  const revision = hasOwnRevisions(spec) ? shortRevision(lastSuccessful.revision) : undefined;
+  return printable([number && `#${number}`, report?.version ?? revision].filter(Boolean).join(' · '));
+}
+
+export function hasOwnRevisions({ source }: Release['spec']): boolean {
+  return source.inline === undefined && source.configMap === undefined;
+}
+
+export function shortRevision(revision = ''): string {
+  return printable(shortDigest(revision).replace('sha256:', ''));
+}
+
+/** Only for these reasons is an object that is not healthy the cause. */
+const ABOUT_HEALTH: ReadonlySet<string | undefined> = new Set([
+  'WaitingForWaveHealth',
+  'WaitingForStage',
+  'WaveFailed',
+  'RolloutFailed',
+  'Progressing',
+  'Degraded',
+  'AssessmentUnknown',
 ]);
+
+/** Why the last version was rolled back. Its pods are gone, so only the status still knows. */
+export function rollbackCauses(release: Release): string[] {
+  const { state, message = '' } = release.status?.rollout ?? {};
+  if (state !== 'RolledBack' || release.spec.pin !== undefined || message === '') return [];
+  return message.split('\n').map((line) => shortDigest(printable(line)));
+}
 
 function causeOf(
   { state, reason }: Standing,
-  { readiness }: WhyReport,
+  { readiness, release }: WhyReport,
   first: WhyReport['objects'][number] | undefined,
 ): { cause?: string } {
+  const why = {
+    RolledBack: rollbackCauses(release).at(-1),
+    Suspended: release.spec.suspendReason,
+    Pinned: release.spec.pin?.reason,
+  };
+  const said = (why as Partial<Record<StateName, string>>)[state];
+  if (said !== undefined) return { cause: printable(said) };
   if (!IN_TROUBLE.has(state)) return {};
-  if (first !== undefined && !NOT_ABOUT_HEALTH.has(reason)) {
+  if (first !== undefined && ABOUT_HEALTH.has(reason)) {
     const { key, health } = first;
     const what =
       health?.message === undefined || health.message === ''
@@ -94,6 +130,8 @@ export function fleetRow(fleet: Fleet, rollout: FleetRollout | undefined): Row {
     kind: 'fleet',
     namespace,
     name,
+    version: fleet.status?.version ?? '',
+    source: `${count(fleet.status?.members?.total ?? 0, 'member')} (${printable(fleet.spec.members.kind)})`,
     ...(since === undefined ? {} : { since }),
     ...(first === undefined ? {} : { cause: printable(failingText(first, signalsOf(fleet.spec))) }),
   };

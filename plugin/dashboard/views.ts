@@ -5,8 +5,13 @@ import type { Hello, Message } from './protocol.ts';
 import { releaseView } from './releaseView.ts';
 import type { Stream, View } from './tab.ts';
 import { type Outage, outageOf, type Watched } from './watched.ts';
+import type { StateName } from '../../engine/summary/standing.ts';
+import { hasPods } from '../../kube/find.ts';
+import { isOfReleases, membershipOf } from './membership.ts';
+import { standingNow } from './rows.ts';
 
 const RETRY_MS = 3_000;
+const AILING: ReadonlySet<StateName> = new Set(['Failed', 'Degraded', 'RolledBack']);
 
 /** Sends each message only if it differs from the last one of its kind. */
 function onlyNew(): (message: Message, kind?: string) => Message[] {
@@ -68,6 +73,7 @@ export function releaseOf(watched: Watched, stream: Stream, at: Place): View {
   let shown = '';
   return async () => {
     const release = watched.release(at.namespace, at.name);
+    const member = release && membershipOf(watched, release);
     const version =
       release === undefined
         ? 'gone'
@@ -76,11 +82,14 @@ export function releaseOf(watched: Watched, stream: Stream, at: Place): View {
             watched.inventoryVersion(release),
             watched.controllers.version,
             pods.count,
+            JSON.stringify(member),
           ].join();
     if (version === shown) return [];
-    const page = release && (await releaseView(watched, release, await lacks()));
+    const page = release && (await releaseView(watched, release, { lacks: await lacks(), member }));
     shown = version;
-    pods.follow(page?.objects.filter(({ hasPods }) => hasPods) ?? []);
+    const edited =
+      release?.spec.clusterRef === undefined ? (release?.status?.allowedDrift ?? []).filter(hasPods) : [];
+    pods.follow([...(page?.objects.filter((object) => object.hasPods) ?? []), ...edited]);
     return fresh(page ?? gone(at), 'page');
   };
 }
@@ -91,7 +100,12 @@ export function fleetOf(watched: Watched, at: Place, find: string): View {
   const fresh = onlyNew();
   return async () => {
     const known = watched.fleet(at.namespace, at.name);
-    const page = known && fleetView(known, { lacks: await lacks(), find });
+    const hasPages = known !== undefined && isOfReleases(known.state.fleet);
+    const isAiling = ({ namespace, name }: Place): boolean => {
+      const release = hasPages ? watched.release(namespace, name) : undefined;
+      return release !== undefined && AILING.has(standingNow(release).state);
+    };
+    const page = known && fleetView(known, { lacks: await lacks(), find, isAiling });
     return fresh(page ?? gone(at), 'page');
   };
 }

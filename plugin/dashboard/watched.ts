@@ -19,6 +19,7 @@ import { type FleetState, stateOf } from '../fleet/read.ts';
 import { ControllerWatch } from '../session/controllerWatch.ts';
 import { MAX_SHARDS } from '../session/inventory.ts';
 import type { Session } from '../session/session.ts';
+import { serverTime } from '../session/serverTime.ts';
 
 const BACKOFF = { baseMs: 500, maxMs: 3_000 };
 /** A leader renews its Lease every two seconds. */
@@ -107,9 +108,8 @@ export class Watched {
     only: string | undefined,
     { signal, stderr }: { signal: AbortSignal; stderr: Sink },
   ): Promise<Watched> {
-    const { headers } = await session.transport.request({ method: 'GET', path: '/version' });
-    const serverTime = Date.parse([headers['date']].flat()[0] ?? '');
-    const clockAheadMs = Number.isNaN(serverTime) ? 0 : Date.now() - serverTime;
+    const time = await serverTime(session);
+    const clockAheadMs = Date.now() - time.getTime();
     const namespace = await namespaceToShow(session, only);
     const watched = new Watched(session, { namespace, signal, clockAheadMs, stderr });
     await watched.#releases.synced;

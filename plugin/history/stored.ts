@@ -111,8 +111,8 @@ function byNumber(number: number, release: Release): Named {
 
 /** Digests from the status of the Release, then the others in the render store. */
 function knownRenders({ status = {} }: Release, held: readonly string[]): string[] {
-  const { history = [], lastHealthy, lastSuccessful, lastAttempted, rollout, pin } = status;
-  const named = [...history, lastHealthy, lastSuccessful, lastAttempted, rollout, pin];
+  const { history = [], lastHealthy, lastSuccessful, lastAttempted, rollout, pin, unfinished = [] } = status;
+  const named = [...history, ...unfinished, lastHealthy, lastSuccessful, lastAttempted, rollout, pin];
   return [...new Set([...named.flatMap((one) => one?.renderRef ?? []), ...held])];
 }
 

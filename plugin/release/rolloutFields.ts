@@ -1,19 +1,21 @@
 import { parseDuration, limitText } from '../../api/duration.ts';
 import { DEFAULTS } from '../../api/limits.ts';
-import type { Release, RolloutStatus } from '../../api/release.ts';
+import type { AllowedDrift, Release, RolloutStatus } from '../../api/release.ts';
 import { isMap } from '../../engine/objects/value.ts';
 import { rollbackTarget, rollsBack } from '../../engine/rollout/rollout.ts';
 import { field, type Page } from '../page/page.ts';
 import { readinessOf } from '../state/readiness.ts';
 import { span } from '../text/span.ts';
 import { ageOf, ago, shortDigest } from '../text/text.ts';
+import { excuseText, fieldsText } from '../../engine/drift/allowances.ts';
 
-/** Page fields for the suspension, the pin and the rollout of a Release, as far as it has them. */
+/** Page fields for the suspension, the pin, the emergency edits and the rollout of a Release, as far as it has them. */
 export function rolloutFields(release: Release, page: Page): string[] {
   const { spec, status = {} } = release;
   return [
     ...(spec.suspend === true ? field(page, 'Suspended', suspendedText(release, page.now), 'warn') : []),
     ...(spec.pin === undefined ? [] : field(page, 'Pinned', pinText(release, page.now), 'warn')),
+    ...(status.allowedDrift ?? []).flatMap((one) => field(page, 'Edited', editedText(one, page.now), 'warn')),
     ...(status.rollout === undefined
       ? []
       : field(page, 'Rollout', rolloutText(release, status.rollout, page.now))),
@@ -57,7 +59,15 @@ function writtenText(release: Release, name: string, now: Date): string {
 }
 
 function suspendedText(release: Release, now: Date): string {
-  return `changes are not applied, drift is not corrected, nothing is pruned${writtenText(release, 'suspend', now)}`;
+  const { suspendReason } = release.spec;
+  const reason = suspendReason === undefined ? '' : `\nreason: ${suspendReason}`;
+  return `changes are not applied, drift is not corrected, nothing is pruned${writtenText(release, 'suspend', now)}${reason}`;
+}
+
+function editedText(allowance: AllowedDrift, now: Date): string {
+  const left = Date.parse(allowance.until) - now.getTime();
+  const end = left > 0 ? `${allowance.endsSoon === true ? 'only ' : ''}${span(left)} left` : 'ending now';
+  return `${fieldsText(allowance)}: edits stay until ${allowance.until} (${end})\nreason: ${excuseText(allowance)}`;
 }
 
 function pinText(release: Release, now: Date): string {

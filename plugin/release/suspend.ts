@@ -22,9 +22,14 @@ async function setSuspend(invocation: Invocation, suspend: boolean): Promise<voi
   await withSession(flags, io.env, async (session) => {
     const release = await getRelease(session, name);
     const isUnchanged = (release.spec.suspend ?? false) === suspend;
-    const changed = isUnchanged
-      ? release
-      : await changeRelease(session, release, { suspend: suspend ? true : null });
+    const { reason } = flags;
+    const changed =
+      isUnchanged && (reason === undefined || reason === release.spec.suspendReason)
+        ? release
+        : await changeRelease(session, release, {
+            suspend: suspend ? true : null,
+            suspendReason: reason ?? null,
+          });
     await printChanged(invocation, changed, (suspend ? suspendedLines : resumedLines)(changed, isUnchanged));
   });
 }

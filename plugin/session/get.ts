@@ -62,7 +62,7 @@ export function getObjects<T extends Reconciled>(resource: ApiResource, tableOf:
   };
 }
 
-function rejectConflictingFlags({ name, flags }: Invocation, kind: string): void {
+export function rejectConflictingFlags({ name, flags }: Invocation, kind: string): void {
   if (name === undefined) return;
   if (flags.allNamespaces)
     throw usageProblem(
@@ -76,7 +76,10 @@ function rejectConflictingFlags({ name, flags }: Invocation, kind: string): void
     );
 }
 
-function scopeOf({ flags }: Invocation, namespace: string): { namespace?: string; labelSelector?: string } {
+export function scopeOf(
+  { flags }: Invocation,
+  namespace: string,
+): { namespace?: string; labelSelector?: string } {
   return {
     ...(flags.allNamespaces ? {} : { namespace }),
     ...(flags.selector === undefined ? {} : { labelSelector: flags.selector }),

@@ -1,14 +1,12 @@
+import { withoutControls } from '../../api/text.ts';
 import { span } from './span.ts';
-
-/** Control characters and characters that change the direction of text: names and messages may come from an attacker. */
-const CONTROL = /[\u0000-\u001f\u007f-\u009f\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069]/g;
 
 /**
  * Joins text into one line, separated by semicolons, and replaces characters that could move the cursor, change colors or
  * reorder the text.
  */
 export function printable(text: string): string {
-  return onOneLine(text).replaceAll('\t', ' ').replace(CONTROL, '\ufffd');
+  return withoutControls(onOneLine(text).replaceAll('\t', ' '));
 }
 
 function onOneLine(text: string): string {
@@ -25,7 +23,7 @@ function gapBehind(part: string, isLast: boolean): string {
 
 /** Like `printable`, but keeps separate lines. */
 export function printableLines(text: string): string[] {
-  return text.split(/\r?\n/).map((line) => line.replaceAll('\t', '  ').replace(CONTROL, '\ufffd').trimEnd());
+  return text.split(/\r?\n/).map((line) => withoutControls(line.replaceAll('\t', '  ')).trimEnd());
 }
 
 /** Shortens digests and commit ids to their first twelve digits. */

@@ -174,10 +174,10 @@ async function withFleet({ cluster, transport }: BenchCluster): Promise<Record<s
   try {
     return await MeasuredDashboard.with(cluster, say, async (dashboard) => {
       const path = `/fleets/${namespace}/${APP}`;
-      const { page } = await dashboard.open(path, '.waves li');
+      const { page } = await dashboard.open(path, '.flow > li');
       await page.getByText('All members run 1.0.0.').first().waitFor();
       await client.patch(RESOURCES.Fleet, metadata, { type: 'merge', patch: { spec: { version: '1.1.0' } } });
-      await page.locator('.waves li', { hasText: 'Soaking' }).filter({ hasText: '5 %' }).waitFor();
+      await page.locator('.flow > li', { hasText: 'Soaking' }).filter({ hasText: '5 %' }).waitFor();
       await page.context().close();
       const [first = ''] = namespaces;
       const members = await measure(dashboard, {
@@ -185,7 +185,7 @@ async function withFleet({ cluster, transport }: BenchCluster): Promise<Record<s
         change: (index) => suspend(client, first, `m-${index * NAMESPACES}`),
       });
       const change = (index: number) => act(client, namespace, `event ${index}`);
-      return { members, fleet: await measure(dashboard, { path, row: '.waves li', change }) };
+      return { members, fleet: await measure(dashboard, { path, row: '.flow > li', change }) };
     });
   } finally {
     await others.stop();

@@ -17,13 +17,13 @@ export const PAGES: Readonly<Record<PageName, PictureOf>> = {
   release: {
     path: '/releases/apps/shop',
     query: { page: 'release', namespace: 'apps', name: 'shop' },
-    height: 260,
+    height: 552,
   },
   overview: { path: '/', query: { page: 'overview' }, height: 430 },
   fleet: {
     path: '/fleets/fleets/kura',
     query: { page: 'fleet', namespace: 'fleets', name: 'kura' },
-    height: 460,
+    height: 500,
   },
 };
 

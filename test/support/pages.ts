@@ -6,10 +6,19 @@ import { marked, type Token, type Tokens } from 'marked';
 
 export const ROOT = join(import.meta.dirname, '../..');
 
-/** The README, the changelog and the pages of `docs/`, by their paths in the repository. */
+/** The pages at the root and those of `docs/`, by their paths in the repository. */
 export const PAGES: readonly string[] = execFileSync(
   'git',
-  ['ls-files', '-co', '--exclude-standard', 'README.md', 'CHANGELOG.md', 'docs/*.md'],
+  [
+    'ls-files',
+    '-co',
+    '--exclude-standard',
+    'README.md',
+    'CHANGELOG.md',
+    'CONTRIBUTING.md',
+    'SECURITY.md',
+    'docs/*.md',
+  ],
   { cwd: ROOT, encoding: 'utf8' },
 )
   .trim()

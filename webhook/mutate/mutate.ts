@@ -3,6 +3,7 @@ import type { FleetCache } from '../fleet/fleetCache.ts';
 import { isExempt } from '../review/exempt.ts';
 import { annotationPatch } from '../review/jsonPatch.ts';
 import { type AdmissionDecision, ALLOWED } from '../review/verdict.ts';
+import { allowerAnnotations } from './allowedBy.ts';
 import { actorPatch, editorAnnotations, type MutableRequest, ownerPatch, versionPatch } from './fleet.ts';
 import { requesterAnnotations } from './requestedBy.ts';
 import { type ReleasesByLabels, waveAnnotations } from './syncWave.ts';
@@ -15,7 +16,7 @@ export interface MutateServices {
 }
 
 /**
- * Adds what only the webhook knows: the waves of an object, who asked for a sync or an action, and the version of a member of a Fleet.
+ * Adds what only the webhook knows: the waves of an object, who asked for a sync, an emergency edit or an action, and the version of a member of a Fleet.
  * Idempotent.
  */
 export function mutate(
@@ -25,7 +26,7 @@ export function mutate(
   if (request.object === undefined || isExempt(request, controllerUsers)) return ALLOWED;
   const wanted = {
     ...waveAnnotations(request, releases),
-    ...(is('Release', request) ? requesterAnnotations(request) : {}),
+    ...(is('Release', request) ? { ...requesterAnnotations(request), ...allowerAnnotations(request) } : {}),
     ...(is('Fleet', request) ? editorAnnotations(request) : {}),
   };
   const { patch: version, warnings } = versionPatch(request, fleets);

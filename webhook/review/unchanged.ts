@@ -1,9 +1,9 @@
 import { isDeepStrictEqual } from 'node:util';
-import { PREFIX, SYNC, SYNC_REQUESTED_BY } from '../../api/annotations.ts';
+import { ALLOWED_DRIFT, PREFIX, SYNC, SYNC_REQUESTED_BY } from '../../api/annotations.ts';
 import type { KubeObject } from '../../api/object.ts';
 
 /** Annotations that do not affect the review. */
-const NOT_REVIEWED: ReadonlySet<string> = new Set([SYNC, SYNC_REQUESTED_BY]);
+const NOT_REVIEWED: ReadonlySet<string> = new Set([SYNC, SYNC_REQUESTED_BY, ALLOWED_DRIFT]);
 
 /**
  * Whether an update changes nothing that is reviewed. Such updates are allowed, so that objects accepted by

@@ -6,7 +6,7 @@ import { CONSEQUENCES, isTrouble } from '../../../engine/summary/consequences.ts
 import { remedyFor } from '../../../engine/summary/remedies.ts';
 import type { ActionResult, Offer, Preview, ReleasePage } from '../protocol.ts';
 import { commandText, type Wish } from '../wish.ts';
-import { Command } from './parts.tsx';
+import { Command, useAnswer } from './parts.tsx';
 import { act, changes, preview } from './server.ts';
 import { detail, hello } from './state.ts';
 
@@ -58,7 +58,7 @@ export function ActionDialog({ offer: asked, close }: { offer: Offer; close: () 
     ...wish,
     ...(asks.includes('version') ? { version: version.value || 'VERSION' } : {}),
     ...(asks.includes('skipCanary') && version.value === typed ? { skipCanary: true } : {}),
-    ...(asks.includes('reason') ? { reason: reason.value || 'REASON' } : {}),
+    ...(asks.includes('reason') || reason.value !== '' ? { reason: reason.value || 'REASON' } : {}),
   };
   const submit = async (event: Event): Promise<void> => {
     event.preventDefault();
@@ -86,6 +86,7 @@ export function ActionDialog({ offer: asked, close }: { offer: Offer; close: () 
           <Field label={`To skip wave 0, type the version ${typed ?? ''}`} value={version} />
         )}
         {asks.includes('reason') && <Field label="Reason" value={reason} isRequired />}
+        {asks.includes('optionalReason') && <Field label="Reason (optional)" value={reason} />}
         <Command text={commandText(complete)} />
         {result.value?.ok === false && (
           <pre role="alert" class="error">
@@ -161,18 +162,23 @@ function Changed({ preview: found }: { preview: Preview | undefined }) {
   );
 }
 
-/** What going back to the version before would change: the same lines as what has changed since, the other way round. */
-export function Changes({ page, close }: { page: ReleasePage; close: () => void }) {
-  const { row, before = 0 } = page;
-  const result = useSignal<ActionResult | undefined>(undefined);
-  useEffect(() => {
-    const query = { namespace: row.namespace, name: row.name, to: String(before) };
-    void changes(query).then((found) => (result.value = found));
-  }, []);
+/** All fields that differ from an earlier version to a later one. */
+export function Changes({
+  page,
+  between,
+  close,
+}: {
+  page: ReleasePage;
+  between: NonNullable<ReleasePage['compared']>;
+  close: () => void;
+}) {
+  const { namespace, name } = page.row;
+  const { from, to, title } = between;
+  const result = useAnswer(() => changes({ namespace, name, from, to }), [from, to]);
   return (
-    <Dialog title={`What going back to #${before} would change`} close={close}>
+    <Dialog title={`What changed ${title}`} close={close}>
       <pre class="diff" tabIndex={0} aria-label="Changes">
-        {result.value === undefined ? 'Comparing …' : result.value.text.split('\n').map(diffLine)}
+        {result === undefined ? 'Comparing …' : result.text.split('\n').map(diffLine)}
       </pre>
       <Close close={close} />
     </Dialog>

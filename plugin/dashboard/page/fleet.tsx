@@ -1,7 +1,8 @@
-import type { FleetPage, FleetWaveLine } from '../protocol.ts';
+import type { FleetPage } from '../protocol.ts';
 import { Actions } from './actions.tsx';
-import { Fold, grouped, Gone, Link, Since, State } from './parts.tsx';
-import { find, fleet, gone } from './state.ts';
+import { FleetWaves, MemberLink, Members } from './members.tsx';
+import { grouped, Gone, Link, Since, State } from './parts.tsx';
+import { fleet, gone } from './state.ts';
 
 export function Fleet() {
   if (gone.value !== undefined) return <Gone name={gone.value} />;
@@ -23,8 +24,11 @@ function Page({ page }: { page: FleetPage }) {
         <State state={row.state} />
         <div>
           <h1>{row.summary}</h1>
-          {troubles.map((line) => (
-            <p key={line}>{line}</p>
+          {troubles.map(({ member, text }) => (
+            <p key={text}>
+              <MemberLink page={page} name={member} />
+              {text.slice(member.length)}
+            </p>
           ))}
           {then !== undefined && <p class="then">then: {then}</p>}
         </div>
@@ -37,57 +41,12 @@ function Page({ page }: { page: FleetPage }) {
       <Actions page={page} />
       <section aria-label="Waves" id="waves">
         <h2>Waves</h2>
-        <ol class="waves fleet">
-          {page.waves.map((wave) => (
-            <Wave key={wave.number} wave={wave} />
-          ))}
-        </ol>
+        <FleetWaves page={page} />
       </section>
       <Members page={page} />
       <ActionLog page={page} />
       <Rollouts page={page} />
     </main>
-  );
-}
-
-const SIGNS: Readonly<Record<string, string>> = { Completed: '✓', Paused: '‖', Waiting: '·' };
-
-function Wave({ wave }: { wave: FleetWaveLine }) {
-  const { number, name, state, members, converged, failing, soaked } = wave;
-  return (
-    <li>
-      <b>{number}</b>
-      <span>{name}</span>
-      <span class={state === 'Paused' ? 'warn-text' : ''}>
-        {SIGNS[state] ?? '◐'} {grouped(converged)}/{grouped(members)}
-      </span>
-      <span>
-        {state}
-        {failing > 0 && `, ${failing} ${failing === 1 ? 'fails' : 'fail'} the gate`}
-        {soaked !== '-' && `, healthy for ${soaked}`}
-      </span>
-    </li>
-  );
-}
-
-function Members({ page: { members, moreMembers, versions } }: { page: FleetPage }) {
-  return (
-    <section aria-label="Members" id="members">
-      <h2>Members</h2>
-      <p>{versions.map((one) => `${grouped(one.members)} run ${one.version}`).join(' · ')}</p>
-      <Fold title={`The first ${members.length}`} isOpen={find.value !== ''}>
-        <ul class="history">
-          {members.map(({ name, wave, state }) => (
-            <li key={name}>
-              <b>{wave}</b>
-              <span>{state}</span>
-              <Link to={`/releases/${name}`}>{name}</Link>
-            </li>
-          ))}
-        </ul>
-        {moreMembers > 0 && <p>{grouped(moreMembers)} more. Type a name in the search field.</p>}
-      </Fold>
-    </section>
   );
 }
 
@@ -97,10 +56,12 @@ function ActionLog({ page: { actions } }: { page: FleetPage }) {
       <h2>Who did what</h2>
       {actions.length === 0 && <p>Nobody has done anything yet.</p>}
       <ol class="history">
-        {actions.map(({ id, at, verb, actor, reason, change, outcome }) => (
+        {actions.map(({ id, at, verb, actor, reason, change, outcome, isRefused }) => (
           <li key={id}>
             <Since time={at} />
-            <b>{verb}</b>
+            <span>
+              <b>{verb}</b> {isRefused && <span class="state bad">✕ Refused</span>}
+            </span>
             <span>
               {actor}: {reason}
             </span>

@@ -23,6 +23,7 @@ import {
   trouble,
 } from './state.ts';
 import './page.css';
+import './flow.css';
 
 function App() {
   const isHelpOpen = useSignal(false);

@@ -61,8 +61,9 @@ function layoutOf(order: readonly string[]): { urgent: Placed; quiet: Placed; id
     const row = rows.value[key];
     return row === undefined ? [] : [[key, row] as const];
   });
-  const urgent = all.filter(([, { state }]) => !QUIET.has(state));
-  const quiet = all.filter(([, { state }]) => QUIET.has(state));
+  const isQuiet = ({ state, editedUntil }: RowData): boolean => QUIET.has(state) && editedUntil === undefined;
+  const urgent = all.filter(([, row]) => !isQuiet(row));
+  const quiet = all.filter(([, row]) => isQuiet(row));
   return { urgent, quiet, id: `${urgent.length} ${all.map(([key]) => key).join()}` };
 }
 
@@ -112,7 +113,21 @@ function List({ placed }: { placed: Placed }) {
 }
 
 function Row({ row }: { row: RowData }) {
-  const { kind, state, namespace, name, summary, cause, since, until, gateSince, holds = [] } = row;
+  const {
+    kind,
+    state,
+    namespace,
+    name,
+    summary,
+    cause,
+    since,
+    until,
+    gateSince,
+    holds = [],
+    version,
+    source,
+    editedUntil,
+  } = row;
   const held = holds.flatMap((key) => rows.value[key] ?? []);
   return (
     <li class="row">
@@ -123,9 +138,20 @@ function Row({ row }: { row: RowData }) {
           {namespace}/{name}
         </Link>
       </span>
+      <span class="runs">
+        {version}{' '}
+        <span class="cause" title={source}>
+          {source}
+        </span>
+      </span>
       <span class="says">
         {summary}
         {cause !== undefined && <span class="cause">{cause}</span>}
+        {editedUntil !== undefined && (
+          <span class="cause">
+            Emergency edit: <Left until={editedUntil} />
+          </span>
+        )}
         {held.length > 0 && (
           <details class="held">
             <summary>holds {held.length}</summary>

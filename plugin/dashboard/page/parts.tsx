@@ -1,6 +1,6 @@
 import { computed, type ReadonlySignal, useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
-import { useMemo } from 'preact/hooks';
+import { useEffect, useMemo } from 'preact/hooks';
 import { type StateName, STATES } from '../../../engine/summary/standing.ts';
 import { span } from '../../text/span.ts';
 import { open } from './server.ts';
@@ -33,6 +33,17 @@ export function Link({ to, children }: { to: string; children: ComponentChildren
 /** A value that follows the clock. Only its own text node or attribute changes, and only if the value does. */
 function useTimed<T>(read: () => T, inputs: readonly unknown[]): ReadonlySignal<T> {
   return useMemo(() => computed(read), inputs);
+}
+
+/** The answer to a request, which is sent again when the inputs change. Undefined until the first one has come. */
+export function useAnswer<T>(ask: () => Promise<T>, inputs: readonly unknown[]): T | undefined {
+  const answer = useSignal<T | undefined>(undefined);
+  useEffect(() => {
+    const replaced = new AbortController();
+    void ask().then((found) => replaced.signal.aborted || (answer.value = found));
+    return () => replaced.abort();
+  }, inputs);
+  return answer.value;
 }
 
 const METER_STEPS = 20;
@@ -84,7 +95,7 @@ export function Fold({
   isOpen,
   children,
 }: {
-  title: string;
+  title: ComponentChildren;
   isOpen: boolean;
   children: ComponentChildren;
 }) {

@@ -1,11 +1,14 @@
 import { useSignal } from '@preact/signals';
 import { isTrouble } from '../../../engine/summary/consequences.ts';
-import type { ActionResult, HistoryLine, ReleasePage, TroubledObject, WaveLine } from '../protocol.ts';
+import type { ActionResult, EditLine, Membership, ReleasePage, TroubledObject } from '../protocol.ts';
 import { Actions } from './actions.tsx';
 import { Changes, ReasonDialog } from './dialogs.tsx';
+import { History } from './history.tsx';
 import { Command, Gone, Left, Link, Since, State } from './parts.tsx';
 import { objectsOf } from './server.ts';
 import { gone, release } from './state.ts';
+import { Waves } from './waves.tsx';
+import { versionName } from '../../text/versions.ts';
 
 export function Release() {
   if (gone.value !== undefined) return <Gone name={gone.value} />;
@@ -14,10 +17,10 @@ export function Release() {
 }
 
 function Page({ page }: { page: ReleasePage }) {
-  const { row, revision, revisionAt, then, objects, waves, history } = page;
-  const isComparing = useSignal(false);
+  const { row, revision, revisionAt, then, objects, waves, history, causes, edits, member } = page;
+  const between = useSignal<ReleasePage['compared']>(undefined);
   const isExplained = useSignal(false);
-  const compare = (): unknown => (isComparing.value = true);
+  const compare = (): unknown => (between.value = page.compared);
   const isCause = ({ kind, name }: TroubledObject): boolean =>
     row.cause?.startsWith(`${kind} ${name}: `) === true;
   const first = objects.find(isCause);
@@ -41,6 +44,9 @@ function Page({ page }: { page: ReleasePage }) {
         <State state={row.state} />
         <div>
           <h1>{row.summary}</h1>
+          {causes.map((line) => (
+            <p key={line}>{line}</p>
+          ))}
           {row.cause !== undefined && <p>{row.cause}</p>}
           {first?.pods[0] !== undefined && <p>{first.pods[0]}</p>}
           {lastLine !== undefined && <pre class="last">{lastLine}</pre>}
@@ -56,10 +62,12 @@ function Page({ page }: { page: ReleasePage }) {
           </button>
         )}
       </section>
-      <Actions page={page} compare={page.before === undefined ? undefined : compare} />
+      <Actions page={page} compare={page.compared === undefined ? undefined : compare} />
+      {edits.length > 0 && <Edits edits={edits} />}
+      {member !== undefined && <Member member={member} />}
       <section aria-label="Waves" id="waves">
         <h2>Waves</h2>
-        {waves.length === 0 ? <p>Nothing is applied yet.</p> : <Waves waves={waves} />}
+        {waves.length === 0 ? <p>Nothing is applied yet.</p> : <Waves page={page} />}
       </section>
       {objects.length > 0 && (
         <section aria-label="Objects that are not healthy" id="objects">
@@ -71,75 +79,60 @@ function Page({ page }: { page: ReleasePage }) {
       )}
       <section aria-label="History" id="history" tabIndex={-1}>
         <h2>History</h2>
-        {history.length === 0 ? <p>No version was completely applied yet.</p> : <History lines={history} />}
+        {history.length === 0 ? (
+          <p>No version was applied yet.</p>
+        ) : (
+          <History page={page} compare={(versions) => (between.value = versions)} />
+        )}
       </section>
       <Objects page={page} />
       {isExplained.value && <ReasonDialog page={page} close={() => (isExplained.value = false)} />}
-      {isComparing.value && <Changes page={page} close={() => (isComparing.value = false)} />}
+      {between.value !== undefined && (
+        <Changes page={page} between={between.value} close={() => (between.value = undefined)} />
+      )}
     </main>
   );
 }
 
-/** Waves that are done are folded into one row, so that the wave in question is in view. */
-function Waves({ waves }: { waves: WaveLine[] }) {
-  const done = waves.findIndex(({ state }) => state !== 'done');
-  const folded = waves.slice(0, done < 0 ? waves.length : done);
-  const open = waves.slice(folded.length);
+/** Who has allowed which emergency edit, why, and until when. */
+function Edits({ edits }: { edits: EditLine[] }) {
   return (
-    <ol class="waves">
-      {folded.length > 0 && <Folded waves={folded} />}
-      {open.map((wave) => (
-        <Wave key={wave.number} wave={wave} />
+    <section class="edits" aria-label="Emergency edits">
+      {edits.map(({ fields, excuse, since, until, endsSoon }) => (
+        <p key={fields}>
+          <span class={`state ${endsSoon ? 'warn' : 'neutral'}`}>
+            {endsSoon ? 'Edit ends soon' : 'Edit allowed'}
+          </span>{' '}
+          <span>
+            {fields}: {excuse}. <time dateTime={until}>Until {until}</time>,{' '}
+            <Left until={until} since={since} />
+          </span>
+        </p>
       ))}
-    </ol>
+    </section>
   );
 }
 
-function Folded({ waves }: { waves: WaveLine[] }) {
-  const [first] = waves;
-  const last = waves.at(-1);
-  const objects = waves.reduce((sum, wave) => sum + wave.objects, 0);
-  const numbers = first === last ? String(first?.number) : `${first?.number}–${last?.number}`;
+function Member({ member }: { member: Membership }) {
+  const { namespace, name, running, wanted, place, signals, failing } = member;
   return (
-    <li>
-      <b>{numbers}</b>
-      <span class="good">
-        ✓ {objects}/{objects}
-      </span>
-      <span>done</span>
-    </li>
-  );
-}
-
-const WORDS: Readonly<Record<WaveLine['state'], string>> = {
-  done: 'done',
-  applied: 'applied, not healthy yet',
-  waits: 'not applied yet',
-  failed: 'not applied',
-  due: 'being applied',
-  behind: 'not applied yet',
-};
-
-function Wave({ wave }: { wave: WaveLine }) {
-  const { number, objects, applied, healthy, state, unhealthy, gate } = wave;
-  const isClosed = state === 'waits' || state === 'failed';
-  const count = healthy === null || applied === 0 ? applied : healthy;
-  return (
-    <>
-      {gate !== undefined && isClosed && (
-        <li class={`gate ${state}`}>
-          gate: the previous wave must be healthy{gate.limit !== undefined && ` within ${gate.limit}`}
-          {gate.until !== undefined && <Left until={gate.until} />}
-        </li>
-      )}
-      <li>
-        <b>{number}</b>
-        <span class={unhealthy.length > 0 ? 'warn-text' : ''}>
-          {unhealthy.length > 0 ? '◐' : '·'} {count}/{objects}
-        </span>
-        <span>{unhealthy.length > 0 ? `not healthy: ${unhealthy.join(', ')}` : WORDS[state]}</span>
-      </li>
-    </>
+    <section aria-label="Fleet" class="membership">
+      <h2>Fleet</h2>
+      <p>
+        Member of{' '}
+        <Link to={`/fleets/${namespace}/${name}`}>
+          fleet {namespace}/{name}
+        </Link>
+        {place !== undefined && ` (${place})`}. It runs {running ?? 'a version that is not known yet'}
+        {running !== wanted && `; the Fleet has ${wanted}`}. To go back, use the Fleet.
+      </p>
+      {failing.map((line) => (
+        <p key={line}>
+          <span class="state bad">✕ Fails the gate</span> {line}
+        </p>
+      ))}
+      {signals.length > 0 && <p class="note">Signals: {signals.join(' · ')}</p>}
+    </section>
   );
 }
 
@@ -170,25 +163,6 @@ function Troubled({ object }: { object: TroubledObject }) {
   );
 }
 
-function History({ lines }: { lines: HistoryLine[] }) {
-  return (
-    <ol class="history">
-      {lines.map(({ number, revision, appliedAt, by, isCurrent, isHealthy }) => (
-        <li key={number}>
-          <b>#{number}</b>
-          <span>revision {revision}</span>
-          <span>
-            <Since time={appliedAt} /> ago{by !== undefined && `, by ${by}`}
-          </span>
-          <span>
-            {[isCurrent ? 'applied now' : '', isHealthy ? 'last healthy' : ''].filter(Boolean).join(', ')}
-          </span>
-        </li>
-      ))}
-    </ol>
-  );
-}
-
 /** The objects of the current version, read when they are unfolded. The server hides the values of Secrets. */
 function Objects({ page: { row, history } }: { page: ReleasePage }) {
   const result = useSignal<ActionResult | undefined>(undefined);
@@ -197,13 +171,13 @@ function Objects({ page: { row, history } }: { page: ReleasePage }) {
   const { namespace, name } = row;
   const read = async (event: { currentTarget: HTMLDetailsElement }): Promise<void> => {
     if (event.currentTarget.open)
-      result.value = await objectsOf({ namespace, name, version: String(current.number) });
+      result.value = await objectsOf({ namespace, name, version: current.renderRef });
   };
   return (
     <section aria-label="YAML">
       <details id="yaml" onToggle={(event) => void read(event)}>
-        <summary>YAML of #{current.number}</summary>
-        <pre tabIndex={0} aria-label={`Objects of #${current.number}`}>
+        <summary>YAML of {versionName(current)}</summary>
+        <pre tabIndex={0} aria-label={`Objects of ${versionName(current)}`}>
           {result.value?.text ?? 'Reading …'}
         </pre>
       </details>

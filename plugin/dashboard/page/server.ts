@@ -1,5 +1,5 @@
 import { batch } from '@preact/signals';
-import type { ActionRequest, ActionResult, Message, Preview } from '../protocol.ts';
+import type { ActionRequest, ActionResult, Difference, Message, Pods, Preview } from '../protocol.ts';
 import { connection, find, fleet, more, receive, release, route } from './state.ts';
 
 const TOKEN = 'convoy-token';
@@ -90,6 +90,16 @@ export async function act(action: ActionRequest): Promise<ActionResult> {
 /** What differs between two versions of the history. */
 export async function changes(query: Record<string, string>): Promise<ActionResult> {
   return await ask('/api/changes', query);
+}
+
+/** A few lines for each version of the history. */
+export async function differences(query: Record<string, string>): Promise<Difference[] | ActionResult> {
+  return await ask<Difference[]>('/api/differences', query);
+}
+
+export async function podsOf(query: Record<string, string>): Promise<Pods> {
+  const answer = await ask<Pods>('/api/pods', query);
+  return 'ok' in answer ? { unreadable: answer.text } : answer;
 }
 
 /** The objects of a version of the history. */

@@ -223,6 +223,8 @@ test('Requests from other pages, without the token, or to other addresses of the
     '/api/changes',
     '/api/preview',
     '/api/objects',
+    '/api/differences',
+    '/api/pods',
     '/api/action',
     '/api/login',
   ];

@@ -11,12 +11,13 @@ import { type News, Notifier } from '../../../../controller/fleet/notifier.ts';
 import type { KubeClient } from '../../../../kube/client.ts';
 import { AllowedNetworks } from '../../../../runtime/web/allowedNetworks.ts';
 import { CertificateAuthority } from '../../../controlplane/certificates.ts';
+import { Sender } from '../../../../controller/base/sender.ts';
 
 const received: string[] = [];
 let answers: number[] = [];
 let server: Server;
 let folder = '';
-const notifiers: Notifier[] = [];
+const senders: Sender[] = [];
 
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'convoy-slack-'));
@@ -32,7 +33,7 @@ beforeAll(async () => {
   await once(server, 'listening');
 });
 afterEach(async () => {
-  await Promise.all(notifiers.map((notifier) => notifier.stop()));
+  await Promise.all(senders.map((sender) => sender.stop()));
 });
 afterAll(async () => {
   vi.unstubAllEnvs();
@@ -62,12 +63,13 @@ function notify(
 ): Promise<string> {
   const failed = Promise.withResolvers<string>();
   const secret = { data: { url: Buffer.from(url).toString('base64') } };
+  const sender = new Sender(networks);
   const notifier = new Notifier({
     clientOf: () => ({ get: () => Promise.resolve(secret) }) as unknown as KubeClient,
-    networks,
+    sender,
     onError: (_, message) => failed.resolve(message),
   });
-  notifiers.push(notifier);
+  senders.push(sender);
   notifier.send(
     { ...fleet, spec: { ...fleet.spec, notifications: [{ format, secretRef: { name: 'slack' } }] } },
     NEWS,
@@ -82,7 +84,8 @@ test('A message names the Fleet, what happened, and the command that explains it
   void notify(address());
   await expect.poll(() => received).toHaveLength(2);
   expect(JSON.parse(received[1] ?? '')).toEqual({
-    text: 'Fleet kura in shop, kura-7: 1.43.0 is paused in wave 2: ready of acme/kura-eu is 0\n`kubectl convoy fleet why kura -n shop`',
+    text: 'Fleet kura in shop, kura-7: 1.43.0 is paused in wave 2: ready of acme/kura-eu is 0\nkubectl convoy fleet why kura -n shop',
+    ...{ mrkdwn: false, unfurl_links: false, unfurl_media: false },
   });
 });
 

@@ -1,0 +1,57 @@
+import pLimit from 'p-limit';
+import type { KubeObject } from '../../api/object.ts';
+import type { KubeClient } from '../../kube/client.ts';
+import { SECRETS } from '../../kube/resource.ts';
+import type { AllowedNetworks } from '../../runtime/web/allowedNetworks.ts';
+import { NotDelivered, Outbox } from '../../runtime/web/outbox.ts';
+
+/** The Secret with the URL of a receiver. */
+export interface Address {
+  /** Has the rights of the Release or Fleet. */
+  client: KubeClient;
+  namespace: string;
+  name: string;
+}
+
+/** Sends the notifications of Releases and Fleets. A message may be lost, and none ever delays anything else. */
+export class Sender {
+  readonly #outbox: Outbox;
+  /** Secrets are read one after another, so that the messages keep their order. */
+  readonly #inOrder = pLimit(1);
+
+  /** @param networks where receivers may be */
+  constructor(networks: AllowedNetworks) {
+    this.#outbox = new Outbox(networks);
+  }
+
+  /** Returns at once. */
+  send(to: Address, body: object, onError: (message: string) => void): void {
+    this.#inOrder(() => urlAt(to))
+      .then((url) => this.#outbox.post(url, body))
+      .catch((error: unknown) => {
+        // The URL is a secret, and the message of another error may contain it.
+        const why = error instanceof NotDelivered ? error.message : 'its receiver does not answer';
+        onError(`the notification of Secret ${to.name} was not sent: ${why}`);
+      });
+  }
+
+  async stop(): Promise<void> {
+    this.#inOrder.clearQueue();
+    await this.#outbox.stop();
+  }
+}
+
+/** @throws NotDelivered */
+async function urlAt({ client, namespace, name }: Address): Promise<string> {
+  const secret = await client
+    .get<KubeObject & { data?: Record<string, string> }>(SECRETS, { namespace, name })
+    .catch((cause: unknown) => {
+      throw new NotDelivered('it does not exist, or the ServiceAccount may not get it', { cause });
+    });
+  const url = Buffer.from(secret.data?.['url'] ?? '', 'base64')
+    .toString()
+    .trim();
+  if (!url.startsWith('https://') || !URL.canParse(url))
+    throw new NotDelivered('it needs an https URL under the key url');
+  return url;
+}

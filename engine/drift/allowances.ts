@@ -1,0 +1,36 @@
+import type { Allowance } from '../../api/allowedDrift.ts';
+import { describe } from '../../api/object.ts';
+import type { AllowedDrift } from '../../api/release.ts';
+
+// When emergency edits are allowed (docs/emergency-edits.md). Times are in milliseconds since the epoch.
+
+const WARN_BEFORE_MS = 15 * 60_000;
+
+function warnsAt({ since, until }: Allowance): number {
+  const end = Date.parse(until);
+  return end - Math.min(WARN_BEFORE_MS, (end - Date.parse(since)) / 4);
+}
+
+/** `status.allowedDrift` for the entries of the annotation. */
+export function allowedNow(entries: readonly Allowance[], now: number): AllowedDrift[] {
+  return entries
+    .filter(({ until }) => now < Date.parse(until))
+    .map((entry) => (now < warnsAt(entry) ? entry : { ...entry, endsSoon: true }));
+}
+
+/** When the next warning or end is due. */
+export function nextChangeOf(allowed: readonly AllowedDrift[] = []): number | undefined {
+  const times = allowed.map((one) => (one.endsSoon === true ? Date.parse(one.until) : warnsAt(one)));
+  return times.length === 0 ? undefined : Math.min(...times);
+}
+
+/** Such as `/spec/replicas of apps/Deployment web in shop`. */
+export function fieldsText(allowance: Allowance): string {
+  const { paths } = allowance;
+  return `${paths.length === 0 ? 'all fields' : paths.join(', ')} of ${describe(allowance)}`;
+}
+
+/** Such as `INC-7, by anna`. */
+export function excuseText({ reason, by }: Allowance): string {
+  return by === undefined ? reason : `${reason}, by ${by}`;
+}

@@ -1,0 +1,77 @@
+import { PREFIX } from '../../api/annotations.ts';
+import { FIELD_MANAGER } from '../../api/group.ts';
+import type { KubeObject } from '../../api/object.ts';
+import { isMap } from '../objects/value.ts';
+import { managedFieldsOf } from './mark.ts';
+import { childrenOf, isKeyOf, type Owners, ownersOf, stepsOf } from './yielded.ts';
+
+// What Convoy applies to an object while emergency edits are allowed (docs/emergency-edits.md).
+
+/** The path that stands for all fields. */
+export const ALL_FIELDS = '';
+
+/**
+ * The manifest without the fields at these paths that somebody has changed or removed. Both end Convoy's ownership.
+ * @param isApplied this manifest was applied before. Otherwise a field that Convoy does not own may be new, and only counts as
+ * removed below a path that names it.
+ */
+export function besideEdits(
+  manifest: KubeObject,
+  live: KubeObject,
+  { paths, isApplied }: { paths: readonly string[]; isApplied: boolean },
+): KubeObject {
+  const isKnown = managedFieldsOf(live).some(({ manager }) => manager === FIELD_MANAGER);
+  const owners = ownersOf(live, FIELD_MANAGER);
+  const left = paths.reduce<unknown>(
+    (value, path) => unedited(value, stepsOf(path), owners, isKnown && (isApplied || path !== ALL_FIELDS)),
+    manifest,
+  );
+  return withIdentity(left, manifest);
+}
+
+/** @returns undefined if nothing is left of the value */
+function unedited(value: unknown, steps: readonly string[], owners: Owners, keepsRemoved: boolean): unknown {
+  const { own, others } = owners;
+  const isWhole = (set: object): boolean => Object.keys(set).length === 0;
+  // A list or a map that has one owner as a whole is edited as a whole, whichever part of it is named.
+  if (own.some(isWhole) || (others.length === 0 && !keepsRemoved)) return value;
+  if (own.length === 0 && (others.some(isWhole) || (steps.length === 0 && keepsRemoved))) return undefined;
+  const [step = '*', ...rest] = steps;
+  const below = (part: unknown, isIt: (element: string) => boolean): unknown =>
+    unedited(part, rest, { own: childrenOf(own, isIt), others: childrenOf(others, isIt) }, keepsRemoved);
+  if (Array.isArray(value))
+    return value.flatMap((item: unknown, index) => {
+      if (step !== '*' && step !== String(index)) return [item];
+      const isIt = (element: string): boolean => isKeyOf(item, element);
+      const left = below(item, isIt);
+      return left === undefined ? [] : [withKeys(left, item, [...own, ...others])];
+    });
+  if (!isMap(value)) return value;
+  const fields = Object.entries(value).map(([name, field]): [string, unknown] => [
+    name,
+    step === '*' || step === name ? below(field, (element) => element === `f:${name}`) : field,
+  ]);
+  return Object.fromEntries(fields.filter(([, field]) => field !== undefined));
+}
+
+/** An item of a list cannot be sent without the fields that identify it. */
+function withKeys(left: unknown, item: unknown, sets: readonly object[]): unknown {
+  const element = sets.flatMap((set) => Object.keys(set)).find((one) => one.startsWith('k:'));
+  if (element === undefined || !isMap(left) || !isMap(item)) return left;
+  const keys = Object.keys(JSON.parse(element.slice(2)) as object).filter((key) => key in item);
+  return { ...left, ...Object.fromEntries(keys.map((key) => [key, item[key]])) };
+}
+
+/** Convoy finds its objects by its labels, so these cannot be edited. */
+function withIdentity(left: unknown, { apiVersion, kind, metadata: given }: KubeObject): KubeObject {
+  const { name, namespace, labels = {} } = given;
+  const rest: Partial<KubeObject> = isMap(left) ? left : {};
+  const own = Object.entries(labels).filter(([label]) => label.startsWith(PREFIX));
+  const metadata = {
+    ...rest.metadata,
+    name,
+    ...(namespace !== undefined && { namespace }),
+    labels: { ...rest.metadata?.labels, ...Object.fromEntries(own) },
+  };
+  return { ...rest, apiVersion, kind, metadata };
+}

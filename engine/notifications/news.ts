@@ -1,0 +1,127 @@
+import type { ReadyReason } from '../../api/conditions.ts';
+import { MAX_ANNOUNCED } from '../../api/limits.ts';
+import type { AllowedDrift, Notified, Release, ReleaseEvent, ReleaseStatus } from '../../api/release.ts';
+import { excuseText, fieldsText } from '../drift/allowances.ts';
+import { conditionOf, timestamp } from '../status/conditions.ts';
+import { patientOf, remedyFor } from '../summary/remedies.ts';
+import { detailsIn, isOver, type Standing, standingOf, STATES } from '../summary/standing.ts';
+
+// What the receivers of `spec.notifications` hear of (docs/notifications.md).
+
+/** One message about a Release. */
+export interface ReleaseNews {
+  event: ReleaseEvent;
+  /** What follows the name of the Release, such as `Failed (WaveFailed)`. */
+  title: string;
+  summary: string;
+  details: string[];
+  /** Lines that begin with `kubectl ` are commands. */
+  remedies: string[];
+  standing?: Standing;
+}
+
+/** A render that fails again after its recovery is announced again, but not sooner than this after the last time. */
+const QUIET_MS = 3_600_000;
+
+/**
+ * Decides what to announce of a status. The status is stored with that decision before anything is sent, so nothing is sent twice.
+ * @returns with `dueAt` if a failure is to be announced later, in milliseconds since the epoch
+ */
+export function withNews(
+  { metadata, spec }: Pick<Release, 'metadata' | 'spec'>,
+  { notified: before, ...status }: ReleaseStatus,
+  now: Date,
+): { status: ReleaseStatus; news: ReleaseNews[]; dueAt?: number } {
+  const ready = conditionOf(status.conditions, 'Ready');
+  if ((spec.notifications ?? []).length === 0 || ready === undefined) return { status, news: [] };
+  const release = { metadata, spec, status } as Release;
+  const standing = standingOf(release, { reason: ready.reason as ReadyReason, message: ready.message });
+  const known = before ?? { failures: [], failing: false };
+  const { notified, events, ...due } =
+    ready.status === 'True'
+      ? afterSuccess(known, status)
+      : isFailing(standing, status)
+        ? afterFailure(known, status, now)
+        : { notified: known, events: [] };
+  const news = events.map((event) => ({ event, ...told(release, standing, ready.message) }));
+  return { status: { ...status, notified }, news, ...due };
+}
+
+interface Decision {
+  notified: Notified;
+  events: ReleaseEvent[];
+  dueAt?: number;
+}
+
+/** While a rollout has time left, its own verdict is still to come. */
+function isFailing({ state }: Standing, { rollout, attempt }: ReleaseStatus): boolean {
+  if (state === 'Failed' || state === 'RolledBack') return true;
+  return state === 'Degraded' && (rollout?.state !== 'Progressing' || attempt?.kind === 'Rollback');
+}
+
+function afterSuccess(known: Notified, { lastSuccessful }: ReleaseStatus): Decision {
+  const { renderRef } = lastSuccessful ?? {};
+  const isNew = renderRef !== undefined && renderRef !== known.succeeded;
+  const events = [...(known.failing ? ['Recovered' as const] : []), ...(isNew ? ['Succeeded' as const] : [])];
+  if (!isNew) return { notified: { ...known, failing: false }, events };
+  const failures = known.failures.filter((failure) => failure.startsWith(renderRef));
+  return { notified: { ...known, failing: false, failures, succeeded: renderRef }, events };
+}
+
+function afterFailure(known: Notified, status: ReleaseStatus, now: Date): Decision {
+  const failure = failureId(status);
+  const dueAt = Date.parse(known.failedAt ?? '') + QUIET_MS;
+  if (known.failures.includes(failure)) {
+    if (known.failing) return { notified: known, events: [] };
+    if (now.getTime() < dueAt) return { notified: known, events: [], dueAt };
+  }
+  const failures = [...new Set([failure, ...known.failures])].slice(0, MAX_ANNOUNCED);
+  return { notified: { ...known, failures, failing: true, failedAt: timestamp(now) }, events: ['Failed'] };
+}
+
+/** A source that gives no render leaves the last one in the status. */
+function failureId({ lastAttempted, source }: ReleaseStatus): string {
+  const { renderRef = '', failure } = lastAttempted ?? {};
+  const hasNoRender = failure?.stage === 'Source' || failure?.stage === 'Render';
+  return hasNoRender ? `${renderRef} ${failure.stage} ${source?.revision ?? ''}` : renderRef;
+}
+
+/** The parts of `release why` that need no request. */
+function told(release: Release, standing: Standing, message: string): Omit<ReleaseNews, 'event'> {
+  const { state, summary, reason = 'Applied' } = standing;
+  const { rollout } = release.status ?? {};
+  const hasFailed =
+    release.spec.pin === undefined && (rollout?.state === 'Failed' || rollout?.state === 'RolledBack');
+  const lines = [detailsIn(message), hasFailed ? (rollout.message ?? '') : ''].flatMap((text) =>
+    text.split('\n'),
+  );
+  const details = lines.filter(
+    (line, at) => line !== '' && !lines.slice(0, at).some((said) => said.includes(line)),
+  );
+  const remedies = remedyFor(isOver(release, reason) ? 'RolloutFailed' : reason, patientOf(release));
+  return { title: `${STATES[state].word} (${reason})`, summary, details, remedies, standing };
+}
+
+/** The warning before the end of an emergency edit. */
+export function endingNews({ metadata }: Release, allowance: AllowedDrift): ReleaseNews {
+  const { kind, name, paths, until } = allowance;
+  const words = [metadata.name, `${kind.toLowerCase()}/${name}`, ...paths.map((path) => `'${path}'`)];
+  return {
+    event: 'AllowedDriftEnding',
+    title: 'an emergency edit ends soon',
+    summary: `At ${until}, Convoy corrects its fields again.`,
+    details: [`Edits of ${fieldsText(allowance)} are allowed until ${until}: ${excuseText(allowance)}.`],
+    remedies: [
+      'Put the edit into the source, or allow it for longer:',
+      `kubectl convoy release allow-drift ${words.join(' ')} -n ${metadata.namespace ?? ''} --for 2h --reason TEXT`,
+    ],
+  };
+}
+
+/** Ends the failure of a Release that no longer exists. */
+export function deletionNews({ status }: Release): ReleaseNews[] {
+  if (status?.notified?.failing !== true) return [];
+  return [
+    { event: 'Recovered', title: 'deleted', summary: 'The Release was deleted.', details: [], remedies: [] },
+  ];
+}

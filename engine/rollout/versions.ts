@@ -1,0 +1,76 @@
+import type { HistoryEntry, Release, ReleaseStatus, Unfinished } from '../../api/release.ts';
+
+/** A render at the time at which it reached the cluster. */
+export interface Version {
+  renderRef: string;
+  revision: string;
+  /** RFC 3339. */
+  at: string;
+  /** Its number in the history; absent if it was never applied completely. */
+  number?: number;
+  by?: string;
+  /** `Restored`: an earlier render was applied again, without a new number. */
+  outcome: Unfinished['outcome'] | 'Applied' | 'InProgress' | 'Restored';
+  /** Why it did not succeed. */
+  message?: string;
+}
+
+/** Everything that a Release has put on its cluster, as far as its status says, newest first. */
+export function versionsOf({ status = {} }: Release): Version[] {
+  const { history = [], unfinished = [] } = status;
+  const numbers = new Set([...history.map(({ number }) => number), ...unfinished.map(({ after }) => after)]);
+  const versions = [...numbers]
+    .sort((a, b) => a - b)
+    .flatMap((number) =>
+      from(
+        history.find((entry) => entry.number === number),
+        unfinished.filter(({ after }) => after === number).reverse(),
+        history,
+      ),
+    );
+  return [...versions, ...underWay(status, versions.at(-1))].reverse();
+}
+
+/** An entry of the history, and what happened until the next one; oldest first. */
+function from(
+  entry: HistoryEntry | undefined,
+  tries: readonly Unfinished[],
+  history: readonly HistoryEntry[],
+): Version[] {
+  const versions: Version[] = [];
+  if (entry !== undefined) {
+    const { appliedAt: at, ...rest } = entry;
+    versions.push({ ...rest, at, outcome: 'Applied' });
+  }
+  for (const { renderRef, revision, outcome, message, startedAt, after, next } of tries) {
+    const own = versions.at(-1)?.renderRef === renderRef ? versions.pop() : undefined;
+    versions.push({ renderRef, revision, at: startedAt, ...own, outcome, message });
+    if (next === undefined) continue;
+    const { number } = history.find((one) => one.renderRef === next.renderRef) ?? {};
+    const hasOwnEntry = history.some(
+      (one) => one.number === after + 1 && one.appliedAt === next.at && one.renderRef === next.renderRef,
+    );
+    if (!hasOwnEntry)
+      versions.push({ ...next, ...(number !== undefined && { number }), outcome: 'Restored' });
+  }
+  return versions;
+}
+
+function underWay({ attempt, lastAttempted }: ReleaseStatus, last: Version | undefined): Version[] {
+  if (attempt?.kind !== 'Sync' || attempt.waves === undefined || attempt.renderRef === last?.renderRef)
+    return [];
+  const { renderRef, startedAt: at } = attempt;
+  return [{ renderRef, revision: lastAttempted?.revision ?? '', at, outcome: 'InProgress' }];
+}
+
+/**
+ * The version to go back to from one of the list: the newest one before it that is another render, and never failed.
+ * @param versions newest first
+ */
+export function goodVersionBefore(versions: readonly Version[], index: number): Version | undefined {
+  const failed = versions.filter(({ message }) => message !== undefined).map(({ renderRef }) => renderRef);
+  const others = new Set([...failed, versions[index]?.renderRef]);
+  return versions
+    .slice(index + 1)
+    .find(({ number, renderRef }) => number !== undefined && !others.has(renderRef));
+}

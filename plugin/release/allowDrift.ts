@@ -1,0 +1,184 @@
+import {
+  type Allowance,
+  allowanceId,
+  isPointer,
+  LONGEST_ALLOWANCE_MS,
+  parseAllowances,
+} from '../../api/allowedDrift.ts';
+import { ALLOWED_DRIFT } from '../../api/annotations.ts';
+import { RESOURCES } from '../../api/group.ts';
+import { MAX_ALLOWANCES, MAX_ALLOWED_PATHS, MAX_REASON } from '../../api/limits.ts';
+import { describe, keyString } from '../../api/object.ts';
+import type { Release } from '../../api/release.ts';
+import { fieldsText } from '../../engine/drift/allowances.ts';
+import { timestamp } from '../../engine/status/conditions.ts';
+import { isConflict } from '../../kube/transport/errors.ts';
+import type { Command, Invocation } from '../cli/command.ts';
+import { CliProblem, usageProblem } from '../cli/problem.ts';
+import { startMirror } from '../session/follow.ts';
+import { getRelease } from '../session/get.ts';
+import { readInventory } from '../session/inventory.ts';
+import { serverTime } from '../session/serverTime.ts';
+import { type Session, withSession } from '../session/session.ts';
+import { span } from '../text/span.ts';
+import { printable } from '../text/text.ts';
+import { namedObject } from './namedObject.ts';
+import { printChanged, refuseWide } from './pin.ts';
+
+const WAIT_MS = 60_000;
+/** The controller updates the status often, and each update can cause a conflict. */
+const MAX_TRIES = 20;
+
+/** `release allow-drift NAME KIND/NAME [PATH…]`: lets edits of an object stay for some time. It ends when they are safe. */
+export const releaseAllowDrift: Command = async (invocation) => {
+  const { flags, io, name = '' } = invocation;
+  refuseWide(invocation);
+  const { object, paths, forMs, reason } = wishOf(invocation);
+  await withSession(flags, io.env, async (session) => {
+    const [release, now] = await Promise.all([getRelease(session, name), serverTime(session)]);
+    const entries = await readInventory(session, release);
+    if ('unreadable' in entries)
+      throw new CliProblem(`the objects of Release ${name} cannot be read`, {
+        why: [entries.unreadable],
+        hints: [`ask for permission to get ReleaseInventories in ${session.namespace}`],
+      });
+    const key = namedObject(object, entries, release.metadata);
+    const until = timestamp(new Date(now.getTime() + forMs));
+    const wanted: Allowance = { ...key, paths, since: timestamp(now), until, reason };
+    const written = await write(session, release, wanted);
+    const taken = await whenTaken(session, written, flags.timeoutMs ?? WAIT_MS, wanted);
+    await printChanged(invocation, taken, linesOf(taken, wanted, forMs).map(printable));
+  });
+  return 0;
+};
+
+function wishOf({ words, flags, name }: Invocation): {
+  object: string;
+  paths: string[];
+  forMs: number;
+  reason: string;
+} {
+  const [object, ...given] = words;
+  const { forMs, reason = '' } = flags;
+  const example = `use for example: kubectl convoy release allow-drift ${name ?? ''} deployment/web --for 2h --reason INC-7`;
+  if (object === undefined) throw usageProblem('release allow-drift requires an object', example);
+  if (forMs === undefined) throw usageProblem('release allow-drift requires --for', example);
+  if (forMs > LONGEST_ALLOWANCE_MS)
+    throw usageProblem(
+      '--for is longer than 168h',
+      'for fields that others always change, use spec.syncPolicy.ignoreFields',
+    );
+  if (forMs > 0 && reason.trim() === '') throw usageProblem('release allow-drift requires --reason', example);
+  if (reason.length > MAX_REASON)
+    throw usageProblem(`--reason is longer than ${MAX_REASON} characters`, 'shorten it');
+  if (given.length > MAX_ALLOWED_PATHS)
+    throw usageProblem(
+      `there are more than ${MAX_ALLOWED_PATHS} paths`,
+      'name a parent of them, or none for all fields',
+    );
+  return { object, paths: [...new Set(given.map(pointerOf))].sort(), forMs, reason };
+}
+
+/** Also accepts `spec.replicas` and `.spec.containers[0].image`, as other commands of kubectl write them. */
+function pointerOf(path: string): string {
+  const steps = path
+    .replace(/^\./, '')
+    .replaceAll(/\[(\d+|\*)\]/g, '.$1')
+    .split('.');
+  const pointer = path.startsWith('/') ? path : `/${steps.join('/')}`;
+  if (isPointer(pointer) && (path.startsWith('/') || !/[/[\]\\]/.test(steps.join('')))) return pointer;
+  throw usageProblem(
+    `invalid path ${JSON.stringify(path)}`,
+    'use a JSON pointer such as /spec/replicas, with ~1 for a / in a key',
+  );
+}
+
+/** An entry replaces the one for the same fields. Ending one without paths ends all of its object. */
+function merged(known: readonly Allowance[], wanted: Allowance): Allowance[] {
+  const { paths, since, until } = wanted;
+  const isEnd = since === until;
+  const isReplaced = (one: Allowance): boolean =>
+    keyString(one) === keyString(wanted) &&
+    (one.paths.join() === paths.join() || (isEnd && paths.length === 0));
+  const others = known.filter((one) => one.until > since && !isReplaced(one));
+  if (isEnd && paths.length > 0 && !known.some(isReplaced))
+    throw new CliProblem(`no edit of exactly ${fieldsText(wanted)} is allowed`, {
+      hints: ['name the same paths as before, or none to end all edits of the object'],
+    });
+  if (!isEnd && others.length >= MAX_ALLOWANCES)
+    throw new CliProblem(`a Release allows at most ${MAX_ALLOWANCES} edits at a time`, {
+      hints: ['end one with --for 0, or use: kubectl convoy release suspend'],
+    });
+  return isEnd ? others : [...others, wanted];
+}
+
+async function write(session: Session, read: Release, wanted: Allowance): Promise<Release> {
+  for (let [release, tries] = [read, 1]; ; tries += 1) {
+    const { namespace = '', name, resourceVersion, annotations = {} } = release.metadata;
+    const known = parseAllowances(annotations[ALLOWED_DRIFT]);
+    const entries = merged('invalid' in known ? (release.status?.allowedDrift ?? []) : known, wanted);
+    const text = entries.length === 0 ? null : JSON.stringify(entries);
+    const patch = { metadata: { resourceVersion, annotations: { [ALLOWED_DRIFT]: text } } };
+    try {
+      const options = { fieldManager: 'kubectl-convoy-drift' };
+      return await session.client.patch<Release>(
+        RESOURCES.Release,
+        { namespace, name },
+        { type: 'merge', patch },
+        options,
+      );
+    } catch (error) {
+      if (!isConflict(error) || tries >= MAX_TRIES) throw error;
+      release = await getRelease(session, name);
+    }
+  }
+}
+
+/** Until the status says so, the controller would still revert an edit. @throws CliProblem with exit code 124 */
+async function whenTaken(
+  { client }: Session,
+  written: Release,
+  limitMs: number,
+  wanted: Allowance,
+): Promise<Release> {
+  const { namespace = '', name } = written.metadata;
+  const entries = parseAllowances(written.metadata.annotations?.[ALLOWED_DRIFT]);
+  const ids = new Set(('invalid' in entries ? [] : entries).map(allowanceId));
+  const isTaken = ({ status }: Release): boolean =>
+    wanted.since === wanted.until
+      ? (status?.allowedDrift ?? []).every(
+          (one) => keyString(one) !== keyString(wanted) || ids.has(allowanceId(one)),
+        )
+      : (status?.allowedDrift ?? []).some((one) => allowanceId(one) === allowanceId(wanted));
+  const taken = Promise.withResolvers<Release>();
+  const end = new AbortController();
+  const changed = (): void => mirror.list().filter(isTaken).forEach(taken.resolve);
+  const scope = { namespace, fieldSelector: `metadata.name=${name}` };
+  const mirror = startMirror<Release>(RESOURCES.Release, scope, { client, changed, signal: end.signal });
+  mirror.first.catch(taken.reject);
+  const late = new CliProblem(`the controller has not confirmed this within ${span(limitMs)}`, {
+    why: ['it is stored, and counts as soon as the controller reads it'],
+    hints: ['to check the controller: kubectl convoy doctor'],
+    exitCode: 124,
+  });
+  const timer = setTimeout(() => taken.reject(late), limitMs);
+  try {
+    return await taken.promise;
+  } finally {
+    clearTimeout(timer);
+    end.abort();
+    await mirror.ended;
+  }
+}
+
+function linesOf(
+  { metadata: { name, namespace = '' } }: Release,
+  wanted: Allowance,
+  forMs: number,
+): string[] {
+  if (forMs === 0) return [`Release ${name} in ${namespace} corrects ${fieldsText(wanted)} again.`];
+  return [
+    `You can edit ${fieldsText(wanted)} now. Release ${name} keeps your edits for ${span(forMs)}, until ${wanted.until}.`,
+    `Then ${describe(wanted)} gets the values of the source again. To end this earlier, repeat the command with --for 0.`,
+  ];
+}

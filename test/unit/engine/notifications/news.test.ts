@@ -1,0 +1,80 @@
+import { expect, test } from 'vitest';
+import type { Release, ReleaseStatus } from '../../../../api/release.ts';
+import { bodyFor } from '../../../../engine/notifications/bodies.ts';
+import { deletionNews, withNews } from '../../../../engine/notifications/news.ts';
+import { condition, digest } from '../../plugin/release.ts';
+import type { ReadyReason } from '../../../../api/conditions.ts';
+
+const SLACK = { format: 'Slack', secretRef: { name: 'a' } } as const;
+const release = {
+  metadata: { name: 'shop', namespace: 'apps' },
+  spec: { notifications: [SLACK] },
+} as Release;
+
+function statusOf(render: string, reason: string, message = 'a\nb'): ReleaseStatus {
+  const record = { renderRef: digest(render), revision: render, at: '' };
+  const isReady = reason === 'Applied';
+  return {
+    conditions: [condition('Ready', isReady ? 'True' : 'False', reason as ReadyReason, message)],
+    lastAttempted: { ...record, ...(reason === 'SourceFailed' && { failure: { stage: 'Source', message } }) },
+    ...(isReady && { lastSuccessful: record }),
+  };
+}
+
+/** @param steps `RENDER REASON`, or the minutes that pass */
+function eventsOf(steps: readonly (string | number)[]): string {
+  let [now, status] = [0, {} as ReleaseStatus];
+  return steps
+    .flatMap((step) => {
+      if (typeof step === 'number') now += step * 60_000;
+      const [render = '', reason = ''] = String(step).split(' ');
+      const { notified } = status;
+      const next =
+        typeof step === 'number' ? status : { ...statusOf(render, reason), ...(notified && { notified }) };
+      const decided = withNews(release, next, new Date(now));
+      ({ status } = decided);
+      expect(withNews(release, status, new Date(now)).news, 'a restart').toEqual([]);
+      return decided.news.map(({ event }) => event);
+    })
+    .join(' ');
+}
+
+test.each([
+  [['a Progressing', 'a Applied', 'a Suspended', 'a Applied'], 'Succeeded'],
+  [
+    ['a WaveFailed', 'a RolledBack', 'b Progressing', 'b ApplyFailed', 'c Applied'],
+    'Failed Failed Recovered Succeeded',
+  ],
+  [['a Applied', 'a Degraded', 'a Applied', 'a Degraded', 59, 'a Applied'], 'Succeeded Failed Recovered'],
+  [
+    ['a Applied', 'a Degraded', 'a Applied', 'a Degraded', 61, 200, 'a Applied'],
+    'Succeeded Failed Recovered Failed Recovered',
+  ],
+  [['a Degraded', 'a SourceFailed', 'a Degraded', 'a SourceFailed'], 'Failed Failed'],
+  [['b DryRunFailed', 'a Applied', 'b DryRunFailed'], 'Failed Recovered Succeeded Failed'],
+  [['a Applied', 'b DryRunFailed', 'a Applied', 'b DryRunFailed', 61], 'Succeeded Failed Recovered Failed'],
+  [['a ClusterUnavailable', 'a WaitingForWaveHealth', 'a Retrying'], ''],
+])('%j is announced as "%s"', (steps, events) => {
+  expect(eventsOf(steps)).toBe(events);
+});
+
+test('A failure that is announced later says when, and the deletion of a failing Release ends its failure', () => {
+  const notified = { failures: [digest('a')], failing: false, failedAt: '1970-01-01T00:00:00Z' };
+  expect(withNews(release, { ...statusOf('a', 'Degraded'), notified }, new Date(0)).dueAt).toBe(3_600_000);
+  expect(deletionNews({ ...release, status: { notified } })).toEqual([]);
+  expect(deletionNews({ ...release, status: { notified: { ...notified, failing: true } } })).toMatchObject([
+    { event: 'Recovered' },
+  ]);
+});
+
+test('Markup and terminal codes in a message stay text, and its length is limited', () => {
+  const status = statusOf(
+    'a',
+    'ApplyFailed',
+    `a\n<!here> <https://a|b> \u001b[2J\u202e\n${'x'.repeat(9000)}`,
+  );
+  const [body] = withNews(release, status, new Date()).news.map((news) => bodyFor(SLACK, release, news));
+  const { text, mrkdwn } = body as { text: string; mrkdwn: boolean };
+  expect(text).toContain('&lt;!here&gt; &lt;https://a|b&gt; \ufffd[2J\ufffd');
+  expect([mrkdwn, text.length < 2000]).toEqual([false, true]);
+});
