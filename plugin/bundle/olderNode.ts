@@ -1,7 +1,5 @@
-/**
- * Polyfills for Node 20, which lacks some functions that the plugin uses. That of `JSON.rawJSON` only has to mark raw numbers
- * for `isRawJSON`: `canonicalJson` serializes them itself.
- */
+// Polyfills for Node 20, which lacks some functions that the plugin uses.
+
 interface LaterMap {
   groupBy?: <K, T>(items: Iterable<T>, keyOf: (item: T, index: number) => K) => Map<K, T[]>;
 }
@@ -27,6 +25,14 @@ interface LaterJson {
   return groups;
 };
 
+(Object as { groupBy?: unknown }).groupBy ??= <T>(
+  items: Iterable<T>,
+  keyOf: (item: T, index: number) => PropertyKey,
+) => Object.assign(Object.create(null) as object, Object.fromEntries(Map.groupBy(items, keyOf)));
+
+(URL as { parse?: unknown }).parse ??= (url: string, base?: string) =>
+  URL.canParse(url, base) ? new URL(url, base) : null;
+
 (Promise as LaterPromise).withResolvers ??= <T>() => {
   const parts: Partial<PromiseWithResolvers<T>> = {};
   const promise = new Promise<T>((resolve, reject) => Object.assign(parts, { resolve, reject }));
@@ -36,8 +42,17 @@ interface LaterJson {
 const json = JSON as LaterJson;
 if (json.rawJSON === undefined) {
   const raw = new WeakSet();
+  // A raw number passes through `stringify` as a string with a mark that no input has.
+  const mark = `raw${Math.random().toString().slice(2)}:`;
+  const marked = new RegExp(`"${mark}([^"]*)"`, 'g');
+  const { stringify } = JSON;
+  const withRaw = (...args: Parameters<typeof stringify>): string | undefined =>
+    (stringify(...args) as string | undefined)?.replace(marked, '$1');
   json.rawJSON = (rawJSON) => {
-    const value = Object.freeze({ rawJSON });
+    JSON.stringify = withRaw as typeof stringify;
+    const value = Object.freeze(
+      Object.defineProperty({ rawJSON }, 'toJSON', { value: () => mark + rawJSON }),
+    );
     raw.add(value);
     return value;
   };

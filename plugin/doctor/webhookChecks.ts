@@ -79,7 +79,7 @@ function policiesOf(configuration: object | undefined): Map<string, string> {
 
 function validTo(pem: string): Date | undefined {
   try {
-    return new X509Certificate(pem).validToDate;
+    return new Date(new X509Certificate(pem).validTo);
   } catch {
     return undefined;
   }

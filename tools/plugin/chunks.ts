@@ -4,24 +4,28 @@ import { build, type BuildOptions, type Plugin, transform } from 'esbuild';
 const ENTRY = './main.js';
 
 const BUNDLE = join(import.meta.dirname, '..', '..', 'plugin', 'bundle');
-const OLDER_ZLIB = join(BUNDLE, 'olderZlib.ts');
 const TARGET = { platform: 'node', target: 'node20', minify: true } as const;
 
-/** Whatever uses zlib gets its polyfills, and other commands do not load it. */
-const withOlderZlib: Plugin = {
-  name: 'older-zlib',
-  setup(bundle) {
-    bundle.onResolve({ filter: /^(?:node:)?zlib$/ }, ({ importer, namespace }) =>
-      importer === OLDER_ZLIB || namespace === 'zlib'
-        ? { path: 'node:zlib', external: true }
-        : { path: 'zlib', namespace: 'zlib' },
-    );
-    bundle.onLoad({ filter: /.*/, namespace: 'zlib' }, () => ({
-      contents: `require(${JSON.stringify(OLDER_ZLIB)}); module.exports = require('node:zlib');`,
-      resolveDir: import.meta.dirname,
-    }));
-  },
-};
+/** Whatever uses a module of Node gets its polyfills, and other commands load neither. */
+function withPolyfills(module: string, file: string): Plugin {
+  const polyfills = join(BUNDLE, file);
+  return {
+    name: `older-${module}`,
+    setup(bundle) {
+      bundle.onResolve({ filter: new RegExp(`^(?:node:)?${module}$`) }, ({ importer, namespace }) =>
+        importer === polyfills || namespace === module
+          ? { path: `node:${module}`, external: true }
+          : { path: module, namespace: module },
+      );
+      bundle.onLoad({ filter: /.*/, namespace: module }, () => ({
+        contents: `require(${JSON.stringify(polyfills)}); module.exports = require('node:${module}');`,
+        resolveDir: import.meta.dirname,
+      }));
+    },
+  };
+}
+
+const POLYFILLS = [withPolyfills('zlib', 'olderZlib.ts'), withPolyfills('worker_threads', 'olderThreads.ts')];
 
 type Additions = Pick<BuildOptions, 'inject' | 'plugins'>;
 
@@ -41,7 +45,7 @@ export async function programOf(entry: string, additions: Additions): Promise<st
 async function chunksOf(entry: string, { inject = [], plugins = [] }: Additions): Promise<string> {
   const { outputFiles, metafile } = await build({
     metafile: true,
-    ...{ ...TARGET, entryPoints: [entry], inject, plugins: [...plugins, withOlderZlib] },
+    ...{ ...TARGET, entryPoints: [entry], inject, plugins: [...plugins, ...POLYFILLS] },
     ...{ bundle: true, splitting: true, format: 'esm', outdir: '/', write: false, logLevel: 'warning' },
     define: { 'import.meta.url': 'bundleUrl' },
   });

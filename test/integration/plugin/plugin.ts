@@ -1,6 +1,7 @@
 import { execFile, spawn } from 'node:child_process';
 import { EventEmitter, once } from 'node:events';
-import { delimiter, dirname } from 'node:path';
+import { existsSync } from 'node:fs';
+import { delimiter, dirname, join } from 'node:path';
 import { PLUGIN_FILE } from '../../../tools/plugin/build.ts';
 import type { Cluster } from '../../controlplane/cluster.ts';
 import { tied } from '../../controlplane/processes.ts';
@@ -37,10 +38,17 @@ export interface Convoy {
   environment(): NodeJS.ProcessEnv;
 }
 
+/** The plugin runs on the Node of the machine, as it does for users: that may be older than the one of the project. */
+const NODE_FOLDER =
+  (process.env['PATH'] ?? '')
+    .split(delimiter)
+    .find((folder) => !folder.includes('node_modules') && existsSync(join(folder, 'node'))) ??
+  dirname(process.execPath);
+
 /** Runs the plugin that `make build` has built, in the same way as kubectl. */
 export function useConvoy(cluster: Pick<Cluster, 'kubeconfigPath'>): Convoy {
   const environment = ({ kubeconfig = cluster.kubeconfigPath, env = {} }: RunOptions): NodeJS.ProcessEnv => {
-    const path = [dirname(PLUGIN_FILE), dirname(process.execPath), process.env['PATH'] ?? ''].join(delimiter);
+    const path = [dirname(PLUGIN_FILE), NODE_FOLDER, process.env['PATH'] ?? ''].join(delimiter);
     return { ...process.env, PATH: path, KUBECONFIG: kubeconfig, ...env };
   };
   const convoy = (args: readonly string[], options: RunOptions = {}): Promise<Answer> =>

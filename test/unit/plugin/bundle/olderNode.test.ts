@@ -6,6 +6,8 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 const PARTS = [
   [Map, 'groupBy'],
   [Promise, 'withResolvers'],
+  [Object, 'groupBy'],
+  [URL, 'parse'],
   [JSON, 'rawJSON'],
   [JSON, 'isRawJSON'],
   [zlib, 'zstdDecompress'],
@@ -13,6 +15,7 @@ const PARTS = [
   [zlib, 'createZstdDecompress'],
 ] as const;
 const native = PARTS.map(([owner, name]) => Object.getOwnPropertyDescriptor(owner, name) ?? {});
+const { stringify } = JSON;
 const nativeGroupBy = Map.groupBy.bind(Map);
 
 // Simulates Node 20, which has none of these functions.
@@ -25,6 +28,7 @@ beforeEach(async () => {
   }
 });
 afterEach(() => {
+  JSON.stringify = stringify;
   PARTS.forEach(([owner, name], index) => Object.defineProperty(owner, name, native[index] ?? {}));
 });
 
@@ -34,6 +38,14 @@ describe('on Node 20', () => {
     const byLength = (item: string) => item.length;
     expect(Map.groupBy(items, byLength)).toEqual(nativeGroupBy(items, byLength));
     expect([...Map.groupBy(items, (_, index) => index % 2).keys()]).toEqual([0, 1]);
+  });
+
+  it('Object.groupBy and URL.parse work as in newer versions', () => {
+    expect({ ...Object.groupBy([1, 2, 3], (item) => String(item > 1)) }).toEqual({
+      false: [1],
+      true: [2, 3],
+    });
+    expect([URL.parse('b', 'https://a')?.href, URL.parse('b')]).toEqual(['https://a/b', null]);
   });
 
   it.each([0, 5, 128 * 1024, 300_000])(
@@ -47,6 +59,7 @@ describe('on Node 20', () => {
   it('JSON.isRawJSON recognizes only raw numbers', () => {
     const raw = JSON.rawJSON('12345678901234567890');
     expect(raw.rawJSON).toBe('12345678901234567890');
+    expect(JSON.stringify({ raw })).toBe('{"raw":12345678901234567890}');
     expect(JSON.isRawJSON(raw)).toBe(true);
     for (const other of [{ rawJSON: '1' }, null, 1, 'x', undefined])
       expect(JSON.isRawJSON(other)).toBe(false);
