@@ -35,7 +35,7 @@ import { readSource } from './source.ts';
 import { adoptRestored } from './restored.ts';
 import { testRollback } from './rollbackReady.ts';
 import { baseText } from '../../engine/source/remoteBase.ts';
-import { nextChangeOf } from '../../engine/drift/allowances.ts';
+import { nextChangeOf, wasHealthyByEdits } from '../../engine/drift/allowances.ts';
 import { withNews } from '../../engine/notifications/news.ts';
 import { takeAllowances } from './allowedDrift.ts';
 
@@ -191,7 +191,8 @@ async function decideFirst(
   const { release } = run;
   const { plan, rendered, revision, inventory } = current;
   const { renderRef } = rendered;
-  const isKnown = isAssessed(release) && plan.waves.length > 0;
+  const isUnproven = isAssessed(release) && wasHealthyByEdits(release, renderRef);
+  const isKnown = isAssessed(release) && plan.waves.length > 0 && !isUnproven;
   const health = isKnown
     ? rolloutHealth(renderRef, healthOfRender(plan, healthReader(run, current)))
     : undefined;
@@ -200,7 +201,7 @@ async function decideFirst(
     before: storedRollout(release, renderRef),
     health,
     lastHealthy: isHealthy ? renderRef : release.status?.lastHealthy?.renderRef,
-    isForced: request?.force === true,
+    isForced: request?.force === true || isUnproven,
     isAuthorised: begun.attempt?.request !== undefined,
     wasPinned: release.status?.pin !== undefined,
   });

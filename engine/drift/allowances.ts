@@ -1,6 +1,7 @@
 import type { Allowance } from '../../api/allowedDrift.ts';
 import { describe } from '../../api/object.ts';
-import type { AllowedDrift } from '../../api/release.ts';
+import type { AllowedDrift, Release } from '../../api/release.ts';
+import { conditionOf } from '../status/conditions.ts';
 
 // When emergency edits are allowed (docs/emergency-edits.md). Times are in milliseconds since the epoch.
 
@@ -33,4 +34,14 @@ export function fieldsText(allowance: Allowance): string {
 /** Such as `INC-7, by anna`. */
 export function excuseText({ reason, by }: Allowance): string {
   return by === undefined ? reason : `${reason}, by ${by}`;
+}
+
+/** The last edit has ended, and this render was only ever healthy beside edits: what is known of its health says nothing about it. */
+export function wasHealthyByEdits({ status = {} }: Release, renderRef: string): boolean {
+  const { allowedDrift, lastHealthy, lastSuccessful, rollout, conditions } = status;
+  if (allowedDrift !== undefined || lastHealthy?.renderRef === renderRef) return false;
+  if (rollout?.renderRef === renderRef) return rollout.state === 'Succeeded';
+  return (
+    lastSuccessful?.renderRef === renderRef && conditionOf(conditions, 'Healthy')?.reason === 'AllHealthy'
+  );
 }

@@ -22,7 +22,7 @@ export function bodyFor(
     ...(event === 'Recovered' && standing !== undefined ? [`It has recovered. ${summary}`] : [summary]),
     ...firstLines(details, MAX_DETAILS).map((line) => `  ${line.slice(0, MAX_LINE)}`),
     ...remedies,
-    ...(event === 'Failed' && !remedies.includes(why) ? [why] : []),
+    ...(event === 'Failed' && !remedies.includes(why) ? ['For the state now:', why] : []),
   ];
   const text = lines.map(withoutControls).join('\n');
   if (format === 'Slack') return slackBody(text);

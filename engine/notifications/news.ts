@@ -99,7 +99,16 @@ function told(release: Release, standing: Standing, message: string): Omit<Relea
     (line, at) => line !== '' && !lines.slice(0, at).some((said) => said.includes(line)),
   );
   const remedies = remedyFor(isOver(release, reason) ? 'RolloutFailed' : reason, patientOf(release));
-  return { title: `${STATES[state].word} (${reason})`, summary, details, remedies, standing };
+  const edits = (release.status?.allowedDrift ?? []).map(
+    (one) => `edits of ${fieldsText(one)} stay until ${one.until}: ${excuseText(one)}`,
+  );
+  return {
+    title: `${STATES[state].word} (${reason})`,
+    summary,
+    details: [...edits, ...details],
+    remedies,
+    standing,
+  };
 }
 
 /** The warning before the end of an emergency edit. */

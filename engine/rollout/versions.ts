@@ -46,7 +46,7 @@ function from(
     const own = versions.at(-1)?.renderRef === renderRef ? versions.pop() : undefined;
     versions.push({ renderRef, revision, at: startedAt, ...own, outcome, message });
     if (next === undefined) continue;
-    const { number } = history.find((one) => one.renderRef === next.renderRef) ?? {};
+    const { number } = history.find((one) => one.renderRef === next.renderRef && one.number <= after) ?? {};
     const hasOwnEntry = history.some(
       (one) => one.number === after + 1 && one.appliedAt === next.at && one.renderRef === next.renderRef,
     );

@@ -47,7 +47,12 @@ export function statusOf(release: Release, progress: Progress, at: Date): Releas
     pin: 'pin' in progress ? progress.pin : before.pin,
     rollout: 'rollout' in progress ? rolloutOf(progress.rollout) : before.rollout,
     lastAttempted: lastAttemptedOf(before.lastAttempted, progress, now),
-    lastHealthy: recordOf(before.lastHealthy, progress.healthy, now),
+    // An emergency edit may be all that keeps the render healthy.
+    lastHealthy: recordOf(
+      before.lastHealthy,
+      before.allowedDrift === undefined ? progress.healthy : undefined,
+      now,
+    ),
     lastSuccessful: recordOf(before.lastSuccessful, appliedNow, now),
     history: applied?.by === 'Sync' ? historyOf(release, applied.render, asked, now) : before.history,
     health: health === 'NotAssessed' ? undefined : (health?.counts ?? before.health),

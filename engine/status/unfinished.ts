@@ -69,7 +69,8 @@ function replacedIn(before: ReleaseStatus, { lastAttempted }: ReleaseStatus): Un
   if (renderRef === lastAttempted?.renderRef || renderRef === before.lastHealthy?.renderRef) return undefined;
   const { attempt, lastSuccessful, conditions } = before;
   const isBegun = attempt?.kind === 'Sync' && attempt.renderRef === renderRef && attempt.waves !== undefined;
-  if (!isBegun && renderRef !== lastSuccessful?.renderRef) return undefined;
+  const isReady = conditionOf(conditions, 'Ready')?.status === 'True';
+  if (isReady || (!isBegun && renderRef !== lastSuccessful?.renderRef)) return undefined;
   return entryOf(before, before, 'Replaced', detailsIn(conditionOf(conditions, 'Ready')?.message ?? ''));
 }
 

@@ -24,6 +24,7 @@ import { excuseText, fieldsText } from '../../engine/drift/allowances.ts';
 import { versionsOf } from '../../engine/rollout/versions.ts';
 import { versionName } from '../text/versions.ts';
 import { readWaveObjects } from './waveObjects.ts';
+import { hidingFor } from '../pods/hiding.ts';
 
 /** Objects of which the page names the health. */
 const NAMED = 20;
@@ -36,12 +37,17 @@ export async function releaseView(
   { lacks, member }: { lacks: string | undefined; member: Membership | undefined },
 ): Promise<ReleasePage> {
   const now = watched.now();
-  const inventory = await readInventory(watched.session, release);
+  const [inventory, hide] = await Promise.all([
+    readInventory(watched.session, release),
+    hidingFor(watched.session, release),
+  ]);
   const report = whyReport(release, inventory, now);
   const { name: cluster } = release.spec.clusterRef ?? {};
   const [looked, objectsOf] = await Promise.all([
-    cluster === undefined ? withPods(watched.session, report, true) : elsewhere(report, cluster),
-    readWaveObjects(watched.session, release, 'unreadable' in inventory ? [] : inventory),
+    cluster === undefined
+      ? withPods(watched.session, report, { logs: true, hide })
+      : elsewhere(report, cluster),
+    readWaveObjects(watched.session, release, 'unreadable' in inventory ? [] : inventory, hide),
   ]);
   const { source } = release.status ?? {};
   const then = nextLimit(report)?.outcome;

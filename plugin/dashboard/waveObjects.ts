@@ -11,6 +11,7 @@ import type { Session } from '../session/session.ts';
 import { currentRender, observedOf, type WaveState } from '../state/waveStates.ts';
 import { printable } from '../text/text.ts';
 import type { Pods, WaveObject } from './protocol.ts';
+import { type Hide, hidingFor } from '../pods/hiding.ts';
 
 /** Objects of each wave, and pods of each object, that are sent. */
 const SHOWN = 50;
@@ -24,6 +25,7 @@ export async function readWaveObjects(
   session: Session,
   release: Release,
   entries: readonly InventoryEntry[],
+  hide: Hide,
 ): Promise<(wave: WaveState) => WaveObject[]> {
   const renderRef = currentRender(release);
   const current = entries.filter((entry) => entry.renderRef === renderRef);
@@ -40,7 +42,13 @@ export async function readWaveObjects(
         const done = healthy === undefined ? 'Applied' : 'Healthy';
         const state = phase === 'done' ? done : (health?.state ?? 'Pending');
         const message = state === health?.state ? printable(health.message) : '';
-        return { ...key, state, message, images: images.get(keyString(key)) ?? [], hasPods: hasPods(key) };
+        return {
+          ...key,
+          state,
+          message,
+          images: images.get(keyString(key))?.map(hide) ?? [],
+          hasPods: hasPods(key),
+        };
       })
       .sort((a, b) => rank(a) - rank(b))
       .slice(0, SHOWN);
@@ -86,20 +94,22 @@ const SEVERITIES = ['failing', 'starting', 'fine'];
 
 /** The pods of an object that is opened on the page. */
 export async function podLines(
-  { client }: Session,
+  session: Session,
   release: Release | undefined,
   key: ObjectKey,
 ): Promise<Pods> {
-  const { name: cluster } = release?.spec.clusterRef ?? {};
+  if (release === undefined) return { unreadable: 'the Release does not exist any more' };
+  const { name: cluster } = release.spec.clusterRef ?? {};
   if (cluster !== undefined)
     return { unreadable: `they are on Cluster ${cluster}, which this page does not read` };
   try {
-    const pods = ((await podsOf<Pod>(client, key)) ?? []).map((pod) => {
+    const hide = await hidingFor(session, release);
+    const pods = ((await podsOf<Pod>(session.client, key)) ?? []).map((pod) => {
       const { severity, reason, restarts } = podState(pod);
       const state = printable(
         restarts === 0 ? reason : `${reason}, ${restarts} restart${restarts === 1 ? '' : 's'}`,
       );
-      return { name: pod.metadata.name, severity, state, images: imagesOf(pod) };
+      return { name: pod.metadata.name, severity, state, images: imagesOf(pod).map(hide) };
     });
     pods.sort((a, b) => SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity));
     return { pods: pods.slice(0, SHOWN), more: Math.max(0, pods.length - SHOWN) };

@@ -103,16 +103,19 @@ export function historyData(release: Release): unknown {
 
 /** If the same render was applied several times, only its newest entry shows the roles. */
 function rolesOf({ number, renderRef }: HistoryEntry, { status = {} }: Release): Role[] {
-  const { history = [], lastSuccessful, lastHealthy, rollout, pin } = status;
+  const { history = [], lastSuccessful, lastHealthy, rollout, pin, unfinished = [] } = status;
   const newest = history.find((entry) => entry.renderRef === renderRef);
   if (newest?.number !== number) return [];
+  const outcome =
+    rollout?.renderRef === renderRef
+      ? rollout.state
+      : unfinished.find((one) => one.renderRef === renderRef && one.after === number)?.outcome;
   const ended = { RolledBack: 'rolled back', Failed: 'failed' } as const;
-  const end =
-    rollout?.state === 'RolledBack' || rollout?.state === 'Failed' ? ended[rollout.state] : undefined;
+  const end = outcome === 'RolledBack' || outcome === 'Failed' ? ended[outcome] : undefined;
   return [
     ...(lastSuccessful?.renderRef === renderRef ? (['applied'] as const) : []),
     ...(pin?.renderRef === renderRef ? (['pinned'] as const) : []),
     ...(lastHealthy?.renderRef === renderRef ? (['last healthy'] as const) : []),
-    ...(end !== undefined && rollout?.renderRef === renderRef ? [end] : []),
+    ...(end === undefined ? [] : [end]),
   ];
 }

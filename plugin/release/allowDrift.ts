@@ -1,7 +1,6 @@
 import {
   type Allowance,
   allowanceId,
-  isPointer,
   LONGEST_ALLOWANCE_MS,
   parseAllowances,
 } from '../../api/allowedDrift.ts';
@@ -24,6 +23,7 @@ import { span } from '../text/span.ts';
 import { printable } from '../text/text.ts';
 import { namedObject } from './namedObject.ts';
 import { printChanged, refuseWide } from './pin.ts';
+import { checkPaths, pointerOf } from './editedPaths.ts';
 
 const WAIT_MS = 60_000;
 /** The controller updates the status often, and each update can cause a conflict. */
@@ -43,6 +43,9 @@ export const releaseAllowDrift: Command = async (invocation) => {
         hints: [`ask for permission to get ReleaseInventories in ${session.namespace}`],
       });
     const key = namedObject(object, entries, release.metadata);
+    const unchecked = forMs === 0 ? undefined : await checkPaths(session, release, key, paths);
+    if (unchecked !== undefined)
+      io.stderr.write(`warning: the paths are not checked: ${printable(unchecked)}\n`);
     const until = timestamp(new Date(now.getTime() + forMs));
     const wanted: Allowance = { ...key, paths, since: timestamp(now), until, reason };
     const written = await write(session, release, wanted);
@@ -59,7 +62,8 @@ function wishOf({ words, flags, name }: Invocation): {
   reason: string;
 } {
   const [object, ...given] = words;
-  const { forMs, reason = '' } = flags;
+  const { forMs } = flags;
+  const reason = (flags.reason ?? '').replaceAll(/\s+/g, ' ');
   const example = `use for example: kubectl convoy release allow-drift ${name ?? ''} deployment/web --for 2h --reason INC-7`;
   if (object === undefined) throw usageProblem('release allow-drift requires an object', example);
   if (forMs === undefined) throw usageProblem('release allow-drift requires --for', example);
@@ -77,20 +81,6 @@ function wishOf({ words, flags, name }: Invocation): {
       'name a parent of them, or none for all fields',
     );
   return { object, paths: [...new Set(given.map(pointerOf))].sort(), forMs, reason };
-}
-
-/** Also accepts `spec.replicas` and `.spec.containers[0].image`, as other commands of kubectl write them. */
-function pointerOf(path: string): string {
-  const steps = path
-    .replace(/^\./, '')
-    .replaceAll(/\[(\d+|\*)\]/g, '.$1')
-    .split('.');
-  const pointer = path.startsWith('/') ? path : `/${steps.join('/')}`;
-  if (isPointer(pointer) && (path.startsWith('/') || !/[/[\]\\]/.test(steps.join('')))) return pointer;
-  throw usageProblem(
-    `invalid path ${JSON.stringify(path)}`,
-    'use a JSON pointer such as /spec/replicas, with ~1 for a / in a key',
-  );
 }
 
 /** An entry replaces the one for the same fields. Ending one without paths ends all of its object. */
@@ -172,13 +162,20 @@ async function whenTaken(
 }
 
 function linesOf(
-  { metadata: { name, namespace = '' } }: Release,
+  { metadata: { name, namespace = '' }, spec }: Release,
   wanted: Allowance,
   forMs: number,
 ): string[] {
-  if (forMs === 0) return [`Release ${name} in ${namespace} corrects ${fieldsText(wanted)} again.`];
+  const end =
+    spec.suspend === true
+      ? 'gets the values of the source again when the Release is resumed'
+      : spec.syncPolicy?.mode === 'Manual'
+        ? 'is reported as drift until the next sync'
+        : 'gets the values of the source again';
+  const then = `${describe(wanted)} ${end}. Fields that you have added stay.`;
+  if (forMs === 0) return [`Release ${name} in ${namespace} no longer keeps these edits.`, then];
   return [
     `You can edit ${fieldsText(wanted)} now. Release ${name} keeps your edits for ${span(forMs)}, until ${wanted.until}.`,
-    `Then ${describe(wanted)} gets the values of the source again. To end this earlier, repeat the command with --for 0.`,
+    `Then ${then} To end this earlier, repeat the command with --for 0.`,
   ];
 }

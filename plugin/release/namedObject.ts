@@ -51,7 +51,14 @@ export function namedObject(
       why: firstLines(found, NAMED, describe),
       hints: [`name the namespace and the group, as in ${fullName(first)}`],
     });
-  const near = closest(text, entries.map(shortName));
+  const nearName = closest(
+    name,
+    entries.map((entry) => entry.name),
+  );
+  const similar = entries.filter((entry) => entry.name === nearName);
+  const [near] = [...similar.filter((entry) => isOfType(entry, type.toLowerCase())), ...similar].map(
+    shortName,
+  );
   throw new CliProblem(`Release ${release} has no object ${text}`, {
     hints: [
       near === undefined

@@ -106,6 +106,7 @@ function rolloutText(release: Release, rollout: RolloutStatus, now: Date): strin
         'The rollout still succeeds if all objects become healthy.',
       ].join('\n');
     case 'RolledBack':
+      if (release.spec.pin !== undefined) return `${digest} was rolled back before the pin`;
       return [
         `RolledBack: from ${digest}${wentBackTo(release)}`,
         `reason: ${headline}`,

@@ -3,6 +3,7 @@ import type { Command, Invocation } from '../cli/command.ts';
 import { getRelease } from '../session/get.ts';
 import { withSession } from '../session/session.ts';
 import { changeRelease, printChanged, refuseWide } from './pin.ts';
+import { printable } from '../text/text.ts';
 
 /** `release suspend NAME`: stops applying the Release. */
 export const releaseSuspend: Command = async (invocation) => {
@@ -34,10 +35,11 @@ async function setSuspend(invocation: Invocation, suspend: boolean): Promise<voi
   });
 }
 
-function suspendedLines({ metadata }: Release, already: boolean): string[] {
+function suspendedLines({ metadata, spec }: Release, already: boolean): string[] {
   const { name, namespace = '' } = metadata;
   return [
     `Release ${name} in ${namespace} is ${already ? 'already ' : ''}suspended. Changes are not applied, and drift is not corrected.`,
+    ...(spec.suspendReason === undefined ? [] : [`Its reason is now: ${printable(spec.suspendReason)}`]),
     `Resume it with: kubectl convoy release resume ${name} -n ${namespace}`,
   ];
 }

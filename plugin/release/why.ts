@@ -19,6 +19,7 @@ import {
   type WhyReport,
   whyReport,
 } from './whyReport.ts';
+import { type Hide, hidingFor } from '../pods/hiding.ts';
 
 /** `release why NAME`: shows what a Release is waiting for, including the state of the pods of unhealthy objects. */
 export const releaseWhy: Command = async ({ flags, name = '', io, paint, width }) => {
@@ -30,8 +31,9 @@ export const releaseWhy: Command = async ({ flags, name = '', io, paint, width }
     const inventory = await readInventory(session, release);
     const report = whyReport(release, inventory, io.now());
     if (report.objects.length === 0) return report;
+    const hide = await hidingFor(session, release);
     return await withTarget({ session, release }, { flags, env: io.env }, (target) =>
-      withPods(target, report, logs),
+      withPods(target, report, { logs, hide }),
     ).catch((error: unknown) => {
       if (!(error instanceof CliProblem || error instanceof KubeError)) throw error;
       return withoutPods(report, error);
@@ -45,10 +47,15 @@ export const releaseWhy: Command = async ({ flags, name = '', io, paint, width }
   return 0;
 };
 
+interface Look {
+  logs: boolean;
+  hide: Hide;
+}
+
 /** Reads pods only for the objects that the page shows, because a Release may have thousands of unhealthy objects. */
-export async function withPods(session: Session, report: WhyReport, logs: boolean): Promise<WhyReport> {
+export async function withPods(session: Session, report: WhyReport, options: Look): Promise<WhyReport> {
   const shown = await Promise.all(
-    report.objects.slice(0, SHOWN_OBJECTS).map((object) => lookInto(session, object, logs)),
+    report.objects.slice(0, SHOWN_OBJECTS).map((object) => lookInto(session, object, options)),
   );
   return { ...report, objects: [...shown, ...report.objects.slice(SHOWN_OBJECTS)] };
 }
@@ -63,10 +70,13 @@ function withoutPods(report: WhyReport, error: CliProblem | KubeError): WhyRepor
   return { ...report, objects: report.objects.map((object) => ({ ...object, pods: { unreadable } })) };
 }
 
-async function lookInto(session: Session, object: WhyObject, logs: boolean): Promise<WhyObject> {
+async function lookInto(session: Session, object: WhyObject, { logs, hide }: Look): Promise<WhyObject> {
   const pods = await readPods(session, object.key);
   if (pods === undefined) return object;
-  const found = { ...object, pods };
+  const found = {
+    ...object,
+    pods: 'unreadable' in pods ? pods : pods.map((group) => ({ ...group, message: hide(group.message) })),
+  };
   const log = logs ? await readLog(session, found) : undefined;
   return log === undefined ? found : { ...found, logs: log };
 }

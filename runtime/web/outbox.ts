@@ -1,8 +1,8 @@
 import { setTimeout as elapse } from 'node:timers/promises';
 import pLimit from 'p-limit';
 import { WebAgent } from './agent.ts';
-import type { AllowedNetworks } from './allowedNetworks.ts';
-import { NoResponse, ProxyError } from './errors.ts';
+import { type AllowedNetworks, RefusedAddressError } from './allowedNetworks.ts';
+import { codeOf, NoResponse, ProxyError } from './errors.ts';
 import { exchange } from './exchange.ts';
 import { retryAfterMs } from './retryAfter.ts';
 
@@ -77,8 +77,18 @@ export class Outbox {
       return { why: `its receiver answers ${status}`, pauseMs: retryAfterMs(headers['retry-after']) };
     } catch (error) {
       if (!(error instanceof NoResponse || signal.aborted)) throw error;
-      const { cause } = error as Error;
-      return { why: cause instanceof ProxyError ? cause.message : 'its receiver does not answer' };
+      return { why: whyUnanswered((error as Error).cause) };
     }
   }
+}
+
+/** Uses only the code of an error, since its message may contain a part of the URL. */
+function whyUnanswered(cause: unknown): string {
+  if (cause instanceof ProxyError) return cause.message;
+  if (cause instanceof RefusedAddressError)
+    return `its receiver has an address that is not allowed – see the flag ${cause.isLocal ? '--allow-loopback-clusters' : '--remote-networks'} of the controller`;
+  const code = codeOf(cause);
+  if (/CERT|SIGNATURE/.test(code))
+    return `the certificate of its receiver is not accepted (${code}) – for a private certificate authority, see docs/platforms.md`;
+  return `its receiver does not answer${code === '' ? '' : ` (${code})`}`;
 }

@@ -8,6 +8,7 @@ import { authorizationOf, credentialsOf, type SourceCredentials, type SourceSecr
 import { type FetchOptions, MAX_DOWNLOAD, type Remote, type RemoteContent } from './remote.ts';
 import { retryAfterMs } from '../../runtime/web/retryAfter.ts';
 import { asManifest } from '../../engine/source/files.ts';
+import { RefusedAddressError } from '../../runtime/web/allowedNetworks.ts';
 
 export type HttpSource = NonNullable<Release['spec']['source']['http']>;
 
@@ -92,12 +93,13 @@ async function get(
     );
   } catch (error) {
     if (!(error instanceof NoResponse || error instanceof InsecureRedirect)) throw error;
-    throw new SourceError(
-      `${withoutQuery(url)} cannot be fetched: ${error.message}: check the URL and the network`,
-      {
-        cause: error,
-      },
-    );
+    const isLocal = error.cause instanceof RefusedAddressError && error.cause.isLocal;
+    const remedy = isLocal
+      ? 'use another server, or start the controller with --allow-loopback-sources'
+      : 'check the URL and the network';
+    throw new SourceError(`${withoutQuery(url)} cannot be fetched: ${error.message}: ${remedy}`, {
+      cause: error,
+    });
   } finally {
     await agent.destroy();
   }

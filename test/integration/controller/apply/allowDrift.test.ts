@@ -93,6 +93,7 @@ test('A wrong object, path or time is rejected with what to write, and a suspens
   for (const [words, text] of [
     [['deployment/wb', '--for', '1h'], 'use deployment/web'],
     [['deployment/web', '/a//b', '--for', '1h'], 'use a JSON pointer'],
+    [['deployment/web', 'replicas', '--for', '1h'], 'use /spec/replicas'],
     [['deployment/web', '--for', '8d'], 'ignoreFields'],
   ] as const)
     expect((await convoy('allow-drift', 'app', ...words, '--reason', 'a')).stderr).toContain(text);

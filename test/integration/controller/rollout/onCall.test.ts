@@ -107,3 +107,32 @@ test('A version that is left at its gate by a pin stays in the list of changes, 
     { number: 1 },
   ]);
 });
+
+test('A version that was only healthy by an emergency edit has to prove itself when that ends', async () => {
+  const policy = {
+    healthAssessment: { deadline: '1h' },
+    failurePolicy: { rollback: 'OnReleaseFailure' },
+  } as const;
+  await releases.create({ source: { inline: source(1) }, ...policy });
+  const { lastHealthy } = (await releases.ready('Applied')).status ?? {};
+  await releases.inline(source(2, 'image-pull'));
+  await releases.ready('WaitingForWaveHealth');
+  await convoy('allow-drift', 'app', 'deploy/web', '--for', '1h', '--reason', 'undo');
+  await releases.cluster.kubectl('rollout', 'undo', 'deploy/web', '-n', releases.namespace);
+  expect((await releases.until(rolloutIs('Succeeded'))).status?.lastHealthy).toEqual(lastHealthy);
+  await convoy('allow-drift', 'app', 'deploy/web', '--for', '0');
+  await releases.until(rolloutIs('Progressing'));
+  await releases.patch({ spec: { healthAssessment: { deadline: '1s' } } });
+  expect((await releases.ready('RolledBack')).status?.lastHealthy).toEqual(lastHealthy);
+});
+
+test('An image that comes from a Secret is hidden where pods are described', async () => {
+  await releases.createSecret('values', { TAG: 'from-a-secret' });
+  await releases.create({
+    source: { inline: source(1, 'image-pull').replace('web:1', () => 'web:${TAG}') },
+    content: { variablesFrom: [{ kind: 'Secret', name: 'values' }] },
+    healthAssessment: {},
+  });
+  await expect.poll(() => convoy('why', 'app')).toContain('web:(a value from a Secret)');
+  expect(await convoy('changes', 'app')).not.toContain('from-a-secret');
+});

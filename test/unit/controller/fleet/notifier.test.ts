@@ -98,7 +98,7 @@ test('A message that cannot be sent is reported without its URL', async () => {
   ]);
   expect(refused).toBe('the notification of Secret slack was not sent: its receiver answers 403');
   expect(plain).toContain('it needs an https URL under the key url');
-  expect(local).toContain('its receiver does not answer');
+  expect(local).toContain('--allow-loopback-clusters');
 });
 
 test('A JSON message has the event and the state of the rollout as fields', async () => {
