@@ -1,5 +1,9 @@
+import { setMaxListeners } from 'node:events';
 import { processIo } from './cli/io.ts';
 import { report, run } from './run.ts';
+
+// Node 20 warns if more than ten requests share a signal.
+setMaxListeners(0);
 
 const io = processIo();
 // An error in a callback or a timer reaches no command.

@@ -1,7 +1,7 @@
 import { Gauge, type Registry } from 'prom-client';
 import type { HealthCounts, Release } from '../../api/release.ts';
 import { conditionOf } from '../../engine/status/conditions.ts';
-import { fieldsText } from '../../engine/drift/allowances.ts';
+import { fieldsText } from '../../engine/status/allowances.ts';
 
 const HEALTH = {
   healthy: 'Healthy',

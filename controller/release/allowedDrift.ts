@@ -2,7 +2,7 @@ import { allowanceId, parseAllowances } from '../../api/allowedDrift.ts';
 import { ALLOWED_DRIFT } from '../../api/annotations.ts';
 import { keyString } from '../../api/object.ts';
 import type { AllowedDrift, Release } from '../../api/release.ts';
-import { allowedNow, excuseText, fieldsText } from '../../engine/drift/allowances.ts';
+import { allowedNow, excuseText, fieldsText } from '../../engine/status/allowances.ts';
 import { endingNews } from '../../engine/notifications/news.ts';
 import { report } from '../run/report.ts';
 import type { StoredRelease } from '../run/run.ts';

@@ -35,7 +35,7 @@ import { readSource } from './source.ts';
 import { adoptRestored } from './restored.ts';
 import { testRollback } from './rollbackReady.ts';
 import { baseText } from '../../engine/source/remoteBase.ts';
-import { nextChangeOf, wasHealthyByEdits } from '../../engine/drift/allowances.ts';
+import { nextChangeOf, wasHealthyByEdits } from '../../engine/status/allowances.ts';
 import { withNews } from '../../engine/notifications/news.ts';
 import { takeAllowances } from './allowedDrift.ts';
 

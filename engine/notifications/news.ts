@@ -1,12 +1,12 @@
 import type { ReadyReason } from '../../api/conditions.ts';
 import { MAX_ANNOUNCED } from '../../api/limits.ts';
 import type { AllowedDrift, Notified, Release, ReleaseEvent, ReleaseStatus } from '../../api/release.ts';
-import { excuseText, fieldsText } from '../drift/allowances.ts';
+import { excuseText, fieldsText } from '../status/allowances.ts';
 import { conditionOf, timestamp } from '../status/conditions.ts';
 import { patientOf, remedyFor } from '../summary/remedies.ts';
 import { detailsIn, isOver, type Standing, standingOf, STATES } from '../summary/standing.ts';
 
-// What the receivers of `spec.notifications` hear of (docs/notifications.md).
+// What the receivers of `spec.notifications` hear of (docs/notifications.md, "Events").
 
 /** One message about a Release. */
 export interface ReleaseNews {

@@ -2,13 +2,18 @@ import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import type * as sea from 'node:sea';
 import { pathToFileURL } from 'node:url';
-import { compileFunction } from 'node:vm';
+import { CompileCache } from './compileCache.ts';
+
+/** Set by tools/plugin/chunks.ts. */
+declare const BUILD: string;
 
 const MARK = '//chunk:';
 
 const ofNode = createRequire(__filename);
 const loaded = new Map<string, { exports: object }>();
 const chunks = chunksIn(embedded());
+const cache = new CompileCache(BUILD, process.env);
+process.once('exit', () => cache.store());
 
 /** Runs a chunk that tools/plugin/chunks.ts has embedded in this program, once; other names are modules of Node. */
 export function load(name: string): unknown {
@@ -22,12 +27,8 @@ export function load(name: string): unknown {
   loaded.set(name, module);
   const given = { module, exports: module.exports, require: load, bundleUrl: pathToFileURL(__filename).href };
   // Strict, as every module is: otherwise the functions of CEL get their strings as objects.
-  const code = `"use strict";${JSON.parse(text.toString('latin1')) as string}`;
-  Reflect.apply(
-    compileFunction(code, Object.keys(given), { filename: name }),
-    undefined,
-    Object.values(given),
-  );
+  const code = `(function(${Object.keys(given).join()}){"use strict";${JSON.parse(text.toString('latin1')) as string}\n})`;
+  Reflect.apply(cache.compile(name, code).runInThisContext() as () => void, undefined, Object.values(given));
   return module.exports;
 }
 

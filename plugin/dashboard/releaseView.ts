@@ -20,7 +20,7 @@ import type {
 } from './protocol.ts';
 import { hasOwnRevisions, releaseRow, rollbackCauses, shortRevision } from './rows.ts';
 import type { Watched } from './watched.ts';
-import { excuseText, fieldsText } from '../../engine/drift/allowances.ts';
+import { excuseText, fieldsText } from '../../engine/status/allowances.ts';
 import { versionsOf } from '../../engine/rollout/versions.ts';
 import { versionName } from '../text/versions.ts';
 import { readWaveObjects } from './waveObjects.ts';

@@ -9,7 +9,7 @@ import { RESOURCES } from '../../api/group.ts';
 import { MAX_ALLOWANCES, MAX_ALLOWED_PATHS, MAX_REASON } from '../../api/limits.ts';
 import { describe, keyString } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
-import { fieldsText } from '../../engine/drift/allowances.ts';
+import { fieldsText } from '../../engine/status/allowances.ts';
 import { timestamp } from '../../engine/status/conditions.ts';
 import { isConflict } from '../../kube/transport/errors.ts';
 import type { Command, Invocation } from '../cli/command.ts';

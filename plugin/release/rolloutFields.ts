@@ -7,7 +7,7 @@ import { field, type Page } from '../page/page.ts';
 import { readinessOf } from '../state/readiness.ts';
 import { span } from '../text/span.ts';
 import { ageOf, ago, shortDigest } from '../text/text.ts';
-import { excuseText, fieldsText } from '../../engine/drift/allowances.ts';
+import { excuseText, fieldsText } from '../../engine/status/allowances.ts';
 
 /** Page fields for the suspension, the pin, the emergency edits and the rollout of a Release, as far as it has them. */
 export function rolloutFields(release: Release, page: Page): string[] {

@@ -17,7 +17,7 @@ const OBJECTS = Number(process.env['BENCH_OBJECTS'] ?? 500);
 /** BENCH_ROUNDS sets a fixed number of rounds; `make test` uses it to keep the benchmark short. */
 const FIXED_ROUNDS = process.env['BENCH_ROUNDS'];
 const ROUNDS = { min: Number(FIXED_ROUNDS ?? 5), max: Number(FIXED_ROUNDS ?? 12), steady: 0.03 };
-const RATIO_BAR = 2.6;
+const RATIO_BAR = 2.2;
 const LATENCY_BAR_SECONDS = 0.5;
 
 interface Round {

@@ -1,3 +1,4 @@
+import { hash } from 'node:crypto';
 import { basename, join } from 'node:path';
 import { build, type BuildOptions, type Plugin, transform } from 'esbuild';
 
@@ -31,11 +32,13 @@ type Additions = Pick<BuildOptions, 'inject' | 'plugins'>;
 
 /** The text of a program in one file: a small loader, and after it the chunks. @param entry a file with the name `main` */
 export async function programOf(entry: string, additions: Additions): Promise<string> {
+  const chunks = await chunksOf(entry, additions);
   const { outputFiles } = await build({
+    define: { BUILD: JSON.stringify(hash('sha256', chunks).slice(0, 16)) },
     stdin: { contents: `require('./load.ts').load('${ENTRY}');`, resolveDir: BUNDLE },
     ...{ ...TARGET, bundle: true, write: false },
   });
-  return `${outputFiles[0]?.text ?? ''}${await chunksOf(entry, additions)}`;
+  return `${outputFiles[0]?.text ?? ''}${chunks}`;
 }
 
 /**

@@ -36,7 +36,9 @@ test('An event tells a user who edits an object that the edit was reverted, and 
   const path = `/api/v1/namespaces/${releases.namespace}/configmaps/web`;
   await releases.cluster.api.must('PATCH', `${path}?fieldManager=kubectl-edit`, { data: { color: 'red' } });
   const event = await releases.event('Normal', 'DriftCorrected', 'kubectl-edit has changed data.color');
-  expect(event['note']).toContain(`kubectl convoy release suspend app -n ${releases.namespace}`);
+  expect(event['note']).toContain(
+    `kubectl convoy release allow-drift app configmap/web -n ${releases.namespace}`,
+  );
   await releases.cluster.api.must('DELETE', path);
   await releases.event('Normal', 'DriftCorrected', `ConfigMap web in ${releases.namespace}: it was deleted`);
 });

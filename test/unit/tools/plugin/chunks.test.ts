@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { writeFileSync } from 'node:fs';
+import { globSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { programOf } from '../../../../tools/plugin/chunks.ts';
@@ -15,5 +15,9 @@ test('A lazy import has the named exports of an ES module and of a CommonJS pack
   );
   const program = join(folder, 'program.cjs');
   writeFileSync(program, await programOf(join(folder, 'main.mjs'), {}));
-  expect(execFileSync(process.execPath, [program], { encoding: 'utf8' })).toBe('common,module\n');
+  const run = (HOME: string) =>
+    execFileSync(process.execPath, [program], { encoding: 'utf8', env: { HOME } });
+  // With an empty compile cache, with a full one, and with one that cannot be written.
+  for (const home of [folder, folder, program]) expect(run(home)).toBe('common,module\n');
+  expect(globSync('.cache/convoy/plugin/*/main.js', { cwd: folder })).toHaveLength(1);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { allowedNow, nextChangeOf } from '../../../../engine/drift/allowances.ts';
+import { allowedNow, nextChangeOf } from '../../../../engine/status/allowances.ts';
 
 const MINUTE = 60_000;
 

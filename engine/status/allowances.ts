@@ -1,9 +1,9 @@
 import type { Allowance } from '../../api/allowedDrift.ts';
 import { describe } from '../../api/object.ts';
 import type { AllowedDrift, Release } from '../../api/release.ts';
-import { conditionOf } from '../status/conditions.ts';
+import { conditionOf } from './conditions.ts';
 
-// When emergency edits are allowed (docs/emergency-edits.md). Times are in milliseconds since the epoch.
+// When emergency edits are allowed (docs/emergency-edits.md, "The end"). Times are in milliseconds since the epoch.
 
 const WARN_BEFORE_MS = 15 * 60_000;
 
