@@ -21,24 +21,25 @@ type Member = FleetState['members'][number];
 /**
  * Everything that the page of a Fleet shows.
  * @param find text in the names of members
- * @param isAiling whether a member says itself that it has failed
+ * @param ailing UIDs of members that say themselves that they have failed
  */
 export function fleetView(
   { state, actions }: { state: FleetState; actions: readonly FleetAction[] },
   {
     lacks,
     find,
-    isAiling,
-  }: { lacks: string | undefined; find: string; isAiling: (member: Member) => boolean },
+    ailing,
+  }: { lacks: string | undefined; find: string; ailing: ReadonlySet<string | undefined> },
 ): FleetPage {
   const { fleet, rollout, rollouts, members } = state;
   const { updated = 0, total = 0 } = fleet.status?.members ?? {};
-  const found = members.filter(({ namespace, name }) => `${namespace}/${name}`.includes(find));
+  const found =
+    find === '' ? members : members.filter(({ namespace, name }) => `${namespace}/${name}`.includes(find));
   const isActive = rollout?.status?.state === 'Running' || rollout?.status?.state === 'Paused';
   const versions = sharesOf(fleet.status ?? {});
   const culprits = new Set(isActive ? rollout.status?.failing?.map(({ member }) => member) : []);
   const isFailing = (one: Member): boolean =>
-    one.state === 'Failed' || culprits.has(nameOf(one)) || isAiling(one);
+    one.state === 'Failed' || (culprits.size > 0 && culprits.has(nameOf(one))) || ailing.has(one.uid);
   const versionOf = (one: Member): string =>
     (one.state === 'Waiting' ? one.from : rollout?.spec.version) ?? '';
   const markOf = (one: Member): Mark =>
@@ -67,7 +68,7 @@ export function fleetView(
       wave: one.wave,
       state: culprits.has(nameOf(one))
         ? 'Fails the gate'
-        : isAiling(one) && one.state !== 'Failed'
+        : ailing.has(one.uid) && one.state !== 'Failed'
           ? 'Not healthy'
           : WORDS[one.state],
       account: printable(one.account),

@@ -5,13 +5,10 @@ import type { Hello, Message } from './protocol.ts';
 import { releaseView } from './releaseView.ts';
 import type { Stream, View } from './tab.ts';
 import { type Outage, outageOf, type Watched } from './watched.ts';
-import type { StateName } from '../../engine/summary/standing.ts';
 import { hasPods } from '../../kube/find.ts';
-import { isOfReleases, membershipOf } from './membership.ts';
-import { standingNow } from './rows.ts';
+import { membershipOf } from './membership.ts';
 
 const RETRY_MS = 3_000;
-const AILING: ReadonlySet<StateName> = new Set(['Failed', 'Degraded', 'RolledBack']);
 
 /** Sends each message only if it differs from the last one of its kind. */
 function onlyNew(): (message: Message, kind?: string) => Message[] {
@@ -100,12 +97,7 @@ export function fleetOf(watched: Watched, at: Place, find: string): View {
   const fresh = onlyNew();
   return async () => {
     const known = watched.fleet(at.namespace, at.name);
-    const hasPages = known !== undefined && isOfReleases(known.state.fleet);
-    const isAiling = ({ namespace, name }: Place): boolean => {
-      const release = hasPages ? watched.release(namespace, name) : undefined;
-      return release !== undefined && AILING.has(standingNow(release).state);
-    };
-    const page = known && fleetView(known, { lacks: await lacks(), find, isAiling });
+    const page = known && fleetView(known, { lacks: await lacks(), find, ailing: watched.ailing() });
     return fresh(page ?? gone(at), 'page');
   };
 }

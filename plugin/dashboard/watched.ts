@@ -20,11 +20,15 @@ import { ControllerWatch } from '../session/controllerWatch.ts';
 import { MAX_SHARDS } from '../session/inventory.ts';
 import type { Session } from '../session/session.ts';
 import { serverTime } from '../session/serverTime.ts';
+import type { StateName } from '../../engine/summary/standing.ts';
+import { conditionOf } from '../state/readiness.ts';
+import { standingNow } from './rows.ts';
 
 const BACKOFF = { baseMs: 500, maxMs: 3_000 };
 /** A leader renews its Lease every two seconds. */
 const SILENT_MS = 25_000;
 const LOOK_MS = 5_000;
+const AILING: ReadonlySet<StateName> = new Set(['Failed', 'Degraded', 'RolledBack']);
 /** Kinds that the page misses if the user may not list them. Whoever may list Fleets may list their parts. */
 const NAMED: ReadonlySet<string> = new Set(['releases', 'fleets', 'leases']);
 
@@ -70,6 +74,7 @@ export class Watched {
   /** Watches that the API server has not allowed at some time, by kind. */
   readonly #rejected = new Map<string, { isFollowing: boolean }>();
   #barsBefore = '';
+  #ailing: ReadonlySet<string | undefined> | undefined;
   /** Undefined if the data is current. */
   trouble: Outage | undefined;
 
@@ -88,7 +93,10 @@ export class Watched {
     this.#clockAheadMs = clockAheadMs;
     this.controllers = new ControllerWatch(session, { changed: () => this.#changed(), signal, stderr });
     const scope = namespace === undefined ? {} : { namespace };
-    this.#releases = this.#watch<Release>(RESOURCES.Release, scope);
+    this.#releases = this.#watch<Release>(RESOURCES.Release, scope, () => {
+      this.#ailing = undefined;
+      this.#changed();
+    });
     this.#fleets = this.#watch<Fleet>(RESOURCES.Fleet, scope);
     this.#rollouts = this.#watch<FleetRollout>(RESOURCES.FleetRollout, scope);
     this.#fleetWaves = this.#watch<FleetWave>(RESOURCES.FleetWave, scope);
@@ -129,6 +137,18 @@ export class Watched {
   release(namespace: string, name: string): Release | undefined {
     const release = this.#releases.get(`${namespace}/${name}`);
     return release && this.controllers.shown(release);
+  }
+
+  /** UIDs of the Releases that have failed. There may be thousands of others, so it is kept until one changes. */
+  ailing(): ReadonlySet<string | undefined> {
+    const isAiling = (release: Release): boolean =>
+      conditionOf(release, 'Ready')?.status === 'False' && AILING.has(standingNow(release).state);
+    return (this.#ailing ??= new Set(
+      this.#releases
+        .list()
+        .filter(isAiling)
+        .map(({ metadata }) => metadata.uid),
+    ));
   }
 
   /** Each Fleet with its last rollout. */

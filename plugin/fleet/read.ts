@@ -41,9 +41,16 @@ export function stateOf(
   const rollout = own.find(({ metadata }) => metadata.name === current);
   const members = waves
     .filter(({ metadata }) => metadata.ownerReferences?.some(({ uid }) => uid === rollout?.metadata.uid))
-    .flatMap(({ metadata, spec }) => {
-      const wave = parseInt(metadata.name.slice(current.length + 1), 10);
-      return spec.members.map((member) => ({ ...member, wave }));
-    });
+    .flatMap((wave) => membersIn(wave, current));
   return { fleet, rollout, rollouts: own.sort((a, b) => a.spec.number - b.spec.number), members };
+}
+
+/** A page that follows a rollout asks again at each change, and most of its FleetWaves are then the same. */
+const known = new WeakMap<FleetWave, FleetState['members']>();
+
+function membersIn(part: FleetWave, rollout: string): FleetState['members'] {
+  const wave = parseInt(part.metadata.name.slice(rollout.length + 1), 10);
+  const members = known.get(part) ?? part.spec.members.map((member) => ({ ...member, wave }));
+  known.set(part, members);
+  return members;
 }

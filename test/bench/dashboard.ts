@@ -75,7 +75,7 @@ interface Shown {
   /** Selects the rows of the page. */
   row: string;
   /** Changes something. @returns a text of the row that shows it */
-  change: (index: number) => Promise<string>;
+  change: (index: number) => Promise<string | RegExp>;
 }
 
 async function measure(dashboard: MeasuredDashboard, { path, row, change }: Shown): Promise<Figures> {
@@ -150,13 +150,13 @@ async function createWaiting(client: KubeClient, namespace: string, index: numbe
   });
 }
 
-async function suspend(client: KubeClient, namespace: string, name: string): Promise<string> {
+async function suspend(client: KubeClient, namespace: string, name: string): Promise<RegExp> {
   await client.patch(
     RESOURCES.Release,
     { namespace, name },
     { type: 'merge', patch: { spec: { suspend: true } } },
   );
-  return `${namespace}/${name}Nothing is applied until it is resumed.`;
+  return new RegExp(`${namespace}/${name}(?!\\d).*Nothing is applied until it is resumed`);
 }
 
 /** A version has reached the first 5 % of the members, and must be healthy there for a time. */

@@ -174,7 +174,7 @@ export async function pageUse(page: Page): Promise<PageUse> {
 export async function untilShown(
   page: Page,
   times: number,
-  change: (index: number) => Promise<string>,
+  change: (index: number) => Promise<string | RegExp>,
 ): Promise<number> {
   const all: number[] = [];
   while (all.length < times) {

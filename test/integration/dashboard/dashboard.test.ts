@@ -294,7 +294,7 @@ async function tabTo(page: Page, text: string): Promise<void> {
   throw new Error(`no element with the text ${text} can be reached by Tab`);
 }
 
-test('Rows do not move while the pointer is in the list', async () => {
+test('Rows do not move while the pointer is in the list', LONG_ONLY, async () => {
   await simple('a');
   await simple('b');
   const page = await open(await pages.start(['-n', namespace()]), '/');
@@ -311,26 +311,30 @@ test('Rows do not move while the pointer is in the list', async () => {
   await expect.poll(async () => (await names())[0]).toBe(`${namespace()}/b`);
 });
 
-test('With the clock of the browser 5 minutes wrong, the time left is that of the controller', async () => {
-  await troubled();
-  const { stdout } = await convoy(['release', 'why', 'shop', '-n', namespace(), '-o', 'json']);
-  const { gate } = JSON.parse(stdout) as { gate: { until: string } };
-  const dashboard = await pages.start();
-  const page = await pages.open(`${dashboard.origin}/icon.svg`);
-  await page.clock.install({ time: Date.now() + 300_000 });
-  await page.goto(`${dashboard.origin}${pathOf()}#token=${dashboard.token}`);
-  await page.clock.resume();
-  const [left = ''] =
-    (
-      await page
-        .getByText(/^\d+m\d+s left/)
-        .first()
-        .textContent()
-    )?.split(' ') ?? [];
-  const offMs = Math.abs((parseDuration(left) ?? 0) - (Date.parse(gate.until) - Date.now()));
-  expect(offMs, 'much less than the error of the clock').toBeLessThan(150_000);
-  expectWithin('the error of the countdown (ms)', offMs, 2_500);
-});
+test(
+  'With the clock of the browser 5 minutes wrong, the time left is that of the controller',
+  LONG_ONLY,
+  async () => {
+    await troubled();
+    const { stdout } = await convoy(['release', 'why', 'shop', '-n', namespace(), '-o', 'json']);
+    const { gate } = JSON.parse(stdout) as { gate: { until: string } };
+    const dashboard = await pages.start();
+    const page = await pages.open(`${dashboard.origin}/icon.svg`);
+    await page.clock.install({ time: Date.now() + 300_000 });
+    await page.goto(`${dashboard.origin}${pathOf()}#token=${dashboard.token}`);
+    await page.clock.resume();
+    const [left = ''] =
+      (
+        await page
+          .getByText(/^\d+m\d+s left/)
+          .first()
+          .textContent()
+      )?.split(' ') ?? [];
+    const offMs = Math.abs((parseDuration(left) ?? 0) - (Date.parse(gate.until) - Date.now()));
+    expect(offMs, 'much less than the error of the clock').toBeLessThan(150_000);
+    expectWithin('the error of the countdown (ms)', offMs, 2_500);
+  },
+);
 
 test('A change of the state is announced once, and a countdown never', LONG_ONLY, async () => {
   await troubled();
