@@ -31,7 +31,7 @@ describe('The inventory of a Release that is deleted without its finalizer', () 
     expect(await releases.find('configmaps/web')).toBeDefined();
   });
 
-  test('is deleted even if --cascade=orphan removed its owner reference', async () => {
+  test('stays like one from a backup if it has no owner reference, and can be deleted', async () => {
     const release = await releases.create({ source: { inline: configMapYaml('web') } });
     await releases.ready('Applied');
     await releases.controller.kill();
@@ -43,6 +43,8 @@ describe('The inventory of a Release that is deleted without its finalizer', () 
     });
     await removeWithoutFinalizer(path);
     await releases.startController();
+    expect(await releases.listed()).toEqual(['web']);
+    await releases.cluster.api.must('DELETE', `${inventoriesPath()}/${shard}`);
     await releases.untilGone(INVENTORIES, shard);
     expect(await releases.find('configmaps/web')).toBeDefined();
   });
