@@ -154,8 +154,10 @@ test('Hostile sources are rejected by name, quickly, and without much memory', a
     const extraMiB = needed - (needs[type] ?? 0);
     const use = `${name}: ${seconds.toFixed(1)} s, ${Math.round(extraMiB)} MiB`;
     console.log(use);
-    // Only the limit of helm can tell such a chart from a large one.
-    const mostMiB = name === 'a chart that takes all memory' ? DEFAULT_BUDGET.memoryMiB : LIMITS.extraMiB;
+    // Only the limits of helm can tell these charts from large ones.
+    const mostMiB = /^a chart that (takes all memory|computes)/.test(name)
+      ? DEFAULT_BUDGET.memoryMiB
+      : LIMITS.extraMiB;
     expect(readyMessage(await releases.get(release)), name).toMatch(says);
     if ((ARE_TIMES_CHECKED && seconds > LIMITS.seconds * slowness()) || extraMiB > mostMiB) tooMuch.push(use);
   }
