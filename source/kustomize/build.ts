@@ -61,7 +61,7 @@ export async function kustomize(
     try {
       // A folder can patch its configurations, so only its output shows what they name.
       for (const [folder, label] of stage.pluginFolders) {
-        await scratch.add('kustomization.yaml', printing(posix.join(posix.basename(scratch.source), folder)));
+        scratch.add('kustomization.yaml', printing(posix.join(posix.basename(scratch.source), folder)));
         refuseUrls(
           { path: label, text: await scratch.run(program, ['build', '..'], signal) },
           stage.problems,

@@ -35,9 +35,10 @@ export async function helmTemplate(
   input: ChartInput & { isUpgrade?: boolean },
 ): Promise<HelmOutcome> {
   return await Scratch.use(chart, async (scratch) => {
-    const values: string[] = [];
-    for (const [index, text] of input.values.entries())
-      values.push('--values', await scratch.add(`values-${index}.yaml`, text));
+    const values = input.values.flatMap((text, index) => [
+      '--values',
+      scratch.add(`values-${index}.yaml`, text),
+    ]);
     const { releaseName, namespace, kubeVersion, apiVersions, includeCRDs, isUpgrade = false } = input;
     const args = [
       ...['template', releaseName, folder === '.' ? '.' : `./${folder}`, '--namespace', namespace],

@@ -1,4 +1,4 @@
-import { mkdir, rm, writeFile } from 'node:fs/promises';
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { SourceFile } from '../../engine/source/files.ts';
 import { temporaryFolder } from '../../runtime/sandbox/temporary.ts';
@@ -9,7 +9,16 @@ import { limitsFor } from './budget.ts';
 const CLOSED = 'http://127.0.0.1:9';
 const SMALL = 64 * 1024;
 
-/** A temporary folder with files for a program, which sees nothing else of this machine's configuration. */
+/**
+ * helm starts by parsing the help texts of kubectl, which it never shows here. In English that takes a third of a small run; the French
+ * catalog is almost empty. Only kubectl's code accepts this character set, so no message changes.
+ */
+const FEW_TRANSLATIONS = 'fr_FR.none';
+
+/**
+ * A temporary folder with files for a program, which sees nothing else of this machine's configuration. The files are written
+ * synchronously, which is several times cheaper: this process waits for nothing else.
+ */
 export class Scratch {
   readonly #folder: string;
   readonly #limits: ProgramLimits;
@@ -29,12 +38,12 @@ export class Scratch {
     const folder = await temporaryFolder();
     try {
       const scratch = new Scratch(folder, files);
-      await mkdir(scratch.source);
-      await mkdir(scratch.#home);
-      for (const { path, content } of files) await scratch.#write(path, content);
+      mkdirSync(scratch.source);
+      mkdirSync(scratch.#home);
+      for (const { path, content } of files) scratch.#write(path, content);
       return await work(scratch);
     } finally {
-      await rm(folder, { recursive: true, force: true });
+      rmSync(folder, { recursive: true, force: true });
     }
   }
 
@@ -48,9 +57,9 @@ export class Scratch {
   }
 
   /** Writes a file beside those of the source. @returns its path */
-  async add(name: string, content: string): Promise<string> {
+  add(name: string, content: string): string {
     const file = join(this.#folder, name);
-    await writeFile(file, content);
+    writeFileSync(file, content);
     return file;
   }
 
@@ -60,6 +69,7 @@ export class Scratch {
       PATH: '',
       HOME: this.#home,
       TMPDIR: this.#home,
+      LANG: FEW_TRANSLATIONS,
       http_proxy: CLOSED,
       https_proxy: CLOSED,
       HTTP_PROXY: CLOSED,
@@ -80,11 +90,11 @@ export class Scratch {
     return text.replaceAll(`${this.source}/`, '').replaceAll(this.source, '.');
   }
 
-  async #write(path: string, content: string | Uint8Array): Promise<void> {
+  #write(path: string, content: string | Uint8Array): void {
     const file = join(this.source, path);
     if (!file.startsWith(`${this.source}/`)) throw new Error(`${path} is outside of the source`);
-    await mkdir(dirname(file), { recursive: true });
-    await writeFile(file, content);
+    mkdirSync(dirname(file), { recursive: true });
+    writeFileSync(file, content);
   }
 }
 
