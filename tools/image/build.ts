@@ -1,6 +1,9 @@
-import { chmod, readFile, rm, writeFile } from 'node:fs/promises';
+import { chmod, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { isBuiltin } from 'node:module';
 import { basename, dirname, join } from 'node:path';
 import { build as bundle, type Plugin } from 'esbuild';
+import { ALIASES } from '../bundle/aliases.ts';
+import { inAscii } from '../bundle/ascii.ts';
 
 const ROOT = join(import.meta.dirname, '..', '..');
 /** Content of the image: a folder for each program, with its main.js. */
@@ -49,7 +52,7 @@ export async function buildImage(outdir = IMAGE_FOLDER): Promise<string> {
 }
 
 async function buildProgram(name: string, worker: string, outdir: string): Promise<void> {
-  await bundle({
+  const { outputFiles } = await bundle({
     absWorkingDir: ROOT,
     entryPoints: {
       main: `./${name}/main.ts`,
@@ -57,6 +60,7 @@ async function buildProgram(name: string, worker: string, outdir: string): Promi
       [basename(RARELY_NEEDED_FILE, '.js')]: RARELY_NEEDED,
     },
     bundle: true,
+    alias: ALIASES,
     platform: 'node',
     format: 'esm',
     target: 'node26',
@@ -65,10 +69,14 @@ async function buildProgram(name: string, worker: string, outdir: string): Promi
     minifySyntax: true,
     legalComments: 'linked',
     banner: { js: `${HASHBANG}\n${COMMONJS}` },
-    plugins: [rarelyNeeded, workerFiles],
+    plugins: [rarelyNeeded, workerFiles, lazyBuiltIns],
     logLevel: 'warning',
     outdir,
+    write: false,
   });
+  await mkdir(outdir, { recursive: true });
+  for (const { path, text } of outputFiles)
+    await writeFile(path, path.endsWith('.js') ? inAscii(text) : text);
   await chmod(join(outdir, 'main.js'), 0o755);
 }
 
@@ -83,6 +91,19 @@ const rarelyNeeded: Plugin = {
     build.onResolve({ filter: new RegExp(`^${RARELY_NEEDED}$`) }, ({ kind }) =>
       kind === 'entry-point' ? undefined : { path: `./${RARELY_NEEDED_FILE}`, external: true },
     );
+  },
+};
+
+/** An import of a module of Node would load all that it exports lazily, such as a second copy of undici for `node:http`. */
+const lazyBuiltIns: Plugin = {
+  name: 'lazy-built-ins',
+  setup(build) {
+    build.onResolve({ filter: /^(?:node:)?[a-z_/]+$/ }, ({ path, kind }) =>
+      kind === 'import-statement' && isBuiltin(path) ? { path, namespace: 'built-in' } : undefined,
+    );
+    build.onLoad({ filter: /.*/, namespace: 'built-in' }, ({ path }) => ({
+      contents: `module.exports = process.getBuiltinModule(${JSON.stringify(path)});`,
+    }));
   },
 };
 

@@ -3,6 +3,7 @@ import { dirname, join } from 'node:path';
 import { programOf } from './chunks.ts';
 import { dashboardPage } from './dashboardPage.ts';
 import { shippedManifests } from './shippedManifests.ts';
+import { inAscii } from '../bundle/ascii.ts';
 
 const FOLDER = join(import.meta.dirname, '..', '..', 'plugin');
 
@@ -16,7 +17,6 @@ const COMPLETION = 'kubectl_complete-convoy';
  * Bundles the plugin into one executable file.
  *
  * It has a small loader, and after it the chunks of esbuild as comments: Node only compiles those that a command imports.
- * The file is pure ASCII, because Node reads that faster; esbuild alone leaves other characters in regular expressions.
  */
 export async function buildPlugin(outfile = PLUGIN_FILE): Promise<void> {
   const program = await programOf(join(FOLDER, 'main.ts'), {
@@ -31,10 +31,6 @@ export async function buildPlugin(outfile = PLUGIN_FILE): Promise<void> {
   await chmod(completion, 0o755);
   // A file without an extension is CommonJS unless the nearest package.json says otherwise, as that of this repository does.
   await writeFile(join(dirname(outfile), 'package.json'), '{ "type": "commonjs" }\n');
-}
-
-function inAscii(code: string): string {
-  return code.replace(/[^\0-\x7f]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`);
 }
 
 if (import.meta.main) await buildPlugin();

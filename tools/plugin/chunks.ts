@@ -1,6 +1,7 @@
 import { hash } from 'node:crypto';
 import { basename, join } from 'node:path';
 import { build, type BuildOptions, type Plugin, transform } from 'esbuild';
+import { ALIASES } from '../bundle/aliases.ts';
 
 const ENTRY = './main.js';
 
@@ -48,6 +49,7 @@ export async function programOf(entry: string, additions: Additions): Promise<st
 async function chunksOf(entry: string, { inject = [], plugins = [] }: Additions): Promise<string> {
   const { outputFiles, metafile } = await build({
     metafile: true,
+    alias: ALIASES,
     ...{ ...TARGET, entryPoints: [entry], inject, plugins: [...plugins, ...POLYFILLS] },
     ...{ bundle: true, splitting: true, format: 'esm', outdir: '/', write: false, logLevel: 'warning' },
     define: { 'import.meta.url': 'bundleUrl' },
