@@ -43,8 +43,8 @@ export interface SendOptions {
 const SETTLE_MS = [5, 10, 20, 40, 80, 160, 320, 640, 1280];
 
 /**
- * Longer texts are sent without strict field validation, which would double the time for a large CRD (characters). Convoy writes the
- * JSON itself, so that no field is there twice.
+ * Strict field validation only adds a search for repeated fields, for which the API server parses the text again. Convoy writes the JSON
+ * itself, so it asks for that only in a dry run, and not for texts of this length (characters).
  */
 const LARGE = 65_536;
 
@@ -62,7 +62,7 @@ export async function applyObject(
     fieldManager: FIELD_MANAGER,
     force: true,
     dryRun: options.dryRun ?? false,
-    strict: body.length < LARGE,
+    strict: options.dryRun === true && body.length < LARGE,
     signal: options.signal,
   };
   const send = (text: string): Promise<Sent> =>

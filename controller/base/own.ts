@@ -83,6 +83,7 @@ export async function writeStatus<S extends object, T extends KubeObject & { sta
     fieldManager: FIELD_MANAGER,
     force: true,
     subresource: 'status',
+    strict: false,
   });
   return written.object as KubeObject as T;
 }

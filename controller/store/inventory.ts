@@ -266,11 +266,15 @@ export class InventoryStore {
       });
       this.#shards[index] = shardOf(created);
     } else if (JSON.stringify(current.entries) !== JSON.stringify(entries)) {
-      const patch = { metadata: { resourceVersion: current.resourceVersion }, spec: { entries } };
+      // For a merge patch, the API server would also parse each entry of the old list.
+      const patch = [
+        { op: 'replace', path: '/metadata/resourceVersion', value: current.resourceVersion },
+        { op: 'replace', path: '/spec/entries', value: entries },
+      ];
       const written = await this.#client.patch<ReleaseInventory>(
         RESOURCES.ReleaseInventory,
         this.#ref(index),
-        { type: 'merge', patch },
+        { type: 'json', patch },
         { fieldManager: FIELD_MANAGER },
       );
       this.#shards[index] = shardOf(written);

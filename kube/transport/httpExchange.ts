@@ -195,11 +195,10 @@ async function readBody(
   request: ApiRequest,
   { maxBytes, deadlineMs, share }: { maxBytes: number; deadlineMs: number; share: AnswerShare | undefined },
 ): Promise<Parts> {
-  const late = new ConnectionError(
-    describeRequest(request),
-    new Error(`the answer was not complete within ${deadlineMs} ms`),
-  );
-  const timer = setTimeout(() => body.destroy(late), deadlineMs);
+  const timer = setTimeout(() => {
+    const why = new Error(`the answer was not complete within ${deadlineMs} ms`);
+    body.destroy(new ConnectionError(describeRequest(request), why));
+  }, deadlineMs);
   const content = share?.collect() ?? new Parts();
   try {
     for await (const part of share?.pace(body, content) ?? body) {

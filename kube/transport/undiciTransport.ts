@@ -83,8 +83,9 @@ class UndiciAnswer implements Dispatcher.DispatchHandler, AsyncIterable<Uint8Arr
   }
 
   /** Cancels the response. */
-  destroy(error: Error = new Error('the response was cancelled')): void {
+  destroy(reason?: Error): void {
     if (this.#isOver) return;
+    const error = reason ?? new Error('the response was cancelled');
     this.#end(error);
     this.#controller?.abort(error);
   }

@@ -1,3 +1,4 @@
+import { createSecureContext } from 'node:tls';
 import { buildConnector } from 'undici';
 import type { AllowedNetworks } from './allowedNetworks.ts';
 import { endpointOf } from './proxy.ts';
@@ -21,7 +22,8 @@ export function connector({ tls, proxyOf, networks, timeoutMs }: ConnectorOption
   const connect = async (to: buildConnector.Options, callback: buildConnector.Callback): Promise<void> => {
     const server = new URL(`${to.protocol}//${to.host ?? to.hostname}`);
     const proxy = proxyOf(server);
-    const finish = to.protocol === 'https:' ? (secure ??= buildConnector({ ...tls(), ...common })) : plain;
+    const finish =
+      to.protocol === 'https:' ? (secure ??= buildConnector({ ...withContext(tls()), ...common })) : plain;
     if (proxy === undefined) {
       // An address needs no lookup.
       networks?.checkHost(to.hostname);
@@ -35,4 +37,9 @@ export function connector({ tls, proxyOf, networks, timeoutMs }: ConnectorOption
   };
   return (to, callback) =>
     void connect(to, callback).catch((error: unknown) => callback(error as Error, null));
+}
+
+/** Otherwise, Node parses the certificates for each connection. */
+function withContext(options: TlsOptions): TlsOptions {
+  return { ...options, secureContext: options.secureContext ?? createSecureContext(options) };
 }
