@@ -10,6 +10,7 @@ import type { Cluster } from '../controlplane/cluster.ts';
 import { onCluster } from '../controlplane/onCluster.ts';
 import { Admission, WEBHOOK_NAMESPACE } from '../integration/webhook/fixture.ts';
 import { ControllerProcess } from '../support/controllerProcess.ts';
+import { readCredentials, writeKubeconfig } from '../controlplane/kubeconfig.ts';
 
 const MANIFESTS = join(import.meta.dirname, '..', '..', 'manifests', 'install');
 const RBAC = 'rbac.authorization.k8s.io';
@@ -59,7 +60,7 @@ export async function onInstallation<T>(
         `--user=${CONTROLLER_USER}`,
       );
       await admission.register(await admission.start());
-      const kubeconfig = await cluster.kubeconfigFor(CONTROLLER_USER);
+      const kubeconfig = await ofServiceAccount(cluster, folder);
       const startShard = (index: number): Promise<ControllerProcess> =>
         ControllerProcess.start(kubeconfig, [`--shard-count=${shards}`, `--shard-index=${index}`]);
       for (let index = 0; index < shards; index++) controllers.push(await startShard(index));
@@ -90,4 +91,15 @@ async function grant({ api }: Cluster, namespace: string): Promise<void> {
     roleRef: { apiGroup: RBAC, kind: 'ClusterRole', name: 'cluster-admin' },
     subjects: [{ kind: 'ServiceAccount', ...metadata, namespace }],
   });
+}
+
+/** With a token, as in a pod. The API server would verify a client certificate again for each request. */
+async function ofServiceAccount(cluster: Cluster, folder: string): Promise<string> {
+  const [, , namespace = '', name = ''] = CONTROLLER_USER.split(':');
+  await cluster.kubectl('create', 'serviceaccount', name, '-n', namespace);
+  const token = (await cluster.kubectl('create', 'token', name, '-n', namespace, '--duration=24h')).trim();
+  const path = join(folder, 'controller.kubeconfig');
+  const { url } = await readCredentials(cluster.kubeconfigPath);
+  await writeKubeconfig(path, { url, caPem: (await cluster.authority()).pem }, { token });
+  return path;
 }
