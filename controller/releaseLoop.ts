@@ -15,6 +15,7 @@ import { LatestReleases } from './latest.ts';
 import type { ObjectChange, TrackedObject } from './observer/trackedObject.ts';
 import { warnOfFight } from './release/events.ts';
 import { failureOf } from './release/failure.ts';
+import { isAssessed } from './release/health.ts';
 import { reconcile } from './release/reconcile.ts';
 import { type Result, UNANSWERED_MS } from './release/result.ts';
 import { releaseKey, type Services } from './run/services.ts';
@@ -135,6 +136,7 @@ export class ReleaseLoop {
 
   #change(release: Release, previous: Release): void {
     const key = releaseKey(release);
+    this.#latest.seen(key, release);
     if (supersedes(release, previous)) this.#running.get(key)?.abort();
     if (concerns(release, previous)) this.#queue.add(key);
     this.#learn(release);
@@ -160,8 +162,10 @@ export class ReleaseLoop {
   }
 
   objectChanged(change: ObjectChange | 'fight', object: TrackedObject): void {
-    this.#queue.addAfter(object.release, CHANGE_DELAY_MS[change]);
     const release = this.#releases.get(object.release);
+    // Nothing follows from health that is not assessed.
+    if (release !== undefined && !isAssessed(release) && object.isAsApplied) return;
+    this.#queue.addAfter(object.release, CHANGE_DELAY_MS[change]);
     // In manual mode drift is not corrected, so there is no fight.
     if (change === 'fight' && release !== undefined && !isManual(release))
       warnOfFight(this.#services, release, object);
@@ -252,6 +256,7 @@ export class ReleaseLoop {
       });
     } finally {
       this.#running.delete(key);
+      this.#latest.seen(key, this.#releases.get(key));
     }
   }
 

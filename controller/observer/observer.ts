@@ -90,7 +90,7 @@ export class Observer {
     all: () => [...this.#objects.values()].flat(),
     isOutdated: (tracked) => tracked.isJudgedByOther(this.#ruleFor(tracked)),
     watchOf: ({ key, apiVersion }) => this.#watches.get(typeOf({ apiVersion, kind: key.kind })),
-    judged: (observed) => this.#update(observed, (tracked, shown) => tracked.reassessed(shown, this.#now())),
+    judged: (observed) => this.#update(observed, 'reassessed'),
     look: (tracked) => this.#refresh(tracked),
   });
 
@@ -170,12 +170,11 @@ export class Observer {
 
   async #watchTypes(release: string, objects: readonly PlannedObject[]): Promise<TypeWatch[]> {
     const { resources } = await this.#options.discovery.all();
-    const served = new Map(
-      resources.map((resource) => [`${resource.group}/${resource.version}/${resource.kind}`, resource]),
-    );
     const types = new Set(objects.map(({ object }) => typeOf(object)));
     return [...types].flatMap((type) => {
-      const resource = served.get(type);
+      const resource = resources.find(
+        ({ group, version, kind }) => type.endsWith(kind) && type === `${group}/${version}/${kind}`,
+      );
       return resource === undefined ? [] : [this.#watch(resource, release)];
     });
   }
@@ -191,8 +190,7 @@ export class Observer {
   #open(resource: ApiResource, scope?: WatchScope): TypeWatch {
     const { client, now, onFault, onMissed } = this.#options;
     const hooks = {
-      seen: (observed: Observed) =>
-        void this.#update(observed, (tracked, shown) => tracked.seen(shown, now().getTime())),
+      seen: (observed: Observed) => void this.#update(observed, 'seen'),
       gone: (last: Observed, wasSeen: boolean) => this.#gone(last, wasSeen),
       fault: onFault,
       missed: (objects: number) => onMissed(resource.kind, objects),
@@ -319,14 +317,13 @@ export class Observer {
     }
   }
 
-  async #update(
-    observed: Observed,
-    take: (tracked: TrackedObject, shown: Observed) => ObjectChange | undefined,
-  ): Promise<void> {
+  async #update(observed: Observed, how: 'seen' | 'reassessed'): Promise<void> {
     const tell = async (tracked: TrackedObject): Promise<void> => {
       try {
+        // What the ServiceAccount has got as the answer to its apply needs no review of its rights.
+        if (how === 'seen' && this.#readers.has(tracked.release) && (await tracked.knows(observed))) return;
         const shown = this.#shownTo(tracked, observed);
-        this.#report(tracked, take(tracked, shown instanceof Promise ? await shown : shown));
+        this.#report(tracked, tracked[how](shown instanceof Promise ? await shown : shown, this.#now()));
       } catch (error) {
         this.#unknown(tracked, error);
       }

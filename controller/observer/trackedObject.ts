@@ -66,7 +66,8 @@ export class TrackedObject {
   /** The difference to the render that the last dry run found. */
   #difference: { text: string; at: string } | undefined;
   readonly #losses = new Losses();
-  #isSending = false;
+  /** Resolves when the current apply is answered; undefined if there is none. */
+  #sending: PromiseWithResolvers<undefined> | undefined;
   /** The last seen state when the current apply was sent. */
   #seenBefore: Seen | undefined;
   #applies = 0;
@@ -133,6 +134,19 @@ export class TrackedObject {
   /** True if it was being deleted when it was last seen. */
   get isEnding(): boolean {
     return this.#seen?.isEnding === true;
+  }
+
+  /** True if nothing but its health can be news: it is as it was applied, and neither ends nor has ended. */
+  get isAsApplied(): boolean {
+    return (
+      !this.isEnding && this.#ended === undefined && this.#difference === undefined && !this.#mayDiffer()
+    );
+  }
+
+  /** True if this state tells nothing new. Waits for the current apply, whose answer often has it. */
+  async knows({ metadata: { resourceVersion } }: Observed): Promise<boolean> {
+    await this.#sending?.promise;
+    return this.#isLastSeen(resourceVersion) || this.#isStale(resourceVersion);
   }
 
   /** True if the last apply sent this body. */
@@ -222,14 +236,14 @@ export class TrackedObject {
 
   /** An apply is sent. Until it is answered, changes are not reported as drift. */
   beginApply(): void {
-    this.#isSending = true;
+    this.#sending ??= Promise.withResolvers();
     this.#difference = undefined;
     this.#seenBefore = this.#seen;
   }
 
   /** The apply failed. */
   failed(): void {
-    this.#isSending = false;
+    this.#endSending();
     this.#baseline = undefined;
   }
 
@@ -242,7 +256,7 @@ export class TrackedObject {
     const before = this.#seenBefore;
     this.#applies += 1;
     this.#losses.applied(now);
-    this.#isSending = false;
+    this.#endSending();
     this.#sent = sent;
     this.#baseline = { uid, mark: observed.mark };
     if (this.#isStale(resourceVersion)) {
@@ -260,9 +274,7 @@ export class TrackedObject {
 
   /** Handles a watch event. @returns undefined if it changes nothing */
   seen(observed: Observed, now: number): ObjectChange | undefined {
-    const last = this.#seen;
-    const isKnown = last?.resourceVersion === observed.metadata.resourceVersion && !last?.isGone;
-    return isKnown ? undefined : this.reassessed(observed, now);
+    return this.#isLastSeen(observed.metadata.resourceVersion) ? undefined : this.reassessed(observed, now);
   }
 
   /** Like `seen`, but also updates the health of an unchanged object: it may depend on the time and on rules. */
@@ -286,7 +298,8 @@ export class TrackedObject {
     if (this.#isStale(resourceVersion)) return undefined;
     this.#ended = ended ?? this.#ended;
     const last = this.#seen;
-    if (!this.#isSending && last?.isGone === false && this.#ended === undefined) this.#losses.lost(now);
+    if (this.#sending === undefined && last?.isGone === false && this.#ended === undefined)
+      this.#losses.lost(now);
     this.#seen = {
       uid: last?.uid ?? '',
       resourceVersion: resourceVersion ?? last?.resourceVersion ?? '',
@@ -302,6 +315,15 @@ export class TrackedObject {
     return this.#pending === undefined ? undefined : this.#setHealth(this.#pending, now);
   }
 
+  #endSending(): void {
+    this.#sending?.resolve(undefined);
+    this.#sending = undefined;
+  }
+
+  #isLastSeen(resourceVersion: string | undefined): boolean {
+    return this.#seen?.isGone === false && this.#seen.resourceVersion === resourceVersion;
+  }
+
   /** True for a state older than the last one seen, which is ignored. */
   #isStale(resourceVersion: string | undefined): boolean {
     return isOlderVersion(resourceVersion, this.#seen?.resourceVersion);
@@ -309,14 +331,14 @@ export class TrackedObject {
 
   /** Reports nothing during an apply: the reconcile that sent it uses the latest state when it ends. */
   #changeToReport(change: 'state' | 'message' | undefined): ObjectChange | undefined {
-    if (this.#isSending) return undefined;
+    if (this.#sending !== undefined) return undefined;
     // Any change may have removed the difference, so another dry run is needed.
     if (this.#difference !== undefined) return change ?? 'message';
     return this.#isDrifted() ? 'drift' : change;
   }
 
   #isDrifted(): boolean {
-    return !this.#isSending && this.#baseline !== undefined && this.#mayDiffer();
+    return this.#sending === undefined && this.#baseline !== undefined && this.#mayDiffer();
   }
 
   #mayDiffer(): boolean {

@@ -130,7 +130,8 @@ export class Renderer {
     refuseUnknown(result);
     const rendered: PreparedRender = {
       ...releaseRenderOf(result),
-      packed: result.packed,
+      // A copy: the result is a view that would keep a much larger buffer in the cache.
+      packed: new Uint8Array(result.packed),
       decrypted: result.decrypted,
     };
     if (built.chart !== undefined) {

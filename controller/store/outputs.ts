@@ -10,8 +10,8 @@ import { SecretStore } from './secrets.ts';
 /** The outputs of helm that cannot be made again. They are in Secrets, whatever the render store is. */
 export class ChartOutputs {
   readonly #store: SecretStore;
-  /** The outputs that were left by the last collection, by UID of the Release; empty if there may be others. */
-  readonly #left = new LRUCache<string, string>({ max: 100_000 });
+  /** The outputs that were left by the last collection, by UID of the Release; empty if there may be others. `max` would reserve all its memory. */
+  readonly #left = new LRUCache<string, string>({ maxSize: 100_000, sizeCalculation: () => 1 });
 
   constructor(client: KubeClient) {
     this.#store = new SecretStore(client, OUTPUT_SECRET_TYPE);

@@ -15,6 +15,7 @@ export interface AuditEvent {
   verb: string;
   requestURI: string;
   user: { username: string; groups?: string[] };
+  impersonatedUser?: { username: string };
   userAgent?: string;
   objectRef?: {
     resource: string;

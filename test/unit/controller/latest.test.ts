@@ -37,3 +37,11 @@ test('a written Release that was deleted is not returned', () => {
 test('a Release that was never written is returned as the watch has it', () => {
   expect(new LatestReleases().of(KEY, release('9'))).toEqual(release('9'));
 });
+
+test('what was written is kept only until the watch has seen it', () => {
+  const releases = latest(release('10'));
+  releases.seen(KEY, release('9'));
+  expect(releases.of(KEY, release('9'))).toEqual(release('10'));
+  releases.seen(KEY, release('10'));
+  expect(releases.of(KEY, release('9'))).toEqual(release('9'));
+});

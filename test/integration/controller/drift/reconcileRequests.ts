@@ -45,7 +45,7 @@ export async function askedSince(
     );
 }
 
-async function reconciles({ controller }: Releases): Promise<number> {
+export async function reconciles({ controller }: Releases): Promise<number> {
   const metrics = await metricsOf(await controller.url);
   const counts = [...metrics.matchAll(/^convoy_reconciles_total\{.*\} (\d+)$/gm)];
   return counts.reduce((sum, [, count]) => sum + Number(count), 0);

@@ -315,3 +315,39 @@ describe('an object after a dry run', () => {
     expect(object.isCompared('body-1')).toBe(false);
   });
 });
+
+describe('an event during an apply', () => {
+  test.each([
+    ['is known if the answer has the same state', 10, true],
+    ['is known if the answer is newer', 9, true],
+    ['is news if somebody has changed the object since', 11, false],
+  ])('%s', async (_, version, isKnown) => {
+    const object = new TrackedObject(IDENTITY);
+    object.beginApply();
+    const knows = object.knows(state({ version }));
+    object.applied(state({ version: 10 }), SENT, 1000);
+    expect(await knows).toBe(isKnown);
+  });
+
+  test('is news if the apply fails', async () => {
+    const object = new TrackedObject(IDENTITY);
+    object.beginApply();
+    const knows = object.knows(state({ version: 10 }));
+    object.failed();
+    expect(await knows).toBe(false);
+  });
+});
+
+const next = state({ version: 11 });
+
+test.each<[string, Observed, boolean]>([
+  ['its health changes', state({ version: 11, state: 'Degraded' }), true],
+  ['it is edited', state({ version: 11, mark: 'theirs' }), false],
+  ['it is replaced', state({ version: 11, uid: 'u2' }), false],
+  ['it has ended as a Job', { ...next, ended: 'Complete' }, false],
+  ['it is being deleted', { ...next, metadata: { ...next.metadata, deletionTimestamp: 'now' } }, false],
+])('whether an object is as it was applied after %s', (_, observed, isAsApplied) => {
+  const object = applied();
+  object.seen(observed, 2000);
+  expect(object.isAsApplied).toBe(isAsApplied);
+});

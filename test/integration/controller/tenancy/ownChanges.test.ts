@@ -1,0 +1,41 @@
+import { expect, test } from 'vitest';
+import { untilIdle } from '../../../bench/manyReleases.ts';
+import type { AuditEvent } from '../../../controlplane/audit.ts';
+import { useAuditedCluster, useNamespace } from '../../../controlplane/fixture.ts';
+import { useOwnController } from '../../../support/useController.ts';
+import { reconciles, touch } from '../drift/reconcileRequests.ts';
+import { Releases } from '../fixture.ts';
+import { createTenant } from './tenantObjects.ts';
+
+const cluster = useAuditedCluster();
+const controller = useOwnController(cluster, ['--default-service-account=tenant']);
+const releases = new Releases(cluster, useNamespace(cluster), controller);
+
+const SERVICE =
+  'apiVersion: v1\nkind: Service\nmetadata: {name: web}\nspec: {type: LoadBalancer, ports: [{port: 80}]}\n';
+
+const isReview = ({ objectRef, impersonatedUser }: AuditEvent): boolean =>
+  objectRef?.resource === 'selfsubjectaccessreviews' &&
+  impersonatedUser?.username === `system:serviceaccount:${releases.namespace}:tenant`;
+
+// One test, because the deletion of an earlier Release would count as reconciles.
+test('Own applies need no review of rights, and health that is not assessed no reconcile', async () => {
+  await createTenant(releases, 'tenant', [{ apiGroups: [''], resources: ['services'], verbs: ['*'] }]);
+  await releases.create({ source: { inline: SERVICE } });
+  await releases.ready('Applied');
+  await untilIdle(releases.controller);
+  expect((await cluster.audit.events()).filter(isReview)).toEqual([]);
+
+  const before = await reconciles(releases);
+  const status = { loadBalancer: { ingress: [{ ip: '192.0.2.1' }] } };
+  await cluster.kubectl(
+    ...['patch', 'service', 'web', '-n', releases.namespace, '--subresource=status'],
+    ...['--type=merge', '-p', JSON.stringify({ status })],
+  );
+  await cluster.audit.waitFor((event) => isReview(event) && event.stage === 'ResponseComplete');
+  await touch(releases, cluster.audit, 'again');
+  expect(await reconciles(releases)).toBe(before + 1);
+
+  await releases.patch({ spec: { healthAssessment: {} } });
+  await releases.until((release) => release.status?.health?.healthy === 1);
+});
