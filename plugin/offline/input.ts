@@ -2,7 +2,6 @@ import { ALLOW_EMPTY } from '../../api/annotations.ts';
 import { API_VERSION } from '../../api/group.ts';
 import { describe, keyOf } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
-import { validate } from '../../api/validation/validate.ts';
 import { objectsOfFile } from '../../engine/render/toObjects.ts';
 import type { TextFile } from '../../engine/source/files.ts';
 import { CliProblem } from '../cli/problem.ts';
@@ -88,6 +87,7 @@ function onlyReleases(texts: readonly TextFile[]): Release[] {
 }
 
 async function checkRelease(release: Release): Promise<void> {
+  const { validate } = await import('../../api/validation/validate.ts');
   const problems = await validate(release);
   const why = problems.map(({ path, message }) => (path === '' ? message : `${path}: ${message}`));
   if (why.length === 0) return;

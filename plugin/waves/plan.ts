@@ -10,7 +10,6 @@ import { planInput } from '../offline/input.ts';
 import { readManifests } from '../offline/manifests.ts';
 import { planOffline, type PlanReport, type PlanStage, type PlanWave } from '../offline/plan.ts';
 import { count, joinSections, type Page, section } from '../page/page.ts';
-import { withSession } from '../session/session.ts';
 import { cut, printable, wrap } from '../text/text.ts';
 import { withoutDecrypted } from '../offline/decrypted.ts';
 
@@ -37,7 +36,10 @@ async function planFor({ flags, name, io }: Invocation): Promise<PlanReport> {
   if (name !== undefined && isOffline)
     throw usageProblem('the name of a Release and -f cannot be used together', 'remove one of them');
   if (name !== undefined) {
-    const { planLive } = await import('./planLive.ts');
+    const [{ planLive }, { withSession }] = await Promise.all([
+      import('./planLive.ts'),
+      import('../session/session.ts'),
+    ]);
     return await withSession(flags, io.env, (session) => planLive(session, name));
   }
   if (!isOffline)

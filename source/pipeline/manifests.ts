@@ -8,7 +8,6 @@ import { substitute } from '../../engine/render/variables.ts';
 import type { ChartParts, Files } from '../../engine/source/fetched.ts';
 import { manifestsBelow, safePath, type SourceFile, type TextFile } from '../../engine/source/files.ts';
 import { isSelected } from '../../engine/source/selection.ts';
-import { kustomize } from '../kustomize/build.ts';
 import { treeOf } from '../read/tree.ts';
 import type { Decryption } from '../sops/decryption.ts';
 import type { Recipe } from './build.ts';
@@ -40,6 +39,7 @@ export async function manifestsOf(
     problems.throwIfAny();
     return { path: file.path, content: text };
   };
+  const { kustomize } = await import('../kustomize/build.ts');
   return await kustomize(
     { source, content, bases: source.bases ?? [] },
     { program, decryption, prepare, signal },

@@ -2,7 +2,6 @@ import { posix } from 'node:path';
 import { PassThrough, Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { createGunzip } from 'node:zlib';
-import { Parser } from 'tar/parse';
 import type { ReadEntry } from 'tar/read-entry';
 import { SourceError } from '../../engine/source/fetched.ts';
 import type { SourceArchive, SourceFile } from '../../engine/source/files.ts';
@@ -67,6 +66,7 @@ export async function unpack(
   const links: Links = new Map();
   const all = isWanted === undefined ? room : { ...MAX_PASSED };
   let problem: SourceError | undefined;
+  const { Parser } = await import('tar/parse');
   const parser = new Parser({ strict: true, gzip: false });
   parser.on('entry', (entry: ReadEntry) => {
     const path = entry.path.replace(/^(\.\/)+/, '');

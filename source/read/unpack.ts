@@ -38,10 +38,15 @@ export async function listingOf(
     const path = folder + (isManifest ? asManifest(name) : name);
     return { files: [{ path, content: whole }], paths: new Map([[path, path]]), refused: new Map() };
   }
-  return await unpack(archive, typeof content === 'string' ? createReadStream(content) : [content], room, {
+  return await unpack(archive, chunksOf(content), room, {
     isPlain: format === 'tar',
     ...(isWanted && { isWanted }),
   });
+}
+
+/** Opens a file only when its first chunk is wanted, so that its errors have a reader. */
+async function* chunksOf(content: Uint8Array | string): AsyncGenerator<Uint8Array> {
+  yield* typeof content === 'string' ? createReadStream(content) : [content];
 }
 
 /** A tar file has its mark within so many bytes. */
