@@ -35,7 +35,7 @@ const LARGE = 1024 * 1024;
 
 const FILE = new URL('./worker.ts', import.meta.url);
 /** A new process renders half as fast as one that has rendered before, and changes often come in groups. */
-const SMALL_IDLE_MS = 15_000;
+const SMALL_IDLE = { idleMs: 15_000, lingerMs: 105_000 };
 /** Short, so that its memory is free for the apply that follows. */
 const LARGE_IDLE_MS = 1_000;
 
@@ -58,10 +58,10 @@ export class RenderSandboxes {
     this.#budget = budget;
     const shared = { file: FILE, timeoutMs: 1.5 * budget.cpuMs };
     const heapMiB = Math.max(192, Math.floor((budget.memoryMiB * 3) / 8));
-    this.#small = new Sandboxes({ ...shared, places: 3, heapMiB: 64, idleMs: SMALL_IDLE_MS });
+    this.#small = new Sandboxes({ ...shared, places: 3, heapMiB: 64, ...SMALL_IDLE });
     this.#large = new Sandboxes({ ...shared, places: 1, heapMiB, idleMs: LARGE_IDLE_MS });
     this.#programs = new Sandboxes({
-      ...{ ...shared, places: 4, heapMiB: 192, idleMs: SMALL_IDLE_MS },
+      ...{ ...shared, places: 4, heapMiB: 192, ...SMALL_IDLE },
       mayRunPrograms: true,
     });
     this.#largeProgram = new Sandboxes({

@@ -8,6 +8,8 @@ export interface SandboxesOptions extends SandboxLimits {
   places: number;
   /** How long a process waits for another job. */
   idleMs: number;
+  /** How much longer the last process waits. */
+  lingerMs?: number;
 }
 
 const NEVER = new AbortController().signal;
@@ -46,22 +48,30 @@ export class Sandboxes<Job, Result> {
     for (const sandbox of [...this.#busy, ...this.#idle.keys()]) sandbox.close();
   }
 
+  /** Takes the process that has worked last, so that the others end if one is enough. */
   #open(): Sandbox {
-    const [idle] = this.#idle.keys();
-    clearTimeout(this.#idle.get(idle as Sandbox));
-    if (idle !== undefined) this.#idle.delete(idle);
+    const idle = [...this.#idle.keys()].findLast(({ isOver }) => !isOver);
+    if (idle !== undefined) {
+      clearTimeout(this.#idle.get(idle));
+      this.#idle.delete(idle);
+    }
     const sandbox = idle ?? new Sandbox(this.#options.file, this.#options);
     this.#busy.add(sandbox);
     return sandbox;
   }
 
   #keep(sandbox: Sandbox): void {
+    const { idleMs, lingerMs = 0 } = this.#options;
     this.#busy.delete(sandbox);
     if (sandbox.isOver) return;
     const end = (): void => {
       this.#idle.delete(sandbox);
       sandbox.close();
     };
-    this.#idle.set(sandbox, setTimeout(end, this.#options.idleMs));
+    const endUnlessLast = (): void => {
+      if (this.#idle.size + this.#busy.size > 1) end();
+      else this.#idle.set(sandbox, setTimeout(end, lingerMs));
+    };
+    this.#idle.set(sandbox, setTimeout(endUnlessLast, idleMs));
   }
 }

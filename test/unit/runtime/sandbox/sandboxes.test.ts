@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -5,6 +6,7 @@ import { join } from 'node:path';
 import { afterEach, expect, test } from 'vitest';
 import { Sandboxes, type SandboxesOptions } from '../../../../runtime/sandbox/sandboxes.ts';
 import type { TestJob } from './testJobs.ts';
+import { WAIT_LIMIT_MS } from '../../../controlplane/limits.ts';
 
 const never = new AbortController().signal;
 const at = { group: 'one', signal: never };
@@ -77,4 +79,23 @@ test('a job can neither write files nor start connections', async () => {
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
   await expect(made.run({ do: 'fetch', url }, at)).rejects.toThrow();
   server.close();
+});
+
+const isAlive = (pid: number) => existsSync(`/proc/${pid}`);
+const pidOf = (made: Sandboxes<TestJob, unknown>, group = 'one') =>
+  made.run({ do: 'wait', ms: 0 }, { group }) as Promise<number>;
+
+test('only the last process lingers, and takes the next job', async () => {
+  const made = sandboxes({ idleMs: 0, lingerMs: 600_000 });
+  const pids = await Promise.all([pidOf(made), pidOf(made, 'other')]);
+  await expect.poll(() => pids.filter(isAlive), { timeout: WAIT_LIMIT_MS }).toHaveLength(1);
+  expect([await pidOf(made)]).toEqual(pids.filter(isAlive));
+});
+
+test('a process that was killed while it waited is replaced', async () => {
+  const made = sandboxes();
+  const pid = await pidOf(made);
+  process.kill(pid, 'SIGKILL');
+  await expect.poll(() => isAlive(pid), { timeout: WAIT_LIMIT_MS }).toBe(false);
+  expect(await pidOf(made)).not.toBe(pid);
 });
