@@ -9,10 +9,16 @@ const ROOT = join(import.meta.dirname, '..', '..');
 /** Content of the image: a folder for each program, with its main.js. */
 export const IMAGE_FOLDER = join(ROOT, 'dist', 'image');
 
-const PROGRAMS = {
-  controller: 'controller/render/worker.ts',
-  webhook: 'webhook/review/worker.ts',
-} as const;
+interface Program {
+  worker: string;
+  /** For young objects. The requests that the controller has in flight outlive a smaller one, which costs a fifth of its CPU time. */
+  nurseryMiB: number;
+}
+
+const PROGRAMS: Readonly<Record<string, Program>> = {
+  controller: { worker: 'controller/render/worker.ts', nurseryMiB: 8 },
+  webhook: { worker: 'webhook/review/worker.ts', nurseryMiB: 2 },
+};
 
 /**
  * Only needed for kubeconfigs with credential plugins, and as large as everything else, so it gets a file of
@@ -24,10 +30,11 @@ const WORKER_URL = /new URL\('\.\/(\w+)\.ts', import\.meta\.url\)/g;
 
 /**
  * Limits memory: by default, V8 and the C library (one arena per thread) collect garbage late. With 100
- * Releases this saves 70 of 180 MiB.
+ * Releases this saves 70 of 180 MiB. The Deployments have the same flags.
  */
-const HASHBANG =
-  '#!/usr/bin/env -S MALLOC_ARENA_MAX=2 node --max-semi-space-size=2 --heap-growing-percent=25';
+function hashbang({ nurseryMiB }: Program): string {
+  return `#!/usr/bin/env -S MALLOC_ARENA_MAX=2 node --max-semi-space-size=${nurseryMiB} --heap-growing-percent=25`;
+}
 
 /** Bundled CommonJS packages need these variables, which do not exist in ES modules. */
 const COMMONJS = [
@@ -45,13 +52,14 @@ const COMMONJS = [
 export async function buildImage(outdir = IMAGE_FOLDER): Promise<string> {
   await rm(outdir, { recursive: true, force: true });
   await Promise.all(
-    Object.entries(PROGRAMS).map(([name, worker]) => buildProgram(name, worker, join(outdir, name))),
+    Object.entries(PROGRAMS).map(([name, program]) => buildProgram(name, program, join(outdir, name))),
   );
   await writeFile(join(outdir, 'package.json'), '{ "type": "module" }\n');
   return outdir;
 }
 
-async function buildProgram(name: string, worker: string, outdir: string): Promise<void> {
+async function buildProgram(name: string, program: Program, outdir: string): Promise<void> {
+  const { worker } = program;
   const { outputFiles } = await bundle({
     absWorkingDir: ROOT,
     entryPoints: {
@@ -68,7 +76,7 @@ async function buildProgram(name: string, worker: string, outdir: string): Promi
     minifyWhitespace: true,
     minifySyntax: true,
     legalComments: 'linked',
-    banner: { js: `${HASHBANG}\n${COMMONJS}` },
+    banner: { js: `${hashbang(program)}\n${COMMONJS}` },
     plugins: [rarelyNeeded, workerFiles, lazyBuiltIns],
     logLevel: 'warning',
     outdir,

@@ -39,7 +39,7 @@ spec:
       containers:
         - name: controller
           image: convoy:0.1.0
-          command: [node, --max-semi-space-size=2, --heap-growing-percent=25, controller/main.js]
+          command: [node, --max-semi-space-size=8, --heap-growing-percent=25, controller/main.js]
           # Releases without spec.serviceAccountName act as this ServiceAccount of their namespace, and not with the rights of
           # the controller.
           args: [--leader-elect-namespace=convoy-system, --default-service-account=deployer]
