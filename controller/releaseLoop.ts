@@ -75,6 +75,8 @@ export class ReleaseLoop {
   readonly #latest = new LatestReleases();
   /** Releases whose render was small at the last reconcile. */
   readonly #light = new Set<string>();
+  /** See ReleaseRun.changedMs, for the Releases in the queue. */
+  readonly #changedMs = new Map<string, number>();
   /** Aborts the running reconcile of a Release. */
   readonly #running = new Map<string, AbortController>();
 
@@ -130,7 +132,7 @@ export class ReleaseLoop {
 
   #add(release: Release): void {
     this.#addToCount(1);
-    this.#queue.add(releaseKey(release));
+    this.#enqueue(releaseKey(release));
     this.#learn(release);
   }
 
@@ -138,8 +140,13 @@ export class ReleaseLoop {
     const key = releaseKey(release);
     this.#latest.seen(key, release);
     if (supersedes(release, previous)) this.#running.get(key)?.abort();
-    if (concerns(release, previous)) this.#queue.add(key);
+    if (concerns(release, previous)) this.#enqueue(key);
     this.#learn(release);
+  }
+
+  #enqueue(key: string): void {
+    this.#changedMs.set(key, performance.now());
+    this.#queue.add(key);
   }
 
   #remove(release: Release): void {
@@ -220,6 +227,8 @@ export class ReleaseLoop {
   async #reconcile(key: string, signal: AbortSignal): Promise<void> {
     await this.#cleanUp(key);
     const release = this.#latest.of(key, this.#releases.get(key));
+    const changedMs = this.#changedMs.get(key);
+    this.#changedMs.delete(key);
     if (release === undefined || !holdsRelease(this.#shard, release)) {
       this.#light.delete(key);
       this.#errors.forget(key);
@@ -232,7 +241,7 @@ export class ReleaseLoop {
     const run = { signal: AbortSignal.any([signal, superseded.signal]), redaction: new Redaction() };
     try {
       if (!this.#clusters.isKnown(release)) return;
-      const next = await reconcile(this.#services, this.#clusters, release, run);
+      const next = await reconcile(this.#services, this.#clusters, release, { ...run, changedMs });
       this.#errors.forget(key);
       metrics.reconciles.inc({ result: next.retry ? 'failed' : 'done' });
       if (next.isLight === true) this.#light.add(key);

@@ -35,10 +35,8 @@ export async function takeRequest(
  * Connects to the cluster of the Release, and adds the finalizer.
  * @throws Halt `Suspended`, `ClusterUnavailable`
  */
-export async function begin(
-  { services: home, release, stored, redaction, signal }: ReleaseRun,
-  clusters: Clusters,
-): Promise<ReleaseRun> {
+export async function begin(run: ReleaseRun, clusters: Clusters): Promise<ReleaseRun> {
+  const { services: home, release, stored, signal } = run;
   const { suspend, suspendReason, pin } = release.spec;
   const readsSource = suspend !== true && pin === undefined && !clusters.isPaused(release);
   if (!readsSource) home.remoteSources.forget(releaseKey(release));
@@ -51,8 +49,11 @@ export async function begin(
   const services = clusters.of(release);
   await services.rules.ready(release, signal);
   await stored.hold();
+  // Nothing is stored before the finalizer, and its write has proved that the Release was read as it is.
+  if (release.status === undefined && stored.release !== release && home.inventories.assumeNone(release))
+    home.renders.assumeNone(release);
   services.observer.check(releaseKey(release), intervalMs(release));
-  return { services, release: stored.release, stored, redaction, signal };
+  return { ...run, services, release: stored.release };
 }
 
 /**

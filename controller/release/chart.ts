@@ -21,11 +21,12 @@ export async function chartContextOf(
   source: Fetched,
   request: SyncRequest | undefined,
 ): Promise<RendererInput['chart']> {
-  const { services, release, redaction } = run;
+  const { services, release, redaction, changedMs = performance.now() } = run;
   const { spec, metadata, status = {} } = release;
   const isChanged =
     status.observedGeneration !== metadata.generation || status.source?.revision !== source.revision;
-  const maxAgeMs = isChanged || request !== undefined ? 0 : intervalMs(release);
+  // The types are read again after a change. Releases that have waited together share that request.
+  const maxAgeMs = isChanged || request !== undefined ? performance.now() - changedMs : intervalMs(release);
   return {
     cluster: contentTypeOf(spec) === 'helm' ? await clusterOf(run, maxAgeMs) : undefined,
     rerender: request?.rerender === true ? request.id : status.chart?.rerender,

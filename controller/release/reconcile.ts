@@ -63,7 +63,7 @@ export async function reconcile(
   home: Services,
   clusters: Clusters,
   given: Release,
-  { signal, redaction }: Pick<ReleaseRun, 'signal' | 'redaction'>,
+  { signal, redaction, changedMs }: Pick<ReleaseRun, 'signal' | 'redaction' | 'changedMs'>,
 ): Promise<Result> {
   home.wakeups.clear(releaseKey(given));
   const read = await migrate(home, given);
@@ -72,7 +72,7 @@ export async function reconcile(
   const stored = new StoredRelease(home, read);
   await takeAllowances(home, stored);
   const request = await takeRequest(home, stored);
-  let run: ReleaseRun = { services: home, release: stored.release, stored, redaction, signal };
+  let run: ReleaseRun = { services: home, release: stored.release, stored, redaction, signal, changedMs };
   let found: Found;
   try {
     run = await begin(run, clusters);

@@ -22,6 +22,8 @@ export interface ReleaseRun {
   /** Removes values of Secrets from every message about the Release. */
   redaction: Redaction;
   signal: AbortSignal;
+  /** When the change of the Release that has caused this reconcile was seen, by `performance.now()`; undefined for other causes. */
+  changedMs?: number | undefined;
 }
 
 /** The render that is applied, and the inventory of the Release. */

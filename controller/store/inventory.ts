@@ -96,6 +96,12 @@ export class KnownInventories {
     else this.#shards.delete(uid);
   }
 
+  /** Saves the read for a new Release. @returns false if it is known to have an inventory, as after a restore */
+  assumeNone({ metadata: { namespace = '', uid = '' } }: Release): boolean {
+    if (!this.#shards.has(uid)) this.#shards.set(uid, []);
+    return this.of({ namespace, uid })?.length === 0;
+  }
+
   /** Drops the shards from the cache, so that they are read again. */
   doubt(uid: string): void {
     this.#shards.delete(uid);

@@ -62,6 +62,11 @@ export class Renders {
     }
   }
 
+  /** Saves the list for a new Release. */
+  assumeNone({ metadata: { uid = '' } }: RenderOwner): void {
+    if (!this.#held.has(uid)) this.#held.set(uid, new Set());
+  }
+
   /** How long to wait after `keep` has failed, in milliseconds. */
   retryMs({ metadata: { uid = '' } }: RenderOwner): number {
     return backoffDelay((this.#failures.get(uid) ?? 1) - 1, BACKOFF, Math.random);

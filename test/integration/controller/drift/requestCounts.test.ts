@@ -100,3 +100,10 @@ test('The inventory lists every object before the first one is applied', async (
   for (const { requestReceivedTimestamp } of applied)
     expect(requestReceivedTimestamp > (listed?.stageTimestamp ?? '9999')).toBe(true);
 });
+
+test('A new Release does not look for an inventory or for renders', async () => {
+  await releases.create({ source: { inline: configMapYaml('web') } });
+  await releases.ready('Applied');
+  const reads = (await requests()).filter(({ verb }) => verb === 'get' || verb === 'list');
+  expect(reads.map(({ requestURI }) => requestURI)).toEqual([]);
+});
