@@ -71,13 +71,20 @@ export function remoteFor<Entry extends { url: string }>(
 }
 
 /** The error for a dependency that is neither in the source nor fetched. */
-export function notAvailable(dependency: Dependency, folder: string): RenderError {
+export function notAvailable(
+  dependency: Dependency,
+  folder: string,
+  remotes: readonly { url: string }[],
+): RenderError {
   const where = `${posix.join(folder, 'Chart.yaml')}: dependency ${dependency.name}`;
   const vendor = 'add it to the source with `helm dependency build`';
   const local = localFolder(dependency, folder);
   if (local !== undefined)
     return problem(where, `the source has no chart in ${local}`, `correct its repository, or ${vendor}`);
-  const url = addressOf(dependency) && URL.parse(dependency.repository);
+  const address = addressOf(dependency);
+  if (address !== undefined && remoteFor(remotes, address) !== undefined)
+    return problem(where, 'it is not in charts/, and only a cluster fetches it', vendor);
+  const url = address && URL.parse(dependency.repository);
   if (!url)
     return problem(
       where,

@@ -26,6 +26,8 @@ export interface ChartWork {
   /** `content.path` */
   path: string;
   valuesFiles: NonNullable<NonNullable<Content['helm']>['valuesFiles']>;
+  /** `content.remotes`, for advice. */
+  remotes?: readonly { url: string }[] | undefined;
   input: ChartInput;
 }
 
@@ -44,7 +46,7 @@ export async function chartIn(
   work: ChartWork,
   decryption: Decryption,
 ): Promise<Chart> {
-  const { program, path, valuesFiles, input } = work;
+  const { program, path, valuesFiles, remotes = [], input } = work;
   const { values: elsewhere, dependencies = [] } = source;
   const tree = await treeOf(source);
   const { folder, files: own, missing } = await ownFiles(tree, path);
@@ -54,7 +56,7 @@ export async function chartIn(
       isDeepStrictEqual({ name, repository, range }, wanted),
     );
     const found = fetched === undefined ? await localChart(tree, wanted, folder) : await filesOf(fetched);
-    if (found.length === 0) throw notAvailable(wanted, folder);
+    if (found.length === 0) throw notAvailable(wanted, folder, remotes);
     files = withSubchart(files, posix.join(folder, 'charts'), found);
   }
   const values: string[] = [];

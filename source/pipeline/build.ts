@@ -52,7 +52,13 @@ export async function build(
     kubeVersion: context.cluster?.version,
     apiVersions: apiVersionsOf(context.cluster?.served ?? []),
   };
-  const work = { program: await installed(type), path, valuesFiles: helm.valuesFiles ?? [], input };
+  const work = {
+    program: await installed(type),
+    path,
+    valuesFiles: helm.valuesFiles ?? [],
+    remotes: content.remotes,
+    input,
+  };
   const chart = await buildChart({ metadata, status }, { source, work }, context);
   const occasion = { ...chart.render, ...(wantsDeleteHooks(spec) && { deleteHooks: true }) };
   return { recipe: { output: chart.output, occasion }, chart };

@@ -12,6 +12,7 @@ import { CHART } from '../../../sources/chart.ts';
 import { tarGzOf } from '../../../support/archive.ts';
 import { configMapYaml } from '../../../support/releases.ts';
 import { LONG_ONLY } from '../../../support/size.ts';
+import { API_VERSION } from '../../../../api/group.ts';
 
 beforeAll(async () => {
   const programs = await ensurePrograms('render', (line) => console.log(line));
@@ -122,4 +123,21 @@ test('A kustomization with a CRD of 22,500 fields is built', LONG_ONLY, async ()
     'type.yaml': stringify(crd, { aliasDuplicateObjects: false }),
   });
   expect(namesIn(await plan(folder))).toEqual(['orders.shop.example']);
+});
+
+test.each([
+  ['https://charts.example', /only a cluster fetches it.*helm dependency build/s],
+  ['https://other.example', /add \{url: "https:\/\/charts.example\/"\} to spec.content.remotes/],
+])('A missing dependency gets advice that helps if the remote is %s', async (url, advice) => {
+  const dependencies = [{ name: 'cache', version: '1.0.0', repository: 'https://charts.example' }];
+  const folder = await folderWith({
+    'shop/Chart.yaml': stringify({ apiVersion: 'v2', name: 'shop', version: '1.0.0', dependencies }),
+    'release.yaml': stringify({
+      apiVersion: API_VERSION,
+      kind: 'Release',
+      metadata: { name: 'shop' },
+      spec: { source: { configMap: { name: 'shop' } }, content: { type: 'helm', remotes: [{ url }] } },
+    }),
+  });
+  await expect(plan(join(folder, 'release.yaml'), join(folder, 'shop'))).rejects.toThrow(advice);
 });
