@@ -36,7 +36,14 @@ export function programState({ metadata, spec, status = {} }: Program, pods: rea
   const { updatedReplicas = 0, availableReplicas = 0, conditions = [] } = status;
   const isCurrent = status.observedGeneration === metadata.generation;
   const isReplaced = isCurrent && updatedReplicas > 0 && status.replicas === updatedReplicas;
-  const text = `${availableReplicas} of ${replicas} pods are ready`;
+  const updating =
+    updatedReplicas < replicas
+      ? `${updatedReplicas} of ${replicas} pods are updated`
+      : 'pods of the earlier version still run';
+  const text =
+    (status.replicas ?? 0) > updatedReplicas
+      ? updating
+      : `${availableReplicas} of ${replicas} pods are ready`;
   if (isReplaced && availableReplicas > 0)
     return { phase: 'ready', text: availableReplicas < replicas ? `${text}, which is enough` : text };
   const rejected = conditions.find(({ type, status: is }) => type === 'ReplicaFailure' && is === 'True');
