@@ -16,6 +16,9 @@ const HOUSE = [
   'tools',
   'test',
   'vitest.config.ts',
+  // The programs that package.json names.
+  'dist/kubectl-convoy',
+  'dist/kubectl_complete-convoy',
 ];
 
 it(
