@@ -43,12 +43,6 @@ export interface SendOptions {
 const SETTLE_MS = [5, 10, 20, 40, 80, 160, 320, 640, 1280];
 
 /**
- * Strict field validation only adds a search for repeated fields, for which the API server parses the text again. Convoy writes the JSON
- * itself, so it asks for that only in a dry run, and not for texts of this length (characters).
- */
-const LARGE = 65_536;
-
-/**
  * Applies one object with server-side apply, as field manager `convoy`, with force.
  * @throws ApiError, ConnectionError, NotServed
  */
@@ -62,7 +56,8 @@ export async function applyObject(
     fieldManager: FIELD_MANAGER,
     force: true,
     dryRun: options.dryRun ?? false,
-    strict: options.dryRun === true && body.length < LARGE,
+    // It would only search for repeated fields, with a second parse. Convoy writes the JSON itself.
+    strict: false,
     signal: options.signal,
   };
   const send = (text: string): Promise<Sent> =>
