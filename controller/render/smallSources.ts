@@ -1,3 +1,4 @@
+import { hash } from 'node:crypto';
 import { LRUCache } from 'lru-cache';
 import { filesOf } from '../../source/read/unpack.ts';
 import { type Fetched, SourceError } from '../../engine/source/fetched.ts';
@@ -9,7 +10,7 @@ const CACHE_BYTES = 8 * 1024 * 1024;
 
 /** The archives of small sources, which many Releases may share, are only unpacked once, and without starting another process. */
 export class SmallSources {
-  readonly #files = new LRUCache<Fetched, readonly SourceFile[]>({
+  readonly #files = new LRUCache<Fetched | string, readonly SourceFile[]>({
     maxSize: CACHE_BYTES,
     sizeCalculation: (files) => files.reduce((sum, { content }) => sum + content.length, 1),
   });
@@ -18,16 +19,17 @@ export class SmallSources {
   /** The source without archives if it is small. @param path if given, only the manifests below it are needed */
   async unpack(source: Fetched, path: string | undefined): Promise<Pick<Fetched, 'files' | 'archives'>> {
     if (source.archives.length === 0 || this.#large.has(source)) return source;
-    const files = this.#files.get(source) ?? (await this.#read(source));
+    const id = contentOf(source) ?? source;
+    const files = this.#files.get(id) ?? (await this.#read(source, id));
     if (files === undefined) return source;
     const wanted = path === undefined ? [] : manifestsBelow(files, path);
     return { files: wanted.length === 0 ? [...files] : wanted, archives: [] };
   }
 
-  async #read(source: Fetched): Promise<readonly SourceFile[] | undefined> {
+  async #read(source: Fetched, id: Fetched | string): Promise<readonly SourceFile[] | undefined> {
     try {
       const files = await filesOf(source, { ...SMALL });
-      this.#files.set(source, files);
+      this.#files.set(id, files);
       return files;
     } catch (error) {
       // Whatever is wrong with it is reported when it is rendered.
@@ -36,4 +38,11 @@ export class SmallSources {
       return undefined;
     }
   }
+}
+
+/** A digest of an archive in memory, since ConfigMaps are read again for each Release; undefined for other sources. */
+function contentOf({ files, archives: [archive, ...more] }: Fetched): string | undefined {
+  if (archive === undefined || files.length + more.length > 0) return undefined;
+  const { folder, name, content } = archive;
+  return typeof content === 'string' ? undefined : JSON.stringify([folder, name, hash('sha256', content)]);
 }
