@@ -1,5 +1,6 @@
 import { FairTurns, type WorkOf } from '../queue/fairTurns.ts';
 import { Sandbox, type SandboxLimits } from './sandbox.ts';
+import { within } from '../time/clock.ts';
 
 export interface SandboxesOptions extends SandboxLimits {
   /** The program of the processes; it calls serveJobs. */
@@ -11,6 +12,9 @@ export interface SandboxesOptions extends SandboxLimits {
   /** How much longer the last process waits. */
   lingerMs?: number;
 }
+
+/** About what a new process costs until it is as fast as one that has worked before (ms). */
+const START_MS = 400;
 
 const NEVER = new AbortController().signal;
 
@@ -25,6 +29,9 @@ export class Sandboxes<Job, Result> {
   readonly #busy = new Set<Sandbox>();
   /** Processes without a job, and the timer that ends each. */
   readonly #idle = new Map<Sandbox, NodeJS.Timeout>();
+  /** Resolves when a job ends. */
+  #freed = Promise.withResolvers<undefined>();
+  #startedMs = -Infinity;
 
   constructor(options: SandboxesOptions) {
     this.#options = options;
@@ -34,7 +41,7 @@ export class Sandboxes<Job, Result> {
   /** @throws SandboxEnded; the reason of the signal; an Error with what the job threw */
   async run(job: Job, of: WorkOf): Promise<Result> {
     return await this.#turns.run(of, async () => {
-      const sandbox = this.#open();
+      const sandbox = await this.#take();
       try {
         return await sandbox.run<Result>(job, of.signal ?? NEVER);
       } finally {
@@ -48,10 +55,23 @@ export class Sandboxes<Job, Result> {
     for (const sandbox of [...this.#busy, ...this.#idle.keys()]) sandbox.close();
   }
 
-  /** Takes the process that has worked last, so that the others end if one is enough. */
-  #open(): Sandbox {
-    const idle = [...this.#idle.keys()].findLast(({ isOver }) => !isOver);
-    if (idle !== undefined) {
+  /**
+   * Takes the process that has worked last, so that the others end if one is enough. Most jobs are shorter than the start of a process, so
+   * another one starts only if a job has waited that long, and not before the last one has had time to help.
+   */
+  async #take(): Promise<Sandbox> {
+    const askedMs = performance.now();
+    for (;;) {
+      const idle = [...this.#idle.keys()].findLast(({ isOver }) => !isOver);
+      const waitMs = Math.max(askedMs, this.#startedMs) + START_MS - performance.now();
+      if (idle !== undefined || this.#busy.size === 0 || waitMs <= 0) return this.#open(idle);
+      await within(this.#freed.promise, waitMs);
+    }
+  }
+
+  #open(idle: Sandbox | undefined): Sandbox {
+    if (idle === undefined) this.#startedMs = performance.now();
+    else {
       clearTimeout(this.#idle.get(idle));
       this.#idle.delete(idle);
     }
@@ -63,6 +83,8 @@ export class Sandboxes<Job, Result> {
   #keep(sandbox: Sandbox): void {
     const { idleMs, lingerMs = 0 } = this.#options;
     this.#busy.delete(sandbox);
+    this.#freed.resolve(undefined);
+    this.#freed = Promise.withResolvers();
     if (sandbox.isOver) return;
     const end = (): void => {
       this.#idle.delete(sandbox);

@@ -3,7 +3,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, expect, test } from 'vitest';
+import { afterEach, expect, test, vi } from 'vitest';
 import { Sandboxes, type SandboxesOptions } from '../../../../runtime/sandbox/sandboxes.ts';
 import type { TestJob } from './testJobs.ts';
 import { WAIT_LIMIT_MS } from '../../../controlplane/limits.ts';
@@ -82,12 +82,24 @@ test('a job can neither write files nor start connections', async () => {
 });
 
 const isAlive = (pid: number) => existsSync(`/proc/${pid}`);
-const pidOf = (made: Sandboxes<TestJob, unknown>, group = 'one') =>
-  made.run({ do: 'wait', ms: 0 }, { group }) as Promise<number>;
+const pidOf = (made: Sandboxes<TestJob, unknown>, group = 'one', ms = 0) =>
+  made.run({ do: 'wait', ms }, { group }) as Promise<number>;
+
+test('short jobs wait for a process instead of starting more', async () => {
+  const made = sandboxes();
+  const pid = await pidOf(made);
+  // However busy the machine is, the wait does not end.
+  vi.useFakeTimers({ toFake: ['performance'] });
+  const pids = await Promise.all(['a', 'b', 'c', 'd'].map((group) => pidOf(made, group))).finally(
+    vi.useRealTimers,
+  );
+  expect(pids).toEqual([pid, pid, pid, pid]);
+});
 
 test('only the last process lingers, and takes the next job', async () => {
   const made = sandboxes({ idleMs: 0, lingerMs: 600_000 });
-  const pids = await Promise.all([pidOf(made), pidOf(made, 'other')]);
+  const pids = await Promise.all([pidOf(made, 'one', 1_000), pidOf(made, 'other')]);
+  expect(new Set(pids).size).toBe(2);
   await expect.poll(() => pids.filter(isAlive), { timeout: WAIT_LIMIT_MS }).toHaveLength(1);
   expect([await pidOf(made)]).toEqual(pids.filter(isAlive));
 });
