@@ -1,6 +1,7 @@
 import { RenderError, type RenderProblem } from '../objects/errors.ts';
 import { RENDER_LIMITS, type RenderLimits } from '../objects/limits.ts';
 import { countLines, quote, SyntaxProblem } from '../objects/syntax.ts';
+import { parseFastYaml } from './fastYaml.ts';
 import { parseJsonStream } from './json.ts';
 import { type DocumentLimits, parseLibraryYaml } from './libraryYaml.ts';
 
@@ -144,7 +145,10 @@ function checkPart({ text, behind }: Part): void {
 
 function parseDocument(part: Part, limits: DocumentLimits): YamlDocument[] {
   const { text } = part;
-  return withLines(parseJsonDocument(text, limits.depth) ?? parseLibraryYaml(text, limits), part);
+  return withLines(
+    parseJsonDocument(text, limits.depth) ?? parseFastYaml(text, limits) ?? parseLibraryYaml(text, limits),
+    part,
+  );
 }
 
 function withLines(values: { value: unknown; offset: number }[], { text, line }: Part): YamlDocument[] {
