@@ -1,4 +1,4 @@
-import { spawn } from 'node:child_process';
+import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { once } from 'node:events';
 
 /** Limits for a program that reads content which others wrote. */
@@ -47,7 +47,7 @@ const WITH_LIMITS = 'ulimit -f "$2" && ulimit -t "$3" && shift 3 && exec "$@"';
 const WITH_MEMORY_LIMIT = `ulimit -d "$1" && ${WITH_LIMITS}`;
 /** Unit of `ulimit -f` (bytes). */
 const BLOCK = 512;
-const MAX_STDERR = 16 * 1024;
+export const MAX_STDERR = 16 * 1024;
 const OUT_OF_MEMORY = /out of memory|cannot allocate memory|memory exhausted|mmap failed/i;
 
 /**
@@ -56,20 +56,11 @@ const OUT_OF_MEMORY = /out of memory|cannot allocate memory|memory exhausted|mma
  */
 export async function runProgram(program: Program, signal: AbortSignal): Promise<Buffer> {
   signal.throwIfAborted();
-  const { file, args, cwd, env, limits } = program;
-  const sizes = [limits.memoryMiB * 1024, (limits.fileMiB * 1024 * 1024) / BLOCK, limits.cpuSeconds].map(
-    String,
-  );
-  const script = process.platform === 'linux' ? WITH_MEMORY_LIMIT : WITH_LIMITS;
-  const child = spawn('/bin/sh', ['-c', script, 'sh', ...sizes, file, ...args], {
-    cwd,
-    env,
-    stdio: ['ignore', 'pipe', 'pipe'],
-    // A process group of its own, so that the processes that it starts end with it.
-    detached: true,
-  });
+  const { limits } = program;
+  const child = startLimited(program);
   // It has not started, and may have no streams. This throws the reason.
   if (child.pid === undefined) await once(child, 'spawn');
+  child.stdin.destroy();
   let limit: ExceededLimit | undefined;
   const end = (reason?: ExceededLimit): void => {
     limit ??= reason;
@@ -95,7 +86,17 @@ export async function runProgram(program: Program, signal: AbortSignal): Promise
   }
 }
 
-function failureOf(
+/** Starts a program with the limits that the operating system enforces. */
+export function startLimited({ file, args, cwd, env, limits }: Program): ChildProcessWithoutNullStreams {
+  const sizes = [limits.memoryMiB * 1024, (limits.fileMiB * 1024 * 1024) / BLOCK, limits.cpuSeconds].map(
+    String,
+  );
+  const script = process.platform === 'linux' ? WITH_MEMORY_LIMIT : WITH_LIMITS;
+  // A process group of its own, so that the processes that it starts end with it.
+  return spawn('/bin/sh', ['-c', script, 'sh', ...sizes, file, ...args], { cwd, env, detached: true });
+}
+
+export function failureOf(
   { file, limits }: Program,
   { code, limit, stderr }: { code: number | null; limit: ExceededLimit | undefined; stderr: string },
 ): ProgramFailed {
@@ -123,7 +124,7 @@ function collect(stream: NodeJS.ReadableStream, maxBytes: number, exceeded?: () 
   return parts;
 }
 
-function endGroup(pid: number | undefined): void {
+export function endGroup(pid: number | undefined): void {
   if (pid === undefined) return;
   try {
     process.kill(-pid, 'SIGKILL');

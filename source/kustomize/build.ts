@@ -12,6 +12,7 @@ import { treeOf } from '../read/tree.ts';
 import type { Decryption } from '../sops/decryption.ts';
 import { printing, refuseUrls } from './plugins.ts';
 import { Stage } from './stage.ts';
+import { endHelmLoop } from '../programs/helmLoop.ts';
 
 /** A kustomization with the remote bases that are fetched so far, as plain data that can be sent to another process. */
 export interface KustomizeStep {
@@ -57,6 +58,7 @@ export async function kustomize(
     }
   }
   stage.problems.throwIfAny();
+  await endHelmLoop();
   return await Scratch.use(files, async (scratch) => {
     try {
       // A folder can patch its configurations, so only its output shows what they name.

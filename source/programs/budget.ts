@@ -22,6 +22,11 @@ export async function withBudget<Result>(budget: Budget, work: () => Promise<Res
   return await current.run(budget, work);
 }
 
+/** See `Budget.isShared`. Only the sandboxes of the controller set it, which run many programs in their life. */
+export function isShared(): boolean {
+  return current.getStore()?.isShared === true;
+}
+
 /** A busy machine must not change the answer, so the clock allows this many times the CPU time. */
 export const CLOCK_FACTOR = 4;
 
@@ -30,7 +35,7 @@ const SLOW_FUNCTIONS = /\b(?:gen(?:CA|PrivateKey|SelfSigned|Signed)|htpasswd|bcr
 
 /** The limits of a program that reads these files. */
 export function limitsFor(files: readonly SourceFile[]): ProgramLimits {
-  const { memoryMiB, cpuMs, isShared = false } = current.getStore() ?? DEFAULT_BUDGET;
+  const { memoryMiB, cpuMs } = current.getStore() ?? DEFAULT_BUDGET;
   const all = {
     timeoutMs: CLOCK_FACTOR * cpuMs,
     cpuSeconds: Math.ceil(cpuMs / 1000),
@@ -38,7 +43,7 @@ export function limitsFor(files: readonly SourceFile[]): ProgramLimits {
     fileMiB: 64,
     outputBytes: (memoryMiB * 2 ** 20) / 16,
   };
-  if (!isShared) return all;
+  if (!isShared()) return all;
   const mib = files.reduce((sum, { content }) => sum + content.length, 0) / 2 ** 20;
   const isSlow = mib < 2 && files.some((file) => SLOW_FUNCTIONS.test(textOf(file)));
   return {

@@ -3,6 +3,7 @@ import type { SourceFile, TextFile } from '../../engine/source/files.ts';
 import { ProgramFailed } from '../../runtime/sandbox/program.ts';
 import { reasonOf, Scratch } from './scratch.ts';
 import { OverBudget } from './budget.ts';
+import { runHelm } from './helmLoop.ts';
 
 interface ProgramCall {
   /** Absolute path of the program. */
@@ -50,7 +51,7 @@ export async function helmTemplate(
       ...(hasRemoteSchema(chart) ? ['--skip-schema-validation'] : []),
     ];
     try {
-      return { texts: splitByTemplate(await scratch.run(program, args, signal)) };
+      return { texts: splitByTemplate(await runHelm(scratch, { program, signal }, args)) };
     } catch (error) {
       if (!(error instanceof ProgramFailed)) throw error;
       const failure = reasonOf(error, scratch);

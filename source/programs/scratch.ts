@@ -2,11 +2,19 @@ import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { SourceFile } from '../../engine/source/files.ts';
 import { temporaryFolder } from '../../runtime/sandbox/temporary.ts';
-import { type ProgramFailed, type ProgramLimits, runProgram } from '../../runtime/sandbox/program.ts';
+import {
+  type Program,
+  type ProgramFailed,
+  type ProgramLimits,
+  runProgram,
+} from '../../runtime/sandbox/program.ts';
 import { limitsFor } from './budget.ts';
 
 /** Nothing listens there, so that the program cannot reach any server. */
 const CLOSED = 'http://127.0.0.1:9';
+const NO_FOLDER = '/nonexistent';
+/** Room for what earlier runs have left, until it is collected. */
+const GARBAGE_MIB = 48;
 const SMALL = 64 * 1024;
 
 /**
@@ -20,14 +28,15 @@ const FEW_TRANSLATIONS = 'fr_FR.none';
  * synchronously, which is several times cheaper: this process waits for nothing else.
  */
 export class Scratch {
+  /** Whether starting the program takes longer than its work. */
+  readonly isSmall: boolean;
   readonly #folder: string;
   readonly #limits: ProgramLimits;
-  readonly #isSmall: boolean;
 
   private constructor(folder: string, files: readonly SourceFile[]) {
     this.#folder = folder;
     this.#limits = limitsFor(files);
-    this.#isSmall = files.reduce((sum, { content }) => sum + content.length, 0) <= SMALL;
+    this.isSmall = files.reduce((sum, { content }) => sum + content.length, 0) <= SMALL;
   }
 
   /** Runs the work with a folder that contains the files. */
@@ -65,10 +74,27 @@ export class Scratch {
 
   /** Runs a program in the root of the files. @throws ProgramFailed */
   async run(file: string, args: readonly string[], signal: AbortSignal): Promise<string> {
-    const env = {
+    const program = {
+      file,
+      args,
+      cwd: this.source,
+      env: this.#environment(this.#home),
+      limits: this.#limits,
+    };
+    return (await runProgram(program, signal)).toString();
+  }
+
+  /** The same conditions for a program that outlives this folder, and so has no home. */
+  resident(file: string): Program {
+    const limits = { ...this.#limits, memoryMiB: this.#limits.memoryMiB + GARBAGE_MIB };
+    return { file, args: [], cwd: '/', env: this.#environment(NO_FOLDER), limits };
+  }
+
+  #environment(home: string): Record<string, string> {
+    return {
       PATH: '',
-      HOME: this.#home,
-      TMPDIR: this.#home,
+      HOME: home,
+      TMPDIR: home,
       LANG: FEW_TRANSLATIONS,
       http_proxy: CLOSED,
       https_proxy: CLOSED,
@@ -77,12 +103,10 @@ export class Scratch {
       // Each thread needs memory, so the result would depend on the size of the machine.
       GOMAXPROCS: '2',
       // A small run is mostly the start of the program, a third of which is spent on collecting garbage.
-      ...(this.#isSmall && { GOMAXPROCS: '1', GOGC: '400' }),
+      ...(this.isSmall && { GOMAXPROCS: '1', GOGC: '400' }),
       // Collects garbage before the limit of the operating system is reached.
       GOMEMLIMIT: `${this.#limits.memoryMiB >> 1}MiB`,
     };
-    const program = { file, args, cwd: this.source, env, limits: this.#limits };
-    return (await runProgram(program, signal)).toString();
   }
 
   /** Removes the path of the folder from a message. */

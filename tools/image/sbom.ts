@@ -100,7 +100,7 @@ function placesOf(name: string, importer: string): string[] {
 
 async function goModules(program: string): Promise<Component[]> {
   const { stdout } = await run('go', ['version', '-m', program]);
-  return [...stdout.matchAll(/^\t(?:mod|dep)\t(\S+)\t(\S+)/gm)].map(([, name = '', version = '']) => ({
+  return [...stdout.matchAll(/^\t(?:mod|dep)\t(\S+)\t(v\S+)/gm)].map(([, name = '', version = '']) => ({
     name,
     version,
     purl: `pkg:golang/${name}@${version}`,

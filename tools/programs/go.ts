@@ -11,7 +11,7 @@ const MODULES = {
   /** An OCI registry for tests. */
   registry: ['github.com/google/go-containerregistry/cmd/registry'],
   /** The programs that render charts and kustomizations. */
-  render: ['helm.sh/helm/v4/cmd/helm', 'sigs.k8s.io/kustomize/kustomize/v5'],
+  render: ['helm.sh/helm/v4/cmd/helm', './helm-loop', 'sigs.k8s.io/kustomize/kustomize/v5'],
   /** Signs programs for macOS. */
   signer: ['github.com/anchore/quill/cmd/quill'],
 } as const;
@@ -43,7 +43,8 @@ export async function ensurePrograms(module: Module, say: Say, linuxOn?: string)
 async function cacheKey(module: Module, linuxOn: string | undefined): Promise<string> {
   const hash = createHash('sha256');
   const source = sourceOf(module);
-  for (const file of ['go.mod', 'go.sum']) hash.update(await readFile(join(source, file)));
+  const own = MODULES[module].filter((name) => name.startsWith('./')).map((name) => `${name}/main.go`);
+  for (const file of ['go.mod', 'go.sum', ...own]) hash.update(await readFile(join(source, file)));
   const target =
     linuxOn === undefined ? [process.platform, process.arch] : ['linux', linuxOn.replace('amd64', 'x64')];
   hash.update(JSON.stringify([MODULES[module], ...target, await goVersion(source)]));

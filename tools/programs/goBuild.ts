@@ -7,7 +7,7 @@ import { progressText } from './progress.ts';
 const run = promisify(execFile);
 
 /** Builds share compiled packages only if they have the same flags and environment, so no caller sets its own. */
-const COMPILE_FLAGS = ['-trimpath'] as const;
+const COMPILE_FLAGS = ['-trimpath', '-buildvcs=false'] as const;
 
 /** Interval of progress messages. */
 const PROGRESS_EVERY_MS = 10_000;
