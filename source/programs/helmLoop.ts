@@ -3,6 +3,9 @@ import { Resident } from '../../runtime/sandbox/resident.ts';
 import { isShared } from './budget.ts';
 import type { Scratch } from './scratch.ts';
 
+/** After so much output (characters), it holds memory that the parser needs. */
+const LARGE = 512 * 1024;
+
 /** The one of this process, which runs one job at a time. */
 let loop: { file: string; resident: Resident } | undefined;
 
@@ -24,6 +27,7 @@ export async function runHelm(
       loop = { file, resident: new Resident(scratch.resident(file), signal) };
     }
     const output = await loop.resident.run(args, scratch.source);
+    if (output !== undefined && output.length > LARGE) await endHelmLoop();
     if (output !== undefined) return output;
   }
   await endHelmLoop();

@@ -115,6 +115,8 @@ test('It frees its memory for a large chart', async () => {
   await render(only('1'));
   expect(await render({ ...only('1'), 'files/large': 'x'.repeat(100_000) })).toEqual(ONE);
   expect(loops()).toEqual([]);
+  expect(await render(only('{{ repeat 600000 "1" }}'))).toEqual(ONE);
+  expect(loops()).toEqual([]);
 });
 
 test.each([undefined, '/bin/false'])('helm itself renders if helm-loop is %s', async (other) => {
