@@ -58,6 +58,8 @@ export interface Following {
   isTested: boolean;
   /** Undefined if the Release acts as the controller. */
   reader: Reader | undefined;
+  /** Whether the Release uses the health of its objects. */
+  isAssessed: boolean;
 }
 
 /**
@@ -75,7 +77,7 @@ export class Observer {
   readonly #byRelease = new Map<string, Set<string>>();
   /** The Releases that are about to follow an object, by its key. */
   readonly #coming = new Map<string, string>();
-  readonly #readers = new Map<string, Reader>();
+  readonly #readers = new Map<string, Reader & Pick<Following, 'isAssessed'>>();
   readonly #readRights = new ReadRights();
   /** Drift corrections per object that are not delayed: a fight with another writer must not overload the API server. */
   readonly #corrections = new Budget({ burst: 100, perMinute: 60 }, 10_000);
@@ -105,14 +107,14 @@ export class Observer {
    */
   async follow(
     release: string,
-    { objects, known, isTested, reader }: Following,
+    { objects, known, isTested, reader, isAssessed }: Following,
     signal: AbortSignal,
   ): Promise<void> {
     const followed = isTested ? objects : objects.filter(({ key }) => known(key)?.uid !== undefined);
     const wanted = new Set(followed.map(({ key }) => keyString(key)));
     const added = followed.filter((planned) => !this.#keep(release, planned));
     if (reader === undefined) this.#readers.delete(release);
-    else this.#readers.set(release, reader);
+    else this.#readers.set(release, { ...reader, isAssessed });
     for (const { key } of added) this.#coming.set(keyString(key), release);
     try {
       const watches = await this.#watchTypes(release, objects);
@@ -332,12 +334,14 @@ export class Observer {
   }
 
   /** What a Release learns of an object that Convoy has seen. */
-  #shownTo({ release, key, apiVersion }: TrackedObject, observed: Observed): Observed | Promise<Observed> {
+  #shownTo(tracked: TrackedObject, observed: Observed): Observed | Promise<Observed> {
+    const { release, key, apiVersion } = tracked;
     const own = seenBy(observed, release);
     const reader = this.#readers.get(release);
     const watch = this.#watches.get(typeOf({ apiVersion, kind: key.kind }));
     if (reader === undefined || watch === undefined) return own;
-    const answer = this.#readRights.mayGet(reader, watch.resource, key);
+    const isUrgent = reader.isAssessed || !tracked.differsOnlyInHealth(observed);
+    const answer = this.#readRights.mayGet(reader, watch.resource, key, isUrgent);
     return answer.then((mayGet) => (mayGet ? own : withoutContent(own)));
   }
 

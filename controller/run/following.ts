@@ -4,7 +4,7 @@ import type { CurrentRender, ReleaseRun } from './run.ts';
 
 /** What a Release follows for a render. @param isTested see Following */
 export function followingOf(
-  { services }: ReleaseRun,
+  { services, release }: ReleaseRun,
   { plan, inventory }: CurrentRender,
   isTested: boolean,
 ): Following {
@@ -13,5 +13,6 @@ export function followingOf(
     known: (key) => inventory.get(key),
     isTested,
     reader: services.actsAs,
+    isAssessed: release.spec.healthAssessment !== undefined,
   };
 }

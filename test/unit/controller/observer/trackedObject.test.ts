@@ -351,3 +351,12 @@ test.each<[string, Observed, boolean]>([
   object.seen(observed, 2000);
   expect(object.isAsApplied).toBe(isAsApplied);
 });
+
+test('only a change of health may wait for the review of rights', () => {
+  const later = state({ version: 11, state: 'Degraded' });
+  expect(applied().differsOnlyInHealth(later)).toBe(true);
+  expect(new TrackedObject(IDENTITY).differsOnlyInHealth(later)).toBe(false);
+  const ending = { ...later, metadata: { ...later.metadata, deletionTimestamp: '2026-01-01T00:00:00Z' } };
+  for (const urgent of [state({ version: 11, mark: 'edited' }), state({ version: 11, uid: 'u2' }), ending])
+    expect(applied().differsOnlyInHealth(urgent)).toBe(false);
+});
