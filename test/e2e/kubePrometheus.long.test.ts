@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { crdWaits } from '../bench/crdLatency.ts';
 import { useConvoy } from '../integration/plugin/plugin.ts';
 import type { AuditEvent } from '../controlplane/audit.ts';
@@ -43,6 +43,8 @@ describe.each(KILLS)(
       writes = writesOfConvoy(await cluster.audit.events());
     });
 
+    afterAll(() => controller.process.stop());
+
     test('applies every object of the manifests, and lists exactly these in its inventory', async () => {
       const { api } = cluster;
       const listed = await cluster.kubectl(
@@ -71,7 +73,8 @@ describe.each(KILLS)(
 
     test('applies each CRD before its instances', () => {
       const crds = writes.filter(({ resource }) => resource === 'customresourcedefinitions');
-      expect(crds).toHaveLength(10);
+      // The next controller applies them again.
+      expect(new Set(crds.map(({ name }) => name)).size).toBe(10);
       const instances = writes.filter(({ group }) => group === 'monitoring.coreos.com');
       expect(instances.length).toBeGreaterThan(20);
       for (const instance of instances) {

@@ -15,6 +15,8 @@ interface Project {
   name: 'podinfo' | 'ingress-nginx' | 'kube-prometheus' | 'chart';
   content: Content;
   objects: number;
+  /** Names of what stays after the deletion, as with Helm: hooks, and the CRDs in `crds/`. */
+  kept?: string[];
   /** The kind that is put into the second wave. */
   later: string;
   /** What a new version changes in a file. */
@@ -40,6 +42,7 @@ const PROJECTS: readonly Project[] = [
     name: 'chart',
     content: { path: 'shop', type: 'helm' },
     objects: 4,
+    kept: ['confirm', 'migrate', 'orders.shop.example'],
     later: 'ConfigMap',
     change: { file: 'shop/values.yaml', from: 'hello', to: 'goodbye' },
   },
@@ -74,7 +77,7 @@ const applies =
 
 describe('From a git repository', NEEDS_DATA, () => {
   test.each(CHOSEN)('$name goes through waves, is upgraded, rolled back and removed', async (project) => {
-    const { content, objects, later, change } = project;
+    const { content, objects, later, change, kept = [] } = project;
     const repository = await repositoryOf(project);
     const { git } = await serveRepository(releases, repository);
     const source = { git: { ...git, branch: 'main' } };
@@ -99,7 +102,8 @@ describe('From a git repository', NEEDS_DATA, () => {
     const { namespace, cluster } = releases;
     await releases.deleteAndWait();
     const left = [...(await labelledObjects(cluster.api, { namespace, name: 'app' })).keys()];
-    expect(left.filter((object) => !object.includes('app-config'))).toEqual([]);
+    const names = left.map((object) => object.split('|').at(-1) ?? '');
+    expect(names.filter((name) => !name.includes('app-config')).sort()).toEqual(kept);
   });
 });
 
