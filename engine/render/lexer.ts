@@ -9,6 +9,12 @@ interface LexerStates extends Pick<Lexer, 'lex'> {
   readonly flowLevel: number;
   /** Indentation that the next line needs to belong to the current value. */
   indentNext: number;
+  /** Indentation of the current line. */
+  indentValue: number;
+  /** The indentation that the header of a block states, minus one; -1 if it states none. */
+  readonly blockScalarIndent: number;
+  parseLineStart(): Generator<string, string | undefined>;
+  parseBlockScalar(): Generator<string, string>;
   parseBlockStart(): Generator<string, string | undefined>;
   parseQuotedScalar(): Generator<string, string>;
   parseFlowCollection(): Generator<string, string>;
@@ -24,11 +30,16 @@ const INDICATOR =
 const TAB_AS_INDENT = /- *\t/y;
 /** What ends unquoted text in brackets. */
 const TEXT_END = /[,[\]{}]|:(?=[ \t\n]|$)|[ \t\n]#|$/g;
+const BEFORE_BLOCK = / *(?=[|>])/y;
+const TEXT_START = /[^ \n]/g;
 const WHITE_SPACE: ReadonlySet<string | undefined> = new Set([' ', '\t', '\n']);
 
+/** A lexeme that stands for a space that the library needs, and that the text does not have. */
+export const MISSING_INDENT = '\u0001';
+
 /**
- * Splits YAML like Kubernetes: lines inside quotes and brackets may have any indentation, and unquoted text in brackets
- * may be a dash or end with a colon, as in `[-, a:]`.
+ * Splits YAML like Kubernetes: lines inside quotes and brackets may have any indentation, unquoted text in brackets
+ * may be a dash or end with a colon, as in `[-, a:]`, and the `|` of a block may stand right below its key.
  */
 export class KubernetesLexer extends (Lexer as unknown as new () => LexerStates) {
   override parseQuotedScalar(): Generator<string, string> {
@@ -47,11 +58,34 @@ export class KubernetesLexer extends (Lexer as unknown as new () => LexerStates)
     return next;
   }
 
+  override *parseLineStart(): Generator<string, string | undefined> {
+    BEFORE_BLOCK.lastIndex = this.pos;
+    const indent = BEFORE_BLOCK.exec(this.buffer)?.[0].length;
+    if (indent !== this.indentNext - 1) return yield* super.parseLineStart();
+    this.indentValue = yield* this.pushToIndex(this.pos + indent, false);
+    yield MISSING_INDENT;
+    return 'doc';
+  }
+
   override *parseBlockStart(): Generator<string, string | undefined> {
     TAB_AS_INDENT.lastIndex = this.pos;
     if (TAB_AS_INDENT.test(this.buffer))
       throw new SyntaxProblem(this.pos, 'a tab after a dash', 'indent with spaces');
     return yield* super.parseBlockStart();
+  }
+
+  override parseBlockScalar(): Generator<string, string> {
+    if (this.blockScalarIndent < 0) this.endBlockBeforeComment();
+    return super.parseBlockScalar();
+  }
+
+  /** The longest blank line at the start of a block sets its indentation, so a comment that is indented less is no text of it. */
+  private endBlockBeforeComment(): void {
+    TEXT_START.lastIndex = this.pos;
+    const first = TEXT_START.exec(this.buffer);
+    if (first?.[0] !== '#') return;
+    for (const { length } of this.buffer.slice(this.pos, first.index).split('\n'))
+      this.indentNext = Math.max(this.indentNext, length);
   }
 
   override *pushIndicators(): Generator<string, number> {

@@ -13,7 +13,7 @@ import {
 import { RENDER_LIMITS, type RenderLimits } from '../objects/limits.ts';
 import { checkKey, countLines, SyntaxProblem } from '../objects/syntax.ts';
 import { isRawNumber } from '../objects/value.ts';
-import { KubernetesLexer } from './lexer.ts';
+import { KubernetesLexer, MISSING_INDENT } from './lexer.ts';
 import { resolvePlain, type Scalar } from './scalar.ts';
 
 /** Size limits for one document. */
@@ -84,9 +84,9 @@ function tokensOf(text: string, maxDepth: number): CST.Token[] {
   const parser = new Parser();
   const tokens: CST.Token[] = [];
   for (const lexeme of new KubernetesLexer().lex(text)) {
-    const read = lexeme.startsWith('"') ? withEscapedLines(lexeme) : lexeme;
+    const [read, length] = lexeme === MISSING_INDENT ? [' ', 0] : [withEscapedLines(lexeme), lexeme.length];
     tokens.push(...parser.next(read));
-    parser.offset += lexeme.length - read.length;
+    parser.offset += length - read.length;
     if (parser.stack.length > maxDepth + STACK_MARGIN) throw tooDeep(parser.offset, maxDepth);
   }
   tokens.push(...parser.end());
@@ -97,9 +97,9 @@ function tokensOf(text: string, maxDepth: number): CST.Token[] {
 const ESCAPE = /\\(?:\n((?:[ \t]*\n)+)|[^])/g;
 
 /** Writes the blank lines after an escaped line break as `\n`, because the library would read one too few. */
-function withEscapedLines(quoted: string): string {
-  if (!quoted.includes('\\\n')) return quoted;
-  return quoted.replace(ESCAPE, (escape, blank?: string) =>
+function withEscapedLines(lexeme: string): string {
+  if (!lexeme.startsWith('"') || !lexeme.includes('\\\n')) return lexeme;
+  return lexeme.replace(ESCAPE, (escape, blank?: string) =>
     blank === undefined ? escape : `${'\\n'.repeat(countLines(blank, 0, blank.length))}\\\n`,
   );
 }

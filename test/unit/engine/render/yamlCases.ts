@@ -157,6 +157,12 @@ const BLOCKS = [
     '|-1\n   x\n',
     '|+1\n   x\n\n',
     '|2+\n   x\n\n',
+    '|\n    \n  # c\nb: 1',
+    '\n  a: |+\n\n      \n    # c\n  b: |\n    x',
+    '\n|\n  x\nb: 1',
+    '\n  a: # c\n\n  |2-\n     x\n  b:\n  >\n  c: 1',
+    '\n-\n|\n x\n- y',
+    'x\n|\n y',
     '|0\n  x',
     '|\n\tx',
     '|\n  x\n \ty\n',
@@ -348,7 +354,6 @@ export const REFUSED: readonly (readonly [what: string, text: string, message: s
   ['an unknown tag', withValue('!vault a'), ':5: this tag is not supported'],
   ['a binary value', withValue('!!binary aGk='), ':5: the tag tag:yaml.org,2002:binary is not supported'],
   ['a tag for another type', withValue('!!str [a]'), ':5: the tag tag:yaml.org,2002:str is not supported'],
-  ['a block that is not indented deeper than its key', withValue('\n  b:\n  |\n    x'), ':7: Implicit keys'],
 ];
 
 /** Files that only Convoy reads, with the values it finds: their meaning is clear, or kubectl would ignore a part. */
