@@ -4,7 +4,11 @@ import type { Pod } from '../pods/podState.ts';
 
 /** A Deployment of Convoy. */
 export interface Program extends KubeObject {
-  spec: { replicas?: number; template: { spec: { containers: { image: string; args?: string[] }[] } } };
+  spec: {
+    replicas?: number;
+    paused?: boolean;
+    template: { spec: { containers: { image: string; args?: string[] }[] } };
+  };
   status?: {
     observedGeneration?: number;
     replicas?: number;
@@ -24,6 +28,8 @@ export interface ProgramState {
   trouble?: PodGroup;
   /** Pods cannot get the image. */
   lacksImage?: true;
+  /** The command that starts a Deployment that a user has stopped. */
+  start?: string;
 }
 
 const NO_IMAGE: ReadonlySet<string> = new Set(['ImagePullBackOff', 'ErrImageNeverPull', 'InvalidImageName']);
@@ -33,6 +39,11 @@ const CRASHES = 3;
 /** One ready pod is enough, if no pod of an earlier version is left. @param pods of the present version */
 export function programState({ metadata, spec, status = {} }: Program, pods: readonly Pod[]): ProgramState {
   const { replicas = 1 } = spec;
+  const kubectl = `kubectl -n ${metadata.namespace ?? ''}`;
+  if (replicas === 0) {
+    const start = `${kubectl} scale deployment ${metadata.name} --replicas=2`;
+    return { phase: 'failed', text: 'it has 0 replicas', start };
+  }
   const { updatedReplicas = 0, availableReplicas = 0, conditions = [] } = status;
   const isCurrent = status.observedGeneration === metadata.generation;
   const isReplaced = isCurrent && updatedReplicas > 0 && status.replicas === updatedReplicas;
@@ -46,6 +57,10 @@ export function programState({ metadata, spec, status = {} }: Program, pods: rea
       : `${availableReplicas} of ${replicas} pods are ready`;
   if (isReplaced && availableReplicas > 0)
     return { phase: 'ready', text: availableReplicas < replicas ? `${text}, which is enough` : text };
+  if (isCurrent && spec.paused === true && !isReplaced) {
+    const start = `${kubectl} rollout resume deployment ${metadata.name}`;
+    return { phase: 'failed', text: `its rollout is paused, and ${text}`, start };
+  }
   const rejected = conditions.find(({ type, status: is }) => type === 'ReplicaFailure' && is === 'True');
   if (isCurrent && rejected !== undefined)
     return { phase: 'failed', text: `pods cannot be created: ${rejected.message ?? ''}` };

@@ -150,12 +150,12 @@ export const CONTROLLER_CHECKS: Readonly<Record<string, Check>> = {
 
 /** Why the pods of a program do not work. */
 export function troubleOf({ deployment, namespace, pods }: Found, name: string): Finding[] {
-  if (deployment.spec.replicas === 0)
-    return error(`the ${name} in ${namespace} is switched off: it has 0 replicas`, [
-      `kubectl -n ${namespace} scale deployment ${deployment.metadata.name} --replicas=2`,
-    ]);
   const state = programState(deployment, pods);
   if (state.phase === 'ready') return [];
+  if (state.start !== undefined) {
+    const is = deployment.spec.replicas === 0 ? 'switched off' : 'not up to date';
+    return error(`the ${name} in ${namespace} is ${is}: ${state.text}`, [state.start]);
+  }
   const { pod = '' } = state.trouble ?? {};
   const look =
     pod === ''

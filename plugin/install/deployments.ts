@@ -1,35 +1,57 @@
 import type { KubeObject } from '../../api/object.ts';
 import { containerOf, installation, withContainer } from '../../engine/installation/installation.ts';
 import { mergedFlags } from '../../engine/installation/ownFlags.ts';
+import { type Program, programState } from '../../engine/installation/programState.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { findLive } from '../../kube/find.ts';
+import { CliProblem } from '../cli/problem.ts';
 import { type ApplyOptions, applyObjects, conflictsOf } from './objects.ts';
 import { DEPLOYMENTS } from './programs.ts';
 import type { InstallRecord } from './record.ts';
 import { shippedManifests } from './shipped.ts';
 
+/** The Deployments as they are, in the same order. */
+type LivePrograms = readonly (Program | undefined)[];
+
+/** @throws CliProblem if one is switched off: only its user knows whether it may run again */
+export async function findPrograms(
+  client: KubeClient,
+  programs: readonly KubeObject[],
+  { force }: ApplyOptions,
+): Promise<LivePrograms> {
+  const found = await Promise.all(
+    programs.map(({ metadata }) => findLive<Program>(client, DEPLOYMENTS, metadata)),
+  );
+  const off = found.find((program) => program?.spec.replicas === 0);
+  if (off === undefined || force) return found;
+  const { text, start = '' } = programState(off, []);
+  throw new CliProblem(`${off.metadata.name} in ${off.metadata.namespace ?? ''} is switched off`, {
+    why: [`${text}, so nothing was changed`],
+    hints: [
+      'to start it with this version: repeat the command with --force',
+      `to start it as it is: ${start}`,
+    ],
+  });
+}
+
 /**
  * The Deployments with the flags of their users.
  * @param given flags for the controller from the command line
  */
-export async function withOwnFlags(
-  client: KubeClient,
+export function withOwnFlags(
   programs: readonly KubeObject[],
-  { before, given }: { before: InstallRecord | undefined; given: readonly string[] },
-): Promise<KubeObject[]> {
-  if (before === undefined) return withGivenFlags(programs, given);
+  { before, found, given }: { before: InstallRecord; found: LivePrograms; given: readonly string[] },
+): KubeObject[] {
   const earlier = installation(shippedManifests(), before.settings).programs;
   return withRenderStore(
-    await Promise.all(
-      programs.map(async (program, index) => {
-        const { name, args: shipped } = containerOf(program);
-        const base = containerOf(earlier[index] ?? program).args;
-        const found = await findLive(client, DEPLOYMENTS, program.metadata);
-        const live = found === undefined ? (before.flags?.[name] ?? base) : containerOf(found, name).args;
-        const args = mergedFlags({ before: base, live, shipped, given: name === 'controller' ? given : [] });
-        return withContainer(program, { args });
-      }),
-    ),
+    programs.map((program, index) => {
+      const { name, args: shipped } = containerOf(program);
+      const base = containerOf(earlier[index] ?? program).args;
+      const now = found[index];
+      const live = now === undefined ? (before.flags?.[name] ?? base) : containerOf(now, name).args;
+      const args = mergedFlags({ before: base, live, shipped, given: name === 'controller' ? given : [] });
+      return withContainer(program, { args });
+    }),
   );
 }
 
@@ -62,7 +84,7 @@ function withRenderStore(programs: readonly KubeObject[]): KubeObject[] {
   });
 }
 
-/** Applies the Deployments of an installation that exists. Replicas and resources that users have set stay. */
+/** Applies the Deployments of an installation that exists. Replicas and resources that users have set stay, but not 0 replicas. */
 export async function upgradePrograms(
   client: KubeClient,
   programs: readonly KubeObject[],
@@ -85,7 +107,7 @@ async function withOwnSize(
   const resized = changed.some((field) => field.includes('.resources.'))
     ? withContainer(program, { resources })
     : program;
-  if (!changed.includes('.spec.replicas')) return resized;
   const { replicas } = live['spec'] as { replicas: number };
+  if (!changed.includes('.spec.replicas') || replicas === 0) return resized;
   return { ...resized, spec: { ...(resized['spec'] as object), replicas } };
 }

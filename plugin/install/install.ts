@@ -30,7 +30,7 @@ import { findRecords, type InstallRecord, writeRecord } from './record.ts';
 import { shippedManifests } from './shipped.ts';
 import { Steps } from './steps.ts';
 import { checkWebhook, untilTrusted } from './webhookCheck.ts';
-import { upgradePrograms, withGivenFlags, withOwnFlags } from './deployments.ts';
+import { findPrograms, upgradePrograms, withGivenFlags, withOwnFlags } from './deployments.ts';
 import { requireNodes } from './nodes.ts';
 import { register } from './registration.ts';
 
@@ -191,10 +191,16 @@ async function bring(
   }
   await requireNodes(client, settings.architectures ?? ARCHITECTURES);
   const shipped = installation(shippedManifests(), settings);
-  const parts = {
-    ...shipped,
-    programs: await withOwnFlags(client, shipped.programs, { before, given: flags.controllerArgs }),
-  };
+  const given = flags.controllerArgs;
+  const programs =
+    before === undefined
+      ? withGivenFlags(shipped.programs, given)
+      : withOwnFlags(shipped.programs, {
+          before,
+          given,
+          found: await findPrograms(client, shipped.programs, options),
+        });
+  const parts = { ...shipped, programs };
   const teams = teamsOf(call, session.namespace, settings);
   const grants = merged(grantObjects(grant, teams, settings), memberGrants(flags.members, teams));
   await applyObjects(client, parts.namespace, options);

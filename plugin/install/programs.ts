@@ -77,9 +77,14 @@ function isOf({ spec }: Program): (pod: Pod) => boolean {
 async function failure(
   session: Session,
   { metadata, spec }: Program,
-  { text, trouble, lacksImage }: ProgramState,
+  { text, trouble, lacksImage, start }: ProgramState,
 ): Promise<CliProblem> {
   const { name, namespace = '' } = metadata;
+  if (start !== undefined)
+    return new CliProblem(`${name} in ${namespace} is stopped`, {
+      why: [text],
+      hints: [`to start it: ${start}`],
+    });
   if (lacksImage)
     return new CliProblem(`pods cannot get the image ${spec.template.spec.containers[0]?.image ?? ''}`, {
       why: [text],

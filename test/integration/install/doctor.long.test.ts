@@ -32,14 +32,13 @@ test('Doctor finds nothing wrong with a new installation', async () => {
 });
 
 const api = () => cluster.plane.api;
-const args = (name: string, flags: readonly string[]) => ({
-  spec: { template: { spec: { containers: [{ name, args: flags }] } } },
-});
-/** Changes the arguments of the controller without waiting for its pods. */
+/** Adds flags to the controller without waiting for its pods. */
 const withArgs = (...flags: string[]) =>
   cluster.plane.kubectl(
-    ...['-n', 'convoy-system', 'patch', 'deployment', 'convoy-controller', '-p'],
-    JSON.stringify(args('controller', flags)),
+    ...['-n', 'convoy-system', 'patch', 'deployment', 'convoy-controller', '--type=json', '-p'],
+    JSON.stringify(
+      flags.map((value) => ({ op: 'add', path: '/spec/template/spec/containers/0/args/-', value })),
+    ),
   );
 const scale = (name: string, replicas: number) =>
   api().must('PATCH', `${DEPLOYMENTS}/${name}`, { spec: { replicas } });
@@ -245,11 +244,46 @@ function escaped(text: string): string {
   return text.replaceAll(/[.*+?^${}()|[\]\\]/g, String.raw`\$&`);
 }
 
+test(
+  'An upgrade starts a controller that is switched off only with --force',
+  async () => {
+    await scale('convoy-controller', 0);
+    const { code, stderr } = await cluster.convoy(['upgrade']);
+    expect(code).toBe(1);
+    expect(stderr).toMatch(/convoy-controller in convoy-system is switched off[^]*--force/);
+    expect(await api().must('GET', `${DEPLOYMENTS}/convoy-controller`)).toMatchObject({
+      spec: { replicas: 0 },
+    });
+    expect(await cluster.convoy(['upgrade', '--force'])).toMatchObject({ code: 0 });
+    expect(await cluster.convoy(['doctor'])).toMatchObject({ code: 0 });
+  },
+  INSTALL_MS,
+);
+
+test(
+  'An upgrade does not wait for a Deployment that is paused, and its advice lets it go on',
+  async () => {
+    await cluster.plane.kubectl('-n', 'convoy-system', 'rollout', 'pause', 'deployment', 'convoy-controller');
+    const { code, stderr } = await cluster.convoy(['upgrade', '--controller-arg=--concurrency=3']);
+    expect(code).toBe(1);
+    const advice = /to start it: kubectl (.*)/.exec(stderr)?.[1] ?? '';
+    expect((await cluster.convoy(['doctor'])).stdout).toContain(advice);
+    await cluster.plane.kubectl(...advice.split(' '));
+    expect(await cluster.convoy(['upgrade'])).toMatchObject({ code: 0 });
+  },
+  INSTALL_MS,
+);
+
+/** An installation keeps the flags of its users, unless they are removed. */
+const WITHOUT_FLAGS = ['no-such-flag', 'shard-count', 'shard-index', 'act-as-controller'].map(
+  (name) => `--controller-arg=--${name}-`,
+);
+
 // Installing again repairs everything but the planted Leases.
 afterEach(async () => {
   for (const namespace of ['another', 'ahead'])
     await api().request('DELETE', `${LEASES}/${namespace}/leases/convoy-controller`);
   await api().request('DELETE', `${SYSTEM}/secrets/convoy-webhook-tls`);
-  const { code, stderr } = await cluster.convoy(['install', '--force']);
+  const { code, stderr } = await cluster.convoy(['install', '--force', ...WITHOUT_FLAGS]);
   expect(code, stderr).toBe(0);
 }, INSTALL_MS);

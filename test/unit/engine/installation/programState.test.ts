@@ -18,3 +18,27 @@ test.each([
   };
   expect(programState(program, [])).toEqual({ phase, text });
 });
+
+test.each([
+  [{ replicas: 0 }, {}, 'failed', 'kubectl -n own scale deployment web --replicas=2'],
+  [
+    { paused: true },
+    { replicas: 1, availableReplicas: 1 },
+    'failed',
+    'kubectl -n own rollout resume deployment web',
+  ],
+  [{ paused: true }, { replicas: 1, updatedReplicas: 1 }, 'starting', undefined],
+  [{ paused: true }, { replicas: 1, updatedReplicas: 1, availableReplicas: 1 }, 'ready', undefined],
+])('A program with %o and the status %o is %s', (spec, status, phase, start) => {
+  const program = {
+    ...{
+      apiVersion: 'apps/v1',
+      kind: 'Deployment',
+      metadata: { name: 'web', namespace: 'own', generation: 2 },
+    },
+    spec: { ...spec, template: { spec: { containers: [] } } },
+    status: { observedGeneration: 2, ...status },
+  };
+  const state = programState(program, []);
+  expect([state.phase, state.start]).toEqual([phase, start]);
+});
