@@ -33,7 +33,8 @@ test('a blocked peer port on one updated member pauses the rollout; the record a
 });
 
 test('`set-version` and `kubectl wait --for=condition=Ready fleet/kura` end before wave 0 has converged', async () => {
-  await fleet.edit({ canary: { soak: '10m' } });
+  fleet.members.behaviour = (version) => ({ ready: version !== '1.1.0' });
+  await fleet.edit({ pace: { waveDeadline: '10m' } });
   const set = await run('set-version', 'kura', '1.1.0', '--reason', 'a new version');
   expect(set).toMatchObject({ code: 0, stderr: '' });
   await cluster.kubectl(
@@ -47,7 +48,7 @@ test('`set-version` and `kubectl wait --for=condition=Ready fleet/kura` end befo
   expect((await fleet.rollout('1.1.0', 'Running')).status?.waves?.[0]?.converged).toBe(0);
 });
 
-test('an Expedited Fleet updates all at once and records its rollout; `fleet gate` ends with 0, 1 and 124 as specified, and never with 0 for a Fleet without members', async () => {
+test('an Expedited Fleet updates all at once and records its rollout; `fleet gate` ends with 0, 1 and 124 as specified', async () => {
   await fleet.edit({ version: '1.1.0', mode: 'Expedited' });
   const passed = await run('gate', 'kura', '--version', '1.1.0', '--timeout', '30s');
   expect(passed).toMatchObject({ code: 0 });
@@ -59,9 +60,14 @@ test('an Expedited Fleet updates all at once and records its rollout; `fleet gat
   await fleet.rollout('1.2.0', 'Running');
   expect(await run('abort', 'kura', '--reason', 'a test')).toMatchObject({ code: 0 });
   expect(await run('gate', 'kura', '--version', '1.2.0')).toMatchObject({ code: 1 });
+  expect(await run('gate', 'kura', '--version', '1.1.0')).toMatchObject({ code: 1 });
+});
+
+test('`fleet gate` never ends with 0 for a Fleet without members', async () => {
+  expect(await run('gate', 'kura', '--version', '1.0.0')).toMatchObject({ code: 0 });
   await fleet.releases.deleteAndWait('own', 'a', 'b', 'c', 'd');
   await fleet.until(({ status }) => status?.members?.total === 0);
-  expect(await run('gate', 'kura', '--version', '1.1.0', '--timeout', '1s')).toMatchObject({ code: 124 });
+  expect(await run('gate', 'kura', '--version', '1.0.0', '--timeout', '1s')).toMatchObject({ code: 124 });
 });
 
 test('a decision needs a reason, and one that is refused says why', async () => {
