@@ -11,7 +11,7 @@ import { sized } from '../support/size.ts';
 import { configMapIn, deploymentIn, type Fate, sourceOf } from '../support/wavedObjects.ts';
 import { createChart, hookJob, WITH_PASSWORD } from '../sources/chart.ts';
 
-/** The short form kills the controller after every sixth write, starting at a different one in each scenario. */
+/** The short form kills the controller after every twelfth write, starting at a different one in each scenario. */
 const STEP = sized({ short: 12, long: 1 });
 
 const cluster = useCluster();

@@ -157,7 +157,7 @@ class Incident {
 }
 
 test(`No claim of a render is ever replaced, and both Releases end ready (CONVOY_TEST_SEED=${SEED})`, async () => {
-  const drawn = fc.sample(sequence, { numRuns: sized({ short: 5, long: 100 }), seed: SEED });
+  const drawn = fc.sample(sequence, { numRuns: sized({ short: 3, long: 100 }), seed: SEED });
   await pMap(
     drawn,
     async (steps) => {

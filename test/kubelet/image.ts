@@ -12,7 +12,7 @@ const ROOT = join(import.meta.dirname, '..', '..');
 /** A container runtime creates these in each container. */
 const MOUNT_POINTS = ['dev', 'proc', 'tmp', 'var/run/secrets/kubernetes.io/serviceaccount'];
 
-/** The image, built as by `make image`, and unpacked. */
+/** The image, built as by `make image` but not compressed, and unpacked. */
 export interface UnpackedImage {
   /** The root of its containers. */
   root: string;
@@ -35,10 +35,11 @@ export async function unpackedImage(): Promise<UnpackedImage> {
   return { root: join(folder, 'root'), archive, config: (await describe(folder)).config };
 }
 
-/** Changes with the bundles and with the program that builds the image. */
+/** Changes with the bundles, with the programs that render, and with the program that builds the image. */
 async function contentHash(): Promise<string> {
   const hash = createHash('sha256');
-  const files = await Array.fromAsync(glob(['dist/image/**/*.js', 'tools/image/*.ts'], { cwd: ROOT }));
+  const patterns = ['dist/image/**/*.js', 'tools/image/*.ts', 'tools/programs/render/**/*.{go,mod}'];
+  const files = await Array.fromAsync(glob(patterns, { cwd: ROOT }));
   for (const file of files.toSorted()) hash.update(file).update(await readFile(join(ROOT, file)));
   return hash.digest('hex').slice(0, 16);
 }
@@ -49,7 +50,7 @@ async function build(all: string, folder: string): Promise<void> {
   const part = `${folder}.part`;
   await mkdir(join(part, 'root'), { recursive: true });
   const archive = join(part, 'image.tar');
-  await buildArchive(archive, { say: () => undefined });
+  await buildArchive(archive, { gzipLevel: 0, say: () => undefined });
   await run('tar', ['-xf', archive, '-C', part]);
   for (const layer of (await describe(part)).layers)
     await run('tar', ['-xzf', layer, '-C', join(part, 'root')]);

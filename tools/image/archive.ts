@@ -33,6 +33,8 @@ const ACCOUNTS = {
 export interface ImageOptions {
   /** Default: that of this machine. */
   architectures?: readonly Architecture[];
+  /** From 0, for an image that is unpacked at once, to 9. */
+  gzipLevel?: number;
   say: (line: string) => void;
 }
 
@@ -43,7 +45,7 @@ export interface ImageOptions {
  */
 export async function buildArchive(
   file: string,
-  { architectures = [OWN_ARCHITECTURE], say }: ImageOptions,
+  { architectures = [OWN_ARCHITECTURE], gzipLevel, say }: ImageOptions,
 ): Promise<void> {
   const work = await mkdtemp(join(tmpdir(), 'convoy-image-'));
   const blobs = join(work, 'image', 'blobs', 'sha256');
@@ -54,7 +56,7 @@ export async function buildArchive(
       const layers: Layer[] = [];
       for (const folder of await writeFolders(join(work, architecture), architecture, say)) {
         say(`compressing ${basename(folder)} for ${architecture} …`);
-        layers.push(await writeLayer(folder, blobs));
+        layers.push(await writeLayer(folder, blobs, gzipLevel));
       }
       images.push(await writeManifest(blobs, architecture, layers));
     }

@@ -22,10 +22,10 @@ export interface Layer extends Blob {
 /** All files have the same time, so that the same files always become the same layer. */
 const TIME = new Date(0);
 /** Best for node's own binary: higher levels take twice as long and save 1 %. */
-const GZIP = { level: 6 };
+const GZIP_LEVEL = 6;
 
 /** Writes a folder as a layer. @param blobs folder for the result, which is named after its digest */
-export async function writeLayer(folder: string, blobs: string): Promise<Layer> {
+export async function writeLayer(folder: string, blobs: string, level: number = GZIP_LEVEL): Promise<Layer> {
   const files = await filesIn(folder);
   const archive = `${folder}.tar`;
   await create({ file: archive, cwd: folder, portable: true, mtime: TIME, noDirRecurse: true }, files);
@@ -35,7 +35,7 @@ export async function writeLayer(folder: string, blobs: string): Promise<Layer> 
   await pipeline(
     createReadStream(archive),
     through(plain),
-    createGzip(GZIP),
+    createGzip({ level }),
     through(packed),
     createWriteStream(target),
   );

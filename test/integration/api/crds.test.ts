@@ -37,13 +37,14 @@ async function apply(object: KubeObject, ...args: string[]): Promise<string> {
   return kubectl('apply', '--server-side', '-f', await fileOf(object), ...args);
 }
 
-/** Returns the error that kubectl prints when the API server rejects the object. */
+/** Returns the error with which the API server rejects the object. */
 async function refusal(object: KubeObject): Promise<string> {
-  const accepted = kubectl('create', '--dry-run=server', '-f', await fileOf(object));
-  return accepted.then(
-    (output) => expect.fail(`expected an error, but got: ${output}`),
-    (error: unknown) => String(error),
-  );
+  const { plural, namespaced } = RESOURCES[object.kind as keyof typeof RESOURCES];
+  const scope = namespaced ? `/namespaces/${namespace}` : '';
+  const path = `/apis/${object.apiVersion}${scope}/${plural}?dryRun=All&fieldValidation=Strict`;
+  const { status, body } = await cluster.api.request('POST', path, object);
+  expect([400, 422], JSON.stringify(body)).toContain(status);
+  return String(body['message']);
 }
 
 const release = (name: string, spec: object = {}) =>
