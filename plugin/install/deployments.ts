@@ -26,7 +26,7 @@ export async function findPrograms(
   if (off === undefined || force) return found;
   const { text, start = '' } = programState(off, []);
   throw new CliProblem(`${off.metadata.name} in ${off.metadata.namespace ?? ''} is switched off`, {
-    why: [`${text}, so nothing was changed`],
+    why: [`${text}, so the cluster was not changed`],
     hints: [
       'to start it with this version: repeat the command with --force',
       `to start it as it is: ${start}`,
