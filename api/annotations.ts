@@ -37,6 +37,9 @@ export const EDITED_BY = `${PREFIX}edited-by`;
 /** Why. */
 export const EDIT_REASON = `${PREFIX}reason`;
 
+/** On the configurations of Convoy's webhook: the generation after which the webhook has written them once more. */
+export const CONFIRMED_GENERATION = `${PREFIX}confirmed-generation`;
+
 // Labels that Convoy sets on every object that it applies.
 export const RELEASE_LABEL = `${PREFIX}release`;
 export const RELEASE_NAMESPACE_LABEL = `${PREFIX}release-namespace`;

@@ -194,19 +194,19 @@ export class Webhook {
   }
 
   async #maintain(task: string): Promise<void> {
-    if (task === REGISTRATION) {
-      if (this.#material !== undefined) {
-        const { secretPath } = this.#material;
-        await this.#registration?.write({ bundle: bundleOf(this.#material), secretPath });
-        const { entitled } = this.#fleets;
-        if (entitled !== undefined) await this.#registration?.writeMembers(memberWebhooks(entitled));
-      }
-      this.#upkeep.forget(task);
-      return;
-    }
-    const againMs = await this.#certificates.keep();
+    const againMs = await (task === REGISTRATION ? this.#register() : this.#certificates.keep());
     this.#upkeep.forget(task);
     if (againMs !== undefined) this.#upkeep.addAfter(task, againMs);
+  }
+
+  /** @returns the delay until it has to run again, in milliseconds */
+  async #register(): Promise<number | undefined> {
+    const registration = this.#registration;
+    if (registration === undefined || this.#material === undefined) return undefined;
+    await registration.write({ bundle: bundleOf(this.#material), secretPath: this.#material.secretPath });
+    const { entitled } = this.#fleets;
+    if (entitled !== undefined) await registration.writeMembers(memberWebhooks(entitled));
+    return await registration.confirm();
   }
 
   #use(material: Material): void {

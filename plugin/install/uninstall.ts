@@ -31,7 +31,7 @@ export const uninstall: Command = async (call) => {
       gone(['ValidatingWebhookConfiguration', 'MutatingWebhookConfiguration']),
     );
     await steps.run('programs', () => gone(['Deployment']));
-    await steps.run('everything else', async () => {
+    await steps.run('other objects', async () => {
       const isKept = (object: KubeObject): boolean =>
         object.kind === 'Namespace' || (isShared(object) && (others.length > 0 || used.length > 0));
       const rest = [...record.grants, ...record.objects].filter((object) => !isKept(object));

@@ -12,6 +12,7 @@ import { listWatchOf } from '../../kube/watch/listWatch.ts';
 import { Reflector, type ReflectorFault } from '../../kube/watch/reflector.ts';
 import type { Log } from '../base/log.ts';
 import { MEMBER_WEBHOOKS } from '../fleet/memberWebhooks.ts';
+import { Confirmation } from './confirmation.ts';
 
 export const VALIDATE_PATH = '/validate';
 export const MUTATE_PATH = '/mutate';
@@ -70,7 +71,12 @@ export class Configurations {
   readonly #options: ConfigurationsOptions;
   /** Kinds whose match conditions were checked since the start. */
   readonly #checked = new Set<string>();
-  readonly #kinds: { resource: ApiResource; path: string; found: Reflector<WebhookConfiguration> }[];
+  readonly #kinds: {
+    resource: ApiResource;
+    path: string;
+    found: Reflector<WebhookConfiguration>;
+    confirmation: Confirmation;
+  }[];
 
   constructor(options: ConfigurationsOptions) {
     this.#options = options;
@@ -80,7 +86,7 @@ export class Configurations {
       const listWatch = listWatchOf<WebhookConfiguration>(client, resource, { fieldSelector });
       const found = new Reflector(listWatch, { onFault });
       found.addHandler({ onAdd: onChange, onUpdate: onChange, onDelete: onChange });
-      return { resource, path, found };
+      return { resource, path, found, confirmation: new Confirmation() };
     });
   }
 
@@ -128,6 +134,23 @@ export class Configurations {
     ];
     if (resource !== undefined && clientConfig !== undefined && changes.length > 0)
       await client.patch(resource, { name }, { type: 'strategic', patch: { webhooks: changes } });
+  }
+
+  /**
+   * Writes the configurations once more that have changed a moment ago (Confirmation).
+   * @returns the delay until it has to be called again, in milliseconds; undefined: after the next change
+   */
+  async confirm(): Promise<number | undefined> {
+    const { client, name } = this.#options;
+    const waits: number[] = [];
+    for (const { resource, found, confirmation } of this.#kinds) {
+      const configuration = found.get(name);
+      const next = configuration && confirmation.next(configuration, performance.now());
+      if (next === undefined) continue;
+      if ('waitMs' in next) waits.push(next.waitMs);
+      else await client.patch(resource, { name }, { type: 'merge', patch: next.patch });
+    }
+    return waits.length === 0 ? undefined : Math.min(...waits);
   }
 
   async #patch(

@@ -1,5 +1,6 @@
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, beforeAll } from 'vitest';
 import { API_VERSION } from '../../../api/group.ts';
 import {
@@ -13,15 +14,17 @@ import { useCluster, useNamespace } from '../../controlplane/fixture.ts';
 import { tied } from '../../controlplane/processes.ts';
 import { WebhookProcess } from '../../support/webhookProcess.ts';
 import { endInput } from '../../support/input.ts';
+import { releasesPath } from '../../support/releases.ts';
+import { WAIT_LIMIT_MS } from '../../controlplane/limits.ts';
 
 export const WEBHOOK_NAMESPACE = 'convoy-system';
 const WEBHOOK_USER = `system:serviceaccount:${WEBHOOK_NAMESPACE}:convoy-webhook`;
 const ACCESS = new URL('../../../manifests/install/webhook/access.yaml', import.meta.url).pathname;
+const PAUSE_MS = 50;
 const CONFIGURATIONS = '/apis/admissionregistration.k8s.io/v1';
 export const VALIDATING = `${CONFIGURATIONS}/validatingwebhookconfigurations/convoy`;
-const CONFIGURATION_PATHS = ['validatingwebhookconfigurations', 'mutatingwebhookconfigurations'].map(
-  (plural) => `${CONFIGURATIONS}/${plural}/convoy`,
-);
+export const MUTATING = `${CONFIGURATIONS}/mutatingwebhookconfigurations/convoy`;
+export const CONFIGURATION_PATHS = [VALIDATING, MUTATING];
 
 export interface Answer {
   code: number;
@@ -70,7 +73,7 @@ export class Admission {
     return webhook;
   }
 
-  /** Registers a replica by URL, and waits until the webhook configurations have its CA bundle. */
+  /** Registers a replica by URL, and waits until the API server uses it. */
   async register(webhook: WebhookProcess): Promise<void> {
     const url = await webhook.url;
     const registration: Registration = {
@@ -80,7 +83,21 @@ export class Admission {
     };
     for (const configuration of [validatingConfiguration(registration), mutatingConfiguration(registration)])
       await this.api.must('POST', `${CONFIGURATIONS}/${configuration.kind.toLowerCase()}s`, configuration);
-    for (const path of CONFIGURATION_PATHS) await this.#holdsBundle(path);
+    for (const path of CONFIGURATION_PATHS) await this.holdsBundle(path);
+    const endMs = performance.now() + WAIT_LIMIT_MS;
+    for (;;) {
+      const answer = await this.answerToInvalid();
+      if (answer.includes('denied the request')) return;
+      if (performance.now() > endMs) throw new Error(`the API server does not use the webhook: ${answer}`);
+      await delay(PAUSE_MS);
+    }
+  }
+
+  /** What the API server says about a Release that only the webhook can reject. Nothing is created. */
+  async answerToInvalid(): Promise<string> {
+    const invalid = release({ source: { inline: 'kind: [' } }, { name: 'invalid' });
+    const { body } = await this.api.request('POST', `${releasesPath('default')}?dryRun=All`, invalid);
+    return JSON.stringify(body);
   }
 
   /** Runs kubectl as cluster-admin or with another kubeconfig. Resolves even if kubectl fails. */
@@ -125,7 +142,8 @@ export class Admission {
     return new URL(webhook?.clientConfig.url ?? '').pathname.split('/').at(-1) ?? '';
   }
 
-  async #holdsBundle(path: string): Promise<void> {
+  /** Waits until the stored configuration has a CA bundle. */
+  async holdsBundle(path: string): Promise<void> {
     await this.api.waitForNamed(path.slice(0, path.lastIndexOf('/')), 'convoy', (configuration) =>
       (configuration['webhooks'] as { clientConfig: { caBundle?: string } }[]).every(
         ({ clientConfig }) => clientConfig.caBundle !== undefined,
