@@ -10,6 +10,9 @@ const PRESERVE = 'x-kubernetes-preserve-unknown-fields';
 const KEYS_KEYWORD = 'x-kubernetes-list-map-keys';
 const RFC3339 = /^\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}(\.\d+)?(Z|[+-]\d{2}:\d{2})$/;
 
+/** Halves the time to compile. The schemas are Convoy's own, and the API server checks them as CRDs. */
+const QUICK_START = { meta: false, validateSchema: false, code: { optimize: false } } as const;
+
 /** Metadata fields that are accepted here; the API server validates their values itself. */
 const metadata: Json = {
   type: 'object',
@@ -42,7 +45,13 @@ const metadata: Json = {
  * checks.
  */
 export function compile(kind: ConvoyKind): ValidateFunction {
-  const ajv = new Ajv({ allErrors: true, verbose: true, strict: true, allowUnionTypes: true });
+  const ajv = new Ajv({
+    allErrors: true,
+    verbose: true,
+    strict: true,
+    allowUnionTypes: true,
+    ...QUICK_START,
+  });
   ajv.addFormat('date-time', (text) => RFC3339.test(text) && !Number.isNaN(Date.parse(text)));
   // Accepts every value: the schema has `minimum` and `maximum` next to the format.
   for (const format of ['int32', 'int64']) ajv.addFormat(format, true);
