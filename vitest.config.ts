@@ -1,7 +1,7 @@
 import { totalmem } from 'node:os';
 import { defineConfig } from 'vitest/config';
 import { slowness, WAIT_LIMIT_MS } from './test/controlplane/limits.ts';
-import { LongestFirst } from './test/run/longestFirst.ts';
+import { FileOrder } from './test/run/fileOrder.ts';
 import { sized } from './test/support/size.ts';
 
 // unit: no cluster. cluster: a real Kubernetes, one control plane for each worker (test/run/clusters.ts).
@@ -35,7 +35,7 @@ export default defineConfig({
     // The summary shows only the message of a failure, so it needs the values in it.
     chaiConfig: { truncateThreshold: 300 },
     env: { CONVOY_TEST_WAIT_LIMIT_MS: String(waitLimitMs) },
-    sequence: { sequencer: LongestFirst },
+    sequence: { sequencer: FileOrder },
     projects: [
       {
         extends: true,

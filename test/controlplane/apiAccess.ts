@@ -1,4 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
+import { createSecureContext } from 'node:tls';
 import { Agent, request } from 'undici';
 import type { Dispatcher } from 'undici';
 import { WAIT_LIMIT_MS } from './limits.ts';
@@ -39,7 +40,8 @@ export class ApiAccess {
     const { ca, cert, key } = credentials;
     this.#credentials = credentials;
     this.#agent = new Agent({
-      connect: { ...(ca && { ca }), ...(cert && { cert }), ...(key && { key }) },
+      // Each watch opens a connection: they share the parsed certificates.
+      connect: { secureContext: createSecureContext({ ca, cert, key }) },
       bodyTimeout: 0,
       // All requests would share one HTTP/2 session, whose memory is limited.
       allowH2: false,

@@ -33,8 +33,14 @@ export class Child {
       cwd: dir,
       // Use a separate process group, so that Ctrl-C in the terminal stops only the tests, which then stop their children.
       detached: true,
-      // Less frequent garbage collection saves a tenth of the CPU time and costs a few hundred megabytes.
-      env: { PATH: process.env['PATH'], HOME: dir, TMPDIR: dir, GOGC: '300' },
+      env: {
+        PATH: process.env['PATH'],
+        HOME: dir,
+        TMPDIR: dir,
+        // Less frequent garbage collection saves a tenth of the CPU time and costs a few hundred megabytes.
+        GOGC: '300',
+        GOMAXPROCS: process.env['CONVOY_TEST_CORES_PER_PROGRAM'],
+      },
       stdio: ['ignore', log, log],
     });
     closeSync(log);

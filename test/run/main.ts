@@ -1,4 +1,5 @@
 import { globSync, writeFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import { delimiter, join } from 'node:path';
 import {
   createVitest,
@@ -36,6 +37,10 @@ delete process.env['NODE_EXTRA_CA_CERTS'];
 
 // A sandbox has the lowest priority. In a pod it only yields to Convoy; here it would yield to all clusters, and miss its time limit.
 if (process.env['CONVOY_TEST_TIMES'] !== '1') process.env['CONVOY_SANDBOX_PRIORITY'] = 'normal';
+
+// The control planes share the cores. With more threads than their share, they spend a tenth of their CPU time on waking them.
+if (process.env['CONVOY_TEST_TIMES'] !== '1')
+  process.env['CONVOY_TEST_CORES_PER_PROGRAM'] ??= String(Math.ceil(availableParallelism() / 3));
 
 // Convoy finds the programs that render charts and kustomizations on the PATH.
 const programs = await ensurePrograms('render', (line) => console.log(line));

@@ -100,7 +100,9 @@ export class Releases {
   /** Deletes Releases, and waits until they are gone. */
   async deleteAndWait(...names: readonly string[]): Promise<void> {
     const deleted = names.length === 0 ? [NAME] : names;
-    await this.cluster.kubectl('delete', 'release', ...deleted, '-n', this.namespace);
+    const path = releasesPath(this.namespace);
+    for (const name of deleted) await this.cluster.api.must('DELETE', `${path}/${name}`);
+    for (const name of deleted) await this.cluster.api.waitForGone(path, name);
   }
 
   /** Waits until Ready has this reason for the current generation. */
