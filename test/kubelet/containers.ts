@@ -14,14 +14,15 @@ const API = { host: '10.96.0.1', port: '443' };
  * process stays, so that everything ends with it.
  */
 const SANDBOX = `
-root=$1 folder=$2 account=$3 ip=$4 node=$5 relay=$6 user=$7 home=$8
-shift 8
+root=$1 folder=$2 account=$3 ip=$4 node=$5 relay=$6 user=$7 home=$8 bundles=$9
+shift 9
 ip link set lo up
 ip address add "$ip/32" dev lo
 ip address add ${API.host}/32 dev lo
 "$node" "$relay" "$folder" "$ip" ${API.host} ${API.port} &
 until [ -S "$folder/in.sock" ]; do sleep 0.02; done
 mount --bind "$root" "$root"
+mount --bind -o ro "$bundles" "$root$home"
 mount --rbind /dev "$root/dev"
 mount -t proc proc "$root/proc"
 mount -t tmpfs -o mode=1777 tmpfs "$root/tmp"
@@ -53,13 +54,13 @@ export class Containers implements Runtime {
     });
     api.listen(join(folder, 'api.sock'));
     await once(api, 'listening');
-    const { root, config } = this.#image;
+    const { root, bundles, config } = this.#image;
     const relay = join(import.meta.dirname, 'relay.ts');
     const isRoot = process.getuid?.() === 0;
     const { runAsUser } = (pod['spec'] as { securityContext?: { runAsUser?: number } }).securityContext ?? {};
     // Without root, only one user exists in the container.
     const user = isRoot ? (runAsUser === undefined ? config.User : `${runAsUser}:0`) : '0:0';
-    const args = [root, folder, account, ip, process.execPath, relay, user, config.WorkingDir];
+    const args = [root, folder, account, ip, process.execPath, relay, user, config.WorkingDir, bundles];
     const { child, ended, log } = startProgram(
       [
         'unshare',

@@ -1,14 +1,10 @@
 import { createHash } from 'node:crypto';
-import { cp, mkdir, mkdtemp, readdir, rename, rm, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, rename, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { create } from 'tar';
-import { buildImage } from './build.ts';
-import { copyDebian } from './debian.ts';
+import { CONTAINER_CONFIG, writeContent } from './content.ts';
 import { type Blob, type Layer, writeLayer } from './layer.ts';
-import { imageNode } from './node.ts';
-import { softwareBill } from './sbom.ts';
-import { ensurePrograms } from '../programs/go.ts';
 import { type Architecture, architectureOf, OWN_ARCHITECTURE } from './architecture.ts';
 import packageJson from '../../package.json' with { type: 'json' };
 
@@ -22,13 +18,6 @@ const TYPES = {
   manifest: 'application/vnd.oci.image.manifest.v1+json',
   index: 'application/vnd.oci.image.index.v1+json',
 } as const;
-
-/** A user without any right on the node. */
-const USER = 65532;
-const ACCOUNTS = {
-  'etc/passwd': `root:x:0:0:root:/:/bin/false\nconvoy:x:${USER}:${USER}:convoy:/tmp:/bin/false\n`,
-  'etc/group': `root:x:0:\nconvoy:x:${USER}:\n`,
-};
 
 export interface ImageOptions {
   /** Default: that of this machine. */
@@ -54,7 +43,10 @@ export async function buildArchive(
     const images: Image[] = [];
     for (const architecture of architectures) {
       const layers: Layer[] = [];
-      for (const folder of await writeFolders(join(work, architecture), architecture, say)) {
+      const folderOf = (layer: string): string => join(work, architecture, layer);
+      const folders = [folderOf('system'), folderOf('runtime'), folderOf('convoy')] as const;
+      await writeContent(folders, architecture, say);
+      for (const folder of folders) {
         say(`compressing ${basename(folder)} for ${architecture} …`);
         layers.push(await writeLayer(folder, blobs, gzipLevel));
       }
@@ -72,29 +64,6 @@ export async function buildArchive(
   } finally {
     await rm(work, { recursive: true, force: true });
   }
-}
-
-/** @returns the folders that become the layers */
-async function writeFolders(
-  work: string,
-  architecture: Architecture,
-  say: ImageOptions['say'],
-): Promise<string[]> {
-  const [system, runtime, convoy] = [join(work, 'system'), join(work, 'runtime'), join(work, 'convoy')];
-  for (const folder of [system, runtime, convoy]) await mkdir(folder, { recursive: true });
-  const node = await imageNode(ROOT, architecture);
-  const tools = await ensurePrograms('render', say, architecture);
-  const programs = (await readdir(tools)).map((name) => join(tools, name));
-  say('copying git, ssh, certificates and time zones from packages of Debian …');
-  const debian = await copyDebian(system, architecture, [node]);
-  for (const [path, text] of Object.entries(ACCOUNTS)) await writeFile(join(system, path), text);
-  for (const program of [node, ...programs]) await cp(program, join(runtime, 'usr/bin', basename(program)));
-  await buildImage(join(convoy, 'convoy'));
-  await writeFile(
-    join(convoy, 'convoy', 'sbom.spdx.json'),
-    await softwareBill(debian, programs, architecture),
-  );
-  return [system, runtime, convoy];
 }
 
 /** The image for one architecture. */
@@ -120,14 +89,7 @@ async function writeManifest(
     architecture,
     os: 'linux',
     config: {
-      User: `${USER}:${USER}`,
-      Env: [
-        'PATH=/usr/bin',
-        'HOME=/tmp',
-        'MALLOC_ARENA_MAX=2',
-        'SSL_CERT_FILE=/etc/ssl/certs/ca-certificates.crt',
-      ],
-      WorkingDir: '/convoy',
+      ...CONTAINER_CONFIG,
       Labels: {
         'org.opencontainers.image.title': name,
         'org.opencontainers.image.version': version,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { pushImage } from '../../../plugin/install/pushImage.ts';
-import { unpackedImage } from '../../kubelet/image.ts';
+import { packedImage } from '../../kubelet/image.ts';
 import { useRegistry } from '../../sources/registryServer.ts';
 
 const LIMIT_MS = 300_000;
@@ -14,7 +14,7 @@ interface Manifest {
 test(
   'The image is uploaded completely, and named by its digest',
   async () => {
-    const { archive } = await unpackedImage();
+    const { archive } = await packedImage();
     const { host, url } = registry();
     const notes: string[] = [];
     const options = { file: archive, env: {}, signal: AbortSignal.timeout(LIMIT_MS) };
