@@ -7,6 +7,7 @@ import { CANARY } from '../support/canary.ts';
 import { useController } from '../support/useController.ts';
 import { configMapYaml, readyMessage } from '../support/releases.ts';
 import { deploymentIn, type Fate, sourceOf } from '../support/wavedObjects.ts';
+import { LONG_ONLY } from '../support/size.ts';
 
 // Secret values must not be leaked. The fixtures search for them in the log and the metrics of the controller, in Events,
 // statuses and inventories of the namespace, and in the output of kubectl convoy.
@@ -143,7 +144,7 @@ test('No Secret value is leaked when a Secret is applied, edited by another user
   await runAllCommands();
 });
 
-test('No Secret value is leaked when an update of an immutable Secret is rejected', async () => {
+test('No Secret value is leaked when an update of an immutable Secret is rejected', LONG_ONLY, async () => {
   await applyFirstVersion('immutable: true\n');
   await write(secretYaml('2', 'immutable: true\n'), copyYaml, store());
   expect(readyMessage(await releases.ready('DryRunFailed'))).toContain('Secret keys');
