@@ -49,6 +49,8 @@ const WITH_MEMORY_LIMIT = `ulimit -d "$1" && ${WITH_LIMITS}`;
 const BLOCK = 512;
 export const MAX_STDERR = 16 * 1024;
 const OUT_OF_MEMORY = /out of memory|cannot allocate memory|memory exhausted|mmap failed/i;
+/** The garbage collector of Go does not check all of its own allocations: if one is refused, it crashes on the null pointer. */
+const RUNTIME_CRASH = /^SIGSEGV: .*\nPC=.*\n\ngoroutine 0 .*\nruntime\./m;
 
 /**
  * Runs a program and returns its output.
@@ -101,7 +103,7 @@ export function failureOf(
   { code, limit, stderr }: { code: number | null; limit: ExceededLimit | undefined; stderr: string },
 ): ProgramFailed {
   const name = file.split('/').at(-1) ?? file;
-  const exceeded = limit ?? (OUT_OF_MEMORY.test(stderr) ? 'memory' : undefined);
+  const exceeded = limit ?? (OUT_OF_MEMORY.test(stderr) || RUNTIME_CRASH.test(stderr) ? 'memory' : undefined);
   const reasons: Record<ExceededLimit, string> = {
     time: `${name} took longer than ${limits.timeoutMs / 1000}s, or ${limits.cpuSeconds}s of CPU time`,
     memory: `${name} needs more memory than ${limits.memoryMiB} MiB`,
