@@ -22,7 +22,8 @@ ip address add ${API.host}/32 dev lo
 "$node" "$relay" "$folder" "$ip" ${API.host} ${API.port} &
 until [ -S "$folder/in.sock" ]; do sleep 0.02; done
 mount --bind "$root" "$root"
-mount --bind -o ro "$bundles" "$root$home"
+mount --bind "$bundles" "$root$home"
+mount -o remount,bind,ro "$root$home"
 mount --rbind /dev "$root/dev"
 mount -t proc proc "$root/proc"
 mount -t tmpfs -o mode=1777 tmpfs "$root/tmp"
