@@ -47,6 +47,8 @@ export interface ControllerOptions {
   time: SteadyTime;
   /** Where the API servers of Clusters may be. */
   clusterNetworks: AllowedNetworks;
+  /** Where receivers of notifications may be. */
+  receiverNetworks: AllowedNetworks;
   /** Where pods of the own cluster may serve their reports. */
   podNetworks: AllowedNetworks;
   /** Where git servers, registries and HTTP servers with sources may be. */
@@ -100,7 +102,7 @@ export class Controller {
       running,
     );
     this.#rules = this.#addRules();
-    this.#sender = manager.add(new Sender(networks), (part) => ({ stop: () => part.stop() }));
+    this.#sender = manager.add(new Sender(options.receiverNetworks), (part) => ({ stop: () => part.stop() }));
     this.#services = this.#addServices();
     const clusters = manager.add(
       new Clusters(this.#services, {

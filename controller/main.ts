@@ -127,6 +127,7 @@ function createController(unfenced: Transport, fence: Fence, shared: Shared): Co
     {
       time,
       clusterNetworks: options.clusterNetworks,
+      receiverNetworks: options.receiverNetworks,
       sourceNetworks: options.sourceNetworks,
       podNetworks: options.podNetworks,
       defaultServiceAccount: options.defaultServiceAccount,

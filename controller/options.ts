@@ -137,6 +137,8 @@ export interface Options {
   logLevel: string;
   /** Where the API servers of Clusters may be. */
   clusterNetworks: AllowedNetworks;
+  /** Where receivers of notifications may be. */
+  receiverNetworks: AllowedNetworks;
   /** Where pods of the own cluster may serve their reports. */
   podNetworks: AllowedNetworks;
   /** Where git servers, registries and HTTP servers with sources may be. */
@@ -177,10 +179,14 @@ export const USAGE = `convoy-controller: applies Releases and keeps them applied
   --act-as-controller  Releases without spec.serviceAccountName act with the rights of the controller; this gives these
                        rights to everyone who can write Releases
   --remote-networks CIDR[,CIDR…]
-                       networks in which Clusters may be (default: all addresses except loopback and link-local ones)
+                       networks in which Clusters may be, and, without --receiver-networks, receivers of notifications
+                       (default: all addresses except loopback and link-local ones)
+  --receiver-networks CIDR[,CIDR…]
+                       networks in which receivers of notifications may be; 0.0.0.0/0,::/0 for all except loopback and
+                       link-local addresses (default: those of --remote-networks)
   --allow-loopback-clusters
-                       also allow Clusters at loopback and link-local addresses; this gives everyone who can write Secrets and
-                       Clusters access to the services on this machine
+                       also allow Clusters and receivers at loopback and link-local addresses; this gives everyone who can
+                       write Secrets and Clusters access to the services on this machine
   --allow-loopback-sources
                        also fetch sources from loopback and link-local addresses; this gives everyone who can write Releases
                        access to the services on this machine
@@ -236,7 +242,11 @@ export function parseOptions(args: string[]): Options | undefined {
     defaultServiceAccount: defaultServiceAccountOf(values),
     logLevel,
     podNetworks: new AllowedNetworks({ local: values['allow-loopback-clusters'] ?? false }),
-    clusterNetworks: networksOf(values['remote-networks'], values['allow-loopback-clusters']),
+    clusterNetworks: networksOf('remote-networks', values),
+    receiverNetworks: networksOf(
+      values['receiver-networks'] === undefined ? 'remote-networks' : 'receiver-networks',
+      values,
+    ),
     sourceNetworks: new AllowedNetworks({ local: values['allow-loopback-sources'] ?? false }),
     fleetMemberMetrics: values['fleet-member-metrics'] ?? false,
     prometheus,
@@ -277,12 +287,16 @@ function defaultServiceAccountOf(values: {
 }
 
 /** @throws UsageError */
-function networksOf(networks: string | undefined, local = false): AllowedNetworks {
+function networksOf(
+  flag: 'remote-networks' | 'receiver-networks',
+  values: ReturnType<typeof parse>,
+): AllowedNetworks {
+  const { [flag]: networks, 'allow-loopback-clusters': local = false } = values;
   try {
     return new AllowedNetworks({ only: networks?.split(','), local });
   } catch (cause) {
     const expected = 'it takes networks separated by commas, for example 10.0.0.0/8,fd00::/8';
-    throw new UsageError(`--remote-networks ${networks}: ${expected}`, { cause });
+    throw new UsageError(`--${flag} ${networks}: ${expected}`, { cause });
   }
 }
 
@@ -308,6 +322,7 @@ function parse(args: string[]) {
         'act-as-controller': { type: 'boolean' },
         'log-level': { type: 'string' },
         'remote-networks': { type: 'string' },
+        'receiver-networks': { type: 'string' },
         'allow-loopback-clusters': { type: 'boolean' },
         'allow-loopback-sources': { type: 'boolean' },
         ...PROMETHEUS_FLAGS,

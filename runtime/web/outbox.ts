@@ -86,7 +86,7 @@ export class Outbox {
 function whyUnanswered(cause: unknown): string {
   if (cause instanceof ProxyError) return cause.message;
   if (cause instanceof RefusedAddressError)
-    return `its receiver has an address that is not allowed – see the flag ${cause.isLocal ? '--allow-loopback-clusters' : '--remote-networks'} of the controller`;
+    return `its receiver has an address that is not allowed – see the flag ${cause.isLocal ? '--allow-loopback-clusters' : '--receiver-networks'} of the controller`;
   const code = codeOf(cause);
   if (/CERT|SIGNATURE/.test(code))
     return `the certificate of its receiver is not accepted (${code}) – for a private certificate authority, see docs/platforms.md`;
