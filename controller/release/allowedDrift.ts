@@ -2,7 +2,13 @@ import { allowanceId, parseAllowances } from '../../api/allowedDrift.ts';
 import { ALLOWED_DRIFT } from '../../api/annotations.ts';
 import { keyString } from '../../api/object.ts';
 import type { AllowedDrift, Release } from '../../api/release.ts';
-import { allowedNow, excuseText, fieldsText } from '../../engine/status/allowances.ts';
+import {
+  allowedNow,
+  endsTooLate,
+  excuseText,
+  fieldsText,
+  tooLateText,
+} from '../../engine/status/allowances.ts';
 import { endingNews } from '../../engine/notifications/news.ts';
 import { report } from '../run/report.ts';
 import type { StoredRelease } from '../run/run.ts';
@@ -16,17 +22,22 @@ export async function takeAllowances(services: Services, stored: StoredRelease):
   const { release } = stored;
   const { allowedDrift: before = [], ...status } = release.status ?? {};
   const entries = parseAllowances(release.metadata.annotations?.[ALLOWED_DRIFT]);
-  if ('invalid' in entries) {
-    const message = `annotation ${ALLOWED_DRIFT}: ${entries.invalid} – replace it with: kubectl convoy release allow-drift`;
+  const now = services.now().getTime();
+  const problems =
+    'invalid' in entries
+      ? [
+          `annotation ${ALLOWED_DRIFT}: ${entries.invalid} – replace it with: kubectl convoy release allow-drift`,
+        ]
+      : entries.filter((one) => endsTooLate(one, now)).map(tooLateText);
+  for (const message of problems)
     report(services, release, {
       type: 'Warning',
       reason: 'AllowedDriftInvalid',
       action: 'Reconcile',
       message,
     });
-  }
   // A typing error does not end the edits that were allowed before it.
-  const allowed = allowedNow('invalid' in entries ? before : entries, services.now().getTime());
+  const allowed = allowedNow('invalid' in entries ? before : entries, now);
   if (allowed.length + before.length === 0) return;
   await stored.write(allowed.length === 0 ? status : { ...status, allowedDrift: allowed });
   announce(services, release, before, allowed);

@@ -1,4 +1,5 @@
-import type { Allowance } from '../../api/allowedDrift.ts';
+import { type Allowance, LONGEST_ALLOWANCE_MS } from '../../api/allowedDrift.ts';
+import { ALLOWED_DRIFT } from '../../api/annotations.ts';
 import { describe } from '../../api/object.ts';
 import type { AllowedDrift, Release } from '../../api/release.ts';
 import { conditionOf } from './conditions.ts';
@@ -6,16 +7,27 @@ import { conditionOf } from './conditions.ts';
 // When emergency edits are allowed (docs/emergency-edits.md, "The end"). Times are in milliseconds since the epoch.
 
 const WARN_BEFORE_MS = 15 * 60_000;
+/** The longest edit must also be allowed if the clock of its writer is a little ahead. */
+const SKEW_MS = 60_000;
 
 function warnsAt({ since, until }: Allowance): number {
   const end = Date.parse(until);
   return end - Math.min(WARN_BEFORE_MS, (end - Date.parse(since)) / 4);
 }
 
+/** Such an entry does not count. Cutting it to 7 days instead would move its end with each reconcile. */
+export function endsTooLate({ until }: Allowance, now: number): boolean {
+  return Date.parse(until) > now + LONGEST_ALLOWANCE_MS + SKEW_MS;
+}
+
+export function tooLateText(allowance: Allowance): string {
+  return `annotation ${ALLOWED_DRIFT}: edits of ${fieldsText(allowance)} are not allowed: until ${allowance.until} is more than 7 days from now – set an earlier end with: kubectl convoy release allow-drift`;
+}
+
 /** `status.allowedDrift` for the entries of the annotation. */
 export function allowedNow(entries: readonly Allowance[], now: number): AllowedDrift[] {
   return entries
-    .filter(({ until }) => now < Date.parse(until))
+    .filter((entry) => now < Date.parse(entry.until) && !endsTooLate(entry, now))
     .map((entry) => (now < warnsAt(entry) ? entry : { ...entry, endsSoon: true }));
 }
 

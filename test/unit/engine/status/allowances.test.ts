@@ -14,3 +14,24 @@ test.each([
   const allowed = allowedNow([entry], now * MINUTE);
   expect([nextChangeOf(allowed), allowed[0]?.endsSoon]).toEqual([next && next * MINUTE, endsSoon]);
 });
+
+const DAY = 24 * 60 * MINUTE;
+
+test.each([
+  [0, 7, 0, true],
+  [1, 2, 0, true],
+  [2, 9, 0, false],
+  [2, 9, 9, false],
+  [700, 701, 0, false],
+  [700, 701, 8, false],
+])('An edit from day %i to day %i is allowed on day %i: %s', (since, until, now, isAllowed) => {
+  const times = { since: new Date(since * DAY).toISOString(), until: new Date(until * DAY).toISOString() };
+  const entry = { group: '', kind: 'A', namespace: '', name: 'a', paths: [], reason: '', ...times };
+  expect(allowedNow([entry], now * DAY)).toEqual(isAllowed ? [entry] : []);
+});
+
+test('An edit of 7 days is allowed if the clock of its writer is some seconds ahead', () => {
+  const times = { since: new Date(5_000).toISOString(), until: new Date(7 * DAY + 5_000).toISOString() };
+  const entry = { group: '', kind: 'A', namespace: '', name: 'a', paths: [], reason: '', ...times };
+  expect(allowedNow([entry], 0)).toEqual([entry]);
+});
