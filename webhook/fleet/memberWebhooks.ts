@@ -6,7 +6,7 @@ import { byAge } from '../../engine/fleet/membership.ts';
 
 /** The end of the names of the webhooks that are added for Fleets. */
 export const MEMBER_WEBHOOKS = '.members.convoy.kumodo.io';
-/** The API server matches every write against each of them. The controller corrects the members of younger Fleets. */
+/** The API server matches every write against each of them. The controller corrects the members of the other Fleets. */
 const MAX_WEBHOOKS = 100;
 
 /**
@@ -15,34 +15,44 @@ const MAX_WEBHOOKS = 100;
  * @param fleets those that may write their members
  */
 export function memberWebhooks(fleets: readonly Fleet[]): { name: string }[] {
-  const webhooks = fleets.toSorted(byAge).flatMap(({ metadata, spec, status }) => {
-    if (status?.memberResource === undefined) return [];
-    const { apiVersion, selector, namespaceSelector } = spec.members;
-    const rule = {
-      apiGroups: [groupOf(apiVersion)],
-      apiVersions: [versionOf(apiVersion)],
-      resources: [status.memberResource],
-    };
-    const webhook = {
-      admissionReviewVersions: ['v1'],
-      sideEffects: 'None',
-      failurePolicy: 'Ignore',
-      timeoutSeconds: 2,
-      rules: [{ ...rule, operations: ['CREATE', 'UPDATE'] }],
-      objectSelector: selector,
-      namespaceSelector: namespaceSelector ?? {
-        matchLabels: { 'kubernetes.io/metadata.name': metadata.namespace },
-      },
-      matchConditions: [
-        {
-          name: 'not-by-the-fleet',
-          expression: `!has(request.options.fieldManager) || request.options.fieldManager != '${FLEET_MANAGER}'`,
+  const webhooks = inTurns(fleets.filter(({ status }) => status?.memberResource !== undefined)).map(
+    (fleet) => {
+      const { metadata, spec, status } = fleet;
+      const { apiVersion, selector, namespaceSelector } = spec.members;
+      const rule = {
+        apiGroups: [groupOf(apiVersion)],
+        apiVersions: [versionOf(apiVersion)],
+        resources: [status?.memberResource],
+      };
+      const webhook = {
+        admissionReviewVersions: ['v1'],
+        sideEffects: 'None',
+        failurePolicy: 'Ignore',
+        timeoutSeconds: 2,
+        rules: [{ ...rule, operations: ['CREATE', 'UPDATE'] }],
+        objectSelector: selector,
+        namespaceSelector: namespaceSelector ?? {
+          matchLabels: { 'kubernetes.io/metadata.name': metadata.namespace },
         },
-      ],
-    };
-    const name =
-      createHash('sha256').update(JSON.stringify(webhook)).digest('hex').slice(0, 16) + MEMBER_WEBHOOKS;
-    return [[name, { name, ...webhook }] as const];
-  });
+        matchConditions: [
+          {
+            name: 'not-by-the-fleet',
+            expression: `!has(request.options.fieldManager) || request.options.fieldManager != '${FLEET_MANAGER}'`,
+          },
+        ],
+      };
+      const name =
+        createHash('sha256').update(JSON.stringify(webhook)).digest('hex').slice(0, 16) + MEMBER_WEBHOOKS;
+      return [name, { name, ...webhook }] as const;
+    },
+  );
   return [...new Map(webhooks).values()].slice(0, MAX_WEBHOOKS);
+}
+
+/** The oldest Fleet of each namespace, then the second one of each, and so on, so that no namespace crowds out another. */
+function inTurns(fleets: readonly Fleet[]): Fleet[] {
+  return [...Map.groupBy(fleets.toSorted(byAge), ({ metadata }) => metadata.namespace).values()]
+    .flatMap((ofNamespace) => ofNamespace.map((fleet, turn) => ({ fleet, turn })))
+    .sort((a, b) => a.turn - b.turn)
+    .map(({ fleet }) => fleet);
 }
