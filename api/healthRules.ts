@@ -75,7 +75,7 @@ export const GLOBAL_HEALTH_RULE_SET: KindDefinition = {
   singular: 'globalhealthruleset',
   shortName: 'hrs',
   description:
-    'Health rules for all namespaces. A Release uses the rule sets that its healthAssessment.globalRuleSetSelector selects, ordered by name.',
+    'Health rules for all namespaces. A Release uses the rule sets that its healthAssessment.globalRuleSetSelector selects, or else those that come with Convoy, ordered by name.',
   spec,
   status,
   columns: [

@@ -50,7 +50,11 @@ const healthAssessment = object(
   'How health is assessed. If absent, health is not checked: no wave waits, and every render counts as healthy.',
   {
     deadline: optional(duration('Time in which a new render must become healthy.')),
-    globalRuleSetSelector: optional(labelSelector('Selects the GlobalHealthRuleSets to use.')),
+    globalRuleSetSelector: optional(
+      labelSelector(
+        'Selects the GlobalHealthRuleSets to use. If absent: those that come with Convoy. For none, select the label convoy.kumodo.io/rules with the value none.',
+      ),
+    ),
     rules: optional(
       healthRules('Health rules for this Release; they override the GlobalHealthRuleSets.', 64),
     ),

@@ -386,6 +386,9 @@ export const releaseStatus = object('Observed state of the Release; written only
       renderRef: renderRef(),
       startedAt: time('When the rollout started, moved by the time in which it was paused.'),
       pausedAt: optional(time('Since when it only waits for a paused workload.')),
+      hasDefaultRules: optional(
+        boolean('Absent if it was begun by a version that used no rule sets without a selector.'),
+      ),
       message: optional(message('Details of the state.')),
     }),
   ),

@@ -450,13 +450,13 @@ export const VERBS: readonly Verb[] = [
   {
     path: ['health', 'check'],
     summary: 'Show the health of objects from files, and test health rules, offline',
-    flags: ['filename', 'rules', 'output', 'no-headers'],
+    flags: ['filename', 'rules', 'no-shipped-rules', 'output', 'no-headers'],
     flagTexts: { output: 'table, wide, json, yaml' },
     isOffline: true,
     examples: [
-      ['health check -f objects.yaml', 'Use the built-in rules'],
-      ['health check -f objects/ --rules rules.yaml', 'Use these rules first, then the built-in ones'],
-      ['health check -f - --rules manifests/health -o json', 'Read objects from stdin and print JSON'],
+      ['health check -f objects.yaml', 'Use the rules that come with Convoy'],
+      ['health check -f objects/ --rules rules.yaml', 'Use these rules first, then those of Convoy'],
+      ['health check -f - -o json', 'Read objects from stdin and print JSON'],
     ],
     load: async () => (await import('./offline/commands.ts')).healthCheck,
   },

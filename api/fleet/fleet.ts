@@ -125,6 +125,11 @@ const members = object(
         FLEET_DEFAULTS.reportPath,
       ),
     ),
+    globalRuleSetSelector: optional(
+      labelSelector(
+        'For custom resources: selects the GlobalHealthRuleSets to use. If absent: those that come with Convoy.',
+      ),
+    ),
     failedWhen: optional(
       string('A CEL expression that is true if an update has failed for good.', MAX_EXPRESSION, {
         minLength: 1,
@@ -387,6 +392,9 @@ const status = object('Observed state of the Fleet; written only by the controll
     ),
   ),
   memberResource: optional(string('Plural name of the kind of the members, unless they are Releases.', 63)),
+  serviceAccountName: optional(
+    string('The ServiceAccount that writes the members; empty if the controller uses its own rights.', 253),
+  ),
   accounts: optional(integer('Number of accounts.')),
   versions: optional(
     list(

@@ -19,6 +19,7 @@ import { ServiceAccounts } from '../run/serviceAccounts.ts';
 import type { Services } from '../run/services.ts';
 import type { FleetCatalogue } from './catalogue.ts';
 import { MemberExpressions } from './expressions.ts';
+import { MemberRules } from './memberRules.ts';
 import { type Members, membersOf } from './members.ts';
 import { isWaiting, type Known, learn, refusalOf } from './known.ts';
 import { Notifier } from './notifier.ts';
@@ -74,6 +75,7 @@ export class Fleets {
   /** `skipWhen` and `failedWhen`, which signals must not deprive of their CPU time. */
   readonly #conditions: MemberExpressions;
   readonly #queries: Queries;
+  readonly #rules: MemberRules;
   readonly #notifier: Notifier;
   readonly #errors: UnexpectedErrors<Fleet>;
   readonly #listFailed = Promise.withResolvers<undefined>();
@@ -88,6 +90,7 @@ export class Fleets {
     this.#samples = new Samples(services.reports, options.isOwn);
     this.#expressions = new MemberExpressions(services.now);
     this.#conditions = new MemberExpressions(services.now);
+    this.#rules = new MemberRules(services);
     this.#sources = new MemberSources(services, {
       releases: releaseSource(options, this.#samples),
       prometheus: options.prometheus,
@@ -216,7 +219,9 @@ export class Fleets {
       const source = this.#hasLists() && known.written.areSeen ? await this.#sources.of(fleet) : undefined;
       const seen =
         source &&
-        ('reason' in source ? { members: [], obstacle: source } : await this.#see(fleet, known, source));
+        ('reason' in source
+          ? { members: [], obstacle: source }
+          : await this.#see(fleet, known, source, signal));
       if (seen === undefined) {
         this.#queue.addAfter(key, APART_MS);
         return;
@@ -234,8 +239,14 @@ export class Fleets {
   }
 
   /** @returns undefined if it is not known yet for all members whether they are left out or have failed */
-  async #see(fleet: Fleet, known: Known, source: MemberSource): Promise<Seen | undefined> {
+  async #see(
+    fleet: Fleet,
+    known: Known,
+    source: MemberSource,
+    signal: AbortSignal,
+  ): Promise<Seen | undefined> {
     known.source = source;
+    const byRule = await this.#rules.of(fleet, signal);
     const older = this.#fleets
       .list()
       .filter(
@@ -251,6 +262,7 @@ export class Fleets {
       labelsOf: this.#catalogue.labelsOf,
       expressions: this.#conditions,
       valuesOf: values.of,
+      byRule,
     });
     if (isIncomplete) return undefined;
     const { members: before } = known.view;
@@ -272,6 +284,7 @@ export class Fleets {
     const { members } = seen;
     const decision = tick({
       answersAgeMs: 0,
+      serviceAccountName: fleet.spec.serviceAccountName ?? this.#options.defaultServiceAccount ?? '',
       ...seen,
       fleet,
       rollouts: this.#rolloutsOf(fleet),

@@ -3,6 +3,7 @@ import type { KubeObject } from '../../api/object.ts';
 import { type Member, memberKey, memberOf } from '../../engine/fleet/member.ts';
 import { isSelected, keeperOf, type LabelsOf } from '../../engine/fleet/membership.ts';
 import type { MemberExpressions } from './expressions.ts';
+import type { ByRule } from './memberRules.ts';
 import type { MemberSource } from './source.ts';
 
 interface MembersOptions {
@@ -14,6 +15,7 @@ interface MembersOptions {
   expressions: MemberExpressions;
   /** Reads the signals that pods do not report. */
   valuesOf: (object: KubeObject) => Pick<Member, 'values' | 'idle'>;
+  byRule: ByRule;
 }
 
 /** The members of a Fleet, and those that an older Fleet keeps. */
@@ -26,7 +28,7 @@ export interface Members {
 
 export function membersOf(
   fleet: Fleet,
-  { source, older, labelsOf, expressions, valuesOf }: MembersOptions,
+  { source, older, labelsOf, expressions, valuesOf, byRule }: MembersOptions,
 ): Members {
   const { namespace = '' } = fleet.metadata;
   const { skipWhen, failedWhen } = fleet.spec.members;
@@ -59,6 +61,7 @@ export function membersOf(
         sample: source.sampleOf(object, fleet),
         values,
         idle,
+        byRule: byRule(object),
       }),
     );
   }

@@ -2,6 +2,7 @@ import { RESOURCES } from '../../api/group.ts';
 import type { GlobalHealthRuleSet } from '../../api/healthRules.ts';
 import type { Release } from '../../api/release.ts';
 import { localRules, type Rule, rulesOfSet, selectedSets } from '../../engine/health/rule.ts';
+import { usesRuleSets } from '../../engine/health/shipped.ts';
 import type { Selector } from '../../engine/mutations/target.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { unlessAborted } from '../../runtime/time/clock.ts';
@@ -20,6 +21,7 @@ interface KnownRules {
 interface KnownRelease {
   local: KnownRules;
   selector: Selector | undefined;
+  usesSets: boolean;
   /** The rules of the Release and of its rule sets, cached for one version of the rule sets. */
   chain: { version: number; rules: readonly Rule[] } | undefined;
 }
@@ -68,21 +70,28 @@ export class RuleCatalogue {
   }
 
   /**
-   * Waits until the rule sets are known if the Release selects any. Without them it could pass a health gate too early.
+   * Waits until the rule sets are known if the Release is assessed. Without them it could pass a health gate too early.
    * @throws ApiError, ConnectionError if they cannot be read
    */
   async ready({ spec }: Release, signal: AbortSignal): Promise<void> {
-    if (spec.healthAssessment?.globalRuleSetSelector === undefined || this.#sets.hasSynced) return;
+    if (spec.healthAssessment !== undefined) await this.loaded(signal);
+  }
+
+  /** Waits until the rule sets are known. @throws ApiError, ConnectionError if they cannot be read */
+  async loaded(signal: AbortSignal): Promise<void> {
+    if (this.#sets.hasSynced) return;
     await unlessAborted(Promise.race([this.#sets.synced, this.#faulty.promise]), signal);
   }
 
   /** Updates the rules of a Release. @param key `namespace/name` */
-  learn(key: string, { spec }: Release): void {
-    const { rules = [], globalRuleSetSelector } = spec.healthAssessment ?? {};
+  learn(key: string, release: Release): void {
+    const { rules = [], globalRuleSetSelector } = release.spec.healthAssessment ?? {};
     const text = JSON.stringify(rules);
     const known = this.#releases.get(key);
     const local = known?.local.text === text ? known.local : { text, rules: localRules(rules) };
-    this.#releases.set(key, { local, selector: globalRuleSetSelector, chain: undefined });
+    const usesSets = usesRuleSets(release);
+    this.#releases.set(key, { local, selector: globalRuleSetSelector, usesSets, chain: undefined });
+    if (known !== undefined && known.usesSets !== usesSets) this.#options.onChange(key);
   }
 
   forget(key: string): void {
@@ -101,11 +110,17 @@ export class RuleCatalogue {
     const release = this.#releases.get(key);
     if (release === undefined) return [];
     if (release.chain?.version !== this.#version) {
-      const selected = selectedSets(this.#sets.list(), release.selector);
-      const global = selected.flatMap(({ metadata }) => this.#rules.get(metadata.name)?.rules ?? []);
+      const global = release.usesSets ? this.selectedBy(release.selector) : [];
       release.chain = { version: this.#version, rules: [...release.local.rules, ...global] };
     }
     return release.chain.rules;
+  }
+
+  /** The rules of the rule sets that a selector selects, see selectedSets. */
+  selectedBy(selector: Selector | undefined): Rule[] {
+    return selectedSets(this.#sets.list(), selector).flatMap(
+      ({ metadata }) => this.#rules.get(metadata.name)?.rules ?? [],
+    );
   }
 
   /** Reports the first fault of each rule set and of the rules of each Release. */
@@ -137,7 +152,7 @@ export class RuleCatalogue {
   /** Reports the Releases that select a changed rule set. @param states the rule set before and after the change */
   #reportChange(states: readonly GlobalHealthRuleSet[]): void {
     this.#version += 1;
-    for (const [key, { selector }] of this.#releases)
-      if (selectedSets(states, selector).length > 0) this.#options.onChange(key);
+    for (const [key, { selector, usesSets }] of this.#releases)
+      if (usesSets && selectedSets(states, selector).length > 0) this.#options.onChange(key);
   }
 }

@@ -14,10 +14,11 @@ export async function reviewFleet(object: KubeObject): Promise<Review> {
   if (problems.length > 0) return { problems, warnings };
   const fleet = object as Fleet;
   const { spec } = fleet;
-  const { selector, namespaceSelector } = spec.members;
+  const { selector, namespaceSelector, globalRuleSetSelector } = spec.members;
   const selectors = {
     'spec.members.selector': selector,
     'spec.members.namespaceSelector': namespaceSelector,
+    'spec.members.globalRuleSetSelector': globalRuleSetSelector,
     ...Object.fromEntries(
       (spec.waves ?? []).map((wave, index) => [`spec.waves[${index}].selector`, wave.selector]),
     ),

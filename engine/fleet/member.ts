@@ -2,6 +2,7 @@ import { FLEET_ATTEMPT } from '../../api/annotations.ts';
 import { type FleetSpec, VERSION_PATTERN } from '../../api/fleet/fleet.ts';
 import { FLEET_DEFAULTS } from '../../api/limits.ts';
 import type { KubeObject } from '../../api/object.ts';
+import type { Assessment } from '../health/assessment.ts';
 import type { MemberState } from '../members/adapter.ts';
 import { adapterOf } from '../members/adapters.ts';
 import type { Report } from '../reports/combine.ts';
@@ -47,6 +48,8 @@ export interface Circumstances extends Pick<Member, 'isReachable' | 'sample' | '
   skippedBy: string | undefined;
   /** Whether `failedWhen` is true. */
   hasFailed: boolean;
+  /** Its health, if a health rule matches it. */
+  byRule?: Assessment | undefined;
 }
 
 /** Reading thousands of objects at each tick takes long, and few of them change in between. */
@@ -65,6 +68,7 @@ function isAsBefore(before: Circumstances, now: Circumstances): boolean {
   return (
     before.skippedBy === now.skippedBy &&
     before.hasFailed === now.hasFailed &&
+    before.byRule === now.byRule &&
     before.isReachable === now.isReachable &&
     before.sample?.report === now.sample?.report &&
     before.sample?.seenMs === now.sample?.seenMs &&
@@ -76,7 +80,7 @@ function isAsBefore(before: Circumstances, now: Circumstances): boolean {
 function readMember(object: KubeObject, spec: FleetSpec, now: Circumstances): Member {
   const { members } = spec;
   const { name, namespace = '', uid = '', annotations = {}, deletionTimestamp } = object.metadata;
-  const state = adapterOf(members).read(object, members);
+  const state = adapterOf(members).read(object, members, now.byRule);
   const { key, account, usage, labels } = placeOf(object, spec);
   const { isTaken, isHealthy, isDegraded, reports, isManual, isEmpty, detail } = state;
   const { isReachable, sample, values, idle } = now;

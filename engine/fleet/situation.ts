@@ -46,6 +46,8 @@ export interface Observation {
   others?: ReadonlyMap<string, Promoting>;
   /** For `status.memberResource`. */
   memberResource?: string | undefined;
+  /** For `status.serviceAccountName`. */
+  serviceAccountName?: string;
   /** What keeps the Fleet from its members. */
   obstacle?: Obstacle | undefined;
 }

@@ -28,6 +28,7 @@ export function summarize(situation: Situation): Write[] {
     conditions: withCondition(fleet.status?.conditions ?? [], 'Ready', ready, context),
     ...counts,
     ...(situation.memberResource !== undefined && { memberResource: situation.memberResource }),
+    ...(situation.serviceAccountName !== undefined && { serviceAccountName: situation.serviceAccountName }),
   };
   if (rollout?.status?.state !== undefined) {
     const { state, wave } = rollout.status;

@@ -15,6 +15,7 @@ import { ExpressionError } from '../cel/parse.ts';
 import { asText, typeName } from '../cel/values.ts';
 import { type Selector, selects } from '../mutations/target.ts';
 import { type Assessment, progressing, unknown } from './assessment.ts';
+import { isShipped } from './shipped.ts';
 
 /** Returns the total length of all expressions in characters. */
 export function expressionsLength(rules: readonly HealthRule[]): number {
@@ -209,14 +210,15 @@ export function rulesOfSet({ metadata, spec }: GlobalHealthRuleSet): Rule[] {
   );
 }
 
-/** Returns the rule sets that match a selector, sorted by name; none if the selector is undefined. */
+/** Returns the rule sets that match a selector, sorted by name; those that come with Convoy if the selector is undefined. */
 export function selectedSets<Set extends Pick<GlobalHealthRuleSet, 'metadata'>>(
   sets: Iterable<Set>,
   selector: Selector | undefined,
 ): Set[] {
-  if (selector === undefined) return [];
   return [...sets]
-    .filter(({ metadata }) => selects(selector, metadata.labels ?? {}))
+    .filter(({ metadata }) =>
+      selector === undefined ? isShipped(metadata) : selects(selector, metadata.labels ?? {}),
+    )
     .sort((a, b) => (a.metadata.name < b.metadata.name ? -1 : 1));
 }
 

@@ -1,5 +1,6 @@
 import type { FleetSpec } from '../../api/fleet/fleet.ts';
 import type { KubeObject } from '../../api/object.ts';
+import type { Assessment } from '../health/assessment.ts';
 
 /** `spec.members` of a Fleet. */
 export type MembersSpec = FleetSpec['members'];
@@ -64,7 +65,8 @@ export interface VersionSlot {
 
 /** All that Fleets know about one kind of members. */
 export interface MemberAdapter {
-  read: (object: KubeObject, members: MembersSpec) => MemberState;
+  /** @param byRule its health, if a health rule matches it */
+  read: (object: KubeObject, members: MembersSpec, byRule?: Assessment) => MemberState;
   /** @returns undefined if the object has no place for a version */
   slotOf: (
     object: KubeObject,

@@ -1,6 +1,7 @@
 import { FLEET_DEFAULTS } from '../../api/limits.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { assess } from '../health/assess.ts';
+import type { Assessment } from '../health/assessment.ts';
 import { listAt } from '../objects/podSpec.ts';
 import { patchAt, textAt, valueAt } from '../objects/pointer.ts';
 import { isMap } from '../objects/value.ts';
@@ -11,7 +12,7 @@ import { fieldSlotOf, firstLineOf, markOf } from './field.ts';
 
 /** A custom resource whose operator runs the version. */
 export const RESOURCE_MEMBERS: MemberAdapter = {
-  read: (object, members) => {
+  read: (object, members, byRule) => {
     const { versionPath = '', observedVersionPath = '', reportPath } = members;
     const ready = listAt(object, ['status', 'conditions'])
       .filter(isMap)
@@ -19,7 +20,7 @@ export const RESOURCE_MEMBERS: MemberAdapter = {
     const isCurrent = [valueAt(object, '/status/observedGeneration'), ready?.['observedGeneration']].every(
       (seen) => seen === undefined || Number(seen) >= (object.metadata.generation ?? 0),
     );
-    const { isHealthy, detail } = ready === undefined ? assessed(object) : saidBy(ready);
+    const { isHealthy, detail } = healthOf(object, ready, byRule);
     return {
       version: textAt(object, versionPath),
       running: isCurrent ? textAt(object, observedVersionPath) : undefined,
@@ -38,6 +39,17 @@ export const RESOURCE_MEMBERS: MemberAdapter = {
 };
 
 type Health = Pick<MemberState, 'isHealthy' | 'detail'>;
+
+/** A health rule decides, or else the condition Ready, or else the built-in rules. */
+function healthOf(
+  object: KubeObject,
+  ready: Record<string, unknown> | undefined,
+  byRule: Assessment | undefined,
+): Health {
+  if (byRule !== undefined && byRule.fault === undefined && byRule.isAssumed !== true)
+    return { isHealthy: byRule.state === 'Healthy', detail: byRule.message };
+  return ready === undefined ? assessed(object) : saidBy(ready);
+}
 
 function saidBy({ status, message, reason }: Record<string, unknown>): Health {
   const text = [message, reason].find((one) => typeof one === 'string' && one !== '');

@@ -45,7 +45,7 @@ export function statusOf(release: Release, progress: Progress, at: Date): Releas
           ? progress.inputs
           : undefined,
     pin: 'pin' in progress ? progress.pin : before.pin,
-    rollout: 'rollout' in progress ? rolloutOf(progress.rollout) : before.rollout,
+    rollout: 'rollout' in progress ? rolloutOf(progress.rollout, before.rollout) : before.rollout,
     lastAttempted: lastAttemptedOf(before.lastAttempted, progress, now),
     // An emergency edit may be all that keeps the render healthy.
     lastHealthy: recordOf(
@@ -160,13 +160,17 @@ function historyOf(
   return all.slice(0, spec.historyLimit ?? DEFAULTS.historyLimit);
 }
 
-function rolloutOf(rollout: Rollout | undefined): RolloutStatus | undefined {
+function rolloutOf(
+  rollout: Rollout | undefined,
+  before: RolloutStatus | undefined,
+): RolloutStatus | undefined {
   if (rollout === undefined) return undefined;
   const { state, renderRef, startedAt, pausedAt } = rollout;
   const message = cut(rollout.message);
   return {
     ...{ state, renderRef, startedAt: new Date(startedAt).toISOString() },
     ...(pausedAt === undefined ? {} : { pausedAt: new Date(pausedAt).toISOString() }),
+    ...((before?.renderRef !== renderRef || before.hasDefaultRules === true) && { hasDefaultRules: true }),
     ...(message === '' ? {} : { message }),
   };
 }

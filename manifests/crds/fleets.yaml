@@ -222,6 +222,51 @@ spec:
                       description: "For custom resources: the field with the combined report. Default: /status/report."
                       pattern: ^/status(/[^/]+)+$
                       maxLength: 512
+                    globalRuleSetSelector:
+                      type: object
+                      properties:
+                        matchLabels:
+                          type: object
+                          description: Labels that the object must have, with exactly these values.
+                          maxProperties: 64
+                          additionalProperties:
+                            type: string
+                            maxLength: 63
+                        matchExpressions:
+                          type: array
+                          items:
+                            type: object
+                            required:
+                              - key
+                              - operator
+                            properties:
+                              key:
+                                type: string
+                                description: The key that the requirement applies to.
+                                minLength: 1
+                                maxLength: 316
+                              operator:
+                                type: string
+                                enum:
+                                  - In
+                                  - NotIn
+                                  - Exists
+                                  - DoesNotExist
+                                description: How the key and the values are compared.
+                              values:
+                                type: array
+                                items:
+                                  type: string
+                                  description: A value.
+                                  maxLength: 63
+                                description: At least one value for In and NotIn; none for the other operators.
+                                maxItems: 64
+                                x-kubernetes-list-type: atomic
+                            description: One requirement.
+                          description: Requirements that must all be met.
+                          maxItems: 32
+                          x-kubernetes-list-type: atomic
+                      description: "For custom resources: selects the GlobalHealthRuleSets to use. If absent: those that come with Convoy."
                     failedWhen:
                       type: string
                       description: A CEL expression that is true if an update has failed for good.
@@ -966,6 +1011,10 @@ spec:
                   type: string
                   description: Plural name of the kind of the members, unless they are Releases.
                   maxLength: 63
+                serviceAccountName:
+                  type: string
+                  description: The ServiceAccount that writes the members; empty if the controller uses its own rights.
+                  maxLength: 253
                 accounts:
                   type: integer
                   description: Number of accounts.

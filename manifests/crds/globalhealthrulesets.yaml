@@ -38,7 +38,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: Health rules for all namespaces. A Release uses the rule sets that its healthAssessment.globalRuleSetSelector selects, ordered by name.
+          description: Health rules for all namespaces. A Release uses the rule sets that its healthAssessment.globalRuleSetSelector selects, or else those that come with Convoy, ordered by name.
           required:
             - spec
           properties:

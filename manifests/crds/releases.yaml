@@ -1295,7 +1295,7 @@ spec:
                           description: Requirements that must all be met.
                           maxItems: 32
                           x-kubernetes-list-type: atomic
-                      description: Selects the GlobalHealthRuleSets to use.
+                      description: "Selects the GlobalHealthRuleSets to use. If absent: those that come with Convoy. For none, select the label convoy.kumodo.io/rules with the value none."
                     rules:
                       type: array
                       items:
@@ -2380,6 +2380,9 @@ spec:
                       description: Since when it only waits for a paused workload.
                       format: date-time
                       maxLength: 64
+                    hasDefaultRules:
+                      type: boolean
+                      description: Absent if it was begun by a version that used no rule sets without a selector.
                     message:
                       type: string
                       description: Details of the state.

@@ -56,8 +56,9 @@ spec:
         && c.status == 'True') && !status.conditions.exists(c, c.type == 'NoPodsMatched'
         && c.status == 'True')
       healthy: >-
-        status.conditions.exists(c, c.type == 'RecommendationProvided' && c.status == 'True')
-        || status.conditions.exists(c, c.type == 'NoPodsMatched' && c.status == 'True')
+        has(status.conditions) && status.conditions.exists(c, c.type == 'RecommendationProvided'
+        && c.status == 'True') || has(status.conditions) && status.conditions.exists(c, c.type == 'NoPodsMatched'
+        && c.status == 'True')
       message: >-
         has(status.conditions)
         && status.conditions.exists(c, c.type in ['ConfigUnsupported', 'NoPodsMatched', 'ConfigDeprecated', 'LowConfidence']
@@ -65,7 +66,7 @@ spec:
         ? (status.conditions.filter(c, c.type in ['ConfigUnsupported', 'NoPodsMatched', 'ConfigDeprecated', 'LowConfidence']
         && c.status == 'True') + status.conditions.filter(c, c.type == 'RecommendationProvided'
         && c.status != 'True')).map(c, (has(c.reason) && c.reason != '' ? c.reason
-        : c.type + ' is ' + c.status) + (has(c.message) && c.message != '' ? ': ' + c.message : ''))[0]
+        : c.type + ' is ' + string(c.status)) + (has(c.message) && c.message != '' ? ': ' + c.message : ''))[0]
         : has(status.conditions) ? 'there is a recommendation' : 'no condition'
 
     # Healthy: its runs are scheduled, or it is suspended. Each run is a separate SparkApplication.

@@ -21,14 +21,14 @@ spec:
         || !has(status.conditions) || !status.conditions.exists(c, c.type == 'Stopped'
         && c.status == 'True') && !status.conditions.exists(c, c.type == 'Ready' && c.status == 'True')
       healthy: >-
-        status.cassandraOperatorProgress == 'Ready'
+        has(status.cassandraOperatorProgress) && status.cassandraOperatorProgress == 'Ready'
       message: >-
         has(status.conditions) && status.conditions.exists(c, c.type == 'Valid' && c.status == 'False'
         || c.type == 'Stopped' && c.status == 'True' || c.type in ['Ready', 'Healthy'] && c.status != 'True')
         ? (status.conditions.filter(c, c.type == 'Valid' && c.status == 'False')
         + status.conditions.filter(c, c.type == 'Stopped' && c.status == 'True')
         + status.conditions.filter(c, c.type in ['Ready', 'Healthy']
-        && c.status != 'True')).map(c, (has(c.reason) && c.reason != '' ? c.reason : c.type + ' is ' + c.status)
+        && c.status != 'True')).map(c, (has(c.reason) && c.reason != '' ? c.reason : c.type + ' is ' + string(c.status))
         + (has(c.message) && c.message != '' ? ': ' + c.message : ''))[0] : has(status.cassandraOperatorProgress)
         ? 'operator progress ' + status.cassandraOperatorProgress : 'no progress'
 
@@ -53,7 +53,8 @@ spec:
         || !has(status.datacenters[d].cassandra.cassandraOperatorProgress)
         || status.datacenters[d].cassandra.cassandraOperatorProgress != 'Ready')
       healthy: >-
-        status.conditions.exists(c, c.type == 'CassandraInitialized' && c.status == 'True')
+        has(status.conditions) && status.conditions.exists(c, c.type == 'CassandraInitialized'
+        && c.status == 'True')
       message: >-
         has(status.error) && !(status.error in ['', 'None']) ? status.error : has(status.datacenters)
         && status.datacenters.exists(d, has(status.datacenters[d].cassandra)

@@ -19,11 +19,11 @@ spec:
         !has(status.conditions) || !status.conditions.exists(c, c.type == 'Ready' && c.status == 'True'
         && (!has(c.observedGeneration) || c.observedGeneration >= metadata.generation))
       healthy: >-
-        status.conditions.exists(c, c.type == 'Ready' && c.status == 'True' && (!has(c.observedGeneration)
-        || c.observedGeneration >= metadata.generation))
+        has(status.conditions) && status.conditions.exists(c, c.type == 'Ready' && c.status == 'True'
+        && (!has(c.observedGeneration) || c.observedGeneration >= metadata.generation))
       message: >-
         has(status.conditions) && status.conditions.exists(c, c.type == 'Issuing' && c.status == 'False'
         || c.type == 'Ready') ? (status.conditions.filter(c, c.type == 'Issuing'
         && c.status == 'False') + status.conditions.filter(c, c.type == 'Ready')).map(c, (has(c.reason)
-        && c.reason != '' ? c.reason : c.type + ' is ' + c.status) + (has(c.message) && c.message != ''
+        && c.reason != '' ? c.reason : c.type + ' is ' + string(c.status)) + (has(c.message) && c.message != ''
         ? ': ' + c.message : ''))[0] : 'condition Ready is not set'

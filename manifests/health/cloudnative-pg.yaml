@@ -23,8 +23,8 @@ spec:
         || status.readyInstances < spec.instances || has(status.conditions)
         && status.conditions.exists(c, c.type == 'Ready' && c.status != 'True'))
       healthy: >-
-        status.phase == 'Cluster in healthy state'
-        || status.conditions.exists(c, c.type == 'cnpg.io/hibernation' && c.status == 'True')
+        has(status.phase) && status.phase == 'Cluster in healthy state' || has(status.conditions)
+        && status.conditions.exists(c, c.type == 'cnpg.io/hibernation' && c.status == 'True')
       message: >-
         has(status.conditions) && status.conditions.exists(c, c.type == 'cnpg.io/hibernation'
         && c.status == 'True') ? 'hibernated' : has(status.conditions)

@@ -24,10 +24,10 @@ spec:
         && !status.conditions.exists(c, c.type == 'Offered' && c.status == 'True'
         && (!has(c.observedGeneration) || c.observedGeneration >= metadata.generation))
       healthy: >-
-        status.conditions.exists(c, c.type == 'Established' && c.status == 'True'
+        has(status.conditions) && status.conditions.exists(c, c.type == 'Established' && c.status == 'True'
         && (!has(c.observedGeneration) || c.observedGeneration >= metadata.generation))
       message: >-
         has(status.conditions) && status.conditions.exists(c, c.type in ['Established', 'Offered'])
         ? status.conditions.filter(c, c.type in ['Established', 'Offered']).map(c, (has(c.reason)
-        && c.reason != '' ? c.reason : c.type + ' is ' + c.status) + (has(c.message) && c.message != ''
+        && c.reason != '' ? c.reason : c.type + ' is ' + string(c.status)) + (has(c.message) && c.message != ''
         ? ': ' + c.message : ''))[0] : 'condition Established is not set'

@@ -27,5 +27,5 @@ spec:
         && status.conditions.exists(c, c.type == 'Ready' && c.status == 'False')) ? 'suspended'
         : has(self.status) && has(status.conditions) && status.conditions.exists(c, c.type == 'Ready')
         ? status.conditions.filter(c, c.type == 'Ready').map(c, (has(c.reason) && c.reason != '' ? c.reason
-        : c.type + ' is ' + c.status) + (has(c.message) && c.message != '' ? ': ' + c.message : ''))[0]
+        : c.type + ' is ' + string(c.status)) + (has(c.message) && c.message != '' ? ': ' + c.message : ''))[0]
         : 'condition Ready is not set'

@@ -31,19 +31,21 @@ spec:
         has(status.conditions) && status.conditions.exists(c, c.type == 'Ready' && c.status != 'True')
         ? status.conditions.filter(c, c.type == 'Ready' && c.status != 'True').map(c, has(c.message)
         && c.message != '' ? c.message : has(c.reason) && c.reason != '' ? c.reason : c.type + ' is '
-        + c.status)[0] : !has(status.environments) ? 'no environments'
+        + string(c.status))[0] : !has(status.environments) ? 'no environments'
         : (status.environments.filter(e, has(e.active) && has(e.active.commitStatuses)
         && e.active.commitStatuses.exists(s, s.phase == 'failure') || has(e.proposed)
         && has(e.proposed.commitStatuses) && e.proposed.commitStatuses.exists(s, s.phase == 'failure')
         && !(has(e.active) && has(e.active.dry) && has(e.active.dry.sha) && has(e.proposed)
         && has(e.proposed.dry) && has(e.proposed.dry.sha)
-        && e.active.dry.sha == e.proposed.dry.sha)).map(e, 'checks of ' + e.branch + ' have failed')
+        && e.active.dry.sha == e.proposed.dry.sha)).map(e, 'checks of '
+        + (has(e.branch) ? string(e.branch) : 'an environment') + ' have failed')
         + status.environments.filter(e, !(has(e.active) && has(e.active.dry) && has(e.active.dry.sha)
         && has(e.proposed) && has(e.proposed.dry) && has(e.proposed.dry.sha)
-        && e.active.dry.sha == e.proposed.dry.sha)).map(e, 'not promoted to ' + e.branch)
+        && e.active.dry.sha == e.proposed.dry.sha)).map(e, 'not promoted to '
+        + (has(e.branch) ? string(e.branch) : 'an environment'))
         + status.environments.filter(e, has(e.active) && has(e.active.commitStatuses)
-        && e.active.commitStatuses.exists(s, s.phase != 'success')).map(e, 'checks of ' + e.branch
-        + ' have not succeeded') + ['promoted'])[0]
+        && e.active.commitStatuses.exists(s, s.phase != 'success')).map(e, 'checks of '
+        + (has(e.branch) ? string(e.branch) : 'an environment') + ' have not succeeded') + ['promoted'])[0]
 
     # Healthy: the active branch has the proposed commit, and its checks succeed.
     # Source: checked against argoproj-labs/gitops-promoter at 7456cfe (2026-08-22):
@@ -69,7 +71,7 @@ spec:
         has(status.conditions) && status.conditions.exists(c, c.type == 'Ready' && c.status != 'True')
         ? status.conditions.filter(c, c.type == 'Ready' && c.status != 'True').map(c, has(c.message)
         && c.message != '' ? c.message : has(c.reason) && c.reason != '' ? c.reason : c.type + ' is '
-        + c.status)[0] : has(status.active) && has(status.active.commitStatuses)
+        + string(c.status))[0] : has(status.active) && has(status.active.commitStatuses)
         && status.active.commitStatuses.exists(s, s.phase == 'failure') || has(status.proposed)
         && has(status.proposed.commitStatuses) && status.proposed.commitStatuses.exists(s, s.phase == 'failure')
         && !(has(status.active) && has(status.active.dry) && has(status.active.dry.sha) && has(status.proposed)

@@ -20,7 +20,8 @@ spec:
         || !(status.statuses[by].state in [1, 'Accepted'])) : !has(status.state)
         || !(status.state in [1, 'Accepted'])
       healthy: &accepted >-
-        has(status.statuses) ? status.statuses.all(by, status.statuses[by].state in [1, 'Accepted'])
+        has(status.statuses) ? status.statuses.all(by, has(status.statuses[by].state)
+        && status.statuses[by].state in [1, 'Accepted'])
         : has(status.state) && status.state in [1, 'Accepted']
       message: &reason >-
         has(status.statuses) && status.statuses.exists(by, has(status.statuses[by].reason))

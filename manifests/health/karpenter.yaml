@@ -24,7 +24,7 @@ spec:
         has(status.conditions) && status.conditions.exists(c, c.type == 'NodeRegistrationHealthy'
         && c.status == 'False') ? status.conditions.filter(c, c.type == 'NodeRegistrationHealthy'
         && c.status == 'False').map(c, has(c.message) && c.message != '' ? c.message : has(c.reason)
-        && c.reason != '' ? c.reason : c.type + ' is ' + c.status)[0] : has(status.conditions)
+        && c.reason != '' ? c.reason : c.type + ' is ' + string(c.status))[0] : has(status.conditions)
         && status.conditions.exists(c, c.type == 'Ready' && has(c.message) && c.message != '')
         ? status.conditions.filter(c, c.type == 'Ready')[0].message : 'by its condition Ready'
 

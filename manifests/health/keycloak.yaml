@@ -45,7 +45,7 @@ spec:
       progressing: >-
         !has(status.ready) || !status.ready
       healthy: >-
-        status.ready
+        has(status.ready) && status.ready
       message: >-
         has(status.message) && status.message != '' ? status.message : has(status.ready) && status.ready
         ? 'ready' : 'not ready'

@@ -39,7 +39,7 @@ spec:
         && c.reason == 'ProgressDeadlineExceeded') ? ': '
         + status.conditions.filter(c, c.type.startsWith('Failed') && c.status == 'True' || has(c.reason)
         && c.reason == 'ProgressDeadlineExceeded').map(c, has(c.message) && c.message != '' ? c.message
-        : has(c.reason) && c.reason != '' ? c.reason : c.type + ' is ' + c.status)[0] : '')
+        : has(c.reason) && c.reason != '' ? c.reason : c.type + ' is ' + string(c.status))[0] : '')
 
     # Healthy: all replicas are ready, and those that its partition does not hold back are updated.
     # Source: checked against openkruise/kruise at 07169cf (2026-07-02): apis/apps/v1beta1/statefulset_types.go,
@@ -67,7 +67,7 @@ spec:
         && status.conditions.exists(c, c.type.startsWith('Failed') && c.status == 'True') ? ': '
         + status.conditions.filter(c, c.type.startsWith('Failed') && c.status == 'True').map(c, has(c.message)
         && c.message != '' ? c.message : has(c.reason) && c.reason != '' ? c.reason : c.type + ' is '
-        + c.status)[0] : '')
+        + string(c.status))[0] : '')
 
     # Healthy: it is in the desired state, and its pod is ready.
     # Source: checked against openkruise/kruise-game at d76ace2 (2026-04-23): apis/v1alpha1/gameserver_types.go,

@@ -19,14 +19,14 @@ spec:
         !has(status.phase)
         || !(status.phase in ['Succeeded', 'WaitForFirstConsumer', 'PendingPopulation', 'Failed'])
       healthy: >-
-        status.phase in ['Succeeded', 'WaitForFirstConsumer', 'PendingPopulation']
+        has(status.phase) && status.phase in ['Succeeded', 'WaitForFirstConsumer', 'PendingPopulation']
       message: >-
         (has(status.phase) ? 'phase ' + status.phase : 'no phase') + (has(status.conditions)
         && status.conditions.exists(c, c.type == 'Running' && c.status == 'False' && has(c.reason)
         && c.reason in ['Error', 'ImagePullFailed']) ? ': ' + status.conditions.filter(c, c.type == 'Running'
         && c.status == 'False' && has(c.reason)
         && c.reason in ['Error', 'ImagePullFailed']).map(c, has(c.message) && c.message != '' ? c.message
-        : has(c.reason) && c.reason != '' ? c.reason : c.type + ' is ' + c.status)[0] : '')
+        : has(c.reason) && c.reason != '' ? c.reason : c.type + ' is ' + string(c.status))[0] : '')
 
     # Healthy: it runs and is ready, also during a migration, or is stopped or paused on purpose (a message says
     #  so).
@@ -50,7 +50,7 @@ spec:
         || has(c.reason) && c.reason == 'PausedIOError') ? status.conditions.filter(c, c.type == 'Failure'
         && c.status == 'True' || has(c.reason) && c.reason == 'PausedIOError').map(c, has(c.message)
         && c.message != '' ? c.message : has(c.reason) && c.reason != '' ? c.reason : c.type + ' is '
-        + c.status)[0] : has(status.printableStatus) ? status.printableStatus + (has(status.conditions)
+        + string(c.status))[0] : has(status.printableStatus) ? status.printableStatus + (has(status.conditions)
         && status.conditions.exists(c, c.status != 'True' && has(c.message) && c.message != '') ? ': '
         + status.conditions.filter(c, c.status != 'True' && has(c.message) && c.message != '')[0].message : '')
         : 'no status'

@@ -27,7 +27,7 @@ spec:
       message: >-
         has(status.conditions) && status.conditions.exists(c, c.type == 'BackingImageIncompatible'
         && c.status == 'True') ? status.conditions.filter(c, c.type == 'BackingImageIncompatible'
-        && c.status == 'True').map(c, (has(c.reason) && c.reason != '' ? c.reason : c.type + ' is ' + c.status)
+        && c.status == 'True').map(c, (has(c.reason) && c.reason != '' ? c.reason : c.type + ' is ' + string(c.status))
         + (has(c.message) && c.message != '' ? ': ' + c.message : ''))[0] : has(status.state) ? status.state
         + (has(status.robustness) && status.robustness != '' ? ', robustness ' + status.robustness : '')
         + (has(status.restoreRequired) && status.restoreRequired && !(has(status.isStandby)
@@ -47,7 +47,7 @@ spec:
         has(spec.backupTargetURL) && spec.backupTargetURL != '' && !(has(status.available)
         && status.available)
       healthy: >-
-        !has(spec.backupTargetURL) || spec.backupTargetURL == '' || status.available
+        !has(spec.backupTargetURL) || spec.backupTargetURL == '' || has(status.available) && status.available
       message: >-
         has(status.conditions) && status.conditions.exists(c, c.type == 'Unavailable' && c.status == 'True'
         && has(c.message)) ? status.conditions.filter(c, c.type == 'Unavailable')[0].message

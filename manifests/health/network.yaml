@@ -26,7 +26,7 @@ spec:
         && status.conditions.exists(c, c.type in ['cilium.io/PoolConflict', 'io.cilium/conflict']
         && c.status == 'True')
         ? status.conditions.filter(c, c.type in ['cilium.io/PoolConflict', 'io.cilium/conflict']
-        && c.status == 'True').map(c, (has(c.reason) && c.reason != '' ? c.reason : c.type + ' is ' + c.status)
+        && c.status == 'True').map(c, (has(c.reason) && c.reason != '' ? c.reason : c.type + ' is ' + string(c.status))
         + (has(c.message) && c.message != '' ? ': ' + c.message : ''))[0] : 'no conflict is known'
 
     # Healthy: it is Valid. With a Warning, all or a part of it is not served: it is Degraded if it was refused, as

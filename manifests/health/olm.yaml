@@ -16,7 +16,7 @@ spec:
       progressing: >-
         !has(status.phase) || !(status.phase in ['Succeeded', 'Failed'])
       healthy: >-
-        status.phase == 'Succeeded'
+        has(status.phase) && status.phase == 'Succeeded'
       message: >-
         has(status.phase) ? 'phase ' + status.phase + (has(status.message) && status.message != ''
         ? ': ' + status.message : '') : 'no phase'
@@ -32,7 +32,8 @@ spec:
         !has(status.connectionState) || !has(status.connectionState.lastObservedState)
         || status.connectionState.lastObservedState != 'READY'
       healthy: >-
-        status.connectionState.lastObservedState == 'READY'
+        has(status.connectionState) && has(status.connectionState.lastObservedState)
+        && status.connectionState.lastObservedState == 'READY'
       message: >-
         has(status.message) && status.message != '' ? status.message : has(status.connectionState)
         && has(status.connectionState.lastObservedState)

@@ -17,7 +17,8 @@ spec:
       progressing: >-
         !has(status.conditions) || !status.conditions.exists(c, c.type == 'ManagedClusterConditionAvailable')
       healthy: >-
-        status.conditions.exists(c, c.type == 'ManagedClusterConditionAvailable' && c.status == 'True')
+        has(status.conditions) && status.conditions.exists(c, c.type == 'ManagedClusterConditionAvailable'
+        && c.status == 'True')
       message: >-
         has(status.conditions) && status.conditions.exists(c, c.status == 'False'
         || c.type == 'ManagedClusterConditionAvailable') ? status.conditions.filter(c, c.status == 'False'

@@ -27,6 +27,6 @@ spec:
         has(status.conditions) && status.conditions.exists(c, c.type == 'Progressing'
         && c.status == 'False') ? status.conditions.filter(c, c.type == 'Progressing'
         && c.status == 'False').map(c, (has(c.reason) && c.reason != '' ? c.reason
-        : c.type + ' is ' + c.status) + (has(c.message) && c.message != '' ? ': ' + c.message : ''))[0]
+        : c.type + ' is ' + string(c.status)) + (has(c.message) && c.message != '' ? ': ' + c.message : ''))[0]
         : has(status.availableReplicas) ? string(status.availableReplicas) + ' available replicas'
         : 'no replica is available'

@@ -27,7 +27,7 @@ spec:
       message: >-
         has(status.conditions) && status.conditions.exists(c, c.type == 'PersistentVolumeResizeError'
         && c.status == 'True') ? status.conditions.filter(c, c.type == 'PersistentVolumeResizeError'
-        && c.status == 'True').map(c, (has(c.reason) && c.reason != '' ? c.reason : c.type + ' is ' + c.status)
+        && c.status == 'True').map(c, (has(c.reason) && c.reason != '' ? c.reason : c.type + ' is ' + string(c.status))
         + (has(c.message) && c.message != '' ? ': ' + c.message : ''))[0] : has(spec.shutdown) && spec.shutdown
         ? (has(status.instances) && status.instances.exists(i, has(i.replicas) && i.replicas > 0)
         ? 'shutting down' : 'shut down') : !has(status.instances) ? 'no instances'

@@ -25,11 +25,11 @@ spec:
         has(status.conditions) && status.conditions.exists(c, c.type == 'ReconcileSuccess'
         && c.status == 'False') ? status.conditions.filter(c, c.type == 'ReconcileSuccess'
         && c.status == 'False').map(c, (has(c.reason) && c.reason != '' ? c.reason
-        : c.type + ' is ' + c.status) + (has(c.message) && c.message != '' ? ': ' + c.message : ''))[0]
+        : c.type + ' is ' + string(c.status)) + (has(c.message) && c.message != '' ? ': ' + c.message : ''))[0]
         : has(status.conditions)
         && status.conditions.exists(c, c.type in ['AllReplicasReady', 'ClusterAvailable', 'ReconcileSuccess']
         && c.status != 'True')
         ? status.conditions.filter(c, c.type in ['AllReplicasReady', 'ClusterAvailable', 'ReconcileSuccess']
-        && c.status != 'True').map(c, (has(c.reason) && c.reason != '' ? c.reason : c.type + ' is ' + c.status)
+        && c.status != 'True').map(c, (has(c.reason) && c.reason != '' ? c.reason : c.type + ' is ' + string(c.status))
         + (has(c.message) && c.message != '' ? ': ' + c.message : ''))[0]
         : 'all of AllReplicasReady, ClusterAvailable, ReconcileSuccess are True or not set'

@@ -15,9 +15,9 @@ spec:
       progressing: >-
         !has(status.conditions) || !status.conditions.exists(c, c.type == 'Synced' && c.status == 'True')
       healthy: >-
-        status.conditions.exists(c, c.type == 'Synced' && c.status == 'True')
+        has(status.conditions) && status.conditions.exists(c, c.type == 'Synced' && c.status == 'True')
       message: >-
         has(status.conditions) && status.conditions.exists(c, c.type == 'Synced')
         ? status.conditions.filter(c, c.type == 'Synced').map(c, (has(c.reason) && c.reason != '' ? c.reason
-        : c.type + ' is ' + c.status) + (has(c.message) && c.message != '' ? ': ' + c.message : ''))[0]
+        : c.type + ' is ' + string(c.status)) + (has(c.message) && c.message != '' ? ': ' + c.message : ''))[0]
         : 'condition Synced is not set'

@@ -16,7 +16,7 @@ spec:
         !has(status.replicas) || status.replicas != spec.replicas || (has(status.nodeIds)
         ? size(status.nodeIds) : 0) != spec.replicas
       healthy: >-
-        status.replicas == spec.replicas
+        has(status.replicas) && status.replicas == spec.replicas
       message: >-
         has(status.replicas) ? string(status.replicas) + ' of ' + string(spec.replicas) + ' nodes'
         : 'no nodes'
@@ -42,14 +42,14 @@ spec:
         || has(status.connectorStatus.tasks) && status.connectorStatus.tasks.exists(t, has(t.state)
         && t.state in ['UNASSIGNED', 'RESTARTING']))
       healthy: >-
-        status.conditions.exists(c, c.type == 'Ready' && c.status == 'True')
+        has(status.conditions) && status.conditions.exists(c, c.type == 'Ready' && c.status == 'True')
       message: >-
         has(status.connectorStatus) && has(status.connectorStatus.tasks)
         && status.connectorStatus.tasks.exists(t, has(t.state) && t.state == 'FAILED') ? 'a task has failed'
         : has(status.conditions)
         && status.conditions.exists(c, c.type in ['NotReady', 'ReconciliationPaused', 'Warning'])
         ? status.conditions.filter(c, c.type in ['NotReady', 'ReconciliationPaused', 'Warning']).map(c, (has(c.reason)
-        && c.reason != '' ? c.reason : c.type + ' is ' + c.status) + (has(c.message) && c.message != ''
+        && c.reason != '' ? c.reason : c.type + ' is ' + string(c.status)) + (has(c.message) && c.message != ''
         ? ': ' + c.message : ''))[0] : has(status.connectorStatus) && (has(status.connectorStatus.connector)
         && has(status.connectorStatus.connector.state)
         && status.connectorStatus.connector.state in ['UNASSIGNED', 'RESTARTING']
@@ -73,8 +73,8 @@ spec:
         && c.status == 'True'))
       healthy: >-
         has(metadata.annotations) && 'strimzi.io/rebalance-template' in metadata.annotations
-        && metadata.annotations['strimzi.io/rebalance-template'] == 'true'
-        || status.conditions.exists(c, c.type == 'Ready' && c.status == 'True')
+        && metadata.annotations['strimzi.io/rebalance-template'] == 'true' || has(status.conditions)
+        && status.conditions.exists(c, c.type == 'Ready' && c.status == 'True')
       message: >-
         has(metadata.annotations) && 'strimzi.io/rebalance-template' in metadata.annotations
         && metadata.annotations['strimzi.io/rebalance-template'] == 'true' ? 'a template'

@@ -28,7 +28,7 @@ spec:
         ? status.conditions.filter(c, c.status != 'True' && (c.type in ['Healthy', 'RolloutRestart']
         || c.type == 'SecretSynced' && !status.conditions.exists(h, h.type == 'Healthy'
         && h.status == 'True'))).map(c, (has(c.reason) && c.reason != '' ? c.reason
-        : c.type + ' is ' + c.status) + (has(c.message) && c.message != '' ? ': ' + c.message : ''))[0]
+        : c.type + ' is ' + string(c.status)) + (has(c.message) && c.message != '' ? ': ' + c.message : ''))[0]
         : has(status.error) && status.error != '' ? status.error : !has(status.lastGeneration)
         || status.lastGeneration < metadata.generation ? 'not synced yet' : 'synced'
 
@@ -54,7 +54,7 @@ spec:
         ? status.conditions.filter(c, c.status != 'True' && (c.type in ['Healthy', 'RolloutRestart']
         || c.type == 'SecretSynced' && !status.conditions.exists(h, h.type == 'Healthy'
         && h.status == 'True'))).map(c, (has(c.reason) && c.reason != '' ? c.reason
-        : c.type + ' is ' + c.status) + (has(c.message) && c.message != '' ? ': ' + c.message : ''))[0]
+        : c.type + ' is ' + string(c.status)) + (has(c.message) && c.message != '' ? ': ' + c.message : ''))[0]
         : has(status.error) && status.error != '' ? status.error : !has(status.lastGeneration)
         || status.lastGeneration < metadata.generation ? 'not synced yet' : 'synced'
 
@@ -80,7 +80,7 @@ spec:
         ? status.conditions.filter(c, c.status != 'True' && (c.type in ['Healthy', 'RolloutRestart']
         || c.type == 'SecretSynced' && !status.conditions.exists(h, h.type == 'Healthy'
         && h.status == 'True'))).map(c, (has(c.reason) && c.reason != '' ? c.reason
-        : c.type + ' is ' + c.status) + (has(c.message) && c.message != '' ? ': ' + c.message : ''))[0]
+        : c.type + ' is ' + string(c.status)) + (has(c.message) && c.message != '' ? ': ' + c.message : ''))[0]
         : has(status.error) && status.error != '' ? status.error : !has(status.lastGeneration)
         || status.lastGeneration < metadata.generation ? 'not synced yet' : 'synced'
 

@@ -16,7 +16,7 @@ spec:
       progressing: >-
         !has(status.phase) || !(status.phase in ['Available', 'Unavailable'])
       healthy: >-
-        status.phase == 'Available'
+        has(status.phase) && status.phase == 'Available'
       message: >-
         has(status.phase) ? 'phase ' + status.phase + (has(status.message) && status.message != ''
         ? ': ' + status.message : '') : 'no phase'

@@ -46,6 +46,7 @@ export const FLAGS = {
     value: 'FILE',
     description: 'File or folder with GlobalHealthRuleSets, or with Releases that contain rules; repeatable',
   },
+  'no-shipped-rules': { type: 'boolean', description: 'Do not use the health rules that come with Convoy' },
   output: {
     alias: 'o',
     type: 'string',
@@ -223,6 +224,7 @@ export interface Flags {
   filenames: string[];
   /** Files with health rules. */
   rules: string[];
+  shippedRules: boolean;
   output: Output;
   headers: boolean;
   watch: boolean;
@@ -287,6 +289,7 @@ export function readFlags(parsed: Readonly<Record<string, unknown>>): Flags {
     selector: text('selector'),
     filenames: listOf(parsed['filename']),
     rules: listOf(parsed['rules']),
+    shippedRules: !on('no-shipped-rules'),
     output: choice('output', text('output'), OUTPUTS, 'table'),
     headers: !on('no-headers'),
     watch: on('watch'),

@@ -5,6 +5,7 @@ import { textOf } from '../cli/io.ts';
 import type { Tone } from '../cli/paint.ts';
 import { dataText } from '../cli/printObjects.ts';
 import { usageProblem } from '../cli/problem.ts';
+import { shippedManifests } from '../install/shipped.ts';
 import { count, type Page } from '../page/page.ts';
 import { type Column, table, type TableOptions } from '../page/table.ts';
 import { printable, wrap } from '../text/text.ts';
@@ -25,7 +26,10 @@ export const healthCheck: Command = async ({ flags, io, paint, width }) => {
     throw usageProblem('invalid value "name" for --output', 'use one of: table, wide, json, yaml');
   if (filenames.includes('-') && ruleFiles.includes('-'))
     throw usageProblem('-f - and --rules - cannot be used together', 'read one of them from a file');
-  const rules = await readRules(await readFiles(ruleFiles, io.stdin));
+  const rules = await readRules(
+    await readFiles(ruleFiles, io.stdin),
+    flags.shippedRules ? shippedManifests() : {},
+  );
   const reports = checkHealth(await readFiles(filenames, io.stdin), rules, io.now());
   for (const fault of firstFaults(reports)) io.stderr.write(`Warning: ${printable(fault)}\n`);
   const isTable = output === 'table' || output === 'wide';

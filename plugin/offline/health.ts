@@ -9,6 +9,7 @@ import { reviewSchema } from '../../engine/admission/review.ts';
 import { reviewObject } from '../../engine/admission/reviewObject.ts';
 import { assess } from '../../engine/health/assess.ts';
 import { localRules, type Rule, rulesOfSet, selectedSets } from '../../engine/health/rule.ts';
+import type { Manifests } from '../../engine/installation/installation.ts';
 import { objectsOfFile } from '../../engine/render/toObjects.ts';
 import { type SourceObject } from '../../engine/objects/kubeObject.ts';
 import type { TextFile } from '../../engine/source/files.ts';
@@ -71,9 +72,10 @@ const MAX_LISTED = 20;
 /**
  * Reads health rules from files, in the order of precedence for a Release that selects all rule sets: its own rules, then the
  * sets by name. Objects of other kinds are ignored, so that rules and objects can be in the same folder.
+ * @param shipped its rule sets come last, unless the files replace them, or the selector of a Release in the files leaves them out
  * @throws CliProblem that lists invalid rules with their files, or if the files contain no rules
  */
-export async function readRules(files: readonly TextFile[]): Promise<Rule[]> {
+export async function readRules(files: readonly TextFile[], shipped: Manifests = {}): Promise<Rule[]> {
   const sources = files.flatMap(objectsOfFile).filter(({ object }) => groupOf(object.apiVersion) === GROUP);
   const problems = (await Promise.all(sources.map(problemsOf))).flat();
   throwIfAny('the rules cannot be used', [...problems, ...duplicateRuleSets(sources)]);
@@ -82,11 +84,23 @@ export async function readRules(files: readonly TextFile[]): Promise<Rule[]> {
     ...objects.filter(isRelease).flatMap(({ spec }) => localRules(spec.healthAssessment?.rules ?? [])),
     ...selectedSets(objects.filter(isRuleSet), {}).flatMap(rulesOfSet),
   ];
-  if (files.length > 0 && rules.length === 0)
+  const selectors = objects
+    .filter(isRelease)
+    .flatMap(({ spec }) => spec.healthAssessment?.globalRuleSetSelector ?? []);
+  if (files.length > 0 && rules.length + selectors.length === 0)
     throwIfAny('no health rules found', [
       'the files contain no GlobalHealthRuleSet and no Release with rules',
     ]);
-  return rules;
+  const given = new Set(objects.filter(isRuleSet).map(({ metadata }) => metadata.name));
+  const others = Object.values(shipped)
+    .flat()
+    .filter(isRuleSet)
+    .filter(({ metadata }) => !given.has(metadata.name));
+  const selected = selectors.reduce(
+    (sets, selector) => selectedSets(sets, selector),
+    selectedSets(others, undefined),
+  );
+  return [...rules, ...selected.flatMap(rulesOfSet)];
 }
 
 function throwIfAny(what: string, problems: readonly string[]): void {

@@ -14,19 +14,10 @@ Convoy can read the status of most custom resources [without a rule](health.md#a
 of the operator whose types and status code a rule was checked against. A rule that is marked **unchecked** follows only the operator's
 documentation. test/fixtures/health contains sample objects of these and of other operators, with model-labelled results.
 
-Apply the rules you need and select them in your Releases:
+\`kubectl convoy install\` and the chart install these rules. With Kustomize, run \`kubectl apply -f manifests/health/\`. Every Release
+with \`spec.healthAssessment\` uses them, unless it has a [selector](health.md#which-rule-sets-are-used).
 
-\`\`\`sh
-kubectl apply -f manifests/health/
-\`\`\`
-
-\`\`\`yaml
-spec:
-  healthAssessment:
-    globalRuleSetSelector: {matchLabels: {convoy.kumodo.io/rules: default}}
-\`\`\`
-
-To override a rule, define one for the same kind in the Release, or in a rule set whose name sorts first.
+To override a rule, define one for the same kind in the Release, or select a rule set whose name sorts first.
 `;
 
 /** The target of a rule and what the comments above it say. */

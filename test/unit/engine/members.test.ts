@@ -153,3 +153,15 @@ test.for([
   const slot = adapterOf(DATABASES).slotOf(object as KubeObject, { versionPath: '/spec/a/b~1c' });
   expect(slot && slotPatch(slot, '2')).toEqual({ op: 'add', path, value });
 });
+
+test.each([
+  [{ state: 'Degraded', message: 'a task has failed' }, false],
+  [{ state: 'Healthy', message: '' }, true],
+  [{ state: 'Unknown', message: '', fault: 'field not found' }, true],
+] as const)(
+  'a custom resource that is Ready, and %j by a health rule, is healthy: %s',
+  (byRule, isHealthy) => {
+    const object = { ...DATABASES, metadata: { name: 'a' }, status: ready('True') };
+    expect(adapterOf(DATABASES).read(object, DATABASES, byRule).isHealthy).toBe(isHealthy);
+  },
+);

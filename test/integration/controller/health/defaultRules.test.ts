@@ -1,6 +1,5 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { RULES_LABEL } from '../../../../api/annotations.ts';
 import { API_VERSION } from '../../../../api/group.ts';
 import { isTrue } from '../../../controlplane/conditions.ts';
 import { ANY_SCHEMA, crdOf } from '../../../support/crd.ts';
@@ -28,7 +27,7 @@ const CERTIFICATE = {
   spec: { secretName: 'tls' },
 };
 
-test('One command installs all health rules that come with Convoy, and they are used at once', async () => {
+test('One command installs all health rules that come with Convoy, and they are used without a selector', async () => {
   const { cluster } = releases;
   const { api } = cluster;
   await api.must('POST', CRDS, CERTIFICATE_CRD);
@@ -45,7 +44,7 @@ test('One command installs all health rules that come with Convoy, and they are 
     const front = configMapIn({ wave: 1, strategy: 'waitForHealthy' }, 'front');
     await releases.create({
       source: { inline: sourceOf(CERTIFICATE, front) },
-      healthAssessment: { globalRuleSetSelector: { matchLabels: { [RULES_LABEL]: 'default' } } },
+      healthAssessment: {},
     });
     await releases.ready('WaitingForWaveHealth');
 

@@ -231,3 +231,34 @@ async function ruleSetReady(reason: string) {
   );
   return ready(found);
 }
+
+test('A rollout that has succeeded is not rolled back when a rule that comes with Convoy starts to count', async () => {
+  const { api } = releases.cluster;
+  const hasSucceeded = (generation: number) => (release: Release) => {
+    const { observedGeneration, rollout, lastHealthy } = release.status ?? {};
+    const isHealthy = rollout?.state === 'Succeeded' && lastHealthy?.renderRef === rollout.renderRef;
+    return observedGeneration === generation && isHealthy;
+  };
+  await releases.create({
+    source: { inline: sourceOf(front('first')) },
+    healthAssessment: { deadline: '10m' },
+    failurePolicy: { rollback: 'OnWaveFailure' },
+  });
+  await releases.until(hasSucceeded(1));
+  await releases.patch({ spec: { source: { inline: sourceOf(front('second')) } } });
+  const { status } = await releases.until(hasSucceeded(2));
+
+  const metadata = { name: 'velero', labels: { 'convoy.kumodo.io/rules': 'default' } };
+  const rules = [{ target: { group: '', kind: 'ConfigMap', name: 'second' }, degraded: 'true' }];
+  await api.must('POST', SETS, {
+    apiVersion: API_VERSION,
+    kind: 'GlobalHealthRuleSet',
+    metadata,
+    spec: { rules },
+  });
+  onTestFinished(async () => {
+    await api.must('DELETE', `${SETS}/${metadata.name}`);
+  });
+  const after = await releases.until((release) => release.status?.health?.degraded === 1);
+  expect(after.status?.rollout).toEqual(status?.rollout);
+});

@@ -125,3 +125,25 @@ describe('health check', () => {
     expect((await problemOf(file('a.yaml', ship('ark')))).message).toBe('no health rules found');
   });
 });
+
+describe('the rules that come with Convoy', () => {
+  const labels = { 'convoy.kumodo.io/rules': 'default' };
+  const shipped = {
+    'health/argo.yaml': [{ ...ruleSet('argo', { healthy: 'true' }), metadata: { name: 'argo', labels } }],
+  };
+  const healthAssessment = { globalRuleSetSelector: { matchLabels: { 'convoy.kumodo.io/rules': 'none' } } };
+  const optedOut = { ...release(), spec: { source: { inline: '' }, healthAssessment } };
+
+  it.each([
+    ['are used without files', [], ['argo: true']],
+    ['come after the given ones', [ruleSet('ours', { healthy: 'false' })], ['ours: false', 'argo: true']],
+    ['are replaced by a set of the same name', [ruleSet('argo', { healthy: 'false' })], ['argo: false']],
+    ['are left out by the selector of a Release', [optedOut], []],
+  ])('%s', async (_, given, expected) => {
+    const rules = await readRules(
+      given.map((one) => file('rules.yaml', one)),
+      shipped,
+    );
+    expect(rules.map(({ set = '', spec }) => `${set}: ${spec.healthy ?? ''}`)).toEqual(expected);
+  });
+});
