@@ -12,6 +12,7 @@ import { FleetCache } from './fleet/fleetCache.ts';
 import { mutate } from './mutate/mutate.ts';
 import type { Options } from './options.ts';
 import { Configurations, MUTATE_PATH, VALIDATE_PATH } from './registration/configurations.ts';
+import { Access } from './review/access.ts';
 import { Reviewer } from './review/reviewer.ts';
 import type { ReviewedRequest } from './review/reviewRequest.ts';
 import type { AdmissionDecision } from './review/verdict.ts';
@@ -21,7 +22,6 @@ import { NotReady } from './server/notReady.ts';
 import { ReleaseCache } from './validate/releaseCache.ts';
 import { validate } from './validate/validate.ts';
 import { memberWebhooks } from './fleet/memberWebhooks.ts';
-import { hasFleetVerb } from './fleet/verbs.ts';
 
 export interface WebhookServices {
   client: KubeClient;
@@ -137,11 +137,22 @@ export class Webhook {
   }
 
   #app() {
-    const { client, metrics, log, options } = this.#services;
+    const { client, metrics, log, options, now } = this.#services;
     const { controllerUsers, areRendersOutside } = options;
-    const services = { releases: this.#releases, fleets: this.#fleets, controllerUsers, areRendersOutside };
+    const services = {
+      releases: this.#releases,
+      fleets: this.#fleets,
+      controllerUsers,
+      areRendersOutside,
+      now,
+    };
+    const onUnanswered = (error: unknown): void =>
+      log.warn({ err: error }, 'a review of access failed, and counts as denied');
     const whenReady =
-      (decide: (request: ReviewedRequest) => AdmissionDecision, isValidated: boolean): Handler =>
+      (
+        decide: (request: ReviewedRequest, access: Access) => Promise<AdmissionDecision>,
+        isValidated: boolean,
+      ): Handler =>
       async (body, signal) => {
         if (!this.#releases.ready)
           throw new NotReady('the webhook is starting: the list of Releases is not loaded yet');
@@ -149,14 +160,15 @@ export class Webhook {
           { body, isValidated, places: isValidated ? [] : this.#fleets.places },
           signal,
         );
+        const access = new Access({ client, signal, onUnanswered });
         const verb = request.operation === 'CREATE' ? request.fleetVerb : undefined;
         const isNeeded = isValidated ? verb === 'approve' : verb === 'bypass' && this.#hasWindows(request);
-        if (verb !== undefined && isNeeded) request.hasFleetVerb = await hasFleetVerb(client, request, verb);
-        return { request, verdict: request.obstacle ?? decide(request) };
+        if (verb !== undefined && isNeeded) request.hasFleetVerb = await access.hasFleetVerb(request, verb);
+        return { request, verdict: request.obstacle ?? (await decide(request, access)) };
       };
     const handlers = {
-      [VALIDATE_PATH]: whenReady((request) => validate(request, services), true),
-      [MUTATE_PATH]: whenReady((request) => mutate(request, services), false),
+      [VALIDATE_PATH]: whenReady((request, access) => validate(request, { ...services, access }), true),
+      [MUTATE_PATH]: whenReady((request, access) => mutate(request, { ...services, access }), false),
     };
     const isForApiServer = (secretPath: string): boolean => this.#isForApiServer(secretPath);
     return createApp({

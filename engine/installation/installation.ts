@@ -187,14 +187,15 @@ interface ClusterRole extends KubeObject {
   rules: { apiGroups: string[]; resources: string[]; resourceNames?: string[]; verbs: string[] }[];
 }
 
-/** Rights on Releases and Fleets become a Role, so that they end at the namespace. */
+/** Rights on Releases, Fleets and ServiceAccounts become a Role, so that they end at the namespace. */
 function limitedRole(
   { rules, metadata, ...role }: ClusterRole,
   suffixed: (name: string) => string,
   namespace: string,
 ): KubeObject[] {
   const isInNamespace = ({ apiGroups, resources }: ClusterRole['rules'][number]): boolean =>
-    apiGroups.includes(GROUP) && !resources.includes(RESOURCES.GlobalHealthRuleSet.plural);
+    resources.includes('serviceaccounts') ||
+    (apiGroups.includes(GROUP) && !resources.includes(RESOURCES.GlobalHealthRuleSet.plural));
   const wide = rules
     .filter((rule) => !isInNamespace(rule))
     .map(({ resourceNames, ...rule }) =>

@@ -1,9 +1,11 @@
 import { EDITED_BY } from '../../api/annotations.ts';
+import type { Fleet } from '../../api/fleet/fleet.ts';
 import { ownedBy } from '../../api/ownership.ts';
 import type { FleetCache } from '../fleet/fleetCache.ts';
+import type { Access } from '../review/access.ts';
 import type { PatchOperation, WantedAnnotations } from '../review/jsonPatch.ts';
 import type { ReviewedRequest } from '../review/reviewRequest.ts';
-import { FLEET_MANAGER } from '../../api/group.ts';
+import { FLEET_MANAGER, RESOURCES } from '../../api/group.ts';
 import { placeKey, slotPatch } from '../../engine/members/versionPatch.ts';
 
 /** A request whose object is not necessarily reviewed. */
@@ -40,26 +42,50 @@ export function editorAnnotations({ user, isFleetEdit, oldObject }: MutableReque
   return { [EDITED_BY]: isFleetEdit === true ? user : oldObject?.metadata.annotations?.[EDITED_BY] };
 }
 
-/** Gives a new member of a Fleet its version, and keeps the version of one that exists: only the Fleet changes it. */
-export function versionPatch(
+/**
+ * Gives a new member of a Fleet its version, and keeps the version of one that exists: only the Fleet changes it. Writes nothing that the
+ * ServiceAccount of the Fleet could not write now.
+ */
+export async function versionPatch(
+  request: MutableRequest,
+  fleets: Pick<FleetCache, 'keeperOf' | 'versionOf'>,
+  access: Pick<Access, 'mayRead' | 'mayWrite'>,
+): Promise<{ patch: PatchOperation[]; warnings: string[] }> {
+  const wanted = wantedVersion(request, fleets);
+  if (wanted === undefined || !(await access.mayWrite(wanted.fleet, request)))
+    return { patch: [], warnings: [] };
+  const { fleet, patch, kept } = wanted;
+  if (kept === undefined) return { patch: [patch], warnings: [] };
+  const { name, namespace = '' } = fleet.metadata;
+  const warning = (await access.mayRead(request, { ...RESOURCES.Fleet, namespace, name }))
+    ? `Fleet ${name} sets it. Leave it out of this manifest, and use: kubectl convoy fleet set-version ${name} VERSION -n ${namespace}`
+    : 'a Fleet sets it. Leave it out of this manifest';
+  return { patch: [patch], warnings: [`the version stays ${kept}: ${warning}`] };
+}
+
+interface WantedVersion {
+  fleet: Fleet;
+  patch: PatchOperation;
+  /** The version that stays, if the request names another one. */
+  kept?: string;
+}
+
+function wantedVersion(
   { object, oldObject, slots = {}, fieldManager, namespace }: MutableRequest,
   fleets: Pick<FleetCache, 'keeperOf' | 'versionOf'>,
-): { patch: PatchOperation[]; warnings: string[] } {
-  const none = { patch: [], warnings: [] };
+): WantedVersion | undefined {
   const fleet =
     object === undefined || fieldManager === FLEET_MANAGER ? undefined : fleets.keeperOf(object, namespace);
   const slot = fleet && slots[placeKey(fleet.spec.members)];
-  if (object === undefined || fleet === undefined || slot === undefined) return none;
+  if (object === undefined || fleet === undefined || slot === undefined) return undefined;
   if (oldObject === undefined) {
     const version = fleets.versionOf(fleet, object);
     return version === undefined || version === slot.version
-      ? none
-      : { ...none, patch: [slotPatch(slot, version)] };
+      ? undefined
+      : { fleet, patch: slotPatch(slot, version) };
   }
   const { before, version } = slot;
   const isMember = fleet.status?.version !== undefined && fleets.keeperOf(oldObject, namespace) === fleet;
-  if (!isMember || before === undefined || before === version) return none;
-  const { name, namespace: home = '' } = fleet.metadata;
-  const warning = `the version stays ${before}: Fleet ${name} sets it. Leave it out of this manifest, and use: kubectl convoy fleet set-version ${name} VERSION -n ${home}`;
-  return { patch: [slotPatch(slot, before)], warnings: version === undefined ? [] : [warning] };
+  if (!isMember || before === undefined || before === version) return undefined;
+  return { fleet, patch: slotPatch(slot, before), ...(version !== undefined && { kept: before }) };
 }

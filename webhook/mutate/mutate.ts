@@ -1,5 +1,6 @@
 import { type ConvoyKind, GROUP } from '../../api/group.ts';
 import type { FleetCache } from '../fleet/fleetCache.ts';
+import type { Access } from '../review/access.ts';
 import { isExempt } from '../review/exempt.ts';
 import { annotationPatch } from '../review/jsonPatch.ts';
 import { type AdmissionDecision, ALLOWED } from '../review/verdict.ts';
@@ -11,6 +12,7 @@ import { type ReleasesByLabels, waveAnnotations } from './syncWave.ts';
 export interface MutateServices {
   releases: ReleasesByLabels;
   fleets: Pick<FleetCache, 'keeperOf' | 'versionOf' | 'named'>;
+  access: Pick<Access, 'mayRead' | 'mayWrite'>;
   /** User names of the controllers. Only they may set the requester of a sync to another user. */
   controllerUsers: readonly string[];
 }
@@ -19,17 +21,17 @@ export interface MutateServices {
  * Adds what only the webhook knows: the waves of an object, who asked for a sync, an emergency edit or an action, and the version of a member of a Fleet.
  * Idempotent.
  */
-export function mutate(
+export async function mutate(
   request: MutableRequest,
-  { releases, fleets, controllerUsers }: MutateServices,
-): AdmissionDecision {
+  { releases, fleets, access, controllerUsers }: MutateServices,
+): Promise<AdmissionDecision> {
   if (request.object === undefined || isExempt(request, controllerUsers)) return ALLOWED;
   const wanted = {
     ...waveAnnotations(request, releases),
     ...(is('Release', request) ? { ...requesterAnnotations(request), ...allowerAnnotations(request) } : {}),
     ...(is('Fleet', request) ? editorAnnotations(request) : {}),
   };
-  const { patch: version, warnings } = versionPatch(request, fleets);
+  const { patch: version, warnings } = await versionPatch(request, fleets, access);
   const patch = [
     ...annotationPatch(request.object.metadata.annotations, wanted),
     ...(is('FleetAction', request) ? [...actorPatch(request), ...ownerPatch(request, fleets)] : []),

@@ -67,9 +67,7 @@ function readRequest(request: Record<string, unknown>): AdmissionRequest {
     name: text(request['name'], 'request.name'),
     operation,
     user: text(userInfo['username'], 'request.userInfo.username'),
-    ...(kind['kind'] === 'FleetAction' && {
-      identity: { uid: userInfo['uid'], groups: userInfo['groups'], extra: userInfo['extra'] },
-    }),
+    identity: { uid: userInfo['uid'], groups: userInfo['groups'], extra: userInfo['extra'] },
     object: object(request['object'], 'request.object'),
     oldObject: object(request['oldObject'], 'request.oldObject'),
     fieldManager: typeof fieldManager === 'string' ? fieldManager : undefined,

@@ -1,8 +1,10 @@
 import { firstLines } from '../../api/text.ts';
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import { GROUP, RESOURCES } from '../../api/group.ts';
+import { allowedDriftProblems } from '../../engine/admission/allowedDrift.ts';
 import { syncRequestProblem } from '../../engine/admission/syncRequest.ts';
 import type { FleetCache } from '../fleet/fleetCache.ts';
+import type { Access } from '../review/access.ts';
 import type { AdmissionRequest } from '../review/admissionReview.ts';
 import type { ReviewedRequest } from '../review/reviewRequest.ts';
 import { isExempt } from '../review/exempt.ts';
@@ -12,8 +14,10 @@ import { areReleases } from '../../api/fleet/memberKind.ts';
 import type { Release } from '../../api/release.ts';
 
 export interface ValidateServices {
-  releases: ReleaseCache;
-  fleets: FleetCache;
+  releases: Pick<ReleaseCache, 'list' | 'onCluster'>;
+  fleets: Pick<FleetCache, 'warningsAbout' | 'planOf'>;
+  access: Pick<Access, 'mayRead'>;
+  now: () => Date;
   /** User names of the controllers, whose requests are always allowed. */
   controllerUsers: readonly string[];
   /** The controller stores renders in a registry. */
@@ -25,25 +29,41 @@ const MAX_RELEASES = 10;
 /** Maximum number of problems listed in a message. */
 const MAX_PROBLEMS = 20;
 
-/** Rejects invalid objects and warns about questionable ones. */
-export function validate(request: ReviewedRequest, services: ValidateServices): AdmissionDecision {
+/** Rejects invalid objects and warns about questionable ones. Tells about other objects only if the caller may read them. */
+export async function validate(
+  request: ReviewedRequest,
+  services: ValidateServices,
+): Promise<AdmissionDecision> {
   if (request.kind.group !== GROUP || isExempt(request, services.controllerUsers)) return ALLOWED;
-  if (request.operation === 'DELETE') return validateDeletion(request, services.releases);
+  if (request.operation === 'DELETE') return await validateDeletion(request, services);
   if (request.fleetVerb === 'approve' && request.hasFleetVerb === false) {
     const message = `${request.user} may not approve waves of Fleet ${request.fleet ?? ''}: grant the verb approve on fleets, for example with the ClusterRole convoy-approve`;
     return { allowed: false, reason: 'Forbidden', message };
   }
-  const decision = validateWrite(request);
+  const decision = validateWrite(request, services.now());
   if (decision.allowed && services.areRendersOutside === true && decrypts(request.object))
     return { ...decision, warnings: [...(decision.warnings ?? []), IN_REGISTRY] };
   if (!decision.allowed || request.object?.kind !== RESOURCES.Fleet.kind) return decision;
   const fleet = request.object as Fleet;
   // The webhook does not know members of other kinds.
   if (!areReleases(fleet.spec.members)) return decision;
-  const releases = services.releases.list();
-  const warnings = services.fleets.warningsAbout(fleet, releases);
-  const plan = request.isDryRun ? services.fleets.planOf(fleet, releases) : [];
-  return { ...decision, warnings: [...(decision.warnings ?? []), ...warnings, ...plan] };
+  const warnings = await aboutMembers(request, fleet, services);
+  return { ...decision, warnings: [...(decision.warnings ?? []), ...warnings] };
+}
+
+async function aboutMembers(
+  request: AdmissionRequest,
+  fleet: Fleet,
+  { releases, fleets, access }: ValidateServices,
+): Promise<string[]> {
+  // Asking for each selected namespace would tell which ones have members.
+  const namespace = fleet.spec.members.namespaceSelector === undefined ? request.namespace : undefined;
+  if (!(await access.mayRead(request, { ...RESOURCES.Release, namespace }))) {
+    const where = namespace === undefined ? 'all namespaces' : `namespace ${namespace}`;
+    return request.isDryRun ? [`plan: not shown: it needs the right to list Releases in ${where}`] : [];
+  }
+  const all = releases.list();
+  return [...fleets.warningsAbout(fleet, all), ...(request.isDryRun ? fleets.planOf(fleet, all) : [])];
 }
 
 const IN_REGISTRY =
@@ -55,11 +75,15 @@ function decrypts(object: ReviewedRequest['object']): boolean {
   );
 }
 
-function validateWrite({ object, oldObject, review }: ReviewedRequest): AdmissionDecision {
+function validateWrite({ object, oldObject, review }: ReviewedRequest, now: Date): AdmissionDecision {
   if (object === undefined) return ALLOWED;
   const request = syncRequestProblem(object, oldObject);
   const unread = request === undefined ? [] : [request];
-  const problems = [...unread, ...(review?.problems ?? [])];
+  const problems = [
+    ...unread,
+    ...allowedDriftProblems(object, oldObject, now.getTime()),
+    ...(review?.problems ?? []),
+  ];
   const warnings = review?.warnings ?? [];
   return problems.length === 0
     ? { allowed: true, warnings }
@@ -70,16 +94,20 @@ function listed(problems: readonly string[]): string {
   return firstLines(problems, MAX_PROBLEMS).join('\n');
 }
 
-function validateDeletion(
-  { kind, namespace, name }: AdmissionRequest,
-  releases: ReleaseCache,
-): AdmissionDecision {
+async function validateDeletion(
+  request: AdmissionRequest,
+  { releases, access }: ValidateServices,
+): Promise<AdmissionDecision> {
+  const { kind, namespace, name } = request;
   if (kind.kind !== 'Cluster') return ALLOWED;
   const users = releases.onCluster(namespace, name);
   if (users.length === 0) return ALLOWED;
+  const named = (await access.mayRead(request, { ...RESOURCES.Release, namespace }))
+    ? `Release ${firstLines(users, MAX_RELEASES).join(', ')}`
+    : 'Releases';
   return {
     allowed: false,
     reason: 'Conflict',
-    message: `Cluster ${name} is still used by Release ${firstLines(users, MAX_RELEASES).join(', ')}: delete them first`,
+    message: `Cluster ${name} is still used by ${named}: delete them first`,
   };
 }

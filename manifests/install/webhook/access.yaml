@@ -13,7 +13,11 @@ rules:
   - apiGroups: ['']
     resources: [namespaces]
     verbs: [list, watch]
-  # For the verbs `approve` and `bypass` on Fleets.
+  # To notice if the ServiceAccount of a Fleet does not exist: RoleBindings can still name it.
+  - apiGroups: ['']
+    resources: [serviceaccounts]
+    verbs: [get]
+  # For the verbs `approve` and `bypass` on Fleets, for what a caller may be told, and for what a Fleet may write.
   - apiGroups: [authorization.k8s.io]
     resources: [subjectaccessreviews]
     verbs: [create]

@@ -1,4 +1,4 @@
-import { afterEach, beforeAll, expect, test } from 'vitest';
+import { afterEach, beforeAll, beforeEach, expect, test } from 'vitest';
 import type { Fleet } from '../../../api/fleet/fleet.ts';
 import { API_VERSION } from '../../../api/group.ts';
 import type { Release } from '../../../api/release.ts';
@@ -12,10 +12,33 @@ const admission = useAdmission();
 const APP = 'reviewed';
 const MEMBERS = { apiVersion: API_VERSION, kind: 'Release', selector: { matchLabels: { app: APP } } };
 
+const WRITER = 'writer';
+
 let asAlice: string;
 beforeAll(async () => {
   asAlice = await admission.cluster.kubeconfigFor('alice', ['system:masters']);
 });
+
+// The webhook writes only what the ServiceAccount of a Fleet may write.
+beforeEach(async () => {
+  const { api, namespace } = admission;
+  await api.request('POST', `/api/v1/namespaces/${namespace}/serviceaccounts`, {
+    metadata: { name: WRITER },
+  });
+  await grant(WRITER, ['patch'], { kind: 'ServiceAccount', name: WRITER, namespace });
+});
+
+/** Sets the rights of a subject on everything in the namespace of the test. */
+async function grant(name: string, verbs: string[], subject: object): Promise<void> {
+  const apiVersion = 'rbac.authorization.k8s.io/v1';
+  const rules = [{ apiGroups: ['*'], resources: ['*'], verbs }];
+  const roleRef = { apiGroup: 'rbac.authorization.k8s.io', kind: 'Role', name };
+  const items = [
+    { apiVersion, kind: 'Role', metadata: { name }, rules },
+    { apiVersion, kind: 'RoleBinding', metadata: { name }, roleRef, subjects: [subject] },
+  ];
+  expect(await admission.apply({ apiVersion: 'v1', kind: 'List', items })).toMatchObject({ code: 0 });
+}
 
 // The controller of another test would continue them.
 afterEach(() => admission.api.must('DELETE', path('fleets')));
@@ -100,6 +123,20 @@ test('a dry run on the server shows the waves', async () => {
   expect(stderr).toContain('Warning: plan: wave 3, the rest, has');
 });
 
+test('a user who may not list the Releases of all namespaces learns nothing about them', async () => {
+  await grant('carol', ['get', 'list', 'create'], { kind: 'User', name: 'carol' });
+  const asCarol = await admission.cluster.kubeconfigFor('carol');
+  const answerTo = async (members: object): Promise<string> => {
+    const spec = { members, ownAccounts: ['acme'] };
+    const fleet = { apiVersion: API_VERSION, kind: 'Fleet', metadata: { name: 'dry' }, spec };
+    return (await admission.apply(fleet, ['--dry-run=server'], asCarol)).stderr;
+  };
+  await expect.poll(() => answerTo(MEMBERS)).toContain('no member has the account acme');
+  expect(await answerTo({ ...MEMBERS, namespaceSelector: {} })).toBe(
+    'Warning: plan: not shown: it needs the right to list Releases in all namespaces\n',
+  );
+});
+
 test('a Fleet with own accounts without members gets a warning', async () => {
   const fleet = await apply('Fleet', 'lonely', { spec: { members: MEMBERS, ownAccounts: ['acme'] } });
   expect(fleet).toMatchObject({ code: 0 });
@@ -112,7 +149,7 @@ async function createFleet(name: string, spec: object, reason = 'Recorded', more
     apiVersion: API_VERSION,
     kind: 'Fleet',
     metadata: { name },
-    spec,
+    spec: { serviceAccountName: WRITER, ...spec },
   });
   const ready = {
     type: 'Ready',
@@ -146,6 +183,9 @@ test('a new member starts with the version of its Fleet', async () => {
   await createFleet('kura', { version: '1.1.0', members: MEMBERS });
   await expect.poll(() => versionOf('member', { app: APP })).toBe('1.1.0');
   expect(await versionOf('other', { app: 'web' })).toBeUndefined();
+
+  await grant(WRITER, ['list'], { kind: 'ServiceAccount', name: WRITER, namespace: admission.namespace });
+  await expect.poll(() => versionOf('member', { app: APP })).toBeUndefined();
 });
 
 test('a Fleet that may not write the Releases of other namespaces does not set their version either', async () => {

@@ -25,27 +25,28 @@ const releases = {
 
 const ELSEWHERE = { [LABEL]: 'shop', 'convoy.kumodo.io/release-namespace': 'apps' };
 
-function patchOf(
+async function patchOf(
   metadata: object,
   request: object = {},
   kind = { group: '', version: 'v1', kind: 'ConfigMap' },
 ) {
   const apiVersion = kind.group === '' ? kind.version : `${kind.group}/${kind.version}`;
   const object = { apiVersion, kind: kind.kind, metadata: { name: 'web', namespace: 'apps', ...metadata } };
-  const verdict = mutate(readReview(reviewOf(requestOf({ kind, object, ...request }))), {
+  const verdict = await mutate(readReview(reviewOf(requestOf({ kind, object, ...request }))), {
     releases,
     fleets: { keeperOf: () => undefined, versionOf: () => undefined, named: () => undefined },
+    access: { mayRead: () => Promise.resolve(true), mayWrite: () => Promise.resolve(true) },
     controllerUsers: ['another-controller', CONTROLLER],
   });
   return verdict.allowed ? (verdict.patch ?? []) : undefined;
 }
 
-it('the webhook adds the wave annotations of the Release that the labels refer to', () => {
+it('the webhook adds the wave annotations of the Release that the labels refer to', async () => {
   const patch = [{ op: 'add', path: '/metadata/annotations', value: WAVE }];
-  expect(patchOf({ labels: { [LABEL]: 'shop' } })).toEqual(patch);
-  expect(patchOf({ labels: { [LABEL]: 'shop' }, annotations: WAVE })).toEqual([]);
-  expect(patchOf({ namespace: 'other', labels: ELSEWHERE }, IDENTITY)).toEqual(patch);
-  expect(patchOf({ namespace: undefined, labels: ELSEWHERE }, IDENTITY)).toEqual(patch);
+  expect(await patchOf({ labels: { [LABEL]: 'shop' } })).toEqual(patch);
+  expect(await patchOf({ labels: { [LABEL]: 'shop' }, annotations: WAVE })).toEqual([]);
+  expect(await patchOf({ namespace: 'other', labels: ELSEWHERE }, IDENTITY)).toEqual(patch);
+  expect(await patchOf({ namespace: undefined, labels: ELSEWHERE }, IDENTITY)).toEqual(patch);
 });
 
 it.each([
@@ -72,14 +73,14 @@ it.each([
     {},
   ],
   ['a deletion', { labels: { [LABEL]: 'shop' } }, { operation: 'DELETE', object: null }],
-])('the webhook changes nothing for %s', (_, metadata, request) => {
-  expect(patchOf(metadata, request)).toEqual([]);
+])('the webhook changes nothing for %s', async (_, metadata, request) => {
+  expect(await patchOf(metadata, request)).toEqual([]);
 });
 
-it('the webhook adds the requester and the waves of a Release in a single patch', () => {
+it('the webhook adds the requester and the waves of a Release in a single patch', async () => {
   const kind = { group: 'core.convoy.kumodo.io', version: 'v1alpha1', kind: 'Release' };
   const annotations = { 'convoy.kumodo.io/sync': '{"id": "1"}' };
-  expect(patchOf({ labels: { [LABEL]: 'shop' }, annotations }, {}, kind)).toEqual([
+  expect(await patchOf({ labels: { [LABEL]: 'shop' }, annotations }, {}, kind)).toEqual([
     { op: 'add', path: '/metadata/annotations/convoy.kumodo.io~1sync-wave', value: '2' },
     { op: 'add', path: '/metadata/annotations/convoy.kumodo.io~1sync-strategy', value: 'waitForApplied' },
     { op: 'add', path: '/metadata/annotations/convoy.kumodo.io~1sync-requested-by', value: 'alice' },

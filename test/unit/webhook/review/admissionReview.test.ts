@@ -10,6 +10,7 @@ it('readReview parses the request of an API server', () => {
     name: 'web',
     operation: 'CREATE',
     user: 'alice',
+    identity: { groups: ['dev'] },
     object: { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'web' } },
     oldObject: undefined,
     fieldManager: 'kubectl',
