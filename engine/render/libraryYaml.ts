@@ -13,12 +13,13 @@ import {
 import { RENDER_LIMITS, type RenderLimits } from '../objects/limits.ts';
 import { checkKey, countLines, SyntaxProblem } from '../objects/syntax.ts';
 import { isRawNumber } from '../objects/value.ts';
+import { binaryText } from './binary.ts';
 import { KubernetesLexer, MISSING_INDENT } from './lexer.ts';
-import { resolvePlain, type Scalar } from './scalar.ts';
+import { numberKey, resolvePlain, type Scalar } from './scalar.ts';
 
 /** Size limits for one document. */
 export type DocumentLimits = Pick<RenderLimits, 'depth' | 'document' | 'aliasText'> & {
-  /** Reads keys as Helm does: the last of repeated ones counts, and numbers and booleans become strings. */
+  /** Reads keys as Helm does: the last of repeated ones counts, and booleans become strings. */
   isLenient?: boolean;
 };
 
@@ -36,8 +37,8 @@ const REMEDIES: Readonly<Record<string, string>> = {
 
 /**
  * Parses any YAML document. The `yaml` library only parses the grammar; scalars, keys, tags, merges and aliases are
- * interpreted here in the same way as by Kubernetes (go-yaml v2). Unlike Kubernetes, it rejects duplicate and
- * non-string keys, unknown tags, and values that do not exist in JSON.
+ * interpreted here in the same way as by Kubernetes (go-yaml v2). Unlike Kubernetes, it rejects duplicate keys,
+ * booleans as keys, and unknown tags without a value.
  * @param text one document without its `---`; it contains several if `...` ends the first
  * @throws SyntaxProblem with the offset of the first error
  */
@@ -84,7 +85,7 @@ function tokensOf(text: string, maxDepth: number): CST.Token[] {
   const parser = new Parser();
   const tokens: CST.Token[] = [];
   for (const lexeme of new KubernetesLexer().lex(text)) {
-    const [read, length] = lexeme === MISSING_INDENT ? [' ', 0] : [withEscapedLines(lexeme), lexeme.length];
+    const [read, length] = lexeme === MISSING_INDENT ? [' ', 0] : [withKnownEscapes(lexeme), lexeme.length];
     tokens.push(...parser.next(read));
     parser.offset += length - read.length;
     if (parser.stack.length > maxDepth + STACK_MARGIN) throw tooDeep(parser.offset, maxDepth);
@@ -96,12 +97,16 @@ function tokensOf(text: string, maxDepth: number): CST.Token[] {
 
 const ESCAPE = /\\(?:\n((?:[ \t]*\n)+)|[^])/g;
 
-/** Writes the blank lines after an escaped line break as `\n`, because the library would read one too few. */
-function withEscapedLines(lexeme: string): string {
-  if (!lexeme.startsWith('"') || !lexeme.includes('\\\n')) return lexeme;
-  return lexeme.replace(ESCAPE, (escape, blank?: string) =>
-    blank === undefined ? escape : `${'\\n'.repeat(countLines(blank, 0, blank.length))}\\\n`,
-  );
+/**
+ * Rewrites the escapes that the library reads differently: it does not know `\'`, and would read one too few of the blank
+ * lines after an escaped line break.
+ */
+function withKnownEscapes(lexeme: string): string {
+  if (!lexeme.startsWith('"') || !/\\['\n]/.test(lexeme)) return lexeme;
+  return lexeme.replace(ESCAPE, (escape, blank?: string) => {
+    if (blank !== undefined) return `${'\\n'.repeat(countLines(blank, 0, blank.length))}\\\n`;
+    return escape === "\\'" ? "'" : escape;
+  });
 }
 
 function checkDepth(tokens: CST.Token[], maxDepth: number): void {
@@ -126,7 +131,7 @@ function childTokens(token: CST.Token): CST.Token[] {
 }
 
 const TAG = 'tag:yaml.org,2002:';
-/** Checks whether a scalar fits its tag. Contains only tags of go-yaml whose values exist in JSON. */
+/** Checks whether a scalar fits its tag. With any other tag but `!!binary`, go-yaml reads it as a string. */
 const SCALAR_TAGS: Readonly<Record<string, (text: string, value: Scalar) => boolean>> = {
   [`${TAG}int`]: (text, value) => isNumber(value) && !/[.eE]/.test(text.replace(/^[-+]?0[xX].*/, '')),
   [`${TAG}float`]: (_, value) => isNumber(value),
@@ -135,9 +140,8 @@ const SCALAR_TAGS: Readonly<Record<string, (text: string, value: Scalar) => bool
   [`${TAG}timestamp`]: (_, value) => typeof value === 'string',
 };
 const STRING_TAGS: ReadonlySet<string> = new Set(['!', `${TAG}str`]);
-const COLLECTION_TAGS: ReadonlySet<string> = new Set([`${TAG}map`, `${TAG}seq`]);
 
-function isNumber(value: Scalar): boolean {
+function isNumber(value: unknown): boolean {
   return typeof value === 'number' || isRawNumber(value);
 }
 
@@ -157,16 +161,15 @@ class NodeReader {
     this.limits = limits;
   }
 
-  read(node: ParsedNode | null, depth = 0): unknown {
+  read(node: ParsedNode | null, depth = 0, isKey = false): unknown {
     if (node === null) return null;
     this.count(node);
     if (isAlias(node)) return this.alias(node, depth);
     if (this.aliasDepth === 0 && node.anchor !== undefined) this.anchors.set(node.anchor, node);
-    if (isScalar(node)) return this.scalar(node);
+    if (isScalar(node)) return this.scalar(node, isKey);
     if (depth >= this.limits.depth) {
       throw tooDeep(node.range[0], this.limits.depth);
     }
-    if (node.tag !== undefined && !COLLECTION_TAGS.has(node.tag)) throw unknownTag(node);
     this.open.add(node);
     const value = isSeq(node)
       ? node.items.map((item) => this.read(item, depth + 1))
@@ -192,10 +195,14 @@ class NodeReader {
   }
 
   private key(node: ParsedNode, depth: number): string {
-    const key = this.read(node, depth);
+    const target = isAlias(node) ? this.anchors.get(node.source) : node;
+    // As a key, even `.inf` has a form in JSON.
+    const key = this.read(node, depth, true);
     if (typeof key === 'string') return key;
-    if (this.limits.isLenient === true && (typeof key === 'number' || typeof key === 'boolean'))
-      return String(key);
+    if (this.limits.isLenient === true && typeof key === 'boolean') return String(key);
+    const name =
+      isNumber(key) && isScalar(target) ? numberKey(textOf(target), target.tag === `${TAG}float`) : undefined;
+    if (name !== undefined) return name;
     const what = isScalar(node)
       ? `the key ${node.source} is ${typeName(key)}, not a string`
       : 'a key is not a string';
@@ -218,14 +225,15 @@ class NodeReader {
     }
   }
 
-  private scalar(node: ScalarNode.Parsed): Scalar {
-    const text = typeof node.value === 'string' ? node.value : node.source;
+  private scalar(node: ScalarNode.Parsed, isKey: boolean): Scalar {
+    const text = textOf(node);
     const { tag } = node;
-    if (tag === undefined) return node.type === ScalarNode.PLAIN ? jsonScalar(node, text) : text;
+    if (tag === undefined) return node.type === ScalarNode.PLAIN ? jsonScalar(node, text, isKey) : text;
     if (STRING_TAGS.has(tag)) return text;
-    const fits = SCALAR_TAGS[tag];
-    if (fits === undefined) throw unknownTag(node);
-    const value = jsonScalar(node, text);
+    if (tag === `${TAG}binary`) return binaryScalar(node, text);
+    const fits = Object.hasOwn(SCALAR_TAGS, tag) ? SCALAR_TAGS[tag] : undefined;
+    if (fits === undefined) return withUnknownTag(node, text);
+    const value = jsonScalar(node, text, isKey);
     if (fits(text, value)) return value;
     throw new SyntaxProblem(
       node.range[0],
@@ -286,12 +294,17 @@ function allowedAliasRatio(nodes: number): number {
 }
 
 function isMergeKey(node: ParsedNode): boolean {
-  return isScalar(node) && node.value === '<<' && node.type === ScalarNode.PLAIN && node.tag === undefined;
+  if (!isScalar(node) || node.source !== '<<') return false;
+  return node.tag === undefined ? node.type === ScalarNode.PLAIN : node.tag === `${TAG}merge`;
 }
 
-function jsonScalar(node: ScalarNode.Parsed, text: string): Scalar {
+function textOf(node: ScalarNode.Parsed): string {
+  return typeof node.value === 'string' ? node.value : node.source;
+}
+
+function jsonScalar(node: ScalarNode.Parsed, text: string, isKey: boolean): Scalar {
   const value = resolvePlain(text);
-  if (typeof value !== 'number' || Number.isFinite(value)) return value;
+  if (isKey || typeof value !== 'number' || Number.isFinite(value)) return value;
   throw new SyntaxProblem(
     node.range[0],
     `JSON does not support the value ${text}`,
@@ -299,13 +312,18 @@ function jsonScalar(node: ScalarNode.Parsed, text: string): Scalar {
   );
 }
 
-function unknownTag(node: ParsedNode): SyntaxProblem {
-  const { tag = '' } = node;
-  // An unknown tag may be an unquoted password, so it is not quoted in the message.
-  const what = tag.startsWith(TAG) ? `the tag ${tag}` : 'this tag';
-  return new SyntaxProblem(
+function binaryScalar(node: ScalarNode.Parsed, text: string): string {
+  const value = binaryText(text);
+  if (value !== undefined) return value;
+  throw new SyntaxProblem(node.range[0], 'this value is not valid base64', 'correct it, or remove !!binary');
+}
+
+/** Kubernetes ignores the tag. If nothing follows, it is probably an unquoted password, which would become empty. */
+function withUnknownTag(node: ScalarNode.Parsed, text: string): string {
+  if (text !== '' || node.type !== ScalarNode.PLAIN) return text;
+  throw new SyntaxProblem(
     node.range[0],
-    `${what} is not supported by Kubernetes`,
+    'this tag has no value',
     'remove the tag, or put the text in quotes if it is a string that starts with !',
   );
 }

@@ -1,4 +1,4 @@
-import { exactNumber, type ExactNumber } from '../objects/value.ts';
+import { exactNumber, type ExactNumber, isRawNumber } from '../objects/value.ts';
 
 /**
  * The value of an unquoted YAML scalar. NaN and ±Infinity stand for `.nan` and `.inf`, which do not exist in JSON.
@@ -77,4 +77,48 @@ function basedInteger(text: string): ExactNumber | undefined {
   const value = sign === '-' ? -magnitude : magnitude;
   if (value < INT64_MIN || value > (sign === '' ? UINT64_MAX : INT64_MAX)) return undefined;
   return exactNumber(value.toString());
+}
+
+/**
+ * The string that Kubernetes makes of a number as a key: an integer in decimal, and any other number as a float of 32 bits.
+ * @param text a scalar that resolvePlain reads as a number
+ * @param isFloat whether a tag says so
+ * @returns undefined for an integer that only fits into a uint64, which Kubernetes refuses
+ */
+export function numberKey(text: string, isFloat: boolean): string | undefined {
+  const word = WORDS.get(text);
+  if (typeof word === 'number') return floatKey(word);
+  const plain = text.replaceAll('_', '');
+  const based = basedInteger(plain);
+  if (based === undefined && !DECIMAL_INT.test(plain)) return floatKey(Number(plain));
+  const integer = BigInt(isRawNumber(based) ? based.rawJSON : (based?.toString() ?? plain));
+  const max = /^[-+]/.test(plain) ? INT64_MAX : UINT64_MAX;
+  if (isFloat || integer < INT64_MIN || integer > max) return floatKey(Number(integer));
+  return integer > INT64_MAX ? undefined : integer.toString();
+}
+
+/** Go's format `g`, with YAML's words for what is not finite. */
+function floatKey(double: number): string {
+  const float = Math.fround(double);
+  if (Number.isNaN(float)) return '.nan';
+  if (float < 0 || Object.is(float, -0)) return `-${floatKey(-float)}`;
+  if (float === Infinity) return '.inf';
+  const shortest = shortestDecimal(float);
+  if (shortest === 0 || (shortest >= 1e-4 && shortest < 1e6)) return String(shortest);
+  return shortest.toExponential().replace(/(?<=e[-+])\d$/, '0$&');
+}
+
+/** The number with the fewest digits that is read as a float of 32 bits: the closest of them, and the even one of two. */
+function shortestDecimal(float: number): number {
+  const [mantissa = '', exponent = ''] = float.toExponential().split('e');
+  const digits = mantissa.replace('.', '');
+  for (let length = 1; length < digits.length; length++) {
+    const [below, rest] = [Number(digits.slice(0, length)), digits.slice(length)];
+    const isBelowCloser = rest === '5' ? below % 2 === 0 : rest < '5';
+    const found = (isBelowCloser ? [below, below + 1] : [below + 1, below])
+      .map((whole) => Number(`${whole}e${Number(exponent) + 1 - length}`))
+      .find((candidate) => Math.fround(candidate) === float);
+    if (found !== undefined) return found;
+  }
+  return float;
 }

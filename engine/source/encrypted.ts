@@ -1,4 +1,5 @@
 import type { RenderProblem } from '../objects/errors.ts';
+import { manifestText, utf16Of } from './encoding.ts';
 
 const MARK = 'ENC[AES256_GCM,';
 /** Only at the top level: a ConfigMap can contain an encrypted file. */
@@ -8,6 +9,8 @@ const FOR_OPERATOR = /^"?kind"?: *["']?Sops[A-Z]/m;
 
 /** Whether a file was encrypted with SOPS, and is meant to be decrypted before it is applied. */
 export function isEncrypted(content: string | Uint8Array): boolean {
+  if (typeof content !== 'string' && utf16Of(content) !== undefined)
+    return isEncrypted(manifestText(content));
   const bytes =
     typeof content === 'string' ? content : Buffer.from(content.buffer, content.byteOffset, content.length);
   if (!bytes.includes(MARK)) return false;

@@ -1,6 +1,7 @@
 import type { Occasion } from '../objects/kubeObject.ts';
 import { firstLines } from '../../api/text.ts';
 import { Problems } from '../objects/errors.ts';
+import { manifestText } from './encoding.ts';
 
 /** A file in a source. */
 export interface SourceFile {
@@ -21,6 +22,18 @@ export interface SourceArchive {
   content: Uint8Array | string;
   /** Name of the file, if it may also be a plain file instead of an archive. */
   name?: string;
+  /** Set for a commit of a repository: those whose content is not in the source. */
+  submodules?: Submodule[];
+}
+
+export interface Submodule {
+  /** Relative to the root of its repository. */
+  path: string;
+  commit: string;
+  /** Undefined if `.gitmodules` has none. */
+  url?: string;
+  /** Why it could not be fetched. */
+  failure?: string;
 }
 
 /** Whether a file is an archive (`.tar.gz` or `.tgz`). */
@@ -38,19 +51,17 @@ export interface TextFile {
   occasion?: Occasion;
 }
 
-const YAML_FILE = /\.(?:ya?ml|json)$/i;
+export const YAML_FILE = /\.(?:ya?ml|json)$/i;
 
 /** A name with which a file is read as manifests. */
 export function asManifest(name: string): string {
   return YAML_FILE.test(name) ? name : `${name}.yaml`;
 }
 
-const UTF8 = new TextDecoder('utf-8', { fatal: true });
-
 /**
  * Selects the .yaml, .yml and .json files at or below the content path, sorted by path.
  * @param contentPath a folder or file in the source; `.` is its root
- * @throws RenderError if a path is outside of the source, a file is not UTF-8, or no file matches
+ * @throws RenderError if a path is outside of the source or no file matches
  */
 export function selectFiles(files: readonly SourceFile[], contentPath = '.'): TextFile[] {
   const problems = new Problems();
@@ -69,7 +80,7 @@ export function selectFiles(files: readonly SourceFile[], contentPath = '.'): Te
     .filter(({ path }) => path !== undefined && isBelow(path, base) && YAML_FILE.test(path))
     .map(({ file, path = '' }) => ({
       path,
-      text: decode(path, file.content, problems),
+      text: manifestText(file.content),
       ...(file.madeBy && { madeBy: file.madeBy }),
     }))
     .sort((a, b) => (a.path < b.path ? -1 : a.path > b.path ? 1 : 0));
@@ -111,17 +122,6 @@ export function manifestsBelow(files: readonly SourceFile[], contentPath: string
 
 function isBelow(path: string, base: string): boolean {
   return base === '' || path === base || path.startsWith(`${base}/`);
-}
-
-function decode(path: string, content: string | Uint8Array, problems: Problems): string {
-  if (typeof content === 'string') return content;
-  try {
-    return UTF8.decode(content);
-  } catch (error) {
-    if (!(error instanceof TypeError)) throw error;
-    problems.add({ where: path, what: 'it is not UTF-8 text', remedy: 'save it as UTF-8' });
-    return '';
-  }
 }
 
 /** Rejects duplicates such as `a.yaml` and `./a.yaml`. */

@@ -1,5 +1,6 @@
 import { readdir, readFile, stat } from 'node:fs/promises';
 import { join, relative } from 'node:path';
+import { manifestText } from '../../engine/source/encoding.ts';
 import type { TextFile } from '../../engine/source/files.ts';
 import { CliProblem } from '../cli/problem.ts';
 
@@ -79,7 +80,7 @@ async function listFolder(folder: string, depth: number): Promise<string[]> {
 async function readOne(path: string, budget: ReadLimits): Promise<TextFile> {
   const bytes = await readFile(path);
   budget.spend(bytes.length, path);
-  return { path, text: decode(bytes, path) };
+  return { path, text: manifestText(bytes) };
 }
 
 async function readAll(stdin: AsyncIterable<Uint8Array>, budget: ReadLimits): Promise<string> {
@@ -88,17 +89,7 @@ async function readAll(stdin: AsyncIterable<Uint8Array>, budget: ReadLimits): Pr
     budget.grow(part.length, 'stdin');
     parts.push(part);
   }
-  return decode(Buffer.concat(parts), 'stdin');
-}
-
-const UTF8 = new TextDecoder('utf-8', { fatal: true });
-
-function decode(bytes: Uint8Array, path: string): string {
-  try {
-    return UTF8.decode(bytes);
-  } catch (cause) {
-    throw new CliProblem(`${path} is not valid UTF-8`, { hints: ['save it as UTF-8'], cause });
-  }
+  return manifestText(Buffer.concat(parts));
 }
 
 /** Limits the number and total size of all files. */

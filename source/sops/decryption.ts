@@ -1,8 +1,8 @@
 import { RenderError } from '../../engine/objects/errors.ts';
-import { textOf } from '../../engine/render/chart.ts';
 import { isEncrypted, withoutKey } from '../../engine/source/encrypted.ts';
 import type { Keys } from '../../engine/source/fetched.ts';
 import type { SourceFile } from '../../engine/source/files.ts';
+import { manifestText } from '../../engine/source/encoding.ts';
 
 /** Decrypts the files that one render reads (docs/sops.md, "What is decrypted"). */
 export class Decryption {
@@ -26,7 +26,9 @@ export class Decryption {
     if ((keys === undefined && mayStay) || !isEncrypted(file.content)) return file;
     if (keys === undefined || keys.identities.length === 0)
       throw new RenderError([withoutKey(path, keys?.whyNone)]);
-    const { content, secrets } = await (await import('./formats.ts')).decrypt(path, textOf(file), keys);
+    const { content, secrets } = await (
+      await import('./formats.ts')
+    ).decrypt(path, manifestText(file.content), keys);
     for (const value of secrets) if (value !== '') this.secrets.push(value);
     return { path, content, madeBy: 'sops' };
   }

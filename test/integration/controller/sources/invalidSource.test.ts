@@ -16,7 +16,7 @@ const BINARY = {
   'link.tar.gz': archive({ path: 'link.yaml', type: 'SymbolicLink', linkpath: '/etc/passwd' }),
   'cut.tar.gz': tarGzOf([GOOD]).subarray(0, 60).toString('base64'),
   'text.tar.gz': Buffer.from('kind: ConfigMap').toString('base64'),
-  'latin1.yaml': Buffer.from('# caf\xe9\n', 'latin1').toString('base64'),
+  'utf16.yaml': Buffer.from('kind: ConfigMap', 'utf16le').toString('base64'),
 };
 
 beforeEach(async () => {
@@ -93,11 +93,11 @@ const CASES: readonly BadInput[] = [
     says: ['content.path "../secrets"', 'is outside of the source', 'without ".."'],
   },
   {
-    name: 'a file that is not UTF-8',
-    spec: keyOf('latin1.yaml'),
+    name: 'a file in UTF-16 without a byte order mark',
+    spec: keyOf('utf16.yaml'),
     reason: 'RenderFailed',
     stage: 'Render',
-    says: ['latin1.yaml', 'not UTF-8', 'save it as UTF-8'],
+    says: ['utf16.yaml', 'a NUL byte is not allowed'],
   },
 ];
 

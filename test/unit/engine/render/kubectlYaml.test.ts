@@ -2,14 +2,16 @@ import { globSync, readFileSync } from 'node:fs';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { RenderError } from '../../../../engine/objects/errors.ts';
 import { isMap, sameJson } from '../../../../engine/objects/value.ts';
 import { parseYaml } from '../../../../engine/render/yaml.ts';
+import { manifestText } from '../../../../engine/source/encoding.ts';
 import { ensureKubectl } from '../../../controlplane/build.ts';
 import { asPrinted, readByKubectl } from '../../../support/kubectlYaml.ts';
 import { messageOf } from './support.ts';
-import { ACCEPTED, REFUSED, SAME } from './yamlCases.ts';
+import { ACCEPTED, ENCODED, REFUSED, SAME } from './yamlCases.ts';
 import { NEEDS_DATA } from '../../../support/manifests.ts';
 
 /** The programs are built if they are missing, which takes several minutes. */
@@ -29,9 +31,10 @@ type Result = unknown[] | 'refused';
 const named = (text: string, index: number) => text.replaceAll('NAME', `file-${index}`);
 
 /** Reads each text as a file of its own, but all of them with one process. */
-async function resultsOfKubectl(texts: readonly string[]): Promise<Result[]> {
+async function resultsOfKubectl(texts: readonly (string | Buffer)[]): Promise<Result[]> {
   const paths = texts.map((_, index) => join(folder, `file-${index}.yaml`));
-  await Promise.all(paths.map((path, index) => writeFile(path, named(texts[index] ?? '', index))));
+  const contents = texts.map((text, index) => (typeof text === 'string' ? named(text, index) : text));
+  await Promise.all(paths.map((path, index) => writeFile(path, contents[index] ?? '')));
   const { objects, errors } = await readByKubectl(binDir, paths);
   const byName = Map.groupBy(objects as { metadata: { name: string } }[], ({ metadata }) => metadata.name);
   return paths.map((path, index) =>
@@ -53,6 +56,28 @@ test('Convoy reads YAML like kubectl, and refuses the same files', async () => {
   const ours = SAME.map((text, index) => resultOfConvoy(named(text, index)));
   const results = (side: readonly Result[]) => SAME.map((text, index) => ({ text, result: side[index] }));
   expect(results(ours)).toEqual(results(theirs));
+});
+
+test('Convoy decodes files like kubectl', async () => {
+  const files = ENCODED.map(([text, encode], index) => encode(named(text, index)));
+  expect(files.map((file) => resultOfConvoy(manifestText(file)))).toEqual(await resultsOfKubectl(files));
+});
+
+test('Convoy turns any number as a key, and any binary value, into the same text as kubectl', async () => {
+  const key = fc.oneof(
+    fc.double({ noNaN: true }).map((number) => number.toExponential()),
+    fc.float({ noNaN: true }).map((number) => number.toExponential()),
+    fc.integer().map((whole) => whole / 256),
+    fc.integer({ min: -149, max: 127 }).map((power) => (2 ** power).toExponential()),
+    fc.bigInt(-(2n ** 64n), 2n ** 63n - 1n),
+  );
+  const fields = fc
+    .sample(fc.tuple(key, fc.uint8Array()), { seed: 1, numRuns: 3000 })
+    .map(([name, bytes]) => `- ${name}: !!binary ${Buffer.from(bytes).toString('base64')}\n`);
+  const text = `apiVersion: v1\nkind: Test\nmetadata: {name: NAME}\nvalue:\n${fields.join('')}`;
+  const [theirs] = await resultsOfKubectl([text]);
+  expect(theirs).toHaveLength(1);
+  expect(resultOfConvoy(named(text, 0))).toEqual(theirs);
 });
 
 test('Convoy refuses some files that kubectl reads, and names the line', async () => {

@@ -68,7 +68,24 @@ const TAGS = [
   ...['!!bool yes', '!!bool on', '!!bool "true"', '!!bool 1', '!!null ""', '!!null ~', '!!null x'],
 ];
 
+const KEYS = [
+  ...NUMBERS,
+  ...words('9000 1.0 -0.0 1e5 1e6 1234567.0 0.0001 0.00001 3.14159265358979 1048576.25 1e39 -1e39 1e-50'),
+  ...['+9223372036854775808', '!!float 1000000', '!!int "0x10"', '!!str 0x10', '!!binary aGk=', '!a 0x10'],
+].flatMap((key) => [`\n  ${key}: a`, `{${key} : a}`]);
+
+const OTHER_TAGS = [
+  ...words('aGk= aGl= aGk aGk== a=Gk "" 1234 /+8= 4oJh 7aCA w6k= 8J+YgA== 77u/YQ== AAE= -_8=').map(
+    (text) => `!!binary ${text}`,
+  ),
+  ...['!!binary', '!!binary "aG k="', '!!binary |\n  aGVs\n  bG8=', '!!binary >\n  aGVs\n  bG8='],
+  ...['!vault a', '!a 1', '!a ""', '!!a yes', '!a {b: 1}', '!a |\n  x', '!<a> 1', '!!map a'],
+  ...['!!set {a, b}', '!!omap [a: 1]', '!!str [a]', '!!binary [a]', '{!!merge <<: {a: 1}}'],
+  ...['&x 0x10\nother: {*x : 1}', '&x {1: a}\nother: {<<: *x, 1: b}'],
+];
+
 const QUOTED = [
+  ...[`"it\\'s"`, `"it\\\\'s"`, `"\\\\\\'\\'"`, `{"\\'": "\\'\\\n\n  b", c: d}`, `|\n  "\\'"`, `a"\\'"`],
   ...[
     "'it''s'",
     '"\\t\\x41\\u00e9\\U0001F600"',
@@ -339,21 +356,18 @@ const FILES = [
 /** Files that Convoy and kubectl read in the same way, or that both refuse. */
 export const SAME: readonly string[] = [
   ...[WORDS, NUMBERS, TAGS, QUOTED, PLAIN, BLOCKS, FLOWS, COLLECTIONS, ANCHORS].flat().map(withValue),
+  ...[KEYS, OTHER_TAGS].flat().map(withValue),
   ...FILES,
 ];
 
 /**
- * Files that only Convoy refuses. Kubernetes would lose or change a part of them, except for the last one, whose
- * indentation the `yaml` library does not support.
+ * Files that only Convoy refuses. Kubernetes would lose or change a part of them.
  */
 export const REFUSED: readonly (readonly [what: string, text: string, message: string])[] = [
   ['a duplicate key', `${HEAD}a: b\na: c\n`, ':6: the key "a" is used twice'],
-  ['a number as a key', withValue('{1: a}'), ':5: the key 1 is a number'],
-  ['a decimal as a key', withValue('\n  1.5: a'), ':6: the key 1.5 is a number'],
+  ['a number that repeats a key', withValue('{16: a, 0x10: b}'), ':5: the key "16" is used twice'],
   ['a boolean as a key', withValue('\n  on: a'), ':6: the key on is a boolean'],
-  ['an unknown tag', withValue('!vault a'), ':5: this tag is not supported'],
-  ['a binary value', withValue('!!binary aGk='), ':5: the tag tag:yaml.org,2002:binary is not supported'],
-  ['a tag for another type', withValue('!!str [a]'), ':5: the tag tag:yaml.org,2002:str is not supported'],
+  ['a text that is read as a tag', withValue('!secret'), ':5: this tag has no value'],
 ];
 
 /** Files that only Convoy reads, with the values it finds: their meaning is clear, or kubectl would ignore a part. */
@@ -367,4 +381,19 @@ export const ACCEPTED: readonly (readonly [what: string, text: string, values: r
   ['an anchor with a dot', withValue('&a.b 1\nother: *a.b'), [1]],
   ['an address in brackets', withValue('[::1, http://a?b=c]'), [['::1', 'http://a?b=c']]],
   ['a line separator in text', withValue('a\u2028b'), ['a\u2028b']],
+];
+
+const utf16 = (text: string) => Buffer.from(`\ufeff${text}`, 'utf16le');
+const latin1 = (text: string) => Buffer.from(text, 'latin1');
+const TWO_OBJECTS = `${withValue('é\u{1f600}')}---\n${withValue('2')}`.replaceAll('\n', '\r\n');
+
+/** Files that are not UTF-8. */
+export const ENCODED: readonly (readonly [text: string, encode: (text: string) => Buffer])[] = [
+  [TWO_OBJECTS, utf16],
+  [TWO_OBJECTS, (text) => utf16(text).swap16()],
+  [`{${JSON_FIELDS}, "value": "é"}`, utf16],
+  [withValue('a\ud800b'), utf16],
+  [withValue('a # café \x93b\x94'), latin1],
+  [withValue('"café \xe2\x82 \xed\xa0\x80"'), latin1],
+  [HEAD, (text) => Buffer.from(text, 'utf16le')],
 ];

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { isEncrypted } from '../../../../engine/source/encrypted.ts';
 import { selectFiles } from '../../../../engine/source/files.ts';
 import { messageOf } from '../render/support.ts';
 
@@ -55,11 +56,17 @@ test('A content path without files is rejected, and the error lists the availabl
   );
 });
 
-test('A file with invalid UTF-8 is rejected', () => {
-  const content = Uint8Array.of(0x61, 0xff);
-  expect(messageOf(() => selectFiles([{ path: 'a.yaml', content }]))).toMatch(
-    /^a\.yaml: it is not UTF-8 text/,
-  );
+test.each([
+  ['UTF-16 LE', Buffer.from('\ufeffa: é', 'utf16le'), 'a: é'],
+  ['UTF-16 BE', Buffer.from('\ufeffa: é', 'utf16le').swap16(), 'a: é'],
+  ['Latin-1', Buffer.from('a: b # é', 'latin1'), 'a: b # \ufffd'],
+])('A file in %s is decoded as by kubectl', (_, content, text) => {
+  expect(selectFiles([{ path: 'a.yaml', content }])).toEqual([{ path: 'a.yaml', text }]);
+});
+
+test('A file in UTF-16 that SOPS has encrypted is known as encrypted', () => {
+  const text = '\ufeffa: ENC[AES256_GCM,data:x]\nsops: {}\n';
+  expect(isEncrypted(Buffer.from(text, 'utf16le'))).toBe(true);
 });
 
 test('Binary content is decoded as UTF-8', () => {

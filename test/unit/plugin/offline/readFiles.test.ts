@@ -1,6 +1,7 @@
 import { mkdir, mkdtemp, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { Readable } from 'node:stream';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { readFiles } from '../../../../plugin/offline/readFiles.ts';
 import { bytes } from '../cli/io.ts';
@@ -41,10 +42,16 @@ describe('readFiles', () => {
     expect(files[1]?.path).toBe('stdin');
   });
 
+  it('reads UTF-16 with a byte order mark', async () => {
+    const content = Buffer.from('\ufeffa: é', 'utf16le');
+    const folder = await folderWith({ 'a.yaml': content });
+    const files = await readFiles([folder, '-'], Readable.from([content]));
+    expect(files.map(({ text }) => text)).toEqual(['a: é', 'a: é']);
+  });
+
   it.each([
     ['a file that does not exist', 'missing.yaml', /cannot read .*missing\.yaml/, /ENOENT/],
     ['a folder without manifests', '.', /no manifests in/, /\.yaml, \.yml or \.json/],
-    ['a binary file', 'binary', /not valid UTF-8/, /^$/],
   ])('fails for %s', async (_, name, what, why) => {
     const folder = await folderWith({ binary: Uint8Array.of(0xff, 0xfe) });
     const error = await readFiles([join(folder, name)], bytes()).catch((caught: unknown) => caught);
