@@ -1,5 +1,4 @@
 import { ALLOW_EMPTY } from '../../api/annotations.ts';
-import type { KubeObject } from '../../api/object.ts';
 import { isMap } from '../objects/value.ts';
 import { argoContent } from './argoSource.ts';
 import { Fields, type Finding } from './fields.ts';
@@ -44,7 +43,9 @@ export function importApplication(from: Foreign, around: Surroundings): Imported
       `it has none, so the Release is in ${metadata.namespace ?? ''}: deleting that namespace would delete the Release`,
     );
   const options = optionsIn(policy);
-  const deletes = metadata.finalizers?.some((name) => name.startsWith('resources-finalizer.argocd')) === true;
+  const deletes = Fields.of(metadata, 'metadata', findings)
+    .texts('finalizers')
+    .some((name) => name.startsWith('resources-finalizer.argocd'));
   const history = spec.text('revisionHistoryLimit');
   const release = releaseWith(
     {
@@ -149,6 +150,13 @@ function ignoredIn(entry: Fields): object[] {
 const RECIPE =
   'write a small chart whose objects are Releases (docs/fleet-members.md, "Many Releases from a list")';
 
+/** For all Applications of a set together. */
+const MAX_CHARACTERS = 4 * 1024 * 1024;
+const MAX_ELEMENTS = 2000;
+/** Those of the set itself are repeated for each Application. */
+const MAX_SHARED_FINDINGS = 20;
+const PLACEHOLDER = /\{\{([^{}]*)\}\}|\{\{/g;
+
 /** One Release for each element of a list generator. */
 export function importApplicationSet(from: Foreign, around: Surroundings): Imported[] {
   const findings: Finding[] = [];
@@ -159,11 +167,16 @@ export function importApplicationSet(from: Foreign, around: Surroundings): Impor
     one.report('edit', '', `only list generators are expanded: ${RECIPE}`);
   if (generators.length === 0)
     spec.report('edit', 'generators', 'it has none, so it may be a patch: import the output of kustomize');
-  if (findings.length > 0) return [{ from, release: undefined, findings, steps: {} }];
   const template = spec.take('template');
+  if (findings.length === 0 && !isMap(template)) spec.report('edit', 'template', 'it must be a map');
+  if (isTooLarge(template, elements))
+    spec.report('edit', '', `its Applications would be too large: ${RECIPE}`);
+  if (findings.length > 0) return [{ from, release: undefined, findings, steps: {} }];
   const keeps = spec.at('syncPolicy').flag('preserveResourcesOnDeletion') === true;
   spec.note('same', ['goTemplate', 'goTemplateOptions']);
   spec.reportRest();
+  // What needs an edit comes first, so that it is among those that are repeated.
+  findings.sort((a, b) => Number(b.fate === 'edit') - Number(a.fate === 'edit'));
   const { namespace = '', name } = from.object.metadata;
   const detach = [
     'kubectl',
@@ -176,7 +189,7 @@ export function importApplicationSet(from: Foreign, around: Surroundings): Impor
   ];
   return elements.map((element) => {
     const unknown = new Set<string>();
-    const made = filled(template, element, unknown) as Partial<KubeObject>;
+    const made = filled(template, element, unknown) as Record<string, unknown>;
     if (unknown.size > 0) {
       const why = `only plain names are filled in, not ${[...unknown].join(', ')}: ${RECIPE}`;
       return {
@@ -186,10 +199,11 @@ export function importApplicationSet(from: Foreign, around: Surroundings): Impor
         steps: {},
       };
     }
+    const own: Finding[] = [];
     const metadata = {
-      name,
       ...(!keeps && { finalizers: ['resources-finalizer.argocd.argoproj.io'] }),
-      ...made.metadata,
+      ...(isMap(made['metadata']) && made['metadata']),
+      name: Fields.of(made['metadata'], 'spec.template.metadata', own).text('name') ?? name,
       namespace,
     };
     const one = importApplication(
@@ -198,7 +212,7 @@ export function importApplicationSet(from: Foreign, around: Surroundings): Impor
     );
     return {
       ...one,
-      findings: [...findings, ...one.findings],
+      findings: [...findings.slice(0, MAX_SHARED_FINDINGS), ...own, ...one.findings],
       steps: { ...one.steps, stop: [detach, ...(one.steps.stop ?? [])] },
     };
   });
@@ -212,13 +226,35 @@ function filled(template: unknown, element: Record<string, unknown>, unknown: Se
       Object.entries(template).map(([key, value]) => [key, filled(value, element, unknown)]),
     );
   if (typeof template !== 'string') return template;
-  return template.replaceAll(/\{\{\s*\.?(.*?)\s*\}\}/g, (found, path: string) => {
-    const value =
-      element[path] ??
-      path.split('.').reduce<unknown>((holder, key) => (isMap(holder) ? holder[key] : undefined), element);
-    if (typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean')
-      return String(value);
-    unknown.add(found);
-    return found;
+  return template.replaceAll(PLACEHOLDER, (found, expression?: string) => {
+    const value = textIn(element, expression);
+    if (value === undefined) unknown.add(found);
+    return value ?? found;
   });
+}
+
+/** The value of an expression such as `name` or `.cluster.name`. */
+function textIn(element: Record<string, unknown>, expression: string | undefined): string | undefined {
+  if (expression === undefined) return undefined;
+  const path = expression.trim().replace(/^\./, '');
+  const value =
+    element[path] ??
+    path.split('.').reduce<unknown>((holder, key) => (isMap(holder) ? holder[key] : undefined), element);
+  return typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean'
+    ? String(value)
+    : undefined;
+}
+
+/** Measures the Applications of a set without making them. */
+function isTooLarge(template: unknown, elements: readonly Record<string, unknown>[]): boolean {
+  const text = JSON.stringify(template ?? null);
+  let size = text.length * elements.length;
+  if (size > MAX_CHARACTERS || elements.length > MAX_ELEMENTS) return true;
+  // Only the strings are searched, because the braces of JSON are not those of a placeholder.
+  JSON.stringify(template, (_, value: unknown) => {
+    for (const [, expression] of typeof value === 'string' ? value.matchAll(PLACEHOLDER) : [])
+      for (const element of elements) size += textIn(element, expression)?.length ?? 0;
+    return value;
+  });
+  return size > MAX_CHARACTERS;
 }

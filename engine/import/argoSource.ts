@@ -4,17 +4,20 @@ import { RenderError } from '../objects/errors.ts';
 import { isMap } from '../objects/value.ts';
 import { merge } from '../render/helmRecord.ts';
 import { parseYaml } from '../render/yaml.ts';
-import type { Fields } from './fields.ts';
+import { Fields } from './fields.ts';
+import { withParameters } from './helmParameters.ts';
 import { chartSource, type Foreign, pathOf, type Surroundings } from './imported.ts';
 import { patchesIn } from './kustomizeSettings.ts';
 
 type ContentType = 'helm' | 'kustomize' | 'yaml';
 
-const SOURCE_TYPES: Readonly<Record<string, ContentType>> = {
-  Helm: 'helm',
-  Kustomize: 'kustomize',
-  Directory: 'yaml',
-};
+const SOURCE_TYPES: ReadonlyMap<string | undefined, ContentType> = new Map([
+  ['Helm', 'helm'],
+  ['Kustomize', 'kustomize'],
+  ['Directory', 'yaml'],
+]);
+/** Each one is merged with all before it. */
+const MAX_VALUES_DOCUMENTS = 20;
 
 /** `spec.source` and `spec.content` for an Application; undefined if it has no source that a Release can have. */
 export function argoContent(
@@ -53,8 +56,7 @@ function typeOf(source: Fields, { object }: Foreign, found: ContentType | undefi
   if (source.has('chart') || source.has('helm')) return 'helm';
   if (source.has('kustomize')) return 'kustomize';
   if (source.has('directory')) return 'yaml';
-  const { sourceType = '' } = (object['status'] ?? {}) as { sourceType?: string };
-  const known = SOURCE_TYPES[sourceType] ?? found;
+  const known = SOURCE_TYPES.get(Fields.of(object['status'], 'status', []).text('sourceType')) ?? found;
   if (known === undefined)
     source.report(
       'differs',
@@ -116,7 +118,7 @@ function kustomizeOf(settings: Fields): object {
   settings.note('differs', 'version', 'Convoy has one version of kustomize');
   const images = settings.texts('images').map((text) => {
     const [, name, fresh = '', newTag, digest] =
-      /^(?:([^=]+)=)?(.*?)(?::([^:/@]+))?(?:@(.+))?$/.exec(text) ?? [];
+      /^(?:([^=]+)=)?(.*?)(?::([^:/@]+))?(?:@(.+))?$/s.exec(text) ?? [];
     return { name: name ?? fresh, newName: name === undefined ? undefined : fresh, newTag, digest };
   });
   return {
@@ -148,7 +150,7 @@ function helmOf(source: Fields, path: string | undefined, all: readonly Fields[]
   const inSource = (file: string): string =>
     /^\$[^/]+\/|^\//.test(file) ? file.replace(/^[^/]*\//, '') : posix.join(folder, file);
   helm.note('same', ['version', 'passCredentials', 'skipTests']);
-  const values = helm.list('parameters').reduce(withParameter, valuesOf(helm));
+  const values = withParameters(valuesOf(helm), helm.list('parameters'));
   return {
     releaseName: helm.text('releaseName'),
     valuesSource: holder && sourceOf(holder),
@@ -162,51 +164,16 @@ function helmOf(source: Fields, path: string | undefined, all: readonly Fields[]
 function valuesOf(helm: Fields): Record<string, unknown> {
   const [object, text = ''] = [helm.take('valuesObject'), helm.text('values')];
   try {
-    return isMap(object)
-      ? object
-      : parseYaml(text, 'values')
-          .map(({ value }) => value)
-          .filter(isMap)
-          .reduce(merge, {});
+    if (isMap(object)) return object;
+    if (object !== undefined) helm.report('edit', 'valuesObject', 'it must be a map');
+    const documents = parseYaml(text, 'values').map(({ value }) => value);
+    if (documents.length <= MAX_VALUES_DOCUMENTS && documents.every(isMap))
+      return documents.reduce(merge, {});
+    helm.report('edit', 'values', `it must be a map, in at most ${MAX_VALUES_DOCUMENTS} documents`);
+    return {};
   } catch (error) {
     if (!(error instanceof RenderError)) throw error;
     helm.report('edit', 'values', 'it is not valid YAML');
     return {};
   }
-}
-
-/** Does what `helm --set` does. */
-function withParameter(values: Record<string, unknown>, parameter: Fields): Record<string, unknown> {
-  const [name = '', text = '', isText = false] = [
-    parameter.text('name'),
-    parameter.text('value'),
-    parameter.flag('forceString'),
-  ];
-  if (/\$\{?ARGOCD_/.test(text))
-    parameter.report(
-      'edit',
-      '',
-      `${name} has a variable of Argo CD: write its value into content.helm.values`,
-    );
-  const typed = (one: string): unknown =>
-    !isText && /^(?:true|false|null|0|-?[1-9]\d{0,14})$/.test(one) ? JSON.parse(one) : one;
-  const items = /^\{(.*)\}$/s.exec(text)?.[1]?.split(',');
-  const path = (name.match(/\[\d{1,4}\]|(?:\\.|[^.[])+/g) ?? []).map((part) =>
-    part.startsWith('[') ? Number(part.slice(1, -1)) : part.replaceAll(/\\(.)/g, '$1'),
-  );
-  const result = withValue(values, path, items?.map(typed) ?? typed(text));
-  return isMap(result) ? result : values;
-}
-
-function withValue(holder: unknown, [step, ...rest]: readonly (string | number)[], value: unknown): unknown {
-  if (step === undefined) return value;
-  if (typeof step === 'string')
-    return {
-      ...(isMap(holder) && holder),
-      [step]: withValue(isMap(holder) ? holder[step] : undefined, rest, value),
-    };
-  const items: unknown[] = Array.isArray(holder) ? holder : [];
-  return Array.from({ length: Math.max(items.length, step + 1) }, (_, index) =>
-    index === step ? withValue(items[index], rest, value) : (items[index] ?? null),
-  );
 }

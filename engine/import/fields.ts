@@ -19,6 +19,21 @@ interface Ledger {
   findings: Finding[];
 }
 
+/** Names, paths and patterns are combined with each other, so their size and number have limits. */
+const MAX_TEXT = 2048;
+const MAX_ITEMS = 10_000;
+/** Fields with a document, an expression or a value of the user, which may have any length. */
+const FREE_TEXT: ReadonlySet<string> = new Set([
+  'values',
+  'values.yaml',
+  'value',
+  'patch',
+  'current',
+  'failed',
+  'inProgress',
+]);
+const MAX_PATH = 300;
+
 /** A map in an object of another tool. It records which fields are read, so that none is dropped without a word. */
 export class Fields {
   readonly path: string;
@@ -45,8 +60,7 @@ export class Fields {
   }
 
   list(name: string): Fields[] {
-    const items = this.#map[name];
-    return (Array.isArray(items) ? items : []).map(
+    return this.#items(name).map(
       (item, index) => new Fields(item, `${this.path}.${name}[${index}]`, this.#ledger),
     );
   }
@@ -61,17 +75,21 @@ export class Fields {
   text(name: string): string | undefined {
     const text = scalarText(this.#map[name]);
     if (text !== undefined) this.take(name);
-    return text === '' ? undefined : text;
+    return text === undefined || text === '' || !this.#fits(name, text) ? undefined : text;
   }
 
   texts(name: string): string[] {
-    const items = this.take(name);
-    return (Array.isArray(items) ? items : []).flatMap((item) => scalarText(item) ?? []);
+    this.take(name);
+    const items = this.#items(name).filter((item) => item !== null);
+    const texts = items.flatMap((item) => scalarText(item) ?? []);
+    if (texts.length < items.length) this.report('edit', name, 'it must be a list of strings');
+    return texts.filter((text) => this.#fits(name, text));
   }
 
   /** A map of texts; undefined if it is empty. */
   textMap(name: string): Record<string, string> | undefined {
     const map = this.take(name);
+    if (map !== undefined && !isMap(map)) this.report('edit', name, 'it must be a map');
     const entries = Object.entries(isMap(map) ? map : {}).map(
       ([key, value]) => [key, scalarText(value) ?? ''] as const,
     );
@@ -98,12 +116,35 @@ export class Fields {
   reportRest(): void {
     const visit = (value: unknown, path: string): void => {
       if (value === null || this.#ledger.read.has(path)) return;
-      if (Array.isArray(value)) value.forEach((item, index) => visit(item, `${path}[${index}]`));
+      if (path.length > this.path.length + MAX_PATH)
+        this.#ledger.findings.push({
+          field: `${path.slice(0, MAX_PATH)}…`,
+          fate: 'edit',
+          why: 'Convoy has no such setting',
+        });
+      else if (Array.isArray(value)) value.forEach((item, index) => visit(item, `${path}[${index}]`));
       else if (isMap(value))
         for (const [name, field] of Object.entries(value)) visit(field, `${path}.${name}`);
       else this.#ledger.findings.push({ field: path, fate: 'edit', why: 'Convoy has no such setting' });
     };
     visit(this.#map, this.path);
+  }
+
+  #items(name: string): unknown[] {
+    const items = this.#map[name] ?? [];
+    if (Array.isArray(items) && items.length <= MAX_ITEMS) return items;
+    this.note(
+      'edit',
+      name,
+      Array.isArray(items) ? `it has more than ${MAX_ITEMS} items` : 'it must be a list',
+    );
+    return [];
+  }
+
+  #fits(name: string, text: string): boolean {
+    if (text.length <= MAX_TEXT || FREE_TEXT.has(name)) return true;
+    this.report('edit', name, `it is longer than ${MAX_TEXT} characters`);
+    return false;
   }
 }
 

@@ -49,7 +49,7 @@ export function fluxSourceOf(reference: Fields, wanted: Wanted, consumer: Consum
       named.filter(({ object, file }) => file !== '' && object.metadata.uid === undefined),
       from,
     );
-  const converted = found && READERS[kind] && read(found, wanted, consumer);
+  const converted = found && Object.hasOwn(READERS, kind) ? read(found, wanted, consumer) : undefined;
   if (converted !== undefined) return converted;
   const path = pathOf(wanted.path);
   const { repository } = around;

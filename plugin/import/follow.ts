@@ -1,6 +1,7 @@
 import { relative, resolve } from 'node:path';
 import { groupOf, keyOf, keyString, type KubeObject } from '../../api/object.ts';
 import type { Content } from '../../api/release.ts';
+import { Fields } from '../../engine/import/fields.ts';
 import { importKustomization } from '../../engine/import/flux.ts';
 import type { Foreign } from '../../engine/import/imported.ts';
 import { Problems, RenderError } from '../../engine/objects/errors.ts';
@@ -133,7 +134,7 @@ function variablesOf(
   );
   const entries = [
     given,
-    ...maps.map((one) => (one?.object['data'] ?? {}) as Record<string, string>),
+    ...maps.map((one) => Fields.of(one?.object, '', []).textMap('data') ?? {}),
     variables,
   ].flatMap((data) => Object.entries(data));
   if (maps.includes(undefined) || Object.keys(given).length > 0) return new SomeVariables(entries);

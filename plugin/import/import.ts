@@ -1,8 +1,8 @@
 import { validate } from '../../api/validation/validate.ts';
 import { importHelm } from '../../engine/import/helm.ts';
+import { Fields } from '../../engine/import/fields.ts';
 import { importAll } from '../../engine/import/importAll.ts';
 import type { Foreign, Imported } from '../../engine/import/imported.ts';
-import { isMap } from '../../engine/objects/value.ts';
 import { readRecord } from '../../engine/render/helmRecord.ts';
 import { SECRETS } from '../../kube/resource.ts';
 import type { Command, Invocation } from '../cli/command.ts';
@@ -81,9 +81,7 @@ async function variablesIn(
       'save one with: kubectl get configmap NAME -n flux-system -o yaml',
     );
   return Object.fromEntries(
-    maps.flatMap(({ data }) =>
-      Object.entries(isMap(data) ? data : {}).map(([key, value]) => [key, String(value)]),
-    ),
+    maps.flatMap((map) => Object.entries(Fields.of(map, '', []).textMap('data') ?? {})),
   );
 }
 
