@@ -25,6 +25,10 @@ interface Listed {
   read: () => unknown;
 }
 
+/** The indentation becomes a part of regular expressions, which cannot be of any length. */
+const MAX_INDENT = 64;
+const MAX_VERSIONS = 100_000;
+
 /**
  * Finds a chart in the `index.yaml` of a Helm repository.
  * @param label the index in messages
@@ -49,6 +53,10 @@ function chosen(
 ): IndexEntry {
   if (listed.length === 0)
     throw new SourceError(`${label} has no chart ${name}: correct spec.source.chart.name, or its url`);
+  if (listed.length > MAX_VERSIONS)
+    throw new SourceError(
+      `${label} has more than ${MAX_VERSIONS} versions of ${name}: remove old ones from it`,
+    );
   const versions = listed.map((one) => one.version);
   const bare = (text: string): string => text.replace(/^v/, '');
   const best =
@@ -76,7 +84,7 @@ function chosen(
 function scan(index: string, name: string): Listed[] | undefined {
   const start = /^entries: *\r?\n( +)\S/m.exec(index);
   const indent = start?.[1];
-  if (start === null || indent === undefined) return undefined;
+  if (start === null || indent === undefined || indent.length > MAX_INDENT) return undefined;
   const key = name.replaceAll(/[^\w-]/g, String.raw`\$&`);
   const heading = search(
     index,
@@ -85,17 +93,20 @@ function scan(index: string, name: string): Listed[] | undefined {
   );
   if (heading === null) return [];
   const [, behind = '', deeper = '', dash] = heading;
-  if (behind.trim() !== '' || dash === undefined) return undefined;
+  if (behind.trim() !== '' || dash === undefined || deeper.length > MAX_INDENT) return undefined;
   const from = index.indexOf('\n', heading.index + 1);
   const end = search(index, new RegExp(String.raw`\n(?!${indent}[ -]| *[\r\n#])`, 'g'), from);
-  const items = index.slice(from, end?.index).split(`\n${deeper}- `).slice(1);
+  const items = index
+    .slice(from, end?.index)
+    .split(`\n${deeper}- `, MAX_VERSIONS + 2)
+    .slice(1);
   const version = new RegExp(String.raw`^${deeper}[- ] version: *["']?([^\s"']+)`, 'm');
   const listed = items.map((item): Listed => {
     const text = `${deeper}- ${item}`;
     const read = (): unknown => (parseYaml(text, name)[0]?.value as unknown[] | undefined)?.[0];
     return { version: version.exec(text)?.[1] ?? '', read };
   });
-  return listed.some((one) => one.version === '') ? undefined : listed;
+  return listed.length <= MAX_VERSIONS && listed.some((one) => one.version === '') ? undefined : listed;
 }
 
 function search(text: string, pattern: RegExp, from: number): RegExpExecArray | null {
@@ -113,7 +124,12 @@ function parse(index: string, name: string, label: string): Listed[] {
   const versions = Object.hasOwn(entries, name) ? entries[name] : undefined;
   return (Array.isArray(versions) ? versions : [])
     .filter(isMap)
-    .map((entry) => ({ version: String(entry['version']), read: () => entry }));
+    .slice(0, MAX_VERSIONS + 1)
+    .map((entry) => ({ version: versionOf(entry), read: () => entry }));
+}
+
+function versionOf({ version }: Record<string, unknown>): string {
+  return typeof version === 'string' || typeof version === 'number' ? String(version) : '';
 }
 
 /** @returns undefined if it is neither JSON nor YAML */

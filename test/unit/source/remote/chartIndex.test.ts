@@ -44,3 +44,25 @@ test.each([
 test.each(['', '<html>', '{"entries', 'entries: ['])('%j is no index', (index) => {
   expect(() => findChart(index, { name: 'web' }, 'it')).toThrow('it is not the index of a Helm repository');
 });
+
+test.each([
+  [40_000, 40_000],
+  [300_000, 300_000],
+  [2, 300_000],
+])('A chart is found in an index with an indentation of %i and %i', (outer, inner) => {
+  const index = `entries:\n${' '.repeat(outer)}web:\n${' '.repeat(inner)}- {version: 1.0.0, urls: [a]}\n`;
+  expect(findChart(index, { name: 'web' }, 'it').url).toBe('a');
+});
+
+test.each(['{"toString": 1}', '[{"toString": 1}]', '12345678901234567890123'])(
+  'A version %s does not hide the others',
+  (version) => {
+    const index = `entries: {web: [{"version": ${version}}, {version: 1.0.0, urls: [a]}]}`;
+    expect(findChart(index, { name: 'web', version: '1.0.0' }, 'it').url).toBe('a');
+  },
+);
+
+test('A chart with more than 100,000 versions is refused', () => {
+  const index = `entries:\n  web:\n${'  - version: 1.0.0\n'.repeat(100_001)}`;
+  expect(() => findChart(index, { name: 'web' }, 'it')).toThrow('it has more than 100000 versions of web');
+});
