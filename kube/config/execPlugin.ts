@@ -39,13 +39,13 @@ export async function execConnection(
       return login.token === '' ? undefined : `Bearer ${login.token}`;
     },
     async renew() {
-      const rejected = login.token;
+      const rejected = login;
       await again();
-      return login.token !== rejected;
+      return login.token !== rejected.token || login.certPem !== rejected.certPem;
     },
+    certificate: () => (login.certPem === '' ? undefined : { certPem: login.certPem, keyPem: login.keyPem }),
   };
-  const { certPem, keyPem } = login;
-  return { ...config, ...(certPem !== '' && { certPem, keyPem }), credentials };
+  return { ...config, credentials };
 }
 
 async function outputOf(exec: Entry, cluster: Entry): Promise<string> {

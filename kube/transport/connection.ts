@@ -11,6 +11,8 @@ export interface Credentials {
   authorization(): Promise<string | undefined>;
   /** Called after a 401: fetches a new credential. Returns false if there is no other credential. */
   renew(): Promise<boolean>;
+  /** The present client certificate, if it comes with the credential; takes precedence over that of the connection. */
+  certificate?(): { certPem: string; keyPem: string } | undefined;
 }
 
 /**

@@ -15,7 +15,7 @@ import {
   type WireMessage,
 } from './httpExchange.ts';
 import type { Transport } from './transport.ts';
-import { proxyOf, tlsOf } from './route.ts';
+import { certificateChanges, proxyOf, tlsOf } from './route.ts';
 
 export interface HttpsTransportOptions extends ExchangeOptions {
   /** Maximum number of connections for requests; each stream has its own connection. */
@@ -39,10 +39,18 @@ export function httpsTransport(config: ConnectionConfig, options: HttpsTransport
   return new HttpExchange(new HttpsWire(config, options), config, options);
 }
 
+interface Agents {
+  requests: HttpAgent;
+  streams: HttpAgent;
+}
+
 class HttpsWire implements Wire {
   readonly #server: URL;
-  readonly #requests: HttpAgent;
-  readonly #streams: HttpAgent;
+  readonly #open: () => Agents;
+  readonly #hasNewCertificate: () => boolean;
+  #agents: Agents;
+  /** Those with an earlier client certificate, whose requests may still run. */
+  readonly #retired: Agents[] = [];
   readonly #connectTimeoutMs: number;
   #isClosed = false;
 
@@ -51,17 +59,22 @@ class HttpsWire implements Wire {
     { connections = 32, connectTimeoutMs = 10_000 }: HttpsTransportOptions,
   ) {
     this.#server = new URL(config.server);
-    this.#requests = agent(config, { maxSockets: connections });
-    this.#streams = agent(config, {});
+    this.#open = () => ({ requests: agent(config, { maxSockets: connections }), streams: agent(config, {}) });
+    this.#agents = this.#open();
+    this.#hasNewCertificate = certificateChanges(config);
     this.#connectTimeoutMs = connectTimeoutMs;
   }
 
   send(message: WireMessage): Promise<WireAnswer> {
     if (this.#isClosed) return Promise.reject(new Error('the transport is closed'));
     message.checkBeforeSend?.();
+    if (this.#hasNewCertificate()) {
+      this.#retired.push(this.#agents);
+      this.#agents = this.#open();
+    }
     const isSecure = this.#server.protocol === 'https:';
     const request = (isSecure ? httpsRequest : httpRequest)({
-      agent: message.isStream ? this.#streams : this.#requests,
+      agent: this.#agents[message.isStream ? 'streams' : 'requests'],
       hostname: this.#server.hostname.replace(/^\[|\]$/g, ''),
       port: this.#server.port === '' ? (isSecure ? 443 : 80) : this.#server.port,
       path: message.path,
@@ -80,8 +93,10 @@ class HttpsWire implements Wire {
 
   close(): Promise<void> {
     this.#isClosed = true;
-    this.#requests.destroy();
-    this.#streams.destroy();
+    for (const { requests, streams } of [this.#agents, ...this.#retired]) {
+      requests.destroy();
+      streams.destroy();
+    }
     return Promise.resolve();
   }
 }

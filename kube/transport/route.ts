@@ -8,13 +8,19 @@ export function proxyOf({ server, proxyUrl, isDirect }: ConnectionConfig): URL |
   return proxyUrl === undefined ? proxyFor(new URL(server)) : new URL(proxyUrl);
 }
 
-export function tlsOf({
-  caPem,
-  certPem,
-  keyPem,
-  serverName,
-  insecure = false,
-}: ConnectionConfig): TlsOptions {
+/** Returns a function that tells whether the credentials have another client certificate than at its last call. */
+export function certificateChanges({ credentials }: ConnectionConfig): () => boolean {
+  let last = credentials?.certificate?.()?.certPem;
+  return () => {
+    const before = last;
+    last = credentials?.certificate?.()?.certPem;
+    return last !== before;
+  };
+}
+
+export function tlsOf(config: ConnectionConfig): TlsOptions {
+  const { caPem, serverName, insecure = false } = config;
+  const { certPem, keyPem } = config.credentials?.certificate?.() ?? config;
   const common = {
     rejectUnauthorized: !insecure,
     ...(serverName !== undefined && { servername: serverName }),

@@ -10,7 +10,7 @@ import {
 } from './httpExchange.ts';
 import { SilenceError } from './watchdog.ts';
 import { connector } from '../../runtime/web/connector.ts';
-import { proxyOf, tlsOf } from './route.ts';
+import { certificateChanges, proxyOf, tlsOf } from './route.ts';
 
 type ResponseController = Dispatcher.DispatchController;
 type Headers = Parameters<NonNullable<Dispatcher.DispatchHandler['onResponseStart']>>[2];
@@ -155,6 +155,7 @@ class UndiciWire implements Wire {
   readonly #origin: string;
   readonly #open: () => Pools;
   readonly #patienceMs: number;
+  readonly #hasNewCertificate: () => boolean;
   #pools: Pools;
   /** Replaced pools whose running requests have not finished. */
   readonly #retired = new Set<Pools>();
@@ -170,6 +171,7 @@ class UndiciWire implements Wire {
   ) {
     networks?.checkUrl(config.server);
     this.#patienceMs = patienceMs;
+    this.#hasNewCertificate = certificateChanges(config);
     this.#origin = new URL(config.server).origin;
     const limits = { connectTimeoutMs, networks };
     this.#open = () => ({
@@ -181,6 +183,8 @@ class UndiciWire implements Wire {
 
   async send(message: WireMessage): Promise<WireAnswer> {
     const { isStream, timeoutMs } = message;
+    // A connection keeps the certificate with which it was opened.
+    if (this.#hasNewCertificate()) this.#giveUp(this.#pools);
     const pools = this.#pools;
     if (isStream) {
       message.signal?.addEventListener('abort', () => this.#abortedStream(message, pools), { once: true });
