@@ -8,6 +8,9 @@ import type { Remote, RemoteContent } from './remote.ts';
 
 type ChartSource = NonNullable<Release['spec']['source']['chart']>;
 
+/** What helm asks for. Some servers answer other requests with a description of the file. */
+const ARCHIVE_TYPES = 'application/gzip,application/octet-stream';
+
 /** The results of searches, for as long as an index is the latest one. */
 const found = new WeakMap<RemoteContent, Map<string, IndexEntry>>();
 
@@ -59,7 +62,7 @@ function archiveRemote(
     label: withoutQuery(url.href),
     fetch: async (options) => {
       if (options.last !== undefined && digest !== undefined) return options.last;
-      const content = await download({ url: url.href, digest, credentials }, options);
+      const content = await download({ url: url.href, digest, credentials, accept: ARCHIVE_TYPES }, options);
       return content === options.last ? content : { ...content, revision: `${version}@${content.revision}` };
     },
   };

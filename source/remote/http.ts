@@ -27,6 +27,8 @@ export interface RemoteFile {
   /** The digest that the file must have. */
   digest: string | undefined;
   credentials?: SourceCredentials;
+  /** The Accept header. */
+  accept?: string;
 }
 
 /** Downloads a file, unless the server says that it has not changed. @throws SourceError */
@@ -74,13 +76,17 @@ const REMEDIES: Readonly<Record<number, string>> = {
 };
 
 async function get(
-  { url, credentials = {} }: RemoteFile,
+  { url, credentials = {}, accept }: RemoteFile,
   { last, networks, signal, file }: FetchOptions & { file: string },
 ): Promise<Answer> {
   const agent = new WebAgent({ networks, ca: credentials.ca });
   const authorization = authorizationOf(credentials);
   const { etag } = last ?? {};
-  const headers = { 'user-agent': 'convoy', ...(etag !== undefined && { 'if-none-match': etag }) };
+  const headers = {
+    'user-agent': 'convoy',
+    ...(accept !== undefined && { accept }),
+    ...(etag !== undefined && { 'if-none-match': etag }),
+  };
   const own = {
     origin: new URL(url).origin,
     authorization: authorization === undefined ? {} : { authorization },

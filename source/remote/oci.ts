@@ -124,7 +124,7 @@ function missing({ url }: OciSource, what: string): SourceError {
 
 const TITLE = 'org.opencontainers.image.title';
 const ARCHIVE_TYPE =
-  /[.+]tar(?:[.+]gzip)?$|^application\/vnd\.cncf\.(?:helm\.chart\.content|flux\.content)\./;
+  /[./+]tar(?:[.+]gzip)?$|^application\/vnd\.cncf\.(?:helm\.chart\.content|flux\.content)\./;
 
 /** The layers with archives or files. Others, such as the signature of a chart, have no place in the source. */
 function contentOf(layer: Descriptor): { layer: Descriptor; title?: string }[] {

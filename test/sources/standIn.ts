@@ -60,9 +60,13 @@ export class Artifacts {
   readonly #content = new Map<string, { body: Buffer; type: string }>();
 
   /** Adds an artifact with one layer for each file. @returns its descriptor */
-  push(tag: string, files: Record<string, string | Buffer>): object {
+  push(
+    tag: string,
+    files: Record<string, string | Buffer>,
+    type = 'application/vnd.oci.image.layer.v1.tar',
+  ): object {
     const layers = Object.entries(files).map(([title, content]) => ({
-      ...this.#add('blobs', Buffer.from(content), 'application/vnd.oci.image.layer.v1.tar'),
+      ...this.#add('blobs', Buffer.from(content), type),
       ...(title !== '' && { annotations: { 'org.opencontainers.image.title': title } }),
     }));
     return this.#tag(tag, { layers }, 'application/vnd.oci.image.manifest.v1+json');

@@ -8,17 +8,20 @@ import { RemoteSources } from '../../../../controller/source/remoteSources.ts';
 import { AllowedNetworks } from '../../../../runtime/web/allowedNetworks.ts';
 import { credentialsIn } from '../../../../source/registry/credentials.ts';
 import { dockerLogin } from '../../../../source/registry/dockerLogin.ts';
+import { chartRemote } from '../../../../source/remote/chart.ts';
 import { type OciSource, ociRemote } from '../../../../source/remote/oci.ts';
+import { searchIndex } from '../../../../source/remote/searchIndex.ts';
 import { refuse } from '../../../sources/faultyRegistry.ts';
 import {
   Artifacts,
   fetched,
+  fetchOptions,
   secretWith,
   standIn,
   testAuthority,
   testFolder,
 } from '../../../sources/standIn.ts';
-import { tarOf } from '../../../support/archive.ts';
+import { tarGzOf, tarOf } from '../../../support/archive.ts';
 
 const FILES = { 'app.yaml': 'kind: ConfigMap' };
 
@@ -77,6 +80,26 @@ test('An index leads to its chart, past an image and an attestation', async () =
     artifacts.push('c', FILES),
   ]);
   expect((await fetched(await remoteOf(artifacts.serve, { tag: '1' }))).files).toEqual(FILES);
+});
+
+test('The layer type of charts that old versions of Helm have pushed is read', async () => {
+  const artifacts = new Artifacts();
+  const archive = tarGzOf([{ path: 'app.yaml', content: FILES['app.yaml'] }]);
+  artifacts.push('1', { '': archive }, 'application/tar+gzip');
+  expect((await fetched(await remoteOf(artifacts.serve, { tag: '1' }))).files).toEqual(FILES);
+});
+
+test('The archive of a chart is requested with the Accept header of helm', async () => {
+  const ca = await testAuthority();
+  const accepted: Record<string, string | undefined> = {};
+  const host = await standIn(ca, ({ url = '', headers }, response) => {
+    accepted[url] = headers.accept;
+    response.end('entries: {web: [{version: 1.0.0, urls: [web.tgz]}]}');
+  });
+  const index = chartRemote({ url: `https://${host}`, name: 'web' }, secretWith({ 'ca.crt': ca.pem }));
+  const archive = await index.leadsTo?.(await index.fetch(await fetchOptions()), searchIndex);
+  await archive?.fetch(await fetchOptions());
+  expect(accepted).toEqual({ '/web.tgz': 'application/gzip,application/octet-stream' });
 });
 
 test('Files keep their names, and a tar file needs no compression', async () => {
