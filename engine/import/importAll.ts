@@ -1,4 +1,5 @@
 import { groupOf } from '../../api/object.ts';
+import { isMap } from '../objects/value.ts';
 import { importApplication, importApplicationSet } from './argo.ts';
 import { importKustomization } from './flux.ts';
 import { importHelmRelease } from './fluxHelm.ts';
@@ -14,9 +15,10 @@ const CONVERSIONS: Readonly<Record<string, (from: Foreign, around: Surroundings)
 
 /** Converts the applications of Argo CD and Flux among some objects, which all have a namespace. */
 export function importAll(around: Surroundings): Imported[] {
-  const all = around.all.flatMap(
+  const converted = around.all.flatMap(
     (from) => CONVERSIONS[`${groupOf(from.object.apiVersion)}/${from.object.kind}`]?.(from, around) ?? [],
   );
+  const all = converted.map((one) => (isTooLarge(one.release) ? withoutRelease(one) : one));
   const idOf = ({
     from: { object },
     release = object,
@@ -24,6 +26,27 @@ export function importAll(around: Surroundings): Imported[] {
     `${release.metadata.namespace ?? ''}/${release.metadata.name}`;
   const byId = Map.groupBy(all, idOf);
   return all.map((one) => (one.release === undefined ? one : withDoubts(one, byId.get(idOf(one)) ?? [])));
+}
+
+/** For one Release. As YAML, each value is a line that is indented by its depth. */
+const MAX_VALUES = 100_000;
+const MAX_INDENTATION = 1_000_000;
+
+function isTooLarge(release: unknown): boolean {
+  let [values, indentation] = [0, 0];
+  const exceeds = (value: unknown, depth: number): boolean => {
+    values++;
+    indentation += depth;
+    if (values > MAX_VALUES || indentation > MAX_INDENTATION) return true;
+    const parts: unknown[] = Array.isArray(value) ? value : isMap(value) ? Object.values(value) : [];
+    return parts.some((part) => exceeds(part, depth + 1));
+  };
+  return exceeds(release, 0);
+}
+
+function withoutRelease({ from }: Imported): Imported {
+  const why = 'its Release would be too large: move the values into a file of the source';
+  return { from, release: undefined, findings: [{ field: 'the object', fate: 'edit', why }], steps: {} };
 }
 
 /** A file is not always what the cluster gets. @param namesakes those with the same name, itself among them */

@@ -38,13 +38,13 @@ const SAMPLES = [
     postRenderers: [{kustomize: {patches: [{patch: "a: b"}]}}]}}, ${source('HelmRepository', 'type: oci')}`,
 ].map((text) => parse(`[${text}]`) as unknown[]);
 
-const ODD = [null, 1, true, '', 'constructor', '__proto__', [], [null], [1], {}, { toString: 1 }];
+const ODD: unknown[] = [null, 1, true, '', 'constructor', '__proto__', [], [null], [1], {}, { toString: 1 }];
 
 /** The value with one part of it replaced, for each part. */
 function variants(value: unknown, odd: unknown): unknown[] {
   const within = (part: unknown): unknown[] => [odd, ...variants(part, odd)];
   if (Array.isArray(value))
-    return value.flatMap((item, index) => within(item).map((one) => value.with(index, one)));
+    return value.flatMap((item, index) => within(item).map((one) => (value as unknown[]).with(index, one)));
   if (!isMap(value)) return [];
   return Object.entries(value).flatMap(([key, field]) =>
     within(field).map((one) => ({ ...value, [key]: one })),
@@ -89,6 +89,12 @@ test.each([
   ['an index that is no number', withParameters('a[-1]'), 'not a name'],
   ['the parameter __proto__', withParameters('__proto__.a'), 'not a name'],
   ['too many parameters', withParameters(...many(10_001, String)), 'more than 10000'],
+  ['many deep parameters', withParameters(...many(2000, (n) => `a${n}${'.a'.repeat(63)}`)), 'too large'],
+  [
+    'a parameter with a huge list',
+    application({ helm: { parameters: [{ name: 'a', value: `{${','.repeat(2e5)}}` }] } }),
+    'too large',
+  ],
   ['a huge image', application({ kustomize: { images: [`${'@'.repeat(5000)}\n`] } }), 'longer than'],
   [
     'a set that multiplies a value',

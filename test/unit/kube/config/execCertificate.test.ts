@@ -3,7 +3,7 @@ import { createServer } from 'node:https';
 import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
-import type { TLSSocket } from 'node:tls';
+import { TLSSocket } from 'node:tls';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { execConnection } from '../../../../kube/config/execPlugin.ts';
 import { httpsTransport } from '../../../../kube/transport/httpsTransport.ts';
@@ -27,7 +27,7 @@ describe.each([
     const serving = await authority.issueServer([], ['127.0.0.1']);
     const rejected = new Set<unknown>();
     const server = createServer({ ...serving, ca: authority.pem, requestCert: true }, (request, response) => {
-      const user = (request.socket as TLSSocket).getPeerCertificate().subject.CN;
+      const user = request.socket instanceof TLSSocket && request.socket.getPeerCertificate().subject.CN;
       response.writeHead(rejected.has(user) ? 401 : 200, { 'content-type': 'application/json' });
       response.end(JSON.stringify({ user }));
     });
