@@ -28,6 +28,9 @@ interface Listed {
 /** The indentation becomes a part of regular expressions, which cannot be of any length. */
 const MAX_INDENT = 64;
 const MAX_VERSIONS = 100_000;
+/** For an index in JSON, where two characters can take 70 bytes of memory. */
+const MAX_COLLECTIONS = 2_000_000;
+const JSON_START = /^\s*\{\s*"/;
 
 /**
  * Finds a chart in the `index.yaml` of a Helm repository.
@@ -115,6 +118,10 @@ function search(text: string, pattern: RegExp, from: number): RegExpExecArray | 
 }
 
 function parse(index: string, name: string, label: string): Listed[] {
+  if (JSON_START.test(index) && hasTooManyCollections(index))
+    throw new SourceError(
+      `${label} has more than ${MAX_COLLECTIONS} maps and lists: remove old versions from it`,
+    );
   const document = documentOf(index);
   const entries = isMap(document) ? document['entries'] : undefined;
   if (!isMap(entries))
@@ -128,6 +135,13 @@ function parse(index: string, name: string, label: string): Listed[] {
     .map((entry) => ({ version: versionOf(entry), read: () => entry }));
 }
 
+function hasTooManyCollections(json: string): boolean {
+  const bracket = /[[{]/g;
+  let count = 0;
+  while (count <= MAX_COLLECTIONS && bracket.test(json)) count++;
+  return count > MAX_COLLECTIONS;
+}
+
 function versionOf({ version }: Record<string, unknown>): string {
   return typeof version === 'string' || typeof version === 'number' ? String(version) : '';
 }
@@ -135,7 +149,7 @@ function versionOf({ version }: Record<string, unknown>): string {
 /** @returns undefined if it is neither JSON nor YAML */
 function documentOf(index: string): unknown {
   try {
-    return /^\s*\{\s*"/.test(index) ? JSON.parse(index) : parseYaml(index, 'index.yaml')[0]?.value;
+    return JSON_START.test(index) ? JSON.parse(index) : parseYaml(index, 'index.yaml')[0]?.value;
   } catch (error) {
     if (error instanceof RenderError || error instanceof SyntaxError) return undefined;
     throw error;

@@ -66,3 +66,8 @@ test('A chart with more than 100,000 versions is refused', () => {
   const index = `entries:\n  web:\n${'  - version: 1.0.0\n'.repeat(100_001)}`;
   expect(() => findChart(index, { name: 'web' }, 'it')).toThrow('it has more than 100000 versions of web');
 });
+
+test('An index in JSON with millions of lists is refused before it is parsed', () => {
+  const index = `{"entries": ${'['.repeat(2_000_000)}`;
+  expect(() => findChart(index, { name: 'web' }, 'it')).toThrow('it has more than 2000000 maps and lists');
+});
