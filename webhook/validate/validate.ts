@@ -1,7 +1,6 @@
 import { firstLines } from '../../api/text.ts';
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import { GROUP, RESOURCES } from '../../api/group.ts';
-import { allowedDriftProblems } from '../../engine/admission/allowedDrift.ts';
 import { syncRequestProblem } from '../../engine/admission/syncRequest.ts';
 import type { FleetCache } from '../fleet/fleetCache.ts';
 import type { Access } from '../review/access.ts';
@@ -9,6 +8,7 @@ import type { AdmissionRequest } from '../review/admissionReview.ts';
 import type { ReviewedRequest } from '../review/reviewRequest.ts';
 import { isExempt } from '../review/exempt.ts';
 import { type AdmissionDecision, ALLOWED } from '../review/verdict.ts';
+import { allowedDriftProblems } from './allowedDrift.ts';
 import type { ReleaseCache } from './releaseCache.ts';
 import { areReleases } from '../../api/fleet/memberKind.ts';
 import type { Release } from '../../api/release.ts';

@@ -1,7 +1,7 @@
 import { allowanceId, parseAllowances } from '../../api/allowedDrift.ts';
 import { ALLOWED_DRIFT } from '../../api/annotations.ts';
 import type { KubeObject } from '../../api/object.ts';
-import { endsTooLate, tooLateText } from '../status/allowances.ts';
+import { endsTooLate, tooLateText } from '../../engine/status/allowances.ts';
 
 /**
  * Checks the end of each new emergency edit, because the controller would not allow one that ends too late.
