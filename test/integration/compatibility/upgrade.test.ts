@@ -12,12 +12,13 @@ import { outlives } from '../../controlplane/processes.ts';
 import { ControllerProcess } from '../../support/controllerProcess.ts';
 import { condition, Releases, resultOfSync } from '../controller/fixture.ts';
 import { useConvoy } from '../plugin/plugin.ts';
+import { sized } from '../../support/size.ts';
 
 const cluster = useAuditedCluster();
 const convoy = useConvoy(cluster);
 
 // The tests of a format continue each other, as the days after an upgrade do.
-describe.each<Format>([1, 2])('After an upgrade from format %i', (format) => {
+describe.each<Format>(sized({ short: [1, 3], long: [2] }))('After an upgrade from format %i', (format) => {
   const namespace = namespaceOf(format);
   const releases = new Releases(cluster, () => namespace);
   const stored = recordedLines(format, 'objects.jsonl').map((line) => JSON.parse(line) as Stored);
@@ -87,7 +88,7 @@ describe.each<Format>([1, 2])('After an upgrade from format %i', (format) => {
     expect(await controller.metrics()).not.toMatch(/^convoy_(?:unexpected_errors|hooks)_total/m);
   });
 
-  if (format === 2) {
+  if (format > 1) {
     test('each command has its exit code, and all its JSON fields', async () => {
       for (const line of recordedLines(format, 'answers.jsonl')) {
         const { command, code, fields } = JSON.parse(line) as {

@@ -4,12 +4,15 @@ import { recordedLines } from '../../compatibility/formats.ts';
 import { interfaceOf } from '../../compatibility/interface.ts';
 import { ROOT } from '../../support/pages.ts';
 
-test('Each command, flag, annotation, reason and metric of the release still exists', async () => {
-  const current = new Set(await interfaceOf(ROOT));
-  const released = recordedLines(2, 'interface.txt');
-  expect(released.length).toBeGreaterThan(300);
-  expect(released.filter((line) => !current.has(line))).toEqual([]);
-});
+test.each([2, 3] as const)(
+  'Each command, flag, annotation, reason and metric of format %i still exists',
+  async (format) => {
+    const current = new Set(await interfaceOf(ROOT));
+    const released = recordedLines(format, 'interface.txt');
+    expect(released.length).toBeGreaterThan(300);
+    expect(released.filter((line) => !current.has(line))).toEqual([]);
+  },
+);
 
 const RELEASED = [
   'A.spec object',
