@@ -10,7 +10,6 @@ export PATH := $(CURDIR)/node_modules/.bin:$(PATH)
 INSTALLED := node_modules/.package-lock.json
 CHECKS := types lint format direction deadcode generated compatible
 tests-naming = $(shell grep -rlwE '$(1)' test --include='*.test.ts')
-LONG_TESTS = $(sort $(call tests-naming,sized|LONG_ONLY) $(shell find test -name '*.long.test.ts'))
 TIMED_TESTS = $(sort test/integration/tenants $(call tests-naming,expectWithin))
 DEMO_FLAGS = $(if $(PINNED),,--conda)
 # Programs are built before the tests start, whose time limits a build would exceed. Unit tests get only those that they name;
@@ -34,8 +33,8 @@ demo-fleet: install build ## a version rolled out to 40 Releases in waves, and a
 test: install build $(TEST_NEEDS) ## the whole suite (TESTS=path narrows it)
 	@node test/run/main.ts $(TESTS)
 
-test-long: install build controlplane ## slow tests, and the long forms of those that draw their cases or repeat faults
-	@CONVOY_TEST_LONG=1 node test/run/main.ts $(or $(TESTS),$(LONG_TESTS))
+test-long: install build controlplane ## slow tests, and the long forms of those that draw their cases or repeat faults (RESUME=1 continues the last run, REPEAT=10 draws more)
+	@CONVOY_TEST_LONG=1 CONVOY_TEST_RESUME=$(RESUME) CONVOY_TEST_REPEAT=$(or $(REPEAT),1) node test/run/main.ts $(TESTS)
 
 check: install ## types, lint, format, dependency direction, dead code, generated files
 	@$(MAKE) --no-print-directory --keep-going --jobs=2 --output-sync $(CHECKS:%=check-%)

@@ -2,7 +2,7 @@ import { totalmem } from 'node:os';
 import { defineConfig } from 'vitest/config';
 import { slowness, WAIT_LIMIT_MS } from './test/controlplane/limits.ts';
 import { FileOrder } from './test/run/fileOrder.ts';
-import { sized } from './test/support/size.ts';
+import { LONG_TAG, sized } from './test/support/size.ts';
 
 // unit: no cluster. cluster: a real Kubernetes, one control plane for each worker (test/run/clusters.ts).
 // On a cluster that was given there is one for all: two controllers at once would disturb each other.
@@ -35,6 +35,7 @@ export default defineConfig({
     // The summary shows only the message of a failure, so it needs the values in it.
     chaiConfig: { truncateThreshold: 300 },
     env: { CONVOY_TEST_WAIT_LIMIT_MS: String(waitLimitMs) },
+    tags: [{ name: LONG_TAG }],
     sequence: { sequencer: FileOrder },
     projects: [
       {

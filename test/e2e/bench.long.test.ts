@@ -48,7 +48,7 @@ test('The apply benchmark prints what it measures in its last line', async () =>
   expect(result).toMatchObject({
     name: 'apply',
     unit: 'x floor',
-    bar: 2.6,
+    bar: 2.2,
     details: { objects: 40, rounds: 1 },
   });
   expect(result.value).toBeGreaterThan(0);

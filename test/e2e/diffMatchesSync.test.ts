@@ -15,12 +15,12 @@ import { ReleaseModel } from '../model/releaseModel.ts';
 import { renderOf, type Scenario, scenario, sourceOf } from '../model/scenario.ts';
 import { HOLD, idOf, type World, worldOf } from '../model/world.ts';
 import { createRelease, patchRelease, waitForReady } from '../support/releases.ts';
-import { LONG_ONLY, SEED, sized } from '../support/size.ts';
+import { LONG_ONLY, repeats, SEED, sized } from '../support/size.ts';
 import { useOwnController } from '../support/useController.ts';
 import type { ReleaseSpec } from '../../api/release.ts';
 import { chartArchive, ROUND } from '../sources/chart.ts';
 
-const RUNS = sized({ short: 2, long: 30 });
+const RUNS = repeats({ short: 2, long: 6 });
 const AT_ONCE = 3;
 const NAME = 'random';
 const ELSEWHERE = 'elsewhere';

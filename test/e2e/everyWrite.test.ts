@@ -7,12 +7,12 @@ import { WriteCutter } from '../faults/writeCutter.ts';
 import { condition, Releases } from '../integration/controller/fixture.ts';
 import { hook, hookStates, jobs } from '../integration/controller/hookObjects.ts';
 import { ControllerProcess } from '../support/controllerProcess.ts';
-import { sized } from '../support/size.ts';
+import { SEED, sized, someOf } from '../support/size.ts';
 import { configMapIn, deploymentIn, type Fate, sourceOf } from '../support/wavedObjects.ts';
 import { createChart, hookJob, WITH_PASSWORD } from '../sources/chart.ts';
 
-/** The short form kills the controller after every twelfth write, starting at a different one in each scenario. */
-const STEP = sized({ short: 12, long: 1 });
+/** After how many of the writes of a scenario the controller is killed. The seed decides after which. */
+const KILLS = { short: 1, long: 6 };
 
 const cluster = useCluster();
 const releases = new Releases(cluster, useNamespace(cluster));
@@ -94,9 +94,9 @@ test.each(sized({ short: SCENARIOS.filter(({ name }) => !name.endsWith(' sync'))
   '$name ends in the same state no matter after which write the controller is killed',
   async (scenario) => {
     const undisturbed = await play(scenario, Infinity);
-    const first = sized({ short: 1 + (SCENARIOS.indexOf(scenario) % STEP), long: 1 });
-    expect(undisturbed.writes).toBeGreaterThan(first);
-    for (let after = first; after <= undisturbed.writes; after += STEP) {
+    expect(undisturbed.writes).toBeGreaterThan(1);
+    const writes = Array.from({ length: undisturbed.writes }, (_, index) => index + 1);
+    for (const after of someOf(writes, KILLS)) {
       const { end } = await play(scenario, after);
       expect(end, `killed after write ${after} of ${undisturbed.writes}`).toEqual(undisturbed.end);
     }
@@ -106,7 +106,10 @@ test.each(sized({ short: SCENARIOS.filter(({ name }) => !name.endsWith(' sync'))
 
 test('A chart ends with the password that its pods got, no matter after which write the controller is killed', async () => {
   const template = `${WITH_PASSWORD}---\n${hookJob('seed', 'post-install')}`;
-  const { first, last } = sized({ short: { first: 6, last: 6 }, long: { first: 1, last: Infinity } });
+  const { first, last } = sized({
+    short: { first: 1 + (SEED % 8), last: 1 + (SEED % 8) },
+    long: { first: 1, last: Infinity },
+  });
   for (let after = first, isCut = true; isCut && after <= last; after++) {
     cutter.join();
     controller = await ControllerProcess.start(kubeconfig, ['--act-as-controller']);

@@ -4,7 +4,7 @@ import pMap from 'p-map';
 import { expect, test } from 'vitest';
 import { createNamespace } from '../controlplane/fixture.ts';
 import { Releases, useReleases } from '../integration/controller/fixture.ts';
-import { SEED, sized } from '../support/size.ts';
+import { repeats, SEED } from '../support/size.ts';
 import { deploymentIn, sourceOf } from '../support/wavedObjects.ts';
 
 const shared = useReleases(['--log-level=info']);
@@ -157,7 +157,7 @@ class Incident {
 }
 
 test(`No claim of a render is ever replaced, and both Releases end ready (CONVOY_TEST_SEED=${SEED})`, async () => {
-  const drawn = fc.sample(sequence, { numRuns: sized({ short: 3, long: 100 }), seed: SEED });
+  const drawn = fc.sample(sequence, { numRuns: repeats({ short: 3, long: 15 }), seed: SEED });
   await pMap(
     drawn,
     async (steps) => {

@@ -7,11 +7,9 @@ import { RUNS } from '../integration/controller/fleet/runs.ts';
 import { Releases } from '../integration/controller/fixture.ts';
 import { ControllerProcess } from '../support/controllerProcess.ts';
 import { randomFrom } from '../support/random.ts';
-import { SEED, sized } from '../support/size.ts';
+import { SEED, someOf } from '../support/size.ts';
 
-/** The short form kills the controller in one of the runs. */
-const CHOICE = SEED % RUNS.length;
-const CHOSEN = sized({ short: RUNS.slice(CHOICE, CHOICE + 1), long: RUNS });
+const CHOSEN = someOf(RUNS, { short: 1, long: 2 });
 const FLAGS = ['--act-as-controller', '--allow-loopback-clusters'];
 /** Kills at random moments, and the longest time between two. */
 const KILLS = 5;

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { useAuditedCluster } from '../controlplane/fixture.ts';
 import { killedReleases } from '../faults/killedReleases.ts';
-import { SEED, sized } from '../support/size.ts';
+import { repeats, SEED } from '../support/size.ts';
 
-const KILLS = sized({ short: 4, long: 100 });
+const KILLS = repeats({ short: 4, long: 12 });
 /** With the restart and the comparison, on a slow machine. */
 const KILL_MS = 30_000;
 

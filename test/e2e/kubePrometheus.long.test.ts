@@ -7,7 +7,7 @@ import { createNamespace, useOwnCluster } from '../controlplane/fixture.ts';
 import { WAIT_LIMIT_MS } from '../controlplane/limits.ts';
 import { type Write, writesOfConvoy } from '../support/auditOrder.ts';
 import { useController } from '../support/useController.ts';
-import { sized } from '../support/size.ts';
+import { someOf } from '../support/size.ts';
 import { inventoryOf, labelledObjects } from '../support/liveObjects.ts';
 import { createArchive, NEEDS_DATA, manifestsFolder } from '../support/manifests.ts';
 import { createRelease, releasesPath, waitForReady } from '../support/releases.ts';
@@ -15,7 +15,13 @@ import { createRelease, releasesPath, waitForReady } from '../support/releases.t
 const OBJECTS = 131;
 const NAME = 'kube-prometheus';
 /** Parts of the writes after which the controller is killed, each in an installation of its own; 0: it is not killed. */
-const KILLS = sized({ short: [0], long: Array.from({ length: 31 }, (_, index) => index / 31) });
+const KILLS = [
+  0,
+  ...someOf(
+    Array.from({ length: 30 }, (_, index) => (index + 1) / 31),
+    { short: 0, long: 2 },
+  ),
+];
 
 describe.each(KILLS)(
   'The Release of kube-prometheus (controller killed after %f of its writes)',

@@ -1,15 +1,13 @@
 import { expect, test } from 'vitest';
 import { useAuditedCluster } from '../controlplane/fixture.ts';
 import { drawFaults, leaderKills } from '../faults/leaderKills.ts';
-import { SEED, sized } from '../support/size.ts';
+import { repeats, SEED } from '../support/size.ts';
 
-const PLANS = sized({
-  short: [
-    { fault: 'freeze', after: 90, isLetGoEarly: false },
-    { fault: 'kill', after: 70, isLetGoEarly: false },
-  ] as const,
-  long: drawFaults(50, SEED),
-});
+const PLANS = [
+  { fault: 'freeze', after: 90, isLetGoEarly: false } as const,
+  { fault: 'kill', after: 70, isLetGoEarly: false } as const,
+  ...drawFaults(repeats({ short: 0, long: 5 }), SEED),
+];
 
 const cluster = useAuditedCluster();
 

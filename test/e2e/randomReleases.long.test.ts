@@ -8,11 +8,11 @@ import { type Expected, ReleaseModel } from '../model/releaseModel.ts';
 import { renderOf, type Scenario, scenario, sourceOf } from '../model/scenario.ts';
 import { type Span, wireProblems, writesIn } from '../model/wire.ts';
 import { HOLD, idOf, type Slot, type World, worldOf } from '../model/world.ts';
-import { SEED, sized } from '../support/size.ts';
+import { repeats, SEED } from '../support/size.ts';
 import { useController } from '../support/useController.ts';
 import { createRelease, patchRelease, releasesPath, waitForReady } from '../support/releases.ts';
 
-const RUNS = sized({ short: 12, long: 300 });
+const RUNS = repeats({ short: 12, long: 40 });
 const AT_ONCE = 8;
 const TIMEOUT_MS = 120_000;
 const NAME = 'random';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { CUTS, watchCuts } from '../faults/watchCuts.ts';
-import { SEED, sized } from '../support/size.ts';
+import { repeats, SEED } from '../support/size.ts';
 
-const COUNT = sized({ short: CUTS.length, long: 100 });
+const COUNT = repeats({ short: CUTS.length, long: 2 * CUTS.length });
 
 test('Watches that are cut, frozen, refused or lost with the API server recover soon, without more lists than needed', async () => {
   const { cuts, restarts, lists, wrong } = await watchCuts(

@@ -12,11 +12,14 @@ import { ensurePrograms } from '../../tools/programs/go.ts';
 import { sized } from '../support/size.ts';
 import { startClusters } from './clusters.ts';
 import { countTests, type FileOutcome, summary } from './counts.ts';
+import { Journal } from './journal.ts';
+import { longTests } from './longTests.ts';
 import { useTable } from './use.ts';
 
 // node test/run/main.ts [PATH...]
 // Runs all tests, or those in the given directories and files. Prints the skipped tests, the failures, and
 // `N passed, N failed` as the last line. If CONVOY_TEST_REPORT is set, the counts are written to this file as JSON.
+// With CONVOY_TEST_RESUME=1, a long run leaves out the files that the last one has passed.
 
 const LOST = 'its process ended before it was done';
 
@@ -26,9 +29,16 @@ interface Run {
   errors: string[];
 }
 
+const paths = process.argv.slice(2);
+const isWholeLongRun = sized({ short: false, long: paths.length === 0 });
+const resume = process.env['CONVOY_TEST_RESUME'] === '1';
+const journal = isWholeLongRun ? new Journal('node_modules/.cache/test-long.jsonl', { resume }) : undefined;
+const passedBefore = journal?.passed ?? [];
+
 // The seed of all random test data, so that a run can be repeated.
-process.env['CONVOY_TEST_SEED'] ??= String(Math.trunc(Math.random() * 2 ** 31));
-console.log(`CONVOY_TEST_SEED=${process.env['CONVOY_TEST_SEED']}`);
+const seed = (process.env['CONVOY_TEST_SEED'] ??=
+  journal?.seed ?? String(Math.trunc(Math.random() * 2 ** 31)));
+console.log(`CONVOY_TEST_SEED=${seed}`);
 
 // Tests start hundreds of processes: cache their compiled code, and do not load extra certificates, which no
 // test needs.
@@ -46,18 +56,30 @@ if (process.env['CONVOY_TEST_TIMES'] !== '1')
 const programs = await ensurePrograms('render', (line) => console.log(line));
 process.env['PATH'] = `${programs}${delimiter}${process.env['PATH'] ?? ''}`;
 
-const vitest = await createVitest('test', { run: true, watch: false });
+const recorder = {
+  onTestModuleEnd: (module: TestModule) => journal?.add(fileOutcome(pathOf(module), module, []), seed),
+};
+const vitest = await createVitest('test', { run: true, watch: false, reporters: ['default', recorder] });
 await vitest.standalone();
-const specifications = await vitest.globTestSpecifications(process.argv.slice(2));
+const found = await vitest.globTestSpecifications(paths);
+const specifications = (isWholeLongRun ? longTests(found) : found).filter(
+  (specification) => !passedBefore.some(({ path }) => path === pathOf(specification)),
+);
 
 const outcome = await run(specifications);
+// An error outside of the tests of a file is only known now.
+for (const file of outcome.files) if (file.failures.length > 0) journal?.add(file, seed);
 const table = useTable(vitest.state.getTestModules().map((module) => module.meta()));
 await vitest.close();
 
 const long = sized({ short: globSync('test/**/*.long.test.ts'), long: [] });
 if (long.length > 0) table.push(`${long.length} files named *.long.test.ts only run in \`make test-long\``);
 
-const counts = countTests(outcome.files, outcome.errors);
+if (passedBefore.length > 0)
+  table.push(`${passedBefore.length} files had passed before, and did not run again`);
+if (journal !== undefined) table.push(`time: ${(journal.elapsedSeconds / 60).toFixed(1)} minutes`);
+
+const counts = countTests([...passedBefore, ...outcome.files], outcome.errors);
 for (const line of [...table, ...counts.notes, summary(counts)]) console.log(line);
 const report = process.env['CONVOY_TEST_REPORT'] ?? '';
 if (report !== '') writeFileSync(report, JSON.stringify(counts));
@@ -103,7 +125,9 @@ function fileOutcome(path: string, module: TestModule | undefined, strays: reado
   return {
     path,
     passed: ofState('passed').length,
-    skipped: ofState('skipped').map((test) => test.meta().skippedBecause ?? `in ${path}`),
+    skipped: ofState('skipped').map(
+      (test) => test.meta().skippedBecause ?? (isWholeLongRun ? 'they run in `make test`' : `in ${path}`),
+    ),
     failures: [...failures, ...around, ...(isDone ? [] : [{ test: '', error: LOST }])],
   };
 }
@@ -118,6 +142,6 @@ function fileOf(error: Error): string | undefined {
   return (error as { VITEST_TEST_PATH?: string }).VITEST_TEST_PATH;
 }
 
-function pathOf({ moduleId }: TestSpecification): string {
+function pathOf({ moduleId }: TestSpecification | TestModule): string {
   return moduleId.slice(process.cwd().length + 1);
 }

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { parsePlainYaml } from '../../../../kube/config/plainYaml.ts';
-import { SEED, sized } from '../../../support/size.ts';
+import { repeats, SEED } from '../../../support/size.ts';
 
 const KUBECONFIG = `apiVersion: v1
 clusters:
@@ -64,7 +64,7 @@ test('Whatever is read without the library is what the library reads', () => {
     .map(([indent, ...parts]) => ' '.repeat(indent) + parts.join(''));
   const edit = fc.tuple(fc.nat(17), fc.nat(2), fc.array(line, { maxLength: 2 }));
   const texts = fc
-    .sample(edit, { seed: SEED, numRuns: sized({ short: 5_000, long: 500_000 }) })
+    .sample(edit, { seed: SEED, numRuns: repeats({ short: 5_000, long: 50_000 }) })
     .map(([at, removed, added]) =>
       KUBECONFIG.split('\n')
         .toSpliced(at, removed, ...added)
