@@ -152,6 +152,14 @@ export const content = object('How the source is rendered into objects.', {
     object('How encrypted files are decrypted.', {
       sops: object('Files that SOPS has encrypted with age.', {
         secretRef: secretRef('A Secret with age keys under names that end in .agekey.'),
+        ignoreMAC: optional(
+          boolean(
+            'If true, files whose unencrypted values were edited by hand are used, as Flux uses them.',
+            {
+              documentedDefault: false,
+            },
+          ),
+        ),
       }),
     }),
   ),

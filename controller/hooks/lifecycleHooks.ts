@@ -236,7 +236,7 @@ export class LifecycleHooks {
     const { release } = this.#run;
     if (chart === undefined) return true;
     if (release.spec.pin !== undefined) return false;
-    const input = this.#current.rendered.chart?.render.input ?? '';
+    const input = this.#current.rendered.chart?.input ?? '';
     return !passedFor(release.status ?? {}, input).some((passed) => passed === phase);
   }
 

@@ -14,6 +14,7 @@ import type { ChartRender } from '../../api/release.ts';
 import type { CurrentChart } from '../../engine/status/chartStatus.ts';
 import { apiVersionsOf } from '../../source/pipeline/build.ts';
 import type { WholeSource } from '../../source/pipeline/fetch.ts';
+import { publicUrl } from '../../engine/source/urlSecrets.ts';
 
 /** What the chart of a Release is rendered with. Other content costs no request. */
 export async function chartContextOf(
@@ -52,7 +53,7 @@ export function currentChart(
     rerender,
     dependencies: dependencies.map(({ name, repository, range, version }) => ({
       name,
-      repository,
+      repository: publicUrl(repository),
       range,
       version,
     })),

@@ -28,6 +28,7 @@ export function healthReader(
   { services, release, redaction }: ReleaseRun,
   { inventory, rendered }: CurrentRender,
 ): HealthOf {
+  redaction.hide(rendered.secrets);
   const observer = services.observer.of(releaseKey(release));
   const read = (key: ObjectKey): ObjectHealth | undefined => {
     const entry = inventory.get(key);

@@ -8,6 +8,7 @@ import { ApiError } from '../../kube/transport/errors.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
 import { releaseKey } from '../run/services.ts';
 import { healthReader } from './health.ts';
+import { rendersToKeep } from '../../engine/rollout/renders.ts';
 
 /** Maximum number of objects whose pods are read. */
 const MAX_OBJECTS = 5;
@@ -18,6 +19,9 @@ const MAX_MESSAGE_LENGTH = 200;
  * @returns a line for each object whose pods fail
  */
 export async function podReasons(run: ReleaseRun, current: CurrentRender): Promise<string[]> {
+  const { services, release, redaction } = run;
+  // Pods of earlier versions have the values that the Secrets had then.
+  redaction.hide(await services.renders.hidden(release, rendersToKeep(release, release.status ?? {})));
   const healthOf = healthReader(run, current);
   const unhealthy = objectsOfPlan(current.plan)
     .filter(({ key }) => hasPods(key))
@@ -34,8 +38,9 @@ async function reasonOf(
     const pods = (await podsOf<Pod>(services.target.client, key)) ?? [];
     const [worst] = podGroups(pods).filter(({ severity }) => severity !== 'fine');
     if (worst === undefined) return undefined;
-    const details = worst.message === '' ? '' : `: ${worst.message.slice(0, MAX_MESSAGE_LENGTH)}`;
-    return redaction.apply(`${describe(key)}: ${podGroupText(worst)}${details}`);
+    const details =
+      worst.message === '' ? '' : `: ${redaction.apply(worst.message).slice(0, MAX_MESSAGE_LENGTH)}`;
+    return redaction.apply(`${describe(key)}: ${podGroupText(worst)}`) + details;
   } catch (error) {
     // Only the explanation is missing, so the rollout still ends.
     if (!(error instanceof ApiError)) throw error;

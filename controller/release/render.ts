@@ -46,7 +46,7 @@ export async function renderSource(
   const input = { source, variables, values, chart, keep: keepOutput.bind(undefined, run) };
   try {
     const rendered = await services.renderer.render(services.target, release, input, signal);
-    const current = rendered.chart && currentChart(rendered.chart.render, source, chart);
+    const current = rendered.chart && currentChart(rendered.chart, source, chart);
     return { rendered, revision: source.revision, chart: current, inputs };
   } catch (error) {
     if (!(error instanceof RenderError)) throw error;
@@ -59,7 +59,7 @@ export async function renderSource(
  * @throws Halt `RenderFailed` if the store does not have it; what is applied stays as it is
  */
 export async function loadPinned(
-  { services, release }: ReleaseRun,
+  { services, release, redaction }: ReleaseRun,
   pin: Pin,
 ): Promise<WantedRender & { pin: NonNullable<ReleaseStatus['pin']> }> {
   const { status = {} } = release;
@@ -68,6 +68,7 @@ export async function loadPinned(
   const { renderRef } = found;
   try {
     const rendered = await services.renders.load(services.target, release, renderRef);
+    redaction.hide(rendered.secrets);
     const taken = { renderRef, ...(pin.history === undefined ? {} : { history: pin.history }) };
     return { rendered, revision: revisionOf(status, renderRef), pin: taken };
   } catch (error) {

@@ -8,10 +8,10 @@ const LIGHT = { objects: 100, characters: 64 * 1024 };
 export interface PreparedRender extends ReleaseRender {
   /** The compressed form for the render store; undefined if the render was loaded from there. */
   packed?: Uint8Array;
-  /** The values that SOPS had encrypted. */
-  decrypted?: readonly string[];
+  /** The values that messages about it must not contain. */
+  secrets: readonly string[];
   /** Undefined unless it was made from a chart. */
-  chart?: { render: ChartRender; hidden: readonly string[] };
+  chart?: ChartRender;
 }
 
 /** True if many reconciles with renders of this size can run in parallel. */

@@ -37,12 +37,6 @@ import type { RemoteBase } from '../../engine/source/remoteBase.ts';
 
 const CACHE_CHARACTERS = 32 * 1024 * 1024;
 
-/** A stored render, and the values of Secrets that messages about it must not contain. */
-export interface RestoredRender {
-  rendered: PreparedRender;
-  hidden: readonly string[];
-}
-
 export interface RendererInput {
   source: WholeSource;
   variables: FetchedVariables;
@@ -66,10 +60,7 @@ export class Renderer {
     sizeCalculation: (rendered) =>
       1 +
       (rendered.packed?.length ?? 0) +
-      [...(rendered.chart?.hidden ?? []), ...(rendered.decrypted ?? [])].reduce(
-        (sum, { length }) => sum + length,
-        0,
-      ) +
+      rendered.secrets.reduce((sum, { length }) => sum + length, 0) +
       Array.from(rendered.bodies.values()).reduce((sum, { text }) => sum + text.length, 0),
   });
 
@@ -95,7 +86,7 @@ export class Renderer {
     const id = digestOf(release, plain, input);
     const kept = this.#cache.get(id);
     if (kept !== undefined && isRecorded(kept, release)) {
-      chart.hide([...(kept.chart?.hidden ?? []), ...(kept.decrypted ?? [])]);
+      chart.hide(kept.secrets);
       return kept;
     }
     const startedMs = performance.now();
@@ -114,7 +105,7 @@ export class Renderer {
     const { values: elsewhere, dependencies = [], bases = [], keys } = source;
     const parts = { bases, ...(keys && { keys }) };
     const whole = { ...unpacked, ...parts, dependencies, ...(elsewhere && { values: elsewhere }) };
-    const built = await build(release, { source: whole, values: values.texts }, context);
+    const built = await build(release, { source: whole, values }, context);
     const { files, archives } = built.chart === undefined ? unpacked : { files: [], archives: [] };
     const job = { ...plain, hidden: [...values.hidden, ...hidden] };
     const run = async (render: RenderJob): Promise<PackedResult> =>
@@ -126,18 +117,19 @@ export class Renderer {
     if (await servesAny(cluster, result.unknown))
       result = await run({ ...job, scopes: await servedScopes(cluster) });
     this.#onRendered(performance.now() - startedMs);
-    chart.hide(result.decrypted);
+    chart.hide(result.secrets);
     refuseUnknown(result);
     const rendered: PreparedRender = {
       ...releaseRenderOf(result),
       // A copy: the result is a view that would keep a much larger buffer in the cache.
       packed: new Uint8Array(result.packed),
-      decrypted: result.decrypted,
+      secrets: result.secrets,
+      warnings: [...result.warnings, ...(built.chart?.notes ?? [])],
     };
     if (built.chart !== undefined) {
       const { render, output, isStored } = built.chart;
       if (render.output !== undefined && !isStored) await input.keep(output);
-      rendered.chart = { render: { ...render, renderRef: result.renderRef }, hidden };
+      rendered.chart = { ...render, renderRef: result.renderRef };
     }
     // A render with unknown kinds is not cached: their CRDs may be installed soon.
     if (rendered.unknown.size === 0) this.#cache.set(id, rendered);
@@ -149,11 +141,11 @@ export class Renderer {
    * @throws RenderUnreadable
    * @throws DiscoveryIncomplete if it is unknown whether a kind exists
    */
-  async restore(cluster: TargetCluster, release: Release, stored: PackedRender): Promise<RestoredRender> {
+  async restore(cluster: TargetCluster, release: Release, stored: PackedRender): Promise<PreparedRender> {
     const objects = { labels: labelsFor(release), scopes: await servedScopes(cluster) };
     const { objects: result, hidden } = await this.#sandboxes.read({ stored, objects }, workOf(release));
     if (result === undefined) throw new Error('a stored render was read without its objects');
-    return { rendered: releaseRenderOf(result), hidden };
+    return { ...releaseRenderOf(result), secrets: hidden };
   }
 
   /** The values of Secrets in a stored render. @throws RenderUnreadable */
@@ -203,9 +195,8 @@ export class Renderer {
 /** The status decides about the revision of a chart and its stored output, so a render that it does not name is made again. */
 function isRecorded({ chart }: PreparedRender, { status }: Release): boolean {
   if (chart === undefined) return true;
-  const { passed: _, ...known } =
-    status?.chart?.renders.find(({ input }) => input === chart.render.input) ?? {};
-  return isDeepStrictEqual(known, chart.render);
+  const { passed: _, ...known } = status?.chart?.renders.find(({ input }) => input === chart.input) ?? {};
+  return isDeepStrictEqual(known, chart);
 }
 
 function withFiles(job: RenderJob, files: SourceFile[]): RenderJob {

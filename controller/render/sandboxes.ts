@@ -24,6 +24,7 @@ import type { Dependency } from '../../engine/render/dependencies.ts';
 import { type Budget, CLOCK_FACTOR, DEFAULT_BUDGET, raiseAdvice } from '../../source/programs/budget.ts';
 import type { RemoteBase } from '../../engine/source/remoteBase.ts';
 import type { KustomizeStep } from '../../source/kustomize/build.ts';
+import { ChartRejected } from '../../engine/render/chart.ts';
 
 /** What stays this small (in characters) is done in the main process, which is faster than starting another one. */
 const LITTLE = 64 * 1024;
@@ -171,7 +172,8 @@ function renderFailed(message: string, resume: Resume = 'change'): Halt {
 
 function resultOf<Result extends object>(done: Result | Failed): Result {
   if ('refused' in done) throw renderFailed(done.refused);
-  if ('unreadableSource' in done) throw new SourceError(done.unreadableSource);
+  if ('chartRejected' in done) throw new ChartRejected(done.chartRejected);
+  if ('unreadableSource' in done) throw new SourceError(done.unreadableSource, { retryable: done.retryable });
   if ('unreadableRender' in done) throw new RenderUnreadable(done.unreadableRender, done.why);
   return done;
 }

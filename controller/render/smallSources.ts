@@ -3,6 +3,7 @@ import { LRUCache } from 'lru-cache';
 import { filesOf } from '../../source/read/unpack.ts';
 import { type Fetched, SourceError } from '../../engine/source/fetched.ts';
 import { manifestsBelow, type SourceFile } from '../../engine/source/files.ts';
+import { RenderError } from '../../engine/objects/errors.ts';
 
 /** Unpacking more would take the main process too long. */
 const SMALL = { bytes: 256 * 1024, files: 1_000 };
@@ -33,7 +34,7 @@ export class SmallSources {
       return files;
     } catch (error) {
       // Whatever is wrong with it is reported when it is rendered.
-      if (!(error instanceof SourceError)) throw error;
+      if (!(error instanceof SourceError || error instanceof RenderError)) throw error;
       this.#large.add(source);
       return undefined;
     }

@@ -16,7 +16,7 @@ import type { RemoteBase } from '../../engine/source/remoteBase.ts';
 import { RenderError } from '../../engine/objects/errors.ts';
 import { type ChartParts, type Files, SourceError } from '../../engine/source/fetched.ts';
 import type { SourceArchive } from '../../engine/source/files.ts';
-import { isTold } from '../../engine/source/redaction.ts';
+import { valuesIn } from '../../engine/source/redaction.ts';
 import { secretValues } from '../../engine/source/variables.ts';
 import { memoryToParse } from '../../kube/transport/jsonSize.ts';
 import type { IndexEntry } from '../../source/remote/chartIndex.ts';
@@ -25,6 +25,8 @@ import { searchIndex } from '../../source/remote/searchIndex.ts';
 import type { Dependency } from '../../engine/render/dependencies.ts';
 import { missingIn } from '../../source/chart/files.ts';
 import { OverBudget } from '../../source/programs/budget.ts';
+import { secretValuesOf } from '../../engine/source/secretValues.ts';
+import { ChartRejected } from '../../engine/render/chart.ts';
 
 /** The files of a source, and the archives that contain more of them. */
 export interface SourceWork extends Pick<ChartParts, 'bases' | 'keys'> {
@@ -50,8 +52,8 @@ export interface StoredWork {
   maxBytes?: number;
 }
 
-/** The result of a render, with the compressed form for the render store. */
-export type PackedResult = Omit<RenderResult, 'canonical'> & { packed: Uint8Array; decrypted: string[] };
+/** The result of a render, with the compressed form for the render store, and the values that messages must not contain. */
+export type PackedResult = Omit<RenderResult, 'canonical'> & { packed: Uint8Array; secrets: string[] };
 
 export interface StoredResult {
   objects: Omit<RenderResult, 'canonical'> | undefined;
@@ -62,7 +64,8 @@ export interface StoredResult {
 /** Why the work cannot be done. Errors lose their class between processes. */
 export type Failed =
   | (Refused & { overBudget?: OverBudget['limit'] })
-  | { unreadableSource: string }
+  | { chartRejected: string }
+  | { unreadableSource: string; retryable: boolean }
   | { unreadableRender: string; why: string; isTooLarge: boolean };
 
 const NEVER = new AbortController().signal;
@@ -111,7 +114,8 @@ class RenderRefused extends RenderError {
 
 function failureOf(error: unknown): Failed {
   if (error instanceof RenderRefused) return error.outcome;
-  if (error instanceof SourceError) return { unreadableSource: error.message };
+  if (error instanceof SourceError) return { unreadableSource: error.message, retryable: error.retryable };
+  if (error instanceof ChartRejected) return { chartRejected: error.message };
   if (error instanceof OverBudget) return { refused: error.message, overBudget: error.limit };
   if (error instanceof RenderError) return { refused: error.message };
   throw error;
@@ -149,18 +153,20 @@ function packed(
   { canonical, ...result }: RenderResult,
   decrypted: string[],
 ): PackedResult {
-  const hidden = [...secretValues({ values: variables, secret }), ...others, ...decrypted].filter((value) =>
-    isTold(value, canonical),
-  );
-  return { ...result, decrypted, packed: packRender(result.renderRef, { text: canonical, hidden }).packed };
+  const known = [...secretValues({ values: variables, secret }), ...others, ...decrypted];
+  const stored = { text: canonical, hidden: valuesIn(canonical, known) };
+  const secrets = [...new Set([...known, ...secretValuesOf(stored)])];
+  return { ...result, secrets, packed: packRender(result.renderRef, stored).packed };
 }
 
 /** Reads a stored render. */
 export async function readStored({ stored, objects, maxBytes }: StoredWork): Promise<StoredResult | Failed> {
   try {
-    const { text, hidden } = await unpackRender(stored, maxBytes);
-    const result = objects && restoredResult({ renderRef: stored.renderRef, text }, objects);
-    return result !== undefined && isTooMuch(result) ? { refused: TOO_MUCH } : { hidden, objects: result };
+    const read = await unpackRender(stored, maxBytes);
+    const result = objects && restoredResult({ renderRef: stored.renderRef, text: read.text }, objects);
+    return result !== undefined && isTooMuch(result)
+      ? { refused: TOO_MUCH }
+      : { hidden: secretValuesOf(read), objects: result };
   } catch (error) {
     if (!(error instanceof RenderUnreadable)) throw error;
     return { unreadableRender: error.message, why: error.why, isTooLarge: error.isTooLarge };

@@ -80,10 +80,10 @@ export class Renders {
     const id = idOf(release, renderRef);
     const loaded = this.#loaded.get(id);
     if (loaded !== undefined) return loaded;
-    const { rendered, hidden } = await this.#store.get(release, renderRef, (packed) =>
+    const rendered = await this.#store.get(release, renderRef, (packed) =>
       this.#renderer.restore(cluster, release, packed),
     );
-    this.#hidden.set(id, hidden);
+    this.#hidden.set(id, rendered.secrets);
     // A render with unknown kinds is not cached: their CRDs may be installed soon.
     if (rendered.unknown.size === 0) this.#loaded.set(id, rendered);
     return rendered;

@@ -25,6 +25,13 @@ function* checkObject(value: unknown): Generator<ObjectFinding> {
     return;
   }
   const { apiVersion, kind, metadata } = value;
+  if (!isSet(apiVersion) && !isSet(kind) && !isSet(metadata)) {
+    yield [
+      'apiVersion, kind and metadata are missing',
+      'add them, or leave the file out with spec.content.exclude',
+    ];
+    return;
+  }
   yield* checkText('apiVersion', apiVersion, GROUP_VERSION);
   yield* checkText('kind', kind, KIND);
   if (metadata === undefined || metadata === null) {

@@ -1,5 +1,5 @@
 import { posix } from 'node:path';
-import { problem } from '../objects/errors.ts';
+import { problem, RenderError } from '../objects/errors.ts';
 import type { SourceFile, TextFile } from '../source/files.ts';
 
 const CHART_FILE = 'Chart.yaml';
@@ -9,19 +9,18 @@ export function chartFolder(paths: readonly string[], path: string): string {
   const base = posix.normalize(path).replace(/(.)\/$/, '$1');
   const isAt = (folder: string): boolean => paths.includes(posix.join(folder, CHART_FILE));
   if (isAt(base)) return base;
-  const inner = paths
-    .map((file) => posix.relative(base, file).split('/'))
-    .filter((parts) => parts.length === 2 && parts[0] !== '..' && parts[1] === CHART_FILE);
+  const inner = paths.filter((file) => file.endsWith(`/${CHART_FILE}`) && posix.join(file, '../..') === base);
   const [only] = inner;
-  if (inner.length === 1 && only?.[0] !== undefined) return posix.join(base, only[0]);
+  if (inner.length === 1 && only !== undefined) return posix.dirname(only);
   throw problem(path, `the folder has no ${CHART_FILE}`, 'set spec.content.path to the folder of the chart');
 }
 
-/** A schema that refers to others, which helm would read from files and servers. */
-const REMOTE_SCHEMA = /"\$ref"\s*:\s*"(?!#)|"\$schema"\s*:\s*"(?!https?:\/\/json-schema\.org\/)|\\u00/;
-
-export function hasRemoteSchema(files: readonly SourceFile[]): boolean {
-  return files.some((file) => file.path.endsWith('values.schema.json') && REMOTE_SCHEMA.test(textOf(file)));
+/** helm has failed, and the message has its words. */
+export class ChartRejected extends RenderError {
+  constructor(message: string) {
+    super([]);
+    this.message = message;
+  }
 }
 
 /** Splits the output of `helm template` by the templates that it names. */

@@ -6,6 +6,7 @@ import type { SourceFile } from '../source/files.ts';
 import { textOf } from './chart.ts';
 import { parseYaml } from './yaml.ts';
 import { RENDER_LIMITS } from '../objects/limits.ts';
+import { relativePath } from '../source/paths.ts';
 
 /** A chart that another one names. `range` is the version in the lock file if that has one. */
 export type Dependency = Omit<ChartDependency, 'version'>;
@@ -33,7 +34,7 @@ export function dependenciesOf(files: readonly SourceFile[], folder: string): De
 /** Those dependencies for which no folder of `charts/` has a chart with their name. @param files with the archives in it unpacked */
 export function missingDependencies(files: readonly SourceFile[], folder: string): Dependency[] {
   const present = files
-    .filter(({ path }) => /^charts\/[^/_.][^/]*\/Chart\.yaml$/.test(posix.relative(folder, path)))
+    .filter(({ path }) => /^charts\/[^/_.][^/]*\/Chart\.yaml$/.test(relativePath(folder, path)))
     .map((file) => textIn(fieldsOf(file)['name']));
   return dependenciesOf(files, folder).filter(({ name }) => !present.includes(name));
 }

@@ -1,10 +1,10 @@
-import { posix } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { RenderError } from '../objects/errors.ts';
 import { isMap, sameJson } from '../objects/value.ts';
 import type { SourceFile, TextFile } from '../source/files.ts';
 import { splitByTemplate, textOf } from './chart.ts';
 import { parseYaml } from './yaml.ts';
+import { relativePath } from '../source/paths.ts';
 
 /** The deployed revision of a Helm release. */
 export interface HelmRecord {
@@ -64,7 +64,7 @@ export function recordedOutput(
   if (recorded === undefined) return undefined;
   try {
     const { chart, config, manifest = '', hooks = [] } = recorded;
-    const own = new Map(files.map((file) => [posix.relative(folder, file.path), file]));
+    const own = new Map(files.map((file) => [relativePath(folder, file.path), file]));
     if (!isSameChart(chart, own) || !sameJson(merged(values), config ?? {})) return undefined;
     const ofHooks = hooks.map((hook) => `\n---\n# Source: ${hook.path}\n${hook.manifest}\n`);
     return splitByTemplate([manifest, ...ofHooks].join(''));

@@ -16,8 +16,9 @@ import { substitute } from './variables.ts';
 import type { Variables } from './expansion.ts';
 import { adoptArgo, ignoredArgoAnnotations, nameHook } from './argoObjects.ts';
 import { adoptFlux } from './fluxObjects.ts';
-import { isEncrypted, withoutKey } from '../source/encrypted.ts';
+import { CIPHERTEXT, isEncrypted, withoutKey } from '../source/encrypted.ts';
 import { parseYaml } from './yaml.ts';
+import { refuseCiphertext } from './ciphertext.ts';
 
 /** The fields of `spec.content` that a plain YAML render uses. */
 export type RenderContent = Pick<Content, 'path' | 'include' | 'exclude'>;
@@ -71,6 +72,11 @@ export function renderTexts(texts: readonly TextFile[], options: RenderOptions):
   problems.throwIfAny();
   const read = adoptCharts(adopted(final, { ...options, limits }, problems, warnings), warnings);
   const sources = mutated(read, { ...options, limits }, problems, warnings);
+  refuseCiphertext(
+    sources,
+    final.some(({ text }) => text.includes(CIPHERTEXT)),
+    problems,
+  );
   const unknown = new Set<unknown>(prepare(sources, options, problems, warnings));
   const written = sortObjects(sources.map(({ object }) => object));
   const objects = written.map(withoutNulls);

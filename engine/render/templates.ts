@@ -1,5 +1,6 @@
 import { posix } from 'node:path';
 import type { SourceFile } from '../source/files.ts';
+import { relativePath } from '../source/paths.ts';
 
 /** The folder of a chart, or of a chart that it depends on, at any depth. */
 const CHART = String.raw`^(?:charts/[^/]+/)*`;
@@ -12,7 +13,7 @@ export type ChartPart = 'template' | 'notes' | 'dependency' | 'data';
 
 /** @returns undefined for a file outside of the chart in `folder` */
 export function partOfChart(path: string, folder: string): ChartPart | undefined {
-  const below = posix.relative(folder, path);
+  const below = relativePath(folder, path);
   if (below.startsWith('../')) return undefined;
   if (NOTES.test(below)) return 'notes';
   if (TEMPLATE.test(below)) return 'template';

@@ -1,7 +1,7 @@
 import type { RenderProblem } from '../objects/errors.ts';
 import { manifestText, utf16Of } from './encoding.ts';
 
-const MARK = 'ENC[AES256_GCM,';
+export const CIPHERTEXT = 'ENC[AES256_GCM,';
 /** Only at the top level: a ConfigMap can contain an encrypted file. */
 const METADATA = /^"?sops"?:|^sops_(?:mac|version)=|^\[sops\]/m;
 /** Custom resources that an operator decrypts, such as SopsSecret. */
@@ -13,11 +13,11 @@ export function isEncrypted(content: string | Uint8Array): boolean {
     return isEncrypted(manifestText(content));
   const bytes =
     typeof content === 'string' ? content : Buffer.from(content.buffer, content.byteOffset, content.length);
-  if (!bytes.includes(MARK)) return false;
+  if (!bytes.includes(CIPHERTEXT)) return false;
   return bytes
     .toString()
     .split(/^---(?=\s)/m)
-    .some((text) => text.includes(MARK) && isSealed(text));
+    .some((text) => text.includes(CIPHERTEXT) && isSealed(text));
 }
 
 function isSealed(document: string): boolean {
@@ -25,11 +25,15 @@ function isSealed(document: string): boolean {
   if (!text.startsWith('{')) return METADATA.test(text) && !FOR_OPERATOR.test(text);
   try {
     const { sops, kind } = JSON.parse(text) as { sops?: unknown; kind?: unknown };
-    return sops !== undefined && !(typeof kind === 'string' && /^Sops[A-Z]/.test(kind));
+    return sops !== undefined && !isForOperator(kind);
   } catch {
     // Damaged, or in the flow style of YAML.
     return /[{,]\s*"?sops"?\s*:/.test(text) && !/[{,]\s*"?kind"?\s*:\s*["']?Sops[A-Z]/.test(text);
   }
+}
+
+export function isForOperator(kind: unknown): boolean {
+  return typeof kind === 'string' && /^Sops[A-Z]/.test(kind);
 }
 
 /** @param why there is no key, if the Release names one */

@@ -26,6 +26,8 @@ export interface Keys {
   from: string;
   /** What to do if there is none. */
   whyNone: string;
+  /** Files are used although their unencrypted values were edited. */
+  ignoresMac?: boolean;
   /** Other text stands for each decrypted value. */
   isBlind?: boolean;
 }

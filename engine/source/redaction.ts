@@ -1,50 +1,130 @@
-/** Shorter values are not redacted, because they would also match normal words. */
-const SHORTEST = 4;
+import { formsOf, FRAGMENT, fragmentsOf, looksGenerated, runsIn, SHORTEST } from './secretForms.ts';
+import { withoutUrlSecrets } from './urlSecrets.ts';
+
 const SHOWN_AS = '(a value from a Secret)';
-/** Looking for more texts in each message would take too long. */
-const MAX_TEXTS = 2_000;
+/** Looking for more in each message would take too long. */
+const MAX = { forms: 20_000, fragments: 50_000 };
 const ALL_HIDDEN = '(not shown: the Secrets of the Release have too many lines to look for their values)';
+/** A text of this length may have been cut without a mark. */
+const MAY_BE_CUT = 100;
 
-/** Returns the forms in which a value may appear in a message. */
-function formsOf(value: string): string[] {
-  const json = JSON.stringify(value).slice(1, -1);
-  const forms = [
-    value,
-    value.trim(),
-    ...value.split('\n'),
-    json,
-    // As Go writes JSON, and as YAML is written in single quotes.
-    json.replaceAll(/[<>&]/g, (sign) => `\\u00${sign.charCodeAt(0).toString(16)}`),
-    value.replaceAll("'", "''"),
-    Buffer.from(value).toString('base64'),
-  ];
-  return forms.filter((text) => text.length >= SHORTEST);
-}
+type Span = readonly [start: number, end: number];
 
-/** Whether a text contains the value or one of its lines. */
-export function isTold(value: string, text: string): boolean {
-  return formsOf(value).some((form) => text.includes(form));
-}
-
-/** Removes the values of Secrets from messages, because the API server, for example, quotes what it rejects. */
+/**
+ * Removes the values of Secrets from texts, because the API server, for example, quotes what it rejects. It finds a value in each of
+ * its forms, what a cut has left of it, and any fragment of a generated one (docs/diff.md, "Values of Secrets").
+ */
 export class Redaction {
-  #texts: string[] = [];
-  #hidesAll = false;
+  readonly #values = new Set<string>();
+  /** Values that are not indexed yet: most reconciles have no message. */
+  #waiting: string[] = [];
+  readonly #forms = new Set<string>();
+  readonly #fragments = new Set<string>();
+
+  constructor(values: Iterable<string> = []) {
+    this.hide(values);
+  }
 
   /** Adds values to redact. */
   hide(values: Iterable<string>): void {
-    const long = new Set(this.#texts);
     for (const value of values) {
-      for (const form of formsOf(value)) long.add(form);
-      this.#hidesAll ||= long.size > MAX_TEXTS;
-      if (this.#hidesAll) return;
+      if (!this.#values.has(value)) this.#waiting.push(value);
+      this.#values.add(value);
     }
-    // Longer values come first, because they may contain shorter ones.
-    this.#texts = [...long].sort((a, b) => b.length - a.length);
   }
 
   apply(message: string): string {
-    if (this.#hidesAll) return message === '' ? '' : ALL_HIDDEN;
-    return this.#texts.reduce((redacted, text) => redacted.replaceAll(text, SHOWN_AS), message);
+    if (message === '') return message;
+    const spans = this.#spansIn(message);
+    if (spans === undefined) return ALL_HIDDEN;
+    let [redacted, done] = ['', 0];
+    for (const [start, end] of spans.sort((a, b) => a[0] - b[0])) {
+      if (start > done || redacted === '') redacted += message.slice(done, start) + SHOWN_AS;
+      done = Math.max(done, end);
+    }
+    return withoutUrlSecrets(redacted + message.slice(done));
+  }
+
+  /** Whether a text has one of the values, or may have one. */
+  isIn(text: string): boolean {
+    return this.#spansIn(text)?.length !== 0;
+  }
+
+  /** @returns undefined if there are too many values */
+  #spansIn(text: string): Span[] | undefined {
+    this.#index();
+    if (this.#forms.size > MAX.forms) return undefined;
+    const spans: Span[] = [];
+    const hasCut = text.includes('…');
+    for (const form of this.#forms) {
+      addFromStart(spans, form, text);
+      if (hasCut) addToEnd(spans, form, text);
+    }
+    for (const { 0: run, index } of this.#fragments.size === 0 ? [] : runsIn(text))
+      if (fragmentsOf(run).some((fragment) => this.#fragments.has(fragment.toLowerCase())))
+        spans.push([index, index + run.length]);
+    return spans;
+  }
+
+  #index(): void {
+    // Short values first: long ones are files, and may use up the room for fragments.
+    for (const value of this.#waiting.sort((a, b) => a.length - b.length)) {
+      if (this.#forms.size > MAX.forms) break;
+      for (const form of formsOf(value)) this.#forms.add(form);
+      const room = MAX.fragments - this.#fragments.size;
+      for (const fragment of generatedFragments(value.slice(0, Math.max(room, 0))))
+        this.#fragments.add(fragment);
+    }
+    this.#waiting = [];
   }
 }
+
+/** Adds where the text has the whole form, or its beginning up to a cut. */
+function addFromStart(spans: Span[], form: string, text: string): void {
+  const head = form.slice(0, FRAGMENT);
+  for (let start = text.indexOf(head); start !== -1;) {
+    let end = start + head.length;
+    while (end < text.length && text[end] === form[end - start]) end++;
+    const isCut =
+      /^(?:…|\.\.\.)/.test(text.slice(end, end + 3)) || (end === text.length && end >= MAY_BE_CUT);
+    const isFound = end - start === form.length || isCut;
+    if (isFound) spans.push([start, end]);
+    start = text.indexOf(head, isFound ? end : start + 1);
+  }
+}
+
+/** Adds where the text has the end of the form after a cut. */
+function addToEnd(spans: Span[], form: string, text: string): void {
+  const tail = form.slice(-FRAGMENT);
+  for (let at = text.indexOf(tail); at !== -1; at = text.indexOf(tail, at + tail.length)) {
+    const end = at + tail.length;
+    let start = at;
+    while (start > 0 && text[start - 1] === form[form.length - (end - start) - 1]) start--;
+    if (text[start - 1] === '…') spans.push([start, end]);
+  }
+}
+
+/** In lower case, since templates change the case. */
+function generatedFragments(value: string): string[] {
+  return [...runsIn(value)]
+    .flatMap(([run]) => fragmentsOf(run))
+    .filter(looksGenerated)
+    .map((fragment) => fragment.toLowerCase());
+}
+
+/** Those values of which a JSON text contains something. Only they are stored with it. */
+export function valuesIn(json: string, values: readonly string[]): string[] {
+  if (values.length === 0) return [];
+  const lower = json.toLowerCase();
+  const isIn = (value: string): boolean => {
+    if (value.length < SHORTEST) return value !== '' && json.includes(JSON.stringify(value));
+    const hasForm = formsOf(value).some((form) => json.includes(JSON.stringify(form).slice(1, -1)));
+    return (
+      hasForm || generatedFragments(value.slice(0, SEARCHED)).some((fragment) => lower.includes(fragment))
+    );
+  };
+  return [...new Set(values)].filter(isIn);
+}
+
+/** Each fragment is a search through the whole text, so only those of the beginning are used. */
+const SEARCHED = 64;

@@ -1,4 +1,5 @@
 import { parseGitUrl } from './gitUrl.ts';
+import { publicUrl } from './urlSecrets.ts';
 
 /** What a kustomization names outside of its source: a git repository, or a file on a server. */
 export interface RemoteBase {
@@ -37,9 +38,9 @@ export function remoteBaseOf(reference: string): { base: RemoteBase; folder: str
   };
 }
 
-/** Without the query of a file, which may contain a token. */
-export function baseText({ kind, url, ref }: RemoteBase): string {
-  return kind === 'http' ? url.replace(/\?.*/s, '') : ref === undefined ? url : `${url}?ref=${ref}`;
+/** Without what may be a token. */
+export function baseText({ url, ref }: RemoteBase): string {
+  return ref === undefined ? publicUrl(url) : `${publicUrl(url)}?ref=${ref}`;
 }
 
 export function isSameBase(a: RemoteBase, b: RemoteBase): boolean {

@@ -24,8 +24,7 @@ export function withoutSecretValues(
   values: readonly string[] = [],
 ): string {
   const secrets = objects.filter(isSecretObject);
-  const redaction = new Redaction();
-  redaction.hide([...values, ...secrets.flatMap(valuesOf)]);
+  const redaction = new Redaction([...values, ...secrets.flatMap(valuesOf)]);
   return redaction.apply(
     secrets.length === 0 ? text : text.replaceAll(QUOTED_VALUE, 'got a value of another type'),
   );

@@ -1,5 +1,7 @@
 import type { Content } from '../../api/release.ts';
 import { globMatches } from '../mutations/target.ts';
+import { YAML_FILE } from './files.ts';
+import type { Gap } from './gaps.ts';
 
 /** Whether `content.include` and `exclude` select a file. @param path relative to `content.path` */
 export function isSelected(
@@ -8,4 +10,20 @@ export function isSelected(
 ): boolean {
   const matches = (pattern: string): boolean => globMatches(pattern, path);
   return (include?.some(matches) ?? true) && !exclude.some(matches);
+}
+
+/** Whether they may select a manifest that a gap stands for. Its path is relative to `content.path`. */
+export function maySelect(
+  content: Pick<Content, 'include' | 'exclude'>,
+  { path, mayBeFolder }: Gap,
+): boolean {
+  if (!mayBeFolder) return YAML_FILE.test(path) && isSelected(content, path);
+  const { include = ['*'], exclude = [] } = content;
+  const folder = `${path}/`;
+  const mayMatch = (pattern: string): boolean => {
+    const [start = ''] = pattern.split(/[*?]/);
+    return start.startsWith(folder) || (start !== pattern && folder.startsWith(start));
+  };
+  const matchesAll = (pattern: string): boolean => pattern.endsWith('*') && globMatches(pattern, folder);
+  return include.some(mayMatch) && !exclude.some(matchesAll);
 }

@@ -880,6 +880,9 @@ spec:
                                   pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                   maxLength: 253
                               description: A Secret with age keys under names that end in .agekey.
+                            ignoreMAC:
+                              type: boolean
+                              description: "If true, files whose unencrypted values were edited by hand are used, as Flux uses them. Default: false."
                           description: Files that SOPS has encrypted with age.
                       description: How encrypted files are decrypted.
                     remotes:

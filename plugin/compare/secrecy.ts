@@ -1,88 +1,73 @@
 import { keyOf, keyString, type KubeObject } from '../../api/object.ts';
 import { isSecretObject, withoutSecretValues } from '../../engine/source/secretObject.ts';
-import type { LiveRender } from '../render/renderRelease.ts';
 import { maskPair, maskSecretObject, type Pair, type Taint, taintOf } from './mask.ts';
+import { Redaction } from '../../engine/source/redaction.ts';
+import { piecesOf } from '../../engine/source/secretForms.ts';
 
-/** Shorter values appear in many texts by chance, so they are hidden only if they are the whole text. */
-const SHORTEST_PART = 4;
+/** What is known about the values of Secrets in the objects that a command prints. */
+export interface Known {
+  /** Values of the Secrets that the source refers to. */
+  secrets: readonly string[];
+  /** See LiveRender. */
+  listed?: readonly string[];
+  /** The same render with other text in place of `secrets`; undefined if it could not be rendered: then all objects are hidden completely. */
+  blind: { objects: readonly KubeObject[] } | undefined;
+  /** The current render, if the printed objects are from another one: objects that are not in it are hidden completely. */
+  source?: readonly KubeObject[] | undefined;
+}
 
 /** Hides values of Secrets in everything that a command prints (docs/diff.md, "Values of Secrets"). */
 export class Secrecy {
-  readonly #values: readonly string[];
-  /** The values in plain text and in base64, and their parts. */
-  readonly #texts: readonly string[];
+  readonly #hasSecrets: boolean;
+  readonly #values: ReadonlySet<string>;
+  readonly #redaction: Redaction;
+  /** Also finds the shorter parts of the values of the source. */
+  readonly #inObjects: Redaction;
   readonly #blind: ReadonlyMap<string, KubeObject> | undefined;
   readonly #source: ReadonlyMap<string, KubeObject> | undefined;
 
-  /**
-   * @param values of the Secrets that the source refers to
-   * @param blind the same render with other text in place of these values, by keyString; undefined if it could not be
-   * rendered: then all objects are hidden completely
-   * @param source the current render, by keyString, if the printed objects are from another one: objects that are not in it are
-   * hidden completely
-   */
-  constructor(
-    values: readonly string[],
-    blind: ReadonlyMap<string, KubeObject> | undefined,
-    source?: ReadonlyMap<string, KubeObject>,
-  ) {
-    this.#values = values;
-    this.#texts = withEncoded(values);
-    this.#blind = blind;
-    this.#source = source;
+  constructor({ secrets, listed = [], blind, source }: Known) {
+    const all = [...secrets, ...listed];
+    this.#hasSecrets = secrets.length > 0;
+    this.#values = new Set(all.filter((value) => value !== ''));
+    this.#redaction = new Redaction(all);
+    this.#inObjects = new Redaction([...all, ...secrets.flatMap(piecesOf)]);
+    this.#blind = byKey(blind?.objects);
+    this.#source = byKey(source);
   }
 
   /** Whether the name or namespace of the object comes from a Secret. */
   hasSecretName(id: string): boolean {
-    return this.#values.length > 0 && this.#blind?.has(id) !== true;
+    return this.#hasSecrets && this.#blind?.has(id) !== true;
   }
 
   /** Hides secret values in the two states of an object. */
   mask(id: string, pair: Pair, rendered: KubeObject): Pair {
     const source = this.#source === undefined ? rendered : this.#source.get(id);
     const taint = source === undefined ? 'all' : this.#taintOf(id, source);
-    const masked = maskPair(pair, { taint, rendered: source, isSecret: (text) => this.#isSecret(text) });
+    // Only a comparison with the blind render shows that a text is in the source itself.
+    const plain = this.#blind === undefined && this.#values.size > 0 ? identityOf(rendered) : source;
+    const isSecret = (text: string): boolean => this.#values.has(text) || this.#inObjects.isIn(text);
+    const masked = maskPair(pair, { taint, rendered: plain, isSecret });
     return isSecretObject(rendered) ? maskSecretObject(masked, pair, rendered) : masked;
   }
 
   /** Hides secret values in a text about objects, including the values of the objects themselves if they are Secrets. */
   say(text: string, objects: readonly (KubeObject | undefined)[] = []): string {
-    return withoutSecretValues(
-      text,
-      objects.filter((object) => object !== undefined),
-      this.#texts,
-    );
+    const quoted = objects.filter((object) => object !== undefined);
+    return this.#redaction.apply(quoted.length === 0 ? text : withoutSecretValues(text, quoted));
   }
 
   #taintOf(id: string, rendered: KubeObject): Taint | undefined {
-    if (this.#values.length === 0) return undefined;
+    if (!this.#hasSecrets) return undefined;
     const blind = this.#blind?.get(id);
     return blind === undefined ? 'all' : taintOf(rendered, blind);
   }
-
-  #isSecret(text: string): boolean {
-    return this.#texts.some((value) =>
-      value.length < SHORTEST_PART ? text === value : text.includes(value),
-    );
-  }
 }
 
-function withEncoded(values: readonly string[]): string[] {
-  return values
-    .flatMap((value) => [value, Buffer.from(value).toString('base64'), ...partsOf(value)])
-    .filter((value) => value !== '');
-}
-
-/** What is left of a value that is indented, quoted or escaped within a larger text, such as a configuration file. */
-function partsOf(value: string): string[] {
-  return value
-    .split(/[\p{Cc}"'\\<>&]/u)
-    .map((part) => part.trim())
-    .filter((part) => part !== value && part.length >= SHORTEST_PART);
-}
-
-export function secrecyOf({ blind, secrets, source }: Omit<LiveRender, 'render'>): Secrecy {
-  return new Secrecy(secrets, byKey(blind?.objects), byKey(source));
+/** The status and the inventory name it anyway. */
+function identityOf({ apiVersion, kind, metadata: { name, namespace } }: KubeObject): object {
+  return { apiVersion, kind, metadata: { name, namespace } };
 }
 
 function byKey(objects: readonly KubeObject[] | undefined): Map<string, KubeObject> | undefined {

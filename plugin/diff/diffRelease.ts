@@ -10,7 +10,7 @@ import { orderProblems, recordProblem } from '../../engine/plan/order.ts';
 import { objectsOfPlan, planOf } from '../../engine/plan/plan.ts';
 import { Discovery } from '../../kube/discovery/discovery.ts';
 import { CliProblem } from '../cli/problem.ts';
-import { type Secrecy, secrecyOf } from '../compare/secrecy.ts';
+import { Secrecy } from '../compare/secrecy.ts';
 import { renderRelease } from '../render/renderRelease.ts';
 import { restoreRelease } from '../render/restoreRelease.ts';
 import { missingRight, readInventory, rightText } from '../session/inventory.ts';
@@ -45,7 +45,7 @@ export async function diffRelease(
     readInventory(session, release),
   ]);
   const { render } = live;
-  const secrecy = secrecyOf(live);
+  const secrecy = new Secrecy(live);
   const plan = planOf(render.objects, release.spec.syncPolicy?.defaultStrategy);
   const problems = [...problemsOf(render.objects), ...hookProblems(release, plan)];
   refuse(problems.map((problem) => secrecy.say(problem)));

@@ -17,14 +17,15 @@ import { readLocal } from '../offline/manifests.ts';
 import type { LocalSource } from '../render/renderRelease.ts';
 import { getRelease } from '../session/get.ts';
 import type { Session } from '../session/session.ts';
+import type { StoredRender } from '../../api/storedRender.ts';
 
 /** What is compared with the cluster. */
 export interface DiffInput {
   release: Release;
   /** Manifests that replace its source; undefined: its source is used. */
   local: LocalSource | undefined;
-  /** A stored render, with its canonical JSON, that replaces the render of its source; undefined: none does. */
-  stored?: { renderRef: string; text: string } | undefined;
+  /** A stored render that replaces the render of its source; undefined: none does. */
+  stored?: (StoredRender & { renderRef: string }) | undefined;
   notes: string[];
 }
 
@@ -65,7 +66,7 @@ async function storedInput(session: Session, name: string, reference: Reference)
   const release = await getRelease(session, name);
   const store = await StoredRenders.of(session, release);
   const named = resolveReference(reference, release, store.held);
-  const stored = { renderRef: named.renderRef, text: await store.read(named) };
+  const stored = { renderRef: named.renderRef, ...(await store.read(named)) };
   const note = `this is what a sync would change if the Release was pinned to ${nameOf(named)}`;
   return { release, local: undefined, stored, notes: [note, ...stateNotes(release, true)] };
 }

@@ -1,4 +1,4 @@
-import type { KubeObject, ObjectKey } from '../../api/object.ts';
+import type { ObjectKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { type ImageChange, imageChanges } from '../../engine/objects/images.ts';
 import { goodVersionBefore, type Version, versionsOf } from '../../engine/rollout/versions.ts';
@@ -12,6 +12,7 @@ import {
   type Telling,
   tellingOf,
 } from './stored.ts';
+import type { StoredRender } from '../../api/storedRender.ts';
 
 export interface ChangedObject {
   object: ObjectKey;
@@ -64,11 +65,10 @@ function comparer(
   release: Release,
 ): (before: Version | undefined, after: Version) => Promise<Comparison> {
   let opened: Promise<[StoredRenders, Telling]> | undefined;
-  let last: { renderRef: string; objects: KubeObject[] } | undefined;
-  const read = async (store: StoredRenders, { renderRef, number }: Version): Promise<KubeObject[]> => {
-    if (last?.renderRef !== renderRef)
-      last = { renderRef, objects: objectsOf(await store.read({ renderRef, number })) };
-    return last.objects;
+  let last: { renderRef: string; stored: StoredRender } | undefined;
+  const read = async (store: StoredRenders, { renderRef, number }: Version): Promise<StoredRender> => {
+    if (last?.renderRef !== renderRef) last = { renderRef, stored: await store.read({ renderRef, number }) };
+    return last.stored;
   };
   const open = async (): Promise<[StoredRenders, Telling]> => [
     await StoredRenders.of(session, release),
@@ -78,9 +78,10 @@ function comparer(
     if (before === undefined && (after.number ?? release.status?.history?.at(-1)?.number ?? 1) > 1)
       return { problem: 'the version before it is no longer stored (spec.historyLimit)' };
     try {
-      const [store, { secrecy }] = await (opened ??= open());
+      const [store, { secrecyFor }] = await (opened ??= open());
       const is = await read(store, after);
-      const objects = diffOfRenders(before === undefined ? [] : await read(store, before), is, secrecy)
+      const was = before === undefined ? [] : [await read(store, before)];
+      const objects = diffOfRenders(was.flatMap(objectsOf), objectsOf(is), secrecyFor(...was, is))
         .filter(({ action }) => action !== 'unchanged')
         .map(({ key, action, ...pair }) => ({
           object: key,

@@ -38,8 +38,13 @@ export async function diffRenders(
       resolveReference(references[1], release, store.held),
     ];
     const [was, is] = [await store.read(before), await store.read(after)];
-    const { secrecy, notes } = await tellingOf(session, release);
-    return { before, after, objects: diffOfRenders(objectsOf(was), objectsOf(is), secrecy), notes };
+    const { secrecyFor, notes } = await tellingOf(session, release);
+    return {
+      before,
+      after,
+      objects: diffOfRenders(objectsOf(was), objectsOf(is), secrecyFor(was, is)),
+      notes,
+    };
   });
   io.stdout.write(
     output === 'table'
@@ -59,11 +64,12 @@ export async function showRender({ flags, io, name = '' }: Invocation, which: st
     const release = await getRelease(session, name);
     const store = await StoredRenders.of(session, release);
     const named = resolveReference(reference, release, store.held);
-    const text = await store.read(named);
+    const stored = await store.read(named);
     const telling = await tellingOf(session, release);
+    const secrecy = telling.secrecyFor(stored);
     return {
       title: nameOf(named),
-      objects: objectsOf(text).map((object) => toldObject(object, telling.secrecy)),
+      objects: objectsOf(stored).map((object) => toldObject(object, secrecy)),
       notes: telling.notes,
     };
   });

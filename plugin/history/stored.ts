@@ -1,17 +1,23 @@
 import { keyOf, keyString, type KubeObject, type ObjectKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
-import { completeRenders, RenderUnreadable, unpackRender } from '../../api/storedRender.ts';
+import {
+  completeRenders,
+  RenderUnreadable,
+  type StoredRender,
+  unpackRender,
+} from '../../api/storedRender.ts';
 import { type FoundChunk, listChunks, readRender } from '../../apply/renderSecrets.ts';
 import { compareKeys } from '../../engine/objects/canonical.ts';
 import { isMap, sameJson } from '../../engine/objects/value.ts';
 import { ApiError, isForbidden } from '../../kube/transport/errors.ts';
 import { CliProblem, usageProblem } from '../cli/problem.ts';
 import type { Pair } from '../compare/mask.ts';
-import { type Secrecy, secrecyOf } from '../compare/secrecy.ts';
+import { Secrecy } from '../compare/secrecy.ts';
 import { homeOf } from '../render/renderRelease.ts';
-import { secretsOfStored } from '../render/restoreRelease.ts';
+import { secretsOfSource } from '../render/restoreRelease.ts';
 import { findControllers } from '../session/inventory.ts';
 import type { Session } from '../session/session.ts';
+import { secretValuesOf } from '../../engine/source/secretValues.ts';
 
 const FLAG = '--render-store';
 
@@ -144,17 +150,15 @@ export class StoredRenders {
   }
 
   /**
-   * @returns the canonical JSON of a render
    * @throws CliProblem that says why it cannot be read: not stored, pruned, corrupt, or no permission
    */
-  async read(named: Named): Promise<string> {
+  async read(named: Named): Promise<StoredRender> {
     const { renderRef } = named;
     if (!this.#chunks.some((chunk) => chunk.renderRef === renderRef)) throw await this.absent(named);
     try {
-      const { text } = await readable(this.#release, () =>
+      return await readable(this.#release, () =>
         readRender(this.#session.client, this.#release, { renderRef, chunks: this.#chunks }, unpackRender),
       );
-      return text;
     } catch (error) {
       if (!(error instanceof RenderUnreadable)) throw error;
       throw new CliProblem(`${nameOf(named)} of ${titleOf(this.#release)} cannot be read`, {
@@ -220,18 +224,23 @@ async function readable<T>(release: Release, read: () => Promise<T>): Promise<T>
 
 /** Which values of the stored renders must be hidden, and notes about it for the user. */
 export interface Telling {
-  secrecy: Secrecy;
+  /** For output about these renders. */
+  secrecyFor: (...renders: readonly StoredRender[]) => Secrecy;
   notes: string[];
 }
 
 /** @throws the errors of KubeClient */
 export async function tellingOf(session: Session, release: Release): Promise<Telling> {
-  const known = await secretsOfStored(homeOf(session, release), release);
-  return { secrecy: secrecyOf(known), notes: known.notes ?? [] };
+  const known = await secretsOfSource(homeOf(session, release), release);
+  return {
+    secrecyFor: (...renders) =>
+      new Secrecy({ ...known, listed: [...known.listed, ...renders.flatMap(secretValuesOf)] }),
+    notes: known.notes ?? [],
+  };
 }
 
 /** Parses the canonical JSON of a stored render. */
-export function objectsOf(text: string): KubeObject[] {
+export function objectsOf({ text }: StoredRender): KubeObject[] {
   return JSON.parse(text) as KubeObject[];
 }
 

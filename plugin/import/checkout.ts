@@ -11,16 +11,15 @@ import { isEncrypted } from '../../engine/source/encrypted.ts';
 import { safePath } from '../../engine/source/files.ts';
 import { Stage } from '../../source/kustomize/stage.ts';
 import { entryUrlFor } from '../../source/kustomize/unfetched.ts';
-import type { SourceTree } from '../../source/read/tree.ts';
-import { diskTree } from '../offline/diskTree.ts';
+import { NONE_IS_READ, type SourceTree } from '../../source/read/tree.ts';
+import { diskTree, isA } from '../offline/diskTree.ts';
 import { foldersAbove } from './input.ts';
+import { plainFilesIn } from '../../source/read/plain.ts';
 
 /** The checkout above the file of an object, or the current folder, if that has the path. The root alone would be any folder. */
 export function checkoutWith({ file }: Foreign, path: string): string | undefined {
   if ((safePath(path) ?? '') === '') return undefined;
-  return [...foldersAbove(file || 'stdin'), process.cwd()].find(
-    (root) => diskTree(root).kindOf(path) === 'folder',
-  );
+  return [...foldersAbove(file || 'stdin'), process.cwd()].find((root) => isA('folder', join(root, path)));
 }
 
 function treeWith(from: Foreign, path: string): SourceTree | undefined {
@@ -29,9 +28,10 @@ function treeWith(from: Foreign, path: string): SourceTree | undefined {
 }
 
 export const typeAt: Surroundings['typeAt'] = (from, path) => {
-  const tree = treeWith(from, path);
-  const has = (name: string): boolean => tree?.kindOf(join(path, name)) === 'file';
-  return tree && (has('Chart.yaml') ? 'helm' : KUSTOMIZATION_NAMES.some(has) ? 'kustomize' : 'yaml');
+  const root = checkoutWith(from, path);
+  if (root === undefined) return undefined;
+  const has = (name: string): boolean => isA('file', join(root, path, name));
+  return has('Chart.yaml') ? 'helm' : KUSTOMIZATION_NAMES.some(has) ? 'kustomize' : 'yaml';
 };
 
 /** What only the content of a Release tells. */
@@ -47,7 +47,10 @@ export async function withContent(one: Imported): Promise<Imported> {
   const { path = '.' } = content;
   const tree = treeWith(one.from, path);
   if (release === undefined || tree === undefined) return one;
-  const needs = await NEEDS[contentTypeOf(release.spec)](tree, path, release);
+  const needs = await NEEDS[contentTypeOf(release.spec)](tree, path, release).catch((error: unknown) => ({
+    remotes: [],
+    problems: linesOf(error),
+  }));
   const remotes = [...new Set(needs.remotes)].flatMap((url) => (url === undefined ? [] : { url }));
   const findings = needs.problems.map((why): Finding => ({ field: 'its content', fate: 'edit', why }));
   return {
@@ -63,16 +66,16 @@ export async function withContent(one: Imported): Promise<Imported> {
 const NEEDS: Readonly<
   Record<'yaml' | 'helm' | 'kustomize', (tree: SourceTree, path: string, release: Release) => Promise<Needs>>
 > = {
-  yaml: (tree, path) => {
-    const hasJsonnet = tree.below(path).some((file) => file.endsWith('.jsonnet'));
-    return Promise.resolve({
-      remotes: [],
-      problems: hasJsonnet ? ['Convoy does not run Jsonnet: render it in your pipeline'] : [],
-    });
+  yaml: async (tree, path, { spec: { content = {} } }) => {
+    const hasJsonnet = tree.below(path, NONE_IS_READ).some((file) => file.endsWith('.jsonnet'));
+    if (hasJsonnet)
+      return { remotes: [], problems: ['Convoy does not run Jsonnet: render it in your pipeline'] };
+    await plainFilesIn(tree, content);
+    return { remotes: [], problems: [] };
   },
   helm: async (tree, path) => {
     const files = await tree.read(
-      tree.below(path).filter((file) => /(?:Chart|requirements)\.(?:yaml|lock)$/.test(file)),
+      tree.below(path, NONE_IS_READ).filter((file) => /(?:Chart|requirements)\.(?:yaml|lock)$/.test(file)),
     );
     return {
       remotes: missingDependencies(files, path).map((wanted) => addressOf(wanted) && wanted.repository),
@@ -104,7 +107,11 @@ function problemsOf({ problems }: Stage): string[] {
     problems.throwIfAny();
     return [];
   } catch (error) {
-    if (!(error instanceof RenderError)) throw error;
-    return error.problems.map(({ where, what, remedy }) => `${where}: ${what}: ${remedy}`);
+    return linesOf(error);
   }
+}
+
+function linesOf(error: unknown): string[] {
+  if (!(error instanceof RenderError)) throw error;
+  return error.problems.map(({ where, what, remedy }) => `${where}: ${what}: ${remedy}`);
 }

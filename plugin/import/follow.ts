@@ -13,7 +13,7 @@ import type { SourceFile, TextFile } from '../../engine/source/files.ts';
 import { kustomize } from '../../source/kustomize/build.ts';
 import { findProgram, missingProgram } from '../../source/programs/find.ts';
 import { Decryption } from '../../source/sops/decryption.ts';
-import { diskTree } from '../offline/diskTree.ts';
+import { isA } from '../offline/diskTree.ts';
 import { kustomizationAt } from '../offline/manifests.ts';
 import { checkoutWith, typeAt } from './checkout.ts';
 import { objectsIn } from './input.ts';
@@ -63,7 +63,7 @@ export async function followed({ folder, written, given, warn }: Following): Pro
       return undefined;
     }
   };
-  const isBuilt = KUSTOMIZATION_NAMES.some((name) => diskTree(folder).kindOf(name) === 'file');
+  const isBuilt = KUSTOMIZATION_NAMES.some((name) => isA('file', resolve(folder, name)));
   const first = (isBuilt ? await built(folder, {}) : undefined) ?? written;
   const isOwn = (one: Foreign): boolean => placeOf(one, first)?.at === resolve(folder);
   if (!isBuilt && !first.some((one) => placeOf(one, first)?.at.startsWith(`${resolve(folder)}/`) === false))

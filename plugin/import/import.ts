@@ -14,7 +14,7 @@ import { printable } from '../text/text.ts';
 import { typeAt, withContent } from './checkout.ts';
 import { inNamespaces, objectsIn } from './input.ts';
 import { followed } from './follow.ts';
-import { diskTree } from '../offline/diskTree.ts';
+import { isA } from '../offline/diskTree.ts';
 import { importText, lossesOf, needsEdit, originOf } from './output.ts';
 
 /**
@@ -55,7 +55,7 @@ async function fromFiles({ flags, io }: Invocation, warn: (text: string) => void
       objectsIn([file], warn).map((object) => ({ object, file: name === '-' ? '' : file.path })),
     );
     const written = inNamespaces(read, flags.namespace);
-    for (const one of name !== '-' && diskTree(name).kindOf('.') === 'folder'
+    for (const one of name !== '-' && isA('folder', name)
       ? await followed({ folder: name, written, given, warn })
       : written)
       found.push(one);

@@ -1,4 +1,4 @@
-import { problem, RenderError } from '../../engine/objects/errors.ts';
+import { RenderError } from '../../engine/objects/errors.ts';
 import type { TextFile } from '../../engine/source/files.ts';
 import type { OfflineManifests } from './manifests.ts';
 
@@ -8,7 +8,7 @@ import type { OfflineManifests } from './manifests.ts';
  * @throws RenderError, and the other errors of `render`
  */
 export async function withoutDecrypted<Result>(
-  { texts, secrets, blind }: OfflineManifests,
+  { texts, secrets, decrypted, blind }: OfflineManifests,
   render: (texts: readonly TextFile[]) => Promise<Result>,
 ): Promise<{ result: Result; blind?: Result }> {
   if (secrets.length === 0) return { result: await render(texts) };
@@ -20,9 +20,5 @@ export async function withoutDecrypted<Result>(
   if (!(result instanceof RenderError))
     return other instanceof RenderError ? { result } : { result, blind: other };
   if (other instanceof RenderError) throw other;
-  throw problem(
-    'the source',
-    'it cannot be rendered with the values that SOPS has encrypted, which are not shown',
-    'check them with `sops decrypt`',
-  );
+  throw (await import('../../source/sops/decryption.ts')).undisclosed(decrypted);
 }

@@ -1,34 +1,81 @@
-import { readdirSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, readlinkSync, realpathSync, statSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
-import { join, posix } from 'node:path';
-import type { SourceTree } from '../../source/read/tree.ts';
+import { dirname, join, posix, relative, resolve } from 'node:path';
+import { brokenLink, emptySubmodule, type Gap, submodulePathsIn } from '../../engine/source/gaps.ts';
+import { withFoldersAbove } from '../../engine/source/paths.ts';
+import { SourceTree, type Storage } from '../../source/read/tree.ts';
+import { ReadLimits } from './readFiles.ts';
 
-/** The files below a folder of this machine, as a source. */
-export function diskTree(root: string): SourceTree {
-  const kindOf: SourceTree['kindOf'] = (path) => {
-    try {
-      const found = statSync(join(root, path));
-      return found.isDirectory() ? 'folder' : found.isFile() ? 'file' : undefined;
-    } catch (error) {
-      // A reference can be any text, such as a URL that is too long for a path.
-      if ((error as NodeJS.ErrnoException).code === undefined) throw error;
-      return undefined;
-    }
+/** The files below a folder of this machine, as a source. @param skipped names of folders that are not listed */
+export function diskTree(root: string, skipped: readonly string[] = ['.git']): SourceTree {
+  const kindOf: Storage['kindOf'] = (path) => kindAt(join(root, path));
+  const gapOf = (path: string, kind: ReturnType<typeof kindOf>): Gap | undefined => {
+    if (kind === 'folder') return isEmptySubmodule(resolve(root, path)) ? emptySubmodule(path) : undefined;
+    const target = kind === undefined ? unlessMissing(() => readlinkSync(join(root, path))) : undefined;
+    return target === undefined ? undefined : brokenLink(path, target);
   };
-  const below = (folder: string): string[] =>
-    readdirSync(join(root, folder), { withFileTypes: true }).flatMap((entry) => {
-      const path = posix.join(folder, entry.name);
-      if (entry.isDirectory()) return entry.name === '.git' ? [] : below(path);
-      return kindOf(path) === 'file' ? [path] : [];
+  /** @param open the real paths of the folders above, which a link may lead back to */
+  const walk = (folder: string, open: readonly string[]): (string | Gap)[] => {
+    const real = realpathSync(join(root, folder));
+    if (open.includes(real)) return [];
+    return readdirSync(real).flatMap((name) => {
+      const path = posix.join(folder, name);
+      const kind = skipped.includes(name) ? 'skipped' : kindOf(path);
+      if (kind === 'skipped') return [];
+      return kind === 'file' ? path : (gapOf(path, kind) ?? (kind ? walk(path, [...open, real]) : []));
     });
-  return {
+  };
+  return new SourceTree({
     kindOf,
-    below: (folder) => (kindOf(folder) === 'folder' ? below(folder).sort() : []),
-    read: async (paths) => {
+    gapAt: (path) =>
+      kindOf(path) === 'file'
+        ? undefined
+        : withFoldersAbove(path).flatMap((one) => gapOf(one, kindOf(one)) ?? [])[0],
+    list: (folder) => {
+      const found = kindOf(folder) === 'folder' ? walk(folder, []) : [];
+      return {
+        files: found.filter((one) => typeof one === 'string').sort(),
+        gaps: found.filter((one) => typeof one !== 'string'),
+      };
+    },
+    load: async (paths) => {
       const files = [];
-      for (const path of paths)
-        if (kindOf(path) === 'file') files.push({ path, content: await readFile(join(root, path)) });
+      const limits = new ReadLimits();
+      for (const path of paths.filter((one) => kindOf(one) === 'file')) {
+        limits.spend(statSync(join(root, path)).size, path);
+        files.push({ path, content: await readFile(join(root, path)) });
+      }
       return files;
     },
-  };
+  });
+}
+
+/** Whether a path of this machine is, or leads to, a file or a folder. */
+export function isA(kind: 'file' | 'folder', path: string): boolean {
+  return kindAt(path) === kind;
+}
+
+function kindAt(path: string): 'file' | 'folder' | undefined {
+  const found = unlessMissing(() => statSync(path));
+  return found?.isDirectory() === true ? 'folder' : found?.isFile() === true ? 'file' : undefined;
+}
+
+/** A reference can be any text, such as a URL that is too long for a path. */
+function unlessMissing<Result>(read: () => Result): Result | undefined {
+  try {
+    return read();
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === undefined) throw error;
+    return undefined;
+  }
+}
+
+function isEmptySubmodule(folder: string): boolean {
+  if (unlessMissing(() => readdirSync(folder))?.length !== 0) return false;
+  const real = realpathSync(folder);
+  for (let above = dirname(real); ; above = dirname(above)) {
+    const file = join(above, '.gitmodules');
+    if (existsSync(file)) return submodulePathsIn(readFileSync(file, 'utf8')).includes(relative(above, real));
+    if (above === dirname(above)) return false;
+  }
 }

@@ -1,18 +1,29 @@
 import { existsSync } from 'node:fs';
-import { readdir, readFile, stat } from 'node:fs/promises';
+import { readdir, stat } from 'node:fs/promises';
 import { basename, dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import { API_VERSION } from '../../api/group.ts';
 import { DEFAULTS } from '../../api/limits.ts';
 import type { Release } from '../../api/release.ts';
-import { isArchive, safePath, type SourceFile, type TextFile } from '../../engine/source/files.ts';
+import {
+  isArchive,
+  manifestsBelow,
+  safePath,
+  type SourceFile,
+  type TextFile,
+} from '../../engine/source/files.ts';
 import { CliProblem } from '../cli/problem.ts';
 import type { Content } from '../render/manifests.ts';
 import type { LocalSource } from '../render/renderRelease.ts';
 import { releaseAmong } from './input.ts';
 import { readFiles } from './readFiles.ts';
 import { isEncrypted } from '../../engine/source/encrypted.ts';
-import { isSelected } from '../../engine/source/selection.ts';
 import { diskTree } from './diskTree.ts';
+import { NONE_IS_READ, treeOf } from '../../source/read/tree.ts';
+import { filesOf } from '../../source/read/unpack.ts';
+import { plainFilesIn } from '../../source/read/plain.ts';
+import { manifestText } from '../../engine/source/encoding.ts';
+import type { Files } from '../../engine/source/fetched.ts';
+import { contentTypeOf } from '../../engine/source/contentType.ts';
 
 type ReleaseContent = NonNullable<Release['spec']['content']>;
 type ContentType = NonNullable<ReleaseContent['type']>;
@@ -48,15 +59,31 @@ export async function readLocal(
     stdin,
   );
   const others = names.filter((_, index) => isFile[index] !== true);
-  const content = (others.length === 0 ? undefined : releaseOf(texts)?.spec.content) ?? {};
-  const places = await Promise.all(others.map((name) => placeOf(name, content)));
+  const spec = others.length === 0 ? undefined : releaseOf(texts)?.spec;
+  const places = await Promise.all(others.map((name) => placeOf(name, spec)));
   const plain = places.filter(({ type }) => type === 'yaml');
-  for (const folder of plain.map((place) => join(place.root, place.path)))
-    for (const file of await readFiles([folder], stdin))
-      if (isSelected(content, relative(folder, file.path))) texts.push(file);
+  for (const place of plain)
+    for (const file of await manifestsAt(place, spec?.content ?? {})) texts.push(file);
   const built = places.filter((place) => !plain.includes(place));
   const release = built.length === 0 ? undefined : releaseOf(texts);
-  return { texts, contents: await Promise.all(built.map((place) => contentAt(place, release, namespace))) };
+  const contents = await Promise.all(built.map((place) => contentAt(place, release, namespace)));
+  return { texts, contents, notes: places.flatMap(({ note }) => note ?? []) };
+}
+
+/** Reads a plain folder or archive as the controller does. */
+async function manifestsAt({ root, path }: Place, content: ReleaseContent): Promise<TextFile[]> {
+  const tree = isArchive(root) ? await treeOf(archiveAt(root)) : diskTree(root, ['.git', 'node_modules']);
+  const files = manifestsBelow(await plainFilesIn(tree, { ...content, path }), path);
+  if (files.length === 0)
+    throw new CliProblem(`no manifests in ${join(root, path)}`, {
+      why: ['the folder contains no .yaml, .yml or .json files'],
+      hints: ['pass the folder that contains the manifests, or a single file'],
+    });
+  return files.map((file) => ({ path: join(root, file.path), text: manifestText(file.content) }));
+}
+
+function archiveAt(name: string): Files {
+  return { files: [], archives: [{ folder: '', label: name, content: name }] };
 }
 
 /** Manifests without a cluster. */
@@ -65,6 +92,8 @@ export interface OfflineManifests {
   notes: string[];
   /** The values that SOPS had encrypted. */
   secrets: string[];
+  /** The files that had them, as far as they are known. */
+  decrypted: string[];
   /** Makes the texts again, with other text in place of these values. */
   blind: () => Promise<TextFile[]>;
 }
@@ -81,45 +110,48 @@ export async function readManifests(
   if (isPlain)
     return {
       texts: [...local.texts],
-      notes: [],
+      notes: [...local.notes],
       secrets: [],
+      decrypted: [],
       blind: () => Promise.resolve([...local.texts]),
     };
-  // A Release that does not decrypt would fail, whatever keys the user has.
   const { spec } = releaseOf(local.texts) ?? {};
-  const decrypts = spec === undefined || spec.content?.decryption !== undefined;
-  const made = await madeOffline(local, { decrypts, isBlind: false });
-  return { ...made, blind: async () => (await madeOffline(local, { decrypts, isBlind: true })).texts };
+  const made = await madeOffline(local, { spec, isBlind: false });
+  return { ...made, blind: async () => (await madeOffline(local, { spec, isBlind: true })).texts };
 }
 
 async function madeOffline(
   local: LocalSource,
-  { decrypts, isBlind }: { decrypts: boolean; isBlind: boolean },
+  { spec: own, isBlind }: { spec: Release['spec'] | undefined; isBlind: boolean },
 ): Promise<Omit<OfflineManifests, 'blind'>> {
   const [{ runPipeline }, { decryptedTexts, ownKeys }, { Decryption }] = await Promise.all([
     import('../render/pipeline.ts'),
     import('../render/ownKeys.ts'),
     import('../../source/sops/decryption.ts'),
   ]);
-  const parts = decrypts ? { keys: { ...ownKeys(), isBlind } } : {};
+  // A Release that does not decrypt would fail, whatever keys the user has.
+  const decrypts = own === undefined || own.content?.decryption !== undefined;
+  const parts = decrypts ? { keys: { ...ownKeys(own?.content), isBlind } } : {};
   const decryption = new Decryption(parts.keys);
   const result = {
     texts: await decryptedTexts(local.texts, decryption),
-    notes: [] as string[],
+    notes: [...local.notes],
     secrets: decryption.secrets,
+    decrypted: decryption.files,
   };
   const hide = (values: readonly string[]): void => values.forEach((value) => result.secrets.push(value));
   for (const { release, files } of local.contents) {
     const { metadata, spec } = release;
     const { variables: given, helm } = spec.content ?? {};
     const variables = given && new Map(Object.entries(given));
-    const { texts, notes } = await runPipeline(
+    const { texts, notes, decrypted } = await runPipeline(
       { metadata, spec: offline(spec) },
-      { files, parts, values: [], variables },
+      { files, parts, variables },
       { hide },
     );
     result.texts.push(...texts);
     result.notes.push(...notes);
+    result.decrypted.push(...decrypted);
     if (helm?.valuesFrom !== undefined)
       result.notes.push('the values of valuesFrom are not available offline');
     if (helm?.valuesSource !== undefined)
@@ -140,12 +172,19 @@ interface Place {
   root: string;
   path: string;
   type: ContentType;
+  note?: string;
 }
 
-async function placeOf(root: string, content: ReleaseContent): Promise<Place> {
+async function placeOf(root: string, spec: Release['spec'] | undefined): Promise<Place> {
+  const { content = {} } = spec ?? {};
   const inner = safePath(content.path ?? '') ?? '';
   const path = inner !== '' && existsSync(join(root, inner)) ? inner : DEFAULTS.contentPath;
   const marked = await typeOf(join(root, path));
+  if (spec !== undefined && marked !== 'yaml' && contentTypeOf(spec) === 'yaml') {
+    const what = marked === 'helm' ? 'a chart' : 'a kustomization';
+    const note = `${join(root, path)} is ${what}, but the Release reads it as plain YAML: set spec.content.type: ${marked}`;
+    return { root, path, type: 'yaml', ...(content.type === undefined && { note }) };
+  }
   // With this type, a plain folder is built, too.
   return { root, path, type: marked === 'yaml' && content.type === 'kustomize' ? 'kustomize' : marked };
 }
@@ -174,10 +213,10 @@ async function chartAt(
   { root, path }: Place,
   { helm }: NonNullable<Release['spec']['content']>,
 ): Promise<{ files: SourceFile[]; path: string }> {
-  const own = await filesIn(join(root, path));
+  const own = await chartFiles(join(root, path));
   const files = new Map(own.map(({ path: inner, content }) => [join(path, inner), content]));
-  for (const file of (helm?.valuesFiles ?? []).flatMap((entry) => safePath(entry.path) ?? []))
-    if (existsSync(join(root, file))) files.set(file, await readFile(join(root, file)));
+  const values = (helm?.valuesFiles ?? []).flatMap((entry) => safePath(entry.path) ?? []);
+  for (const file of await diskTree(root).read(values)) files.set(file.path, file.content);
   const { dependenciesOf, localFolder } = await import('../../engine/render/dependencies.ts');
   for (const dependency of dependenciesOf(own, '.')) {
     const folder = localFolder(dependency, path);
@@ -187,7 +226,7 @@ async function chartAt(
     const isVendored = own.some((file) => file.path.startsWith(`charts/${dependency.name}`));
     if (isAbove && isVendored) continue;
     const to = isAbove ? join(path, 'charts', basename(resolve(root, folder))) : folder;
-    for (const file of await filesIn(join(root, folder))) files.set(join(to, file.path), file.content);
+    for (const file of await chartFiles(join(root, folder))) files.set(join(to, file.path), file.content);
   }
   return { files: Array.from(files, ([file, content]) => ({ path: file, content })), path };
 }
@@ -210,8 +249,8 @@ export async function kustomizationAt(
     prepare: (file) => file,
   });
   // A file whose name has a variable is not among them.
-  const named = content.variables === undefined ? [] : tree.below(start);
-  const files = await tree.read([...new Set([...ownPaths, ...named])]);
+  const named = content.variables === undefined ? [] : tree.below(start, NONE_IS_READ);
+  const files = await tree.readWithPointers([...new Set([...ownPaths, ...named])]);
   let common = isRoot ? '.' : start;
   while (common !== '.' && !files.every((file) => file.path.startsWith(`${common}/`)))
     common = dirname(common);
@@ -236,22 +275,8 @@ function releaseName(name: string): string {
   return /^[a-z0-9][-a-z0-9]*$/.test(plain) ? plain.slice(0, 53) : 'release';
 }
 
-async function filesIn(name: string): Promise<SourceFile[]> {
-  if (!(await stat(name)).isDirectory()) {
-    const { filesOf } = await import('../../source/read/unpack.ts');
-    return await filesOf({ files: [], archives: [{ folder: '', label: name, content: name }] });
-  }
-  const entries = await readdir(name, { recursive: true, withFileTypes: true });
-  const paths = entries
-    .filter((entry) => entry.isFile())
-    .map((entry) => join(entry.parentPath, entry.name))
-    .filter((path) => !relative(name, path).startsWith('.git/'));
-  if (paths.length > MAX_FILES)
-    throw new CliProblem(`${name} contains too many files: the limit is ${MAX_FILES}`);
-  return await Promise.all(
-    paths.map(async (path) => ({ path: relative(name, path), content: await readFile(path) })),
-  );
+async function chartFiles(name: string): Promise<SourceFile[]> {
+  if (!(await stat(name)).isDirectory()) return await filesOf(archiveAt(name));
+  const { filesOfChart } = await import('../../source/chart/whole.ts');
+  return await filesOfChart(diskTree(name), '.');
 }
-
-/** The same limit as for the source of a Release. */
-const MAX_FILES = 10_000;

@@ -14,7 +14,7 @@ const SKIPPED: ReadonlySet<string> = new Set(['.git', 'node_modules']);
 
 /**
  * Reads the files that `-f` names: a file, a folder with all its subfolders, or `-` for stdin. Symbolic links in a folder are
- * ignored, like in the source of a Release.
+ * ignored.
  * @throws CliProblem with the path that cannot be read
  */
 export async function readFiles(
@@ -93,7 +93,7 @@ async function readAll(stdin: AsyncIterable<Uint8Array>, budget: ReadLimits): Pr
 }
 
 /** Limits the number and total size of all files. */
-class ReadLimits {
+export class ReadLimits {
   #bytes = 0;
   #files = 0;
 

@@ -1,10 +1,10 @@
-import { keyOf, keyString, type KubeObject } from '../../api/object.ts';
+import type { KubeObject } from '../../api/object.ts';
 import { parseJson } from '../../engine/render/json.ts';
 import { Discovery } from '../../kube/discovery/discovery.ts';
 import type { Command, Invocation } from '../cli/command.ts';
 import { objectsText } from '../cli/printObjects.ts';
 import { usageProblem } from '../cli/problem.ts';
-import { Secrecy, secrecyOf } from '../compare/secrecy.ts';
+import { Secrecy } from '../compare/secrecy.ts';
 import { toldObject } from '../history/stored.ts';
 import { planInput, releaseAmong } from '../offline/input.ts';
 import { readManifests } from '../offline/manifests.ts';
@@ -62,10 +62,7 @@ async function offline({ flags, io }: Invocation): Promise<Rendered> {
   return {
     release: releaseAmong(texts)?.release,
     objects: result.objects,
-    secrecy: new Secrecy(
-      secrets,
-      blind && new Map(blind.objects.map((object) => [keyString(keyOf(object)), object])),
-    ),
+    secrecy: new Secrecy({ secrets, blind }),
     warnings: [...result.warnings, ...notes],
   };
 }
@@ -79,6 +76,6 @@ async function live({ flags, io }: Invocation, name: string): Promise<Rendered> 
     const { bodies, warnings } = made.render;
     // Only the bodies have large numbers exactly.
     const objects = Array.from(bodies.values(), ({ text }) => parseJson(text) as KubeObject);
-    return { release, objects, secrecy: secrecyOf(made), warnings };
+    return { release, objects, secrecy: new Secrecy(made), warnings: [...warnings, ...(made.notes ?? [])] };
   });
 }

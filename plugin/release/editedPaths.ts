@@ -7,6 +7,7 @@ import { CliProblem, usageProblem } from '../cli/problem.ts';
 import { objectsOf, StoredRenders } from '../history/stored.ts';
 import type { Session } from '../session/session.ts';
 import { currentRender } from '../state/waveStates.ts';
+import type { StoredRender } from '../../api/storedRender.ts';
 
 /** Also accepts `spec.replicas` and `.spec.containers[0].image`, as other commands of kubectl write them. */
 export function pointerOf(path: string): string {
@@ -34,15 +35,15 @@ export async function checkPaths(
   paths: readonly string[],
 ): Promise<string | undefined> {
   if (paths.length === 0) return undefined;
-  let text: string;
+  let stored: StoredRender;
   try {
     const store = await StoredRenders.of(session, release);
-    text = await store.read({ renderRef: currentRender(release) ?? '', number: undefined });
+    stored = await store.read({ renderRef: currentRender(release) ?? '', number: undefined });
   } catch (error) {
     if (error instanceof CliProblem) return error.message;
     throw error;
   }
-  const manifest = objectsOf(text).find((object) => keyString(keyOf(object)) === keyString(key));
+  const manifest = objectsOf(stored).find((object) => keyString(keyOf(object)) === keyString(key));
   const wrong = paths.find((path) => !has(manifest, stepsOf(path)));
   if (manifest === undefined || wrong === undefined) return undefined;
   const known = pointersIn(manifest, '');

@@ -54,7 +54,7 @@ export async function fetchContent(
         await import('../../source/kustomize/build.ts')
       ).missingBases({ source, bases, content: release.spec.content ?? {} }),
     keys: async () => {
-      const own = release.spec.content?.decryption && ownKeys();
+      const own = release.spec.content?.decryption && ownKeys(release.spec.content);
       return own?.identities.length === 0 ? await fetchKeys(client, release) : own;
     },
   };

@@ -44,7 +44,7 @@ export async function manifestsFor(
   const context = { cluster, hide, load: loaderOf(home, release), rerender: release.status?.chart?.rerender };
   const made = await runPipeline(
     release,
-    { files, archives, parts, values: values.texts, variables: variables.values },
+    { files, archives, parts, values, variables: variables.values },
     context,
   );
   const blind = async (): Promise<{ texts: readonly TextFile[] }> => {
@@ -52,7 +52,10 @@ export async function manifestsFor(
       files,
       archives,
       parts: parts?.keys === undefined ? parts : { ...parts, keys: { ...parts.keys, isBlind: true } },
-      values: values.texts.map((text) => (values.secret.has(text) ? maskedValues(text) : text)),
+      values: {
+        ...values,
+        texts: values.texts.map((text) => (values.secret.has(text) ? maskedValues(text) : text)),
+      },
       variables:
         variables.values &&
         new Map(

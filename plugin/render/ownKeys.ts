@@ -5,22 +5,23 @@ import type { Keys } from '../../engine/source/fetched.ts';
 import type { TextFile } from '../../engine/source/files.ts';
 import { textOf } from '../../engine/render/chart.ts';
 import type { Decryption } from '../../source/sops/decryption.ts';
-import { identitiesIn } from '../../source/sops/keys.ts';
+import { identitiesIn, keysFor } from '../../source/sops/keys.ts';
+import type { Release } from '../../api/release.ts';
 
 /** The age keys of the user, from where `sops` takes them. */
-export function ownKeys(env: NodeJS.ProcessEnv = process.env): Keys {
+export function ownKeys(content: Release['spec']['content'], env: NodeJS.ProcessEnv = process.env): Keys {
   const home = env['HOME'] ?? homedir();
   const { XDG_CONFIG_HOME: chosen = '', SOPS_AGE_KEY: given = '', SOPS_AGE_KEY_FILE: file = '' } = env;
   const usual = join(home, process.platform === 'darwin' ? 'Library/Application Support' : '.config');
   const files = [file, join(chosen === '' ? usual : chosen, 'sops', 'age', 'keys.txt')];
-  return {
+  return keysFor(content, {
     identities: [given, ...files.map(textIfReadable)].flatMap(identitiesIn),
     from: 'SOPS_AGE_KEY, SOPS_AGE_KEY_FILE or sops/age/keys.txt',
     whyNone:
       file === ''
         ? 'set SOPS_AGE_KEY_FILE to the file with your age key; a Release needs spec.content.decryption.sops.secretRef'
         : `set SOPS_AGE_KEY_FILE to the file with your age key: ${identitiesIn(file).length > 0 ? 'it is a key, not a path' : `${file} cannot be read or has none`}`,
-  };
+  });
 }
 
 /** A file of keys is no error until an encrypted file needs one. */

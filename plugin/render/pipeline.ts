@@ -7,7 +7,7 @@ import {
 } from '../../engine/source/files.ts';
 import type { ChartContext } from '../../source/chart/build.ts';
 import { chartSteps } from '../../source/chart/steps.ts';
-import { build } from '../../source/pipeline/build.ts';
+import { build, type ChartValues } from '../../source/pipeline/build.ts';
 import { manifestsOf, plainFilesOf } from '../../source/pipeline/manifests.ts';
 import type { Occasion } from '../../engine/objects/kubeObject.ts';
 import type { ChartParts } from '../../engine/source/fetched.ts';
@@ -19,10 +19,12 @@ export interface PipelineInput {
   files: SourceFile[];
   archives?: SourceArchive[] | undefined;
   parts?: ChartParts | undefined;
-  /** Texts of `helm.valuesFrom`. */
-  values: readonly string[];
+  /** Those of `helm.valuesFrom`. */
+  values?: ChartValues;
   variables: ReadonlyMap<string, string> | undefined;
 }
+
+const NO_VALUES: ChartValues = { texts: [], names: [], secret: new Set() };
 
 /** Without a cluster, nothing is looked up and nothing was stored. */
 const OFFLINE: Omit<ChartContext, 'steps'> = {
@@ -35,9 +37,9 @@ const OFFLINE: Omit<ChartContext, 'steps'> = {
 /** Makes the manifests of a source as the controller does, but in this process. @throws RenderError, SourceError */
 export async function runPipeline(
   release: Pick<Release, 'metadata' | 'spec' | 'status'>,
-  { files, archives = [], parts, values, variables }: PipelineInput,
+  { files, archives = [], parts, values = NO_VALUES, variables }: PipelineInput,
   given: Partial<Omit<ChartContext, 'steps'>>,
-): Promise<{ texts: TextFile[]; notes: string[]; occasion: Occasion }> {
+): Promise<{ texts: TextFile[]; notes: string[]; occasion: Occasion; decrypted: string[] }> {
   const { signal } = new AbortController();
   const source = { ...parts, files, archives };
   const context = { ...OFFLINE, ...given };
@@ -48,7 +50,11 @@ export async function runPipeline(
       { ...context, steps: chartSteps(signal) },
     );
     const { content = {} } = release.spec;
-    const { result: texts, secrets } = await withDecryption(parts?.keys, async (decryption) =>
+    const {
+      result: texts,
+      secrets,
+      files: decrypted,
+    } = await withDecryption(parts?.keys, async (decryption) =>
       recipe === undefined
         ? selectFiles(await plainFilesOf(source, content, decryption), content.path)
         : await manifestsOf(recipe, { source, variables, decryption }, signal),
@@ -56,6 +62,7 @@ export async function runPipeline(
     context.hide(secrets);
     return {
       texts,
+      decrypted,
       notes: chart?.notes ?? [],
       occasion: chart?.render ?? { revision: 1 },
     };

@@ -30,6 +30,7 @@ import { contentTypeOf } from '../../engine/source/contentType.ts';
 import { fetchContent } from './fetchContent.ts';
 import { Decryption } from '../../source/sops/decryption.ts';
 import { decryptedTexts, ownKeys } from './ownKeys.ts';
+import { secretValuesOf } from '../../engine/source/secretValues.ts';
 
 /** Where a Release is read and rendered. */
 export interface RenderPlace {
@@ -50,6 +51,8 @@ export function homeOf(session: Session, { spec }: Release): RenderPlace {
 export interface LocalSource {
   texts: readonly TextFile[];
   contents: readonly Content[];
+  /** What the user should know about them. */
+  notes: readonly string[];
 }
 
 /** A render, and which parts of it come from Secrets. */
@@ -59,6 +62,8 @@ export interface LiveRender {
   blind: ReleaseRender | undefined;
   /** Values that no output may contain. */
   secrets: string[];
+  /** Further ones, which are only recognized by their text: those of stored versions, and of the Secrets among the objects. */
+  listed: string[];
   /** The objects that `blind` corresponds to, if these are not those of `render`. */
   source?: readonly KubeObject[];
   /** What the user should know about hidden values. */
@@ -92,7 +97,7 @@ export async function renderRelease(
   const secrets = [...secretValues(variables), ...values.hidden];
   const hide = (found: readonly string[]): void => found.forEach((value) => secrets.push(value));
   const input = { home: session.client, variables, values, cluster, hide };
-  const keys = local && release.spec.content?.decryption && ownKeys();
+  const keys = local && release.spec.content?.decryption && ownKeys(release.spec.content);
   const jobOf = async (
     parts: readonly { texts: readonly TextFile[] }[],
     isBlind = false,
@@ -122,7 +127,8 @@ export async function renderRelease(
     render: releaseRenderOf(result),
     blind: 'refused' in blind ? undefined : releaseRenderOf(blind),
     secrets,
-    notes: made.flatMap(({ notes }) => notes),
+    listed: secretValuesOf({ text: result.canonical, hidden: [] }),
+    notes: [...(local?.notes ?? []), ...made.flatMap(({ notes }) => notes)],
   };
 }
 

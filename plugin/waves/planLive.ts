@@ -10,9 +10,8 @@ import { type Session } from '../session/session.ts';
  */
 export async function planLive(session: Session, name: string): Promise<PlanReport> {
   const release = await getRelease(session, name);
-  const { render, secrets, notes = [] } = await renderRelease(homeOf(session, release), release);
-  const redaction = new Redaction();
-  redaction.hide(secrets);
+  const { render, secrets, listed, notes = [] } = await renderRelease(homeOf(session, release), release);
+  const redaction = new Redaction([...secrets, ...listed]);
   const report = planReport(render.objects, release, render.warnings);
   const redacted = (texts: readonly string[]): string[] => texts.map((text) => redaction.apply(text));
   return { ...report, notes, warnings: redacted(report.warnings), problems: redacted(report.problems) };

@@ -45,6 +45,8 @@ export class Sandbox {
     this.#limits = limits;
     this.#process = fork(file, {
       serialization: 'advanced',
+      // The working directory of this process may have been deleted.
+      cwd: '/',
       // V8 describes the end of its memory on stderr, which is our log.
       stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
       env: { TMPDIR: tmpdir() },

@@ -21,6 +21,8 @@ export interface ChartContext {
   rerender: string | undefined;
   /** Renders a known input again, with other values in the Secrets that it looks up. */
   blind?: Occasion;
+  /** The same for any input, to get an error that quotes none of them. */
+  isBlind?: boolean;
 }
 
 export interface BuiltChart {
@@ -45,7 +47,7 @@ export async function buildChart(
   const mayTakeOver = cluster !== undefined && blind === undefined && status.lastSuccessful === undefined;
   const record = mayTakeOver ? await helmRecordOf(cluster, work.input) : undefined;
   const hasCluster = cluster !== undefined;
-  const { input, types, isRecorded, mayLookUp, missingTypes, decrypted } = await steps.identify({
+  const { input, types, isRecorded, mayLookUp, missingTypes, decrypted, notes } = await steps.identify({
     source,
     work,
     record,
@@ -63,7 +65,7 @@ export async function buildChart(
       output,
       render: withOutput(render, known.output, known.missingTypes),
       isStored: true,
-      notes: [],
+      notes,
     };
   }
   const apiVersions = [...work.input.apiVersions, ...types];
@@ -77,7 +79,10 @@ export async function buildChart(
     output,
     render: isRepeatable ? render : withOutput(render, output.renderRef, missingTypes),
     isStored: false,
-    notes: mayLookUp && !hasCluster ? ['the chart calls lookup, which finds nothing offline'] : [],
+    notes: [
+      ...notes,
+      ...(mayLookUp && !hasCluster ? ['the chart calls lookup, which finds nothing offline'] : []),
+    ],
   };
 }
 
@@ -111,7 +116,7 @@ const MAX_MS = 120_000;
 async function answered(
   release: Pick<Release, 'metadata'>,
   step: Omit<TemplateStep, 'answers' | 'secrets'>,
-  { steps, cluster, hide, blind }: ChartContext,
+  { steps, cluster, hide, blind, isBlind = blind !== undefined }: ChartContext,
 ): Promise<{ output: PackedRender; isRepeatable: boolean }> {
   const answers = new Map<string, string>();
   const startedMs = performance.now();
@@ -128,7 +133,7 @@ async function answered(
       );
     const found = await answer(cluster, outcome.question, {
       room,
-      isBlind: blind !== undefined,
+      isBlind,
       asHelm: (object) => asIfOfHelm(object, release, step.work.input),
     });
     hide(found.secrets);

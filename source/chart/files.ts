@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { posix } from 'node:path';
 import type { Content } from '../../api/release.ts';
 import { problem } from '../../engine/objects/errors.ts';
-import { chartFolder, textOf } from '../../engine/render/chart.ts';
+import { chartFolder } from '../../engine/render/chart.ts';
 import { partOfChart } from '../../engine/render/templates.ts';
 import { isArchive, safePath, type SourceFile } from '../../engine/source/files.ts';
 import type { ChartInput } from '../programs/helm.ts';
@@ -16,8 +16,12 @@ import {
 } from '../../engine/render/dependencies.ts';
 import type { ChartParts, Files } from '../../engine/source/fetched.ts';
 import { sourceRoom } from '../read/archive.ts';
-import { treeOf, type SourceTree } from '../read/tree.ts';
+import { NONE_IS_READ, type SourceTree, treeOf } from '../read/tree.ts';
 import type { Decryption } from '../sops/decryption.ts';
+import { filesOfChart } from './whole.ts';
+import { relativePath } from '../../engine/source/paths.ts';
+import { manifestText } from '../../engine/source/encoding.ts';
+import { refuseEncryptedValues } from '../../engine/render/ciphertext.ts';
 
 /** How a chart is rendered, as plain data that can be sent to another process. */
 export interface ChartWork {
@@ -60,13 +64,16 @@ export async function chartIn(
     files = withSubchart(files, posix.join(folder, 'charts'), found);
   }
   const values: string[] = [];
-  for (const file of await valuesIn(elsewhere === undefined ? tree : await treeOf(elsewhere), valuesFiles))
-    values.push(textOf(await decryption.of(file)));
+  const read = await valuesIn(elsewhere === undefined ? tree : await treeOf(elsewhere), valuesFiles);
+  for (const file of read) values.push(manifestText((await decryption.of(file)).content));
+  const valueNames = [...read.map((file) => file.path), ...input.valueNames];
+  for (const [index, text] of [...values, ...input.values].entries())
+    refuseEncryptedValues(valueNames[index] ?? '', text);
   return {
     program,
     folder,
     files: await withSubcharts(files, folder),
-    input: { ...input, values: [...values, ...input.values] },
+    input: { ...input, values: [...values, ...input.values], valueNames },
   };
 }
 
@@ -79,16 +86,14 @@ async function ownFiles(
   tree: SourceTree,
   path: string,
 ): Promise<{ folder: string; files: readonly SourceFile[]; missing: Dependency[] }> {
+  // The error of a gap says more than that there is no chart.
+  tree.kindOf(posix.join(path, 'Chart.yaml'));
   const folder = chartFolder(
-    tree.below('.').filter((one) => one.endsWith('Chart.yaml')),
+    tree.below('.', NONE_IS_READ).filter((one) => one.endsWith('Chart.yaml')),
     path,
   );
   const files = await withSubcharts(await filesOfChart(tree, folder), folder);
   return { folder, files, missing: missingDependencies(files, folder) };
-}
-
-async function filesOfChart(tree: SourceTree, folder: string): Promise<SourceFile[]> {
-  return await tree.read(tree.below(folder).filter((path) => partOfChart(path, folder) !== undefined));
 }
 
 /** The files of a `file://` dependency, in a folder with its name; none if the source does not have it. */
@@ -96,7 +101,7 @@ async function localChart(tree: SourceTree, wanted: Dependency, folder: string):
   const local = localFolder(wanted, folder);
   if (local === undefined || tree.kindOf(posix.join(local, 'Chart.yaml')) !== 'file') return [];
   return (await filesOfChart(tree, local)).map(({ path, content }) => ({
-    path: posix.join(posix.basename(local), posix.relative(local, path)),
+    path: posix.join(posix.basename(local), relativePath(local, path)),
     content,
   }));
 }
@@ -156,7 +161,14 @@ async function withSubcharts(files: readonly SourceFile[], folder: string): Prom
       all = withSubchart(all, posix.dirname(path), await filesOf({ files: [], archives: [archive] }, room));
     }
   }
-  return all;
+  // helm would unpack it, with a schema that nobody has looked at.
+  const deep = all.find(({ path }) => isArchive(path) && partOfChart(path, folder) === 'dependency');
+  if (deep === undefined) return all;
+  throw problem(
+    deep.path,
+    `more than ${MAX_DEPTH} archives of charts are in each other`,
+    'unpack some of them',
+  );
 }
 
 /**
@@ -166,7 +178,7 @@ async function withSubcharts(files: readonly SourceFile[], folder: string): Prom
  */
 export function inputDigest({ files, folder, input }: Chart, rerender: string | undefined): string {
   const { releaseName, namespace, includeCRDs, values } = input;
-  const parts = files.map(({ path, content }) => `${sha256(content)} ${posix.relative(folder, path)}`).sort();
+  const parts = files.map(({ path, content }) => `${sha256(content)} ${relativePath(folder, path)}`).sort();
   return sha256(JSON.stringify([parts, values, releaseName, namespace, includeCRDs, rerender ?? '']));
 }
 

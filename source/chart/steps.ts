@@ -4,11 +4,12 @@ import { type HelmRecord, recordedOutput } from '../../engine/render/helmRecord.
 import { mayLookUp, type Question } from '../../engine/render/lookups.ts';
 import type { ChartParts, Files } from '../../engine/source/fetched.ts';
 import type { TextFile } from '../../engine/source/files.ts';
-import { isTold } from '../../engine/source/redaction.ts';
+import { valuesIn } from '../../engine/source/redaction.ts';
 import { type Decryption, withDecryption } from '../sops/decryption.ts';
 import { type Chart, chartIn, type ChartWork, inputDigest, sha256 } from './files.ts';
 import { type ChartState, crdsOf, isRepeatable, ownTypes, template, typesAskedFor } from './template.ts';
 import { MAX_MISSING_TYPES } from '../../api/limits.ts';
+import { withOwnSchemas } from '../../engine/render/valuesSchema.ts';
 
 // The steps that read the content of a chart. They take and return plain data, so that the controller can run them in a sandbox.
 
@@ -37,6 +38,8 @@ export interface Identified {
   missingTypes: string[];
   /** The values that were encrypted in its values files. */
   decrypted: string[];
+  /** What the user should know about the chart. */
+  notes: string[];
 }
 
 export interface TemplateStep extends Step, ChartState {
@@ -80,6 +83,7 @@ async function identify(
     isRecorded: step.rerender === undefined && ofHelm(step, chart) !== undefined,
     mayLookUp: mayLookUp(chart.files),
     decrypted: decryption.secrets,
+    notes: withOwnSchemas(chart.files, chart.folder).notes,
   };
 }
 
@@ -106,7 +110,6 @@ function ofHelm({ record }: Step, { files, folder, input }: Chart): TextFile[] |
 function packed(texts: readonly TextFile[], secrets: readonly string[]): PackedRender {
   const text = JSON.stringify(texts);
   // The texts may have values in a form that cannot be recognized, so that readers must know that there are any.
-  const hidden =
-    secrets.length === 0 ? [] : [randomUUID(), ...secrets.filter((value) => isTold(value, text))];
+  const hidden = secrets.length === 0 ? [] : [randomUUID(), ...valuesIn(text, secrets)];
   return packRender(sha256(text), { text, hidden });
 }

@@ -1,6 +1,5 @@
-import { problem } from '../../engine/objects/errors.ts';
 import { isMap } from '../../engine/objects/value.ts';
-import { textOf } from '../../engine/render/chart.ts';
+import { ChartRejected, textOf } from '../../engine/render/chart.ts';
 import {
   type Answers,
   mayLookUp,
@@ -138,9 +137,8 @@ function withoutNotes(chart: Chart): Chart {
 }
 
 function rejected({ folder }: Chart, failure: string): Error {
-  return problem(
-    folder === '.' ? 'the chart' : folder,
-    `helm failed: ${failure.replace(/\.$/, '')}`,
-    'correct the chart or its values',
+  const where = folder === '.' ? 'the chart' : folder;
+  return new ChartRejected(
+    `${where}: helm failed: ${failure.replace(/\.$/, '')}: correct the chart or its values`,
   );
 }

@@ -3,6 +3,7 @@ import { isMap } from '../../engine/objects/value.ts';
 import { folded } from '../../engine/render/kustomization.ts';
 import { parseYaml } from '../../engine/render/yaml.ts';
 import type { TextFile } from '../../engine/source/files.ts';
+import { withoutUrlSecrets } from '../../engine/source/urlSecrets.ts';
 
 /** Fields of the built-in plugins that name files. */
 const FILE_FIELDS = /^(?:paths?|files|envs?|targetfilepath)$/;
@@ -15,7 +16,7 @@ export function refuseUrls({ path, text }: TextFile, problems: Problems): void {
     if (typeof value === 'string' && isFile && REMOTE.test(value))
       problems.add({
         where: path,
-        what: `${JSON.stringify(value.slice(0, 200))} is not in the source`,
+        what: `${JSON.stringify(withoutUrlSecrets(value).slice(0, 200))} is not in the source`,
         remedy: 'add a copy of it: the files of a plugin are not fetched',
       });
     if (Array.isArray(value)) for (const entry of value) search(entry, isFile);

@@ -20,10 +20,13 @@ import { parseYaml } from '../../engine/render/yaml.ts';
 import type { FetchedBase } from '../../engine/source/fetched.ts';
 import { safePath, type SourceFile } from '../../engine/source/files.ts';
 import { baseText, isSameBase, type RemoteBase, remoteBaseOf } from '../../engine/source/remoteBase.ts';
-import { isSelected } from '../../engine/source/selection.ts';
-import { type SourceTree, treeOf } from '../read/tree.ts';
+import { isSelected, maySelect } from '../../engine/source/selection.ts';
+import { NONE_IS_READ, type SourceTree, treeOf } from '../read/tree.ts';
 import { refuseUrls } from './plugins.ts';
 import { unfetched } from './unfetched.ts';
+import { relativePath, withFoldersAbove } from '../../engine/source/paths.ts';
+import { isPointer, refusePointers } from '../../engine/source/gaps.ts';
+import { withoutUrlSecrets } from '../../engine/source/urlSecrets.ts';
 
 export interface StageInput {
   content: Content;
@@ -97,10 +100,15 @@ export class Stage {
     const written = new Set(this.kustomizations.map(({ path }) => path));
     const files: StagedFile[] = [];
     for (const [{ tree, label }, wanted] of this.#wanted) {
-      const read = await tree.read([...wanted.values()].map(({ path }) => path));
-      const contents = new Map(read.map(({ path, content }) => [path, content]));
+      const read = await tree.readWithPointers([...wanted.values()].map(({ path }) => path));
+      const named = new Set([...wanted.values()].flatMap(({ path, field }) => (field === '' ? [] : path)));
+      refusePointers(read.filter(({ path }) => named.has(path)));
+      // Other files are only there for plugins, and kustomize reports one that it lacks.
+      const contents = new Map(
+        read.filter((file) => !isPointer(file)).map(({ path, content }) => [path, content]),
+      );
       for (const [staged, { path, field }] of wanted)
-        if (!written.has(staged))
+        if (!written.has(staged) && contents.has(path))
           files.push({
             path: staged,
             content: contents.get(path) ?? '',
@@ -153,7 +161,7 @@ export class Stage {
     for (const text of plugins)
       if (typeof text === 'string' && isInline(text)) this.#checkInline(text, where);
     if (plugins.length > 0)
-      for (const path of origin.tree.below(folder))
+      for (const path of origin.tree.below(folder, NONE_IS_READ))
         this.#want(origin, path, posix.join(origin.root, path), '');
     const isSame = !found.isChanged && references.every(({ text }, index) => text === replaced[index]);
     const content = isSame
@@ -212,10 +220,19 @@ export class Stage {
   }
 
   #resourcesIn(folder: string): string[] {
-    const paths = this.#own.tree.below(folder).map((path) => posix.relative(folder, path));
-    return paths.includes('Chart.yaml')
-      ? []
-      : resourcesAmong(paths, (path) => isSelected(this.#input.content, path));
+    const { tree } = this.#own;
+    const { content } = this.#input;
+    const paths = tree.below(folder, NONE_IS_READ).map((path) => relativePath(folder, path));
+    if (paths.includes('Chart.yaml')) return [];
+    const resources = resourcesAmong(paths, (path) => isSelected(content, path));
+    // In a folder with its own kustomization, only what that names is read.
+    const built = new Set(resources.map((resource) => posix.normalize(resource)));
+    tree.below(folder, (gap) => {
+      const path = relativePath(folder, gap.path);
+      const isSkipped = /(?:^|\/)\./.test(path) || withFoldersAbove(path).some((above) => built.has(above));
+      return !isSkipped && maySelect(content, { ...gap, path });
+    });
+    return resources;
   }
 
   /** @returns the reference for kustomize */
@@ -250,7 +267,7 @@ export class Stage {
     }
     const here = posix.join(origin.root, folder);
     const staged = posix.join(from.root, path);
-    const relative = posix.relative(`/${here}`, `/${staged}`);
+    const relative = relativePath(here, staged);
     // Kustomize would fetch what reads like a URL, even if the source has such a path.
     const kept = remoteBaseOf(text) === undefined ? text : `./${relative}`;
     if (kind === 'folder') {
@@ -294,7 +311,7 @@ export class Stage {
 }
 
 function quoted(text: string): string {
-  return JSON.stringify(text.slice(0, 200));
+  return JSON.stringify(withoutUrlSecrets(text).slice(0, 200));
 }
 
 function outside(where: string, path: string): { where: string; what: string; remedy: string } {

@@ -4,17 +4,21 @@ import type { PackedRender } from '../../api/storedRender.ts';
 import { canonicalJson } from '../../engine/objects/canonical.ts';
 import { problem } from '../../engine/objects/errors.ts';
 import type { ChartParts, Files } from '../../engine/source/fetched.ts';
-import { buildChart, type BuiltChart, type ChartContext } from '../chart/build.ts';
+import type { BuiltChart, ChartContext } from '../chart/build.ts';
 import type { ChartCluster } from '../chart/cluster.ts';
 import { findProgram, missingProgram, type ProgramName } from '../programs/find.ts';
 import { contentTypeOf } from '../../engine/source/contentType.ts';
 import type { Occasion } from '../../engine/objects/kubeObject.ts';
 import { wantsDeleteHooks } from '../../engine/hooks/hook.ts';
+import { buildDiscreetly } from '../chart/discreet.ts';
+import type { FetchedValues } from '../read/read.ts';
 
 /** How manifests are made of the files of a source, as plain data that can be sent to another process. See manifestsOf. */
 export type Recipe =
   | { kustomize: { program: string; content: Content } }
   | { output: PackedRender; occasion: Occasion };
+
+export type ChartValues = Pick<FetchedValues, 'texts' | 'names' | 'secret'>;
 
 export interface Built {
   /** Undefined for plain YAML. */
@@ -25,12 +29,12 @@ export interface Built {
 /**
  * Decides how the content of a Release becomes manifests, and renders it if it is a chart. The controller and all commands use this and
  * then manifestsOf, so that they cannot disagree.
- * @param values texts of `helm.valuesFrom`
+ * @param values those of `helm.valuesFrom`
  * @throws RenderError, SourceError
  */
 export async function build(
   { metadata, spec, status = {} }: Pick<Release, 'metadata' | 'spec' | 'status'>,
-  { source, values }: { source: Files & ChartParts; values: readonly string[] },
+  { source, values }: { source: Files & ChartParts; values: ChartValues },
   context: ChartContext,
 ): Promise<Built> {
   const { path = DEFAULTS.contentPath, helm = {}, ...content } = spec.content ?? {};
@@ -47,7 +51,8 @@ export async function build(
   const input = {
     releaseName: helm.releaseName ?? metadata.name,
     namespace: spec.targetNamespace ?? metadata.namespace ?? '',
-    values: helm.values === undefined ? values : [...values, canonicalJson(helm.values)],
+    values: helm.values === undefined ? values.texts : [...values.texts, canonicalJson(helm.values)],
+    valueNames: [...values.names, 'spec.content.helm.values'],
     includeCRDs: helm.includeCRDs ?? DEFAULTS.includeCRDs,
     kubeVersion: context.cluster?.version,
     apiVersions: apiVersionsOf(context.cluster?.served ?? []),
@@ -59,7 +64,7 @@ export async function build(
     remotes: content.remotes,
     input,
   };
-  const chart = await buildChart({ metadata, status }, { source, work }, context);
+  const chart = await buildDiscreetly({ metadata, status }, { source, work, secret: values.secret }, context);
   const occasion = { ...chart.render, ...(wantsDeleteHooks(spec) && { deleteHooks: true }) };
   return { recipe: { output: chart.output, occasion }, chart };
 }

@@ -17,6 +17,8 @@ import type { IndexEntry } from '../remote/chartIndex.ts';
 import type { IndexSearch, Remote, RemoteContent } from '../remote/remote.ts';
 import { baseText, type RemoteBase } from '../../engine/source/remoteBase.ts';
 import { fetchBases } from './bases.ts';
+import { withSubmodules } from './submodules.ts';
+import { publicUrl } from '../../engine/source/urlSecrets.ts';
 
 /** What differs between the controller and the plugin. */
 export interface Fetcher {
@@ -93,7 +95,16 @@ async function basesOf(release: Owner, own: Fetched, fetcher: Fetcher): Promise<
   });
 }
 
-async function fetchOne(
+/** Fetches a source with its submodules. */
+async function fetchOne(release: Owner, source: Source, fetcher: Fetcher, part: string): Promise<Fetched> {
+  return await withSubmodules(
+    await fetchAlone(release, source, fetcher, part),
+    release.spec.content ?? {},
+    (one, name) => named('', fetchAlone(release, one, fetcher, `${part} ${name}`)),
+  );
+}
+
+async function fetchAlone(
   { metadata }: Owner,
   source: Source,
   fetcher: Fetcher,
@@ -129,7 +140,9 @@ async function fetchDependencies(
       throw new SourceError(
         `dependency ${name}: its repository has a password, or is too long: put credentials into the secretRef of spec.content.remotes`,
       );
-    const known = recorded.find((one) => one.name === name && one.repository === url && one.range === range);
+    const known = recorded.find(
+      (one) => one.name === name && publicUrl(one.repository) === publicUrl(url) && one.range === range,
+    );
     const version = known?.version ?? (EXACT.test(range) ? range : undefined);
     const chart = {
       url,
@@ -162,6 +175,9 @@ async function named<Result>(what: string, fetching: Promise<Result>): Promise<R
     const message = error.message
       .replaceAll(/spec\.source\.\w+\./g, 'its ')
       .replaceAll(/spec\.source\.\w+/g, 'it');
-    throw new SourceError(`${what}: ${message}`, { retryable: error.retryable, cause: error.cause });
+    throw new SourceError(what === '' ? message : `${what}: ${message}`, {
+      retryable: error.retryable,
+      cause: error.cause,
+    });
   }
 }

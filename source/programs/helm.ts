@@ -1,9 +1,10 @@
-import { hasRemoteSchema, splitByTemplate } from '../../engine/render/chart.ts';
+import { splitByTemplate } from '../../engine/render/chart.ts';
 import type { SourceFile, TextFile } from '../../engine/source/files.ts';
 import { ProgramFailed } from '../../runtime/sandbox/program.ts';
 import { reasonOf, Scratch } from './scratch.ts';
 import { OverBudget } from './budget.ts';
 import { runHelm } from './helmLoop.ts';
+import { withOwnSchemas } from '../../engine/render/valuesSchema.ts';
 
 interface ProgramCall {
   /** Absolute path of the program. */
@@ -19,6 +20,8 @@ export interface ChartInput {
   namespace: string;
   /** Texts of values files; later ones override earlier ones. */
   values: readonly string[];
+  /** Where each of them is from, for messages. */
+  valueNames: readonly string[];
   includeCRDs: boolean;
   /** Version of the cluster, such as `v1.37.2`; undefined for the default of helm. */
   kubeVersion: string | undefined;
@@ -35,11 +38,9 @@ export async function helmTemplate(
   { program, path: folder, signal }: ProgramCall,
   input: ChartInput & { isUpgrade?: boolean },
 ): Promise<HelmOutcome> {
-  return await Scratch.use(chart, async (scratch) => {
-    const values = input.values.flatMap((text, index) => [
-      '--values',
-      scratch.add(`values-${index}.yaml`, text),
-    ]);
+  return await Scratch.use(withOwnSchemas(chart, folder).files, async (scratch) => {
+    const paths = input.values.map((text, index) => scratch.add(`values-${index}.yaml`, text));
+    const values = paths.flatMap((path) => ['--values', path]);
     const { releaseName, namespace, kubeVersion, apiVersions, includeCRDs, isUpgrade = false } = input;
     const args = [
       ...['template', releaseName, folder === '.' ? '.' : `./${folder}`, '--namespace', namespace],
@@ -48,13 +49,15 @@ export async function helmTemplate(
       ...(isUpgrade ? ['--is-upgrade'] : []),
       ...(kubeVersion === undefined ? [] : ['--kube-version', kubeVersion]),
       ...apiVersionFlags(apiVersions),
-      ...(hasRemoteSchema(chart) ? ['--skip-schema-validation'] : []),
     ];
     try {
       return { texts: splitByTemplate(await runHelm(scratch, { program, signal }, args)) };
     } catch (error) {
       if (!(error instanceof ProgramFailed)) throw error;
-      const failure = reasonOf(error, scratch);
+      const failure = paths.reduce(
+        (text, path, index) => text.replaceAll(path, () => input.valueNames[index] ?? 'the values'),
+        reasonOf(error, scratch),
+      );
       if (error.limit === undefined) return { failure };
       throw new OverBudget(folder, failure, error.limit);
     }

@@ -5,6 +5,7 @@ import { createGunzip } from 'node:zlib';
 import type { ReadEntry } from 'tar/read-entry';
 import { SourceError } from '../../engine/source/fetched.ts';
 import type { SourceArchive, SourceFile } from '../../engine/source/files.ts';
+import { type Gap, mayBeFolder } from '../../engine/source/gaps.ts';
 
 /** Limits for the unpacked archives of one source (docs/sources.md, "configMap"). */
 const MAX_BYTES = 64 * 1024 * 1024;
@@ -23,20 +24,28 @@ export function sourceRoom(): SourceRoom {
   return { bytes: MAX_BYTES, files: MAX_FILES };
 }
 
-/** A link in an archive, by its path and the path that it leads to. */
-type Links = Map<string, string>;
-
 /** What is passed over in an archive of which only parts are read. */
-const MAX_PASSED = { bytes: 1024 * 1024 * 1024, files: 500_000 };
+export function passingRoom(): SourceRoom {
+  return { bytes: 1024 * 1024 * 1024, files: 500_000 };
+}
 
-/** The content of an archive. */
+/** The content of an archive, by paths in the source. */
 export interface Listing {
+  archive: SourceArchive;
   /** Those that were wanted. */
   files: SourceFile[];
-  /** Where each file is stored, which is another path if a link leads to it. */
-  paths: Map<string, string>;
-  /** Why entries cannot be read, by path. */
-  refused: Map<string, string>;
+  /** Of all files. */
+  paths: Set<string>;
+  folders: Set<string>;
+  /** With their targets as they are written. */
+  links: Map<string, string>;
+  /** Entries that cannot be read. */
+  refused: Gap[];
+}
+
+/** The listing of an archive without entries. */
+export function emptyListing(archive: SourceArchive): Listing {
+  return { archive, files: [], paths: new Set(), folders: new Set(), links: new Map(), refused: [] };
 }
 
 export interface UnpackOptions {
@@ -47,30 +56,29 @@ export interface UnpackOptions {
 }
 
 /**
- * Unpacks an archive in memory. A link is replaced with the file or folder that it leads to.
+ * Unpacks an archive in memory.
  * @param chunks its content
  * @param room remaining capacity, which is reduced by the size of the archive
  * @throws SourceError if the archive is invalid or too large, or contains paths or links that leave it
  */
 export async function unpack(
-  { folder, label }: Pick<SourceArchive, 'folder' | 'label'>,
+  archive: SourceArchive,
   chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
   room: SourceRoom,
   { isPlain = false, isWanted }: UnpackOptions = {},
 ): Promise<Listing> {
+  const { folder, label } = archive;
   const errorOf = (what: string, cause?: unknown): SourceError =>
     new SourceError(`${label}: ${what}`, { cause });
   const contents = new Map<string, Uint8Array>();
-  const stored = new Map<string, string>();
-  const refused = new Map<string, string>();
-  const links: Links = new Map();
-  const all = isWanted === undefined ? room : { ...MAX_PASSED };
+  const listing = emptyListing(archive);
+  const all = isWanted === undefined ? room : passingRoom();
   let problem: SourceError | undefined;
   const { Parser } = await import('tar/parse');
   const parser = new Parser({ strict: true, gzip: false });
   parser.on('entry', (entry: ReadEntry) => {
-    const path = entry.path.replace(/^(\.\/)+/, '');
-    const isRead = isWanted?.(folder + path) ?? true;
+    const path = folder + entry.path.replace(/^(\.\/)+/, '');
+    const isRead = isWanted?.(path) ?? true;
     for (const counted of new Set(isRead ? [room, all] : [all])) {
       counted.bytes -= entry.size;
       if (entry.type !== 'Directory') counted.files--;
@@ -79,10 +87,13 @@ export async function unpack(
     const found =
       (isRead || isOutside(entry.path) ? ofEntry : undefined) ?? limitProblem(room) ?? limitProblem(all);
     if (found !== undefined) problem ??= errorOf(found);
-    if (ofEntry !== undefined) refused.set(folder + path, `${label}: ${ofEntry}`);
-    else if (entry.type === 'SymbolicLink') links.set(path, targetOf(path, entry.linkpath ?? ''));
-    else if (entry.type !== 'Directory') stored.set(path, path);
-    if (problem === undefined && isRead && stored.has(path))
+    const isLink = entry.type === 'SymbolicLink';
+    if (ofEntry !== undefined)
+      listing.refused.push({ path, mayBeFolder: isLink && mayBeFolder(path), error: () => errorOf(ofEntry) });
+    else if (isLink) listing.links.set(path, entry.linkpath ?? '');
+    else if (entry.type === 'Directory') listing.folders.add(path.replace(/\/$/, ''));
+    else listing.paths.add(path);
+    if (problem === undefined && isRead && listing.paths.has(path))
       collect(entry, (content) => contents.set(path, content));
     else entry.resume();
   });
@@ -113,54 +124,13 @@ export async function unpack(
   );
   parser.end();
   await ended.promise;
-  addLinked(stored, links, all);
-  problem ??= all.files < 0 ? errorOf(limitProblem(all) ?? '') : undefined;
   if (problem !== undefined) throw problem;
-  const files = [...stored].flatMap(([path, at]) => {
-    const content = contents.get(at);
-    return content === undefined ? [] : [{ path: folder + path, content }];
-  });
-  return { files, refused, paths: new Map([...stored].map(([path, at]) => [folder + path, folder + at])) };
+  return { ...listing, files: Array.from(contents, ([path, content]) => ({ path, content })) };
 }
 
 /** The path that a link leads to, relative to the root of the archive. */
 function targetOf(path: string, link: string): string {
   return posix.join(posix.dirname(path), link).replace(/\/$/, '');
-}
-
-/** Links that lead to other links. */
-const MAX_LINKS = 8;
-
-/** Adds the files that links lead to. A link to a file that the archive does not contain is left out. */
-function addLinked(files: Map<string, string>, links: Links, room: SourceRoom): void {
-  for (let depth = 0; depth < MAX_LINKS; depth++) {
-    const paths = [...files.keys()].sort();
-    const waiting = links.size;
-    for (const [path, target] of links) {
-      const found = files.has(target) ? [''] : pathsBelow(paths, target);
-      if (found.length === 0) continue;
-      links.delete(path);
-      room.files -= found.length;
-      if (room.files < 0) return;
-      for (const below of found) files.set(path + below, files.get(target + below) ?? '');
-    }
-    if (links.size === waiting) return;
-  }
-}
-
-/** The rest of each path in a folder, with a leading slash. @param sorted all paths */
-export function pathsBelow(sorted: readonly string[], folder: string): string[] {
-  const prefix = `${folder}/`;
-  let [start, end] = [0, sorted.length];
-  while (start < end) {
-    const middle = (start + end) >> 1;
-    if ((sorted[middle] ?? '') < prefix) start = middle + 1;
-    else end = middle;
-  }
-  const found: string[] = [];
-  for (let at = start; sorted[at]?.startsWith(prefix) === true; at++)
-    found.push((sorted[at] ?? '').slice(folder.length));
-  return found;
 }
 
 function unreadable(error: unknown): string {
@@ -177,7 +147,7 @@ function collect(entry: ReadEntry, take: (content: Uint8Array) => void): void {
 
 const TOO_LARGE = `it unpacks to more than ${MAX_BYTES >> 20} MiB: remove files that the Release does not need`;
 
-function limitProblem({ bytes, files }: SourceRoom): string | undefined {
+export function limitProblem({ bytes, files }: SourceRoom): string | undefined {
   if (bytes < 0) return TOO_LARGE;
   if (files < 0)
     return `it contains more than ${MAX_FILES} files: remove those that the Release does not need`;

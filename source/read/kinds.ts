@@ -6,6 +6,7 @@ import { type ApiResource, CONFIG_MAPS, SECRETS } from '../../kube/resource.ts';
 import type { Remote } from '../remote/remote.ts';
 import { fluxRemoteOf, fluxResource } from './flux.ts';
 import { secretOf } from './secretOf.ts';
+import { withoutUrlSecrets } from '../../engine/source/urlSecrets.ts';
 
 /** Objects in the namespace of a Release: one by its name, or several by their labels. */
 export type Watched = { type: ApiResource } & ({ name: string } | { labelSelector: string });
@@ -94,7 +95,9 @@ function withKind<Result>(
 
 /** `spec.source` on one line. */
 export function sourceText(source: Source): string {
-  return withKind(source, (kind, spec) => kind.label(spec)) ?? 'none: spec.source is empty';
+  return withoutUrlSecrets(
+    withKind(source, (kind, spec) => kind.label(spec)) ?? 'none: spec.source is empty',
+  );
 }
 
 /** The objects that the sources of a Release, or the credentials for them, are read from. */

@@ -86,6 +86,8 @@ async function read(
 export interface FetchedValues {
   /** In the order of `valuesFrom`. */
   texts: string[];
+  /** Where each text is from. */
+  names: string[];
   /** Those of the texts that are from Secrets. */
   secret: Set<string>;
   /** Values from Secrets, which messages must not contain. */
@@ -99,13 +101,14 @@ export async function fetchValues(
   seen?: Seen,
 ): Promise<FetchedValues> {
   const { namespace = '' } = metadata;
-  const found: FetchedValues = { texts: [], secret: new Set(), hidden: [] };
+  const found: FetchedValues = { texts: [], names: [], secret: new Set(), hidden: [] };
   for (const reference of spec.content?.helm?.valuesFrom ?? []) {
     const object = await read(client, namespace, reference);
     seen?.(`${reference.kind}/${reference.name}`, object?.metadata.resourceVersion ?? '');
     const text = valuesIn(reference, namespace, object);
     if (text === undefined) continue;
     found.texts.push(text);
+    found.names.push(`${reference.kind} ${reference.name} (from spec.content.helm.valuesFrom)`);
     if (reference.kind !== 'Secret') continue;
     found.secret.add(text);
     found.hidden.push(...scalarsIn(text, reference));

@@ -1,23 +1,77 @@
 import { type Files, SourceError } from '../../engine/source/fetched.ts';
 import { isKustomizationFile } from '../../engine/render/kustomization.ts';
 import type { SourceFile } from '../../engine/source/files.ts';
-import { type Listing, pathsBelow, sourceRoom } from './archive.ts';
-import { filesOf, listingOf } from './unpack.ts';
+import { type Gap, refusePointers } from '../../engine/source/gaps.ts';
+import { pathsBelow, withFoldersAbove } from '../../engine/source/paths.ts';
+import { type Listing, passingRoom, sourceRoom } from './archive.ts';
+import { layoutOf, listingOf, unpacked } from './unpack.ts';
 
-/** The files of a source. Only those that are read count toward its limits, so that a source can be a large repository. */
-export interface SourceTree {
-  /** @param path relative to the root, which is `.` */
+/** Where the files of a source are: in archives, or on a disk. Paths are relative to the root, which is `.`. */
+export interface Storage {
   kindOf(path: string): 'file' | 'folder' | undefined;
-  /** The paths of all files below a folder, sorted. */
-  below(folder: string): string[];
+  /** The gap that a path is, or is in. */
+  gapAt(path: string): Gap | undefined;
+  /** All that is below a folder; the files are sorted. */
+  list(folder: string): { files: string[]; gaps: Gap[] };
   /** In the order of the paths; those that do not exist are left out. @throws SourceError */
-  read(paths: readonly string[]): Promise<SourceFile[]>;
+  load(paths: readonly string[]): Promise<SourceFile[]>;
+}
+
+/** For a caller that only wants to know which files there are. */
+export const NONE_IS_READ = (): boolean => false;
+
+/**
+ * The files of a source. Only those that are read count toward its limits, so that a source can be a large repository.
+ * Each method throws the error of a gap that it meets (docs/sources.md, "What cannot be read").
+ */
+export class SourceTree {
+  readonly #storage: Storage;
+
+  constructor(storage: Storage) {
+    this.#storage = storage;
+  }
+
+  kindOf(path: string): 'file' | 'folder' | undefined {
+    this.#refuseGap(path);
+    return this.#storage.kindOf(path);
+  }
+
+  /** The paths of all files below a folder, sorted. @param isRead whether the caller would read what a gap in it stands for */
+  below(folder: string, isRead: (gap: Gap) => boolean = () => true): string[] {
+    this.#refuseGap(folder);
+    const { files, gaps } = this.#storage.list(folder);
+    const gap = gaps.find(isRead);
+    if (gap !== undefined) throw gap.error();
+    return files;
+  }
+
+  /** In the order of the paths; those that do not exist are left out. @throws SourceError, RenderError */
+  async read(paths: readonly string[]): Promise<SourceFile[]> {
+    const files = await this.readWithPointers(paths);
+    refusePointers(files);
+    return files;
+  }
+
+  /** Like `read`, for a caller that decides itself which pointers to Git LFS matter. */
+  async readWithPointers(paths: readonly string[]): Promise<SourceFile[]> {
+    for (const path of paths) this.#refuseGap(path);
+    return await this.#storage.load(paths);
+  }
+
+  #refuseGap(path: string): void {
+    const gap = this.#storage.gapAt(path);
+    if (gap !== undefined) throw gap.error();
+  }
 }
 
 /** @throws SourceError if an archive is rejected */
 export async function treeOf(source: Files): Promise<SourceTree> {
   try {
-    return treeOfFiles(await filesOf(source));
+    const { files, gaps } = await unpacked(source);
+    const byPath = Map.groupBy(files, ({ path }) => path);
+    return treeWith(byPath, gaps, (paths) =>
+      Promise.resolve(paths.flatMap((path) => byPath.get(path) ?? [])),
+    );
   } catch (error) {
     if (!(error instanceof SourceError) || source.archives.length === 0) throw error;
     // What is wrong with a listing is wrong with the whole archive, whose error is the more precise one.
@@ -27,42 +81,46 @@ export async function treeOf(source: Files): Promise<SourceTree> {
   }
 }
 
-function treeOfFiles(files: readonly SourceFile[]): SourceTree {
-  const byPath = Map.groupBy(files, ({ path }) => path);
-  return treeWith(byPath, (paths) => Promise.resolve(paths.flatMap((path) => byPath.get(path) ?? [])));
-}
-
-function treeWith(all: ReadonlyMap<string, unknown>, read: SourceTree['read']): SourceTree {
+function treeWith(
+  all: ReadonlyMap<string, unknown>,
+  gaps: readonly Gap[],
+  load: Storage['load'],
+): SourceTree {
   const sorted = [...all.keys()].sort();
-  const below = (folder: string): string[] =>
-    folder === '.' ? sorted : pathsBelow(sorted, folder).map((rest) => folder + rest);
-  return {
-    below,
-    read,
-    kindOf: (path) => (all.has(path) ? 'file' : below(path).length > 0 ? 'folder' : undefined),
-  };
+  const gapsByPath = new Map(gaps.map((gap) => [gap.path, gap]));
+  const gapPaths = [...gapsByPath.keys()].sort();
+  const below = (paths: string[], folder: string): string[] =>
+    folder === '.' ? paths : pathsBelow(paths, folder).map((rest) => folder + rest);
+  const isFolder = (path: string): boolean => below(sorted, path).length + below(gapPaths, path).length > 0;
+  return new SourceTree({
+    load,
+    kindOf: (path) => (all.has(path) ? 'file' : isFolder(path) ? 'folder' : undefined),
+    gapAt: (path) =>
+      gaps.length === 0 ? undefined : withFoldersAbove(path).flatMap((one) => gapsByPath.get(one) ?? [])[0],
+    list: (folder) => ({
+      files: below(sorted, folder),
+      gaps: below(gapPaths, folder).flatMap((path) => gapsByPath.get(path) ?? []),
+    }),
+  });
 }
 
 /** Reads the archives again for each call. Kustomizations, which name the other files, come with the first pass. */
 async function largeTree({ files, archives }: Files): Promise<SourceTree> {
   const room = sourceRoom();
   const listings: Listing[] = [];
-  for (const archive of archives) listings.push(await listingOf(archive, isKustomizationFile, sourceRoom()));
+  const isFirst = (path: string): boolean => isKustomizationFile(path) || /(?:^|\/)\.gitmodules$/.test(path);
+  for (const archive of archives) listings.push(await listingOf(archive, isFirst, sourceRoom()));
   const known = new Map(
     [...files, ...listings.flatMap((one) => one.files)].map((file) => [file.path, file.content]),
   );
-  const stored = new Map([
-    ...files.map(({ path }) => [path, path] as const),
-    ...listings.flatMap(({ paths }) => [...paths]),
-  ]);
-  const refused = new Map(listings.flatMap((one) => [...one.refused]));
-  return treeWith(new Map([...stored, ...refused]), async (paths) => {
-    const [problem] = paths.flatMap((path) => refused.get(path) ?? []);
-    if (problem !== undefined) throw new SourceError(problem);
+  const { linked, gaps } = layoutOf(listings, passingRoom());
+  const own = [...files.map(({ path }) => path), ...listings.flatMap(({ paths }) => [...paths])];
+  const stored = new Map([...own.map((path) => [path, path] as const), ...linked]);
+  return treeWith(stored, gaps, async (paths) => {
     const lacking = new Set(
       paths.flatMap((path) => stored.get(path) ?? []).filter((path) => !known.has(path)),
     );
-    for (const archive of lacking.size === 0 ? [] : archives)
+    for (const { archive } of listings.filter((one) => [...lacking].some((path) => one.paths.has(path))))
       for (const { path, content } of (await listingOf(archive, (one) => lacking.has(one), room)).files)
         known.set(path, content);
     return paths.flatMap((path) => {

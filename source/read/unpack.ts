@@ -1,22 +1,80 @@
 import { createReadStream } from 'node:fs';
 import { open, readFile } from 'node:fs/promises';
-import { type Listing, sourceRoom, type SourceRoom, unpack, type UnpackOptions } from './archive.ts';
+import {
+  emptyListing,
+  limitProblem,
+  type Listing,
+  type SourceRoom,
+  sourceRoom,
+  unpack,
+  type UnpackOptions,
+} from './archive.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
 import { asManifest, safePath, type SourceArchive, type SourceFile } from '../../engine/source/files.ts';
+import { posix } from 'node:path';
+import { followLinks } from './links.ts';
+import { emptySubmodule, type Gap, submodulePathsIn, unfetchedSubmodule } from '../../engine/source/gaps.ts';
+import { pathsBelow } from '../../engine/source/paths.ts';
+import { textOf } from '../../engine/render/chart.ts';
+import { manifestText } from '../../engine/source/encoding.ts';
 
 /**
- * The files of a source, with those in its archives.
+ * The files of a source, with those in its archives. A link is replaced with the file or folder that it leads to.
  * @param room limits for the archives
  * @throws SourceError if an archive is rejected
  */
-export async function filesOf(
+export async function unpacked(
   { files, archives }: { files: readonly SourceFile[]; archives: readonly SourceArchive[] },
   room = sourceRoom(),
+): Promise<{ files: SourceFile[]; gaps: Gap[] }> {
+  const listings: Listing[] = [];
+  for (const archive of archives) listings.push(await listingOf(archive, undefined, room));
+  const stored = listings.flatMap((listing) => listing.files);
+  const contents = new Map(stored.map(({ path, content }) => [path, content]));
+  const { linked, gaps } = layoutOf(listings, room);
+  const copies = Array.from(linked, ([path, at]) => ({ path, content: contents.get(at) ?? '' }));
+  return { files: [...files, ...stored, ...copies], gaps };
+}
+
+/** Like `unpacked`, for a source that is used as a whole. @throws SourceError, RenderError */
+export async function filesOf(
+  source: Parameters<typeof unpacked>[0],
+  room = sourceRoom(),
 ): Promise<SourceFile[]> {
-  const all = [...files];
-  for (const archive of archives)
-    for (const file of (await listingOf(archive, undefined, room)).files) all.push(file);
-  return all;
+  const { files, gaps } = await unpacked(source, room);
+  if (gaps[0] !== undefined) throw gaps[0].error();
+  return files;
+}
+
+/** Where the files behind links are stored, and what the archives lack. A link may lead into a submodule. @throws SourceError */
+export function layoutOf(
+  listings: readonly Listing[],
+  room: SourceRoom,
+): { linked: Map<string, string>; gaps: Gap[] } {
+  const gaps = listings.flatMap((listing) => [...listing.refused, ...submodulesOf(listing)]);
+  const entries = {
+    files: new Set(listings.flatMap(({ paths }) => [...paths])),
+    folders: new Set(listings.flatMap(({ folders }) => [...folders])),
+    links: new Map(listings.flatMap(({ links }) => [...links])),
+    gaps: new Map(gaps.map((gap) => [gap.path, gap])),
+  };
+  const linked = followLinks(entries, () => {
+    if (--room.files < 0)
+      throw new SourceError(`${listings[0]?.archive.label ?? ''}: ${limitProblem(room) ?? ''}`);
+  });
+  return { linked: linked.files, gaps: [...gaps, ...linked.gaps] };
+}
+
+/** In an archive that others have made of a repository, a submodule is an empty folder that `.gitmodules` names. */
+function submodulesOf({ archive, files, paths, folders, links }: Listing): Gap[] {
+  if (archive.submodules !== undefined)
+    return archive.submodules.map((one) => unfetchedSubmodule({ ...one, path: archive.folder + one.path }));
+  const named = files
+    .filter(({ path }) => posix.basename(path) === '.gitmodules')
+    .flatMap((file) => submodulePathsIn(textOf(file)).map((path) => posix.join(file.path, '..', path)))
+    .filter((path) => folders.has(path));
+  const sorted = named.length === 0 ? [] : [...paths, ...links.keys()].sort();
+  return [...new Set(named)].filter((path) => pathsBelow(sorted, path).length === 0).map(emptySubmodule);
 }
 
 /** @param isWanted see UnpackOptions; undefined for all files @throws SourceError */
@@ -33,10 +91,9 @@ export async function listingOf(
     const whole = typeof content === 'string' ? await readFile(content) : content;
     // Other files keep their names, by which a kustomization refers to them.
     const isManifest =
-      /^\s*"?apiVersion"?:/m.test(Buffer.from(whole.subarray(0, 64 * 1024)).toString()) &&
-      !/\.md$/i.test(name);
+      /^\s*"?apiVersion"?:/m.test(manifestText(whole.subarray(0, 64 * 1024))) && !/\.md$/i.test(name);
     const path = folder + (isManifest ? asManifest(name) : name);
-    return { files: [{ path, content: whole }], paths: new Map([[path, path]]), refused: new Map() };
+    return { ...emptyListing(archive), files: [{ path, content: whole }], paths: new Set([path]) };
   }
   return await unpack(archive, chunksOf(content), room, {
     isPlain: format === 'tar',

@@ -12,6 +12,8 @@ import { Tunnel } from '../../runtime/web/tunnel.ts';
 import { trustedCertificates } from '../../runtime/web/trust.ts';
 import { parseGitUrl } from '../../engine/source/gitUrl.ts';
 import { appLogin } from './githubApp.ts';
+import { submodulesIn, withUrls } from './gitModules.ts';
+import type { Submodule } from '../../engine/source/files.ts';
 
 export type GitSource = NonNullable<Release['spec']['source']['git']>;
 
@@ -152,10 +154,10 @@ class GitFetch {
     return { name: /^ref: refs\/heads\/(.+)\tHEAD$/m.exec(listed)?.[1] ?? 'HEAD', ref: 'HEAD', commit };
   }
 
-  async #fetch({ name, ref }: Target, env: Record<string, string>): Promise<RemoteContent> {
+  async #fetch({ name, ref, commit: listed }: Target, env: Record<string, string>): Promise<RemoteContent> {
     const { url } = this.#source;
     const file = join(this.#options.folder, 'source.tar.gz');
-    await this.#git(['init', '--quiet', '--bare', '.'], env);
+    await this.#git(['init', '--quiet', '--bare', `--object-format=${hashOf(listed)}`, '.'], env);
     // Attributes in the repository must not leave files out or change them.
     await mkdir(join(this.#repository, 'info'), { recursive: true });
     await writeFile(join(this.#repository, 'info', 'attributes'), '* -export-ignore -export-subst\n');
@@ -166,8 +168,22 @@ class GitFetch {
     return {
       revision: revisionOf({ name, commit }),
       files: [],
-      archives: [{ folder: '', label: url, content: file }],
+      archives: [{ folder: '', label: url, content: file, submodules: await this.#submodules(commit, env) }],
     };
+  }
+
+  /** `git archive` writes them as empty folders. */
+  async #submodules(commit: string, env: Record<string, string>): Promise<Submodule[]> {
+    const found = submodulesIn(await this.#git(['ls-tree', '-r', '-d', '-z', commit], env));
+    if (found.length === 0) return found;
+    try {
+      const config = await this.#git(['config', '--list', '-z', `--blob=${commit}:.gitmodules`], env);
+      return withUrls(found, config, this.#source.url);
+    } catch (error) {
+      // The file is missing or invalid. That is reported by a render that reads one of them.
+      if (error instanceof ProgramFailed && error.limit === undefined) return found;
+      throw error;
+    }
   }
 
   async #git(args: readonly string[], env: Record<string, string>): Promise<string> {
@@ -205,7 +221,7 @@ class GitFetch {
     const reported = tunnel?.problem ?? (limit === undefined ? stderr : message);
     const remedy =
       REMEDIES.find(([pattern]) => pattern.test(reported))?.[1] ?? 'check the URL and the network';
-    const why = this.#redaction.apply(firstLine(reported));
+    const why = firstLine(this.#redaction.apply(reported));
     return new SourceError(`${this.#source.url} cannot be fetched: ${why}: ${remedy}`);
   }
 }
@@ -234,8 +250,12 @@ function firstLine(text: string): string {
 
 /** `main@sha1:…`, as Flux writes it. */
 function revisionOf({ name, commit }: Pick<Target, 'name' | 'commit'>): string {
-  const digest = `${commit.length === 40 ? 'sha1' : 'sha256'}:${commit}`;
+  const digest = `${hashOf(commit)}:${commit}`;
   return name === commit ? digest : `${name}@${digest}`;
+}
+
+function hashOf(commit: string): string {
+  return commit.length === 40 ? 'sha1' : 'sha256';
 }
 
 function tagsIn(refs: ReadonlyMap<string, string>): string[] {

@@ -1,13 +1,16 @@
-import { RenderError } from '../../engine/objects/errors.ts';
+import { problem, RenderError } from '../../engine/objects/errors.ts';
 import { isEncrypted, withoutKey } from '../../engine/source/encrypted.ts';
 import type { Keys } from '../../engine/source/fetched.ts';
 import type { SourceFile } from '../../engine/source/files.ts';
 import { manifestText } from '../../engine/source/encoding.ts';
+import { firstLines } from '../../api/text.ts';
 
 /** Decrypts the files that one render reads (docs/sops.md, "What is decrypted"). */
 export class Decryption {
   /** The values that were encrypted. No message may contain them. */
   readonly secrets: string[] = [];
+  /** The paths of the files that had them. */
+  readonly files: string[] = [];
   readonly #keys: Keys | undefined;
 
   /** @param keys undefined if the Release does not decrypt */
@@ -30,6 +33,7 @@ export class Decryption {
       await import('./formats.ts')
     ).decrypt(path, manifestText(file.content), keys);
     for (const value of secrets) if (value !== '') this.secrets.push(value);
+    this.files.push(path);
     return { path, content, madeBy: 'sops' };
   }
 }
@@ -42,14 +46,22 @@ export class Decryption {
 export async function withDecryption<Result>(
   keys: Keys | undefined,
   work: (decryption: Decryption) => Promise<Result>,
-): Promise<{ result: Result; secrets: string[] }> {
+): Promise<{ result: Result; secrets: string[]; files: string[] }> {
   const decryption = new Decryption(keys);
   try {
-    return { result: await work(decryption), secrets: decryption.secrets };
+    return { result: await work(decryption), secrets: decryption.secrets, files: decryption.files };
   } catch (error) {
     if (!(error instanceof RenderError) || keys === undefined || decryption.secrets.length === 0) throw error;
     await work(new Decryption({ ...keys, isBlind: true }));
-    const what = 'it cannot be rendered with the values that SOPS has encrypted, which are not shown';
-    throw new RenderError([{ where: 'the source', what, remedy: 'check them with `sops decrypt`' }]);
+    throw undisclosed(decryption.files);
   }
+}
+
+/** The error of a render that only fails with the decrypted values. */
+export function undisclosed(files: readonly string[]): RenderError {
+  return problem(
+    files.length === 0 ? 'the values files' : firstLines([...new Set(files)], 5).join(', '),
+    'the source cannot be rendered with the values that SOPS has encrypted here, which are not shown',
+    'check them with `sops decrypt`: quotes, line breaks, and `${`, which starts a variable',
+  );
 }

@@ -14,6 +14,7 @@ import { problem } from '../../engine/objects/errors.ts';
 import { masked } from '../../engine/render/job.ts';
 import type { Keys } from '../../engine/source/fetched.ts';
 import { type Metadata, Seal, type Value } from './seal.ts';
+import { isForOperator } from '../../engine/source/encrypted.ts';
 
 /** A decrypted file, and the values that were encrypted in it. */
 export interface Opened {
@@ -157,13 +158,21 @@ async function openTree(text: string, opening: Opening): Promise<Opened['content
     compat: 'yaml-1.1',
     resolveKnownTags: false,
     customTags: [PLAIN_MERGE],
+    // This check takes quadratic time. A repeated key changes the MAC, and is reported by the render.
+    uniqueKeys: false,
   });
   if (documents.some(({ errors }) => errors.length > 0))
     throw problem(file, 'it is encrypted with SOPS, but is not valid YAML or JSON', 'restore it');
   const isJson = text.trimStart().startsWith('{');
   const sealed = documents.filter(
-    (one) => isMap(one.contents) && isMap(one.get('sops')) && !/^Sops[A-Z]/.test(String(one.get('kind'))),
+    (one) => isMap(one.contents) && one.has('sops') && !isForOperator(one.get('kind')),
   );
+  if (sealed.some((one) => !isMap(one.get('sops'))))
+    throw problem(
+      file,
+      'it is encrypted with SOPS, but its `sops` section is damaged or cut off',
+      'restore it',
+    );
   // The documents that were encrypted together have one MAC.
   for (const group of Map.groupBy(sealed, (one) => one.getIn(['sops', 'mac'])).values()) {
     const seal = await Seal.open(file, metadataOf(group[0]), keys);

@@ -32,5 +32,10 @@ export async function fetchKeys(
     .flatMap(([, value]) => identitiesIn(Buffer.from(value, 'base64').toString()));
   const lack = secret === undefined ? 'does not exist' : 'has no age key under a name that ends in .agekey';
   const whyNone = `${from} (from spec.content.decryption) ${lack}: kubectl -n ${namespace} create secret generic ${name} --from-file=identity.agekey=KEY_FILE`;
-  return { identities, from, whyNone };
+  return keysFor(spec.content, { identities, from, whyNone });
+}
+
+/** Adds the settings of a Release to keys. */
+export function keysFor(content: Release['spec']['content'], keys: Keys): Keys {
+  return content?.decryption?.sops.ignoreMAC === true ? { ...keys, ignoresMac: true } : keys;
 }

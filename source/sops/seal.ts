@@ -1,6 +1,7 @@
 import { createDecipheriv, createHash } from 'node:crypto';
 import { Decrypter, armor } from 'age-encryption';
 import { problem, type RenderError } from '../../engine/objects/errors.ts';
+import type { Keys } from '../../engine/source/fetched.ts';
 
 /** What SOPS stores beside the values of a file. */
 export interface Metadata {
@@ -25,8 +26,10 @@ export class Seal {
   readonly #metadata: Metadata;
   readonly #file: string;
   readonly #hash = createHash('sha512');
+  readonly #ignoresMac: boolean;
 
-  private constructor(key: Uint8Array, metadata: Metadata, file: string) {
+  private constructor(key: Uint8Array, metadata: Metadata, file: string, ignoresMac: boolean) {
+    this.#ignoresMac = ignoresMac;
     this.#key = key;
     this.#metadata = metadata;
     this.#file = file;
@@ -37,7 +40,7 @@ export class Seal {
   static async open(
     file: string,
     metadata: Metadata,
-    { identities, from }: { identities: readonly string[]; from: string },
+    { identities, from, ignoresMac = false }: Keys,
   ): Promise<Seal> {
     if (metadata.hasGroups)
       throw problem(
@@ -60,7 +63,7 @@ export class Seal {
       const key = await Promise.resolve(enc)
         .then((text) => decrypter.decrypt(armor.decode(text)))
         .catch(() => undefined);
-      if (key?.length === 32) return new Seal(key, metadata, file);
+      if (key?.length === 32) return new Seal(key, metadata, file, ignoresMac);
     }
     if (metadata.age.length === 0)
       throw problem(
@@ -86,6 +89,12 @@ export class Seal {
     const opened = typeof value === 'string' ? this.#open(value, `${path.join(':')}:`) : undefined;
     if (opened === undefined) {
       // A value that cannot be opened counts as it is, so that the MAC tells whether it was changed.
+      if (this.#ignoresMac && ENCRYPTED.test(String(value)))
+        throw problem(
+          this.#file,
+          'a value in it was changed or moved after it was encrypted with SOPS',
+          'restore it',
+        );
       if (!this.#metadata.isMacOfEncrypted || ENCRYPTED.test(String(value)))
         this.#hash.update(bytesOf(value));
       return undefined;
@@ -113,7 +122,10 @@ export class Seal {
   /** @throws RenderError if the file was changed after it was encrypted */
   verify(): void {
     const { mac, lastModified } = this.#metadata;
-    if (this.#open(mac, lastModified)?.bytes.toString() !== this.#hash.digest('hex').toUpperCase())
+    if (
+      !this.#ignoresMac &&
+      this.#open(mac, lastModified)?.bytes.toString() !== this.#hash.digest('hex').toUpperCase()
+    )
       throw this.changed();
   }
 
@@ -121,7 +133,7 @@ export class Seal {
     return problem(
       this.#file,
       'it was changed after it was encrypted with SOPS: its MAC does not match',
-      'restore it, and change it only with `sops edit`',
+      'restore it; to keep an edit by hand, run `sops --ignore-mac --rotate --in-place FILE`, or set spec.content.decryption.sops.ignoreMAC: true',
     );
   }
 

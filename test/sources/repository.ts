@@ -1,5 +1,5 @@
 import { execFile } from 'node:child_process';
-import { mkdir, mkdtemp, rm, symlink, writeFile } from 'node:fs/promises';
+import { cp, mkdir, mkdtemp, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
@@ -20,19 +20,33 @@ const IDENTITY = [
 export class Repository {
   /** The folder of all repositories of the test, which servers serve. */
   readonly root: string;
-  readonly name = 'shop.git';
+  readonly name: string;
 
-  private constructor(root: string) {
+  private constructor(root: string, name = 'shop.git') {
     this.root = root;
+    this.name = name;
   }
 
-  static async create(): Promise<Repository> {
+  static async create(...options: readonly string[]): Promise<Repository> {
     const root = await mkdtemp(join(tmpdir(), 'convoy-git-'));
     onTestFinished(() => rm(root, { recursive: true, force: true }));
     const repository = new Repository(root);
     await mkdir(repository.folder);
-    await repository.git('init', '--quiet');
+    await repository.git('init', '--quiet', ...options);
     return repository;
+  }
+
+  /** Moves a folder into a repository beside this one, which becomes a submodule at the same path. @returns that repository */
+  async moveToSubmodule(path: string, name: string): Promise<Repository> {
+    const other = new Repository(this.root, name);
+    await cp(join(this.folder, path), other.folder, { recursive: true, verbatimSymlinks: true });
+    await other.git('init', '--quiet');
+    await other.commit({});
+    await this.git('rm', '-r', '--quiet', path);
+    await this.git('-c', 'protocol.file.allow=always', 'submodule', '--quiet', 'add', other.folder, path);
+    await this.git('config', '--file=.gitmodules', `submodule.${path}.url`, `../../${name}/.git`);
+    await this.#commitAll();
+    return other;
   }
 
   get folder(): string {

@@ -26,3 +26,35 @@ test('No message is shown if there are too many secret values to look for in eac
   expect(redaction.apply('a message without any of them')).toContain('not shown');
   expect(redaction.apply('')).toBe('');
 });
+
+const PHRASE = 'correct horse\\battery staple\n  and more';
+const HIDDEN = '(a value from a Secret)';
+
+test.each([
+  ['quoted twice', PHRASE, JSON.stringify(JSON.stringify(PHRASE)), `"\\"${HIDDEN}\\""`],
+  ['on one line', PHRASE, 'correct horse\\battery staple and more', HIDDEN],
+  ['in a URL', PHRASE, `/${encodeURIComponent(PHRASE)}/`, `/${HIDDEN}/`],
+  ['within base64', 'correcthorsebattery', btoa('a:correcthorsebattery'), `YTpj${HIDDEN}`],
+  ['cut at its end', 'correcthorsebattery', '"correcthorse…"', `"${HIDDEN}…"`],
+  ['cut at its start', 'correcthorsebattery', '"…horsebattery"', `"…${HIDDEN}"`],
+  ['a part of a token in capitals', 'Kq81z7733w9Xa', 'got Q81Z7733W.', `got ${HIDDEN}.`],
+  [
+    'not a word of it',
+    'postgres://db.production/ConfigMap',
+    'ConfigMap in production',
+    'ConfigMap in production',
+  ],
+])('A value is found if it is %s', (_, value, message, redacted) => {
+  expect(new Redaction([value]).apply(message)).toBe(redacted);
+});
+
+test.each([
+  ['https://t0ken@git.example/a.git?ref=release-1.2.3', 'https://…@git.example/a.git?ref=release-1.2.3'],
+  [
+    'Get "https://a.example/b?timeout=10s&sig=0123456789": EOF',
+    'Get "https://a.example/b?timeout=10s&sig=…": EOF',
+  ],
+  ['ssh://git@git.example/a.git', 'ssh://git@git.example/a.git'],
+])('%s is shown without tokens', (message, redacted) => {
+  expect(new Redaction().apply(message)).toBe(redacted);
+});

@@ -25,7 +25,7 @@ interface Case {
 
 function masked({ before, after, rendered = after, blind = rendered, values = [PASSWORD] }: Case): Pair {
   const id = keyString(keyOf(rendered));
-  return new Secrecy(values, new Map([[id, blind]])).mask(id, { before, after }, rendered);
+  return new Secrecy({ secrets: values, blind: { objects: [blind] } }).mask(id, { before, after }, rendered);
 }
 
 const dataOf = (value: unknown): unknown => (value as KubeObject)['data'];
@@ -68,7 +68,7 @@ describe('in an object with a value from a Secret', () => {
   });
 
   test('everything is hidden if there is no render with replaced values', () => {
-    const secrecy = new Secrecy([PASSWORD], undefined);
+    const secrecy = new Secrecy({ secrets: [PASSWORD], blind: undefined });
     const id = keyString(keyOf(rendered));
     expect(secrecy.mask(id, { before: map({}), after: rendered }, rendered)).toEqual({
       before: '(hidden, before)',
@@ -126,7 +126,7 @@ describe('in a Secret', () => {
     ['invalid value "hunter2"', { password: 'aHVudGVyMg==' }, 'hunter2'],
     ['invalid value "aHVudGVyMg=="', { password: 'aHVudGVyMg==' }, 'aHVudGVyMg'],
   ])('the value is removed from the error message: %s', (message, data, value) => {
-    expect(new Secrecy([], new Map()).say(message, [secret(data)])).not.toContain(value);
+    expect(new Secrecy({ secrets: [], blind: undefined }).say(message, [secret(data)])).not.toContain(value);
   });
 });
 

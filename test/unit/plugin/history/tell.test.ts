@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { KubeObject } from '../../../../api/object.ts';
 import { plain } from '../../../../plugin/cli/paint.ts';
-import { secrecyOf } from '../../../../plugin/compare/secrecy.ts';
+import { Secrecy } from '../../../../plugin/compare/secrecy.ts';
 import { historyDiffPage } from '../../../../plugin/history/pages.ts';
 import { diffOfRenders, toldObject } from '../../../../plugin/history/stored.ts';
 import { digest, NOW } from '../release.ts';
@@ -10,8 +10,8 @@ function map(name: string, data: object): KubeObject {
   return { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name, namespace: 'apps' }, data };
 }
 
-const PLAIN = secrecyOf({ blind: undefined, secrets: [] });
-const NOTHING_TOLD = secrecyOf({ blind: undefined, secrets: [], source: [] });
+const PLAIN = new Secrecy({ blind: undefined, secrets: [] });
+const NOTHING_TOLD = new Secrecy({ blind: undefined, secrets: [], source: [] });
 
 describe('a stored render', () => {
   it('is shown unchanged if nothing in it comes from Secrets, except for Secret objects', () => {
@@ -31,9 +31,9 @@ describe('a stored render', () => {
   it('hides values from Secrets, and objects that are no longer in the source', () => {
     const source = [map('settings', { url: 'new-value', colour: 'red' })];
     const blind = [map('settings', { url: 'xxx-xxxxx', colour: 'red' })];
-    const secrecy = secrecyOf({
+    const secrecy = new Secrecy({
       ...{ secrets: ['new-value'], source },
-      blind: { renderRef: '', objects: blind, bodies: new Map(), warnings: [], unknown: new Set() },
+      blind: { objects: blind },
     });
     const was = [map('settings', { url: 'old-value', colour: 'blue' }), map('gone', { key: 'old-value' })];
     expect(was.map((object) => toldObject(object, secrecy))).toEqual([

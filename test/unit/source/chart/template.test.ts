@@ -23,7 +23,7 @@ function chartOf(files: Files, given: Partial<ChartInput> = {}, valuesFiles: { p
   const all = { 'Chart.yaml': 'apiVersion: v2\nname: shop\nversion: 1.0.0\n', ...files };
   const source = Object.entries(all).map(([path, content]) => ({ path, content }));
   const input = {
-    ...{ releaseName: 'shop', namespace: 'apps', values: [], includeCRDs: true },
+    ...{ releaseName: 'shop', namespace: 'apps', values: [], valueNames: [], includeCRDs: true },
     ...{ kubeVersion: undefined, apiVersions: [], ...given },
   };
   return chartIn(

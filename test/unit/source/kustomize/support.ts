@@ -24,7 +24,7 @@ export async function built(
   more: Partial<PipelineInput> = {},
 ): Promise<string> {
   const spec = { source: {}, content: { type: 'kustomize' as const, ...content } };
-  const input = { files: filesFrom(texts), values: [], variables: undefined, ...more };
+  const input = { files: filesFrom(texts), variables: undefined, ...more };
   const made = await runPipeline({ metadata: { name: 'shop' }, spec }, input, {});
   return made.texts.map(({ text }) => text).join('---\n');
 }

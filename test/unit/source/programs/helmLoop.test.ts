@@ -28,7 +28,7 @@ function render(
     path,
     content,
   }));
-  const defaults = { releaseName: 'shop', namespace: 'apps', values: [], includeCRDs: false };
+  const defaults = { releaseName: 'shop', namespace: 'apps', values: [], valueNames: [], includeCRDs: false };
   return withBudget({ ...DEFAULT_BUDGET, cpuMs, isShared }, () =>
     helmTemplate(
       chart,

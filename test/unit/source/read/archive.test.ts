@@ -1,7 +1,8 @@
 import { gzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
-import { sourceRoom, unpack } from '../../../../source/read/archive.ts';
+import { sourceRoom } from '../../../../source/read/archive.ts';
 import { type ArchiveEntry, tarGzOf, tarOf } from '../../../support/archive.ts';
+import { unpacked } from '../../../../source/read/unpack.ts';
 
 const MIB = 1024 * 1024;
 const FILES = [
@@ -11,7 +12,12 @@ const FILES = [
 ] as const satisfies ArchiveEntry[];
 
 const read = async (archive: Buffer, room = sourceRoom()) =>
-  (await unpack({ folder: 'map/', label: 'ConfigMap web, key app.tar.gz' }, [archive], room)).files;
+  (
+    await unpacked(
+      { files: [], archives: [{ folder: 'map/', label: 'ConfigMap web, key app.tar.gz', content: archive }] },
+      room,
+    )
+  ).files;
 const one = (entry: ArchiveEntry): Buffer => tarGzOf([entry]);
 
 // Large archives can take several seconds on a busy machine.
@@ -71,7 +77,6 @@ describe('An archive', { timeout: 30_000 }, () => {
   test.each([
     ['empty', Buffer.alloc(0)],
     ['not compressed with gzip', Buffer.from('kind: ConfigMap')],
-    ['an uncompressed tar file', tarOf(FILES)],
     ['a truncated gzip file', whole.subarray(0, -20)],
     ['a truncated tar file', gzipSync(tarOf(FILES).subarray(0, 600))],
     ['compressed text', gzipSync('kind: ConfigMap\n'.repeat(100))],

@@ -34,6 +34,17 @@ test.each([{}, { branch: 'HEAD' }])(
   },
 );
 
+test('A repository with SHA-256 ids is fetched, by its branch and by a commit', async () => {
+  const repository = await Repository.create('--object-format=sha256');
+  const commit = await repository.commit(FILES);
+  const ca = await testAuthority();
+  const url = `${(await GitServer.start(repository.root, { ca })).url}/shop.git/.git`;
+  const fetch = (version: object) =>
+    fetched(gitRemote({ url, ...version }, secretWith({ 'ca.crt': ca.pem })));
+  expect(await fetch({ branch: 'main' })).toEqual({ revision: `main@sha256:${commit}`, files: FILES });
+  expect(await fetch({ commit })).toEqual({ revision: `sha256:${commit}`, files: FILES });
+});
+
 test('A user in a URL is accepted if it is no secret; otherwise the error has the URL without it', async () => {
   const check = (url: string) =>
     secretOf({ url }, { client: {} as unknown as KubeClient, namespace: 'shop' });

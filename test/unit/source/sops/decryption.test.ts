@@ -134,7 +134,7 @@ describe('Decryption fails', () => {
     ]),
   ])('for %s in %s', async (_, path, from, to) => {
     expect(await errorOf(plain(path, read(path).replace(from, to)))).toBe(
-      `RenderError: ${path}: it was changed after it was encrypted with SOPS: its MAC does not match: restore it, and change it only with \`sops edit\``,
+      `RenderError: ${path}: it was changed after it was encrypted with SOPS: its MAC does not match: restore it; to keep an edit by hand, run \`sops --ignore-mac --rotate --in-place FILE\`, or set spec.content.decryption.sops.ignoreMAC: true`,
     );
   });
 
@@ -201,11 +201,11 @@ describe("The user's keys", () => {
     [{ SOPS_AGE_KEY_FILE: FIXTURES }, []],
     [{}, []],
   ])('are where sops finds them: %#', (env, identities) => {
-    expect(ownKeys({ HOME: FIXTURES, ...env }).identities).toEqual(identities);
+    expect(ownKeys({}, { HOME: FIXTURES, ...env }).identities).toEqual(identities);
   });
 
   test('name a file that is missing, but not a key in its place', () => {
-    const why = (file: string): string => ownKeys({ HOME: FIXTURES, SOPS_AGE_KEY_FILE: file }).whyNone;
+    const why = (file: string): string => ownKeys({}, { HOME: FIXTURES, SOPS_AGE_KEY_FILE: file }).whyNone;
     expect(why('missing.txt')).toContain('missing.txt cannot be read');
     expect(why(KEY)).not.toContain(KEY);
   });

@@ -1,0 +1,36 @@
+import type { KubeObject } from '../../api/object.ts';
+import type { StoredRender } from '../../api/storedRender.ts';
+import { isMap } from '../objects/value.ts';
+import { FRAGMENT } from './secretForms.ts';
+import { isSecretObject } from './secretObject.ts';
+
+/** Limit for the values of its own Secrets, in characters. Passwords come first: long values are files. */
+const MAX_OWN = 32 * 1024;
+
+/**
+ * The values that no output about a render may contain: those that were stored with it, which came from Secrets or from SOPS, and those
+ * of the Secrets among its objects. The controller and the plugin take them from here, for each version.
+ */
+export function secretValuesOf({ text, hidden }: StoredRender): string[] {
+  if (!text.includes('"kind":"Secret"')) return [...hidden];
+  const objects = (JSON.parse(text) as unknown[]).filter(isObject);
+  const others = JSON.stringify(objects.filter((object) => !isSecretObject(object)));
+  let room = MAX_OWN;
+  const own = [...new Set(objects.filter(isSecretObject).flatMap(plainValues))]
+    .filter((value) => value.length >= FRAGMENT)
+    .sort((a, b) => a.length - b.length)
+    .filter((value) => (room -= value.length) >= 0)
+    // The name of a database or a host is often in a Secret, and also where everybody can read it.
+    .filter((value) => !others.includes(JSON.stringify(value).slice(1, -1)));
+  return [...hidden, ...own];
+}
+
+function isObject(value: unknown): value is KubeObject {
+  return isMap(value) && typeof value['apiVersion'] === 'string';
+}
+
+function plainValues({ data, stringData }: KubeObject): string[] {
+  const texts = (map: unknown): string[] =>
+    Object.values(isMap(map) ? map : {}).filter((value) => typeof value === 'string');
+  return [...texts(stringData), ...texts(data).map((value) => Buffer.from(value, 'base64').toString())];
+}

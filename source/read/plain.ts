@@ -1,0 +1,57 @@
+import type { Content } from '../../api/release.ts';
+import { problem, RenderError } from '../../engine/objects/errors.ts';
+import { safePath, type SourceFile, YAML_FILE } from '../../engine/source/files.ts';
+import { relativePath } from '../../engine/source/paths.ts';
+import { isSelected, maySelect } from '../../engine/source/selection.ts';
+import { NONE_IS_READ, type SourceTree } from './tree.ts';
+import { isMap } from '../../engine/objects/value.ts';
+import { parseYaml } from '../../engine/render/yaml.ts';
+import { manifestText } from '../../engine/source/encoding.ts';
+
+/** A message about a path without manifests names so many other files. */
+const NAMED = 100;
+
+/** The manifests at `content.path`; if there are none, other files without their content. @throws RenderError, SourceError */
+export async function plainFilesIn(tree: SourceTree, content: Content): Promise<SourceFile[]> {
+  const { path: given = '.' } = content;
+  const safe = safePath(given);
+  const folder = safe === '' ? '.' : safe;
+  const inFolder = (path: string): string => relativePath(folder ?? '', path);
+  const found =
+    folder === undefined
+      ? []
+      : tree.kindOf(folder) === 'file'
+        ? [folder]
+        : tree.below(folder, (gap) => maySelect(content, { ...gap, path: inFolder(gap.path) }));
+  const manifests = found.filter((path) => YAML_FILE.test(path));
+  const wanted = manifests.filter((path) => isSelected(content, inFolder(path)));
+  if (wanted.length === 0 && manifests.length > 0)
+    throw problem(
+      `content.path ${JSON.stringify(given)}`,
+      'none of its .yaml, .yml and .json files is selected',
+      'correct spec.content.include or exclude, whose patterns are relative to the path',
+    );
+  // A path that is not valid is reported by the render.
+  if (wanted.length === 0)
+    return tree
+      .below('.', NONE_IS_READ)
+      .slice(0, NAMED)
+      .map((path) => ({ path, content: '' }));
+  return (await tree.read(wanted)).filter((file) => !isOfAnotherTool(inFolder(file.path), file));
+}
+
+/** Such as `.sops.yaml`, or a workflow in `.github/`, whose scripts may contain manifests. */
+function isOfAnotherTool(path: string, file: SourceFile): boolean {
+  if (!/(?:^|\/)\./.test(path)) return false;
+  const text = manifestText(file.content);
+  if (!/apiVersion|kind["']?\s*:/.test(text)) return true;
+  try {
+    return parseYaml(text, path).every(
+      ({ value }) => isMap(value) && value['apiVersion'] === undefined && value['kind'] === undefined,
+    );
+  } catch (error) {
+    // The render reports it.
+    if (error instanceof RenderError) return false;
+    throw error;
+  }
+}

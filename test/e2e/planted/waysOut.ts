@@ -1,0 +1,118 @@
+import { API_VERSION } from '../../../api/group.ts';
+import { dataRoutes } from '../../../plugin/dashboard/routes.ts';
+import { type Verb, VERBS } from '../../../plugin/verbs.ts';
+import { NAME, type Releases } from '../../integration/controller/fixture.ts';
+import { dashboardOf } from '../../integration/dashboard/address.ts';
+import type { Convoy } from '../../integration/plugin/plugin.ts';
+import type { Receiver } from '../../support/receiver.ts';
+
+/** Texts by where they are from. */
+export type Outputs = Record<string, string>;
+
+/** What the controller has written: statuses, events, inventories, log, metrics and notifications. */
+export async function ofController(releases: Releases, receiver: Receiver): Promise<Outputs> {
+  const { cluster, namespace, controller } = releases;
+  const list = async (api: string, plural: string): Promise<Record<string, unknown>[]> =>
+    (await cluster.api.must('GET', `/apis/${api}/namespaces/${namespace}/${plural}`))['items'] as Record<
+      string,
+      unknown
+    >[];
+  const statuses = async (plural: string): Promise<string> =>
+    JSON.stringify((await list(API_VERSION, plural)).map(({ status }) => status));
+  return {
+    status: await statuses('releases'),
+    fleets: await statuses('fleets'),
+    events: JSON.stringify(await list('events.k8s.io/v1', 'events')),
+    inventories: JSON.stringify(await list(API_VERSION, 'releaseinventories')),
+    log: JSON.stringify(controller.log),
+    metrics: await controller.metrics(),
+    notifications: JSON.stringify(receiver.messages),
+  };
+}
+
+/** Further command lines of the commands that have more than one form. */
+const FORMS: Readonly<Record<string, readonly string[]>> = {
+  'release history': ['', 'show 1', 'show 1 -o json', 'diff 1 2', 'diff 2 1 -o json'],
+  'release diff': ['', '-o json', '--to 1', '--to 1 -o json'],
+  'release why': ['', '-o json'],
+  'release changes': ['', '-o json'],
+  'release pin': ['--to 1'],
+  'release allow-drift': ['deployment/web --for 1m'],
+  'fleet set-version': ['2'],
+};
+/** `dashboard` is searched by its routes, and `import` reads no Release. */
+const ELSEWHERE = new Set(['dashboard', 'import']);
+
+/** The command lines of a command, made of its entry in the table of commands. */
+function linesOf(
+  { path, positional, flags, isOffline }: Verb,
+  namespace: string,
+  folder: string,
+): string[][] {
+  const forms = FORMS[path.join(' ')] ?? [''];
+  const has = (flag: Verb['flags'][number]): boolean => flags.includes(flag);
+  const isNamed = positional !== undefined && isOffline !== true && path[0] !== 'cluster';
+  return forms.map((form) => [
+    ...path,
+    ...(isNamed || positional === '<NAME>' ? [NAME] : []),
+    ...form.split(' ').filter((word) => word !== ''),
+    ...(has('namespace') && !has('dry-run') ? ['-n', namespace] : []),
+    ...(isOffline === true && has('filename') ? ['-f', folder] : []),
+    ...(has('reason') ? ['--reason', 'test'] : []),
+    ...(has('timeout') ? ['--timeout', '1s'] : []),
+    ...(has('dry-run') ? ['--dry-run'] : []),
+  ]);
+}
+
+/** @param which a pattern for the commands; by default all, also those that change the Release */
+export async function ofCommands(
+  convoy: Convoy,
+  { namespace, folder }: { namespace: string; folder: string },
+  which = /./,
+): Promise<Outputs> {
+  const verbs = VERBS.filter(({ path }) => which.test(path.join(' ')) && !ELSEWHERE.has(path.join(' ')));
+  const lines = verbs.flatMap((verb) => linesOf(verb, namespace, folder));
+  const outputs: Outputs = {};
+  for (const line of lines) {
+    const { code, stdout, stderr } = await convoy(line);
+    if (/^error: (?:unknown|missing|invalid) /im.test(stderr) && code === 2)
+      throw new Error(`${line.join(' ')}: ${stderr}`);
+    outputs[line.join(' ')] = stdout + stderr;
+  }
+  return outputs;
+}
+
+/** The answer of each route of the dashboard. Of a stream, that is everything up to its page. */
+export async function ofDashboard(convoy: Convoy, releases: Releases): Promise<Outputs> {
+  const { namespace } = releases;
+  const running = convoy.start(['dashboard', '-n', namespace]);
+  const { origin, token } = await dashboardOf(running);
+  const query = {
+    namespace,
+    name: NAME,
+    from: '1',
+    to: '2',
+    version: '1',
+    object: `apps|Deployment|${namespace}|web`,
+  };
+  const wish = { verb: 'release sync', namespace, name: NAME };
+  const outputs: Outputs = {};
+  for (const route of Object.keys(dataRoutes(...([] as unknown as Parameters<typeof dataRoutes>)))) {
+    const [method = '', path = ''] = route.split(' ');
+    const generation = String((await releases.get()).metadata.generation);
+    const body = method === 'GET' ? null : JSON.stringify({ wish, generation });
+    for (const page of path === '/api/stream' ? ['overview', 'release', 'fleet'] : ['']) {
+      const url = `${origin}${path}?${new URLSearchParams({ ...query, page }).toString()}`;
+      const response = await fetch(url, { method, body, headers: { 'x-convoy-token': token } });
+      let text = '';
+      for await (const part of response.body?.pipeThrough(new TextDecoderStream()) ?? []) {
+        text += part;
+        if (page !== '' && new RegExp(`"type":"(?:${page}|gone)".*\\n`).test(text)) break;
+      }
+      outputs[`${route} ${page}`] = `${response.status} ${text}`;
+    }
+  }
+  running.interrupt();
+  await running.ended;
+  return outputs;
+}

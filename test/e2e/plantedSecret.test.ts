@@ -1,0 +1,162 @@
+import { mkdir, writeFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { afterAll, expect, test, vi } from 'vitest';
+import { API_VERSION } from '../../api/group.ts';
+import type { Release } from '../../api/release.ts';
+import { condition, NAME, rolloutIs, useReleases } from '../integration/controller/fixture.ts';
+import { useConvoy } from '../integration/plugin/plugin.ts';
+import { testFolder } from '../sources/standIn.ts';
+import { tarGzOf } from '../support/archive.ts';
+import { Receiver } from '../support/receiver.ts';
+import { releasesPath } from '../support/releases.ts';
+import { SEED, sized, someOf } from '../support/size.ts';
+import { Marker } from './planted/marker.ts';
+import { type Version, WAYS_IN, withTokenInUrl } from './planted/waysIn.ts';
+import { ofCommands, ofController, ofDashboard, type Outputs } from './planted/waysOut.ts';
+
+const receiver = await Receiver.start();
+vi.stubEnv('SSL_CERT_DIR', receiver.folder);
+afterAll(async () => {
+  vi.unstubAllEnvs();
+  await receiver.stop();
+});
+const releases = useReleases(['--allow-loopback-clusters']);
+const convoy = useConvoy(releases.cluster);
+const marker = new Marker(SEED);
+
+/** Makes a version the source of the Release. @returns a folder with its files */
+async function publish({ files, content }: Version, name: string): Promise<string> {
+  const folder = await testFolder();
+  const entries = Object.entries(files).map(([path, text]) => ({ path, content: text }));
+  for (const { path, content: text } of entries) {
+    await mkdir(dirname(join(folder, path)), { recursive: true });
+    await writeFile(join(folder, path), text);
+  }
+  await releases.createConfigMap(name, { binaryData: { 'all.tgz': tarGzOf(entries).toString('base64') } });
+  const spec = {
+    ...{ source: { configMap: { name } }, content, syncPolicy: { prune: { orphaned: true } } },
+    ...{ healthAssessment: { deadline: '1h' }, failurePolicy: { rollback: 'OnReleaseFailure' } },
+    notifications: [{ format: 'JSON', secretRef: { name: 'chat' } }],
+  };
+  const release = {
+    apiVersion: API_VERSION,
+    kind: 'Release',
+    metadata: { name: NAME, labels: { app: NAME } },
+    spec,
+  };
+  const file = join(await testFolder(), 'release.json');
+  await writeFile(file, JSON.stringify(release));
+  await releases.cluster.kubectl('apply', '-n', releases.namespace, '-f', file);
+  return folder;
+}
+
+function hasFailed(release: Release): boolean {
+  const isCurrent = release.status?.observedGeneration === release.metadata.generation;
+  return isCurrent && /Failed$/.test(condition(release, 'Ready')?.reason ?? '');
+}
+
+async function expectHidden(when: string, ...more: Outputs[]): Promise<void> {
+  const outputs = [await ofController(releases, receiver), ...more].flatMap((one) => Object.entries(one));
+  const leaks = outputs.flatMap(([where, text]) => {
+    const found = marker.foundIn(text);
+    return found === undefined ? [] : [`${when}, in ${where}: ${found}`];
+  });
+  expect(leaks).toEqual([]);
+}
+
+const commands = (folder: string, which?: RegExp) =>
+  ofCommands(convoy, { namespace: releases.namespace, folder }, which);
+const dashboardIfLong = async (): Promise<Outputs> =>
+  sized({ short: false, long: true }) ? await ofDashboard(convoy, releases) : {};
+/** The commands that render the source. */
+const RENDERING = sized({ short: /^render$/, long: /^(?:render|waves plan|release (?:diff|why|status))$/ });
+
+/** As a kubelet or a scheduler would quote it: in a message that is so long that Convoy cuts it within the value. */
+async function quoteInPod(): Promise<void> {
+  const { api } = releases.cluster;
+  const pods = `/api/v1/namespaces/${releases.namespace}/pods`;
+  const pod = await api.waitFor(pods, () => true, { query: 'labelSelector=tag%3D2' });
+  const message = `${'cannot start; '.repeat(12)}${JSON.stringify(marker.text)} ${marker.text}`;
+  const conditions = [{ type: 'PodScheduled', status: 'False', reason: 'Unschedulable', message }];
+  await api.must('PATCH', `${pods}/${pod.metadata.name}/status`, { status: { conditions } });
+}
+
+test.each(someOf(WAYS_IN, { short: 1, long: WAYS_IN.length }))(
+  `No part of a value that comes by $name is shown, in any state and for any version (CONVOY_TEST_SEED=${SEED})`,
+  async (way) => {
+    const secrets = { ...way.secrets(marker.text), chat: { url: receiver.url('/chat') } };
+    for (const [name, data] of Object.entries(secrets)) await releases.createSecret(name, data);
+    await publish(await way.version(marker.text, 'in a pod', '1'), 'first');
+    await releases.until(rolloutIs('Succeeded'));
+    const planted = await releases.cluster.kubectl(
+      'get',
+      'deployments,configmaps,secrets',
+      '-n',
+      releases.namespace,
+      '-o',
+      'json',
+    );
+    expect(marker.foundIn(planted)).toBeDefined();
+
+    for (const use of ['in a label', 'without quotes'] as const) {
+      const folder = await publish(await way.version(marker.text, use, '1'), use.replaceAll(' ', '-'));
+      await releases.until(hasFailed);
+      await expectHidden(use, await commands(folder, RENDERING));
+      // The output of a chart is now read from its store.
+      await releases.patch({
+        spec: { mutations: [{ type: 'labels', labels: { use: String(use.length) } }] },
+      });
+      await releases.until(hasFailed);
+      await expectHidden(`${use}, with a mutation`);
+    }
+
+    const second = await publish(await way.version(marker.text, 'in a pod', '2'), 'second');
+    await quoteInPod();
+    await releases.until(rolloutIs('Progressing'));
+    const why = await commands(second, /^release why$/);
+    expect(Object.values(why).join()).toContain('cannot start');
+    await expectHidden('while a pod fails', why, await dashboardIfLong());
+    await releases.patch({ spec: { healthAssessment: { deadline: '1s' } } });
+    expect((await releases.until(rolloutIs('RolledBack'))).status?.rollout?.message).toContain(
+      'cannot start',
+    );
+    await expectHidden('after the rollback');
+
+    const third = await publish(await way.version(marker.text, 'not at all', '3'), 'third');
+    await releases.until(rolloutIs('Succeeded'));
+    await releases.patch({ spec: { content: { helm: { values: { version: '1' } } } } });
+    await releases.cluster.api.must('POST', releasesPath(releases.namespace).replace(/releases$/, 'fleets'), {
+      ...{ apiVersion: API_VERSION, kind: 'Fleet', metadata: { name: NAME } },
+      spec: {
+        version: '1',
+        members: {
+          ...{ apiVersion: API_VERSION, kind: 'Release', selector: { matchLabels: { app: NAME } } },
+          versionPath: '/spec/content/helm/values/version',
+        },
+      },
+    });
+    const dashboard = await ofDashboard(convoy, releases);
+    expect(dashboard['GET /api/objects ']).toContain('example.com/web:1');
+    const all = await commands(third, sized({ short: /^(?:release|render)/, long: /./ }));
+    expect(Object.values(all).join()).toContain('example.com/web:1');
+    await expectHidden('when it is no longer used', dashboard, all);
+    await releases.cluster.kubectl('delete', 'fleet', NAME, '-n', releases.namespace);
+  },
+);
+
+test(`No part of a token in a URL is shown (CONVOY_TEST_SEED=${SEED})`, async () => {
+  const token = encodeURIComponent(marker.text);
+  await releases.createSecret('chat', { url: `https://localhost:1/hooks/${token}?key=${token}` });
+  let folder = '';
+  for (const [index, version] of someOf(withTokenInUrl(marker.text), { short: 2, long: 10 }).entries()) {
+    folder = await publish(version, `source-${index}`);
+    await releases.until(hasFailed);
+    await expectHidden(JSON.stringify(version.content), await commands(folder, RENDERING));
+  }
+  await releases.patch({
+    spec: { source: { configMap: null, http: { url: `https://localhost:1/all.tgz?key=${token}` } } },
+  });
+  await releases.until(hasFailed);
+  const all = await commands(folder, sized({ short: /^release (?:status|why)$/, long: /./ }));
+  await expectHidden('in spec.source', all, await dashboardIfLong());
+});

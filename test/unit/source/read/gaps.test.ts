@@ -1,0 +1,220 @@
+import { mkdir, readFile, symlink, writeFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { Readable } from 'node:stream';
+import { describe, expect, test } from 'vitest';
+import { API_VERSION } from '../../../../api/group.ts';
+import type { Content } from '../../../../api/release.ts';
+import { renderTexts } from '../../../../engine/render/render.ts';
+import type { TextFile } from '../../../../engine/source/files.ts';
+import { readManifests } from '../../../../plugin/offline/manifests.ts';
+import { runPipeline } from '../../../../plugin/render/pipeline.ts';
+import { AGE_KEY, encrypted } from '../../../sources/sops.ts';
+import { testFolder } from '../../../sources/standIn.ts';
+import { type ArchiveEntry, tarGzOf } from '../../../support/archive.ts';
+import { configMap } from '../kustomize/support.ts';
+
+const file = (path: string, content: string): ArchiveEntry => ({ path, content });
+const link = (path: string, linkpath: string): ArchiveEntry => ({ path, type: 'SymbolicLink', linkpath });
+const submodule = (path: string): ArchiveEntry[] => [
+  file('.gitmodules', `[submodule "a"]\n\tpath = ${path}\n\turl = ../a.git\n`),
+  { path: `${path}/`, type: 'Directory' },
+];
+const POINTER = `version https://git-lfs.github.com/spec/v1\noid sha256:${'a'.repeat(64)}\nsize 13\n`;
+const PLAIN = [file('app/a.yaml', configMap('a'))];
+const CHART = [
+  file('app/Chart.yaml', 'apiVersion: v2\nname: a\nversion: 1.0.0\n'),
+  file('app/templates/a.yaml', configMap('a')),
+];
+
+function namesIn(texts: readonly TextFile[]): string {
+  const { objects } = renderTexts(texts, { targetNamespace: 'shop', scopeOf: () => 'Namespaced' });
+  return objects.map(({ metadata }) => metadata.name).join();
+}
+
+async function fromArchive(
+  entries: readonly ArchiveEntry[],
+  content: Content,
+  ignoresMac = false,
+): Promise<string> {
+  const archives = [{ folder: '', label: 'the archive', content: tarGzOf(entries) }];
+  const parts = content.decryption && {
+    keys: { identities: [AGE_KEY], from: 'age', whyNone: '', ignoresMac },
+  };
+  const release = { metadata: { name: 'shop' }, spec: { source: {}, content: { path: 'app', ...content } } };
+  return await runPipeline(release, { files: [], archives, parts, variables: undefined }, {})
+    .then(({ texts }) => namesIn(texts))
+    .catch(String);
+}
+
+async function offline(entries: readonly ArchiveEntry[], content: Content) {
+  const root = await testFolder();
+  for (const { path, content: text = '', type, linkpath } of entries) {
+    await mkdir(type === 'Directory' ? join(root, path) : dirname(join(root, path)), { recursive: true });
+    if (linkpath !== undefined) await symlink(linkpath, join(root, path));
+    else if (type === undefined) await writeFile(join(root, path), text);
+  }
+  const spec = { source: { configMap: { name: 'a' } }, content: { path: 'app', ...content } };
+  const release = JSON.stringify({
+    apiVersion: API_VERSION,
+    kind: 'Release',
+    metadata: { name: 'shop' },
+    spec,
+  });
+  const { texts, notes } = await readManifests(['-', root], Readable.from([Buffer.from(release)]), 'shop');
+  return { names: namesIn(texts.slice(1)), notes };
+}
+
+test.each<[string, ArchiveEntry[], Content, RegExp]>([
+  ['an empty submodule', [...PLAIN, ...submodule('app/db')], {}, /app\/db: it is an empty Git submodule/],
+  ['a submodule at the path', submodule('app'), {}, /app: it is an empty Git submodule/],
+  [
+    'a submodule in a folder that is built',
+    [...PLAIN, ...submodule('app/db')],
+    { type: 'kustomize' },
+    /app\/db: /,
+  ],
+  ['an excluded submodule', [...PLAIN, ...submodule('app/db')], { exclude: ['db/*'] }, /^a$/],
+  [
+    'a submodule that is not included',
+    [...PLAIN, ...submodule('app/db')],
+    { include: ['a.yaml', 'x/*'] },
+    /^a$/,
+  ],
+  [
+    'a submodule that may be included',
+    [...PLAIN, ...submodule('app/db')],
+    { include: ['*.yaml'] },
+    /app\/db: /,
+  ],
+  ['an entry of .gitmodules that is left over', [...PLAIN, ...submodule('app/db').slice(0, 1)], {}, /^a$/],
+  ['a link that leads out of the source', [...PLAIN, link('app/db', '/no/such/folder')], {}, /app\/db/],
+  [
+    'links that lead to each other',
+    [...PLAIN, link('app/b', 'c'), link('app/c', 'b')],
+    {},
+    /app\/b: it is a link/,
+  ],
+  ['a broken link to a text', [...PLAIN, link('app/README.md', '../gone.md')], {}, /^a$/],
+  [
+    'a link in a linked folder',
+    [
+      link('app/x', '../base'),
+      file('base/a.yaml', configMap('a')),
+      link('base/b.yaml', '../b'),
+      file('b', configMap('b')),
+    ],
+    {},
+    /^a,b$/,
+  ],
+  [
+    'a link that goes up from a linked folder',
+    [
+      link('app/a.yaml', '../x/../a'),
+      link('x', 'deep/er'),
+      file('deep/er/y', ''),
+      file('deep/a', configMap('a')),
+    ],
+    {},
+    /^a$/,
+  ],
+  [
+    'the files of other tools',
+    [...PLAIN, file('app/.sops.yaml', 'creation_rules: []'), file('app/.github/ci.yml', 'on: push')],
+    {},
+    /^a$/,
+  ],
+  ['a manifest in a hidden folder', [...PLAIN, file('app/.more/b.yaml', configMap('b'))], {}, /^a,b$/],
+  [
+    'a file that is no manifest',
+    [...PLAIN, file('app/ci.yml', 'name: ci')],
+    {},
+    /ci.yml:1: .*spec.content.exclude/,
+  ],
+  ['a picture of a chart in LFS', [...CHART, file('app/icon.png', POINTER)], { type: 'helm' }, /^a$/],
+  [
+    'a subchart in LFS',
+    [...CHART, file('app/charts/db.tgz', POINTER)],
+    { type: 'helm' },
+    /db.tgz: it is a pointer/,
+  ],
+  [
+    'a submodule that a chart ignores',
+    [...CHART, ...submodule('app/docs'), file('app/.helmignore', 'docs/*\n')],
+    { type: 'helm' },
+    /^a$/,
+  ],
+])('An archive and a folder on disk agree about %s', async (_, entries, content, outcome) => {
+  expect(await fromArchive(entries, content)).toMatch(outcome);
+  expect(await offline(entries, content).then(({ names }) => names, String)).toMatch(outcome);
+});
+
+test('Offline, a Release without a type reads a kustomization as the controller does, with a warning', async () => {
+  const entries = [...PLAIN, file('app/kustomization.yaml', 'resources: [a.yaml]\nnamePrefix: built-\n')];
+  expect(await offline(entries, {})).toEqual({
+    names: await fromArchive(entries, {}),
+    notes: [expect.stringMatching(/is a kustomization, but .* set spec.content.type: kustomize$/)],
+  });
+  expect(await offline(entries, { type: 'yaml' })).toEqual({ names: 'a', notes: [] });
+});
+
+describe('Ciphertext of SOPS', async () => {
+  const secret = await readFile(join(import.meta.dirname, '../../../fixtures/sops/secret.yaml'), 'utf8');
+  const [head = ''] = secret.split(/^sops:/m);
+  const value = /ENC\[.*\]/.exec(secret)?.[0] ?? '';
+  const decryption = { sops: { secretRef: { name: 'age' } } };
+  const generator = (kind: string, field: string) =>
+    file('app/kustomization.yaml', `${kind}Generator: [{name: a, ${field}: [in]}]`);
+
+  test.each<[string, ArchiveEntry[], Content]>([
+    ['a file that ends before `sops`', [file('app/s.yaml', head)], { decryption }],
+    ['a file that ends within a value', [file('app/s.yaml', head.slice(0, head.indexOf('ENC[') + 24))], {}],
+    ['a file that ends after `sops:`', [file('app/s.yaml', `${head}sops:\n`)], { decryption }],
+    ['a file whose `sops` is a text', [file('app/s.yaml', `${head}sops: hello\n`)], { decryption }],
+    ['a template', [...CHART, file('app/templates/s.yaml', secret)], { type: 'helm', decryption }],
+    [
+      'values that a chart encodes',
+      [...CHART, file('v.yaml', `password: ${value}\n`)],
+      { type: 'helm', helm: { valuesFiles: [{ path: 'v.yaml' }] }, decryption },
+    ],
+    [
+      'a generated Secret',
+      [generator('secret', 'envs'), file('app/in', `A=${value}\n`)],
+      { type: 'kustomize', decryption },
+    ],
+    [
+      'the variables of a ConfigMap',
+      [generator('configMap', 'envs'), file('app/in', `A=${value}\nsops_mac=${value}\n`)],
+      { type: 'kustomize' },
+    ],
+  ])('is refused in %s', async (_, entries, content) => {
+    expect(await fromArchive(entries, content)).toMatch(/^RenderError: .* encrypted with SOPS/);
+  });
+
+  test.each<[string, ArchiveEntry[], Content]>([
+    [
+      'a whole file in a ConfigMap',
+      [generator('configMap', 'files'), file('app/in', secret)],
+      { type: 'kustomize' },
+    ],
+    [
+      'a text that only mentions it',
+      [file('app/a.yaml', configMap('a', { help: 'values look like ENC[AES256_GCM,data:…]' }))],
+      {},
+    ],
+  ])('stays in %s', async (_, entries, content) => {
+    expect(await fromArchive(entries, content)).toMatch(/^a(?:-\w+)?$/);
+  });
+
+  test('of a file whose name was edited is used with ignoreMAC, which the message names; a moved value never is', async () => {
+    const text = await encrypted(
+      { apiVersion: 'v1', kind: 'Secret', metadata: { name: 'old' }, stringData: { key: 'x' } },
+      'stringData',
+    );
+    const edited = [file('app/s.json', text.replace('"old"', '"new"'))];
+    expect(await fromArchive(edited, { decryption })).toMatch(/--ignore-mac.*ignoreMAC: true/);
+    expect(await fromArchive(edited, { decryption }, true)).toBe('new');
+    expect(
+      await fromArchive([file('app/s.json', text.replace('"key"', '"other"'))], { decryption }, true),
+    ).toContain('changed or moved');
+  });
+});
