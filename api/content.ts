@@ -165,7 +165,7 @@ export const content = object('How the source is rendered into objects.', {
   ),
   remotes: optional(
     list(
-      'Where the dependencies of a chart, and the remote bases and files of a kustomization, may be fetched from.',
+      'Where Git submodules, the dependencies of a chart, and the remote bases and files of a kustomization, may be fetched from.',
       object('An address, with everything below it.', {
         url: string('A host, or a folder on it.', 2048, {
           pattern: '^(https?|oci|ssh)://[^/]+.*$',

@@ -46,7 +46,6 @@ const BY_NAME = new Set([
 ]);
 /** Keywords that are compared with the values. */
 const COMPARED = new Set(['const', 'enum']);
-const ANNOTATIONS = ['default', 'examples'];
 /** The keyword of the bundle under which the other files are. */
 const FILES = 'x-convoy-files';
 const MAX_DEPTH = 200;
@@ -74,7 +73,9 @@ export function bundled(root: Schema, path: string, files: readonly SourceFile[]
     const own = typeof id === 'string' && !id.startsWith('#') ? addressOf(id, base) : undefined;
     if (own !== undefined) pointers.set(own, pointer);
     if (own !== undefined) delete schema['$id'];
-    for (const keyword of ANNOTATIONS) delete schema[keyword];
+    // They check nothing, and may look like references.
+    delete schema['default'];
+    delete schema['examples'];
     const bases = [file, own ?? base] as const;
     places.push({ schema, pointer, bases });
     for (const [keyword, value] of Object.entries(schema).filter(([name]) => !COMPARED.has(name))) {

@@ -1,5 +1,5 @@
 /** An address for ssh has a user that is no secret, such as `git`. */
-const URL_IN_TEXT = /\b(https?|oci|ssh):\/\/(?:([^\s/?#]*)@)?([^\s?#"'<>]*)(?:\?([^\s#"'<>]*))?/gi;
+const URL_IN_TEXT = /\b(https?|oci|ssh):\/\/(?:([^\s/?#]*)@)?([^\s?#"'<>]*)(?:\?([^\s#"<>]*))?/gi;
 /** Shorter values, such as that of `timeout=10s`, are no tokens. */
 const SHORTEST_TOKEN = 8;
 const PUBLIC_PARAMETER = /^(?:ref|version)=/;
@@ -9,7 +9,7 @@ export function publicUrl(address: string): string {
   return address
     .replace(/^((?:https?|oci):\/\/)[^/]*@/i, '$1')
     .replace(/^(ssh:\/\/[^/:]*):[^/]*@/i, '$1@')
-    .replace(/\?.*/s, '');
+    .replace(/[?#].*/s, '');
 }
 
 /** Hides the credentials and tokens of all URLs in a text. */
@@ -18,7 +18,7 @@ export function withoutUrlSecrets(text: string): string {
   return text.replaceAll(URL_IN_TEXT, (_, scheme: string, login?: string, rest?: string, query?: string) => {
     const user = login === undefined ? '' : scheme === 'ssh' && !login.includes(':') ? `${login}@` : '…@';
     const parameters = query?.split('&').map((parameter) => {
-      const [, name = '', value = '', end = ''] = /^([^=]*=|)(.*?)([:,.;)]?)$/s.exec(parameter) ?? [];
+      const [, name = '', value = '', end = ''] = /^([^=]*=|)(.*?)([':,.;)]{0,2})$/s.exec(parameter) ?? [];
       return value.length < SHORTEST_TOKEN || PUBLIC_PARAMETER.test(name) ? parameter : `${name}…${end}`;
     });
     return `${scheme}://${user}${rest ?? ''}${parameters === undefined ? '' : `?${parameters.join('&')}`}`;

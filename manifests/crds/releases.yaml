@@ -910,7 +910,7 @@ spec:
                                 maxLength: 253
                             description: As for a source at that address.
                         description: An address, with everything below it.
-                      description: Where the dependencies of a chart, and the remote bases and files of a kustomization, may be fetched from.
+                      description: Where Git submodules, the dependencies of a chart, and the remote bases and files of a kustomization, may be fetched from.
                       maxItems: 32
                       x-kubernetes-list-type: atomic
                     variables:

@@ -17,6 +17,7 @@ import { missingRight, readInventory, rightText } from '../session/inventory.ts'
 import type { Session } from '../session/session.ts';
 import type { DiffInput } from './input.ts';
 import type { DiffReport, ObjectDiff } from './report.ts';
+import { storedValues } from '../history/storedValues.ts';
 
 /** Called with the number of objects that were tested, and that of all. */
 export type OnProgress = (tested: number, all: number) => void;
@@ -38,14 +39,15 @@ export async function diffRelease(
   onProgress: OnProgress,
 ): Promise<DiffReport> {
   const discovery = new Discovery(target.transport);
-  const [live, entries] = await Promise.all([
+  const [live, entries, applied] = await Promise.all([
     stored === undefined
       ? renderRelease({ session, target, discovery }, release, local)
       : restoreRelease({ session, target, discovery }, release, stored),
     readInventory(session, release),
+    storedValues(session.client, release),
   ]);
   const { render } = live;
-  const secrecy = new Secrecy(live);
+  const secrecy = new Secrecy({ ...live, listed: [...live.listed, ...applied] });
   const plan = planOf(render.objects, release.spec.syncPolicy?.defaultStrategy);
   const problems = [...problemsOf(render.objects), ...hookProblems(release, plan)];
   refuse(problems.map((problem) => secrecy.say(problem)));

@@ -2,12 +2,8 @@ import type { Release } from '../../api/release.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
 import { Redaction } from '../../engine/source/redaction.ts';
 import type { Session } from '../session/session.ts';
-import { LRUCache } from 'lru-cache';
-import { RenderUnreadable, unpackRender } from '../../api/storedRender.ts';
-import { type FoundChunk, listChunks, readRender } from '../../apply/renderSecrets.ts';
-import { secretValuesOf } from '../../engine/source/secretValues.ts';
 import type { KubeClient } from '../../kube/client.ts';
-import { isForbidden } from '../../kube/transport/errors.ts';
+import { storedValues } from '../history/storedValues.ts';
 
 /** Hides values of Secrets in a text. */
 export type Hide = (text: string) => string;
@@ -37,30 +33,7 @@ async function currentValues(client: KubeClient, release: Release): Promise<stri
   return found.flat();
 }
 
-/** A stored render never changes, and a page of the dashboard asks with each of its updates. */
-const lists = new WeakMap<KubeClient, LRUCache<string, string[]>>();
-
-async function storedValues(client: KubeClient, release: Release): Promise<string[]> {
-  const { lastAttempted, lastSuccessful, lastHealthy, rollout, history = [] } = release.status ?? {};
-  const versions = [lastAttempted, lastSuccessful, lastHealthy, rollout, ...history.slice(0, 2)];
-  const known = lists.get(client) ?? new LRUCache<string, string[]>({ max: 1_000 });
-  lists.set(client, known);
-  let listing: Promise<FoundChunk[]> | undefined;
-  const valuesOf = async (renderRef: string): Promise<string[]> => {
-    const id = `${release.metadata.uid ?? ''} ${renderRef}`;
-    if (!known.has(id)) {
-      const chunks = await (listing ??= listChunks(client, release));
-      known.set(id, secretValuesOf(await readRender(client, release, { renderRef, chunks }, unpackRender)));
-    }
-    return known.get(id) ?? [];
-  };
-  const renderRefs = [...new Set(versions.flatMap((version) => version?.renderRef ?? []))];
-  return (
-    await Promise.all(renderRefs.map((renderRef) => valuesOf(renderRef).catch(noneIfUnreadable)))
-  ).flat();
-}
-
 function noneIfUnreadable(error: unknown): string[] {
-  if (error instanceof SourceError || error instanceof RenderUnreadable || isForbidden(error)) return [];
+  if (error instanceof SourceError) return [];
   throw error;
 }

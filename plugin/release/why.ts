@@ -77,15 +77,20 @@ async function lookInto(session: Session, object: WhyObject, { logs, hide }: Loo
     ...object,
     pods: 'unreadable' in pods ? pods : pods.map((group) => ({ ...group, message: hide(group.message) })),
   };
-  const log = logs ? await readLog(session, found) : undefined;
+  const log = logs ? await readLog(session, found, hide) : undefined;
   return log === undefined ? found : { ...found, logs: log };
 }
 
 /** Reads the log of one failing container, if it has run. */
-async function readLog(session: Session, { key, pods = [] }: WhyObject): Promise<WhyLogs | undefined> {
+async function readLog(
+  session: Session,
+  { key, pods = [] }: WhyObject,
+  hide: Hide,
+): Promise<WhyLogs | undefined> {
   const group = 'unreadable' in pods ? undefined : failing(pods);
   const { pod, container } = group ?? {};
   if (group === undefined || pod === undefined || container === undefined || !hasRun(group)) return undefined;
   const at = { namespace: key.namespace, pod, container, previous: hasEnded(group) };
-  return { pod, container, lines: await readLogLines(session, at) };
+  const lines = await readLogLines(session, at);
+  return { pod, container, lines: 'unreadable' in lines ? lines : lines.map(hide) };
 }

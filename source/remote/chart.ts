@@ -2,9 +2,10 @@ import type { Release } from '../../api/release.ts';
 import type { IndexEntry } from './chartIndex.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
 import { credentialsOf, type SourceCredentials, type SourceSecret } from './credentials.ts';
-import { download, withoutQuery } from './http.ts';
+import { download } from './http.ts';
 import { ociRemote } from './oci.ts';
 import type { Remote, RemoteContent } from './remote.ts';
+import { publicUrl } from '../../engine/source/urlSecrets.ts';
 
 type ChartSource = NonNullable<Release['spec']['source']['chart']>;
 
@@ -25,7 +26,7 @@ export function chartRemote(source: ChartSource, secret: SourceSecret | undefine
   }
   const credentials = credentialsOf(secret, ['username', 'password', 'token', 'ca']);
   const { href: url } = new URL(`index.yaml${base.search}`, base);
-  const label = withoutQuery(url);
+  const label = publicUrl(url);
   return {
     id: JSON.stringify(['index', url, credentials]),
     label,
@@ -52,14 +53,14 @@ function archiveRemote(
     return ociRemote({ url: repository, tag: tag.replace('+', '_') }, undefined);
   if (url === null || !['http:', 'https:'].includes(url.protocol))
     throw new SourceError(
-      `${withoutQuery(base.href)} has no http, https or oci URL for version ${version}: use another one`,
+      `${publicUrl(base.href)} has no http, https or oci URL for version ${version}: use another one`,
     );
   const isOwn = url.origin === base.origin;
   if (isOwn && url.search === '') url.search = base.search;
   const credentials = isOwn ? own : { ...(own.ca !== undefined && { ca: own.ca }) };
   return {
     id: JSON.stringify(['chart', url.href, version, digest, credentials]),
-    label: withoutQuery(url.href),
+    label: publicUrl(url.href),
     fetch: async (options) => {
       if (options.last !== undefined && digest !== undefined) return options.last;
       const content = await download({ url: url.href, digest, credentials, accept: ARCHIVE_TYPES }, options);

@@ -9,6 +9,7 @@ import { type FetchOptions, MAX_DOWNLOAD, type Remote, type RemoteContent } from
 import { retryAfterMs } from '../../runtime/web/retryAfter.ts';
 import { asManifest } from '../../engine/source/files.ts';
 import { RefusedAddressError } from '../../runtime/web/allowedNetworks.ts';
+import { publicUrl } from '../../engine/source/urlSecrets.ts';
 
 export type HttpSource = NonNullable<Release['spec']['source']['http']>;
 
@@ -17,7 +18,7 @@ export function httpRemote({ url, digest }: HttpSource, secret: SourceSecret | u
   const credentials = credentialsOf(secret, ['username', 'password', 'token', 'ca']);
   return {
     id: JSON.stringify(['http', url, digest, credentials]),
-    label: withoutQuery(url),
+    label: publicUrl(url),
     fetch: async (options) => await download({ url, digest, credentials }, options),
   };
 }
@@ -34,7 +35,7 @@ export interface RemoteFile {
 /** Downloads a file, unless the server says that it has not changed. @throws SourceError */
 export async function download(remote: RemoteFile, options: FetchOptions): Promise<RemoteContent> {
   const { digest } = remote;
-  const url = withoutQuery(remote.url);
+  const url = publicUrl(remote.url);
   const file = join(options.folder, 'download');
   const answer = await get(remote, { ...options, file });
   const { status } = answer;
@@ -60,11 +61,6 @@ export async function download(remote: RemoteFile, options: FetchOptions): Promi
     archives: [{ folder: '', label: url, content: file, name: asManifest(name) }],
     ...(etag === undefined ? {} : { etag }),
   };
-}
-
-/** For messages: a query may contain a signature or a token. */
-export function withoutQuery(url: string): string {
-  return url.replace(/[?#].*$/s, '');
 }
 
 const REMEDIES: Readonly<Record<number, string>> = {
@@ -103,7 +99,7 @@ async function get(
     const remedy = isLocal
       ? 'use another server, or start the controller with --allow-loopback-sources'
       : 'check the URL and the network';
-    throw new SourceError(`${withoutQuery(url)} cannot be fetched: ${error.message}: ${remedy}`, {
+    throw new SourceError(`${publicUrl(url)} cannot be fetched: ${error.message}: ${remedy}`, {
       cause: error,
     });
   } finally {

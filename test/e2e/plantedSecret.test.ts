@@ -122,7 +122,10 @@ test.each(someOf(WAYS_IN, { short: 1, long: WAYS_IN.length }))(
     );
     await expectHidden('after the rollback');
 
+    await releases.suspend();
     const third = await publish(await way.version(marker.text, 'not at all', '3'), 'third');
+    await expectHidden('before it is removed', await commands(third, /^release diff$/));
+    await releases.patch({ spec: { suspend: false } });
     await releases.until(rolloutIs('Succeeded'));
     await releases.patch({ spec: { content: { helm: { values: { version: '1' } } } } });
     await releases.cluster.api.must('POST', releasesPath(releases.namespace).replace(/releases$/, 'fleets'), {

@@ -69,9 +69,10 @@ spec:
             - { name: work, mountPath: /tmp }
             - { name: convoy-ca, mountPath: /etc/convoy/ca, readOnly: true }
       volumes:
-        # Fetched sources, and the files that kustomize and helm read.
+        # Fetched sources, and the files that kustomize and helm read. Usually a few MiB. The limit covers the worst
+        # case: a cache of 512 MiB, 16 fetches with a repository and an archive of 256 MiB each, and the renders.
         - name: work
-          emptyDir: { sizeLimit: 1Gi }
+          emptyDir: { sizeLimit: 10Gi }
         # Private certificate authorities.
         - name: convoy-ca
           configMap: { name: convoy-ca, optional: true }

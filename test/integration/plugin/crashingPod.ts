@@ -6,6 +6,7 @@ import type { ApiAccess } from '../../controlplane/apiAccess.ts';
 import type { Cluster } from '../../controlplane/cluster.ts';
 import { applied, condition, digest, entry, health } from '../../unit/plugin/release.ts';
 import { createHandmade } from './handmade.ts';
+import type { Content } from '../../../api/release.ts';
 
 const NODE = 'with-logs';
 
@@ -33,7 +34,7 @@ export async function startLogServer(
 /** Creates a node with the simulated kubelet, a crashing pod on it, and a Release that has applied the pod. */
 export async function createCrashingPod(
   api: ApiAccess,
-  { namespace, port }: { namespace: string; port: number },
+  { namespace, port, content = {} }: { namespace: string; port: number; content?: Content },
 ): Promise<void> {
   await api.must('POST', '/api/v1/nodes', {
     metadata: { name: NODE },
@@ -53,7 +54,7 @@ export async function createCrashingPod(
   });
   await api.waitForNamed(pods, 'web', ({ status }) => JSON.stringify(status).includes('CrashLoopBackOff'));
   await createHandmade(api, {
-    ...{ namespace, name: 'shop', spec: { healthAssessment: {} } },
+    ...{ namespace, name: 'shop', spec: { healthAssessment: {}, content } },
     status: {
       conditions: [condition('Ready', 'False', 'Degraded', 'Pod web is Degraded')],
       lastAttempted: { renderRef: digest('a'), at: new Date().toISOString() },

@@ -2,7 +2,7 @@ import { test } from 'vitest';
 import { slowness } from '../../controlplane/limits.ts';
 import { tarGzOf } from '../../support/archive.ts';
 import { configMap, usePlatform } from './platform.ts';
-import { expectWithin } from '../../support/timeLimits.ts';
+import { expectWithin, TIMED_ONLY } from '../../support/timeLimits.ts';
 
 const platform = usePlatform();
 
@@ -38,33 +38,37 @@ async function timed(request: () => Promise<unknown>): Promise<number> {
   return performance.now() - started;
 }
 
-test(`Rendering charts with ${DOCUMENTS} documents delays neither the webhook nor the gates of others`, async () => {
-  const files = Object.entries(CHART).map(([path, content]) => ({ path, content }));
-  const binaryData = { 'chart.tgz': tarGzOf(files).toString('base64') };
-  const maps = `/api/v1/namespaces/${platform.home}/configmaps`;
-  await platform.mallory.must('POST', maps, { metadata: { name: 'chart' }, binaryData });
-  const url = await platform.controller.url;
-  const over = new AbortController();
-  const webhook: number[] = [];
-  const loop: number[] = [];
-  const measure = async (): Promise<void> => {
-    const neighbours = `/api/v1/namespaces/${platform.neighbour}/configmaps?dryRun=All`;
-    while (!over.signal.aborted) {
-      // The webhook reviews each object, and gates are opened by the event loop that also answers /healthz.
-      webhook.push(await timed(() => platform.admin.must('POST', neighbours, configMap('probe'))));
-      loop.push(await timed(() => fetch(`${url}/healthz`).then((answer) => answer.text())));
+test(
+  `Rendering charts with ${DOCUMENTS} documents delays neither the webhook nor the gates of others`,
+  TIMED_ONLY,
+  async () => {
+    const files = Object.entries(CHART).map(([path, content]) => ({ path, content }));
+    const binaryData = { 'chart.tgz': tarGzOf(files).toString('base64') };
+    const maps = `/api/v1/namespaces/${platform.home}/configmaps`;
+    await platform.mallory.must('POST', maps, { metadata: { name: 'chart' }, binaryData });
+    const url = await platform.controller.url;
+    const over = new AbortController();
+    const webhook: number[] = [];
+    const loop: number[] = [];
+    const measure = async (): Promise<void> => {
+      const neighbours = `/api/v1/namespaces/${platform.neighbour}/configmaps?dryRun=All`;
+      while (!over.signal.aborted) {
+        // The webhook reviews each object, and gates are opened by the event loop that also answers /healthz.
+        webhook.push(await timed(() => platform.admin.must('POST', neighbours, configMap('probe'))));
+        loop.push(await timed(() => fetch(`${url}/healthz`).then((answer) => answer.text())));
+      }
+    };
+    const measuring = measure();
+    for (let round = 0; round < ROUNDS; round += 1) {
+      const content = { type: 'helm', helm: { values: { round } } };
+      const spec = { source: { configMap: { name: 'chart' } }, content };
+      await platform.refuses(spec, /ConfigMap map-0 .* is already defined/);
     }
-  };
-  const measuring = measure();
-  for (let round = 0; round < ROUNDS; round += 1) {
-    const content = { type: 'helm', helm: { values: { round } } };
-    const spec = { source: { configMap: { name: 'chart' } }, content };
-    await platform.refuses(spec, /ConfigMap map-0 .* is already defined/);
-  }
-  over.abort();
-  await measuring;
-  const found = { webhook: percentile(webhook, 0.99), loop: percentile(loop, 0.99) };
-  console.log(`${loop.length} probes, p99: ${JSON.stringify(found)}`);
-  expectWithin('an answer of the webhook (ms)', found.webhook, LIMIT_MS);
-  expectWithin('an answer of the controller (ms)', found.loop, LIMIT_MS);
-});
+    over.abort();
+    await measuring;
+    const found = { webhook: percentile(webhook, 0.99), loop: percentile(loop, 0.99) };
+    console.log(`${loop.length} probes, p99: ${JSON.stringify(found)}`);
+    expectWithin('an answer of the webhook (ms)', found.webhook, LIMIT_MS);
+    expectWithin('an answer of the controller (ms)', found.loop, LIMIT_MS);
+  },
+);

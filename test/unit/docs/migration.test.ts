@@ -51,11 +51,8 @@ function objectsIn({ stages }: PlanWave): string {
 }
 
 describe.each(TOOLS)('The guide for users of %s', (tool) => {
-  it('links to its example, and shows files as they are', async () => {
-    const guide = await guideFor(tool);
-    expect(guide).toContain(`](../${exampleFolder(tool)}/after.yaml)`);
-    for (const [, path = '', text] of guide.matchAll(SHOWN_FILE))
-      expect(text).toBe(await readFile(join(ROOT, path), 'utf8'));
+  it('links to its example', async () => {
+    expect(await guideFor(tool)).toContain(`](../${exampleFolder(tool)}/after.yaml)`);
   });
 
   it('has valid Releases', async () => {
@@ -64,6 +61,14 @@ describe.each(TOOLS)('The guide for users of %s', (tool) => {
     for (const { warnings, problems } of releases.map(planned))
       expect({ warnings, problems }).toEqual({ warnings: [], problems: [] });
   });
+});
+
+it('The guides show files as they are', async () => {
+  const guides = (await Promise.all(TOOLS.map(guideFor))).join('\n');
+  const shown = [...guides.matchAll(SHOWN_FILE)];
+  expect(shown.length).toBeGreaterThan(0);
+  expect(shown).toHaveLength(guides.split('```yaml').length - 1);
+  for (const [, path = '', text] of shown) expect(text).toBe(await readFile(join(ROOT, path), 'utf8'));
 });
 
 it('The guide for users of kapp says in which order the objects of its example are applied', async () => {

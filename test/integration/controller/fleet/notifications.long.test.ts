@@ -30,6 +30,7 @@ test('a Slack endpoint that hangs delays no tick', async () => {
   const metrics = await controller.metrics();
   const slow = /^convoy_fleet_tick_duration_seconds_bucket\{le="1"\} (\d+)$/m.exec(metrics)?.[1];
   const all = /^convoy_fleet_tick_duration_seconds_count (\d+)$/m.exec(metrics)?.[1];
+  expect(Number(all)).toBeGreaterThan(0);
   expect(slow).toBe(all);
   expect(metrics).toContain('convoy_fleet_notifications_failed_total 0');
 });

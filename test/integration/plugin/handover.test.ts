@@ -14,6 +14,7 @@ import { configMapYaml } from '../../support/releases.ts';
 import { deploymentIn, sourceOf } from '../../support/wavedObjects.ts';
 import { documents, useReleases } from '../controller/fixture.ts';
 import { useConvoy } from './plugin.ts';
+import { LONG_ONLY } from '../../support/size.ts';
 
 // The real helm installs its release. The controllers of Argo CD and Flux do not run: their objects, field managers and labels are set here.
 
@@ -112,7 +113,7 @@ test('An Application of Argo CD is handed over by the printed steps', async () =
   await handOver(`kubectl get applications -n ${releases.namespace} -o yaml | kubectl convoy import -f -`);
 });
 
-test('A Kustomization of Flux is handed over by the printed steps', async () => {
+test('A Kustomization of Flux is handed over by the printed steps', LONG_ONLY, async () => {
   const url = await appliedBy('--server-side', '--field-manager=kustomize-controller');
   await apply(
     stringify({
@@ -141,30 +142,34 @@ async function installedByHelm(...flags: string[]): Promise<string> {
   return server.url;
 }
 
-test('A release of Helm is handed over by the printed steps', async () => {
+test('A release of Helm is handed over by the printed steps', LONG_ONLY, async () => {
   const url = await installedByHelm('-n', releases.namespace, '--set', 'apiToken=canary');
   await handOver(`kubectl convoy import helm/shop -n ${releases.namespace} --repo ${url}`);
   expect(await kubectl('get', 'secrets', '-l', 'owner=helm', '-o', 'name')).toBe('');
 });
 
-test('A HelmRelease whose record is in another namespace is continued, and not installed again', async () => {
-  const url = await installedByHelm('-n', releases.namespace);
-  const storageNamespace = await createNamespace(releases.cluster.api, 'storage');
-  const records = `kubectl get secrets -n ${releases.namespace} -l owner=helm -o yaml`;
-  await shell(
-    `${records} | sed 's/${releases.namespace}/${storageNamespace}/' | kubectl create -f -`,
-    await testFolder(),
-  );
-  await kubectl('delete', 'secrets', '-l', 'owner=helm');
-  const spec = { chart: 'shop', version: '1.0.0', sourceRef: { kind: 'HelmRepository', name: 'shop' } };
-  await apply(
-    stringify({
-      ...{ apiVersion: 'helm.toolkit.fluxcd.io/v2', kind: 'HelmRelease', metadata: { name: 'shop' } },
-      spec: { storageNamespace, chart: { spec } },
-    }),
-  );
-  await handOver(
-    `kubectl get helmreleases -n ${releases.namespace} -o yaml | kubectl convoy import -f - --repo ${url}`,
-  );
-  expect(await kubectl('get', 'secrets', '-l', 'owner=helm', '-o', 'name')).toBe('');
-});
+test(
+  'A HelmRelease whose record is in another namespace is continued, and not installed again',
+  LONG_ONLY,
+  async () => {
+    const url = await installedByHelm('-n', releases.namespace);
+    const storageNamespace = await createNamespace(releases.cluster.api, 'storage');
+    const records = `kubectl get secrets -n ${releases.namespace} -l owner=helm -o yaml`;
+    await shell(
+      `${records} | sed 's/${releases.namespace}/${storageNamespace}/' | kubectl create -f -`,
+      await testFolder(),
+    );
+    await kubectl('delete', 'secrets', '-l', 'owner=helm');
+    const spec = { chart: 'shop', version: '1.0.0', sourceRef: { kind: 'HelmRepository', name: 'shop' } };
+    await apply(
+      stringify({
+        ...{ apiVersion: 'helm.toolkit.fluxcd.io/v2', kind: 'HelmRelease', metadata: { name: 'shop' } },
+        spec: { storageNamespace, chart: { spec } },
+      }),
+    );
+    await handOver(
+      `kubectl get helmreleases -n ${releases.namespace} -o yaml | kubectl convoy import -f - --repo ${url}`,
+    );
+    expect(await kubectl('get', 'secrets', '-l', 'owner=helm', '-o', 'name')).toBe('');
+  },
+);
