@@ -25,14 +25,8 @@ function* checkObject(value: unknown): Generator<ObjectFinding> {
     return;
   }
   const { apiVersion, kind, metadata } = value;
-  if (!isSet(apiVersion) && !isSet(kind) && !isSet(metadata)) {
-    yield [
-      'apiVersion, kind and metadata are missing',
-      'add them, or leave the file out with spec.content.exclude',
-    ];
-    return;
-  }
-  yield* checkText('apiVersion', apiVersion, GROUP_VERSION);
+  if (isSet(apiVersion) || isSet(kind)) yield* checkText('apiVersion', apiVersion, GROUP_VERSION);
+  else yield ['apiVersion is missing', 'add it, or leave the file out with spec.content.exclude'];
   yield* checkText('kind', kind, KIND);
   if (metadata === undefined || metadata === null) {
     yield ['metadata.name is missing', 'add a name'];

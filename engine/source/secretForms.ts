@@ -17,9 +17,12 @@ function json(text: string): string {
   return JSON.stringify(text).slice(1, -1);
 }
 
-/** What is left of a value however often it is quoted or indented. */
+/** What is left of a value however often it is quoted or indented. The keys of JSON, such as `"password":`, are no secret. */
 export function piecesOf(value: string): string[] {
-  return value.split(SPECIAL).map((piece) => piece.trim());
+  return value
+    .replaceAll(/"[^"\\\n]*": ?/g, '"')
+    .split(SPECIAL)
+    .map((piece) => piece.trim());
 }
 
 /** The forms in which a value may appear in a message or an object. */

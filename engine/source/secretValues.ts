@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../api/object.ts';
 import type { StoredRender } from '../../api/storedRender.ts';
 import { isMap } from '../objects/value.ts';
-import { FRAGMENT } from './secretForms.ts';
+import { FRAGMENT, piecesOf } from './secretForms.ts';
 import { isSecretObject } from './secretObject.ts';
 
 /** Limit for the values of its own Secrets, in characters. Passwords come first: long values are files. */
@@ -16,13 +16,19 @@ export function secretValuesOf({ text, hidden }: StoredRender): string[] {
   const objects = (JSON.parse(text) as unknown[]).filter(isObject);
   const others = JSON.stringify(objects.filter((object) => !isSecretObject(object)));
   let room = MAX_OWN;
-  const own = [...new Set(objects.filter(isSecretObject).flatMap(plainValues))]
+  const own = [...new Set(objects.filter(isSecretObject).flatMap(plainValues).flatMap(partsOf))]
     .filter((value) => value.length >= FRAGMENT)
     .sort((a, b) => a.length - b.length)
     .filter((value) => (room -= value.length) >= 0)
     // The name of a database or a host is often in a Secret, and also where everybody can read it.
     .filter((value) => !others.includes(JSON.stringify(value).slice(1, -1)));
   return [...hidden, ...own];
+}
+
+/** A file has words that are everywhere, so each of its pieces is judged on its own. */
+function partsOf(value: string): string[] {
+  const pieces = piecesOf(value).filter((piece) => piece.length >= FRAGMENT);
+  return pieces.length === 0 ? [value] : pieces;
 }
 
 function isObject(value: unknown): value is KubeObject {

@@ -7,24 +7,25 @@ import {
 } from '../../engine/source/files.ts';
 import type { ChartContext } from '../../source/chart/build.ts';
 import { chartSteps } from '../../source/chart/steps.ts';
-import { build, type ChartValues } from '../../source/pipeline/build.ts';
+import { build } from '../../source/pipeline/build.ts';
 import { manifestsOf, plainFilesOf } from '../../source/pipeline/manifests.ts';
 import type { Occasion } from '../../engine/objects/kubeObject.ts';
 import type { ChartParts } from '../../engine/source/fetched.ts';
 import { type Budget, budgetOf, withBudget } from '../../source/programs/budget.ts';
 import { usageProblem } from '../cli/problem.ts';
 import { withDecryption } from '../../source/sops/decryption.ts';
+import type { FetchedValues } from '../../source/read/read.ts';
 
 export interface PipelineInput {
   files: SourceFile[];
   archives?: SourceArchive[] | undefined;
   parts?: ChartParts | undefined;
   /** Those of `helm.valuesFrom`. */
-  values?: ChartValues;
+  values?: FetchedValues;
   variables: ReadonlyMap<string, string> | undefined;
 }
 
-const NO_VALUES: ChartValues = { texts: [], names: [], secret: new Set() };
+const NO_VALUES: FetchedValues = { texts: [], names: [], secret: new Set(), hidden: [] };
 
 /** Without a cluster, nothing is looked up and nothing was stored. */
 const OFFLINE: Omit<ChartContext, 'steps'> = {

@@ -18,8 +18,6 @@ export type Recipe =
   | { kustomize: { program: string; content: Content } }
   | { output: PackedRender; occasion: Occasion };
 
-export type ChartValues = Pick<FetchedValues, 'texts' | 'names' | 'secret'>;
-
 export interface Built {
   /** Undefined for plain YAML. */
   recipe: Recipe | undefined;
@@ -34,7 +32,7 @@ export interface Built {
  */
 export async function build(
   { metadata, spec, status = {} }: Pick<Release, 'metadata' | 'spec' | 'status'>,
-  { source, values }: { source: Files & ChartParts; values: ChartValues },
+  { source, values }: { source: Files & ChartParts; values: FetchedValues },
   context: ChartContext,
 ): Promise<Built> {
   const { path = DEFAULTS.contentPath, helm = {}, ...content } = spec.content ?? {};
@@ -64,7 +62,7 @@ export async function build(
     remotes: content.remotes,
     input,
   };
-  const chart = await buildDiscreetly({ metadata, status }, { source, work, secret: values.secret }, context);
+  const chart = await buildDiscreetly({ metadata, status }, { source, work, values }, context);
   const occasion = { ...chart.render, ...(wantsDeleteHooks(spec) && { deleteHooks: true }) };
   return { recipe: { output: chart.output, occasion }, chart };
 }

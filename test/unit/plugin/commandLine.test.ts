@@ -86,6 +86,7 @@ describe('flags', () => {
       selector: undefined,
       filenames: [],
       rules: [],
+      shippedRules: true,
       output: 'table',
       headers: true,
       watch: false,

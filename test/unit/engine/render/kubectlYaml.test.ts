@@ -73,6 +73,8 @@ test('Convoy turns any number as a key, and any binary value, into the same text
   );
   const fields = fc
     .sample(fc.tuple(key, fc.uint8Array()), { seed: 1, numRuns: 3000 })
+    // Its last digit depends on the version of Go that kubectl was built with.
+    .filter(([name]) => Math.abs(Number(name)) !== 2 ** -12)
     .map(([name, bytes]) => `- ${name}: !!binary ${Buffer.from(bytes).toString('base64')}\n`);
   const text = `apiVersion: v1\nkind: Test\nmetadata: {name: NAME}\nvalue:\n${fields.join('')}`;
   const [theirs] = await resultsOfKubectl([text]);

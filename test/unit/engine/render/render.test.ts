@@ -168,7 +168,7 @@ describe('Rendering a source', () => {
       { path: 'c.yaml', content: WIDGET },
     ];
     const lines = messageOf(() => render(files, {}, OPTIONS)).split('\n');
-    expect(lines.map((line) => line.slice(0, 6))).toEqual(['a.yaml', 'b.yaml', 'c.yaml']);
+    expect(lines.map((line) => line.slice(0, 6))).toEqual(['a.yaml', 'a.yaml', 'a.yaml', 'b.yaml', 'c.yaml']);
   });
 
   test('fails without objects, unless the Release allows it', () => {

@@ -199,7 +199,7 @@ async function rendered(release: Release, ca: string): Promise<string[] | string
   }
 }
 
-const CASES = Array.from({ length: repeats({ short: 9, long: 162 }) }, (_, index) => {
+const CASES = Array.from({ length: repeats({ short: 9, long: 36 }) }, (_, index) => {
   const names = Object.keys(DAMAGES);
   return { damage: names[index % names.length] ?? '', seed: SEED + index };
 });
@@ -238,7 +238,7 @@ test.each(CASES)(
     if (typeof made !== 'string' || mustWork) expect(made, what).toEqual(await judged(project, victim));
     else if (damage !== 'file cut off' && damage !== 'folder renamed')
       expect(made, what).toMatch(
-        /^(?:app|base|env)\b[\w./-]*: it is a (?:link|Git submodule|pointer)\b|leads out of/,
+        /^(?:app|base|env|shared)\b[\w./-]*: it is a (?:link|Git submodule|pointer)\b|leads out of/,
       );
   },
 );

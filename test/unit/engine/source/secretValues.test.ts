@@ -1,0 +1,29 @@
+import { expect, test } from 'vitest';
+import { valuesIn } from '../../../../engine/source/redaction.ts';
+import { secretValuesOf } from '../../../../engine/source/secretValues.ts';
+
+test('The list of a render has its stored values, and what is only in its own Secrets', () => {
+  const stringData = {
+    host: 'db.shop.example',
+    short: 'admin',
+    file: 'group_by: ["namespace"]\ntoken: "only-in-the-secret"',
+  };
+  const data = { login: btoa('{"registry.example":{"password":"of-the-registry"}}') };
+  const objects = [
+    {
+      apiVersion: 'v1',
+      kind: 'ConfigMap',
+      metadata: { namespace: 'shop' },
+      data: { host: 'db.shop.example' },
+    },
+    { apiVersion: 'v1', kind: 'Secret', stringData, data },
+  ];
+  const values = secretValuesOf({ text: JSON.stringify(objects), hidden: ['looked up'] });
+  expect(values).toEqual(['looked up', 'group_by: [', 'of-the-registry', 'only-in-the-secret']);
+});
+
+test('A value is stored with a render that has it in any form, and with no other', () => {
+  const text = JSON.stringify([JSON.stringify('a\\b"c'), 'KQ81Z7733W', btoa('me:correcthorse'), '123']);
+  const found = ['a\\b"c', 'Kq81z7733w9Xa', 'correcthorse', '123'];
+  expect(valuesIn(text, [...found, 'batterystaple', '12'])).toEqual(found);
+});
