@@ -9,7 +9,7 @@ import { RENDER_LIMITS } from '../objects/limits.ts';
 
 /** A value that starts like this is ciphertext even if it was cut off. Within a text, it has to be complete. */
 const VALUE =
-  /^\s*ENC\[AES256_GCM,|ENC\[AES256_GCM,data:[\w+/=]*,iv:[\w+/=]{16,},tag:[\w+/=]{16,},type:(?!comment)/;
+  /^\s*ENC\[AES256_GCM,data:[\w+/=,:]*\]?\s*$|ENC\[AES256_GCM,data:[\w+/=]*,iv:[\w+/=]{16,},tag:[\w+/=]{16,},type:(?!comment)/;
 /** The end of a whole encrypted file, in any format. An application can decrypt that. */
 const MAC = /\b(?:sops_)?mac["']?\s*[:=]\s*["']?ENC\[AES256_GCM,/;
 
@@ -56,7 +56,9 @@ function decoded(secret: KubeObject): object {
   if (!isMap(data)) return secret;
   const plain = Object.entries(data).map(([key, value]) => [
     key,
-    typeof value === 'string' ? Buffer.from(value, 'base64').toString('latin1') : value,
+    typeof value === 'string' && !value.includes(CIPHERTEXT)
+      ? Buffer.from(value, 'base64').toString('latin1')
+      : value,
   ]);
   return { ...secret, data: Object.fromEntries(plain) as object };
 }

@@ -74,8 +74,8 @@ export function bundled(root: Schema, path: string, files: readonly SourceFile[]
     if (own !== undefined) pointers.set(own, pointer);
     if (own !== undefined) delete schema['$id'];
     // They check nothing, and may look like references.
-    delete schema['default'];
-    delete schema['examples'];
+    if (namesAny(schema['default'])) delete schema['default'];
+    if (namesAny(schema['examples'])) delete schema['examples'];
     const bases = [file, own ?? base] as const;
     places.push({ schema, pointer, bases });
     for (const [keyword, value] of Object.entries(schema).filter(([name]) => !COMPARED.has(name))) {
@@ -95,6 +95,8 @@ export function bundled(root: Schema, path: string, files: readonly SourceFile[]
     const file = pointers.has(address) ? undefined : byAddress.get(address);
     const schema = file && parsedSchema(textOf(file));
     if (!isMap(schema)) return pointers.get(address);
+    // One document has one draft, and a schema may be invalid in another.
+    if (draftOf(schema['$schema'] ?? root['$schema']) !== draftOf(root['$schema'])) return undefined;
     delete schema['$schema'];
     return add(address, schema, `/${FILES}/${added.push(schema) - 1}`);
   };
@@ -109,6 +111,14 @@ export function bundled(root: Schema, path: string, files: readonly SourceFile[]
     if (pointer !== undefined) schema['$ref'] = `#${pointer}${fragment}`;
   }
   return { ...root, [FILES]: added };
+}
+
+function namesAny(value: unknown): boolean {
+  return namesIn(value).next().done !== true;
+}
+
+function draftOf(address: unknown): string {
+  return (typeof address === 'string' ? /draft[-/]([\d-]+)/.exec(address)?.[1] : undefined) ?? '2020-12';
 }
 
 function fileAddress(path: string): string {

@@ -31,7 +31,7 @@ export function withOwnSchemas(
     if (outside === undefined) return [{ path, content: JSON.stringify(whole) }];
     const target = JSON.stringify(withoutUrlSecrets(outside).slice(0, 200));
     notes.push(
-      `${path}: the values are not checked against this schema: it refers to ${target}, which is not in the chart: add that to the chart to have them checked`,
+      `${path}: the values are not checked against this schema: it refers to ${target}, which is outside of the chart, of another draft, or an anchor: refer to a file of the chart, with a JSON pointer`,
     );
     return [];
   });

@@ -14,7 +14,7 @@ export interface Gap {
 
 /** Names that are not given to folders. */
 const OF_FILE =
-  /\.(?:md|txt|rst|adoc|html|pdf|png|jpe?g|gif|svg|sh|py|go|tf|toml|lock|ya?ml|json)$|^(?:LICENSE|README|Makefile|Dockerfile|CODEOWNERS|\.\w+ignore)$/i;
+  /\.(?:md|txt|rst|adoc|html|pdf|png|jpe?g|gif|svg|sh|py|go|tf|toml|lock|env|ya?ml|json)$|^(?:LICENSE|README|Makefile|Dockerfile|CODEOWNERS|\.\w+ignore)$/i;
 
 export function mayBeFolder(link: string): boolean {
   return !OF_FILE.test(posix.basename(link));

@@ -63,7 +63,8 @@ export function fragmentsOf(run: string): string[] {
   return Array.from({ length: run.length - FRAGMENT + 1 }, (_, at) => run.slice(at, at + FRAGMENT));
 }
 
-/** Whether a fragment is from a generated password or token, and not from words such as `production` or `ConfigMap`. */
+/** Whether a fragment is from a generated password or token, and not from words such as `production`, `ConfigMap` or `v1alpha1`. */
 export function looksGenerated(fragment: string): boolean {
+  if (/alpha\d|beta\d|\d(?:alpha|beta)/.test(fragment)) return false;
   return /\d/.test(fragment) || (/[a-z]/.test(fragment) && /(?:[A-Z][a-z]*){3}/.test(fragment));
 }

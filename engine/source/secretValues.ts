@@ -28,6 +28,9 @@ export function secretValuesOf({ text, hidden }: StoredRender): string[] {
 /** A file has words that are everywhere, so each of its pieces is judged on its own. */
 function partsOf(value: string): string[] {
   const pieces = piecesOf(value).filter((piece) => piece.length >= FRAGMENT);
+  const isConfiguration =
+    value.split('\n').filter((line) => /^[\s"-]*\w[\w.-]*"? ?[:=]/.test(line)).length > 1;
+  if (isConfiguration) return pieces.filter((piece) => !/^[A-Za-z][a-z]{0,10}$/.test(piece));
   return pieces.length === 0 ? [value] : pieces;
 }
 

@@ -24,6 +24,7 @@ export function maySelect(
     const [start = ''] = pattern.split(/[*?]/);
     return start.startsWith(folder) || (start !== pattern && folder.startsWith(start));
   };
-  const matchesAll = (pattern: string): boolean => pattern.endsWith('*') && globMatches(pattern, folder);
+  const matchesAll = (pattern: string): boolean =>
+    pattern === path || (pattern.endsWith('*') && globMatches(pattern, folder));
   return include.some(mayMatch) && !exclude.some(matchesAll);
 }

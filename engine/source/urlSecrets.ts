@@ -1,5 +1,5 @@
 /** An address for ssh has a user that is no secret, such as `git`. */
-const URL_IN_TEXT = /\b(https?|oci|ssh):\/\/(?:([^\s/?#]*)@)?([^\s?#"'<>]*)(?:\?([^\s#"<>]*))?/gi;
+const URL_IN_TEXT = /\b(https?|oci|ssh):\/\/(?:([^\s/?#"<>]*)@)?([^\s?#"'<>]*)(?:\?([^\s#"<>]*))?/gi;
 /** Shorter values, such as that of `timeout=10s`, are no tokens. */
 const SHORTEST_TOKEN = 8;
 const PUBLIC_PARAMETER = /^(?:ref|version)=/;

@@ -183,10 +183,16 @@ async function placeOf(root: string, spec: Release['spec'] | undefined): Promise
   if (spec !== undefined && marked !== 'yaml' && contentTypeOf(spec) === 'yaml') {
     const what = marked === 'helm' ? 'a chart' : 'a kustomization';
     const note = `${join(root, path)} is ${what}, but the Release reads it as plain YAML: set spec.content.type: ${marked}`;
-    return { root, path, type: 'yaml', ...(content.type === undefined && { note }) };
+    const isMistake = content.type === undefined && (!isArchive(root) || (await hasChart(root)));
+    return { root, path, type: 'yaml', ...(isMistake && { note }) };
   }
   // With this type, a plain folder is built, too.
   return { root, path, type: marked === 'yaml' && content.type === 'kustomize' ? 'kustomize' : marked };
+}
+
+async function hasChart(archive: string): Promise<boolean> {
+  const paths = (await treeOf(archiveAt(archive))).below('.', NONE_IS_READ);
+  return paths.some((path) => basename(path) === 'Chart.yaml');
 }
 
 async function typeOf(name: string): Promise<ContentType> {

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { posix } from 'node:path';
 import type { Content } from '../../api/release.ts';
 import { problem } from '../../engine/objects/errors.ts';
-import { chartFolder } from '../../engine/render/chart.ts';
+import { chartFolder, textOf } from '../../engine/render/chart.ts';
 import { partOfChart } from '../../engine/render/templates.ts';
 import { isArchive, safePath, type SourceFile } from '../../engine/source/files.ts';
 import type { ChartInput } from '../programs/helm.ts';
@@ -18,9 +18,9 @@ import type { ChartParts, Files } from '../../engine/source/fetched.ts';
 import { sourceRoom } from '../read/archive.ts';
 import { NONE_IS_READ, type SourceTree, treeOf } from '../read/tree.ts';
 import type { Decryption } from '../sops/decryption.ts';
-import { filesOfChart } from './whole.ts';
+import { filesOfChart, refuseUnreadData } from './whole.ts';
 import { relativePath } from '../../engine/source/paths.ts';
-import { manifestText } from '../../engine/source/encoding.ts';
+import { manifestText, utf16Of } from '../../engine/source/encoding.ts';
 import { refuseEncryptedValues } from '../../engine/render/ciphertext.ts';
 
 /** How a chart is rendered, as plain data that can be sent to another process. */
@@ -65,16 +65,24 @@ export async function chartIn(
   }
   const values: string[] = [];
   const read = await valuesIn(elsewhere === undefined ? tree : await treeOf(elsewhere), valuesFiles);
-  for (const file of read) values.push(manifestText((await decryption.of(file)).content));
+  for (const file of read) values.push(valuesText(await decryption.of(file)));
   const valueNames = [...read.map((file) => file.path), ...input.valueNames];
   for (const [index, text] of [...values, ...input.values].entries())
     refuseEncryptedValues(valueNames[index] ?? '', text);
+  files = await withSubcharts(files, folder);
+  refuseUnreadData(files, folder, elsewhere === undefined ? decryption.files : []);
   return {
     program,
     folder,
-    files: await withSubcharts(files, folder),
+    files,
     input: { ...input, values: [...values, ...input.values], valueNames },
   };
+}
+
+/** The byte order mark of UTF-8 stays, since the text is part of the input digest. */
+function valuesText(file: SourceFile): string {
+  const { content } = file;
+  return typeof content !== 'string' && utf16Of(content) !== undefined ? manifestText(content) : textOf(file);
 }
 
 /** The charts that the one at a path of the source depends on and lacks. @throws RenderError, SourceError */

@@ -3,33 +3,62 @@ import { textOf } from '../../engine/render/chart.ts';
 import { ignoredBy } from '../../engine/render/helmIgnore.ts';
 import { partOfChart } from '../../engine/render/templates.ts';
 import type { SourceFile } from '../../engine/source/files.ts';
-import { type Gap, isPointer, refusePointers } from '../../engine/source/gaps.ts';
+import { isPointer, refusePointers } from '../../engine/source/gaps.ts';
 import { relativePath } from '../../engine/source/paths.ts';
 import type { SourceTree } from '../read/tree.ts';
+import { problem } from '../../engine/objects/errors.ts';
+import { isEncrypted } from '../../engine/source/encrypted.ts';
+import { refuseEncryptedValues } from '../../engine/render/ciphertext.ts';
 
 /** Data that helm itself reads. Other data only reaches the output through `.Files`. */
 const READ_BY_HELM = /(?:^|\/)(?:(?:Chart|requirements|values)\.(?:yaml|lock|schema\.json)$|crds\/)/;
 
 /** All files in the folder of a chart. @throws RenderError, SourceError if one that helm would use is not there */
 export async function filesOfChart(tree: SourceTree, folder: string): Promise<SourceFile[]> {
-  const [ignoreFile] = await tree.read([posix.join(folder, '.helmignore')]);
-  const isIgnored = ignoredBy(textOf(ignoreFile));
-  const unread: Gap[] = [];
-  const isRead = (gap: Gap): boolean => {
-    if (isIgnored(relativePath(folder, gap.path), gap.mayBeFolder)) return false;
-    if (gap.mayBeFolder || isUsedByHelm(gap.path, folder)) return true;
-    unread.push(gap);
-    return false;
-  };
-  const files = await tree.readWithPointers(tree.below(folder, isRead));
-  const pointers = files
-    .filter(isPointer)
-    .filter(({ path }) => !isIgnored(relativePath(folder, path), false));
-  if (pointers.length + unread.length === 0) return files;
-  const readsData = files.some((file) => textOf(file).includes('.Files'));
-  refusePointers(pointers.filter(({ path }) => readsData || isUsedByHelm(path, folder)));
-  if (readsData && unread[0] !== undefined) throw unread[0].error();
+  const isIgnored = ignoredIn(await tree.read([posix.join(folder, '.helmignore')]), folder);
+  const paths = tree.below(folder, (gap) => !isIgnored(gap.path, gap.mayBeFolder));
+  const files = await tree.readWithPointers(paths);
+  refusePointers(
+    files.filter(isPointer).filter(({ path }) => !isIgnored(path) && isUsedByHelm(path, folder)),
+  );
   return files;
+}
+
+/**
+ * Refuses what only stands for the data of a chart.
+ * @param files with those of its dependencies, whose templates can read its files
+ * @param decrypted the paths of values files that are decrypted, and so override their own ciphertext
+ * @throws RenderError
+ */
+export function refuseUnreadData(
+  files: readonly SourceFile[],
+  folder: string,
+  decrypted: readonly string[],
+): void {
+  const isIgnored = ignoredIn(files, folder);
+  const pointers = files.filter(isPointer).filter(({ path }) => !isIgnored(path));
+  if (pointers.length > 0 && files.some((file) => textOf(file).includes('.Files'))) refusePointers(pointers);
+  for (const file of files.filter(({ path }) => path.endsWith('values.yaml') && !decrypted.includes(path))) {
+    if (!DEFAULTS.test(relativePath(folder, file.path))) continue;
+    if (isEncrypted(file.content))
+      throw problem(
+        file.path,
+        'it is encrypted with SOPS, and helm reads it as it is',
+        'name it in spec.content.helm.valuesFiles, and set spec.content.decryption',
+      );
+    refuseEncryptedValues(file.path, textOf(file));
+  }
+}
+
+const DEFAULTS = /^(?:charts\/[^/]+\/)*values\.yaml$/;
+
+function ignoredIn(
+  files: readonly SourceFile[],
+  folder: string,
+): (path: string, isFolder?: boolean) => boolean {
+  const own = posix.join(folder, '.helmignore');
+  const isIgnored = ignoredBy(textOf(files.find(({ path }) => path === own)));
+  return (path, isFolder = false) => isIgnored(relativePath(folder, path), isFolder);
 }
 
 function isUsedByHelm(path: string, folder: string): boolean {

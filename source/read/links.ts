@@ -1,4 +1,4 @@
-import { brokenLink, type Gap } from '../../engine/source/gaps.ts';
+import { brokenLink, type Gap, mayBeFolder } from '../../engine/source/gaps.ts';
 import { pathsBelow, withFoldersAbove } from '../../engine/source/paths.ts';
 
 /** The entries of all archives of a source, by their paths. */
@@ -38,7 +38,12 @@ export function followLinks(entries: Entries, spend: () => void): Linked {
     const real = resolved(entry, { ...entries, folders });
     const gap = gaps.get(real ?? '');
     if (real === undefined) linked.gaps.push(brokenLink(path, links.get(entry) ?? ''));
-    else if (gap !== undefined) linked.gaps.push({ ...gap, path });
+    else if (gap !== undefined)
+      linked.gaps.push({
+        ...gap,
+        path,
+        mayBeFolder: gap.mayBeFolder && (!links.has(entry) || mayBeFolder(path)),
+      });
     else if (files.has(real)) linked.files.set(path, real);
     else if (real !== '' && !open.includes(real))
       for (const rest of pathsBelow(sorted, real)) add(path + rest, real + rest, [...open, real]);

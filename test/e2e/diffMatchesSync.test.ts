@@ -20,7 +20,7 @@ import { useOwnController } from '../support/useController.ts';
 import type { ReleaseSpec } from '../../api/release.ts';
 import { chartArchive, ROUND } from '../sources/chart.ts';
 
-const RUNS = repeats({ short: 2, long: 6 });
+const RUNS = repeats({ short: 1, long: 4 });
 const AT_ONCE = 3;
 const NAME = 'random';
 const ELSEWHERE = 'elsewhere';

@@ -127,22 +127,26 @@ async function refuseWithValues(): Promise<void> {
     .toBe(422);
 }
 
-test('No Secret value is leaked when a Secret is applied, edited by another user, updated and rolled back', async () => {
-  await applyFirstVersion();
-  await runAllCommands();
-  const path = `/api/v1/namespaces/${namespace()}/secrets/keys`;
-  await cluster.api.must('PATCH', path, { stringData: { password: `${CANARY}-by-hand` } });
-  await expect
-    .poll(async () => (await cluster.api.must('GET', path))['data'])
-    .toMatchObject({ password: base64(`${CANARY}1`) });
-  await write(secretYaml('2'), copyYaml, store({ fail: 'crash' }));
-  await releases.until(({ status }) => status?.rollout?.state === 'RolledBack');
-  const [, , , diff] = await runAllCommands();
-  expect(diff?.stdout).toContain('(hidden, before)');
-  await convoy(['release', 'sync', NAME, '-n', namespace(), '--force']);
-  await releases.until(({ status }) => status?.rollout?.state === 'Progressing');
-  await runAllCommands();
-});
+test(
+  'No Secret value is leaked when a Secret is applied, edited by another user, updated and rolled back',
+  LONG_ONLY,
+  async () => {
+    await applyFirstVersion();
+    await runAllCommands();
+    const path = `/api/v1/namespaces/${namespace()}/secrets/keys`;
+    await cluster.api.must('PATCH', path, { stringData: { password: `${CANARY}-by-hand` } });
+    await expect
+      .poll(async () => (await cluster.api.must('GET', path))['data'])
+      .toMatchObject({ password: base64(`${CANARY}1`) });
+    await write(secretYaml('2'), copyYaml, store({ fail: 'crash' }));
+    await releases.until(({ status }) => status?.rollout?.state === 'RolledBack');
+    const [, , , diff] = await runAllCommands();
+    expect(diff?.stdout).toContain('(hidden, before)');
+    await convoy(['release', 'sync', NAME, '-n', namespace(), '--force']);
+    await releases.until(({ status }) => status?.rollout?.state === 'Progressing');
+    await runAllCommands();
+  },
+);
 
 test('No Secret value is leaked when an update of an immutable Secret is rejected', LONG_ONLY, async () => {
   await applyFirstVersion('immutable: true\n');
@@ -165,25 +169,29 @@ test('No Secret value is leaked when an admission policy rejects a Secret with a
   await runAllCommands();
 });
 
-test('No Secret value is leaked when drift is reported in manual mode and the dry run fails with a message that quotes it', async () => {
-  const { content = {} } = SPEC;
-  await write(secretYaml('1'), copyYaml);
-  await releases.create({
-    source: { configMap: { name: 'source' } },
-    content,
-    syncPolicy: { mode: 'Manual' },
-  });
-  await releases.ready('WaitingForSync');
-  await convoy(['release', 'sync', NAME, '-n', namespace()]);
-  await releases.ready('Applied');
-  await refuseWithValues();
-  const path = `/api/v1/namespaces/${namespace()}/secrets/keys`;
-  await cluster.api.must('PATCH', path, { stringData: { password: `${CANARY}-by-hand` } });
-  const reported = await releases.until((release) => readyMessage(release).startsWith('Drifted: '));
-  expect(readyMessage(reported)).toContain('too weak: (a value from a Secret) and (a value from a Secret)');
-  await releases.event('Warning', 'Drifted', 'too weak: (a value from a Secret)');
-  await runAllCommands();
-});
+test(
+  'No Secret value is leaked when drift is reported in manual mode and the dry run fails with a message that quotes it',
+  LONG_ONLY,
+  async () => {
+    const { content = {} } = SPEC;
+    await write(secretYaml('1'), copyYaml);
+    await releases.create({
+      source: { configMap: { name: 'source' } },
+      content,
+      syncPolicy: { mode: 'Manual' },
+    });
+    await releases.ready('WaitingForSync');
+    await convoy(['release', 'sync', NAME, '-n', namespace()]);
+    await releases.ready('Applied');
+    await refuseWithValues();
+    const path = `/api/v1/namespaces/${namespace()}/secrets/keys`;
+    await cluster.api.must('PATCH', path, { stringData: { password: `${CANARY}-by-hand` } });
+    const reported = await releases.until((release) => readyMessage(release).startsWith('Drifted: '));
+    expect(readyMessage(reported)).toContain('too weak: (a value from a Secret) and (a value from a Secret)');
+    await releases.event('Warning', 'Drifted', 'too weak: (a value from a Secret)');
+    await runAllCommands();
+  },
+);
 
 test.each([
   ['a value of another type', `stringData: {password: {nested: "${CANARY}"}}`, 'RenderFailed'],

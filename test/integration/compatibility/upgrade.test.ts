@@ -18,7 +18,7 @@ const cluster = useAuditedCluster();
 const convoy = useConvoy(cluster);
 
 // The tests of a format continue each other, as the days after an upgrade do.
-describe.each<Format>(sized({ short: [1, 3], long: [2] }))('After an upgrade from format %i', (format) => {
+describe.each<Format>(sized({ short: [3], long: [1, 2] }))('After an upgrade from format %i', (format) => {
   const namespace = namespaceOf(format);
   const releases = new Releases(cluster, () => namespace);
   const stored = recordedLines(format, 'objects.jsonl').map((line) => JSON.parse(line) as Stored);

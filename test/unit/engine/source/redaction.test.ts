@@ -54,6 +54,7 @@ test.each([
     'Get "https://a.example/b?timeout=10s&sig=0123456789": EOF',
     'Get "https://a.example/b?timeout=10s&sig=…": EOF',
   ],
+  ['{"to":"http://db:80","by":"bob@example.com"}', '{"to":"http://db:80","by":"bob@example.com"}'],
   ['ssh://git@git.example/a.git', 'ssh://git@git.example/a.git'],
 ])('%s is shown without tokens', (message, redacted) => {
   expect(new Redaction().apply(message)).toBe(redacted);

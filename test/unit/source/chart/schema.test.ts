@@ -96,6 +96,13 @@ test.each<[string, (target: string) => string | object]>([
   expect(server.answered).toEqual([]);
 });
 
+test('A schema with a part of another draft is reported, and not refused', async () => {
+  const old = { $schema: 'http://json-schema.org/draft-07/schema#', items: [{}] };
+  expect(await outcomeOf({ 'values.schema.json': { $ref: 'old.json' }, 'old.json': old })).toMatch(
+    /^values.schema.json: .* not checked/,
+  );
+});
+
 test('A values file that helm cannot read is named by its path in the source', async () => {
   const valuesFiles = [{ path: 'common.yaml' }, { path: 'production.yaml' }];
   const release = {

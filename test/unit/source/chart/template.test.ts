@@ -218,3 +218,8 @@ test('A chart that exceeds a limit is told the limit and its flag', async () => 
     /more memory than 96 MiB: .*--render-memory/,
   );
 });
+
+test('A values file with a byte order mark has the input of earlier versions, which keeps its random values', async () => {
+  const { input } = await chartOf({ 'more.yaml': Buffer.from('\uFEFFa: b\n') }, {}, [{ path: 'more.yaml' }]);
+  expect(input.values).toEqual(['\uFEFFa: b\n']);
+});

@@ -1,7 +1,7 @@
-import { mkdir, readFile, symlink, writeFile } from 'node:fs/promises';
+import { mkdir, readFile, rmdir, symlink, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { Readable } from 'node:stream';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { API_VERSION } from '../../../../api/group.ts';
 import type { Content } from '../../../../api/release.ts';
 import { renderTexts } from '../../../../engine/render/render.ts';
@@ -130,6 +130,30 @@ test.each<[string, ArchiveEntry[], Content, RegExp]>([
     {},
     /ci.yml:1: .*spec.content.exclude/,
   ],
+  [
+    'an included link into a submodule',
+    [...PLAIN, ...submodule('vendor'), link('app/b.yaml', '../vendor/b.yaml')],
+    { include: ['a.yaml', 'b.yaml'] },
+    /submodule|app\/b.yaml: it is a link/,
+  ],
+  [
+    'a link to a Makefile in a submodule',
+    [...PLAIN, ...submodule('vendor'), link('app/Makefile', '../vendor/Makefile')],
+    {},
+    /^a$/,
+  ],
+  ['an excluded broken link', [...PLAIN, link('app/local', '../gone')], { exclude: ['local'] }, /^a$/],
+  [
+    'a file in LFS that a library reads',
+    [
+      ...CHART,
+      file('app/geo.txt', POINTER),
+      file('app/charts/lib/Chart.yaml', 'apiVersion: v2\nname: lib\nversion: 1.0.0\n'),
+      file('app/charts/lib/templates/_a.tpl', '{{ define "geo" }}{{ .Files.Get "geo.txt" }}{{ end }}'),
+    ],
+    { type: 'helm' },
+    /geo.txt: it is a pointer/,
+  ],
   ['a picture of a chart in LFS', [...CHART, file('app/icon.png', POINTER)], { type: 'helm' }, /^a$/],
   [
     'a subchart in LFS',
@@ -157,6 +181,16 @@ test('Offline, a Release without a type reads a kustomization as the controller 
   expect(await offline(entries, { type: 'yaml' })).toEqual({ names: 'a', notes: [] });
 });
 
+test('Each kind of content is rendered after the working directory was deleted', async () => {
+  const [before, folder] = [process.cwd(), await testFolder()];
+  onTestFinished(() => process.chdir(before));
+  process.chdir(folder);
+  await rmdir(folder);
+  expect(await fromArchive(PLAIN, { exclude: ['b.yaml'] })).toBe('a');
+  expect(await fromArchive(PLAIN, { type: 'kustomize' })).toBe('a');
+  expect(await fromArchive(CHART, { type: 'helm' })).toBe('a');
+});
+
 describe('Ciphertext of SOPS', async () => {
   const secret = await readFile(join(import.meta.dirname, '../../../fixtures/sops/secret.yaml'), 'utf8');
   const [head = ''] = secret.split(/^sops:/m);
@@ -170,6 +204,8 @@ describe('Ciphertext of SOPS', async () => {
     ['a file that ends within a value', [file('app/s.yaml', head.slice(0, head.indexOf('ENC[') + 24))], {}],
     ['a file that ends after `sops:`', [file('app/s.yaml', `${head}sops:\n`)], { decryption }],
     ['a file whose `sops` is a text', [file('app/s.yaml', `${head}sops: hello\n`)], { decryption }],
+    ['the data of a Secret', [file('app/s.yaml', head.replace('stringData', 'data'))], {}],
+    ['the defaults of a chart', [...CHART, file('app/values.yaml', secret)], { type: 'helm', decryption }],
     ['a template', [...CHART, file('app/templates/s.yaml', secret)], { type: 'helm', decryption }],
     [
       'values that a chart encodes',
@@ -198,7 +234,12 @@ describe('Ciphertext of SOPS', async () => {
     ],
     [
       'a text that only mentions it',
-      [file('app/a.yaml', configMap('a', { help: 'values look like ENC[AES256_GCM,data:…]' }))],
+      [
+        file(
+          'app/a.yaml',
+          configMap('a', { help: 'like ENC[AES256_GCM,data:…]', pattern: 'ENC[AES256_GCM,*' }),
+        ),
+      ],
       {},
     ],
   ])('stays in %s', async (_, entries, content) => {
