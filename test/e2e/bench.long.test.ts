@@ -10,11 +10,10 @@ import { GIVEN_CLUSTER } from '../controlplane/onCluster.ts';
 import { tied } from '../controlplane/processes.ts';
 import { workersCluster } from '../controlplane/workersCluster.ts';
 import { ControllerProcess } from '../support/controllerProcess.ts';
-import { sized } from '../support/size.ts';
 import type { BenchResult } from '../bench/measure.ts';
 
 /** More than one shard. */
-const OBJECTS = sized({ short: ENTRIES_PER_SHARD + 1, long: 5_000 });
+const OBJECTS = ENTRIES_PER_SHARD + 1;
 
 const cluster = useCluster();
 

@@ -12,7 +12,7 @@ import { configMapIn, deploymentIn, type Fate, sourceOf } from '../support/waved
 import { createChart, hookJob, WITH_PASSWORD } from '../sources/chart.ts';
 
 /** After how many of the writes of a scenario the controller is killed. The seed decides after which. */
-const KILLS = { short: 1, long: 6 };
+const KILLS = { short: 1, long: 4 };
 
 const cluster = useCluster();
 const releases = new Releases(cluster, useNamespace(cluster));

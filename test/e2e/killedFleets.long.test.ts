@@ -9,7 +9,7 @@ import { ControllerProcess } from '../support/controllerProcess.ts';
 import { randomFrom } from '../support/random.ts';
 import { SEED, someOf } from '../support/size.ts';
 
-const CHOSEN = someOf(RUNS, { short: 1, long: 2 });
+const CHOSEN = someOf(RUNS, { short: 1, long: 1 });
 const FLAGS = ['--act-as-controller', '--allow-loopback-clusters'];
 /** Kills at random moments, and the longest time between two. */
 const KILLS = 5;

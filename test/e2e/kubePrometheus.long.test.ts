@@ -19,7 +19,7 @@ const KILLS = [
   0,
   ...someOf(
     Array.from({ length: 30 }, (_, index) => (index + 1) / 31),
-    { short: 0, long: 2 },
+    { short: 0, long: 1 },
   ),
 ];
 

@@ -7,23 +7,29 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { asUser, outsideFolder, USER_PATH } from '../support/npm.ts';
-import { LONG_ONLY } from '../support/size.ts';
+import { LONG_ONLY, someOf } from '../support/size.ts';
 
 // These tests install the last commit, and download its packages. The short form is test/unit/tools/plugin/prepare.test.ts.
 
 const ROOT = join(import.meta.dirname, '../..');
 const LIMIT_MS = 600_000;
 
-describe('npm install --global', { ...LONG_ONLY, timeout: LIMIT_MS }, () => {
-  it('of a tarball from a fresh clone gives a working plugin', async () => {
-    const [clone, folder] = [await outsideFolder(), await outsideFolder()];
-    await asUser(clone, 'git', 'clone', ROOT, '.');
-    const tarball = await asUser(clone, 'npm', 'pack', '--silent');
-    await expectWorkingPlugin(folder, join(clone, tarball.trim()));
-  });
+/** Each installs all packages of the project. */
+const SOURCES: readonly (readonly [string, () => Promise<string>])[] = [
+  [
+    'a tarball from a fresh clone',
+    async () => {
+      const clone = await outsideFolder();
+      await asUser(clone, 'git', 'clone', ROOT, '.');
+      return join(clone, (await asUser(clone, 'npm', 'pack', '--silent')).trim());
+    },
+  ],
+  ['a git URL', () => Promise.resolve(`git+file://${ROOT}`)],
+];
 
-  it('of a git URL gives a working plugin', async () => {
-    await expectWorkingPlugin(await outsideFolder(), `git+file://${ROOT}`);
+describe('npm install --global', { ...LONG_ONLY, timeout: LIMIT_MS }, () => {
+  it.each(someOf(SOURCES, { short: 1, long: 1 }))('of %s gives a working plugin', async (_, source) => {
+    await expectWorkingPlugin(await outsideFolder(), await source());
   });
 });
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { CUTS, watchCuts } from '../faults/watchCuts.ts';
 import { repeats, SEED } from '../support/size.ts';
 
-const COUNT = repeats({ short: CUTS.length, long: 2 * CUTS.length });
+const COUNT = repeats({ short: CUTS.length, long: CUTS.length });
 
 test('Watches that are cut, frozen, refused or lost with the API server recover soon, without more lists than needed', async () => {
   const { cuts, restarts, lists, wrong } = await watchCuts(

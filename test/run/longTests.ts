@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import type { TestSpecification } from 'vitest/node';
 import { LONG_TAG } from '../support/size.ts';
 
-/** What gives a file a long form. */
-const SIZED = /\b(?:sized|repeats|someOf)\b/;
+/** What gives a file a long form. An empty cluster then gets the image from its archive. */
+const SIZED = /\b(?:sized|repeats|someOf|useEmptyCluster)\(/;
 
 /** What `make test-long` adds to `make test`. Of a file without a long form, only the tests that `make test` skips are run. */
 export function longTests(all: readonly TestSpecification[]): TestSpecification[] {

@@ -154,8 +154,9 @@ test('Hostile sources are rejected by name, quickly, and without much memory', a
     const extraMiB = needed - (needs[type] ?? 0);
     const use = `${name}: ${seconds.toFixed(1)} s, ${Math.round(extraMiB)} MiB`;
     console.log(use);
-    // Only the limits of helm can tell these charts from large ones. The process that starts helm comes on top.
-    const mostMiB = /^a chart that (takes all memory|computes)/.test(name)
+    // Only the limits of helm can tell these charts from large ones: it has all its output in memory before it writes any.
+    // The process that starts helm comes on top.
+    const mostMiB = /^a chart (that takes all memory|that computes|with too much output)/.test(name)
       ? DEFAULT_BUDGET.memoryMiB + LIMITS.extraMiB
       : LIMITS.extraMiB;
     expect(readyMessage(await releases.get(release)), name).toMatch(says);

@@ -102,10 +102,11 @@ test('replicas that start together share one certificate, and one new certificat
 });
 
 test('certificates and authorities are renewed without a failed request', LONG_ONLY, async () => {
-  await admission.api.must('DELETE', SECRET);
+  // Earlier tests may have left these.
+  await admission.api.request('DELETE', SECRET);
   await Promise.all(
     ['validatingwebhookconfigurations', 'mutatingwebhookconfigurations'].map((plural) =>
-      admission.api.must('DELETE', `/apis/admissionregistration.k8s.io/v1/${plural}/convoy`),
+      admission.api.request('DELETE', `/apis/admissionregistration.k8s.io/v1/${plural}/convoy`),
     ),
   );
   const webhook = await admission.start(['--certificate-lifetime', LIFETIME, '--log-level', 'trace']);

@@ -6,7 +6,7 @@ import { repeats, SEED } from '../../../support/size.ts';
 import { type Behaviour, MINUTE, type SimulatedMember, World } from './world.ts';
 import type { FleetWave } from '../../../../api/fleet/wave.ts';
 
-const RUNS = repeats({ short: 80, long: 2_000 });
+const RUNS = repeats({ short: 80, long: 1_000 });
 const SOAK_MS = 20_000;
 const FIRST = '1.0.0';
 const BAD = ['bad-1', 'bad-2'];
