@@ -30,6 +30,8 @@ export interface Keys {
   ignoresMac?: boolean;
   /** Other text stands for each decrypted value. */
   isBlind?: boolean;
+  /** Only within one process: makes that text of a file that was decrypted before, by its ciphertext. */
+  blinds?: Map<string, () => string>;
 }
 
 /** What a render gets from elsewhere than its source. */

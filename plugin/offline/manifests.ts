@@ -22,7 +22,7 @@ import { NONE_IS_READ, treeOf } from '../../source/read/tree.ts';
 import { filesOf } from '../../source/read/unpack.ts';
 import { plainFilesIn } from '../../source/read/plain.ts';
 import { manifestText } from '../../engine/source/encoding.ts';
-import type { Files } from '../../engine/source/fetched.ts';
+import { type Files, type Keys } from '../../engine/source/fetched.ts';
 import { contentTypeOf } from '../../engine/source/contentType.ts';
 
 type ReleaseContent = NonNullable<Release['spec']['content']>;
@@ -116,13 +116,17 @@ export async function readManifests(
       blind: () => Promise.resolve([...local.texts]),
     };
   const { spec } = releaseOf(local.texts) ?? {};
-  const made = await madeOffline(local, { spec, isBlind: false });
-  return { ...made, blind: async () => (await madeOffline(local, { spec, isBlind: true })).texts };
+  const blinds: Keys['blinds'] = new Map();
+  const made = await madeOffline(local, { spec, isBlind: false, blinds });
+  return { ...made, blind: async () => (await madeOffline(local, { spec, isBlind: true, blinds })).texts };
 }
 
 async function madeOffline(
   local: LocalSource,
-  { spec: own, isBlind }: { spec: Release['spec'] | undefined; isBlind: boolean },
+  {
+    spec: own,
+    ...blinding
+  }: { spec: Release['spec'] | undefined } & Required<Pick<Keys, 'isBlind' | 'blinds'>>,
 ): Promise<Omit<OfflineManifests, 'blind'>> {
   const [{ runPipeline }, { decryptedTexts, ownKeys }, { Decryption }] = await Promise.all([
     import('../render/pipeline.ts'),
@@ -131,7 +135,7 @@ async function madeOffline(
   ]);
   // A Release that does not decrypt would fail, whatever keys the user has.
   const decrypts = own === undefined || own.content?.decryption !== undefined;
-  const parts = decrypts ? { keys: { ...ownKeys(own?.content), isBlind } } : {};
+  const parts = decrypts ? { keys: { ...ownKeys(own?.content), ...blinding } } : {};
   const decryption = new Decryption(parts.keys);
   const result = {
     texts: await decryptedTexts(local.texts, decryption),

@@ -29,9 +29,11 @@ export class Decryption {
     if ((keys === undefined && mayStay) || !isEncrypted(file.content)) return file;
     if (keys === undefined || keys.identities.length === 0)
       throw new RenderError([withoutKey(path, keys?.whyNone)]);
-    const { content, secrets } = await (
-      await import('./formats.ts')
-    ).decrypt(path, manifestText(file.content), keys);
+    const text = manifestText(file.content);
+    const known = keys.isBlind === true ? keys.blinds?.get(text) : undefined;
+    if (known !== undefined) return { path, content: known(), madeBy: 'sops' };
+    const { content, secrets, blind } = await (await import('./formats.ts')).decrypt(path, text, keys);
+    if (blind !== undefined) keys.blinds?.set(text, blind);
     for (const value of secrets) if (value !== '') this.secrets.push(value);
     this.files.push(path);
     return { path, content, madeBy: 'sops' };

@@ -9,6 +9,7 @@ import {
   parseAllDocuments,
   type Scalar,
   type ScalarTag,
+  type Tags,
 } from 'yaml';
 import { problem } from '../../engine/objects/errors.ts';
 import { masked } from '../../engine/render/job.ts';
@@ -20,6 +21,8 @@ import { isForOperator } from '../../engine/source/encrypted.ts';
 export interface Opened {
   content: string | Uint8Array;
   secrets: string[];
+  /** Set for YAML: the content with other text in place of these values, without parsing the file again. */
+  blind?: () => string;
 }
 
 /** Decrypts a file in any format of SOPS: YAML, JSON, dotenv, INI or binary. @throws RenderError */
@@ -30,7 +33,8 @@ export async function decrypt(file: string, text: string, keys: Keys): Promise<O
     return keys.isBlind === true ? masked(value) : value;
   };
   const open = /^\[sops\]\r?$/m.test(text) ? openIni : /^sops_mac=/m.test(text) ? openDotenv : openTree;
-  return { content: await open(text, { file, keys, reveal }), secrets };
+  const opened = await open(text, { file, keys, reveal });
+  return { ...(typeof opened === 'object' && 'blind' in opened ? opened : { content: opened }), secrets };
 }
 
 interface Opening {
@@ -59,6 +63,8 @@ function flatMetadata(entries: readonly (readonly [string, string])[]): Metadata
 const COMMENT = /ENC\[AES256_GCM,data:[\w+/=]*,iv:[\w+/=]+,tag:[\w+/=]+,type:comment\]/g;
 
 type Walk = Opening & { seal: Seal };
+/** `masks` gets what puts other text in place of each decrypted value. */
+type TreeWalk = Walk & { masks: (() => void)[] };
 
 function openComments(text: string, paths: readonly (readonly string[])[], { seal, reveal }: Walk): string {
   return text.replaceAll(COMMENT, (comment) => reveal(seal.comment(comment, paths) ?? ''));
@@ -151,13 +157,16 @@ const PLAIN_MERGE: ScalarTag = {
 };
 
 /** YAML, JSON, and binary files, which are JSON with the one field `data`. */
-async function openTree(text: string, opening: Opening): Promise<Opened['content']> {
+async function openTree(
+  text: string,
+  opening: Opening,
+): Promise<Opened['content'] | Required<Omit<Opened, 'secrets'>>> {
   const { file, keys, reveal } = opening;
   const documents: Document[] = parseAllDocuments(text, {
     intAsBigInt: true,
     compat: 'yaml-1.1',
     resolveKnownTags: false,
-    customTags: [PLAIN_MERGE],
+    customTags: (tags) => [...tags.map(withQuickWords), PLAIN_MERGE],
     // This check takes quadratic time. A repeated key changes the MAC, and is reported by the render.
     uniqueKeys: false,
   });
@@ -173,6 +182,7 @@ async function openTree(text: string, opening: Opening): Promise<Opened['content
       'it is encrypted with SOPS, but its `sops` section is damaged or cut off',
       'restore it',
     );
+  const masks: TreeWalk['masks'] = [];
   // The documents that were encrypted together have one MAC.
   for (const group of Map.groupBy(sealed, (one) => one.getIn(['sops', 'mac'])).values()) {
     const seal = await Seal.open(file, metadataOf(group[0]), keys);
@@ -183,7 +193,7 @@ async function openTree(text: string, opening: Opening): Promise<Opened['content
       seal.verify();
       return reveal(bytes.toString()) === bytes.toString() ? bytes : masked(bytes.toString());
     }
-    const walk = { ...opening, seal };
+    const walk = { ...opening, seal, masks };
     for (const document of group) {
       openCommentsOf(document, [], walk);
       openCommentsOf(document.contents, [], walk);
@@ -192,6 +202,29 @@ async function openTree(text: string, opening: Opening): Promise<Opened['content
     seal.verify();
   }
   if (isJson) return `${jsonOf(documents[0]?.contents, '\n')}\n`;
+  const blind = (): string => {
+    for (const mask of masks) mask();
+    return yamlOf(documents);
+  };
+  return { content: yamlOf(documents), blind };
+}
+
+/** A word that no version of YAML reads as another value. */
+const WORD = /^(?!(?:y|n|yes|no|on|off|true|false|null|e\d+)$)[a-z]\w*$/i;
+
+/** The library tests each text against all types of two schemas, which takes half of the time for a large file. */
+function withQuickWords(tag: Tags[number]): Tags[number] {
+  if (typeof tag === 'string' || tag.tag !== 'tag:yaml.org,2002:str' || tag.collection !== undefined)
+    return tag;
+  const stringify: ScalarTag['stringify'] = (item, ...rest) => {
+    const isWord =
+      (item.type ?? 'PLAIN') === 'PLAIN' && typeof item.value === 'string' && WORD.test(item.value);
+    return isWord ? String(item.value) : (tag.stringify?.(item, ...rest) ?? '');
+  };
+  return { ...tag, stringify };
+}
+
+function yamlOf(documents: readonly Document[]): string {
   return documents
     .map((one) => one.toString({ indent: 4, lineWidth: 0, directives: false, doubleQuotedAsJSON: true }))
     .join('---\n')
@@ -253,7 +286,7 @@ function metadataOf(document: Document | undefined): Metadata {
 }
 
 /** Decrypts in place. @returns false for a node that is only a comment */
-function openNode(node: unknown, path: readonly string[], walk: Walk): boolean {
+function openNode(node: unknown, path: readonly string[], walk: TreeWalk): boolean {
   // SOPS writes no alias, and its value would not be part of the MAC.
   if (isAlias(node)) throw walk.seal.changed();
   if (isScalar(node)) return openScalar(node, path, walk);
@@ -270,6 +303,7 @@ function openNode(node: unknown, path: readonly string[], walk: Walk): boolean {
     }
   if (!isSeq(node)) return true;
   let comments: string[] = [];
+  const { length } = node.items;
   node.items = (node.items as Node[]).filter((item) => {
     openCommentsOf(item, path, walk);
     const isValue = openNode(item, path, walk);
@@ -279,19 +313,27 @@ function openNode(node: unknown, path: readonly string[], walk: Walk): boolean {
     return isValue;
   });
   if (comments.length > 0) node.comment = [...comments, node.comment ?? []].flat().join('\n');
+  if (node.items.length < length) walk.masks.push(() => [node, ...node.items].forEach(maskComments));
   return true;
 }
 
-function openCommentsOf(node: unknown, path: readonly string[], walk: Walk): void {
+function openCommentsOf(node: unknown, path: readonly string[], walk: TreeWalk): void {
   const commented = (node ?? {}) as Partial<Node>;
   for (const field of ['commentBefore', 'comment'] as const) {
     const text = commented[field];
     if (typeof text !== 'string') continue;
     commented[field] = openComments(text, [path, ...path.map((_, length) => path.slice(0, length))], walk);
+    if (commented[field] !== text) walk.masks.push(() => maskComments(node));
   }
 }
 
-function openScalar(node: Scalar, path: readonly string[], { seal, reveal }: Walk): boolean {
+function maskComments(node: unknown): void {
+  const commented = node as Partial<Node>;
+  for (const field of ['commentBefore', 'comment'] as const)
+    if (typeof commented[field] === 'string') commented[field] = masked(commented[field]);
+}
+
+function openScalar(node: Scalar, path: readonly string[], { seal, reveal, masks }: TreeWalk): boolean {
   if (node.value === null) return true;
   if (node.tag === MERGE) delete node.tag;
   const stored = node.value as Value;
@@ -304,6 +346,12 @@ function openScalar(node: Scalar, path: readonly string[], { seal, reveal }: Wal
   const shown = isHidden ? reveal(String(value)) : String(value);
   // The data of a Secret is also told in its decoded form.
   if (path.length === 2 && path[0] === 'data') reveal(Buffer.from(String(value), 'base64').toString());
+  put(node, value, shown);
+  if (isHidden) masks.push(() => put(node, value, masked(String(value))));
+  return true;
+}
+
+function put(node: Scalar, value: Value, shown: string): void {
   // In place of a number there has to be another one.
   node.value =
     shown === String(value) ? value : typeof value === 'string' ? shown : Number(value) === 1 ? 2 : 1;
@@ -311,5 +359,4 @@ function openScalar(node: Scalar, path: readonly string[], { seal, reveal }: Wal
   delete node.source;
   if (typeof value === 'string' && (AMBIGUOUS.test(shown) || shown.search(UNPRINTABLE) >= 0))
     node.type = 'QUOTE_DOUBLE';
-  return true;
 }

@@ -28,6 +28,19 @@ const errorOf = (work: Promise<unknown>): Promise<string> => work.then(() => 'no
 describe('A file that SOPS has encrypted', () => {
   const yaml = FORMATS.filter((name) => name.endsWith('.yaml'));
 
+  test.each(yaml)('%s is made blind without a second decryption as with one', async (name) => {
+    const [path, blinds] = [`formats/${name}`, new Map<string, () => string>()];
+    const first = new Decryption({ ...KEYS, blinds });
+    await first.of({ path, content: read(path) });
+    const again = await plain(path, read(path), { ...keysOf(OTHER), isBlind: true, blinds });
+    const withoutComments = (text: string) => text.replaceAll(/#.*/g, '#');
+    expect(withoutComments(again)).toBe(
+      withoutComments(await plain(path, read(path), { ...KEYS, isBlind: true })),
+    );
+    const comments = again.match(/#.*/g)?.join() ?? '';
+    expect(first.secrets.filter((value) => value.length > 3 && comments.includes(value))).toEqual([]);
+  });
+
   test.each(FORMATS.filter((name) => !yaml.includes(name)))(
     'has the text that sops prints: %s',
     async (name) => {
