@@ -9,13 +9,13 @@ import {
   parseAllDocuments,
   type Scalar,
   type ScalarTag,
-  type Tags,
 } from 'yaml';
 import { problem } from '../../engine/objects/errors.ts';
 import { masked } from '../../engine/render/job.ts';
 import type { Keys } from '../../engine/source/fetched.ts';
 import { type Metadata, Seal, type Value } from './seal.ts';
 import { isForOperator } from '../../engine/source/encrypted.ts';
+import { withQuickWords } from '../../engine/render/quickWords.ts';
 
 /** A decrypted file, and the values that were encrypted in it. */
 export interface Opened {
@@ -207,21 +207,6 @@ async function openTree(
     return yamlOf(documents);
   };
   return { content: yamlOf(documents), blind };
-}
-
-/** A word that no version of YAML reads as another value. */
-const WORD = /^(?!(?:y|n|yes|no|on|off|true|false|null|e\d+)$)[a-z]\w*$/i;
-
-/** The library tests each text against all types of two schemas, which takes half of the time for a large file. */
-function withQuickWords(tag: Tags[number]): Tags[number] {
-  if (typeof tag === 'string' || tag.tag !== 'tag:yaml.org,2002:str' || tag.collection !== undefined)
-    return tag;
-  const stringify: ScalarTag['stringify'] = (item, ...rest) => {
-    const isWord =
-      (item.type ?? 'PLAIN') === 'PLAIN' && typeof item.value === 'string' && WORD.test(item.value);
-    return isWord ? String(item.value) : (tag.stringify?.(item, ...rest) ?? '');
-  };
-  return { ...tag, stringify };
 }
 
 function yamlOf(documents: readonly Document[]): string {

@@ -32,7 +32,7 @@ test('a blocked peer port on one updated member pauses the rollout; the record a
   expect(page.stdout).toMatch(/0 own accounts +Paused +1 +1\/1 +1 /);
 });
 
-test('`set-version` and `kubectl wait --for=condition=Ready fleet/kura` end before wave 0 has converged', async () => {
+test('`set-version` and `kubectl wait --for=condition=Ready fleet/kura` end before wave 0 has passed', async () => {
   fleet.members.behaviour = (version) => ({ ready: version !== '1.1.0' });
   await fleet.edit({ pace: { waveDeadline: '10m' } });
   const set = await run('set-version', 'kura', '1.1.0', '--reason', 'a new version');
@@ -45,7 +45,7 @@ test('`set-version` and `kubectl wait --for=condition=Ready fleet/kura` end befo
     'fleet/kura',
     '--timeout=5s',
   );
-  expect((await fleet.rollout('1.1.0', 'Running')).status?.waves?.[0]?.converged).toBe(0);
+  expect((await fleet.rollout('1.1.0', 'Running')).status?.wave).toBe(0);
 });
 
 test('an Expedited Fleet updates all at once and records its rollout; `fleet gate` ends with 0, 1 and 124 as specified', async () => {
