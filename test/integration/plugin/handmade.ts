@@ -33,7 +33,8 @@ export async function writeStatus(api: ApiAccess, release: Release, status: Rele
   const { namespace, name, generation = 1 } = release.metadata;
   const path = resourcePath(RESOURCES.Release, namespace, name, 'status');
   return (await api.must('PATCH', path, {
-    status: { observedGeneration: generation, ...status },
+    // Without a Lease of its own, it would depend on the default one, which other tests leave behind.
+    status: { observedGeneration: generation, lease: '', ...status },
   })) as unknown as Release;
 }
 
