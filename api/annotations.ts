@@ -20,6 +20,8 @@ export const HEALTH = `${PREFIX}health`;
 // Annotations on a Release.
 export const ALLOW_EMPTY = `${PREFIX}allow-empty`;
 export const FORCE_FINALIZE = `${PREFIX}force-finalize`;
+/** Tells a pin of `kubectl convoy rollback`, which `apply` may end, from others. */
+export const ROLLBACK_PIN = `${PREFIX}rollback-pin`;
 /** @public */
 export const SYNC = `${PREFIX}sync`;
 /** @public */
@@ -48,6 +50,12 @@ export const MANAGED_BY = 'convoy';
 
 /** Label of the rule sets that come with Convoy (`convoy.kumodo.io/rules: default`). @public */
 export const RULES_LABEL = `${PREFIX}rules`;
+
+/** On the Secrets that `kubectl convoy apply` uploads: their Release. */
+export const SOURCE_LABEL = `${PREFIX}source-of`;
+
+/** On the CRD of Releases: what `--local` has last installed. */
+export const PREPARED_FOR = `${PREFIX}prepared-for`;
 
 /** Keeps a Release, and everything needed to delete its objects, until those objects are deleted. */
 export const FINALIZER = `${PREFIX}finalizer`;
@@ -196,6 +204,13 @@ export const ANNOTATION_DOCS: readonly AnnotationDoc[] = [
     default: '',
     meaning:
       'removes a Release even if its objects cannot be deleted; an event lists the objects left behind',
+  },
+  {
+    name: ROLLBACK_PIN,
+    on: 'Release',
+    values: 'a number or a digest',
+    default: '',
+    meaning: 'the version to which `kubectl convoy rollback` has pinned the Release; set by that command',
   },
   {
     name: SYNC,

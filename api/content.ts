@@ -23,6 +23,9 @@ const reference = {
   optional: optional(boolean('If true, the object may be missing.', { documentedDefault: false })),
 };
 
+const assignments = (description: string) =>
+  optional(list(description, string('Such as image.tag=1.4.2.', 16_384, { minLength: 1 }), { maxItems: 64 }));
+
 const helm = object('How the chart is rendered.', {
   releaseName: optional(
     string('The release name that the templates see. Default: the name of the Release.', 53, {
@@ -30,6 +33,8 @@ const helm = object('How the chart is rendered.', {
     }),
   ),
   values: optional(freeForm('Helm values; they override valuesFrom.')),
+  set: assignments('Arguments of helm’s --set; they override `values`.'),
+  setString: assignments('Arguments of helm’s --set-string; they override `set`.'),
   valuesSource: optional({
     ...source,
     description:

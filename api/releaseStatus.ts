@@ -346,6 +346,11 @@ const report = object('The combined reports of the pods.', {
 export const releaseStatus = object('Observed state of the Release; written only by the controller.', {
   ...commonStatus,
   ...leaseStatus,
+  local: optional(
+    object('Set if a command with --local has written this status. Nothing updates it between commands.', {
+      at: time('When the command started.'),
+    }),
+  ),
   attempt: optional(attempt),
   source: optional(
     object('The last version that was fetched from the source.', {

@@ -3,6 +3,7 @@ import {
   boolean,
   digest,
   exactlyOne,
+  list,
   object,
   objectName,
   oneOf,
@@ -10,9 +11,6 @@ import {
   string,
 } from './schema.ts';
 import { dataKey, restrictingSelector, secretRef } from './fragments.ts';
-
-/** The source types, in the order of the documentation. */
-const SOURCE_KINDS = ['inline', 'configMap', 'oci', 'git', 'http', 'chart', 'flux'] as const;
 
 const FLUX_KINDS = ['GitRepository', 'OCIRepository', 'Bucket', 'HelmChart'] as const;
 /** Leaves room for the rest of the Release: the API server limits an object to about 1.5 MiB. */
@@ -37,6 +35,17 @@ const configMap = object(
     rules: [
       exactlyOne(['name', 'selector'], 'set exactly one of name (one ConfigMap) and selector (several)'),
     ],
+  },
+);
+
+const secret = object(
+  'Files in Secrets in the namespace of the Release, as `kubectl convoy apply` uploads them. They are watched.',
+  {
+    names: list(
+      'Each key is a file, and archives (.tar.gz, .tgz) are unpacked. A key that several Secrets have is joined in this order.',
+      objectName('Name of a Secret.'),
+      { minItems: 1, maxItems: 100 },
+    ),
   },
 );
 
@@ -122,18 +131,19 @@ const flux = object('The artifact of a Flux source in the namespace of the Relea
   name: objectName('Name of the Flux source.'),
 });
 
-export const source = object(
-  'Where the content comes from; exactly one source must be set.',
-  {
-    inline: optional(string('Kubernetes objects as YAML.', MAX_INLINE)),
-    configMap: optional(configMap),
-    oci: optional(oci),
-    git: optional(git),
-    http: optional(http),
-    chart: optional(chart),
-    flux: optional(flux),
-  },
-  {
-    rules: [exactlyOne(SOURCE_KINDS, 'set exactly one of inline, configMap, oci, git, http, chart and flux')],
-  },
-);
+/** In the order of the documentation. */
+const kinds = {
+  inline: optional(string('Kubernetes objects as YAML.', MAX_INLINE)),
+  configMap: optional(configMap),
+  secret: optional(secret),
+  oci: optional(oci),
+  git: optional(git),
+  http: optional(http),
+  chart: optional(chart),
+  flux: optional(flux),
+};
+const names = Object.keys(kinds);
+
+export const source = object('Where the content comes from; exactly one source must be set.', kinds, {
+  rules: [exactlyOne(names, `set exactly one of ${names.slice(0, -1).join(', ')} and ${names.at(-1) ?? ''}`)],
+});

@@ -14,8 +14,30 @@ import { instancesText } from './takenAlong.ts';
 
 /** Finds out what a sync does with the objects that the inventory lists and the render no longer has, in the order of the sync. */
 export async function previewDeletions(scope: PreviewScope): Promise<ObjectPreview[]> {
-  const { target: cluster, home, release, inventory, plan, signal } = scope;
-  const staying = objectsOfPlan(plan).map(({ key }) => key);
+  const isPruned = scope.release.spec.syncPolicy?.prune?.orphaned ?? DEFAULTS.pruneOrphaned;
+  return await preview(
+    scope,
+    objectsOfPlan(scope.plan).map(({ key }) => key),
+    isPruned,
+  );
+}
+
+type RemovalScope = Pick<PreviewScope, 'target' | 'home' | 'release' | 'inventory'>;
+
+/** The same for the deletion of the Release. */
+export async function previewRemoval(scope: RemovalScope, now: Date): Promise<ObjectPreview[]> {
+  const release = {
+    ...scope.release,
+    metadata: { deletionTimestamp: now.toISOString(), ...scope.release.metadata },
+  };
+  return await preview({ ...scope, release, signal: new AbortController().signal }, [], true);
+}
+
+async function preview(
+  { target: cluster, home, release, inventory, signal }: RemovalScope & { signal: AbortSignal },
+  staying: readonly ObjectKey[],
+  isPruned: boolean,
+): Promise<ObjectPreview[]> {
   const wanted = new Set(staying.map(keyString));
   const isWanted = (entry: InventoryEntry): boolean => wanted.has(keyString(entryKey(entry)));
   const { true: kept = [], false: redundant = [] } = Object.groupBy(inventory?.entries() ?? [], (entry) =>
@@ -25,7 +47,6 @@ export async function previewDeletions(scope: PreviewScope): Promise<ObjectPrevi
   const deletedBefore = new Set<string>();
   const keptUids = new Set(kept.flatMap(({ uid }) => uid ?? []));
   const deletion = { cluster, home, release, keptUids, left, deletedBefore, signal };
-  const isPruned = release.spec.syncPolicy?.prune?.orphaned ?? DEFAULTS.pruneOrphaned;
 
   const stages = planDeletion(redundant, staying).flatMap((wave) => wave.stages);
   const previews: ObjectPreview[] = [];

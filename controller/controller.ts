@@ -8,7 +8,7 @@ import { Reflector, type ReflectorFault } from '../kube/watch/reflector.ts';
 import type { WorkQueue } from '../runtime/queue/workQueue.ts';
 import type { SteadyTime } from '../runtime/time/steadyTime.ts';
 import type { AllowedNetworks } from '../runtime/web/allowedNetworks.ts';
-import { Manager, remembering, running } from './base/manager.ts';
+import { type Loop, Manager, remembering, running } from './base/manager.ts';
 import { Wakeups } from './base/wakeups.ts';
 import { Clusters } from './clusters/clusters.ts';
 import { FleetCatalogue } from './fleet/catalogue.ts';
@@ -66,7 +66,17 @@ export interface ControllerOptions {
 
 type BaseServices = Pick<
   Services,
-  'home' | 'transport' | 'renderer' | 'renders' | 'outputs' | 'events' | 'metrics' | 'log' | 'now' | 'lease'
+  | 'home'
+  | 'transport'
+  | 'renderer'
+  | 'renders'
+  | 'outputs'
+  | 'events'
+  | 'metrics'
+  | 'log'
+  | 'now'
+  | 'lease'
+  | 'command'
 >;
 
 /** Connects the parts of the controller. Each one that runs, stops or remembers Releases is added to the manager where it is created. */
@@ -97,12 +107,16 @@ export class Controller {
     });
     this.#queue = queue;
     this.#releases = manager.add(releases, running);
+    // A command needs neither Fleets nor Clusters, and its user may not see them.
+    const unlessCommand = base.command === undefined ? running : (): Loop => ({});
     this.#catalogue = manager.add(
       new FleetCatalogue(home.client, home.onlyNamespace !== undefined, this.#fault),
-      running,
+      unlessCommand,
     );
     this.#rules = this.#addRules();
-    this.#sender = manager.add(new Sender(options.receiverNetworks), (part) => ({ stop: () => part.stop() }));
+    this.#sender = manager.add(new Sender(options.receiverNetworks), (part) => ({
+      stop: () => part.stop(base.command === undefined ? 0 : EVENTS_MS),
+    }));
     this.#services = this.#addServices();
     const clusters = manager.add(
       new Clusters(this.#services, {
@@ -113,7 +127,7 @@ export class Controller {
         observe: this.#observe,
         wake: this.#wake,
       }),
-      running,
+      unlessCommand,
     );
     const forget = (key: string): void => manager.forget(key);
     this.#loop = manager.add(
@@ -168,6 +182,7 @@ export class Controller {
     });
     const rules = new RuleCatalogue({
       client: home.client,
+      given: this.#base.command?.ruleSets,
       onFault: this.#fault,
       onChange: this.#wake,
       onLocalFault: (key, fault) => {
@@ -203,7 +218,7 @@ export class Controller {
     return {
       ...this.#base,
       ...{ observer, accounts, homeAccounts: accounts, target: home, actsAs: undefined, watchFault: fault },
-      inventories: new KnownInventories(manager.add(inventories, running)),
+      inventories: new KnownInventories(manager.add(inventories, running), this.#base.command && []),
       rules: this.#rules,
       notifier: this.#notifier(),
       clusterWaves: new ClusterWaves((key, delayMs) => this.#queue.addAfter(key, delayMs)),

@@ -1,44 +1,28 @@
-import type { TargetCluster } from '../apply/cluster.ts';
 import { KubeClient } from '../kube/client.ts';
 import { connect, loadConfig } from '../kube/config/config.ts';
-import { Discovery } from '../kube/discovery/discovery.ts';
-import { EventRecorder } from '../kube/events.ts';
-import type { Fence } from '../kube/lease/term.ts';
-import { SteadyTime } from '../runtime/time/steadyTime.ts';
 import type { ConnectionConfig } from '../kube/transport/connection.ts';
-import type { Transport } from '../kube/transport/transport.ts';
-import packageJson from '../package.json' with { type: 'json' };
-import { createLog, type Log } from './base/log.ts';
-import { createMetrics, type Metrics } from './base/metrics.ts';
-import { Controller } from './controller.ts';
-import { Leadership, leaseOf } from './leadership.ts';
+import { createLog } from './base/log.ts';
+import { createMetrics } from './base/metrics.ts';
+import { Leadership } from './leadership.ts';
 import { type Options, parseOptions, USAGE, UsageError } from './options.ts';
 import { Renderer } from './render/renderer.ts';
 import { serve } from './server.ts';
-import { openStore } from './store/open.ts';
-import { ChartOutputs } from './store/outputs.ts';
-import { Renders } from './store/renders.ts';
-import { timed } from './store/timed.ts';
 import { SyncEndpoint } from './sync/endpoint.ts';
+import { createController, USER_AGENT } from './create.ts';
+import { RenderSandboxes } from './render/sandboxes.ts';
 
 /** The Lease is renewed over its own connections, so that slow requests of Releases cannot delay it. */
 const LEASE_CONNECTIONS = 2;
-
-interface Shared {
-  options: Options;
-  renderer: Renderer;
-  metrics: Metrics;
-  log: Log;
-}
-
-const USER_AGENT = `convoy/${packageJson.version} (controller)`;
 
 /** Runs the controller until SIGTERM or SIGINT, then shuts down gracefully. */
 async function run(options: Options): Promise<void> {
   const metrics = createMetrics({ fleetMembers: options.fleetMemberMetrics });
   const shared = {
     options,
-    renderer: new Renderer((ms) => metrics.renders.observe(ms / 1000), options.renderBudget),
+    renderer: new Renderer(
+      (ms) => metrics.renders.observe(ms / 1000),
+      new RenderSandboxes(options.renderBudget),
+    ),
     metrics,
     log: createLog(options.logLevel),
   };
@@ -87,71 +71,6 @@ async function configOf({ kubeconfig, context }: Options): Promise<ConnectionCon
     ...(context === undefined ? {} : { context }),
     allowExec: true,
   });
-}
-
-function createController(unfenced: Transport, fence: Fence, shared: Shared): Controller {
-  const { options, renderer, metrics, log } = shared;
-  const transport = fence.around(unfenced);
-  const home = clusterOf(transport, options.namespace, log);
-  const time = new SteadyTime();
-  const events = new EventRecorder({
-    client: home.client,
-    now: () => time.now().getTime(),
-    reporter: {
-      controller: 'convoy.kumodo.io/controller',
-      instance: process.env['HOSTNAME'] ?? `convoy-${process.pid}`,
-    },
-    onError: (error) => {
-      metrics.droppedEvents.inc();
-      log.warn({ err: error }, 'writing an Event failed');
-    },
-  });
-  const store = openStore(options.renderStore, home.client, {
-    userAgent: USER_AGENT,
-    mayWrite: fence.check,
-  });
-  const renders = new Renders(timed(store, metrics.storeTimer), home.client, renderer);
-  return new Controller(
-    {
-      home,
-      transport,
-      renderer,
-      renders,
-      outputs: new ChartOutputs(home.client),
-      events,
-      metrics,
-      log,
-      now: () => time.now(),
-      lease: leaseOf(options),
-    },
-    {
-      time,
-      clusterNetworks: options.clusterNetworks,
-      receiverNetworks: options.receiverNetworks,
-      sourceNetworks: options.sourceNetworks,
-      podNetworks: options.podNetworks,
-      defaultServiceAccount: options.defaultServiceAccount,
-      shard: options.shard,
-      fence,
-      prometheus: options.prometheus,
-      concurrency: options.concurrency,
-    },
-  );
-}
-
-function clusterOf(transport: Transport, namespace: string | undefined, log: Log): TargetCluster {
-  const client = new KubeClient(transport, {
-    namespace,
-    onWarning: (warning, request) => log.debug({ request }, warning),
-  });
-  return {
-    name: 'local',
-    client,
-    watcher: client,
-    discovery: new Discovery(transport),
-    isHome: true,
-    onlyNamespace: namespace,
-  };
 }
 
 try {

@@ -248,6 +248,7 @@ export class ReleaseLoop {
       else if (next.isLight === false) this.#light.delete(key);
       if (next.release !== undefined) this.#latest.written(key, next.release);
       this.#schedule(key, next);
+      this.#services.command?.onReconciled(next.release ?? release);
     } catch (error) {
       // The change that aborted this reconcile has already requeued the Release.
       if (run.signal.aborted) return;
@@ -257,6 +258,7 @@ export class ReleaseLoop {
       if (written !== undefined) {
         this.#latest.written(key, written);
         this.#services.notifier.send(written, failure.news());
+        this.#services.command?.onReconciled(written);
       }
       // A long back-off alone would delay the Release after the API server is back.
       this.#schedule(key, {

@@ -55,6 +55,70 @@ const INSTALL_TEXTS = {
 
 export const VERBS: readonly Verb[] = [
   {
+    path: ['apply'],
+    positional: '[NAME]',
+    summary: 'Roll out files, a chart or a Git repository, and wait until it is healthy',
+    flags: [
+      ...['namespace', 'filename', 'local', 'values', 'set', 'set-string', 'reset-values'],
+      ...['chart', 'version', 'git', 'path', 'branch', 'type', 'secret-ref', 'sops-secret', 'remote'],
+      ...['health', 'deadline', 'rollback', 'prune', 'create-namespace'],
+      ...['retry', 'force', 'timeout', 'dry-run', 'output'],
+    ] as const,
+    flagTexts: {
+      filename: 'Manifests, a folder, a kustomization, a chart, Releases, or - for stdin; repeatable',
+      version: 'Version of the chart, or tag in Git; also a range such as 6.x',
+      force: 'Also change a Release that Git, another Release or another tool manages',
+      timeout: 'Give up after this time (default 10m, or twice the deadline)',
+      'dry-run': 'Show what would change, and change nothing',
+      output: 'yaml, json: print a Release with --chart or --git, and change nothing',
+    },
+    examples: [
+      ['apply shop -f deploy/ --local', 'Roll a folder out, on a cluster without Convoy'],
+      ['apply shop -f charts/shop --values prod.yaml --set image.tag=1.4.2', 'Roll a chart out'],
+      [
+        'apply podinfo --chart https://stefanprodan.github.io/podinfo/podinfo --version 6.x',
+        'Follow a chart',
+      ],
+      [
+        'apply shop --git https://git.example/shop.git --path deploy -o yaml',
+        'Print a Release, to commit it',
+      ],
+      ['apply -f shop.yaml', 'Apply the Releases in a file. Exit code 0: ready, 1: failed, 124: timed out'],
+    ],
+    load: async () => (await import('./apply/apply.ts')).apply,
+  },
+  {
+    path: ['rollback'],
+    positional: '<NAME>',
+    summary: 'Go back to the healthy version before the present one, and wait',
+    flags: ['namespace', 'to', 'reason', 'local', 'timeout'],
+    flagTexts: {
+      reason: 'Why, such as a ticket; shown in the status',
+      timeout: 'Give up after this time (default 10m)',
+    },
+    examples: [
+      ['rollback shop --reason INC-7', 'Go back one healthy version'],
+      ['rollback shop --to 3', 'Go back to version 3 of the history'],
+    ],
+    load: async () => (await import('./apply/rollback.ts')).rollback,
+  },
+  {
+    path: ['delete'],
+    positional: '<NAME>',
+    summary: 'Delete a Release and its objects, dependent ones first',
+    flags: ['namespace', 'local', 'yes', 'force', 'timeout', 'dry-run'],
+    flagTexts: {
+      force: 'Also delete a Release that another Release or another tool manages',
+      timeout: 'Give up after this time (default 10m)',
+      'dry-run': 'Only list what would be deleted',
+    },
+    examples: [
+      ['delete shop', 'List what goes and what stays, ask, and delete'],
+      ['delete shop --local --yes', 'The same on a cluster without Convoy, without a question'],
+    ],
+    load: async () => (await import('./apply/delete.ts')).deleteRelease,
+  },
+  {
     path: ['release', 'get'],
     positional: '[NAME]',
     summary: 'List Releases and their readiness',
@@ -528,16 +592,20 @@ export const VERBS: readonly Verb[] = [
     summary: 'Install Convoy in the cluster, and wait until it works',
     flags: [
       ...['namespace', 'namespaced', 'grant', 'team', 'members', 'image', 'push', 'filename'],
-      ...['controller-arg', 'webhook-port', 'arch', 'force', 'timeout', 'dry-run', 'output'],
+      ...['controller-arg', 'webhook-port', 'arch', 'force', 'timeout', 'dry-run', 'output', 'local'],
     ] as const,
-    flagTexts: { ...INSTALL_TEXTS, output: 'With --dry-run: yaml (default), json' },
+    flagTexts: {
+      ...INSTALL_TEXTS,
+      local: 'Install only what --local needs: CRDs, health rules and roles',
+      output: 'With --dry-run: yaml (default), json',
+    },
     examples: [
       ['install --grant edit', 'Releases in the current namespace may write its usual objects'],
       ['install --push registry.example/tools/convoy', 'Upload the image first'],
       ['install --namespaced -n shop --grant edit', 'Manage only the namespace shop'],
       ['install --dry-run', 'Print all manifests, and change nothing'],
     ],
-    load: async () => (await import('./install/install.ts')).install,
+    load: async () => (await import('./local/install.ts')).installOrPrepare,
   },
   {
     path: ['upgrade'],

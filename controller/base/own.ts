@@ -12,7 +12,7 @@ export async function removeOwn(client: KubeClient, resource: ApiResource, ref: 
   await client.patch(resource, ref, noFinalizers, { fieldManager: FIELD_MANAGER }).catch(unlessGone);
 }
 
-function unlessGone(error: unknown): void {
+export function unlessGone(error: unknown): void {
   if (!isNotFound(error)) throw error;
 }
 

@@ -4,6 +4,7 @@ import type { KubeClient } from '../../kube/client.ts';
 import { SECRETS } from '../../kube/resource.ts';
 import type { AllowedNetworks } from '../../runtime/web/allowedNetworks.ts';
 import { NotDelivered, Outbox } from '../../runtime/web/outbox.ts';
+import { within } from '../../runtime/time/clock.ts';
 
 /** The Secret with the URL of a receiver. */
 export interface Address {
@@ -18,6 +19,7 @@ export class Sender {
   readonly #outbox: Outbox;
   /** Secrets are read one after another, so that the messages keep their order. */
   readonly #inOrder = pLimit(1);
+  readonly #underWay = new Set<Promise<unknown>>();
 
   /** @param networks where receivers may be */
   constructor(networks: AllowedNetworks) {
@@ -26,16 +28,20 @@ export class Sender {
 
   /** Returns at once. */
   send(to: Address, body: object, onError: (message: string) => void): void {
-    this.#inOrder(() => urlAt(to))
+    const sending = this.#inOrder(() => urlAt(to))
       .then((url) => this.#outbox.post(url, body))
       .catch((error: unknown) => {
         // The URL is a secret, and the message of another error may contain it.
         const why = error instanceof NotDelivered ? error.message : 'its receiver does not answer';
         onError(`the notification of Secret ${to.name} was not sent: ${why}`);
       });
+    this.#underWay.add(sending);
+    void sending.then(() => this.#underWay.delete(sending));
   }
 
-  async stop(): Promise<void> {
+  /** @param waitMs for the messages that are under way */
+  async stop(waitMs = 0): Promise<void> {
+    if (waitMs > 0) await within(Promise.all(this.#underWay), waitMs);
     this.#inOrder.clearQueue();
     await this.#outbox.stop();
   }

@@ -106,9 +106,9 @@ export class UnexpectedErrors<T extends Reconciled> {
     const ready = { status: 'False', reason: UNEXPECTED_ERROR, message } as const;
     const context = { now: timestamp(now()), generation };
     const status = {
+      lease,
       ...statusOf?.(current, message),
       observedGeneration: generation,
-      lease,
       conditions: withCondition(current.status?.conditions ?? [], 'Ready', ready, context),
     };
     const patch = { metadata: { resourceVersion: current.metadata.resourceVersion }, status };

@@ -28,6 +28,8 @@ interface KnownRelease {
 
 export interface RuleCatalogueOptions {
   client: KubeClient;
+  /** Used instead of watching those of the cluster. */
+  given?: readonly GlobalHealthRuleSet[] | undefined;
   onFault: (fault: ReflectorFault) => void;
   /** Called if the rules of a Release may have changed. */
   onChange: (release: string) => void;
@@ -58,6 +60,7 @@ export class RuleCatalogue {
       },
     });
     this.#faulty.promise.catch(() => undefined);
+    for (const set of options.given ?? []) this.#changed(set);
     this.#sets.addHandler({
       onAdd: (set) => this.#changed(set),
       onUpdate: (set, previous) => this.#changed(set, previous),
@@ -66,7 +69,7 @@ export class RuleCatalogue {
   }
 
   async run(signal: AbortSignal): Promise<void> {
-    await this.#sets.run(signal);
+    if (this.#options.given === undefined) await this.#sets.run(signal);
   }
 
   /**
@@ -79,7 +82,7 @@ export class RuleCatalogue {
 
   /** Waits until the rule sets are known. @throws ApiError, ConnectionError if they cannot be read */
   async loaded(signal: AbortSignal): Promise<void> {
-    if (this.#sets.hasSynced) return;
+    if (this.#options.given !== undefined || this.#sets.hasSynced) return;
     await unlessAborted(Promise.race([this.#sets.synced, this.#faulty.promise]), signal);
   }
 
@@ -118,7 +121,7 @@ export class RuleCatalogue {
 
   /** The rules of the rule sets that a selector selects, see selectedSets. */
   selectedBy(selector: Selector | undefined): Rule[] {
-    return selectedSets(this.#sets.list(), selector).flatMap(
+    return selectedSets(this.#options.given ?? this.#sets.list(), selector).flatMap(
       ({ metadata }) => this.#rules.get(metadata.name)?.rules ?? [],
     );
   }

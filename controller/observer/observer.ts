@@ -29,7 +29,8 @@ import { type Comparison } from '../../apply/compare.ts';
 import { type Judge, type Observed, seenBy, withoutContent } from './observed.ts';
 import { type Reader, ReadRights } from './readRights.ts';
 import { type ObjectChange, type SentApply, TrackedObject } from './trackedObject.ts';
-import { KindFactsCache, Rejudgement, TypeWatch } from './typeWatch.ts';
+import { Rejudgement, TypeWatch } from './typeWatch.ts';
+import { KindFactsCache } from '../../apply/kindFacts.ts';
 
 /** Checks for missed events that run in parallel. */
 const CONCURRENT_CHECKS = 2;

@@ -1,88 +1,16 @@
 import { RELEASE_LABEL, RELEASE_NAMESPACE_LABEL } from '../../api/annotations.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { labelsOf } from '../../api/ownership.ts';
-import { factsOf, type KindFacts } from '../../engine/health/subject.ts';
+import type { KindFacts } from '../../engine/health/subject.ts';
 import type { KubeClient } from '../../kube/client.ts';
-import { crdResources } from '../../kube/discovery/crdResources.ts';
-import {
-  type ApiResource,
-  CUSTOM_RESOURCE_DEFINITIONS,
-  resourceApiVersion,
-  STORAGE_CLASSES,
-} from '../../kube/resource.ts';
+import type { ApiResource } from '../../kube/resource.ts';
 import { unlessAborted } from '../../runtime/time/clock.ts';
-import { isForbidden, isNotFound } from '../../kube/transport/errors.ts';
-import { GROUP } from '../../api/group.ts';
-import { isBuiltInGroup } from '../../engine/objects/builtIn.ts';
+import { isForbidden } from '../../kube/transport/errors.ts';
 import { listWatchOf, type WatchScope } from '../../kube/watch/listWatch.ts';
 import { Reflector, type ReflectorFault } from '../../kube/watch/reflector.ts';
 import { storeKey } from '../../kube/watch/store.ts';
 import { type Judge, observe, type Observed } from './observed.ts';
 import type { TrackedObject } from './trackedObject.ts';
-
-/** Caches facts about kinds that their objects do not contain, but that health depends on: from CRDs and StorageClasses. */
-export class KindFactsCache {
-  readonly #client: KubeClient;
-  readonly #known = new Map<string, Promise<KindFacts>>();
-
-  constructor(client: KubeClient) {
-    this.#client = client;
-  }
-
-  /**
-   * Returns no facts for a kind without a CRD, or if the controller is not allowed to read it.
-   * @throws ApiError, ConnectionError
-   */
-  async of(resource: ApiResource): Promise<KindFacts> {
-    if (resource.group === '' && resource.kind === 'PersistentVolumeClaim') return await this.#ofClaims();
-    // Convoy's own kinds have CRDs.
-    if (resource.group !== GROUP && isBuiltInGroup(resource.group)) return {};
-    const id = idOf(resource);
-    const facts = this.#known.get(id) ?? this.#ask(resource);
-    this.#known.set(id, facts);
-    try {
-      return await facts;
-    } catch (error) {
-      this.#known.delete(id);
-      throw error;
-    }
-  }
-
-  /** Caches the facts in a CRD that was just applied, which saves a request. */
-  learn(definition: KubeObject): void {
-    for (const resource of crdResources(definition)) {
-      this.#known.set(idOf(resource), Promise.resolve(factsOf(definition, resource.version)));
-    }
-  }
-
-  /** Not cached: StorageClasses change, and there are few claims. */
-  async #ofClaims(): Promise<KindFacts> {
-    try {
-      const { items } = await this.#client.listAll(STORAGE_CLASSES);
-      const late = items.filter((item) => item['volumeBindingMode'] === 'WaitForFirstConsumer');
-      return { lateBinding: new Set(late.map(({ metadata }) => metadata.name)) };
-    } catch (error) {
-      if (isForbidden(error)) return {};
-      throw error;
-    }
-  }
-
-  async #ask({ group, plural, version }: ApiResource): Promise<KindFacts> {
-    try {
-      const definition: KubeObject = await this.#client.get(CUSTOM_RESOURCE_DEFINITIONS, {
-        name: `${plural}.${group}`,
-      });
-      return factsOf(definition, version);
-    } catch (error) {
-      if (isNotFound(error) || isForbidden(error)) return {};
-      throw error;
-    }
-  }
-}
-
-function idOf(resource: ApiResource): string {
-  return `${resourceApiVersion(resource)}|${resource.kind}`;
-}
 
 /** Input of a Rejudgement. */
 interface RejudgementOptions {

@@ -48,7 +48,7 @@ export async function begin(run: ReleaseRun, clusters: Clusters): Promise<Releas
     throw new Halt('its Cluster is paused by spec.paused', { reason: 'Suspended', resume: 'event' });
   const services = clusters.of(release);
   await services.rules.ready(release, signal);
-  await stored.hold();
+  if (home.command === undefined) await stored.hold();
   // Nothing is stored before the finalizer, and its write has proved that the Release was read as it is.
   if (release.status === undefined && stored.release !== release && home.inventories.assumeNone(release))
     home.renders.assumeNone(release);

@@ -15,7 +15,7 @@ import { adviceOnRights, isAccessDenied } from '../../kube/refusal.ts';
 import { NAMESPACES } from '../../kube/resource.ts';
 import { ApiError, isConflict, isForbidden } from '../../kube/transport/errors.ts';
 import { Halt } from '../base/halt.ts';
-import { releaseFinalizer } from '../base/own.ts';
+import { releaseFinalizer, unlessGone } from '../base/own.ts';
 import { ClusterGone, type Clusters } from '../clusters/clusters.ts';
 import { endHooks } from '../hooks/hookJob.ts';
 import { report } from '../run/report.ts';
@@ -51,13 +51,17 @@ const CASCADE_ORPHAN = 'the Release was deleted with --cascade=orphan';
 export async function removeRelease(
   home: Services,
   clusters: Clusters,
-  release: Release,
+  read: Release,
   signal: AbortSignal,
 ): Promise<Result> {
+  // A command has no finalizer, so it deletes the Release itself last.
+  const { startedAt = '' } = home.command ?? {};
+  const release = { ...read, metadata: { deletionTimestamp: startedAt, ...read.metadata } };
   const key = releaseKey(release);
   home.sources.unfollow(key);
   home.metrics.drifted(key, 0);
-  if (!(release.metadata.finalizers ?? []).includes(FINALIZER)) return { retry: false };
+  const isHeld = (release.metadata.finalizers ?? []).includes(FINALIZER);
+  if (!isHeld && read.metadata.deletionTimestamp !== undefined) return { retry: false };
 
   const store = new InventoryStore(home.home.client, release, home.inventories);
   const stored = new StoredRelease(home, release);
@@ -248,7 +252,11 @@ async function removeOwnObjects(
     report(services, release, { type: 'Warning', reason: 'RendersNotCollected', action: 'Store', message });
   }
   await store.clear();
-  await releaseFinalizer(services.home.client, RESOURCES.Release, release);
+  const { client } = services.home;
+  await releaseFinalizer(client, RESOURCES.Release, release);
+  if (services.command?.deletes !== true) return;
+  const { uid = '' } = release.metadata;
+  await client.delete(RESOURCES.Release, release.metadata, { uid }).catch(unlessGone);
 }
 
 /** Reports the objects that stay on the cluster: without the inventory, nothing else lists them. */
@@ -291,7 +299,7 @@ async function reportObstacle({ services, release, stored }: Removal, obstacle: 
   if (stored.release !== release) announce(services, release, status);
   const { resume, dueAt = Infinity } = obstacle;
   const look = dueAt === Infinity ? {} : { lookInMs: Math.max(0, dueAt - services.now().getTime()) };
-  return { retry: resume !== 'event', ...look };
+  return { retry: resume !== 'event', ...look, release: stored.release };
 }
 
 /**

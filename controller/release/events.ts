@@ -18,6 +18,7 @@ import { announceWaves } from './waveEvents.ts';
 import { hookKey } from '../../engine/hooks/chartHook.ts';
 import { idleDeleteHooks } from '../../engine/hooks/idleHooks.ts';
 import { runsToEnd } from '../../engine/objects/helmAnnotations.ts';
+import { hasOwnRevisions } from '../../engine/source/place.ts';
 
 /** Starts the line of a status message that names objects which differ from the applied render. */
 export const DRIFTED = 'Drifted: ';
@@ -58,8 +59,7 @@ export function announce(
 
 /** Reports each new revision of a source outside of the cluster. */
 function announceRevision(services: Services, release: Release, { source }: ReleaseStatus): void {
-  const { inline, configMap } = release.spec.source;
-  const isInCluster = inline !== undefined || configMap !== undefined;
+  const isInCluster = !hasOwnRevisions(release.spec.source);
   if (source === undefined || isInCluster || source.revision === release.status?.source?.revision) return;
   const message = `fetched revision ${source.revision}`;
   report(services, release, { type: 'Normal', reason: 'NewRevision', action: 'Fetch', message });

@@ -8,14 +8,15 @@ import { endRequests, waitingRequest, withRequestTaken } from '../../engine/stat
 import { detailsIn, summaryOf } from '../../engine/summary/standing.ts';
 import { ConnectionError } from '../../kube/transport/errors.ts';
 import type { Failure } from '../base/unexpected.ts';
-import type { Services } from '../run/services.ts';
+import { type Services, signatureOf } from '../run/services.ts';
 
 /** Describes an error that has ended the reconcile of a Release, for its report. `news` is what to send once that is stored. */
 export function failureOf(
-  { now }: Services,
+  services: Services,
   release: Release,
   { error, redaction, signal }: { error: unknown; redaction: Redaction; signal: AbortSignal },
 ): Failure<Release> & { news: () => ReleaseNews[] } {
+  const { now } = services;
   let news: ReleaseNews[] = [];
   const notifiedOf = (current: Release, message: string): Pick<ReleaseStatus, 'notified'> => {
     const ready = { status: 'False', reason: UNEXPECTED_ERROR, message } as const;
@@ -33,8 +34,9 @@ export function failureOf(
     // A sync request outlasts an outage. Any other error is its result, so that `sync --wait` ends.
     statusOf: (current, message) =>
       error instanceof ConnectionError
-        ? {}
+        ? signatureOf(services, current)
         : {
+            ...signatureOf(services, current),
             ...endedRequests(
               release,
               current,

@@ -38,6 +38,7 @@ import { baseText } from '../../engine/source/remoteBase.ts';
 import { nextChangeOf, wasHealthyByEdits } from '../../engine/status/allowances.ts';
 import { withNews } from '../../engine/notifications/news.ts';
 import { takeAllowances } from './allowedDrift.ts';
+import { takeOver } from './takeOver.ts';
 
 /**
  * Reconciles one Release: applies its render to its cluster, or takes the next step towards that.
@@ -66,8 +67,9 @@ export async function reconcile(
   { signal, redaction, changedMs }: Pick<ReleaseRun, 'signal' | 'redaction' | 'changedMs'>,
 ): Promise<Result> {
   home.wakeups.clear(releaseKey(given));
-  const read = await migrate(home, given);
-  if (read.metadata.deletionTimestamp !== undefined) return await removeRelease(home, clusters, read, signal);
+  const read = await takeOver(home, await migrate(home, given));
+  if (read.metadata.deletionTimestamp !== undefined || home.command?.deletes === true)
+    return await removeRelease(home, clusters, read, signal);
   await adoptRestored(home, read);
   const stored = new StoredRelease(home, read);
   await takeAllowances(home, stored);

@@ -32,7 +32,6 @@ import type { IndexEntry } from '../../source/remote/chartIndex.ts';
 import type { IndexSearch } from '../../source/remote/remote.ts';
 import type { Dependency } from '../../engine/render/dependencies.ts';
 import type { WholeSource } from '../../source/pipeline/fetch.ts';
-import { DEFAULT_BUDGET } from '../../source/programs/budget.ts';
 import type { RemoteBase } from '../../engine/source/remoteBase.ts';
 
 const CACHE_CHARACTERS = 32 * 1024 * 1024;
@@ -65,8 +64,8 @@ export class Renderer {
   });
 
   /** @param onRendered called with the duration of each render that was not cached, including its time in the queue */
-  constructor(onRendered: (ms: number) => void = () => undefined, budget = DEFAULT_BUDGET) {
-    this.#sandboxes = new RenderSandboxes(budget);
+  constructor(onRendered: (ms: number) => void = () => undefined, sandboxes = new RenderSandboxes()) {
+    this.#sandboxes = sandboxes;
     this.#onRendered = onRendered;
   }
 

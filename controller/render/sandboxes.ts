@@ -10,6 +10,7 @@ import type { ChartSteps } from '../../source/chart/steps.ts';
 import { Halt, type Resume } from '../base/halt.ts';
 import {
   type ChartStep,
+  doWork,
   type Failed,
   type PackedResult,
   readStored,
@@ -54,8 +55,11 @@ export class RenderSandboxes {
   /** For what has failed there, with the whole budget. */
   readonly #largeProgram: Sandboxes<ProgramWork, unknown>;
   readonly #budget: Budget;
+  readonly #isTrusted: boolean;
 
-  constructor(budget = DEFAULT_BUDGET) {
+  /** @param isTrusted the sources are those of the user who runs this process, so all work is done in it, as in `render` */
+  constructor(budget = DEFAULT_BUDGET, isTrusted = false) {
+    this.#isTrusted = isTrusted;
     this.#budget = budget;
     const shared = { file: FILE, timeoutMs: 1.5 * budget.cpuMs };
     const heapMiB = Math.max(192, Math.floor((budget.memoryMiB * 3) / 8));
@@ -135,6 +139,7 @@ export class RenderSandboxes {
 
   async #withPrograms<Result extends object>(work: SourceWork | ChartStep, of: WorkOf): Promise<Result> {
     const budget = this.#budget;
+    if (this.#isTrusted) return resultOf((await doWork({ ...work, budget }, of.signal)) as Result | Failed);
     try {
       const done = (await this.#programs.run({ ...work, budget: { ...budget, isShared: true } }, of)) as
         | Result
@@ -149,6 +154,7 @@ export class RenderSandboxes {
   }
 
   async #run<Result>(work: SourceWork | StoredWork, isLarge: boolean, of: WorkOf): Promise<Result | Failed> {
+    if (this.#isTrusted) return (await doWork(work, of.signal)) as Result | Failed;
     if (isLarge) return (await this.#large.run(work, of)) as Result | Failed;
     try {
       return (await this.#small.run(work, of)) as Result | Failed;

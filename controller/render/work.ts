@@ -24,7 +24,7 @@ import type { IndexSearch } from '../../source/remote/remote.ts';
 import { searchIndex } from '../../source/remote/searchIndex.ts';
 import type { Dependency } from '../../engine/render/dependencies.ts';
 import { missingIn } from '../../source/chart/files.ts';
-import { OverBudget } from '../../source/programs/budget.ts';
+import { type Budget, DEFAULT_BUDGET, OverBudget, withBudget } from '../../source/programs/budget.ts';
 import { secretValuesOf } from '../../engine/source/secretValues.ts';
 import { ChartRejected } from '../../engine/render/chart.ts';
 
@@ -70,6 +70,16 @@ export type Failed =
 
 const NEVER = new AbortController().signal;
 
+export type Work = (SourceWork | StoredWork | ChartStep) & { budget?: Budget };
+
+/** @param signal ends a running program */
+export async function doWork(work: Work, signal = NEVER): Promise<unknown> {
+  if ('stored' in work) return await readStored(work);
+  return await withBudget(work.budget ?? DEFAULT_BUDGET, async () =>
+    'render' in work ? await renderSource(work, signal) : await runChartStep(work, signal),
+  );
+}
+
 /** Renders a source and compresses the result. @param signal ends the program */
 export async function renderSource(work: SourceWork, signal = NEVER): Promise<PackedResult | Failed> {
   try {
@@ -85,7 +95,7 @@ export async function renderSource(work: SourceWork, signal = NEVER): Promise<Pa
 }
 
 /** @param signal ends helm */
-export async function runChartStep(
+async function runChartStep(
   step: ChartStep,
   signal: AbortSignal,
 ): Promise<IndexEntry | { missing: Dependency[] | RemoteBase[] } | Identified | Templated | Failed> {

@@ -14,7 +14,8 @@ export function actingFor(
   byDefault: string | undefined,
 ): Services {
   const name = spec.serviceAccountName ?? byDefault;
-  if (name === undefined) return services;
+  // A command acts as its user.
+  if (name === undefined || services.command !== undefined) return services;
   const { namespace = '' } = metadata;
   const user = { user: `system:serviceaccount:${namespace}:${name}` };
   const actor = { namespace, name, release: releaseKey({ metadata }) };

@@ -9,7 +9,7 @@ import { isConflict } from '../../kube/transport/errors.ts';
 import { holdFinalizer, writeStatus } from '../base/own.ts';
 import type { PreparedRender } from '../render/rendered.ts';
 import type { InventoryStore } from '../store/inventory.ts';
-import type { Services } from './services.ts';
+import { type Services, signatureOf } from './services.ts';
 import type { PostSyncVerdict } from '../../engine/rollout/rollout.ts';
 
 /** The context of one reconcile of one Release. Its steps do not change it. */
@@ -40,12 +40,12 @@ export interface CurrentRender {
 /** Writes the status and the finalizer of a Release. Each write sends the resourceVersion from the previous one. */
 export class StoredRelease {
   readonly #client: KubeClient;
-  readonly #lease: string;
+  readonly #signature: Pick<ReleaseStatus, 'lease' | 'local'>;
   #release: Release;
 
-  constructor({ home, lease }: Pick<Services, 'home' | 'lease'>, release: Release) {
-    this.#client = home.client;
-    this.#lease = lease;
+  constructor(services: Pick<Services, 'home' | 'lease' | 'command'>, release: Release) {
+    this.#client = services.home.client;
+    this.#signature = signatureOf(services, release);
     this.#release = release;
   }
 
@@ -59,7 +59,8 @@ export class StoredRelease {
    * @throws ApiError 409 if another client has changed the Release since it was read: read it again
    */
   async write(status: ReleaseStatus): Promise<void> {
-    const next: ReleaseStatus = { ...withoutReport(status), lease: this.#lease };
+    const { local: _, ...unsigned } = withoutReport(status);
+    const next: ReleaseStatus = { ...unsigned, ...this.#signature };
     for (;;) {
       const release = this.#release;
       const own = { ...release, status: withoutReport(release.status) };

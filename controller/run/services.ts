@@ -1,4 +1,4 @@
-import type { Release } from '../../api/release.ts';
+import { type Release, type ReleaseStatus } from '../../api/release.ts';
 import type { TargetCluster } from '../../apply/cluster.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import type { EventRecorder } from '../../kube/events.ts';
@@ -24,6 +24,8 @@ import type { ServiceAccounts } from './serviceAccounts.ts';
 import type { Heirs } from '../observer/heirs.ts';
 import type { Dependents } from '../observer/dependents.ts';
 import type { ReleaseNotifier } from '../base/releaseNotifier.ts';
+import { commandLeaseOf } from '../../api/ownership.ts';
+import type { GlobalHealthRuleSet } from '../../api/healthRules.ts';
 
 /** The dependencies of a reconcile. Everything outside the process is reached through them. */
 export interface Services {
@@ -67,6 +69,28 @@ export interface Services {
   now: () => Date;
   /** For `status.lease`. */
   lease: string;
+  /** Set if the controller only runs for one command. It then adds no finalizer, since nothing would remove it. */
+  command?: LocalCommand;
+}
+
+/** A command with `--local`. */
+export interface LocalCommand {
+  /** RFC 3339. */
+  startedAt: string;
+  deletes: boolean;
+  ruleSets: readonly GlobalHealthRuleSet[];
+  /** Called with the Release after each reconcile that has ended with a status. */
+  onReconciled: (release: Release) => void;
+}
+
+/** The fields of a status that say who has written it. */
+export function signatureOf(
+  { lease, command }: Pick<Services, 'lease' | 'command'>,
+  release: Release,
+): Pick<ReleaseStatus, 'lease' | 'local'> {
+  if (command === undefined) return { lease };
+  const { namespace, name } = commandLeaseOf(release);
+  return { lease: `${namespace}/${name}`, local: { at: command.startedAt } };
 }
 
 /** `namespace/name` of a Release: its key in the work queue. */

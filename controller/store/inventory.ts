@@ -35,6 +35,8 @@ interface Owner {
  * until the watch sees a newer version. A lagging watch is safe, because each write carries the known resourceVersion.
  */
 export class KnownInventories {
+  /** Those of new shards. */
+  readonly finalizers: string[];
   readonly #watch: Reflector<KubeObject>;
   readonly #shards = new Map<string, Shards>();
   readonly #writtenAt = new Map<string, number>();
@@ -42,7 +44,8 @@ export class KnownInventories {
   readonly #ownerless = new Map<string, Set<string>>();
   #deletions = 0;
 
-  constructor(watch: Reflector<KubeObject>) {
+  constructor(watch: Reflector<KubeObject>, finalizers = [FINALIZER]) {
+    this.finalizers = finalizers;
     this.#watch = watch;
     watch.addHandler({
       onAdd: (shard) => this.#note(shard, true),
@@ -296,7 +299,7 @@ export class InventoryStore {
         ...this.#ref(index),
         labels: ownerLabels(this.#release),
         // Keeps the inventory during a foreground deletion of the Release until its objects are deleted.
-        finalizers: [FINALIZER],
+        finalizers: this.#known.finalizers,
         ownerReferences: [
           { apiVersion: API_VERSION, kind: 'Release', name, uid, controller: true, blockOwnerDeletion: true },
         ],

@@ -46,8 +46,11 @@ export class SecretStore implements RenderStore {
   readonly isOutside = false;
   readonly #client: KubeClient;
   readonly #type: string;
+  readonly #isHeld: boolean;
 
-  constructor(client: KubeClient, type: string = RENDER_SECRET_TYPE) {
+  /** @param isHeld whether they get a finalizer. An output can exist without an inventory, by which abandoned finalizers are found */
+  constructor(client: KubeClient, type: string = RENDER_SECRET_TYPE, isHeld = type === RENDER_SECRET_TYPE) {
+    this.#isHeld = isHeld;
     this.#client = client;
     this.#type = type;
   }
@@ -94,7 +97,7 @@ export class SecretStore implements RenderStore {
       async (part, index): Promise<boolean> => {
         const ref = chunkRef(owner, { renderRef, index, total: parts.length });
         try {
-          const secret = secretOf(owner, ref, { part, type: this.#type });
+          const secret = secretOf(owner, ref, { part, type: this.#type, isHeld: this.#isHeld });
           await this.#client.create(SECRETS, secret, { fieldManager: FIELD_MANAGER });
           return false;
         } catch (error) {
@@ -155,7 +158,7 @@ function split({ renderRef, packed }: PackedRender): Uint8Array[] {
 function secretOf(
   { metadata }: RenderOwner,
   ref: ObjectName,
-  { part, type }: { part: Uint8Array; type: string },
+  { part, type, isHeld }: { part: Uint8Array; type: string; isHeld: boolean },
 ): KubeObject {
   const { name, uid = '' } = metadata;
   return {
@@ -164,8 +167,7 @@ function secretOf(
     metadata: {
       ...ref,
       labels: { [MANAGED_BY_LABEL]: MANAGED_BY },
-      // An output can exist without an inventory, by which abandoned finalizers are found; and no deletion needs it.
-      ...(type === RENDER_SECRET_TYPE && { finalizers: [FINALIZER] }),
+      ...(isHeld && { finalizers: [FINALIZER] }),
       ownerReferences: [
         { apiVersion: API_VERSION, kind: 'Release', name, uid, controller: true, blockOwnerDeletion: true },
       ],

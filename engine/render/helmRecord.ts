@@ -99,7 +99,7 @@ function isWithin(part: unknown, whole: unknown): boolean {
 }
 
 /** Merges values files as helm does: maps field by field, and everything else is replaced. */
-function merged(texts: readonly string[]): Record<string, unknown> {
+export function merged(texts: readonly string[]): Record<string, unknown> {
   const documents = texts.flatMap((text) => parseYaml(text, 'values').map(({ value }) => value));
   return documents.filter(isMap).reduce(merge, {});
 }

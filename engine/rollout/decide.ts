@@ -168,10 +168,11 @@ function consequence(isRolledBack: boolean, { rollback, isPinned, target, waveFa
   if (isPinned) return 'not rolled back, because the Release is pinned';
   if (!rollsBack(rollback)) return 'not rolled back, because spec.failurePolicy.rollback is Never';
   if ('none' in target) return `not rolled back: ${target.none}`;
-  return waveFailure === undefined
-    ? 'not rolled back'
-    : 'it will be rolled back if it is not healthy by its deadline';
+  return waveFailure === undefined ? 'not rolled back' : ROLLBACK_AHEAD;
 }
+
+/** In the message of a failed rollout that is not over yet. */
+export const ROLLBACK_AHEAD = 'it will be rolled back if it is not healthy by its deadline';
 
 /** Interval at which a running rollout is checked, even without events (ms). */
 const LOOK_EVERY_MS = 10_000;

@@ -7,6 +7,8 @@ export interface ControllerShard {
   /** Starts at 0. */
   index: number;
   count: number;
+  /** If set, it manages nothing but these Releases, by `namespace/name`. */
+  only?: ReadonlySet<string>;
 }
 
 /**
@@ -20,12 +22,13 @@ export function holdsCluster({ index, count }: ControllerShard, cluster: string)
 
 /** Whether a shard manages a Release. */
 export function holdsRelease(shard: ControllerShard, release: Pick<Release, 'metadata' | 'spec'>): boolean {
-  return holdsCluster(shard, clusterOf(release));
+  const { namespace = '', name } = release.metadata;
+  return shard.only?.has(`${namespace}/${name}`) ?? holdsCluster(shard, clusterOf(release));
 }
 
 /** Whether a shard handles everything that does not belong to a cluster. */
-export function holdsTheRest({ index }: ControllerShard): boolean {
-  return index === 0;
+export function holdsTheRest({ index, only }: ControllerShard): boolean {
+  return index === 0 && only === undefined;
 }
 
 /** Must never change, so that all controllers agree on the shard of a cluster. */

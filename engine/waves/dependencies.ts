@@ -4,6 +4,7 @@ import type { Release } from '../../api/release.ts';
 import { firstLines } from '../../api/text.ts';
 import { standingOf } from './clusterWave.ts';
 import { type Inputs, lagsBehind } from './inputs.ts';
+import { hasAddress } from '../source/place.ts';
 
 /** An entry of `syncPolicy.dependsOn`, with its defaults. */
 export interface Dependency {
@@ -114,7 +115,7 @@ function commonInputs(
   inputs: Inputs,
 ): Inputs {
   if (namespace === metadata.namespace) return inputs;
-  const isOutside = source.configMap === undefined && source.flux === undefined;
+  const isOutside = source.inline !== undefined || hasAddress(source);
   return Object.fromEntries(
     Object.entries(inputs).filter(([name]) => isOutside && name.startsWith('source/')),
   );

@@ -64,6 +64,8 @@ export class Election {
   readonly #candidate: { identity: string; leaseDurationMs: number };
   #observation: LeaseObservation | undefined;
   #holder = '';
+  /** The Lease as this process has last released it. */
+  released: Lease | undefined;
 
   /** @throws RangeError unless lease duration > renew deadline > retry period */
   constructor(options: ElectionOptions) {
@@ -217,7 +219,9 @@ export class Election {
   async #release(lease: Lease): Promise<void> {
     const record = released(lease.spec ?? {}, this.#options.now());
     try {
-      await this.#within(NEVER, (limited) => this.#options.lease.replace(lease, record, limited));
+      this.released = await this.#within(NEVER, (limited) =>
+        this.#options.lease.replace(lease, record, limited),
+      );
     } catch (error) {
       this.#options.onFault(error);
     }

@@ -40,6 +40,11 @@ export class Term {
     return this.#over.signal.aborted;
   }
 
+  /** How long it lasts unless it is extended (ms). */
+  get remainingMs(): number {
+    return this.isOver ? 0 : this.#until - this.#clock.now();
+  }
+
   /** @throws LeadershipOver */
   check(): void {
     if (this.isOver) throw this.#over.signal.reason;

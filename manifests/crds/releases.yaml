@@ -160,6 +160,24 @@ spec:
                       x-kubernetes-validations:
                         - rule: "[has(self.name), has(self.selector)].filter(set, set).size() == 1"
                           message: set exactly one of name (one ConfigMap) and selector (several)
+                    secret:
+                      type: object
+                      required:
+                        - names
+                      properties:
+                        names:
+                          type: array
+                          items:
+                            type: string
+                            description: Name of a Secret.
+                            minLength: 1
+                            pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                            maxLength: 253
+                          description: Each key is a file, and archives (.tar.gz, .tgz) are unpacked. A key that several Secrets have is joined in this order.
+                          minItems: 1
+                          maxItems: 100
+                          x-kubernetes-list-type: atomic
+                      description: Files in Secrets in the namespace of the Release, as `kubectl convoy apply` uploads them. They are watched.
                     oci:
                       type: object
                       required:
@@ -343,8 +361,8 @@ spec:
                       description: The artifact of a Flux source in the namespace of the Release. It is watched.
                   description: Where the content comes from; exactly one source must be set.
                   x-kubernetes-validations:
-                    - rule: "[has(self.inline), has(self.configMap), has(self.oci), has(self.git), has(self.http), has(self.chart), has(self.flux)].filter(set, set).size() == 1"
-                      message: set exactly one of inline, configMap, oci, git, http, chart and flux
+                    - rule: "[has(self.inline), has(self.configMap), has(self.secret), has(self.oci), has(self.git), has(self.http), has(self.chart), has(self.flux)].filter(set, set).size() == 1"
+                      message: set exactly one of inline, configMap, secret, oci, git, http, chart and flux
                 content:
                   type: object
                   properties:
@@ -391,6 +409,26 @@ spec:
                           type: object
                           description: Helm values; they override valuesFrom.
                           x-kubernetes-preserve-unknown-fields: true
+                        set:
+                          type: array
+                          items:
+                            type: string
+                            description: Such as image.tag=1.4.2.
+                            minLength: 1
+                            maxLength: 16384
+                          description: Arguments of helm’s --set; they override `values`.
+                          maxItems: 64
+                          x-kubernetes-list-type: atomic
+                        setString:
+                          type: array
+                          items:
+                            type: string
+                            description: Such as image.tag=1.4.2.
+                            minLength: 1
+                            maxLength: 16384
+                          description: Arguments of helm’s --set-string; they override `set`.
+                          maxItems: 64
+                          x-kubernetes-list-type: atomic
                         valuesSource:
                           type: object
                           properties:
@@ -463,6 +501,24 @@ spec:
                               x-kubernetes-validations:
                                 - rule: "[has(self.name), has(self.selector)].filter(set, set).size() == 1"
                                   message: set exactly one of name (one ConfigMap) and selector (several)
+                            secret:
+                              type: object
+                              required:
+                                - names
+                              properties:
+                                names:
+                                  type: array
+                                  items:
+                                    type: string
+                                    description: Name of a Secret.
+                                    minLength: 1
+                                    pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                                    maxLength: 253
+                                  description: Each key is a file, and archives (.tar.gz, .tgz) are unpacked. A key that several Secrets have is joined in this order.
+                                  minItems: 1
+                                  maxItems: 100
+                                  x-kubernetes-list-type: atomic
+                              description: Files in Secrets in the namespace of the Release, as `kubectl convoy apply` uploads them. They are watched.
                             oci:
                               type: object
                               required:
@@ -646,8 +702,8 @@ spec:
                               description: The artifact of a Flux source in the namespace of the Release. It is watched.
                           description: "Where valuesFiles are read from, with the fields of spec.source. Default: the source of the chart."
                           x-kubernetes-validations:
-                            - rule: "[has(self.inline), has(self.configMap), has(self.oci), has(self.git), has(self.http), has(self.chart), has(self.flux)].filter(set, set).size() == 1"
-                              message: set exactly one of inline, configMap, oci, git, http, chart and flux
+                            - rule: "[has(self.inline), has(self.configMap), has(self.secret), has(self.oci), has(self.git), has(self.http), has(self.chart), has(self.flux)].filter(set, set).size() == 1"
+                              message: set exactly one of inline, configMap, secret, oci, git, http, chart and flux
                         valuesFiles:
                           type: array
                           items:
@@ -1978,6 +2034,17 @@ spec:
                   type: string
                   description: The Lease of the controller that writes this status, as namespace/name; empty if it runs without leader election.
                   maxLength: 317
+                local:
+                  type: object
+                  required:
+                    - at
+                  properties:
+                    at:
+                      type: string
+                      description: When the command started.
+                      format: date-time
+                      maxLength: 64
+                  description: Set if a command with --local has written this status. Nothing updates it between commands.
                 attempt:
                   type: object
                   required:

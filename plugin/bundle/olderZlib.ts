@@ -38,7 +38,7 @@ async function unpacked(packed: Uint8Array, limit: number): Promise<Uint8Array> 
 const FRAME = Buffer.from('28b52ffd0038', 'hex');
 const BLOCK = 128 * 1024;
 
-/** The plugin only packs what it reads again itself, so raw blocks will do. */
+/** Raw blocks, which each version of Node reads. */
 function uncompressedFrame(content: Buffer): Buffer {
   const parts: Buffer[] = [FRAME];
   for (let from = 0; from === 0 || from < content.length; from += BLOCK) {

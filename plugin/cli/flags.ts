@@ -7,6 +7,8 @@ export type Output = (typeof OUTPUTS)[number];
 export const COLOURS = ['auto', 'always', 'never'] as const;
 export type Colour = (typeof COLOURS)[number];
 
+const CONTENT_TYPES = ['yaml', 'kustomize', 'helm'] as const;
+
 /** One flag. Names and letters are the same as in kubectl. */
 export interface FlagSpec {
   alias?: string;
@@ -184,6 +186,79 @@ export const FLAGS = {
   },
   'read-only': { type: 'boolean', description: 'Reject every action' },
   'dry-run': { type: 'boolean', description: 'Only print the manifests' },
+  local: {
+    type: 'boolean',
+    description: 'Run the controller on this machine, as you, until the command ends',
+  },
+  values: {
+    type: 'string',
+    array: true,
+    value: 'FILE',
+    description: 'Values file for the chart; repeatable',
+  },
+  set: {
+    type: 'string',
+    array: true,
+    value: 'KEY=VALUE',
+    description: 'Value for the chart, as in helm; repeatable',
+  },
+  'set-string': {
+    type: 'string',
+    array: true,
+    value: 'KEY=VALUE',
+    description: 'The same, always as a string',
+  },
+  'reset-values': { type: 'boolean', description: 'Remove the values that the Release has' },
+  chart: { type: 'string', value: 'URL/NAME', description: 'Chart in a Helm repository or an OCI registry' },
+  git: { type: 'string', value: 'URL', description: 'Git repository' },
+  path: { type: 'string', value: 'FOLDER', description: 'Folder in the Git repository (default: its root)' },
+  branch: { type: 'string', value: 'NAME', description: 'Branch or tag (default: the default branch)' },
+  type: {
+    type: 'string',
+    value: 'TYPE',
+    choices: CONTENT_TYPES,
+    description: `What the folder in Git is: ${CONTENT_TYPES.join(', ')} (default: what is found there)`,
+  },
+  'secret-ref': {
+    type: 'string',
+    value: 'SECRET',
+    description: 'Secret with the credentials for --chart or --git',
+  },
+  'sops-secret': {
+    type: 'string',
+    value: 'SECRET',
+    description: 'Secret with age keys, to decrypt files of SOPS',
+  },
+  remote: {
+    type: 'string',
+    array: true,
+    value: 'URL',
+    description: 'Allow remote bases, submodules and chart dependencies below this address; repeatable',
+  },
+  health: { type: 'boolean', description: 'Wait until the objects are healthy (default true)' },
+  deadline: {
+    type: 'string',
+    value: 'TIME',
+    description: 'Time in which a version must become healthy (default 5m)',
+  },
+  rollback: {
+    type: 'boolean',
+    description: 'Take a version back that is not healthy in time (default true)',
+  },
+  prune: {
+    type: 'boolean',
+    description: 'Delete old objects when the new version is healthy (default true)',
+  },
+  retry: { type: 'boolean', description: 'Try a version again that has failed or was rolled back' },
+  'create-namespace': { type: 'boolean', description: 'Create the namespace if it does not exist' },
+  yes: { alias: 'y', type: 'boolean', description: 'Do not ask' },
+  label: { type: 'string', array: true, value: 'KEY=VALUE', description: 'Label of the Cluster; repeatable' },
+  'image-pull-secret': {
+    type: 'string',
+    array: true,
+    value: 'SECRET',
+    description: 'Secret with which the nodes pull the image, in the namespace of the controller; repeatable',
+  },
   color: { type: 'string', value: 'WHEN', choices: COLOURS, description: COLOURS.join(', ') },
   context: { type: 'string', value: 'NAME', description: 'Context in the kubeconfig' },
   kubeconfig: { type: 'string', value: 'FILE', description: 'Path to the kubeconfig file' },
@@ -265,6 +340,29 @@ export interface Flags {
   dryRun: boolean;
   port: number | undefined;
   readOnly: boolean;
+  local: boolean;
+  valuesFiles: string[];
+  set: string[];
+  setString: string[];
+  resetValues: boolean;
+  chart: string | undefined;
+  git: string | undefined;
+  path: string | undefined;
+  branch: string | undefined;
+  type: (typeof CONTENT_TYPES)[number] | undefined;
+  secretRef: string | undefined;
+  sopsSecret: string | undefined;
+  remotes: string[];
+  /** For these four, undefined leaves a Release as it is. */
+  health: boolean | undefined;
+  deadlineMs: number | undefined;
+  rollback: boolean | undefined;
+  prune: boolean | undefined;
+  retry: boolean;
+  createNamespace: boolean;
+  yes: boolean;
+  labels: string[];
+  imagePullSecrets: string[];
   color: Colour;
   context: string | undefined;
   kubeconfig: string | undefined;
@@ -283,6 +381,8 @@ export interface Flags {
 export function readFlags(parsed: Readonly<Record<string, unknown>>): Flags {
   const text = (name: FlagName): string | undefined => listOf(parsed[name]).at(-1);
   const on = (name: FlagName): boolean => [parsed[name]].flat().at(-1) === true;
+  const onOrOff = (name: FlagName): boolean | undefined =>
+    parsed[name] === undefined ? undefined : on(name);
   return {
     namespace: text('namespace'),
     allNamespaces: on('all-namespaces'),
@@ -327,6 +427,28 @@ export function readFlags(parsed: Readonly<Record<string, unknown>>): Flags {
     dryRun: on('dry-run'),
     port: portOf('port', text('port')),
     readOnly: on('read-only'),
+    local: on('local'),
+    valuesFiles: listOf(parsed['values']),
+    set: listOf(parsed['set']),
+    setString: listOf(parsed['set-string']),
+    resetValues: on('reset-values'),
+    chart: text('chart'),
+    git: text('git'),
+    path: text('path'),
+    branch: text('branch'),
+    type: text('type') === undefined ? undefined : choice('type', text('type'), CONTENT_TYPES, 'yaml'),
+    secretRef: text('secret-ref'),
+    sopsSecret: text('sops-secret'),
+    remotes: listOf(parsed['remote']),
+    health: onOrOff('health'),
+    deadlineMs: period('deadline', text('deadline')),
+    rollback: onOrOff('rollback'),
+    prune: onOrOff('prune'),
+    retry: on('retry'),
+    createNamespace: on('create-namespace'),
+    yes: on('yes'),
+    labels: listOf(parsed['label']),
+    imagePullSecrets: listOf(parsed['image-pull-secret']),
     color: choice('color', text('color'), COLOURS, 'auto'),
     context: text('context'),
     kubeconfig: text('kubeconfig'),

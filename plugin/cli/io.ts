@@ -100,3 +100,13 @@ function sinkOf(stream: NodeJS.WriteStream): Sink {
 export function textOf(lines: readonly string[]): string {
   return lines.map((line) => `${line}\n`).join('');
 }
+
+/** What the user answers to a question. */
+export async function firstLine(input: AsyncIterable<Uint8Array>): Promise<string> {
+  let text = '';
+  for await (const chunk of input) {
+    text += Buffer.from(chunk).toString('utf8');
+    if (text.includes('\n')) break;
+  }
+  return text.split('\n')[0] ?? '';
+}

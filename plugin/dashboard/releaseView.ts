@@ -18,13 +18,14 @@ import type {
   WaveLine,
   WaveObject,
 } from './protocol.ts';
-import { hasOwnRevisions, releaseRow, rollbackCauses, shortRevision } from './rows.ts';
+import { releaseRow, rollbackCauses, shortRevision } from './rows.ts';
 import type { Watched } from './watched.ts';
 import { excuseText, fieldsText } from '../../engine/status/allowances.ts';
 import { versionsOf } from '../../engine/rollout/versions.ts';
 import { versionName } from '../text/versions.ts';
 import { readWaveObjects } from './waveObjects.ts';
 import { hidingFor } from '../pods/hiding.ts';
+import { hasOwnRevisions } from '../../engine/source/place.ts';
 
 /** Objects of which the page names the health. */
 const NAMED = 20;
@@ -158,7 +159,7 @@ function historyOf(release: Release): HistoryLine[] {
   const healthy = versions.find(({ renderRef }) => renderRef === lastHealthy?.renderRef);
   return versions.map((version, index) => ({
     ...version,
-    revision: hasOwnRevisions(release.spec) ? shortRevision(version.revision) : '',
+    revision: hasOwnRevisions(release.spec.source) ? shortRevision(version.revision) : '',
     ...(version.by !== undefined && { by: printable(version.by) }),
     ...(version.message !== undefined && { message: shortDigest(printable(version.message.slice(0, 600))) }),
     isCurrent: index === 0,

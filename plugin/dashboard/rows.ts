@@ -14,6 +14,7 @@ import { nextLimit } from './limit.ts';
 import type { Row } from './protocol.ts';
 import { sourceText } from '../../source/read/kinds.ts';
 import { count } from '../page/page.ts';
+import { hasOwnRevisions } from '../../engine/source/place.ts';
 
 const ORDER = Object.keys(STATES) as StateName[];
 /** States whose details need the inventory. */
@@ -65,12 +66,8 @@ function versionText({ spec, status = {} }: Release): string {
   const { lastSuccessful, history = [], report } = status;
   if (lastSuccessful === undefined) return '';
   const number = history.find(({ renderRef }) => renderRef === lastSuccessful.renderRef)?.number;
-  const revision = hasOwnRevisions(spec) ? shortRevision(lastSuccessful.revision) : undefined;
+  const revision = hasOwnRevisions(spec.source) ? shortRevision(lastSuccessful.revision) : undefined;
   return printable([number && `#${number}`, report?.version ?? revision].filter(Boolean).join(' · '));
-}
-
-export function hasOwnRevisions({ source }: Release['spec']): boolean {
-  return source.inline === undefined && source.configMap === undefined;
 }
 
 export function shortRevision(revision = ''): string {

@@ -1,15 +1,11 @@
-import { keyString, type KubeObject } from '../../api/object.ts';
-import { firstLines } from '../../api/text.ts';
+import { keyString } from '../../api/object.ts';
 import { Inventory } from '../../apply/inventory.ts';
 import type { ObjectPreview } from '../../apply/objectPreview.ts';
 import { previewSync } from '../../apply/preview.ts';
-import { hookProblems } from '../../engine/hooks/problems.ts';
 import { compareKeys } from '../../engine/objects/canonical.ts';
 import { invalidText } from '../../engine/plan/annotations.ts';
-import { orderProblems, recordProblem } from '../../engine/plan/order.ts';
-import { objectsOfPlan, planOf } from '../../engine/plan/plan.ts';
+import { objectsOfPlan } from '../../engine/plan/plan.ts';
 import { Discovery } from '../../kube/discovery/discovery.ts';
-import { CliProblem } from '../cli/problem.ts';
 import { Secrecy } from '../compare/secrecy.ts';
 import { renderRelease } from '../render/renderRelease.ts';
 import { restoreRelease } from '../render/restoreRelease.ts';
@@ -17,7 +13,8 @@ import { missingRight, readInventory, rightText } from '../session/inventory.ts'
 import type { Session } from '../session/session.ts';
 import type { DiffInput } from './input.ts';
 import type { DiffReport, ObjectDiff } from './report.ts';
-import { storedValues } from '../history/storedValues.ts';
+import { storedValues } from '../../apply/storedValues.ts';
+import { checkedPlan } from '../render/checkedPlan.ts';
 
 /** Called with the number of objects that were tested, and that of all. */
 export type OnProgress = (tested: number, all: number) => void;
@@ -48,9 +45,7 @@ export async function diffRelease(
   ]);
   const { render } = live;
   const secrecy = new Secrecy({ ...live, listed: [...live.listed, ...applied] });
-  const plan = planOf(render.objects, release.spec.syncPolicy?.defaultStrategy);
-  const problems = [...problemsOf(render.objects), ...hookProblems(release, plan)];
-  refuse(problems.map((problem) => secrecy.say(problem)));
+  const plan = checkedPlan(release, render.objects, secrecy);
 
   const inventory = 'unreadable' in entries ? undefined : new Inventory(entries);
   const all = objectsOfPlan(plan).length;
@@ -80,27 +75,6 @@ export async function diffRelease(
         : [],
     missing: previews.flatMap(({ error }) => missingRight(error?.cause) ?? []),
   };
-}
-
-/** Problems for which a sync would reject the whole render. */
-function problemsOf(objects: readonly KubeObject[]): string[] {
-  return [...recordProblems(objects), ...orderProblems(objects)];
-}
-
-function recordProblems(objects: readonly KubeObject[]): string[] {
-  const problem = recordProblem(objects);
-  return problem === undefined ? [] : [problem];
-}
-
-/** Maximum number of problems that an error lists. */
-const NAMED = 10;
-
-function refuse(problems: readonly string[]): void {
-  if (problems.length === 0) return;
-  throw new CliProblem('a sync would fail', {
-    why: firstLines(problems, NAMED),
-    hints: ['nothing would be applied until this is fixed'],
-  });
 }
 
 /** A preview without values of Secrets. If you lack a right, it is not known what a sync would do. */

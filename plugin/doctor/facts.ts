@@ -14,7 +14,7 @@ import { isForbidden, isNotFound } from '../../kube/transport/errors.ts';
 import { CLIENT_VERSION } from '../cli/version.ts';
 import { resourceOf } from '../install/objects.ts';
 import { DEPLOYMENTS } from '../install/programs.ts';
-import { shippedManifests } from '../install/shipped.ts';
+import { shippedManifests } from '../cli/shipped.ts';
 import { webhookTrouble } from '../install/webhookCheck.ts';
 import type { Session } from '../session/session.ts';
 import { type Rule, rulesOf } from './rights.ts';

@@ -6,6 +6,9 @@ import { asTrouble, usageProblem } from '../cli/problem.ts';
 import { getRelease } from '../session/get.ts';
 import { withSession } from '../session/session.ts';
 import { historyData, historyTable } from './pages.ts';
+import { asShown } from '../session/controllers.ts';
+import { printable } from '../text/text.ts';
+import { readinessOf } from '../state/readiness.ts';
 
 /** `release history NAME [show N | diff N M]`: lists the stored renders of a Release, shows one, or compares two. */
 export const releaseHistory: Command = async (invocation) => {
@@ -36,6 +39,12 @@ async function list({ flags, io, name = '', paint, width }: Invocation): Promise
   if (output === 'json' || output === 'yaml') {
     io.stdout.write(await dataText(historyData(release), output));
     return 0;
+  }
+  if (release.status?.local !== undefined) {
+    const [shown] = await withSession(flags, io.env, (session) =>
+      asShown(session, [release] as const, io.stderr),
+    );
+    io.stderr.write(`Now: ${printable(readinessOf(shown).summary)}\n`);
   }
   const wide = output === 'wide';
   const lines = historyTable(release, { now: io.now(), paint, width, headers, wide });

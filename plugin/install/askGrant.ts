@@ -2,6 +2,7 @@ import { type Grant, GRANTS, grantText } from '../../engine/installation/grants.
 import type { Invocation } from '../cli/command.ts';
 import { usageProblem } from '../cli/problem.ts';
 import { pad } from '../text/text.ts';
+import { firstLine } from '../cli/io.ts';
 
 /** Asks which rights Releases get. Without a terminal, they get none. */
 export async function askGrant({ io }: Pick<Invocation, 'io'>, namespace: string): Promise<Grant> {
@@ -13,13 +14,4 @@ export async function askGrant({ io }: Pick<Invocation, 'io'>, namespace: string
   if (grant === undefined)
     throw usageProblem(`unknown rights ${JSON.stringify(answer)}`, `use one of: ${GRANTS.join(', ')}`);
   return grant;
-}
-
-async function firstLine(input: AsyncIterable<Uint8Array>): Promise<string> {
-  let text = '';
-  for await (const chunk of input) {
-    text += Buffer.from(chunk).toString('utf8');
-    if (text.includes('\n')) break;
-  }
-  return text.split('\n')[0] ?? '';
 }

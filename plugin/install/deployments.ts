@@ -8,7 +8,7 @@ import { CliProblem } from '../cli/problem.ts';
 import { type ApplyOptions, applyObjects, conflictsOf } from './objects.ts';
 import { DEPLOYMENTS } from './programs.ts';
 import type { InstallRecord } from './record.ts';
-import { shippedManifests } from './shipped.ts';
+import { shippedManifests } from '../cli/shipped.ts';
 
 /** The Deployments as they are, in the same order. */
 type LivePrograms = readonly (Program | undefined)[];

@@ -24,10 +24,10 @@ import { CliProblem, usageProblem } from '../cli/problem.ts';
 import { CLIENT_VERSION } from '../cli/version.ts';
 import { type Session, withSession } from '../session/session.ts';
 import { askGrant } from './askGrant.ts';
-import { applyObjects, deleteInstalled, resourceOf, untilObject } from './objects.ts';
+import { applyObjects, deleteInstalled, isEstablished, resourceOf, untilObject } from './objects.ts';
 import { untilReady } from './programs.ts';
 import { findRecords, type InstallRecord, writeRecord } from './record.ts';
-import { shippedManifests } from './shipped.ts';
+import { shippedManifests } from '../cli/shipped.ts';
 import { Steps } from './steps.ts';
 import { checkWebhook, untilTrusted } from './webhookCheck.ts';
 import { findPrograms, upgradePrograms, withGivenFlags, withOwnFlags } from './deployments.ts';
@@ -288,11 +288,6 @@ async function untilWorking(
     });
   }
   return leftOut;
-}
-
-function isEstablished({ status }: KubeObject): boolean {
-  const { conditions } = (status ?? {}) as { conditions?: { type: string; status: string }[] | null };
-  return conditions?.some(({ type, status: is }) => type === 'Established' && is === 'True') ?? false;
 }
 
 function nameOf({ apiVersion, kind, metadata }: KubeObject): string {

@@ -143,3 +143,8 @@ export async function untilObject(
       if (type !== 'DELETED' && isReached(object)) return;
   }
 }
+
+export function isEstablished({ status }: KubeObject): boolean {
+  const { conditions } = (status ?? {}) as { conditions?: { type: string; status: string }[] | null };
+  return conditions?.some(({ type, status: is }) => type === 'Established' && is === 'True') ?? false;
+}

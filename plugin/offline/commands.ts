@@ -5,7 +5,7 @@ import { textOf } from '../cli/io.ts';
 import type { Tone } from '../cli/paint.ts';
 import { dataText } from '../cli/printObjects.ts';
 import { usageProblem } from '../cli/problem.ts';
-import { shippedManifests } from '../install/shipped.ts';
+import { shippedManifests } from '../cli/shipped.ts';
 import { count, type Page } from '../page/page.ts';
 import { type Column, table, type TableOptions } from '../page/table.ts';
 import { printable, wrap } from '../text/text.ts';

@@ -86,7 +86,7 @@ function onlyReleases(texts: readonly TextFile[]): Release[] {
     : [];
 }
 
-async function checkRelease(release: Release): Promise<void> {
+export async function checkRelease(release: Release): Promise<void> {
   const { validate } = await import('../../api/validation/validate.ts');
   const problems = await validate(release);
   const why = problems.map(({ path, message }) => (path === '' ? message : `${path}: ${message}`));

@@ -71,7 +71,13 @@ export async function readLocal(
 }
 
 /** Reads a plain folder or archive as the controller does. */
-async function manifestsAt({ root, path }: Place, content: ReleaseContent): Promise<TextFile[]> {
+async function manifestsAt(place: Place, content: ReleaseContent): Promise<TextFile[]> {
+  const files = await plainFilesAt(place, content);
+  return files.map((file) => ({ path: join(place.root, file.path), text: manifestText(file.content) }));
+}
+
+/** @returns paths relative to the root of the place */
+export async function plainFilesAt({ root, path }: Place, content: ReleaseContent): Promise<SourceFile[]> {
   const tree = isArchive(root) ? await treeOf(archiveAt(root)) : diskTree(root, ['.git', 'node_modules']);
   const files = manifestsBelow(await plainFilesIn(tree, { ...content, path }), path);
   if (files.length === 0)
@@ -79,7 +85,7 @@ async function manifestsAt({ root, path }: Place, content: ReleaseContent): Prom
       why: ['the folder contains no .yaml, .yml or .json files'],
       hints: ['pass the folder that contains the manifests, or a single file'],
     });
-  return files.map((file) => ({ path: join(root, file.path), text: manifestText(file.content) }));
+  return files;
 }
 
 function archiveAt(name: string): Files {
@@ -172,14 +178,14 @@ function offline(spec: Release['spec']): Release['spec'] {
 }
 
 /** Content at a path below a folder. */
-interface Place {
+export interface Place {
   root: string;
   path: string;
   type: ContentType;
   note?: string;
 }
 
-async function placeOf(root: string, spec: Release['spec'] | undefined): Promise<Place> {
+export async function placeOf(root: string, spec: Release['spec'] | undefined): Promise<Place> {
   const { content = {} } = spec ?? {};
   const inner = safePath(content.path ?? '') ?? '';
   const path = inner !== '' && existsSync(join(root, inner)) ? inner : DEFAULTS.contentPath;
@@ -219,7 +225,7 @@ async function contentAt(place: Place, release: Release | undefined, namespace: 
 }
 
 /** Reads a chart, with the values files and the `file://` dependencies, which can be outside of its folder. */
-async function chartAt(
+export async function chartAt(
   { root, path }: Place,
   { helm }: NonNullable<Release['spec']['content']>,
 ): Promise<{ files: SourceFile[]; path: string }> {
@@ -270,7 +276,7 @@ export async function kustomizationAt(
   };
 }
 
-async function isFolder(path: string): Promise<boolean> {
+export async function isFolder(path: string): Promise<boolean> {
   return await stat(path).then(
     (found) => found.isDirectory(),
     () => false,

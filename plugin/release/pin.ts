@@ -90,7 +90,7 @@ export const releasePin: Command = async (invocation) => {
  * Finds the render to pin and checks that it is still stored. Users who may not read Secrets can still pin: for them the
  * check is skipped, and the status of the Release reports a missing render.
  */
-async function findHeld(session: Session, release: Release, reference: Reference): Promise<Named> {
+export async function findHeld(session: Session, release: Release, reference: Reference): Promise<Named> {
   const store = await StoredRenders.of(session, release).catch((error: unknown) => {
     if (error instanceof CliProblem) return undefined;
     throw error;
@@ -103,7 +103,7 @@ async function findHeld(session: Session, release: Release, reference: Reference
   return named;
 }
 
-function pinOf({ renderRef, number }: Named, reason: string): Pin {
+export function pinOf({ renderRef, number }: Named, reason: string): Pin {
   return number === undefined ? { renderRef, reason } : { history: number, reason };
 }
 

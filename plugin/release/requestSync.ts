@@ -212,7 +212,7 @@ function failedRollout({ status = {} }: Release): string | undefined {
 }
 
 /** A Job that has failed stays Degraded, so nothing can make this version healthy. */
-function hasFailedJob(release: Release): boolean {
+export function hasFailedJob(release: Release): boolean {
   const { jobs = [], lastAttempted } = release.status ?? {};
   const { reason, message = '' } = conditionOf(release, 'Healthy') ?? {};
   if (reason !== 'Degraded') return false;

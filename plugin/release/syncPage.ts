@@ -15,7 +15,8 @@ export interface SyncView {
   release: Release;
   inventory: InventoryView;
   state: SyncState;
-  request: Pick<SyncRequest, 'id' | 'force'>;
+  /** Undefined for the rollout of a changed spec. */
+  request: Pick<SyncRequest, 'id' | 'force'> | undefined;
   /** When the sync was requested or joined, in milliseconds since the epoch. */
   since: number;
 }
@@ -28,13 +29,13 @@ const PHASES: Readonly<Record<SyncState['phase'], string>> = {
 };
 
 /** What `release sync --wait` draws on a terminal: progress, what the sync is waiting for, and the waves. */
-export function syncPage({ release, inventory, state, since }: SyncView, page: Page): string[] {
+export function syncPage({ release, inventory, state, request, since }: SyncView, page: Page): string[] {
   const { name, namespace = '' } = release.metadata;
   const waves = wavesOf(release, inventory, page.now);
   return [
     ...headline(
       page,
-      `Sync of ${name} in ${namespace}`,
+      `${request === undefined ? 'Rollout' : 'Sync'} of ${name} in ${namespace}`,
       ` ${PHASES[state.phase]}: ${progressText(waves)}, ${span(page.now.getTime() - since)}`,
     ),
     ...(state.phase === 'failed' ? [] : paragraph(page, waitsFor(release))),
@@ -45,9 +46,8 @@ export function syncPage({ release, inventory, state, since }: SyncView, page: P
 
 /** The same view as lines for output that is not a terminal. The text of a line changes only if the state does. */
 export function syncLines({ release, inventory, state, request }: SyncView, now: Date): ProgressLines {
-  const sync = `${PHASES[state.phase]} (request ${request.id})`;
   return new Map([
-    ['sync', sync],
+    ...(request === undefined ? [] : [['sync', `${PHASES[state.phase]} (request ${request.id})`] as const]),
     ...(state.phase === 'queued'
       ? []
       : wavesOf(release, inventory, now).map((wave) => [`wave ${wave.number}`, waveLine(wave)] as const)),

@@ -22,7 +22,7 @@ const TIMEOUT_MS = 90_000;
  * @throws SourceError, RenderError
  */
 export async function fetchContent(
-  { client, kubectlFlags }: Session,
+  { client, kubectlFlags }: Pick<Session, 'client' | 'kubectlFlags'>,
   release: Release,
   local?: SourceFile[],
 ): Promise<Content> {

@@ -140,7 +140,9 @@ async function withoutValues<T>(secrets: readonly string[], work: () => Promise<
     const error = thrown instanceof RenderError ? cannotRender(thrown.message) : thrown;
     if (!(error instanceof CliProblem)) throw error;
     const why = withoutSecretValues(error.why.join('\n'), [], secrets).split('\n');
-    throw new CliProblem(error.message, { why, hints: error.hints });
+    // The cause may quote the values, unless it is about fetching.
+    const cause = error.cause instanceof SourceError ? error.cause : undefined;
+    throw new CliProblem(error.message, { why, hints: error.hints, cause });
   }
 }
 
@@ -167,13 +169,15 @@ function cannotRender(message: string): CliProblem {
   });
 }
 
+export const UNKNOWN_KINDS = 'the source has kinds that the cluster does not know';
+
 /** @throws DiscoveryIncomplete if an API group that does not answer may have the kinds */
 async function refuseUnknown(discovery: Discovery, result: RenderResult): Promise<void> {
   for (const { key, apiVersion } of result.unknown)
     await discovery.resourceFor(key.group, key.kind, versionOf(apiVersion));
   const problem = unknownKindsProblem(result);
   if (problem === undefined) return;
-  throw new CliProblem('the source has kinds that the cluster does not know', { why: problem.split('\n') });
+  throw new CliProblem(UNKNOWN_KINDS, { why: problem.split('\n') });
 }
 
 /** The same error that the status of the Release would report, and the right that you lack, if that is the reason. */

@@ -13,6 +13,8 @@ import {
   warnOfUnreadable,
 } from './controllers.ts';
 import type { Session } from './session.ts';
+import { LocalReleases } from './localReleases.ts';
+import type { Release } from '../../api/release.ts';
 
 export interface ControllerWatchOptions {
   /** Called when a controller stops or starts, but not for each renewal of its Lease. */
@@ -27,6 +29,7 @@ const NOT_READ = 'it is not known yet whether a controller runs';
 export class ControllerWatch {
   readonly #session: Session;
   readonly #options: ControllerWatchOptions;
+  readonly #local: LocalReleases;
   readonly #reads = new Map<string, Promise<void>>();
   readonly #known = new Map<string, Liveness>();
   readonly #expiries = new Map<string, NodeJS.Timeout>();
@@ -39,16 +42,27 @@ export class ControllerWatch {
   constructor(session: Session, options: ControllerWatchOptions) {
     this.#session = session;
     this.#options = options;
+    const changed = (): void => {
+      this.version += 1;
+      options.changed();
+    };
+    this.#local = new LocalReleases(session, { changed, signal: options.signal });
   }
 
   /** Waits until `shown` knows the controllers of these objects. */
   async learn(objects: readonly Reconciled[]): Promise<void> {
     const ids = new Set(objects.flatMap((object) => leaseOf(object) ?? []));
-    await Promise.all([...ids].map((id) => this.#read(id)));
+    const local = objects.filter(({ status }) => status?.local !== undefined);
+    await Promise.all([
+      ...[...ids].map((id) => this.#read(id)),
+      ...local.map((one) => this.#local.learn(one as Release)),
+    ]);
   }
 
   /** The object as it is to be shown: it is not ready unless its controller runs. */
   shown<T extends Reconciled>(object: T): T {
+    if (object.status?.local !== undefined)
+      return this.#local.shown(object as Reconciled as Release) as Reconciled as T;
     const silence = this.silenceOf(object);
     if (silence === undefined) return object;
     if (!this.#shown.has(object)) this.#shown.set(object, withoutController(object, silence));
@@ -67,7 +81,7 @@ export class ControllerWatch {
   /** Resolves after the signal has aborted. */
   async ended(): Promise<void> {
     await Promise.all(this.#reads.values());
-    await Promise.all(this.#watches);
+    await Promise.all([...this.#watches, this.#local.ended()]);
     for (const timer of this.#expiries.values()) clearTimeout(timer);
   }
 

@@ -5,6 +5,7 @@ import type { Sink } from '../cli/io.ts';
 import { leaseOf, type Reconciled, remainingMs, silenceOf, withoutController } from '../state/liveness.ts';
 import { printable } from '../text/text.ts';
 import type { Session } from './session.ts';
+import type { Release } from '../../api/release.ts';
 
 /** What is known about the controller that holds a Lease. */
 export interface Liveness {
@@ -56,13 +57,37 @@ export function silenceFor(object: Reconciled, { silence, lease }: Liveness): st
 
 /**
  * Returns objects as they are to be shown: one whose controller does not run is not ready. Warns on stderr then, and if that
- * cannot be found out.
+ * cannot be found out. A Release of a command with `--local` gets its present health.
  */
 export async function asShown<T extends readonly Reconciled[]>(
   session: Session,
   objects: T,
   stderr: Sink,
 ): Promise<T> {
+  const isLocal = (object: Reconciled): boolean => object.status?.local !== undefined;
+  if (objects.some(isLocal)) {
+    const [{ HealthNow }, { lastRunText }] = await Promise.all([
+      import('./healthNow.ts'),
+      import('../state/betweenCommands.ts'),
+    ]);
+    const health = new HealthNow(session);
+    const others = [
+      ...(await asShown(
+        session,
+        objects.filter((object) => !isLocal(object)),
+        stderr,
+      )),
+    ];
+    const shown: (Reconciled | undefined)[] = [];
+    for (const object of objects) {
+      if (isLocal(object))
+        stderr.write(
+          `Note: Release ${object.metadata.name}: ${printable(lastRunText(object as Release))}.\n`,
+        );
+      shown.push(isLocal(object) ? (await health.of(object as Release)).shown : others.shift());
+    }
+    return shown as unknown as T;
+  }
   const ids = [...new Set(objects.flatMap((object) => leaseOf(object) ?? []))];
   const known = new Map(
     await Promise.all(ids.map(async (id) => [id, await readLiveness(session, id, stderr)] as const)),

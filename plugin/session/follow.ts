@@ -24,6 +24,8 @@ export interface FollowScope {
   namespace: string | undefined;
   /** Undefined for all Releases in the scope. */
   name: string | undefined;
+  /** The caller runs the controller itself, so nobody has to ask whether one runs. */
+  isAsStored?: boolean;
 }
 
 interface FollowOptions {
@@ -39,7 +41,7 @@ interface FollowOptions {
  */
 export async function followReleases<T>(
   session: Session,
-  { namespace, name }: FollowScope,
+  { namespace, name, isAsStored = false }: FollowScope,
   { changed, signal, stderr }: ControllerWatchOptions,
   use: (followed: Followed) => Promise<T>,
 ): Promise<T> {
@@ -54,13 +56,13 @@ export async function followReleases<T>(
   const shards = startMirror<ReleaseInventory>(RESOURCES.ReleaseInventory, { ...where, ...ofNamed }, mirror);
   try {
     await releases.first;
-    await controllers.learn(releases.list());
+    if (!isAsStored) await controllers.learn(releases.list());
     const refusal = await refusalOf(shards.first);
     return await use({
       releases: () =>
         releases
           .list()
-          .map((release) => controllers.shown(release))
+          .map((release) => (isAsStored ? release : controllers.shown(release)))
           .sort(byName),
       inventoryOf: (release) => refusal ?? byRelease(shards.list())(release),
     });

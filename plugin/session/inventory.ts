@@ -33,8 +33,13 @@ export type InventoryView = readonly InventoryEntry[] | { unreadable: string };
 /** Maximum number of ReleaseInventories to read for one Release; 10,000 objects need 20. */
 export const MAX_SHARDS = 100;
 
+/** For Releases whose health the plugin has assessed itself (healthNow.ts): their inventories with that health. */
+export const shownInventories = new WeakMap<Release, InventoryEntry[]>();
+
 /** Reads the inventory of one Release. A missing permission is not an error, because most of a page works without it. */
 export async function readInventory(session: Session, release: Release): Promise<InventoryView> {
+  const shown = shownInventories.get(release);
+  if (shown !== undefined) return shown;
   return await orUnreadable(async () => {
     const shards = Math.min(release.status?.inventory?.shards ?? 0, MAX_SHARDS);
     const lists = await Promise.all(
@@ -67,7 +72,7 @@ export function byRelease(shards: Iterable<ReleaseInventory>): (release: Release
     const uid = metadata.name.slice(0, metadata.name.lastIndexOf('-'));
     entries.set(uid, [...(entries.get(uid) ?? []), ...spec.entries]);
   }
-  return ({ metadata }) => entries.get(metadata.uid ?? '') ?? [];
+  return (release) => shownInventories.get(release) ?? entries.get(release.metadata.uid ?? '') ?? [];
 }
 
 async function orUnreadable<T>(read: () => Promise<T>): Promise<T | { unreadable: string }> {

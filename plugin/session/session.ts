@@ -142,6 +142,7 @@ export interface Session {
   server: string;
   /** The flags with which kubectl connects in the same way. */
   kubectlFlags: string[];
+  config: ConnectionConfig;
 }
 
 export type SessionFlags = ConnectionFlags & Pick<Flags, 'namespace' | 'requestTimeoutMs'>;
@@ -171,6 +172,7 @@ export async function withConnection<T>(
       namespace: flags.namespace ?? config.namespace ?? 'default',
       server: config.server,
       kubectlFlags: kubectlFlagsOf(flags),
+      config,
     });
   } finally {
     await transport.close();

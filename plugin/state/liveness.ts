@@ -5,7 +5,7 @@ import type { Lease } from '../../kube/lease/record.ts';
 
 /** A Release, a Cluster or a Fleet. */
 export interface Reconciled extends KubeObject {
-  status?: { lease?: string; conditions?: Condition[] };
+  status?: { lease?: string; local?: { at: string }; conditions?: Condition[] };
 }
 
 /** The reason that the plugin gives Ready if no controller is behind it. It is never stored. */
@@ -21,7 +21,8 @@ const MARGIN_MS = 2_000;
 /** The Lease that shows whether the status of an object is current; undefined if its controller holds none. */
 export function leaseOf({ status }: Reconciled): string | undefined {
   const { lease = DEFAULT_LEASE } = status ?? {};
-  return LEASE.test(lease) ? lease : undefined;
+  // That of a command with `--local` only exists while it runs.
+  return LEASE.test(lease) && status?.local === undefined ? lease : undefined;
 }
 
 /** For how long a Lease is valid after its renewal (ms); 0 if nobody holds it. */

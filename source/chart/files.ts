@@ -185,9 +185,11 @@ async function withSubcharts(files: readonly SourceFile[], folder: string): Prom
  * @param rerender id of the last request to render again
  */
 export function inputDigest({ files, folder, input }: Chart, rerender: string | undefined): string {
-  const { releaseName, namespace, includeCRDs, values } = input;
+  const { releaseName, namespace, includeCRDs, values, assignments = [] } = input;
   const parts = files.map(({ path, content }) => `${sha256(content)} ${relativePath(folder, path)}`).sort();
-  return sha256(JSON.stringify([parts, values, releaseName, namespace, includeCRDs, rerender ?? '']));
+  return sha256(
+    JSON.stringify([parts, values, releaseName, namespace, includeCRDs, rerender ?? '', ...assignments]),
+  );
 }
 
 export function sha256(content: string | Uint8Array): string {

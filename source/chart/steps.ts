@@ -103,6 +103,8 @@ async function templated(
 }
 
 function ofHelm({ record }: Step, { files, folder, input }: Chart): TextFile[] | undefined {
+  // Helm has not recorded which of its values were arguments.
+  if (input.assignments !== undefined) return undefined;
   return record && recordedOutput(record, files, { folder, values: input.values });
 }
 

@@ -45,6 +45,8 @@ export async function isRepeatable(
 ): Promise<boolean> {
   if (state.answers?.size !== 0) return false;
   const { files, input } = withoutNotes(chart);
+  const { assignments = [] } = input;
+  if (assignments.some((text) => mayBeRandom(text) || withoutChance(text) !== text)) return false;
   const all = [...files.map(textOf), ...input.values];
   if (!all.some((text) => mayBeRandom(text) || withoutChance(text) !== text)) return true;
   const probe = files.map((file) => {

@@ -25,6 +25,36 @@ export async function filesOfChart(tree: SourceTree, folder: string): Promise<So
 }
 
 /**
+ * The files without those that only lie in the folder of a chart: ignored ones, and hidden ones such as `.env` that no other file names.
+ * @param named paths that stay in any case
+ */
+export function withoutStrays(
+  files: readonly SourceFile[],
+  folder: string,
+  named: readonly string[],
+): SourceFile[] {
+  const isIgnored = ignoredIn(files, folder);
+  const isInChart = ({ path }: SourceFile): boolean =>
+    partOfChart(path, folder) !== undefined && !named.includes(path);
+  const hiddenName = ({ path }: SourceFile): string | undefined =>
+    HIDDEN.exec(relativePath(folder, path))?.[1];
+  const loaded = files.filter(
+    (file) => !isInChart(file) || !isIgnored(file.path) || hiddenName(file) === '.helmignore',
+  );
+  const readers = loaded.filter((file) => hiddenName(file) === undefined);
+  const isNamed = (name: string): boolean =>
+    name === '.helmignore' ||
+    readers.some((file) => new RegExp(`["'\`]${name.replaceAll(/\W/g, '\\$&')}["'\`/*]`).test(textOf(file)));
+  const names = new Set([...new Set(loaded.flatMap((file) => hiddenName(file) ?? []))].filter(isNamed));
+  return loaded.filter((file) => {
+    const name = hiddenName(file);
+    return name === undefined || !isInChart(file) || names.has(name);
+  });
+}
+
+const HIDDEN = /^(?:charts\/[^/]+\/)*(\.[^./][^/]*)/;
+
+/**
  * Refuses what only stands for the data of a chart.
  * @param files with those of its dependencies, whose templates can read its files
  * @param decrypted the paths of values files that are decrypted, and so override their own ciphertext

@@ -59,18 +59,16 @@ export async function kustomize(
   }
   stage.problems.throwIfAny();
   await endHelmLoop();
+  const build = posix.basename(program) === 'kubectl' ? 'kustomize' : 'build';
   return await Scratch.use(files, async (scratch) => {
     try {
       // A folder can patch its configurations, so only its output shows what they name.
       for (const [folder, label] of stage.pluginFolders) {
         scratch.add('kustomization.yaml', printing(posix.join(posix.basename(scratch.source), folder)));
-        refuseUrls(
-          { path: label, text: await scratch.run(program, ['build', '..'], signal) },
-          stage.problems,
-        );
+        refuseUrls({ path: label, text: await scratch.run(program, [build, '..'], signal) }, stage.problems);
         stage.problems.throwIfAny();
       }
-      const text = await scratch.run(program, ['build', '--', posix.normalize(path)], signal);
+      const text = await scratch.run(program, [build, '--', posix.normalize(path)], signal);
       return [{ path: `kustomize build ${path}`, text, madeBy: 'kustomize' }];
     } catch (error) {
       if (!(error instanceof ProgramFailed)) throw error;

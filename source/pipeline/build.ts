@@ -46,7 +46,12 @@ export async function build(
       'charts do not use variables',
       'set spec.content.helm.values or valuesFrom instead',
     );
+  const assignments = [
+    ...(helm.set ?? []).map((text) => `--set=${text}`),
+    ...(helm.setString ?? []).map((text) => `--set-string=${text}`),
+  ];
   const input = {
+    ...(assignments.length > 0 && { assignments }),
     releaseName: helm.releaseName ?? metadata.name,
     namespace: spec.targetNamespace ?? metadata.namespace ?? '',
     values: helm.values === undefined ? values.texts : [...values.texts, canonicalJson(helm.values)],
@@ -68,7 +73,8 @@ export async function build(
 }
 
 async function installed(name: ProgramName): Promise<string> {
-  const program = await findProgram(name);
+  const program =
+    (await findProgram(name)) ?? (name === 'kustomize' ? await findProgram('kubectl') : undefined);
   if (program === undefined) throw missingProgram(name);
   return program;
 }

@@ -8,7 +8,7 @@ export type ProgramName = 'kustomize' | 'helm';
 
 /** @returns the absolute path of a program on the PATH; undefined if it is not installed */
 export async function findProgram(
-  name: ProgramName,
+  name: ProgramName | 'kubectl',
   path: string = process.env['PATH'] ?? '',
 ): Promise<string | undefined> {
   for (const folder of path.split(delimiter).filter(isAbsolute)) {
@@ -23,11 +23,16 @@ export async function findProgram(
   return undefined;
 }
 
+const GUIDES: Readonly<Record<ProgramName, string>> = {
+  helm: 'https://helm.sh/docs/intro/install/',
+  kustomize: 'https://kubectl.docs.kubernetes.io/installation/kustomize/',
+};
+
 /** The error for a program that is not installed. */
 export function missingProgram(name: ProgramName): RenderError {
   return problem(
     `spec.content.type ${name}`,
     `the program ${name} is not on the PATH`,
-    `install it, or build the version that Convoy is tested with: make tools`,
+    `install it, as ${GUIDES[name]} describes`,
   );
 }

@@ -22,6 +22,8 @@ export interface ChartInput {
   values: readonly string[];
   /** Where each of them is from, for messages. */
   valueNames: readonly string[];
+  /** Arguments such as `--set=a=1`. In a values file, helm would read the number as a float. */
+  assignments?: readonly string[];
   includeCRDs: boolean;
   /** Version of the cluster, such as `v1.37.2`; undefined for the default of helm. */
   kubeVersion: string | undefined;
@@ -45,6 +47,7 @@ export async function helmTemplate(
     const args = [
       ...['template', releaseName, folder === '.' ? '.' : `./${folder}`, '--namespace', namespace],
       ...values,
+      ...(input.assignments ?? []),
       ...(includeCRDs ? ['--include-crds'] : []),
       ...(isUpgrade ? ['--is-upgrade'] : []),
       ...(kubeVersion === undefined ? [] : ['--kube-version', kubeVersion]),

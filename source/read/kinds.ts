@@ -47,6 +47,12 @@ const KINDS: { [Kind in keyof Specs]: SourceKind<Specs[Kind]> } = {
     ],
     open: async (spec, place) => await (await import('./read.ts')).fetchConfigMaps(spec, place),
   },
+  secret: {
+    label: ({ names }) =>
+      `Secret ${names[0] ?? ''}${names.length > 1 ? ` and ${names.length - 1} more` : ''}`,
+    watched: ({ names }) => names.map((name) => ({ type: SECRETS, name })),
+    open: async ({ names }, place) => await (await import('./secrets.ts')).fetchSecrets(names, place),
+  },
   oci: {
     label: (spec) => `${spec.url} ${version(spec, ['tag', 'semver', 'digest'])}`,
     watched: secretRefOf,

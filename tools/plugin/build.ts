@@ -4,6 +4,7 @@ import { programOf } from './chunks.ts';
 import { dashboardPage } from './dashboardPage.ts';
 import { shippedManifests } from './shippedManifests.ts';
 import { inAscii } from '../bundle/ascii.ts';
+import { CONTROLLER_ARGUMENT } from '../../apply/localRun.ts';
 
 const FOLDER = join(import.meta.dirname, '..', '..', 'plugin');
 
@@ -19,10 +20,14 @@ const COMPLETION = 'kubectl_complete-convoy';
  * It has a small loader, and after it the chunks of esbuild as comments: Node only compiles those that a command imports.
  */
 export async function buildPlugin(outfile = PLUGIN_FILE): Promise<void> {
-  const program = await programOf(join(FOLDER, 'main.ts'), {
-    inject: [join(FOLDER, 'bundle', 'olderNode.ts')],
-    plugins: [shippedManifests, dashboardPage],
-  });
+  const program = await programOf(
+    join(FOLDER, 'main.ts'),
+    {
+      inject: [join(FOLDER, 'bundle', 'olderNode.ts')],
+      plugins: [shippedManifests, dashboardPage],
+    },
+    { [CONTROLLER_ARGUMENT]: join(FOLDER, '..', 'controller', 'local.ts') },
+  );
   await mkdir(dirname(outfile), { recursive: true });
   await writeFile(outfile, `#!/usr/bin/env node\n${inAscii(program)}`);
   await chmod(outfile, 0o755);

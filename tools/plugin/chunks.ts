@@ -3,8 +3,6 @@ import { basename, join } from 'node:path';
 import { build, type BuildOptions, type Plugin, transform } from 'esbuild';
 import { ALIASES } from '../bundle/aliases.ts';
 
-const ENTRY = './main.js';
-
 const BUNDLE = join(import.meta.dirname, '..', '..', 'plugin', 'bundle');
 const TARGET = { platform: 'node', target: 'node20', minify: true } as const;
 
@@ -31,12 +29,29 @@ const POLYFILLS = [withPolyfills('zlib', 'olderZlib.ts'), withPolyfills('worker_
 
 type Additions = Pick<BuildOptions, 'inject' | 'plugins'>;
 
-/** The text of a program in one file: a small loader, and after it the chunks. @param entry a file with the name `main` */
-export async function programOf(entry: string, additions: Additions): Promise<string> {
-  const chunks = await chunksOf(entry, additions);
+/**
+ * The text of a program in one file: a small loader, and after it the chunks.
+ * @param entry a file with the name `main`
+ * @param others programs that run instead if the first argument is their key. They share no chunk, so that `entry` needs no more of them
+ */
+export async function programOf(
+  entry: string,
+  additions: Additions,
+  others: Readonly<Record<string, string>> = {},
+): Promise<string> {
+  const chunks = (
+    await Promise.all([entry, ...Object.values(others)].map((one) => chunksOf(one, additions)))
+  ).join('');
+  const chunkOf = (file: string): string => JSON.stringify(`./${basename(file, '.ts')}.js`);
+  const chosen = Object.entries(others).map(
+    ([word, file]) => `process.argv[2] === ${JSON.stringify(word)} ? ${chunkOf(file)} : `,
+  );
   const { outputFiles } = await build({
     define: { BUILD: JSON.stringify(hash('sha256', chunks).slice(0, 16)) },
-    stdin: { contents: `require('./load.ts').load('${ENTRY}');`, resolveDir: BUNDLE },
+    stdin: {
+      contents: `require('./load.ts').load(${chosen.join('')}${chunkOf(entry)});`,
+      resolveDir: BUNDLE,
+    },
     ...{ ...TARGET, bundle: true, write: false },
   });
   return `${outputFiles[0]?.text ?? ''}${chunks}`;
@@ -50,6 +65,7 @@ async function chunksOf(entry: string, { inject = [], plugins = [] }: Additions)
   const { outputFiles, metafile } = await build({
     metafile: true,
     alias: ALIASES,
+    chunkNames: `${basename(entry, '.ts')}-[name]-[hash]`,
     ...{ ...TARGET, entryPoints: [entry], inject, plugins: [...plugins, ...POLYFILLS] },
     ...{ bundle: true, splitting: true, format: 'esm', outdir: '/', write: false, logLevel: 'warning' },
     define: { 'import.meta.url': 'bundleUrl' },

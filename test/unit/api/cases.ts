@@ -22,7 +22,7 @@ const ofMutation = (mutation: object) => release({ mutations: [mutation] });
 const ofHook = (timeout: string) =>
   release({ lifecycleHooks: { preSync: [{ name: 'migrate', job: {}, timeout }] } });
 
-const ONE_SOURCE = 'set exactly one of inline, configMap, oci, git, http, chart and flux';
+const ONE_SOURCE = 'set exactly one of inline, configMap, secret, oci, git, http, chart and flux';
 const ONE_CONFIG_MAP = 'set exactly one of name (one ConfigMap) and selector (several)';
 const ONE_OCI = 'set exactly one of tag, semver and digest';
 const ONE_GIT = 'set at most one of branch, tag, semver and commit';

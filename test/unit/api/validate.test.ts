@@ -166,7 +166,7 @@ describe('validate', () => {
     const deep = JSON.parse(`${'{"a":'.repeat(2000)}1${'}'.repeat(2000)}`) as unknown;
     expect(await validate(release({ source: deep }))).toContainEqual({
       path: 'spec.source',
-      message: 'set exactly one of inline, configMap, oci, git, http, chart and flux',
+      message: 'set exactly one of inline, configMap, secret, oci, git, http, chart and flux',
     });
   });
 });

@@ -1,10 +1,10 @@
-import type { Release } from '../../api/release.ts';
+import type { Release } from '../api/release.ts';
 import { LRUCache } from 'lru-cache';
-import { RenderUnreadable, unpackRender } from '../../api/storedRender.ts';
-import { type FoundChunk, listChunks, readRender } from '../../apply/renderSecrets.ts';
-import { secretValuesOf } from '../../engine/source/secretValues.ts';
-import type { KubeClient } from '../../kube/client.ts';
-import { isForbidden } from '../../kube/transport/errors.ts';
+import { RenderUnreadable, unpackRender } from '../api/storedRender.ts';
+import { type FoundChunk, listChunks, readRender } from './renderSecrets.ts';
+import { secretValuesOf } from '../engine/source/secretValues.ts';
+import type { KubeClient } from '../kube/client.ts';
+import { isForbidden } from '../kube/transport/errors.ts';
 
 /** A stored render never changes, and a page of the dashboard asks with each of its updates. */
 const lists = new WeakMap<KubeClient, LRUCache<string, string[]>>();

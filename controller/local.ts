@@ -1,0 +1,120 @@
+import { setMaxListeners } from 'node:events';
+import {
+  type Credential,
+  type FromController,
+  type LocalRun,
+  sharedTimeMs,
+  type ToController,
+} from '../apply/localRun.ts';
+import { timestamp } from '../engine/status/conditions.ts';
+import { connect } from '../kube/config/config.ts';
+import { type Fence, LeadershipOver } from '../kube/lease/term.ts';
+import type { Credentials } from '../kube/transport/connection.ts';
+import { createLog } from './base/log.ts';
+import { createMetrics } from './base/metrics.ts';
+import { createController, USER_AGENT } from './create.ts';
+import { parseOptions } from './options.ts';
+import { Renderer } from './render/renderer.ts';
+import { RenderSandboxes } from './render/sandboxes.ts';
+
+// The controller as the plugin starts it for `--local`. The plugin holds the Leases, and has the login of the user.
+
+/** A credential plugin decides itself when its token expires, so the plugin is asked again after this time. */
+const CREDENTIAL_MS = 10_000;
+
+const stop = new AbortController();
+let heldUntil = 0;
+let extended = Promise.withResolvers<undefined>();
+const answers: ((credential: Credential) => void)[] = [];
+
+function send(message: FromController): void {
+  // If this fails, the plugin is gone, which ends this process.
+  process.send?.(message, () => undefined);
+}
+
+function check(): void {
+  if (sharedTimeMs() >= heldUntil) throw new LeadershipOver('the command does not hold its Lease');
+}
+
+/** After a long render the news of the last renewal may not have been read yet, so a write waits for it. */
+const fence: Fence = {
+  check,
+  around: (transport) => ({
+    request: async (request) => {
+      if (request.method === 'GET') return await transport.request(request);
+      while (sharedTimeMs() >= heldUntil) await extended.promise;
+      return await transport.request({ ...request, checkBeforeSend: check });
+    },
+    stream: (request) => transport.stream(request),
+    close: () => transport.close(),
+  }),
+};
+
+async function credentialsOfPlugin(): Promise<Credentials> {
+  const ask = (which: 'present' | 'renewed'): Promise<Credential> =>
+    new Promise((resolve) => {
+      answers.push(resolve);
+      send({ wantsCredential: which });
+    });
+  let known = await ask('present');
+  let knownAt = sharedTimeMs();
+  const learn = async (which: 'present' | 'renewed'): Promise<boolean> => {
+    known = await ask(which);
+    knownAt = sharedTimeMs();
+    return known.isRenewed;
+  };
+  return {
+    authorization: async () => {
+      if (sharedTimeMs() - knownAt > CREDENTIAL_MS) await learn('present');
+      return known.authorization;
+    },
+    renew: () => learn('renewed'),
+    certificate: () => known.certificate,
+  };
+}
+
+async function run(local: LocalRun): Promise<void> {
+  const { connection, hasCredentials, releases, deletes, onlyNamespace, ruleSets } = local;
+  const { CONVOY_RENDER_MEMORY: memory, CONVOY_RENDER_TIME: time, CONVOY_DEBUG: debug = '' } = process.env;
+  const options = parseOptions([
+    // The user can reach this machine anyway.
+    ...[
+      '--act-as-controller',
+      '--leader-elect=false',
+      '--allow-loopback-sources',
+      '--allow-loopback-clusters',
+    ],
+    ...(onlyNamespace === undefined ? [] : [`--namespace=${onlyNamespace}`]),
+    ...(memory === undefined ? [] : [`--render-memory=${memory}`]),
+    ...(time === undefined ? [] : [`--render-time=${time}`]),
+  ]);
+  if (options === undefined) return;
+  const credentials = hasCredentials ? { credentials: await credentialsOfPlugin() } : {};
+  const transport = connect({ ...connection, ...credentials }, { userAgent: USER_AGENT });
+  const controller = createController(transport, fence, {
+    options: { ...options, shard: { index: 0, count: 1, only: new Set(releases) } },
+    renderer: new Renderer(undefined, new RenderSandboxes(options.renderBudget, true)),
+    metrics: createMetrics({ fleetMembers: false }),
+    log: createLog(debug === '' ? 'silent' : 'debug'),
+    command: {
+      ...{ startedAt: timestamp(new Date()), deletes, ruleSets },
+      onReconciled: (reconciled) => send({ reconciled }),
+    },
+  });
+  await controller.run(stop.signal);
+}
+
+setMaxListeners(0);
+// The terminal also sends these to the plugin, which ends this process in order.
+for (const signal of ['SIGINT', 'SIGHUP', 'SIGTERM'] as const) process.on(signal, () => undefined);
+process.on('disconnect', () => process.exit());
+process.on('message', (message: ToController) => {
+  if ('run' in message) void run(message.run).then(() => process.exit());
+  else if ('credential' in message) answers.shift()?.(message.credential);
+  else if ('stop' in message) stop.abort();
+  else {
+    ({ heldUntil } = message);
+    extended.resolve(undefined);
+    extended = Promise.withResolvers();
+  }
+});

@@ -1,0 +1,276 @@
+import { parseDuration } from '../../api/duration.ts';
+import { RESOURCES } from '../../api/group.ts';
+import type { Release } from '../../api/release.ts';
+import { SourceError } from '../../engine/source/fetched.ts';
+import { findLive } from '../../kube/find.ts';
+import { NAMESPACES } from '../../kube/resource.ts';
+import { isAlreadyExists, isForbidden } from '../../kube/transport/errors.ts';
+import type { Command, Invocation } from '../cli/command.ts';
+import { CliProblem, usageProblem } from '../cli/problem.ts';
+import type { SyncView } from '../release/syncPage.ts';
+import { printable } from '../text/text.ts';
+import { check, type Checked } from './check.ts';
+import { Driver, type Run } from './drive.ts';
+import { type Named, readNamed } from './files.ts';
+import { followRollouts, reportRollouts, Unanswered } from './follow.ts';
+import { refuseManaged } from './manager.ts';
+import type { Written } from './verdict.ts';
+import { isRollbackPin, type Wanted, wantedOf } from './wanted.ts';
+import { isSameSpec, requestIfNeeded, store } from './write.ts';
+import { typeInGit } from './remote.ts';
+
+/** `apply`: creates or updates Releases, and follows their rollouts (docs/apply.md). */
+export const apply: Command = async (call) => {
+  const { flags } = call;
+  refuseConflictingFlags(call);
+  if (flags.output !== 'table') return await (await import('./print.ts')).printRelease(call);
+  let ended: SyncView[] = [];
+  const code = await Driver.use(call, async (driver) => {
+    const wanted = await wantedAll(call, driver, await readNamed(call));
+    if (flags.dryRun) return await (await import('./print.ts')).printDifference(call, driver.session, wanted);
+    const [, checked, missing] = await inOrder([
+      driver.requireController(
+        wanted.map(namespaceOf),
+        wanted.flatMap(({ live }) => live ?? []),
+      ),
+      Promise.all(
+        wanted.map((one) => check(driver, one, { isLocal: flags.local, hasCompany: wanted.length > 1 })),
+      ),
+      missingNamespaces(call, driver, wanted),
+    ]);
+    const work = {
+      releases: wanted.map(({ release }) => release),
+      written: checked.flatMap(({ written }) => written),
+      deleted: checked.flatMap(({ deleted }) => deleted),
+      timeoutMs:
+        2 *
+        Math.max(
+          ...wanted.map(({ release }) => parseDuration(release.spec.healthAssessment?.deadline ?? '') ?? 0),
+        ),
+      before: () => createNamespaces(driver, missing),
+    };
+    return await driver.run(work, async (run) => {
+      ended = await rollOut(call, driver, run, { wanted, checked });
+      return 0;
+    });
+  });
+  return code === 0 ? await reportRollouts(call, ended, hintsFor) : code;
+};
+
+/** Runs at the same time, and throws the first error by position, so that it is always the same one. */
+async function inOrder<const T extends readonly unknown[]>(
+  work: T,
+): Promise<{ [K in keyof T]: Awaited<T[K]> }> {
+  await Promise.allSettled(work);
+  for (const one of work) await one;
+  return await Promise.all(work);
+}
+
+function refuseConflictingFlags({ flags, name }: Invocation): void {
+  const { filenames, chart, git, output } = flags;
+  if (output === 'wide' || output === 'name')
+    throw usageProblem(`invalid value "${output}" for --output`, 'use one of: yaml, json');
+  if (name === undefined && filenames.length === 0)
+    throw usageProblem('nothing to apply', 'kubectl convoy apply NAME -f FOLDER');
+  if (chart !== undefined && git !== undefined)
+    throw usageProblem('--chart and --git cannot be used together', 'remove one of them');
+}
+
+function namespaceOf({ release }: Wanted): string {
+  return release.metadata.namespace ?? '';
+}
+
+async function wantedAll(call: Invocation, driver: Driver, named: Named): Promise<Wanted[]> {
+  const { flags, name = '' } = call;
+  const hasFiles = named.texts.length + named.folders.length > 0;
+  if (
+    hasFiles &&
+    (flags.chart ??
+      flags.git ??
+      flags.version ??
+      flags.branch ??
+      flags.path ??
+      flags.type ??
+      flags.secretRef) !== undefined
+  )
+    throw usageProblem(
+      '-f cannot be used with the flags for --chart and --git',
+      'for a file with values, use --values',
+    );
+  if (hasFiles && named.releases.length > 1)
+    throw usageProblem('the files have several Releases, and other objects', 'add the NAME of one Release');
+  const all = named.releases.length === 0 ? [undefined] : named.releases;
+  return await Promise.all(
+    all.map(async (written) => {
+      const { namespace = driver.session.namespace } = written?.metadata ?? {};
+      if (namespace !== (flags.namespace ?? namespace))
+        throw usageProblem(
+          `Release ${written?.metadata.name ?? ''} is in the namespace ${namespace}, not in ${flags.namespace ?? ''}`,
+          'remove -n',
+        );
+      const metadata = { name: written?.metadata.name ?? name, namespace };
+      const live = await driver.find(metadata);
+      refuseEnding(live);
+      const wanted = await wantedOf({
+        metadata,
+        written,
+        live,
+        named,
+        flags,
+        typeOf: (release) => typeOf(driver, release),
+      });
+      if (live !== undefined && !flags.force && !flags.dryRun)
+        refuseManaged(live, wanted.release.spec.source);
+      return wanted;
+    }),
+  );
+}
+
+async function typeOf({ session }: Driver, release: Release): ReturnType<typeof typeInGit> {
+  return await typeInGit(session, release).catch((error: unknown) => {
+    if (!(error instanceof SourceError)) throw error;
+    throw new CliProblem('the repository cannot be read, so nothing was changed', {
+      why: [error.message],
+      hints: [
+        'for credentials: --secret-ref SECRET',
+        'if only the controller can reach it, say what the folder is: --type yaml, kustomize or helm',
+      ],
+    });
+  });
+}
+
+function refuseEnding(live: Release | undefined): void {
+  if (
+    live === undefined ||
+    (live.metadata.deletionTimestamp === undefined && live.status?.finalizing !== true)
+  )
+    return;
+  const { name, namespace = '' } = live.metadata;
+  throw new CliProblem(`Release ${name} in ${namespace} is being deleted`, {
+    hints: [
+      `to finish that: kubectl convoy delete ${name} -n ${namespace}${live.status?.local === undefined ? '' : ' --local'}`,
+    ],
+  });
+}
+
+async function missingNamespaces(
+  { flags }: Invocation,
+  { session }: Driver,
+  wanted: readonly Wanted[],
+): Promise<string[]> {
+  const missing: string[] = [];
+  for (const name of new Set(wanted.filter(({ live }) => live === undefined).map(namespaceOf))) {
+    const found = await findLive(session.client, NAMESPACES, { name }).catch((error: unknown) => {
+      if (isForbidden(error)) return 'unknown';
+      throw error;
+    });
+    if (found !== undefined) continue;
+    if (!flags.createNamespace)
+      throw new CliProblem(`the namespace ${name} does not exist`, {
+        hints: ['correct -n, or add --create-namespace'],
+      });
+    missing.push(name);
+  }
+  return missing;
+}
+
+async function createNamespaces({ session }: Driver, names: readonly string[]): Promise<void> {
+  for (const name of names)
+    await session.client
+      .create(NAMESPACES, { apiVersion: 'v1', kind: 'Namespace', metadata: { name } })
+      .catch((error: unknown) => {
+        if (!isAlreadyExists(error)) throw error;
+      });
+}
+
+async function rollOut(
+  call: Invocation,
+  driver: Driver,
+  run: Run,
+  { wanted, checked }: { wanted: readonly Wanted[]; checked: readonly Checked[] },
+): Promise<SyncView[]> {
+  const { session } = driver;
+  const written: Written[] = [];
+  for (const [index, planned] of wanted.entries()) {
+    const one = call.flags.local ? await afterOthers(call, driver, planned) : planned;
+    const { renderRef, warnings = [] } = checked[index] ?? {};
+    const stored = await store(session.client, one);
+    const { name, namespace = '' } = stored.metadata;
+    const what = one.live === undefined ? 'created' : isSameSpec(stored, one.live) ? 'unchanged' : 'updated';
+    call.io.stdout.write(
+      `Release ${name} in ${namespace} is ${what}${one.notes.map((note) => `; ${note}`).join('')}.\n`,
+    );
+    for (const warning of what === 'unchanged' ? [] : warnings)
+      call.io.stderr.write(`Warning: ${printable(warning)}\n`);
+    const isHeld = stored.spec.suspend === true || stored.spec.pin !== undefined;
+    const known = { renderRef, isFresh: call.flags.local, retries: call.flags.retry };
+    written.push(
+      isHeld ? { release: stored } : await requestIfNeeded(session, { stored, live: one.live }, known),
+    );
+  }
+  const held = written.flatMap(({ release }) => heldView(release, call));
+  const others = written.filter(({ release }) => !held.some((view) => view.release === release));
+  if (others.length === 0) return held;
+  run.start(others.map(({ release }) => release));
+  try {
+    return [...held, ...(await followRollouts(call, session, run, others))];
+  } catch (error) {
+    const created = written.filter((_, index) => wanted[index]?.live === undefined);
+    if (error instanceof Unanswered)
+      for (const { release } of created) await removeUntouched(driver, release);
+    throw error;
+  }
+}
+
+/** The command may have waited for another one, whose changes it must not overwrite. */
+async function afterOthers(call: Invocation, driver: Driver, planned: Wanted): Promise<Wanted> {
+  const live = await driver.find(planned.release.metadata);
+  refuseEnding(live);
+  if (live?.metadata.resourceVersion === planned.live?.metadata.resourceVersion) return planned;
+  const wanted = await planned.again(live);
+  if (live !== undefined && !call.flags.force) refuseManaged(live, wanted.release.spec.source);
+  return wanted;
+}
+
+/** Only if no controller has written it since. Kubernetes deletes its uploads. */
+async function removeUntouched({ session }: Driver, { metadata }: Release): Promise<void> {
+  const { uid = '', resourceVersion = '' } = metadata;
+  await session.client.delete(RESOURCES.Release, metadata, { uid, resourceVersion });
+}
+
+/** A Release that does not follow its source, so that waiting would be in vain. */
+function heldView(release: Release, { io }: Invocation): SyncView[] {
+  const { suspend, suspendReason, pin } = release.spec;
+  if (suspend !== true && pin === undefined) return [];
+  const [what, reason] = suspend === true ? ['Suspended', suspendReason] : ['Pinned', pin?.reason];
+  const why = `${what}${reason === undefined ? '' : ` (${reason})`}: the Release has the new input, but does not apply it`;
+  return [
+    {
+      release,
+      inventory: [],
+      state: { phase: 'failed', why },
+      request: undefined,
+      since: io.now().getTime(),
+    },
+  ];
+}
+
+function hintsFor({ release }: SyncView): string[] {
+  const {
+    metadata: { name, namespace = '' },
+    spec,
+    status,
+  } = release;
+  if (spec.suspend === true)
+    return [`kubectl convoy release resume ${name} -n ${namespace}, and repeat this command`];
+  if (spec.pin !== undefined)
+    return [
+      ...(isRollbackPin(release) ? ['apply a changed input, which ends the pin'] : []),
+      `to apply this input: kubectl convoy release unpin ${name} -n ${namespace}, and repeat this command`,
+    ];
+  const isOver = status?.rollout?.state === 'RolledBack' || status?.rollout?.state === 'Failed';
+  return [
+    'fix the cause, and repeat the command',
+    ...(isOver ? ['to try the same version again: add --retry'] : []),
+  ];
+}

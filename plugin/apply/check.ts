@@ -1,0 +1,91 @@
+import { keyOf, keyString, type ObjectKey } from '../../api/object.ts';
+import { DEFAULTS } from '../../api/limits.ts';
+import { entryKey } from '../../apply/inventory.ts';
+import { reviewRelease } from '../../engine/admission/release.ts';
+import { contentTypeOf } from '../../engine/source/contentType.ts';
+import { SourceError } from '../../engine/source/fetched.ts';
+import { findProgram } from '../../source/programs/find.ts';
+import { CliProblem } from '../cli/problem.ts';
+import { Secrecy } from '../compare/secrecy.ts';
+import { checkedPlan } from '../render/checkedPlan.ts';
+import { renderRelease, UNKNOWN_KINDS } from '../render/renderRelease.ts';
+import { missingRight, readInventory } from '../session/inventory.ts';
+import type { Driver } from './drive.ts';
+import { asIfUploaded } from './uploads.ts';
+import type { Wanted } from './wanted.ts';
+
+/** What is known about a Release before it is written. */
+export interface Checked {
+  /** Undefined if only the controller can render it. */
+  renderRef: string | undefined;
+  written: ObjectKey[];
+  deleted: ObjectKey[];
+  warnings: string[];
+}
+
+/** Checks a Release with the rules of the webhook. @returns the warnings @throws CliProblem */
+export async function review({ release }: Pick<Wanted, 'release'>): Promise<string[]> {
+  const { name, namespace = 'default' } = release.metadata;
+  const { problems, warnings } = await reviewRelease(release, namespace);
+  if (problems.length === 0) return warnings;
+  throw new CliProblem(`Release ${name} would be invalid, so nothing was changed`, {
+    why: problems,
+    hints: ['correct the flags or the file; docs/api.md describes each field'],
+  });
+}
+
+/**
+ * Renders a Release before anything is written, so that a mistake changes nothing.
+ * @param circumstances `hasCompany`: other Releases of the command may create what it needs
+ * @throws CliProblem
+ */
+export async function check(
+  driver: Driver,
+  wanted: Wanted,
+  { isLocal, hasCompany }: { isLocal: boolean; hasCompany: boolean },
+): Promise<Checked> {
+  const { release, uploads } = wanted;
+  const { spec } = release;
+  const [warnings, inventory] = await Promise.all([
+    review(wanted),
+    isLocal ? readInventory(driver.session, release) : [],
+  ]);
+  const applied = 'unreadable' in inventory ? [] : inventory.map(entryKey);
+  const unknown = { renderRef: undefined, written: applied, deleted: [], warnings };
+  if (spec.clusterRef !== undefined || (!isLocal && !(await hasProgram(contentTypeOf(spec))))) return unknown;
+  const session = asIfUploaded(driver.session, uploads);
+  try {
+    const made = await renderRelease({ session, target: session, discovery: driver.discovery }, release);
+    const { objects, renderRef } = made.render;
+    checkedPlan(release, objects, new Secrecy(made));
+    const written = objects.map(keyOf);
+    const staying = new Set(written.map(keyString));
+    const prunes = spec.syncPolicy?.prune?.orphaned ?? DEFAULTS.pruneOrphaned;
+    return {
+      renderRef,
+      written,
+      deleted: applied.filter((key) => prunes && !staying.has(keyString(key))),
+      warnings,
+    };
+  } catch (error) {
+    if (!(error instanceof CliProblem)) throw error;
+    const source = error.cause instanceof SourceError ? error.cause : undefined;
+    const isOutOfReach =
+      !isLocal && source !== undefined && (source.retryable || missingRight(source.cause) !== undefined);
+    const waits = hasCompany && (spec.syncPolicy?.dependsOn ?? spec.syncPolicy?.waveStrategy) !== undefined;
+    if (isOutOfReach || (waits && (source !== undefined || error.message === UNKNOWN_KINDS))) return unknown;
+    const hints = error.hints
+      .map((hint) => hint.replace(/:? ?a sync would fail with .*/, ''))
+      .filter((hint) => hint !== '');
+    throw new CliProblem(`${error.message}, so nothing was changed`, {
+      why: error.why,
+      hints,
+      cause: error.cause,
+    });
+  }
+}
+
+async function hasProgram(type: ReturnType<typeof contentTypeOf>): Promise<boolean> {
+  if (type === 'yaml' || (await findProgram(type)) !== undefined) return true;
+  return type === 'kustomize' && (await findProgram('kubectl')) !== undefined;
+}

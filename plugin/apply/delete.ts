@@ -1,0 +1,188 @@
+import { FINALIZER } from '../../api/annotations.ts';
+import { RESOURCES } from '../../api/group.ts';
+import type { InventoryEntry } from '../../api/inventory.ts';
+import { describe, keyString } from '../../api/object.ts';
+import type { Release } from '../../api/release.ts';
+import { entryKey, Inventory } from '../../apply/inventory.ts';
+import { previewRemoval } from '../../apply/previewDeletions.ts';
+import { planDeletion } from '../../engine/plan/deletion.ts';
+import { Discovery } from '../../kube/discovery/discovery.ts';
+import type { Command, Invocation } from '../cli/command.ts';
+import { firstLine, textOf } from '../cli/io.ts';
+import { CliProblem } from '../cli/problem.ts';
+import { count } from '../page/page.ts';
+import { followReleases } from '../session/follow.ts';
+import { getRelease } from '../session/get.ts';
+import { readInventory } from '../session/inventory.ts';
+import type { Session } from '../session/session.ts';
+import { TargetUnreachable, withTarget } from '../session/target.ts';
+import { ChangeLines } from '../session/watch.ts';
+import { readinessOf } from '../state/readiness.ts';
+import { printable } from '../text/text.ts';
+import { Driver, type Run } from './drive.ts';
+import { refuseManaged } from './manager.ts';
+import { findUploads, removeUploads, uploadNames } from './uploads.ts';
+
+/** What a deletion does. */
+interface Removal {
+  /** By delete wave. */
+  going: { wave: number; entries: InventoryEntry[] }[];
+  staying: string[];
+}
+
+/** `delete NAME`: lists what goes and what stays, asks, and follows the delete waves. */
+export const deleteRelease: Command = (call) =>
+  Driver.use(call, async (driver) => {
+    const { flags, io, name = '' } = call;
+    const { session } = driver;
+    const release = await getRelease(session, name);
+    if (!flags.force && !flags.dryRun && release.metadata.deletionTimestamp === undefined)
+      refuseManaged(release);
+    if (!flags.dryRun) await driver.requireController([session.namespace], [release]);
+    const removal = await removalOf(call, session, release);
+    io.stdout.write(textOf(listOf(release, removal).map(printable)));
+    if (flags.dryRun) return 0;
+    if (!flags.yes && io.stdout.isTTY) await confirm(call);
+    const deleted = removal.going.flatMap(({ entries }) => entries.map(entryKey));
+    return await driver.run({ releases: [release], written: [], deleted }, async (run) => {
+      const { client } = session;
+      if (flags.local) run.start([release], { deletes: true });
+      else await askController(session, release);
+      await untilGone(call, session, run, { release, removal });
+      // Kubernetes would delete them, too, but later.
+      if (uploadNames(release).length > 0) await removeUploads(client, await findUploads(client, release));
+      io.stdout.write(`Release ${name} in ${session.namespace} is deleted.\n`);
+      return 0;
+    });
+  });
+
+async function removalOf({ flags, io }: Invocation, session: Session, release: Release): Promise<Removal> {
+  const entries = await readInventory(session, release);
+  if ('unreadable' in entries)
+    throw new CliProblem('it is not known what would be deleted', {
+      why: [entries.unreadable],
+      hints: ['ask for the right to get releaseinventories'],
+    });
+  const reasons = await reasonsToStay({ flags, io }, session, release, entries);
+  const reasonOf = (entry: InventoryEntry): string | undefined => reasons.get(keyString(entryKey(entry)));
+  return {
+    going: planDeletion(entries.filter((entry) => reasonOf(entry) === undefined)).map(
+      ({ deleteOrder, stages }) => ({
+        wave: deleteOrder,
+        entries: stages.flatMap((stage) => stage.entries),
+      }),
+    ),
+    staying: entries
+      .filter((entry) => reasonOf(entry) !== undefined)
+      .map((entry) => `${describe(entryKey(entry))}: ${reasonOf(entry) ?? ''}`),
+  };
+}
+
+/** By the keys of the objects. */
+async function reasonsToStay(
+  { flags, io }: Pick<Invocation, 'flags' | 'io'>,
+  session: Session,
+  release: Release,
+  entries: readonly InventoryEntry[],
+): Promise<Map<string, string>> {
+  if (release.spec.syncPolicy?.deletionPolicy === 'Orphan')
+    return new Map(
+      entries.map((entry) => [keyString(entryKey(entry)), 'spec.syncPolicy.deletionPolicy is Orphan']),
+    );
+  const previews = await withTarget(
+    { session, release },
+    { flags, env: io.env },
+    ({ server, client, transport }) => {
+      const target = {
+        name: server,
+        client,
+        watcher: client,
+        discovery: new Discovery(transport),
+        isHome: client === session.client,
+      };
+      return previewRemoval(
+        { target, home: session.client, release, inventory: new Inventory(entries) },
+        io.now(),
+      );
+    },
+  ).catch((error: unknown) => {
+    if (!(error instanceof TargetUnreachable)) throw error;
+    io.stderr.write(
+      `Warning: some of these objects may stay, since they cannot be read from here: ${printable(error.message)}\n`,
+    );
+    return [];
+  });
+  return new Map(
+    previews
+      .filter(({ action }) => action === 'leave')
+      .map(({ key, remarks }) => [keyString(key), remarks.join(', ')]),
+  );
+}
+
+function listOf({ metadata: { name, namespace = '' } }: Release, { going, staying }: Removal): string[] {
+  const total = going.reduce((sum, { entries }) => sum + entries.length, 0);
+  return [
+    `Deleting Release ${name} in ${namespace} deletes ${count(total, 'object')}${total === 0 ? '.' : ', in this order:'}`,
+    ...going.flatMap(({ wave, entries }) => [
+      ...(going.length > 1 ? [`  delete wave ${wave}`] : []),
+      ...entries.map((entry) => `    ${describe(entryKey(entry))}`),
+    ]),
+    ...(staying.length === 0 ? [] : ['These stay:', ...staying.map((line) => `    ${line}`)]),
+  ];
+}
+
+async function confirm({ io }: Invocation): Promise<void> {
+  io.stdout.write('Delete? [y/N] ');
+  if (!/^y(?:es)?$/i.test((await firstLine(io.stdin)).trim()))
+    throw new CliProblem('nothing was deleted', { hints: ['answer y, or add --yes'] });
+}
+
+async function askController({ client }: Session, { metadata, status }: Release): Promise<void> {
+  const { uid = '', resourceVersion, finalizers = [] } = metadata;
+  // Without the finalizer, which a controller that was just installed has not added yet, the objects would stay.
+  if (status?.local !== undefined && !finalizers.includes(FINALIZER)) {
+    const patch = { metadata: { resourceVersion, finalizers: [...finalizers, FINALIZER] } };
+    await client.patch(RESOURCES.Release, metadata, { type: 'merge', patch });
+  }
+  await client.delete(RESOURCES.Release, metadata, { uid });
+}
+
+async function untilGone(
+  { io }: Invocation,
+  session: Session,
+  { bell, signal, controller }: Run,
+  { release: { metadata }, removal }: { release: Release; removal: Removal },
+): Promise<void> {
+  const scope = { namespace: session.namespace, name: metadata.name, isAsStored: controller !== undefined };
+  const lines = new ChangeLines();
+  await followReleases(
+    session,
+    scope,
+    { changed: () => bell.ring(), signal, stderr: io.stderr },
+    async (followed) => {
+      let blocker: string | undefined;
+      for (;;) {
+        const release = followed.releases().find((one) => one.metadata.uid === metadata.uid);
+        const inventory = release === undefined ? [] : followed.inventoryOf(release);
+        const left = new Set(
+          'unreadable' in inventory ? [] : inventory.map((entry) => keyString(entryKey(entry))),
+        );
+        const { reason, message } =
+          release === undefined ? { reason: '', message: '' } : readinessOf(release);
+        if (reason === 'Deleting' || reason === 'UnexpectedError') blocker = message;
+        const waves = removal.going.map(({ wave, entries }) => {
+          const gone = entries.filter((entry) => !left.has(keyString(entryKey(entry)))).length;
+          return [`delete wave ${wave}`, `${gone} of ${count(entries.length, 'object')} deleted`] as const;
+        });
+        io.stdout.write(
+          lines.changed(
+            new Map([...waves, ...(blocker === undefined ? [] : [['waiting', blocker] as const])]),
+            io.now(),
+          ),
+        );
+        if (release === undefined) return;
+        await bell.heard(signal);
+      }
+    },
+  );
+}

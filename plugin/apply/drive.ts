@@ -1,0 +1,183 @@
+import type { Release } from '../../api/release.ts';
+import { formatDuration } from '../../api/duration.ts';
+import type { ObjectMeta } from '../../api/object.ts';
+import { Discovery } from '../../kube/discovery/discovery.ts';
+import { findLive } from '../../kube/find.ts';
+import { RESOURCES } from '../../api/group.ts';
+import { isUnserved } from '../../kube/transport/errors.ts';
+import { LONGEST_TIMER_MS } from '../../runtime/time/clock.ts';
+import type { Invocation } from '../cli/command.ts';
+import { Bell, interruptible } from '../cli/live.ts';
+import { CliProblem } from '../cli/problem.ts';
+import { apiState, installApi, TO_INSTALL } from '../local/api.ts';
+import { checkWork, type Work } from '../local/checkWork.ts';
+import { withLock } from '../local/lock.ts';
+import { type Presence, presenceIn, requireFitting } from '../local/presence.ts';
+import { LocalController } from '../local/process.ts';
+import { commandsForAdministrator, lacksRights, Rights } from '../local/rights.ts';
+import { ruleSetsFor } from '../session/ruleSets.ts';
+import { type Session, withSession } from '../session/session.ts';
+
+const DEFAULT_TIMEOUT_MS = 600_000;
+
+/** A change that the controller is working on. */
+export interface Run {
+  /** Rings when the local controller has news. */
+  bell: Bell;
+  /** Aborts at the timeout, at Ctrl-C, and if the local controller cannot go on. */
+  signal: AbortSignal;
+  /** Undefined without `--local`. */
+  controller: LocalController | undefined;
+  /** Lets the local controller begin, after the command has written the Releases. */
+  start: (releases: readonly Release[], options?: { deletes: boolean }) => void;
+  /** Nothing has shown yet that a controller runs. */
+  isUnseen: boolean;
+}
+
+/** Gets a change done by a controller: the installed one, or with `--local` one of its own. */
+export class Driver {
+  readonly session: Session;
+  readonly discovery: Discovery;
+  readonly #call: Invocation;
+  readonly #controller: LocalController | undefined;
+  readonly #rights: Rights;
+  #presences: Presence[] = [];
+
+  private constructor(call: Invocation, session: Session, controller: LocalController | undefined) {
+    this.#call = call;
+    this.session = session;
+    this.#controller = controller;
+    this.discovery = new Discovery(session.transport);
+    this.#rights = new Rights(session.client);
+  }
+
+  /** @returns the exit code of `work`, or of an interrupt */
+  static async use(call: Invocation, work: (driver: Driver) => Promise<number>): Promise<number> {
+    const { flags, io } = call;
+    const controller = flags.local && !flags.dryRun ? new LocalController(io.env) : undefined;
+    try {
+      return await withSession(flags, io.env, (session) => work(new Driver(call, session, controller)));
+    } finally {
+      await controller?.stop();
+    }
+  }
+
+  /** @returns undefined also if the cluster does not know Releases */
+  async find({
+    namespace = this.session.namespace,
+    name,
+  }: Pick<ObjectMeta, 'namespace' | 'name'>): Promise<Release | undefined> {
+    return await findLive<Release>(this.session.client, RESOURCES.Release, { namespace, name }).catch(
+      (error: unknown) => {
+        if (isUnserved(error)) return undefined;
+        throw error;
+      },
+    );
+  }
+
+  /** @throws CliProblem if `--local` is given where a controller runs, or missing where none does */
+  async requireController(namespaces: readonly string[], live: readonly Release[]): Promise<void> {
+    this.#presences = await Promise.all(
+      [...new Set(namespaces)].map(async (namespace) => {
+        const presence = await presenceIn(this.session, namespace);
+        const here = live.filter(({ metadata }) => metadata.namespace === namespace);
+        requireFitting(presence, { namespace, live: here }, this.#call.flags);
+        return presence;
+      }),
+    );
+  }
+
+  /**
+   * Runs a change. With `--local` it first checks the rights of the user, waits for other commands, and installs the CRDs.
+   * @param before the first write, such as that of a namespace
+   * @throws CliProblem with exit code 124 after the timeout
+   */
+  async run(
+    work: Work & { timeoutMs?: number; before?: () => Promise<void> },
+    change: (run: Run) => Promise<number>,
+  ): Promise<number> {
+    const { flags, io } = this.#call;
+    const limitMs = flags.timeoutMs ?? Math.max(DEFAULT_TIMEOUT_MS, work.timeoutMs ?? 0);
+    const timeout = AbortSignal.timeout(Math.min(limitMs, LONGEST_TIMER_MS));
+    const controller = this.#controller;
+    const rest =
+      controller === undefined
+        ? 'the controller continues without this command'
+        : 'nothing continues until you repeat the command';
+    return await interruptible(io, async (interrupted) => {
+      const signal = AbortSignal.any([interrupted, timeout]);
+      try {
+        if (controller !== undefined) return await this.#locally(controller, { ...work, signal }, change);
+        await work.before?.();
+        const isUnseen = this.#presences.some(({ is }) => is === 'unseen');
+        return await change({ bell: new Bell(), signal, controller, start: () => undefined, isUnseen });
+      } catch (error) {
+        if (interrupted.aborted) io.stderr.write(`Interrupted: ${rest}.\n`);
+        if (error !== timeout.reason) throw interrupted.aborted ? interrupted.reason : error;
+        const names = work.releases.map(
+          ({ metadata: { name, namespace = '' } }) => `${name} -n ${namespace}`,
+        );
+        throw new CliProblem(`the command did not finish within ${formatDuration(limitMs)}`, {
+          hints: [
+            rest,
+            ...names.map((name) => `to see what it waits for: kubectl convoy release why ${name}`),
+          ],
+          exitCode: 124,
+        });
+      }
+    });
+  }
+
+  async #locally(
+    controller: LocalController,
+    { signal, before, ...work }: Work & { signal: AbortSignal; before?: () => Promise<void> },
+    change: (run: Run) => Promise<number>,
+  ): Promise<number> {
+    const { session, discovery } = this;
+    const { client, config } = session;
+    const { stdout, stderr } = this.#call.io;
+    const [onlyNamespace, isDue] = await Promise.all([
+      checkWork(session, { rights: this.#rights, discovery }, work),
+      this.#isApiDue(),
+    ]);
+    await before?.();
+    return await withLock(work.releases, { session, stderr, signal }, async (lock) => {
+      const installed = isDue ? await installApi(client, lock.signal) : undefined;
+      if (installed !== undefined) stdout.write(`${installed}\n`);
+      const ruleSets = await ruleSetsFor(client, work.releases);
+      const bell = new Bell();
+      const start: Run['start'] = (releases, { deletes } = { deletes: false }) => {
+        const keys = releases.map(({ metadata: { namespace = '', name } }) => `${namespace}/${name}`);
+        controller.run(
+          { releases: keys, deletes, onlyNamespace, ruleSets },
+          { config, lock, changed: () => bell.ring() },
+        );
+      };
+      try {
+        return await change({
+          bell,
+          signal: AbortSignal.any([lock.signal, controller.failed]),
+          controller,
+          start,
+          isUnseen: false,
+        });
+      } finally {
+        await controller.stop();
+      }
+    });
+  }
+
+  /** Whether the command installs the CRDs. @throws CliProblem if it would have to, and may not */
+  async #isApiDue(): Promise<boolean> {
+    const { client, namespace } = this.session;
+    const state = await apiState(client);
+    if (state === 'current') return false;
+    const lacking = await this.#rights.lacking(TO_INSTALL);
+    if (lacking.length === 0) return true;
+    if (!this.#presences.some(({ is }) => is === 'impossible')) return false;
+    throw lacksRights(
+      ['the cluster does not have the CRDs of Convoy', ...lacking],
+      await commandsForAdministrator(client, namespace),
+    );
+  }
+}

@@ -1,0 +1,199 @@
+import type { Release } from '../../api/release.ts';
+import type { Invocation } from '../cli/command.ts';
+import { problemLines } from '../cli/explain.ts';
+import { textOf } from '../cli/io.ts';
+import { Live } from '../cli/live.ts';
+import { CliProblem } from '../cli/problem.ts';
+import { noController } from '../local/presence.ts';
+import { joinSections } from '../page/page.ts';
+import type { SyncState } from '../release/requestSync.ts';
+import { doneText, syncLines, syncPage, type SyncView } from '../release/syncPage.ts';
+import { type Followed, followReleases } from '../session/follow.ts';
+import type { Session } from '../session/session.ts';
+import { ChangeLines } from '../session/watch.ts';
+import { readinessOf } from '../state/readiness.ts';
+import type { Run } from './drive.ts';
+import { verdictOn, type Written } from './verdict.ts';
+
+const CLOCK_MS = 1_000;
+/** For a controller that nobody has seen. */
+export const PATIENCE_MS = 15_000;
+const WAITS_FOR_OTHERS: ReadonlySet<string> = new Set(['WaitingForDependency', 'WaitingForClusterWave']);
+
+/** Thrown if no controller has reacted. */
+export class Unanswered extends CliProblem {
+  constructor(namespace: string) {
+    const { message, hints } = noController(namespace);
+    super(message, { why: [`none has reacted within ${PATIENCE_MS / 1000}s`], hints });
+  }
+}
+
+/** Shows the waves of Releases until each is ready or has failed. @returns how they have ended */
+export async function followRollouts(
+  call: Invocation,
+  session: Session,
+  run: Run,
+  written: readonly Written[],
+): Promise<SyncView[]> {
+  const { io, paint } = call;
+  const { bell, signal } = run;
+  const sole = <T>(values: T[]): T | undefined => (new Set(values).size === 1 ? values[0] : undefined);
+  const scope = {
+    namespace: sole(written.map(({ release }) => release.metadata.namespace)),
+    name: sole(written.map(({ release }) => release.metadata.name)),
+    isAsStored: run.controller !== undefined,
+  };
+  const since = io.now().getTime();
+  const rollouts = written.map((one) => new Rollout(one, run, since));
+  const [live, lines] = [new Live(io), new ChangeLines()];
+  return await followReleases(
+    session,
+    scope,
+    { changed: () => bell.ring(), signal, stderr: io.stderr },
+    async (followed) => {
+      try {
+        for (;;) {
+          const now = io.now();
+          const views = withoutHopeless(
+            await Promise.all(rollouts.map((one) => one.look(followed, now.getTime()))),
+          );
+          const page = { now, width: io.stdout.columns ?? Infinity, paint };
+          if (live.isLive) live.draw(joinSections(views.map((view) => syncPage(view, page))));
+          else io.stdout.write(lines.changed(linesOf(views, now), now));
+          if (views.every(({ state }) => isOver(state))) return views;
+          if (
+            run.isUnseen &&
+            now.getTime() - since > PATIENCE_MS &&
+            views.every(({ state }) => state.phase === 'queued')
+          )
+            throw new Unanswered(scope.namespace ?? session.namespace);
+          await bell.heard(signal, CLOCK_MS);
+        }
+      } finally {
+        live.end();
+      }
+    },
+  );
+}
+
+function isOver({ phase }: SyncState): boolean {
+  return phase === 'done' || phase === 'failed';
+}
+
+function linesOf(views: readonly SyncView[], now: Date): Map<string, string> {
+  return new Map(
+    views
+      .filter(({ state }) => state.phase !== 'queued')
+      .flatMap((view) =>
+        Array.from(
+          syncLines(view, now),
+          ([about, text]) =>
+            [views.length === 1 ? about : `${view.release.metadata.name}: ${about}`, text] as const,
+        ),
+      ),
+  );
+}
+
+/** If all that have not ended wait for other Releases, and one has failed, they would wait in vain. */
+function withoutHopeless(views: readonly SyncView[]): SyncView[] {
+  const waits = ({ release, state }: SyncView): boolean =>
+    state.phase === 'running' && WAITS_FOR_OTHERS.has(readinessOf(release).reason);
+  const isStuck =
+    views.some(({ state }) => state.phase === 'failed') &&
+    views.every((view) => isOver(view.state) || waits(view));
+  return views.map((view) =>
+    isStuck && waits(view)
+      ? { ...view, state: { phase: 'failed', why: readinessOf(view.release).message } }
+      : view,
+  );
+}
+
+/** Follows one Release. */
+class Rollout {
+  readonly #written: Written;
+  readonly #since: number;
+  #controller: Run['controller'];
+  #hasSeenOwnStatus = false;
+  #rolledBackAt: number | undefined;
+  #ended: SyncView | undefined;
+
+  constructor(written: Written, { controller }: Run, since: number) {
+    this.#written = written;
+    this.#controller = controller;
+    this.#since = since;
+  }
+
+  async look(followed: Followed, now: number): Promise<SyncView> {
+    if (this.#ended !== undefined) return this.#ended;
+    const { uid } = this.#written.release.metadata;
+    const stored = followed.releases().find(({ metadata }) => metadata.uid === uid);
+    const judged = stored && (await this.#toJudge(stored));
+    const state = this.#stateOf(stored, judged, now);
+    const release = (isOver(state) ? judged : undefined) ?? stored ?? this.#written.release;
+    const view = {
+      release,
+      inventory: followed.inventoryOf(release),
+      state,
+      request: undefined,
+      since: this.#since,
+    };
+    if (isOver(state)) this.#ended = view;
+    return view;
+  }
+
+  #stateOf(stored: Release | undefined, judged: Release | undefined, now: number): SyncState {
+    if (stored === undefined) return { phase: 'failed', why: 'the Release was deleted' };
+    if (judged === undefined) return { phase: stored.status?.attempt === undefined ? 'queued' : 'running' };
+    this.#rolledBackAt =
+      judged.status?.rollout?.state === 'RolledBack' ? (this.#rolledBackAt ?? now) : undefined;
+    return verdictOn(judged, this.#written, now - (this.#rolledBackAt ?? now));
+  }
+
+  /** With `--local`, a stored status can be from an earlier command. */
+  async #toJudge(stored: Release): Promise<Release | undefined> {
+    if (this.#controller === undefined) return stored;
+    const { namespace = '', name } = stored.metadata;
+    const { local, lease } = stored.status ?? {};
+    const isTakenOver = this.#hasSeenOwnStatus && local === undefined && lease !== undefined;
+    this.#hasSeenOwnStatus ||= local !== undefined;
+    if (!isTakenOver) return this.#controller.reconciled(`${namespace}/${name}`);
+    // A controller was installed meanwhile, and goes on.
+    await this.#controller.stop();
+    this.#controller = undefined;
+    return stored;
+  }
+}
+
+/** Prints how the rollouts have ended, and `why` for those that have failed. @returns the exit code */
+export async function reportRollouts(
+  call: Invocation,
+  views: readonly SyncView[],
+  hintsFor: (view: SyncView) => string[],
+): Promise<number> {
+  const { io, paint } = call;
+  for (const view of views.toSorted(
+    (a, b) => Number(a.state.phase === 'failed') - Number(b.state.phase === 'failed'),
+  )) {
+    const { name, namespace = '' } = view.release.metadata;
+    if (view.state.phase !== 'failed') {
+      io.stdout.write(`Release ${name} in ${namespace} is ready: ${doneText(view, io.now())}\n`);
+      continue;
+    }
+    const what = view.state.why.startsWith('RolledBack:') ? 'was rolled back' : 'failed';
+    const problem = new CliProblem(`the rollout of ${name} in ${namespace} ${what}`, {
+      why: view.state.why.split('\n'),
+      hints: hintsFor(view),
+    });
+    io.stderr.write(
+      textOf(
+        problemLines(problem, {
+          width: io.stderr.columns ?? Infinity,
+          paint: io.stderr.isTTY ? paint : (text) => text,
+        }),
+      ),
+    );
+    io.stdout.write('\n');
+    await call.run(['release', 'why', name, '-n', namespace], io);
+  }
+  return views.some(({ state }) => state.phase === 'failed') ? 1 : 0;
+}

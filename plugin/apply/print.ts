@@ -1,0 +1,83 @@
+import type { Release } from '../../api/release.ts';
+import { SourceError } from '../../engine/source/fetched.ts';
+import { KubeClient } from '../../kube/client.ts';
+import type { Invocation } from '../cli/command.ts';
+import { textOf } from '../cli/io.ts';
+import { dataText } from '../cli/printObjects.ts';
+import { usageProblem } from '../cli/problem.ts';
+import { diffRelease } from '../diff/diffRelease.ts';
+import { diffPage } from '../diff/page.ts';
+import { isInDoubt } from '../diff/report.ts';
+import { documents } from '../print/documents.ts';
+import type { Session } from '../session/session.ts';
+import { withTarget } from '../session/target.ts';
+import { printable } from '../text/text.ts';
+import { review } from './check.ts';
+import { readNamed } from './files.ts';
+import { typeInGit } from './remote.ts';
+import { asIfUploaded } from './uploads.ts';
+import { type Wanted, wantedOf } from './wanted.ts';
+
+/** `apply -o yaml`: prints a new Release. It needs no cluster. */
+export async function printRelease(call: Invocation): Promise<number> {
+  const { flags, io, name } = call;
+  if (name === undefined || flags.filenames.length > 0 || (flags.chart ?? flags.git) === undefined)
+    throw usageProblem(
+      '--output needs a NAME, and --chart or --git: local files cannot be part of a printed Release',
+      'to see the objects of files: kubectl convoy render -f FILES',
+    );
+  const refuse = (): Promise<never> => Promise.reject(new SourceError('its credentials are in the cluster'));
+  const client = new KubeClient({ request: refuse, stream: refuse, close: () => Promise.resolve() });
+  const typeOf = (release: Release): ReturnType<typeof typeInGit> =>
+    typeInGit(
+      { client, kubectlFlags: [] },
+      { ...release, metadata: { namespace: 'default', ...release.metadata } },
+    ).catch((error: unknown) => {
+      if (!(error instanceof SourceError)) throw error;
+      io.stderr.write(
+        `Warning: the folder is taken for plain manifests; if it is not, add --type. The repository cannot be read: ${printable(error.message)}\n`,
+      );
+      return 'yaml' as const;
+    });
+  const metadata = { name, ...(flags.namespace !== undefined && { namespace: flags.namespace }) };
+  const wanted = await wantedOf({
+    metadata,
+    written: undefined,
+    live: undefined,
+    named: await readNamed(call),
+    flags,
+    typeOf,
+  });
+  for (const warning of await review(wanted)) io.stderr.write(`Warning: ${printable(warning)}\n`);
+  io.stdout.write(
+    flags.output === 'json' ? await dataText(wanted.release, 'json') : await documents([wanted.release]),
+  );
+  return 0;
+}
+
+/** `apply --dry-run`: prints what `release diff` would after the Releases are written. @returns 1 if a sync would fail, or may */
+export async function printDifference(
+  { flags, io, paint, width }: Invocation,
+  home: Session,
+  all: readonly Wanted[],
+): Promise<number> {
+  let code = 0;
+  for (const wanted of all) {
+    const { release, live, uploads } = wanted;
+    const { name } = release.metadata;
+    const held = release.spec.suspend === true ? 'suspended' : release.spec.pin && 'pinned';
+    const notes = [
+      ...(live === undefined ? [`the Release ${name} does not exist: it would be created`] : []),
+      ...(held === undefined ? [] : [`the Release is ${held}: this is what would change without that`]),
+      ...wanted.notes,
+      ...(await review(wanted)),
+    ];
+    const session = asIfUploaded(home, uploads);
+    const report = await withTarget({ session, release }, { flags, env: io.env }, (target) =>
+      diffRelease({ session, target }, { release, local: undefined, notes }, () => undefined),
+    );
+    io.stdout.write(textOf(diffPage(report, { now: io.now(), width, paint })));
+    if (isInDoubt(report)) code = 1;
+  }
+  return code;
+}

@@ -1,0 +1,78 @@
+import { posix } from 'node:path';
+import type { Content, Release, Source } from '../../api/release.ts';
+import { isKustomizationFile } from '../../engine/render/kustomization.ts';
+import { NONE_IS_READ, treeOf } from '../../source/read/tree.ts';
+import type { Flags } from '../cli/flags.ts';
+import { usageProblem } from '../cli/problem.ts';
+import { fetchContent } from '../render/fetchContent.ts';
+import type { Session } from '../session/session.ts';
+
+/** The source after `--chart`, `--git` and the flags that refine them. What they do not name stays, if the address does. */
+export function remoteSource(flags: Flags, before: Source): Source {
+  const { chart, git, version, branch, secretRef } = flags;
+  const secret = secretRef === undefined ? {} : { secretRef: { name: secretRef } };
+  const isExact = version !== undefined && /^v?\d+\.\d+\.\d+(?:[-+][\w.+-]+)?$/.test(version);
+  if (chart !== undefined || (git === undefined && before.chart !== undefined)) {
+    if (branch !== undefined) throw usageProblem('a chart has no branch', 'use --version');
+    const { version: exact, semver: range = '*', ...kept } = chartAt(chart, before.chart);
+    const old = exact === undefined ? { semver: range } : { version: exact };
+    const wanted = version === undefined ? old : isExact ? { version } : { semver: version };
+    return { chart: { ...kept, ...wanted, ...secret } };
+  }
+  const repository = git === undefined || git === before.git?.url ? before.git : { url: git };
+  if (repository === undefined) {
+    if ((version ?? branch ?? secretRef) !== undefined)
+      throw usageProblem(
+        '--version, --branch and --secret-ref need a chart or a Git repository',
+        'add --chart or --git',
+      );
+    return before;
+  }
+  if (version !== undefined && branch !== undefined)
+    throw usageProblem('--version and --branch cannot be used together', 'remove one of them');
+  const ref = branch === undefined ? refOf(version) : { branch };
+  const { url, secretRef: known } = repository;
+  return {
+    git: {
+      ...(ref === undefined ? repository : { url, ...ref, ...(known && { secretRef: known }) }),
+      ...secret,
+    },
+  };
+}
+
+function refOf(
+  version: string | undefined,
+): { commit: string } | { semver: string } | { tag: string } | undefined {
+  if (version === undefined) return undefined;
+  if (/^(?:[0-9a-f]{40}|[0-9a-f]{64})$/.test(version)) return { commit: version };
+  return /[*<>=^~ |]|\.x\b/i.test(version) ? { semver: version } : { tag: version };
+}
+
+function chartAt(address: string | undefined, before: Source['chart']): NonNullable<Source['chart']> {
+  if (address === undefined && before !== undefined) return before;
+  const [, url, name] = /^((?:https?|oci):\/\/.+)\/([^/:]+)\/?$/.exec(address ?? '') ?? [];
+  if (url === undefined || name === undefined || name.endsWith('.tgz'))
+    throw usageProblem(
+      'invalid value for --chart',
+      'use the address of the repository and the name of the chart, as in https://charts.example/stable/shop, and --version. For a folder or an archive, use -f',
+    );
+  return url === before?.url && name === before.name ? before : { url, name };
+}
+
+/** What the folder of a Release in Git contains. @throws SourceError */
+export async function typeInGit(
+  session: Pick<Session, 'client' | 'kubectlFlags'>,
+  release: Release,
+): Promise<NonNullable<Content['type']>> {
+  const { source, content: { path = '.', remotes } = {} } = release.spec;
+  const { files, archives = [] } = await fetchContent(session, {
+    ...release,
+    spec: { source, content: { ...(remotes && { remotes }) } },
+  });
+  const folder = posix.normalize(path).replace(/(.)\/$/, '$1');
+  const own = (await treeOf({ files, archives }))
+    .below(folder, NONE_IS_READ)
+    .filter((one) => posix.dirname(one) === folder);
+  if (own.some((one) => posix.basename(one) === 'Chart.yaml')) return 'helm';
+  return own.some(isKustomizationFile) ? 'kustomize' : 'yaml';
+}

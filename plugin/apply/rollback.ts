@@ -1,0 +1,97 @@
+import { ROLLBACK_PIN } from '../../api/annotations.ts';
+import type { Release } from '../../api/release.ts';
+import { entryKey } from '../../apply/inventory.ts';
+import { goodVersionBefore, versionsOf } from '../../engine/rollout/versions.ts';
+import type { Command, Invocation } from '../cli/command.ts';
+import { CliProblem } from '../cli/problem.ts';
+import { parseReference, type Reference } from '../history/stored.ts';
+import { findHeld, pinOf } from '../release/pin.ts';
+import type { SyncView } from '../release/syncPage.ts';
+import { getRelease } from '../session/get.ts';
+import { readInventory } from '../session/inventory.ts';
+import { readinessOf } from '../state/readiness.ts';
+import { Driver } from './drive.ts';
+import { followRollouts, reportRollouts } from './follow.ts';
+import { isRollbackPin } from './wanted.ts';
+import { writeRelease } from './write.ts';
+
+/** `rollback NAME`: pins a Release to an earlier version, shows what changes, and waits. */
+export const rollback: Command = async (call) => {
+  const { flags, io, name = '' } = call;
+  const asked = flags.to === undefined ? undefined : parseReference(flags.to, '--to');
+  let ended: SyncView[] = [];
+  const code = await Driver.use(call, async (driver) => {
+    const { session } = driver;
+    const read = await getRelease(session, name);
+    await driver.requireController([session.namespace], [read]);
+    const inventory = flags.local ? await readInventory(session, read) : [];
+    const written = 'unreadable' in inventory ? [] : inventory.map(entryKey);
+    return await driver.run({ releases: [read], written, deleted: [] }, async (run) => {
+      const live = await getRelease(session, name);
+      refuseSuspended(live);
+      const named = await findHeld(session, live, asked ?? versionBefore(live));
+      const to = String(named.number ?? named.renderRef);
+      io.stdout.write(`Release ${name} in ${session.namespace} goes back to version ${to}.\n\n`);
+      // Also if that cannot be shown: going back is urgent.
+      await call.run(['release', 'diff', name, '-n', session.namespace, '--to', to], io);
+      io.stdout.write('\n');
+      const pin = pinOf(named, flags.reason ?? live.spec.pin?.reason ?? 'kubectl convoy rollback');
+      const metadata = {
+        ...live.metadata,
+        annotations: { ...live.metadata.annotations, [ROLLBACK_PIN]: to },
+      };
+      const release = await writeRelease(
+        session.client,
+        { ...live, metadata, spec: { ...live.spec, pin } },
+        live,
+      );
+      run.start([release]);
+      ended = await followRollouts(call, session, run, [{ release }]);
+      return 0;
+    });
+  });
+  if (code !== 0) return code;
+  const result = await reportRollouts(call, ended, ({ release }) => [
+    `to choose another version with --to: ${historyCommand(release)}`,
+  ]);
+  for (const { release } of ended) io.stdout.write(wayBack(release, call));
+  return result;
+};
+
+function refuseSuspended({ metadata: { name, namespace = '' }, spec }: Release): void {
+  if (spec.suspend === true)
+    throw new CliProblem(`Release ${name} in ${namespace} is suspended, so nothing would be applied`, {
+      hints: [
+        `choose the version first: kubectl convoy release pin ${name} -n ${namespace} --to NUMBER --reason TEXT`,
+        `then: kubectl convoy release resume ${name} -n ${namespace}`,
+      ],
+    });
+}
+
+/** A second rollback goes further back, never forth to the version that the first one has left. One that is not complete is continued. */
+function versionBefore(release: Release): Reference {
+  const { pin } = release.spec;
+  if (isRollbackPin(release) && readinessOf(release).status !== 'True')
+    return parseReference(String(pin?.history ?? pin?.renderRef), 'spec.pin');
+  const versions = versionsOf(release);
+  const pinned = release.status?.pin;
+  const at = versions.findLastIndex(
+    ({ renderRef, number }) => renderRef === pinned?.renderRef && (pinned.history ?? number) === number,
+  );
+  const number = goodVersionBefore(versions, Math.max(at, 0))?.number;
+  if (number !== undefined) return { number };
+  const { name, namespace = '' } = release.metadata;
+  throw new CliProblem(`Release ${name} in ${namespace} has no healthy version before the present one`, {
+    hints: [`to list the versions, one of which you can choose with --to: ${historyCommand(release)}`],
+  });
+}
+
+function historyCommand({ metadata: { name, namespace = '' } }: Release): string {
+  return `kubectl convoy release history ${name} -n ${namespace}`;
+}
+
+function wayBack({ metadata: { name, namespace = '' } }: Release, { flags }: Invocation): string {
+  const then = flags.local ? `  kubectl convoy apply ${name} -n ${namespace} --local\n` : '';
+  return `It is pinned, and ignores its source until \`apply\` gets a changed input. To return to the source as it is:
+  kubectl convoy release unpin ${name} -n ${namespace}\n${then}`;
+}

@@ -1,0 +1,147 @@
+import { hash } from 'node:crypto';
+import { gzipSync } from 'node:zlib';
+import pMap from 'p-map';
+import { Header } from 'tar/header';
+import { Pax } from 'tar/pax';
+import { MANAGED_BY, MANAGED_BY_LABEL, SOURCE_LABEL } from '../../api/annotations.ts';
+import type { KubeObject } from '../../api/object.ts';
+import { labelValue, ownedBy, shortened } from '../../api/ownership.ts';
+import type { Release } from '../../api/release.ts';
+import type { SourceFile } from '../../engine/source/files.ts';
+import { KubeClient } from '../../kube/client.ts';
+import { resourcePath, SECRETS } from '../../kube/resource.ts';
+import { isAlreadyExists, isConflict, isNotFound } from '../../kube/transport/errors.ts';
+import type { Transport } from '../../kube/transport/transport.ts';
+import type { Session } from '../session/session.ts';
+
+const TYPE = 'convoy.kumodo.io/source.v1';
+const KEY = 'files.tar.gz';
+/** The API server accepts Secrets of up to 1 MiB. */
+const PART_BYTES = 768 * 1024;
+const BLOCK = 512;
+const CONCURRENCY = 4;
+const WRITE = { fieldManager: 'kubectl-convoy' };
+
+type Named = Pick<Release, 'metadata'>;
+
+/** Files as Secrets, whose names follow from the content. */
+export function secretsOf(
+  { metadata: { name, namespace = '' } }: Named,
+  files: readonly SourceFile[],
+): KubeObject[] {
+  const tar = Buffer.concat([
+    ...files.toSorted((a, b) => (a.path < b.path ? -1 : 1)).flatMap(entryOf),
+    Buffer.alloc(2 * BLOCK),
+  ]);
+  const packed = gzipSync(tar);
+  const prefix = `${shortened(name, 200)}-source-${hash('sha256', tar).slice(0, 16)}`;
+  return Array.from({ length: Math.ceil(packed.length / PART_BYTES) }, (_, index) => {
+    const part = packed.subarray(index * PART_BYTES, (index + 1) * PART_BYTES);
+    // Another version of Node may compress in another way, and its parts must not be joined with these.
+    const own = packed.length > PART_BYTES ? `${prefix}-${hash('sha256', part).slice(0, 8)}` : prefix;
+    const labels = { [MANAGED_BY_LABEL]: MANAGED_BY, [SOURCE_LABEL]: labelValue(name) };
+    return {
+      ...{ apiVersion: 'v1', kind: 'Secret', metadata: { name: own, namespace, labels } },
+      ...{ type: TYPE, immutable: true, data: { [KEY]: part.toString('base64') } },
+    };
+  });
+}
+
+function entryOf({ path, content }: SourceFile): Buffer[] {
+  const bytes = Buffer.from(content);
+  const header = new Header({ path, type: 'File', size: bytes.length, mode: 0o644, mtime: new Date(0) });
+  const block = Buffer.alloc(BLOCK);
+  const isLong = header.encode(block);
+  return [
+    ...(isLong ? [new Pax({ path }).encode()] : []),
+    block,
+    bytes,
+    Buffer.alloc(-bytes.length & (BLOCK - 1)),
+  ];
+}
+
+/** A session in which the Secrets exist already, so that a render before the upload reads what the controller will. */
+export function asIfUploaded(session: Session, secrets: readonly KubeObject[]): Session {
+  const byPath = new Map(
+    secrets.map((one) => [resourcePath(SECRETS, one.metadata.namespace, one.metadata.name), one]),
+  );
+  const real = session.transport;
+  const transport: Transport = {
+    request: async (request) => {
+      const body = request.method === 'GET' ? byPath.get(request.path) : undefined;
+      return body === undefined ? await real.request(request) : { status: 200, headers: {}, body };
+    },
+    stream: (request) => real.stream(request),
+    close: () => real.close(),
+  };
+  return { ...session, transport, client: new KubeClient(transport) };
+}
+
+/** The uploads of a Release that exist, without their content. */
+export async function findUploads(
+  client: KubeClient,
+  { metadata: { name, namespace = '' } }: Named,
+): Promise<KubeObject[]> {
+  const scope = {
+    namespace,
+    labelSelector: `${SOURCE_LABEL}=${labelValue(name)}`,
+    fieldSelector: `type=${TYPE}`,
+    metadataOnly: true,
+  };
+  return (await client.listAll(SECRETS, scope)).items;
+}
+
+/** Creates those that are not among the existing ones. @returns all uploads of the Release */
+export async function upload(
+  client: KubeClient,
+  secrets: readonly KubeObject[],
+  { existing, owner }: { existing: readonly KubeObject[]; owner: Release | undefined },
+): Promise<KubeObject[]> {
+  const isOfEarlier = ({ metadata }: KubeObject): boolean =>
+    metadata.ownerReferences?.some(({ uid }) => uid !== owner?.metadata.uid) === true;
+  // Kubernetes is about to delete those of an earlier Release with this name.
+  await removeUploads(client, existing.filter(isOfEarlier));
+  const kept = existing.filter((one) => !isOfEarlier(one));
+  const missing = secrets.filter(({ metadata }) => !kept.some((one) => one.metadata.name === metadata.name));
+  const create = async (secret: KubeObject): Promise<KubeObject> => {
+    const metadata = { ...secret.metadata, ...(owner && { ownerReferences: [ownedBy(owner)] }) };
+    await client.create(SECRETS, { ...secret, metadata }, WRITE).catch((error: unknown) => {
+      if (!isAlreadyExists(error)) throw error;
+    });
+    return { ...secret, metadata };
+  };
+  return [...kept, ...(await pMap(missing, create, { concurrency: CONCURRENCY }))];
+}
+
+/** Gives the uploads that the Release names to it, and deletes the others: a rollback uses a stored render, not the files. */
+export async function settleUploads(
+  client: KubeClient,
+  release: Release,
+  uploads: readonly KubeObject[],
+): Promise<void> {
+  const names = uploadNames(release);
+  const isUsed = ({ metadata }: KubeObject): boolean => names.includes(metadata.name);
+  const patch = { type: 'merge', patch: { metadata: { ownerReferences: [ownedBy(release)] } } } as const;
+  const ownerless = uploads.filter((one) => isUsed(one) && one.metadata.ownerReferences === undefined);
+  await pMap(ownerless, ({ metadata }) => client.patch(SECRETS, metadata, patch, WRITE), {
+    concurrency: CONCURRENCY,
+  });
+  await removeUploads(
+    client,
+    uploads.filter((one) => !isUsed(one)),
+  );
+}
+
+export function uploadNames({ spec }: Pick<Release, 'spec'>): string[] {
+  return [spec.source, spec.content?.helm?.valuesSource].flatMap((source) => source?.secret?.names ?? []);
+}
+
+export async function removeUploads(client: KubeClient, uploads: readonly KubeObject[]): Promise<void> {
+  const remove = ({ metadata }: KubeObject): Promise<unknown> =>
+    client
+      .delete(SECRETS, metadata, metadata.uid === undefined ? {} : { uid: metadata.uid })
+      .catch((error: unknown) => {
+        if (!isNotFound(error) && !isConflict(error)) throw error;
+      });
+  await pMap(uploads, remove, { concurrency: CONCURRENCY });
+}

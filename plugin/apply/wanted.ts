@@ -1,0 +1,217 @@
+import { basename } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import { ROLLBACK_PIN } from '../../api/annotations.ts';
+import { API_VERSION } from '../../api/group.ts';
+import type { KubeObject, ObjectMeta } from '../../api/object.ts';
+import type { Content, Release, ReleaseSpec } from '../../api/release.ts';
+import { refuseEncryptedValues } from '../../engine/render/ciphertext.ts';
+import { merge, merged } from '../../engine/render/helmRecord.ts';
+import { contentTypeOf } from '../../engine/source/contentType.ts';
+import type { TextFile } from '../../engine/source/files.ts';
+import type { Flags } from '../cli/flags.ts';
+import { CliProblem, usageProblem } from '../cli/problem.ts';
+import { type Named, readContent } from './files.ts';
+import { remoteSource } from './remote.ts';
+import { withSettings } from './settings.ts';
+import { secretsOf, uploadNames } from './uploads.ts';
+
+/** A Release as the command line wants it. */
+export interface Wanted {
+  /** With the metadata and the status of the live one. */
+  release: Release;
+  live: Release | undefined;
+  uploads: KubeObject[];
+  notes: string[];
+  /** The same wish on top of another state of the Release. */
+  again: (live: Release | undefined) => Promise<Wanted>;
+}
+
+export interface Wish {
+  metadata: Pick<ObjectMeta, 'name' | 'namespace'>;
+  /** The Release in the files. */
+  written: Release | undefined;
+  live: Release | undefined;
+  named: Named;
+  flags: Flags;
+  /** Finds out what a folder in Git is. */
+  typeOf: (release: Release) => Promise<NonNullable<Content['type']>>;
+}
+
+type Helm = NonNullable<Content['helm']>;
+
+/** @throws CliProblem, RenderError */
+export async function wantedOf(wish: Wish): Promise<Wanted> {
+  const { written, live, named, flags } = wish;
+  const metadata = metadataOf(wish);
+  const base: Release = { apiVersion: API_VERSION, kind: 'Release', ...live, metadata, spec: startOf(wish) };
+  const set = { ...base, spec: withSettings(base.spec, flags, (written ?? live) === undefined) };
+  const { spec: valued, uploads: ofValues, notes } = withValues(set, wish);
+  const hasFiles = named.texts.length + named.folders.length > 0;
+  const { spec, uploads } = hasFiles
+    ? await withFiles({ ...set, spec: valued }, wish)
+    : await withRemote({ ...set, spec: valued }, wish);
+  if (Object.keys(spec.source).length === 0)
+    throw usageProblem(
+      `Release ${metadata.name} does not exist, and has nothing to apply`,
+      'add -f, --chart or --git',
+    );
+  if (namesValues(flags) && contentTypeOf(spec) !== 'helm')
+    throw usageProblem(
+      '--values, --set and --set-string need a chart',
+      'remove them, or name a folder with a Chart.yaml',
+    );
+  const again = (other: Release | undefined): Promise<Wanted> => wantedOf({ ...wish, live: other });
+  const wanted = {
+    release: { ...base, spec },
+    live,
+    again,
+    uploads: [...uploads, ...ofValues],
+    notes: contentTypeOf(spec) === 'helm' ? notes : [],
+  };
+  return endsPin(wanted) ? unpinned(wanted) : wanted;
+}
+
+function metadataOf({ metadata, written, live }: Wish): ObjectMeta {
+  const both = (field: 'labels' | 'annotations'): object => {
+    const all = { ...live?.metadata[field], ...written?.metadata[field] };
+    return Object.keys(all).length === 0 ? {} : { [field]: all };
+  };
+  return { ...live?.metadata, ...metadata, ...both('labels'), ...both('annotations') };
+}
+
+/** A file replaces the spec, except for what people on call have set. */
+function startOf({ written, live }: Wish): ReleaseSpec {
+  if (written === undefined) return live?.spec ?? { source: {} };
+  const { pin, suspend, suspendReason } = live?.spec ?? {};
+  const suspension = written.spec.suspend === undefined &&
+    suspend === true && { suspend, ...(suspendReason !== undefined && { suspendReason }) };
+  return { ...(pin && { pin }), ...suspension, ...written.spec };
+}
+
+async function withFiles(
+  release: Release,
+  { named, written }: Wish,
+): Promise<{ spec: ReleaseSpec; uploads: KubeObject[] }> {
+  const { files, type, path } = await readContent(named, release.spec, written !== undefined);
+  const uploads = secretsOf(release, files);
+  const { type: _, path: __, ...content } = release.spec.content ?? {};
+  if (named.texts.length + named.folders.length > 1 || named.folders.length === 0) {
+    // These patterns are relative to a folder, and were used when it was read.
+    delete content.include;
+    delete content.exclude;
+  }
+  const spec = {
+    ...release.spec,
+    source: sourceOf(uploads),
+    content: { ...content, type, ...(path !== '.' && { path }) },
+  };
+  return { spec, uploads };
+}
+
+function sourceOf(uploads: readonly KubeObject[]): ReleaseSpec['source'] {
+  return { secret: { names: uploads.map(({ metadata }) => metadata.name) } };
+}
+
+async function withRemote(
+  release: Release,
+  { flags, typeOf }: Wish,
+): Promise<{ spec: ReleaseSpec; uploads: KubeObject[] }> {
+  const before = release.spec;
+  const source = remoteSource(flags, before.source);
+  if ((flags.path ?? flags.type) !== undefined && source.git === undefined)
+    throw usageProblem('--path and --type need a Git repository', 'add --git');
+  const isOtherKind = Object.keys(source).join() !== Object.keys(before.source).join();
+  const { type: oldType, path: oldPath, ...content } = before.content ?? {};
+  const path = flags.path ?? (isOtherKind ? undefined : oldPath);
+  const isSameFolder = !isOtherKind && path === oldPath && source.git?.url === before.source.git?.url;
+  const spec = { ...before, source, content: { ...content, ...(path !== undefined && { path }) } };
+  const type = flags.type ?? (isSameFolder ? oldType : source.git && (await typeOf({ ...release, spec })));
+  const { content: all, ...rest } = { ...spec, content: { ...spec.content, ...(type && { type }) } };
+  return {
+    spec: Object.keys(all).length === 0 && before.content === undefined ? rest : { ...rest, content: all },
+    uploads: [],
+  };
+}
+
+function namesValues({ valuesFiles, set, setString }: Flags): boolean {
+  return valuesFiles.length + set.length + setString.length > 0;
+}
+
+/** Values replace those of an earlier command, and are added to those of a Release in the files. */
+function withValues(
+  release: Release,
+  { flags, named, written }: Wish,
+): { spec: ReleaseSpec; uploads: KubeObject[]; notes: string[] } {
+  const { spec } = release;
+  const { values, valuesFiles, valuesSource, set, setString, ...others } = spec.content?.helm ?? {};
+  const hasValues = (values ?? valuesFiles ?? set ?? setString) !== undefined;
+  if (!namesValues(flags) && !(flags.resetValues && hasValues))
+    return {
+      spec,
+      uploads: [],
+      notes:
+        hasValues && written === undefined
+          ? ['it keeps its earlier values; --reset-values removes them']
+          : [],
+    };
+  const helm: Helm = written === undefined || flags.resetValues ? others : { ...spec.content?.helm };
+  let uploads: KubeObject[] = [];
+  const notes: string[] = [];
+  if (named.values.length > 0 && flags.output !== 'table')
+    helm.values = merge(helm.values ?? {}, inline(named.values));
+  else if (named.values.length > 0) {
+    if ((helm.values ?? helm.valuesFiles ?? helm.valuesSource) !== undefined)
+      throw new CliProblem('--values cannot be added to a Release whose file has values', {
+        hints: ['put them into that file, use --set, or add --reset-values'],
+      });
+    const files = named.values.map(({ path, text }, index) => ({
+      path: `${index + 1}-${/^\/(?:dev|proc)\//.test(path) ? 'pipe' : basename(path)}`,
+      content: text,
+    }));
+    uploads = secretsOf(release, files);
+    Object.assign(helm, {
+      valuesSource: sourceOf(uploads),
+      valuesFiles: files.map(({ path }) => ({ path })),
+    });
+    if (helm.valuesFrom !== undefined) notes.push('its spec.content.helm.valuesFrom overrides --values');
+  }
+  if (flags.set.length > 0) helm.set = [...(helm.set ?? []), ...flags.set];
+  if (flags.setString.length > 0) helm.setString = [...(helm.setString ?? []), ...flags.setString];
+  return { spec: { ...spec, content: { ...spec.content, helm } }, uploads, notes };
+}
+
+/** @throws RenderError */
+function inline(files: readonly TextFile[]): Record<string, unknown> {
+  for (const { path, text } of files) refuseEncryptedValues(path, text);
+  return merged(files.map(({ text }) => text));
+}
+
+/** Whether `rollback` has set the pin of a Release. */
+export function isRollbackPin({ metadata, spec: { pin } }: Release): boolean {
+  return pin !== undefined && metadata.annotations?.[ROLLBACK_PIN] === String(pin.history ?? pin.renderRef);
+}
+
+/** The user has gone back from one input, and now gives another. */
+function endsPin({ release, live }: Wanted): boolean {
+  const inputOf = ({ spec }: Release): unknown => [
+    // Without the ends that depend on the compression.
+    uploadNames({ spec }).map((name) => name.replace(/(-source-\w{16})-\w{8}$/, '$1')),
+    spec.source.secret === undefined && spec.source,
+    { ...spec.content, helm: { ...spec.content?.helm, valuesSource: undefined } },
+  ];
+  return live !== undefined && isRollbackPin(release) && !isDeepStrictEqual(inputOf(release), inputOf(live));
+}
+
+function unpinned(wanted: Wanted): Wanted {
+  const {
+    metadata,
+    spec: { pin: _, ...spec },
+  } = wanted.release;
+  const { [ROLLBACK_PIN]: __, ...annotations } = metadata.annotations ?? {};
+  const release = { ...wanted.release, metadata: { ...metadata, annotations }, spec };
+  return {
+    ...wanted,
+    release,
+    notes: [...wanted.notes, 'the new input ends the pin of `kubectl convoy rollback`'],
+  };
+}

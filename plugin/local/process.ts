@@ -1,0 +1,110 @@
+import { type ChildProcess, spawn } from 'node:child_process';
+import { fileURLToPath } from 'node:url';
+import type { Release } from '../../api/release.ts';
+import {
+  CONTROLLER_ARGUMENT,
+  type FromController,
+  type LocalRun,
+  sharedTimeMs,
+  type ToController,
+} from '../../apply/localRun.ts';
+import type { ConnectionConfig, Credentials } from '../../kube/transport/connection.ts';
+import { within } from '../../runtime/time/clock.ts';
+import { DEBUG } from '../cli/explain.ts';
+import { CliProblem } from '../cli/problem.ts';
+import type { Lock } from './lock.ts';
+
+const TELL_EVERY_MS = 1_000;
+/** Time for its last events and notifications. */
+const STOP_MS = 15_000;
+const MAX_STDERR = 4_000;
+
+/** The controller of a command with `--local`. It loads while the command prepares, and does nothing before `run`. */
+export class LocalController {
+  readonly #process: ChildProcess;
+  readonly #ended = Promise.withResolvers<undefined>();
+  readonly #failed = new AbortController();
+  readonly #reconciled = new Map<string, Release>();
+  #timer: NodeJS.Timeout | undefined;
+  #isStopping = false;
+
+  constructor(env: NodeJS.ProcessEnv) {
+    const file = fileURLToPath(import.meta.url);
+    // A single executable is its own program.
+    const args = [...(file === process.execPath ? [] : [file]), CONTROLLER_ARGUMENT];
+    const log = (env[DEBUG] ?? '') === '' ? 'ignore' : process.stderr;
+    this.#process = spawn(process.execPath, args, { env, stdio: ['ignore', log, 'pipe', 'ipc'] });
+    let said = '';
+    this.#process.stderr?.on('data', (part: Buffer) => (said = (said + part.toString()).slice(-MAX_STDERR)));
+    const end = (how: unknown): void => {
+      clearInterval(this.#timer);
+      this.#ended.resolve(undefined);
+      if (!this.#isStopping) this.#failed.abort(crashed(String(how), (env[DEBUG] ?? '') === '' ? '' : said));
+    };
+    this.#process
+      .once('error', end)
+      .once('close', (code, signal) => end(signal ?? `exit code ${String(code)}`));
+  }
+
+  /** Aborts if the process ends by itself. */
+  get failed(): AbortSignal {
+    return this.#failed.signal;
+  }
+
+  /** A Release after its last reconcile by this process. @param key `namespace/name` */
+  reconciled(key: string): Release | undefined {
+    return this.#reconciled.get(key);
+  }
+
+  run(
+    work: Omit<LocalRun, 'connection' | 'hasCredentials'>,
+    { config, lock, changed }: { config: ConnectionConfig; lock: Lock; changed: () => void },
+  ): void {
+    const { credentials, ...connection } = config;
+    let answering = Promise.resolve();
+    this.#process.on('message', (message: FromController) => {
+      if ('reconciled' in message) {
+        const { namespace = '', name } = message.reconciled.metadata;
+        this.#reconciled.set(`${namespace}/${name}`, message.reconciled);
+        changed();
+      } else if (credentials !== undefined)
+        answering = answering
+          .then(() => this.#answer(credentials, message.wantsCredential))
+          .catch((error: unknown) => this.#failed.abort(error));
+    });
+    const tell = (): void => this.#send({ heldUntil: sharedTimeMs() + lock.remainingMs() });
+    tell();
+    this.#timer = setInterval(tell, TELL_EVERY_MS);
+    this.#send({ run: { ...work, connection, hasCredentials: credentials !== undefined } });
+  }
+
+  /** Resolves when the process has ended, and so writes nothing more. */
+  async stop(): Promise<void> {
+    this.#isStopping = true;
+    const isRunning = this.#timer !== undefined;
+    if (isRunning) this.#send({ stop: true });
+    if (!isRunning || !(await within(this.#ended.promise, STOP_MS))) this.#process.kill('SIGKILL');
+    await this.#ended.promise;
+  }
+
+  async #answer(credentials: Credentials, which: 'present' | 'renewed'): Promise<void> {
+    const isRenewed = which === 'renewed' && (await credentials.renew());
+    const authorization = await credentials.authorization();
+    this.#send({ credential: { authorization, certificate: credentials.certificate?.(), isRenewed } });
+  }
+
+  #send(message: ToController): void {
+    // It only fails if the process has ended, which `failed` reports.
+    this.#process.send(message, () => undefined);
+  }
+}
+
+function crashed(how: string, said: string): CliProblem {
+  return new CliProblem('the controller of this command has ended unexpectedly', {
+    why: [how, ...said.split('\n').filter((line) => line !== '')],
+    hints: [
+      'to continue: repeat the command',
+      `if it happens again, run it with ${DEBUG}=1, and report its output`,
+    ],
+  });
+}
