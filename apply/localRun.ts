@@ -7,10 +7,13 @@ import type { ConnectionConfig } from '../kube/transport/connection.ts';
 /** The first argument with which the bundle runs the controller instead of the plugin. */
 export const CONTROLLER_ARGUMENT = '__controller';
 
-export interface LocalRun {
+export interface LocalConnection {
   connection: Omit<ConnectionConfig, 'credentials'>;
   /** The plugin has a credential plugin, and answers questions for its credential. */
   hasCredentials: boolean;
+}
+
+export interface LocalRun {
   /** `namespace/name` of the only Releases that are reconciled. */
   releases: string[];
   /** Whether they are deleted instead of applied. */
@@ -28,6 +31,7 @@ export interface Credential {
 }
 
 export type ToController =
+  | { connect: LocalConnection }
   | { run: LocalRun }
   /** The plugin holds the Leases until this time, by `sharedTimeMs`. */
   | { heldUntil: number }

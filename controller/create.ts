@@ -26,14 +26,16 @@ interface Shared {
   metrics: Metrics;
   log: Log;
   command?: LocalCommand;
+  /** One that has read already. */
+  discovery?: Discovery;
 }
 
 export const USER_AGENT = `convoy/${packageJson.version} (controller)`;
 
 export function createController(unfenced: Transport, fence: Fence, shared: Shared): Controller {
-  const { options, renderer, metrics, log, command } = shared;
+  const { options, renderer, metrics, log, command, discovery } = shared;
   const transport = fence.around(unfenced);
-  const home = clusterOf(transport, options.namespace, log);
+  const home = { ...clusterOf(transport, options.namespace, log), ...(discovery && { discovery }) };
   const time = new SteadyTime();
   const events = new EventRecorder({
     client: home.client,

@@ -2,6 +2,7 @@ import { setMaxListeners } from 'node:events';
 import {
   type Credential,
   type FromController,
+  type LocalConnection,
   type LocalRun,
   sharedTimeMs,
   type ToController,
@@ -16,6 +17,11 @@ import { createController, USER_AGENT } from './create.ts';
 import { parseOptions } from './options.ts';
 import { Renderer } from './render/renderer.ts';
 import { RenderSandboxes } from './render/sandboxes.ts';
+import { Discovery } from '../kube/discovery/discovery.ts';
+import { httpsTransport } from '../kube/transport/httpsTransport.ts';
+import { withRetry } from '../kube/transport/retry.ts';
+import { proxyOf } from '../kube/transport/route.ts';
+import type { Transport } from '../kube/transport/transport.ts';
 
 // The controller as the plugin starts it for `--local`. The plugin holds the Leases, and has the login of the user.
 
@@ -23,6 +29,7 @@ import { RenderSandboxes } from './render/sandboxes.ts';
 const CREDENTIAL_MS = 10_000;
 
 const stop = new AbortController();
+const connection = Promise.withResolvers<Connected>();
 let heldUntil = 0;
 let extended = Promise.withResolvers<undefined>();
 const answers: ((credential: Credential) => void)[] = [];
@@ -73,8 +80,26 @@ async function credentialsOfPlugin(): Promise<Credentials> {
   };
 }
 
-async function run(local: LocalRun): Promise<void> {
-  const { connection, hasCredentials, releases, deletes, onlyNamespace, ruleSets } = local;
+interface Connected {
+  transport: Transport;
+  discovery: Discovery;
+}
+
+/** Only reads: what is done here does not delay the first reconcile. */
+async function connected({ connection: plain, hasCredentials }: LocalConnection): Promise<Connected> {
+  const config = { ...plain, ...(hasCredentials && { credentials: await credentialsOfPlugin() }) };
+  const options = { userAgent: USER_AGENT };
+  // undici is faster for each request, but slower for the first ones.
+  const transport =
+    proxyOf(config) === undefined ? withRetry(httpsTransport(config, options)) : connect(config, options);
+  const discovery = new Discovery(transport);
+  // The reconcile repeats what fails here, and reports it.
+  await Promise.allSettled([discovery.all()]);
+  return { transport, discovery };
+}
+
+async function run({ releases, deletes, onlyNamespace, ruleSets }: LocalRun): Promise<void> {
+  const { transport, discovery } = await connection.promise;
   const { CONVOY_RENDER_MEMORY: memory, CONVOY_RENDER_TIME: time, CONVOY_DEBUG: debug = '' } = process.env;
   const options = parseOptions([
     // The user can reach this machine anyway.
@@ -89,13 +114,12 @@ async function run(local: LocalRun): Promise<void> {
     ...(time === undefined ? [] : [`--render-time=${time}`]),
   ]);
   if (options === undefined) return;
-  const credentials = hasCredentials ? { credentials: await credentialsOfPlugin() } : {};
-  const transport = connect({ ...connection, ...credentials }, { userAgent: USER_AGENT });
   const controller = createController(transport, fence, {
     options: { ...options, shard: { index: 0, count: 1, only: new Set(releases) } },
     renderer: new Renderer(undefined, new RenderSandboxes(options.renderBudget, true)),
     metrics: createMetrics({ fleetMembers: false }),
     log: createLog(debug === '' ? 'silent' : 'debug'),
+    discovery,
     command: {
       ...{ startedAt: timestamp(new Date()), deletes, ruleSets },
       onReconciled: (reconciled) => send({ reconciled }),
@@ -109,7 +133,8 @@ setMaxListeners(0);
 for (const signal of ['SIGINT', 'SIGHUP', 'SIGTERM'] as const) process.on(signal, () => undefined);
 process.on('disconnect', () => process.exit());
 process.on('message', (message: ToController) => {
-  if ('run' in message) void run(message.run).then(() => process.exit());
+  if ('connect' in message) connection.resolve(connected(message.connect));
+  else if ('run' in message) void run(message.run).then(() => process.exit());
   else if ('credential' in message) answers.shift()?.(message.credential);
   else if ('stop' in message) stop.abort();
   else {

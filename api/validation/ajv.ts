@@ -43,8 +43,9 @@ const metadata: Json = {
 /**
  * Compiles the validator of one kind from its CRD schema: unknown fields are errors, and CEL rules run as TypeScript
  * checks.
+ * @param only the only object that it gets: fields that this lacks are not compiled
  */
-export function compile(kind: ConvoyKind): ValidateFunction {
+export function compile(kind: ConvoyKind, only?: unknown): ValidateFunction {
   const ajv = new Ajv({
     allErrors: true,
     verbose: true,
@@ -58,7 +59,8 @@ export function compile(kind: ConvoyKind): ValidateFunction {
   ajv.addVocabulary([...Object.values(OWN_KEYWORDS), PRESERVE, 'x-kubernetes-list-type']);
   ajv.addKeyword({ keyword: RULES_KEYWORD, type: ['object', 'array', 'string'], validate: checkRules });
   ajv.addKeyword({ keyword: KEYS_KEYWORD, type: 'array', validate: checkKeys });
-  const schema = closed(kindSchema(KINDS[kind])) as { properties: Json };
+  const whole = kindSchema(KINDS[kind]);
+  const schema = closed(only === undefined ? whole : neededFor(whole, [only])) as { properties: Json };
   return ajv.compile({ ...schema, properties: { ...schema.properties, metadata } });
 }
 
@@ -80,6 +82,23 @@ const checkKeys: SchemaValidateFunction = (keys: readonly string[], items: reado
   checkKeys.errors = duplicates.length === 0 ? [] : [{ keyword: KEYS_KEYWORD, message, params: {} }];
   return duplicates.length === 0;
 };
+
+/** The names of the other fields stay, for suggestions. */
+function neededFor(schema: unknown, values: readonly unknown[]): unknown {
+  if (values.length === 0) return {};
+  const { properties, items, ...own } = schema as { properties?: Json; items?: unknown };
+  const fieldOf = (name: string): unknown[] =>
+    values.flatMap((value) => (Object.hasOwn(Object(value) as object, name) ? [(value as Json)[name]] : []));
+  const fields = Object.entries(properties ?? {}).map(([name, field]) => [
+    name,
+    neededFor(field, fieldOf(name)),
+  ]);
+  return {
+    ...own,
+    ...(items !== undefined && { items: neededFor(items, values.filter(Array.isArray).flat()) }),
+    ...(properties && { properties: Object.fromEntries(fields) as Json }),
+  };
+}
 
 /** Disallows unknown fields at every level: the API server drops or rejects them, but ajv accepts them by default. */
 function closed(schema: unknown): unknown {

@@ -12,13 +12,14 @@ import { selectorProblems } from './selectors.ts';
 import { waitWarnings } from './waits.ts';
 import { contentTypeOf } from '../source/contentType.ts';
 
-/** Reviews a Release, see reviewObject. */
+/** Reviews a Release, see reviewObject. @param isOnly see validate */
 export async function reviewRelease(
   release: KubeObject,
   namespace: string,
   limits: Partial<RenderLimits> = {},
+  isOnly = false,
 ): Promise<Review> {
-  const { problems } = await reviewSchema(release);
+  const { problems } = await reviewSchema(release, isOnly);
   const warnings = annotationNameWarnings(release.metadata, 'Release');
   // The checks below rely on the types of the schema.
   if (problems.length > 0) return { problems, warnings };

@@ -11,12 +11,20 @@ export interface Patient {
   hooks?: readonly HookStatus[] | undefined;
   /** An earlier version is applied, so a change of the source may not be what helps. */
   goesBackBy?: 'Pin' | 'Rollback' | undefined;
+  /** Only commands with `--local` reconcile it. */
+  isLocal?: boolean;
 }
 
 export function patientOf({ metadata, spec, status }: Release): Patient {
   const rollback = status?.rollout?.state === 'RolledBack' ? 'Rollback' : undefined;
   const goesBackBy = spec.pin === undefined ? rollback : 'Pin';
-  return { namespace: metadata.namespace ?? '', name: metadata.name, hooks: status?.hooks, goesBackBy };
+  return {
+    namespace: metadata.namespace ?? '',
+    name: metadata.name,
+    hooks: status?.hooks,
+    goesBackBy,
+    ...(status?.local && { isLocal: true }),
+  };
 }
 
 type Remedy = (release: Patient) => string[];
@@ -198,7 +206,14 @@ const GOING_BACK: Readonly<Record<'Pin' | 'Rollback', Partial<Record<string, Rem
 export function remedyFor(reason: string, release: Patient): string[] {
   if (!Object.hasOwn(REMEDIES, reason)) return [];
   const special = release.goesBackBy && GOING_BACK[release.goesBackBy][reason];
-  return (special ?? REMEDIES[reason as ReadyReason])(release);
+  const lines = (special ?? REMEDIES[reason as ReadyReason])(release);
+  if (release.isLocal !== true || lines.length === 0) return lines;
+  const { name, namespace } = release;
+  return [
+    ...lines.filter((line) => line !== CONTINUES),
+    'No controller runs for this Release, so nothing happens before its next command:',
+    `kubectl convoy ${reason === 'Deleting' ? 'delete' : 'apply'} ${name} -n ${namespace} --local`,
+  ];
 }
 
 /** Remedy for the reason UnexpectedError, of any kind. */

@@ -5,12 +5,12 @@ import { SourceError } from '../../engine/source/fetched.ts';
 import { findLive } from '../../kube/find.ts';
 import { NAMESPACES } from '../../kube/resource.ts';
 import { isAlreadyExists, isForbidden } from '../../kube/transport/errors.ts';
-import type { Command, Invocation } from '../cli/command.ts';
+import type { Invocation } from '../cli/command.ts';
 import { CliProblem, usageProblem } from '../cli/problem.ts';
 import type { SyncView } from '../release/syncPage.ts';
 import { printable } from '../text/text.ts';
 import { check, type Checked } from './check.ts';
-import { Driver, type Run } from './drive.ts';
+import { Driver, inOrder, type Run } from './drive.ts';
 import { type Named, readNamed } from './files.ts';
 import { followRollouts, reportRollouts, Unanswered } from './follow.ts';
 import { refuseManaged } from './manager.ts';
@@ -18,9 +18,10 @@ import type { Written } from './verdict.ts';
 import { isRollbackPin, type Wanted, wantedOf } from './wanted.ts';
 import { isSameSpec, requestIfNeeded, store } from './write.ts';
 import { typeInGit } from './remote.ts';
+import type { Driving } from '../local/process.ts';
 
 /** `apply`: creates or updates Releases, and follows their rollouts (docs/apply.md). */
-export const apply: Command = async (call) => {
+export const apply = async (call: Driving): Promise<number> => {
   const { flags } = call;
   refuseConflictingFlags(call);
   if (flags.output !== 'table') return await (await import('./print.ts')).printRelease(call);
@@ -56,15 +57,6 @@ export const apply: Command = async (call) => {
   });
   return code === 0 ? await reportRollouts(call, ended, hintsFor) : code;
 };
-
-/** Runs at the same time, and throws the first error by position, so that it is always the same one. */
-async function inOrder<const T extends readonly unknown[]>(
-  work: T,
-): Promise<{ [K in keyof T]: Awaited<T[K]> }> {
-  await Promise.allSettled(work);
-  for (const one of work) await one;
-  return await Promise.all(work);
-}
 
 function refuseConflictingFlags({ flags, name }: Invocation): void {
   const { filenames, chart, git, output } = flags;

@@ -26,7 +26,7 @@ export interface Checked {
 /** Checks a Release with the rules of the webhook. @returns the warnings @throws CliProblem */
 export async function review({ release }: Pick<Wanted, 'release'>): Promise<string[]> {
   const { name, namespace = 'default' } = release.metadata;
-  const { problems, warnings } = await reviewRelease(release, namespace);
+  const { problems, warnings } = await reviewRelease(release, namespace, {}, true);
   if (problems.length === 0) return warnings;
   throw new CliProblem(`Release ${name} would be invalid, so nothing was changed`, {
     why: problems,

@@ -7,7 +7,7 @@ import { entryKey, Inventory } from '../../apply/inventory.ts';
 import { previewRemoval } from '../../apply/previewDeletions.ts';
 import { planDeletion } from '../../engine/plan/deletion.ts';
 import { Discovery } from '../../kube/discovery/discovery.ts';
-import type { Command, Invocation } from '../cli/command.ts';
+import type { Invocation } from '../cli/command.ts';
 import { firstLine, textOf } from '../cli/io.ts';
 import { CliProblem } from '../cli/problem.ts';
 import { count } from '../page/page.ts';
@@ -22,6 +22,7 @@ import { printable } from '../text/text.ts';
 import { Driver, type Run } from './drive.ts';
 import { refuseManaged } from './manager.ts';
 import { findUploads, removeUploads, uploadNames } from './uploads.ts';
+import type { Driving } from '../local/process.ts';
 
 /** What a deletion does. */
 interface Removal {
@@ -31,7 +32,7 @@ interface Removal {
 }
 
 /** `delete NAME`: lists what goes and what stays, asks, and follows the delete waves. */
-export const deleteRelease: Command = (call) =>
+export const deleteRelease = (call: Driving): Promise<number> =>
   Driver.use(call, async (driver) => {
     const { flags, io, name = '' } = call;
     const { session } = driver;

@@ -13,7 +13,7 @@ import { apiState, installApi, TO_INSTALL } from '../local/api.ts';
 import { checkWork, type Work } from '../local/checkWork.ts';
 import { withLock } from '../local/lock.ts';
 import { type Presence, presenceIn, requireFitting } from '../local/presence.ts';
-import { LocalController } from '../local/process.ts';
+import { type Driving, type LocalController } from '../local/process.ts';
 import { commandsForAdministrator, lacksRights, Rights } from '../local/rights.ts';
 import { ruleSetsFor } from '../session/ruleSets.ts';
 import { type Session, withSession } from '../session/session.ts';
@@ -52,14 +52,12 @@ export class Driver {
   }
 
   /** @returns the exit code of `work`, or of an interrupt */
-  static async use(call: Invocation, work: (driver: Driver) => Promise<number>): Promise<number> {
-    const { flags, io } = call;
-    const controller = flags.local && !flags.dryRun ? new LocalController(io.env) : undefined;
-    try {
-      return await withSession(flags, io.env, (session) => work(new Driver(call, session, controller)));
-    } finally {
-      await controller?.stop();
-    }
+  static async use(call: Driving, work: (driver: Driver) => Promise<number>): Promise<number> {
+    const { flags, io, controller } = call;
+    return await withSession(flags, io.env, (session) => {
+      controller?.connect(session.config);
+      return work(new Driver(call, session, controller));
+    });
   }
 
   /** @returns undefined also if the cluster does not know Releases */
@@ -134,24 +132,23 @@ export class Driver {
     change: (run: Run) => Promise<number>,
   ): Promise<number> {
     const { session, discovery } = this;
-    const { client, config } = session;
+    const { client } = session;
     const { stdout, stderr } = this.#call.io;
-    const [onlyNamespace, isDue] = await Promise.all([
+    const isServed = !this.#presences.some(({ is }) => is === 'impossible');
+    const [onlyNamespace, isDue, known] = await inOrder([
       checkWork(session, { rights: this.#rights, discovery }, work),
       this.#isApiDue(),
+      isServed ? ruleSetsFor(client, work.releases) : undefined,
     ]);
     await before?.();
     return await withLock(work.releases, { session, stderr, signal }, async (lock) => {
       const installed = isDue ? await installApi(client, lock.signal) : undefined;
       if (installed !== undefined) stdout.write(`${installed}\n`);
-      const ruleSets = await ruleSetsFor(client, work.releases);
+      const ruleSets = (isDue ? undefined : known) ?? (await ruleSetsFor(client, work.releases));
       const bell = new Bell();
       const start: Run['start'] = (releases, { deletes } = { deletes: false }) => {
         const keys = releases.map(({ metadata: { namespace = '', name } }) => `${namespace}/${name}`);
-        controller.run(
-          { releases: keys, deletes, onlyNamespace, ruleSets },
-          { config, lock, changed: () => bell.ring() },
-        );
+        controller.run({ releases: keys, deletes, onlyNamespace, ruleSets }, lock, () => bell.ring());
       };
       try {
         return await change({
@@ -180,4 +177,13 @@ export class Driver {
       await commandsForAdministrator(client, namespace),
     );
   }
+}
+
+/** Runs at the same time, and throws the first error by position, so that it is always the same one. */
+export async function inOrder<const T extends readonly unknown[]>(
+  work: T,
+): Promise<{ [K in keyof T]: Awaited<T[K]> }> {
+  await Promise.allSettled(work);
+  for (const one of work) await one;
+  return await Promise.all(work);
 }

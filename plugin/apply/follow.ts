@@ -143,7 +143,8 @@ class Rollout {
 
   #stateOf(stored: Release | undefined, judged: Release | undefined, now: number): SyncState {
     if (stored === undefined) return { phase: 'failed', why: 'the Release was deleted' };
-    if (judged === undefined) return { phase: stored.status?.attempt === undefined ? 'queued' : 'running' };
+    const isTouched = stored.metadata.resourceVersion !== this.#written.release.metadata.resourceVersion;
+    if (judged === undefined) return { phase: isTouched ? 'running' : 'queued' };
     this.#rolledBackAt =
       judged.status?.rollout?.state === 'RolledBack' ? (this.#rolledBackAt ?? now) : undefined;
     return verdictOn(judged, this.#written, now - (this.#rolledBackAt ?? now));

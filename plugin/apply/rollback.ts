@@ -2,7 +2,7 @@ import { ROLLBACK_PIN } from '../../api/annotations.ts';
 import type { Release } from '../../api/release.ts';
 import { entryKey } from '../../apply/inventory.ts';
 import { goodVersionBefore, versionsOf } from '../../engine/rollout/versions.ts';
-import type { Command, Invocation } from '../cli/command.ts';
+import type { Invocation } from '../cli/command.ts';
 import { CliProblem } from '../cli/problem.ts';
 import { parseReference, type Reference } from '../history/stored.ts';
 import { findHeld, pinOf } from '../release/pin.ts';
@@ -14,9 +14,10 @@ import { Driver } from './drive.ts';
 import { followRollouts, reportRollouts } from './follow.ts';
 import { isRollbackPin } from './wanted.ts';
 import { writeRelease } from './write.ts';
+import type { Driving } from '../local/process.ts';
 
 /** `rollback NAME`: pins a Release to an earlier version, shows what changes, and waits. */
-export const rollback: Command = async (call) => {
+export const rollback = async (call: Driving): Promise<number> => {
   const { flags, io, name = '' } = call;
   const asked = flags.to === undefined ? undefined : parseReference(flags.to, '--to');
   let ended: SyncView[] = [];

@@ -13,6 +13,7 @@ import { within } from '../../runtime/time/clock.ts';
 import { DEBUG } from '../cli/explain.ts';
 import { CliProblem } from '../cli/problem.ts';
 import type { Lock } from './lock.ts';
+import type { Command, Invocation } from '../cli/command.ts';
 
 const TELL_EVERY_MS = 1_000;
 /** Time for its last events and notifications. */
@@ -27,6 +28,7 @@ export class LocalController {
   readonly #reconciled = new Map<string, Release>();
   #timer: NodeJS.Timeout | undefined;
   #isStopping = false;
+  #changed = (): void => undefined;
 
   constructor(env: NodeJS.ProcessEnv) {
     const file = fileURLToPath(import.meta.url);
@@ -56,26 +58,29 @@ export class LocalController {
     return this.#reconciled.get(key);
   }
 
-  run(
-    work: Omit<LocalRun, 'connection' | 'hasCredentials'>,
-    { config, lock, changed }: { config: ConnectionConfig; lock: Lock; changed: () => void },
-  ): void {
+  /** Lets it connect while the command prepares. */
+  connect(config: ConnectionConfig): void {
     const { credentials, ...connection } = config;
     let answering = Promise.resolve();
     this.#process.on('message', (message: FromController) => {
       if ('reconciled' in message) {
         const { namespace = '', name } = message.reconciled.metadata;
         this.#reconciled.set(`${namespace}/${name}`, message.reconciled);
-        changed();
+        this.#changed();
       } else if (credentials !== undefined)
         answering = answering
           .then(() => this.#answer(credentials, message.wantsCredential))
           .catch((error: unknown) => this.#failed.abort(error));
     });
+    this.#send({ connect: { connection, hasCredentials: credentials !== undefined } });
+  }
+
+  run(work: LocalRun, lock: Lock, changed: () => void): void {
+    this.#changed = changed;
     const tell = (): void => this.#send({ heldUntil: sharedTimeMs() + lock.remainingMs() });
     tell();
     this.#timer = setInterval(tell, TELL_EVERY_MS);
-    this.#send({ run: { ...work, connection, hasCredentials: credentials !== undefined } });
+    this.#send({ run: work });
   }
 
   /** Resolves when the process has ended, and so writes nothing more. */
@@ -107,4 +112,25 @@ function crashed(how: string, said: string): CliProblem {
       `if it happens again, run it with ${DEBUG}=1, and report its output`,
     ],
   });
+}
+
+/** A call of a command that a controller has to carry out. */
+export interface Driving extends Invocation {
+  /** Undefined without `--local`. */
+  controller: LocalController | undefined;
+}
+
+/** Starts the controller before the code of the command is loaded, so that both load at the same time. */
+export function driving(load: () => Promise<(call: Driving) => Promise<number>>): Command {
+  return async (call) => {
+    const { local, dryRun, output } = call.flags;
+    const controller = local && !dryRun && output === 'table' ? new LocalController(call.io.env) : undefined;
+    try {
+      return await (
+        await load()
+      )({ ...call, controller });
+    } finally {
+      await controller?.stop();
+    }
+  };
 }

@@ -37,6 +37,10 @@ export async function followSync(invocation: Invocation): Promise<number> {
     withSession(flags, io.env, async (session) => {
       const asked = await requestSync(session, name, wish);
       if (!isData(invocation)) io.stdout.write(askedText(asked));
+      if (asked.release.status?.local !== undefined) {
+        const { presenceIn } = await import('../local/presence.ts');
+        if ((await presenceIn(session, session.namespace)).is === 'unseen') throw notHandled(asked.release);
+      }
       const bell = new Bell();
       const limitMs = flags.timeoutMs ?? DEFAULT_TIMEOUT_MS;
       const timeout = AbortSignal.timeout(Math.min(limitMs, LONGEST_TIMER_MS));
@@ -57,6 +61,12 @@ export async function followSync(invocation: Invocation): Promise<number> {
       }
     }),
   );
+}
+
+function notHandled({ metadata: { name, namespace = '' } }: Release): CliProblem {
+  return new CliProblem(`no controller runs for ${name} in ${namespace}, so the request stays pending`, {
+    hints: [`to handle it now: kubectl convoy apply ${name} -n ${namespace} --local`],
+  });
 }
 
 function isData({ flags }: Pick<Invocation, 'flags'>): boolean {

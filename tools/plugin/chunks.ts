@@ -31,17 +31,14 @@ type Additions = Pick<BuildOptions, 'inject' | 'plugins'>;
 
 /**
  * The text of a program in one file: a small loader, and after it the chunks.
- * @param entry a file with the name `main`
- * @param others programs that run instead if the first argument is their key. They share no chunk, so that `entry` needs no more of them
+ * @param others programs that run instead of `entry` if the first argument is their key
  */
 export async function programOf(
   entry: string,
   additions: Additions,
   others: Readonly<Record<string, string>> = {},
 ): Promise<string> {
-  const chunks = (
-    await Promise.all([entry, ...Object.values(others)].map((one) => chunksOf(one, additions)))
-  ).join('');
+  const chunks = await chunksOf([entry, ...Object.values(others)], additions);
   const chunkOf = (file: string): string => JSON.stringify(`./${basename(file, '.ts')}.js`);
   const chosen = Object.entries(others).map(
     ([word, file]) => `process.argv[2] === ${JSON.stringify(word)} ? ${chunkOf(file)} : `,
@@ -61,12 +58,11 @@ export async function programOf(
  * Splits a program where it imports lazily. Each chunk is CommonJS, which Node starts faster than an ES module.
  * @returns a comment for each chunk, which plugin/bundle/load.ts reads
  */
-async function chunksOf(entry: string, { inject = [], plugins = [] }: Additions): Promise<string> {
+async function chunksOf(entryPoints: string[], { inject = [], plugins = [] }: Additions): Promise<string> {
   const { outputFiles, metafile } = await build({
     metafile: true,
     alias: ALIASES,
-    chunkNames: `${basename(entry, '.ts')}-[name]-[hash]`,
-    ...{ ...TARGET, entryPoints: [entry], inject, plugins: [...plugins, ...POLYFILLS] },
+    ...{ ...TARGET, entryPoints, entryNames: '[name]', inject, plugins: [...plugins, ...POLYFILLS] },
     ...{ bundle: true, splitting: true, format: 'esm', outdir: '/', write: false, logLevel: 'warning' },
     define: { 'import.meta.url': 'bundleUrl' },
   });
