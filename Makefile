@@ -96,6 +96,9 @@ bench-apply: build kubernetes ## 500 ConfigMaps against a bare loop of applies
 bench-chart: build kubernetes tools ## charts of 500 and 5,000 objects beside helm: an install, a change of one object, and an offline plan
 	@node test/bench/chart.ts
 
+bench-local: build kubernetes tools ## apply --local beside helm upgrade --install --wait: the chart of helm create, and 500 objects
+	@node test/bench/applyLocal.ts
+
 bench-many: build kubernetes tools ## 100 Releases of a small chart beside helm: an install and an upgrade
 	@node test/bench/many.ts
 

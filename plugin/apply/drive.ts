@@ -4,7 +4,7 @@ import type { ObjectMeta } from '../../api/object.ts';
 import { Discovery } from '../../kube/discovery/discovery.ts';
 import { findLive } from '../../kube/find.ts';
 import { RESOURCES } from '../../api/group.ts';
-import { isUnserved } from '../../kube/transport/errors.ts';
+import { isForbidden, isUnserved } from '../../kube/transport/errors.ts';
 import { LONGEST_TIMER_MS } from '../../runtime/time/clock.ts';
 import type { Invocation } from '../cli/command.ts';
 import { Bell, interruptible } from '../cli/live.ts';
@@ -66,8 +66,13 @@ export class Driver {
     name,
   }: Pick<ObjectMeta, 'namespace' | 'name'>): Promise<Release | undefined> {
     return await findLive<Release>(this.session.client, RESOURCES.Release, { namespace, name }).catch(
-      (error: unknown) => {
+      async (error: unknown) => {
         if (isUnserved(error)) return undefined;
+        if (isForbidden(error) && this.#call.flags.local)
+          throw lacksRights(
+            [error.serverMessage],
+            await commandsForAdministrator(this.session.client, namespace),
+          );
         throw error;
       },
     );
@@ -134,17 +139,16 @@ export class Driver {
     const { session, discovery } = this;
     const { client } = session;
     const { stdout, stderr } = this.#call.io;
-    const isServed = !this.#presences.some(({ is }) => is === 'impossible');
     const [onlyNamespace, isDue, known] = await inOrder([
       checkWork(session, { rights: this.#rights, discovery }, work),
       this.#isApiDue(),
-      isServed ? ruleSetsFor(client, work.releases) : undefined,
+      ruleSetsFor(client, work.releases),
     ]);
     await before?.();
     return await withLock(work.releases, { session, stderr, signal }, async (lock) => {
       const installed = isDue ? await installApi(client, lock.signal) : undefined;
       if (installed !== undefined) stdout.write(`${installed}\n`);
-      const ruleSets = (isDue ? undefined : known) ?? (await ruleSetsFor(client, work.releases));
+      const ruleSets = isDue ? await ruleSetsFor(client, work.releases) : known;
       const bell = new Bell();
       const start: Run['start'] = (releases, { deletes } = { deletes: false }) => {
         const keys = releases.map(({ metadata: { namespace = '', name } }) => `${namespace}/${name}`);

@@ -73,10 +73,11 @@ export async function installApi(client: KubeClient, signal: AbortSignal): Promi
     return undefined;
   const due = crds.filter(({ own, live }) => live === undefined || !isWithin(fieldsOf(own), fieldsOf(live)));
   const options = { force: false, signal };
+  // Whoever has written them, they only gain fields.
   await applyObjects(
     client,
     due.map(({ own }) => own),
-    options,
+    { force: true, signal },
   );
   const starting = crds.filter(({ live }) => live === undefined || !isEstablished(live));
   await Promise.all(

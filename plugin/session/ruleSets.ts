@@ -2,7 +2,7 @@ import { RESOURCES } from '../../api/group.ts';
 import type { GlobalHealthRuleSet } from '../../api/healthRules.ts';
 import type { Release } from '../../api/release.ts';
 import type { KubeClient } from '../../kube/client.ts';
-import { isForbidden } from '../../kube/transport/errors.ts';
+import { isForbidden, isNotFound } from '../../kube/transport/errors.ts';
 import { shippedManifests } from '../cli/shipped.ts';
 
 /**
@@ -17,7 +17,7 @@ export async function ruleSetsFor(
   const { items } = await client
     .listAll<GlobalHealthRuleSet>(RESOURCES.GlobalHealthRuleSet)
     .catch((error: unknown) => {
-      if (selects || !isForbidden(error)) throw error;
+      if (!isNotFound(error) && (selects || !isForbidden(error))) throw error;
       return { items: [] };
     });
   const shipped = Object.values(shippedManifests())

@@ -12,10 +12,12 @@ beforeAll(async () => {
 describe('validate', () => {
   it.each(ACCEPTED)('accepts $name', async ({ object }) => {
     expect(await validate(JSON.parse(JSON.stringify(object)))).toEqual([]);
+    expect(await validate(JSON.parse(JSON.stringify(object)), true)).toEqual([]);
   });
 
   it.each(REFUSED)('rejects $name', async ({ object, path, message }) => {
     expect(await validate(object)).toEqual([{ path, message }]);
+    expect(await validate(object, true)).toEqual([{ path, message }]);
   });
 
   it.each([

@@ -1,0 +1,282 @@
+import { randomBytes } from 'node:crypto';
+import { symlink } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { useControlPlane, useNamespace } from '../../controlplane/fixture.ts';
+import { WriteCutter } from '../../faults/writeCutter.ts';
+import { hookJob, ROUND, WITH_PASSWORD } from '../../sources/chart.ts';
+import { ControllerProcess } from '../../support/controllerProcess.ts';
+import { configMapYaml, releasesPath } from '../../support/releases.ts';
+import { LONG_ONLY, someOf } from '../../support/size.ts';
+import { useConvoy } from '../plugin/plugin.ts';
+import { chartWith, ends, folderWith, objectsIn, version, versionsOf } from './fixture.ts';
+
+// A cluster without Convoy: the first test installs its CRDs.
+const plane = useControlPlane();
+const cluster = {
+  get api() {
+    return plane().api;
+  },
+  get kubeconfigPath() {
+    return plane().kubeconfigPath;
+  },
+  kubectl: (...args: string[]) => plane().kubectl(...args),
+};
+const namespace = useNamespace(cluster);
+const convoy = useConvoy(cluster);
+const lineOf = (verb: string, ...args: string[]) => [verb, 'app', '--local', '-n', namespace(), ...args];
+const apply = (...args: string[]) => convoy(lineOf('apply', ...args));
+const objects = () => objectsIn(cluster, namespace());
+const names = async (kind: string) =>
+  Object.keys(await objects()).filter((name) => name.startsWith(`${kind}/`));
+const HOOKED = `${WITH_PASSWORD}---\n${ROUND}---\n${hookJob('migrate', 'pre-install,pre-upgrade')}`;
+const crds = () => cluster.kubectl('get', 'crds', '-o', 'name');
+
+test('Bad input changes nothing, not even the CRDs, and the message says what to do', async () => {
+  const good = await version(1);
+  const stranger = await plane().kubeconfigFor('stranger');
+  const missing = await ends(1, convoy(['apply', 'app', '-n', namespace(), '-f', good]));
+  expect(missing).toMatch(/add --local\n.*kubectl convoy install/);
+  expect(await ends(1, apply('-f', join(good, 'none')))).toContain('pass a file, a folder');
+  expect(await ends(1, apply('-f', await folderWith({ 'a.yaml': 'kind: [' })))).toMatch(
+    /nothing was changed\n.*a\.yaml/,
+  );
+  expect(await ends(1, convoy(lineOf('apply', '-f', good), { kubeconfig: stranger }))).toContain(
+    'kubectl convoy install --local',
+  );
+  expect(await crds()).toBe('');
+});
+
+test('A folder is rolled out, a broken version is taken back, and delete leaves nothing', async () => {
+  const good = await version(1);
+  expect(await ends(0, apply('-f', good))).toMatch(/Installed 8 CRDs[^]*is ready: 2 objects in 2 waves/);
+  const before = await objects();
+  expect(Object.values(before).flatMap(({ metadata }) => metadata['finalizers'] ?? [])).toEqual([]);
+  expect(await ends(0, apply('-f', good))).not.toContain('Installed');
+  expect(versionsOf(await objects())).toEqual(versionsOf(before));
+
+  const said = await ends(1, apply('-f', await version(2, { fail: 'crash' }), '--deadline', '3s'));
+  expect(said).toMatch(/CrashLoopBackOff/);
+  expect(said).toContain('The one before it runs again.');
+  expect(await names('ConfigMap')).toEqual(['ConfigMap/only-1']);
+  expect(JSON.stringify((await objects())['Deployment/store']?.['spec'])).not.toContain('test-fail');
+  expect((await names('Secret')).filter((name) => name.includes('-source-'))).toHaveLength(1);
+
+  await ends(0, convoy(lineOf('delete')));
+  expect(await objects()).toEqual({});
+});
+
+test('Between commands, the health is that of now', async () => {
+  await ends(0, apply('-f', await version(1)));
+  const get = ['release', 'get', '-n', namespace()];
+  expect(await ends(0, convoy(get))).toMatch(/app +True [^]*--local last ran at 20/);
+  const watching = convoy.start(['release', 'status', 'app', '--watch', '-n', namespace()]);
+  await watching.says('ready:');
+  await cluster.kubectl('delete', 'configmap', 'only-1', '-n', namespace());
+  await watching.says('it does not exist');
+  watching.interrupt();
+  await watching.ended;
+  expect(await ends(0, convoy(get))).toMatch(/app +False +Degraded/);
+  expect(await ends(0, convoy(['release', 'why', 'app', '-n', namespace()]))).toContain('ConfigMap only-1');
+});
+
+describe('With --local', LONG_ONLY, () => {
+  test('rollback goes further back each time, and only a changed input ends its pin', async () => {
+    const [, , third] = [
+      await ends(0, apply('-f', await version(1))),
+      await ends(0, apply('-f', await version(2))),
+      await version(3),
+    ];
+    await ends(0, apply('-f', third));
+    expect(await ends(0, convoy(lineOf('rollback', '--reason', 'INC-7')))).toMatch(/only-2[^]*release unpin/);
+    expect(await names('ConfigMap')).toEqual(['ConfigMap/only-2']);
+    await ends(0, convoy(lineOf('rollback')));
+    expect(await names('ConfigMap')).toEqual(['ConfigMap/only-1']);
+    expect(await ends(1, convoy(lineOf('rollback')))).toContain('no healthy version before');
+    expect(await ends(1, apply('-f', third))).toContain('Pinned (INC-7)');
+    await ends(0, apply('-f', await version(4)));
+    expect(await names('ConfigMap')).toEqual(['ConfigMap/only-4']);
+
+    await ends(0, convoy(['release', 'pin', 'app', '--to', '2', '--reason', 'mine', '-n', namespace()]));
+    expect(await ends(1, apply('-f', await version(5)))).toContain('Pinned (mine)');
+  });
+
+  test('files above the size of a Secret are split, and a kustomization only needs kubectl', async () => {
+    const blobs = ['a', 'b', 'c'].map(
+      (name) => [`base/${name}.txt`, randomBytes(400_000).toString('base64')] as const,
+    );
+    const folder = await folderWith({
+      ...Object.fromEntries(blobs),
+      'base/kustomization.yaml': `configMapGenerator: [${['a', 'b', 'c'].map((name) => `{name: ${name}, files: [${name}.txt]}`).join()}]`,
+      'prod/kustomization.yaml': 'resources: [../base]',
+    });
+    const tools = await folderWith({});
+    await symlink(join(plane().binDir, 'kubectl'), join(tools, 'kubectl'));
+    const env = { PATH: `${tools}:${dirname(process.execPath)}:/usr/bin` };
+    await ends(0, convoy(lineOf('apply', '-f', join(folder, 'prod')), { env }));
+    expect(await names('ConfigMap')).toHaveLength(3);
+    expect((await names('Secret')).filter((name) => name.includes('-source-'))).toHaveLength(2);
+    const chart = ['apply', 'other', '--local', '-n', namespace(), '-f', await chartWith(ROUND)];
+    expect(await ends(1, convoy(chart, { env }))).toContain('https://helm.sh/docs/intro/install/');
+  });
+
+  test('a user of one namespace can follow the advice for an administrator', async () => {
+    const kubeconfig = await plane().kubeconfigFor('ana');
+    const line = lineOf('apply', '-f', await version(1));
+    await cluster.kubectl(
+      'create',
+      'rolebinding',
+      'ana',
+      '--clusterrole=view',
+      '--user=ana',
+      '-n',
+      namespace(),
+    );
+    const advice = await ends(1, convoy(line, { kubeconfig }));
+    await ends(0, convoy(['install', '--local']));
+    await cluster.kubectl(
+      ...(/kubectl (-n .* create rolebinding .*)/.exec(advice)?.[1] ?? advice).split(' '),
+    );
+    expect(await ends(1, convoy(line, { kubeconfig }))).toContain(
+      'you may not create, patch deployments.apps',
+    );
+    expect(await objects()).toEqual({});
+    await cluster.kubectl(
+      'create',
+      'rolebinding',
+      'edit',
+      '--clusterrole=edit',
+      '--user=ana',
+      '-n',
+      namespace(),
+    );
+    await ends(0, convoy(line, { kubeconfig }));
+    expect(await ends(0, convoy(['release', 'get', '-n', namespace()], { kubeconfig }))).toMatch(/app +True/);
+    await ends(0, convoy(lineOf('delete'), { kubeconfig }));
+    expect(await objects()).toEqual({});
+  });
+
+  test('CRDs of a later version stay, and those of an earlier one are upgraded', async () => {
+    const path = '/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties';
+    const crd = ['crd', 'releases.core.convoy.kumodo.io'];
+    const edit = (patch: object) =>
+      cluster.kubectl('patch', ...crd, '--type=json', '-p', JSON.stringify([patch]));
+    const schema = () => cluster.kubectl('get', ...crd, '-o', 'jsonpath={.spec}');
+    await edit({ op: 'add', path: `${path}/ofLaterVersion`, value: { type: 'string' } });
+    await edit({ op: 'remove', path: `${path}/suspendReason` });
+    const folder = await version(1);
+    await ends(0, apply('-f', folder));
+    expect(await schema()).not.toContain('suspendReason');
+    await edit({ op: 'remove', path: `${path}/ofLaterVersion` });
+    expect(await ends(0, apply('-f', folder))).toContain('Updated 1 CRD');
+    expect(await schema()).toContain('suspendReason');
+  });
+
+  test('two commands take turns, and a Release of somebody else is not touched', async () => {
+    const other = {
+      apiVersion: 'core.convoy.kumodo.io/v1alpha1',
+      kind: 'Release',
+      metadata: { name: 'other' },
+      spec: { source: { inline: configMapYaml('other') } },
+    };
+    const created = await cluster.api.must('POST', releasesPath(namespace()), other);
+    const first = convoy.start(lineOf('apply', '-f', await version(1, { delay: '6s' })));
+    await first.says('wave 0');
+    const second = await ends(0, apply('-f', await version(2)));
+    await ends(0, first.ended);
+    expect(second).toContain('Waiting for another command on Release app');
+    expect(await names('ConfigMap')).toEqual(['ConfigMap/only-2']);
+    expect((await objects())['Release/other']?.metadata['resourceVersion']).toBe(
+      created.metadata['resourceVersion'],
+    );
+  });
+
+  test('Ctrl-C and the timeout stop it, and the same command continues', async () => {
+    const line = lineOf('apply', '-f', await version(1, { delay: '8s' }));
+    const first = convoy.start(line);
+    await first.says('wave 0');
+    first.interrupt();
+    expect(await ends(130, first.ended)).toContain('repeat the command');
+    expect(await names('Lease')).toEqual([]);
+    expect(await ends(0, convoy(['release', 'get', '-n', namespace()]))).toMatch(/app +False/);
+    await ends(124, convoy([...line, '--timeout', '1s']));
+    await ends(0, convoy(line));
+  });
+
+  test('a controller that comes later takes over: no pod restarts, no hook runs, and --local is refused', async () => {
+    const line = lineOf('apply', '-f', await chartWith(HOOKED), '--set', 'round=1');
+    await ends(0, convoy(line));
+    const before = await objects();
+    const flags = ['--act-as-controller', '--leader-elect', `--namespace=${namespace()}`];
+    const controller = await ControllerProcess.start(cluster.kubeconfigPath, flags);
+    onTestFinished(async () => void (await controller.stop()));
+    await cluster.api.waitForNamed(
+      releasesPath(namespace()),
+      'app',
+      ({ status }) => !('local' in (status as object)),
+    );
+    expect(await ends(1, convoy(line))).toContain('a controller manages the namespace');
+    await ends(0, convoy(line.filter((word) => word !== '--local')));
+    const after = await objects();
+    const running = (all: typeof after) =>
+      Object.entries(versionsOf(all)).filter(([name]) =>
+        /^(?:Deployment|Job|ConfigMap|Secret\/db)/.test(name),
+      );
+    expect(running(after)).toEqual(running(before));
+    const held = Object.entries(after).filter(
+      ([name, one]) => name.startsWith('Release') || one['type'] === 'convoy.kumodo.io/render',
+    );
+    expect(held.map(([, { metadata }]) => metadata['finalizers'])).toEqual(
+      Array(3).fill(['convoy.kumodo.io/finalizer']),
+    );
+    await ends(0, convoy(['delete', 'app', '-n', namespace()]));
+  });
+});
+
+/** More than any of the commands has. */
+const WRITES = Array.from({ length: 24 }, (_, index) => index + 1);
+
+test.for(someOf(WRITES, { short: 1, long: 4 }))(
+  'Killed after write %i of an install, an upgrade and a deletion, the same command continues',
+  LONG_ONLY,
+  async (writes) => {
+    const cutter = await WriteCutter.start(cluster.kubeconfigPath);
+    onTestFinished(() => cutter.close());
+    const kubeconfig = await cutter.kubeconfig(cluster.kubeconfigPath);
+    const kill = async (line: string[]): Promise<void> => {
+      const cut = cutter.cutAfter(writes, /^(?!.*reviews)/);
+      const running = convoy.start(line, { kubeconfig });
+      if ((await Promise.race([cut, running.ended])) === undefined) process.kill(running.pid, 'SIGKILL');
+      await running.ended;
+    };
+    const chart = await chartWith(HOOKED);
+    const passwords = new Set<string>();
+    for (const round of ['1', '2']) {
+      const line = lineOf('apply', '-f', chart, '--set', `round=${round}`);
+      await kill(line);
+      expect(Object.values(await objects()).flatMap(({ metadata }) => metadata['finalizers'] ?? [])).toEqual(
+        [],
+      );
+      await ends(0, convoy(line));
+      const found = await objects();
+      expect(found['ConfigMap/web']?.['data']).toEqual({ round });
+      expect(found['Deployment/db']?.metadata['generation']).toBe(1);
+      passwords.add(JSON.stringify(found['Secret/db']?.['data']));
+    }
+    expect(passwords.size).toBe(1);
+    const jobs = (await plane().audit.events()).filter(
+      ({ verb, objectRef, responseStatus, requestURI }) =>
+        ['create', 'patch'].includes(verb) &&
+        objectRef?.resource === 'jobs' &&
+        objectRef.namespace === namespace() &&
+        responseStatus?.code === 201 &&
+        !requestURI.includes('dryRun'),
+    );
+    expect(jobs).toHaveLength(2);
+    await kill(lineOf('delete'));
+    await convoy(lineOf('delete'));
+    await expect
+      .poll(async () => Object.keys(await objects()).filter((name) => !name.startsWith('Job/')))
+      .toEqual([]);
+  },
+);

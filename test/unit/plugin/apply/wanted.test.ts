@@ -1,0 +1,159 @@
+import { describe, expect, test } from 'vitest';
+import type { Release, ReleaseSpec } from '../../../../api/release.ts';
+import { readNamed } from '../../../../plugin/apply/files.ts';
+import { refuseManaged } from '../../../../plugin/apply/manager.ts';
+import { wantedOf } from '../../../../plugin/apply/wanted.ts';
+import type { Invocation } from '../../../../plugin/cli/command.ts';
+import { readFlags } from '../../../../plugin/cli/flags.ts';
+import { commandLine, type ParsedCommand } from '../../../../plugin/commandLine.ts';
+import type { KubeClient } from '../../../../kube/client.ts';
+import { fetchSecrets } from '../../../../source/read/secrets.ts';
+import { filesOf } from '../../../../source/read/unpack.ts';
+import { chartWith, folderWith } from '../../../integration/apply/fixture.ts';
+import { release } from '../release.ts';
+
+async function wanted(args: readonly string[], spec?: ReleaseSpec) {
+  const flags = readFlags((commandLine(['apply', 'podinfo', ...args]) as ParsedCommand).parsed);
+  const named = await readNamed({ flags, name: 'podinfo', io: {} } as Invocation);
+  const live = spec && release(undefined, { spec });
+  const metadata = { name: 'podinfo', namespace: 'apps' };
+  return await wantedOf({
+    metadata,
+    written: named.releases[0],
+    live,
+    named,
+    flags,
+    typeOf: () => Promise.resolve('kustomize'),
+  });
+}
+
+/** What the controller reads from the Secrets. */
+async function uploaded(args: readonly string[]): Promise<string[]> {
+  const { release, uploads } = await wanted(args);
+  const client = {
+    get: (_: unknown, { name }: { name: string }) => uploads.find((one) => one.metadata.name === name),
+  };
+  const fetched = await fetchSecrets(release.spec.source.secret?.names ?? [], {
+    client: client as unknown as KubeClient,
+    namespace: 'apps',
+  });
+  return (await filesOf(fetched)).map(({ path }) => path).sort();
+}
+
+const OBJECT = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n';
+const STRAYS = { '.env': 'A=1', '.git/config': 'x', '.git/hooks.yaml': OBJECT };
+const LONG = `${'ü'.repeat(90)}/${'x'.repeat(200)}.yaml`;
+
+describe('Only what the render reads is uploaded', () => {
+  test('of a folder', async () => {
+    const folder = await folderWith({ ...STRAYS, 'a.yaml': OBJECT, [LONG]: OBJECT, 'notes.txt': '' });
+    expect(await uploaded(['-f', folder])).toEqual(['a.yaml', LONG]);
+  });
+
+  test('of a kustomization', async () => {
+    const files = {
+      'base/kustomization.yaml': 'resources: [a.yaml]',
+      'base/a.yaml': OBJECT,
+      'prod/kustomization.yaml': 'resources: [../base]',
+    };
+    const folder = await folderWith({ ...files, 'prod/.env': 'A=1', 'base/unused.yaml': OBJECT });
+    expect(await uploaded(['-f', `${folder}/prod`])).toEqual(Object.keys(files).sort());
+  });
+
+  test('of a chart', async () => {
+    const chart = await chartWith('{{ .Files.Get ".htaccess" }}', {
+      ...STRAYS,
+      '.htaccess': '',
+      '.helmignore': '*.key\n.env',
+      'tls.key': '',
+      'files/.keep': '',
+    });
+    expect(await uploaded(['-f', chart])).toEqual([
+      '.helmignore',
+      '.htaccess',
+      'Chart.yaml',
+      'files/.keep',
+      'templates/all.yaml',
+    ]);
+  });
+});
+
+test('The same files in another folder give the same Secret', async () => {
+  const namesIn = async () =>
+    (await wanted(['-f', await folderWith({ 'a.yaml': OBJECT })])).release.spec.source;
+  expect(await namesIn()).toEqual(await namesIn());
+});
+
+const CAREFUL = {
+  healthAssessment: { deadline: '5m0s' },
+  failurePolicy: { rollback: 'OnWaveFailure' },
+  syncPolicy: { prune: { orphaned: true, after: 'Healthy' } },
+};
+const GIT = { url: 'https://git.example/shop.git' };
+const CHART = { url: 'oci://registry.example/charts', name: 'shop' };
+
+test.for<[string, ReleaseSpec | undefined, object]>([
+  [
+    `--git ${GIT.url} --path deploy --deadline 5m`,
+    undefined,
+    { source: { git: GIT }, content: { path: 'deploy', type: 'kustomize' }, ...CAREFUL },
+  ],
+  [
+    '--chart oci://registry.example/charts/shop --version 6.x --health=false --prune=false',
+    undefined,
+    {
+      source: { chart: { ...CHART, semver: '6.x' } },
+      syncPolicy: { prune: { orphaned: false, after: 'Healthy' } },
+    },
+  ],
+  [
+    '--version 1.2.3',
+    { source: { chart: { ...CHART, semver: '1.x' } }, interval: '1h' },
+    { source: { chart: { ...CHART, version: '1.2.3' } }, interval: '1h' },
+  ],
+  [
+    `--git ${GIT.url} --version v2`,
+    { source: { git: { ...GIT, branch: 'main', secretRef: { name: 's' } } }, content: { path: 'a' } },
+    { source: { git: { ...GIT, tag: 'v2', secretRef: { name: 's' } } }, content: { path: 'a' } },
+  ],
+  [
+    '--set a=1',
+    {
+      source: { chart: { ...CHART, semver: '*' } },
+      content: { helm: { values: { b: 2 }, setString: ['c=3'], releaseName: 'r' } },
+    },
+    { source: { chart: { ...CHART, semver: '*' } }, content: { helm: { set: ['a=1'], releaseName: 'r' } } },
+  ],
+  [
+    '--rollback',
+    {
+      source: { git: GIT },
+      healthAssessment: { deadline: '1h' },
+      failurePolicy: { rollback: 'OnReleaseFailure' },
+    },
+    {
+      source: { git: GIT },
+      healthAssessment: { deadline: '1h' },
+      failurePolicy: { rollback: 'OnReleaseFailure' },
+    },
+  ],
+])('apply %s', async ([line, before, after]) => {
+  expect((await wanted(line.split(' '), before)).release.spec).toEqual(after);
+});
+
+test.for<[Partial<Release['metadata']>, string]>([
+  [
+    { labels: { 'convoy.kumodo.io/release': 'root', 'convoy.kumodo.io/release-namespace': 'ops' } },
+    'the Release ops/root',
+  ],
+  [
+    {
+      ownerReferences: [{ apiVersion: 'x/v1', kind: 'ReleaseSet', name: 'all', uid: 'u', controller: true }],
+    },
+    'the ReleaseSet all',
+  ],
+  [{ annotations: { 'argocd.argoproj.io/tracking-id': 'shop:a/b:c/d' } }, 'the Argo CD application shop'],
+])('The manager of a Release is named: %j', ([marks, manager]) => {
+  const managed = release(undefined, { metadata: { name: 'podinfo', ...marks } });
+  expect(() => refuseManaged(managed)).toThrow(`is managed by ${manager}`);
+});
