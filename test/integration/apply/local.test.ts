@@ -209,7 +209,6 @@ describe('With --local', LONG_ONLY, () => {
     const before = await objects();
     const flags = ['--act-as-controller', '--leader-elect', `--namespace=${namespace()}`];
     const controller = await ControllerProcess.start(cluster.kubeconfigPath, flags);
-    onTestFinished(async () => void (await controller.stop()));
     await cluster.api.waitForNamed(
       releasesPath(namespace()),
       'app',
@@ -230,6 +229,7 @@ describe('With --local', LONG_ONLY, () => {
       Array(3).fill(['convoy.kumodo.io/finalizer']),
     );
     await ends(0, convoy(['delete', 'app', '-n', namespace()]));
+    await controller.stop();
   });
 });
 

@@ -103,7 +103,7 @@ describe('With a controller', LONG_ONLY, () => {
     };
     const apply = async (first: string) =>
       await convoy(['apply', '-n', releases.namespace, '-f', await fileWith(first)]);
-    expect(await ends(1, apply(configMapYaml('first').replace('data:', 'datum:')))).toMatch(
+    expect(await ends(1, apply(configMapYaml('first').replace(/^data:/m, 'datum:')))).toMatch(
       /of a in .* failed/,
     );
     expect((await ends(0, apply(configMapYaml('first')))).match(/is ready/g)).toHaveLength(2);
