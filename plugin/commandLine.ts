@@ -1,7 +1,8 @@
 import parser from 'yargs-parser';
 import { closest } from '../api/text.ts';
 import { CONNECTION_FLAGS, type FlagName, FLAGS, type FlagSpec } from './cli/flags.ts';
-import { type CliProblem, usageProblem } from './cli/problem.ts';
+import { CliProblem, usageProblem } from './cli/problem.ts';
+import { CHART_FLAGS, equivalentsOf, OTHER_SWITCHES, otherWords, withoutTool } from './otherTools.ts';
 import { NOUNS, type Verb, VERBS } from './verbs.ts';
 
 /** A command to run, or the words (of a verb, a noun, or none) whose help is requested. */
@@ -27,17 +28,13 @@ export function commandLine(args: readonly string[]): FoundVerb {
   const words = argv._.map(String);
   const wantsHelp = argv['help'] === true || words[0] === 'help';
   const { path, verb, rest } = resolve(words[0] === 'help' ? words.slice(1) : words);
+  // Before the flags are checked: those of a command that we do not have say nothing.
+  if (verb === undefined && rest.length > 0) throw unknownCommand(path, rest);
   if (wantsHelp) return { help: path };
+  if (verb !== undefined) rejectOtherMeaning(verb, rest, argv);
   if (error instanceof Error) throw invalidArguments(valueMissing(error), path);
   rejectUnknownFlags(args, argv, path);
-  if (verb === undefined) {
-    if (rest[0] === undefined) return { help: path };
-    throw invalidArguments(
-      `unknown command "${[...path, rest[0]].join(' ')}"`,
-      path,
-      suggestionFor(rest[0], path),
-    );
-  }
+  if (verb === undefined) return { help: path };
   rejectUnsupportedFlags(argv, verb);
   return { verb, ...positionals(verb, rest), parsed: argv };
 }
@@ -49,7 +46,7 @@ const ofType = (type: FlagSpec['type']): string[] =>
 
 const OPTIONS: parser.Options = {
   string: [...ofType('string'), '_'],
-  boolean: [...ofType('boolean'), 'help'],
+  boolean: [...ofType('boolean'), 'help', ...OTHER_SWITCHES],
   alias: {
     help: ['h'],
     ...Object.fromEntries(ALL.flatMap(([name, { alias }]) => (alias ? [[name, [alias]]] : []))),
@@ -147,13 +144,46 @@ function rejectUnsupportedFlags(argv: Record<string, unknown>, { path, flags }: 
   if (foreign !== undefined) throw invalidArguments(`${path.join(' ')} does not support --${foreign}`, path);
 }
 
-/** @returns the command that a misspelled word after `path` probably means */
-function suggestionFor(word: string, path: readonly string[]): string | undefined {
-  const candidates =
+/** These commands are about Convoy itself. In helm, they are about a release. */
+const ABOUT_CONVOY: readonly string[] = ['install', 'upgrade', 'uninstall'];
+
+/** Rejects a command that we have, too, if it is written as for another tool. */
+function rejectOtherMeaning(verb: Verb, rest: readonly string[], argv: Record<string, unknown>): void {
+  const command = verb.path.join(' ');
+  const hints = equivalentsOf([...verb.path, ...rest]);
+  if (ABOUT_CONVOY.includes(command)) {
+    if (rest.length > 0 || CHART_FLAGS.some((flag) => argv[flag] !== undefined))
+      throw new CliProblem(`${command} is for Convoy itself, and takes no release or chart`, {
+        hints,
+        exitCode: 2,
+      });
+  } else if (rest.length > 1 && verb.words === undefined && hints.length > 0)
+    throw new CliProblem(`${command} takes only a NAME`, { hints, exitCode: 2 });
+}
+
+function unknownCommand(path: readonly string[], rest: readonly string[]): CliProblem {
+  const hints = suggestionsFor(path, path.length === 0 ? withoutTool(rest) : rest);
+  return new CliProblem(`unknown command "${[...path, rest[0]].join(' ')}"`, {
+    hints: hints.length > 0 ? hints : [['kubectl convoy', ...path, '--help'].join(' ')],
+    exitCode: 2,
+  });
+}
+
+/** @returns the commands that misspelled words after `path`, or those of another tool, probably mean */
+function suggestionsFor(path: readonly string[], [word = '', ...more]: readonly string[]): string[] {
+  const own =
     path.length === 0 ? [...Object.keys(NOUNS), ...VERBS.map((verb) => verb.path[0])] : verbsOf(path[0]);
-  const near = closest(word, candidates);
-  if (near !== undefined) return ['kubectl convoy', ...path, near].join(' ');
-  return path.length === 0 ? verbWithoutNoun(word) : undefined;
+  const meant = equivalentsOf([...path, word, ...more]);
+  const near = closest(word, own);
+  if (meant.length > 0 && near !== word) return meant;
+  if (near !== undefined) {
+    // `unistall shop` must not lead to the command that removes Convoy.
+    const asInHelm = more.length > 0 && path.length === 0 && ABOUT_CONVOY.includes(near);
+    return asInHelm ? equivalentsOf([near, ...more]) : [['kubectl convoy', ...path, near].join(' ')];
+  }
+  if (path.length > 0) return [];
+  const verb = verbWithoutNoun(word);
+  return verb === undefined ? equivalentsOf([closest(word, otherWords()) ?? '', ...more]) : [verb];
 }
 
 /** Suggests `release status` for `status`. */

@@ -12,7 +12,7 @@ const PATIENCE_MS = 3000;
 const NO_FILES = ':4';
 /** Tells the shell to offer file names (cobra's ShellCompDirectiveDefault). */
 const FILES = ':0';
-const FILE_FLAGS: readonly string[] = ['filename', 'rules', 'kubeconfig'];
+const FILE_FLAGS: readonly string[] = ['filename', 'rules', 'kubeconfig', 'values'];
 
 /**
  * Prints the completions of a command line in the format of cobra's `__complete`, for `kubectl_complete-convoy`.

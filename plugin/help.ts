@@ -20,7 +20,16 @@ export interface HelpOptions {
 }
 
 const PROGRAM = 'kubectl convoy';
-const ABOUT = 'Inspect Convoy Releases, see what their waves are waiting for, and request syncs.';
+const ABOUT = 'Convoy ships Kubernetes resources in waves, and waits until each is healthy.';
+/** The sections of the overview. An entry is a command, or a noun for those of its commands that no earlier section has. */
+const GROUPS: readonly (readonly [title: string, entries: readonly string[]])[] = [
+  ['Basic Commands', ['apply', 'rollback', 'delete', 'cluster add']],
+  ['Release Commands', ['release', 'waves', 'dashboard']],
+  ['Cluster Commands', ['cluster']],
+  ['Fleet Commands', ['fleet']],
+  ['Manifest Commands', ['render', 'lint', 'health', 'import']],
+  ['Installation Commands (for Convoy itself)', ['install', 'upgrade', 'uninstall', 'doctor', 'version']],
+];
 /** Longer lines are hard to read. */
 const MAX_WIDTH = 100;
 
@@ -35,16 +44,27 @@ function overview({ words, verbs, nouns }: HelpOptions, width: number): string[]
   const [noun] = words;
   const own = verbs.filter(({ path }) => noun === undefined || path[0] === noun);
   const summary = noun === undefined ? ABOUT : `${nouns[noun]?.summary ?? ''}.`;
-  const rows = own.map(
-    ({ path, positional, words, summary: what }) =>
-      [[...path, positional, words].filter((part) => part !== undefined).join(' '), what] as const,
-  );
+  const groups = noun === undefined ? grouped(own) : [{ title: 'Commands', members: own }];
   return joinSections([
     wrap(summary, width),
+    ...groups.map(({ title, members }) => [`${title}:`, ...twoColumns(members.map(commandRow), width)]),
     ['Usage:', `  ${[PROGRAM, ...words].join(' ')} COMMAND [flags]`],
-    ['Commands:', ...twoColumns(rows, width)],
     [`Use "${[PROGRAM, ...words].join(' ')} COMMAND --help" for examples and flags.`],
   ]);
+}
+
+function grouped(verbs: readonly Verb[]): { title: string; members: Verb[] }[] {
+  const entryOf = ({ path }: Verb): string | undefined =>
+    GROUPS.flatMap(([, entries]) => entries).find((entry) => entry === path.join(' ') || entry === path[0]);
+  return GROUPS.map(([title, entries]) => ({
+    title,
+    members: entries.flatMap((entry) => verbs.filter((verb) => entryOf(verb) === entry)),
+  }));
+}
+
+/** Further arguments are left to the help of the command, so that the summaries have room. */
+function commandRow({ path, positional, words, summary }: Verb): readonly [string, string] {
+  return [[...path, positional, words && '…'].filter((part) => part !== undefined).join(' '), summary];
 }
 
 function verbHelp(verb: Verb, { flags, connectionFlags }: HelpOptions, width: number): string[] {
@@ -65,7 +85,7 @@ function verbHelp(verb: Verb, { flags, connectionFlags }: HelpOptions, width: nu
       ...verb.examples.flatMap(([line, what], index) => [
         ...(index === 0 ? [] : ['']),
         ...wrap(what, width, '  # '),
-        `  ${PROGRAM} ${line}`,
+        ...exampleLines(line, width),
       ]),
     ],
     ['Flags:', ...twoColumns(flagRows([...verb.flags, 'color']), width)],
@@ -73,6 +93,21 @@ function verbHelp(verb: Verb, { flags, connectionFlags }: HelpOptions, width: nu
       ? []
       : ['Cluster flags (same as kubectl):', ...twoColumns(flagRows(connectionFlags), width)],
   ]);
+}
+
+/** Breaks a long example before a flag, so that it can still be pasted into a shell. */
+function exampleLines(example: string, width: number): string[] {
+  const whole = `  ${PROGRAM} ${example}`;
+  if (whole.length <= width) return [whole];
+  const lines: string[] = [];
+  const [first = '', ...flags] = whole.split(/ (?=-+[a-z])/);
+  let line = first;
+  for (const flag of flags) {
+    const fits = `${line} ${flag} \\`.length <= width;
+    if (!fits) lines.push(`${line} \\`);
+    line = fits ? `${line} ${flag}` : `    ${flag}`;
+  }
+  return [...lines, line];
 }
 
 function flagText(name: string, { alias, value }: FlagSpec): string {

@@ -29,7 +29,7 @@ export const NOUNS: Readonly<Record<string, { aliases: readonly string[]; summar
   waves: { aliases: ['wave'], summary: 'Show the waves of Releases and manifests' },
   cluster: {
     aliases: ['clusters', 'ccl'],
-    summary: 'Inspect Clusters and the Releases on them',
+    summary: 'Add Clusters, and inspect them and the Releases on them',
   },
   fleet: {
     aliases: ['fleets', 'flt'],
@@ -318,6 +318,30 @@ export const VERBS: readonly Verb[] = [
       ['waves status podinfo -o json', 'Print JSON with exact times and the objects that block each wave'],
     ],
     load: async () => (await import('./waves/status.ts')).wavesStatus,
+  },
+  {
+    path: ['cluster', 'add'],
+    positional: '<NAME>',
+    summary: 'Let Releases be applied to another cluster, or replace its token',
+    flags: ['namespace', 'target-context', 'grant', 'label', 'server', 'tls-server-name', 'force', 'timeout'],
+    flagTexts: {
+      namespace: 'Namespace of the Cluster and its Releases, on both clusters',
+      'target-context': 'Context of the cluster to add (required)',
+      grant:
+        'What Releases may write there: cluster-admin, edit, none (default: as before, or you are asked)',
+      force:
+        'Also change a Cluster that was written by hand or leads elsewhere, or if no controller is found',
+      timeout: 'Give up after this time (default 2m)',
+    },
+    examples: [
+      ['cluster add prod --target-context prod --grant edit', 'Add the cluster of the context prod'],
+      ['cluster add prod --target-context prod --label tier=1', 'Replace its token, and set a label'],
+      [
+        'cluster add b --target-context kind-b --server https://b:6443',
+        'The controller reaches it at another address than you do',
+      ],
+    ],
+    load: async () => (await import('./cluster/add/add.ts')).clusterAdd,
   },
   {
     path: ['cluster', 'get'],

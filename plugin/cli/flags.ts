@@ -253,6 +253,16 @@ export const FLAGS = {
   'create-namespace': { type: 'boolean', description: 'Create the namespace if it does not exist' },
   yes: { alias: 'y', type: 'boolean', description: 'Do not ask' },
   label: { type: 'string', array: true, value: 'KEY=VALUE', description: 'Label of the Cluster; repeatable' },
+  server: {
+    type: 'string',
+    value: 'URL',
+    description: 'Address at which the controller reaches the cluster (default: that of the context)',
+  },
+  'tls-server-name': {
+    type: 'string',
+    value: 'NAME',
+    description: 'Name in the certificate of that server, if it is not the host of the address',
+  },
   'image-pull-secret': {
     type: 'string',
     array: true,
@@ -362,6 +372,8 @@ export interface Flags {
   createNamespace: boolean;
   yes: boolean;
   labels: string[];
+  server: string | undefined;
+  tlsServerName: string | undefined;
   imagePullSecrets: string[];
   color: Colour;
   context: string | undefined;
@@ -448,6 +460,8 @@ export function readFlags(parsed: Readonly<Record<string, unknown>>): Flags {
     createNamespace: on('create-namespace'),
     yes: on('yes'),
     labels: listOf(parsed['label']),
+    server: text('server'),
+    tlsServerName: text('tls-server-name'),
     imagePullSecrets: listOf(parsed['image-pull-secret']),
     color: choice('color', text('color'), COLOURS, 'auto'),
     context: text('context'),

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { readFlags } from '../../../plugin/cli/flags.ts';
 import { CliProblem } from '../../../plugin/cli/problem.ts';
 import { commandLine } from '../../../plugin/commandLine.ts';
+import { equivalentsOf, otherWords } from '../../../plugin/otherTools.ts';
 
 function call(line: string) {
   const found = commandLine(line.split(' ').filter((word) => word !== ''));
@@ -29,6 +30,12 @@ describe('a command line', () => {
     ['release -n apps status web', 'release status', 'web'],
     ['release status web --context release', 'release status', 'web'],
     ['waves plan', 'waves plan', undefined],
+    ['apply shop -f deploy/ --local', 'apply', 'shop'],
+    ['rollback shop --to 3', 'rollback', 'shop'],
+    ['delete app', 'delete', 'app'],
+    ['cluster add prod --target-context prod --server https://prod', 'cluster add', 'prod'],
+    ['uninstall -n convoy', 'uninstall', undefined],
+    ['upgrade --force', 'upgrade', undefined],
     ['version', 'version', undefined],
     ['release status -- -web', 'release status', '-web'],
   ])('%j runs %s of %s', (line, path, name) => {
@@ -78,6 +85,56 @@ describe('a command line', () => {
   });
 });
 
+describe('a command of another tool', () => {
+  it.each([
+    ['upgrade --install shop ./chart --atomic -f prod.yaml', 'apply shop -f CHART_FOLDER --values FILE'],
+    ['upgrade -i shop ./chart', 'apply shop -f CHART_FOLDER --values FILE'],
+    ['upgrade --install', 'apply NAME -f CHART_FOLDER --values FILE'],
+    ['upgrade shop ./chart', 'apply shop -f CHART_FOLDER --values FILE'],
+    ['install shop repo/chart --kube-context prod', 'apply shop -f CHART_FOLDER --values FILE'],
+    ['install oci://me:password@registry.example/chart -g', 'apply NAME -f CHART_FOLDER --values FILE'],
+    ['uninstall shop -n apps', 'delete shop'],
+    ['--debug uninstall --keep-history shop', 'delete shop'],
+    ['unistall shop', 'delete shop'],
+    ['helm uninstall shop', 'delete shop'],
+    ['list -A --pending', 'release get'],
+    ['list --help', 'release get'],
+    ['ls', 'release get'],
+    ['template shop ./chart', 'render -f CHART_FOLDER'],
+    ['history shop --max 3', 'release history shop'],
+    ['rollback shop 3', 'rollback shop --to 3'],
+    ['reconcile kustomization shop --with-source', 'release sync shop --wait'],
+    ['reconcil hr shop', 'release sync shop --wait'],
+    ['get kustomizations -A', 'release get'],
+    ['delete hr shop', 'delete shop'],
+    ['app get shop --refresh', 'release status shop'],
+    ['argocd app sync shop --prune', 'release sync shop --wait'],
+    ['app list', 'release get'],
+    ['clusters list', 'cluster get'],
+    ['aply shop --frobnicate', 'apply'],
+    ['cluster ad prod', 'cluster add'],
+  ])('%j suggests %j', (line, instead) => {
+    const { hints, exitCode } = problem(line);
+    expect({ first: hints[0], exitCode }).toEqual({ first: `kubectl convoy ${instead}`, exitCode: 2 });
+  });
+
+  it('is only answered with commands that exist', () => {
+    const seconds = ['', 'ks', 'get', 'sync', 'diff', 'create', 'rollback', 'logs', 'values', 'status'];
+    const lines = otherWords().flatMap((word) => seconds.flatMap((second) => equivalentsOf([word, second])));
+    expect(lines.length).toBeGreaterThan(50);
+    for (const line of new Set(lines)) expect(() => commandLine(line.split(' ').slice(2))).not.toThrow();
+  });
+
+  it.each([
+    'uninstall --unheard-of shop',
+    'upgrade --install=false',
+    'install --atomic',
+    'uninstall -- shop',
+  ])('%j does not change the installation', (line) => {
+    expect(problem(line).exitCode).toBe(2);
+  });
+});
+
 describe('flags', () => {
   it('have the same defaults as in kubectl', () => {
     expect(call('release get').flags).toEqual({
@@ -114,6 +171,17 @@ describe('flags', () => {
       architectures: [],
       dryRun: false,
       readOnly: false,
+      local: false,
+      valuesFiles: [],
+      set: [],
+      setString: [],
+      resetValues: false,
+      remotes: [],
+      retry: false,
+      createNamespace: false,
+      yes: false,
+      labels: [],
+      imagePullSecrets: [],
       color: 'auto',
       context: undefined,
       kubeconfig: undefined,

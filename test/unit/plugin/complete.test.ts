@@ -33,6 +33,16 @@ describe('completion', () => {
       ['--watch', ':4'],
     ],
     [['release', 'status', '--for'], [':4']],
+    [['ro'], ['rollback', ':4']],
+    [
+      ['cluster', 'a'],
+      ['add', ':4'],
+    ],
+    [
+      ['cluster', 'add', 'prod', '--grant', 'e'],
+      ['edit', ':4'],
+    ],
+    [['apply', 'shop', '--values', ''], [':0']],
     [['lint', '-f', ''], [':0']],
     [['lint', '-f', '-', ''], [':4']],
     [['lint', ''], [':4']],
@@ -45,6 +55,9 @@ describe('completion', () => {
 
   it('offers all nouns and single-word commands at the beginning', async () => {
     const single = [
+      'apply',
+      'rollback',
+      'delete',
       'render',
       'import',
       'lint',

@@ -22,11 +22,20 @@ describe('the help', () => {
     for (const { path } of VERBS) expect(text).toContain(`  ${path.join(' ')} `);
   });
 
+  it('for the program starts with the basic commands, and has each command in one group', () => {
+    const [, first = '', ...others] = helpText([], Infinity).split('\n\n');
+    expect(first.match(/^ {2}[a-z ]+(?= [<[])|^\S.*/gm)).toEqual([
+      'Basic Commands:',
+      ...['  apply', '  rollback', '  delete', '  cluster add'],
+    ]);
+    expect(others.join('\n')).not.toContain('cluster add');
+  });
+
   it.each(VERBS.map((verb) => [verb.path.join(' '), verb] as const))(
     'for %s contains valid examples',
     (_, verb) => {
       expect(verb.examples.length).toBeGreaterThan(0);
-      const text = helpText(verb.path, 80);
+      const text = helpText(verb.path, 80).replaceAll(' \\\n    ', ' ');
       const examples = text.slice(text.indexOf('Examples:\n') + 10, text.indexOf('\n\nFlags:'));
       expect(examples.split('\n').filter((one) => !/^($| {2}# | {2}kubectl convoy )/.test(one))).toEqual([]);
       for (const [line] of verb.examples) {

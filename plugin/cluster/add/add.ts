@@ -1,0 +1,207 @@
+import { randomBytes } from 'node:crypto';
+import type { Cluster } from '../../../api/cluster.ts';
+import { type Grant, GRANTS, grantText } from '../../../engine/installation/grants.ts';
+import { findLive } from '../../../kube/find.ts';
+import { NAMESPACES, SERVICE_ACCOUNTS } from '../../../kube/resource.ts';
+import { KubeError } from '../../../kube/transport/errors.ts';
+import type { Command, Invocation } from '../../cli/command.ts';
+import { explain } from '../../cli/explain.ts';
+import { interruptible } from '../../cli/live.ts';
+import { CliProblem, usageProblem } from '../../cli/problem.ts';
+import { askGrant } from '../../install/askGrant.ts';
+import { Steps } from '../../install/steps.ts';
+import { connectionOf, type Session, withConnection, withSession } from '../../session/session.ts';
+import { span } from '../../text/span.ts';
+import { type Access, ACCOUNT_NAMESPACE, accountName, GRANT_NOTE } from './access.ts';
+import { labelsOf, requireHomeRights, requireTargetRights, requireUsable, seesController } from './checks.ts';
+import { ChangedMeanwhile, type Entry, Home, notesOf, type Registered } from './home.ts';
+import { type Address, kubeconfigText, requireHttps } from './kubeconfig.ts';
+import { Target } from './target.ts';
+
+const DEFAULT_TIMEOUT_MS = 120_000;
+
+/** What was found out before anything is changed. */
+interface Plan {
+  home: Home;
+  before: Registered;
+  there: Session;
+  access: Access;
+  address: Address;
+  /** Without the kubeconfig, which needs the token. */
+  entry: Omit<Entry, 'text'>;
+}
+
+/**
+ * `cluster add NAME`: gives the controller an account on another cluster, and creates the Cluster for it. Every run issues a
+ * token, and revokes the earlier ones when the controller has connected with it. So the Cluster has a valid token wherever the
+ * command is killed, and the next run removes what was left.
+ */
+export const clusterAdd: Command = async (call) => {
+  const { flags, io } = call;
+  const { targetContext: context } = flags;
+  if (context === undefined || context === '')
+    throw usageProblem(
+      'cluster add requires --target-context',
+      'name the context of the cluster to add. To list them: kubectl config get-contexts',
+    );
+  const labels = labelsOf(flags.labels);
+  if (flags.server !== undefined) requireHttps(flags.server, '--server');
+  // These flags select the identity on the cluster of the controller.
+  const theirs = { ...flags, context, cluster: undefined, user: undefined, as: undefined, asGroups: [] };
+  return await withSession(flags, io.env, async (session) => {
+    const config = await onTarget(call, () => connectionOf(theirs, io.env));
+    return await withConnection(config, theirs, async (there) => {
+      const plan = await planOf(call, { session, there }, labels);
+      return await interruptible(io, (interrupted) => carryOut(call, plan, interrupted));
+    });
+  });
+};
+
+async function planOf(
+  call: Invocation,
+  { session, there }: { session: Session; there: Session },
+  labels: Record<string, string>,
+): Promise<Plan> {
+  const { flags, name = '' } = call;
+  const { client, namespace } = session;
+  await requireHomeRights(session);
+  const isManaged = await seesController(session);
+  const home = new Home(client, namespace, name);
+  const before = await home.read();
+  const account = accountName(namespace, await uidOf(session, namespace), name);
+  const target = await onTarget(call, async () => {
+    await requireTargetRights(there, namespace);
+    return await uidOf(there, ACCOUNT_NAMESPACE);
+  });
+  requireUsable(home, before, { target, isManaged, force: flags.force });
+  const noted = notesOf(before);
+  const kept = noted.target === target && flags.server === undefined ? noted : undefined;
+  const address = {
+    server: flags.server ?? kept?.server,
+    tlsServerName: flags.tlsServerName ?? kept?.tlsServerName,
+  };
+  requireHttps(address.server ?? there.server, `the server of the context ${flags.targetContext ?? ''}`);
+  const grant = flags.grant ?? (await earlierGrant(there, account)) ?? (await askedGrant(call, namespace));
+  const entry = { key: `token-${randomBytes(4).toString('hex')}`, target, labels };
+  return { home, before, there, address, entry, access: { account, namespace, grant } };
+}
+
+async function carryOut(call: Invocation, plan: Plan, interrupted: AbortSignal): Promise<number> {
+  const { home, before, there, access, address, entry } = plan;
+  const timeoutMs = call.flags.timeoutMs ?? DEFAULT_TIMEOUT_MS;
+  const timeout = AbortSignal.timeout(timeoutMs);
+  const signal = AbortSignal.any([interrupted, timeout]);
+  const target = new Target(there.client, access, signal);
+  const token = `${access.account}-${entry.key}`;
+  const steps = new Steps(call);
+  try {
+    await home.register(before, { ...entry, text: '' }, { dryRun: true });
+    await onTarget(call, () => target.grant({ dryRun: true }));
+    // Listed now, so that the token of a command that starts later is not among them.
+    const earlier = await onTarget(call, () => target.tokens());
+    await steps.run('Accounts', (note) =>
+      onTarget(call, async () => {
+        await target.grant({ dryRun: false });
+        for (const binding of await target.withdrawOtherGrants())
+          call.io.stderr.write(
+            `Warning: Releases keep the rights of ${binding}: another Cluster or tool has granted them.\n`,
+          );
+        await target.untilAllowed(note);
+        return `Releases may ${grantText(access.grant, access.namespace)}`;
+      }),
+    );
+    let text = '';
+    await steps.run('Token', async (note) => {
+      note('waiting for Kubernetes to issue it');
+      text = kubeconfigText(there.config, address, await onTarget(call, () => target.issue(token)));
+      return `for ServiceAccount ${access.account} in ${ACCOUNT_NAMESPACE}`;
+    });
+    await steps.run('Cluster', async (note) => {
+      const registered = await home.register(before, { ...entry, text }, { dryRun: false });
+      const { status } = await home.untilConnected(registered, note, signal).catch(async (error: unknown) => {
+        if (!(error instanceof ChangedMeanwhile)) await goBack(call, plan, { registered, target, token });
+        throw error;
+      });
+      await home.settle(before, { ...entry, text }, address);
+      return `the controller is connected to ${address.server ?? there.server} (${status?.serverVersion ?? ''})`;
+    });
+    if (earlier.length > 0)
+      await steps.run('Old tokens', async () => {
+        await onTarget(call, () => target.revoke(earlier));
+        return `${earlier.length} revoked`;
+      });
+  } catch (error) {
+    throw timeout.aborted && !(error instanceof CliProblem) ? tooLate(home, timeoutMs) : error;
+  }
+  call.io.stdout.write(closingText(plan));
+  return 0;
+}
+
+/** A Cluster that existed gets its kubeconfig back. A new one stays, because its status shows when the target answers. */
+async function goBack(
+  { io }: Invocation,
+  { home, before, entry }: Plan,
+  { registered, target, token }: { registered: Cluster; target: Target; token: string },
+): Promise<void> {
+  if (before.cluster === undefined) {
+    io.stderr.write(`Cluster ${home.at.name} was created. To finish, repeat the command.\n`);
+    return;
+  }
+  await home.restore(registered, before.cluster, entry.key);
+  await target.revoke([token]);
+  io.stderr.write(`Cluster ${home.at.name} uses its earlier kubeconfig again.\n`);
+}
+
+/** Two clusters are involved, so an error has to say which one it is about. */
+async function onTarget<T>({ flags }: Invocation, work: () => Promise<T>): Promise<T> {
+  try {
+    return await work();
+  } catch (error) {
+    if (!(error instanceof KubeError || error instanceof CliProblem)) throw error;
+    const { message, why, hints, exitCode } = explain(error);
+    throw new CliProblem(`--target-context ${flags.targetContext ?? ''}: ${message}`, {
+      why,
+      hints: hints.map((hint) => hint.replace(' --context', ' --target-context')),
+      exitCode,
+      cause: error,
+    });
+  }
+}
+
+async function uidOf({ client }: Session, namespace: string): Promise<string> {
+  const live = await findLive(client, NAMESPACES, { name: namespace });
+  if (live?.metadata.uid !== undefined) return live.metadata.uid;
+  throw new CliProblem(`the namespace ${namespace} does not exist`, {
+    hints: [`select that of the Releases with -n, or create it: kubectl create namespace ${namespace}`],
+  });
+}
+
+async function earlierGrant({ client }: Session, name: string): Promise<Grant | undefined> {
+  const account = await findLive(client, SERVICE_ACCOUNTS, { namespace: ACCOUNT_NAMESPACE, name });
+  return GRANTS.find((grant) => grant === account?.metadata.annotations?.[GRANT_NOTE]);
+}
+
+async function askedGrant(call: Invocation, namespace: string): Promise<Grant> {
+  if (call.io.stdout.isTTY) return await askGrant(call, namespace);
+  throw usageProblem(
+    'cluster add requires --grant for a new Cluster',
+    `say what Releases may write there, with one of: ${GRANTS.join(', ')}`,
+  );
+}
+
+function tooLate({ at }: Home, timeoutMs: number): CliProblem {
+  return new CliProblem(`Cluster ${at.name} in ${at.namespace} was not added within ${span(timeoutMs)}`, {
+    why: ['the last step above did not end'],
+    hints: ['to check the controller: kubectl convoy doctor', 'to continue: repeat the command'],
+    exitCode: 124,
+  });
+}
+
+function closingText({ home: { at }, before, access }: Plan): string {
+  const lines = [
+    `Cluster ${at.name} is ready. To apply a Release in ${at.namespace} there, give it spec.clusterRef: {name: ${at.name}}`,
+    before.cluster?.spec?.paused === true && 'It is paused: nothing is applied until you remove spec.paused.',
+    access.grant === 'none' && `First grant rights to the ServiceAccount deployer in ${at.namespace} there.`,
+  ];
+  return `\n${lines.filter((line) => line !== false).join('\n')}\n`;
+}

@@ -1,0 +1,109 @@
+import { RESOURCES } from '../../../api/group.ts';
+import { keyProblem, labelValueProblem } from '../../../engine/admission/labels.ts';
+import { NAMESPACES, SECRETS, SERVICE_ACCOUNTS, SUBJECT_ACCESS_REVIEWS } from '../../../kube/resource.ts';
+import { CliProblem, usageProblem } from '../../cli/problem.ts';
+import { presenceIn } from '../../local/presence.ts';
+import { type Need, Rights } from '../../local/rights.ts';
+import type { Session } from '../../session/session.ts';
+import { ACCOUNT_NAMESPACE } from './access.ts';
+import { type Home, notesOf, type Registered } from './home.ts';
+
+const WRITE = ['get', 'create', 'patch'];
+
+/** Reads the values of `--label`. @throws CliProblem */
+export function labelsOf(texts: readonly string[]): Record<string, string> {
+  return Object.fromEntries(
+    texts.map((text) => {
+      const [key = '', ...rest] = text.split('=');
+      const value = rest.join('=');
+      const problem = rest.length === 0 ? 'write KEY=VALUE' : (keyProblem(key) ?? labelValueProblem(value));
+      if (problem !== undefined)
+        throw usageProblem(`invalid value ${JSON.stringify(text)} for --label`, problem);
+      return [key, value];
+    }),
+  );
+}
+
+export async function requireHomeRights({ client, namespace }: Session): Promise<void> {
+  const lacking = await new Rights(client).lacking([
+    { type: RESOURCES.Cluster, namespace, verbs: WRITE },
+    { type: SECRETS, namespace, verbs: WRITE },
+    { type: RESOURCES.Release, namespace, verbs: ['list'] },
+    { type: NAMESPACES, namespace, verbs: ['get'] },
+  ]);
+  if (lacking.length > 0)
+    throw new CliProblem('you lack rights on the cluster of the controller', {
+      why: lacking,
+      hints: ['ask for these rights, or select another context with --context'],
+    });
+}
+
+export async function requireTargetRights({ client }: Session, namespace: string): Promise<void> {
+  const rbac = (plural: string, where: string, more: readonly string[]): Need => ({
+    type: { group: 'rbac.authorization.k8s.io', plural },
+    namespace: where,
+    verbs: [...WRITE, ...more],
+  });
+  const lacking = await new Rights(client).lacking([
+    { type: NAMESPACES, namespace: '', verbs: ['get'] },
+    { type: SERVICE_ACCOUNTS, namespace, verbs: WRITE },
+    { type: SERVICE_ACCOUNTS, namespace: ACCOUNT_NAMESPACE, verbs: WRITE },
+    { type: SECRETS, namespace: ACCOUNT_NAMESPACE, verbs: [...WRITE, 'list', 'watch', 'delete'] },
+    { type: SUBJECT_ACCESS_REVIEWS, namespace: '', verbs: ['create'] },
+    rbac('clusterroles', '', ['bind', 'escalate']),
+    rbac('clusterrolebindings', '', ['delete']),
+    rbac('roles', namespace, ['bind', 'escalate']),
+    rbac('rolebindings', namespace, ['delete']),
+  ]);
+  if (lacking.length > 0)
+    throw new CliProblem('you lack the rights to create accounts and roles', {
+      why: lacking,
+      hints: ['use the context of an administrator of that cluster, or ask one to run this command'],
+    });
+}
+
+/** @returns false if no controller is seen, although there may be one @throws CliProblem if there cannot be one */
+export async function seesController(session: Session): Promise<boolean> {
+  const { is } = await presenceIn(session, session.namespace);
+  if (is === 'impossible')
+    throw new CliProblem(`Convoy is not installed in the cluster at ${new URL(session.server).host}`, {
+      hints: [
+        'to install it: kubectl convoy install',
+        '--context selects the cluster of the controller, and --target-context the one to add',
+      ],
+    });
+  return is !== 'unseen';
+}
+
+/** @throws CliProblem if the Cluster or the Secret cannot be used, or only with `--force` */
+export function requireUsable(
+  { at, secretAt }: Pick<Home, 'at' | 'secretAt'>,
+  before: Registered,
+  { target, isManaged, force }: { target: string; isManaged: boolean; force: boolean },
+): void {
+  const { cluster, secret } = before;
+  const noted = notesOf(before).target;
+  const what = `Cluster ${at.name} cannot be added in ${at.namespace}`;
+  const going = [cluster, secret].find((one) => one?.metadata.deletionTimestamp !== undefined);
+  if (going !== undefined)
+    throw new CliProblem(what, {
+      why: [`${going.kind} ${going.metadata.name} is being deleted`],
+      hints: ['delete the Releases that use it, or choose another NAME'],
+    });
+  if (secret !== undefined && noted === undefined)
+    throw new CliProblem(what, {
+      why: [`Secret ${secretAt.name} exists, and this command has not created it`],
+      hints: ['rename or delete the Secret, or choose another NAME'],
+    });
+  const isOurs = cluster?.spec?.kubeconfig?.secretRef.name === secretAt.name && noted !== undefined;
+  const doubts = [
+    !isManaged && `no controller was found for ${at.namespace}; to install one: kubectl convoy install`,
+    cluster !== undefined && !isOurs && 'it exists, and this command has not created it',
+    isOurs && noted !== target && 'it exists and leads to another cluster; its Releases would move',
+  ].filter((doubt) => doubt !== false);
+  if (doubts.length > 0 && !force)
+    throw new CliProblem(what, {
+      why: doubts,
+      hints: ['check NAME, --context and --target-context', 'to add it nevertheless: add --force'],
+    });
+}

@@ -1,0 +1,165 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { PREFIX } from '../../../api/annotations.ts';
+import type { Cluster } from '../../../api/cluster.ts';
+import { API_VERSION, RESOURCES } from '../../../api/group.ts';
+import type { KubeObject } from '../../../api/object.ts';
+import { shortened } from '../../../api/ownership.ts';
+import { conditionOf } from '../../../engine/status/conditions.ts';
+import type { KubeClient } from '../../../kube/client.ts';
+import { findLive } from '../../../kube/find.ts';
+import { SECRETS } from '../../../kube/resource.ts';
+import { CliProblem } from '../../cli/problem.ts';
+import type { Note } from '../../install/steps.ts';
+import type { Address } from './kubeconfig.ts';
+
+/** Annotations of the Secret. The first is the UID of the namespace kube-system of the target, which identifies a cluster. */
+const NOTES = {
+  target: `${PREFIX}target`,
+  server: `${PREFIX}server`,
+  tlsServerName: `${PREFIX}tls-server-name`,
+} as const;
+const fieldManager = 'kubectl-convoy-cluster';
+const POLL_MS = 200;
+/** The controller retries, and a new token may not have reached every API server yet. */
+const PATIENCE_MS = 8000;
+
+/** The Cluster and its Secret, as far as they exist. */
+export interface Registered {
+  cluster: Cluster | undefined;
+  secret: KubeObject | undefined;
+}
+
+/** What an earlier run has noted. */
+export function notesOf({ secret }: Registered): Address & { target: string | undefined } {
+  const notes = secret?.metadata.annotations ?? {};
+  return {
+    target: notes[NOTES.target],
+    server: notes[NOTES.server],
+    tlsServerName: notes[NOTES.tlsServerName],
+  };
+}
+
+/** A kubeconfig, and the key of the Secret for it. */
+export interface Entry {
+  key: string;
+  text: string;
+  target: string;
+  labels: Record<string, string>;
+}
+
+/**
+ * What `cluster add` does on the cluster of the controller. Each token gets a new key in the Secret. That changes the generation
+ * of the Cluster, so its status tells whether the controller has connected with the new token, and not with the old one.
+ */
+export class Home {
+  readonly #client: KubeClient;
+  readonly at: { namespace: string; name: string };
+  readonly secretAt: { namespace: string; name: string };
+
+  constructor(client: KubeClient, namespace: string, name: string) {
+    this.#client = client;
+    this.at = { namespace, name };
+    this.secretAt = { namespace, name: shortened(`${name}-kubeconfig`, 253) };
+  }
+
+  async read(): Promise<Registered> {
+    const [cluster, secret] = await Promise.all([
+      findLive<Cluster>(this.#client, RESOURCES.Cluster, this.at),
+      findLive(this.#client, SECRETS, this.secretAt),
+    ]);
+    return { cluster, secret };
+  }
+
+  /** Adds a kubeconfig to the Secret, and makes the Cluster use it. @throws CliProblem if the Cluster has changed since `before` */
+  async register(before: Registered, entry: Entry, { dryRun }: { dryRun: boolean }): Promise<Cluster> {
+    const options = { fieldManager, dryRun };
+    const data = { [entry.key]: Buffer.from(entry.text).toString('base64') };
+    if (before.secret === undefined) {
+      const metadata = { ...this.secretAt, annotations: { [NOTES.target]: entry.target } };
+      await this.#client.create(SECRETS, { apiVersion: 'v1', kind: 'Secret', metadata, data }, options);
+    } else await this.#client.patch(SECRETS, this.secretAt, { type: 'merge', patch: { data } }, options);
+    const kubeconfig = { secretRef: { name: this.secretAt.name, key: entry.key } };
+    if (before.cluster !== undefined) return await this.#point(before.cluster, kubeconfig, dryRun);
+    const metadata = { ...this.at, labels: entry.labels };
+    const cluster: Cluster = { apiVersion: API_VERSION, kind: 'Cluster', metadata, spec: { kubeconfig } };
+    return await this.#client.create(RESOURCES.Cluster, cluster, options);
+  }
+
+  /** Makes the Cluster use the kubeconfig that it had before, and removes the new one. */
+  async restore(registered: Cluster, before: Cluster, key: string): Promise<void> {
+    await this.#point(registered, before.spec?.kubeconfig, false);
+    const patch = { data: { [key]: null } };
+    await this.#client.patch(SECRETS, this.secretAt, { type: 'merge', patch }, { fieldManager });
+  }
+
+  /** Waits until the controller has connected with this generation. @throws CliProblem if it cannot */
+  async untilConnected(registered: Cluster, note: Note, signal: AbortSignal): Promise<Cluster> {
+    let failingSince: number | undefined;
+    for (;;) {
+      signal.throwIfAborted();
+      const cluster = await this.#unchanged(registered);
+      const ready = conditionOf(cluster.status?.conditions, 'Ready');
+      if (ready !== undefined && ready.observedGeneration === cluster.metadata.generation) {
+        if (ready.status === 'True') return cluster;
+        failingSince ??= performance.now();
+        if (ready.reason === 'KubeconfigRefused' || performance.now() - failingSince > PATIENCE_MS)
+          throw this.#notConnected(ready.message);
+        note(ready.message);
+      } else note('waiting for the controller');
+      await sleep(POLL_MS);
+    }
+  }
+
+  /** Sets the labels, notes what has worked, and removes the earlier kubeconfigs. */
+  async settle(before: Registered, { target, labels }: Entry, address: Address): Promise<void> {
+    const annotations = {
+      [NOTES.target]: target,
+      [NOTES.server]: address.server ?? null,
+      [NOTES.tlsServerName]: address.tlsServerName ?? null,
+    };
+    const data = Object.fromEntries(Object.keys(before.secret?.['data'] ?? {}).map((key) => [key, null]));
+    const patch = { metadata: { annotations }, data };
+    await this.#client.patch(SECRETS, this.secretAt, { type: 'merge', patch }, { fieldManager });
+    const labelled = { type: 'merge', patch: { metadata: { labels } } } as const;
+    await this.#client.patch(RESOURCES.Cluster, this.at, labelled, { fieldManager });
+  }
+
+  /** Of two commands at the same time only one gets past this, so neither revokes the token that is in use. */
+  async #point(seen: Cluster, kubeconfig: object | undefined, dryRun: boolean): Promise<Cluster> {
+    const { spec } = await this.#unchanged(seen);
+    const patch = [
+      { op: 'test', path: '/metadata/generation', value: seen.metadata.generation },
+      { op: 'add', path: '/spec', value: { ...spec, kubeconfig } },
+    ];
+    const options = { fieldManager, dryRun };
+    return await this.#client.patch<Cluster>(RESOURCES.Cluster, this.at, { type: 'json', patch }, options);
+  }
+
+  async #unchanged({ metadata }: Cluster): Promise<Cluster> {
+    const live = await findLive<Cluster>(this.#client, RESOURCES.Cluster, this.at);
+    if (live !== undefined && live.metadata.generation === metadata.generation) return live;
+    throw new ChangedMeanwhile(
+      `Cluster ${this.at.name} in ${this.at.namespace} was changed by somebody else`,
+      {
+        why: ['its spec changed while this command ran'],
+        hints: ['wait until the other change has ended, and repeat the command'],
+      },
+    );
+  }
+
+  #notConnected(message: string): CliProblem {
+    return new CliProblem(
+      `the controller cannot connect to Cluster ${this.at.name} in ${this.at.namespace}`,
+      {
+        why: [message],
+        hints: [
+          'if it reaches the API server at another address than you do: add --server https://HOST:PORT',
+          'if the certificate has another name than this address: add --tls-server-name NAME',
+        ],
+      },
+    );
+  }
+}
+
+/** The Cluster is no longer as this command has left it. */
+export class ChangedMeanwhile extends CliProblem {}

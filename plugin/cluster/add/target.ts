@@ -1,0 +1,144 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { DEFAULTS } from '../../../api/limits.ts';
+import { describe, keyOf, type KubeObject } from '../../../api/object.ts';
+import type { KubeClient, ObjectName } from '../../../kube/client.ts';
+import { findLive } from '../../../kube/find.ts';
+import { NAMESPACES, SECRETS, SUBJECT_ACCESS_REVIEWS } from '../../../kube/resource.ts';
+import { ApiError, isNotFound } from '../../../kube/transport/errors.ts';
+import { Refused, resourceOf, untilObject } from '../../install/objects.ts';
+import type { Note } from '../../install/steps.ts';
+import {
+  type Access,
+  ACCESS_LABEL,
+  ACCOUNT_NAMESPACE,
+  accountObjects,
+  deployerObjects,
+  otherGrants,
+} from './access.ts';
+import type { Issued } from './kubeconfig.ts';
+
+const POLL_MS = 200;
+
+/** What `cluster add` does on the cluster that is added. */
+export class Target {
+  readonly #client: KubeClient;
+  readonly #access: Access;
+  readonly #signal: AbortSignal;
+  /** One for each Cluster, so that a shared binding shows who still needs it. */
+  readonly #manager: string;
+
+  constructor(client: KubeClient, access: Access, signal: AbortSignal) {
+    this.#client = client;
+    this.#access = access;
+    this.#signal = signal;
+    this.#manager = `kubectl-${access.account}`;
+  }
+
+  /** Creates the namespace, the accounts and their rights. @throws Refused */
+  async grant({ dryRun }: { dryRun: boolean }): Promise<void> {
+    const { namespace } = this.#access;
+    const isNew = (await findLive(this.#client, NAMESPACES, { name: namespace })) === undefined;
+    if (isNew)
+      await this.#apply({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace } }, dryRun);
+    for (const object of [...accountObjects(this.#access), ...deployerObjects(this.#access)])
+      if (!(dryRun && isNew && object.metadata.namespace === namespace)) await this.#apply(object, dryRun);
+  }
+
+  /** Takes back what an earlier run has granted. @returns the bindings that stay, because others have created them, too */
+  async withdrawOtherGrants(): Promise<string[]> {
+    const kept: string[] = [];
+    for (const binding of otherGrants(this.#access)) {
+      const { apiVersion, kind, metadata } = binding;
+      const at: ObjectName = metadata;
+      const live = await findLive(this.#client, resourceOf(binding), at);
+      if (live === undefined) continue;
+      const { managedFields = [], resourceVersion = '' } = live.metadata;
+      const isOurs = managedFields.some(({ manager }) => manager === this.#manager);
+      if (isOurs && managedFields.length === 1) {
+        await this.#client.delete(resourceOf(binding), at, { resourceVersion });
+        continue;
+      }
+      // Without our fields, the last Cluster that needs the binding can delete it.
+      if (isOurs) await this.#apply({ apiVersion, kind, metadata }, false);
+      kept.push(describe(keyOf(binding)));
+    }
+    return kept;
+  }
+
+  /** Waits until the rights have effect, which takes a moment with several API servers. */
+  async untilAllowed(note: Note): Promise<void> {
+    const { account, namespace, grant } = this.#access;
+    const name = DEFAULTS.serviceAccountName;
+    const controller = `system:serviceaccount:${ACCOUNT_NAMESPACE}:${account}`;
+    const deployer = `system:serviceaccount:${namespace}:${name}`;
+    const needs = [
+      { user: controller, verb: 'impersonate', resource: 'serviceaccounts', namespace, name },
+      { user: controller, verb: 'watch', resource: 'serviceaccounts' },
+      ...(grant === 'none' ? [] : [{ user: deployer, verb: 'patch', resource: 'configmaps', namespace }]),
+    ];
+    for (const { user, ...resourceAttributes } of needs)
+      while (!(await this.#isAllowed({ user, resourceAttributes }))) {
+        note(`waiting until ${user} may ${resourceAttributes.verb} ${resourceAttributes.resource}`);
+        await sleep(POLL_MS);
+        this.#signal.throwIfAborted();
+      }
+  }
+
+  /** The names of the Secrets with tokens of the account. */
+  async tokens(): Promise<string[]> {
+    const { items } = await this.#client.listAll(SECRETS, {
+      namespace: ACCOUNT_NAMESPACE,
+      labelSelector: `${ACCESS_LABEL}=${this.#access.account}`,
+      metadataOnly: true,
+    });
+    return items.map(({ metadata }) => metadata.name);
+  }
+
+  /** Creates a token that is valid until its Secret is deleted. One of the TokenRequest API would expire. */
+  async issue(name: string): Promise<Issued> {
+    const { account } = this.#access;
+    const at = { namespace: ACCOUNT_NAMESPACE, name };
+    const marks = {
+      labels: { [ACCESS_LABEL]: account },
+      annotations: { 'kubernetes.io/service-account.name': account },
+    };
+    const type = 'kubernetes.io/service-account-token';
+    await this.#apply({ apiVersion: 'v1', kind: 'Secret', metadata: { ...at, ...marks }, type }, false);
+    await untilObject(this.#client, SECRETS, at, (secret) => issuedIn(secret).token !== '', this.#signal);
+    return issuedIn(await this.#client.get(SECRETS, at));
+  }
+
+  async revoke(tokens: readonly string[]): Promise<void> {
+    for (const name of tokens)
+      await this.#client.delete(SECRETS, { namespace: ACCOUNT_NAMESPACE, name }).catch((error: unknown) => {
+        if (!isNotFound(error)) throw error;
+      });
+  }
+
+  async #isAllowed(spec: object): Promise<boolean> {
+    const { status } = await this.#client.create<KubeObject & { status?: { allowed?: boolean } }>(
+      SUBJECT_ACCESS_REVIEWS,
+      { apiVersion: 'authorization.k8s.io/v1', kind: 'SubjectAccessReview', metadata: { name: '' }, spec },
+    );
+    return status?.allowed === true;
+  }
+
+  /** Not forced: the subjects that somebody has added to a shared binding must not be lost. */
+  async #apply(object: KubeObject, dryRun: boolean): Promise<void> {
+    const force = object.metadata.labels?.[ACCESS_LABEL] !== undefined;
+    const options = { fieldManager: this.#manager, force, dryRun, signal: this.#signal };
+    try {
+      await this.#client.apply(resourceOf(object), object, options);
+    } catch (error) {
+      throw error instanceof ApiError && [400, 403, 409, 422].includes(error.status)
+        ? new Refused(object, error)
+        : error;
+    }
+  }
+}
+
+function issuedIn({ data = {} }: KubeObject): Issued {
+  const text = (key: string): string =>
+    Buffer.from((data as Record<string, string>)[key] ?? '', 'base64').toString('utf8');
+  return { token: text('token'), caPem: text('ca.crt') };
+}

@@ -1,0 +1,119 @@
+/** A command of helm, flux, argocd or kubectl, and the command lines after `kubectl convoy` that do the same. */
+type Row = readonly [typed: string, instead: readonly string[]];
+
+const APPLY = ['apply NAME -f CHART_FOLDER --values FILE', 'apply NAME --chart URL/CHART'];
+const FROM_GIT = ['apply NAME --git URL --path FOLDER'];
+const LIST = ['release get'];
+const STATUS = ['release status NAME'];
+const SYNC = ['release sync NAME --wait'];
+const HISTORY = ['release history NAME'];
+const DIFF = ['release diff NAME'];
+const DELETE = ['delete NAME'];
+const ROLLBACK = ['rollback NAME --to N'];
+const LOGS = ['release why NAME --logs'];
+const RENDER = ['render NAME'];
+
+/** `KIND` stands for a word of KINDS. The first row that fits counts, and the word after it is the NAME. */
+const ROWS: readonly Row[] = [
+  ['install', APPLY],
+  ['upgrade', APPLY],
+  ['uninstall', DELETE],
+  ['del', DELETE],
+  ['un', DELETE],
+  ['list', LIST],
+  ['ls', LIST],
+  ['template', ['render -f CHART_FOLDER']],
+  ['history', HISTORY],
+  ['hist', HISTORY],
+  ['rollback', ROLLBACK],
+  ['get manifest', RENDER],
+  ['get values', ['release get NAME -o yaml']],
+  ['diff upgrade', DIFF],
+  ['repo', ['apply NAME --chart URL/CHART']],
+  ['get clusters', ['cluster get']],
+  ['get fleets', ['fleet get']],
+  ['get', LIST],
+  ['reconcile source git', SYNC],
+  ['reconcile source helm', SYNC],
+  ['reconcile source oci', SYNC],
+  ['reconcile KIND', SYNC],
+  ['reconcile', SYNC],
+  ['suspend KIND', ['release suspend NAME']],
+  ['resume KIND', ['release resume NAME']],
+  ['diff KIND', DIFF],
+  ['build KIND', RENDER],
+  ['tree KIND', ['release status NAME -o wide']],
+  ['describe KIND', STATUS],
+  ['delete KIND', DELETE],
+  ['create KIND', FROM_GIT],
+  ['logs', LOGS],
+  ['bootstrap', ['install']],
+  ['check', ['doctor']],
+  ['app get', STATUS],
+  ['app list', LIST],
+  ['app sync', SYNC],
+  ['app wait', SYNC],
+  ['app diff', DIFF],
+  ['app history', HISTORY],
+  ['app rollback', ROLLBACK],
+  ['app create', FROM_GIT],
+  ['app delete', DELETE],
+  ['app manifests', RENDER],
+  ['app logs', LOGS],
+  ['app', ['release --help']],
+  ['rollout undo', ['rollback NAME']],
+  ['rollout status', ['release status NAME --watch']],
+  ['rollout history', HISTORY],
+  ['release list', LIST],
+  ['release ls', LIST],
+  ['release delete', DELETE],
+  ['release rollback', ['rollback NAME']],
+  ['release apply', ['apply NAME -f FOLDER']],
+  ['cluster list', ['cluster get']],
+  ['fleet list', ['fleet get']],
+];
+
+const KINDS = /^(ks|kustomizations?|hr|helmreleases?|releases?|apps?|applications?)$/;
+const TOOLS: readonly string[] = ['helm', 'flux', 'argocd'];
+
+/** Flags of the other tools that have no value. The parser would take the word after an unknown flag for its value. */
+export const OTHER_SWITCHES: readonly string[] = [
+  ...['install', 'i', 'atomic', 'debug', 'devel', 'generate-name', 'g', 'reuse-values', 'cleanup-on-fail'],
+  ...['keep-history', 'no-hooks', 'wait-for-jobs', 'with-source', 'verbose', 'grpc-web', 'core', 'insecure'],
+];
+
+/** With one of these flags, `install` and `upgrade` are meant as in helm, even without a NAME. */
+export const CHART_FLAGS: readonly string[] = [
+  'install',
+  'i',
+  'generate-name',
+  'g',
+  'values',
+  'set',
+  'chart',
+];
+
+/** The first words of the table, to find mistyped ones. */
+export function otherWords(): string[] {
+  return ROWS.map(([typed]) => typed.split(' ')[0] ?? '');
+}
+
+/** Removes the name of the tool from a pasted command. */
+export function withoutTool(words: readonly string[]): readonly string[] {
+  return TOOLS.includes(words[0] ?? '') ? words.slice(1) : words;
+}
+
+/** @returns the commands of Convoy for a command of another tool; none if the words are not known as one */
+export function equivalentsOf(words: readonly string[]): string[] {
+  for (const [typed, instead] of ROWS) {
+    const parts = typed.split(' ');
+    if (!parts.every((part, at) => (part === 'KIND' ? KINDS.test(words[at] ?? '') : part === words[at])))
+      continue;
+    const [name = '', number = ''] = words.slice(parts.length);
+    // Only a plain name is repeated: another word may be an address with a password.
+    const shown = typed !== 'repo' && /^[a-z0-9][-a-z0-9.]*$/.test(name) ? name : 'NAME';
+    const version = /^\d+$/.test(number) ? number : 'N';
+    return instead.map((line) => `kubectl convoy ${line.replace(/N$/, version).replace('NAME', shown)}`);
+  }
+  return [];
+}

@@ -1,0 +1,209 @@
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { parse } from 'yaml';
+import type { Cluster } from '../../../api/cluster.ts';
+import { RESOURCES } from '../../../api/group.ts';
+import { KubeClient } from '../../../kube/client.ts';
+import { connect } from '../../../kube/config/config.ts';
+import { untrustedConnection } from '../../../kube/config/contextConnection.ts';
+import { resourcePath, SERVICE_ACCOUNTS } from '../../../kube/resource.ts';
+import { ApiError } from '../../../kube/transport/errors.ts';
+import { createNamespace, useControlPlane, useOwnCluster } from '../../controlplane/fixture.ts';
+import { configMapYaml, createRelease, waitForReady } from '../../support/releases.ts';
+import { useOwnController } from '../../support/useController.ts';
+import { type Answer, useConvoy } from './plugin.ts';
+
+const home = useOwnCluster({ kwok: false });
+const target = useControlPlane({ kwok: false });
+beforeAll(() => home.kubectl('create', 'namespace', 'convoy-system'));
+useOwnController(home, [
+  '--allow-loopback-clusters',
+  '--leader-elect',
+  '--leader-elect-namespace=convoy-system',
+]);
+const convoy = useConvoy(home);
+
+let folder = '';
+const kubeconfig = (): string => join(folder, 'kubeconfig');
+
+interface Config {
+  clusters: { cluster: Record<string, string> }[];
+  users: { user: object }[];
+}
+
+/** One kubeconfig for both clusters. The certificate authority of `prod` is in a file. */
+beforeAll(async () => {
+  folder = await mkdtemp(join(tmpdir(), 'cluster-add-'));
+  const paths = {
+    home: home.kubeconfigPath,
+    prod: target().kubeconfigPath,
+    'home-guest': await home.kubeconfigFor('guest', []),
+    'prod-guest': await target().kubeconfigFor('guest', []),
+  };
+  const parts = await Promise.all(
+    Object.entries(paths).map(async ([name, path]) => {
+      const { clusters, users } = parse(await readFile(path, 'utf8')) as Config;
+      const cluster = clusters[0]?.cluster ?? {};
+      if (name !== 'prod') return { name, cluster, user: users[0]?.user };
+      await writeFile(join(folder, 'ca.crt'), cluster['certificate-authority-data'] ?? '', 'base64');
+      const inFile = { server: cluster['server'], 'certificate-authority': 'ca.crt' };
+      return { name, cluster: inFile, user: users[0]?.user };
+    }),
+  );
+  const config = {
+    clusters: parts.map(({ name, cluster }) => ({ name, cluster })),
+    users: parts.map(({ name, user }) => ({ name, user })),
+    contexts: parts.map(({ name }) => ({ name, context: { cluster: name, user: name } })),
+    'current-context': 'home',
+  };
+  await writeFile(kubeconfig(), JSON.stringify(config));
+});
+afterAll(() => rm(folder, { recursive: true }));
+
+const argsOf = (namespace: string, line: string): string[] =>
+  `cluster add -n ${namespace} --target-context prod ${line}`.split(' ');
+const add = (namespace: string, line: string): Promise<Answer> =>
+  convoy(argsOf(namespace, line), { kubeconfig: kubeconfig() });
+
+async function added(namespace: string, line: string): Promise<Answer> {
+  const answer = await add(namespace, line);
+  expect(answer.code, answer.stdout + answer.stderr).toBe(0);
+  // Every token of a ServiceAccount starts like this.
+  expect(answer.stdout + answer.stderr).not.toContain('eyJ');
+  return answer;
+}
+
+async function stored(namespace: string, name = 'prod'): Promise<{ text: string; keys: number }> {
+  const cluster = await home.api.must('GET', resourcePath(RESOURCES.Cluster, namespace, name));
+  const ref = (cluster as unknown as Cluster).spec?.kubeconfig?.secretRef;
+  const secret = await home.api.must('GET', `/api/v1/namespaces/${namespace}/secrets/${ref?.name}`);
+  const data = secret['data'] as Record<string, string>;
+  return { text: atob(data[ref?.key ?? ''] ?? ''), keys: Object.keys(data).length };
+}
+
+async function works({ text }: { text: string }): Promise<boolean> {
+  const transport = connect(await untrustedConnection(text), { userAgent: 'test' });
+  try {
+    await new KubeClient(transport).list(SERVICE_ACCOUNTS, { limit: 1 });
+    return true;
+  } catch (error) {
+    if (error instanceof ApiError && error.status === 401) return false;
+    throw error;
+  } finally {
+    await transport.close();
+  }
+}
+
+async function namesAt(path: string, namespace: string): Promise<string[]> {
+  const items = (await target().api.must('GET', path))['items'] as { metadata: { name: string } }[];
+  return items.map(({ metadata }) => metadata.name).filter((name) => name.includes(namespace));
+}
+const tokensOf = (namespace: string): Promise<string[]> =>
+  namesAt('/api/v1/namespaces/kube-system/secrets', namespace);
+
+async function ships(namespace: string, name: string, more = ''): Promise<void> {
+  const source = { inline: configMapYaml(name) + more };
+  const spec = { source, clusterRef: { name: 'prod' }, healthAssessment: {} };
+  await createRelease(home.api, { namespace, name, spec });
+  await waitForReady(home.api, { namespace, name }, 'Healthy');
+  await target().api.must('GET', `/api/v1/namespaces/${namespace}/configmaps/${name}`);
+}
+
+test('A Release is applied to an added cluster, also after its token is replaced', async () => {
+  const namespace = await createNamespace(home.api);
+  await added(namespace, 'prod --grant edit --label tier=1');
+  await ships(namespace, 'web', '---\n{apiVersion: v1, kind: Secret, metadata: {name: web}}\n');
+  const first = await stored(namespace);
+
+  expect((await added(namespace, 'prod --label zone=a')).stdout).toContain('1 revoked');
+  const { metadata } = await home.api.must('GET', resourcePath(RESOURCES.Cluster, namespace, 'prod'));
+  expect(metadata['labels']).toEqual({ tier: '1', zone: 'a' });
+  expect((await stored(namespace)).keys).toBe(1);
+  // The API server remembers a valid token for ten seconds.
+  await expect.poll(() => works(first), { timeout: 20_000, interval: 500 }).toBe(false);
+  await ships(namespace, 'shop');
+});
+
+test('An address that the controller cannot reach is reported, and a working Cluster keeps its token', async () => {
+  const namespace = await createNamespace(home.api);
+  const { server } = await untrustedConnection(await readFile(home.kubeconfigPath, 'utf8'));
+  const wrong = await add(namespace, `prod --grant edit --server ${server}`);
+  expect(wrong).toMatchObject({ code: 1, stderr: expect.stringContaining('add --server') as string });
+  await added(namespace, 'prod');
+  const good = await stored(namespace);
+
+  const again = await add(namespace, `prod --server ${server} --timeout 4s`);
+  expect(again).toMatchObject({ code: 124, stderr: expect.stringContaining('earlier kubeconfig') as string });
+  expect(await stored(namespace)).toEqual(good);
+  expect(await tokensOf(namespace)).toHaveLength(1);
+  await ships(namespace, 'web');
+});
+
+test('The address of --server is kept when the token is replaced', async () => {
+  const namespace = await createNamespace(home.api);
+  const { server } = await untrustedConnection(await readFile(target().kubeconfigPath, 'utf8'));
+  await added(namespace, `prod --grant edit --server ${server}/ --tls-server-name localhost`);
+  await added(namespace, 'prod');
+  const kept = await untrustedConnection((await stored(namespace)).text);
+  expect(kept).toMatchObject({ server: `${server}/`, serverName: 'localhost' });
+});
+
+test('After a kill the Cluster has a valid token, and the next run leaves only its own', async () => {
+  const namespace = await createNamespace(home.api);
+  await added(namespace, 'prod --grant edit');
+  for (const moment of ['✔ Accounts', '✔ Token', 'waiting for the controller', '✔ Cluster']) {
+    const running = convoy.start(argsOf(namespace, 'prod'), { kubeconfig: kubeconfig() });
+    await running.says(new RegExp(`${moment}|✔ Cluster`));
+    process.kill(running.pid, 'SIGKILL');
+    await running.ended;
+    expect(await works(await stored(namespace))).toBe(true);
+  }
+  await added(namespace, 'prod');
+  expect(await tokensOf(namespace)).toHaveLength(1);
+  expect((await stored(namespace)).keys).toBe(1);
+  await ships(namespace, 'web');
+});
+
+test('Two Clusters with one target keep their own tokens, and the last one takes a shared right back', async () => {
+  const namespace = await createNamespace(home.api);
+  const wide = (): Promise<string[]> =>
+    namesAt('/apis/rbac.authorization.k8s.io/v1/clusterrolebindings', `deployer-${namespace}`);
+  await added(namespace, 'prod --grant cluster-admin');
+  await added(namespace, 'twin --grant cluster-admin');
+  expect((await added(namespace, 'twin --grant edit')).stderr).toContain('Releases keep the rights of');
+  expect(await tokensOf(namespace)).toHaveLength(2);
+  await ships(namespace, 'web', `---\n{apiVersion: v1, kind: Namespace, metadata: {name: ${namespace}-b}}\n`);
+  expect(await wide()).toHaveLength(1);
+  await added(namespace, 'prod --grant edit');
+  expect(await wide()).toEqual([]);
+});
+
+test('A Cluster is not led to another cluster by mistake', async () => {
+  const namespace = await createNamespace(home.api);
+  await added(namespace, 'prod --grant edit');
+  const before = await stored(namespace);
+  expect((await add(namespace, 'prod --target-context home')).stderr).toContain('leads to another cluster');
+  expect(await stored(namespace)).toEqual(before);
+});
+
+test.each([
+  ['prod --grant edit --target-context prdo', 1, /--target-context prdo: [^]*no context "prdo"; it has home/],
+  ['prod --grant edit --target-context prod-guest', 1, /--target-context prod-guest: you lack the rights/],
+  ['prod --grant edit --context home-guest', 1, /you may not get, create, patch clusters/],
+  ['prod --grant edit --context prod --target-context home', 1, /Convoy is not installed/],
+  ['Prod --grant edit', 1, /Invalid value: "Prod/],
+  ['prod', 2, /requires --grant/],
+  ['prod --grant edit --label tier', 2, /KEY=VALUE/],
+  ['prod --grant edit --server http://127.0.0.1:1', 2, /must be an https address/],
+])('cluster add %s changes nothing', async (line, code, message) => {
+  const namespace = await createNamespace(home.api);
+  expect(await add(namespace, line)).toMatchObject({
+    code,
+    stderr: expect.stringMatching(message) as string,
+  });
+  expect(await namesAt('/api/v1/namespaces', namespace)).toEqual([]);
+  expect(await namesAt('/api/v1/namespaces/kube-system/serviceaccounts', namespace)).toEqual([]);
+  expect((await home.api.must('GET', `/api/v1/namespaces/${namespace}/secrets`))['items']).toEqual([]);
+});
