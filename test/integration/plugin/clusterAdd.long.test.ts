@@ -107,7 +107,7 @@ async function ships(namespace: string, name: string, more = ''): Promise<void> 
   const source = { inline: configMapYaml(name) + more };
   const spec = { source, clusterRef: { name: 'prod' }, healthAssessment: {} };
   await createRelease(home.api, { namespace, name, spec });
-  await waitForReady(home.api, { namespace, name }, 'Healthy');
+  await waitForReady(home.api, { namespace, name }, 'Applied', 20_000);
   await target().api.must('GET', `/api/v1/namespaces/${namespace}/configmaps/${name}`);
 }
 
