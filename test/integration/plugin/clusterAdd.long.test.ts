@@ -188,6 +188,15 @@ test('A Cluster is not led to another cluster by mistake', async () => {
   expect(await stored(namespace)).toEqual(before);
 });
 
+test('The label that the docs name selects the whole account', async () => {
+  const namespace = await createNamespace(home.api);
+  const { stdout } = await added(namespace, 'prod --grant none');
+  const account = /ServiceAccount (convoy-\S+)/.exec(stdout)?.[1] ?? '';
+  const kinds = 'serviceaccounts,secrets,roles,rolebindings,clusterroles,clusterrolebindings';
+  await target().kubectl('delete', kinds, '-A', '-l', `convoy.kumodo.io/cluster-access=${account}`);
+  expect(JSON.stringify(await target().kubectl('get', kinds, '-A', '-o', 'name'))).not.toContain(account);
+});
+
 test.each([
   ['prod --grant edit --target-context prdo', 1, /--target-context prdo: [^]*no context "prdo"; it has home/],
   ['prod --grant edit --target-context prod-guest', 1, /--target-context prod-guest: you lack the rights/],
