@@ -74,10 +74,12 @@ chart: install ## dist/chart/convoy: the Helm chart, with the same objects as `k
 
 # The address from which users will download the release. It is in the manifest for krew.
 RELEASE_URL ?= https://example.com/convoy/releases
+# The repository to which the image will be pushed, without a tag. The executables and the chart use it by default.
+RELEASE_IMAGE ?=
 
-release: install build ## dist/release: executables, archives, image, krew manifest, checksums and notes (RELEASE_URL=… for krew)
+release: install build ## dist/release: executables, archives, image, krew manifest, checksums and notes (RELEASE_URL=… for krew, RELEASE_IMAGE=HOST/REPOSITORY)
 	@signer="$$(node tools/programs/go.ts signer | tail -1)"; \
-	  node tools/release/main.ts "$$signer" '$(RELEASE_URL)'
+	  node tools/release/main.ts "$$signer" '$(RELEASE_URL)' '$(RELEASE_IMAGE)'
 
 generate: install ## CRDs, API reference, dashboard and alerts
 	@node tools/generate/generate.ts

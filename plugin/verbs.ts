@@ -592,6 +592,7 @@ export const VERBS: readonly Verb[] = [
     summary: 'Install Convoy in the cluster, and wait until it works',
     flags: [
       ...['namespace', 'namespaced', 'grant', 'team', 'members', 'image', 'push', 'filename'],
+      'image-pull-secret',
       ...['controller-arg', 'webhook-port', 'arch', 'force', 'timeout', 'dry-run', 'output', 'local'],
     ] as const,
     flagTexts: {
@@ -615,6 +616,7 @@ export const VERBS: readonly Verb[] = [
       'image',
       'push',
       'filename',
+      'image-pull-secret',
       'controller-arg',
       'webhook-port',
       'arch',

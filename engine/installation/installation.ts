@@ -11,6 +11,8 @@ export interface InstallSettings {
   /** Manage only the Releases in this namespace, without rights in others. */
   isNamespaced: boolean;
   image: string;
+  /** Names of the Secrets in that namespace with which nodes pull the image. */
+  imagePullSecrets?: readonly string[] | undefined;
   /** Those of the image; default: all that Convoy is built for. */
   architectures?: readonly string[] | undefined;
   /** Port of the pods of the webhook. */
@@ -145,7 +147,15 @@ function withSettings(program: KubeObject, settings: InstallSettings): KubeObjec
       args: [...args, `--listen=:${port}`],
       ports: ports.map((one) => ({ ...one, containerPort: port })),
     };
-  return withContainer(JSON.parse(placed) as KubeObject, { image, ...listening });
+  const changed = withContainer(JSON.parse(placed) as KubeObject, { image, ...listening });
+  return withPullSecrets(changed, settings.imagePullSecrets ?? []);
+}
+
+function withPullSecrets(program: KubeObject, names: readonly string[]): KubeObject {
+  if (names.length === 0) return program;
+  const { spec } = program as Deployment;
+  const pod = { ...spec.template.spec, imagePullSecrets: names.map((name) => ({ name })) };
+  return { ...program, spec: { ...spec, template: { ...spec.template, spec: pod } } };
 }
 
 /** The container of a Deployment. @param name needed for one from the cluster, which may have others */

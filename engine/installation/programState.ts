@@ -2,12 +2,18 @@ import type { KubeObject } from '../../api/object.ts';
 import { type PodGroup, podGroups, podGroupText } from '../pods/podGroups.ts';
 import type { Pod } from '../pods/podState.ts';
 
+/** What `install` and `upgrade` change in the pods of a program. */
+interface PodSpec {
+  containers: { image: string; args?: string[] }[];
+  imagePullSecrets?: { name: string }[];
+}
+
 /** A Deployment of Convoy. */
 export interface Program extends KubeObject {
   spec: {
     replicas?: number;
     paused?: boolean;
-    template: { spec: { containers: { image: string; args?: string[] }[] } };
+    template: { spec: PodSpec };
   };
   status?: {
     observedGeneration?: number;
@@ -35,6 +41,20 @@ export interface ProgramState {
 const NO_IMAGE: ReadonlySet<string> = new Set(['ImagePullBackOff', 'ErrImageNeverPull', 'InvalidImageName']);
 /** A first crash can pass, for example if rights were granted a moment later. */
 const CRASHES = 3;
+
+/** Pods of an earlier version have another image or other flags, or lack a pull secret. */
+export function isOfVersion({ spec }: Program, pod: Pod): boolean {
+  const has = new Set(partsOf(pod['spec'] ?? {}));
+  // A pod can have more: containers from a service mesh, and the pull secrets of its ServiceAccount.
+  return partsOf(spec.template.spec).every((part) => has.has(part));
+}
+
+function partsOf({ containers = [], imagePullSecrets = [] }: Partial<PodSpec>): string[] {
+  return [
+    ...containers.map(({ image, args }) => JSON.stringify([image, args])),
+    ...imagePullSecrets.map(({ name }) => name),
+  ];
+}
 
 /** One ready pod is enough, if no pod of an earlier version is left. @param pods of the present version */
 export function programState({ metadata, spec, status = {} }: Program, pods: readonly Pod[]): ProgramState {

@@ -24,6 +24,7 @@ import { CliProblem, usageProblem } from '../cli/problem.ts';
 import { CLIENT_VERSION } from '../cli/version.ts';
 import { type Session, withSession } from '../session/session.ts';
 import { askGrant } from './askGrant.ts';
+import { defaultImage, pullSecretsOf } from './image.ts';
 import { applyObjects, deleteInstalled, isEstablished, resourceOf, untilObject } from './objects.ts';
 import { untilReady } from './programs.ts';
 import { findRecords, type InstallRecord, writeRecord } from './record.ts';
@@ -136,7 +137,8 @@ function settingsOf(
   return {
     isNamespaced,
     namespace: flags.namespace ?? before?.settings.namespace ?? own,
-    image: flags.image ?? (before === undefined ? `convoy:${CLIENT_VERSION}` : nextImage(before)),
+    image: flags.image ?? (before === undefined ? defaultImage() : nextImage(before)),
+    imagePullSecrets: pullSecretsOf(flags.imagePullSecrets) ?? before?.settings.imagePullSecrets,
     architectures: flags.architectures.length > 0 ? flags.architectures : before?.settings.architectures,
     webhookPort: flags.webhookPort ?? before?.settings.webhookPort,
   };

@@ -1,5 +1,10 @@
 import type { KubeObject } from '../../api/object.ts';
-import { type Program, programState, type ProgramState } from '../../engine/installation/programState.ts';
+import {
+  isOfVersion,
+  type Program,
+  programState,
+  type ProgramState,
+} from '../../engine/installation/programState.ts';
 import type { Pod } from '../../engine/pods/podState.ts';
 import { type ApiResource, PODS } from '../../kube/resource.ts';
 import { Bell } from '../cli/live.ts';
@@ -51,7 +56,8 @@ export async function untilReady(
     for (;;) {
       const [deployment] = deployments.list();
       if (deployment === undefined) throw new CliProblem(`Deployment ${name} in ${namespace} was deleted`);
-      const state = programState(deployment, pods.list().filter(isOf(deployment)));
+      const current = pods.list().filter((pod) => isOfVersion(deployment, pod));
+      const state = programState(deployment, current);
       if (state.phase === 'ready') return state.text;
       if (state.phase === 'failed') throw await failure(session, deployment, state);
       note(state.text);
@@ -61,17 +67,6 @@ export async function untilReady(
     end.abort();
     await Promise.all([deployments.ended, pods.ended]);
   }
-}
-
-/** Pods of an earlier version have another image or other flags. */
-function isOf({ spec }: Program): (pod: Pod) => boolean {
-  const same = ({ image, args }: { image: string; args?: string[] }): string => JSON.stringify([image, args]);
-  const wanted = spec.template.spec.containers.map(same);
-  return (pod) => {
-    const { containers = [] } = (pod['spec'] ?? {}) as { containers?: { image: string; args?: string[] }[] };
-    // A service mesh adds containers to a pod.
-    return wanted.every((one) => containers.map(same).includes(one));
-  };
 }
 
 async function failure(
@@ -89,6 +84,7 @@ async function failure(
     return new CliProblem(`pods cannot get the image ${spec.template.spec.containers[0]?.image ?? ''}`, {
       why: [text],
       hints: [
+        ...loginHints(spec.template.spec.imagePullSecrets ?? [], namespace),
         'use an image that your nodes can pull: --image REGISTRY/convoy:VERSION',
         'or upload the image first, and use it: --push REGISTRY/REPOSITORY',
         'on a local cluster, load it: make image && kind load image-archive dist/convoy-image.tar',
@@ -104,4 +100,17 @@ async function failure(
         : `to see its log: kubectl -n ${namespace} logs ${pod} --previous`,
     ],
   });
+}
+
+function loginHints(secrets: readonly { name: string }[], namespace: string): string[] {
+  const names = secrets.map(({ name }) => name).join(' ');
+  if (names !== '')
+    return [
+      `check that --image-pull-secret names a login for this registry: kubectl -n ${namespace} get secret ${names}`,
+      `after you have fixed a Secret, pull again: kubectl -n ${namespace} rollout restart deployment convoy-controller convoy-webhook`,
+    ];
+  return [
+    'if the registry needs a login, name a Secret that has it: --image-pull-secret NAME',
+    `to create one: kubectl -n ${namespace} create secret docker-registry NAME --docker-server=HOST --docker-username=USER --docker-password=TOKEN`,
+  ];
 }

@@ -17,8 +17,15 @@ const SETTINGS = {
   architectures: ['MORE architectures'],
 };
 
-/** Writes the chart. @param folder is replaced */
-export async function writeChart(folder = CHART_FOLDER): Promise<string> {
+/**
+ * Writes the chart.
+ * @param folder is replaced
+ * @param image the default of the value `image`
+ */
+export async function writeChart(
+  folder: string = CHART_FOLDER,
+  image: string = `convoy:${packageJson.version}`,
+): Promise<string> {
   const manifests = await readManifests();
   const partsOf = (isNamespaced: boolean) => installation(manifests, { ...SETTINGS, isNamespaced });
   const { crds, healthRules } = partsOf(false);
@@ -28,7 +35,7 @@ export async function writeChart(folder = CHART_FOLDER): Promise<string> {
   const about = { apiVersion: 'v2', name, description, version, appVersion: version, type: 'application' };
   await writeFile(join(folder, 'Chart.yaml'), stringify({ ...about, kubeVersion: '>=1.30.0-0' }));
   const values = await readFile(join(import.meta.dirname, 'values.yaml'), 'utf8');
-  await writeFile(join(folder, 'values.yaml'), values.replaceAll('VERSION', version));
+  await writeFile(join(folder, 'values.yaml'), values.replace('IMAGE', image));
   await cp(join(import.meta.dirname, '..', '..', 'LICENSE'), join(folder, 'LICENSE'));
   for (const crd of crds)
     await writeFile(join(folder, 'crds', `${crd.metadata.name}.yaml`), documents([crd]));

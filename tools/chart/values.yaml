@@ -1,5 +1,5 @@
 # Image of the controller and the webhook.
-image: convoy:VERSION
+image: IMAGE
 # Those of the image; pods only run on such nodes.
 architectures: [amd64, arm64]
 # Such as [{name: registry}].

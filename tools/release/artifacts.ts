@@ -26,10 +26,10 @@ async function writeImage({ folder, version, say }: Release): Promise<void> {
 }
 
 /** Writes the Helm chart as `helm package` does. */
-async function packChart({ folder, version }: Release): Promise<void> {
+async function packChart({ folder, version, image }: Release): Promise<void> {
   const work = await mkdtemp(join(tmpdir(), 'convoy-chart-'));
   try {
-    await writeChart(join(work, 'convoy'));
+    await writeChart(join(work, 'convoy'), image);
     const files = (await readdir(work, { recursive: true })).toSorted();
     const file = join(folder, `convoy-${version}.tgz`);
     const fixed = { portable: true, noDirRecurse: true, mtime: new Date(0) };

@@ -17,6 +17,8 @@ export interface ExecutableOptions {
   node: string;
   /** A Node binary of the same version that runs here. */
   builder: string;
+  /** What `install` uses without `--image`. plugin/install/image.ts reads it. */
+  image: string;
 }
 
 /**
@@ -26,7 +28,7 @@ export interface ExecutableOptions {
 export async function buildExecutable(
   plugin: string,
   output: string,
-  { node, builder }: ExecutableOptions,
+  { node, builder, image }: ExecutableOptions,
 ): Promise<void> {
   const work = await mkdtemp(join(tmpdir(), 'convoy-executable-'));
   try {
@@ -35,9 +37,10 @@ export async function buildExecutable(
     if (end < 0) throw new Error(`${plugin} is not the bundled plugin: run \`make build\``);
     await writeFile(join(work, 'main.cjs'), program.slice(0, end), 'latin1');
     await writeFile(join(work, 'chunks'), program.slice(end), 'latin1');
+    await writeFile(join(work, 'image'), image);
     const config = {
       main: 'main.cjs',
-      assets: { chunks: 'chunks' },
+      assets: { chunks: 'chunks', image: 'image' },
       executable: node,
       output,
       disableExperimentalSEAWarning: true,

@@ -4,14 +4,15 @@ import packageJson from '../../package.json' with { type: 'json' };
 import { ARTIFACTS } from './artifacts.ts';
 import { checkRelease } from './check.ts';
 import { writeChecksums } from './checksums.ts';
-import type { Release } from './release.ts';
+import { type Release, releaseImage } from './release.ts';
 
-const [signer = '', url = ''] = process.argv.slice(2);
+const [signer = '', url = '', repository = ''] = process.argv.slice(2);
 const folder = join(import.meta.dirname, '..', '..', 'dist', 'release');
 const release: Release = {
   folder,
   version: packageJson.version,
   url,
+  image: releaseImage(repository, packageJson.version),
   signer,
   say: (line) => console.log(line),
 };

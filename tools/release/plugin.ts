@@ -26,13 +26,13 @@ export async function writePlugin(release: Release): Promise<void> {
 }
 
 async function writeFor(platform: Platform, nodes: string, release: Release): Promise<void> {
-  const { folder, version, signer, say } = release;
+  const { folder, version, image, signer, say } = release;
   const name = executableName(platform, version);
   say(`building ${name} …`);
   const node = await fetchNode(platform.node, nodes);
   const builder = await fetchNode(platform.builder, nodes);
   const executable = join(folder, name);
-  await buildExecutable(PLUGIN, executable, { node: node.program, builder: builder.program });
+  await buildExecutable(PLUGIN, executable, { node: node.program, builder: builder.program, image });
   if (platform.os === 'darwin') await sign(executable, signer);
   await writeArchive(`${executable}.tar.gz`, [
     { name: 'kubectl-convoy', source: executable, executable: true },

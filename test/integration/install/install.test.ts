@@ -118,10 +118,28 @@ test('If pods cannot get the image, install says so and names the flags that hel
   expect(stderr).toContain('pods cannot get the image registry.invalid/convoy:1');
   expect(stderr).toContain('--image');
   expect(stderr).toContain('--push');
+  expect(stderr).toContain('--image-pull-secret NAME');
   const changed = { metadata: { labels: { tier: 'front' } } };
   await plane.api.must('PATCH', `${releasesPath('default')}/hello`, changed);
   expect(await convoy(['install', '--image', 'convoy:0.1.0'])).toMatchObject({ code: 0 });
 });
+
+test(
+  'An installation without pull secrets gets one, keeps it in an upgrade, and loses it by an empty value',
+  async () => {
+    const { plane, convoy } = cluster;
+    const secretsAfter = async (...flags: string[]): Promise<string> => {
+      const { code, stderr } = await convoy(['upgrade', ...flags]);
+      expect(code, stderr).toBe(0);
+      const names = '--output=jsonpath={.items[*].spec.template.spec.imagePullSecrets[*].name}';
+      return (await plane.kubectl('get', 'deployments', '-n', 'convoy-system', names)).trim();
+    };
+    expect(await secretsAfter('--image-pull-secret', 'login')).toBe('login login');
+    expect(await secretsAfter()).toBe('login login');
+    expect(await secretsAfter('--image-pull-secret=')).toBe('');
+  },
+  BLOCK_MS,
+);
 
 test('Uninstall removes Convoy, and keeps Releases and their objects', async () => {
   const { plane, convoy } = cluster;

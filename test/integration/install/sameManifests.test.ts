@@ -80,8 +80,16 @@ test('The values of the Helm chart change the Deployments', async () => {
 });
 
 test('The Helm chart has the settings of the flags, and takes variables, volumes and a CA', async () => {
-  const flags = ['--webhook-port=10250', '--arch=arm64', '--controller-arg=--concurrency=4'];
-  const values = 'webhook.port=10250,architectures={arm64},controller.args={--concurrency=4}';
+  const flags = [
+    '--webhook-port=10250',
+    '--arch=arm64',
+    '--controller-arg=--concurrency=4',
+    '--image-pull-secret=a',
+    '--image-pull-secret=b',
+    '--image-pull-secret=a',
+  ];
+  const values =
+    'webhook.port=10250,architectures={arm64},controller.args={--concurrency=4},imagePullSecrets[0].name=a,imagePullSecrets[1].name=b';
   expect(await charted('convoy-system', `--set=${values}`)).toEqual(
     without(await installed(...flags), new Set(['Namespace'])),
   );
@@ -98,6 +106,18 @@ test('The Helm chart has the settings of the flags, and takes variables, volumes
   ])
     expect(text).toContain(part);
   expect(text).not.toContain('sync-wave.convoy');
+});
+
+test('A pull secret that cannot be the name of a Secret is refused', async () => {
+  await expect(installed('--image-pull-secret=a,b')).rejects.toThrow(
+    'invalid value "a,b" for --image-pull-secret',
+  );
+});
+
+test('The chart of a release has the image of that release', async () => {
+  const released = await writeChart(join(folder, 'released'), 'registry.example/tools/convoy:1.2.3');
+  const { stdout } = await run('helm', ['template', released, '--kube-version=1.30'], { maxBuffer: 2 ** 26 });
+  expect(stdout.match(/image: .?registry\.example\/tools\/convoy:1\.2\.3/g)).toHaveLength(2);
 });
 
 test('An installation for one namespace has no rights to write in others', async () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { programState } from '../../../../engine/installation/programState.ts';
+import { isOfVersion, programState } from '../../../../engine/installation/programState.ts';
 
 test.each([
   [{ replicas: 2, updatedReplicas: 2, availableReplicas: 0 }, 'starting', '0 of 2 pods are ready'],
@@ -41,4 +41,22 @@ test.each([
   };
   const state = programState(program, []);
   expect([state.phase, state.start]).toEqual([phase, start]);
+});
+
+test.each([
+  [[], false],
+  [['mistyped'], false],
+  [['login'], true],
+  [['login', 'of-the-account'], true],
+])('If a program gets the pull secret "login", a pod with %j is of its version: %s', (names, isCurrent) => {
+  const containers = [{ image: 'convoy:1' }];
+  const metadata = { name: 'convoy-controller' };
+  const spec = { template: { spec: { containers, imagePullSecrets: [{ name: 'login' }] } } };
+  const pod = { containers, imagePullSecrets: names.map((name) => ({ name })) };
+  expect(
+    isOfVersion(
+      { apiVersion: 'apps/v1', kind: 'Deployment', metadata, spec },
+      { apiVersion: 'v1', kind: 'Pod', metadata, spec: pod },
+    ),
+  ).toBe(isCurrent);
 });

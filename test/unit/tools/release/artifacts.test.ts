@@ -9,6 +9,7 @@ import { sha256, writeChecksums } from '../../../../tools/release/checksums.ts';
 import { writeKrewManifest } from '../../../../tools/release/krew.ts';
 import { verifyIntegrity } from '../../../../tools/programs/nodes.ts';
 import { releaseNotes } from '../../../../tools/release/notes.ts';
+import { releaseImage } from '../../../../tools/release/release.ts';
 import { executableName, PLATFORMS } from '../../../../tools/programs/platforms.ts';
 
 let folder = '';
@@ -51,6 +52,20 @@ describe('The krew manifest', () => {
       bin: 'kubectl-convoy',
     });
   });
+});
+
+describe('The default image', () => {
+  it('is that of the given repository, or else that of the archive', () => {
+    expect(releaseImage('registry.example:5000/a/b', '1.2.3')).toBe('registry.example:5000/a/b:1.2.3');
+    expect(releaseImage('', '1.2.3')).toBe('convoy:1.2.3');
+  });
+
+  it.for(['registry.example/Owner/convoy', 'registry.example/convoy:1', 'convoy'])(
+    'cannot be in %s',
+    (text) => {
+      expect(() => releaseImage(text, '1.2.3')).toThrow('use HOST/REPOSITORY');
+    },
+  );
 });
 
 describe('The checksums', () => {

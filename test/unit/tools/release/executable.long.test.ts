@@ -14,8 +14,9 @@ afterAll(() => rm(folder, { recursive: true, force: true }));
 test('The plugin runs as a single executable, also commands that need packed packages', async () => {
   const plugin = join(folder, 'plugin');
   const executable = join(folder, 'kubectl-convoy');
+  const image = 'registry.example/tools/convoy:1.2.3';
   await buildPlugin(plugin);
-  await buildExecutable(plugin, executable, { node: process.execPath, builder: process.execPath });
+  await buildExecutable(plugin, executable, { node: process.execPath, builder: process.execPath, image });
   // Without a PATH, so that no other Node can help. Node reports with NODE_DEBUG_NATIVE if it cannot use the compiled code.
   const env = { NODE_DEBUG_NATIVE: 'SEA' };
   const version = await run(executable, ['version', '--client'], { env });
@@ -25,4 +26,8 @@ test('The plugin runs as a single executable, also commands that need packed pac
     env,
   });
   expect(health.stdout).toContain('condition Ready');
+  const installed = async (...flags: string[]): Promise<string> =>
+    (await run(executable, ['install', '--dry-run', ...flags], { env: {}, maxBuffer: 2 ** 26 })).stdout;
+  expect(await installed()).toContain(`image: ${image}\n`);
+  expect(await installed('--image=other:1')).not.toContain(image);
 });

@@ -1,0 +1,29 @@
+import type * as sea from 'node:sea';
+import { usageProblem } from '../cli/problem.ts';
+import { CLIENT_VERSION } from '../cli/version.ts';
+
+const SECRET_NAME = /^(?=.{1,253}$)[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*$/;
+
+/** The image of a new installation: that of the release in an executable (tools/release/executable.ts), else that of `make image`. */
+export function defaultImage(): string {
+  // The first versions of Node 20 have neither this function nor this module, and are in no executable.
+  const { getBuiltinModule } = process as { getBuiltinModule?: (name: 'node:sea') => typeof sea };
+  const executable = getBuiltinModule?.('node:sea');
+  return executable?.isSea() === true ? executable.getAsset('image', 'utf8') : `convoy:${CLIENT_VERSION}`;
+}
+
+/**
+ * The Secrets of `--image-pull-secret`, each once. An empty value names none.
+ * @returns undefined without the flag
+ * @throws CliProblem if a value cannot be the name of a Secret
+ */
+export function pullSecretsOf(values: readonly string[]): string[] | undefined {
+  if (values.length === 0) return undefined;
+  const names = [...new Set(values)].filter((name) => name !== '');
+  const invalid = names.find((name) => !SECRET_NAME.test(name));
+  if (invalid === undefined) return names;
+  throw usageProblem(
+    `invalid value ${JSON.stringify(invalid)} for --image-pull-secret`,
+    'use the name of a Secret in the namespace of the controller, and repeat the flag for more',
+  );
+}
