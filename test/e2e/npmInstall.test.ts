@@ -14,17 +14,19 @@ import { LONG_ONLY, someOf } from '../support/size.ts';
 const ROOT = join(import.meta.dirname, '../..');
 const LIMIT_MS = 600_000;
 
-/** Each installs all packages of the project. */
-const SOURCES: readonly (readonly [string, () => Promise<string>])[] = [
+const GIT_URL = `git+file://${ROOT}`;
+
+/** The arguments of `npm install`, as in docs/install.md. Each installs all packages of the project. */
+const SOURCES: readonly (readonly [string, () => Promise<string[]>])[] = [
   [
     'a tarball from a fresh clone',
     async () => {
       const clone = await outsideFolder();
       await asUser(clone, 'git', 'clone', ROOT, '.');
-      return join(clone, (await asUser(clone, 'npm', 'pack', '--silent')).trim());
+      return [join(clone, (await asUser(clone, 'npm', 'pack', '--silent')).trim())];
     },
   ],
-  ['a git URL', () => Promise.resolve(`git+file://${ROOT}`)],
+  ['a git URL', () => Promise.resolve(['--allow-git=root', `--allow-scripts=${GIT_URL}`, GIT_URL])],
 ];
 
 describe('npm install --global', { ...LONG_ONLY, timeout: LIMIT_MS }, () => {
@@ -33,8 +35,8 @@ describe('npm install --global', { ...LONG_ONLY, timeout: LIMIT_MS }, () => {
   });
 });
 
-async function expectWorkingPlugin(folder: string, source: string): Promise<void> {
-  await asUser(folder, 'npm', 'install', '--global', '--prefix=global', source);
+async function expectWorkingPlugin(folder: string, source: readonly string[]): Promise<void> {
+  await asUser(folder, 'npm', 'install', '--global', '--prefix=global', ...source);
   expect(existsSync(join(folder, 'global/lib/node_modules/convoy/node_modules'))).toBe(false);
 
   const plugin = join(folder, 'global/bin/kubectl-convoy');

@@ -81,7 +81,9 @@ describe('npm', () => {
     await asUser(root, 'git', 'add', '.');
     await asUser(root, 'git', ...settings.flatMap((one) => ['-c', one]), 'commit', '--message=all');
 
-    await asUser(folder, 'npm', 'install', '--global', '--offline', '--prefix=global', `git+file://${root}`);
+    const url = `git+file://${root}`;
+    const flags = ['--global', '--offline', '--prefix=global', '--allow-git=root', `--allow-scripts=${url}`];
+    await asUser(folder, 'npm', 'install', ...flags, url);
 
     for (const command of ['kubectl-convoy', 'kubectl_complete-convoy'])
       expect(await asUser(folder, join(folder, 'global/bin', command))).toBe('built\n');
