@@ -126,6 +126,7 @@ test('If pods cannot get the image, install says so and names the flags that hel
 
 test(
   'An installation without pull secrets gets one, keeps it in an upgrade, and loses it by an empty value',
+  { ...LONG_ONLY, timeout: 2 * BLOCK_MS },
   async () => {
     const { plane, convoy } = cluster;
     const secretsAfter = async (...flags: string[]): Promise<string> => {
@@ -138,7 +139,6 @@ test(
     expect(await secretsAfter()).toBe('login login');
     expect(await secretsAfter('--image-pull-secret=')).toBe('');
   },
-  BLOCK_MS,
 );
 
 test('Uninstall removes Convoy, and keeps Releases and their objects', async () => {

@@ -51,9 +51,9 @@ describe('npm', () => {
     const root = await smallCheckout(await outsideFolder());
     expect(existsSync(join(root, 'dist'))).toBe(false);
 
-    const [packed] = JSON.parse(await asUser(root, 'npm', 'pack', '--json', '--silent')) as {
-      files: { path: string }[];
-    }[];
+    // npm 12 prints an object, earlier versions a list.
+    const printed = await asUser(root, 'npm', 'pack', '--json', '--silent');
+    const [packed] = Object.values(JSON.parse(printed) as Record<string, { files: { path: string }[] }>);
     expect(packed?.files.map(({ path }) => path).toSorted()).toEqual([
       'dist/kubectl-convoy',
       'dist/kubectl_complete-convoy',
