@@ -51,9 +51,9 @@ describe('npm', () => {
     const root = await smallCheckout(await outsideFolder());
     expect(existsSync(join(root, 'dist'))).toBe(false);
 
-    const [packed] = JSON.parse(await asUser(root, 'npm', 'pack', '--json', '--silent')) as {
-      files: { path: string }[];
-    }[];
+    // npm 12 prints an object, earlier versions a list.
+    const printed = await asUser(root, 'npm', 'pack', '--json', '--silent');
+    const [packed] = Object.values(JSON.parse(printed) as Record<string, { files: { path: string }[] }>);
     expect(packed?.files.map(({ path }) => path).toSorted()).toEqual([
       'dist/kubectl-convoy',
       'dist/kubectl_complete-convoy',
@@ -81,7 +81,9 @@ describe('npm', () => {
     await asUser(root, 'git', 'add', '.');
     await asUser(root, 'git', ...settings.flatMap((one) => ['-c', one]), 'commit', '--message=all');
 
-    await asUser(folder, 'npm', 'install', '--global', '--offline', '--prefix=global', `git+file://${root}`);
+    const url = `git+file://${root}`;
+    const flags = ['--global', '--offline', '--prefix=global', '--allow-git=root', `--allow-scripts=${url}`];
+    await asUser(folder, 'npm', 'install', ...flags, url);
 
     for (const command of ['kubectl-convoy', 'kubectl_complete-convoy'])
       expect(await asUser(folder, join(folder, 'global/bin', command))).toBe('built\n');
