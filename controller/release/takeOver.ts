@@ -9,15 +9,31 @@ import { type ApiResource, SECRETS } from '../../kube/resource.ts';
 import { isForbidden } from '../../kube/transport/errors.ts';
 import { holdFinalizer, releaseFinalizer } from '../base/own.ts';
 import type { Services } from '../run/services.ts';
+import { StoredRelease } from '../run/run.ts';
 
 const CONCURRENCY = 4;
+
+/** Continues a Release after a command with `--local`, or in one. @returns it as it is now */
+export async function takeOver(services: Services, release: Release): Promise<Release> {
+  return await withoutGap(services, await withFinalizers(services, release));
+}
+
+/** No wave was applied since the last command, so a rollout with waves left gets its whole time again. */
+async function withoutGap(services: Services, release: Release): Promise<Release> {
+  const { status = {} } = release;
+  const { local, attempt, rollout } = status;
+  const isContinued = local !== undefined && local.at !== services.command?.startedAt;
+  if (!isContinued || attempt?.kind !== 'Sync' || rollout?.state !== 'Progressing') return release;
+  const stored = new StoredRelease(services, release);
+  await stored.write({ ...status, rollout: { ...rollout, startedAt: services.now().toISOString() } });
+  return stored.release;
+}
 
 /**
  * A Release and its records have a finalizer only while an installed controller manages them. This adds it after a command with
  * `--local`, and removes it in such a command.
- * @returns the Release as it is now
  */
-export async function takeOver({ home: { client }, command }: Services, release: Release): Promise<Release> {
+async function withFinalizers({ home: { client }, command }: Services, release: Release): Promise<Release> {
   const { metadata, status } = release;
   if (metadata.deletionTimestamp !== undefined) return release;
   if (command === undefined) {

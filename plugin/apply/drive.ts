@@ -17,6 +17,7 @@ import { type Driving, type LocalController } from '../local/process.ts';
 import { commandsForAdministrator, lacksRights, Rights } from '../local/rights.ts';
 import { ruleSetsFor } from '../session/ruleSets.ts';
 import { type Session, withSession } from '../session/session.ts';
+import { waitsFor } from '../release/syncPage.ts';
 
 const DEFAULT_TIMEOUT_MS = 600_000;
 
@@ -117,10 +118,15 @@ export class Driver {
       } catch (error) {
         if (interrupted.aborted) io.stderr.write(`Interrupted: ${rest}.\n`);
         if (error !== timeout.reason) throw interrupted.aborted ? interrupted.reason : error;
+        const found = await Promise.allSettled(work.releases.map(({ metadata }) => this.find(metadata)));
+        const why = found.flatMap((one) =>
+          one.status === 'fulfilled' && one.value ? waitsFor(one.value) : [],
+        );
         const names = work.releases.map(
           ({ metadata: { name, namespace = '' } }) => `${name} -n ${namespace}`,
         );
         throw new CliProblem(`the command did not finish within ${formatDuration(limitMs)}`, {
+          why,
           hints: [
             rest,
             ...names.map((name) => `to see what it waits for: kubectl convoy release why ${name}`),

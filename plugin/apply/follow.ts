@@ -17,7 +17,7 @@ import { verdictOn, type Written } from './verdict.ts';
 
 const CLOCK_MS = 1_000;
 /** For a controller that nobody has seen. */
-export const PATIENCE_MS = 15_000;
+const PATIENCE_MS = 15_000;
 const WAITS_FOR_OTHERS: ReadonlySet<string> = new Set(['WaitingForDependency', 'WaitingForClusterWave']);
 
 /** Thrown if no controller has reacted. */

@@ -64,7 +64,8 @@ export async function writeRelease(
       why: [error.serverMessage],
       hints: isOld
         ? [
-            'the CRDs are older than this plugin. An administrator can upgrade them: kubectl convoy upgrade, or kubectl convoy install --local',
+            'the CRDs are older than this plugin. An administrator can upgrade them: kubectl convoy upgrade',
+            'or, without an installation: kubectl convoy install --local',
           ]
         : explain(error).hints,
       cause: error,

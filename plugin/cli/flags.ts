@@ -135,7 +135,7 @@ export const FLAGS = {
   image: {
     type: 'string',
     value: 'IMAGE',
-    description: 'Image of the controller and the webhook (default convoy:VERSION)',
+    description: 'Image of the controller and the webhook (default: that of this release)',
   },
   push: {
     type: 'string',

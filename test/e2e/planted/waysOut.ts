@@ -56,7 +56,7 @@ function linesOf(
     ...path,
     ...(isNamed || positional === '<NAME>' ? [NAME] : []),
     ...form.split(' ').filter((word) => word !== ''),
-    ...(has('namespace') && !has('dry-run') ? ['-n', namespace] : []),
+    ...(has('namespace') && path[0] !== 'install' ? ['-n', namespace] : []),
     ...(isOffline === true && has('filename') ? ['-f', folder] : []),
     ...(has('reason') ? ['--reason', 'test'] : []),
     ...(has('timeout') ? ['--timeout', '1s'] : []),
@@ -71,7 +71,11 @@ export async function ofCommands(
   which = /./,
 ): Promise<Outputs> {
   const verbs = VERBS.filter(({ path }) => which.test(path.join(' ')) && !ELSEWHERE.has(path.join(' ')));
-  const lines = verbs.flatMap((verb) => linesOf(verb, namespace, folder));
+  // The pin of a rollback would keep the others from reading the source.
+  const isLast = ({ path }: Verb): number => Number(path[0] === 'rollback');
+  const lines = verbs
+    .toSorted((a, b) => isLast(a) - isLast(b))
+    .flatMap((verb) => linesOf(verb, namespace, folder));
   const outputs: Outputs = {};
   for (const line of lines) {
     const { code, stdout, stderr } = await convoy(line);

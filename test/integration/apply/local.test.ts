@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { symlink } from 'node:fs/promises';
+import { readFile, symlink } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { useControlPlane, useNamespace } from '../../controlplane/fixture.ts';
@@ -10,6 +10,7 @@ import { configMapYaml, releasesPath } from '../../support/releases.ts';
 import { LONG_ONLY, someOf } from '../../support/size.ts';
 import { useConvoy } from '../plugin/plugin.ts';
 import { chartWith, ends, folderWith, objectsIn, version, versionsOf } from './fixture.ts';
+import { deploymentIn, sourceOf } from '../../support/wavedObjects.ts';
 
 // A cluster without Convoy: the first test installs its CRDs.
 const plane = useControlPlane();
@@ -201,6 +202,33 @@ describe('With --local', LONG_ONLY, () => {
     expect(await ends(0, convoy(['release', 'get', '-n', namespace()]))).toMatch(/app +False/);
     await ends(124, convoy([...line, '--timeout', '1s']));
     await ends(0, convoy(line));
+  });
+
+  test('the time between two commands does not make a good version miss its deadline', async () => {
+    await ends(0, apply('-f', await version(1)));
+    const waves = [0, 1].map((wave) =>
+      deploymentIn({ wave, strategy: 'waitForHealthy' }, `w${wave}`, { delay: '3s' }),
+    );
+    const line = lineOf('apply', '-f', await folderWith({ 'app.yaml': sourceOf(...waves) }));
+    const first = convoy.start(line);
+    await first.says('WaitingForWaveHealth');
+    first.interrupt();
+    await first.ended;
+    const status = { rollout: { startedAt: '2020-01-01T00:00:00Z' } };
+    await cluster.api.must('PATCH', `${releasesPath(namespace())}/app/status`, { status });
+    await ends(0, convoy(line));
+  });
+
+  test('the commands of the README roll a folder out, take a broken one back, and delete it', async () => {
+    const readme = await readFile(new URL('../../../README.md', import.meta.url), 'utf8');
+    const [good = [], broken = [], remove = []] = Array.from(
+      readme.matchAll(/^ {4}kubectl convoy (\w+ web .*)/gm),
+      ([, line = '']) => [...line.split(' '), '-n', namespace()],
+    );
+    await ends(0, convoy(good));
+    expect(await ends(1, convoy(broken))).toMatch(/was rolled back[^]*ImagePullBackOff/);
+    await ends(0, convoy(remove));
+    expect(await objects()).toEqual({});
   });
 
   test('a controller that comes later takes over: no pod restarts, no hook runs, and --local is refused', async () => {
