@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto';
-import { basename, join } from 'node:path';
+import { basename, join, parse } from 'node:path';
 import { build, type BuildOptions, type Plugin, transform } from 'esbuild';
 import { ALIASES } from '../bundle/aliases.ts';
 
@@ -39,7 +39,7 @@ export async function programOf(
   others: Readonly<Record<string, string>> = {},
 ): Promise<string> {
   const chunks = await chunksOf([entry, ...Object.values(others)], additions);
-  const chunkOf = (file: string): string => JSON.stringify(`./${basename(file, '.ts')}.js`);
+  const chunkOf = (file: string): string => JSON.stringify(`./${parse(file).name}.js`);
   const chosen = Object.entries(others).map(
     ([word, file]) => `process.argv[2] === ${JSON.stringify(word)} ? ${chunkOf(file)} : `,
   );

@@ -64,6 +64,8 @@ function installPackages() {
   // These override what the environment has inherited from the command of the user.
   const settings = ['--global=false', '--location=project', `--prefix=${ROOT}`, '--dry-run=false'];
   const packages = ['--include=dev', '--include=optional', '--install-links=false', '--ignore-scripts'];
+  // npm rejects this setting of the user's command in a project.
+  delete env.npm_config_allow_scripts;
   run(process.execPath, [env.npm_execpath, 'ci', ...settings, ...packages, '--loglevel=error']);
   linkNode();
   if (existsSync(NODE)) return;
