@@ -11,7 +11,7 @@ import type { Metrics } from './base/metrics.ts';
 import { Controller } from './controller.ts';
 import { leaseOf } from './leadership.ts';
 import type { Options } from './options.ts';
-import { Renderer } from './render/renderer.ts';
+import type { Renderer } from './render/renderer.ts';
 import { openStore } from './store/open.ts';
 import { ChartOutputs } from './store/outputs.ts';
 import { Renders } from './store/renders.ts';

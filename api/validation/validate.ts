@@ -10,15 +10,21 @@ const compiled = new Map<ConvoyKind, Promise<ValidateFunction>>();
 /**
  * Validates an object of a Convoy kind against its full schema: types, limits, unknown fields and all rules except
  * transition rules. The schemas and ajv are loaded on the first call, to keep the start of the program fast.
- * @param isOnly no other objects follow, so it is faster to compile only what this one needs
  * @returns all errors, sorted by path; empty if the object is valid
  */
-export async function validate(object: unknown, isOnly = false): Promise<FieldError[]> {
+export async function validate(object: unknown): Promise<FieldError[]> {
+  return await errorsOf(object, validator);
+}
+
+/** The same if no other objects follow: it is faster to compile only what this one needs. */
+export async function validateOnce(object: unknown): Promise<FieldError[]> {
+  return await errorsOf(object, async (kind) => (await import('./ajv.ts')).compile(kind, object));
+}
+
+async function errorsOf(object: unknown, validatorOf: typeof validator): Promise<FieldError[]> {
   const identity = identify(object);
   if ('problem' in identity) return [identity.problem];
-  const check = isOnly
-    ? (await import('./ajv.ts')).compile(identity.kind, object)
-    : await validator(identity.kind);
+  const check = await validatorOf(identity.kind);
   return check(object) ? [] : readable((check.errors ?? []).map(problemOf));
 }
 

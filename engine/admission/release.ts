@@ -11,15 +11,16 @@ import { type Review, reviewSchema } from './review.ts';
 import { selectorProblems } from './selectors.ts';
 import { waitWarnings } from './waits.ts';
 import { contentTypeOf } from '../source/contentType.ts';
+import { validate } from '../../api/validation/validate.ts';
 
-/** Reviews a Release, see reviewObject. @param isOnly see validate */
+/** Reviews a Release, see reviewObject. @param check of the schema */
 export async function reviewRelease(
   release: KubeObject,
   namespace: string,
   limits: Partial<RenderLimits> = {},
-  isOnly = false,
+  check = validate,
 ): Promise<Review> {
-  const { problems } = await reviewSchema(release, isOnly);
+  const { problems } = await reviewSchema(release, check);
   const warnings = annotationNameWarnings(release.metadata, 'Release');
   // The checks below rely on the types of the schema.
   if (problems.length > 0) return { problems, warnings };

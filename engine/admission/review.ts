@@ -12,9 +12,9 @@ export interface Review {
 }
 
 /** Validates an object against the schema of its kind, without the status, which users do not write. */
-export async function reviewSchema(object: KubeObject, isOnly = false): Promise<Review> {
+export async function reviewSchema(object: KubeObject, check = validate): Promise<Review> {
   const written = Object.fromEntries(Object.entries(object).filter(([field]) => field !== 'status'));
-  const problems = await validate(written, isOnly);
+  const problems = await check(written);
   return {
     problems: problems.map(({ path, message }) => (path === '' ? message : `${path}: ${message}`)),
     warnings: [],

@@ -17,7 +17,7 @@ const REVIEWS: Readonly<
 > = {
   Release: reviewRelease,
   // Everything else about a Cluster depends on its Secret and is reported in its status.
-  Cluster: reviewSchema,
+  Cluster: (cluster) => reviewSchema(cluster),
   GlobalHealthRuleSet: reviewRuleSet,
   Fleet: reviewFleet,
   FleetAction: reviewFleetAction,

@@ -13,6 +13,7 @@ import { missingRight, readInventory } from '../session/inventory.ts';
 import type { Driver } from './drive.ts';
 import { asIfUploaded } from './uploads.ts';
 import type { Wanted } from './wanted.ts';
+import { validateOnce } from '../../api/validation/validate.ts';
 
 /** What is known about a Release before it is written. */
 export interface Checked {
@@ -26,7 +27,7 @@ export interface Checked {
 /** Checks a Release with the rules of the webhook. @returns the warnings @throws CliProblem */
 export async function review({ release }: Pick<Wanted, 'release'>): Promise<string[]> {
   const { name, namespace = 'default' } = release.metadata;
-  const { problems, warnings } = await reviewRelease(release, namespace, {}, true);
+  const { problems, warnings } = await reviewRelease(release, namespace, {}, validateOnce);
   if (problems.length === 0) return warnings;
   throw new CliProblem(`Release ${name} would be invalid, so nothing was changed`, {
     why: problems,

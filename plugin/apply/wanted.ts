@@ -143,7 +143,7 @@ function withValues(
   { flags, named, written }: Wish,
 ): { spec: ReleaseSpec; uploads: KubeObject[]; notes: string[] } {
   const { spec } = release;
-  const { values, valuesFiles, valuesSource, set, setString, ...others } = spec.content?.helm ?? {};
+  const { values, valuesFiles, valuesSource: _, set, setString, ...others } = spec.content?.helm ?? {};
   const hasValues = (values ?? valuesFiles ?? set ?? setString) !== undefined;
   if (!namesValues(flags) && !(flags.resetValues && hasValues))
     return {

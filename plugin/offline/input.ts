@@ -87,8 +87,8 @@ function onlyReleases(texts: readonly TextFile[]): Release[] {
 }
 
 export async function checkRelease(release: Release): Promise<void> {
-  const { validate } = await import('../../api/validation/validate.ts');
-  const problems = await validate(release, true);
+  const { validateOnce } = await import('../../api/validation/validate.ts');
+  const problems = await validateOnce(release);
   const why = problems.map(({ path, message }) => (path === '' ? message : `${path}: ${message}`));
   if (why.length === 0) return;
   throw new CliProblem(`${describe(keyOf(release))} is invalid`, {

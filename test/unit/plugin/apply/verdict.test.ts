@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Release, ReleaseStatus } from '../../../../api/release.ts';
+import { type Condition, type Release, type ReleaseStatus } from '../../../../api/release.ts';
 import { ROLLBACK_AHEAD } from '../../../../engine/rollout/decide.ts';
 import { verdictOn } from '../../../../plugin/apply/verdict.ts';
 import { before, condition, digest, release } from '../release.ts';
@@ -9,7 +9,7 @@ const spec: Release['spec'] = {
   healthAssessment: { deadline: '1m' },
   failurePolicy: { rollback: 'OnWaveFailure' },
 };
-const ready = (reason: string, is: 'True' | 'False' = 'False') => ({
+const ready = (reason: Condition['reason'], is: 'True' | 'False' = 'False') => ({
   conditions: [condition('Ready', is, reason)],
 });
 const rollout = (state: string, message = '') => ({
