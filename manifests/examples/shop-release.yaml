@@ -1,4 +1,5 @@
-# The shop. Its manifests are in a ConfigMap, which you create from the files in manifests/examples/shop:
+# The shop as a Release written by hand; `kubectl convoy apply shop -f manifests/examples/shop` needs none.
+# Its manifests are in a ConfigMap, which you create from the files in manifests/examples/shop:
 #   kubectl create configmap shop --from-file=manifests/examples/shop --dry-run=client -o yaml |
 #     kubectl apply --server-side -f -
 #   kubectl label configmap shop example.com/content=shop
@@ -12,39 +13,15 @@ spec:
       selector:
         matchLabels:
           example.com/content: shop
-  # Lets waves wait until the previous wave is healthy. Objects that no mutation selects are in wave 0: the namespace, types,
-  # accounts, settings and network policies.
+  # Lets waves wait until the previous wave is healthy. The annotations of the manifests set the waves; objects without them
+  # are in wave 0: the namespace, types, accounts, settings and network policies.
   healthAssessment: {}
   mutations:
-    - type: syncWave # the database
+    # A mutation sets a wave without an annotation: whatever else is named database is in the wave of the database, too.
+    - type: syncWave
       target:
         name: database
       waveStrategy: { wave: 1, strategy: waitForHealthy }
-    - type: syncWave # the migration of its schema
-      target:
-        kind: Job
-        name: migrate-*
-      waveStrategy: { wave: 2, strategy: waitForHealthyWithTimeout, timeout: 5m }
-    - type: syncWave # the services
-      target:
-        labelSelector:
-          matchExpressions:
-            - key: app.kubernetes.io/name
-              operator: In
-              values: [cart, catalog, checkout, payment, recommendations, shipping]
-      waveStrategy: { wave: 3, strategy: waitForHealthyWithTimeout, timeout: 5m }
-    - type: syncWave # the frontend
-      target:
-        labelSelector:
-          matchLabels:
-            app.kubernetes.io/name: frontend
-      waveStrategy: { wave: 4, strategy: waitForHealthyWithTimeout, timeout: 5m }
-    # The autoscaler cannot work in a cluster without metrics. If your cluster has metrics, remove this mutation.
-    - type: annotations
-      target:
-        kind: HorizontalPodAutoscaler
-      annotations:
-        convoy.kumodo.io/health: ignore
   syncPolicy:
     prune:
       orphaned: true

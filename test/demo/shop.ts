@@ -1,10 +1,8 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { parse, parseAllDocuments } from 'yaml';
+import { parseAllDocuments } from 'yaml';
 import { SYNC_WAVE } from '../../api/annotations.ts';
 import { groupOf, keyOf, keyString, type KubeObject, type ObjectKey } from '../../api/object.ts';
-import type { Release } from '../../api/release.ts';
-import { syncWaveAnnotations } from '../../engine/mutations/metadata.ts';
 
 /** Directory with the files of the example; the demo stores them in the ConfigMap of the Release. */
 export const SHOP_FOLDER = 'manifests/examples/shop';
@@ -21,13 +19,9 @@ export interface ShopObject {
 
 /** Reads the objects of the example, sorted by wave. */
 export async function readShop(root: string): Promise<ShopObject[]> {
-  const { spec } = parse(await readFile(join(root, SHOP_RELEASE), 'utf8')) as Release;
   const objects = await readObjects(root);
   return objects
-    .map((object) => ({
-      object,
-      wave: Number(syncWaveAnnotations(object, spec.mutations ?? [])[SYNC_WAVE] ?? 0),
-    }))
+    .map((object) => ({ object, wave: Number(object.metadata.annotations?.[SYNC_WAVE] ?? 0) }))
     .sort((a, b) => a.wave - b.wave);
 }
 

@@ -4,7 +4,7 @@ import type { Kubectl } from './programs.ts';
 import { showCommand, type Stage } from './run.ts';
 
 const BROKEN = 'manifests/examples/shop-broken-payment.json';
-const FIX = '[{"op": "remove", "path": "/spec/mutations/6"}]';
+const FIX = '[{"op": "remove", "path": "/spec/mutations/2"}]';
 const READY = '.status.conditions[?(@.type=="Ready")]';
 const LIMIT = '--timeout=120s';
 

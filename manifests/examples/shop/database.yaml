@@ -5,6 +5,9 @@ metadata:
   namespace: shop
   labels:
     app.kubernetes.io/part-of: shop
+  annotations:
+    convoy.kumodo.io/sync-wave: '1'
+    convoy.kumodo.io/sync-strategy: waitForHealthy
 type: kubernetes.io/basic-auth
 stringData:
   username: shop
@@ -18,6 +21,9 @@ metadata:
   labels:
     app.kubernetes.io/name: database
     app.kubernetes.io/part-of: shop
+  annotations:
+    convoy.kumodo.io/sync-wave: '1'
+    convoy.kumodo.io/sync-strategy: waitForHealthy
 spec:
   clusterIP: None
   selector:
@@ -35,6 +41,9 @@ metadata:
   labels:
     app.kubernetes.io/name: database
     app.kubernetes.io/part-of: shop
+  annotations:
+    convoy.kumodo.io/sync-wave: '1'
+    convoy.kumodo.io/sync-strategy: waitForHealthy
 spec:
   serviceName: database
   replicas: 1

@@ -6,6 +6,10 @@ metadata:
   labels:
     app.kubernetes.io/name: frontend
     app.kubernetes.io/part-of: shop
+  annotations:
+    convoy.kumodo.io/sync-wave: '4'
+    convoy.kumodo.io/sync-strategy: waitForHealthyWithTimeout
+    convoy.kumodo.io/sync-timeout: 5m
 spec:
   selector:
     app.kubernetes.io/name: frontend
@@ -23,6 +27,10 @@ metadata:
   labels:
     app.kubernetes.io/name: frontend
     app.kubernetes.io/part-of: shop
+  annotations:
+    convoy.kumodo.io/sync-wave: '4'
+    convoy.kumodo.io/sync-strategy: waitForHealthyWithTimeout
+    convoy.kumodo.io/sync-timeout: 5m
 spec:
   revisionHistoryLimit: 5
   selector:
@@ -103,6 +111,12 @@ metadata:
   labels:
     app.kubernetes.io/name: frontend
     app.kubernetes.io/part-of: shop
+  annotations:
+    convoy.kumodo.io/sync-wave: '4'
+    convoy.kumodo.io/sync-strategy: waitForHealthyWithTimeout
+    convoy.kumodo.io/sync-timeout: 5m
+    # The autoscaler cannot work in a cluster without metrics. If your cluster has metrics, remove this annotation.
+    convoy.kumodo.io/health: ignore
 spec:
   scaleTargetRef:
     apiVersion: apps/v1
@@ -126,6 +140,10 @@ metadata:
   labels:
     app.kubernetes.io/name: frontend
     app.kubernetes.io/part-of: shop
+  annotations:
+    convoy.kumodo.io/sync-wave: '4'
+    convoy.kumodo.io/sync-strategy: waitForHealthyWithTimeout
+    convoy.kumodo.io/sync-timeout: 5m
 spec:
   minAvailable: 1
   selector:
@@ -140,6 +158,10 @@ metadata:
   labels:
     app.kubernetes.io/name: frontend
     app.kubernetes.io/part-of: shop
+  annotations:
+    convoy.kumodo.io/sync-wave: '4'
+    convoy.kumodo.io/sync-strategy: waitForHealthyWithTimeout
+    convoy.kumodo.io/sync-timeout: 5m
 spec:
   ingressClassName: nginx
   tls:

@@ -6,6 +6,10 @@ metadata:
   labels:
     app.kubernetes.io/name: migrate
     app.kubernetes.io/part-of: shop
+  annotations:
+    convoy.kumodo.io/sync-wave: '2'
+    convoy.kumodo.io/sync-strategy: waitForHealthyWithTimeout
+    convoy.kumodo.io/sync-timeout: 5m
 spec:
   backoffLimit: 4
   activeDeadlineSeconds: 600

@@ -58,6 +58,9 @@ metadata:
   namespace: shop
   labels:
     app.kubernetes.io/part-of: shop
+  annotations:
+    convoy.kumodo.io/sync-wave: '1'
+    convoy.kumodo.io/sync-strategy: waitForHealthy
 spec:
   podSelector:
     matchLabels:

@@ -6,6 +6,10 @@ metadata:
   labels:
     app.kubernetes.io/name: payment
     app.kubernetes.io/part-of: shop
+  annotations:
+    convoy.kumodo.io/sync-wave: '3'
+    convoy.kumodo.io/sync-strategy: waitForHealthyWithTimeout
+    convoy.kumodo.io/sync-timeout: 5m
 spec:
   selector:
     app.kubernetes.io/name: payment
@@ -22,6 +26,10 @@ metadata:
   labels:
     app.kubernetes.io/name: payment
     app.kubernetes.io/part-of: shop
+  annotations:
+    convoy.kumodo.io/sync-wave: '3'
+    convoy.kumodo.io/sync-strategy: waitForHealthyWithTimeout
+    convoy.kumodo.io/sync-timeout: 5m
 spec:
   replicas: 2
   revisionHistoryLimit: 5

@@ -24,6 +24,10 @@ metadata:
   labels:
     app.kubernetes.io/name: frontend
     app.kubernetes.io/part-of: shop
+  annotations:
+    convoy.kumodo.io/sync-wave: '4'
+    convoy.kumodo.io/sync-strategy: waitForHealthyWithTimeout
+    convoy.kumodo.io/sync-timeout: 5m
 data:
   default.conf: |
     server {
