@@ -11,10 +11,10 @@ import { isAlive } from '../../tools/programs/process.ts';
 
 /** Location of the control plane programs. */
 export interface Binaries {
-  /** Directory with etcd, kube-apiserver, kube-controller-manager, kube-scheduler, kubectl and kwok. */
+  /** Directory with etcd, kube-apiserver, kube-controller-manager, kube-scheduler, kubectl and perhaps kwok. */
   binDir: string;
-  /** Paths of the stage files that come with kwok. */
-  stockStages: string[];
+  /** Paths of the stage files that come with kwok; undefined if there is no kwok, so that its stand-in runs. */
+  stockStages?: string[];
   /** Flags that this version of the API server needs to serve what the pinned one serves. */
   apiServerFlags?: readonly string[];
 }
@@ -30,7 +30,10 @@ const ALL_FILES: readonly string[] = [...BINARY_NAMES, ...STOCK_STAGES.map((stag
  * KUBEBUILDER_ASSETS are used instead of being built. Concurrent callers wait for the first one.
  * @throws if Go is missing or too old, or if the build fails
  */
-export async function ensureBinaries(say: Say, env: NodeJS.ProcessEnv = process.env): Promise<Binaries> {
+export async function ensureBinaries(
+  say: Say,
+  env: NodeJS.ProcessEnv = process.env,
+): Promise<Binaries & { stockStages: string[] }> {
   const folder = await ensureFiles(ALL_FILES, say, env);
   return { binDir: folder, stockStages: STOCK_STAGES.map((stage) => join(folder, basename(stage))) };
 }

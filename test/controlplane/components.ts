@@ -124,6 +124,16 @@ export function kwok({ dir, binDir }: Layout): Command {
   });
 }
 
+/** Stands in for kwok, as the same user. */
+export function simulator({ dir, podsOf }: Layout): Command {
+  const main = join(import.meta.dirname, '../kubelet/simulator/main.ts');
+  const flags = [
+    `--kubeconfig=${files(dir).kwokKubeconfig}`,
+    ...(podsOf === undefined ? [] : [`--pods-of=${podsOf}`]),
+  ];
+  return { name: 'simulator', path: process.execPath, args: [main, ...flags] };
+}
+
 function command(name: string, binDir: string, flags: Readonly<Record<string, string>>): Command {
   const args = Object.entries(flags).map(([flag, value]) => `--${flag}=${value}`);
   return { name, path: join(binDir, name), args };

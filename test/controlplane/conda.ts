@@ -28,7 +28,7 @@ const OLDEST: Packages = {
   'kubernetes-server=1.30.3': ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'],
 };
 
-/** The packages of conda-forge and their programs. It has no kwok. */
+/** The packages of conda-forge and their programs. It has no kwok, for which test/kubelet/simulator stands in. */
 const PACKAGES: Packages = {
   'kubernetes-server=1.34.3': ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'],
   'kubernetes-client=1.34.3': ['kubectl'],
@@ -36,7 +36,7 @@ const PACKAGES: Packages = {
 };
 
 const API_SERVER_FLAGS = [
-  // This etcd cannot serve streaming lists, and kwok falls back to plain ones only if they are turned off.
+  // This etcd cannot serve streaming lists, and clients fall back to plain ones only if they are turned off.
   '--feature-gates=WatchList=false',
   // The demo delays pods with a MutatingAdmissionPolicy, which is in beta and off by default in this version.
   '--feature-gates=MutatingAdmissionPolicy=true',
@@ -47,7 +47,7 @@ const API_SERVER_FLAGS = [
 const INSTALL_LIMIT_MS = 600_000;
 
 /**
- * Like `ensureBinaries`, but takes from conda-forge what it has, which are older versions than the pinned ones.
+ * Like `ensureBinaries`, but needs no Go: it takes older versions than the pinned ones from conda-forge, and no kwok.
  * Go builds everything if there is no installer on the PATH or if it fails. The pinned programs are used if
  * they are cached, and so are those in KUBEBUILDER_ASSETS.
  */
@@ -55,11 +55,21 @@ export async function ensureBinariesWithConda(
   { say, print }: Output,
   env: NodeJS.ProcessEnv = process.env,
 ): Promise<Binaries> {
-  if (env['KUBEBUILDER_ASSETS'] || (await isBuilt(env))) return await ensureBinaries(say, env);
+  if (env['KUBEBUILDER_ASSETS'] || (await arePinnedCached(print, env))) return await ensureBinaries(say, env);
   const assets = await condaPrograms(print, env);
   if (assets === undefined) return await ensureBinaries(say, env);
-  const binaries = await ensureBinaries(say, { ...env, KUBEBUILDER_ASSETS: assets });
-  return { ...binaries, apiServerFlags: API_SERVER_FLAGS };
+  return { binDir: assets, apiServerFlags: API_SERVER_FLAGS };
+}
+
+/** The key of the cache contains the version of Go, so only a working Go finds the pinned programs. */
+async function arePinnedCached(say: Say, env: NodeJS.ProcessEnv): Promise<boolean> {
+  if (!existsSync(cacheFolder('controlplane', env)) || !isOnPath('go', env)) return false;
+  try {
+    return await isBuilt(env);
+  } catch (error) {
+    say(`the pinned programs cannot be looked up in the cache: ${reasonOf(error)}`);
+    return false;
+  }
 }
 
 /** The oldest Kubernetes that Convoy supports, with the pinned etcd, kubectl and kwok. @throws Error if it cannot be installed */
@@ -84,7 +94,7 @@ async function condaPrograms(
   if (isInstalled(prefix)) return join(prefix, 'bin');
   const installer = INSTALLERS.find((name) => isOnPath(name, env));
   if (installer === undefined) {
-    say('Go builds all programs; with micromamba, mamba or conda on the PATH, most would be downloaded');
+    say('Go builds all programs; with micromamba, mamba or conda on the PATH, they would be downloaded');
     return undefined;
   }
   try {

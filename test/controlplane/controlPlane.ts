@@ -6,7 +6,16 @@ import { CertificateAuthority, serviceAccountKeys } from './certificates.ts';
 import { Child } from './child.ts';
 import type { Command } from './child.ts';
 import { KnownCluster } from './cluster.ts';
-import { SYSTEM_USERS, apiServer, controllerManager, etcd, files, kwok, scheduler } from './components.ts';
+import {
+  SYSTEM_USERS,
+  apiServer,
+  controllerManager,
+  etcd,
+  files,
+  kwok,
+  scheduler,
+  simulator,
+} from './components.ts';
 import type { Layout } from './components.ts';
 import { writeKubeconfig } from './kubeconfig.ts';
 import { writeEgressConfig } from './egress.ts';
@@ -23,8 +32,11 @@ const PROBE_EVERY_MS = 50;
 
 type Setup = Layout & Required<Pick<Binaries, 'apiServerFlags'>>;
 
+/** What simulates nodes and pods: kwok with the stages that come with it, its stand-in, or nothing. */
+type Simulation = { stockStages: readonly string[] } | 'stand-in' | 'none';
+
 export interface ControlPlaneOptions {
-  /** Run kwok, which simulates a node and pods. Without it, pods stay Pending. */
+  /** Simulate a node and pods: with kwok, or with its stand-in if the programs have none. Otherwise pods stay Pending. */
   kwok?: boolean;
   /** Namespace whose pods are not simulated, but run by a Kubelet (test/kubelet). */
   podsOf?: string;
@@ -57,7 +69,7 @@ export async function prepareControlPlane(options: ControlPlaneOptions = {}): Pr
   const dir = await createWorkFolder();
   const watchdog = new Watchdog(dir);
   const [etcdPort = 0, apiServerPort = 0] = await freePorts(2);
-  const stages = withKwok ? stockStages : undefined;
+  const simulation: Simulation = stockStages === undefined ? 'stand-in' : { stockStages };
   const layout = {
     dir,
     binDir,
@@ -66,7 +78,7 @@ export async function prepareControlPlane(options: ControlPlaneOptions = {}): Pr
     apiServerFlags,
     ...(podsOf === undefined ? {} : { podsOf }),
   };
-  return new ControlPlane(layout, watchdog, await preparePki(dir), stages);
+  return new ControlPlane(layout, watchdog, await preparePki(dir), withKwok ? simulation : 'none');
 }
 
 /** Creates the certificates and keys of the control plane. */
@@ -102,18 +114,12 @@ export class ControlPlane extends KnownCluster {
   readonly podSocket: string;
   readonly #layout: Setup;
   readonly #watchdog: Watchdog;
-  /** Stages that come with kwok; undefined if kwok does not run. */
-  readonly #stockStages: readonly string[] | undefined;
+  readonly #simulation: Simulation;
   readonly #children = new Map<string, Child>();
   /** The programs that connect to the API server. */
   #clients: Command[] = [];
 
-  constructor(
-    layout: Setup,
-    watchdog: Watchdog,
-    authority: CertificateAuthority,
-    stockStages: readonly string[] | undefined,
-  ) {
+  constructor(layout: Setup, watchdog: Watchdog, authority: CertificateAuthority, simulation: Simulation) {
     super({
       kubeconfigPath: files(layout.dir).adminKubeconfig,
       binDir: layout.binDir,
@@ -127,12 +133,13 @@ export class ControlPlane extends KnownCluster {
     this.podSocket = files(layout.dir).podSocket;
     this.#layout = layout;
     this.#watchdog = watchdog;
-    this.#stockStages = stockStages;
+    this.#simulation = simulation;
   }
 
   /** Starts all programs and waits until they are ready. */
   async start(): Promise<void> {
-    const stages = this.#stockStages;
+    const stages = typeof this.#simulation === 'object' ? this.#simulation.stockStages : undefined;
+    const isSimulated = this.#simulation !== 'none';
     const store = this.#run(etcd(this.#layout));
     await Promise.all([
       this.#writeCredentials(),
@@ -142,9 +149,8 @@ export class ControlPlane extends KnownCluster {
       until(store, () => isOk(`http://127.0.0.1:${this.#layout.etcdPort}/health`)),
     ]);
     await this.open();
-    this.#clients = [controllerManager, scheduler, ...(stages ? [kwok] : [])].map((command) =>
-      command(this.#layout),
-    );
+    const simulators = isSimulated ? [stages ? kwok : simulator] : [];
+    this.#clients = [controllerManager, scheduler, ...simulators].map((command) => command(this.#layout));
     await this.startApiServer();
     await Promise.race([
       this.failure,
@@ -155,7 +161,7 @@ export class ControlPlane extends KnownCluster {
           () => true,
           START_TIMEOUT_MS,
         ),
-        stages && createNode(this.api),
+        isSimulated && createNode(this.api),
       ]),
     ]);
   }

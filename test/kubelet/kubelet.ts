@@ -28,7 +28,7 @@ interface Running {
 
 /**
  * Does what the kubelet does for the pods of one namespace: it runs their containers with their command, environment, ServiceAccount
- * token and probes, and reports their status. kwok simulates all other pods.
+ * token and probes, and reports their status. All other pods are simulated.
  */
 export class Kubelet {
   readonly #plane: ControlPlane;

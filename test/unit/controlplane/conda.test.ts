@@ -70,16 +70,27 @@ async function calls(): Promise<string[]> {
 }
 
 test.each(['micromamba', 'mamba', 'conda'])(
-  'with %s, the demo installs from conda-forge alone, once, and builds only kwok',
+  'with %s, the demo installs from conda-forge alone, once, and needs neither Go nor kwok',
   async (installer) => {
     await putOnPath(installer, INSTALLER);
-    expect(await builtByGo(await forDemo())).toEqual(['kwok']);
+    await rm(join(folder, 'go'));
+    const { binDir, stockStages } = await forDemo();
+    expect(await readFile(join(binDir, 'etcd'), 'utf8')).toContain('downloaded');
+    expect(stockStages).toBeUndefined();
     expect((await forDemo()).apiServerFlags).toContain('--feature-gates=MutatingAdmissionPolicy=true');
     expect(await calls()).toEqual([
       expect.stringContaining('--override-channels -c conda-forge kubernetes-server='),
     ]);
   },
 );
+
+test('a Go that is too old does not keep the demo from conda-forge', async () => {
+  await forSuite();
+  await putOnPath('micromamba', INSTALLER);
+  await putOnPath('go', 'echo "go.mod requires go >= 1.26" >&2; exit 1');
+  expect((await forDemo()).stockStages).toBeUndefined();
+  expect(printed[0]).toContain('Go is too old');
+});
 
 test('without an installer, the demo builds everything and says what would be faster', async () => {
   expect(await builtByGo(await forDemo())).toEqual(BINARY_NAMES);

@@ -1,0 +1,31 @@
+import type { KubeObject } from '../../../api/object.ts';
+
+export interface Container {
+  name: string;
+  image: string;
+  restartPolicy?: string;
+}
+
+/** The fields of a pod that the simulation reads. */
+export interface Pod extends KubeObject {
+  spec: {
+    nodeName?: string;
+    restartPolicy?: string;
+    hostNetwork?: boolean;
+    containers: Container[];
+    initContainers?: Container[];
+    readinessGates?: { conditionType: string }[];
+  };
+  status: {
+    phase?: string;
+    podIP?: string;
+    startTime?: string;
+    conditions?: { type: string; status: string }[];
+    containerStatuses?: { restartCount: number; state?: { waiting?: { reason?: string } } }[];
+  };
+}
+
+/** Returns an annotation that directs the simulation (docs/testing.md, "Pods that fail"). */
+export function testAnnotation({ metadata }: Pod, name: 'fail' | 'delay' | 'pod-ip'): string | undefined {
+  return metadata.annotations?.[`convoy.kumodo.io/test-${name}`];
+}
