@@ -1,4 +1,7 @@
-import { mkdir } from 'node:fs/promises';
+import { cp, mkdir } from 'node:fs/promises';
+import { join } from 'node:path';
+import { IMAGE_FOLDER } from '../../tools/image/build.ts';
+import { folderOf } from '../../tools/programs/go.ts';
 import { Watchdog } from '../controlplane/watchdog.ts';
 import { ensureBinaries } from '../controlplane/build.ts';
 import { ensureBinariesWithConda } from '../controlplane/conda.ts';
@@ -35,9 +38,25 @@ async function startKubernetes(): Promise<void> {
   const print = (line: string): void => answer({ type: 'print', line });
   const binaries = await (mayUseConda ? ensureBinariesWithConda({ say, print }) : ensureBinaries(say));
   plane = await startControlPlane({ podsOf: 'convoy-system', binaries });
-  kubelet = await Kubelet.start(plane, new Processes(plane));
+  // A copy, because a later `make build` replaces the files that running programs still have to load.
+  const bundles = join(plane.dir, 'image');
+  await cp(IMAGE_FOLDER, bundles, { recursive: true });
+  kubelet = await Kubelet.start(plane, new Processes(plane, { bundles, tools: await toolFolders(print) }));
   const { kubeconfigPath: kubeconfig, binDir, url } = plane;
   answer({ type: 'kubernetes', kubeconfig, binDir, url });
+}
+
+/** Where `make tools` puts helm and kustomize. Only Go can tell, and the demo itself needs neither. */
+async function toolFolders(print: (line: string) => void): Promise<string[]> {
+  try {
+    return [await folderOf('render')];
+  } catch (error) {
+    console.error(error);
+    print(
+      'without a working Go, the controller takes helm and kustomize from your PATH if a Release needs them',
+    );
+    return [];
+  }
 }
 
 async function end(): Promise<void> {

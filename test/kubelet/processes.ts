@@ -2,11 +2,16 @@ import { readFile } from 'node:fs/promises';
 import { connect } from 'node:net';
 import { delimiter, dirname, join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { IMAGE_FOLDER } from '../../tools/image/build.ts';
 import { writeKubeconfig } from '../controlplane/kubeconfig.ts';
 import { startProgram } from './program.ts';
 import type { PodToRun, RunningPod, Runtime } from './runtime.ts';
-import { folderOf } from '../../tools/programs/go.ts';
+
+interface Programs {
+  /** Folder with the bundles of the image. */
+  bundles: string;
+  /** Folders that are searched for helm and kustomize before the PATH. */
+  tools: readonly string[];
+}
 
 /**
  * Runs the programs of the image as processes of this machine. It needs no rights, no image and no fixed port, so it works wherever
@@ -14,8 +19,10 @@ import { folderOf } from '../../tools/programs/go.ts';
  */
 export class Processes implements Runtime {
   readonly #apiServer: { url: string; caPem: string };
+  readonly #programs: Programs;
 
-  constructor(apiServer: { url: string; caPem: string }) {
+  constructor(apiServer: { url: string; caPem: string }, programs: Programs) {
+    this.#programs = programs;
     this.#apiServer = apiServer;
   }
 
@@ -25,9 +32,9 @@ export class Processes implements Runtime {
     await writeKubeconfig(kubeconfig, this.#apiServer, { token });
     const [program = '', ...args] = [...container.command, ...(container.args ?? [])];
     const { child, ended, log } = startProgram([program, ...args, '--listen=127.0.0.1:0'], {
-      cwd: IMAGE_FOLDER,
+      cwd: this.#programs.bundles,
       env: {
-        PATH: [dirname(process.execPath), await folderOf('render'), process.env['PATH']].join(delimiter),
+        PATH: [dirname(process.execPath), ...this.#programs.tools, process.env['PATH']].join(delimiter),
         HOME: folder,
         TMPDIR: folder,
         KUBECONFIG: kubeconfig,
