@@ -3,7 +3,7 @@ import colors from 'picocolors';
 import { Observer } from './observer.ts';
 import { Rollout } from './rollout.ts';
 import { ROOT, runDemo, showCommand, type Stage } from './run.ts';
-import { readShop, SHOP_FOLDER, SHOP_RELEASE, type ShopObject } from './shop.ts';
+import { readShop, SHOP_FOLDER, type ShopObject } from './shop.ts';
 import { showTrouble } from './trouble.ts';
 import { showWebhook } from './webhook.ts';
 
@@ -13,6 +13,8 @@ import { showWebhook } from './webhook.ts';
 
 /** Maximum time until the Release is ready; it usually takes about 20 s on two cores. */
 const ROLLOUT_LIMIT_MS = 180_000;
+
+const APPLY = ['convoy', 'apply', 'shop', '-f', SHOP_FOLDER];
 
 const objects = await readShop(ROOT);
 
@@ -54,23 +56,14 @@ async function bringUp(
     release: (release) => rollout.seeRelease(release),
     fault: (error) => screen.line(colors.yellow(`  a watch failed and is retried: ${String(error)}`)),
   });
-  screen.line(colors.bold('\nThe shop is applied in waves\n'));
+  screen.line(colors.bold(`\n$ kubectl ${APPLY.join(' ')}\n`));
+  screen.line(colors.dim('  While the command runs, the shop arrives on the cluster in waves:'));
   try {
-    await screen.step('the shop’s files as a ConfigMap', async () => {
-      // As in the README, so that its command can change the ConfigMap later.
-      await kubectl.shell(
-        `kubectl create configmap shop --from-file=${SHOP_FOLDER} --dry-run=client -o yaml |
-          kubectl label --local -f - example.com/content=shop -o yaml | kubectl apply --server-side -f -`,
-      );
-      return `kubectl create configmap shop --from-file=${SHOP_FOLDER}`;
-    });
-    await screen.step('the Release', async () => {
-      await kubectl.output('apply', '-f', SHOP_RELEASE);
-      return `kubectl apply -f ${SHOP_RELEASE}`;
-    });
-    await inTime(rollout, signal);
+    const [printed] = await Promise.all([kubectl.output(...APPLY), inTime(rollout, signal)]);
     screen.live([]);
     screen.line(`\n  ${rollout.summary}`);
+    // The lines before the last one report the same waves again.
+    screen.entry('  the command ends with:', printed.slice(printed.lastIndexOf('\n') + 1), 4);
   } finally {
     screen.live([]);
     await observer.stop();

@@ -33,7 +33,7 @@ export class Kubectl {
     }
   }
 
-  /** Runs a line of the README, which may use several commands. @throws if it fails */
+  /** Runs a line of bash, which may use several commands. @throws if it fails */
   async shell(line: string): Promise<void> {
     await run('bash', ['-o', 'pipefail', '-c', line], this.#options);
   }

@@ -4,8 +4,9 @@ import { parseAllDocuments } from 'yaml';
 import { SYNC_WAVE } from '../../api/annotations.ts';
 import { groupOf, keyOf, keyString, type KubeObject, type ObjectKey } from '../../api/object.ts';
 
-/** Directory with the files of the example; the demo stores them in the ConfigMap of the Release. */
+/** Directory with the files of the example. */
 export const SHOP_FOLDER = 'manifests/examples/shop';
+/** A Release that reads these files from a ConfigMap. */
 export const SHOP_RELEASE = 'manifests/examples/shop-release.yaml';
 
 /** Names of the waves, by number. */

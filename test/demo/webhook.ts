@@ -2,7 +2,12 @@ import colors from 'picocolors';
 import type { Stage } from './run.ts';
 
 const INVALID = 'test/demo/invalid-release.yaml';
-/** The Release puts objects with this name into the wave of the database. */
+const MUTATION = {
+  type: 'syncWave',
+  target: { name: 'database' },
+  waveStrategy: { wave: 1, strategy: 'waitForHealthy' },
+};
+/** The mutation puts objects with this name into the wave of the database. */
 const OBJECT = ['configmap', 'database'];
 
 /** Shows what Convoy does when an object is written: it rejects an invalid Release, and adds the wave of an object. */
@@ -15,6 +20,12 @@ export async function showWebhook({ screen, kubectl }: Stage): Promise<void> {
   });
   screen.entry('    the API server says:', message, 4);
 
+  await screen.step('a mutation sets a wave by name', async () => {
+    const patch = JSON.stringify({ spec: { mutations: [MUTATION] } });
+    await kubectl.output('patch', 'release', 'shop', '--type=merge', '-p', patch);
+    await kubectl.output('convoy', 'release', 'sync', 'shop', '--wait');
+    return `kubectl patch release shop --type=merge -p '${patch}'`;
+  });
   await kubectl.output('create', ...OBJECT);
   await screen.step('a labeled object gets its wave', async () => {
     const label = ['label', ...OBJECT, 'convoy.kumodo.io/release=shop'];

@@ -90,6 +90,8 @@ it(
     expectFrontendHeld(await history);
     const output = demo.output();
     expect(output).toMatch(/\$ kubectl convoy install --grant cluster-admin\n[^]*\nConvoy works\.\n/);
+    expect(output).toContain('$ kubectl convoy apply shop -f manifests/examples/shop\n');
+    expect(output).toContain('Release shop in default is ready: 35 objects in 5 waves');
     expect(output).toContain('35 of 35 objects, 9 of 9 workloads ready');
     expect(output).toMatch(/\+ ProductCatalog +shop\/winter/);
     expect(output).toMatch(/✔ StatefulSet +shop\/database {2}1\/1 ready/);
