@@ -8,6 +8,7 @@ export interface Container {
 
 /** The fields of a pod that the simulation reads. */
 export interface Pod extends KubeObject {
+  metadata: KubeObject['metadata'] & { deletionGracePeriodSeconds?: number };
   spec: {
     nodeName?: string;
     restartPolicy?: string;

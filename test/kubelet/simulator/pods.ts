@@ -36,7 +36,8 @@ export class SimulatedPods {
     const node = nodeOf(pod.spec.nodeName ?? '');
     if (node === undefined) return;
     if (deletionTimestamp !== undefined) {
-      agenda.plan(uid, 0, () => this.#delete(pod));
+      // Without a grace period, the pod only waits for its finalizers.
+      if (pod.metadata.deletionGracePeriodSeconds !== 0) agenda.plan(uid, 0, () => this.#delete(pod));
       return;
     }
     const stage = namespace === podsOf ? undefined : nextStage(pod);
