@@ -15,7 +15,7 @@ DEMO_FLAGS = $(if $(PINNED),,--conda)
 # Programs are built before the tests start, whose time limits a build would exceed. Unit tests get only those that they name;
 # conda.test.ts builds with a fake Go.
 if-named = $(if $(shell grep -rlsE '$(1)' $(TESTS:%=%*) --exclude=conda.test.ts),$(2))
-UNIT_NEEDS = tools $(call if-named,ensureBinaries,kubernetes) $(call if-named,ensureKubectl,kubectl) \
+UNIT_NEEDS = tools $(call if-named,ensureBinaries,kubernetes) $(call if-named,defaultKubectl,kubectl) \
   $(call if-named,registryServer,registry) $(call if-named,sshServer|debian\.ts,debian)
 TEST_NEEDS = $(if $(filter-out test/unit test/unit/%,$(or $(TESTS),test)),controlplane,$(UNIT_NEEDS))
 
@@ -30,7 +30,8 @@ demo: install build ## a shop applied on a real Kubernetes, live (KEEP=1 leaves 
 demo-fleet: install build ## a version rolled out to 40 Releases in waves, and a bad one that is stopped
 	@node test/demo/fleet.ts $(DEMO_FLAGS)
 
-test: install build $(TEST_NEEDS) ## the whole suite (TESTS=path narrows it)
+test: export CONVOY_TEST_CONDA = $(if $(PINNED),,1)
+test: install build $(TEST_NEEDS) ## the whole suite (TESTS=path narrows it, PINNED=1 takes nothing from conda-forge)
 	@node test/run/main.ts $(TESTS)
 
 test-long: install build controlplane ## slow tests, and the long forms of those that draw their cases or repeat faults (RESUME=1 continues the last run, REPEAT=10 draws more)
@@ -52,10 +53,10 @@ build: install ## dist/kubectl-convoy, and dist/image: the programs that run in 
 controlplane: kubernetes registry tools debian ## the Kubernetes and all other programs that tests run on (built once, then cached)
 
 kubernetes: install ## only the Kubernetes, which is all that benchmarks need (built once, then cached)
-	@node test/controlplane/build.ts
+	@node test/controlplane/conda.ts
 
 kubectl: install
-	@node test/controlplane/build.ts kubectl
+	@node test/controlplane/conda.ts kubectl
 
 registry: install
 	@node tools/programs/go.ts registry

@@ -153,8 +153,3 @@ async function copyStockStages(folder: string, work: string): Promise<void> {
     await rename(copy, join(folder, basename(stage)));
   }
 }
-
-if (import.meta.main) {
-  const say: Say = (line) => console.log(line);
-  say(process.argv[2] === 'kubectl' ? await ensureKubectl(say) : (await ensureBinaries(say)).binDir);
-}

@@ -5,7 +5,7 @@ import { delimiter, join } from 'node:path';
 import { promisify } from 'node:util';
 import { cacheFolder } from '../../tools/programs/cache.ts';
 import { BINARY_NAMES, type BinaryName } from './binaries.ts';
-import { type Binaries, ensureBinaries, isBuilt } from './build.ts';
+import { type Binaries, ensureBinaries, ensureKubectl, isBuilt } from './build.ts';
 import { withLock } from '../../tools/programs/lock.ts';
 
 const run = promisify(execFile);
@@ -59,6 +59,22 @@ export async function ensureBinariesWithConda(
   const assets = await condaPrograms(print, env);
   if (assets === undefined) return await ensureBinaries(say, env);
   return { binDir: assets, apiServerFlags: API_SERVER_FLAGS };
+}
+
+/** Set by `make test`, unless PINNED=1 is. Long tests and benchmarks always use the pinned programs. */
+const MAY_USE_CONDA = 'CONVOY_TEST_CONDA';
+
+/** The programs for a control plane whose caller names none. */
+export async function defaultBinaries(say: Say): Promise<Binaries> {
+  return await (process.env[MAY_USE_CONDA] === '1'
+    ? ensureBinariesWithConda({ say, print: say })
+    : ensureBinaries(say));
+}
+
+/** The folder of the kubectl that belongs to them. */
+export async function defaultKubectl(say: Say): Promise<string> {
+  const mayUse = process.env[MAY_USE_CONDA] === '1' && !(await arePinnedCached(say, process.env));
+  return (mayUse ? await condaPrograms(say, process.env) : undefined) ?? (await ensureKubectl(say));
 }
 
 /** The key of the cache contains the version of Go, so only a working Go finds the pinned programs. */
@@ -150,4 +166,9 @@ function reasonOf(error: unknown): string {
   const { stderr = '', killed = false } = error as { stderr?: string; killed?: boolean };
   if (killed) return `it was not done after ${INSTALL_LIMIT_MS / 60_000} minutes`;
   return (stderr.trim() || String(error)).replaceAll(/\s+/g, ' ').slice(0, 300);
+}
+
+if (import.meta.main) {
+  const say: Say = (line) => console.log(line);
+  say(process.argv[2] === 'kubectl' ? await defaultKubectl(say) : (await defaultBinaries(say)).binDir);
 }

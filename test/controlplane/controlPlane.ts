@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { writeFile } from 'node:fs/promises';
 import { setTimeout as delay } from 'node:timers/promises';
-import { type Binaries, ensureBinaries } from './build.ts';
+import type { Binaries } from './build.ts';
 import { CertificateAuthority, serviceAccountKeys } from './certificates.ts';
 import { Child } from './child.ts';
 import type { Command } from './child.ts';
@@ -23,6 +23,7 @@ import { createNode, writeKwokConfig } from './kwok.ts';
 import { freePorts } from './ports.ts';
 import { Watchdog } from './watchdog.ts';
 import { createWorkFolder, removeLeftovers } from './workFolder.ts';
+import { defaultBinaries } from './conda.ts';
 
 /** User name of the cluster-admin for tests. */
 const ADMIN = 'kubernetes-admin';
@@ -64,7 +65,7 @@ export async function startControlPlane(options: ControlPlaneOptions = {}): Prom
 /** Creates the directory, ports and credentials of a control plane; call `start` to run it. */
 export async function prepareControlPlane(options: ControlPlaneOptions = {}): Promise<ControlPlane> {
   const { kwok: withKwok = true, podsOf, say = (line) => console.log(line) } = options;
-  const { binDir, stockStages, apiServerFlags = [] } = options.binaries ?? (await ensureBinaries(say));
+  const { binDir, stockStages, apiServerFlags = [] } = options.binaries ?? (await defaultBinaries(say));
   await removeLeftovers();
   const dir = await createWorkFolder();
   const watchdog = new Watchdog(dir);

@@ -8,7 +8,7 @@ import { RenderError } from '../../../../engine/objects/errors.ts';
 import { isMap, sameJson } from '../../../../engine/objects/value.ts';
 import { parseYaml } from '../../../../engine/render/yaml.ts';
 import { manifestText } from '../../../../engine/source/encoding.ts';
-import { ensureKubectl } from '../../../controlplane/build.ts';
+import { defaultKubectl } from '../../../controlplane/conda.ts';
 import { asPrinted, readByKubectl } from '../../../support/kubectlYaml.ts';
 import { messageOf } from './support.ts';
 import { ACCEPTED, ENCODED, REFUSED, SAME } from './yamlCases.ts';
@@ -21,7 +21,7 @@ const DATA = join(import.meta.dirname, '../../../../../shared/data');
 let binDir = '';
 let folder = '';
 beforeAll(async () => {
-  binDir = await ensureKubectl((line) => console.log(line));
+  binDir = await defaultKubectl((line) => console.log(line));
   folder = await mkdtemp(join(tmpdir(), 'convoy-yaml-'));
 }, BUILD_LIMIT_MS);
 afterAll(() => rm(folder, { recursive: true, force: true }));
