@@ -6,6 +6,7 @@ import {
 } from 'node:http';
 import { Agent as HttpsAgent, request as httpsRequest } from 'node:https';
 import { TLSSocket } from 'node:tls';
+import { withContext } from '../../runtime/web/trust.ts';
 import type { ConnectionConfig } from './connection.ts';
 import {
   type ExchangeOptions,
@@ -48,9 +49,10 @@ class HttpsWire implements Wire {
   readonly #server: URL;
   readonly #open: () => Agents;
   readonly #hasNewCertificate: () => boolean;
-  #agents: Agents;
-  /** Those with an earlier client certificate, whose requests may still run. */
-  readonly #retired: Agents[] = [];
+  /** Opened by the first request, which then reports an invalid certificate. */
+  #agents: Agents | undefined;
+  /** Also those with an earlier client certificate, whose requests may still run. */
+  readonly #opened: Agents[] = [];
   readonly #connectTimeoutMs: number;
   #isClosed = false;
 
@@ -59,8 +61,7 @@ class HttpsWire implements Wire {
     { connections = 32, connectTimeoutMs = 10_000 }: HttpsTransportOptions,
   ) {
     this.#server = new URL(config.server);
-    this.#open = () => ({ requests: agent(config, { maxSockets: connections }), streams: agent(config, {}) });
-    this.#agents = this.#open();
+    this.#open = () => agentsOf(config, connections);
     this.#hasNewCertificate = certificateChanges(config);
     this.#connectTimeoutMs = connectTimeoutMs;
   }
@@ -68,9 +69,9 @@ class HttpsWire implements Wire {
   send(message: WireMessage): Promise<WireAnswer> {
     if (this.#isClosed) return Promise.reject(new Error('the transport is closed'));
     message.checkBeforeSend?.();
-    if (this.#hasNewCertificate()) {
-      this.#retired.push(this.#agents);
+    if (this.#hasNewCertificate() || this.#agents === undefined) {
       this.#agents = this.#open();
+      this.#opened.push(this.#agents);
     }
     const isSecure = this.#server.protocol === 'https:';
     const request = (isSecure ? httpsRequest : httpRequest)({
@@ -93,7 +94,7 @@ class HttpsWire implements Wire {
 
   close(): Promise<void> {
     this.#isClosed = true;
-    for (const { requests, streams } of [this.#agents, ...this.#retired]) {
+    for (const { requests, streams } of this.#opened) {
       requests.destroy();
       streams.destroy();
     }
@@ -101,10 +102,11 @@ class HttpsWire implements Wire {
   }
 }
 
-function agent(config: ConnectionConfig, limits: { maxSockets?: number }): HttpAgent {
-  const common = { ...limits, keepAlive: true, timeout: KEEP_ALIVE_MS };
-  if (new URL(config.server).protocol === 'http:') return new HttpAgent(common);
-  return new HttpsAgent({ ...common, ...tlsOf(config) });
+function agentsOf(config: ConnectionConfig, connections: number): Agents {
+  const isSecure = new URL(config.server).protocol !== 'http:';
+  const Agent = isSecure ? HttpsAgent : HttpAgent;
+  const common = { keepAlive: true, timeout: KEEP_ALIVE_MS, ...(isSecure && withContext(tlsOf(config))) };
+  return { requests: new Agent({ ...common, maxSockets: connections }), streams: new Agent(common) };
 }
 
 /** Waits for the start of the response, with separate time limits for connecting and for the response. */

@@ -28,7 +28,10 @@ export function load(name: string): unknown {
   const given = { module, exports: module.exports, require: load, bundleUrl: pathToFileURL(__filename).href };
   // Strict, as every module is: otherwise the functions of CEL get their strings as objects.
   const code = `(function(${Object.keys(given).join()}){"use strict";${JSON.parse(text.toString('latin1')) as string}\n})`;
-  Reflect.apply(cache.compile(name, code).runInThisContext() as () => void, undefined, Object.values(given));
+  // Each program runs other functions of a shared chunk.
+  const [entry = name] = loaded.keys();
+  const script = cache.compile(name === entry ? name : `${entry}-${name.slice(2)}`, code);
+  Reflect.apply(script.runInThisContext() as () => void, undefined, Object.values(given));
   return module.exports;
 }
 

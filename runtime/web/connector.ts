@@ -1,9 +1,8 @@
-import { createSecureContext } from 'node:tls';
 import { buildConnector } from 'undici';
 import type { AllowedNetworks } from './allowedNetworks.ts';
 import { endpointOf } from './proxy.ts';
 import { openSocket } from './socket.ts';
-import type { TlsOptions } from './trust.ts';
+import { type TlsOptions, withContext } from './trust.ts';
 
 export interface ConnectorOptions {
   /** Called for the first connection with TLS. */
@@ -37,9 +36,4 @@ export function connector({ tls, proxyOf, networks, timeoutMs }: ConnectorOption
   };
   return (to, callback) =>
     void connect(to, callback).catch((error: unknown) => callback(error as Error, null));
-}
-
-/** Otherwise, Node parses the certificates for each connection. */
-function withContext(options: TlsOptions): TlsOptions {
-  return { ...options, secureContext: options.secureContext ?? createSecureContext(options) };
 }

@@ -25,6 +25,12 @@ export function trustedContext(ca?: string): SecureContext {
   return (usual().context ??= tls.createSecureContext({ ca: trustedCertificates() }));
 }
 
+/** Otherwise, Node parses the certificates for each connection, and copies them into the key of its pool for each request. */
+export function withContext(options: TlsOptions): TlsOptions {
+  const { ca: _ca, cert: _cert, key: _key, ...others } = options;
+  return { ...others, secureContext: options.secureContext ?? tls.createSecureContext(options) };
+}
+
 function usual(): NonNullable<typeof known> {
   const { SSL_CERT_FILE: file = '/etc/ssl/certs/ca-certificates.crt', SSL_CERT_DIR: folders = '' } =
     process.env;
