@@ -3,8 +3,7 @@ import { join } from 'node:path';
 import { IMAGE_FOLDER } from '../../tools/image/build.ts';
 import { folderOf } from '../../tools/programs/go.ts';
 import { Watchdog } from '../controlplane/watchdog.ts';
-import { ensureBinaries } from '../controlplane/build.ts';
-import { ensureBinariesWithConda } from '../controlplane/conda.ts';
+import { defaultBinaries, ensureBinariesWithConda } from '../controlplane/conda.ts';
 import { startControlPlane } from '../controlplane/controlPlane.ts';
 import type { ControlPlane } from '../controlplane/controlPlane.ts';
 import { Kubelet } from '../kubelet/kubelet.ts';
@@ -15,7 +14,7 @@ import type { Answer, Request } from './messages.ts';
 // stops everything when the demo ends for any reason.
 
 const folder = process.argv[2] ?? '';
-/** Only make passes this flag, so the tests of the demo run on the pinned programs. */
+/** Only make passes this flag, so the tests of the demo run on the programs of the suite. */
 const mayUseConda = process.argv.includes('--conda');
 let plane: ControlPlane | undefined;
 let kubelet: Kubelet | undefined;
@@ -36,7 +35,7 @@ function fail(error: unknown): void {
 async function startKubernetes(): Promise<void> {
   const say = (line: string): void => answer({ type: 'say', line });
   const print = (line: string): void => answer({ type: 'print', line });
-  const binaries = await (mayUseConda ? ensureBinariesWithConda({ say, print }) : ensureBinaries(say));
+  const binaries = await (mayUseConda ? ensureBinariesWithConda({ say, print }) : defaultBinaries(say));
   plane = await startControlPlane({ podsOf: 'convoy-system', binaries });
   // A copy, because a later `make build` replaces the files that running programs still have to load.
   const bundles = join(plane.dir, 'image');

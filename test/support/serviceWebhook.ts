@@ -39,6 +39,8 @@ export class ServiceWebhook {
         const refused = { allowed: false, status: { code: 403, message: 'the guard refuses it' } };
         const answer = { uid, ...(name === 'bad' ? refused : { allowed: true }) };
         response.setHeader('content-type', 'application/json');
+        // Over an open connection, an older API server would still reach this webhook after its Service is gone.
+        response.setHeader('connection', 'close');
         response.end(
           JSON.stringify({ apiVersion: 'admission.k8s.io/v1', kind: 'AdmissionReview', response: answer }),
         );

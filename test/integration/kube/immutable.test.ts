@@ -213,7 +213,9 @@ test.each(CASES)('immutableFields recognises a rejected change: $name', async ({
   await client.apply(type, object(first), APPLY);
   try {
     const error = await errorOf(client.apply(type, object(then), APPLY));
-    expect(immutableFields(error)).toEqual([expect.objectContaining({ field })]);
+    // Older API servers reject every change of a StatefulSet with one message about its spec.
+    const isSummary = /updates to statefulset spec/.test(immutableFields(error)[0]?.words ?? '');
+    expect(immutableFields(error)).toEqual([expect.objectContaining({ field: isSummary ? 'spec' : field })]);
     expect(immutableFields(error)[0]?.words).not.toContain('\n');
   } finally {
     await client.delete(type, at, {});

@@ -3,6 +3,7 @@ import type { KubeObject } from '../../../api/object.ts';
 import type { WatchEvent } from '../../../kube/client.ts';
 import { isAlreadyExists, isConflict, isForbidden, isNotFound } from '../../../kube/transport/errors.ts';
 import { useCluster, useNamespace } from '../../controlplane/fixture.ts';
+import { needsKubernetes } from '../../support/kubernetesVersion.ts';
 import { configMap, errorOf, useClient } from './clientFixture.ts';
 
 const cluster = useCluster();
@@ -126,7 +127,8 @@ describe('KubeClient.watch', () => {
     expect(seen).toEqual(['ADDED a', 'MODIFIED a', 'DELETED a']);
   });
 
-  test('can start with the current objects, followed by a bookmark', async () => {
+  test('can start with the current objects, followed by a bookmark', async (context) => {
+    await needsKubernetes(35, 'streaming lists', cluster, context);
     const { client, resource } = admin();
     const configMaps = await resource('', 'ConfigMap');
     await client.create(configMaps, configMap(namespace(), 'a', {}));

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { useCluster, useNamespace } from '../../controlplane/fixture.ts';
+import { needsKubernetes } from '../../support/kubernetesVersion.ts';
 import { mirror } from './reflectorFixture.ts';
 
 const cluster = useCluster();
@@ -18,9 +19,10 @@ const mine = (): { namespace: string; labelSelector: string } => ({
   labelSelector: 'mine=yes',
 });
 
-test.each([false, true])(
+test.for([false, true])(
   'a reflector reports changes in order (streaming list: %s)',
-  async (streamingList) => {
+  async (streamingList, context) => {
+    if (streamingList) await needsKubernetes(35, 'streaming lists', cluster, context);
     await create('before');
     const story = await mirror(cluster, mine(), { streamingList });
     await create('a');
