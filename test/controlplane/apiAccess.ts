@@ -95,7 +95,7 @@ export class ApiAccess {
     let last: ApiObject | undefined;
     try {
       while (!timeout.aborted) {
-        for await (const { type, object } of this.#watch(`${collection}?watch=1&${query}`, timeout)) {
+        for await (const { type, object } of this.#states(`${collection}?${query}`, timeout)) {
           if (type === 'DELETED') continue;
           last = object;
           if (predicate(object)) return object;
@@ -174,12 +174,23 @@ export class ApiAccess {
     await this.#agent.destroy();
   }
 
+  /** Lists first: without streaming lists, a watch may begin with a state from before the last write of the test. */
+  async *#states(path: string, signal: AbortSignal): AsyncGenerator<{ type: string; object: ApiObject }> {
+    const { status, body } = await this.request('GET', path, undefined, signal);
+    if (status !== 200) throw new Error(`GET ${path}: ${status} ${JSON.stringify(body)}`);
+    const type = { apiVersion: body['apiVersion'], kind: String(body['kind']).replace(/List$/, '') };
+    for (const item of body['items'] as ApiObject[]) yield { type: 'ADDED', object: { ...type, ...item } };
+    yield* this.#watch(`${path}&watch=1&resourceVersion=${body.metadata.resourceVersion ?? ''}`, signal);
+  }
+
   async *#watch(path: string, signal: AbortSignal): AsyncGenerator<{ type: string; object: ApiObject }> {
     const response = await this.#send('GET', path, undefined, signal);
     if (response.statusCode !== 200)
       throw new Error(`GET ${path}: ${response.statusCode} ${await response.body.text()}`);
     for await (const line of lines(response.body)) {
       const event = JSON.parse(line) as { type: string; object: ApiObject };
+      // The version is too old, as after a change of the CRD: the caller begins again.
+      if (event.type === 'ERROR' && event.object['code'] === 410) return;
       if (event.type === 'ERROR') throw new Error(`GET ${path}: ${line}`);
       yield event;
     }
