@@ -10,6 +10,7 @@ import { Discovery } from '../../kube/discovery/discovery.ts';
 import type { Invocation } from '../cli/command.ts';
 import { firstLine, textOf } from '../cli/io.ts';
 import { CliProblem } from '../cli/problem.ts';
+import { removeAbandoned } from '../local/lock.ts';
 import { count } from '../page/page.ts';
 import { followReleases } from '../session/follow.ts';
 import { getRelease } from '../session/get.ts';
@@ -36,7 +37,12 @@ export const deleteRelease = (call: Driving): Promise<number> =>
   Driver.use(call, async (driver) => {
     const { flags, io, name = '' } = call;
     const { session } = driver;
-    const release = await getRelease(session, name);
+    const metadata = { name, namespace: session.namespace };
+    const found = await driver.find(metadata);
+    // An earlier command may have been killed just after the Release was gone.
+    if (found === undefined && flags.local && !flags.dryRun)
+      await removeAbandoned({ metadata }, { session, stderr: io.stderr });
+    const release = found ?? (await getRelease(session, name));
     if (!flags.force && !flags.dryRun && release.metadata.deletionTimestamp === undefined)
       refuseManaged(release);
     if (!flags.dryRun) await driver.requireController([session.namespace], [release]);

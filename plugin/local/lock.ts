@@ -57,8 +57,7 @@ async function withLease<T>(
   use: (term: Term, signal: AbortSignal) => Promise<T>,
 ): Promise<T> {
   const { name } = release.metadata;
-  const { lease, validMs } = await readLiveness(session, idOf(release), stderr);
-  if (lease !== undefined && (validMs === 0 || isKilled(lease))) await remove(session, lease);
+  await removeAbandoned(release, { session, stderr });
   const identity = `${hostname()}_${process.pid}_${machine()}_${randomUUID()}`;
   const over = new AbortController();
   const client = new LeaseClient(session.client, commandLeaseOf(release));
@@ -88,6 +87,15 @@ async function withLease<T>(
   const last = election.released;
   if (last !== undefined) await remove(session, last);
   return await result;
+}
+
+/** Removes the Lease of a command that was killed. */
+export async function removeAbandoned(
+  release: { metadata: ObjectMeta },
+  { session, stderr }: Omit<Locking, 'signal'>,
+): Promise<void> {
+  const { lease, validMs } = await readLiveness(session, idOf(release), stderr);
+  if (lease !== undefined && (validMs === 0 || isKilled(lease))) await remove(session, lease);
 }
 
 /** Unless another command has taken it since. */
