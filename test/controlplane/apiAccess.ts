@@ -178,7 +178,7 @@ export class ApiAccess {
   async *#states(path: string, signal: AbortSignal): AsyncGenerator<{ type: string; object: ApiObject }> {
     const { status, body } = await this.request('GET', path, undefined, signal);
     if (status !== 200) throw new Error(`GET ${path}: ${status} ${JSON.stringify(body)}`);
-    const type = { apiVersion: body['apiVersion'], kind: String(body['kind']).replace(/List$/, '') };
+    const type = { apiVersion: String(body.apiVersion), kind: String(body.kind).replace(/List$/, '') };
     for (const item of body['items'] as ApiObject[]) yield { type: 'ADDED', object: { ...type, ...item } };
     yield* this.#watch(`${path}&watch=1&resourceVersion=${body.metadata.resourceVersion ?? ''}`, signal);
   }
