@@ -5,7 +5,7 @@ import { sentence } from '../../api/text.ts';
 import { MAX_FAILING } from '../../api/limits.ts';
 import { timestamp, withCondition } from '../status/conditions.ts';
 import { isAway } from './budget.ts';
-import { sinceMs } from './clock.ts';
+import { type Clock, sinceMs } from './clock.ts';
 import type { Failing, Verdicts } from './gate.ts';
 import { isStarting, type Look, lookAt, type StatusChange } from './look.ts';
 import { breachOf, paused, reasonToPause, waveDeadlineOf } from './pause.ts';
@@ -126,9 +126,18 @@ function withEnd(look: Look, change: StatusChange): StatusChange {
       ? soakMsOf(look) - sinceMs(running, running.healthyFrom)
       : (parseDuration(waveDeadlineOf(look)) ?? 0) - sinceMs(running, running.deadlineFrom);
   const end = new Date(look.situation.now.getTime() + leftMs);
-  const { until: before = '' } = look.status.waiting ?? {};
-  const until = Math.abs(Date.parse(before) - end.getTime()) < MOVED_MS ? before : timestamp(end);
+  const { until: before = '', for: awaited } = look.status.waiting ?? {};
+  const { upMs, maxAgeMs } = look.situation;
+  // Each restart moves the end. If that were the first write, a controller that keeps dying would never get to another one.
+  const isTooEarly =
+    upMs < maxAgeMs && before !== '' && awaited === waiting.for && hasSameStarts(running, look.status.clock);
+  const isKept = isTooEarly || Math.abs(Date.parse(before) - end.getTime()) < MOVED_MS;
+  const until = isKept ? before : timestamp(end);
   return { ...change, clock: running, waiting: { ...waiting, until } };
+}
+
+function hasSameStarts(clock: Clock, stored: Clock | undefined): boolean {
+  return clock.deadlineFrom === stored?.deadlineFrom && clock.healthyFrom === stored?.healthyFrom;
 }
 
 /** While a rollout is paused, the updates that have not reached their members are taken back. */

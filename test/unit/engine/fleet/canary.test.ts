@@ -161,6 +161,19 @@ test('A wait names its member and its end', () => {
   expect(Date.parse(waiting?.until ?? '') - Date.parse(waveStartedAt)).toBe(8 * MINUTE);
 });
 
+test('A controller that has just started does not write only because the end of a wait has moved', () => {
+  const world = fleetWith({ updateMs: Infinity });
+  world.edit({ version: '1.1.0' });
+  world.run(MINUTE);
+  const before = world.rollout.status?.waiting?.until ?? '';
+  world.nowMs += MINUTE;
+  world.restart();
+  world.settle();
+  expect(world.rollout.status?.waiting?.until).toBe(before);
+  world.run(2 * MINUTE);
+  expect(Date.parse(world.rollout.status?.waiting?.until ?? '')).toBeGreaterThan(Date.parse(before));
+});
+
 test('Members that are left out are counted and named, and a version that was replaced does not pass', () => {
   const world = fleetWith({});
   member(world, 'a0002-0').isSuspended = true;
