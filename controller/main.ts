@@ -1,6 +1,8 @@
 import { KubeClient } from '../kube/client.ts';
 import { connect, loadConfig } from '../kube/config/config.ts';
 import type { ConnectionConfig } from '../kube/transport/connection.ts';
+import { containerLimitMiB, containerMemory } from '../runtime/sandbox/memoryGuard.ts';
+import { fitted } from '../source/programs/budget.ts';
 import { createLog } from './base/log.ts';
 import { createMetrics } from './base/metrics.ts';
 import { Leadership } from './leadership.ts';
@@ -17,16 +19,19 @@ const LEASE_CONNECTIONS = 2;
 /** Runs the controller until SIGTERM or SIGINT, then shuts down gracefully. */
 async function run(options: Options): Promise<void> {
   const metrics = createMetrics({ fleetMembers: options.fleetMemberMetrics });
+  const budget = fitted(options.renderBudget, containerLimitMiB());
   const shared = {
     options,
     renderer: new Renderer(
       (ms) => metrics.renders.observe(ms / 1000),
-      new RenderSandboxes(options.renderBudget),
+      new RenderSandboxes(budget, false, containerMemory()),
     ),
     metrics,
     log: createLog(options.logLevel),
   };
   const { log, renderer } = shared;
+  if (budget.memoryMiB < options.renderBudget.memoryMiB)
+    log.warn(budget, '--render-memory is reduced to fit the memory limit of the container');
   const stop = new AbortController();
   for (const signal of ['SIGTERM', 'SIGINT'] as const)
     process.once(signal, () => stop.abort(new Error(signal)));

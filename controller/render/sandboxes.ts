@@ -3,6 +3,7 @@ import type { RenderJob } from '../../engine/render/job.ts';
 import type { RenderLimits } from '../../engine/objects/limits.ts';
 import { type Files, SourceError } from '../../engine/source/fetched.ts';
 import type { SourceFile } from '../../engine/source/files.ts';
+import { type ContainerMemory, MemoryGuard } from '../../runtime/sandbox/memoryGuard.ts';
 import { SandboxEnded } from '../../runtime/sandbox/sandbox.ts';
 import type { WorkOf } from '../../runtime/queue/fairTurns.ts';
 import { Sandboxes } from '../../runtime/sandbox/sandboxes.ts';
@@ -57,11 +58,15 @@ export class RenderSandboxes {
   readonly #budget: Budget;
   readonly #isTrusted: boolean;
 
-  /** @param isTrusted the sources are those of the user who runs this process, so all work is done in it, as in `render` */
-  constructor(budget = DEFAULT_BUDGET, isTrusted = false) {
+  /**
+   * @param isTrusted the sources are those of the user who runs this process, so all work is done in it, as in `render`
+   * @param memory of the container, if all its processes are killed at its limit
+   */
+  constructor(budget = DEFAULT_BUDGET, isTrusted = false, memory?: ContainerMemory) {
     this.#isTrusted = isTrusted;
     this.#budget = budget;
-    const shared = { file: FILE, timeoutMs: 1.5 * budget.cpuMs };
+    const guard = memory && new MemoryGuard(memory, () => this.#freeMemory());
+    const shared = { file: FILE, guard, timeoutMs: 1.5 * budget.cpuMs };
     const heapMiB = Math.max(192, Math.floor((budget.memoryMiB * 3) / 8));
     this.#small = new Sandboxes({ ...shared, places: 3, heapMiB: 64, ...SMALL_IDLE });
     this.#large = new Sandboxes({ ...shared, places: 1, heapMiB, idleMs: LARGE_IDLE_MS });
@@ -71,7 +76,7 @@ export class RenderSandboxes {
     });
     this.#largeProgram = new Sandboxes({
       ...{
-        file: FILE,
+        ...shared,
         timeoutMs: 2 * CLOCK_FACTOR * budget.cpuMs,
         places: 1,
         heapMiB,
@@ -90,7 +95,11 @@ export class RenderSandboxes {
       const done = await renderSource({ ...work, render: { ...work.render, limits: LITTLE_LIMITS } });
       if (!('isTooLarge' in done && done.isTooLarge)) return resultOf(done);
     }
-    return resultOf(await this.#run<PackedResult>(work, size > LARGE, of).catch(asRenderFailed));
+    return resultOf(
+      await this.#run<PackedResult>(work, size > LARGE, of).catch((error: unknown) =>
+        this.#asRenderFailed(error),
+      ),
+    );
   }
 
   /** Its steps throw like `render`. */
@@ -137,6 +146,23 @@ export class RenderSandboxes {
     this.#largeProgram.close();
   }
 
+  /** The small ones first: their jobs do not fail, but run again in a large one. */
+  #freeMemory(): void {
+    const wasSmall = [this.#small, this.#programs].map((sandboxes) => sandboxes.evict()).includes(true);
+    if (!wasSmall && !this.#largeProgram.evict()) this.#large.evict();
+  }
+
+  #asRenderFailed(error: unknown): never {
+    if (!(error instanceof SandboxEnded)) throw error;
+    const advice =
+      error.limit === 'container'
+        ? "raise the memory limit of the controller's container"
+        : raiseAdvice(error.limit, this.#budget);
+    const message = `the source cannot be rendered: ${error.message}: split it into several Releases, or ${advice}`;
+    // With less other work, the same source may be rendered when it is tried again.
+    throw renderFailed(message, error.limit === 'memory' ? 'change' : 'retry');
+  }
+
   async #withPrograms<Result extends object>(work: SourceWork | ChartStep, of: WorkOf): Promise<Result> {
     const budget = this.#budget;
     if (this.#isTrusted) return resultOf((await doWork({ ...work, budget }, of.signal)) as Result | Failed);
@@ -149,7 +175,9 @@ export class RenderSandboxes {
       if (!(error instanceof SandboxEnded)) throw error;
     }
     return resultOf(
-      (await this.#largeProgram.run({ ...work, budget }, of).catch(asRenderFailed)) as Result | Failed,
+      (await this.#largeProgram
+        .run({ ...work, budget }, of)
+        .catch((error: unknown) => this.#asRenderFailed(error))) as Result | Failed,
     );
   }
 
@@ -159,17 +187,10 @@ export class RenderSandboxes {
     try {
       return (await this.#small.run(work, of)) as Result | Failed;
     } catch (error) {
-      if (!(error instanceof SandboxEnded && error.limit === 'memory')) throw error;
+      if (!(error instanceof SandboxEnded && error.limit !== 'time')) throw error;
       return await this.#run(work, true, of);
     }
   }
-}
-
-function asRenderFailed(error: unknown): never {
-  if (!(error instanceof SandboxEnded)) throw error;
-  const message = `the source cannot be rendered: ${error.message}: split it into several Releases, or ${raiseAdvice(error.limit)}`;
-  // On a busy machine, the same source may be rendered in time when it is tried again.
-  throw renderFailed(message, error.limit === 'time' ? 'retry' : 'change');
 }
 
 function renderFailed(message: string, resume: Resume = 'change'): Halt {

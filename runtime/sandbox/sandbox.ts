@@ -16,13 +16,16 @@ export interface SandboxLimits {
 /** The process was ended, because the job took too much time or memory. */
 export class SandboxEnded extends Error {
   override name = 'SandboxEnded';
-  readonly limit: 'time' | 'memory';
+  /** `container`: it was within its own limits, but all processes together were not. */
+  readonly limit: 'time' | 'memory' | 'container';
 
   constructor(limit: SandboxEnded['limit'], { heapMiB, timeoutMs }: SandboxLimits) {
     super(
-      limit === 'time'
-        ? `it took longer than ${timeoutMs / 1000}s`
-        : `it needs more memory than ${heapMiB} MiB`,
+      {
+        time: `it took longer than ${timeoutMs / 1000}s`,
+        memory: `it needs more memory than ${heapMiB} MiB`,
+        container: 'it was ended, because the container had no memory left',
+      }[limit],
     );
     this.limit = limit;
   }
@@ -39,6 +42,7 @@ export class Sandbox {
   readonly #limits: SandboxLimits;
   readonly #process: ChildProcess;
   #isOver = false;
+  #endJob: ((reason: unknown) => void) | undefined;
 
   /** @param file calls serveJobs */
   constructor(file: URL, limits: SandboxLimits) {
@@ -79,6 +83,7 @@ export class Sandbox {
       answer.reject(reason);
       this.close();
     };
+    this.#endJob = end;
     const abort = (): void => end(signal.reason);
     const ended = (): void => answer.reject(new SandboxEnded('memory', this.#limits));
     const timer = setTimeout(() => end(new SandboxEnded('time', this.#limits)), this.#limits.timeoutMs);
@@ -97,6 +102,11 @@ export class Sandbox {
       this.#process.removeListener('message', answer.resolve).removeListener('exit', ended);
       this.#process.removeListener('error', answer.reject);
     }
+  }
+
+  /** Ends the process to free its memory. */
+  evict(): void {
+    this.#endJob?.(new SandboxEnded('container', this.#limits));
   }
 
   close(): void {

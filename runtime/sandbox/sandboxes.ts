@@ -1,4 +1,5 @@
 import { FairTurns, type WorkOf } from '../queue/fairTurns.ts';
+import type { MemoryGuard } from './memoryGuard.ts';
 import { Sandbox, type SandboxLimits } from './sandbox.ts';
 import { within } from '../time/clock.ts';
 
@@ -11,6 +12,7 @@ export interface SandboxesOptions extends SandboxLimits {
   idleMs: number;
   /** How much longer the last process waits. */
   lingerMs?: number;
+  guard?: MemoryGuard | undefined;
 }
 
 /** About what a new process costs until it is as fast as one that has worked before (ms). */
@@ -43,11 +45,19 @@ export class Sandboxes<Job, Result> {
     return await this.#turns.run(of, async () => {
       const sandbox = await this.#take();
       try {
-        return await sandbox.run<Result>(job, of.signal ?? NEVER);
+        const work = sandbox.run<Result>(job, of.signal ?? NEVER);
+        return await (this.#options.guard?.during(work) ?? work);
       } finally {
         this.#keep(sandbox);
       }
     });
+  }
+
+  /** Ends all processes to free their memory. Their jobs throw SandboxEnded. @returns whether there were any */
+  evict(): boolean {
+    const running = [...this.#busy, ...this.#idle.keys()].filter(({ isOver }) => !isOver);
+    for (const sandbox of running) sandbox.evict();
+    return running.length > 0;
   }
 
   close(): void {

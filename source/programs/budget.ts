@@ -11,9 +11,22 @@ export interface Budget {
   cpuMs: number;
   /** Only as much as such a source usually needs, so that several fit beside each other. Whoever sets it tries again without. */
   isShared?: boolean;
+  /** The memory limit of the container in which it runs. */
+  containerMiB?: number;
 }
 
 export const DEFAULT_BUDGET: Budget = { memoryMiB: 512, cpuMs: 20_000 };
+
+/** What the controller and the process that starts a program need beside it (docs/controller.md, "Size"). */
+const RESERVED_MIB = 384;
+const LEAST_MIB = 96;
+
+/** Reduces a budget to what a container has left for it, since Kubernetes kills all of its processes together. */
+export function fitted(budget: Budget, containerMiB: number | undefined): Budget {
+  if (containerMiB === undefined) return budget;
+  const memoryMiB = Math.min(budget.memoryMiB, Math.max(LEAST_MIB, containerMiB - RESERVED_MIB));
+  return { ...budget, memoryMiB, containerMiB };
+}
 
 const current = new AsyncLocalStorage<Budget>();
 
@@ -57,10 +70,13 @@ export function limitsFor(files: readonly SourceFile[]): ProgramLimits {
 type Limit = NonNullable<ProgramFailed['limit']>;
 
 /** What to do about a limit. */
-export function raiseAdvice(limit: Limit): string {
+export function raiseAdvice(limit: Limit, { containerMiB } = current.getStore() ?? DEFAULT_BUDGET): string {
   const [flag, variable] =
     limit === 'time' ? ['--render-time', 'CONVOY_RENDER_TIME'] : ['--render-memory', 'CONVOY_RENDER_MEMORY'];
-  return `raise the limit with the flag ${flag} of the controller (for kubectl convoy: ${variable})`;
+  const advice = `raise the limit with the flag ${flag} of the controller (for kubectl convoy: ${variable})`;
+  return limit === 'time' || containerMiB === undefined
+    ? advice
+    : `${advice}; the memory limit of its container, now ${containerMiB}Mi, has to be ${RESERVED_MIB}Mi higher`;
 }
 
 /** A program has exceeded its budget. */
@@ -83,7 +99,7 @@ export function budgetOf(given: {
 }): Budget | { invalid: 'memory' | 'time'; expected: string } {
   const [, size, unit] = /^(\d{1,6})(Mi|Gi)$/.exec(given.memory ?? `${DEFAULT_BUDGET.memoryMiB}Mi`) ?? [];
   const memoryMiB = Number(size) * (unit === 'Gi' ? 1024 : 1);
-  if (!(memoryMiB >= 96 && memoryMiB <= 8192))
+  if (!(memoryMiB >= LEAST_MIB && memoryMiB <= 8192))
     return { invalid: 'memory', expected: 'it takes a size from 96Mi to 8Gi' };
   const cpuMs = given.time === undefined ? DEFAULT_BUDGET.cpuMs : (parseDuration(given.time) ?? NaN);
   if (!(cpuMs >= 1_000 && cpuMs <= 600_000))

@@ -30,7 +30,9 @@ export class Processes implements Runtime {
     const kubeconfig = join(folder, 'kubeconfig');
     const token = await readFile(join(account, 'token'), 'utf8');
     await writeKubeconfig(kubeconfig, this.#apiServer, { token });
-    const [program = '', ...args] = [...container.command, ...(container.args ?? [])];
+    // The init of this machine does the work of the one in the image.
+    const command = container.command.slice(container.command.indexOf('--') + 1);
+    const [program = '', ...args] = [...command, ...(container.args ?? [])];
     const { child, ended, log } = startProgram([program, ...args, '--listen=127.0.0.1:0'], {
       cwd: this.#programs.bundles,
       env: {

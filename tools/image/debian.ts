@@ -28,6 +28,7 @@ const PACKAGES = [
   'libnss-wrapper',
   'libstdc++6',
   'openssh-client',
+  'tini',
   'tzdata',
   // Since Debian 13, it has names such as US/Eastern. Unlike a name, a pattern may match nothing.
   '?exact-name(tzdata-legacy)',

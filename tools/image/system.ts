@@ -5,7 +5,13 @@ import { neededLibraries } from './elf.ts';
 import { PackageFiles, type Unpacked } from './packageFiles.ts';
 
 /** To fetch a commit, git needs no other of its programs. */
-const PROGRAMS = ['usr/bin/dash', 'usr/bin/git', 'usr/bin/ssh', 'usr/lib/git-core/git-remote-http'];
+const PROGRAMS = [
+  'usr/bin/dash',
+  'usr/bin/git',
+  'usr/bin/ssh',
+  'usr/bin/tini',
+  'usr/lib/git-core/git-remote-http',
+];
 const TIME_ZONES = 'usr/share/zoneinfo';
 /** The same time zones again, for programs that count leap seconds, and a link to the zone of the machine. */
 const OTHER_ZONES = /zoneinfo\/(?:posix\/|right\/|localtime$)/;

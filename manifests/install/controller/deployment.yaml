@@ -39,7 +39,8 @@ spec:
       containers:
         - name: controller
           image: convoy:0.1.0
-          command: [node, --max-semi-space-size=8, --heap-growing-percent=25, controller/main.js]
+          # Node would not collect the processes that git leaves behind.
+          command: [tini, --, node, --max-semi-space-size=8, --heap-growing-percent=25, controller/main.js]
           # Releases without spec.serviceAccountName act as this ServiceAccount of their namespace, and not with the rights of
           # the controller.
           args: [--leader-elect-namespace=convoy-system, --default-service-account=deployer]
@@ -50,6 +51,11 @@ spec:
             - secretRef: { name: convoy-environment, optional: true }
           ports:
             - { name: http, containerPort: 8080, protocol: TCP }
+          startupProbe:
+            httpGet: { path: /healthz, port: http }
+            periodSeconds: 2
+            timeoutSeconds: 5
+            failureThreshold: 150
           livenessProbe:
             httpGet: { path: /healthz, port: http }
             periodSeconds: 10
@@ -60,7 +66,7 @@ spec:
             timeoutSeconds: 5
           resources:
             requests: { cpu: 50m, memory: 128Mi }
-            limits: { memory: 768Mi }
+            limits: { memory: 1Gi }
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

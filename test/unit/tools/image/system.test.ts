@@ -20,6 +20,7 @@ const BOTH: Packages = {
     [`usr/${LIBRARIES}/libnss_wrapper.so.0`]: PROGRAM,
   },
   'openssh-client': { 'usr/bin/ssh': PROGRAM },
+  tini: { 'usr/bin/tini': PROGRAM },
 };
 const ZONES = {
   'usr/share/zoneinfo/America/New_York': 'New York',
