@@ -7,6 +7,7 @@ import { mutation, target } from './mutation.ts';
 import {
   boolean,
   digest,
+  delay,
   duration,
   exactlyOne,
   freeForm,
@@ -50,6 +51,11 @@ const healthAssessment = object(
   'How health is assessed. If absent, health is not checked: no wave waits, and every render counts as healthy.',
   {
     deadline: optional(duration('Time in which a new render must become healthy.')),
+    stableFor: optional(
+      delay('An object counts as Healthy only after it has been so for this long.', {
+        documentedDefault: '0s',
+      }),
+    ),
     globalRuleSetSelector: optional(
       labelSelector(
         'Selects the GlobalHealthRuleSets to use. If absent: those that come with Convoy. For none, select the label convoy.kumodo.io/rules with the value none.',

@@ -293,9 +293,13 @@ const chart = object('How the chart was rendered. It is rendered once for each i
       { maxItems: MAX_DEPENDENCIES },
     ),
   ),
-  renders: list('The current render, then the last applied and the last healthy one.', chartRender, {
-    maxItems: 3,
-  }),
+  renders: list(
+    'The current render, then the last applied one, and those that a rollback may apply.',
+    chartRender,
+    {
+      maxItems: 4,
+    },
+  ),
 });
 
 const health = object('Number of objects in each health state.', {
@@ -382,6 +386,19 @@ export const releaseStatus = object('Observed state of the Release; written only
   chart: optional(chart),
   lastSuccessful: optional(object('The last render that was applied completely.', record)),
   lastHealthy: optional(object('The last render that was healthy; a rollback applies it again.', record)),
+  probation: optional(
+    object(
+      'With a rollback policy, until its deadline: the healthy render still fails if its pods keep crashing.',
+      {
+        renderRef: renderRef(),
+        since: time('When its rollout started.'),
+        until: time('When its pods are checked.'),
+        replacedAt: optional(time('Since when another render is wanted.')),
+        previous: optional(object('What lastHealthy returns to if it fails.', record)),
+        hasFailed: optional(boolean('Its pods have kept crashing.')),
+      },
+    ),
+  ),
   waves: optional(
     list('Waves that were fully applied in the last reconcile.', wave, { maxItems: MAX_WAVES }),
   ),

@@ -203,6 +203,15 @@ export function duration(description: string, options: FieldOptions = {}): TStri
   });
 }
 
+/** A Go duration from zero to a day. */
+export function delay(description: string, options: FieldOptions = {}): TString {
+  return bounded(description, options, {
+    rule: "duration(self) <= duration('24h')",
+    message: 'must be 24h or shorter, for example 30s',
+    check: lasts((milliseconds) => milliseconds <= 86_400 * SECOND_MS),
+  });
+}
+
 /** A Go duration of at least one second, to prevent busy loops. */
 export function interval(description: string, options: FieldOptions = {}): TString {
   return bounded(description, options, {

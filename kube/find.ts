@@ -1,6 +1,6 @@
 import type { KubeObject, ObjectKey } from '../api/object.ts';
 import type { GetOptions, KubeClient, ObjectName } from './client.ts';
-import { type ApiResource, PODS } from './resource.ts';
+import type { ApiResource } from './resource.ts';
 import { isNotFound, isUnserved } from './transport/errors.ts';
 
 /**
@@ -69,9 +69,6 @@ const WORKLOADS: Readonly<Record<string, ApiResource>> = {
   'batch/Job': resource('batch', 'Job', 'jobs'),
 };
 
-/** One page is enough to find out why pods fail. */
-const MAX_PODS = 500;
-
 export function hasPods({ group, kind }: ObjectKey): boolean {
   return Object.hasOwn(WORKLOADS, `${group}/${kind}`);
 }
@@ -79,30 +76,6 @@ export function hasPods({ group, kind }: ObjectKey): boolean {
 /** The resource of a kind that has a selector for its pods. */
 export function workloadOf({ group, kind }: ObjectKey): ApiResource | undefined {
   return WORKLOADS[`${group}/${kind}`];
-}
-
-/**
- * Returns the pods of a workload, or the pod itself if the object is a Pod.
- * @returns undefined for a kind without pods
- */
-export async function podsOf<P extends KubeObject>(
-  client: KubeClient,
-  key: ObjectKey,
-): Promise<P[] | undefined> {
-  const { namespace, name } = key;
-  const workload = workloadOf(key);
-  if (workload === undefined)
-    return key.group === '' && key.kind === 'Pod'
-      ? [await client.get<P>(PODS, { namespace, name })]
-      : undefined;
-  const labelSelector = selectorOf(await client.get(workload, { namespace, name }));
-  // An empty selector would select every pod of the namespace.
-  if (labelSelector === '') return [];
-  return (await client.list<P>(PODS, { namespace, labelSelector, limit: MAX_PODS })).items;
-}
-
-function selectorOf({ spec }: KubeObject): string {
-  return labelSelectorText((spec as { selector?: LabelSelector } | undefined)?.selector ?? {});
 }
 
 function resource(group: string, kind: string, plural: string): ApiResource {

@@ -61,7 +61,7 @@ export const VERBS: readonly Verb[] = [
     flags: [
       ...['namespace', 'filename', 'local', 'values', 'set', 'set-string', 'reset-values'],
       ...['chart', 'version', 'git', 'path', 'branch', 'type', 'secret-ref', 'sops-secret', 'remote'],
-      ...['health', 'deadline', 'rollback', 'prune', 'create-namespace'],
+      ...['health', 'deadline', 'stable-for', 'rollback', 'prune', 'create-namespace'],
       ...['retry', 'force', 'timeout', 'dry-run', 'output'],
     ] as const,
     flagTexts: {

@@ -61,6 +61,8 @@ export interface Following {
   reader: Reader | undefined;
   /** Whether the Release uses the health of its objects. */
   isAssessed: boolean;
+  /** `spec.healthAssessment.stableFor` in milliseconds. */
+  stableMs: number;
 }
 
 /**
@@ -108,12 +110,12 @@ export class Observer {
    */
   async follow(
     release: string,
-    { objects, known, isTested, reader, isAssessed }: Following,
+    { objects, known, isTested, reader, isAssessed, stableMs }: Following,
     signal: AbortSignal,
   ): Promise<void> {
     const followed = isTested ? objects : objects.filter(({ key }) => known(key)?.uid !== undefined);
     const wanted = new Set(followed.map(({ key }) => keyString(key)));
-    const added = followed.filter((planned) => !this.#keep(release, planned));
+    const added = followed.filter((planned) => !this.#keep(release, planned, stableMs));
     if (reader === undefined) this.#readers.delete(release);
     else this.#readers.set(release, { ...reader, isAssessed });
     for (const { key } of added) this.#coming.set(keyString(key), release);
@@ -125,7 +127,9 @@ export class Observer {
     }
     for (const id of this.#byRelease.get(release) ?? []) if (!wanted.has(id)) this.#drop(id, release);
     this.#byRelease.set(release, wanted);
-    await Promise.all(added.map((planned) => this.#track(release, planned, known(planned.key)?.health)));
+    await Promise.all(
+      added.map((planned) => this.#track({ release, stableMs }, planned, known(planned.key)?.health)),
+    );
     this.#closeUnused(release, objects);
     await unlessAborted(this.#rejudgement.bring(this.#followedBy(release)), signal);
   }
@@ -232,20 +236,26 @@ export class Observer {
   }
 
   /** @returns false if the Release does not track the object yet */
-  #keep(release: string, { key, object }: PlannedObject): boolean {
+  #keep(release: string, { key, object }: PlannedObject, stableMs: number): boolean {
     const tracked = this.#find(keyString(key), release);
-    if (tracked !== undefined) tracked.apiVersion = object.apiVersion;
-    return tracked !== undefined;
+    if (tracked === undefined) return false;
+    tracked.apiVersion = object.apiVersion;
+    if (tracked.stableMs !== stableMs) {
+      tracked.stableMs = stableMs;
+      this.#report(tracked, tracked.settle(this.#now()));
+    }
+    return true;
   }
 
   async #track(
-    release: string,
+    { release, stableMs }: { release: string; stableMs: number },
     { key, object }: PlannedObject,
     health: InventoryEntry['health'],
   ): Promise<void> {
     const id = keyString(key);
     const { apiVersion } = object;
     const tracked = new TrackedObject({ key, release, apiVersion }, health && ofRecord(health));
+    tracked.stableMs = stableMs;
     this.#objects.set(id, [...(this.#objects.get(id) ?? []), tracked]);
     const live = this.#watches.get(typeOf(object))?.get(key);
     if (live !== undefined) tracked.seen(await this.#shownTo(tracked, live), this.#now());

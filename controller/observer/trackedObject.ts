@@ -1,7 +1,7 @@
 import type { HealthState } from '../../api/healthRules.ts';
 import type { ObjectKey } from '../../api/object.ts';
 import type { OwnRule } from '../../engine/health/assess.ts';
-import { type Assessment, NOT_THERE } from '../../engine/health/assessment.ts';
+import { type Assessment, NOT_THERE, notStableYet } from '../../engine/health/assessment.ts';
 import type { JobEnd } from '../../engine/health/workloads.ts';
 import type { ObjectHealth } from '../../engine/waves/gate.ts';
 import { isOlderVersion } from '../../kube/watch/watchTimes.ts';
@@ -55,6 +55,10 @@ export class TrackedObject {
   readonly release: string;
   /** The apiVersion that it is applied in, and whose fields its health is assessed from. */
   apiVersion: string;
+  /** How long it has to be Healthy before it counts as such. */
+  stableMs = 0;
+  /** Since when it is assessed as Healthy, while it does not count as such yet. */
+  #healthySince: number | undefined;
   #sent: SentApply | undefined;
   /** The state right after the last apply, which drift is measured against. */
   #baseline: { uid: string; mark: string } | undefined;
@@ -321,6 +325,11 @@ export class TrackedObject {
     return this.#pending === undefined ? undefined : this.#setHealth(this.#pending, now);
   }
 
+  /** Decides again whether it has been Healthy for long enough. */
+  settle(now: number): ObjectChange | undefined {
+    return this.#healthySince === undefined ? undefined : this.confirmPending(now);
+  }
+
   #endSending(): void {
     this.#sending?.resolve(undefined);
     this.#sending = undefined;
@@ -364,9 +373,14 @@ export class TrackedObject {
     this.#pending = assessment;
   }
 
-  #setHealth({ state, message, recheckAfterMs }: Assessment, now: number): 'state' | 'message' | undefined {
+  #setHealth(assessment: Assessment, now: number): 'state' | 'message' | undefined {
     const before = this.#health;
-    this.#pending = undefined;
+    const isRecovering = assessment.state === 'Healthy' && before?.state !== 'Healthy';
+    const healthySince = this.#healthySince ?? now;
+    const leftMs = isRecovering ? healthySince + this.stableMs - now : 0;
+    this.#healthySince = leftMs > 0 ? healthySince : undefined;
+    this.#pending = leftMs > 0 ? assessment : undefined;
+    const { state, message, recheckAfterMs } = leftMs > 0 ? notStableYet(this.stableMs, leftMs) : assessment;
     this.#recheckAt = recheckAfterMs === undefined ? undefined : now + recheckAfterMs;
     const isSameState = before?.state === state;
     const since = isSameState ? before.since : now;

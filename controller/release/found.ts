@@ -17,8 +17,8 @@ export interface Found extends Progress {
   isLight?: boolean;
 }
 
-/** The earlier of the two times. */
-export function earlier(at: number | undefined, other: number | undefined): { lookAt?: number } {
-  const next = Math.min(at ?? Infinity, other ?? Infinity);
+/** The earliest of the times. */
+export function earlier(...times: readonly (number | undefined)[]): { lookAt?: number } {
+  const next = Math.min(...times.map((at) => at ?? Infinity));
   return next === Infinity ? {} : { lookAt: next };
 }

@@ -1,4 +1,4 @@
-import type { ObjectKey } from '../../api/object.ts';
+import { keyString, type ObjectKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import type { Inventory } from '../../apply/inventory.ts';
 import { objectsOfPlan, type Plan } from '../../engine/plan/plan.ts';
@@ -26,7 +26,7 @@ const REMOVED_JOBS = {
 /** Reads the health of objects for the render. A purged object counts as Healthy. */
 export function healthReader(
   { services, release, redaction }: ReleaseRun,
-  { inventory, rendered }: CurrentRender,
+  { inventory, rendered, crashing }: CurrentRender,
 ): HealthOf {
   redaction.hide(rendered.secrets);
   const observer = services.observer.of(releaseKey(release));
@@ -36,7 +36,7 @@ export function healthReader(
     const since = Date.parse(entry?.health?.since ?? '') || 0;
     if (end !== undefined) return { ...REMOVED_JOBS[end], since };
     if (entry?.purged === true) return { state: 'Healthy', message: 'purged', since };
-    return observer.healthOf(key, rendered.renderRef);
+    return crashing?.get(keyString(key)) ?? observer.healthOf(key, rendered.renderRef);
   };
   return (key) => {
     const health = read(key);

@@ -1,9 +1,9 @@
 import pMap from 'p-map';
 import { describe } from '../../api/object.ts';
+import { podGroupsOf } from '../../apply/pods.ts';
 import { objectsOfPlan, type PlannedObject } from '../../engine/plan/plan.ts';
-import { podGroups, podGroupText } from '../../engine/pods/podGroups.ts';
-import type { Pod } from '../../engine/pods/podState.ts';
-import { hasPods, podsOf } from '../../kube/find.ts';
+import { podGroupText } from '../../engine/pods/podGroups.ts';
+import { hasPods } from '../../kube/find.ts';
 import { ApiError } from '../../kube/transport/errors.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
 import { releaseKey } from '../run/services.ts';
@@ -35,11 +35,9 @@ async function reasonOf(
   { key }: PlannedObject,
 ): Promise<string | undefined> {
   try {
-    const pods = (await podsOf<Pod>(services.target.client, key)) ?? [];
-    const [worst] = podGroups(pods).filter(({ severity }) => severity !== 'fine');
-    if (worst === undefined) return undefined;
-    const details =
-      worst.message === '' ? '' : `: ${redaction.apply(worst.message).slice(0, MAX_MESSAGE_LENGTH)}`;
+    const [worst] = (await podGroupsOf(services.target.client, key, services.now())) ?? [];
+    if (worst === undefined || worst.severity === 'fine') return undefined;
+    const details = worst.message === '' ? '' : `: ${shortened(redaction.apply(worst.message))}`;
     return redaction.apply(`${describe(key)}: ${podGroupText(worst)}`) + details;
   } catch (error) {
     // Only the explanation is missing, so the rollout still ends.
@@ -50,4 +48,10 @@ async function reasonOf(
     );
     return undefined;
   }
+}
+
+/** The cause is often at the end, as with an image that cannot be pulled. */
+function shortened(text: string): string {
+  const half = MAX_MESSAGE_LENGTH / 2;
+  return text.length <= MAX_MESSAGE_LENGTH ? text : `${text.slice(0, half)}…${text.slice(-half)}`;
 }

@@ -38,6 +38,9 @@ import { baseText } from '../../engine/source/remoteBase.ts';
 import { nextChangeOf, wasHealthyByEdits } from '../../engine/status/allowances.ts';
 import { withNews } from '../../engine/notifications/news.ts';
 import { takeAllowances } from './allowedDrift.ts';
+import { RECOVERED_AFTER_MS } from '../../engine/pods/crashes.ts';
+import { probationEnd } from '../../engine/rollout/probation.ts';
+import { judgePods, workloadsOf } from './probation.ts';
 import { takeOver } from './takeOver.ts';
 
 /**
@@ -45,7 +48,8 @@ import { takeOver } from './takeOver.ts';
  *
  * 1. The emergency edits that are allowed now are stored. A pending sync request is accepted, and counts as handled from then on.
  * 2. The source is read and rendered, or the render that `spec.pin` names is loaded. The render is sorted into waves and stages.
- * 3. The rollout is decided by what is known about the objects: apply the render, apply the last healthy one in its place, or, in manual
+ * 3. At the deadline of a healthy render, its pods are checked for crashes.
+ *    The rollout is decided by what is known about the objects: apply the render, apply the last healthy one in its place, or, in manual
  *    mode, apply nothing.
  * 4. A sync waits for its dependencies and for lower cluster waves, asks the API server by a dry run, and runs the preSync hooks. Then it applies
  *    wave after wave. A wave whose predecessor is not healthy ends the reconcile; the next one skips what is applied already. When all
@@ -120,7 +124,9 @@ async function applyRelease(run: ReleaseRun, request: SyncRequest | undefined): 
 
     const store = new InventoryStore(services.home.client, release, services.inventories);
     const inventory = await store.read();
-    const done = await rollOut(run, { plan, rendered, revision, store, inventory }, found, request);
+    const judged = await judgePods(run, { plan, rendered, revision, store, inventory });
+    found = { ...found, hasPods: workloadsOf(plan).length > 0 };
+    const done = await rollOut(judged.run, judged.current, found, request);
     // An outage of the source does not keep the last revision from being applied.
     return problem === undefined || done.stop !== undefined ? done : { ...done, stop: problem };
   } catch (error) {
@@ -198,9 +204,13 @@ async function decideFirst(
   const health = isKnown
     ? rolloutHealth(renderRef, healthOfRender(plan, healthReader(run, current)))
     : undefined;
-  const isHealthy = allHealthy(health, renderRef) && current.postSync?.() === undefined;
+  const before = storedRollout(release, renderRef);
+  const isAbandoned = before?.renderRef === renderRef && before.state === 'RolledBack';
+  const isHealthy = !isAbandoned && allHealthy(health, renderRef) && current.postSync?.() === undefined;
+  // No event says that a container has stopped crashing.
+  const recoveredAt = current.crashing && run.services.now().getTime() + RECOVERED_AFTER_MS;
   const { rollout, apply, lookAt } = await decide(run, current, {
-    before: storedRollout(release, renderRef),
+    before,
     health,
     lastHealthy: isHealthy ? renderRef : release.status?.lastHealthy?.renderRef,
     isForced: request?.force === true || isUnproven,
@@ -213,7 +223,7 @@ async function decideFirst(
     ...(isHealthy ? { healthy: { renderRef, revision } } : {}),
     ...(isUnpinned(release) ? { pin: undefined } : {}),
     // Nothing is decided by time about a render that was never applied.
-    ...(inventory.isListedFor(renderRef) ? earlier(lookAt, undefined) : {}),
+    ...(inventory.isListedFor(renderRef) ? earlier(lookAt, recoveredAt) : {}),
   };
   return { found, apply: apply.what };
 }
@@ -236,7 +246,8 @@ async function finish(run: ReleaseRun, read: Release, found: Found): Promise<Res
   services.metrics.drifted(releaseKey(read), found.drifted ?? 0);
   await collectRenders(run, status);
   const light = found.isLight === undefined ? {} : { isLight: found.isLight };
-  const look = earlier(earlier(found.lookAt, dueAt).lookAt, nextChangeOf(status.allowedDrift));
+  const trialAt = found.hasPods === undefined ? undefined : probationEnd(status);
+  const look = earlier(found.lookAt, dueAt, nextChangeOf(status.allowedDrift), trialAt);
   return { ...resultOf(read, { ...found, ...look }, now.getTime()), ...light, release: stored.release };
 }
 

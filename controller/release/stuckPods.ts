@@ -1,8 +1,9 @@
-import { describe, keyOf, type KubeObject, type ObjectKey } from '../../api/object.ts';
+import { describe, keyOf, type ObjectKey } from '../../api/object.ts';
+import { podsOf } from '../../apply/pods.ts';
 import { objectsOfPlan } from '../../engine/plan/plan.ts';
 import { stuckPods } from '../../engine/pods/stuckPods.ts';
 import type { HealthOf } from '../../engine/status/renderHealth.ts';
-import { findLive, podsOf } from '../../kube/find.ts';
+import { findLive } from '../../kube/find.ts';
 import { PODS } from '../../kube/resource.ts';
 import { ApiError } from '../../kube/transport/errors.ts';
 import { report } from '../run/report.ts';
@@ -31,7 +32,7 @@ async function replacePodsOf({ services, release, signal }: ReleaseRun, key: Obj
   const resource = await discovery.resourceFor(key.group, key.kind);
   const set = resource && (await findLive(client, resource, key, { signal }));
   if (set === undefined) return;
-  for (const pod of stuckPods(set, (await podsOf<KubeObject>(client, key)) ?? [])) {
+  for (const pod of stuckPods(set, (await podsOf(client, key))?.pods ?? [])) {
     await client.delete(PODS, pod.metadata, {
       uid: pod.metadata.uid ?? '',
       propagationPolicy: 'Background',

@@ -1,3 +1,4 @@
+import { parseDuration } from '../../api/duration.ts';
 import { objectsOfPlan } from '../../engine/plan/plan.ts';
 import type { Following } from '../observer/observer.ts';
 import type { CurrentRender, ReleaseRun } from './run.ts';
@@ -14,5 +15,6 @@ export function followingOf(
     isTested,
     reader: services.actsAs,
     isAssessed: release.spec.healthAssessment !== undefined,
+    stableMs: parseDuration(release.spec.healthAssessment?.stableFor ?? '') ?? 0,
   };
 }

@@ -4,6 +4,7 @@ import type { Release, ReleaseStatus } from '../../api/release.ts';
 import type { Inventory } from '../../apply/inventory.ts';
 import type { Plan } from '../../engine/plan/plan.ts';
 import type { Redaction } from '../../engine/source/redaction.ts';
+import type { ObjectHealth } from '../../engine/waves/gate.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { isConflict } from '../../kube/transport/errors.ts';
 import { holdFinalizer, writeStatus } from '../base/own.ts';
@@ -35,6 +36,8 @@ export interface CurrentRender {
   inventory: Inventory;
   /** What its postSync hooks say about it now. */
   postSync?: () => PostSyncVerdict;
+  /** The health of workloads whose pods keep crashing, by key. It replaces what their own status says. */
+  crashing?: ReadonlyMap<string, ObjectHealth>;
 }
 
 /** Writes the status and the finalizer of a Release. Each write sends the resourceVersion from the previous one. */

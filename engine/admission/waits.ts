@@ -28,6 +28,7 @@ export function waitWarnings(spec: ReleaseSpec, plan: Plan | undefined): string[
     ...(spec.healthAssessment === undefined ? gates.map(withoutHealth) : []),
     ...shortDeadline(spec, gates),
     ...idleDeadline(spec),
+    ...longStability(spec, gates),
     ...idleTimeouts(spec),
     ...idleAnnotations(spec, plan),
     ...endlessWait(spec),
@@ -81,6 +82,20 @@ function shortDeadline({ healthAssessment }: ReleaseSpec, gates: readonly AskedG
         'increase the deadline, or reduce the timeout',
     ];
   });
+}
+
+function longStability({ healthAssessment = {} }: ReleaseSpec, gates: readonly AskedGate[]): string[] {
+  const { stableFor = '0s', deadline = '' } = healthAssessment;
+  const limits = [
+    { what: 'the deadline', limitMs: parseDuration(deadline) },
+    ...gates.map(({ by, limitMs }) => ({ what: `the timeout of ${by}`, limitMs })),
+  ];
+  return limits
+    .filter(({ limitMs = Infinity }) => limitMs <= (parseDuration(stableFor) ?? 0))
+    .map(
+      ({ what }) =>
+        `spec.healthAssessment.stableFor ${stableFor} does not end before ${what}, so no changed workload is healthy in time: reduce stableFor`,
+    );
 }
 
 function idleDeadline({ healthAssessment, failurePolicy }: ReleaseSpec): string[] {

@@ -1,4 +1,5 @@
 import type { HealthyReason } from '../../api/conditions.ts';
+import { formatDuration } from '../../api/duration.ts';
 import type { HealthState } from '../../api/healthRules.ts';
 import { MAX_HEALTH_MESSAGE } from '../../api/limits.ts';
 
@@ -38,6 +39,12 @@ export const healthyByItself = (message: string): Assessment => ({
 export const progressing = (message: string): Assessment => ({ state: 'Progressing', message });
 export const degraded = (message: string): Assessment => ({ state: 'Degraded', message });
 export const unknown = (message: string): Assessment => ({ state: 'Unknown', message });
+
+/** Stands for Healthy until an object has been so for `spec.healthAssessment.stableFor`. */
+export function notStableYet(stableMs: number, leftMs: number): Assessment {
+  const message = `healthy, but not for ${formatDuration(stableMs)} yet (stableFor)`;
+  return { ...progressing(message), recheckAfterMs: leftMs };
+}
 
 /** How long a failure that often resolves itself is reported as Progressing instead of Degraded. */
 const GRACE_MS = 60_000;

@@ -44,14 +44,18 @@ export const pod: HealthCheck = (subject) => {
 };
 
 function running(subject: Subject): Assessment {
-  if (isTrue(conditionOf(subject.status, 'Ready'))) return healthy('ready');
-  return waiting(subject);
+  if (!isTrue(conditionOf(subject.status, 'Ready'))) return waiting(subject);
+  // Like a Job, a pod that is meant to end is only done when it has.
+  const isOneShot = ['Never', 'OnFailure'].includes(subject.spec.text('restartPolicy'));
+  return isOneShot ? progressing('running: it has not completed yet') : healthy('ready');
 }
 
 function waiting(subject: Subject): Assessment {
   const { status, metadata, now } = subject;
   const ready = conditionOf(status, 'Ready');
-  const stuck = containers(status).find((container) => STUCK.has(reasonOf(container)));
+  const stuck = containers(status).find(
+    (container) => STUCK.has(reasonOf(container)) || hasCrashed(container),
+  );
   if (stuck) return degradedAfter(trouble(stuck), ready?.since ?? metadata.time('creationTimestamp'), now);
 
   const scheduled = conditionOf(status, 'PodScheduled');
@@ -65,8 +69,14 @@ function containers(status: Fields): Fields[] {
   return [...status.list('initContainerStatuses'), ...status.list('containerStatuses')];
 }
 
+/** Between two back-offs, the kubelet shows a crashed container as terminated. */
+function hasCrashed(container: Fields): boolean {
+  return (container.map('state').map('terminated').integer('exitCode') ?? 0) !== 0;
+}
+
 function reasonOf(container: Fields): string {
-  return container.map('state').map('waiting').text('reason');
+  const state = container.map('state');
+  return state.map(hasCrashed(container) ? 'terminated' : 'waiting').text('reason');
 }
 
 /**
@@ -86,10 +96,12 @@ function trouble(container: Fields): string {
 
 function history(container: Fields): { restarts: string; exit: string } {
   const restarts = container.count('restartCount');
-  const exit = container.map('lastState').map('terminated').integer('exitCode');
+  const last = container.map(hasCrashed(container) ? 'state' : 'lastState').map('terminated');
+  const exit = last.integer('exitCode');
+  const isKilled = !hasCrashed(container) && last.text('reason') === 'OOMKilled';
   return {
     restarts: restarts === 0 ? '' : counted(restarts, 'restart'),
-    exit: exit === undefined ? '' : `last exit code ${exit}`,
+    exit: exit === undefined ? '' : `last exit code ${exit}${isKilled ? ', OOMKilled' : ''}`,
   };
 }
 

@@ -1,6 +1,6 @@
 import type { KubeObject } from '../../api/object.ts';
 import { type PodGroup, podGroups, podGroupText } from '../pods/podGroups.ts';
-import type { Pod } from '../pods/podState.ts';
+import type { Pod } from '../pods/podStatus.ts';
 
 /** What `install` and `upgrade` change in the pods of a program. */
 interface PodSpec {

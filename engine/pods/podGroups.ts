@@ -1,4 +1,6 @@
-import { type Pod, type PodState, podState, type Severity } from './podState.ts';
+import { NOT_READY, type PodState, podState, type Severity } from './podState.ts';
+import type { Pod } from './podStatus.ts';
+import { revisionOf } from './workload.ts';
 
 /** Pods in the same state for the same reason. */
 export interface PodGroup {
@@ -13,27 +15,78 @@ export interface PodGroup {
   message: string;
   pod: string;
   container?: string;
-  /** They are fine, but run another version than the pods that are not: usually the previous one. */
+  /** While some pods are not fine: these have another revision than the new ones, usually the previous one. */
   isOtherVersion?: true;
 }
 
 const ORDER: readonly Severity[] = ['failing', 'starting', 'fine'];
 
-/** Groups pods by state, the most severe first. */
-export function podGroups(pods: readonly Pod[]): PodGroup[] {
+/** Kubernetes keeps evicted pods. After this time, they are not why their workload is unhealthy (ms). */
+const STALE_AFTER_MS = 10 * 60_000;
+
+/**
+ * Groups pods by state, the most likely cause of a failure first: pods of the new revision, and among them the most severe.
+ * @param known the revision of the new pods, and the time in milliseconds since the epoch
+ */
+export function podGroups(
+  pods: readonly Pod[],
+  { revision, now }: { revision?: string | undefined; now?: number } = {},
+): PodGroup[] {
   const groups = new Map<string, PodGroup>();
-  const troubled = new Set(pods.filter((pod) => podState(pod).severity !== 'fine').map(versionOf));
+  const troubled = new Set(pods.filter((pod) => podState(pod, now).severity !== 'fine').map(revisionOf));
+  const current = revision === undefined || troubled.size === 0 ? troubled : new Set([revision, undefined]);
   for (const pod of pods) {
-    const isOtherVersion = troubled.size > 0 && !troubled.has(versionOf(pod));
-    const state = { ...podState(pod), ...(isOtherVersion && { isOtherVersion }) };
-    const key = JSON.stringify([state.reason, state.exitCode, state.container, isOtherVersion]);
+    const isOtherVersion = current.size > 0 && !current.has(revisionOf(pod));
+    const isPast = isReplaced(pod) && (isOtherVersion || (now ?? 0) - lastChangeOf(pod) > STALE_AFTER_MS);
+    const state = {
+      ...podState(pod, now),
+      ...(isPast && { severity: 'fine' as const }),
+      ...(isOtherVersion && { isOtherVersion }),
+    };
+    const key = JSON.stringify([state.reason, state.exitCode, state.container, isOtherVersion, isPast]);
     const group = groups.get(key);
     groups.set(key, group === undefined ? groupOf(pod, state) : joined(group, state));
   }
-  return [...groups.values()].sort(
-    (a, b) => ORDER.indexOf(a.severity) - ORDER.indexOf(b.severity) || b.pods - a.pods,
+  return [...groups.values()].sort((a, b) => rankOf(a) - rankOf(b) || b.pods - a.pods);
+}
+
+function rankOf({ severity, isOtherVersion }: PodGroup): number {
+  const rank = ORDER.indexOf(severity) + (isOtherVersion ? ORDER.length : 0);
+  return severity === 'fine' ? rank + ORDER.length : rank;
+}
+
+/** The failed pod of a Job is its result. Other workloads start another one. */
+function isReplaced({ metadata: { ownerReferences = [] }, status }: Pod): boolean {
+  return status?.phase === 'Failed' && ownerReferences.some(({ kind }) => kind !== 'Job');
+}
+
+function lastChangeOf({ status }: Pod): number {
+  const times = (status?.conditions ?? []).map(({ lastTransitionTime = '' }) =>
+    Date.parse(lastTransitionTime),
+  );
+  return Math.max(...times.filter((time) => !Number.isNaN(time)));
+}
+
+/** Whether a warning event of its pod says more than the message of a group. */
+export function isExplainedBy(
+  group: PodGroup,
+  { reason, message }: { reason: string; message: string },
+): boolean {
+  if (group.severity === 'starting')
+    return group.reason === NOT_READY ? reason === 'Unhealthy' : reason.startsWith('Failed');
+  // Older kubelets do not repeat the error during the back-off.
+  if (group.reason === 'ImagePullBackOff')
+    return !group.message.includes('ErrImagePull') && message.startsWith('Failed to pull');
+  // The kubelet kills a container whose probe fails, which looks like a crash.
+  return (
+    KILLED.has(group.exitCode) &&
+    !group.reason.includes('OOMKilled') &&
+    /^(Liveness|Startup) probe/.test(message)
   );
 }
+
+/** Exit codes after SIGTERM or SIGKILL. */
+const KILLED: ReadonlySet<number | undefined> = new Set([0, 137, 143]);
 
 /** Returns a summary such as `2 pods: CrashLoopBackOff, exit code 1, 4 restarts`. */
 export function podGroupText({
@@ -47,10 +100,6 @@ export function podGroupText({
     most === 0 ? [] : [`${least === most ? '' : 'up to '}${most} restart${most === 1 ? '' : 's'}`];
   const what = [reason, ...(exitCode === undefined ? [] : [`exit code ${exitCode}`]), ...restarts];
   return `${pods} pod${pods === 1 ? '' : 's'}${isOtherVersion ? ' of another version' : ''}: ${what.join(', ')}`;
-}
-
-function versionOf({ metadata: { labels = {} } }: Pod): string | undefined {
-  return labels['pod-template-hash'] ?? labels['controller-revision-hash'];
 }
 
 function groupOf({ metadata }: Pod, { restarts, ...state }: PodState): PodGroup {

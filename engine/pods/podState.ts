@@ -1,36 +1,5 @@
-import type { KubeObject } from '../../api/object.ts';
-
-interface Ended {
-  exitCode?: number;
-  reason?: string;
-}
-
-interface ContainerStatus {
-  name: string;
-  restartCount?: number;
-  ready?: boolean;
-  state?: { waiting?: { reason?: string; message?: string }; running?: object; terminated?: Ended };
-  lastState?: { terminated?: Ended };
-}
-
-interface PodCondition {
-  type: string;
-  status: string;
-  reason?: string;
-  message?: string;
-}
-
-/** The fields of a pod that explain why it is not ready. */
-export interface Pod extends KubeObject {
-  status?: {
-    phase?: string;
-    reason?: string;
-    message?: string;
-    conditions?: PodCondition[];
-    initContainerStatuses?: ContainerStatus[];
-    containerStatuses?: ContainerStatus[];
-  };
-}
+import { crashLoopOf } from './crashes.ts';
+import type { ContainerStatus, Ended, Pod, PodCondition } from './podStatus.ts';
 
 /** The state of a pod and the reason for it. */
 export interface PodState {
@@ -55,26 +24,31 @@ const STARTING: ReadonlySet<string | undefined> = new Set([
   undefined,
 ]);
 
-type PodCheck = (pod: Pod, containers: readonly ContainerStatus[]) => PodState | undefined;
+type PodCheck = (pod: Pod, containers: readonly ContainerStatus[], now?: number) => PodState | undefined;
 
 /** In order of severity: the first check that returns a state determines the result. */
 const CHECKS: readonly PodCheck[] = [
+  endedAsWhole,
   stuck,
   ended,
   failed,
   unschedulable,
   goingAway,
   finished,
+  restarted,
   ready,
   notReady,
 ];
 
-/** Returns the most severe state that applies to a pod. */
-export function podState(pod: Pod): PodState {
+/**
+ * Returns the most severe state that applies to a pod.
+ * @param now without it, a container that runs between two crashes is not noticed
+ */
+export function podState(pod: Pod, now?: number): PodState {
   const { initContainerStatuses = [], containerStatuses = [] } = pod.status ?? {};
   const containers = [...initContainerStatuses, ...containerStatuses];
   for (const check of CHECKS) {
-    const state = check(pod, containers);
+    const state = check(pod, containers, now);
     if (state !== undefined) return state;
   }
   return { severity: 'starting', reason: pod.status?.phase ?? 'no status yet', message: '', restarts: 0 };
@@ -90,9 +64,7 @@ function stuck(_: Pod, containers: readonly ContainerStatus[]): PodState | undef
   const last = container.lastState?.terminated;
   return {
     severity: 'failing',
-    // The reason of the last termination, such as OOMKilled, is more helpful than the back-off that follows.
-    reason:
-      last?.reason === undefined || GENERIC_REASONS.has(last.reason) ? reason : `${reason}, ${last.reason}`,
+    reason: withCause(reason, last),
     message,
     ...about(container, last),
   };
@@ -100,14 +72,40 @@ function stuck(_: Pod, containers: readonly ContainerStatus[]): PodState | undef
 
 const GENERIC_REASONS: ReadonlySet<string> = new Set(['Error', 'Completed']);
 
+/** The reason of the last termination, such as OOMKilled, is more helpful than the back-off that follows. */
+function withCause(reason: string, last: Ended | undefined): string {
+  return last?.reason === undefined || GENERIC_REASONS.has(last.reason)
+    ? reason
+    : `${reason}, ${last.reason}`;
+}
+
+/** The container runs at the moment, and may even be ready. */
+export const RESTARTING = 'restarting';
+
+function restarted(pod: Pod, _: readonly ContainerStatus[], now?: number): PodState | undefined {
+  const loop = now === undefined ? undefined : crashLoopOf(pod, now);
+  if (loop === undefined) return undefined;
+  const { container, last } = loop;
+  return { severity: 'failing', reason: withCause(RESTARTING, last), message: '', ...about(container, last) };
+}
+
+/** After an eviction or an exceeded deadline, the exit codes only say that the containers were killed. */
+function endedAsWhole(pod: Pod, containers: readonly ContainerStatus[]): PodState | undefined {
+  return pod.status?.reason === undefined ? undefined : failed(pod, containers);
+}
+
 function ended(_: Pod, containers: readonly ContainerStatus[]): PodState | undefined {
   const container = containers.find(({ state }) => (state?.terminated?.exitCode ?? 0) !== 0);
   const end = container?.state?.terminated;
   if (container === undefined || end === undefined) return undefined;
-  return { severity: 'failing', reason: end.reason ?? 'Error', message: '', ...about(container, end) };
+  return {
+    severity: 'failing',
+    reason: end.reason ?? 'Error',
+    message: end.message?.trim() ?? '',
+    ...about(container, end),
+  };
 }
 
-/** Covers failures of the whole pod, such as an eviction or an exceeded deadline. */
 function failed({ status }: Pod, containers: readonly ContainerStatus[]): PodState | undefined {
   if (status?.phase !== 'Failed') return undefined;
   const { reason = 'Failed', message = '' } = status;

@@ -7,6 +7,7 @@ export function rendersToKeep({ spec }: Pick<Release, 'spec'>, status: ReleaseSt
   const named = [
     lastAttempted,
     lastHealthy,
+    status.probation?.previous,
     lastSuccessful,
     rollout,
     pin,

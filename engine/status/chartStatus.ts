@@ -45,8 +45,10 @@ export function chartStatusOf(
   current: CurrentChart | undefined,
   before: ReleaseStatus = status,
 ): ReleaseStatus['chart'] {
-  const { chart, lastSuccessful, lastHealthy } = status;
-  const earlier = [...new Set([lastSuccessful?.renderRef, lastHealthy?.renderRef])]
+  const { chart, lastSuccessful, lastHealthy, probation } = status;
+  const earlier = [
+    ...new Set([lastSuccessful?.renderRef, lastHealthy?.renderRef, probation?.previous?.renderRef]),
+  ]
     .filter((ref) => ref !== current?.render.renderRef)
     .flatMap((ref) => chart?.renders.find(({ renderRef }) => renderRef === ref) ?? []);
   if (current === undefined) return chart && earlier.length > 0 ? { ...chart, renders: earlier } : undefined;

@@ -47,6 +47,8 @@ export interface Progress {
   rollout?: Rollout | undefined;
   /** A render whose objects are all healthy. */
   healthy?: RenderId;
+  /** Whether the render has pods that have to keep running; absent if the reconcile has not come to its objects. */
+  hasPods?: boolean;
   /** `NotAssessed`: there is no spec.healthAssessment. */
   health?: RenderHealth | 'NotAssessed';
   waves?: readonly WaveProgress[] | undefined;

@@ -10,6 +10,7 @@ import type {
   RolloutStatus,
 } from '../../api/release.ts';
 import type { HookRecord } from '../hooks/sync.ts';
+import { isDiscredited, probationOf } from '../rollout/probation.ts';
 import { rendersToKeep } from '../rollout/renders.ts';
 import type { Rollout } from '../rollout/rollout.ts';
 import { chartStatusOf } from './chartStatus.ts';
@@ -47,12 +48,7 @@ export function statusOf(release: Release, progress: Progress, at: Date): Releas
     pin: 'pin' in progress ? progress.pin : before.pin,
     rollout: 'rollout' in progress ? rolloutOf(progress.rollout, before.rollout) : before.rollout,
     lastAttempted: lastAttemptedOf(before.lastAttempted, progress, now),
-    // An emergency edit may be all that keeps the render healthy.
-    lastHealthy: recordOf(
-      before.lastHealthy,
-      before.allowedDrift === undefined ? progress.healthy : undefined,
-      now,
-    ),
+    lastHealthy: recordOf(before.lastHealthy, provenOf(before, progress), now),
     lastSuccessful: recordOf(before.lastSuccessful, appliedNow, now),
     history: applied?.by === 'Sync' ? historyOf(release, applied.render, asked, now) : before.history,
     health: health === 'NotAssessed' ? undefined : (health?.counts ?? before.health),
@@ -62,7 +58,12 @@ export function statusOf(release: Release, progress: Progress, at: Date): Releas
     inventory,
     ...(progress.hooks === undefined ? {} : hooksOf(progress.hooks)),
   };
-  const status = defined({ ...records, unfinished: unfinishedOf(before, defined(records), progress, now) });
+  const after = defined(records);
+  const status = defined({
+    ...records,
+    probation: probationOf(release, after, { hasPods: progress.hasPods === true, now: at }),
+    unfinished: unfinishedOf(before, after, progress, now),
+  });
   const next = { ...release, status };
   const isApplied = appliedObservation(next, progress)?.status === 'True';
   return defined({
@@ -72,6 +73,12 @@ export function statusOf(release: Release, progress: Progress, at: Date): Releas
     jobs: jobsOf(release, status, progress),
     ...wavesOf(status, progress, { isApplied, active: requests.active, now }),
   });
+}
+
+function provenOf(before: ReleaseStatus, { healthy, render }: Progress): RenderId | undefined {
+  // An emergency edit may be all that keeps the render healthy.
+  if (healthy === undefined || before.allowedDrift !== undefined) return undefined;
+  return isDiscredited(before, healthy.renderRef, render?.renderRef) ? undefined : healthy;
 }
 
 function someOf(items: readonly string[] = [], most: number): string[] | undefined {

@@ -1310,6 +1310,14 @@ spec:
                       x-kubernetes-validations:
                         - rule: duration(self) > duration('0s')
                           message: must be longer than 0s, for example 30s or 5m
+                    stableFor:
+                      type: string
+                      description: "An object counts as Healthy only after it has been so for this long. Default: 0s."
+                      pattern: ^([0-9]+(\.[0-9]+)?(ns|us|µs|ms|s|m|h))+$
+                      maxLength: 32
+                      x-kubernetes-validations:
+                        - rule: duration(self) <= duration('24h')
+                          message: must be 24h or shorter, for example 30s
                     globalRuleSetSelector:
                       type: object
                       properties:
@@ -2323,8 +2331,8 @@ spec:
                             pattern: ^sha256:[0-9a-f]{64}$
                             maxLength: 71
                         description: A render of the chart.
-                      description: The current render, then the last applied and the last healthy one.
-                      maxItems: 3
+                      description: The current render, then the last applied one, and those that a rollback may apply.
+                      maxItems: 4
                       x-kubernetes-list-type: atomic
                   description: How the chart was rendered. It is rendered once for each input.
                 lastSuccessful:
@@ -2371,6 +2379,59 @@ spec:
                       format: date-time
                       maxLength: 64
                   description: The last render that was healthy; a rollback applies it again.
+                probation:
+                  type: object
+                  required:
+                    - renderRef
+                    - since
+                    - until
+                  properties:
+                    renderRef:
+                      type: string
+                      description: Digest of the render.
+                      pattern: ^sha256:[0-9a-f]{64}$
+                      maxLength: 71
+                    since:
+                      type: string
+                      description: When its rollout started.
+                      format: date-time
+                      maxLength: 64
+                    until:
+                      type: string
+                      description: When its pods are checked.
+                      format: date-time
+                      maxLength: 64
+                    replacedAt:
+                      type: string
+                      description: Since when another render is wanted.
+                      format: date-time
+                      maxLength: 64
+                    previous:
+                      type: object
+                      required:
+                        - renderRef
+                        - revision
+                        - at
+                      properties:
+                        renderRef:
+                          type: string
+                          description: Digest of the render.
+                          pattern: ^sha256:[0-9a-f]{64}$
+                          maxLength: 71
+                        revision:
+                          type: string
+                          description: The revision of the source.
+                          maxLength: 1024
+                        at:
+                          type: string
+                          description: When.
+                          format: date-time
+                          maxLength: 64
+                      description: What lastHealthy returns to if it fails.
+                    hasFailed:
+                      type: boolean
+                      description: Its pods have kept crashing.
+                  description: "With a rollback policy, until its deadline: the healthy render still fails if its pods keep crashing."
                 waves:
                   type: array
                   items:

@@ -1,5 +1,6 @@
 import { parseDuration } from '../../api/duration.ts';
 import { RESOURCES } from '../../api/group.ts';
+import type { ObjectKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
 import { findLive } from '../../kube/find.ts';
@@ -14,6 +15,7 @@ import { Driver, inOrder, type Run } from './drive.ts';
 import { type Named, readNamed } from './files.ts';
 import { followRollouts, reportRollouts, Unanswered } from './follow.ts';
 import { refuseManaged } from './manager.ts';
+import { withStability } from './settings.ts';
 import type { Written } from './verdict.ts';
 import { isRollbackPin, type Wanted, wantedOf } from './wanted.ts';
 import { isSameSpec, requestIfNeeded, store } from './write.ts';
@@ -184,8 +186,8 @@ async function rollOut(
   const { session } = driver;
   const written: Written[] = [];
   for (const [index, planned] of wanted.entries()) {
-    const one = call.flags.local ? await afterOthers(call, driver, planned) : planned;
-    const { renderRef, warnings = [] } = checked[index] ?? {};
+    const { renderRef, warnings = [], untested } = checked[index] ?? {};
+    const one = stabilized(call.flags.local ? await afterOthers(call, driver, planned) : planned, untested);
     const stored = await store(session.client, one);
     const { name, namespace = '' } = stored.metadata;
     const what = one.live === undefined ? 'created' : isSameSpec(stored, one.live) ? 'unchanged' : 'updated';
@@ -212,6 +214,15 @@ async function rollOut(
       for (const { release } of created) await removeUntouched(driver, release);
     throw error;
   }
+}
+
+function stabilized(wanted: Wanted, untested: ObjectKey | undefined): Wanted {
+  const { release, isNew, notes } = wanted;
+  const spec = isNew && untested !== undefined ? withStability(release.spec) : release.spec;
+  if (untested === undefined || spec === release.spec) return wanted;
+  const time = spec.healthAssessment?.stableFor ?? '';
+  const note = `objects must stay healthy for ${time} (--stable-for), since ${untested.kind} ${printable(untested.name)} has no readiness probe`;
+  return { ...wanted, release: { ...release, spec }, notes: [...notes, note] };
 }
 
 /** The command may have waited for another one, whose changes it must not overwrite. */

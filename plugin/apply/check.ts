@@ -2,6 +2,7 @@ import { keyOf, keyString, type ObjectKey } from '../../api/object.ts';
 import { DEFAULTS } from '../../api/limits.ts';
 import { entryKey } from '../../apply/inventory.ts';
 import { reviewRelease } from '../../engine/admission/release.ts';
+import { isReadyAtStart } from '../../engine/pods/workload.ts';
 import { contentTypeOf } from '../../engine/source/contentType.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
 import { findProgram } from '../../source/programs/find.ts';
@@ -22,6 +23,8 @@ export interface Checked {
   written: ObjectKey[];
   deleted: ObjectKey[];
   warnings: string[];
+  /** A workload whose pods are ready as soon as they start. */
+  untested?: ObjectKey | undefined;
 }
 
 /** Checks a Release with the rules of the webhook. @returns the warnings @throws CliProblem */
@@ -67,6 +70,7 @@ export async function check(
       written,
       deleted: applied.filter((key) => prunes && !staying.has(keyString(key))),
       warnings,
+      untested: objects.filter(isReadyAtStart).map(keyOf)[0],
     };
   } catch (error) {
     if (!(error instanceof CliProblem)) throw error;

@@ -1,21 +1,42 @@
-import { formatDuration } from '../../api/duration.ts';
-import type { ReleaseSpec } from '../../api/release.ts';
+import { formatDuration, parseDuration } from '../../api/duration.ts';
+import type { HealthAssessment, ReleaseSpec } from '../../api/release.ts';
 import type { Flags } from '../cli/flags.ts';
 import { usageProblem } from '../cli/problem.ts';
 
-type Settings = Pick<Flags, 'health' | 'deadlineMs' | 'rollback' | 'prune' | 'sopsSecret' | 'remotes'>;
+type Settings = Pick<
+  Flags,
+  'health' | 'deadlineMs' | 'stableMs' | 'rollback' | 'prune' | 'sopsSecret' | 'remotes'
+>;
 
 const DEADLINE = '5m';
+const STABLE_FOR = '10s';
+
+/** For a new Release with a workload whose pods are ready as soon as they start. */
+export function withStability(spec: ReleaseSpec): ReleaseSpec {
+  const { healthAssessment: health } = spec;
+  if (health === undefined || health.stableFor !== undefined) return spec;
+  return { ...spec, healthAssessment: withRoom({ ...health, stableFor: STABLE_FOR }) };
+}
+
+/** No version could be stable before a deadline that is too short for it. */
+function withRoom(health: HealthAssessment): HealthAssessment {
+  const deadlineMs = parseDuration(health.deadline ?? '') ?? Infinity;
+  const isTooLong = (parseDuration(health.stableFor ?? '') ?? 0) >= deadlineMs;
+  return isTooLong ? { ...health, stableFor: formatDuration(Math.floor(deadlineMs / 2000) * 1000) } : health;
+}
 
 /**
  * Changes the fields that the flags name.
  * @param isNew the others get what a careful user would set
  */
 export function withSettings(given: ReleaseSpec, flags: Settings, isNew: boolean): ReleaseSpec {
-  const { deadlineMs, sopsSecret, remotes } = flags;
-  const needsHealth = deadlineMs !== undefined || flags.rollback === true;
+  const { deadlineMs, stableMs, sopsSecret, remotes } = flags;
+  const needsHealth = (deadlineMs ?? stableMs) !== undefined || flags.rollback === true;
   if (flags.health === false && needsHealth)
-    throw usageProblem('--deadline and --rollback need --health', 'remove --health=false');
+    throw usageProblem(
+      `${stableMs === undefined ? '--deadline and --rollback need' : '--stable-for needs'} --health`,
+      'remove --health=false',
+    );
   const health = flags.health ?? (isNew || needsHealth ? true : undefined);
   const rollback = health === false ? undefined : (flags.rollback ?? (isNew ? true : undefined));
   const prune = flags.prune ?? (isNew ? true : undefined);
@@ -27,6 +48,8 @@ export function withSettings(given: ReleaseSpec, flags: Settings, isNew: boolean
     const deadline =
       deadlineMs === undefined ? (spec.healthAssessment?.deadline ?? DEADLINE) : formatDuration(deadlineMs);
     spec.healthAssessment = { ...spec.healthAssessment, deadline };
+    if (stableMs !== undefined) spec.healthAssessment.stableFor = formatDuration(stableMs);
+    else if (deadlineMs !== undefined) spec.healthAssessment = withRoom(spec.healthAssessment);
     // Without a policy, no deadline is kept.
     spec.failurePolicy ??= { rollback: 'Never' };
   }

@@ -22,6 +22,8 @@ export interface Wanted {
   live: Release | undefined;
   uploads: KubeObject[];
   notes: string[];
+  /** The command makes it, so it gets what a careful user would set. */
+  isNew: boolean;
   /** The same wish on top of another state of the Release. */
   again: (live: Release | undefined) => Promise<Wanted>;
 }
@@ -44,7 +46,8 @@ export async function wantedOf(wish: Wish): Promise<Wanted> {
   const { written, live, named, flags } = wish;
   const metadata = metadataOf(wish);
   const base: Release = { apiVersion: API_VERSION, kind: 'Release', ...live, metadata, spec: startOf(wish) };
-  const set = { ...base, spec: withSettings(base.spec, flags, (written ?? live) === undefined) };
+  const isNew = (written ?? live) === undefined;
+  const set = { ...base, spec: withSettings(base.spec, flags, isNew) };
   const { spec: valued, uploads: ofValues, notes } = withValues(set, wish);
   const hasFiles = named.texts.length + named.folders.length > 0;
   const { spec, uploads } = hasFiles
@@ -65,6 +68,7 @@ export async function wantedOf(wish: Wish): Promise<Wanted> {
     release: { ...base, spec },
     live,
     again,
+    isNew,
     uploads: [...uploads, ...ofValues],
     notes: contentTypeOf(spec) === 'helm' ? notes : [],
   };

@@ -241,6 +241,12 @@ export const FLAGS = {
     value: 'TIME',
     description: 'Time in which a version must become healthy (default 5m)',
   },
+  'stable-for': {
+    type: 'string',
+    value: 'TIME',
+    description:
+      'Time for which an object must stay healthy (default 10s if a workload has no readiness probe)',
+  },
   rollback: {
     type: 'boolean',
     description: 'Take a version back that is not healthy in time (default true)',
@@ -366,6 +372,7 @@ export interface Flags {
   /** For these four, undefined leaves a Release as it is. */
   health: boolean | undefined;
   deadlineMs: number | undefined;
+  stableMs: number | undefined;
   rollback: boolean | undefined;
   prune: boolean | undefined;
   retry: boolean;
@@ -454,6 +461,7 @@ export function readFlags(parsed: Readonly<Record<string, unknown>>): Flags {
     remotes: listOf(parsed['remote']),
     health: onOrOff('health'),
     deadlineMs: period('deadline', text('deadline')),
+    stableMs: period('stable-for', text('stable-for')),
     rollback: onOrOff('rollback'),
     prune: onOrOff('prune'),
     retry: on('retry'),

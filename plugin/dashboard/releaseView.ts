@@ -3,7 +3,7 @@ import type { AllowedDrift, Release } from '../../api/release.ts';
 import { type PodGroup, podGroupText } from '../../engine/pods/podGroups.ts';
 import { hasPods } from '../../kube/find.ts';
 import { withPods } from '../release/why.ts';
-import { hasRun, type WhyObject, nextStep, type WhyReport, whyReport } from '../release/whyReport.ts';
+import { type WhyObject, nextStep, type WhyReport, whyReport } from '../release/whyReport.ts';
 import { readInventory } from '../session/inventory.ts';
 import type { WaveState } from '../state/waveStates.ts';
 import { printable, shortDigest } from '../text/text.ts';
@@ -124,9 +124,9 @@ function podsText(pods: NonNullable<WhyObject['pods']>): string[] {
     : pods.map((group) => printable(podLine(group)));
 }
 
-/** For a container that has never run, the message says what its log cannot, such as the name of a missing image. */
+/** The message says what a log cannot, such as the name of a missing image or why a probe fails, unless it only repeats the state. */
 function podLine(group: PodGroup): string {
-  const saysMore = group.severity === 'failing' && group.message !== '' && !hasRun(group);
+  const saysMore = group.severity !== 'fine' && !/^$|^back-off |^containers with /.test(group.message);
   return `${podGroupText(group)}${saysMore ? `: ${group.message}` : ''}`;
 }
 

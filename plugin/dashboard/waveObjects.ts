@@ -3,8 +3,9 @@ import { keyString, type ObjectKey } from '../../api/object.ts';
 import { ownerLabels } from '../../api/ownership.ts';
 import type { Release } from '../../api/release.ts';
 import { imagesIn } from '../../engine/objects/images.ts';
-import { type Pod, podState } from '../../engine/pods/podState.ts';
-import { hasPods, labelSelectorText, podsOf, workloadOf } from '../../kube/find.ts';
+import { podsOf } from '../../apply/pods.ts';
+import { podState } from '../../engine/pods/podState.ts';
+import { hasPods, labelSelectorText, workloadOf } from '../../kube/find.ts';
 import { ApiError, isForbidden } from '../../kube/transport/errors.ts';
 import pMap from 'p-map';
 import type { Session } from '../session/session.ts';
@@ -104,8 +105,8 @@ export async function podLines(
     return { unreadable: `they are on Cluster ${cluster}, which this page does not read` };
   try {
     const hide = await hidingFor(session, release);
-    const pods = ((await podsOf<Pod>(session.client, key)) ?? []).map((pod) => {
-      const { severity, reason, restarts } = podState(pod);
+    const pods = ((await podsOf(session.client, key))?.pods ?? []).map((pod) => {
+      const { severity, reason, restarts } = podState(pod, Date.now());
       const state = printable(
         restarts === 0 ? reason : `${reason}, ${restarts} restart${restarts === 1 ? '' : 's'}`,
       );

@@ -4,7 +4,7 @@ import type { KubeObject } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { installation, type Installation } from '../../engine/installation/installation.ts';
 import type { Program } from '../../engine/installation/programState.ts';
-import type { Pod } from '../../engine/pods/podState.ts';
+import type { Pod } from '../../engine/pods/podStatus.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { findLive } from '../../kube/find.ts';
 import { type Lease, LEASES } from '../../kube/lease/record.ts';

@@ -5,7 +5,7 @@ import {
   programState,
   type ProgramState,
 } from '../../engine/installation/programState.ts';
-import type { Pod } from '../../engine/pods/podState.ts';
+import type { Pod } from '../../engine/pods/podStatus.ts';
 import { type ApiResource, PODS } from '../../kube/resource.ts';
 import { Bell } from '../cli/live.ts';
 import { CliProblem } from '../cli/problem.ts';

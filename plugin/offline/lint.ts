@@ -1,12 +1,15 @@
 import { GROUP } from '../../api/group.ts';
 import { describe, groupOf, keyOf, type KubeObject } from '../../api/object.ts';
+import type { Release } from '../../api/release.ts';
+import { reviewInline } from '../../engine/admission/inline.ts';
+import { isReadyAtStart } from '../../engine/pods/workload.ts';
 import { annotationNameWarnings } from '../../engine/admission/annotationNames.ts';
 import { type Review, reviewSchema } from '../../engine/admission/review.ts';
 import { reviewObject } from '../../engine/admission/reviewObject.ts';
 import { syncRequestProblem } from '../../engine/admission/syncRequest.ts';
 import { RenderError } from '../../engine/objects/errors.ts';
 import { invalidText } from '../../engine/plan/annotations.ts';
-import { planOf } from '../../engine/plan/plan.ts';
+import { objectsOfPlan, planOf } from '../../engine/plan/plan.ts';
 import { objectsOfFile } from '../../engine/render/toObjects.ts';
 import { type SourceObject } from '../../engine/objects/kubeObject.ts';
 import type { TextFile } from '../../engine/source/files.ts';
@@ -35,13 +38,48 @@ export interface LintReport {
  */
 export async function lint(files: readonly TextFile[], namespace: string): Promise<LintReport> {
   const report: LintReport = { files: files.length, objects: 0, findings: [] };
+  const valid: SourceObject[] = [];
   for (const file of files) {
     const read = objectsIn(file);
     report.findings.push(...read.findings);
     report.objects += read.objects.length;
-    for (const source of read.objects) report.findings.push(...(await findingsOf(source, namespace)));
+    for (const source of read.objects) {
+      const findings = await findingsOf(source, namespace);
+      report.findings.push(...findings);
+      if (findings.every(({ severity }) => severity !== 'error')) valid.push(source);
+    }
   }
+  report.findings.push(...untestedWorkloads(valid, namespace));
   return report;
+}
+
+/** Not a warning of the webhook, which would repeat it at each change. Loose objects may belong to any Release among the files. */
+function untestedWorkloads(sources: readonly SourceObject[], namespace: string): LintFinding[] {
+  const waits = (object: KubeObject): boolean =>
+    isRelease(object) && object.spec.healthAssessment?.stableFor !== undefined;
+  const isCovered = sources.some(({ object }) => waits(object));
+  return sources.flatMap(({ object, where }) => {
+    const finding = { severity: 'warning' as const, where, object: describe(keyOf(object)) };
+    if (!isRelease(object))
+      return !isCovered && isReadyAtStart(object) ? [{ ...finding, message: `it ${UNTESTED}` }] : [];
+    if (waits(object)) return [];
+    const { plan } = reviewInline(object, {
+      namespace: object.metadata.namespace ?? namespace,
+      limits: {},
+      mutations: object.spec.mutations,
+    });
+    return (plan === undefined ? [] : objectsOfPlan(plan))
+      .filter((planned) => isReadyAtStart(planned.object))
+      .map(({ key }) => ({ ...finding, message: `${describe(key)} ${UNTESTED}` }));
+  });
+}
+
+const UNTESTED =
+  'has neither a readiness probe nor minReadySeconds, so it is healthy even if it crashes a moment after its start: ' +
+  'add one of them, or set spec.healthAssessment.stableFor in the Release';
+
+function isRelease(object: KubeObject): object is Release {
+  return groupOf(object.apiVersion) === GROUP && object.kind === 'Release';
 }
 
 /** Parses a file. An invalid one becomes a finding, so that the other files are still checked. */

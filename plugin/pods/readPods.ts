@@ -1,7 +1,6 @@
 import type { ObjectKey } from '../../api/object.ts';
-import { type PodGroup, podGroups } from '../../engine/pods/podGroups.ts';
-import type { Pod } from '../../engine/pods/podState.ts';
-import { podsOf } from '../../kube/find.ts';
+import { podGroupsOf } from '../../apply/pods.ts';
+import type { PodGroup } from '../../engine/pods/podGroups.ts';
 import { ApiError, isNotFound } from '../../kube/transport/errors.ts';
 import type { Session } from '../session/session.ts';
 
@@ -18,8 +17,7 @@ const LOG_BYTES = 1024 * 1024;
  */
 export async function readPods({ client }: Session, key: ObjectKey): Promise<PodsView | undefined> {
   try {
-    const pods = await podsOf<Pod>(client, key);
-    return pods && podGroups(pods);
+    return await podGroupsOf(client, key, new Date());
   } catch (error) {
     return isNotFound(error) ? undefined : unreadable(error);
   }

@@ -2,6 +2,7 @@ import { parseDuration, limitText } from '../../api/duration.ts';
 import { DEFAULTS } from '../../api/limits.ts';
 import type { AllowedDrift, Release, RolloutStatus } from '../../api/release.ts';
 import { isMap } from '../../engine/objects/value.ts';
+import { probationEnd } from '../../engine/rollout/probation.ts';
 import { rollbackTarget, rollsBack } from '../../engine/rollout/rollout.ts';
 import { field, type Page } from '../page/page.ts';
 import { readinessOf } from '../state/readiness.ts';
@@ -98,7 +99,7 @@ function rolloutText(release: Release, rollout: RolloutStatus, now: Date): strin
     case 'Succeeded':
       return isReplacedByPin(release, rollout)
         ? `${digest} was healthy, but the pinned version runs instead`
-        : `Succeeded: ${digest} is healthy; started ${ago(rollout.startedAt, now)}`;
+        : `Succeeded: ${digest} is healthy; started ${ago(rollout.startedAt, now)}${probationText(release, now)}`;
     case 'Failed':
       return [
         `Failed: ${digest}: ${headline}`,
@@ -114,6 +115,11 @@ function rolloutText(release: Release, rollout: RolloutStatus, now: Date): strin
         STAYS,
       ].join('\n');
   }
+}
+
+function probationText({ status = {} }: Release, now: Date): string {
+  const left = (probationEnd(status) ?? 0) - now.getTime();
+  return left > 0 ? `\nIt still fails if its pods keep crashing at its deadline, in ${span(left)}.` : '';
 }
 
 function isReplacedByPin({ spec, status = {} }: Release, { renderRef }: RolloutStatus): boolean {

@@ -4,7 +4,7 @@ import { keyString, type ObjectKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { NOT_THERE } from '../../engine/health/assessment.ts';
 import type { PodGroup } from '../../engine/pods/podGroups.ts';
-import { NOT_READY } from '../../engine/pods/podState.ts';
+import { NOT_READY, RESTARTING } from '../../engine/pods/podState.ts';
 import { rollsBack } from '../../engine/rollout/rollout.ts';
 import { type ObservedObject, onWaveFailure, type WaveFailure } from '../../engine/waves/gate.ts';
 import type { PodsView } from '../pods/readPods.ts';
@@ -35,15 +35,12 @@ export function nextStep({ key, pods = [] }: WhyObject): string {
 
 /** @returns the group of pods to look into first */
 export function failing(pods: readonly PodGroup[]): PodGroup | undefined {
-  return (
-    pods.find(({ severity }) => severity === 'failing') ??
-    pods.find(({ severity }) => severity === 'starting')
-  );
+  return pods.find(({ severity }) => severity !== 'fine');
 }
 
 /** Whether the container has crashed and waits for its restart, so that the relevant log is that of the previous run. */
 export function hasEnded({ reason, exitCode }: PodGroup): boolean {
-  return exitCode !== undefined && reason.startsWith('CrashLoopBackOff');
+  return exitCode !== undefined && ['CrashLoopBackOff', RESTARTING].some((start) => reason.startsWith(start));
 }
 
 /** Whether the container has ever run, and so may have a log. */

@@ -5,9 +5,11 @@ const PREFIX = 'convoy.kumodo.io/';
 
 /** How the pods of a Deployment behave: `crash`, `unready`, `image-pull`; undefined: they become ready. */
 export interface Fate {
-  fail?: 'crash' | 'unready' | 'image-pull' | 'crash-later' | 'exit';
+  fail?: 'crash' | 'unready' | 'image-pull' | 'crash-later' | 'exit' | 'oom';
   /** Until a pod is ready, such as `2s`. */
   delay?: string;
+  /** Without a readiness probe, `apply` waits until it is stable. */
+  hasProbe?: boolean;
 }
 
 export interface Place {
@@ -33,12 +35,18 @@ export function configMapIn(place: Place, name: string): object {
   };
 }
 
-export function deploymentIn(place: Place, name: string, { fail, delay }: Fate = {}, replicas = 1): object {
+export function deploymentIn(
+  place: Place,
+  name: string,
+  { fail, delay, hasProbe }: Fate = {},
+  replicas = 1,
+): object {
   const annotations = {
     ...(fail === undefined ? {} : { [`${PREFIX}test-fail`]: fail }),
     ...(delay === undefined ? {} : { [`${PREFIX}test-delay`]: delay }),
   };
   const labels = { app: name };
+  const probe = hasProbe === true ? { readinessProbe: { tcpSocket: { port: 80 } } } : {};
   return {
     apiVersion: 'apps/v1',
     kind: 'Deployment',
@@ -48,7 +56,7 @@ export function deploymentIn(place: Place, name: string, { fail, delay }: Fate =
       selector: { matchLabels: labels },
       template: {
         metadata: { labels, annotations },
-        spec: { containers: [{ name: 'main', image: 'registry.example/main:1' }] },
+        spec: { containers: [{ name: 'main', image: 'registry.example/main:1', ...probe }] },
       },
     },
   };

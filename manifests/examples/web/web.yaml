@@ -10,6 +10,7 @@ metadata:
   annotations:
     convoy.kumodo.io/sync-wave: '1'
 spec:
+  minReadySeconds: 2
   selector: { matchLabels: { app: web } }
   template:
     metadata:

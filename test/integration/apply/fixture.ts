@@ -21,7 +21,9 @@ export async function folderWith(files: Readonly<Record<string, string | Uint8Ar
 /** Two gated waves, and an object that only this version has. */
 export function version(number: number, fate: Fate = {}): Promise<string> {
   const front = configMapIn({ wave: 1, strategy: 'waitForHealthy' }, `only-${number}`);
-  return folderWith({ 'app.yaml': sourceOf(deploymentIn({ wave: 0 }, 'store', fate), front) });
+  return folderWith({
+    'app.yaml': sourceOf(deploymentIn({ wave: 0 }, 'store', { hasProbe: true, ...fate }), front),
+  });
 }
 
 export function chartWith(template: string, others: Record<string, string> = {}): Promise<string> {

@@ -207,7 +207,7 @@ describe('With --local', LONG_ONLY, () => {
   test('the time between two commands does not make a good version miss its deadline', async () => {
     await ends(0, apply('-f', await version(1)));
     const waves = [0, 1].map((wave) =>
-      deploymentIn({ wave, strategy: 'waitForHealthy' }, `w${wave}`, { delay: '3s' }),
+      deploymentIn({ wave, strategy: 'waitForHealthy' }, `w${wave}`, { delay: '3s', hasProbe: true }),
     );
     const line = lineOf('apply', '-f', await folderWith({ 'app.yaml': sourceOf(...waves) }));
     const first = convoy.start(line);
@@ -232,7 +232,7 @@ describe('With --local', LONG_ONLY, () => {
   });
 
   test('a controller that comes later takes over: no pod restarts, no hook runs, and --local is refused', async () => {
-    const line = lineOf('apply', '-f', await chartWith(HOOKED), '--set', 'round=1');
+    const line = lineOf('apply', '-f', await chartWith(HOOKED), '--set', 'round=1', '--stable-for=0s');
     await ends(0, convoy(line));
     const before = await objects();
     const flags = ['--act-as-controller', '--leader-elect', `--namespace=${namespace()}`];
@@ -280,7 +280,7 @@ test.for(someOf(WRITES, { short: 1, long: 4 }))(
     const chart = await chartWith(HOOKED);
     const passwords = new Set<string>();
     for (const round of ['1', '2']) {
-      const line = lineOf('apply', '-f', chart, '--set', `round=${round}`);
+      const line = lineOf('apply', '-f', chart, '--set', `round=${round}`, '--stable-for=0s');
       await kill(line);
       expect(Object.values(await objects()).flatMap(({ metadata }) => metadata['finalizers'] ?? [])).toEqual(
         [],
@@ -306,5 +306,18 @@ test.for(someOf(WRITES, { short: 1, long: 4 }))(
     await expect
       .poll(async () => Object.keys(await objects()).filter((name) => !name.startsWith('Job/')))
       .toEqual([]);
+  },
+);
+
+test(
+  'A workload without a probe has to stay healthy, so one that crashes after its start fails',
+  LONG_ONLY,
+  async () => {
+    const folder = await version(1, { hasProbe: false, fail: 'crash-later', delay: '1s' });
+    const said = await ends(1, apply('-f', folder, '--deadline', '12s'));
+    expect(said).toMatch(
+      /must stay healthy for 10s \(--stable-for\), since Deployment store has no[^]*CrashLoopBackOff/,
+    );
+    expect(await names('ConfigMap')).toEqual([]);
   },
 );

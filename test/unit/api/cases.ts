@@ -222,6 +222,12 @@ export const REFUSED: readonly RefusedCase[] = [
     message: POSITIVE,
   },
   {
+    name: 'stableFor of more than a day',
+    object: release({ healthAssessment: { stableFor: '25h' } }),
+    path: 'spec.healthAssessment.stableFor',
+    message: 'must be 24h or shorter, for example 30s',
+  },
+  {
     name: 'a report interval of less than a second',
     object: release({ healthAssessment: { report: { podSelector: {}, port: 80, interval: '100ms' } } }),
     path: 'spec.healthAssessment.report.interval',

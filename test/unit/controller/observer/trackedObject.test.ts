@@ -360,3 +360,34 @@ test('only a change of health may wait for the review of rights', () => {
   for (const urgent of [state({ version: 11, mark: 'edited' }), state({ version: 11, uid: 'u2' }), ending])
     expect(applied().differsOnlyInHealth(urgent)).toBe(false);
 });
+
+describe('With stableFor', () => {
+  function waiting(health?: ConstructorParameters<typeof TrackedObject>[1]): TrackedObject {
+    const object = new TrackedObject(IDENTITY, health);
+    object.stableMs = 10_000;
+    object.beginApply();
+    object.applied(state({ version: 10 }), SENT, 1000);
+    return object;
+  }
+  const stateOf = (object: TrackedObject) => object.healthFor(SENT.renderRef)?.state;
+
+  test('an object is Healthy when it has been so for that long, whatever else changes', () => {
+    const object = waiting();
+    object.seen(state({ version: 11 }), 6000);
+    expect([stateOf(object), object.recheckAt]).toEqual(['Progressing', 11_000]);
+    expect(object.confirmPending(11_000)).toBe('state');
+    object.seen(state({ version: 12 }), 12_000);
+    expect([stateOf(object), object.recheckAt]).toEqual(['Healthy', undefined]);
+  });
+
+  test('the time starts again after each loss of health', () => {
+    const object = waiting();
+    object.seen(state({ version: 11, state: 'Progressing' }), 6000);
+    object.seen(state({ version: 12 }), 7000);
+    expect([stateOf(object), object.recheckAt]).toEqual(['Progressing', 17_000]);
+  });
+
+  test('a restarted controller does not wait again for what was Healthy', () => {
+    expect(stateOf(waiting({ state: 'Healthy', message: '', since: 0 }))).toBe('Healthy');
+  });
+});

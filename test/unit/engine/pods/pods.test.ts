@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { podGroups, podGroupText } from '../../../../engine/pods/podGroups.ts';
-import { type Pod, podState } from '../../../../engine/pods/podState.ts';
+import { podState } from '../../../../engine/pods/podState.ts';
+import type { Pod } from '../../../../engine/pods/podStatus.ts';
 
 type Status = NonNullable<Pod['status']>;
 type Container = NonNullable<Status['containerStatuses']>[number];

@@ -27,6 +27,16 @@ async function wanted(args: readonly string[], spec?: ReleaseSpec) {
   });
 }
 
+test.for<[string[], string]>([
+  [[], '10s'],
+  [['--deadline', '1m'], '10s'],
+  [['--deadline', '9s'], '4s'],
+  [['--stable-for', '0s'], '0s'],
+])('With %j, objects must stay healthy for %s', async ([args, stableFor]) => {
+  const spec = { source: { inline: '' }, healthAssessment: { deadline: '5m', stableFor: '10s' } };
+  expect((await wanted(args, spec)).release.spec.healthAssessment?.stableFor).toBe(stableFor);
+});
+
 /** What the controller reads from the Secrets. */
 async function uploaded(args: readonly string[]): Promise<string[]> {
   const { release, uploads } = await wanted(args);

@@ -13,6 +13,25 @@ const file = (text: string, path = 'a.yaml') => ({ path, text });
 const messages = async (text: string) =>
   (await lint([file(text)], 'apps')).findings.map(({ severity, message }) => `${severity}: ${message}`);
 
+const WEB =
+  '{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {template: {spec: {containers: [{name: web}]}}}}';
+
+it.each([
+  ['a loose workload', WEB, 1],
+  ['one in a Release', `${RELEASE}spec: {source: {inline: '${WEB}'}}`, 1],
+  ['one with a probe', WEB.replace('[{name: web', '[{readinessProbe: {}, name: web'), 0],
+  [
+    'one in a Release with stableFor',
+    `${RELEASE}spec: {healthAssessment: {stableFor: 5s}, source: {inline: '${WEB}'}}`,
+    0,
+  ],
+])('lint warns of pods that are ready as soon as they start: %s', async (_, text, count) => {
+  const warning: unknown = expect.stringMatching(
+    /^warning: .* has neither a readiness probe nor minReadySeconds/,
+  );
+  expect(await messages(text)).toEqual(Array.from({ length: count }, (): unknown => warning));
+});
+
 describe('lint', () => {
   it.each([
     ['nothing for a valid Release', `${RELEASE}spec: {source: {configMap: {name: shop}}}`, []],
