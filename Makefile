@@ -19,7 +19,7 @@ UNIT_NEEDS = tools $(call if-named,ensureBinaries,kubernetes) $(call if-named,de
   $(call if-named,registryServer,registry) $(call if-named,sshServer|debian\.ts,debian)
 TEST_NEEDS = $(if $(filter-out test/unit test/unit/%,$(or $(TESTS),test)),controlplane,$(UNIT_NEEDS))
 
-.PHONY: help install demo demo-fleet test test-long check $(CHECKS:%=check-%) build controlplane kubernetes kubectl registry debian tools image chart release generate pictures links bench-apply bench-waves bench-cluster-waves bench-cli bench-steady bench-drift bench-large bench-index bench-fleet bench-dashboard bench-limits leader-kills watch-cuts clean
+.PHONY: help install demo demo-fleet test test-long test-node check $(CHECKS:%=check-%) build controlplane kubernetes kubectl registry debian tools image chart release generate pictures links bench-apply bench-waves bench-cluster-waves bench-cli bench-steady bench-drift bench-large bench-index bench-fleet bench-dashboard bench-limits leader-kills watch-cuts clean
 
 help: ## list the targets
 	@sed -n 's/^\([a-z-]*\):.*## /  make \1\t/p' $(firstword $(MAKEFILE_LIST)) | expand -t 21
@@ -36,6 +36,10 @@ test: install build $(TEST_NEEDS) ## the whole suite (TESTS=path narrows it, PIN
 
 test-long: install build controlplane ## slow tests, and the long forms of those that draw their cases or repeat faults (RESUME=1 continues the last run, REPEAT=10 draws more)
 	@CONVOY_TEST_LONG=1 CONVOY_TEST_RESUME=$(RESUME) CONVOY_TEST_REPEAT=$(or $(REPEAT),1) node test/run/main.ts $(TESTS)
+
+test-node: install build kubernetes registry tools ## Convoy on a real kubelet, in a virtual machine (RECORD=1 records the statuses of its pods again)
+	@node test/node/disk.ts
+	@CONVOY_TEST_NODE=1 node test/run/main.ts $(or $(TESTS),test/node)
 
 check: install ## types, lint, format, dependency direction, dead code, generated files
 	@$(MAKE) --no-print-directory --keep-going --jobs=2 --output-sync $(CHECKS:%=check-%)

@@ -21,6 +21,9 @@ const waitLimitMs = Math.round(WAIT_LIMIT_MS * slowness());
 /** Ends what hangs. A test waits for several things, and says itself which of them does not come. */
 const limitMs = 4 * waitLimitMs;
 
+/** How much longer the tests on a virtual machine may take. */
+const EMULATED = 4;
+
 export default defineConfig({
   test: {
     pool: 'forks',
@@ -51,6 +54,19 @@ export default defineConfig({
           setupFiles: ['test/run/eachFile.ts'],
           sequence: { groupOrder: 1 },
           maxWorkers: clusters,
+        },
+      },
+      {
+        extends: true,
+        test: {
+          name: 'node',
+          include: process.env['CONVOY_TEST_NODE'] === '1' ? ['test/node/*.test.ts'] : [],
+          sequence: { groupOrder: 2 },
+          maxWorkers: 1,
+          testTimeout: EMULATED * limitMs,
+          hookTimeout: EMULATED * limitMs,
+          expect: { poll: { timeout: EMULATED * waitLimitMs, interval: 1_000 } },
+          env: { CONVOY_TEST_WAIT_LIMIT_MS: String(EMULATED * waitLimitMs) },
         },
       },
     ],

@@ -100,6 +100,14 @@ export async function oldestBinaries(say: Say): Promise<Binaries> {
   return { ...pinned, binDir: assets };
 }
 
+/** The program for the virtual machine of test/node. @throws Error if it cannot be installed */
+export async function realKubelet(say: Say): Promise<string> {
+  // It is not even run for its version: a kubelet never starts on this machine.
+  const folder = await condaPrograms(say, process.env, { 'kubernetes-node=1.34.3': [] });
+  if (folder === undefined) throw new Error('the kubelet comes from conda-forge: install micromamba');
+  return join(folder, 'kubelet');
+}
+
 /** Returns the folder with the programs from conda-forge, or says why there is none. */
 async function condaPrograms(
   say: Say,

@@ -1,5 +1,7 @@
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { stringify } from 'yaml';
+import { failureSteps, IMAGE, MARK_QUERY, NAME, NOW, type Step } from '../kubelet/failures.ts';
 import type { ApiAccess, ApiObject } from './apiAccess.ts';
 import { isTrue } from './conditions.ts';
 
@@ -30,9 +32,60 @@ export async function writeKwokConfig(
   const read = (stages: readonly string[]): Promise<string[]> =>
     Promise.all(stages.map((stage) => readFile(stage, 'utf8')));
   const stock = await read(stockStages);
-  const pods = await read(own.map((name) => join(OWN_STAGES, name)));
+  const pods = [...(await read(own.map((name) => join(OWN_STAGES, name)))), ...failureSteps().map(stageOf)];
   const selected = podsOf === undefined ? pods : pods.map((text) => without(podsOf, text));
   await writeFile(path, [CONFIGURATION, ...stock, ...selected].join('---\n'));
+}
+
+function stageOf({ fail, restartPolicy, marks, first, status }: Step, index: number): string {
+  const is = (key: string, values: readonly string[], operator = 'In'): object => ({ key, operator, values });
+  const matchExpressions = [
+    is('.metadata.annotations["convoy.kumodo.io/test-fail"]', [fail]),
+    is('.spec.restartPolicy', [restartPolicy]),
+    { key: '.metadata.deletionTimestamp', operator: 'DoesNotExist' },
+    is('.status.phase', ['Pending', 'Running']),
+    is(MARK_QUERY, marks, first === undefined ? 'In' : 'NotIn'),
+    ...(first?.needsReady === true
+      ? [is('.status.conditions[]? | select(.type == "Ready") | .status', ['True'])]
+      : []),
+  ];
+  const delay = first && {
+    durationMilliseconds: 0,
+    durationFrom: {
+      expressionFrom: `.metadata.annotations["convoy.kumodo.io/test-delay"] // "${first.delayMs}ms"`,
+    },
+  };
+  return stringify({
+    ...{ apiVersion: 'kwok.x-k8s.io/v1alpha1', kind: 'Stage', metadata: { name: `pod-${fail}-${index}` } },
+    spec: {
+      resourceRef: { apiGroup: 'v1', kind: 'Pod' },
+      selector: { matchExpressions },
+      delay,
+      next: { statusTemplate: templateOf(status) },
+    },
+  });
+}
+
+/** Gives each container of the pod the status of the recorded one. */
+function templateOf({
+  initContainerStatuses: [init] = [],
+  containerStatuses: [main] = [],
+  ...rest
+}: Step['status']): string {
+  const list = (field: string, containers: string, one: object | undefined): string[] =>
+    one === undefined
+      ? []
+      : [`${field}:`, `{{ range .spec.${containers} }}`, `- ${JSON.stringify(one)}`, '{{ end }}'];
+  return [
+    '{{ $now := Now }}',
+    ...Object.entries(rest).map(([field, value]) => `${field}: ${JSON.stringify(value)}`),
+    ...list('initContainerStatuses', 'initContainers', init),
+    ...list('containerStatuses', 'containers', main),
+  ]
+    .join('\n')
+    .replaceAll(NOW, '{{ $now }}')
+    .replaceAll(NAME, '{{ .name }}')
+    .replaceAll(IMAGE, '{{ .image }}');
 }
 
 /** Leaves the pods of a namespace to a Kubelet. */

@@ -87,7 +87,7 @@ process.exit(counts.failed > 0 ? 1 : 0);
 
 /** Runs test files, and starts clusters if they need any. */
 async function run(chosen: TestSpecification[]): Promise<Run> {
-  const onClusters = chosen.filter(({ project }) => project.name !== 'unit');
+  const onClusters = chosen.filter(({ project }) => project.name === 'cluster');
   const workers = onClusters[0]?.project.config.maxWorkers ?? 1;
   const clusters = await startClusters(Math.min(workers, onClusters.length));
   try {

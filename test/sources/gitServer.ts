@@ -13,6 +13,8 @@ export interface GitServerOptions {
   ca: CertificateAuthority;
   /** `user:password`; without them, everyone can read. */
   login?: string;
+  /** Another IP address for its certificate. */
+  address?: string;
 }
 
 /** Serves the repositories in a folder over HTTPS by `git http-backend`. */
@@ -25,8 +27,11 @@ export class GitServer {
     this.#server = server;
   }
 
-  static async start(root: string, { ca, login }: GitServerOptions): Promise<GitServer> {
-    const server = createServer(await ca.issueServer(['localhost'], ['127.0.0.1', PROXIED_HOST]));
+  static async start(
+    root: string,
+    { ca, login, address = PROXIED_HOST }: GitServerOptions,
+  ): Promise<GitServer> {
+    const server = createServer(await ca.issueServer(['localhost'], ['127.0.0.1', address]));
     const started = new GitServer(server);
     server.on('request', (request, response) => {
       started.received.push(`${request.method ?? ''} ${request.url ?? ''}`);

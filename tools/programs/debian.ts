@@ -71,27 +71,35 @@ async function download(packages: readonly string[], folder: string): Promise<vo
   }
 }
 
+/** Returns the path of Chromium, which the tests of the dashboard need. */
+export async function ensureChromium(say: Say): Promise<string> {
+  return await ensureInstalled('chromium', 'chromium', say);
+}
+
 /**
- * Returns the path of Chromium. On a machine without it, it is installed from Debian's packages, which needs root.
+ * Returns the path of a program. On a machine without it, it is installed from a package of Debian, which needs root.
  * @throws Error if that is not possible
  */
-export async function ensureChromium(say: Say): Promise<string> {
-  const find = async (): Promise<string> => (await run('which', ['chromium'])).stdout.trim();
+export async function ensureInstalled(program: string, from: string, say: Say): Promise<string> {
+  const find = async (): Promise<string> => (await run('which', [program])).stdout.trim();
   try {
     return await find();
   } catch {
-    say('installing Chromium, which the tests of the dashboard need …');
+    say(`installing ${from}, which tests need …`);
   }
-  const install = ['install', '--yes', '--no-install-recommends', 'chromium'];
+  const install = ['install', '--yes', '--no-install-recommends', from];
   try {
     await run('apt-get', ['update']);
     await run('apt-get', install, { env: { ...process.env, DEBIAN_FRONTEND: 'noninteractive' } });
     return await find();
   } catch (cause) {
     const why = cause instanceof Error ? cause.message : String(cause);
-    throw new Error(`Chromium cannot be installed. Install it yourself, so that it is on the PATH: ${why}`, {
-      cause,
-    });
+    throw new Error(
+      `${program} cannot be installed. Install it yourself, so that it is on the PATH: ${why}`,
+      {
+        cause,
+      },
+    );
   }
 }
 

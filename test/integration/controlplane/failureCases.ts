@@ -37,7 +37,7 @@ const failures = [
   {
     fail: 'exit',
     restartPolicy: 'Never',
-    settled: (p: ApiObject) => firstState(p)?.terminated?.exitCode === 1,
+    settled: (p: ApiObject) => podStatus(p).phase === 'Failed',
     phase: 'Failed',
     restarts: 0,
   },

@@ -51,7 +51,11 @@ const LIVES: Life[] = [
   },
   { steps: [['crash-later', 'CrashLoopBackOff']] },
   { steps: [['exit', 'CrashLoopBackOff']] },
-  { restartPolicy: 'OnFailure', steps: [['exit', 'PodFailed']] },
+  { steps: [['oom', 'CrashLoopBackOff']] },
+  { steps: [['init-crash', 'CrashLoopBackOff']] },
+  { steps: [['evicted', 'Evicted']] },
+  { restartPolicy: 'Never', steps: [['crash', 'CrashLoopBackOff']] },
+  { restartPolicy: 'OnFailure', steps: [['exit', '"phase":"Failed"']] },
   { restartPolicy: 'Never', isOfJob: true, steps: [[null, 'PodCompleted']] },
 ];
 

@@ -1,4 +1,5 @@
 import type { KubeObject } from '../../../api/object.ts';
+import type { ContainerStatus } from '../../../engine/pods/podStatus.ts';
 
 export interface Container {
   name: string;
@@ -22,7 +23,7 @@ export interface Pod extends KubeObject {
     podIP?: string;
     startTime?: string;
     conditions?: { type: string; status: string }[];
-    containerStatuses?: { restartCount: number; state?: { waiting?: { reason?: string } } }[];
+    containerStatuses?: ContainerStatus[];
   };
 }
 

@@ -1,3 +1,4 @@
+import { IMAGE, NAME, NOW, type Step } from '../failures.ts';
 import type { Container, Pod } from './pod.ts';
 
 // The statuses that the templates in test/controlplane/stages write, as strategic merge patches.
@@ -28,7 +29,7 @@ export const ready: Status = ({ spec, status }, { now, addresses }) => ({
   initContainerStatuses: spec.initContainers?.map((container) => {
     const isSidecar = container.restartPolicy === 'Always';
     return {
-      ...containerStatus(container, isSidecar ? running(now) : terminated(0, now)),
+      ...containerStatus(container, isSidecar ? running(now) : terminated(now)),
       ready: true,
       started: isSidecar ? true : undefined,
     };
@@ -39,55 +40,28 @@ export const ready: Status = ({ spec, status }, { now, addresses }) => ({
 export const completed: Status = ({ spec }, { now }) => ({
   phase: 'Succeeded',
   conditions: readiness(now, { status: 'False', reason: 'PodCompleted' }),
-  containerStatuses: spec.containers.map((container) => containerStatus(container, terminated(0, now))),
+  containerStatuses: spec.containers.map((container) => containerStatus(container, terminated(now))),
 });
 
-export const failed: Status = ({ spec, status }, { now }) => ({
-  phase: 'Failed',
-  startTime: status.startTime ?? now,
-  conditions: [
-    condition('Initialized', now, { status: 'True' }),
-    ...readiness(now, { status: 'False', reason: 'PodFailed' }),
-  ],
-  containerStatuses: spec.containers.map((container) => containerStatus(container, terminated(1, now))),
-});
-
-export const crashing: Status = (pod, { now }) =>
-  notReady(pod, now, 'Running', (container) => ({
-    ...containerStatus(
-      container,
-      waiting('CrashLoopBackOff', `back-off 40s restarting failed container=${container.name}`),
-    ),
-    restartCount: 3,
-    lastState: terminated(1, now),
-  }));
-
-export const withoutImage: Status = (pod, { now }) =>
-  notReady(pod, now, 'Pending', (container) =>
-    containerStatus(container, waiting('ImagePullBackOff', `Back-off pulling image ${container.image}`)),
-  );
-
-export const unready: Status = (pod, { now }) =>
-  notReady(pod, now, 'Running', (container) => ({
-    ...containerStatus(container, running(now)),
-    started: true,
-  }));
-
-function notReady(
-  { spec, status }: Pod,
-  now: string,
-  phase: string,
-  statusOf: (container: Container) => object,
-): object {
-  const message = `containers with unready status: [${spec.containers.map(({ name }) => name).join(' ')}]`;
-  return {
-    phase,
-    startTime: status.startTime ?? now,
-    conditions: [
-      condition('Initialized', now, { status: 'True' }),
-      ...readiness(now, { status: 'False', reason: 'ContainersNotReady', message }),
-    ],
-    containerStatuses: spec.containers.map(statusOf),
+/** Gives each container of the pod the status of the recorded one. */
+export function replayed(recorded: Step['status']): Status {
+  return ({ spec }, { now }) => {
+    const text = JSON.stringify(recorded).replaceAll(NOW, now);
+    const {
+      initContainerStatuses: [init] = [],
+      containerStatuses: [main] = [],
+      ...rest
+    } = JSON.parse(text) as Step['status'];
+    const of = (one: object | undefined, containers: readonly Container[] = []): unknown =>
+      one &&
+      containers.map(({ name, image }): unknown =>
+        JSON.parse(JSON.stringify(one).replaceAll(NAME, name).replaceAll(IMAGE, image)),
+      );
+    return {
+      ...rest,
+      initContainerStatuses: of(init, spec.initContainers),
+      containerStatuses: of(main, spec.containers),
+    };
   };
 }
 
@@ -107,11 +81,6 @@ function running(now: string): object {
   return { running: { startedAt: now } };
 }
 
-function waiting(reason: string, message: string): object {
-  return { waiting: { reason, message } };
-}
-
-function terminated(exitCode: number, now: string): object {
-  const reason = exitCode === 0 ? 'Completed' : 'Error';
-  return { terminated: { exitCode, reason, startedAt: now, finishedAt: now } };
+function terminated(now: string): object {
+  return { terminated: { exitCode: 0, reason: 'Completed', startedAt: now, finishedAt: now } };
 }
