@@ -241,7 +241,8 @@ async function bring(
   await (before === undefined ? applyObjects : upgradePrograms)(client, parts.programs, options);
   const leftOut = await untilWorking(steps, { session, parts, settings, options });
   await steps.run('health rules', async () => {
-    await applyObjects(client, parts.healthRules, options);
+    // The webhook compiles one set at a time. On a slow node, the last of many would miss its timeout.
+    for (const set of parts.healthRules) await applyObjects(client, [set], options);
     return `for ${parts.healthRules.length} operators`;
   });
   await removeOld(session, before, objects);
