@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import type { Release, ReleaseSpec } from '../../api/release.ts';
 import type { Pod } from '../../engine/pods/podStatus.ts';
+import { WAIT_LIMIT_MS } from '../controlplane/limits.ts';
 import { Releases, rolloutIs } from '../integration/controller/fixture.ts';
 import { useConvoy } from '../integration/plugin/plugin.ts';
 import { packedImage } from '../kubelet/image.ts';
@@ -151,7 +152,8 @@ test('After 200 failed fetches, the controller has no zombie', async () => {
       { source: { git: { ...source.git, url: source.git?.url ?? '', branch: name } } },
       { name },
     );
-  await expect.poll(() => server.received.length).toBeGreaterThanOrEqual(200);
+  // A fetch takes three seconds there.
+  await expect.poll(() => server.received.length, { timeout: 3 * WAIT_LIMIT_MS }).toBeGreaterThanOrEqual(200);
   await releases.deleteAndWait(...names);
   const script = 'for file in /proc/[0-9]*/stat; do read -r line <$file && echo "$line"; done';
   const processes = await kubectl(
