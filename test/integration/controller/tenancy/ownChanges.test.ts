@@ -1,13 +1,14 @@
 import { expect, test } from 'vitest';
 import { untilIdle } from '../../../bench/manyReleases.ts';
 import type { AuditEvent } from '../../../controlplane/audit.ts';
-import { useAuditedCluster, useNamespace } from '../../../controlplane/fixture.ts';
+import { useNamespace, useOwnCluster } from '../../../controlplane/fixture.ts';
 import { useOwnController } from '../../../support/useController.ts';
 import { reconciles, touch } from '../drift/reconcileRequests.ts';
 import { Releases } from '../fixture.ts';
 import { createTenant } from './tenantObjects.ts';
 
-const cluster = useAuditedCluster();
+// Releases that earlier files have left would count as reconciles.
+const cluster = useOwnCluster();
 const controller = useOwnController(cluster, ['--default-service-account=tenant']);
 const releases = new Releases(cluster, useNamespace(cluster), controller);
 
