@@ -72,9 +72,10 @@ export const DEFAULT_SYNC_TIMEOUT = '30s';
 
 export const HOOK_PHASES = ['preSync', 'postSync', 'syncFailed'] as const;
 export const DELETE_PHASES = ['preDelete', 'postDelete'] as const;
-export const CHART_PHASES = ['preSync', 'postSync', ...DELETE_PHASES] as const;
+export const ROLLBACK_PHASES = ['preRollback', 'postRollback'] as const;
+export const CHART_PHASES = ['preSync', 'postSync', ...DELETE_PHASES, ...ROLLBACK_PHASES] as const;
 export type ChartPhase = (typeof CHART_PHASES)[number];
-export const ALL_PHASES = [...HOOK_PHASES, ...DELETE_PHASES] as const;
+export const ALL_PHASES = [...HOOK_PHASES, ...DELETE_PHASES, ...ROLLBACK_PHASES] as const;
 export type HookPhase = (typeof ALL_PHASES)[number];
 
 export const PRUNE_DISABLED = 'disabled';

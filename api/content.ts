@@ -2,6 +2,7 @@ import { dataKey, secretRef } from './fragments.ts';
 import { DEFAULTS } from './limits.ts';
 import {
   boolean,
+  duration,
   freeForm,
   integer,
   list,
@@ -72,6 +73,23 @@ const helm = object('How the chart is rendered.', {
         documentedDefault: false,
       },
     ),
+  ),
+  rollbackHooks: optional(
+    boolean('Whether the pre-rollback and post-rollback hooks of the chart run for a rollback or a pin.', {
+      documentedDefault: true,
+    }),
+  ),
+  postHooksAfter: optional(
+    oneOf(
+      'When the hooks after an install, an upgrade or a rollback begin. Applied is helm without --wait.',
+      ['Healthy', 'Applied'] as const,
+      { documentedDefault: 'Healthy' },
+    ),
+  ),
+  hookTimeout: optional(
+    duration('How long Convoy waits for a hook of the chart, at least until its activeDeadlineSeconds.', {
+      documentedDefault: DEFAULTS.hookTimeout,
+    }),
   ),
 });
 

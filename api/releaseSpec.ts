@@ -80,9 +80,8 @@ const failurePolicy = object(
     ),
     postSync: optional(
       oneOf(
-        'With FailRollout, a render is healthy only after its postSync hooks have passed, and one that fails ends the rollout at once.',
+        'With FailRollout, a render is healthy only after its postSync hooks have passed, and one that fails ends the rollout at once. If absent, that holds for the hooks of a chart with a rollback policy.',
         ['Ignore', 'FailRollout'] as const,
-        { documentedDefault: 'Ignore' },
       ),
     ),
   },

@@ -1,4 +1,4 @@
-import { ALL_PHASES, DELETE_PHASES } from './annotations.ts';
+import { ALL_PHASES, DELETE_PHASES, ROLLBACK_PHASES } from './annotations.ts';
 import { FAILURE_STAGES } from './conditions.ts';
 import { commonStatus, leaseStatus, message } from './fragments.ts';
 import {
@@ -40,7 +40,7 @@ import { waveNumber } from './wave.ts';
 
 const ROLLOUT_STATES = ['Progressing', 'Succeeded', 'Failed', 'RolledBack'] as const;
 const HOOK_STATES = ['Pending', 'Running', 'Succeeded', 'Failed', 'Skipped'] as const;
-const SYNC_STEPS = ['preSync', 'apply', 'postSync', ...DELETE_PHASES] as const;
+const SYNC_STEPS = ['preSync', 'apply', 'postSync', ...DELETE_PHASES, ...ROLLBACK_PHASES] as const;
 /** Reasons of the Applied condition that start the syncFailed hooks. */
 export const SYNC_FAILURES = ['WaveFailed', 'RolloutFailed', 'HookFailed', 'ApplyFailed'] as const;
 const HISTORY_MAX = 50;
@@ -255,8 +255,17 @@ const chartRender = object('A render of the chart.', {
     oneOf('Which hooks of the chart it has; if absent, those of both install and upgrade.', [
       'Install',
       'Upgrade',
+      'UpgradeAndPostInstall',
       'None',
     ] as const),
+  ),
+  format: optional(
+    integer('The format in which its input was first rendered; before 4, rollback hooks were left out.', {
+      minimum: 4,
+    }),
+  ),
+  superseded: optional(
+    boolean('Another input has begun since, so that going back to this one is an upgrade.'),
   ),
   passed: optional(
     list(

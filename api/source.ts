@@ -121,9 +121,15 @@ const chart = object(
     name: string('Name of the chart.', 253, { pattern: '^[A-Za-z0-9][A-Za-z0-9._-]*$' }),
     version: optional(string('The exact version.', 128, { pattern: '^[A-Za-z0-9][A-Za-z0-9_.+-]*$' })),
     semver: optional(semver()),
+    digest: optional(digest('The digest of the archive, in place of an outdated one in index.yaml.')),
     secretRef: optional(secretRef('As for `http`, or as for `oci` if the URL starts with oci://.')),
   },
-  { rules: [exactlyOne(['version', 'semver'], 'set exactly one of version and semver')] },
+  {
+    rules: [
+      exactlyOne(['version', 'semver'], 'set exactly one of version and semver'),
+      atMostOne(['semver', 'digest'], 'a digest needs an exact version'),
+    ],
+  },
 );
 
 const flux = object('The artifact of a Flux source in the namespace of the Release. It is watched.', {

@@ -10,6 +10,7 @@ import { ApiError, isRetryable } from '../kube/transport/errors.ts';
 import type { TargetCluster } from './cluster.ts';
 import type { Sent } from './object.ts';
 import { applyOrRepair } from './repair.ts';
+import { asShared } from './sharedDefinition.ts';
 import { withoutYielded } from './yielded.ts';
 
 interface CompareOptions {
@@ -62,7 +63,9 @@ async function dryRun(
 ): Promise<Sent | { refusal: string }> {
   try {
     const options = { dryRun: true, wasApplied: true, signal };
-    return await applyOrRepair(cluster, await withoutYielded(cluster, planned, body, options), options);
+    const shared = await asShared(cluster, planned, body, options);
+    if (typeof shared !== 'string') return shared;
+    return await applyOrRepair(cluster, await withoutYielded(cluster, planned, shared, options), options);
   } catch (error) {
     if (!(error instanceof ApiError) || isRetryable(error, { conflict: true })) throw error;
     return { refusal: refusalWords(error) };

@@ -109,7 +109,11 @@ async function withoutLosses(
   if (ofOthers.length > 0)
     return { entry, action: 'leave', why: `${firstOf(ofOthers)} in it is of another Release` };
   if (kept.length > 0)
-    return { entry, action: 'leave', why: `${firstOf(kept)} in it says ${PRUNE}: ${PRUNE_DISABLED}` };
+    return {
+      entry,
+      action: 'leave',
+      why: `${firstOf(kept)} in it says ${PRUNE}: ${PRUNE_DISABLED}, or that Helm keeps it`,
+    };
   const { found, more } = await instancesLeft(cluster, target.live, signal);
   const instances = { found: found.filter(({ live }) => !deletedBefore.has(live.metadata.uid ?? '')), more };
   if (instances.found.length === 0) return decision;

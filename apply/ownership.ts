@@ -69,14 +69,15 @@ export async function refuseOwned(scope: OwnershipScope, objects: readonly Plann
  */
 export async function ownershipOf(
   scope: OwnershipScope,
-  { key, adoptionPolicy }: PlannedObject,
+  { key, adoptionPolicy, shared }: PlannedObject,
   live: KubeObject,
 ): Promise<Ownership> {
   const { release, inventory, known } = scope;
   const isListed = inventory === undefined || inventory.get(key) !== undefined;
   const isKnown = known.has(live.metadata.uid ?? '');
   const isOurs = isKnown || (isListed && isOwnedBy(live, release));
-  const owner = isKnown && isOwnedBy(live, release) ? undefined : await otherOwner(scope, { key, live });
+  const isFree = shared !== undefined || (isKnown && isOwnedBy(live, release));
+  const owner = isFree ? undefined : await otherOwner(scope, { key, live });
   return { isOurs, obstacle: adoptionObstacle({ adoptionPolicy, live, isOurs, owner }) };
 }
 

@@ -6,7 +6,8 @@ import { FIELD_MANAGER } from '../api/group.ts';
 import { afterTakeOver, LAST_APPLIED, takenOver } from '../engine/drift/takeOver.ts';
 import { isJob } from '../engine/health/workloads.ts';
 import { sameJson } from '../engine/objects/value.ts';
-import { objectsOfPlan, type PlannedObject, withIgnoredFields } from '../engine/plan/plan.ts';
+import { objectsOfPlan, type PlannedObject } from '../engine/plan/plan.ts';
+import { planFor } from '../engine/plan/chartPlan.ts';
 import { findLive } from '../kube/find.ts';
 import { ApiError, isUnserved } from '../kube/transport/errors.ts';
 import { applyErrorOf, type ApplyError, DryRunRefused } from './applyError.ts';
@@ -30,7 +31,7 @@ export async function previewSync(scope: PreviewScope): Promise<ObjectPreview[]>
   const { orphaned, after } = scope.release.spec.syncPolicy?.prune ?? {};
   const tested = await testObjects({
     cluster,
-    plan: withIgnoredFields(plan, scope.release),
+    plan: planFor(plan, scope.release),
     isSolvable: async (refusal) =>
       orphaned === true && after !== 'Healthy' && (await holdersOf(scope, refusal)).length > 0,
     isGoingBack: scope.release.spec.pin !== undefined,
@@ -93,6 +94,12 @@ async function previewObject(scope: PreviewScope, tested: TestedObject): Promise
     if (live === undefined) return creation(planned);
     const { isOurs, obstacle } = await ownershipOf(scope, planned, live);
     if (obstacle !== undefined) return { ...about(planned), action: 'refused', remarks: [`it ${obstacle}`] };
+    if (sent?.left !== undefined)
+      return {
+        ...about(planned),
+        action: 'unchanged',
+        remarks: [sent.notRestored ?? sent.left.notice ?? []].flat(),
+      };
     const preview = sent === undefined ? asRendered(planned, live) : compare(planned, { live, sent, isOurs });
     const isAdopted = !isOurs && (preview.action === 'change' || preview.action === 'unchanged');
     return isAdopted ? { ...preview, remarks: [...preview.remarks, ADOPTED] } : preview;

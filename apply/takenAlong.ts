@@ -1,6 +1,7 @@
 import pMap from 'p-map';
-import { PRUNE, PRUNE_DISABLED, RELEASE_LABEL } from '../api/annotations.ts';
+import { RELEASE_LABEL } from '../api/annotations.ts';
 import { describe, isNamespace, keyOf, type KubeObject, type ObjectKey } from '../api/object.ts';
+import { keptBy } from '../engine/objects/helmAnnotations.ts';
 import { isDefinition } from '../engine/objects/types.ts';
 import { existence } from '../engine/plan/existence.ts';
 import { crdResources } from '../kube/discovery/crdResources.ts';
@@ -110,8 +111,8 @@ function unlessHidden(error: unknown): KubeObject[] {
   throw error;
 }
 
-function isKept({ metadata }: KubeObject): boolean {
-  return metadata.annotations?.[PRUNE] === PRUNE_DISABLED;
+function isKept(object: KubeObject): boolean {
+  return keptBy(object) !== undefined;
 }
 
 /** Kubernetes copies labels to what it makes for an object, and removes that later. */

@@ -1,7 +1,8 @@
-import { PRUNE, PRUNE_DISABLED, UPDATE_POLICY, type UpdatePolicy } from '../api/annotations.ts';
+import { UPDATE_POLICY, type UpdatePolicy } from '../api/annotations.ts';
 import { FIELD_MANAGER } from '../api/group.ts';
 import { groupOf, keyOf, type KubeObject } from '../api/object.ts';
 import { LAST_APPLIED, takenOver, withoutShared } from '../engine/drift/takeOver.ts';
+import { keptBy } from '../engine/objects/helmAnnotations.ts';
 import type { PlannedObject } from '../engine/plan/plan.ts';
 import type { KubeClient } from '../kube/client.ts';
 import { findLive } from '../kube/find.ts';
@@ -12,6 +13,7 @@ import type { TargetCluster } from './cluster.ts';
 import { BeingRecreated, RecreateRefused } from './errors.ts';
 import { awaitGone, blockers } from './gone.ts';
 import { applyObject, resourceOf, type Sendable, type SendOptions, type Sent, whenServed } from './object.ts';
+import { asShared } from './sharedDefinition.ts';
 import { instancesLeft, instancesText } from './takenAlong.ts';
 import { applyOrRepair, proveCreatable } from './repair.ts';
 import { applyBesideEdits, refuseAtomic, withoutYielded, type YieldOptions } from './yielded.ts';
@@ -75,9 +77,10 @@ async function applyOrRecreate(
 }
 
 async function refuseDeletion(cluster: TargetCluster, live: KubeObject, signal: AbortSignal): Promise<void> {
-  if (live.metadata.annotations?.[PRUNE] === PRUNE_DISABLED) {
+  const annotation = keptBy(live);
+  if (annotation !== undefined) {
     throw new RecreateRefused(
-      `an immutable field differs, and it is annotated ${PRUNE}: ${PRUNE_DISABLED}, so it is not recreated – take that annotation off it, or keep the old value`,
+      `an immutable field differs, and it is annotated ${annotation}, so it is not recreated – take that annotation off it, or keep the old value`,
     );
   }
   const instances = await instancesLeft(cluster, live, signal);
@@ -224,6 +227,16 @@ const POLICIES: Readonly<Record<UpdatePolicy, Send>> = {
  * @throws ApiError, ConnectionError, NotServed, RecreateRefused, BeingRecreated
  */
 export async function sendObject(
+  cluster: TargetCluster,
+  planned: PlannedObject,
+  body: string,
+  options: PolicyOptions,
+): Promise<Sent> {
+  const shared = await asShared(cluster, planned, body, options);
+  return typeof shared === 'string' ? await sendBody(cluster, planned, shared, options) : shared;
+}
+
+async function sendBody(
   cluster: TargetCluster,
   planned: PlannedObject,
   body: string,

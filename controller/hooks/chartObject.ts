@@ -6,6 +6,7 @@ import { applyObject, resourceOf } from '../../apply/object.ts';
 import { otherOwner } from '../../apply/ownership.ts';
 import { type ChartHook, hookKey } from '../../engine/hooks/chartHook.ts';
 import { HOOK_RUN } from '../../engine/hooks/job.ts';
+import { keptBy, runsToEnd } from '../../engine/objects/helmAnnotations.ts';
 import { findLive } from '../../kube/find.ts';
 import type { ApiResource } from '../../kube/resource.ts';
 import { isConflict, isNotFound } from '../../kube/transport/errors.ts';
@@ -40,7 +41,8 @@ export async function createChartObject(
     const refused = `it belongs to the Release ${owner ?? ''}: rename one of the two objects`;
     if (owner !== undefined) return { refused, isRetryable: false };
   }
-  if (live !== undefined && (isReplaced || live.metadata.deletionTimestamp !== undefined)) {
+  const isKept = live !== undefined && keptBy(live) !== undefined && !runsToEnd(key);
+  if (live !== undefined && ((isReplaced && !isKept) || live.metadata.deletionTimestamp !== undefined)) {
     const rest = await deleteLive(services, resource, live);
     const limit = AbortSignal.any([signal, AbortSignal.timeout(GONE_WITHIN_MS)]);
     const left = rest === undefined ? [] : await awaitGone(target, [{ key, resource, live: rest }], limit);

@@ -2,7 +2,7 @@ import { FIELD_MANAGER } from '../../api/group.ts';
 import { describe, keyOf } from '../../api/object.ts';
 import type { HookStatus, HookSync, Release } from '../../api/release.ts';
 import { applyErrorOf } from '../../apply/applyError.ts';
-import { type Hook, isDeletePhase } from '../../engine/hooks/hook.ts';
+import { chartTimeoutMs, type Hook, isDeletePhase } from '../../engine/hooks/hook.ts';
 import { chartHookObject, hookJob, hookJobName, type HookOccasion } from '../../engine/hooks/job.ts';
 import { hasEnded, heldBy, type HookOutcome, outcomeOf } from '../../engine/hooks/outcome.ts';
 import { findLive } from '../../kube/find.ts';
@@ -112,7 +112,9 @@ export async function lookAtHook(status: HookStatus, context: HookContext): Prom
   const found = status.uid === undefined ? await makeJob(status, context) : await findJob(status, context);
   const clock = {
     startedAt: Date.parse(status.startedAt ?? ''),
-    timeoutMs: context.hook?.timeoutMs ?? NO_LIMIT_MS,
+    timeoutMs:
+      context.hook?.timeoutMs ??
+      (status.object === undefined ? NO_LIMIT_MS : chartTimeoutMs('job' in found ? found.job : undefined)),
     now: context.run.services.now().getTime(),
   };
   if ('refused' in found) {

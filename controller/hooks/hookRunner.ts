@@ -2,7 +2,7 @@ import type { HookPhase } from '../../api/annotations.ts';
 import { describe } from '../../api/object.ts';
 import type { HookStatus } from '../../api/release.ts';
 import { hookKey, isSpent } from '../../engine/hooks/chartHook.ts';
-import { type Hook, isSameHook } from '../../engine/hooks/hook.ts';
+import { chartTimeoutMs, type Hook, isSameHook } from '../../engine/hooks/hook.ts';
 import { hookJobName, type HookOccasion, withheldTtl } from '../../engine/hooks/job.ts';
 import {
   hasPassed,
@@ -46,10 +46,10 @@ export class HookRunner {
   }
 
   /** Updates the record of running hooks. */
-  async observe(): Promise<void> {
+  async observe(isOwn: (status: HookStatus) => boolean = () => true): Promise<void> {
     if (this.record.sync?.ended === true) return;
     for (const status of this.record.hooks.filter(({ state }) => state === 'Running'))
-      await this.#check(status);
+      if (isOwn(status)) await this.#check(status);
   }
 
   /**
@@ -92,7 +92,10 @@ export class HookRunner {
   /** Ends the reconcile until a running hook changes or times out. */
   waitFor(status: HookStatus, hook: Hook | undefined): Halt {
     const startedAt = Date.parse(status.startedAt ?? this.now);
-    const dueAt = hook === undefined ? Infinity : startedAt + hook.timeoutMs;
+    // The hook of a chart that is gone from the render is awaited for the usual time, or until Kubernetes ends it.
+    const usualAt = status.object === undefined ? Infinity : startedAt + chartTimeoutMs(undefined);
+    const dueAt =
+      hook === undefined ? (usualAt > Date.parse(this.now) ? usualAt : Infinity) : startedAt + hook.timeoutMs;
     const how = status.message === undefined ? '' : `: ${status.message}`;
     return this.wait(`${textOf(status)} runs (${objectOf(status)})${how}`, [status], dueAt);
   }

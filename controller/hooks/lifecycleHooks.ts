@@ -1,5 +1,5 @@
 import type { HookStatus } from '../../api/release.ts';
-import { type Hook, hooksOf, isDeletePhase, isSameHook } from '../../engine/hooks/hook.ts';
+import { type Hook, hooksOf, isDeletePhase, isRollbackPhase, isSameHook } from '../../engine/hooks/hook.ts';
 import { hookProblems } from '../../engine/hooks/problems.ts';
 import {
   beginFailure,
@@ -12,6 +12,7 @@ import {
   pass,
   skipPending,
   skipRemoved,
+  UNTIL_HEALTHY,
   type WantedSync,
   waveFixed,
   withHook,
@@ -23,9 +24,10 @@ import type { CurrentRender, ReleaseRun } from '../run/run.ts';
 import { releaseKey } from '../run/services.ts';
 import { endHooks } from './hookJob.ts';
 import { failureText, HookRunner, objectOf, textOf } from './hookRunner.ts';
-import type { PostSyncVerdict } from '../../engine/rollout/rollout.ts';
-
-const UNTIL_HEALTHY = 'it runs when all objects are healthy';
+import { type PostSyncVerdict, rollsBack } from '../../engine/rollout/rollout.ts';
+import { helmPhasesOf, runsToEnd } from '../../engine/objects/helmAnnotations.ts';
+import { hookKey } from '../../engine/hooks/chartHook.ts';
+import { isGoingBack, runRollbackPhase, withRollbackHooks } from './rollbackHooks.ts';
 
 /** Phases that a sync waits for; syncFailed hooks run beside it. */
 export type SyncPhase = 'preSync' | 'postSync';
@@ -73,14 +75,24 @@ export class LifecycleHooks {
   /** Whether the postSync hooks keep the render from counting as healthy. */
   get verdict(): PostSyncVerdict {
     const { spec, status } = this.#run.release;
-    const { record, hooks } = this.#runner;
+    const { record: whole, hooks } = this.#runner;
+    const { postSync, rollback } = spec.failurePolicy ?? {};
+    const isLikeHelm = postSync === undefined && rollsBack(rollback);
     if (
-      spec.failurePolicy?.postSync !== 'FailRollout' ||
+      (postSync !== 'FailRollout' && !isLikeHelm) ||
       status?.lastHealthy?.renderRef === this.#wanted.renderRef
     )
       return undefined;
-    if (!this.#hasBegun && isNewSync(record.sync, this.#wanted))
-      return hooks.some((hook) => hook.phase === 'postSync' && this.#isWanted(hook)) ? 'pending' : undefined;
+    const counted = hooks.filter(
+      ({ phase, chart }) =>
+        phase === 'postSync' &&
+        (!isLikeHelm || (chart !== undefined && helmPhasesOf(chart.object).length > 0)),
+    );
+    if (!this.#hasBegun && isNewSync(whole.sync, this.#wanted))
+      return counted.some((hook) => this.#isWanted(hook)) ? 'pending' : undefined;
+    const isCounted = (one: HookStatus): boolean =>
+      !isLikeHelm || counted.some((hook) => isSameHook(hook, one));
+    const record = { ...whole, hooks: whole.hooks.filter(isCounted) };
     const due = nextHook(record, hooks, 'postSync');
     if (due.next === 'failed') return { failed: failureText(due.status) };
     // Hooks are skipped after a failure before them.
@@ -90,7 +102,9 @@ export class LifecycleHooks {
 
   /** Updates the record of running hooks, whatever this reconcile does next. */
   async observe(): Promise<void> {
-    await this.#runner.observe();
+    // The hooks of a rollback are created from the render that it applies.
+    const isPinned = this.#run.release.spec.pin !== undefined;
+    await this.#runner.observe(({ phase, uid }) => isPinned || uid !== undefined || !isRollbackPhase(phase));
   }
 
   /** Starts the record of a new sync, or continues that of the last one. @throws Halt `WaitingForHook`, `RenderFailed` */
@@ -103,6 +117,8 @@ export class LifecycleHooks {
       this.#runner.record = skipRemoved(this.#runner.record, this.#runner.hooks);
       return;
     }
+    const running = hooks.find(isRunningChartHook);
+    if (running !== undefined && sync?.ended !== true) throw this.#awaitEnd(running);
     const { services, release } = this.#run;
     const why = `replaced by another sync (render ${this.#wanted.renderRef})`;
     const left = await endHooks(services, release, hooks, why);
@@ -125,11 +141,22 @@ export class LifecycleHooks {
     );
   }
 
-  /** True if a hook of the phase has not started yet. */
-  isDue(phase: SyncPhase): boolean {
-    return (
-      !hasPassed(this.#runner.record, phase) &&
-      nextHook(this.#runner.record, this.#runner.hooks, phase).next === 'start'
+  /** True if a hook before the apply has not started yet. */
+  get isDue(): boolean {
+    const { record, hooks } = this.#runner;
+    return (['preSync', 'preRollback'] as const).some(
+      (phase) => !hasPassed(record, phase) && nextHook(record, hooks, phase).next === 'start',
+    );
+  }
+
+  /** Whether a Job or Pod of a chart may still change the cluster before the apply. */
+  get mayPrepare(): boolean {
+    return this.record.hooks.some(
+      (one) =>
+        (one.phase === 'preSync' || one.phase === 'preRollback') &&
+        one.object !== undefined &&
+        runsToEnd(hookKey(one)) &&
+        one.state !== 'Succeeded',
     );
   }
 
@@ -144,6 +171,7 @@ export class LifecycleHooks {
   /** Runs the hooks before the apply. @throws Halt `WaitingForHook`, `HookFailed` */
   async preSync(): Promise<void> {
     await this.#runPhase('preSync');
+    await runRollbackPhase(this.#runner, 'preRollback');
   }
 
   /**
@@ -151,13 +179,15 @@ export class LifecycleHooks {
    * @returns false if they wait for that
    * @throws Halt `WaitingForHook`, `HookFailed`
    */
-  async postSync({ isHealthy }: { isHealthy: boolean }): Promise<boolean> {
+  async postSync(objects: { isHealthy: boolean }): Promise<boolean> {
+    const isHealthy = this.#mayFollow(objects);
     this.#runner.record = waveFixed(pass(this.#runner.record, 'apply'));
     const hasBegun = this.record.hooks.some(
       ({ phase, state, object }) => phase === 'postSync' && object !== undefined && state !== 'Pending',
     );
     if (!(await this.#runPhase('postSync', ({ chart }) => chart === undefined || isHealthy || hasBegun)))
       return false;
+    if (!(await runRollbackPhase(this.#runner, 'postRollback', isHealthy))) return false;
     if (!isFailing(this.#runner.record))
       this.#runner.record = skipPending(this.#runner.record, ['syncFailed'], 'the sync did not fail');
     return true;
@@ -190,17 +220,56 @@ export class LifecycleHooks {
     }
   }
 
-  /** Another render is applied instead of this one, without running hooks. */
+  /** Another render is applied instead of this one. As with Helm, a hook of a chart runs on. */
   async rolledBack(): Promise<void> {
     const why = 'the render was rolled back';
     this.#runner.record = skipPending(this.#runner.record, ['preSync', 'postSync'], why);
     const running = this.#runner.record.hooks.filter(
       ({ phase, state }) => phase !== 'syncFailed' && state === 'Running',
     );
-    for (const status of running) await this.#stop(status, why);
+    for (const status of running) {
+      if (isRunningChartHook(status))
+        this.#lookAt = Math.min(this.#lookAt, this.#awaitEnd(status).dueAt ?? Infinity);
+      else if (!isRollbackPhase(status.phase)) await this.#stop(status, why);
+    }
     await this.continueFailed();
     if (!isFailing(this.#runner.record))
       this.#runner.record = skipPending(this.#runner.record, ['syncFailed'], `${why}, without hooks`);
+  }
+
+  /**
+   * Runs the hooks that an earlier render has for a rollback to it, and records them beside those of the failed sync.
+   * @throws Halt `WaitingForHook`, `HookFailed`
+   */
+  async rollBackTo(
+    { plan, revision }: CurrentRender,
+    phase: 'preRollback' | 'postRollback',
+    objects = { isHealthy: true },
+  ): Promise<void> {
+    const { release } = this.#run;
+    const hooks = hooksOf(release, plan).filter((hook) => isRollbackPhase(hook.phase));
+    const runner = new HookRunner(this.#run, hooks, revision);
+    const isOver = release.status?.rollout?.state === 'RolledBack';
+    runner.record = isOver ? this.record : withRollbackHooks(this.record, runner, this.#wanted.renderRef);
+    try {
+      await runner.observe((status) => status.phase === phase && status.uid === undefined);
+      await runRollbackPhase(runner, phase, this.#mayFollow(objects));
+    } finally {
+      this.#runner.record = runner.record;
+    }
+  }
+
+  #mayFollow({ isHealthy }: { isHealthy: boolean }): boolean {
+    return isHealthy || this.#run.release.spec.content?.helm?.postHooksAfter === 'Applied';
+  }
+
+  #awaitEnd(status: HookStatus): Halt {
+    const hook = this.#runner.hooks.find((one) => isSameHook(one, status));
+    const { kind, namespace, name } = hookKey(status);
+    const halt = this.#runner.waitFor(status, hook);
+    const remedy = `to stop it: kubectl -n ${namespace} delete ${kind.toLowerCase()} ${name}`;
+    halt.reword((text) => `waiting until a hook of the previous sync has ended: ${text} – ${remedy}`);
+    return halt;
   }
 
   /** Stops a hook. An error must not block the rollback, so the hook is then stopped later. */
@@ -231,13 +300,16 @@ export class LifecycleHooks {
     return due.next === 'passed';
   }
 
-  /** The hooks of a chart run once for each of its inputs, and never for a render that is pinned. */
+  /** The hooks of a chart run once for each install or upgrade. A pin is a rollback. */
   #isWanted({ phase, chart }: Hook): boolean {
-    const { release } = this.#run;
+    const { spec, status = {} } = this.#run.release;
     if (chart === undefined) return true;
-    if (release.spec.pin !== undefined) return false;
-    const input = this.#current.rendered.chart?.input ?? '';
-    return !passedFor(release.status ?? {}, input).some((passed) => passed === phase);
+    if (spec.pin !== undefined) return isRollbackPhase(phase) && isGoingBack(status, this.#wanted.renderRef);
+    const render = this.#current.rendered.chart;
+    return (
+      !isRollbackPhase(phase) &&
+      (render === undefined || !passedFor(status, render).some((one) => one === phase))
+    );
   }
 
   #failureOf(phase: SyncPhase, status: HookStatus): Halt {
@@ -252,4 +324,8 @@ export class LifecycleHooks {
       'a failed hook is not retried automatically';
     return new Halt(message, { reason: 'HookFailed', stage: STAGES[phase], resume: 'change' });
   }
+}
+
+function isRunningChartHook({ state, object, uid }: HookStatus): boolean {
+  return state === 'Running' && object !== undefined && uid !== undefined;
 }

@@ -54,7 +54,10 @@ export class HookJobs {
 
   /** The last state of the Job that was seen; undefined if it was not watched. */
   lastSeen(uid: string): KubeObject | undefined {
-    return this.#followed.get(uid)?.last;
+    const { last, isGone = false } = this.#followed.get(uid) ?? {};
+    if (last === undefined || !isGone) return last;
+    // `kubectl delete` removes a Job at once, so that no state of it says so.
+    return { ...last, metadata: { deletionTimestamp: new Date().toISOString(), ...last.metadata } };
   }
 
   /** Stops watching a Job. Call this only once its outcome is in the status of the Release. */

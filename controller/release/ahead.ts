@@ -1,5 +1,6 @@
 import type { Hook } from '../../engine/hooks/hook.ts';
 import { neededByHooks } from '../../engine/hooks/needs.ts';
+import { planFor } from '../../engine/plan/chartPlan.ts';
 import { objectsOfPlan, planOf } from '../../engine/plan/plan.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
 import { applyWaves } from '../waves/applyWaves.ts';
@@ -21,7 +22,7 @@ export async function applyAhead(
     ({ key }) => current.inventory.get(key)?.uid === undefined,
   );
   if (missing.length === 0) return;
-  const part = { ...current, plan: planOf(missing.map(({ object }) => object)) };
+  const part = { ...current, plan: planFor(planOf(missing.map(({ object }) => object)), run.release) };
   await listObjects(run, part, { isRollback: false });
   const applied = await applyWaves(run, part, { healthOf: undefined, before: [], wasRefused: false });
   reportChanges(run, current.rendered.renderRef, applied);

@@ -107,8 +107,13 @@ async function pruneInTime(
   const { prune: policy, mode } = run.release.spec.syncPolicy ?? {};
   const isHeld = policy?.after === 'Healthy' && redundantEntries(current.inventory, current.plan).length > 0;
   const health = isHeld && healthOf !== undefined ? healthOfRender(current.plan, healthOf) : undefined;
-  if (health === undefined || health.reason === 'AllHealthy')
-    return await prune(run, current, { isRollingOut: areOldPodsRunning(run, current, healthOf) });
+  if (health === undefined || health.reason === 'AllHealthy') {
+    const isRollingOut = areOldPodsRunning(run, current, healthOf);
+    const stop = await prune(run, current, { isRollingOut });
+    // The pods may have become ready meanwhile, and then this reconcile reports that all is done.
+    const isOver = stop === undefined && isRollingOut && !areOldPodsRunning(run, current, healthOf);
+    return isOver ? await prune(run, current) : stop;
+  }
   return mode === 'Manual' ? new Halt(health.message, { reason: health.reason, resume: 'event' }) : undefined;
 }
 

@@ -1,4 +1,6 @@
 import { labelledOwner, ownerLabels } from '../../api/ownership.ts';
+import { DryRunRefused } from '../../apply/applyError.ts';
+import { immutableFields } from '../../kube/refusal.ts';
 import { dryRun } from '../../apply/dryRun.ts';
 import { refuseOwned } from '../../apply/ownership.ts';
 import { objectsOfPlan, type PlannedObject } from '../../engine/plan/plan.ts';
@@ -44,6 +46,31 @@ export async function testRender(
   }
   await observer.follow(key, followingOf(run, current, true), run.signal);
   await refuse(labelledForOthers(run, current));
+}
+
+/**
+ * Like testRender, while the hooks of a chart are still to run. One may delete an object whose immutable fields change.
+ * @returns false if only such fields are rejected
+ */
+export async function testBeforeHooks(
+  run: ReleaseRun,
+  current: CurrentRender,
+  options: DryRunOptions,
+): Promise<boolean> {
+  try {
+    await testRender(run, current, options);
+    return true;
+  } catch (error) {
+    if (!(error instanceof DryRunRefused)) throw error;
+    if (error.errors.every(({ cause }) => immutableFields(cause).length > 0)) {
+      await testRender(run, current, { isForced: true, isSkipped: true });
+      return false;
+    }
+    const { name, namespace = '' } = run.release.metadata;
+    if (error.errors.some(({ retryable }) => !retryable))
+      error.message += `; if a hook of the chart makes room for this: kubectl convoy release sync ${name} -n ${namespace} --force`;
+    throw error;
+  }
 }
 
 /** Objects that may exist, and that this Release has not applied as far as its inventory knows. */
@@ -96,8 +123,8 @@ async function foreignObjects(
 function labelledForOthers({ services, release }: ReleaseRun, { plan }: CurrentRender): PlannedObject[] {
   const observer = services.observer.of(releaseKey(release));
   const own = labelledOwner({ metadata: { name: '', labels: ownerLabels(release) } });
-  return objectsOfPlan(plan).filter(({ key }) => {
+  return objectsOfPlan(plan).filter(({ key, shared }) => {
     const owner = observer.ownerOf(key);
-    return owner !== '' && owner !== own;
+    return shared === undefined && owner !== '' && owner !== own;
   });
 }

@@ -154,8 +154,12 @@ export function reportChanges(
   applied: AppliedWaves,
 ): void {
   const { name, namespace = '' } = release.metadata;
-  for (const { key, wave, action, reverted } of applied.changes) {
+  for (const { key, wave, action, reverted, notice } of applied.changes) {
     services.metrics.applied.inc({ result: action });
+    if (notice !== undefined) {
+      const message = `${describe(key)}: ${notice}`;
+      report(services, release, { type: 'Warning', reason: 'NotUpdated', action: 'Reconcile', message });
+    }
     if (reverted === undefined) continue;
     services.metrics.driftCorrected.inc();
     const message =

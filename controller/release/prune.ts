@@ -1,7 +1,10 @@
 import type { InventoryEntry } from '../../api/inventory.ts';
 import { DEFAULTS } from '../../api/limits.ts';
+import { describe } from '../../api/object.ts';
+import { firstLines } from '../../api/text.ts';
 import { entryKey } from '../../apply/inventory.ts';
 import { Halt } from '../base/halt.ts';
+import { report } from '../run/report.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
 import { deleteObjects } from '../waves/deleteObjects.ts';
 import { redundantEntries } from './listing.ts';
@@ -24,6 +27,9 @@ export async function prune(
   if (entries.length === 0) return undefined;
   if (!(run.release.spec.syncPolicy?.prune?.orphaned ?? DEFAULTS.pruneOrphaned)) {
     for (const entry of entries) inventory.drop(entryKey(entry));
+    const names = firstLines(entries.map(entryKey).map(describe), 10).join(', ');
+    const message = `no longer in the source, but left: ${names} – delete what is not needed; with spec.syncPolicy.prune.orphaned: true, Convoy does that from then on`;
+    report(run.services, run.release, { type: 'Warning', reason: 'LeftBehind', action: 'Prune', message });
     return undefined;
   }
   const obstacle = await deleteObjects(run, { cause: 'Prune', inventory, entries, waitMs: WAIT_MS });

@@ -7,7 +7,8 @@ import { fetchValues, fetchVariables } from '../../source/read/read.ts';
 import { RenderError } from '../../engine/objects/errors.ts';
 import { renderHookProblems } from '../../engine/hooks/problems.ts';
 import { orderProblems, recordProblem } from '../../engine/plan/order.ts';
-import { type Plan, planOf, withIgnoredFields } from '../../engine/plan/plan.ts';
+import { type Plan, planOf } from '../../engine/plan/plan.ts';
+import { planFor } from '../../engine/plan/chartPlan.ts';
 import type { ReleaseRender } from '../../engine/render/releaseRender.ts';
 import { notHeld, rendersToKeep, resolvePin } from '../../engine/rollout/renders.ts';
 import type { WholeSource } from '../../source/pipeline/fetch.ts';
@@ -102,10 +103,10 @@ const plans = new WeakMap<ReleaseRender, { configured: SyncStrategy | undefined;
 export function planRender(rendered: ReleaseRender, release: Release): Plan {
   const configured = release.spec.syncPolicy?.defaultStrategy;
   const known = plans.get(rendered);
-  if (known !== undefined && known.configured === configured) return withIgnoredFields(known.plan, release);
+  if (known !== undefined && known.configured === configured) return planFor(known.plan, release);
   const plan = planObjects(rendered.objects, configured);
   plans.set(rendered, { configured, plan });
-  return withIgnoredFields(plan, release);
+  return planFor(plan, release);
 }
 
 function planObjects(objects: readonly KubeObject[], defaultStrategy: SyncStrategy | undefined): Plan {

@@ -4,7 +4,7 @@ import { inOneStep } from '../../engine/rollout/renders.ts';
 import { timestamp } from '../../engine/status/conditions.ts';
 import { statusOf } from '../../engine/status/statusOf.ts';
 import { Halt } from '../base/halt.ts';
-import { haltOf } from '../base/haltOf.ts';
+import { haltOf, stopOf } from '../base/haltOf.ts';
 import type { LifecycleHooks } from '../hooks/lifecycleHooks.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
 import { applyRender } from './apply.ts';
@@ -21,7 +21,7 @@ export interface RollbackInput {
 
 /**
  * Applies the last healthy render in place of one that failed (docs/rollout.md, "What a rollback does"): in one step, without a dry
- * run, hooks or an entry in the history. It runs again at each reconcile, and corrects drift then.
+ * run or an entry in the history, and with no hooks but the rollback hooks of a chart. It runs again at each reconcile, and corrects drift then.
  * @returns what was found, with `stop` if the render is not completely applied and pruned
  * @throws errors that say nothing about the Release
  */
@@ -39,13 +39,16 @@ export async function rollBack(
     rolloutFailure: why,
   });
   await hooks.rolledBack();
-  const applied = await applyLastHealthy(run, failed, to, jobs).catch((error: unknown): Found => {
+  const applied = await applyLastHealthy(run, failed, to, { hooks, jobs }).catch((error: unknown): Found => {
     signal.throwIfAborted();
     return { stop: asHalt(error) };
   });
   const { stop, ...rest } = applied;
+  const { rollout } = found;
+  const isUnderWay = rollout !== undefined && stop?.reason === 'WaitingForHook' && rest.applied === undefined;
   return {
     ...found,
+    ...(isUnderWay && { rollout: { ...rollout, state: 'Progressing' } }),
     ...rest,
     hooks: hooks.record,
     ...earlier(found.lookAt, hooks.lookAt),
@@ -79,15 +82,20 @@ async function applyLastHealthy(
   run: ReleaseRun,
   { store, inventory }: CurrentRender,
   to: Pick<RenderRecord, 'renderRef' | 'revision'> | undefined,
-  jobs: readonly JobRecord[],
+  { hooks, jobs }: Omit<RollbackInput, 'why'>,
 ): Promise<Found> {
-  const { services, release } = run;
+  const { services, release, signal } = run;
   if (to === undefined) throw new RenderUnreadable('status.lastHealthy does not exist any more');
   const rendered = await services.renders.load(services.target, release, to.renderRef);
   const plan = inOneStep(planRender(rendered, release));
   const current: CurrentRender = { plan, rendered, revision: to.revision, store, inventory };
   await testRender(run, current, { isForced: true, isSkipped: true });
-  return await applyRender(run, current, { before: [], wasRefused: false, isRollback: true, jobs });
+  await hooks.rollBackTo(current, 'preRollback');
+  const applied = await applyRender(run, current, { before: [], wasRefused: false, isRollback: true, jobs });
+  if (applied.stop !== undefined) return applied;
+  const isHealthy = typeof applied.health !== 'object' || applied.health.reason === 'AllHealthy';
+  const stop = await stopOf(hooks.rollBackTo(current, 'postRollback', { isHealthy }), signal);
+  return stop === undefined ? applied : { ...applied, stop };
 }
 
 function asHalt(error: unknown): Halt {

@@ -2,7 +2,8 @@ import { describe, keyString } from '../../api/object.ts';
 import { RenderUnreadable } from '../../api/storedRender.ts';
 import { firstLines } from '../../api/text.ts';
 import { testObjects } from '../../apply/dryRun.ts';
-import { objectsOfPlan, planOf, withIgnoredFields } from '../../engine/plan/plan.ts';
+import { objectsOfPlan, planOf } from '../../engine/plan/plan.ts';
+import { planFor } from '../../engine/plan/chartPlan.ts';
 import { rollsBack } from '../../engine/rollout/rollout.ts';
 import type { Observation } from '../../engine/status/conditions.ts';
 import { ApiError, ConnectionError } from '../../kube/transport/errors.ts';
@@ -52,7 +53,7 @@ async function dryRunOf(
       purgeOrder === undefined &&
       bodies.get(keyString(key))?.digest !== rendered.bodies.get(keyString(key))?.digest,
   );
-  const plan = withIgnoredFields(planOf(differing.map(({ object }) => object)), release);
+  const plan = planFor(planOf(differing.map(({ object }) => object)), release);
   const tested = await testObjects({
     cluster: services.target,
     plan,

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Attempt, JobRecord, Release } from '../../api/release.ts';
+import type { JobRecord, Release } from '../../api/release.ts';
 import { objectsOfPlan, type Plan } from '../../engine/plan/plan.ts';
 import type { Wanted } from '../../engine/rollout/decide.ts';
 import { startClocks, syncAttempt } from '../../engine/status/attempt.ts';
@@ -16,7 +16,7 @@ import type { CurrentRender, ReleaseRun } from '../run/run.ts';
 import { followingOf } from '../run/following.ts';
 import { releaseKey } from '../run/services.ts';
 import { applyRender, assess, writeInventory } from './apply.ts';
-import { testRender } from './dryRun.ts';
+import { testBeforeHooks, testRender } from './dryRun.ts';
 import { earlier, type Found } from './found.ts';
 import { healthReader, isAssessed } from './health.ts';
 import { isWhollyApplied } from './listing.ts';
@@ -71,16 +71,15 @@ export async function sync(
     const isSettled =
       found.attempt === undefined && conditionOf(release.status?.conditions, 'Ready')?.status === 'True';
     if (!isSettled) await createNamespace(services.target, release, { dryRun: false, signal });
-    await test(run, current, { ...found, hooks: hooks.record });
-    found = { ...found, attempt: found.attempt && { ...found.attempt, dryRunPassed: true } };
+    if (await test(run, current, found, hooks)) found = asTested(found);
 
-    if (hooks.isDue('preSync')) {
+    if (hooks.isDue) {
       await storeAttempt(run, plan, { ...found, hooks: hooks.record });
       await applyAhead(run, current, hooks.pendingBefore());
     }
     await hooks.preSync();
 
-    found = startApply(run, plan, found);
+    found = startApply(run, plan, asTested(found));
     await storeAttempt(run, plan, { ...found, hooks: hooks.record });
     const applied = await applyRender(run, current, {
       before: waveProgress(wavesBefore(release, found)),
@@ -149,15 +148,28 @@ async function assessApplied(run: ReleaseRun, current: CurrentRender): Promise<F
   return { ...health, ...(isProven && { healthy }), ...(await writeInventory(run, current)) };
 }
 
-async function test(run: ReleaseRun, current: CurrentRender, found: Found): Promise<void> {
+/** @returns false if the dry run is repeated after the hooks */
+async function test(
+  run: ReleaseRun,
+  current: CurrentRender,
+  found: Found,
+  hooks: LifecycleHooks,
+): Promise<boolean> {
   const { request, dryRunPassed } = found.attempt ?? {};
-  const testing = testRender(run, current, {
-    isForced: request?.force === true,
-    isSkipped: dryRunPassed !== false,
-  });
-  if (await within(testing, LONG_TEST_MS)) return;
-  const ends = await Promise.allSettled([testing, storeAttempt(run, current.plan, found)]);
-  for (const end of ends) if (end.status === 'rejected') throw end.reason;
+  const options = { isForced: request?.force === true, isSkipped: dryRunPassed !== false };
+  const testing = hooks.mayPrepare
+    ? testBeforeHooks(run, current, options)
+    : testRender(run, current, options).then(() => true);
+  if (await within(testing, LONG_TEST_MS)) return await testing;
+  const storing = storeAttempt(run, current.plan, { ...found, hooks: hooks.record });
+  for (const end of await Promise.allSettled([testing, storing]))
+    if (end.status === 'rejected') throw end.reason;
+  return await testing;
+}
+
+function asTested(found: Found): Found {
+  const { attempt } = found;
+  return attempt?.dryRunPassed === false ? { ...found, attempt: { ...attempt, dryRunPassed: true } } : found;
 }
 
 /** The clocks of a new attempt start, and its waves replace those of the render before. */
@@ -171,17 +183,21 @@ function startApply(run: ReleaseRun, plan: Plan, found: Found): Found {
 async function storeAttempt({ services, stored }: ReleaseRun, plan: Plan, found: Found): Promise<void> {
   const { release } = stored;
   if (isDeepStrictEqual(release.status?.attempt, found.attempt)) return;
-  const ready = beginning(release, plan, found.attempt) ?? 'unchanged';
+  const ready = beginning(release, plan, found) ?? 'unchanged';
   await stored.write(statusOf(release, { ...found, ready }, services.now()));
 }
 
 /** The condition Ready while the attempt runs, so that clients do not take the previous version for this one. */
-function beginning({ status }: Release, plan: Plan, attempt: Attempt | undefined): Observation | undefined {
-  if (attempt === undefined || attempt.renderRef === status?.lastSuccessful?.renderRef) return undefined;
+function beginning({ status }: Release, plan: Plan, { attempt, render }: Found): Observation | undefined {
+  // After a revert, Ready is still about the version that has failed.
+  const isRevert = status?.lastAttempted?.renderRef !== render?.renderRef;
+  if (!isRevert && (attempt === undefined || attempt.renderRef === status?.lastSuccessful?.renderRef))
+    return undefined;
   const what = `${count(objectsOfPlan(plan).length, 'object')} of a new version`;
-  const [message, summary] = attempt.dryRunPassed
-    ? [`applying ${what}`, 'A new version is being applied.']
-    : [`testing ${what} before anything is applied`, 'A new version is being tested.'];
+  const [message, summary] =
+    attempt?.dryRunPassed !== false
+      ? [`applying ${what}`, 'A new version is being applied.']
+      : [`testing ${what} before anything is applied`, 'A new version is being tested.'];
   return { status: 'False', reason: 'Progressing', message, summary };
 }
 

@@ -21,6 +21,8 @@ export interface Change {
   reverted?: string;
   /** Why it could not go back to the earlier version. */
   notRestored?: string;
+  /** Why it lacks something that the render has. */
+  notice?: string | undefined;
 }
 
 /** Applies single objects. Collects errors, so that one invalid object does not hide others. */
@@ -107,7 +109,7 @@ export class ObjectApplier {
         wasEnding: this.#observer.isEnding(key),
         signal,
       };
-      const { object, resource, created, notRestored } = await sendObject(
+      const { object, resource, created, notRestored, left } = await sendObject(
         services.target,
         planned,
         body,
@@ -121,7 +123,7 @@ export class ObjectApplier {
         key,
         wave,
         action,
-        ...(reverted === undefined ? {} : { reverted }),
+        ...(left === undefined ? reverted !== undefined && { reverted } : left),
         ...(notRestored === undefined ? {} : { notRestored }),
       });
     } catch (error) {

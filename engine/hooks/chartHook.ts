@@ -1,7 +1,6 @@
-import { PRUNE, PRUNE_DISABLED } from '../../api/annotations.ts';
 import { groupOf, keyOf, type KubeObject, type ObjectKey } from '../../api/object.ts';
 import type { HookStatus } from '../../api/release.ts';
-import { deletePoliciesOf, runsToEnd } from '../objects/helmAnnotations.ts';
+import { deletePoliciesOf, keptBy, runsToEnd } from '../objects/helmAnnotations.ts';
 
 type Result = 'Succeeded' | 'Failed';
 
@@ -22,10 +21,7 @@ const WITH_DATA: ReadonlySet<string> = new Set(['Namespace', 'PersistentVolume',
  */
 export function chartHookOf(object: KubeObject, { isShared }: { isShared: boolean }): ChartHook {
   const key = keyOf(object);
-  const isKept =
-    isShared ||
-    key.kind === 'CustomResourceDefinition' ||
-    object.metadata.annotations?.[PRUNE] === PRUNE_DISABLED;
+  const isKept = isShared || key.kind === 'CustomResourceDefinition' || keptBy(object) !== undefined;
   const given = deletePoliciesOf(object);
   const standard = key.group === '' && WITH_DATA.has(key.kind) ? [] : ['before-hook-creation'];
   const policies = isKept ? [] : given.length > 0 ? given : standard;

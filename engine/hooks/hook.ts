@@ -1,4 +1,10 @@
-import { ALL_PHASES, DELETE_PHASES, type HookPhase, SYNC_TIMEOUT } from '../../api/annotations.ts';
+import {
+  ALL_PHASES,
+  DELETE_PHASES,
+  type HookPhase,
+  ROLLBACK_PHASES,
+  SYNC_TIMEOUT,
+} from '../../api/annotations.ts';
 import { parseDuration, parsePositiveDuration } from '../../api/duration.ts';
 import { DEFAULTS } from '../../api/limits.ts';
 import type { KubeObject } from '../../api/object.ts';
@@ -37,10 +43,14 @@ export function hooksOf(release: Release, { hooks: planned }: Pick<Plan, 'hooks'
   const { spec, metadata } = release;
   const namespace = spec.targetNamespace ?? metadata.namespace ?? '';
   const ofSpec: Partial<Record<HookPhase, readonly LifecycleHook[]>> = spec.lifecycleHooks ?? {};
-  const phases = ALL_PHASES.filter((phase) => !isDeletePhase(phase) || wantsDeleteHooks(spec));
+  const { rollbackHooks = true, hookTimeout = '' } = spec.content?.helm ?? {};
+  const phases = ALL_PHASES.filter((phase) =>
+    isDeletePhase(phase) ? wantsDeleteHooks(spec) : rollbackHooks || !isRollbackPhase(phase),
+  );
+  const ofChartMs = parsePositiveDuration(hookTimeout) ?? DEFAULT_TIMEOUT_MS;
   return phases.flatMap((phase) => [
     ...(ofSpec[phase] ?? []).map((hook) => hookOfSpec(hook, phase, namespace)),
-    ...planned.filter((hook) => hook.phase === phase).map((hook) => hookOfRender(hook, namespace)),
+    ...planned.filter((hook) => hook.phase === phase).map((hook) => hookOfRender(hook, namespace, ofChartMs)),
   ]);
 }
 
@@ -61,6 +71,17 @@ export function isDeletePhase(phase: string): boolean {
   return DELETE_PHASES.some((one) => one === phase);
 }
 
+export function isRollbackPhase(phase: string): boolean {
+  return ROLLBACK_PHASES.some((one) => one === phase);
+}
+
+/** Convoy waits for the hook of a chart for as long as its Job or Pod allows itself. */
+export function chartTimeoutMs(object: KubeObject | undefined, leastMs = DEFAULT_TIMEOUT_MS): number {
+  const spec = object?.['spec'];
+  const seconds = isMap(spec) ? spec['activeDeadlineSeconds'] : undefined;
+  return Math.max(leastMs, typeof seconds === 'number' ? seconds * 1000 : 0);
+}
+
 function hookOfSpec(
   { name, job, timeout, onFailure = DEFAULTS.hookOnFailure }: LifecycleHook,
   phase: HookPhase,
@@ -70,7 +91,7 @@ function hookOfSpec(
   return { phase, name, namespace, metadata: {}, spec: job, timeoutMs, isRequired: onFailure === 'Fail' };
 }
 
-function hookOfRender({ object, phase, ofChart }: PlannedHook, fallback: string): Hook {
+function hookOfRender({ object, phase, ofChart }: PlannedHook, fallback: string, ofChartMs: number): Hook {
   const {
     name,
     namespace = ofChart ? '' : fallback,
@@ -78,7 +99,9 @@ function hookOfRender({ object, phase, ofChart }: PlannedHook, fallback: string)
     annotations = {},
     finalizers = [],
   } = object.metadata;
-  const timeoutMs = parsePositiveDuration(annotations[SYNC_TIMEOUT] ?? '') ?? DEFAULT_TIMEOUT_MS;
+  const timeoutMs =
+    parsePositiveDuration(annotations[SYNC_TIMEOUT] ?? '') ??
+    (ofChart ? chartTimeoutMs(object, ofChartMs) : DEFAULT_TIMEOUT_MS);
   const { spec } = object;
   return {
     ...{ phase, name, namespace, timeoutMs },

@@ -65,7 +65,9 @@ export function hookJob(hook: Hook, release: Release, name: string, occasion: Ho
     },
     spec: {
       ...rest,
-      activeDeadlineSeconds: Math.min(own, seconds),
+      // Helm may stop waiting for a hook, but never stops it.
+      activeDeadlineSeconds:
+        hook.chart === undefined ? Math.min(own, seconds) : (activeDeadlineSeconds ?? null),
       template: withEnvironment(template, environment(hook, release, occasion)),
     },
   });

@@ -53,6 +53,8 @@ function outcomeOfPod(pod: KubeObject, clock: HookClock): HookOutcome {
   >;
   if (phase === 'Succeeded') return { state: 'Succeeded', message: '' };
   if (phase === 'Failed') return { state: 'Failed', message };
+  if (pod.metadata.deletionTimestamp !== undefined)
+    return { state: 'Failed', message: 'its Pod was deleted before it finished' };
   if (clock.now >= clock.startedAt + clock.timeoutMs) return { state: 'Failed', message: tooLong(clock) };
   return { state: 'Running', message: phase };
 }

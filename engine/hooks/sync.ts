@@ -49,12 +49,18 @@ export function beginSync(
   };
 }
 
-function pending({ phase, name, namespace, chart }: Hook): HookStatus {
+export function pending({ phase, name, namespace, chart }: Hook): HookStatus {
   const status = { phase, name, namespace, state: 'Pending' } as const;
   if (chart === undefined) return status;
   const { object, deleteIf } = chart;
   const { apiVersion, kind } = object;
   return { ...status, object: { apiVersion, kind, ...(deleteIf.length > 0 && { deleteIf }) } };
+}
+
+export const UNTIL_HEALTHY = 'it runs when all objects are healthy';
+
+export function waitsForHealth({ state, message }: HookStatus): boolean {
+  return state === 'Pending' && message === UNTIL_HEALTHY;
 }
 
 export type NextHook =

@@ -1,10 +1,13 @@
 import { isMap } from '../objects/value.ts';
-import type { Recorded } from '../render/helmRecord.ts';
+import { assignment } from '../render/assignments.ts';
+import type { HelmRecord, Recorded } from '../render/helmRecord.ts';
+import type { Finding } from './fields.ts';
 import { chartSource, forgetHelmStep, type Imported, releaseWith } from './imported.ts';
 
 export interface InstalledChart {
   name: string;
   namespace: string;
+  record: Pick<HelmRecord, 'revision' | 'status'> & { resource: string };
   recorded: Recorded;
   /** The address of the chart, which Helm does not record. */
   repository: string;
@@ -16,6 +19,7 @@ export interface InstalledChart {
 export function importHelm({
   name,
   namespace,
+  record,
   recorded,
   repository,
   showsSecrets,
@@ -29,8 +33,13 @@ export function importHelm({
     repository.startsWith('oci://') && repository.endsWith(`/${chart}`)
       ? repository.slice(0, -chart.length - 1)
       : repository;
+  const manifests = [recorded.manifest ?? '', ...(recorded.hooks ?? []).map((hook) => hook.manifest)].join(
+    '\n---\n',
+  );
+  const set = assignmentsFor(values, [], { manifests, isHidden });
   const helm = {
     ...(isHidden ? { valuesFrom: [{ kind: 'Secret', name: secret }] } : { values }),
+    set,
     deleteHooks: true,
   };
   const release = releaseWith(
@@ -58,9 +67,44 @@ export function importHelm({
   return {
     from: { object: { apiVersion: '', kind: 'Helm release', metadata: { name, namespace } }, file: '' },
     release,
-    findings: [],
-    steps: { prepare: isHidden ? [copy] : [], finish: [forgetHelmStep(name, namespace)] },
+    findings: record.status === 'deployed' ? [] : [notDeployed(name, namespace, record)],
+    steps: { prepare: isHidden ? [copy] : [], finish: [forgetHelmStep(name, namespace, record.resource)] },
   };
+}
+
+function notDeployed(
+  name: string,
+  namespace: string,
+  { revision, status }: InstalledChart['record'],
+): Finding {
+  return {
+    field: `revision ${revision}`,
+    fate: 'edit',
+    why: `its state is ${status}, and the Release has its version and values: check them with \`helm history ${name} -n ${namespace}\``,
+  };
+}
+
+/**
+ * What has to be an argument of `--set`. `kubectl apply` drops a null from the values, and in the values helm reads a large number as
+ * a float, which templates print with an exponent.
+ */
+function assignmentsFor(
+  value: unknown,
+  path: readonly (string | number)[],
+  known: { manifests: string; isHidden: boolean },
+): string[] {
+  if (Array.isArray(value) || isMap(value))
+    return Object.entries(value).flatMap(([key, below]) =>
+      assignmentsFor(below, [...path, Array.isArray(value) ? Number(key) : key], known),
+    );
+  const { manifests, isHidden } = known;
+  if (value === null) return isHidden ? [] : [assignment(path, 'null')];
+  if (typeof value !== 'number' || !Number.isSafeInteger(value) || Math.abs(value) < 1e6) return [];
+  const float = value.toExponential().replace(/\+(\d)$/, '+0$1');
+  const isSecret = isHidden && hasSecret(value, path.join(' '), secretsIn(manifests));
+  return isSecret || manifests.includes(float) || !manifests.includes(String(value))
+    ? []
+    : [assignment(path, String(value))];
 }
 
 const SECRET_KEY = /passw|passphrase|secret|token|credential|key$|dsn|connectionstring/i;

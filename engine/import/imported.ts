@@ -106,6 +106,6 @@ export function deleteStep(resource: string, { name, namespace = '' }: KubeObjec
 }
 
 /** Without its records, nobody can uninstall the release with Helm by mistake. */
-export function forgetHelmStep(name: string, namespace: string): Step {
-  return ['kubectl', '-n', namespace, 'delete', 'secrets', '-l', `owner=helm,name=${name}`];
+export function forgetHelmStep(name: string, namespace: string, resource = 'secrets'): Step {
+  return ['kubectl', '-n', namespace, 'delete', resource, '-l', `owner=helm,name=${name}`];
 }

@@ -1,3 +1,4 @@
+import { PRUNE, PRUNE_DISABLED } from '../../api/annotations.ts';
 import type { KubeObject, ObjectKey } from '../../api/object.ts';
 
 // What the annotations of Helm say about an object of a chart.
@@ -13,11 +14,19 @@ export function weightOf({ metadata }: KubeObject): number {
 
 /** `helm.sh/hook-delete-policy`, without its default. */
 export function deletePoliciesOf(object: KubeObject): string[] {
-  return listIn(object, 'helm.sh/hook-delete-policy');
+  return listIn(object, 'helm.sh/hook-delete-policy').map((policy) => policy.toLowerCase());
 }
 
+export const RESOURCE_POLICY = 'helm.sh/resource-policy';
+
 export function isKeptByHelm({ metadata }: KubeObject): boolean {
-  return metadata.annotations?.['helm.sh/resource-policy'] === 'keep';
+  return metadata.annotations?.[RESOURCE_POLICY]?.trim().toLowerCase() === 'keep';
+}
+
+/** The annotation because of which an object is never deleted; undefined if it has none. */
+export function keptBy(object: KubeObject): string | undefined {
+  if (object.metadata.annotations?.[PRUNE] === PRUNE_DISABLED) return `${PRUNE}: ${PRUNE_DISABLED}`;
+  return isKeptByHelm(object) ? `${RESOURCE_POLICY}: keep` : undefined;
 }
 
 /** Whether a hook of this kind is waited for. All others have succeeded when they exist. */

@@ -96,4 +96,4 @@ export interface SourceObject {
 }
 
 /** What a render of a chart is for Helm. `deleteHooks`: the Release asks for them. */
-export type Occasion = Pick<ChartRender, 'revision' | 'hooks'> & { deleteHooks?: boolean };
+export type Occasion = Pick<ChartRender, 'revision' | 'hooks' | 'format'> & { deleteHooks?: boolean };

@@ -1,10 +1,10 @@
-import { PRUNE, PRUNE_DISABLED } from '../../api/annotations.ts';
 import { FIELD_MANAGER, RESOURCES } from '../../api/group.ts';
 import type { InventoryEntry, StageName } from '../../api/inventory.ts';
 import { groupOf, isNamespace, keyOf, type KubeObject, type ObjectKey } from '../../api/object.ts';
 import { isOwnedBy, isOwnedByAnother } from '../../api/ownership.ts';
 import type { Release } from '../../api/release.ts';
 import { compareKeys } from '../objects/canonical.ts';
+import { keptBy } from '../objects/helmAnnotations.ts';
 import { STAGE_ORDER, stageOf } from './plan.ts';
 import { isBuiltInGroup } from '../objects/builtIn.ts';
 import { DEFAULTS } from '../../api/limits.ts';
@@ -136,9 +136,8 @@ export function reasonToLeave(
   if (isOwnedByAnother(live, release)) return 'its labels name another Release';
   const isKnown = live.metadata.uid === uid;
   if (!isApplied(live) || !(isKnown || isOwnedBy(live, release))) return reasonNotOurs(isKnown, uid);
-  if (live.metadata.annotations?.[PRUNE] === PRUNE_DISABLED)
-    return `it has the annotation ${PRUNE}: ${PRUNE_DISABLED}`;
-  return undefined;
+  const annotation = keptBy(live);
+  return annotation && `it has the annotation ${annotation}`;
 }
 
 function reasonNotOurs(isKnown: boolean, uid: string): string {

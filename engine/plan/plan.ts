@@ -15,6 +15,7 @@ import { runsToEnd, weightOf } from '../objects/helmAnnotations.ts';
 import type { Release } from '../../api/release.ts';
 import { REPLICAS, scaledIn } from '../drift/yielded.ts';
 import { targets } from '../mutations/target.ts';
+import type { Sharing } from '../drift/definitions.ts';
 import { ALL_FIELDS } from '../drift/besideEdits.ts';
 
 /** Returns the references to Services that the API server calls because of an object. */
@@ -127,6 +128,8 @@ export interface PlannedObject {
   yielded?: string[];
   /** JSON pointers to fields whose emergency edits are allowed now. */
   allowed?: string[];
+  /** Set for a CRD that a chart shares with others. */
+  shared?: Sharing;
 }
 
 export interface PlannedStage {
@@ -271,7 +274,7 @@ function plannedObject(
   };
 }
 
-function toWaves(planned: readonly PlannedObject[]): PlannedWave[] {
+export function toWaves(planned: readonly PlannedObject[]): PlannedWave[] {
   return [...Map.groupBy(planned, ({ wave }) => wave)]
     .sort(([a], [b]) => a - b)
     .map(([number, objects]) => ({ number, stages: toStages(objects) }));

@@ -8,21 +8,27 @@ import {
   SYNC_WAVE,
   UPDATE_POLICY,
 } from '../../api/annotations.ts';
-import { describe, isNamespace, keyOf, type KubeObject } from '../../api/object.ts';
-import { deletePoliciesOf, helmPhasesOf, isKeptByHelm, weightOf } from '../objects/helmAnnotations.ts';
-import type { SourceObject } from '../objects/kubeObject.ts';
+import { describe, isNamespace, keyOf, keyString, type KubeObject } from '../../api/object.ts';
+import { deletePoliciesOf, helmPhasesOf, RESOURCE_POLICY, weightOf } from '../objects/helmAnnotations.ts';
+import { fieldsOf } from '../drift/definitions.ts';
+import type { Occasion, SourceObject } from '../objects/kubeObject.ts';
 import { isDefinition } from '../objects/types.ts';
 
 const BEFORE = ['pre-install', 'pre-upgrade'];
 const SYNC = [...BEFORE, 'post-install', 'post-upgrade'];
 const DELETE = ['pre-delete', 'post-delete'];
+const ROLLBACK = ['pre-rollback', 'post-rollback'];
 
-const AT_DELETION = { preDelete: 'pre-delete', postDelete: 'post-delete' };
 /** The hooks of Helm that each phase runs. */
-const DUE: Readonly<Record<'Install' | 'Upgrade' | 'None', Partial<Record<ChartPhase, string>>>> = {
-  Install: { preSync: 'pre-install', postSync: 'post-install', ...AT_DELETION },
-  Upgrade: { preSync: 'pre-upgrade', postSync: 'post-upgrade', ...AT_DELETION },
-  None: AT_DELETION,
+type Due = Partial<Record<ChartPhase, readonly string[]>>;
+
+const AT_DELETION = { preDelete: ['pre-delete'], postDelete: ['post-delete'] };
+const AT_ROLLBACK = { preRollback: ['pre-rollback'], postRollback: ['post-rollback'] };
+const AT_SYNC: Readonly<Record<NonNullable<Occasion['hooks']>, Due>> = {
+  Install: { preSync: ['pre-install'], postSync: ['post-install'] },
+  Upgrade: { preSync: ['pre-upgrade'], postSync: ['post-upgrade'] },
+  UpgradeAndPostInstall: { preSync: ['pre-upgrade'], postSync: ['post-install', 'post-upgrade'] },
+  None: {},
 };
 
 const IN_CRDS = /^(?:[^/]+\/)?(?:charts\/[^/]+\/)*crds\//;
@@ -35,10 +41,16 @@ export function adoptCharts(sources: SourceObject[], warnings: string[]): Source
   const ofCharts = sources.filter(({ madeBy }) => madeBy === 'helm');
   if (ofCharts.length === 0) return sources;
   const others = sources.filter(({ madeBy }) => madeBy !== 'helm');
-  const known = ofCharts.filter(({ object, where }) => {
+  const known = ofCharts.filter(({ object, where, occasion }) => {
+    // What was rendered in an earlier format must give the same objects.
+    const isCurrent = occasion?.format !== undefined;
+    const { annotations = {} } = object.metadata;
+    if (isCurrent && helmPhasesOf(object).length > 0)
+      annotations['helm.sh/hook'] = annotations['helm.sh/hook']?.toLowerCase() ?? '';
     const phases = helmPhasesOf(object);
-    if (isKeptByHelm(object)) annotate(object, { [PRUNE]: 'disabled' });
-    if (phases.length === 0 || phases.some((phase) => [...SYNC, ...DELETE].includes(phase))) return true;
+    if (object.metadata.annotations?.[RESOURCE_POLICY] === 'keep') annotate(object, { [PRUNE]: 'disabled' });
+    const run = [...SYNC, ...DELETE, ...(isCurrent ? ROLLBACK : [])];
+    if (phases.length === 0 || phases.some((phase) => run.includes(phase))) return true;
     warnings.push(
       `${where}: ${describe(keyOf(object))} is left out: Convoy has no hooks for ${phases.join(', ')}`,
     );
@@ -46,7 +58,19 @@ export function adoptCharts(sources: SourceObject[], warnings: string[]): Source
   });
   const earlier = known.filter(({ occasion }) => occasion?.hooks === undefined);
   const current = known.filter(({ occasion }) => occasion?.hooks !== undefined);
-  return [...others, ...asInFormat2(earlier), ...withoutSecondCopies(current.filter(adopt))];
+  return [...others, ...asInFormat2(earlier), ...withoutSecondCopies(oneOfEach(current.filter(adopt)))];
+}
+
+/** Several subcharts can have the same object in `crds/`. Of a CRD, the copy with the most fields stays. */
+function oneOfEach(sources: readonly SourceObject[]): SourceObject[] {
+  const inCrds = sources.filter(({ where }) => IN_CRDS.test(where));
+  const copies = [...Map.groupBy(inCrds, ({ object }) => keyString(keyOf(object))).values()];
+  const spare = new Set(
+    copies.flatMap((all) =>
+      all.toSorted((a, b) => fieldsOf(b.object).size - fieldsOf(a.object).size).slice(1),
+    ),
+  );
+  return sources.filter((source) => !spare.has(source));
 }
 
 /** Some charts also have their CRDs among the templates, because Helm never updates those in `crds/`. */
@@ -69,7 +93,12 @@ function adopt({ object, where, occasion }: SourceObject): boolean {
   const phases = helmPhasesOf(object);
   const isSync = phases.some((phase) => SYNC.includes(phase));
   if (IN_CRDS.test(where) || (isSync && isForOthers(object))) annotate(object, { [PRUNE]: 'disabled' });
-  else if (phases.length > 0) return markPhases(object, DUE[occasion?.hooks ?? 'None']);
+  else if (phases.length > 0)
+    return markPhases(object, {
+      ...AT_SYNC[occasion?.hooks ?? 'None'],
+      ...AT_DELETION,
+      ...(occasion?.format !== undefined && AT_ROLLBACK),
+    });
   return true;
 }
 
@@ -79,10 +108,10 @@ function isForOthers(object: KubeObject): boolean {
 }
 
 /** @returns whether it runs in any phase */
-function markPhases(object: KubeObject, due: Partial<Record<ChartPhase, string>>): boolean {
+function markPhases(object: KubeObject, due: Due): boolean {
   if (object.metadata.annotations?.[HOOK] !== undefined) return true;
   const named = helmPhasesOf(object);
-  const phases = CHART_PHASES.filter((phase) => named.includes(due[phase] ?? ''));
+  const phases = CHART_PHASES.filter((phase) => named.some((name) => due[phase]?.includes(name)));
   annotate(object, { [CHART_HOOK]: phases.join(',') });
   return phases.length > 0;
 }
@@ -141,4 +170,8 @@ export function annotate({ metadata }: KubeObject, annotations: Record<string, s
 /** Whether Helm would never delete the object, such as a Secret that a chart only makes at its install. */
 export function isLastingHook(live: KubeObject): boolean {
   return helmPhasesOf(live).length > 0 && !isJob(live) && !deletePoliciesOf(live).includes('hook-succeeded');
+}
+
+export function isSyncHookOfChart({ object, madeBy }: SourceObject): boolean {
+  return madeBy === 'helm' && helmPhasesOf(object).some((phase) => SYNC.includes(phase.toLowerCase()));
 }

@@ -6,6 +6,7 @@ import type { SourceFile } from '../source/files.ts';
 import { textOf } from './chart.ts';
 import { parseYaml } from './yaml.ts';
 import { RENDER_LIMITS } from '../objects/limits.ts';
+import { newest } from '../source/semver.ts';
 import { relativePath } from '../source/paths.ts';
 
 /** A chart that another one names. `range` is the version in the lock file if that has one. */
@@ -13,6 +14,14 @@ export type Dependency = Omit<ChartDependency, 'version'>;
 
 /** The dependencies of a chart. What helm would reject is left to helm. */
 export function dependenciesOf(files: readonly SourceFile[], folder: string): Dependency[] {
+  return unique(namedIn(files, folder).map(({ locked }) => locked));
+}
+
+function unique(all: readonly Dependency[]): Dependency[] {
+  return [...new Map(all.map((one) => [JSON.stringify(one), one])).values()];
+}
+
+function namedIn(files: readonly SourceFile[], folder: string): { asked: string; locked: Dependency }[] {
   const listed = (...names: string[]): Dependency[] =>
     names.flatMap((name) => {
       const { dependencies } = fieldsOf(files.find(({ path }) => path === posix.join(folder, name)));
@@ -23,20 +32,35 @@ export function dependenciesOf(files: readonly SourceFile[], folder: string): De
       }));
     });
   const locked = listed('Chart.lock', 'requirements.lock');
-  const all = listed('Chart.yaml', 'requirements.yaml').map((wanted) => {
+  return listed('Chart.yaml', 'requirements.yaml').map((wanted) => {
     // A chart can be there several times, with aliases. Both files have them in the same order.
     const at = locked.findIndex(({ name }) => name === wanted.name);
-    return { ...wanted, range: (at === -1 ? wanted : locked.splice(at, 1)[0])?.range ?? wanted.range };
+    const range = (at === -1 ? wanted : locked.splice(at, 1)[0])?.range ?? wanted.range;
+    return { asked: wanted.range, locked: { ...wanted, range } };
   });
-  return [...new Map(all.map((one) => [JSON.stringify(one), one])).values()];
 }
 
-/** Those dependencies for which no folder of `charts/` has a chart with their name. @param files with the archives in it unpacked */
+/**
+ * Those dependencies for which no folder of `charts/` has a chart with their name.
+ * @param files with the archives in it unpacked
+ * @throws RenderError if the lock file has a version that the chart does not ask for any more; SourceError
+ */
 export function missingDependencies(files: readonly SourceFile[], folder: string): Dependency[] {
   const present = files
     .filter(({ path }) => /^charts\/[^/_.][^/]*\/Chart\.yaml$/.test(relativePath(folder, path)))
     .map((file) => textIn(fieldsOf(file)['name']));
-  return dependenciesOf(files, folder).filter(({ name }) => !present.includes(name));
+  const missing = namedIn(files, folder).filter(({ locked }) => !present.includes(locked.name));
+  for (const { asked, locked } of missing) {
+    const { name, range } = locked;
+    const isFetched = addressOf(locked) !== undefined && /^v?\d+\.\d+\.\d/.test(range);
+    if (isFetched && asked !== range && asked !== '*' && newest(asked, [range]) === undefined)
+      throw problem(
+        `${posix.join(folder, 'Chart.lock')}: dependency ${name}`,
+        `it is locked at ${range}, but the chart asks for ${asked}`,
+        'run `helm dependency update`, and add the new lock file to the source',
+      );
+  }
+  return unique(missing.map(({ locked }) => locked));
 }
 
 /** The folder that a `file://` repository names, relative to the root of the source; undefined for other repositories. */

@@ -1,14 +1,19 @@
 import { gunzipSync } from 'node:zlib';
 import { RenderError } from '../objects/errors.ts';
 import { isMap, sameJson } from '../objects/value.ts';
-import type { SourceFile, TextFile } from '../source/files.ts';
-import { splitByTemplate, textOf } from './chart.ts';
+import type { SourceFile } from '../source/files.ts';
+import { withAssignments } from './assignments.ts';
+import { textOf } from './chart.ts';
 import { parseYaml } from './yaml.ts';
 import { relativePath } from '../source/paths.ts';
 
-/** The deployed revision of a Helm release. */
+/** The latest revision of a Helm release. */
 export interface HelmRecord {
   revision: number;
+  /** Such as `deployed`, `failed` or `pending-upgrade`. */
+  status: string;
+  /** It is not stored in the namespace of the objects, as Flux does it. */
+  isElsewhere: boolean;
   /** `data.release` of its Secret. */
   data: string;
 }
@@ -18,9 +23,16 @@ interface StoredFile {
   data: string | null;
 }
 
+interface Named {
+  name: string;
+  version?: string;
+}
+
 export interface Recorded {
+  namespace?: string;
   chart: {
-    metadata: { name: string; version: string; appVersion?: string };
+    metadata: { name: string; version: string; appVersion?: string; dependencies?: Named[] | null };
+    lock?: { dependencies?: Named[] | null } | null;
     templates: StoredFile[] | null;
     files: StoredFile[] | null;
     values: unknown;
@@ -51,45 +63,52 @@ export function readRecord(data: string): Recorded | undefined {
   }
 }
 
-/**
- * What Helm has rendered, without the CRDs of `crds/`.
- * @returns undefined if that was another chart or other values, or if the record cannot be read: then the chart is an upgrade of it
- */
-export function recordedOutput(
-  { data }: HelmRecord,
+/** Whether Helm has rendered the same chart and values. If the record is malformed, it has not. */
+export function isRecorded(
+  { chart, config }: Recorded,
   files: readonly SourceFile[],
-  { folder, values }: { folder: string; values: readonly string[] },
-): TextFile[] | undefined {
-  const recorded = readRecord(data);
-  if (recorded === undefined) return undefined;
+  {
+    folder,
+    values,
+    assignments = [],
+  }: { folder: string; values: readonly string[]; assignments?: readonly string[] },
+): boolean {
   try {
-    const { chart, config, manifest = '', hooks = [] } = recorded;
     const own = new Map(files.map((file) => [relativePath(folder, file.path), file]));
-    if (!isSameChart(chart, own) || !sameJson(merged(values), config ?? {})) return undefined;
-    const ofHooks = hooks.map((hook) => `\n---\n# Source: ${hook.path}\n${hook.manifest}\n`);
-    return splitByTemplate([manifest, ...ofHooks].join(''));
+    return isSameChart(chart, own) && sameJson(withAssignments(merged(values), assignments), config ?? {});
   } catch (error) {
-    const isUnreadable = [RenderError, SyntaxError, TypeError, RangeError].some(
-      (type) => error instanceof type,
-    );
-    if (isUnreadable) return undefined;
+    if ([RenderError, SyntaxError, TypeError, RangeError].some((type) => error instanceof type)) return false;
     throw error;
   }
 }
 
 /** The record lacks the charts that this one depends on, but has their defaults among its values. */
 function isSameChart(chart: Recorded['chart'], own: ReadonlyMap<string, SourceFile>): boolean {
-  const { name, version, appVersion } = merged([textOf(own.get('Chart.yaml'))]);
+  const { name, version, appVersion, dependencies } = merged([textOf(own.get('Chart.yaml'))]);
+  // Flux adds the digest of the source.
+  const bare = (text: unknown): string => String(text).replace(/\+.*/, '');
+  const locked = merged([textOf(own.get('Chart.lock'))])['dependencies'];
   const templates = chart.templates ?? [];
   const isSame = ({ name: path, data }: StoredFile): boolean =>
     own.has(path) && Buffer.from(own.get(path)?.content ?? '').equals(Buffer.from(data ?? '', 'base64'));
   const recorded = new Set(templates.map((file) => file.name));
   const isNew = (path: string): boolean => /^templates\/[^.]/.test(path) && !recorded.has(path);
   return (
-    isWithin({ name, version, appVersion }, chart.metadata) &&
-    [...templates, ...(chart.files ?? [])].every(isSame) &&
+    isWithin({ name, appVersion }, chart.metadata) &&
+    bare(version) === bare(chart.metadata.version) &&
+    hasVersions(dependencies, chart.metadata.dependencies) &&
+    hasVersions(locked, chart.lock?.dependencies) &&
+    [...templates, ...(chart.files ?? []).filter((file) => file.name !== '.helmignore')].every(isSame) &&
     ![...own.keys()].some(isNew) &&
     isWithin(merged([textOf(own.get('values.yaml'))]), chart.values ?? {})
+  );
+}
+
+/** Helm records only the dependencies that are enabled, under their aliases. */
+function hasVersions(own: unknown, recorded: readonly Named[] | null = []): boolean {
+  const all = Array.isArray(own) ? own.filter(isMap) : [];
+  return (recorded ?? []).every(({ name, version = '' }) =>
+    all.some((one) => [one['name'], one['alias']].includes(name) && sameJson(one['version'] ?? '', version)),
   );
 }
 

@@ -6,7 +6,7 @@ import { problem, Problems, tooLarge } from '../objects/errors.ts';
 import { RENDER_LIMITS, type RenderLimits } from '../objects/limits.ts';
 import { chartPhasesOf, readAnnotations } from '../plan/annotations.ts';
 import { selectFiles, type SourceFile, type TextFile } from '../source/files.ts';
-import { adoptCharts } from './chartObjects.ts';
+import { adoptCharts, isSyncHookOfChart } from './chartObjects.ts';
 import { type NamespaceOptions, placeInNamespaces } from './namespace.ts';
 import { normalise } from './normalise.ts';
 import { withoutNulls } from './nulls.ts';
@@ -70,7 +70,10 @@ export function renderTexts(texts: readonly TextFile[], options: RenderOptions):
     if (madeBy === undefined && isEncrypted(text)) problems.add(withoutKey(path));
   const final = substituteAll(texts, { ...options, limits }, problems);
   problems.throwIfAny();
-  const read = adoptCharts(adopted(final, { ...options, limits }, problems, warnings), warnings);
+  const all = adopted(final, { ...options, limits }, problems, warnings);
+  // A chart may only run a migration. An upgrade of it can even have no hook that is due.
+  const mayBeEmpty = options.allowEmpty === true || all.some(isSyncHookOfChart);
+  const read = adoptCharts(all, warnings);
   const sources = mutated(read, { ...options, limits }, problems, warnings);
   refuseCiphertext(
     sources,
@@ -83,7 +86,7 @@ export function renderTexts(texts: readonly TextFile[], options: RenderOptions):
   // The type of a hook is only needed if it runs.
   const isUnknown = (object: KubeObject, index: number): boolean =>
     unknown.has(written[index]) && chartPhasesOf(object) === undefined;
-  if (objects.every(isHook) && options.allowEmpty !== true) throw emptyRender(objects);
+  if (objects.every(isHook) && !mayBeEmpty) throw emptyRender(objects);
   return { objects, written, warnings, unknown: objects.filter(isUnknown) };
 }
 

@@ -15,12 +15,35 @@ export interface CurrentChart {
 
 type Passed = NonNullable<ChartRender['passed']>;
 
-/** The phases whose hooks have succeeded for an input of the chart, with any mutations. */
-export function passedFor({ chart, hookSync }: ReleaseStatus, input: string): Passed {
-  const known = chart?.renders.find((render) => render.input === input);
-  const latest = hookSync?.renderRef === known?.renderRef ? hookSync?.passed : undefined;
-  const all = [...(known?.passed ?? []), ...(latest ?? [])];
+/** The phases whose hooks have succeeded for an input of the chart, with any mutations, and whose work nothing has undone. */
+export function passedFor(
+  { chart, hookSync, rollout }: ReleaseStatus,
+  { input, renderRef }: Pick<ChartRender, 'input' | 'renderRef'>,
+): Passed {
+  const { renders = [] } = chart ?? {};
+  // Before format 4, the digest of an input included ignored files.
+  const known =
+    renders.find((render) => render.input === input) ??
+    renders.find((render, at) => at === 0 && render.format === undefined && render.renderRef === renderRef);
+  const isRolledBack = rollout?.state === 'RolledBack' && rollout.renderRef === known?.renderRef;
+  if (known === undefined || known.superseded === true || isRolledBack) return [];
+  const latest = hookSync?.renderRef === known.renderRef ? hookSync.passed : undefined;
+  const all = [...(known.passed ?? []), ...(latest ?? [])];
   return (['preSync', 'postSync'] as const).filter((phase) => all.includes(phase));
+}
+
+/** Marks the renders whose objects or hooks another input has begun to replace. @param wanted the input that the source has now */
+export function withSuperseded(status: ReleaseStatus, wanted: string | undefined): ReleaseStatus {
+  const { chart, attempt, hookSync, hooks = [] } = status;
+  const hasRun = hooks.some(({ object, startedAt }) => object !== undefined && startedAt !== undefined);
+  const isApplying = attempt?.kind === 'Sync' && attempt.dryRunPassed;
+  const begun = isApplying ? attempt.renderRef : hasRun ? hookSync?.renderRef : undefined;
+  if (chart === undefined || begun === undefined) return status;
+  const staying = [wanted, chart.renders.find(({ renderRef }) => renderRef === begun)?.input];
+  const renders = chart.renders.map((one) =>
+    staying.includes(one.input) ? one : { ...one, superseded: true },
+  );
+  return { ...status, chart: { ...chart, renders } };
 }
 
 /** A line for the status if the chart might be rendered differently now. */
@@ -53,8 +76,8 @@ export function chartStatusOf(
     .flatMap((ref) => chart?.renders.find(({ renderRef }) => renderRef === ref) ?? []);
   if (current === undefined) return chart && earlier.length > 0 ? { ...chart, renders: earlier } : undefined;
   const { render, rerender, dependencies = [] } = current;
-  const renders = [{ ...render, passed: passedFor(before, render.input) }];
-  const passed = passedFor({ ...status, chart: { revision: render.revision, renders } }, render.input);
+  const renders = [{ ...render, passed: passedFor(before, render) }];
+  const passed = passedFor({ ...status, chart: { revision: render.revision, renders } }, render);
   return {
     revision: Math.max(render.revision, chart?.revision ?? 0),
     ...(rerender === undefined ? {} : { rerender }),
@@ -74,14 +97,36 @@ export function outputsToKeep({ chart }: ReleaseStatus): Set<string> {
  * @param helm the Helm release that is taken over; with the same input, its hooks have run already
  */
 export function nextOccasion(
-  { chart, lastSuccessful, lastAttempted }: ReleaseStatus,
+  status: ReleaseStatus,
   helm: { revision: number; isSame: boolean } | undefined,
 ): Occasion {
+  const { chart, lastSuccessful, lastAttempted } = status;
   if (chart === undefined && (lastSuccessful ?? lastAttempted)?.renderRef !== undefined)
     return { revision: 1 };
-  if (lastSuccessful !== undefined) return { revision: (chart?.revision ?? 0) + 1, hooks: 'Upgrade' };
-  if (helm === undefined) return { revision: 1, hooks: 'Install' };
+  if (lastSuccessful !== undefined) {
+    const hooks = owesPostInstall(status) ? 'UpgradeAndPostInstall' : 'Upgrade';
+    return { revision: (chart?.revision ?? 0) + 1, hooks, format: FORMAT };
+  }
+  if (helm === undefined) return { revision: 1, hooks: 'Install', format: FORMAT };
   return helm.isSame
-    ? { revision: helm.revision, hooks: 'None' }
-    : { revision: helm.revision + 1, hooks: 'Upgrade' };
+    ? { revision: helm.revision, hooks: 'None', format: FORMAT }
+    : { revision: helm.revision + 1, hooks: 'Upgrade', format: FORMAT };
+}
+
+const FORMAT = 4;
+
+/** Whether the hooks after the install have failed, or have never begun because its objects were not healthy. */
+function owesPostInstall(status: ReleaseStatus): boolean {
+  const { chart, hookSync, hooks = [] } = status;
+  const [latest] = chart?.renders ?? [];
+  if (latest?.hooks === 'UpgradeAndPostInstall' && hookSync?.renderRef !== latest.renderRef)
+    return latest.passed?.includes('postSync') !== true;
+  const ran = chart?.renders.find(({ renderRef }) => renderRef === hookSync?.renderRef)?.hooks;
+  return (
+    (ran === 'Install' || ran === 'UpgradeAndPostInstall') &&
+    hooks.some(
+      ({ phase, object, state }) =>
+        phase === 'postSync' && object !== undefined && state !== 'Succeeded' && state !== 'Running',
+    )
+  );
 }

@@ -5,8 +5,9 @@ import {
   type ReadyReason,
   ROLLOUT_REASONS,
 } from '../../api/conditions.ts';
-import type { Condition, Release, ReleaseSpec } from '../../api/release.ts';
+import type { Condition, Release, ReleaseSpec, ReleaseStatus } from '../../api/release.ts';
 import { ignoredGates } from '../admission/waits.ts';
+import { waitsForHealth } from '../hooks/sync.ts';
 import { isOver, summaryOf } from '../summary/standing.ts';
 import { objectsOfPlan, type Plan } from '../plan/plan.ts';
 import { conditionOf, type Observation, withCondition } from './conditions.ts';
@@ -116,10 +117,18 @@ function readyObservation(
         : applied.reason === 'RolledBack'
           ? `the last healthy render is applied again, and is not healthy yet: ${headline}\n`
           : '';
-    return observationOf(healthy, { message: withDrift(drift, `${failed}${healthy.message}`) });
+    return observationOf(healthy, {
+      message: withDrift(drift, `${failed}${healthy.message}${waitingHook(status)}`),
+    });
   }
   // An earlier render replaces one that failed: clients that wait for the new one must not see a success.
   return observationOf(applied, applied.reason === 'RolledBack' ? { status: 'False' } : {});
+}
+
+function waitingHook({ hooks = [] }: ReleaseStatus): string {
+  const hook = hooks.find(waitsForHealth);
+  if (hook === undefined) return '';
+  return `\n${hook.phase} hook ${hook.name} waits until all objects are healthy: if they need it, set spec.content.helm.postHooksAfter: Applied`;
 }
 
 function observationOf(condition: Condition, changes: Partial<Observation>): Observation {

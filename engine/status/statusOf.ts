@@ -13,7 +13,7 @@ import type { HookRecord } from '../hooks/sync.ts';
 import { isDiscredited, probationOf } from '../rollout/probation.ts';
 import { rendersToKeep } from '../rollout/renders.ts';
 import type { Rollout } from '../rollout/rollout.ts';
-import { chartStatusOf } from './chartStatus.ts';
+import { chartStatusOf, withSuperseded } from './chartStatus.ts';
 import { cut, timestamp } from './conditions.ts';
 import type { Progress, RenderId } from './progress.ts';
 import { appliedObservation, conditionsOf } from './releaseConditions.ts';
@@ -66,13 +66,14 @@ export function statusOf(release: Release, progress: Progress, at: Date): Releas
   });
   const next = { ...release, status };
   const isApplied = appliedObservation(next, progress)?.status === 'True';
-  return defined({
+  const whole = defined({
     ...status,
     conditions: conditionsOf(next, progress, now),
     chart: 'chart' in progress ? chartStatusOf(status, progress.chart, before) : status.chart,
     jobs: jobsOf(release, status, progress),
     ...wavesOf(status, progress, { isApplied, active: requests.active, now }),
   });
+  return withSuperseded(whole, progress.chart?.render.input);
 }
 
 function provenOf(before: ReleaseStatus, { healthy, render }: Progress): RenderId | undefined {

@@ -322,6 +322,11 @@ spec:
                           description: A semver range; the highest matching version is used.
                           minLength: 1
                           maxLength: 128
+                        digest:
+                          type: string
+                          description: The digest of the archive, in place of an outdated one in index.yaml.
+                          pattern: ^sha256:[0-9a-f]{64}$
+                          maxLength: 71
                         secretRef:
                           type: object
                           required:
@@ -338,6 +343,8 @@ spec:
                       x-kubernetes-validations:
                         - rule: "[has(self.version), has(self.semver)].filter(set, set).size() == 1"
                           message: set exactly one of version and semver
+                        - rule: "[has(self.semver), has(self.digest)].filter(set, set).size() <= 1"
+                          message: a digest needs an exact version
                     flux:
                       type: object
                       required:
@@ -663,6 +670,11 @@ spec:
                                   description: A semver range; the highest matching version is used.
                                   minLength: 1
                                   maxLength: 128
+                                digest:
+                                  type: string
+                                  description: The digest of the archive, in place of an outdated one in index.yaml.
+                                  pattern: ^sha256:[0-9a-f]{64}$
+                                  maxLength: 71
                                 secretRef:
                                   type: object
                                   required:
@@ -679,6 +691,8 @@ spec:
                               x-kubernetes-validations:
                                 - rule: "[has(self.version), has(self.semver)].filter(set, set).size() == 1"
                                   message: set exactly one of version and semver
+                                - rule: "[has(self.semver), has(self.digest)].filter(set, set).size() <= 1"
+                                  message: a digest needs an exact version
                             flux:
                               type: object
                               required:
@@ -762,6 +776,23 @@ spec:
                         deleteHooks:
                           type: boolean
                           description: "Whether the pre-delete and post-delete hooks of the chart run when the Release is deleted. With compatibility ArgoCD, all delete hooks run unless this is false. Default: false."
+                        rollbackHooks:
+                          type: boolean
+                          description: "Whether the pre-rollback and post-rollback hooks of the chart run for a rollback or a pin. Default: true."
+                        postHooksAfter:
+                          type: string
+                          enum:
+                            - Healthy
+                            - Applied
+                          description: "When the hooks after an install, an upgrade or a rollback begin. Applied is helm without --wait. Default: Healthy."
+                        hookTimeout:
+                          type: string
+                          description: "How long Convoy waits for a hook of the chart, at least until its activeDeadlineSeconds. Default: 5m."
+                          pattern: ^([0-9]+(\.[0-9]+)?(ns|us|µs|ms|s|m|h))+$
+                          maxLength: 32
+                          x-kubernetes-validations:
+                            - rule: duration(self) > duration('0s')
+                              message: must be longer than 0s, for example 30s or 5m
                       description: How the chart is rendered.
                     kustomize:
                       type: object
@@ -1523,7 +1554,7 @@ spec:
                       enum:
                         - Ignore
                         - FailRollout
-                      description: "With FailRollout, a render is healthy only after its postSync hooks have passed, and one that fails ends the rollout at once. Default: Ignore."
+                      description: With FailRollout, a render is healthy only after its postSync hooks have passed, and one that fails ends the rollout at once. If absent, that holds for the hooks of a chart with a rollback policy.
                   description: What to do if a new render does not become healthy. If absent, rollouts are not tracked.
                 syncPolicy:
                   type: object
@@ -2298,8 +2329,18 @@ spec:
                             enum:
                               - Install
                               - Upgrade
+                              - UpgradeAndPostInstall
                               - None
                             description: Which hooks of the chart it has; if absent, those of both install and upgrade.
+                          format:
+                            type: integer
+                            description: The format in which its input was first rendered; before 4, rollback hooks were left out.
+                            format: int64
+                            minimum: 4
+                            maximum: 9007199254740991
+                          superseded:
+                            type: boolean
+                            description: Another input has begun since, so that going back to this one is an upgrade.
                           passed:
                             type: array
                             items:
@@ -2645,6 +2686,8 @@ spec:
                           - syncFailed
                           - preDelete
                           - postDelete
+                          - preRollback
+                          - postRollback
                         description: The phase of the hook.
                       state:
                         type: string
@@ -2745,9 +2788,11 @@ spec:
                           - postSync
                           - preDelete
                           - postDelete
+                          - preRollback
+                          - postRollback
                         description: A step.
                       description: Completed steps; their hooks do not run again.
-                      maxItems: 5
+                      maxItems: 7
                       x-kubernetes-list-type: atomic
                     failures:
                       type: array

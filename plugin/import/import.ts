@@ -4,7 +4,7 @@ import { Fields } from '../../engine/import/fields.ts';
 import { importAll } from '../../engine/import/importAll.ts';
 import type { Foreign, Imported } from '../../engine/import/imported.ts';
 import { readRecord } from '../../engine/render/helmRecord.ts';
-import { SECRETS } from '../../kube/resource.ts';
+import { latestRecord } from '../../source/chart/helmRecords.ts';
 import type { Command, Invocation } from '../cli/command.ts';
 import { CliProblem, usageProblem } from '../cli/problem.ts';
 import { readFiles } from '../offline/readFiles.ts';
@@ -95,16 +95,11 @@ async function fromHelm({ flags, io }: Invocation, name: string): Promise<Import
       'add --repo with the address for `helm repo add`, or oci://REGISTRY/FOLDER',
     );
   return await withSession(flags, io.env, async ({ client, namespace }) => {
-    const { items } = await client.list(SECRETS, {
-      namespace,
-      labelSelector: `owner=helm,name=${name},status=deployed`,
-    });
-    const [latest] = items.toSorted(
-      (a, b) => Number(b.metadata.labels?.['version']) - Number(a.metadata.labels?.['version']),
-    );
-    const recorded = readRecord((latest?.['data'] as { release?: string } | undefined)?.release ?? '');
-    if (recorded !== undefined) return importHelm({ name, namespace, recorded, repository, showsSecrets });
-    throw new CliProblem(`Helm has no readable record of a deployed release ${name} in ${namespace}`, {
+    const record = await latestRecord(client, { name, namespace });
+    const recorded = record && readRecord(record.data);
+    if (record !== undefined && recorded !== undefined)
+      return importHelm({ name, namespace, record, recorded, repository, showsSecrets });
+    throw new CliProblem(`Helm has no readable record of a release ${name} in ${namespace}`, {
       hints: ['to see the releases and their state: helm list -A'],
     });
   });

@@ -81,7 +81,10 @@ function handover(all: readonly Imported[]): string[] {
       ],
       [...of('stop'), ...of('remove')],
     ],
-    [['Let Convoy take the objects over.'], [['kubectl', 'apply', '-f', FILE], ...each('sync', '--wait')]],
+    [
+      ['Let Convoy take the objects over.'],
+      [['kubectl', 'apply', '--server-side', '-f', FILE], ...each('sync', '--wait')],
+    ],
     [
       [
         "Delete Helm's records, so that nobody can uninstall the objects. To go back to Helm, save these Secrets first.",

@@ -1,3 +1,4 @@
+import { waitsForHealth } from '../../engine/hooks/sync.ts';
 import { limitText } from '../../api/duration.ts';
 import { stripVTControlCharacters } from 'node:util';
 import { describe } from '../../api/object.ts';
@@ -150,9 +151,10 @@ function thenText({ verdict, wave, after, onFailure, goesBack }: WhyGate, lastHe
 /** Reasons that are caused by a hook. */
 const CAUSED_BY_HOOK: ReadonlySet<string> = new Set(['WaitingForHook', 'HookFailed']);
 
-/** All hooks of the sync if one of them blocks the Release or has failed; otherwise none. */
+/** All hooks of the sync if one of them blocks the Release, waits for it or has failed; otherwise none. */
 function hooksOf({ readiness, release }: WhyReport): readonly HookStatus[] {
-  return CAUSED_BY_HOOK.has(readiness.reason) ? (release.status?.hooks ?? []) : [];
+  const { hooks = [] } = release.status ?? {};
+  return CAUSED_BY_HOOK.has(readiness.reason) || hooks.some(waitsForHealth) ? hooks : [];
 }
 
 function objectsHeading({ objects, gate, waves }: WhyReport): string[] {

@@ -4,9 +4,10 @@ import { problem } from '../../engine/objects/errors.ts';
 import type { ChartParts, Files } from '../../engine/source/fetched.ts';
 import type { Occasion } from '../../engine/objects/kubeObject.ts';
 import { nextOccasion } from '../../engine/status/chartStatus.ts';
-import { answer, asIfOfHelm, type ChartCluster, helmRecordOf, MAX_ANSWERS } from './cluster.ts';
+import { answer, asIfOfHelm, type ChartCluster, MAX_ANSWERS, objectsOn } from './cluster.ts';
+import { helmRecordOf } from './helmRecords.ts';
 import type { ChartWork } from './files.ts';
-import type { ChartSteps, TemplateStep } from './steps.ts';
+import type { ChartSteps, Templated, TemplateStep } from './steps.ts';
 
 /** What differs between the controller, `release diff` and the offline commands. */
 export interface ChartContext {
@@ -45,20 +46,19 @@ export async function buildChart(
   const { status = {} } = release;
   const { steps, cluster, rerender, blind } = context;
   const mayTakeOver = cluster !== undefined && blind === undefined && status.lastSuccessful === undefined;
-  const record = mayTakeOver ? await helmRecordOf(cluster, work.input) : undefined;
+  const record = mayTakeOver
+    ? await helmRecordOf(cluster, work.input, release.metadata.namespace)
+    : undefined;
   const hasCluster = cluster !== undefined;
-  const { input, types, isRecorded, mayLookUp, missingTypes, decrypted, notes } = await steps.identify({
-    source,
-    work,
-    record,
-    rerender,
-    hasCluster,
-  });
+  const identified = await steps.identify({ source, work, record, rerender, hasCluster });
+  const { input, formerInput, types, isSame, mayLookUp, missingTypes, decrypted, notes } = identified;
   context.hide(decrypted);
-  const known = status.chart?.renders.find((render) => render.input === input);
-  const { revision, hooks } =
-    blind ?? known ?? nextOccasion(status, record && { ...record, isSame: isRecorded });
-  const render = { input, revision, ...(hooks && { hooks }) };
+  const known = status.chart?.renders.find((render) => [input, formerInput].includes(render.input));
+  const helm =
+    record && isSame !== undefined ? { ...record, isSame: isSame && rerender === undefined } : undefined;
+  const { revision, hooks, format } =
+    blind ?? (known?.superseded === true ? undefined : known) ?? nextOccasion(status, helm);
+  const render = { input, revision, ...(hooks && { hooks }), ...(format !== undefined && { format }) };
   if (known?.output !== undefined && blind === undefined) {
     const output = await stored(known.output, context);
     return {
@@ -70,16 +70,18 @@ export async function buildChart(
   }
   const apiVersions = [...work.input.apiVersions, ...types];
   const step = { source, work: { ...work, input: { ...work.input, apiVersions } }, revision };
-  const { output, isRepeatable } = await answered(
+  const made = await answered(
     release,
-    { ...step, record: isRecorded ? record : undefined },
+    { ...step, record: rerender === undefined ? helm : undefined },
     context,
   );
+  const { output, isRepeatable } = made;
   return {
     output,
     render: isRepeatable ? render : withOutput(render, output.renderRef, missingTypes),
     isStored: false,
     notes: [
+      ...made.notes,
       ...notes,
       ...(mayLookUp && !hasCluster ? ['the chart calls lookup, which finds nothing offline'] : []),
     ],
@@ -115,16 +117,22 @@ const MAX_MS = 120_000;
 /** Runs helm until it has no more questions. */
 async function answered(
   release: Pick<Release, 'metadata'>,
-  step: Omit<TemplateStep, 'answers' | 'secrets'>,
+  step: Omit<TemplateStep, 'answers' | 'secrets' | 'running'>,
   { steps, cluster, hide, blind, isBlind = blind !== undefined }: ChartContext,
-): Promise<{ output: PackedRender; isRepeatable: boolean }> {
+): Promise<Extract<Templated, { output: unknown }>> {
   const answers = new Map<string, string>();
   const startedMs = performance.now();
   let secrets: string[] = [];
   let room = MAX_ANSWERS;
+  let running: TemplateStep['running'];
   for (let count = 0; ; count++) {
-    const outcome = await steps.template({ ...step, answers: cluster && answers, secrets });
+    const outcome = await steps.template({ ...step, answers: cluster && answers, secrets, running });
     if ('output' in outcome) return outcome;
+    if ('withRandomValues' in outcome) {
+      running =
+        cluster === undefined ? [] : await objectsOn(cluster, outcome.withRandomValues.slice(0, MAX_LOOKUPS));
+      continue;
+    }
     if (cluster === undefined || count >= MAX_LOOKUPS || performance.now() - startedMs > MAX_MS)
       throw problem(
         'the chart',

@@ -1,5 +1,5 @@
+import pMap from 'p-map';
 import { groupOf, type KubeObject, versionOf } from '../../api/object.ts';
-import type { HelmRecord } from '../../engine/render/helmRecord.ts';
 import { masked } from '../../engine/render/job.ts';
 import { answerOf, type Lookup } from '../../engine/render/lookups.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
@@ -7,8 +7,7 @@ import { isSecretObject } from '../../engine/source/secretObject.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import type { Discovery } from '../../kube/discovery/discovery.ts';
 import { findLive } from '../../kube/find.ts';
-import { type ApiResource, SECRETS } from '../../kube/resource.ts';
-import { isForbidden } from '../../kube/transport/errors.ts';
+import type { ApiResource } from '../../kube/resource.ts';
 import type { ChartInput } from '../programs/helm.ts';
 import { unreadable } from '../read/unreadable.ts';
 import { MANAGED_BY_LABEL } from '../../api/annotations.ts';
@@ -121,24 +120,20 @@ async function read(
   }
 }
 
-/** The deployed Helm release of this name. A Release that may not list Secrets sees none. @throws SourceError */
-export async function helmRecordOf(
-  { client }: ChartCluster,
-  { releaseName, namespace }: ChartInput,
-): Promise<HelmRecord | undefined> {
-  try {
-    const labelSelector = `owner=helm,name=${releaseName},status=deployed`;
-    const { items } = await client.list(SECRETS, { namespace, labelSelector, limit: 10 });
-    const records = items.map(({ metadata, data }) => ({
-      revision: Number(metadata.labels?.['version']),
-      data: (data as Record<string, string> | undefined)?.['release'] ?? '',
-    }));
-    const valid = records.filter(
-      ({ revision }) => Number.isInteger(revision) && revision > 0 && revision < 2 ** 30,
-    );
-    return valid.sort((a, b) => b.revision - a.revision)[0];
-  } catch (error) {
-    if (isForbidden(error)) return undefined;
-    throw unreadable(error, `the Helm release ${releaseName} in ${namespace}`);
-  }
+/** Those of the named objects that exist. @throws SourceError */
+export async function objectsOn(
+  { client, discovery }: ChartCluster,
+  wanted: readonly Lookup[],
+): Promise<KubeObject[]> {
+  const find = async (lookup: Lookup): Promise<KubeObject[]> => {
+    const { apiVersion, kind, name } = lookup;
+    try {
+      const resource = await discovery.resourceFor(groupOf(apiVersion), kind, versionOf(apiVersion));
+      const found = resource && (await read(client, resource, lookup, (object) => object));
+      return found === undefined ? [] : [found as KubeObject];
+    } catch (error) {
+      throw unreadable(error, `${kind} ${name}, whose random values the takeover keeps,`);
+    }
+  };
+  return (await pMap(wanted, find, { concurrency: 8 })).flat();
 }

@@ -18,7 +18,7 @@ import type { ChartParts, Files } from '../../engine/source/fetched.ts';
 import { sourceRoom } from '../read/archive.ts';
 import { NONE_IS_READ, type SourceTree, treeOf } from '../read/tree.ts';
 import type { Decryption } from '../sops/decryption.ts';
-import { filesOfChart, refuseUnreadData } from './whole.ts';
+import { filesOfChart, refuseUnreadData, withoutIgnored, withoutIgnoring } from './whole.ts';
 import { relativePath } from '../../engine/source/paths.ts';
 import { manifestText, utf16Of } from '../../engine/source/encoding.ts';
 import { refuseEncryptedValues } from '../../engine/render/ciphertext.ts';
@@ -32,6 +32,8 @@ export interface ChartWork {
   valuesFiles: NonNullable<NonNullable<Content['helm']>['valuesFiles']>;
   /** `content.remotes`, for advice. */
   remotes?: readonly { url: string }[] | undefined;
+  /** The source is a repository, and so no packaged chart. */
+  isOfGit?: boolean;
   input: ChartInput;
 }
 
@@ -41,6 +43,8 @@ export interface Chart {
   folder: string;
   /** Those of the charts that it depends on are unpacked. */
   files: readonly SourceFile[];
+  /** The same with those that `.helmignore` leaves out. */
+  withIgnored: readonly SourceFile[];
   input: ChartInput;
 }
 
@@ -53,15 +57,19 @@ export async function chartIn(
   const { program, path, valuesFiles, remotes = [], input } = work;
   const { values: elsewhere, dependencies = [] } = source;
   const tree = await treeOf(source);
-  const { folder, files: own, missing } = await ownFiles(tree, path);
-  let files = own;
+  const own = await ownFiles(tree, path, work.isOfGit === true);
+  const { folder, missing } = own;
+  let { files, withIgnored } = own;
   for (const wanted of missing) {
     const fetched = dependencies.find(({ name, repository, range }) =>
       isDeepStrictEqual({ name, repository, range }, wanted),
     );
     const found = fetched === undefined ? await localChart(tree, wanted, folder) : await filesOf(fetched);
     if (found.length === 0) throw notAvailable(wanted, folder, remotes);
-    files = withSubchart(files, posix.join(folder, 'charts'), found);
+    const [top = ''] = (found[0]?.path ?? '').split('/');
+    const used = fetched === undefined ? withoutIgnored(found, top, false) : found;
+    files = withSubchart(files, posix.join(folder, 'charts'), used);
+    withIgnored = withSubchart(withIgnored, posix.join(folder, 'charts'), found);
   }
   const values: string[] = [];
   const read = await valuesIn(elsewhere === undefined ? tree : await treeOf(elsewhere), valuesFiles);
@@ -69,12 +77,16 @@ export async function chartIn(
   const valueNames = [...read.map((file) => file.path), ...input.valueNames];
   for (const [index, text] of [...values, ...input.values].entries())
     refuseEncryptedValues(valueNames[index] ?? '', text);
+  const isAll = files.length === withIgnored.length;
   files = await withSubcharts(files, folder);
+  withIgnored = isAll ? files : await withSubcharts(withIgnored, folder);
+  files = withoutIgnoring(files, folder);
   refuseUnreadData(files, folder, elsewhere === undefined ? decryption.files : []);
   return {
     program,
     folder,
     files,
+    withIgnored,
     input: { ...input, values: [...values, ...input.values], valueNames },
   };
 }
@@ -87,21 +99,27 @@ function valuesText(file: SourceFile): string {
 
 /** The charts that the one at a path of the source depends on and lacks. @throws RenderError, SourceError */
 export async function missingIn(source: Files, path: string): Promise<Dependency[]> {
-  return (await ownFiles(await treeOf(source), path)).missing;
+  return (await ownFiles(await treeOf(source), path, false)).missing;
 }
 
 async function ownFiles(
   tree: SourceTree,
   path: string,
-): Promise<{ folder: string; files: readonly SourceFile[]; missing: Dependency[] }> {
+  isOfGit: boolean,
+): Promise<Pick<Chart, 'folder' | 'files' | 'withIgnored'> & { missing: Dependency[] }> {
   // The error of a gap says more than that there is no chart.
   tree.kindOf(posix.join(path, 'Chart.yaml'));
   const folder = chartFolder(
     tree.below('.', NONE_IS_READ).filter((one) => one.endsWith('Chart.yaml')),
     path,
   );
-  const files = await withSubcharts(await filesOfChart(tree, folder), folder);
-  return { folder, files, missing: missingDependencies(files, folder) };
+  const all = await filesOfChart(tree, folder);
+  // `helm package` puts a chart into one folder.
+  const isPackaged = !isOfGit && folder !== '.' && !folder.includes('/');
+  const used = withoutIgnored(all, folder, isPackaged);
+  const files = await withSubcharts(used, folder);
+  const withIgnored = used.length === all.length ? files : await withSubcharts(all, folder);
+  return { folder, files, withIgnored, missing: missingDependencies(files, folder) };
 }
 
 /** The files of a `file://` dependency, in a folder with its name; none if the source does not have it. */

@@ -1,13 +1,22 @@
 import { randomUUID } from 'node:crypto';
 import { type PackedRender, packRender } from '../../api/storedRender.ts';
-import { type HelmRecord, recordedOutput } from '../../engine/render/helmRecord.ts';
-import { mayLookUp, type Question } from '../../engine/render/lookups.ts';
+import type { KubeObject } from '../../api/object.ts';
+import { type HelmRecord, isRecorded, readRecord } from '../../engine/render/helmRecord.ts';
+import { Takeover } from '../../engine/render/takeover.ts';
+import { type Lookup, mayLookUp, type Question } from '../../engine/render/lookups.ts';
 import type { ChartParts, Files } from '../../engine/source/fetched.ts';
 import type { TextFile } from '../../engine/source/files.ts';
 import { valuesIn } from '../../engine/source/redaction.ts';
 import { type Decryption, withDecryption } from '../sops/decryption.ts';
 import { type Chart, chartIn, type ChartWork, inputDigest, sha256 } from './files.ts';
-import { type ChartState, crdsOf, isRepeatable, ownTypes, template, typesAskedFor } from './template.ts';
+import {
+  type ChartState,
+  isRepeatable,
+  ownTypes,
+  template,
+  templateAgain,
+  typesAskedFor,
+} from './template.ts';
 import { MAX_MISSING_TYPES } from '../../api/limits.ts';
 import { withOwnSchemas } from '../../engine/render/valuesSchema.ts';
 
@@ -29,10 +38,12 @@ export interface IdentifyStep extends Step {
 export interface Identified {
   /** See inputDigest. */
   input: string;
+  /** The same before format 4, when ignored files counted. */
+  formerInput: string;
   /** Types that the chart itself adds to those of the cluster. */
   types: string[];
-  /** Whether the Helm release has the same chart and values. */
-  isRecorded: boolean;
+  /** Whether the Helm release has deployed the same chart and values; undefined if there is none for this namespace. */
+  isSame: boolean | undefined;
   mayLookUp: boolean;
   /** Types that its templates ask for, and that are not served. */
   missingTypes: string[];
@@ -45,10 +56,15 @@ export interface Identified {
 export interface TemplateStep extends Step, ChartState {
   /** Values of the Secrets among the answers. */
   secrets: readonly string[];
+  /** The objects that a takeover has asked for, as far as they exist. */
+  running: readonly KubeObject[] | undefined;
 }
 
 /** The output is the JSON of TextFiles, stored like a render. */
-export type Templated = { question: Question } | { output: PackedRender; isRepeatable: boolean };
+export type Templated =
+  | { question: Question }
+  | { withRandomValues: Lookup[] }
+  | { output: PackedRender; isRepeatable: boolean; notes: string[] };
 
 export interface ChartSteps {
   /** @throws RenderError, SourceError */
@@ -76,11 +92,14 @@ async function identify(
   const types = step.hasCluster ? await ownTypes(chart, signal) : [];
   const served = new Set([...chart.input.apiVersions, ...types]);
   const missingTypes = step.hasCluster ? typesAskedFor(chart).filter((name) => !served.has(name)) : [];
+  const input = inputDigest(chart, step.rerender);
+  const isAll = chart.files.length === chart.withIgnored.length;
   return {
-    input: inputDigest(chart, step.rerender),
+    input,
+    formerInput: isAll ? input : inputDigest({ ...chart, files: chart.withIgnored }, step.rerender),
     types,
     missingTypes: missingTypes.slice(0, MAX_MISSING_TYPES),
-    isRecorded: step.rerender === undefined && ofHelm(step, chart) !== undefined,
+    isSame: likeHelm(step, chart),
     mayLookUp: mayLookUp(chart.files),
     decrypted: decryption.secrets,
     notes: withOwnSchemas(chart.files, chart.folder).notes,
@@ -95,17 +114,31 @@ async function templated(
   const chart = await chartIn(step.source, step.work, decryption);
   const outcome = await template(chart, step, signal);
   if ('question' in outcome) return outcome;
-  if (await isRepeatable(chart, step, { ...outcome, signal }))
-    return { output: packed(outcome.texts, []), isRepeatable: true };
-  const recorded = ofHelm(step, chart);
-  const texts = recorded === undefined ? outcome.texts : [...(await crdsOf(chart, signal)), ...recorded];
-  return { output: packed(texts, [...step.secrets, ...decryption.secrets]), isRepeatable: false };
+  const isPlain = await isRepeatable(chart, step, { ...outcome, signal });
+  const made = (texts: readonly TextFile[], notes: string[]): Templated =>
+    isPlain && texts === outcome.texts
+      ? { output: packed(texts, []), isRepeatable: true, notes }
+      : { output: packed(texts, [...step.secrets, ...decryption.secrets]), isRepeatable: false, notes };
+  const recorded = step.record && readRecord(step.record.data);
+  if (recorded === undefined) return made(outcome.texts, []);
+  const again = isPlain ? outcome : await templateAgain(chart, step, signal);
+  if ('question' in again) return again;
+  const takeover = new Takeover(outcome.texts, again.texts, chart.input.namespace);
+  const withRandomValues = takeover.withRandomValues();
+  if (step.running === undefined && withRandomValues.length > 0) return { withRandomValues };
+  const { texts, notes } = takeover.keep(recorded, step.running ?? [], likeHelm(step, chart) === true);
+  return made(texts, notes);
 }
 
-function ofHelm({ record }: Step, { files, folder, input }: Chart): TextFile[] | undefined {
-  // Helm has not recorded which of its values were arguments.
-  if (input.assignments !== undefined) return undefined;
-  return record && recordedOutput(record, files, { folder, values: input.values });
+function likeHelm({ record }: Step, { files, folder, input }: Chart): boolean | undefined {
+  if (record === undefined) return undefined;
+  const recorded = readRecord(record.data);
+  if (record.isElsewhere && recorded?.namespace !== input.namespace) return undefined;
+  return (
+    record.status === 'deployed' &&
+    recorded !== undefined &&
+    isRecorded(recorded, files, { folder, ...input })
+  );
 }
 
 /** Of the Secrets that the chart has read, it keeps only what its texts contain anyway. */

@@ -7,7 +7,13 @@ import {
   questionIn,
   withAnswers,
 } from '../../engine/render/lookups.ts';
-import { mayBeRandom, partOfChart, revisionTemplate, withoutChance } from '../../engine/render/templates.ts';
+import {
+  mayBeRandom,
+  partOfChart,
+  revisionTemplate,
+  withCallsPiped,
+  withoutChance,
+} from '../../engine/render/templates.ts';
 import { parseParts } from '../../engine/render/yaml.ts';
 import type { SourceFile, TextFile } from '../../engine/source/files.ts';
 import { type HelmOutcome, helmTemplate } from '../programs/helm.ts';
@@ -58,8 +64,29 @@ export async function isRepeatable(
   return 'texts' in again && JSON.stringify(again.texts) === JSON.stringify(texts);
 }
 
+/** Functions that may give the same result twice in a row, and what gives another one. */
+const OTHER_RESULTS = new Map([
+  ['now', 'toJson | replace "[]" "1987-11-28 23:59:58" | toDate "2006-01-02 15:04:05"'],
+  ['randInt', 'last'],
+]);
+
+/** Renders a chart a second time, so that what differs from the first is random, or the time. @throws RenderError */
+export async function templateAgain(
+  chart: Chart,
+  state: ChartState,
+  signal: AbortSignal,
+): ReturnType<typeof template> {
+  const files = chart.files.map((file) =>
+    partOfChart(file.path, chart.folder) === 'template'
+      ? { ...file, content: withCallsPiped(textOf(file), OTHER_RESULTS) }
+      : file,
+  );
+  const outcome = await run(withoutNotes({ ...chart, files }), state, signal);
+  return 'texts' in outcome ? outcome : await template(chart, state, signal);
+}
+
 /** The files in `crds/` of the chart and of those dependencies that are enabled. @throws RenderError */
-export async function crdsOf(chart: Chart, signal: AbortSignal): Promise<TextFile[]> {
+async function crdsOf(chart: Chart, signal: AbortSignal): Promise<TextFile[]> {
   if (!chart.input.includeCRDs || !chart.files.some(isCrd)) return [];
   const files = chart.files.filter(({ path }) => partOfChart(path, chart.folder) === 'data');
   const outcome = await run({ ...chart, files }, { revision: 1, answers: undefined }, signal);
@@ -140,7 +167,8 @@ function withoutNotes(chart: Chart): Chart {
 
 function rejected({ folder }: Chart, failure: string): Error {
   const where = folder === '.' ? 'the chart' : folder;
-  return new ChartRejected(
-    `${where}: helm failed: ${failure.replace(/\.$/, '')}: correct the chart or its values`,
-  );
+  const remedy = failure.includes('invalid release name')
+    ? 'set spec.content.helm.releaseName'
+    : 'correct the chart or its values';
+  return new ChartRejected(`${where}: helm failed: ${failure.replace(/\.$/, '')}: ${remedy}`);
 }

@@ -2,7 +2,7 @@ import { posix } from 'node:path';
 import { textOf } from '../../engine/render/chart.ts';
 import { ignoredBy } from '../../engine/render/helmIgnore.ts';
 import { partOfChart } from '../../engine/render/templates.ts';
-import type { SourceFile } from '../../engine/source/files.ts';
+import { isArchive, type SourceFile } from '../../engine/source/files.ts';
 import { isPointer, refusePointers } from '../../engine/source/gaps.ts';
 import { relativePath } from '../../engine/source/paths.ts';
 import type { SourceTree } from '../read/tree.ts';
@@ -22,6 +22,32 @@ export async function filesOfChart(tree: SourceTree, folder: string): Promise<So
     files.filter(isPointer).filter(({ path }) => !isIgnored(path) && isUsedByHelm(path, folder)),
   );
   return files;
+}
+
+/**
+ * The files of a chart without those that its `.helmignore` names. Archives of dependencies stay.
+ * @param isPackaged `helm package` has unpacked those into `charts/`, so all of that folder stays
+ */
+export function withoutIgnored(
+  files: readonly SourceFile[],
+  folder: string,
+  isPackaged: boolean,
+): SourceFile[] {
+  const isIgnored = ignoredIn(files, folder);
+  return files.filter(({ path }) => {
+    const inner = relativePath(folder, path);
+    const isDependency =
+      inner.startsWith('charts/') &&
+      (isPackaged || (isArchive(path) && partOfChart(path, folder) === 'dependency'));
+    return isDependency || !isIgnored(path);
+  });
+}
+
+/** Leaves `.helmignore` out if helm would apply it to what was in an archive. */
+export function withoutIgnoring(files: readonly SourceFile[], folder: string): readonly SourceFile[] {
+  const isIgnored = ignoredIn(files, folder);
+  const own = posix.join(folder, '.helmignore');
+  return files.some(({ path }) => isIgnored(path)) ? files.filter(({ path }) => path !== own) : files;
 }
 
 /**

@@ -65,6 +65,7 @@ export async function build(
     path,
     valuesFiles: helm.valuesFiles ?? [],
     remotes: content.remotes,
+    isOfGit: spec.source.git !== undefined || spec.source.flux?.kind === 'GitRepository',
     input,
   };
   const chart = await buildDiscreetly({ metadata, status }, { source, work, values }, context);

@@ -173,6 +173,7 @@ async function named<Result>(what: string, fetching: Promise<Result>): Promise<R
   } catch (error) {
     if (!(error instanceof SourceError)) throw error;
     const message = error.message
+      .replace(/set spec\.source\.chart\.digest.*/, 'add it to the source')
       .replaceAll(/spec\.source\.\w+\./g, 'its ')
       .replaceAll(/spec\.source\.\w+/g, 'it');
     throw new SourceError(what === '' ? message : `${what}: ${message}`, {

@@ -12,6 +12,9 @@ type ChartSource = NonNullable<Release['spec']['source']['chart']>;
 /** What helm asks for. Some servers answer other requests with a description of the file. */
 const ARCHIVE_TYPES = 'application/gzip,application/octet-stream';
 
+const ifOtherDigest =
+  'if the index is outdated and you trust this file, set spec.source.chart.digest to its digest, with its exact version';
+
 /** The results of searches, for as long as an index is the latest one. */
 const found = new WeakMap<RemoteContent, Map<string, IndexEntry>>();
 
@@ -37,7 +40,7 @@ export function chartRemote(source: ChartSource, secret: SourceSecret | undefine
       const file = String(index.archives[0]?.content);
       const entry = known.get(key) ?? (await search({ file, label, chart: { name, version, semver } }));
       found.set(index, known.set(key, entry));
-      return archiveRemote(entry, base, credentials);
+      return archiveRemote({ ...entry, digest: source.digest ?? entry.digest }, base, credentials);
     },
   };
 }
@@ -63,7 +66,10 @@ function archiveRemote(
     label: publicUrl(url.href),
     fetch: async (options) => {
       if (options.last !== undefined && digest !== undefined) return options.last;
-      const content = await download({ url: url.href, digest, credentials, accept: ARCHIVE_TYPES }, options);
+      const content = await download(
+        { url: url.href, digest, credentials, accept: ARCHIVE_TYPES, ifOtherDigest },
+        options,
+      );
       return content === options.last ? content : { ...content, revision: `${version}@${content.revision}` };
     },
   };

@@ -63,7 +63,10 @@ function chosen(
   const versions = listed.map((one) => one.version);
   const bare = (text: string): string => text.replace(/^v/, '');
   const best =
-    version === undefined ? newest(semver, versions) : versions.find((one) => bare(one) === bare(version));
+    version === undefined
+      ? newest(semver, versions)
+      : (versions.find((one) => bare(one) === bare(version)) ??
+        versions.find((one) => bare(one).startsWith(`${bare(version)}+`)));
   const entry = listed.find((one) => one.version === best)?.read();
   if (best === undefined || !isMap(entry)) {
     const what = version === undefined ? `in the range ${semver}` : version;

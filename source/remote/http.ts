@@ -30,6 +30,8 @@ export interface RemoteFile {
   credentials?: SourceCredentials;
   /** The Accept header. */
   accept?: string;
+  /** What to do if the file has another digest. */
+  ifOtherDigest?: string;
 }
 
 /** Downloads a file, unless the server says that it has not changed. @throws SourceError */
@@ -51,7 +53,7 @@ export async function download(remote: RemoteFile, options: FetchOptions): Promi
     );
   if (digest !== undefined && answer.digest !== digest)
     throw new SourceError(
-      `${url} has the digest ${answer.digest} instead of ${digest}: correct the digest, or the file on the server`,
+      `${url} has the digest ${answer.digest} instead of ${digest}: ${remote.ifOtherDigest ?? 'correct the digest, or the file on the server'}`,
     );
   const etag = headerOf(answer, 'etag');
   const name = new URL(url).pathname.split('/').at(-1) ?? '';

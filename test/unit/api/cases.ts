@@ -171,6 +171,21 @@ export const REFUSED: readonly RefusedCase[] = [
     message: 'set exactly one of version and semver',
   },
   {
+    name: 'a chart with a range and a digest',
+    object: release({
+      source: {
+        chart: {
+          url: 'https://charts.example',
+          name: 'shop',
+          semver: '*',
+          digest: `sha256:${'a'.repeat(64)}`,
+        },
+      },
+    }),
+    path: 'spec.source.chart',
+    message: 'a digest needs an exact version',
+  },
+  {
     name: 'a git source with branch and commit',
     object: git({ branch: 'main', commit: 'a'.repeat(40) }),
     path: 'spec.source.git',

@@ -129,10 +129,26 @@ test.each([
   [{ a: 'canary' }, `kind: Secret\ndata: {a: ${btoa('canary')}}`, false],
   [{ color: 'canary' }, 'kind: ConfigMap\ndata: {a: canary}', true],
 ])('Values of Helm are printed only if none is secret: %j', (config, manifest, isPrinted) => {
+  expect(JSON.stringify(ofHelm(config, manifest).release).includes('canary')).toBe(isPrinted);
+});
+
+function ofHelm(config: object, manifest: string, status = 'deployed') {
   const recorded = { chart: { metadata: { name: 'shop', version: '1.0.0' } }, config, manifest };
-  const { release } = importHelm({
+  return importHelm({
     ...{ name: 'shop', namespace: 'apps', repository: 'https://charts.example', showsSecrets: false },
+    record: { revision: 2, status, resource: 'secrets' },
     recorded: recorded as InstalledChart['recorded'],
   });
-  expect(JSON.stringify(release).includes('canary')).toBe(isPrinted);
+}
+
+test('Nulls, and numbers that Helm has not read as floats, become arguments of --set', () => {
+  const config = { 'a.b': { user: null }, sizes: [10_485_760, 2_000_000], small: 3 };
+  const { release } = ofHelm(config, 'args: ["10485760", "2e+06", "3"]');
+  expect(release?.spec.content?.helm?.set).toEqual(['a\\.b.user=null', 'sizes[0]=10485760']);
+});
+
+test('A last revision that has failed needs a look', () => {
+  expect(lossesOf(ofHelm({}, '', 'failed'))).toEqual([
+    expect.stringMatching(/^needs an edit: revision 2: its state is failed/),
+  ]);
 });

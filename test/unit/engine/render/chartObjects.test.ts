@@ -79,3 +79,12 @@ test.each([
     ]);
   },
 );
+
+test('Rollback hooks and capitals count from format 4 on, so that earlier renders stay the same', () => {
+  const documents = [hookObject('Job', 'a', 'pre-rollback'), hookObject('Job', 'b', 'Pre-Install')];
+  expect(planned(documents).hooks).toEqual([]);
+  expect(planned(documents, { revision: 1, hooks: 'Install', format: 4 }).hooks).toEqual([
+    'preRollback Job a',
+    'preSync Job b',
+  ]);
+});

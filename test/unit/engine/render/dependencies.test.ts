@@ -55,3 +55,11 @@ test.each([
   const address = addressOf({ name: 'db', repository, range: '*' });
   expect(address && remoteFor(remotes, address)?.url).toBe(entry);
 });
+
+test('A lock file that the chart has left behind is refused', () => {
+  const files = { 'Chart.yaml': listing('^2'), 'Chart.lock': listing('1.1.0') };
+  const source = Object.entries(files).map(([path, content]) => ({ path, content }));
+  expect(() => missingDependencies(source, '.')).toThrow(
+    /^Chart.lock: .* locked at 1.1.0.*helm dependency update/,
+  );
+});

@@ -223,3 +223,57 @@ test('A values file with a byte order mark has the input of earlier versions, wh
   const { input } = await chartOf({ 'more.yaml': Buffer.from('\uFEFFa: b\n') }, {}, [{ path: 'more.yaml' }]);
   expect(input.values).toEqual(['\uFEFFa: b\n']);
 });
+
+test.each([
+  'env/',
+  '*.txt',
+  '/a.txt',
+  'env/*',
+  '?.t[s-y]t',
+  '[^a].txt',
+  'e*v/*.txt',
+  'deep/\n# b.txt',
+  'a\\.txt',
+])('With %j in .helmignore, the input has the files that helm reads', async (rules) => {
+  const paths = ['a.txt', 'b.txt', 'env/a.txt', 'env/deep/b.txt', 'other/env'];
+  const files = {
+    ...Object.fromEntries(paths.map((path) => [path, ''])),
+    ...only('{{ range $path, $_ := .Files }}<{{ $path }}>{{ end }}'),
+    '.helmignore': rules,
+  };
+  const chart = await chartOf(files);
+  const ofHelm = JSON.stringify(
+    await template({ ...chart, files: chart.withIgnored }, { revision: 1, answers: undefined }, signal),
+  );
+  expect(paths.filter((path) => chart.files.some((file) => file.path === path))).toEqual(
+    paths.filter((path) => ofHelm.includes(`<${path}>`)),
+  );
+});
+
+test('A name that is too long for helm leads to the field that replaces it', async () => {
+  await expect(render(only('b'), { input: { releaseName: 'a'.repeat(60) } })).rejects.toThrow(
+    'set spec.content.helm.releaseName',
+  );
+});
+
+test.each([
+  [false, true],
+  [true, false],
+])(
+  'If a chart is from Git is %s, whether its .helmignore spares an unpacked dependency is %s',
+  async (isOfGit, isSpared) => {
+    const files = Object.entries({
+      ...CHART,
+      'shop/.helmignore': '*.sql',
+      'shop/charts/cache/a.sql': '',
+    }).map(([path, content]) => ({ path, content }));
+    const work = { program, path: '.', valuesFiles: [], isOfGit, input: (await chartOf({})).input };
+    const paths = (await chartIn({ files, archives: [] }, work, new Decryption(undefined))).files.map(
+      ({ path }) => path,
+    );
+    expect([paths.includes('shop/charts/cache/a.sql'), paths.includes('shop/.helmignore')]).toEqual([
+      isSpared,
+      !isSpared,
+    ]);
+  },
+);

@@ -71,3 +71,11 @@ test('An index in JSON with millions of lists is refused before it is parsed', (
   const index = `{"entries": ${'['.repeat(2_000_000)}`;
   expect(() => findChart(index, { name: 'web' }, 'it')).toThrow('it has more than 2000000 maps and lists');
 });
+
+test('A version is found without its build metadata, unless the index has it as it is', () => {
+  const find = (...versions: string[]) => {
+    const index = JSON.stringify({ entries: { web: versions.map((version) => entry('web', version)) } });
+    return findChart(index, { name: 'web', version: '1.0.1' }, 'it').version;
+  };
+  expect([find('1.0.10', '1.0.1+up2'), find('1.0.1+up2', '1.0.1')]).toEqual(['1.0.1+up2', '1.0.1']);
+});

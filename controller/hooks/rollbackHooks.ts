@@ -1,0 +1,55 @@
+import type { ReleaseStatus } from '../../api/release.ts';
+import { isRollbackPhase } from '../../engine/hooks/hook.ts';
+import { type HookRecord, pending, skipPending, UNTIL_HEALTHY, withHook } from '../../engine/hooks/sync.ts';
+import { Halt } from '../base/halt.ts';
+import { failureText, type HookRunner, textOf } from './hookRunner.ts';
+
+// The pre-rollback and post-rollback hooks of a chart (docs/content-helm.md, "Rollback hooks").
+
+/** Whether a pin to a render takes anything back. One that only holds the present version does not. */
+export function isGoingBack(
+  { lastSuccessful, hookSync, hooks = [], rollout }: ReleaseStatus,
+  to: string,
+): boolean {
+  if (lastSuccessful?.renderRef !== to) return true;
+  if (hooks.some(({ phase, state }) => isRollbackPhase(phase) && state === 'Failed')) return true;
+  const hasRun = hooks.some(({ object, startedAt }) => object !== undefined && startedAt !== undefined);
+  return hasRun && hookSync?.renderRef !== to && rollout?.state !== 'RolledBack';
+}
+
+/** The record of the sync of a render that has failed, with the hooks of its rollback. */
+export function withRollbackHooks(
+  record: HookRecord,
+  { hooks, now }: HookRunner,
+  failed: string,
+): HookRecord {
+  if (hooks.length === 0 || record.hooks.some(({ phase }) => isRollbackPhase(phase))) return record;
+  return {
+    sync: record.sync ?? { renderRef: failed, startedAt: now },
+    hooks: [...record.hooks, ...hooks.map(pending)],
+  };
+}
+
+/** @returns false if the hooks wait for health @throws Halt `WaitingForHook`, `HookFailed` */
+export async function runRollbackPhase(
+  runner: HookRunner,
+  phase: 'preRollback' | 'postRollback',
+  isHealthy = true,
+): Promise<boolean> {
+  const own = runner.record.hooks.filter((status) => status.phase === phase);
+  if (own.length === 0) return true;
+  if (!runner.hooks.some((hook) => hook.phase === phase)) {
+    runner.record = skipPending(runner.record, [phase], 'spec.content.helm.rollbackHooks is false');
+    return true;
+  }
+  const due = await runner.advance(phase, () => isHealthy || own.some(({ state }) => state !== 'Pending'));
+  if (due.next === 'wait') throw runner.waitFor(due.status, due.hook);
+  if (due.next === 'start')
+    runner.record = withHook(runner.record, { ...due.status, message: UNTIL_HEALTHY });
+  if (due.next !== 'failed') return due.next === 'passed';
+  runner.record = skipPending(runner.record, ['preRollback', 'postRollback'], `${textOf(due.status)} failed`);
+  const remedy =
+    'to run it again, pin that render, or request a sync if it is pinned; to go on without it, set spec.content.helm.rollbackHooks: false';
+  const stage = phase === 'preRollback' ? 'PreSync' : 'PostSync';
+  throw new Halt(`${failureText(due.status)} – ${remedy}`, { reason: 'HookFailed', stage, resume: 'change' });
+}

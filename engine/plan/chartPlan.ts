@@ -1,0 +1,47 @@
+import type { Release } from '../../api/release.ts';
+import { isKeptByHelm, keptBy } from '../objects/helmAnnotations.ts';
+import { isDefinition } from '../objects/types.ts';
+import { isMap } from '../objects/value.ts';
+import { contentTypeOf } from '../source/contentType.ts';
+import { objectsOfPlan, type Plan, type PlannedObject, toWaves, withIgnoredFields } from './plan.ts';
+
+/** The plans of charts whose renders are still in memory. */
+const ofCharts = new WeakMap<Plan, { settings: string; plan: Plan }>();
+
+/** The plan with all that the Release leaves to others. */
+export function planFor(plan: Plan, release: Release): Plan {
+  const { metadata, spec } = release;
+  if (contentTypeOf(spec) !== 'helm') return withIgnoredFields(plan, release);
+  const helmRelease = spec.content?.helm?.releaseName ?? metadata.name;
+  // Argo CD has applied `crds/` like the other objects.
+  const isOfArgo = spec.content?.compatibility?.includes('ArgoCD') === true;
+  const settings = `${helmRelease} ${isOfArgo}`;
+  let known = ofCharts.get(plan);
+  if (known?.settings !== settings) {
+    const planned = objectsOfPlan(plan).map((one) => ofChart(one, { helmRelease, isOfArgo }));
+    known = { settings, plan: { ...plan, waves: toWaves(planned) } };
+    ofCharts.set(plan, known);
+  }
+  return withIgnoredFields(known.plan, release);
+}
+
+function ofChart(
+  planned: PlannedObject,
+  { helmRelease, isOfArgo }: { helmRelease: string; isOfArgo: boolean },
+): PlannedObject {
+  const { object, adoptionPolicy, yielded = [] } = planned;
+  if (isDefinition(object)) {
+    const takesAny = isOfArgo || adoptionPolicy === 'Always' || isKeptByHelm(object);
+    return keptBy(object) === undefined ? planned : { ...planned, shared: { helmRelease, takesAny } };
+  }
+  const empty = placeholdersIn(object, '');
+  return empty.length === 0 ? planned : { ...planned, yielded: [...yielded, ...empty] };
+}
+
+/** The empty strings, which a hook may fill. Those in lists are left out, since a list may have one owner as a whole. */
+function placeholdersIn(value: unknown, path: string): string[] {
+  if (!isMap(value)) return value === '' ? [path] : [];
+  return Object.entries(value).flatMap(([name, below]) =>
+    placeholdersIn(below, `${path}/${name.replaceAll('~', '~0').replaceAll('/', '~1')}`),
+  );
+}

@@ -1,0 +1,197 @@
+import { tarGzOf } from '../support/archive.ts';
+import type { Chance } from './chance.ts';
+
+// A drawn chart. Its keys whose names begin with `random` have random values.
+
+export interface DrawnHook {
+  name: string;
+  kind: string;
+  phases: string[];
+  policy: string;
+  weight: number;
+  isRandom: boolean;
+}
+
+export interface Shape {
+  hooks: DrawnHook[];
+  /** `helm.sh/resource-policy` of the ConfigMap `data`. */
+  keep: string;
+  hasCrd: boolean;
+  hasSubchart: boolean;
+  hasSchema: boolean;
+  hasLookup: boolean;
+  hasToken: boolean;
+  /** The lines of `.helmignore`. */
+  ignored: string[];
+}
+
+/** What changes from one version of the chart to the next. */
+export interface Edition {
+  version: number;
+  /** The content of a file that is ignored. */
+  note: number;
+}
+
+const PHASES = [
+  'pre-install,pre-upgrade',
+  'pre-install,pre-upgrade',
+  'pre-install,pre-upgrade,pre-rollback',
+  'post-install,post-upgrade',
+  'post-install,post-upgrade,post-rollback',
+  ...['pre-install', 'pre-upgrade', 'post-install', 'post-upgrade', 'pre-rollback', 'post-rollback'],
+  ...['pre-delete', 'post-delete', 'test', 'Pre-Upgrade', 'pre-upgrade, post-upgrade'],
+];
+/** With each of these, Helm can run a Job again. */
+const POLICIES = [
+  '',
+  'before-hook-creation',
+  'before-hook-creation,hook-succeeded',
+  'before-hook-creation,hook-failed',
+  'hook-succeeded,hook-failed',
+];
+
+export function drawShape({ one, is, upTo }: Chance): Shape {
+  const hooks = Array.from({ length: upTo(5) }, (_, index) => {
+    const kind = one(['Job', 'Job', 'Pod', 'ConfigMap', 'ConfigMap', 'Secret', 'ServiceAccount']);
+    const phases = one(PHASES).split(',');
+    const isRandom = kind === 'Secret' && phases[0] === 'pre-install' && phases.length < 3;
+    const name = `${one(['a', 'z'])}-hook-${index}`;
+    return { name, kind, phases, policy: one(POLICIES), weight: one([0, 0, -5, 10]), isRandom };
+  });
+  return {
+    hooks,
+    keep: one(['', '', 'keep', 'Keep']),
+    hasCrd: is(0.1),
+    hasSubchart: is(0.5),
+    hasSchema: is(0.3),
+    hasLookup: is(0.4),
+    hasToken: is(0.5),
+    ignored: ['env/', ...one([[], ['scripts/'], ['*.sql'], ['*.[st]ql', '# a comment']])],
+  };
+}
+
+export function runsToEnd({ kind }: DrawnHook): boolean {
+  return kind === 'Job' || kind === 'Pod';
+}
+
+/** The files of the chart. @param group of its CRD */
+export function filesOf(
+  shape: Shape,
+  { version, note }: Edition,
+  group: string,
+): Map<string, string | Buffer> {
+  const dependencies = shape.hasSubchart ? `dependencies: [{name: db, version: ${version}.0.0}]\n` : '';
+  const files: Record<string, string | Buffer | false> = {
+    'Chart.yaml': `apiVersion: v2\nname: shop\nversion: 1.0.0\n${dependencies}`,
+    '.helmignore': `${shape.ignored.join('\n')}\n`,
+    'env/staging.yaml': `note: ${note}\n`,
+    'values.yaml': 'security: {runAsUser: 1001, runAsNonRoot: true}\n',
+    'values.schema.json': shape.hasSchema && SCHEMA,
+    'templates/web.yaml': WEB,
+    'templates/settings.yaml': settingsOf(shape, version),
+    'templates/db.yaml': shape.hasLookup && PASSWORD,
+    'templates/token.yaml': shape.hasToken && TOKEN,
+    'templates/hooks.yaml': shape.hooks.map(hookOf).join('---\n'),
+    'crds/things.yaml': shape.hasCrd && crdOf(group, version),
+    [`charts/db-${version}.0.0.tgz`]: shape.hasSubchart && subchartOf(version),
+  };
+  return new Map(Object.entries(files).flatMap(([path, content]) => (content ? [[path, content]] : [])));
+}
+
+const SCHEMA = String.raw`{"properties": {"color": {"type": "string", "description": "\u003e"}}}`;
+
+/** helm sees at once that a Pod crashes. For the pods of a Deployment it waits until its timeout. */
+const WEB = `apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web}
+spec:
+  selector: {matchLabels: {app: web}}
+  template:
+    metadata: {labels: {app: web}}
+    spec:
+      containers:
+        - {name: a, image: a, args: ["{{ .Values.color }}", "{{ .Values.limit }}", {{ toJson .Values.security | quote }}]}
+{{ if eq .Values.failing "pods" }}
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: worker, annotations: {convoy.kumodo.io/test-fail: crash}}
+spec: {containers: [{name: a, image: a}]}
+{{ end }}
+`;
+
+const PASSWORD = `{{ $old := lookup "v1" "Secret" .Release.Namespace "db" }}
+apiVersion: v1
+kind: Secret
+metadata: {name: db}
+data: {random: {{ dig "data" "random" (randAlphaNum 20 | b64enc) $old }}}
+`;
+
+const TOKEN = `{{ $token := randAlphaNum 20 }}
+apiVersion: v1
+kind: Secret
+metadata: {name: token}
+stringData: {random: "{{ $token }}", url: "db://app:{{ $token }}@{{ .Values.color }}/shop"}
+`;
+
+function settingsOf({ keep, hasSubchart }: Shape, version: number): string {
+  return `apiVersion: v1
+kind: ConfigMap
+metadata: {name: settings}
+data: {color: "{{ .Values.color }}", edition: "${hasSubchart ? 1 : version}", files: "{{ len (.Files.Glob "env/*") }}"}
+{{ if .Values.extras }}
+---
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: data, annotations: {${keep && `helm.sh/resource-policy: ${keep}`}}}
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata: {name: extra}
+{{ end }}
+`;
+}
+
+function hookOf({ name, kind, phases, policy, weight, isRandom }: DrawnHook): string {
+  const annotations = JSON.stringify({
+    'helm.sh/hook': phases.join(','),
+    'helm.sh/hook-weight': String(weight),
+    ...(policy !== '' && { 'helm.sh/hook-delete-policy': policy }),
+  }).slice(1, -1);
+  const fate = `{{ if eq .Values.failing "${name}" }}convoy.kumodo.io/test-fail: exit{{ end }}`;
+  const pod = '{restartPolicy: Never, containers: [{name: a, image: a, args: ["{{ .Values.color }}"]}]}';
+  const bodies: Record<string, string> = {
+    Job: `spec: {backoffLimit: 0, activeDeadlineSeconds: 7200, template: {metadata: {annotations: { ${fate} }}, spec: ${pod}}}`,
+    Pod: `spec: ${pod}`,
+    ConfigMap: 'data: {color: "{{ .Values.color }}"}',
+    Secret: `stringData: {color: "{{ .Values.color }}", ${isRandom ? 'random: "{{ randAlphaNum 20 }}"' : ''}}`,
+  };
+  const metadata = `{name: ${name}, annotations: {${annotations}, ${kind === 'Pod' ? fate : ''} }}`;
+  return `apiVersion: ${kind === 'Job' ? 'batch/v1' : 'v1'}\nkind: ${kind}\nmetadata: ${metadata}\n${bodies[kind] ?? ''}\n`;
+}
+
+/** Each version has one more field. */
+function crdOf(group: string, version: number): string {
+  const fields = Array.from({ length: version }, (_, index) => `field${index}: {type: string}`);
+  return `apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: {name: things.${group}}
+spec:
+  group: ${group}
+  scope: Namespaced
+  names: {kind: Thing, plural: things}
+  versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, properties: {${fields.join(', ')}}}}}]
+`;
+}
+
+function subchartOf(version: number): Buffer {
+  const data = '{sql: {{ .Files.Get "scripts/init.sql" | quote }}, version: {{ .Chart.Version }}}';
+  return tarGzOf([
+    { path: 'db/Chart.yaml', content: `apiVersion: v2\nname: db\nversion: ${version}.0.0\n` },
+    { path: 'db/scripts/init.sql', content: 'create table orders' },
+    {
+      path: 'db/templates/init.yaml',
+      content: `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: init}\ndata: ${data}\n`,
+    },
+  ]);
+}

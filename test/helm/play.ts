@@ -1,0 +1,95 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { Cluster } from '../controlplane/cluster.ts';
+import { createNamespace } from '../controlplane/fixture.ts';
+import { releasesPath } from '../support/releases.ts';
+import { type Comparison, DIFFERENCES } from './differences.ts';
+import { type Facts, Observer } from './observer.ts';
+import { idOf, type Sequence, type Step } from './sequences.ts';
+import { Convoy, Helm, type Place, type Tool } from './sides.ts';
+
+/**
+ * Plays a sequence with helm in one namespace, and with Convoy in another one.
+ * @returns what differs after the first step with a difference that is not intended
+ */
+export async function differencesIn(cluster: Cluster, sequence: Sequence): Promise<string[]> {
+  const [judge, judged] = await Promise.all([
+    Side.open(cluster, sequence, 'helm'),
+    Side.open(cluster, sequence, 'convoy'),
+  ]);
+  try {
+    const past: Comparison['past'][number][] = [];
+    for (const [index, step] of sequence.steps.entries()) {
+      const input = 'input' in step ? idOf(step.input) : '';
+      const [helm, convoy] = await Promise.all([judge.take(step, index), judged.take(step, index)]);
+      if ((helm.failure === '') !== (!('outcome' in step) || step.outcome === 'ok'))
+        throw new Error(`helm has not done what step ${index} expects: ${helm.failure}`);
+      past.push({ step, input, facts: convoy.facts });
+      const isKept = sequence.shape.keep !== '';
+      const found = Object.keys({ ...helm.facts, ...convoy.facts })
+        .map((fact) => ({ fact, helm: helm.facts[fact], convoy: convoy.facts[fact], past, isKept }))
+        .filter((one) => one.helm !== one.convoy && !DIFFERENCES.some(({ explains }) => explains?.(one)))
+        .map((one) => `${one.fact}: helm ${JSON.stringify(one.helm)}, Convoy ${JSON.stringify(one.convoy)}`);
+      if ((helm.failure === '') !== (convoy.failure === ''))
+        found.push(`helm: ${helm.failure || 'ok'}; Convoy: ${convoy.failure || 'ok'}`);
+      const story = past.map(({ step }) => ('outcome' in step ? `${step.is} (${step.outcome})` : step.is));
+      if (found.length > 0) return [`after ${story.join(', ')}`, ...found];
+    }
+    return [];
+  } finally {
+    await Promise.all([judge.close(), judged.close()]);
+  }
+}
+
+class Side {
+  readonly #place: Place;
+  readonly #helm: Helm;
+  readonly #convoy: Convoy | undefined;
+  readonly #observer: Observer;
+  readonly #takeover: number;
+
+  static async open(cluster: Cluster, sequence: Sequence, tool: 'helm' | 'convoy'): Promise<Side> {
+    const namespace = await createNamespace(cluster.api, tool);
+    const folder = await mkdtemp(join(tmpdir(), 'convoy-like-helm-'));
+    return new Side({ cluster, namespace, folder, sequence }, tool);
+  }
+
+  private constructor(place: Place, tool: 'helm' | 'convoy') {
+    this.#place = place;
+    this.#helm = new Helm(place);
+    this.#convoy = tool === 'convoy' ? new Convoy(place) : undefined;
+    this.#observer = new Observer(place);
+    this.#takeover = place.sequence.steps.findIndex(({ is }) => is.startsWith('takeover'));
+  }
+
+  async take(step: Step, index: number): Promise<{ failure: string; facts: Facts }> {
+    this.#helm.isLeaving = index < this.#takeover;
+    if (index === this.#takeover && this.#convoy !== undefined && this.#place.sequence.helm.isPending)
+      await this.#helm.interrupt();
+    const tool = this.#helm.isLeaving ? this.#helm : (this.#convoy ?? this.#helm);
+    const failure = await this.#act(tool, step, index);
+    return { failure, facts: await this.#observer.facts('input' in step ? idOf(step.input) : 'none') };
+  }
+
+  async close(): Promise<void> {
+    const { cluster, namespace, folder } = this.#place;
+    await this.#observer.end();
+    await cluster.api.must('DELETE', releasesPath(namespace), { propagationPolicy: 'Orphan' });
+    await cluster.api.must('DELETE', `/apis/apps/v1/namespaces/${namespace}/deployments`);
+    await rm(folder, { recursive: true });
+  }
+
+  async #act(tool: Tool, step: Step, index: number): Promise<string> {
+    if ('outcome' in step) return await tool.apply(step.input, step.outcome, index);
+    if (step.is === 'pin') return await tool.pin(step.to);
+    if (step.is === 'delete') return await tool.delete();
+    if (!('input' in step)) {
+      const { cluster, namespace } = this.#place;
+      const metadata = { annotations: { 'helm.sh/resource-policy': 'keep' } };
+      await cluster.api.must('PATCH', `/api/v1/namespaces/${namespace}/configmaps/data`, { metadata });
+    } else if (tool === this.#helm) this.#helm.skip(index);
+    else return await tool.apply(step.input, 'ok', index);
+    return '';
+  }
+}

@@ -1,0 +1,175 @@
+import { expect, onTestFinished, test } from 'vitest';
+import type { Release, ReleaseSpec } from '../../../../api/release.ts';
+import { CHART, createChart, hookJob, ROUND, setRound } from '../../../sources/chart.ts';
+import { tarGzOf } from '../../../support/archive.ts';
+import { readyMessage } from '../../../support/releases.ts';
+import { LONG_ONLY } from '../../../support/size.ts';
+import { useReleases } from '../fixture.ts';
+
+// What the comparison with helm in likeHelm.test.ts does not draw.
+
+const releases = useReleases();
+
+const create = (objects: string[], spec: Partial<ReleaseSpec> = {}) =>
+  createChart(releases, objects.join('---\n'), spec);
+const kubectl = (line: string) => releases.cluster.kubectl(...line.split(' '), '-n', releases.namespace);
+const jobUid = async (name: string) => (await releases.find(`jobs/${name}`, '/apis/batch/v1'))?.metadata.uid;
+const setHelm = (helm: object) => releases.patch({ spec: { content: { helm } } });
+const says = (text: string) => (release: Release) => readyMessage(release).includes(text);
+
+/** A Job that runs until its pod is healed. */
+const slowJob = (name: string, phases: string) =>
+  hookJob(name, phases, { failsIn: 2 }).replace('test-fail: exit', 'test-fail: image-pull');
+
+function web({ unreadyIn = -1, label = 'web' } = {}): string {
+  const fate = `{{ if eq (int .Values.round) ${unreadyIn} }}convoy.kumodo.io/test-fail: unready{{ end }}`;
+  const template = `{metadata: {labels: {app: "${label}"}, annotations: { ${fate} }}, spec: {containers: [{name: a, image: a}]}}`;
+  return `apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: web}\nspec: {selector: {matchLabels: {app: "${label}"}}, template: ${template}}\n`;
+}
+
+test('Two Releases share a CRD, which gains fields and loses none', async () => {
+  const group = `${releases.namespace}.example`;
+  const path = `/apis/apiextensions.k8s.io/v1/customresourcedefinitions/orders.${group}`;
+  onTestFinished(() => releases.cluster.api.must('DELETE', path).then(() => undefined));
+  for (const [name, fields] of Object.entries({
+    first: 'a: {type: string}',
+    second: 'b: {type: string}',
+    third: '',
+  })) {
+    const crd = (CHART['shop/crds/crd.yaml'] ?? '')
+      .replaceAll('shop.example', group)
+      .replace('x-kubernetes-preserve-unknown-fields: true', `properties: {${fields}}`);
+    const chart = tarGzOf([
+      { path: 'shop/Chart.yaml', content: 'apiVersion: v2\nname: shop\nversion: 1.0.0\n' },
+      { path: 'shop/crds/a.yaml', content: crd },
+      { path: 'shop/crds/b.yaml', content: crd },
+    ]);
+    await releases.createConfigMap(name, { binaryData: { 'chart.tgz': chart.toString('base64') } });
+    await releases.create(
+      { source: { configMap: { name } }, content: { type: 'helm' }, healthAssessment: {} },
+      { name },
+    );
+    await releases.ready('Applied', name);
+  }
+  await releases.sync('again', 'first');
+  await releases.deleteAndWait('second');
+  const live = await releases.findAt(path);
+  expect(Object.values(live?.metadata['labels'] as object)).toContain('first');
+  expect(live).toMatchObject({
+    spec: { versions: [{ schema: { openAPIV3Schema: { properties: { a: {}, b: {} } } } }] },
+  });
+});
+
+test('What a hook writes into an empty value stays, until the chart has a value', async () => {
+  await create([
+    'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: web}\n' +
+      'data: {round: "{{ .Values.round }}", token: "{{ if eq (int .Values.round) 3 }}given{{ end }}"}\n',
+  ]);
+  await releases.ready('Applied');
+  await releases.patchConfigMap('web', { data: { token: 'made' } });
+  for (const [round, token] of [
+    [2, 'made'],
+    [3, 'given'],
+  ]) {
+    await setRound(releases, round);
+    await releases.ready('Applied');
+    expect(await releases.dataOf('web')).toEqual({ round: String(round), token });
+  }
+});
+
+test('The next version waits for a running migration, and the advice to stop it works', async () => {
+  await create([ROUND, slowJob('migrate', 'pre-upgrade')]);
+  await releases.ready('Applied');
+  await setRound(releases, 2);
+  const { status } = await releases.until((release) => release.status?.hooks?.[0]?.uid !== undefined);
+  await setRound(releases, 3);
+  const waiting = await releases.until(says('a hook of the previous sync'));
+  expect(await jobUid('migrate')).toBe(status?.hooks?.[0]?.uid);
+  await releases.cluster.kubectl(
+    ...(/to stop it: kubectl (.*)/.exec(readyMessage(waiting))?.[1] ?? '').split(' '),
+  );
+  await releases.ready('Applied');
+  expect(await releases.dataOf('web')).toEqual({ round: '3' });
+});
+
+test('A hook may delete an object whose immutable field changes', LONG_ONLY, async () => {
+  await create([web({ label: 'web-{{ .Values.round }}' }), slowJob('make-room', 'pre-upgrade')]);
+  await releases.ready('Applied');
+  await setRound(releases, 2);
+  await releases.ready('WaitingForHook');
+  await kubectl('delete deployment web');
+  await kubectl('wait --for=create pod -l job-name=make-room');
+  await kubectl('annotate pod -l job-name=make-room convoy.kumodo.io/test-fail-');
+  await releases.ready('Applied');
+  await setRound(releases, 3);
+  expect(readyMessage(await releases.ready('DryRunFailed'))).toContain('immutable');
+});
+
+test('A post-install hook that has waited in vain runs with the corrected values, and only then', async () => {
+  await create([ROUND, web({ unreadyIn: 1 }), hookJob('seed', 'post-install')], { healthAssessment: {} });
+  await releases.until(says('postSync hook seed waits until all objects are healthy'));
+  await setRound(releases, 2);
+  await releases.ready('Applied');
+  const first = await jobUid('seed');
+  expect(first).toBeDefined();
+  await setRound(releases, 3);
+  await releases.ready('Applied');
+  expect(await jobUid('seed')).toBe(first);
+});
+
+test('The setting that Ready names lets a hook run before its pods are ready', LONG_ONLY, async () => {
+  await create([web({ unreadyIn: 1 }), hookJob('migrate', 'post-install')], { healthAssessment: {} });
+  await releases.until(says('set spec.content.helm.postHooksAfter: Applied'));
+  await setHelm({ postHooksAfter: 'Applied' });
+  await releases.until(({ status }) => status?.hooks?.[0]?.state === 'Succeeded');
+  expect(await jobUid('migrate')).toBeDefined();
+});
+
+test('A failed rollback hook stops the rollback, until the Release goes on without it', async () => {
+  await create(
+    [
+      ROUND,
+      hookJob('check', 'post-upgrade', { failsIn: 2 }),
+      hookJob('undo', 'pre-rollback', { failsIn: 1 }),
+    ],
+    { healthAssessment: { deadline: '1h' }, failurePolicy: { rollback: 'OnReleaseFailure' } },
+  );
+  await releases.ready('Applied');
+  await setRound(releases, 2);
+  await releases.until(says('set spec.content.helm.rollbackHooks: false'));
+  expect(await releases.dataOf('web')).toEqual({ round: '2' });
+  await setHelm({ rollbackHooks: false });
+  await releases.ready('RolledBack');
+  expect(await releases.dataOf('web')).toEqual({ round: '1' });
+});
+
+test('A chart may have nothing but a hook', LONG_ONLY, async () => {
+  await create([hookJob('migrate', 'post-install')], { healthAssessment: {} });
+  await releases.ready('Applied');
+  expect(await jobUid('migrate')).toBeDefined();
+});
+
+test('An object that a value switches off is named if it is not pruned', LONG_ONLY, async () => {
+  await create([ROUND.replace('name: web', 'name: "web-{{ .Values.round }}"')]);
+  await releases.ready('Applied');
+  await setRound(releases, 2);
+  await releases.event('Warning', 'LeftBehind', 'ConfigMap web-1');
+  expect(await releases.dataOf('web-1')).toEqual({ round: '1' });
+});
+
+test('During a revert, the status never shows the failure of the other version as current', async () => {
+  await create([ROUND, hookJob('migrate', 'pre-upgrade', { failsIn: 3 })]);
+  for (const [round, reason] of [
+    [1, 'Applied'],
+    [2, 'Applied'],
+    [3, 'HookFailed'],
+  ] as const) {
+    await setRound(releases, round);
+    await releases.ready(reason);
+  }
+  const { generation = 0 } = (await releases.get()).metadata;
+  const first = releases.until(({ status }) => status?.observedGeneration === generation + 1);
+  await setRound(releases, 2);
+  expect(readyMessage(await first)).not.toContain('failed (');
+  await releases.ready('Applied');
+});
