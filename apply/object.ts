@@ -27,6 +27,8 @@ export interface Sent {
   isRepaired?: true;
   /** Why the object stays as it is, although an earlier version was asked for. */
   notRestored?: string;
+  /** Others have filled a placeholder in it, which stays. */
+  isFilled?: boolean;
   /** Nothing was sent, because others share the object. `notice`: what the user should know about that. */
   left?: { notice: string | undefined };
 }

@@ -173,7 +173,8 @@ function compare(planned: PlannedObject, { live, sent, isOurs }: Existing): Obje
   if (sent.notRestored !== undefined)
     return { ...about(planned), action: 'unchanged', remarks: [sent.notRestored] };
   const before = comparable(live);
-  const isTakenOver = !isOurs && takenOver(sent.object, FIELD_MANAGER) !== undefined;
+  const isTakenOver =
+    !isOurs && sent.isFilled !== true && takenOver(sent.object, FIELD_MANAGER) !== undefined;
   const after = comparable(isTakenOver ? afterTakeOver(sent.object) : sent.object);
   const isHidden = isTakenOver && live.metadata.annotations?.[LAST_APPLIED] === undefined;
   const action = sameJson(before, after) ? 'unchanged' : 'change';

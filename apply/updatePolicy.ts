@@ -139,19 +139,17 @@ const ATTEMPTS = 5;
 /**
  * After an object was adopted, takes ownership of the fields that kubectl or another tool has set: the next apply removes those that the render does
  * not have. Costs no request if there are none.
- * @param applied the object as the apply has left it
  * @returns whether the object has to be applied again
  * @throws ApiError, ConnectionError
  */
 async function takeOverFields(
   client: KubeClient,
-  resource: ApiResource,
-  applied: KubeObject,
+  { resource, object: applied, isFilled }: Sent,
   signal: AbortSignal,
 ): Promise<boolean> {
   let live = applied;
   for (let attempt = 1; ; attempt++) {
-    const managedFields = takenOver(live, FIELD_MANAGER);
+    const managedFields = takenOver(live, FIELD_MANAGER, isFilled);
     if (managedFields === undefined) return attempt > 1;
     try {
       await client.patch(resource, live.metadata, handOver(live, managedFields), {
@@ -255,10 +253,12 @@ async function sendBody(
   }
   const sendable = await withoutYielded(cluster, planned, body, options);
   const send = POLICIES[updatePolicy];
-  const sent = await send(cluster, sendable, options).catch(async (error: unknown) => {
+  const { isFilled = false } = sendable;
+  const answer = await send(cluster, sendable, options).catch(async (error: unknown) => {
     if (!isGoingBack) throw error;
     return await goBack(cluster, sendable, options, error);
   });
+  const sent = { ...answer, isFilled };
   refuseAtomic(sent.object, planned);
   const isEnding = sent.object.metadata.deletionTimestamp !== undefined;
   if (sent.created || updatePolicy === 'Once' || dryRun || isEnding || sent.notRestored !== undefined)
@@ -267,7 +267,7 @@ async function sendBody(
     await endSharing(cluster.client, sent.resource, sent.object, signal);
     return sent;
   }
-  const isHandedOver = await takeOverFields(cluster.client, sent.resource, sent.object, signal);
+  const isHandedOver = await takeOverFields(cluster.client, sent, signal);
   return isHandedOver ? await send(cluster, sendable, options) : sent;
 }
 

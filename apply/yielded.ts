@@ -3,8 +3,9 @@ import { ALLOWED_DRIFT } from '../api/annotations.ts';
 import { FIELD_MANAGER } from '../api/group.ts';
 import type { KubeObject } from '../api/object.ts';
 import { besideEdits } from '../engine/drift/besideEdits.ts';
-import { pathIntoAtomic, yieldedManifest } from '../engine/drift/yielded.ts';
+import { pathIntoAtomic, withoutFilled, yieldedManifest } from '../engine/drift/yielded.ts';
 import { canonicalJson } from '../engine/objects/canonical.ts';
+import { sameJson } from '../engine/objects/value.ts';
 import type { PlannedObject } from '../engine/plan/plan.ts';
 import { parseJson } from '../engine/render/json.ts';
 import { findLive } from '../kube/find.ts';
@@ -14,21 +15,24 @@ import { applyObject, resourceOf, type Sendable, type SendOptions, type Sent } f
 
 /**
  * What is sent for an object. Only one with fields that others may take costs a request.
- * @returns with `readAt`, the resourceVersion that it was decided by, if emergency edits are allowed
+ * @returns with `readAt`, the resourceVersion that it was decided by, if emergency edits are allowed; `isFilled` if others have
+ * filled a placeholder
  * @throws as applyObject
  */
 export async function withoutYielded(
   cluster: TargetCluster,
-  { object, yielded, allowed }: PlannedObject,
+  { object, yielded, allowed, placeholders }: PlannedObject,
   body: string,
   options: YieldOptions,
-): Promise<Sendable & { readAt?: string }> {
-  if (yielded === undefined && allowed === undefined) return { object, body };
+): Promise<Sendable & { readAt?: string; isFilled?: boolean }> {
+  if ((yielded ?? allowed ?? placeholders) === undefined) return { object, body };
   const resource = await resourceOf(cluster, object);
   const live = await findLive(cluster.client, resource, object.metadata, { signal: options.signal });
   if (live === undefined) return { object, body };
-  const manifest = yieldedManifest(parseJson(body), live, yielded ?? [], FIELD_MANAGER) as KubeObject;
-  if (allowed === undefined) return sendable(manifest);
+  const whole = parseJson(body);
+  const unfilled = withoutFilled(whole, live, placeholders ?? [], FIELD_MANAGER);
+  const manifest = yieldedManifest(unfilled, live, yielded ?? [], FIELD_MANAGER) as KubeObject;
+  if (allowed === undefined) return { ...sendable(manifest), isFilled: !sameJson(unfilled, whole) };
   // Says which manifest the object has had, also after a restart. A dry run must not show it as a change.
   const digest = createHash('sha256').update(body).digest('hex').slice(0, 16);
   const had = live.metadata.annotations?.[ALLOWED_DRIFT];

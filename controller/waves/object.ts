@@ -109,7 +109,7 @@ export class ObjectApplier {
         wasEnding: this.#observer.isEnding(key),
         signal,
       };
-      const { object, resource, created, notRestored, left } = await sendObject(
+      const { object, resource, created, notRestored, left, isFilled } = await sendObject(
         services.target,
         planned,
         body,
@@ -123,7 +123,8 @@ export class ObjectApplier {
         key,
         wave,
         action,
-        ...(left === undefined ? reverted !== undefined && { reverted } : left),
+        ...left,
+        ...(reverted !== undefined && left === undefined && isFilled !== true && { reverted }),
         ...(notRestored === undefined ? {} : { notRestored }),
       });
     } catch (error) {

@@ -43,14 +43,19 @@ const PREDECESSORS: readonly Predecessor[] = [
 
 /**
  * Moves the fields that kubectl or another tool owns to the given manager, whose next apply then removes those it does not send.
+ * @param sparesKubectl a hook may have written with kubectl what must stay
  * @returns the new managedFields; undefined if there is nothing to take over
  */
-export function takenOver(object: KubeObject, manager: string): ManagedFields[] | undefined {
+export function takenOver(
+  object: KubeObject,
+  manager: string,
+  sparesKubectl = false,
+): ManagedFields[] | undefined {
   const entries = managedFieldsOf(object);
   const own = entries.find((entry) => isOwn(entry, manager));
   if (own === undefined) return undefined;
   const predecessors = entries.flatMap((entry) => {
-    const found = predecessorOf(entry);
+    const found = sparesKubectl && !isOfTool(entry) ? undefined : predecessorOf(entry);
     const handed = found === undefined ? undefined : handedOver(entry, found, object);
     return handed === undefined ? [] : [{ entry, handed }];
   });
@@ -129,6 +134,10 @@ export function afterTakeOver(object: KubeObject): KubeObject {
     .flatMap((entry) => (isHanded(entry) ? restOf(entry) : [entry]))
     .map(({ fieldsV1 = {} }) => fieldsV1);
   return without(object, handed.reduce(union, {}), kept.reduce(union, {})) as KubeObject;
+}
+
+export function isOfTool({ manager = '' }: ManagedFields): boolean {
+  return TOOLS.includes(manager);
 }
 
 function isOwn(entry: ManagedFields, manager: string): boolean {

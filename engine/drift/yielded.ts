@@ -2,6 +2,7 @@ import { groupOf, type KubeObject } from '../../api/object.ts';
 import { isMap } from '../objects/value.ts';
 import type { FieldSet } from './fieldSet.ts';
 import { managedFieldsOf } from './mark.ts';
+import { isOfTool } from './takeOver.ts';
 
 // Fields that Convoy sends only until another manager takes them (docs/drift.md, "Fields of others").
 
@@ -30,6 +31,25 @@ export function yieldedManifest(
   const owners = ownersOf(live, manager);
   const start = paths.includes(REPLICAS) ? withLiveReplicas(manifest, live) : manifest;
   return paths.reduce((value, path) => leaveOut(value, stepsOf(path), owners), start);
+}
+
+/** The manifest without the placeholders that others have filled. What the tool before Convoy has applied does not count. */
+export function withoutFilled(
+  manifest: unknown,
+  live: KubeObject,
+  paths: readonly string[],
+  manager: string,
+): unknown {
+  const valueAt = (path: string): unknown =>
+    stepsOf(path).reduce<unknown>((value, step) => (isMap(value) ? value[step] : undefined), live);
+  const managedFields = managedFieldsOf(live).filter((entry) => !isOfTool(entry));
+  const filled = paths.filter((path) => (valueAt(path) ?? '') !== '');
+  return yieldedManifest(
+    manifest,
+    { ...live, metadata: { ...live.metadata, managedFields } },
+    filled,
+    manager,
+  );
 }
 
 /** The sets of fields of a manager, and those of all others. */

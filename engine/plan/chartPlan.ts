@@ -29,13 +29,13 @@ function ofChart(
   planned: PlannedObject,
   { helmRelease, isOfArgo }: { helmRelease: string; isOfArgo: boolean },
 ): PlannedObject {
-  const { object, adoptionPolicy, yielded = [] } = planned;
+  const { object, adoptionPolicy } = planned;
   if (isDefinition(object)) {
     const takesAny = isOfArgo || adoptionPolicy === 'Always' || isKeptByHelm(object);
     return keptBy(object) === undefined ? planned : { ...planned, shared: { helmRelease, takesAny } };
   }
-  const empty = placeholdersIn(object, '');
-  return empty.length === 0 ? planned : { ...planned, yielded: [...yielded, ...empty] };
+  const placeholders = placeholdersIn(object, '');
+  return placeholders.length === 0 ? planned : { ...planned, placeholders };
 }
 
 /** The empty strings, which a hook may fill. Those in lists are left out, since a list may have one owner as a whole. */

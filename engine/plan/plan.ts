@@ -128,6 +128,8 @@ export interface PlannedObject {
   yielded?: string[];
   /** JSON pointers to fields whose emergency edits are allowed now. */
   allowed?: string[];
+  /** JSON pointers to the empty strings of a chart, which others may fill. */
+  placeholders?: string[];
   /** Set for a CRD that a chart shares with others. */
   shared?: Sharing;
 }

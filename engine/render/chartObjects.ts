@@ -12,6 +12,7 @@ import { describe, isNamespace, keyOf, keyString, type KubeObject } from '../../
 import { deletePoliciesOf, helmPhasesOf, RESOURCE_POLICY, weightOf } from '../objects/helmAnnotations.ts';
 import { fieldsOf } from '../drift/definitions.ts';
 import type { Occasion, SourceObject } from '../objects/kubeObject.ts';
+import { isMap } from '../objects/value.ts';
 import { isDefinition } from '../objects/types.ts';
 
 const BEFORE = ['pre-install', 'pre-upgrade'];
@@ -174,4 +175,14 @@ export function isLastingHook(live: KubeObject): boolean {
 
 export function isSyncHookOfChart({ object, madeBy }: SourceObject): boolean {
   return madeBy === 'helm' && helmPhasesOf(object).some((phase) => SYNC.includes(phase.toLowerCase()));
+}
+
+/** For Helm, a List can be a hook as a whole. Modifies the document. */
+export function passHookToItems(document: unknown): void {
+  const { kind, metadata, items } = isMap(document) ? document : {};
+  const annotations = isMap(metadata) ? metadata['annotations'] : undefined;
+  if (!String(kind).endsWith('List') || !Array.isArray(items) || !isMap(annotations)) return;
+  const ofHook = Object.entries(annotations).filter(([name]) => name.startsWith('helm.sh/hook'));
+  for (const item of items.filter((one) => isMap(one) && isMap(one['metadata']) && ofHook.length > 0))
+    annotate(item as KubeObject, Object.fromEntries(ofHook) as Record<string, string>);
 }

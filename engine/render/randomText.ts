@@ -5,8 +5,9 @@ export interface RandomText {
   random: string[];
 }
 
-/** A block of PEM, a word, or one other character. */
-const TOKEN = /-----BEGIN [A-Z ]{1,40}-----[A-Za-z0-9+/=\s]*-----END [A-Z ]{1,40}-----|[A-Za-z0-9]+|[^]/g;
+/** A block of PEM, a word with the padding of base64, or one other character. */
+const TOKEN =
+  /-----BEGIN [A-Z ]{1,40}-----[A-Za-z0-9+/=\s]*-----END [A-Z ]{1,40}-----|[A-Za-z0-9]+(?:==?(?=$|[\s"',;]))?|[^]/g;
 const WORD = /[A-Za-z0-9]/;
 
 /** Finds the random parts of a text by what a second render has made of it. @returns undefined if they cannot be told from the rest */

@@ -6,7 +6,7 @@ import { problem, Problems, tooLarge } from '../objects/errors.ts';
 import { RENDER_LIMITS, type RenderLimits } from '../objects/limits.ts';
 import { chartPhasesOf, readAnnotations } from '../plan/annotations.ts';
 import { selectFiles, type SourceFile, type TextFile } from '../source/files.ts';
-import { adoptCharts, isSyncHookOfChart } from './chartObjects.ts';
+import { adoptCharts, isSyncHookOfChart, passHookToItems } from './chartObjects.ts';
 import { type NamespaceOptions, placeInNamespaces } from './namespace.ts';
 import { normalise } from './normalise.ts';
 import { withoutNulls } from './nulls.ts';
@@ -182,6 +182,7 @@ function readObjects(
     try {
       const documents = parseYaml(text, path, { ...limits, isLenient: madeBy === 'helm' });
       if (isArgo) for (const { value } of documents) nameHook(value);
+      if (occasion?.format !== undefined) for (const { value } of documents) passHookToItems(value);
       for (const source of toObjects(documents, path, limits, warnings))
         sources.push({ ...source, madeBy, occasion });
     } catch (error) {

@@ -91,8 +91,9 @@ class Story {
     if (this.#state === 'ok' && is(0.5)) {
       this.#good.push({ at: this.#steps.length, input: this.#input });
       this.#steps.push({ is: 'takeover as it is', input: this.#input });
-    } else if (this.#state === 'ok' && is(0.5)) this.#apply('takeover', this.#newEdition(this.#input));
-    else this.#apply('takeover', this.#with({}));
+      return;
+    }
+    this.#apply('takeover', this.#state === 'ok' && is(0.5) ? this.#newEdition(this.#input) : this.#with({}));
   }
 
   #next(): void {
@@ -104,7 +105,10 @@ class Story {
       this.#apply('change', is(0.4) ? this.#newEdition(input) : input);
     };
     const revert = (input: Input) => {
-      if (this.#state !== 'refused' || input !== last?.input) return this.#apply('revert', input);
+      if (this.#state !== 'refused' || input !== last?.input) {
+        this.#apply('revert', input);
+        return;
+      }
       this.#steps.push({ is: 'revert of what was refused', input });
       this.#input = input;
       this.#state = 'ok';
@@ -137,7 +141,10 @@ class Story {
 
   #fail(): void {
     const { is, one } = this.#chance;
-    if (this.#shape.hasSchema && is(0.3)) return this.#apply('change', this.#with({ color: 7 }), 'refused');
+    if (this.#shape.hasSchema && is(0.3)) {
+      this.#apply('change', this.#with({ color: 7 }), 'refused');
+      return;
+    }
     const faults = this.#faults('upgrade');
     const [failing, outcome] = one([...faults, ...faults.slice(1)]);
     this.#apply('change', this.#with({ failing }), outcome);

@@ -173,3 +173,18 @@ test('During a revert, the status never shows the failure of the other version a
   expect(readyMessage(await first)).not.toContain('failed (');
   await releases.ready('Applied');
 });
+
+test('A takeover keeps the empty values that Helm has applied, and what a hook has filled in with kubectl', async () => {
+  const path = `/api/v1/namespaces/${releases.namespace}/configmaps`;
+  const data = { token: '', empty: '', old: 'a' };
+  await releases.cluster.api.must('POST', `${path}?fieldManager=helm`, { metadata: { name: 'web' }, data });
+  await releases.cluster.api.must('PATCH', `${path}/web?fieldManager=kubectl-client-side-apply`, {
+    data: { token: 'made' },
+  });
+  await create([ROUND.replace('{round:', '{token: "", empty: "", old: "", round:')]);
+  for (const round of [1, 2]) {
+    await setRound(releases, round);
+    await releases.ready('Applied');
+    expect(await releases.dataOf('web')).toEqual({ token: 'made', empty: '', old: '', round: String(round) });
+  }
+});

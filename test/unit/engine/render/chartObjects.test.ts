@@ -88,3 +88,8 @@ test('Rollback hooks and capitals count from format 4 on, so that earlier render
     'preSync Job b',
   ]);
 });
+
+test('The items of a List that is a hook are hooks', () => {
+  const list = `${hookObject('List', 'a', 'pre-delete')}items: [{apiVersion: v1, kind: Secret, metadata: {name: b}}]\n`;
+  expect(planned([list], { revision: 1, hooks: 'Install', format: 4 }).hooks).toEqual(['preDelete Secret b']);
+});

@@ -58,6 +58,7 @@ test.each([
     'a=old1\nb=old2\n',
     'a=old1\nhost=new\nb=old2\n',
   ],
+  ['in base64', (random: string) => btoa(random), btoa('old'), btoa('old')],
   ['as a key', pem, pem('old1'), pem('old1')],
 ])('A takeover with other values keeps a random value %s', (_, text, before, expected) => {
   expect(takeOver((random) => [secret(text(random))], [secret(before)]).objects).toMatchObject([
