@@ -14,6 +14,16 @@ import { Convoy, Helm, type Place, type Tool } from './sides.ts';
  * @returns what differs after the first step with a difference that is not intended
  */
 export async function differencesIn(cluster: Cluster, sequence: Sequence): Promise<string[]> {
+  // Seldom, helm stops waiting for a hook that is still running. That says nothing about Convoy.
+  return await play(cluster, sequence).catch((error: unknown) => {
+    if (error instanceof NoVerdict) return play(cluster, sequence);
+    throw error;
+  });
+}
+
+class NoVerdict extends Error {}
+
+async function play(cluster: Cluster, sequence: Sequence): Promise<string[]> {
   const [judge, judged] = await Promise.all([
     Side.open(cluster, sequence, 'helm'),
     Side.open(cluster, sequence, 'convoy'),
@@ -22,9 +32,9 @@ export async function differencesIn(cluster: Cluster, sequence: Sequence): Promi
     const past: Comparison['past'][number][] = [];
     for (const [index, step] of sequence.steps.entries()) {
       const input = 'input' in step ? idOf(step.input) : '';
-      const [helm, convoy] = await Promise.all([judge.take(step, index), judged.take(step, index)]);
-      if ((helm.failure === '') !== (!('outcome' in step) || step.outcome === 'ok'))
-        throw new Error(`helm has not done what step ${index} expects: ${helm.failure}`);
+      const both = [judge.take(step, index), judged.take(step, index)] as const;
+      await Promise.allSettled(both);
+      const [helm, convoy] = await Promise.all(both);
       past.push({ step, input, facts: convoy.facts });
       const isKept = sequence.shape.keep !== '';
       const found = Object.keys({ ...helm.facts, ...convoy.facts })
@@ -69,6 +79,8 @@ class Side {
       await this.#helm.interrupt();
     const tool = this.#helm.isLeaving ? this.#helm : (this.#convoy ?? this.#helm);
     const failure = await this.#act(tool, step, index);
+    if (tool === this.#helm && (failure === '') !== (!('outcome' in step) || step.outcome === 'ok'))
+      throw new NoVerdict(`helm has not done what step ${index} expects: ${failure}`);
     return { failure, facts: await this.#observer.facts('input' in step ? idOf(step.input) : 'none') };
   }
 
