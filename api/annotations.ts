@@ -32,6 +32,8 @@ export const ALLOWED_DRIFT = `${PREFIX}allowed-drift`;
 
 /** The last update of a member by its Fleet, `<rollout>/<attempt>`. */
 export const FLEET_ATTEMPT = `${PREFIX}fleet-attempt`;
+/** Leaves a member of any kind out of its Fleet, so that a user can set its version. */
+export const FLEET_HOLD = `${PREFIX}fleet-hold`;
 
 // Annotations on a Fleet.
 /** Who last changed its version or mode. */
@@ -241,6 +243,13 @@ export const ANNOTATION_DOCS: readonly AnnotationDoc[] = [
     values: 'a number, 0 or more',
     default: '0',
     meaning: 'for a member of a Fleet, of any kind: accounts with more usage are updated later',
+  },
+  {
+    name: FLEET_HOLD,
+    on: 'Release',
+    values: 'a reason',
+    default: '',
+    meaning: 'for a member of a Fleet, of any kind: it is left out, and keeps the version that you give it',
   },
   {
     name: FLEET_ATTEMPT,

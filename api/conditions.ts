@@ -204,17 +204,25 @@ export const FLEET_READY_REASONS = {
   UnexpectedError: UNEXPECTED,
 } as const satisfies Record<string, ReasonDoc>;
 
-/** Reasons of the Converged condition of a Fleet. */
-export const CONVERGED_REASONS = {
+const ROLLOUT_OF_FLEET_REASONS = {
   Completed: { status: 'True', meaning: 'the rollout has completed' },
   Running: { status: 'False', meaning: 'the rollout is running' },
   Paused: { status: 'False', meaning: 'the rollout waits for a decision; the message says why' },
   Aborted: { status: 'False', meaning: 'the rollout was aborted, or no member took the version' },
 } as const satisfies Record<string, ReasonDoc>;
 
+/** Reasons of the Converged condition of a Fleet. */
+export const CONVERGED_REASONS = {
+  ...ROLLOUT_OF_FLEET_REASONS,
+  Diverged: {
+    status: 'False',
+    meaning: 'the rollout has completed, but the members in the message do not run its version',
+  },
+} as const satisfies Record<string, ReasonDoc>;
+
 /** Reasons of the Ready condition of a FleetRollout. */
 export const FLEET_ROLLOUT_REASONS = {
-  ...CONVERGED_REASONS,
+  ...ROLLOUT_OF_FLEET_REASONS,
   Superseded: { status: 'False', meaning: 'another version was wanted before this one was complete' },
 } as const satisfies Record<string, ReasonDoc>;
 
@@ -232,6 +240,7 @@ export type ConditionReason =
   | RuleSetReason
   | ClusterReason
   | FleetReadyReason
+  | keyof typeof CONVERGED_REASONS
   | keyof typeof FLEET_ROLLOUT_REASONS;
 
 /** Reasons grouped by the condition that introduces them, for documentation and tests. */

@@ -356,6 +356,17 @@ const report = object('The combined reports of the pods.', {
   reporting: integer('Number of pods with a current report.'),
 });
 
+const inFleet = object('Only for a member of a Fleet: why it may not run its version.', {
+  pods: optional(
+    oneOf(
+      'None: it has no pods. Old: not all are updated. Replaced: an edit has removed the version. Edited: they differ from the render.',
+      ['None', 'Old', 'Replaced', 'Edited'] as const,
+    ),
+  ),
+  message: optional(message('The workload.')),
+  isUnnamed: optional(boolean('Nothing in the render names the version.')),
+});
+
 export const releaseStatus = object('Observed state of the Release; written only by the controller.', {
   ...commonStatus,
   ...leaseStatus,
@@ -470,6 +481,7 @@ export const releaseStatus = object('Observed state of the Release; written only
   notified: optional(notified),
   health: optional(health),
   report: optional(report),
+  inFleet: optional(inFleet),
   inventory: optional(
     object('Size of the inventory.', {
       entries: integer('Objects.'),

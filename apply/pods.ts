@@ -1,11 +1,12 @@
-import type { KubeObject, ObjectKey } from '../api/object.ts';
+import { describe, keyOf, type KubeObject, type ObjectKey } from '../api/object.ts';
 import { isExplainedBy, type PodGroup, podGroups } from '../engine/pods/podGroups.ts';
 import type { Pod } from '../engine/pods/podStatus.ts';
+import { stuckPods } from '../engine/pods/stuckPods.ts';
 import { isPodOf, newRevisionOf } from '../engine/pods/workload.ts';
 import type { KubeClient } from '../kube/client.ts';
 import { type LabelSelector, labelSelectorText, workloadOf } from '../kube/find.ts';
 import { type ApiResource, PODS } from '../kube/resource.ts';
-import { isForbidden } from '../kube/transport/errors.ts';
+import { type ApiError, isForbidden } from '../kube/transport/errors.ts';
 
 /** One page is enough to find out why pods fail. */
 const MAX_PODS = 500;
@@ -63,6 +64,33 @@ export async function podGroupsOf(
     isExplainedBy(worst, { reason, message }),
   );
   return [{ ...worst, message: warning?.message?.trim() ?? worst.message }, ...others];
+}
+
+/**
+ * Deletes the pods that keep a StatefulSet at an abandoned revision.
+ * @returns a message for each
+ * @throws ApiError
+ */
+export async function deleteStuckPods(
+  client: KubeClient,
+  set: KubeObject,
+  signal?: AbortSignal,
+): Promise<string[]> {
+  const stuck = stuckPods(set, (await podsOf(client, keyOf(set)))?.pods ?? []);
+  for (const { metadata } of stuck)
+    await client.delete(PODS, metadata, {
+      uid: metadata.uid ?? '',
+      propagationPolicy: 'Background',
+      ...(signal && { signal }),
+    });
+  return stuck.map(
+    (pod) =>
+      `${describe(keyOf(pod))} is deleted: it has the abandoned revision and is not ready, so Kubernetes would not replace it`,
+  );
+}
+
+export function notReplacedText(key: ObjectKey, { serverMessage }: ApiError): string {
+  return `${describe(key)}: its pods cannot be replaced: ${serverMessage} – delete the one that is not ready`;
 }
 
 /** The oldest first. Without the right to list events, the status of the pod has to do. */

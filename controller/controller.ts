@@ -24,7 +24,7 @@ import { createReleaseQueue, ReleaseLoop } from './releaseLoop.ts';
 import { RenderTurns } from './render/turns.ts';
 import { Reports } from './reports/reports.ts';
 import { ServiceAccounts } from './run/serviceAccounts.ts';
-import type { Services } from './run/services.ts';
+import { releaseKey, type Services } from './run/services.ts';
 import { RemoteSources } from './source/remoteSources.ts';
 import { SourceWatches } from './source/watches.ts';
 import { KnownInventories } from './store/inventory.ts';
@@ -134,6 +134,9 @@ export class Controller {
       new ReleaseLoop(this.#services, { queue, releases, clusters, shard, time, concurrency, forget }),
       running,
     );
+    this.#catalogue.onMembership(releases, (release) => {
+      if (holdsRelease(shard, release)) this.#wake(releaseKey(release));
+    });
     // One controller sees all members of a Fleet.
     this.#fleets = holdsTheRest(shard) ? this.#addFleets(clusters) : undefined;
   }
@@ -220,6 +223,7 @@ export class Controller {
       ...{ observer, accounts, homeAccounts: accounts, target: home, actsAs: undefined, watchFault: fault },
       inventories: new KnownInventories(manager.add(inventories, running), this.#base.command && []),
       rules: this.#rules,
+      fleets: this.#catalogue,
       notifier: this.#notifier(),
       clusterWaves: new ClusterWaves((key, delayMs) => this.#queue.addAfter(key, delayMs)),
       dependents: manager.add(new Dependents(this.#releases, wake), (part) => ({

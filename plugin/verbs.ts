@@ -437,7 +437,7 @@ export const VERBS: readonly Verb[] = [
     summary: 'Show what the gate checks of each member',
     flags: ['namespace', 'output', 'no-headers'],
     flagTexts: { output: 'table, json, yaml' },
-    examples: [['fleet signals kura -n fleets', 'Show all signals and their limits']],
+    examples: [['fleet signals kura -n fleets', 'Show the signals that members have, and their limits']],
     load: async () => (await import('./fleet/lists.ts')).fleetSignals,
   },
   {
@@ -464,7 +464,7 @@ export const VERBS: readonly Verb[] = [
     flagTexts: { version: 'The version', timeout: 'Give up after this time (default 10m)' },
     examples: [
       [
-        'fleet gate kura-canary --version 1.43.0 --timeout 30m',
+        'fleet gate kura-staging --version 1.43.0 --timeout 30m',
         'Exit code 0: completed and all members are ready, 1: paused, aborted or superseded, 124: timed out',
       ],
     ],
@@ -498,7 +498,10 @@ export const VERBS: readonly Verb[] = [
     flags: [...ACTION_FLAGS, 'skip-canary'],
     flagTexts: ACTION_TEXTS,
     examples: [
-      ['fleet expedite kura --reason INC-1234', 'A version that is new to the Fleet still soaks in wave 0'],
+      [
+        'fleet expedite kura --reason INC-1234',
+        'A version that is new to the Fleet still soaks in the canary',
+      ],
     ],
     load: async () => (await import('./fleet/act.ts')).fleetExpedite,
   },
@@ -528,9 +531,14 @@ export const VERBS: readonly Verb[] = [
     path: ['fleet', 'approve'],
     positional: '<NAME>',
     summary: 'Let a wave begin that waits for an approval',
-    flags: [...ACTION_FLAGS, 'wave'],
-    flagTexts: ACTION_TEXTS,
-    examples: [['fleet approve kura --wave 2 --reason CHG-1234', 'Approve wave 2']],
+    flags: [...ACTION_FLAGS, 'wave', 'version'],
+    flagTexts: {
+      ...ACTION_TEXTS,
+      version: 'The version that you approve; if another one is rolled out, nothing is',
+    },
+    examples: [
+      ['fleet approve kura --version 1.43.0 --wave 2 --reason CHG-1234', 'Approve 1.43.0 for wave 2'],
+    ],
     load: async () => (await import('./fleet/act.ts')).fleetApprove,
   },
   {

@@ -26,6 +26,7 @@ const FLEET_VERBS = [
   'ClearHold',
   'Approve',
   'Edit',
+  'Join',
 ] as const;
 const RESULTS = ['Done', 'Refused'] as const;
 
@@ -51,19 +52,23 @@ const spec = object(
       objectName('The FleetRollout that the action is for. It is rejected if that rollout has ended.'),
     ),
     verb: oneOf(
-      'What to do. Edit records a change of version or mode in the spec of the Fleet; only the controller uses it.',
+      'What to do. Only the controller uses Edit, for a change of version or mode in the spec of the Fleet, and Join, for members that lack a completed version.',
       FLEET_VERBS,
     ),
     reason: string('Why.', MAX_REASON, { minLength: 1 }),
     actor: optional(
       string('The user who created the action. The webhook sets it and replaces any other value.', MAX_ACTOR),
     ),
-    version: optional(fleetVersion('The version, for SetVersion.')),
+    version: optional(
+      fleetVersion('The version, for SetVersion. Approve is rejected if another one is rolled out.'),
+    ),
     wave: optional(integer('The wave, for Approve.')),
     expedite: optional(
-      boolean('For SetVersion: update all members at once, after wave 0 if the version is new to the Fleet.'),
+      boolean(
+        'For SetVersion: update all members at once, after the canary if the version is new to the Fleet.',
+      ),
     ),
-    skipCanary: optional(boolean('With expedite: do not wait for wave 0.')),
+    skipCanary: optional(boolean('With expedite: do not wait for the canary.')),
     mayBypass: optional(
       boolean(
         'Whether the user may expedite in a closed window. The webhook sets it and replaces any other value.',

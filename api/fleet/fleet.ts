@@ -10,6 +10,7 @@ import {
 } from '../limits.ts';
 import type { KubeObject } from '../object.ts';
 import {
+  boolean,
   countOrPercentage,
   duration,
   integer,
@@ -27,7 +28,7 @@ import { MAX_EXPRESSION, signal } from './signal.ts';
 import { timeWindow } from './window.ts';
 
 const FLEET_MODES = ['Progressive', 'Expedited'] as const;
-/** CanaryFirst: in waves until wave 0 has completed, then Expedited. */
+/** CanaryFirst: in waves until the canary has completed, then Expedited. */
 export const ROLLOUT_MODES = ['Progressive', 'CanaryFirst', 'Expedited'] as const;
 export const APPROVALS = ['Required'] as const;
 const PRESETS = ['Default', 'None'] as const;
@@ -106,12 +107,16 @@ const members = object(
       ),
     ),
     versionPath: optional(
-      fieldPath('spec', 'The field that Convoy writes the version to.', FLEET_DEFAULTS.versionPath),
+      fieldPath(
+        'spec',
+        'The field that Convoy writes the version to. Of an image, only the tag is changed.',
+        FLEET_DEFAULTS.versionPath,
+      ),
     ),
     observedVersionPath: optional(
       fieldPath(
         'status',
-        'The field with the version that the member runs.',
+        'The field with the version or the image that the member runs.',
         FLEET_DEFAULTS.observedVersionPath,
       ),
     ),
@@ -272,7 +277,7 @@ const notification = object('A receiver of messages about rollouts.', {
 
 const requirement = object('A Fleet of the same namespace.', {
   fleet: optional(objectName('Its name. Required.')),
-  completedFor: optional(duration('How long ago it must have completed the version.')),
+  completedFor: optional(duration('For how long all its members must have been ready with the version.')),
 });
 
 const memberName = string('Namespace and name of the member.', 317);
@@ -285,7 +290,7 @@ const spec = object('The members, their version, and how a new one is rolled out
   ),
   mode: optional(
     oneOf(
-      'Progressive: in waves. Expedited: every rollout updates all members at once, for example in canary and staging environments.',
+      'Progressive: in waves. Expedited: every rollout updates all members at once, for example in staging.',
       FLEET_MODES,
       { documentedDefault: FLEET_DEFAULTS.mode },
     ),
@@ -373,6 +378,7 @@ const status = object('Observed state of the Fleet; written only by the controll
       skipped: integer('Members that are left out, see spec.members.skipWhen.'),
       readyUpdated: optional(integer('Members that run the wanted version and are ready.')),
       manual: optional(integer('Members in manual mode.')),
+      empty: optional(integer('Those of readyUpdated that have no pods.')),
     }),
   ),
   leftOut: optional(
@@ -396,6 +402,26 @@ const status = object('Observed state of the Fleet; written only by the controll
     string('The ServiceAccount that writes the members; empty if the controller uses its own rights.', 253),
   ),
   accounts: optional(integer('Number of accounts.')),
+  missingAccounts: optional(
+    list('The first of spec.ownAccounts that no member has.', string('An account.', 253), {
+      maxItems: MAX_NAMED_MEMBERS,
+    }),
+  ),
+  reported: optional(
+    list('The standard signals that members have.', string('A name.', 63), { maxItems: MAX_SIGNALS }),
+  ),
+  healthy: optional(
+    list(
+      'For how long all members were ready with the last completed versions, newest first.',
+      object('One version.', {
+        version: fleetVersion('The version.'),
+        seconds: integer('The time, without that after `since`.'),
+        since: optional(time('Since when all members are ready with it; absent while they are not.')),
+        movedOn: optional(boolean('Whether a new version has replaced it while they were.')),
+      }),
+      { maxItems: MAX_VERSIONS },
+    ),
+  ),
   versions: optional(
     list(
       'The versions that members run, the most frequent first.',

@@ -30,6 +30,7 @@ export const WAITS = [
   'Requirement',
   'Approval',
   'Window',
+  'Pods',
 ] as const;
 /** Wave 0, at most 20 of the spec, and the rest. */
 const MAX_WAVES = 22;
@@ -49,6 +50,7 @@ const spec = object(
     version: fleetVersion('The version that is rolled out.'),
     sourceVersion: optional(fleetVersion('The version that was wanted before.')),
     completedBefore: boolean('Whether the Fleet has completed a rollout of this version before.'),
+    joining: optional(boolean('It is only for members that have joined or returned since the last one.')),
     waves: list(
       'The waves, in order.',
       object('One wave.', {
@@ -80,7 +82,7 @@ const status = object('Progress of the rollout; written only by the controller.'
   state: optional(oneOf('State of the rollout.', ROLLOUT_STATES)),
   mode: optional(
     oneOf(
-      'Progressive: in waves. Expedited: all at once. CanaryFirst: all at once after wave 0.',
+      'Progressive: in waves. Expedited: all at once. CanaryFirst: all at once after the canary.',
       ROLLOUT_MODES,
     ),
   ),
@@ -129,6 +131,9 @@ const status = object('Progress of the rollout; written only by the controller.'
       provenBy: optional(string('The member that has held the gate for the whole soak.', 317)),
       skippedBy: optional(objectName('The FleetAction that has skipped the canary.')),
     }),
+  ),
+  following: optional(
+    integer('Members that have joined during the last wave, and get a rollout of their own.'),
   ),
   approved: optional(list('The waves that were approved.', waveNumber, { maxItems: MAX_WAVES })),
   bypassesWindows: optional(boolean('Whether it was expedited by a user who may bypass the windows.')),

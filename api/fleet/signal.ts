@@ -96,6 +96,7 @@ const prometheus = object(
 interface SignalLike {
   type?: string;
   pods?: object;
+  member?: string;
   tolerance?: object;
   min?: number;
   max?: number;
@@ -107,10 +108,10 @@ const hasLimit: KeywordRule = {
   check: ({ tolerance, min, max }: SignalLike) => (tolerance ?? min ?? max) !== undefined,
 };
 
-const onlyPodsCount: KeywordRule = {
-  rule: "!has(self.type) || self.type != 'Counter' || has(self.pods)",
-  message: 'type: Counter needs pods; in a query for Prometheus, use rate() or increase()',
-  check: (self: SignalLike) => self.type !== 'Counter' || self.pods !== undefined,
+const noCounterInQuery: KeywordRule = {
+  rule: "!has(self.type) || self.type != 'Counter' || has(self.pods) || has(self.member)",
+  message: 'type: Counter needs pods or member; in a query for Prometheus, use rate() or increase()',
+  check: (self: SignalLike) => self.type !== 'Counter' || (self.pods ?? self.member) !== undefined,
 };
 
 export const signal = object(
@@ -132,14 +133,14 @@ export const signal = object(
     prometheus: optional(prometheus),
     type: optional(
       oneOf(
-        'Counter: the value only grows, and its growth since the last report is checked. Restarts of pods do not matter.',
+        'Counter: the value only grows, and its growth since the last value is checked. Restarts of pods do not matter.',
         TYPES,
         { documentedDefault: FLEET_DEFAULTS.signalType },
       ),
     ),
     tolerance: optional(
       object(
-        'How much worse than before the update the value may be: the larger one of both. For a Counter, floor is the growth that is allowed.',
+        'How much worse than before the update the value may be: the larger one of both. Without a value before, it counts from 0. For a Counter, floor is the growth that is allowed.',
         {
           percent: optional(number('Percentage of the value before.')),
           floor: optional(number('An amount.')),
@@ -163,7 +164,7 @@ export const signal = object(
     rules: [
       exactlyOne(['pods', 'member', 'prometheus'], 'set exactly one of pods, member and prometheus'),
       hasLimit,
-      onlyPodsCount,
+      noCounterInQuery,
     ],
   },
 );

@@ -34,9 +34,19 @@ const member = object('One member.', {
     object('If it has a version that never completed: what it had before that one.', {
       baseline: levels('Its signals.'),
       exempt: optional(oneOf('Why the gate did not check it.', EXEMPTIONS)),
+      failedBefore: optional(boolean('Whether it had a failure.')),
+      render: optional(string('Its render, if that did not name its version.', 16)),
     }),
   ),
   failedBefore: optional(boolean('It has had a failure since before its update, which does not count.')),
+  mustRecover: optional(boolean('That failure is not from a completed version, so it has to go.')),
+  failedIn: optional(integer('The attempt in which it was last seen failing, if it has not passed since.')),
+  laterIn: optional(
+    integer('The attempt in which it has joined with a later version. That one does not update it.'),
+  ),
+  render: optional(
+    string('The start of the digest of its render before the update, if that did not name its version.', 16),
+  ),
   reference: levels('While it belongs to the control group: its signals when the rollout began.'),
   control: levels('How much the control group had changed when it was scheduled.'),
 });

@@ -1,13 +1,26 @@
+import { isDeepStrictEqual } from 'node:util';
+import { areReleases } from '../../api/fleet/memberKind.ts';
+import { FLEET_DEFAULTS } from '../../api/limits.ts';
+import { versionAt } from '../../engine/members/field.ts';
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import { RESOURCES } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
-import { hasRights, isSelected, keeperOf } from '../../engine/fleet/membership.ts';
+import { hasRights, isSelected, keeperOf, wantsPodsReplaced } from '../../engine/fleet/membership.ts';
 import { type PodField, podFieldOf } from '../../engine/reports/podFields.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { NAMESPACES } from '../../kube/resource.ts';
 import { listWatchOf } from '../../kube/watch/listWatch.ts';
 import { Reflector, type ReflectorFault } from '../../kube/watch/reflector.ts';
+
+/** What the reconcile of a Release needs to know about its Fleet. */
+export interface Membership {
+  version: string | undefined;
+  /** It is the version of its source, which the manifests need not name. */
+  isOfSource: boolean;
+  /** The Fleet is rolling it out. */
+  isUpdating: boolean;
+}
 
 /** All Fleets. Every shard knows them, because each asks the pods of its own Releases for their signals. */
 export class FleetCatalogue {
@@ -49,6 +62,39 @@ export class FleetCatalogue {
   podFieldsOf(release: Release): readonly PodField[] {
     const keeper = keeperOf(release, this.fleets.list().filter(hasRights), this.labelsOf);
     return keeper === undefined ? [] : this.#fieldsOf(keeper);
+  }
+
+  /** @returns undefined if no Fleet selects the Release */
+  membershipOf(release: Release): Membership | undefined {
+    const fleets = this.selecting(release);
+    const keeper = keeperOf(release, fleets.filter(hasRights), this.labelsOf);
+    // A new Fleet has no verdict on its rights yet.
+    const { versionPath = FLEET_DEFAULTS.versionPath } = (keeper ?? fleets[0])?.spec.members ?? {};
+    if (fleets.length === 0) return undefined;
+    const { version } = versionAt(release, versionPath);
+    const isUpdating = keeper !== undefined && wantsPodsReplaced(keeper, version);
+    return { version, isOfSource: versionPath.startsWith('/spec/source/'), isUpdating };
+  }
+
+  /** Calls `changed` with each Release that joins or leaves a Fleet. */
+  onMembership(releases: Reflector<Release>, changed: (release: Release) => void): void {
+    const report = (fleet: Fleet): void => {
+      if (!areReleases(fleet.spec.members)) return;
+      for (const release of releases.list()) if (isSelected(fleet, release, this.labelsOf)) changed(release);
+    };
+    this.fleets.addHandler({
+      onAdd: report,
+      onUpdate: (fleet, before) => {
+        if (!isDeepStrictEqual(fleet.spec.members, before.spec.members)) [fleet, before].forEach(report);
+      },
+      onDelete: report,
+    });
+    releases.addHandler({
+      onUpdate: (release, before) => {
+        if (isDeepStrictEqual(release.metadata.labels, before.metadata.labels)) return;
+        if (this.selecting(release).length !== this.selecting(before).length) changed(release);
+      },
+    });
   }
 
   readonly labelsOf = (namespace: string): Record<string, string> | undefined =>

@@ -53,7 +53,7 @@ export interface FleetsOptions extends ReleaseMembers {
 }
 
 /** What a tick knows about the members, and when they were read. */
-type Seen = Pick<Observation, 'members' | 'obstacle' | 'unanswered' | 'memberResource'> & {
+type Seen = Pick<Observation, 'members' | 'obstacle' | 'unanswered' | 'isAsking' | 'memberResource'> & {
   answersAgeMs?: number;
   askedMs?: number;
 };
@@ -272,6 +272,7 @@ export class Fleets {
       members: isSame ? before : own,
       obstacle: refusalOf(known) ?? conflictOf(fleet, taken),
       unanswered: values.unanswered,
+      isAsking: values.isAsking,
       answersAgeMs: this.#queries.ageMs(keyOf(fleet), askedMs),
       memberResource: areReleases(fleet.spec.members) ? undefined : source.resource.plural,
       askedMs,

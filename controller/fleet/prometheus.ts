@@ -19,6 +19,8 @@ interface QueryAnswer {
   status?: string;
   error?: string;
   warnings?: string[];
+  /** Of VictoriaMetrics. */
+  isPartial?: boolean;
   data?: unknown;
 }
 
@@ -70,7 +72,9 @@ function dataIn(status: number, answer: QueryAnswer): unknown {
   if (answer.status !== 'success')
     throw new Error(answer.error ?? `status ${status}, and the answer is not that of a Prometheus server`);
   // A store that is down leaves out series, whose members would count as having no errors.
-  const [warning] = answer.warnings ?? [];
+  if (answer.isPartial === true) throw new Error('the result is partial: a store has not answered');
+  // Prometheus 2 has its hints about the query among the warnings.
+  const warning = answer.warnings?.find((text) => !text.startsWith('PromQL info:'));
   if (warning !== undefined) throw new Error(`the result may be incomplete: ${warning}`);
   return answer.data;
 }

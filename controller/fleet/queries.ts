@@ -44,8 +44,13 @@ export class Queries {
    * The last results. Asks again if they are old; the Fleet is woken by the answer.
    * @param fleet key of the Fleet
    */
-  resultsOf(fleet: string, query: string, { server, join = {} }: Prometheus): Results | { why: string } {
-    const id = JSON.stringify([fleet, server, query, Object.keys(join)]);
+  resultsOf(
+    fleet: string,
+    query: string,
+    { server, join = {}, scope }: Prometheus,
+  ): Results | { why: string; isAsking: boolean } {
+    const labels = scope === 'Fleet' ? [] : Object.keys(join);
+    const id = JSON.stringify([fleet, server, query, labels]);
     const nowMs = performance.now();
     const asked = this.#asked.get(id) ?? {
       results: undefined,
@@ -57,9 +62,14 @@ export class Queries {
     asked.usedMs = nowMs;
     this.#asked.set(id, asked);
     if (!asked.isAsking && nowMs - asked.askedMs >= EVERY_MS)
-      void this.#ask(asked, { fleet, server, query, labels: Object.keys(join) });
+      void this.#ask(asked, { fleet, server, query, labels });
     const results = nowMs - asked.answeredMs <= VALID_MS ? asked.results : undefined;
-    return results ?? { why: asked.error ?? `Prometheus ${server} has not answered yet` };
+    return (
+      results ?? {
+        why: asked.error ?? `Prometheus ${server} has not answered yet`,
+        isAsking: asked.error === undefined,
+      }
+    );
   }
 
   /**
@@ -101,9 +111,12 @@ export class Queries {
       onAnswer(fleet);
     } catch (error) {
       const why = error instanceof Error ? error.message : String(error);
-      asked.error = `Prometheus ${server} does not answer: ${why.slice(0, 300)}`;
-      if (!this.#end.signal.aborted)
-        onError(fleet, `Prometheus ${server} does not answer \`${query}\`: ${why}`);
+      const what = `Prometheus ${server} ${error instanceof UnusableAnswer ? 'gives no usable answer' : 'does not answer'}`;
+      const isNews = asked.error === undefined;
+      asked.error = `${what}: ${why.slice(0, 300)}`;
+      if (this.#end.signal.aborted) return;
+      onError(fleet, `${what}${error instanceof UnusableAnswer ? ' to' : ''} \`${query}\`: ${why}`);
+      if (isNews) onAnswer(fleet);
     } finally {
       asked.isAsking = false;
     }
@@ -119,7 +132,9 @@ interface Sample {
   value: [number, string];
 }
 
-/** @throws Error if the result has no single value for each series */
+class UnusableAnswer extends Error {}
+
+/** @throws UnusableAnswer if the result has no single value for each series, or belongs to no member */
 function resultsIn(data: unknown, labels: readonly string[]): Results {
   const { resultType, result } = data as { resultType?: string; result?: unknown };
   const samples: Sample[] =
@@ -129,7 +144,14 @@ function resultsIn(data: unknown, labels: readonly string[]): Results {
         ? (result as Sample[])
         : [];
   if (resultType !== 'scalar' && resultType !== 'vector')
-    throw new Error(`the result is a ${resultType ?? 'nothing'}, but must be a vector or a scalar`);
+    throw new UnusableAnswer(`the result is a ${resultType ?? 'nothing'}, but must be a vector or a scalar`);
+  const missing = labels.find(
+    (label) => samples.length > 0 && samples.every(({ metric }) => !(label in metric)),
+  );
+  if (missing !== undefined) {
+    const others = Object.keys(samples[0]?.metric ?? {}).join(', ') || 'none';
+    throw new UnusableAnswer(`no series has the label ${missing} of join; the first one has: ${others}`);
+  }
   const series = Map.groupBy(samples, ({ metric }) => joinKey(labels.map((label) => metric[label] ?? '')));
   return new Map(
     [...series].map(([key, its]) => [

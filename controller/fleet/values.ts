@@ -16,6 +16,8 @@ export interface SignalValues {
   of: (object: KubeObject) => Values;
   /** Why a query that the gate needs has no recent answer. */
   unanswered: string | undefined;
+  /** Whether such a query has neither been answered nor failed yet. */
+  isAsking: boolean;
 }
 
 export function signalValues(
@@ -24,14 +26,16 @@ export function signalValues(
 ): SignalValues {
   const { namespace = '', name } = fleet.metadata;
   const signals = (fleet.spec.gate?.signals ?? []).filter(({ pods }) => pods === undefined);
-  const found: SignalValues = { of: () => NONE, unanswered: undefined };
+  const found: SignalValues = { of: () => NONE, unanswered: undefined, isAsking: false };
   if (signals.length === 0) return found;
   const evaluate = (text: string, object: KubeObject) => expressions.evaluate(text, object, namespace);
   /** The series of a member; undefined if they are not known. */
   const joined = (signal: FleetSignal, query: string, prometheus: Prometheus) => {
     const results = queries.resultsOf(`${namespace}/${name}`, query, prometheus);
-    if ('why' in results && signal.onBreach !== 'Observe')
+    if ('why' in results && signal.onBreach !== 'Observe') {
       found.unanswered ??= `${signal.name}: ${results.why}`;
+      found.isAsking ||= results.isAsking;
+    }
     const { join = {}, scope } = prometheus;
     const all = 'why' in results ? undefined : [...results.values()].flat();
     return (object: KubeObject): readonly number[] | undefined => {

@@ -2,7 +2,8 @@ import pLimit from 'p-limit';
 import { FLEET_ATTEMPT } from '../../api/annotations.ts';
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import { type ConvoyKind, FIELD_MANAGER, FLEET_MANAGER, RESOURCES } from '../../api/group.ts';
-import type { KubeObject } from '../../api/object.ts';
+import { keyOf, type KubeObject } from '../../api/object.ts';
+import { deleteStuckPods, notReplacedText } from '../../apply/pods.ts';
 import type { Member } from '../../engine/fleet/member.ts';
 import type { Write } from '../../engine/fleet/situation.ts';
 import type { KubeClient } from '../../kube/client.ts';
@@ -62,11 +63,28 @@ export async function makeWrites(writes: readonly Write[], options: WriterOption
       }
     },
   );
+  await limit.map(
+    writes.filter((write) => write.do === 'replacePods'),
+    ({ member }) => replacePods(member, options),
+  );
   for (const write of writes) {
     if (write.do === 'event') record(write, options);
-    else if (write.do !== 'updateMember') await writeOwn(write, options);
+    else if ('object' in write) await writeOwn(write, options);
   }
   return refusals;
+}
+
+async function replacePods({ key }: Member, options: WriterOptions): Promise<void> {
+  const set = options.source.get(key);
+  if (set === undefined) return;
+  try {
+    for (const message of await deleteStuckPods(options.members, set))
+      record({ do: 'event', type: 'Normal', reason: 'PodReplaced', message }, options);
+  } catch (error) {
+    if (!(error instanceof ApiError)) throw error;
+    const message = notReplacedText(keyOf(set), error);
+    record({ do: 'event', type: 'Warning', reason: 'PodNotReplaced', message }, options);
+  }
 }
 
 function record(

@@ -66,6 +66,11 @@ export class ReleaseObjects {
     return this.#source.find(key)?.difference;
   }
 
+  /** What a workload says about its pods; undefined for other objects, and until it is seen. */
+  podsOf(key: ObjectKey): TrackedObject['pods'] {
+    return this.#source.find(key)?.pods;
+  }
+
   /** The state of a Job, and whether the last apply sent this body. */
   jobOf(key: ObjectKey, digest: string): { exists: boolean; wasSent: boolean; ended: JobEnd | undefined } {
     const tracked = this.#source.find(key);

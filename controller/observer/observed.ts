@@ -6,6 +6,7 @@ import { assess, type OwnRule } from '../../engine/health/assess.ts';
 import type { Assessment } from '../../engine/health/assessment.ts';
 import type { KindFacts } from '../../engine/health/subject.ts';
 import { type JobEnd, jobEndOf } from '../../engine/health/workloads.ts';
+import { type WorkloadPods, workloadPodsOf } from '../../engine/members/pods.ts';
 import { assessWithin, type Share } from './ruleBudget.ts';
 
 /** The health of an object, and the rule that decided it; undefined if the rules for its kind did. */
@@ -20,6 +21,8 @@ export interface Observed extends KubeObject, Judgement {
   own?: ReadonlyMap<string, Judgement>;
   /** How a Job ended; undefined while it runs, and for other kinds. */
   ended: JobEnd | undefined;
+  /** Undefined unless it is a workload. */
+  pods: WorkloadPods | undefined;
   /** Fingerprint of the fields that Convoy applied, and of the Release that owns them. */
   mark: string;
   /** `namespace/name` of the Release in its labels; '' if it has none. */
@@ -69,6 +72,7 @@ export function observe(object: KubeObject, judging: Judging): Observed {
     judgedBy: undefined,
     ...(judges.length === 0 ? {} : { own: judgeByRules(object, judging) }),
     ended: jobEndOf(object),
+    pods: workloadPodsOf(object),
     mark: markOf(object),
     owner,
     editor: lastOtherManager(object, FIELD_MANAGER),
@@ -108,5 +112,5 @@ const NOT_READABLE: Assessment = {
 
 /** What a Release learns of an object that its ServiceAccount may not read: only whether the applied fields are unchanged. */
 export function withoutContent(observed: Observed): Observed {
-  return { ...observed, assessment: NOT_READABLE, editor: '', edited: '' };
+  return { ...observed, assessment: NOT_READABLE, pods: undefined, editor: '', edited: '' };
 }

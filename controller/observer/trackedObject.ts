@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { HealthState } from '../../api/healthRules.ts';
 import type { ObjectKey } from '../../api/object.ts';
 import type { OwnRule } from '../../engine/health/assess.ts';
@@ -35,6 +36,7 @@ interface Seen {
   mark: string;
   isGone: boolean;
   isEnding?: boolean;
+  pods?: Observed['pods'];
 }
 
 /**
@@ -128,6 +130,10 @@ export class TrackedObject {
   /** How a Job ended; kept after the Job is deleted. */
   get ended(): JobEnd | undefined {
     return this.#ended;
+  }
+
+  get pods(): Observed['pods'] {
+    return this.#seen?.pods;
   }
 
   /** True if it existed when it was last seen. */
@@ -290,13 +296,16 @@ export class TrackedObject {
   /** Like `seen`, but also updates the health of an unchanged object: it may depend on the time and on rules. */
   reassessed(observed: Observed, now: number): ObjectChange | undefined {
     if (this.#isStale(observed.metadata.resourceVersion ?? '')) return undefined;
+    const hasOtherPods = !isDeepStrictEqual(this.pods, observed.pods);
     this.#seen = seenOf(observed);
     this.#editor = observed.editor;
     this.#edited = observed.edited;
     this.#owner = observed.owner;
     this.#ended = observed.ended;
     this.#judgedBy = observed.judgedBy;
-    return this.#changeToReport(this.#setHealth(observed.assessment, now));
+    return this.#changeToReport(
+      this.#setHealth(observed.assessment, now) ?? (hasOtherPods ? 'message' : undefined),
+    );
   }
 
   /**
@@ -390,9 +399,9 @@ export class TrackedObject {
   }
 }
 
-function seenOf({ metadata, mark }: Observed): Seen {
+function seenOf({ metadata, mark, pods }: Observed): Seen {
   const { uid = '', resourceVersion = '', deletionTimestamp } = metadata;
-  return { uid, resourceVersion, mark, isGone: false, isEnding: deletionTimestamp !== undefined };
+  return { uid, resourceVersion, mark, pods, isGone: false, isEnding: deletionTimestamp !== undefined };
 }
 
 function versionOf({ isGone, resourceVersion }: Seen): string {

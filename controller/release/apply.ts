@@ -56,7 +56,9 @@ export async function applyRender(
     if (!isRollback && result.stoppedAt !== undefined) found = { ...found, stoppedAt: result.stoppedAt };
     if (stop === undefined) {
       found = { ...found, applied: { render, by: isRollback ? 'Rollback' : 'Sync', plan } };
-      if (isRollback || run.release.spec.pin !== undefined) await replaceStuckPods(run, current, healthOf);
+      const isByFleet = run.services.fleets.membershipOf(run.release)?.isUpdating === true;
+      if (isRollback || isByFleet || run.release.spec.pin !== undefined)
+        await replaceStuckPods(run, current, healthOf);
       stop = await pruneInTime(run, current, gates);
     } else if (isRollback && stop.reason === 'ApplyFailed') {
       await finishAround(run, current, stop, healthOf);

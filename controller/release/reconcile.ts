@@ -24,6 +24,7 @@ import { runJobsAgain } from './renderJobs.ts';
 import { announce, warnOfRender } from './events.ts';
 import { earlier, type Found } from './found.ts';
 import { healthReader, isAssessed, rolloutHealth } from './health.ts';
+import { inFleet } from './inFleet.ts';
 import { isWhollyApplied } from './listing.ts';
 import { migrate } from './migrate.ts';
 import { collectRenders, loadPinned, planRender, renderSource, type WantedRender } from './render.ts';
@@ -126,7 +127,8 @@ async function applyRelease(run: ReleaseRun, request: SyncRequest | undefined): 
     const inventory = await store.read();
     const judged = await judgePods(run, { plan, rendered, revision, store, inventory });
     found = { ...found, hasPods: workloadsOf(plan).length > 0 };
-    const done = await rollOut(judged.run, judged.current, found, request);
+    const rolledOut = await rollOut(judged.run, judged.current, found, request);
+    const done = { ...rolledOut, ...inFleet(judged.run, judged.current, rolledOut) };
     // An outage of the source does not keep the last revision from being applied.
     return problem === undefined || done.stop !== undefined ? done : { ...done, stop: problem };
   } catch (error) {

@@ -1,10 +1,8 @@
-import { describe, keyOf, type ObjectKey } from '../../api/object.ts';
-import { podsOf } from '../../apply/pods.ts';
+import type { ObjectKey } from '../../api/object.ts';
+import { deleteStuckPods, notReplacedText } from '../../apply/pods.ts';
 import { objectsOfPlan } from '../../engine/plan/plan.ts';
-import { stuckPods } from '../../engine/pods/stuckPods.ts';
 import type { HealthOf } from '../../engine/status/renderHealth.ts';
 import { findLive } from '../../kube/find.ts';
-import { PODS } from '../../kube/resource.ts';
 import { ApiError } from '../../kube/transport/errors.ts';
 import { report } from '../run/report.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
@@ -21,7 +19,7 @@ export async function replaceStuckPods(
     if (key.group !== 'apps' || key.kind !== 'StatefulSet' || healthOf(key)?.state === 'Healthy') continue;
     await replacePodsOf(run, key).catch((error: unknown) => {
       if (!(error instanceof ApiError)) throw error;
-      const message = `${describe(key)}: its pods cannot be replaced: ${error.serverMessage} – delete the one that is not ready`;
+      const message = notReplacedText(key, error);
       report(services, release, { type: 'Warning', reason: 'PodNotReplaced', action: 'RollOut', message });
     });
   }
@@ -32,13 +30,6 @@ async function replacePodsOf({ services, release, signal }: ReleaseRun, key: Obj
   const resource = await discovery.resourceFor(key.group, key.kind);
   const set = resource && (await findLive(client, resource, key, { signal }));
   if (set === undefined) return;
-  for (const pod of stuckPods(set, (await podsOf(client, key))?.pods ?? [])) {
-    await client.delete(PODS, pod.metadata, {
-      uid: pod.metadata.uid ?? '',
-      propagationPolicy: 'Background',
-      signal,
-    });
-    const message = `${describe(keyOf(pod))} is deleted: it has the abandoned revision and is not ready, so Kubernetes would not replace it`;
+  for (const message of await deleteStuckPods(client, set, signal))
     report(services, release, { type: 'Normal', reason: 'PodReplaced', action: 'RollOut', message });
-  }
 }

@@ -7,6 +7,7 @@ import type { ReflectorFault } from '../../kube/watch/reflector.ts';
 import type { Log } from '../base/log.ts';
 import type { Metrics } from '../base/metrics.ts';
 import type { Wakeups } from '../base/wakeups.ts';
+import type { FleetCatalogue } from '../fleet/catalogue.ts';
 import type { RuleCatalogue } from '../health/ruleCatalogue.ts';
 import type { ClusterWaves } from '../observer/clusterWaves.ts';
 import type { HookJobs } from '../observer/hookJobs.ts';
@@ -47,6 +48,7 @@ export interface Services {
   observer: Observer;
   inventories: KnownInventories;
   rules: RuleCatalogue;
+  fleets: Pick<FleetCatalogue, 'membershipOf' | 'hasSynced'>;
   clusterWaves: ClusterWaves;
   dependents: Dependents;
   heirs: Heirs;

@@ -5,6 +5,7 @@ import { compileExpression } from '../cel/evaluate.ts';
 import { ExpressionError } from '../cel/parse.ts';
 import { type Review, reviewSchema } from './review.ts';
 import { problemsOf } from './selectors.ts';
+import { idleSettings } from './fleetWarnings.ts';
 import { fleetProblems } from './fleetProblems.ts';
 
 /** Reviews a Fleet, see reviewObject. */
@@ -30,7 +31,7 @@ export async function reviewFleet(object: KubeObject): Promise<Review> {
       ...problemsOf(selectors),
       ...expressionProblems(spec),
     ],
-    warnings,
+    warnings: [...warnings, ...idleSettings(spec)],
   };
 }
 
@@ -78,8 +79,8 @@ export async function reviewFleetAction(object: KubeObject): Promise<Review> {
   const { problems, warnings } = await reviewSchema(object);
   const { verb } = (object as Partial<FleetAction>).spec ?? {};
   const own =
-    verb === 'Edit'
-      ? ['spec.verb: Edit is written only by the controller: change the spec of the Fleet']
+    verb === 'Edit' || verb === 'Join'
+      ? [`spec.verb: ${verb} is written only by the controller: change the spec of the Fleet`]
       : [];
   return { problems: [...problems, ...own], warnings };
 }

@@ -12,6 +12,9 @@ import { declaredVersion, declaresAnother } from './edits.ts';
 import { numberOf } from './start.ts';
 import { countsOf } from './summary.ts';
 import { canaryOf, isProven, resumedCanary } from './canary.ts';
+import { beginning, divergedIn } from './converged.ts';
+import { stopped } from './healthyTime.ts';
+import { firstUnapproved, unapprovedWaves } from './holds.ts';
 import { closureAt } from '../time/windows.ts';
 
 /** What a verb does: the writes of one object, or the result if there is nothing to write. */
@@ -46,8 +49,8 @@ export function carryOut(situation: Situation): Write[] | undefined {
     : [result(situation, action, 'Refused', effect.refused)];
 }
 
-function doneText({ metadata, status = {} }: FleetRollout): string {
-  return `${metadata.name} is ${status.state ?? 'Running'}, attempt ${status.attempt ?? 1}`;
+function doneText({ metadata, spec, status = {} }: FleetRollout): string {
+  return `${metadata.name}, the rollout of ${spec.version}, is ${status.state ?? 'Running'}, attempt ${status.attempt ?? 1}`;
 }
 
 const EXPIRES_MS = 10 * 60_000;
@@ -139,7 +142,7 @@ const VERBS: Readonly<Record<FleetAction['spec']['verb'], Verb>> = {
     const { version = '' } = action.spec;
     const { fleet } = situation;
     const current = currentRollout(situation);
-    if (version === fleet.status?.version && current !== undefined && !needsAgain(current)) {
+    if (version === fleet.status?.version && current !== undefined && !needsAgain(situation, current)) {
       if (action.spec.expedite === true && isActive(current)) return VERBS.Expedite(situation, action);
       return { done: `${version} was already the wanted version; its rollout is unchanged` };
     }
@@ -165,12 +168,30 @@ const VERBS: Readonly<Record<FleetAction['spec']['verb'], Verb>> = {
       : want(situation, action, version);
   },
 
-  Approve: onRollout(({ spec, status = {} }, action) => {
-    const { approved = [] } = status;
-    const open = spec.waves.flatMap(({ number, approval }) =>
-      approval && !approved.includes(number) ? [number] : [],
-    );
-    const { wave = status.wave ?? 0 } = action.spec;
+  Join: (situation, action) => {
+    const { fleet } = situation;
+    const last = currentRollout(situation);
+    if (
+      last === undefined ||
+      last.metadata.name !== action.spec.rollout ||
+      last.status?.state !== 'Completed'
+    )
+      return { refused: 'another rollout has begun' };
+    const change = {
+      ...completedVersions(fleet, last),
+      rollout: nextName(situation),
+      conditions: beginning(situation, last.spec.version),
+    };
+    return { writes: [fleetStatus(situation, action, change, fleet.spec.mode ?? FLEET_DEFAULTS.mode)] };
+  },
+
+  Approve: onRollout((rollout, action, situation) => {
+    const { spec, status: { approved = [], wave: current = 0 } = {} } = rollout;
+    const { version = spec.version, wave = Math.min(current, firstUnapproved(situation, rollout)) } =
+      action.spec;
+    if (version !== spec.version)
+      return { refused: `the approval is for ${version}, but ${spec.version} is being rolled out` };
+    const open = unapprovedWaves(situation, rollout);
     if (open.includes(wave)) return { approved: [...approved, wave] };
     const others = open.length === 0 ? 'no wave does' : `these waves do: ${open.join(', ')}`;
     return { refused: `wave ${wave} does not wait for an approval; ${others}` };
@@ -202,9 +223,11 @@ function resumed(rollout: FleetRollout, { updates }: Situation): StatusChange {
 }
 
 /** True if setting the same version again starts a new rollout. */
-function needsAgain({ status = {} }: FleetRollout): boolean {
+function needsAgain(situation: Situation, rollout: FleetRollout): boolean {
+  const { status = {} } = rollout;
   return (
     status.state === 'Aborted' ||
+    (status.state === 'Completed' && divergedIn(situation, rollout).length > 0) ||
     (status.waves ?? []).some(
       ({ failed, unreachable = 0 }) => status.state === 'Completed' && failed + unreachable > 0,
     )
@@ -232,7 +255,8 @@ function want(situation: Situation, action: FleetAction, version: string): Effec
       : { declared, version, action: action.metadata.name, since: timestamp(situation.now) };
   const change = {
     ...completed,
-    ...{ version, mode, hold, rollout: nextName(situation) },
+    ...stopped({ ...fleet.status, ...completed }, situation.now, version),
+    ...{ version, mode, hold, rollout: nextName(situation), conditions: beginning(situation, version) },
     // The counts are of the wanted version.
     ...(fleet.status?.members !== undefined && countsOf(situation.members, version)),
   };

@@ -15,7 +15,7 @@ const MIN_CONTROL = 20;
 
 /** The signals that are compared with their level before the update. */
 function levelled(signals: readonly Signal[]): Signal[] {
-  return signals.filter(({ tolerance, inReport }) => tolerance !== undefined && inReport === undefined);
+  return signals.filter(({ tolerance, isCounter }) => tolerance !== undefined && isCounter !== true);
 }
 
 /** Remembers the levels of each member for `gate.baseline.window`, as long as it runs the same version. */
@@ -60,10 +60,22 @@ export function keptOf(
   const isOnCompleted = [member.version, member.running].every(
     (one) => one === undefined || completed.includes(one),
   );
-  if (record === undefined || isOnCompleted) return undefined;
+  // Pods of that version may be left, and one that was created again has lost what it had.
+  const isClear = isOnCompleted && member.pods !== 'Old' && record?.uid === member.uid;
+  if (record === undefined || isClear) return undefined;
   if (record.state === 'Waiting' || rollout.spec.completedBefore) return record.kept;
-  const { baseline, exempt } = record;
-  return { ...(baseline !== undefined && { baseline }), ...(exempt !== undefined && { exempt }) };
+  return beforeUpdate(record);
+}
+
+/** What a member had before its update. */
+export function beforeUpdate(record: FleetWaveMember): NonNullable<FleetWaveMember['kept']> {
+  const { baseline, exempt, failedBefore, mustRecover, render } = record;
+  return {
+    ...(baseline !== undefined && { baseline }),
+    ...(exempt !== undefined && { exempt }),
+    ...(failedBefore === true && mustRecover !== true && { failedBefore }),
+    ...(render !== undefined && { render }),
+  };
 }
 
 function hasControl({ gate }: FleetSpec): boolean {
@@ -117,7 +129,7 @@ export function controlOf(
   return control;
 }
 
-function medianOf(values: readonly number[]): number {
+export function medianOf(values: readonly number[]): number {
   const sorted = values.toSorted((a, b) => a - b);
   const middle = (sorted.length - 1) / 2;
   return ((sorted[Math.floor(middle)] ?? 0) + (sorted[Math.ceil(middle)] ?? 0)) / 2;

@@ -2,7 +2,6 @@ import type { FleetRollout, FleetRolloutStatus } from '../../api/fleet/rollout.t
 import { MAX_WITNESSES } from '../../api/limits.ts';
 import type { Gate } from './gate.ts';
 import { runs } from './member.ts';
-import type { Gating } from './signals.ts';
 import { isLive, type LiveUpdate, type Update } from './updates.ts';
 
 // The rule of the canary (docs/fleet.md, "The canary"): a member that was healthy gets a version that the Fleet never completed only
@@ -56,12 +55,10 @@ export function candidatesOf(live: readonly LiveUpdate[], rollout: FleetRollout)
 /** The candidates that run the version and pass the gate at this moment. Those with traffic come first. */
 export function witnessesOf(
   candidates: readonly LiveUpdate[],
-  { rollout, gate, gating }: { rollout: FleetRollout; gate: Gate; gating: Gating },
+  { rollout, gate }: { rollout: FleetRollout; gate: Gate },
 ): LiveUpdate[] {
   return candidates
-    .filter(
-      (update) => gate.passing.has(update.record.uid) && doubtAbout(update, rollout, gating) === undefined,
-    )
+    .filter((update) => gate.passing.has(update.record.uid) && doubtAbout(update, rollout) === undefined)
     .sort((a, b) => a.member.idle.size - b.member.idle.size);
 }
 
@@ -71,20 +68,10 @@ export function uidsOf(witnesses: readonly LiveUpdate[]): string[] {
 }
 
 /** Why a member proves nothing, even if it passes the gate. */
-export function doubtAbout(
-  { record, member }: LiveUpdate,
-  { spec }: FleetRollout,
-  { signals }: Gating,
-): string | undefined {
+export function doubtAbout({ record, member }: LiveUpdate, { spec }: FleetRollout): string | undefined {
   if (!member.isReachable) return 'its Cluster does not answer';
   if (record.state === 'Failed' || member.failure !== undefined) return 'its update has failed';
   if (!runs(member, spec.version)) return `it does not run ${spec.version}`;
   if (member.isEmpty) return 'it has no pods';
-  const isCompared = signals.some(
-    ({ isOwn, tolerance, inReport, onBreach }) =>
-      isOwn === true && tolerance !== undefined && inReport === undefined && onBreach !== 'Observe',
-  );
-  return isCompared && record.baseline === undefined && record.exempt === undefined
-    ? 'its signals from before the version are not known: resume with --accept-levels if they are normal'
-    : undefined;
+  return member.pods === undefined ? undefined : 'its pods are not those of its render';
 }

@@ -30,16 +30,21 @@ export function recordEdit({ fleet, actions }: Situation): Write[] | undefined {
 function editOf(fleet: Fleet, name: string): FleetAction {
   const { metadata, spec } = fleet;
   const { [EDITED_BY]: actor, [EDIT_REASON]: reason = '' } = metadata.annotations ?? {};
+  return ownAction(fleet, name, {
+    verb: 'Edit',
+    reason: reason.slice(0, MAX_REASON) || 'edited',
+    ...(actor !== undefined && { actor: actor.slice(0, MAX_ACTOR) }),
+    ...(spec.version !== undefined && { version: spec.version }),
+  });
+}
+
+/** An action that the controller creates. */
+export function ownAction(fleet: Fleet, name: string, spec: Omit<FleetAction['spec'], 'fleet'>): FleetAction {
+  const { metadata } = fleet;
   return {
     apiVersion: API_VERSION,
     kind: 'FleetAction',
     metadata: { name, namespace: metadata.namespace ?? '', ownerReferences: [ownedBy(fleet)] },
-    spec: {
-      fleet: metadata.name,
-      verb: 'Edit',
-      reason: reason.slice(0, MAX_REASON) || 'edited',
-      ...(actor !== undefined && { actor: actor.slice(0, MAX_ACTOR) }),
-      ...(spec.version !== undefined && { version: spec.version }),
-    },
+    spec: { fleet: metadata.name, ...spec },
   };
 }

@@ -3,13 +3,14 @@ import type { FleetRollout } from '../../api/fleet/rollout.ts';
 import { FLEET_DEFAULTS } from '../../api/limits.ts';
 import { allowed, isAway } from './budget.ts';
 import type { Memory } from './memory.ts';
-import { type Baseline, judge, type Verdict } from './judge.ts';
+import { type Baseline, fixedBreach, judge, type Verdict } from './judge.ts';
+import { lacks } from './member.ts';
 import type { Gating } from './signals.ts';
 import { isLive, type LiveUpdate, type Update } from './updates.ts';
 
 /** What the gate says about the members that were updated so far. */
 export interface Gate {
-  /** All updates; those whose members pass for the first time are marked. */
+  /** All updates; the records say which members have passed, and which fail. */
   updates: readonly Update[];
   /** False if too many fail for the soak to go on. */
   isPassed: boolean;
@@ -48,7 +49,9 @@ function isGated({ record }: Update, { spec }: FleetRollout): boolean {
 /** True if nothing is left to do for the member, unless it fails later. */
 export function isFinished(update: Update, rollout: FleetRollout): boolean {
   const { state, passed } = update.record;
-  return state === 'Converged' && (passed === true || !isGated(update, rollout));
+  return (
+    state === 'Converged' && (passed === true || !isGated(update, rollout) || update.member?.isEmpty === true)
+  );
 }
 
 /**
@@ -60,28 +63,33 @@ export function judgeUpdates(updates: readonly Update[], rollout: FleetRollout, 
   const passing = new Set<string>();
   const verdicts = { passing: 0, failing: 0, unmeasured: 0, exempt: 0 };
   const failing: Failing[] = [];
-  const passedFirst = new Set<Update>();
+  const marked = new Map<Update, Update['record']>();
   for (const update of updates) {
-    if (update.record.state !== 'Converged' || !isLive(update) || isAway(update)) continue;
-    const verdict = verdictOf(update, judging);
+    if (update.record.state === 'Waiting' || !isLive(update) || isAway(update) || update.member.isEmpty)
+      continue;
+    const verdict = update.record.state === 'Converged' ? verdictOf(update, rollout, judging) : undefined;
+    const record = markedBy(verdict, update, rollout, judging.gating);
+    if (record !== update.record) marked.set(update, record);
+    if (verdict === undefined) continue;
+    const counts = isGated(update, rollout) || lacksVersion(verdict);
     if (verdict.is === 'passing' && update.wave === canaryWave) passing.add(update.record.uid);
-    if (verdict.is === 'passing' && update.record.passed !== true) passedFirst.add(update);
-    verdicts[isGated(update, rollout) ? verdict.is : 'exempt'] += 1;
-    if (verdict.is !== 'passing' && isGated(update, rollout)) failing.push({ update, verdict });
+    verdicts[counts ? verdict.is : 'exempt'] += 1;
+    if (verdict.is !== 'passing' && counts) failing.push({ update, verdict });
   }
   const gated = verdicts.passing + verdicts.failing + verdicts.unmeasured;
   const maxFailing = allowed(spec.gate?.maxFailing ?? FLEET_DEFAULTS.maxFailing, gated, 'down');
-  const counted = failing.filter(({ update }) => update.record.passed === true);
+  const counted = failing.filter(({ update }) => isFinished(update, rollout));
   const critical = failing.filter(
     ({ verdict }) => verdict.is === 'failing' && verdict.signal.onBreach === 'Pause',
   );
   return {
     updates:
-      passedFirst.size === 0
+      marked.size === 0
         ? updates
-        : updates.map((update) =>
-            passedFirst.has(update) ? { ...update, record: { ...update.record, passed: true } } : update,
-          ),
+        : updates.map((update) => {
+            const record = marked.get(update);
+            return record === undefined ? update : { ...update, record };
+          }),
     isPassed: counted.length <= maxFailing,
     failing,
     passing,
@@ -90,11 +98,45 @@ export function judgeUpdates(updates: readonly Update[], rollout: FleetRollout, 
   };
 }
 
-function verdictOf({ record, member }: LiveUpdate, { gating, memory, control }: Judging): Verdict {
-  const { report, reportBefore } = memory.get(member.key) ?? {};
+function lacksVersion(verdict: Verdict): boolean {
+  return verdict.is === 'unmeasured' && verdict.lacks === 'version';
+}
+
+/** Remembers that a member fails, since it may be gone at the next tick. @param verdict undefined until it runs the version */
+function markedBy(
+  verdict: Verdict | undefined,
+  update: LiveUpdate,
+  rollout: FleetRollout,
+  { signals }: Gating,
+): Update['record'] {
+  const { record, member } = update;
+  const { failedIn, ...clear } = record;
+  if (verdict?.is === 'passing')
+    return record.passed === true && failedIn === undefined ? record : { ...clear, passed: true };
+  const { state, attempt = 1, mode } = rollout.status ?? {};
+  const isJudged = state === 'Running' && mode !== 'Expedited' && !rollout.spec.completedBefore;
+  if (failedIn === attempt || !isJudged || record.exempt !== undefined) return record;
+  const isFailing =
+    verdict !== undefined ||
+    (record.attempt === attempt &&
+      member.version === rollout.spec.version &&
+      (record.state === 'Failed' ||
+        member.failure !== undefined ||
+        fixedBreach(member, signals) !== undefined));
+  return isFailing ? { ...record, failedIn: attempt } : record;
+}
+
+function verdictOf(
+  { record, member }: LiveUpdate,
+  { spec }: FleetRollout,
+  { gating, memory, control }: Judging,
+): Verdict {
+  if (lacks(member, spec.version)) return { is: 'unmeasured', signal: 'version', lacks: 'version' };
+  const { report, reportBefore, grown } = memory.get(member.key) ?? {};
   const { baseline, passed } = record;
   const before = reportBefore ?? (passed === true ? report : undefined);
-  return judge(member, { ...gating, baseline, before, drift: control && driftOf(control, record, gating) });
+  const drift = control && driftOf(control, record, gating);
+  return judge(member, { ...gating, baseline, before, counted: grown?.from, drift });
 }
 
 /** What the control group had changed before the member was scheduled is in its baseline already. */

@@ -1,16 +1,20 @@
-import { parseDuration } from '../../api/duration.ts';
 import type { FleetRollout } from '../../api/fleet/rollout.ts';
 import { timestamp } from '../status/conditions.ts';
-import { promotionOf } from './promotion.ts';
+import { runs } from './member.ts';
+import { requirementOf } from './requires.ts';
 import type { Situation } from './situation.ts';
+import { isDue, isLive } from './updates.ts';
 import { closureAt } from '../time/windows.ts';
+import { wantedWaveOf } from './waves.ts';
 
 /** Why members are not updated although the gate would allow it. This time counts toward no deadline (docs/fleet-pacing.md, "When and where a Fleet updates"). */
 export interface Hold {
-  for: 'Requirement' | 'Approval' | 'Window';
+  for: 'Requirement' | 'Approval' | 'Window' | 'Pods';
   message: string;
   /** When it ends by itself. */
   until?: string;
+  /** It never will. */
+  isFinal?: boolean;
 }
 
 /** What keeps the members of a wave from being scheduled. */
@@ -20,62 +24,46 @@ export function holdOf(situation: Situation, rollout: FleetRollout, wave: number
   );
 }
 
-/** The first wave with members that waits for an approval; Infinity if there is none. Going back at once needs none. */
-export function firstUnapproved({ updates }: Situation, { spec, status = {} }: FleetRollout): number {
-  if (spec.completedBefore && status.mode === 'Expedited') return Infinity;
-  const { approved = [], wave = 0 } = status;
-  const first = spec.waves.find(
-    ({ number, approval }) =>
-      approval !== undefined &&
-      number >= wave &&
-      !approved.includes(number) &&
-      updates.some((one) => one.wave === number),
+/** The waves that need an approval and have none. One that is added to the Fleet counts at once, and one that is removed stays. */
+export function unapprovedWaves(
+  { fleet }: Pick<Situation, 'fleet'>,
+  { spec, status }: FleetRollout,
+): number[] {
+  return spec.waves.flatMap(
+    ({ number, approval = wantedWaveOf(fleet.spec, number, spec.waves.length)?.approval }) =>
+      approval === undefined || status?.approved?.includes(number) === true ? [] : [number],
   );
-  return first?.number ?? Infinity;
+}
+
+/** The first wave with members to update that waits for an approval; Infinity if there is none. Going back at once needs none. */
+export function firstUnapproved(situation: Situation, rollout: FleetRollout): number {
+  const { spec, status = {} } = rollout;
+  if (spec.completedBefore && status.mode === 'Expedited' && spec.joining !== true) return Infinity;
+  const first = unapprovedWaves(situation, rollout).find((wave) =>
+    situation.updates.some(
+      (one) =>
+        one.wave === wave &&
+        isLive(one) &&
+        isDue(one.record, status.attempt ?? 1) &&
+        !(spec.completedBefore && runs(one.member, spec.version)),
+    ),
+  );
+  return first ?? Infinity;
 }
 
 function approvalOf(situation: Situation, rollout: FleetRollout, wave: number): Hold | undefined {
   const first = firstUnapproved(situation, rollout);
   if (first > wave) return undefined;
   const { name, namespace = '' } = situation.fleet.metadata;
-  const command = `kubectl convoy fleet approve ${name} --wave ${first} -n ${namespace} --reason "…"`;
+  const command = `kubectl convoy fleet approve ${name} --version ${rollout.spec.version} --wave ${first} -n ${namespace} --reason "…"`;
   return { for: 'Approval', message: `wave ${first} needs an approval: ${command}` };
 }
 
-function windowOf({ fleet, now }: Situation, { status }: FleetRollout): Hold | undefined {
+export function windowOf({ fleet, now }: Situation, { status }: FleetRollout): Hold | undefined {
   const closure = status?.bypassesWindows === true ? undefined : closureAt(fleet.spec.windows, now.getTime());
   if (closure === undefined) return undefined;
   const { why, until } = closure;
   return until === undefined
     ? { for: 'Window', message: `${why}, and no opening is in sight: change spec.windows` }
     : { for: 'Window', message: why, until: timestamp(new Date(until)) };
-}
-
-/** Holds only the first update of a version that is new to the Fleet. */
-function requirementOf(
-  { fleet, others, updates, now }: Situation,
-  { spec, status }: FleetRollout,
-): Hold | undefined {
-  const { requires = [] } = fleet.spec;
-  if (requires.length === 0 || spec.completedBefore || status?.canary?.skippedBy !== undefined)
-    return undefined;
-  if (updates.some(({ record }) => record.attempt !== undefined)) return undefined;
-  for (const { fleet: name = '', completedFor } of requires) {
-    const other = others?.get(name);
-    const start = `Fleet ${name} must have completed ${spec.version}`;
-    const promotion =
-      other === undefined
-        ? ({ is: 'waiting', why: 'it does not exist' } as const)
-        : promotionOf(other, spec.version);
-    if (promotion.is !== 'passed') return { for: 'Requirement', message: `${start}: ${promotion.why}` };
-    const until =
-      Date.parse(promotion.rollout.status?.endedAt ?? '') + (parseDuration(completedFor ?? '0s') ?? 0);
-    if (now.getTime() < until)
-      return {
-        for: 'Requirement',
-        message: `${start} for ${completedFor ?? '0s'}`,
-        until: timestamp(new Date(until)),
-      };
-  }
-  return undefined;
 }

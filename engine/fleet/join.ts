@@ -1,51 +1,81 @@
-import type { FleetWave } from '../../api/fleet/wave.ts';
+import type { FleetRollout } from '../../api/fleet/rollout.ts';
+import type { FleetWaveMember } from '../../api/fleet/wave.ts';
 import { MEMBERS_PER_SHARD } from '../../api/limits.ts';
-import type { Member } from './member.ts';
+import { isNew, lacks, type Member } from './member.ts';
 import { currentRollout, isActive, type Situation, type Write } from './situation.ts';
-import { newRecord, partsWith } from './start.ts';
+import { partsWith, recorderOf, updatesByKey } from './records.ts';
 import { Versions } from './versions.ts';
 import { canaryOf, isProven } from './canary.ts';
 import { isLive } from './updates.ts';
+import { selectingWaveOf } from './waves.ts';
 
 /**
- * Adds members that were created during a rollout to the wave of their account, if that has not started or is a canary without members. Those of new accounts join the
- * last wave.
+ * Adds members that have joined during a rollout to the wave of their account. Those of new accounts join the last wave. A wave that is
+ * under way takes them only when it has completed, or it might never (docs/fleet-members.md, "Members that join or return").
  */
 export function joinWaves(situation: Situation): Write[] | undefined {
-  const { members, waves, updates, updateOf } = situation;
+  const { members, waves, updates, updateOf, now } = situation;
   const rollout = currentRollout(situation);
   if (rollout === undefined || !isActive(rollout)) return undefined;
   const unknown = members.filter(({ uid }) => !updateOf.has(uid));
   if (unknown.length === 0) return undefined;
-  const waveOf = new Map(updates.map(({ record, wave }) => [record.account, wave]));
-  const lastWave = rollout.spec.waves.length - 1;
   const versions = new Versions(situation);
-  const added = Map.groupBy(
-    unknown.map((member) => ({ ...member, version: versions.of(member) ?? member.version })),
-    ({ account }) => waveOf.get(account) ?? lastWave,
-  );
-  const writes = [...added].flatMap(([wave, its]): Write[] => {
-    const isNeeded =
-      !isProven(rollout) &&
-      wave === canaryOf(rollout).wave &&
-      !updates.some((one) => one.wave === wave && isLive(one));
-    if (wave <= (rollout.status?.wave ?? 0) && !isNeeded) return [];
+  const [waveOf, recordOf] = [placerOf(situation, rollout), recorderOf(situation, rollout.status?.attempt)];
+  const placed = unknown.flatMap((found) => {
+    const member = isNew(found, now) ? { ...found, version: versions.of(found) ?? found.version } : found;
+    const wave = waveOf(member);
+    if (wave === undefined) return [];
+    const record = recordOf(member);
+    // One that starts with the version has no levels from before: those of its account count.
+    const { baseline } =
+      (member.version === rollout.spec.version &&
+        updates.find((one) => one.record.account === member.account)?.record) ||
+      {};
+    return [{ wave, record: { ...(baseline && { kept: { baseline } }), ...record } }];
+  });
+  const writes = [...Map.groupBy(placed, ({ wave }) => wave)].flatMap(([wave, its]): Write[] => {
+    const records = its.map(({ record }) => record);
     const parts = [...new Set(updates.filter((update) => update.wave === wave).map(({ part }) => part))];
     const last = waves.find(({ metadata }) => metadata.name === parts.at(-1));
     if (last !== undefined && last.spec.members.length + its.length <= MEMBERS_PER_SHARD)
-      return [{ do: 'update', object: withMembers(last, its) }];
-    const created = partsWith(rollout, wave, parts.length, its.map(newRecord));
-    return created.map((object) => ({ do: 'create', object }));
+      return [{ do: 'update', object: { ...last, spec: { members: joined(last.spec.members, records) } } }];
+    return partsWith(rollout, wave, parts.length, records).map((object) => ({ do: 'create', object }));
   });
   return writes.length === 0 ? undefined : writes;
 }
 
+/** Returns a function for the wave that takes a member now, if any. */
+function placerOf(
+  { fleet, updates, waves }: Situation,
+  rollout: FleetRollout,
+): (member: Member) => number | undefined {
+  const { spec, status: { wave: current = 0, step, mode } = {} } = rollout;
+  const ofAccount = new Map(updates.map(({ record, wave }) => [record.account, wave]));
+  const before = updatesByKey(rollout, waves);
+  const lacksCanary = (wave: number): boolean =>
+    !isProven(rollout) &&
+    wave === canaryOf(rollout).wave &&
+    !updates.some((one) => one.wave === wave && isLive(one));
+  return (member) => {
+    const former = before.get(member.key);
+    if (former !== undefined) return former.wave;
+    const wave = ofAccount.get(member.account) ?? selectingWaveOf(fleet.spec, member, spec.waves.length);
+    // A member of the canary is gated in any case.
+    const isDone =
+      spec.joining === true || (wave < current && isProven(rollout) && wave !== canaryOf(rollout).wave);
+    if (isDone && !lacks(member, spec.version)) return undefined;
+    return wave !== current || step === 'Waiting' || mode === 'Expedited' || lacksCanary(wave)
+      ? wave
+      : undefined;
+  };
+}
+
 /** The members of an account stay together. */
-function withMembers(part: FleetWave, members: readonly Member[]): FleetWave {
-  const records = [...part.spec.members];
-  for (const member of members) {
-    const at = records.findLastIndex(({ account }) => account === member.account);
-    records.splice(at < 0 ? records.length : at + 1, 0, newRecord(member));
+function joined(known: readonly FleetWaveMember[], added: readonly FleetWaveMember[]): FleetWaveMember[] {
+  const records = [...known];
+  for (const record of added) {
+    const at = records.findLastIndex(({ account }) => account === record.account);
+    records.splice(at < 0 ? records.length : at + 1, 0, record);
   }
-  return { ...part, spec: { members: records } };
+  return records;
 }

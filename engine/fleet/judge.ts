@@ -7,7 +7,10 @@ import type { Gating, Signal } from './signals.ts';
 export type Baseline = NonNullable<FleetWaveMember['baseline']>;
 
 /** Whether a member passes the gate. Missing data never passes. */
-export type Verdict = { is: 'passing' } | { is: 'unmeasured'; signal?: string } | Breach;
+export type Verdict =
+  | { is: 'passing' }
+  | { is: 'unmeasured'; signal?: string; lacks?: 'baseline' | 'version' }
+  | Breach;
 
 const PASSING: Verdict = { is: 'passing' };
 
@@ -24,13 +27,15 @@ export interface Measured extends Gating {
   baseline: Baseline | undefined;
   /** The report before the last one, from which the growth of counters is known. If absent, they start at the baseline. */
   before: Report | undefined;
+  /** The same for counters in the member itself; one that is absent has not grown. */
+  counted?: Baseline | undefined;
   /** How much each signal has changed meanwhile on the members that are not updated. */
   drift?: Baseline | undefined;
 }
 
 /** Judges one member by every signal that it has. */
 export function judge(member: Member, measured: Measured): Verdict {
-  const { signals, baseline = {}, before, drift = {} } = measured;
+  const { signals, baseline = {}, before, counted = {}, drift = {} } = measured;
   if (!isMeasured(member, measured)) return { is: 'unmeasured' };
   for (const signal of signals) {
     const { name } = signal;
@@ -41,11 +46,17 @@ export function judge(member: Member, measured: Measured): Verdict {
       if (signal.isOwn === true || baseline[name] !== undefined) return { is: 'unmeasured', signal: name };
       continue;
     }
+    const { isCounter = false, inReport, tolerance, isLowerWorse = false } = signal;
+    const last =
+      inReport === undefined
+        ? (counted[name] ?? value)
+        : ((before && inReport(before)) ?? baseline[name] ?? 0);
     const isBreached = (level: number): boolean =>
-      signal.inReport === undefined
-        ? isWorse(level, signal, baseline[name])
-        : hasGrown(level - ((before && signal.inReport(before)) ?? baseline[name] ?? 0), signal);
-    const isOut = !Number.isFinite(value) || (signal.inReport === undefined && isOutside(value, signal));
+      isCounter ? hasGrown(level - last, signal) : isWorse(level, signal, baseline[name]);
+    const isOut = !Number.isFinite(value) || (!isCounter && isOutside(value, signal));
+    // Compared with 0, nothing would be too low.
+    if (!isOut && !isCounter && isLowerWorse && tolerance !== undefined && baseline[name] === undefined)
+      return { is: 'unmeasured', signal: name, lacks: 'baseline' };
     if (isOut || (isBreached(value) && isBreached(value - (drift[name] ?? 0))))
       return breachOf(signal, value, baseline[name]);
   }
@@ -69,7 +80,7 @@ function isFresh(sample: Member['sample'], freshFromMs: number): boolean {
 /** The first signal that is outside its fixed limits, which need no baseline. */
 export function fixedBreach(member: Member, signals: readonly Signal[]): Breach | undefined {
   for (const signal of signals) {
-    if (signal.onBreach === 'Observe' || signal.inReport !== undefined) continue;
+    if (signal.onBreach === 'Observe' || signal.isCounter === true) continue;
     const value = signal.of(member);
     if (value !== undefined && isOutside(value, signal)) return breachOf(signal, value, undefined);
   }
@@ -96,13 +107,9 @@ function isOutside(value: number, { min = -Infinity, max = Infinity }: Signal): 
   return value < min || value > max;
 }
 
-/** Without a value before the update, only fixed limits apply to signals of the Fleet. Standard ones start at 0. */
-function isWorse(
-  value: number,
-  { tolerance, isLowerWorse = false, isOwn = false }: Signal,
-  before = isOwn ? undefined : 0,
-): boolean {
-  if (tolerance === undefined || before === undefined) return false;
+/** Without a value before the update, it counts from 0. */
+function isWorse(value: number, { tolerance, isLowerWorse = false }: Signal, before = 0): boolean {
+  if (tolerance === undefined) return false;
   const { percent = 0, floor = 0 } = tolerance;
   const allowance = Math.max((Math.abs(before) * percent) / 100, floor);
   return isLowerWorse ? value < before - allowance : value > before + allowance;

@@ -2,6 +2,7 @@ import type { FleetRolloutStatus } from '../../api/fleet/rollout.ts';
 import { isMeasured } from './judge.ts';
 import type { Look } from './look.ts';
 import { isCandidate } from './schedule.ts';
+import { lacks } from './member.ts';
 import { isUnwell } from './memory.ts';
 import { isDue, type LiveUpdate } from './updates.ts';
 
@@ -18,12 +19,20 @@ export function whyLate({ record, member }: LiveUpdate, { rollout, schedule, gat
       : 'waits for its turn';
   }
   if (record.state === 'Failed') return `has failed to run ${version}`;
+  if (member.isStuck && record.kept !== undefined)
+    return 'has an old pod that is not ready: delete it, if it stays';
+  if (record.mustRecover === true) return 'still has its failure';
   if (record.state !== 'Converged') {
     const isOther = member.running !== undefined && member.running !== version;
     return `does not run ${version} yet${isOther ? `, but ${member.running ?? ''}` : ''}`;
   }
   const { verdict } = gate.failing.find(({ update }) => update.record.uid === record.uid) ?? {};
-  if (verdict === undefined) return 'is not ready';
+  if (verdict === undefined)
+    return lacks(member, version) ? `does not run ${version} any more` : 'is not ready';
+  if (verdict.is === 'unmeasured' && verdict.lacks !== undefined)
+    return verdict.lacks === 'version'
+      ? `does not run ${version} any more`
+      : `had no ${verdict.signal ?? ''} before the update: resume with --accept-levels if it is normal`;
   return verdict.is === 'failing'
     ? `fails ${verdict.signal.name}`
     : `has no data for ${verdict.signal ?? 'the gate'}`;

@@ -60,6 +60,7 @@ export function lookAt(situation: Situation, rollout: FleetRollout): Look {
     schedule: {
       ...{ rollout, spec, gating, memory, upMs, attempt, wave, control, clock: clock.now },
       completed: fleet.status?.completedVersions ?? [],
+      hasCompleted: situation.rollouts.some((one) => one.status?.state === 'Completed'),
       unapproved: firstUnapproved(situation, rollout),
       acceptsLevels: acceptsLevels(situation, rollout),
     },
@@ -88,6 +89,7 @@ function attemptOf({ metadata, spec, status }: FleetRollout, { pace }: FleetSpec
     rollout: metadata.name,
     number: status?.attempt ?? 1,
     target: spec.version,
+    isNew: !spec.completedBefore,
     clock,
     memberDeadlineMs: parseDuration(memberDeadline) ?? 0,
   };

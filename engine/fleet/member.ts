@@ -1,4 +1,4 @@
-import { FLEET_ATTEMPT } from '../../api/annotations.ts';
+import { FLEET_ATTEMPT, FLEET_HOLD } from '../../api/annotations.ts';
 import { type FleetSpec, VERSION_PATTERN } from '../../api/fleet/fleet.ts';
 import { FLEET_DEFAULTS } from '../../api/limits.ts';
 import type { KubeObject } from '../../api/object.ts';
@@ -24,6 +24,7 @@ export interface Member extends Omit<MemberState, 'heldBy' | 'isAskedForVersion'
   namespace: string;
   name: string;
   uid: string;
+  createdMs: number;
   account: string;
   region: string | undefined;
   usage: number;
@@ -79,15 +80,24 @@ function isAsBefore(before: Circumstances, now: Circumstances): boolean {
 
 function readMember(object: KubeObject, spec: FleetSpec, now: Circumstances): Member {
   const { members } = spec;
-  const { name, namespace = '', uid = '', annotations = {}, deletionTimestamp } = object.metadata;
+  const {
+    name,
+    namespace = '',
+    uid = '',
+    annotations = {},
+    deletionTimestamp,
+    creationTimestamp = '',
+  } = object.metadata;
   const state = adapterOf(members).read(object, members, now.byRule);
   const { key, account, usage, labels } = placeOf(object, spec);
-  const { isTaken, isHealthy, isDegraded, reports, isManual, isEmpty, detail } = state;
+  const { isTaken, isHealthy, isDegraded, reports, isManual, isEmpty, pods, isStuck, unnamedIn, detail } =
+    state;
   const { isReachable, sample, values, idle } = now;
   const version = versionIn(state.version);
   const isByPods = state.isAskedForVersion && sample?.report.pods !== 0;
   const running = versionIn(isByPods ? sample?.report.version : state.running);
-  const held = now.skippedBy ?? (members.skipWhen === undefined ? state.heldBy : undefined);
+  const byHand = FLEET_HOLD in annotations ? 'held by hand' : undefined;
+  const held = byHand ?? now.skippedBy ?? (members.skipWhen === undefined ? state.heldBy : undefined);
   const failed = now.hasFailed
     ? {
         reason: 'FailedWhen',
@@ -102,6 +112,7 @@ function readMember(object: KubeObject, spec: FleetSpec, now: Circumstances): Me
     namespace,
     name,
     uid,
+    createdMs: Date.parse(creationTimestamp),
     account,
     usage,
     labels,
@@ -117,6 +128,9 @@ function readMember(object: KubeObject, spec: FleetSpec, now: Circumstances): Me
     reports,
     isManual,
     isEmpty,
+    pods,
+    isStuck,
+    unnamedIn,
     detail,
     isReachable,
     sample,
@@ -170,6 +184,26 @@ function usageOf(text: string | undefined): number {
 /** True if the member has the version, and runs it. */
 export function runs({ version, running }: Member, target: string): boolean {
   return version === target && running === target;
+}
+
+/** True if the member is known to have or run another version. One that restarts or crashes only does not say which it runs. */
+export function lacks({ version, running = version, pods }: Member, target: string): boolean {
+  return version !== target || running !== target || pods === 'Replaced';
+}
+
+/** Time in which the first pods of a member usually start. */
+const NEW_MS = 60_000;
+
+/** True if the member was just created and runs nothing yet, so that another version restarts nothing. */
+export function isNew({ createdMs, running, isHealthy }: Member, now: Date): boolean {
+  const hasStarted = running !== undefined || isHealthy === true;
+  const isRunning = now.getTime() >= createdMs + (hasStarted ? -NEW_MS : NEW_MS);
+  return !isRunning;
+}
+
+/** Like `isReady`, also for a member whose health is not assessed. */
+export function isWell(member: Member): boolean {
+  return isReady(member.isHealthy === undefined ? { ...member, isHealthy: true } : member);
 }
 
 /** True if the member is known to be healthy, and its pods call themselves ready. */

@@ -45,3 +45,10 @@ export function byAge({ metadata: a }: KubeObject, { metadata: b }: KubeObject):
   );
   return (ageOfA ?? '') < (ageOfB ?? '') ? -1 : 1;
 }
+
+/** True while a Fleet takes its members to this version. A pod that is not ready must not stop that. */
+export function wantsPodsReplaced({ status = {} }: Fleet, version: string | undefined): boolean {
+  const { reason } = conditionOf(status.conditions, 'Converged') ?? {};
+  const isActive = reason === 'Running' || reason === 'Paused';
+  return isActive && status.version === version;
+}

@@ -17,6 +17,10 @@ export interface Remembered {
   /** Since when it is Degraded with the version that it runs. */
   degradedSinceMs: number | undefined;
   running: string | undefined;
+  /** The last version that it was known to run; empty after it was left out. */
+  ran: string | undefined;
+  /** The counters in the member itself, as they were before they last grew, and when that was. */
+  grown: { from: Baseline; atMs: number } | undefined;
   /** The last report, and the one before. */
   report: Report | undefined;
   /** When that was. */
@@ -26,6 +30,8 @@ export interface Remembered {
   correctedAtMs: number | undefined;
   /** The version that it got then. */
   correctedTo?: string | undefined;
+  /** The state of its update when its pods were last looked at. */
+  replacedIn?: string;
   /** True if somebody else has changed the version again soon after. */
   isContested: boolean;
   /** Its levels with the version that it runs, for `gate.baseline.window`. */
@@ -42,6 +48,8 @@ const NOTHING: Remembered = {
   troubledSinceMs: undefined,
   degradedSinceMs: undefined,
   running: undefined,
+  ran: undefined,
+  grown: undefined,
   report: undefined,
   reportedMs: 0,
   reportBefore: undefined,
@@ -68,8 +76,29 @@ export function remember(
     memory.size === members.length &&
     members.every(({ key }, index) => memory.has(key) && memory.get(key) === after[index]);
   if (!isSame) return new Map(members.map(({ key }, index) => [key, after[index] ?? NOTHING]));
-  if (after.every(({ report, reportBefore }) => report === reportBefore)) settled.set(members, memory);
+  if (after.every(isAtRest)) settled.set(members, memory);
   return memory;
+}
+
+function isAtRest({ report, reportBefore, grown }: Remembered): boolean {
+  return report === reportBefore && grown === undefined;
+}
+
+/** Growth counts for a minute, since an operator writes a counter only when it changes. A lower value has started again at 0. */
+function grownOf(
+  before: Remembered,
+  member: Member,
+  signals: readonly Signal[],
+  nowMs: number,
+): Remembered['grown'] {
+  const from: Baseline = {};
+  for (const { name, isCounter = false, inReport, of } of signals) {
+    if (!isCounter || inReport !== undefined || before.member === undefined) continue;
+    const [value = 0, last = value] = [of(member), of(before.member)];
+    if (value !== last) from[name] = value < last ? 0 : last;
+  }
+  if (Object.keys(from).length > 0) return { from: { ...before.grown?.from, ...from }, atMs: nowMs };
+  return lasts(before.grown?.atMs, MINUTE_MS, nowMs) ? undefined : before.grown;
 }
 
 /** @returns the same object if there is nothing new */
@@ -78,7 +107,7 @@ function next(
   member: Member,
   { signals, nowMs }: { signals: readonly Signal[]; nowMs: number },
 ): Remembered {
-  if (before.member === member && before.reportBefore === before.report) return before;
+  if (before.member === member && isAtRest(before)) return before;
   const since = (isSo: boolean, known: number | undefined): number | undefined =>
     isSo ? (known ?? nowMs) : undefined;
   const { running, isDegraded, failure, sample } = member;
@@ -90,11 +119,20 @@ function next(
   // A controller of another shard stores no report in which nothing has changed.
   const isSettled =
     !isNewReport && before.reportBefore !== before.report && nowMs - before.reportedMs >= MINUTE_MS;
-  const isSame = !isNewReport && !isSettled && before.member === member;
+  const grown = grownOf(before, member, signals, nowMs);
+  const isSame = !isNewReport && !isSettled && before.member === member && grown === before.grown;
   if (isSame) return before;
   return {
     ...before,
-    ...{ member, running, unwellSinceMs, troubledSinceMs, degradedSinceMs },
+    ...{
+      member,
+      running,
+      ran: member.skippedBy === undefined ? (running ?? before.ran) : '',
+      grown,
+      unwellSinceMs,
+      troubledSinceMs,
+      degradedSinceMs,
+    },
     ...(isNewReport && { report, reportedMs: nowMs, reportBefore: before.report }),
     ...(before.running !== running && { history: NOTHING.history }),
     ...(isSettled && { reportBefore: before.report }),

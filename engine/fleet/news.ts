@@ -35,6 +35,8 @@ function reasonOf(
 function textOf(reason: Reason, { spec, status = {} }: FleetRollout): string {
   const { version, sourceVersion, waves } = spec;
   const members = waves.reduce((sum, wave) => sum + wave.members, 0);
+  if (reason === 'RolloutStarted' && spec.joining === true)
+    return `rolling out ${version} to the members that lack it: ${members}`;
   if (reason === 'RolloutStarted')
     return `rolling out ${version}${sourceVersion === undefined ? '' : `, after ${sourceVersion},`} to ${members} members in ${waves.length} waves`;
   if (reason === 'RolloutExpedited')

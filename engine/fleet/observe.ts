@@ -1,4 +1,5 @@
 import type { FleetWaveMember } from '../../api/fleet/wave.ts';
+import { beforeUpdate } from './baseline.ts';
 import { type Clock, sinceMs } from './clock.ts';
 import { runs } from './member.ts';
 import { isLongDegraded, isLongTroubled, type Memory } from './memory.ts';
@@ -8,6 +9,8 @@ export interface Attempt {
   rollout: string;
   number: number;
   target: string;
+  /** The Fleet has never completed that version. */
+  isNew: boolean;
   clock: Clock;
   /** Time for the update of one member. */
   memberDeadlineMs: number;
@@ -21,17 +24,36 @@ export function observeUpdates(
   upMs: number,
 ): Update[] {
   return updates.map((update) => {
-    if (!isLive(update) || isDue(update.record, attempt.number)) return update;
+    if (!isLive(update)) return withVersionByHand(update, attempt);
+    if (isDue(update.record, attempt.number)) return update;
     const seen = withoutOldFailure(update);
-    const record = observed(seen, attempt, problemOf(seen, memory, upMs) !== undefined);
+    const record = observed(
+      seen,
+      attempt,
+      problemOf(seen, { memory, upMs, isNew: attempt.isNew }) !== undefined,
+    );
     return record === update.record ? update : { ...update, record };
   });
+}
+
+/** A member whose version was changed while it was left out waits for its turn again. */
+function withVersionByHand(update: Update, { rollout, target }: Attempt): Update {
+  const { record, member } = update;
+  const isWritten = record.state !== 'Waiting';
+  if (member?.version === undefined || member.version === (isWritten ? target : record.from)) return update;
+  const { passed: _, clock: __, attempt, ...known } = record;
+  const isReached = attempt !== undefined && member.attempt === attemptId(rollout, attempt);
+  const kept = isWritten && { kept: beforeUpdate(record) };
+  return {
+    ...update,
+    record: { ...known, ...kept, ...(isReached && { attempt }), state: 'Waiting', from: member.version },
+  };
 }
 
 /** A failure from before the update counts once it has gone and come back. */
 function withoutOldFailure(update: LiveUpdate): LiveUpdate {
   if (update.record.failedBefore !== true || update.member.failure !== undefined) return update;
-  const { failedBefore: _, ...record } = update.record;
+  const { failedBefore: _, mustRecover: __, ...record } = update.record;
   return { ...update, record };
 }
 
@@ -49,18 +71,23 @@ function observed(
   const isReached = member.attempt === attemptId(rollout, record.attempt ?? 0);
   if (record.state === 'Scheduled' && !(isReached && member.isTaken)) return isLate ? failed : record;
   if (hasFailed) return record.state === 'Failed' ? record : failed;
-  if (record.state !== 'Converged' && runs(member, target)) return { ...record, state: 'Converged' };
+  if (record.state !== 'Converged' && runs(member, target) && record.mustRecover !== true)
+    return { ...record, state: 'Converged' };
   return isLate ? failed : record;
 }
 
 /** Why the update of a member has failed for good (docs/fleet.md, "When an update fails"). */
 export function problemOf(
   { record, member }: LiveUpdate,
-  memory: Memory,
-  upMs: number,
+  { memory, upMs, isNew }: { memory: Memory; upMs: number; isNew: boolean },
 ): { reason: string; message: string } | undefined {
-  // A member that already ran the version was not updated.
-  if (record.attempt === undefined) return undefined;
+  if (record.render !== undefined && record.render === member.unnamedIn && member.running === member.version)
+    return {
+      reason: 'VersionUnused',
+      message: 'nothing that it applies uses the version: correct its manifests, or spec.members.versionPath',
+    };
+  // A member that already ran a completed version was not updated.
+  if (record.attempt === undefined && !isNew) return undefined;
   if (memory.get(member.key)?.isContested === true)
     return { reason: 'Contested', message: 'something else keeps writing another version to it' };
   const failure = record.failedBefore === true ? undefined : member.failure;

@@ -2,12 +2,13 @@ import { parseDuration } from '../../api/duration.ts';
 import type { FleetRolloutStatus } from '../../api/fleet/rollout.ts';
 import { FLEET_DEFAULTS } from '../../api/limits.ts';
 import { timestamp } from '../status/conditions.ts';
-import { haveTooManyFailed } from './budget.ts';
+import { allowed, haveTooManyFailed } from './budget.ts';
 import { sinceMs } from './clock.ts';
 import type { Failing } from './gate.ts';
 import type { Look, StatusChange } from './look.ts';
 import { problemOf } from './observe.ts';
-import { isDue, type LiveUpdate } from './updates.ts';
+import { memberKey } from './member.ts';
+import { isDue, isLive, type LiveUpdate } from './updates.ts';
 
 type Pause = NonNullable<FleetRolloutStatus['pause']>;
 type Reason = Omit<Pause, 'by' | 'wave' | 'at'>;
@@ -16,12 +17,50 @@ type Reason = Omit<Pause, 'by' | 'wave' | 'at'>;
 export function reasonToPause(look: Look): Reason | undefined {
   const { status, live, gate, schedule, behind, clock, hold } = look;
   const isExpedited = status.mode === 'Expedited';
+  if (hold?.isFinal === true) return { signal: 'Requirement', message: hold.message };
+  const due = live.filter(({ record }) => isDue(record, schedule.attempt));
+  const later = due.filter(({ record }) => record.laterIn === schedule.attempt);
   // A failure does not keep an expedited rollout from reaching the other members.
-  if (isExpedited && hold === undefined && live.some(({ record }) => isDue(record, schedule.attempt)))
-    return undefined;
+  if (isExpedited && hold === undefined && due.length > later.length) return undefined;
+  const doubt = ofDowngrade(later, look) ?? (isExpedited ? undefined : ofLost(look));
+  if (doubt !== undefined) return doubt;
   if (clock.healthyFrom === undefined && isPastDeadline(look)) return ofDeadline(look);
   if (haveTooManyFailed(behind)) return ofFailure(look);
   return gate.critical !== undefined && !isExpedited ? ofSignal(gate.critical) : undefined;
+}
+
+function ofDowngrade(later: readonly LiveUpdate[], { rollout }: Look): Reason | undefined {
+  const [first] = later;
+  if (first === undefined) return undefined;
+  const { key, version = '' } = first.member;
+  const more = later.length === 1 ? '' : ` (and ${later.length - 1} more)`;
+  const message = `${key} has joined with ${version}${more}, which is later than ${rollout.spec.version}: resume to downgrade it, or take it out of the Fleet first`;
+  return { ...placeOf(first), signal: 'Downgrade', message };
+}
+
+/** Taking a failing member out of the gate is no evidence for the version. The budgets still hold for it. */
+function ofLost({ gate, behind, schedule: { attempt, spec }, rollout }: Look): Reason | undefined {
+  const lost = gate.updates.filter(
+    (update) =>
+      update.record.failedIn === attempt &&
+      (!isLive(update) || update.member.isEmpty || update.record.state === 'Waiting'),
+  );
+  const [first] = lost;
+  if (first === undefined) return undefined;
+  const failed = lost.filter(({ record }) => record.state === 'Failed').length;
+  const { passing, failing, unmeasured } = gate.verdicts;
+  const maxFailing = allowed(
+    spec.gate?.maxFailing ?? FLEET_DEFAULTS.maxFailing,
+    passing + failing + unmeasured + lost.length,
+    'down',
+  );
+  const areTooMany = failed > 0 && failed + behind.failed.length > behind.maxFailed;
+  if (!areTooMany && lost.length - failed <= maxFailing) return undefined;
+  const { record, member } = first;
+  const how =
+    member === undefined ? 'gone' : (member.skippedBy ?? (member.isEmpty ? 'without pods' : 'set back'));
+  const why = `${memberKey(record)} did not pass the gate with ${rollout.spec.version}, and is now ${how}: go back if the version is the cause, or else resume`;
+  return { ...inconclusive(why), member: memberKey(record) };
 }
 
 export function paused({ situation, schedule, clock }: Look, reason: Reason): StatusChange {
@@ -40,7 +79,7 @@ function ofFailure({ behind, rollout, situation: { fleet, memory, upMs } }: Look
   const [update] = failed;
   if (update === undefined) return { message: 'too many updates failed' };
   const { memberDeadline = FLEET_DEFAULTS.memberDeadline } = fleet.spec.pace ?? {};
-  const { reason, message } = problemOf(update, memory, upMs) ?? {
+  const { reason, message } = problemOf(update, { memory, upMs, isNew: !rollout.spec.completedBefore }) ?? {
     reason: 'MemberDeadline',
     message: `it did not run ${rollout.spec.version} within ${memberDeadline}`,
   };

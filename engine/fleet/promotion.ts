@@ -1,4 +1,4 @@
-import type { Fleet } from '../../api/fleet/fleet.ts';
+import type { Fleet, FleetStatus } from '../../api/fleet/fleet.ts';
 import type { FleetRollout } from '../../api/fleet/rollout.ts';
 import { counted } from '../health/assessment.ts';
 import { conditionOf, hasUnexpectedError } from '../status/conditions.ts';
@@ -36,14 +36,17 @@ export function promotionOf(state: Promoting, version: string, allowUnready = 0)
     return { is: 'failed', why: `${version} is replaced by ${status.version ?? 'no version'}`, rollout };
   if (phase === 'Running')
     return { is: 'waiting', why: rollout.status?.waiting?.message ?? `${version} is being rolled out` };
-  const { total = 0, ready = 0, skipped = 0, readyUpdated = ready } = status.members ?? {};
-  if (total === 0) return { is: 'waiting', why: 'the Fleet has no members' };
+  const why = whyUnready(status, allowUnready);
+  return why === undefined ? { is: 'passed', rollout } : { is: 'waiting', why };
+}
+
+/** @returns undefined if the members run the wanted version and are ready, and one of them has pods */
+export function whyUnready({ members, version = '' }: FleetStatus, allowUnready: number): string | undefined {
+  const { total = 0, ready = 0, skipped = 0, readyUpdated = ready, empty = 0 } = members ?? {};
+  if (total === 0) return 'the Fleet has no members';
   const unready = total - skipped - readyUpdated;
-  if (unready > allowUnready)
-    return { is: 'waiting', why: `${counted(unready, 'member')} must run ${version} and be ready` };
-  return readyUpdated === 0
-    ? { is: 'waiting', why: `no member runs ${version} and is ready` }
-    : { is: 'passed', rollout };
+  if (unready > allowUnready) return `${counted(unready, 'member')} must run ${version} and be ready`;
+  return readyUpdated > empty ? undefined : `no member has a pod that runs ${version} and is ready`;
 }
 
 /** Why the status of the Fleet, with its counts of members, may be old; undefined if it is current. */

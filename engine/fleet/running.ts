@@ -11,12 +11,15 @@ import { isStarting, type Look, lookAt, type StatusChange } from './look.ts';
 import { breachOf, paused, reasonToPause, waveDeadlineOf } from './pause.ts';
 import { newsOf } from './news.ts';
 import type { Situation, Write } from './situation.ts';
-import { expedite, STEPS } from './steps.ts';
+import { scheduleBroken } from './schedule.ts';
+import { isUnreached } from './write.ts';
+import { windowOf } from './holds.ts';
+import { endAdopted, expedite, STEPS } from './steps.ts';
 import { lateMembers } from './late.ts';
 import { soakMsOf } from './soak.ts';
 import type { Step } from './wave.ts';
 import { parseDuration } from '../../api/duration.ts';
-import { attemptId, changedParts, isDue, isLive, isUnderWay, partsOf, type Update } from './updates.ts';
+import { changedParts, isDue, isLive, partsOf, type Update } from './updates.ts';
 import { runs } from './member.ts';
 
 /** One tick of a rollout that is running or paused (docs/fleet.md, "How a wave proceeds"). */
@@ -56,7 +59,16 @@ function mayWait({ situation, rollout, live, clock, schedule }: Look, status: Fl
   );
   const isScheduling =
     status.mode === 'Expedited' && live.some(({ record }) => isDue(record, schedule.attempt));
-  return isBegun && !isScheduling && isDeepStrictEqual(phaseOf(rollout.status), phaseOf(status));
+  // Whoever takes such a member out of the gate must find its failure recorded.
+  const hasGotWorse = live.some(
+    ({ record }) =>
+      record.passed === true &&
+      record.failedIn !== undefined &&
+      situation.updateOf.get(record.uid)?.record.failedIn !== record.failedIn,
+  );
+  return (
+    isBegun && !isScheduling && !hasGotWorse && isDeepStrictEqual(phaseOf(rollout.status), phaseOf(status))
+  );
 }
 
 /** What is always stored at once. */
@@ -99,16 +111,24 @@ function writesOf(
 }
 
 function stepOf(look: Look): Step {
-  const { status, clock, gate } = look;
-  if (status.state === 'Paused') return { updates: withoutUnreached(look), status: {} };
+  const { status, clock, gate, rollout } = look;
+  if (status.state === 'Paused') return { updates: withoutUnreached(gate.updates, rollout), status: {} };
+  const { updates = gate.updates, status: change } = endAdopted(look) ?? nextStep(look);
+  return {
+    updates: windowOf(look.situation, rollout) === undefined ? updates : withoutUnreached(updates, rollout),
+    status: withEnd(look, { clock, ...change }),
+  };
+}
+
+function nextStep(look: Look): Step {
+  const { status, rollout, gate, hold, schedule } = look;
   const reason = reasonToPause(look);
-  const step =
-    reason !== undefined
-      ? { status: paused(look, reason) }
-      : status.mode === 'Expedited'
-        ? expedite(look)
-        : STEPS[status.step ?? 'Waiting'](look);
-  return { updates: gate.updates, ...step, status: withEnd(look, { clock, ...step.status }) };
+  if (reason !== undefined) return { status: paused(look, reason) };
+  if (status.mode === 'Expedited') return expedite(look);
+  const step = STEPS[status.step ?? 'Waiting'](look);
+  const isOnItsWayBack =
+    rollout.spec.completedBefore && step.status.state === undefined && hold === undefined;
+  return isOnItsWayBack ? { ...step, updates: scheduleBroken(step.updates ?? gate.updates, schedule) } : step;
 }
 
 const TIMED: ReadonlySet<string> = new Set(['Measurement', 'Update', 'Gate', 'Soak']);
@@ -140,19 +160,26 @@ function hasSameStarts(clock: Clock, stored: Clock | undefined): boolean {
   return clock.deadlineFrom === stored?.deadlineFrom && clock.healthyFrom === stored?.healthyFrom;
 }
 
-/** While a rollout is paused, the updates that have not reached their members are taken back. */
-function withoutUnreached({ gate, rollout }: Look): Update[] {
-  return gate.updates.map((update) => {
+/** In a pause or a closed window, the updates that have not reached their members are taken back. */
+function withoutUnreached(updates: readonly Update[], rollout: FleetRollout): Update[] {
+  return updates.map((update) => {
     const { record, member } = update;
-    const id = attemptId(rollout.metadata.name, record.attempt ?? 0);
-    if (!isUnderWay(update) || member === undefined || member.attempt === id) return update;
+    if (member === undefined || !isUnreached(update, rollout)) return update;
     // A member that has the version from an earlier attempt has to be tried again.
-    if (member.version === rollout.spec.version)
+    if (member.version === rollout.spec.version && (record.attempt ?? 1) > 1)
       return {
         ...update,
-        record: { ...record, state: 'Failed', attempt: Math.max(1, (record.attempt ?? 1) - 1) },
+        record: { ...record, state: 'Failed', attempt: (record.attempt ?? 1) - 1 },
       };
-    const { attempt: _, clock: __, exempt: ___, baseline: ____, failedBefore: _____, ...waiting } = record;
+    const {
+      attempt: _,
+      clock: __,
+      exempt: ___,
+      baseline: ____,
+      failedBefore: _____,
+      mustRecover: ______,
+      ...waiting
+    } = record;
     return { ...update, record: { ...waiting, state: 'Waiting' } };
   });
 }
@@ -194,13 +221,14 @@ export function withReady(
 }
 
 /** The members that the rollout has left behind. */
-export function exceptions({ waves = [] }: FleetRolloutStatus): string {
+export function exceptions({ waves = [], following = 0 }: FleetRolloutStatus): string {
   const sum = (field: 'failed' | 'unreachable' | 'skipped'): number =>
     waves.reduce((total, { [field]: members = 0 }) => total + members, 0);
   const parts = [
     { members: sum('failed'), why: 'whose update failed' },
     { members: sum('unreachable'), why: 'whose Cluster does not answer' },
     { members: sum('skipped'), why: 'left out' },
+    { members: following, why: 'that joined late' },
   ].filter(({ members }) => members > 0);
   if (parts.length === 0) return '';
   return `, except for ${parts.map(({ members, why }) => `${members} ${why}`).join(' and ')}`;

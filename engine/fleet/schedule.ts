@@ -4,12 +4,13 @@ import type { FleetSpec } from '../../api/fleet/fleet.ts';
 import type { FleetRollout } from '../../api/fleet/rollout.ts';
 import { allowed, leftBehind } from './budget.ts';
 import { isFinished } from './gate.ts';
-import { type Baseline, fixedBreach, isMeasured, levelsOf } from './judge.ts';
+import { type Baseline, fixedBreach, isMeasured, judge, levelsOf } from './judge.ts';
 import { type Member, runs } from './member.ts';
 import { isLongUnwell, type Memory } from './memory.ts';
 import type { Gating } from './signals.ts';
 import { isDue, isLive, type LiveUpdate, type Update } from './updates.ts';
 import { baselineOf } from './baseline.ts';
+import { isProven } from './canary.ts';
 
 /** Members that an expedited rollout updates at a time. */
 const EXPEDITED_AT_ONCE = 200;
@@ -31,6 +32,8 @@ export interface Schedule {
   unapproved: number;
   /** The versions that the Fleet has completed. */
   completed: readonly string[];
+  /** Whether a rollout of this Fleet has completed. */
+  hasCompleted: boolean;
   /** See controlOf. */
   control: Baseline | undefined;
 }
@@ -58,9 +61,12 @@ export function measure(updates: readonly Update[], { spec, gating, wave, attemp
   return { members: live.length, unmeasured, isEnough };
 }
 
-/** True if the current wave includes the member. Those of earlier waves belong to it when they are tried again. */
+/** True if the current wave includes the member. Those of earlier waves belong to it when they are tried again, join or return. */
 export function isCandidate({ wave, record }: Update, schedule: Schedule): boolean {
-  return wave === schedule.wave || (wave < schedule.wave && record.attempt !== undefined);
+  return (
+    wave === schedule.wave ||
+    (wave < schedule.wave && (record.attempt !== undefined || isProven(schedule.rollout)))
+  );
 }
 
 /** A member without a version, or with one that did not complete, cannot wait until it is well or measured. */
@@ -91,6 +97,29 @@ export function scheduleSick(updates: readonly Update[], schedule: Schedule): re
   });
 }
 
+/** On the way back to a completed version, the members that the abandoned one has broken do not wait for their wave. */
+export function scheduleBroken(updates: readonly Update[], schedule: Schedule): readonly Update[] {
+  const { unapproved, gating } = schedule;
+  return fill(updates, schedule, (update) => {
+    const { wave, record, member } = update;
+    if (
+      wave >= unapproved ||
+      record.kept === undefined ||
+      record.kept.exempt !== undefined ||
+      !member.isReachable
+    )
+      return undefined;
+    const verdict = judge(member, {
+      ...gating,
+      baseline: record.kept.baseline,
+      before: member.sample?.report,
+    });
+    return verdict.is === 'failing' || member.failure !== undefined
+      ? begun(update, schedule, true)
+      : undefined;
+  });
+}
+
 /** Fills the places that `pace` leaves. @param begin returns the record of a member that may be scheduled */
 function fill(
   updates: readonly Update[],
@@ -109,13 +138,17 @@ function fill(
   };
   for (const update of updates) if (isLive(update) && !isDue(update.record, attempt)) take(update);
   return updates.map((update) => {
-    if (places <= 0 || !isLive(update) || !isDue(update.record, attempt)) return update;
+    if (places <= 0 || !isLive(update) || !mayBegin(update, attempt)) return update;
     if ((inGroup.get(groupOf(update)) ?? 0) >= (perGroup?.maxConcurrent ?? Infinity)) return update;
     const record = begin(update);
     if (record === undefined) return update;
     take({ ...update, record });
     return { ...update, record };
   });
+}
+
+function mayBegin({ record }: Update, attempt: number): boolean {
+  return isDue(record, attempt) && record.laterIn !== attempt;
 }
 
 /** How many members may still be updated although their Clusters do not answer. */
@@ -129,15 +162,17 @@ export function scheduleAll(updates: readonly Update[], schedule: Schedule): rea
   const { attempt, unapproved, gating, memory } = schedule;
   let places = EXPEDITED_AT_ONCE;
   return updates.map((update) => {
-    if (places <= 0 || !isLive(update) || !isDue(update.record, attempt) || update.wave >= unapproved)
+    if (places <= 0 || !isLive(update) || !mayBegin(update, attempt) || update.wave >= unapproved)
       return update;
     places -= 1;
     const ran = ranItBefore(update, schedule);
     if (ran !== undefined) return { ...update, record: ran };
     const { record, member } = update;
-    const exempt = exemptionOf(member, schedule) ?? record.exempt;
+    const kept = keptBy(update, schedule);
+    // What a version that never completed has broken has to recover.
+    const exempt = kept === undefined ? (exemptionOf(member, schedule) ?? record.exempt) : kept.exempt;
     // A later rollout may need it.
-    const isNew = record.state === 'Waiting' && record.kept === undefined && isMeasured(member, gating);
+    const isNew = record.state === 'Waiting' && kept === undefined && isMeasured(member, gating);
     const baseline = isNew ? baselineOf(member, gating, memory) : (record.baseline ?? record.kept?.baseline);
     return {
       ...update,
@@ -154,20 +189,53 @@ function exemptionOf(member: Member, { rollout, gating }: Schedule): FleetWaveMe
 }
 
 /** A member that already runs the version is not written. */
-function ranItBefore({ record, member }: LiveUpdate, { rollout }: Schedule): FleetWaveMember | undefined {
+export function ranItBefore(
+  { record, member }: LiveUpdate,
+  { rollout }: Schedule,
+): FleetWaveMember | undefined {
+  const { version, completedBefore } = rollout.spec;
   const isNew = record.state === 'Waiting' && record.attempt === undefined;
-  if (!isNew || !runs(member, rollout.spec.version)) return undefined;
-  return { ...record, ...(!rollout.spec.completedBefore && record.kept), state: 'Converged' };
+  if (
+    !isNew ||
+    !runs(member, version) ||
+    (member.failure !== undefined && (!completedBefore || record.kept !== undefined))
+  )
+    return undefined;
+  return { ...record, ...(!completedBefore && record.kept), state: 'Converged' };
 }
 
-function scheduled({ record, member }: LiveUpdate, { attempt, clock }: Schedule): FleetWaveMember {
-  const { passed: _, failedBefore: __, reference: ___, ...known } = record;
-  return {
-    ...known,
-    state: 'Scheduled',
+/** What a member had before a version that never completed. If a former Fleet has written that, nothing is known. */
+function keptBy(
+  { record, member }: LiveUpdate,
+  { hasCompleted, completed }: Schedule,
+): FleetWaveMember['kept'] {
+  if (record.state !== 'Waiting') return undefined;
+  const { attempt, version } = member;
+  const isLeftOver =
+    !hasCompleted && attempt !== undefined && version !== undefined && !completed.includes(version);
+  return record.kept ?? (isLeftOver ? {} : undefined);
+}
+
+function scheduled({ record, member }: LiveUpdate, schedule: Schedule): FleetWaveMember {
+  const {
     attempt,
     clock,
-    ...(member.failure?.mayBeOld === true && { failedBefore: true }),
+    completed,
+    rollout: { spec },
+  } = schedule;
+  const { passed: _, reference: __, failedBefore, mustRecover, ...known } = record;
+  const isOther = member.version !== spec.version;
+  // Only a failure under a completed version is old.
+  const isOld =
+    (isOther && completed.includes(member.version ?? '')) ||
+    (record.state === 'Waiting'
+      ? record.kept?.failedBefore === true
+      : failedBefore === true && mustRecover !== true);
+  return {
+    ...(isOther && !spec.completedBefore && member.unnamedIn !== undefined && { render: member.unnamedIn }),
+    ...known,
+    ...{ state: 'Scheduled', attempt, clock },
+    ...(member.failure?.mayBeOld === true && { failedBefore: true, ...(!isOld && { mustRecover: true }) }),
   };
 }
 
@@ -177,13 +245,13 @@ function begun(
   schedule: Schedule,
   mayBeUnmeasured: boolean,
 ): FleetWaveMember | undefined {
-  const { record, member } = update;
+  const { member } = update;
   const { rollout, gating, memory, upMs, acceptsLevels, completed, control } = schedule;
   const { signals } = gating;
-  const kept = record.state === 'Waiting' && !rollout.spec.completedBefore ? record.kept : undefined;
+  const kept = rollout.spec.completedBefore ? undefined : keptBy(update, schedule);
   if (member.version === rollout.spec.version || kept !== undefined) {
     // What it has got from a version that never completed must not become its baseline, nor an excuse.
-    const renewed = signals.filter(({ inReport }) => acceptsLevels || inReport !== undefined);
+    const renewed = signals.filter(({ isCounter }) => acceptsLevels || isCounter === true);
     const before = { ...scheduled(update, schedule), ...kept };
     const baseline = { ...before.baseline, ...levelsOf(member, renewed) };
     return before.baseline === undefined && Object.keys(baseline).length === 0

@@ -10,7 +10,9 @@ import type { Member } from './member.ts';
 export interface Signal extends Pick<FleetSignal, 'name' | 'min' | 'max' | 'tolerance'> {
   /** The value of a member; undefined if it has none. */
   of: (member: Member) => number | undefined;
-  /** For a counter: its value in a report. */
+  /** Its growth is checked, not its level. */
+  isCounter?: boolean;
+  /** For a counter of pods: its value in a report. */
   inReport?: (report: Report) => number | undefined;
   isLowerWorse?: boolean;
   onBreach?: FleetSignal['onBreach'];
@@ -46,6 +48,7 @@ const count = (name: Count, limit: Pick<Signal, 'max' | 'tolerance'>, rule: stri
 
 const counter = (name: Count): Signal => ({
   ...count(name, { tolerance: { floor: 0 } }, 'no growth is allowed'),
+  isCounter: true,
   inReport: (report) => report[name],
 });
 
@@ -73,6 +76,14 @@ const PRESET: readonly Signal[] = [
   counter('peerConnectionFailures'),
 ];
 
+/** The names of the standard signals that some of the members have. */
+export function reportedBy(members: readonly Member[]): string[] {
+  const some = members.some(({ reports }) => reports)
+    ? members
+    : members.filter(({ isHealthy }) => isHealthy !== undefined).slice(0, 1);
+  return PRESET.filter(({ of }) => some.some((member) => of(member) !== undefined)).map(({ name }) => name);
+}
+
 /** The signals of a Fleet. Those that pause the rollout come first, so that no other one hides them. */
 export function signalsOf(spec: Pick<FleetSpec, 'gate'>): readonly Signal[] {
   const signals = read.get(spec) ?? readSignals(spec);
@@ -97,7 +108,14 @@ function ownSignal(signal: FleetSignal): Signal {
   const inReport = ({ fields }: Report): number | undefined =>
     key === undefined ? undefined : fields?.[key];
   return {
-    ...{ name, ...limits, onBreach, isOwn: true, isLowerWorse: worse === 'Lower' },
+    ...{
+      name,
+      ...limits,
+      onBreach,
+      isOwn: true,
+      isLowerWorse: worse === 'Lower',
+      isCounter: signal.type === 'Counter',
+    },
     ...(tolerance !== undefined && { tolerance }),
     of: ({ values, sample }) => (key === undefined ? values[name] : sample && inReport(sample.report)),
     ...(field?.isCounter === true && { inReport }),
@@ -122,7 +140,7 @@ export function worstOf(
 
 function ruleOf({ min, max, tolerance, worse, type }: FleetSignal): string {
   const { percent, floor } = tolerance ?? {};
-  if (type === 'Counter') return `it may grow by ${floor ?? max ?? 0} between two reports`;
+  if (type === 'Counter') return `it may grow by ${floor ?? max ?? 0} between two values`;
   const amounts = [floor, percent === undefined ? undefined : `${percent} %`].filter(
     (amount) => amount !== undefined,
   );

@@ -42,6 +42,8 @@ export interface Observation {
   answersAgeMs: number;
   /** Why a query that the gate needs has no recent answer. */
   unanswered?: string | undefined;
+  /** Whether such a query has neither been answered nor failed yet. */
+  isAsking?: boolean;
   /** The Fleets that `spec.requires` names. */
   others?: ReadonlyMap<string, Promoting>;
   /** For `status.memberResource`. */
@@ -74,6 +76,7 @@ export interface Obstacle {
 export type Write =
   | { do: 'create' | 'update' | 'writeStatus' | 'delete'; object: KubeObject }
   | { do: 'updateMember'; member: Member; change: MemberChange }
+  | { do: 'replacePods'; member: Member }
   | { do: 'event'; type: 'Normal' | 'Warning'; reason: string; message: string; rollout?: FleetRollout };
 
 export function situationOf(observation: Observation): Situation {

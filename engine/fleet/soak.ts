@@ -26,8 +26,7 @@ export function soak(look: Look): Step {
       `${returned.member.key} is back, and is being updated`,
       'Updating',
     );
-  const present =
-    canary && witnessesOf(candidatesOf(look.live, look.rollout), { ...look, gating: look.situation.gating });
+  const present = canary && witnessesOf(candidatesOf(look.live, look.rollout), look);
   if (present?.length === 0) return withoutWitness(look);
   // The same member has to hold from the first moment to the last.
   const witnesses = present?.filter(({ record }) => canary?.witnesses?.includes(record.uid) === true);
@@ -58,7 +57,7 @@ function withoutWitness(look: Look): Step {
   const hopeful = candidates.find(({ record }) => record.state !== 'Failed');
   if (hopeful === undefined) return noCanary(look);
   const isAllExempt = candidates.every(({ record }) => record.exempt !== undefined);
-  const why = doubtAbout(hopeful, rollout, schedule.gating) ?? `it ${whyLate(hopeful, look)}`;
+  const why = doubtAbout(hopeful, rollout) ?? `it ${whyLate(hopeful, look)}`;
   const must = isAllExempt ? 'recover' : 'pass the gate';
   const step = startOver(
     look,
@@ -87,13 +86,11 @@ export function noCanary(look: Look): Step {
   return { status: paused(look, { ...inconclusive(why), ...(first && { member: first.key }) }) };
 }
 
-/** A member that the wave did not wait for is being updated, or has to be for the canary. */
-function returnedMember({ live, schedule, canary }: Look): LiveUpdate | undefined {
+/** A member that the wave did not wait for has to be updated, or is. */
+function returnedMember({ live, schedule }: Look): LiveUpdate | undefined {
   return live.find((update) => {
     if (!update.member.isReachable || !isCandidate(update, schedule)) return false;
-    return isDue(update.record, schedule.attempt)
-      ? canary !== undefined
-      : update.record.state === 'Scheduled';
+    return isDue(update.record, schedule.attempt) || update.record.state === 'Scheduled';
   });
 }
 

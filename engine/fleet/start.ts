@@ -1,19 +1,21 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Fleet, FleetStatus } from '../../api/fleet/fleet.ts';
+import type { Fleet } from '../../api/fleet/fleet.ts';
 import type { FleetRollout, FleetRolloutStatus } from '../../api/fleet/rollout.ts';
 import type { FleetWave, FleetWaveMember } from '../../api/fleet/wave.ts';
 import { API_VERSION } from '../../api/group.ts';
-import { MEMBERS_PER_SHARD } from '../../api/limits.ts';
 import { ownedBy } from '../../api/ownership.ts';
 import { timestamp } from '../status/conditions.ts';
-import { type Member, memberKey, runs } from './member.ts';
+import { isWell, type Member, runs } from './member.ts';
 import { withReady } from './running.ts';
 import { newsOf } from './news.ts';
 import { isActive, type Situation, type Write } from './situation.ts';
-import { partName, partsOf, updatesOf } from './updates.ts';
+import { partsOf, updatesOf } from './updates.ts';
 import { type Account, type PlannedWave, planWaves } from './waves.ts';
-import { keptOf } from './baseline.ts';
 import { firstCanary } from './canary.ts';
+import { inheritedBy, isJoining, wavesOfLatecomers } from './latecomers.ts';
+import { lastRecorded, partsWith, recorderOf } from './records.ts';
+
+type Planning = Pick<Situation, 'fleet' | 'rollouts' | 'members'>;
 
 /**
  * Records the rollout of the wanted version: the FleetRollout, its FleetWaves, and then its state, without which nothing is updated. If
@@ -26,14 +28,12 @@ export function recordRollout(situation: Situation): Write[] | undefined {
   const recorded = rollouts.find(({ metadata }) => metadata.name === name);
   if (name === undefined || version === undefined || members.length === 0) return undefined;
   if (recorded?.status?.state !== undefined) return undefined;
-  const common = mostCommon(members.flatMap((member) => member.running ?? member.version ?? []));
-  // What an earlier rollout has written without completing proves nothing.
-  if (currentVersion === undefined && common !== undefined && lastRecorded(rollouts) === undefined)
-    return [adoptVersion(fleet, common)];
-  const waves = planWaves(fleet.spec, members, oldestFirst(situation));
+  const joining = isJoining(situation);
+  const all = planWaves(fleet.spec, members, firstIn(situation));
+  const waves = joining ? wavesOfLatecomers(all, situation) : all;
   if (recorded === undefined) {
     const sourceVersion = lastRecorded(rollouts)?.spec.version ?? currentVersion;
-    return [{ do: 'create', object: newRollout(fleet, waves, { name, version, sourceVersion }) }];
+    return [{ do: 'create', object: newRollout(fleet, waves, { name, version, sourceVersion, joining }) }];
   }
   const parts = partsOf(recorded, situation.waves);
   const recordOf = recorderOf(situation);
@@ -53,56 +53,46 @@ export function recordRollout(situation: Situation): Write[] | undefined {
     parts.every((part) => isPlanned(part, planned));
   if (!isSamePlan) return [...parts, recorded].map((object) => ({ do: 'delete', object }));
   if (missing.length > 0) return missing.map((object) => ({ do: 'create', object }));
-  const object = started(situation, recorded);
+  const object = started(situation, recorded, joining ? inheritedBy(waves, situation) : {});
   return [{ do: 'writeStatus', object }, ...newsOf(undefined, object)];
 }
 
 /** The waves of the next rollout. It replaces one that is still active. */
-export function planNext({
-  fleet,
-  rollouts,
-  members,
-}: Pick<Situation, 'fleet' | 'rollouts' | 'members'>): PlannedWave[] {
+export function planNext({ fleet, rollouts, members }: Planning): PlannedWave[] {
   const former = rollouts.map((rollout): FleetRollout => {
     const { status } = rollout;
     return isActive(rollout) ? { ...rollout, status: { ...status, state: 'Superseded' } } : rollout;
   });
-  return planWaves(fleet.spec, members, oldestFirst({ fleet, rollouts: former, members }));
+  return planWaves(fleet.spec, members, firstIn({ fleet, rollouts: former, members }));
 }
 
-/** What most members of a new Fleet run is the version to go back to. */
-function adoptVersion(fleet: Fleet, currentVersion: string): Write {
-  const status: FleetStatus = { ...fleet.status, currentVersion, completedVersions: [currentVersion] };
-  return { do: 'writeStatus', object: { ...fleet, status } };
-}
-
-export function mostCommon(values: readonly string[]): string | undefined {
-  const counts = Map.groupBy(values, (value) => value);
-  return [...counts].sort(([a, ofA], [b, ofB]) => ofB.length - ofA.length || (a < b ? -1 : 1))[0]?.[0];
-}
-
-/** If the rollout replaces one that has not completed, accounts that still run the oldest version come first. */
-function oldestFirst({
-  fleet,
-  rollouts,
-  members,
-}: Pick<Situation, 'fleet' | 'rollouts' | 'members'>): (account: Account) => boolean {
-  if (lastRecorded(rollouts)?.status?.state !== 'Superseded') return () => false;
-  const known = [...(fleet.status?.completedVersions ?? [])].reverse();
-  const order = [...new Set([...known, ...rollouts.map(({ spec }) => spec.version)])];
-  const ageOf = ({ version = '' }: Member): number => order.indexOf(version);
+/**
+ * If the rollout replaces one that has not completed, accounts that still run the oldest version come first. On the way back to a
+ * completed version, those that have left it do.
+ */
+function firstIn({ fleet, rollouts, members }: Planning): (account: Account) => boolean {
+  const { version, completedVersions = [] } = fleet.status ?? {};
+  const last = lastRecorded(rollouts);
+  if (version !== undefined && version !== last?.spec.version && completedVersions.includes(version))
+    return (account) => account.members.some((member) => member.version !== version);
+  if (last?.status?.state !== 'Superseded') return () => false;
+  const order = [
+    ...new Set([...completedVersions.toReversed(), ...rollouts.map(({ spec }) => spec.version)]),
+  ];
+  const ageOf = ({ version: its = '' }: Member): number => order.indexOf(its);
   const oldest = Math.min(...members.map(ageOf));
   return (account) => account.members.some((member) => ageOf(member) === oldest);
-}
-
-function lastRecorded(rollouts: readonly FleetRollout[]): FleetRollout | undefined {
-  return rollouts.findLast(({ status }) => status?.state !== undefined);
 }
 
 function newRollout(
   fleet: Fleet,
   waves: readonly PlannedWave[],
-  { name, version, sourceVersion }: { name: string; version: string; sourceVersion: string | undefined },
+  {
+    name,
+    version,
+    sourceVersion,
+    joining,
+  }: { name: string; version: string; sourceVersion: string | undefined; joining: boolean },
 ): FleetRollout {
   const { completedVersions = [] } = fleet.status ?? {};
   return {
@@ -115,6 +105,7 @@ function newRollout(
       version,
       ...(sourceVersion !== undefined && { sourceVersion }),
       completedBefore: completedVersions.includes(version),
+      ...(joining && { joining }),
       waves: countsOf(waves),
     },
   };
@@ -123,49 +114,6 @@ function newRollout(
 /** `kura-7` → 7 */
 export function numberOf(rollout: string): number {
   return parseInt(rollout.slice(rollout.lastIndexOf('-') + 1), 10);
-}
-
-/** Returns a function for the first record of a member, with what it, or one of its name, keeps from the rollout before. */
-function recorderOf({ fleet, rollouts, waves }: Situation): (member: Member) => FleetWaveMember {
-  const rollout = lastRecorded(rollouts);
-  if (rollout === undefined) return newRecord;
-  const records = new Map(
-    partsOf(rollout, waves).flatMap(({ spec }) => spec.members.map((one) => [memberKey(one), one] as const)),
-  );
-  return (member) => {
-    const kept = keptOf(
-      member,
-      { rollout, record: records.get(member.key) },
-      fleet.status?.completedVersions ?? [],
-    );
-    return { ...newRecord(member), ...(kept && { kept }) };
-  };
-}
-
-/** @param first number of the first new part */
-export function partsWith(
-  rollout: FleetRollout,
-  wave: number,
-  first: number,
-  records: readonly FleetWaveMember[],
-): FleetWave[] {
-  return Array.from({ length: Math.ceil(records.length / MEMBERS_PER_SHARD) }, (_, index) => {
-    const members = records.slice(index * MEMBERS_PER_SHARD, (index + 1) * MEMBERS_PER_SHARD);
-    return newPart(rollout, partName(rollout.metadata.name, wave, first + index), members);
-  });
-}
-
-function newPart(rollout: FleetRollout, name: string, members: FleetWaveMember[]): FleetWave {
-  return {
-    apiVersion: API_VERSION,
-    kind: 'FleetWave',
-    metadata: { name, namespace: rollout.metadata.namespace ?? '', ownerReferences: [ownedBy(rollout)] },
-    spec: { members },
-  };
-}
-
-export function newRecord({ namespace, name, uid, account, version }: Member): FleetWaveMember {
-  return { namespace, name, uid, account, ...(version !== undefined && { from: version }), state: 'Waiting' };
 }
 
 function countsOf(waves: readonly PlannedWave[]): FleetRollout['spec']['waves'] {
@@ -188,17 +136,23 @@ function isPlanned({ metadata, spec }: FleetWave, planned: readonly FleetWave[])
   return isDeepStrictEqual(stable(wanted?.spec.members), stable(spec.members));
 }
 
-function started({ fleet, members, now, waves, actions }: Situation, rollout: FleetRollout): FleetRollout {
+function started(
+  { fleet, members, now, waves, actions }: Situation,
+  rollout: FleetRollout,
+  inherited: FleetRolloutStatus,
+): FleetRollout {
   const { name: lastAction, mode = 'Progressive' } = fleet.status?.lastAction ?? {};
   const { completedBefore, version } = rollout.spec;
   const at = timestamp(now);
-  const isDone = completedBefore && members.every((member) => runs(member, version));
+  const isDone =
+    completedBefore && members.every((member) => runs(member, version) && (member.isEmpty || isWell(member)));
   const { skipCanary, expedite, mayBypass } =
     actions.find(({ metadata }) => metadata.name === lastAction)?.spec ?? {};
   const skipped = skipCanary === true && lastAction !== undefined && { skippedBy: lastAction };
   const status: FleetRolloutStatus = {
     state: isDone ? 'Completed' : 'Running',
     mode,
+    ...inherited,
     attempt: 1,
     wave: 0,
     ...(isDone ? { endedAt: at, waves: rollout.spec.waves.map(converged) } : { step: 'Waiting' }),

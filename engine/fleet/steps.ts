@@ -2,13 +2,13 @@ import type { WAVE_STEPS } from '../../api/fleet/rollout.ts';
 import { counted } from '../health/assessment.ts';
 import { withReferences } from './baseline.ts';
 import { areTooManyUnreachable } from './budget.ts';
-import { canaryOf, isProven } from './canary.ts';
+import { canaryOf, doubtAbout, isProven } from './canary.ts';
 import { isFinished } from './gate.ts';
 import type { Hold } from './holds.ts';
 import { whyLate } from './late.ts';
 import type { Look } from './look.ts';
-import { isReady } from './member.ts';
-import { isCandidate, measure, scheduleAll, scheduleNext } from './schedule.ts';
+import { isWell, lacks, runs } from './member.ts';
+import { isCandidate, measure, ranItBefore, scheduleAll, scheduleNext } from './schedule.ts';
 import { gateFails, noCanary, soak } from './soak.ts';
 import { isDue, isLive, type LiveUpdate, type Update } from './updates.ts';
 import { completeWave, endRollout, type Step, waitingFor } from './wave.ts';
@@ -18,7 +18,11 @@ export const STEPS: Readonly<Record<(typeof WAVE_STEPS)[number], (look: Look) =>
   Waiting: (look) => {
     const { gate, schedule, hold, situation } = look;
     const { members, unmeasured, isEnough } = measure(gate.updates, schedule);
-    if (members === 0 || isBeforeCanary(look)) return emptyWave(look);
+    const due = look.live.filter(
+      (update) => isCandidate(update, schedule) && isDue(update.record, schedule.attempt),
+    );
+    if (members + due.length === 0 || isBeforeCanary(look)) return emptyWave(look);
+    if (isIdle(due, look)) return asFound(look, due, completeWave);
     if (hold !== undefined) return held(look, hold);
     if (situation.unanswered !== undefined)
       return { status: waitingFor(look, 'Measurement', situation.unanswered) };
@@ -52,24 +56,68 @@ export const STEPS: Readonly<Record<(typeof WAVE_STEPS)[number], (look: Look) =>
   Soaking: (look) => (isBeforeCanary(look) ? completeWave(look) : soak(look)),
 };
 
+/** With a version that has completed before, a wave in which nothing changes has nothing to prove. */
+function isIdle(due: readonly LiveUpdate[], { rollout, schedule, live }: Look): boolean {
+  return (
+    rollout.spec.completedBefore &&
+    due.every((update) => ranItBefore(update, schedule) !== undefined) &&
+    live.every(({ wave, record }) => wave !== schedule.wave || record.attempt === undefined)
+  );
+}
+
+/** Records that members run the version already, and goes on. */
+function asFound(look: Look, found: readonly LiveUpdate[], next: (look: Look) => Step): Step {
+  const those = new Set<Update>(found.filter(({ record }) => record.state !== 'Converged'));
+  const updates = look.gate.updates.map((update): Update =>
+    those.has(update) ? { ...update, record: { ...update.record, state: 'Converged' } } : update,
+  );
+  return { ...next({ ...look, gate: { ...look.gate, updates } }), updates };
+}
+
+/** Ends the first rollout of a Fleet that has adopted its version meanwhile. */
+export function endAdopted(look: Look): Step | undefined {
+  const {
+    live,
+    rollout: { spec },
+    schedule,
+  } = look;
+  if (spec.completedBefore || !schedule.completed.includes(spec.version) || live.length === 0)
+    return undefined;
+  return live.every(({ member }) => runs(member, spec.version)) ? asFound(look, live, endRollout) : undefined;
+}
+
 /** Updates all members at once, without the gate. */
 export function expedite(look: Look): Step {
   const { gate, live, schedule, hold } = look;
   const updates = hold === undefined ? scheduleAll(gate.updates, schedule) : gate.updates;
   const open = updates
     .filter(isLive)
-    .filter(
-      (update) =>
-        !isLeftBehind(update, look) &&
-        (update.record.state !== 'Converged' ||
-          (update.record.exempt === undefined && !isReady(update.member))),
-    );
+    .filter((update) => !isLeftBehind(update, look) && !isDoneAtOnce(update, look));
   const isUnchanged = updates.every((update, index) => update === gate.updates[index]);
-  if (isUnchanged && open.length === 0) return endRollout(look);
+  if (isUnchanged && open.length === 0) return withoutWitness(look) ?? endRollout(look);
   if (hold !== undefined && open.some(({ record }) => isDue(record, schedule.attempt)))
     return held(look, hold);
   const who = `${open.length} of ${counted(live.length, 'member')} must run the version and be ready`;
   return updating(look, { before: gate.updates, updates }, `${who}: ${firstOf(open, look)}`);
+}
+
+function isDoneAtOnce({ record, member }: LiveUpdate, { rollout }: Look): boolean {
+  if (record.state !== 'Converged' || lacks(member, rollout.spec.version)) return false;
+  return record.exempt !== undefined || member.isEmpty || isWell(member);
+}
+
+/** A version that is new to the Fleet does not complete before a pod is ready with it. */
+function withoutWitness(look: Look): Step | undefined {
+  const { gate, live, rollout, status } = look;
+  const isTaken = gate.updates.some(({ record }) => record.state === 'Converged');
+  if (!isTaken || rollout.spec.completedBefore || status.canary?.provenBy !== undefined) return undefined;
+  if (live.some((update) => doubtAbout(update, rollout) === undefined && isWell(update.member)))
+    return undefined;
+  const message = `a member must be ready with ${rollout.spec.version}`;
+  const first = live.find(({ member }) => !member.isEmpty);
+  if (first === undefined) return held(look, { for: 'Pods', message: `${message}, and none has pods` });
+  const why = doubtAbout(first, rollout) ?? 'it is not ready';
+  return { status: waitingFor(look, 'Update', `${message}; ${first.member.key}: ${why}`) };
 }
 
 /** The deadline runs from the last member that was scheduled. */

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { CONVERGED_REASONS, FLEET_READY_REASONS, type FleetReadyReason } from '../../api/conditions.ts';
+import { FLEET_READY_REASONS, type FleetReadyReason } from '../../api/conditions.ts';
 import type { FleetStatus } from '../../api/fleet/fleet.ts';
 import type { FleetRollout } from '../../api/fleet/rollout.ts';
 import { MAX_NAMED_MEMBERS, MAX_VERSIONS } from '../../api/limits.ts';
@@ -8,8 +8,10 @@ import { completedVersions } from './completed.ts';
 import { isMeasured } from './judge.ts';
 import { isReady, type Member, runs } from './member.ts';
 import { currentRollout, type Obstacle, type Situation, type Write } from './situation.ts';
-import { firstLines, sentence } from '../../api/text.ts';
-import { exceptions } from './running.ts';
+import { missingAccounts } from './waves.ts';
+import { convergedOf } from './converged.ts';
+import { healthyTimes } from './healthyTime.ts';
+import { reportedBy } from './signals.ts';
 
 /** Writes the status of the Fleet if it has changed. */
 export function summarize(situation: Situation): Write[] {
@@ -19,7 +21,9 @@ export function summarize(situation: Situation): Write[] {
   const context = { now: timestamp(now), generation };
   const ready = readyOf(situation, rollout);
   const counts = isStarting(situation) ? undefined : countsOf(members, fleet.status?.version);
-  const { leftOut: _, manual: __, ...before } = fleet.status ?? {};
+  const { leftOut: _, manual: __, missingAccounts: ___, ...before } = fleet.status ?? {};
+  const missing =
+    members.length === 0 ? [] : missingAccounts(fleet.spec, members).slice(0, MAX_NAMED_MEMBERS);
   const status: FleetStatus = {
     ...(counts === undefined ? fleet.status : before),
     ...completedVersions(fleet, rollout),
@@ -27,33 +31,18 @@ export function summarize(situation: Situation): Write[] {
     ...(situation.lease === undefined ? {} : { lease: situation.lease }),
     conditions: withCondition(fleet.status?.conditions ?? [], 'Ready', ready, context),
     ...counts,
+    ...(missing.length > 0 && { missingAccounts: missing }),
     ...(situation.memberResource !== undefined && { memberResource: situation.memberResource }),
     ...(situation.serviceAccountName !== undefined && { serviceAccountName: situation.serviceAccountName }),
   };
-  if (rollout?.status?.state !== undefined) {
-    const { state, wave } = rollout.status;
-    const reason = state === 'Superseded' ? 'Running' : state;
-    const message =
-      state === 'Completed'
-        ? completedText(rollout, members)
-        : (rollout.status.conditions?.[0]?.message ?? '');
-    const converged = { status: CONVERGED_REASONS[reason].status, reason, message };
+  const converged = convergedOf(situation);
+  if (converged !== undefined)
     status.conditions = withCondition(status.conditions ?? [], 'Converged', converged, context);
-    if (wave !== undefined) status.wave = wave;
-  }
+  if (rollout?.status?.wave !== undefined) status.wave = rollout.status.wave;
+  Object.assign(status, healthyTimes(status, rollout, now));
   if (isDeepStrictEqual(fleet.status, status) || (mayWait(situation) && areOnlyCounts(fleet.status, status)))
     return [];
   return [{ do: 'writeStatus', object: { ...fleet, status } }];
-}
-
-/** Members that were left out get the version when they return, so those that are left out now are named. */
-function completedText({ spec, status = {} }: FleetRollout, members: readonly Member[]): string {
-  const others = exceptions({ waves: (status.waves ?? []).map((wave) => ({ ...wave, skipped: 0 })) });
-  const out = members.filter((member) => member.skippedBy !== undefined && !runs(member, spec.version));
-  const names = firstLines(out, 5, ({ key, skippedBy = '' }) => `${key} (${skippedBy})`).join(', ');
-  const left =
-    out.length === 0 ? '' : `${others === '' ? ', except for' : ' and'} ${out.length} left out: ${names}`;
-  return sentence(`all members run ${spec.version}${others}${left}`);
 }
 
 /** True if this controller has just started and does not know all reports yet, and what it knows is no worse than the stored counts. */
@@ -80,7 +69,15 @@ function areOnlyCounts(before: FleetStatus | undefined, after: FleetStatus): boo
 }
 
 function withoutCounts(before: FleetStatus = {}): object {
-  const { members: _, versions: __, accounts: ___, leftOut: ____, manual: _____, ...status } = before;
+  const {
+    members: _,
+    versions: __,
+    accounts: ___,
+    leftOut: ____,
+    manual: _____,
+    healthy: ______,
+    ...status
+  } = before;
   const conditions = status.conditions?.map(({ type, status: is, reason }) => [type, is, reason]);
   return { ...status, conditions };
 }
@@ -106,7 +103,7 @@ function runsNow({ running, version, skippedBy, failure }: Member): string | und
   return running ?? (skippedBy === 'suspended' && failure === undefined ? version : undefined);
 }
 
-type Counts = Pick<FleetStatus, 'members' | 'accounts' | 'versions' | 'leftOut' | 'manual'>;
+type Counts = Pick<FleetStatus, 'members' | 'accounts' | 'versions' | 'leftOut' | 'manual' | 'reported'>;
 
 const counted = new WeakMap<readonly Member[], { wanted: string | undefined; counts: Counts }>();
 
@@ -120,14 +117,16 @@ export function countsOf(members: readonly Member[], wanted: string | undefined)
 
 function count(members: readonly Member[], wanted: string | undefined): Counts {
   const counts = { total: members.length, updated: 0, ready: 0, readyUpdated: 0 };
+  let empty = 0;
   const accounts = new Set<string>();
   const versions = new Map<string, number>();
   for (const member of members) {
     const version = runsNow(member);
     if (version === wanted) counts.updated += 1;
-    if (member.skippedBy === undefined && isReady(member)) {
+    if (member.skippedBy === undefined && (member.isEmpty || isReady(member))) {
       counts.ready += 1;
       if (runs(member, wanted ?? '')) counts.readyUpdated += 1;
+      if (runs(member, wanted ?? '') && member.isEmpty) empty += 1;
     }
     accounts.add(member.account);
     versions.set(version ?? 'unknown', (versions.get(version ?? 'unknown') ?? 0) + 1);
@@ -141,7 +140,13 @@ function count(members: readonly Member[], wanted: string | undefined): Counts {
   const manual = members.flatMap(({ key, isManual }) => (isManual ? [key] : [])).sort();
   leftOut.sort((a, b) => (a.member < b.member ? -1 : 1));
   return {
-    members: { ...counts, skipped: leftOut.length, ...(manual.length > 0 && { manual: manual.length }) },
+    members: {
+      ...counts,
+      skipped: leftOut.length,
+      ...(manual.length > 0 && { manual: manual.length }),
+      ...(empty > 0 && { empty }),
+    },
+    reported: reportedBy(members),
     accounts: accounts.size,
     versions: byNumber.slice(0, MAX_VERSIONS),
     ...(leftOut.length > 0 && { leftOut: leftOut.slice(0, MAX_NAMED_MEMBERS) }),

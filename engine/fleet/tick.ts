@@ -1,5 +1,7 @@
 import { timestamp } from '../status/conditions.ts';
 import { carryOut } from './actions.ts';
+import { adoptVersion } from './adopt.ts';
+import { recordJoin } from './latecomers.ts';
 import { stepMs } from './clock.ts';
 import { recordEdit } from './edits.ts';
 import { joinWaves } from './join.ts';
@@ -39,9 +41,9 @@ export function tick(observation: Observation): Decision {
   const now = situationOf(observation);
   const { obstacle, memory, elapsedMs } = now;
   if (obstacle?.isBlocking === true) return { writes: summarize(now), memory, unstoredMs: now.unstoredMs };
-  const asked = recordEdit(now) ?? carryOut(now);
+  const asked = recordEdit(now) ?? carryOut(now) ?? recordJoin(now);
   if (asked !== undefined) return { writes: asked, memory, unstoredMs: now.unstoredMs + stepMs(elapsedMs) };
-  const recorded = endFormer(now) ?? recordRollout(now) ?? joinWaves(now);
+  const recorded = endFormer(now) ?? adoptVersion(now) ?? recordRollout(now) ?? joinWaves(now);
   if (recorded !== undefined) return { writes: recorded, memory, unstoredMs: 0 };
   const rollout = currentRollout(now);
   const { writes, ...continued } =

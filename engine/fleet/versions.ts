@@ -2,7 +2,6 @@ import type { Fleet } from '../../api/fleet/fleet.ts';
 import type { FleetRollout } from '../../api/fleet/rollout.ts';
 import type { Member } from './member.ts';
 import { currentRollout, type Situation } from './situation.ts';
-import { mostCommon } from './start.ts';
 import type { Update } from './updates.ts';
 import { isProven } from './canary.ts';
 
@@ -34,8 +33,7 @@ export class Versions {
     }
     const update = this.#byMember.get(uid);
     if (update === undefined) return this.#ofNewMember(rollout, account);
-    const isReached = update.record.state !== 'Waiting' || this.#hasCompleted(rollout, update.wave);
-    return isReached ? rollout.spec.version : update.record.from;
+    return update.record.state === 'Waiting' ? update.record.from : rollout.spec.version;
   }
 
   /** A new member gets what its account runs. */
@@ -43,7 +41,11 @@ export class Versions {
     const { currentVersion, completedVersions = [] } = this.#fleet.status ?? {};
     const others = this.#updates.filter(({ record }) => record.account === account);
     const wave = others[0]?.wave ?? rollout.spec.waves.length - 1;
-    if (this.#hasCompleted(rollout, wave)) return rollout.spec.version;
+    const { version, joining = false } = rollout.spec;
+    if (joining || this.#hasCompleted(rollout, wave)) return version;
+    // The Fleet was created together with its members.
+    if (currentVersion === undefined && this.#updates.every(({ record }) => record.from === version))
+      return version;
     const before = mostCommon(others.flatMap(({ record }) => record.from ?? []));
     return before !== undefined && completedVersions.includes(before) ? before : currentVersion;
   }
@@ -52,4 +54,15 @@ export class Versions {
     const { state, wave: current = 0 } = rollout.status ?? {};
     return state === 'Completed' || (wave < current && isProven(rollout));
   }
+}
+
+export function mostCommon(values: readonly string[]): string | undefined {
+  const counts = Map.groupBy(values, (value) => value);
+  return [...counts].sort(([a, ofA], [b, ofB]) => ofB.length - ofA.length || (a < b ? -1 : 1))[0]?.[0];
+}
+
+/** True if both begin with numbers such as 1.27 or v2.0.1, and those of the first are higher. Commits and words have no order. */
+export function isLater(one: string, other: string): boolean {
+  const [a, b] = [one, other].map((version) => /^v?(\d+(?:\.\d+)*)(?![\da-z])/i.exec(version)?.[1]);
+  return a !== undefined && b !== undefined && a.localeCompare(b, 'en', { numeric: true }) > 0;
 }

@@ -2,6 +2,7 @@ import type { FleetRolloutStatus, WAITS } from '../../api/fleet/rollout.ts';
 import { timestamp } from '../status/conditions.ts';
 import { type Canary, isProven } from './canary.ts';
 import type { Look, StatusChange } from './look.ts';
+import { lacks } from './member.ts';
 import type { Update } from './updates.ts';
 
 /** What a tick changes in a rollout. */
@@ -31,12 +32,17 @@ export function completeWave(look: Look, proof?: Canary): Step {
   };
 }
 
-export function endRollout({ gate, clock, situation }: Look): Step {
-  const isTaken = gate.updates.some(({ record }) => record.state === 'Converged');
+export function endRollout({ gate, clock, situation, rollout: { spec } }: Look): Step {
+  const isTaken = spec.joining === true || gate.updates.some(({ record }) => record.state === 'Converged');
+  const following = situation.members.filter(
+    (member) =>
+      !situation.updateOf.has(member.uid) && member.skippedBy === undefined && lacks(member, spec.version),
+  ).length;
   return {
     status: {
       state: isTaken ? 'Completed' : 'Aborted',
       endedAt: timestamp(situation.now),
+      ...(following > 0 && { following }),
       ...{ step: undefined, waiting: undefined, lastFailed: undefined },
       clock: { now: clock.now },
     },

@@ -57,6 +57,38 @@ export function planWaves<M extends Placed>(
   return planned.map((wave, number) => ({ number, ...wave }));
 }
 
+/**
+ * What the spec says now about a wave of a rollout, which may have been planned with more or fewer: the last wave stays the last.
+ * @param count number of its waves
+ */
+export function wantedWaveOf(
+  { canary, waves }: FleetSpec,
+  number: number,
+  count: number,
+): WantedWave | undefined {
+  const wanted = withRest(waves ?? FLEET_DEFAULTS.waves);
+  return number === 0 ? canary : wanted[number === count - 1 ? wanted.length - 1 : number - 1];
+}
+
+/** The wave for a member of a new account: the last one, unless a wave that selects it needs an approval. */
+export function selectingWaveOf(spec: FleetSpec, { labels, account }: Placed, count: number): number {
+  if (spec.ownAccounts?.includes(account) === true) return 0;
+  const index = (spec.waves ?? []).findIndex(
+    ({ selector, approval }) => approval !== undefined && selector !== undefined && selects(selector, labels),
+  );
+  return index < 0 ? count - 1 : Math.min(index + 1, count - 1);
+}
+
+/** The own accounts that no member has: usually a typing error, which makes customers the canary. */
+export function missingAccounts(
+  { ownAccounts = [] }: FleetSpec,
+  members: readonly { account: string }[],
+): string[] {
+  const missing = new Set(ownAccounts);
+  for (const { account } of members) missing.delete(account);
+  return [...missing];
+}
+
 function nameOf({ name, percent, selector }: WantedWave): string {
   if (name !== undefined) return name;
   const share = percent === undefined ? undefined : `${percent} %`;
@@ -71,7 +103,7 @@ function withRest(waves: readonly WantedWave[]): readonly WantedWave[] {
   return last !== undefined && (last.percent ?? last.selector) === undefined ? waves : [...waves, {}];
 }
 
-function accountsOf<M extends Placed>(members: readonly M[]): Account<M>[] {
+export function accountsOf<M extends Placed>(members: readonly M[]): Account<M>[] {
   const accounts = new Map<string, M[]>();
   for (const member of members.toSorted(byKey)) {
     const known = accounts.get(member.account);

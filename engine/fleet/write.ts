@@ -1,6 +1,8 @@
-import type { Member } from './member.ts';
+import type { FleetRollout } from '../../api/fleet/rollout.ts';
+import { windowOf } from './holds.ts';
+import { isNew, type Member } from './member.ts';
 import type { Memory, Remembered } from './memory.ts';
-import { currentRollout, type Situation, type Write } from './situation.ts';
+import { currentRollout, isActive, type Situation, type Write } from './situation.ts';
 import { attemptId, isUnderWay, type Update } from './updates.ts';
 import { Versions } from './versions.ts';
 
@@ -9,27 +11,39 @@ const MAX_WRITES = 200;
 /** Whoever changes a version back within this time would restart the pods in turns with Convoy. */
 const CONTESTED_MS = 10 * 60_000;
 
-/** Begins the updates that are scheduled, and corrects other members whose version is not the one of the Fleet. */
+/**
+ * Begins the updates that are scheduled. Nothing else changes the version of a member that runs, except to undo what somebody else has
+ * written during a rollout. A new member gets its version here if the webhook has not given it.
+ */
 export function writeMembers(situation: Situation): { writes: Write[]; memory: Memory } {
-  const { members, upMs } = situation;
+  const { members, upMs, updateOf, now } = situation;
   const versions = new Versions(situation);
-  const begins = updatesToBegin(situation);
-  const isCompleted = currentRollout(situation)?.status?.state === 'Completed';
+  const rollout = currentRollout(situation);
+  const open =
+    rollout && isActive(rollout) && windowOf(situation, rollout) === undefined ? rollout : undefined;
   const learned = new Map<string, Remembered>();
   const writes: Write[] = [];
   for (const member of members) {
-    if (member.skippedBy !== undefined || writes.length >= MAX_WRITES) continue;
     const known = situation.memory.get(member.key);
-    const update = begins.get(member.uid);
-    if (update !== undefined) {
-      writes.push(update);
-      if (known !== undefined)
-        learned.set(member.key, { ...known, isContested: false, correctedAtMs: undefined });
+    if (member.skippedBy !== undefined || writes.length >= MAX_WRITES || known === undefined) continue;
+    const update = updateOf.get(member.uid);
+    const begun = open && update && beginOf(member, update, open);
+    if (begun !== undefined) {
+      writes.push(begun);
+      learned.set(member.key, { ...known, isContested: false, correctedAtMs: undefined });
       continue;
     }
-    if (!isCompleted && isUnreached(member, situation.updateOf.get(member.uid))) continue;
+    const stuckIn =
+      rollout && update && isStuck(update, rollout) ? `${member.attempt ?? ''} ${member.detail}` : undefined;
+    if (stuckIn !== undefined && stuckIn !== known.replacedIn) {
+      writes.push({ do: 'replacePods', member });
+      learned.set(member.key, { ...known, replacedIn: stuckIn });
+      continue;
+    }
+    const isStarting = (update?.record.state ?? 'Waiting') === 'Waiting' && isNew(member, now);
+    if (!isStarting && (update === undefined || open === undefined || isUnreached(update, open))) continue;
     const version = versions.of(member);
-    if (version === undefined || version === member.version || known === undefined) continue;
+    if (version === undefined || version === member.version) continue;
     const { write, after } = correct(member, version, known, upMs);
     if (write !== undefined) writes.push(write);
     learned.set(member.key, after);
@@ -38,38 +52,31 @@ export function writeMembers(situation: Situation): { writes: Write[]; memory: M
   return { writes, memory };
 }
 
-/** True if an update was recorded and never began. If its rollout was stopped, it never will. */
-function isUnreached({ attempt }: Member, update: Update | undefined): boolean {
-  if (update === undefined || !isUnderWay(update)) return false;
-  const rollout = update.part.replace(/-\d+-\d+$/, '');
-  return attempt !== attemptId(rollout, update.record.attempt ?? 0);
+/** True if an update was recorded and has not begun. */
+export function isUnreached(update: Update, { metadata }: FleetRollout): boolean {
+  return (
+    isUnderWay(update) && update.member?.attempt !== attemptId(metadata.name, update.record.attempt ?? 0)
+  );
 }
 
-/** By UID of the member. */
-function updatesToBegin(situation: Situation): ReadonlyMap<string, Write> {
-  const rollout = currentRollout(situation);
-  const { state, attempt = 1 } = rollout?.status ?? {};
-  if (rollout === undefined || state !== 'Running') return new Map();
+function beginOf(member: Member, update: Update, rollout: FleetRollout): Write | undefined {
+  const { state, attempt = 1 } = rollout.status ?? {};
+  if (state !== 'Running' || update.record.attempt !== attempt || !isUnreached(update, rollout))
+    return undefined;
   const id = attemptId(rollout.metadata.name, attempt);
-  const isToBegin = (update: Update): boolean =>
-    isUnderWay(update) && update.record.attempt === attempt && update.member?.attempt !== id;
-  const begins = situation.updates.filter(isToBegin);
-  return new Map(
-    begins.flatMap(({ record: { uid }, member }) =>
-      member === undefined
-        ? []
-        : [
-            [
-              uid,
-              {
-                do: 'updateMember',
-                member,
-                change: { version: rollout.spec.version, attempt: { id, isForced: attempt > 1 } },
-              },
-            ],
-          ],
-    ),
-  );
+  return {
+    do: 'updateMember',
+    member,
+    change: { version: rollout.spec.version, attempt: { id, isForced: attempt > 1 } },
+  };
+}
+
+/** Pods are looked at only if the member was broken before, so that other updates need no right to them. */
+function isStuck({ record, member }: Update, rollout: FleetRollout): boolean {
+  const { spec } = rollout;
+  if (member?.isStuck !== true || member.version !== spec.version || !isActive(rollout)) return false;
+  const wasBroken = spec.completedBefore || record.kept !== undefined || record.exempt === 'Unhealthy';
+  return wasBroken && record.state !== 'Waiting';
 }
 
 function correct(

@@ -64,6 +64,9 @@ export function memberGrants(resources: readonly string[], teams: readonly strin
     const [plural = '', ...group] = resource.split('.');
     const name = `convoy-members-${resource}`;
     const rules = [{ apiGroups: [group.join('.')], resources: [plural], verbs: [...READS, 'patch'] }];
+    // Kubernetes does not replace a pod of a StatefulSet that is not ready.
+    if (resource === 'statefulsets.apps')
+      rules.push({ apiGroups: [''], resources: ['pods'], verbs: ['list', 'delete'] });
     return [
       { apiVersion: `${RBAC}/v1`, kind: 'ClusterRole', metadata: { name }, rules },
       ...teams.map((namespace) =>

@@ -37,6 +37,12 @@ export interface MemberState {
   isManual: boolean;
   /** It has no pods, so its health says nothing about a version. */
   isEmpty: boolean;
+  /** Why its pods may not be those of its version, see `status.inFleet` of a Release. */
+  pods: 'Old' | 'Replaced' | 'Edited' | undefined;
+  /** It is a StatefulSet that may wait for ever for a pod which is not ready. */
+  isStuck: boolean;
+  /** What identifies its applied render, unless that names its version. */
+  unnamedIn: string | undefined;
   /** What it says about its state, in one line. */
   detail: string;
 }

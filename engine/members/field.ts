@@ -11,14 +11,37 @@ export function fieldSlotOf(
   { versionPath = FLEET_DEFAULTS.versionPath }: Pick<MembersSpec, 'versionPath'>,
 ): VersionSlot {
   const parts = versionPath.split('/');
+  const { version, prefix } = versionAt(object, versionPath);
   let length = 2;
   while (length < parts.length && isMap(valueAt(object, parts.slice(0, length).join('/')))) length += 1;
   return {
-    version: textAt(object, versionPath),
+    version,
     path: parts.slice(0, length).join('/'),
     below: keysOf(versionPath).slice(length - 1),
-    prefix: '',
+    prefix,
   };
+}
+
+type Versioned = Pick<VersionSlot, 'version' | 'prefix'>;
+
+/** The text of a field, or its tag if it is an image. No version has a colon. */
+export function versionAt(object: KubeObject, path: string): Versioned {
+  const text = textAt(object, path);
+  const isImage = text !== undefined && (text.includes(':') || (isImageField(path) && /\/|^\D+$/.test(text)));
+  return isImage ? tagOf(text) : { version: text, prefix: '' };
+}
+
+export function isImageField(path: string): boolean {
+  return /image$/i.test(path);
+}
+
+/** A digest is dropped with the tag: it would keep the old image running. */
+export function tagOf(image: string): Versioned {
+  const [name = ''] = image.split('@', 1);
+  const colon = name.indexOf(':', name.lastIndexOf('/') + 1);
+  return colon < 0
+    ? { version: undefined, prefix: `${name}:` }
+    : { version: name.slice(colon + 1), prefix: name.slice(0, colon + 1) };
 }
 
 /** The metadata of a patch that marks the update, and fails if the object was created again. */

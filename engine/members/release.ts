@@ -2,10 +2,10 @@ import { FLEET_ATTEMPT, SYNC } from '../../api/annotations.ts';
 import { FLEET_DEFAULTS, MAX_SUPERSEDED } from '../../api/limits.ts';
 import type { Release } from '../../api/release.ts';
 import { formatSyncRequest, type SyncRequest, unhandledRequest } from '../../api/syncRequest.ts';
-import { patchAt, textAt } from '../objects/pointer.ts';
+import { patchAt } from '../objects/pointer.ts';
 import { conditionOf, hasUnexpectedError } from '../status/conditions.ts';
 import type { Failure, MemberAdapter, MemberChange, MembersSpec, MemberState } from './adapter.ts';
-import { fieldSlotOf, firstLineOf } from './field.ts';
+import { fieldSlotOf, firstLineOf, versionAt } from './field.ts';
 
 /** A Release of Convoy. */
 export const RELEASE_MEMBERS: MemberAdapter = {
@@ -20,21 +20,24 @@ function read(release: Release, members: MembersSpec): MemberState {
     versionPath = FLEET_DEFAULTS.versionPath,
     observedVersionPath = FLEET_DEFAULTS.observedVersionPath,
   } = members;
-  const version = textAt(release, versionPath);
+  const { version } = versionAt(release, versionPath);
   const id = metadata.annotations?.[FLEET_ATTEMPT];
   const waiting = waitingRequest(release);
   const isTaken = id !== undefined && waiting?.id !== id && waiting?.supersedes.includes(id) !== true;
   const isByReport = observedVersionPath === FLEET_DEFAULTS.observedVersionPath;
-  const said = isByReport ? undefined : textAt(release, observedVersionPath);
+  const said = isByReport ? undefined : versionAt(release, observedVersionPath).version;
   const reports = spec.healthAssessment?.report !== undefined;
   const health = conditionOf(status.conditions, 'Healthy');
   const isAssessed = health !== undefined && health.reason !== 'NotAssessed';
   const isHealthy = isAssessed
     ? health.status === 'True' && health.observedGeneration === metadata.generation
     : undefined;
+  const { pods, message, isUnnamed = version === undefined } = status.inFleet ?? {};
+  const isRunning = isApplied(release) && pods !== 'Old' && pods !== 'Replaced';
+  const ready = conditionOf(status.conditions, 'Ready');
   return {
     ...{ version, isTaken, reports },
-    running: said ?? (isApplied(release) && (isByReport || !reports) ? version : undefined),
+    running: said ?? (isRunning && (isByReport || !reports) ? version : undefined),
     // The version of a chart or a commit is not the one that pods report.
     isAskedForVersion: reports && isByReport && !versionPath.startsWith('/spec/source/'),
     failure: isTaken ? failureOf(release) : undefined,
@@ -42,8 +45,12 @@ function read(release: Release, members: MembersSpec): MemberState {
     isDegraded: health?.reason === 'Degraded',
     heldBy: spec.suspend === true ? 'suspended' : spec.pin === undefined ? undefined : 'pinned',
     isManual: spec.syncPolicy?.mode === 'Manual',
-    isEmpty: false,
-    detail: firstLineOf(conditionOf(status.conditions, 'Ready')?.message),
+    isEmpty: pods === 'None',
+    pods: pods === 'None' ? undefined : pods,
+    // The controller of the Release replaces such pods.
+    isStuck: false,
+    unnamedIn: isUnnamed ? status.lastSuccessful?.renderRef.slice(7, 23) : undefined,
+    detail: firstLineOf(ready?.status === 'True' ? (message ?? ready.message) : ready?.message),
   };
 }
 
@@ -104,7 +111,7 @@ function patchOf(
   { version, attempt }: MemberChange,
 ): Record<string, unknown> {
   const { resourceVersion } = release.metadata;
-  const change = patchAt(versionPath, version);
+  const change = patchAt(versionPath, versionAt(release, versionPath).prefix + version);
   if (attempt === undefined) return { ...change, metadata: { resourceVersion } };
   const { id, isForced } = attempt;
   const waiting = waitingRequest(release);

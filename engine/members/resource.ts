@@ -3,12 +3,12 @@ import type { KubeObject } from '../../api/object.ts';
 import { assess } from '../health/assess.ts';
 import type { Assessment } from '../health/assessment.ts';
 import { listAt } from '../objects/podSpec.ts';
-import { patchAt, textAt, valueAt } from '../objects/pointer.ts';
+import { patchAt, valueAt } from '../objects/pointer.ts';
 import { isMap } from '../objects/value.ts';
 import type { Report } from '../reports/combine.ts';
 import { PRESSURES } from '../reports/podReport.ts';
-import type { MemberAdapter, MembersSpec, MemberState } from './adapter.ts';
-import { fieldSlotOf, firstLineOf, markOf } from './field.ts';
+import type { MemberAdapter, MembersSpec, MemberState, VersionSlot } from './adapter.ts';
+import { fieldSlotOf, firstLineOf, isImageField, markOf, versionAt } from './field.ts';
 
 /** A custom resource whose operator runs the version. */
 export const RESOURCE_MEMBERS: MemberAdapter = {
@@ -21,22 +21,35 @@ export const RESOURCE_MEMBERS: MemberAdapter = {
       (seen) => seen === undefined || Number(seen) >= (object.metadata.generation ?? 0),
     );
     const { isHealthy, detail } = healthOf(object, ready, byRule);
+    const report = reportIn(object, members);
     return {
-      version: textAt(object, versionPath),
-      running: isCurrent ? textAt(object, observedVersionPath) : undefined,
+      version: versionAt(object, versionPath).version,
+      running: isCurrent ? versionAt(object, observedVersionPath).version : undefined,
       isHealthy: isHealthy === undefined ? undefined : isHealthy && isCurrent,
       detail: isCurrent ? detail : 'its operator has not seen the last change yet',
-      reports: reportPath !== undefined || reportIn(object, members) !== undefined,
+      reports: reportPath !== undefined || report !== undefined,
+      isEmpty: valueAt(object, '/spec/replicas') === 0 || report?.pods === 0,
       ...{ isAskedForVersion: false, isTaken: true, failure: undefined, isDegraded: false },
-      ...{ heldBy: undefined, isManual: false, isEmpty: false },
+      ...{ heldBy: undefined, isManual: false, pods: undefined, isStuck: false, unnamedIn: undefined },
     };
   },
-  slotOf: fieldSlotOf,
-  patch: (object, { versionPath = '' }, change) => ({
-    type: 'merge',
-    patch: { ...patchAt(versionPath, change.version), metadata: markOf(object, change) },
-  }),
+  slotOf,
+  patch: (object, members, change) => {
+    const { versionPath = '' } = members;
+    const slot = slotOf(object, members);
+    if (slot === undefined)
+      return { refused: `it has no image at ${versionPath} whose tag could be changed: set one` };
+    const patch = { ...patchAt(versionPath, slot.prefix + change.version), metadata: markOf(object, change) };
+    return { type: 'merge', patch };
+  },
 };
+
+/** The operator may have a default image, which a bare version would replace. */
+function slotOf(object: KubeObject, members: Pick<MembersSpec, 'versionPath'>): VersionSlot | undefined {
+  const slot = fieldSlotOf(object, members);
+  const isMissing = (slot.version ?? '') === '' && slot.prefix === '';
+  return isMissing && isImageField(members.versionPath ?? '') ? undefined : slot;
+}
 
 type Health = Pick<MemberState, 'isHealthy' | 'detail'>;
 

@@ -4,14 +4,15 @@ import { listAt } from '../objects/podSpec.ts';
 import { valueAt } from '../objects/pointer.ts';
 import { isMap } from '../objects/value.ts';
 import type { MemberAdapter, MembersSpec, VersionSlot } from './adapter.ts';
-import { markOf } from './field.ts';
+import { markOf, tagOf } from './field.ts';
+import { podCountsOf } from './pods.ts';
 
 /** A Deployment, StatefulSet or DaemonSet. Its version is the image tag of one container. */
 export const WORKLOAD_MEMBERS: MemberAdapter = {
   read: (object, members) => {
     const { state, message } = assess(object, new Date(0));
     const { version } = imageSlotOf(object, members) ?? {};
-    const { wanted, updated } = podsOf(object);
+    const { wanted, all, updated, ready, isCurrent } = podCountsOf(object);
     const isFailed = state === 'Degraded';
     return {
       version,
@@ -22,8 +23,10 @@ export const WORKLOAD_MEMBERS: MemberAdapter = {
       isDegraded: isFailed,
       heldBy: valueAt(object, '/spec/paused') === true ? 'paused' : undefined,
       isEmpty: wanted === 0,
+      pods: all > updated ? 'Old' : undefined,
+      isStuck: object.kind === 'StatefulSet' && isCurrent && all > updated && ready < all,
       detail: version === undefined ? withoutTag(members) : message,
-      ...{ isAskedForVersion: false, isTaken: true, reports: false, isManual: false },
+      ...{ isAskedForVersion: false, isTaken: true, reports: false, isManual: false, unnamedIn: undefined },
     };
   },
   slotOf: imageSlotOf,
@@ -43,7 +46,6 @@ function withoutTag({ container = '' }: MembersSpec): string {
   return `it has no container ${container} with an image tag`;
 }
 
-/** A digest is dropped with the tag: it would keep the old image running. */
 function imageSlotOf(
   object: KubeObject,
   { container }: Pick<MembersSpec, 'container'>,
@@ -52,19 +54,5 @@ function imageSlotOf(
   const index = containers.findIndex((one) => isMap(one) && one['name'] === container);
   const image = valueAt(containers[index], '/image');
   if (typeof image !== 'string') return undefined;
-  const [name = ''] = image.split('@', 1);
-  const colon = name.indexOf(':', name.lastIndexOf('/') + 1);
-  return {
-    version: colon < 0 ? undefined : name.slice(colon + 1),
-    path: `/spec/template/spec/containers/${index}/image`,
-    below: [],
-    prefix: `${colon < 0 ? name : name.slice(0, colon)}:`,
-  };
-}
-
-function podsOf(object: KubeObject): { wanted: number; updated: number } {
-  const count = (path: string, absent = 0): number => Number(valueAt(object, path) ?? absent);
-  return object.kind === 'DaemonSet'
-    ? { wanted: count('/status/desiredNumberScheduled'), updated: count('/status/updatedNumberScheduled') }
-    : { wanted: count('/spec/replicas', 1), updated: count('/status/updatedReplicas') };
+  return { ...tagOf(image), path: `/spec/template/spec/containers/${index}/image`, below: [] };
 }

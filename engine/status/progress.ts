@@ -55,6 +55,7 @@ export interface Progress {
   jobs?: readonly JobRecord[];
   inventory?: { entries: number; shards: number };
   applied?: AppliedRender;
+  inFleet?: ReleaseStatus['inFleet'] | undefined;
   /** Whether the render before the applied one could be applied again. */
   rollbackReady?: Observation;
   /** A line for each object that could not go back to an earlier version. */

@@ -53,6 +53,7 @@ export function statusOf(release: Release, progress: Progress, at: Date): Releas
     history: applied?.by === 'Sync' ? historyOf(release, applied.render, asked, now) : before.history,
     health: health === 'NotAssessed' ? undefined : (health?.counts ?? before.health),
     notRestored: someOf(progress.notRestored ?? before.notRestored, MAX_NOT_RESTORED),
+    inFleet: 'inFleet' in progress ? progress.inFleet : before.inFleet,
     awaited: awaitedOf(before, progress),
     sync: requests.sync,
     inventory,

@@ -100,7 +100,8 @@ spec:
                     - ClearHold
                     - Approve
                     - Edit
-                  description: What to do. Edit records a change of version or mode in the spec of the Fleet; only the controller uses it.
+                    - Join
+                  description: What to do. Only the controller uses Edit, for a change of version or mode in the spec of the Fleet, and Join, for members that lack a completed version.
                 reason:
                   type: string
                   description: Why.
@@ -112,7 +113,7 @@ spec:
                   maxLength: 1024
                 version:
                   type: string
-                  description: The version, for SetVersion.
+                  description: The version, for SetVersion. Approve is rejected if another one is rolled out.
                   minLength: 1
                   pattern: ^[A-Za-z0-9_][A-Za-z0-9_.+-]{0,127}$
                   maxLength: 128
@@ -124,10 +125,10 @@ spec:
                   maximum: 9007199254740991
                 expedite:
                   type: boolean
-                  description: "For SetVersion: update all members at once, after wave 0 if the version is new to the Fleet."
+                  description: "For SetVersion: update all members at once, after the canary if the version is new to the Fleet."
                 skipCanary:
                   type: boolean
-                  description: "With expedite: do not wait for wave 0."
+                  description: "With expedite: do not wait for the canary."
                 mayBypass:
                   type: boolean
                   description: Whether the user may expedite in a closed window. The webhook sets it and replaces any other value.

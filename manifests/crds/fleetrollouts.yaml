@@ -102,6 +102,9 @@ spec:
                 completedBefore:
                   type: boolean
                   description: Whether the Fleet has completed a rollout of this version before.
+                joining:
+                  type: boolean
+                  description: It is only for members that have joined or returned since the last one.
                 waves:
                   type: array
                   items:
@@ -231,7 +234,7 @@ spec:
                     - Progressive
                     - CanaryFirst
                     - Expedited
-                  description: "Progressive: in waves. Expedited: all at once. CanaryFirst: all at once after wave 0."
+                  description: "Progressive: in waves. Expedited: all at once. CanaryFirst: all at once after the canary."
                 attempt:
                   type: integer
                   description: "Number of times that members were updated: each resume adds one."
@@ -269,6 +272,7 @@ spec:
                         - Requirement
                         - Approval
                         - Window
+                        - Pods
                       description: Kind of the reason.
                     since:
                       type: string
@@ -351,6 +355,12 @@ spec:
                       pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                       maxLength: 253
                   description: The evidence for a version that the Fleet never completed.
+                following:
+                  type: integer
+                  description: Members that have joined during the last wave, and get a rollout of their own.
+                  format: int64
+                  minimum: 0
+                  maximum: 9007199254740991
                 approved:
                   type: array
                   items:

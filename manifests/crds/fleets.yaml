@@ -87,7 +87,7 @@ spec:
                   enum:
                     - Progressive
                     - Expedited
-                  description: "Progressive: in waves. Expedited: every rollout updates all members at once, for example in canary and staging environments. Default: Progressive."
+                  description: "Progressive: in waves. Expedited: every rollout updates all members at once, for example in staging. Default: Progressive."
                 serviceAccountName:
                   type: string
                   description: "The ServiceAccount, in the namespace of the Fleet, that lists and writes the members. Default: as for a Release."
@@ -204,12 +204,12 @@ spec:
                       description: "Selects the namespaces of the members; an empty selector selects all. If absent: the namespace of the Fleet."
                     versionPath:
                       type: string
-                      description: "The field that Convoy writes the version to. Default: /spec/content/variables/version."
+                      description: "The field that Convoy writes the version to. Of an image, only the tag is changed. Default: /spec/content/variables/version."
                       pattern: ^/spec(/[^/]+)+$
                       maxLength: 512
                     observedVersionPath:
                       type: string
-                      description: "The field with the version that the member runs. Default: /status/report/version."
+                      description: "The field with the version or the image that the member runs. Default: /status/report/version."
                       pattern: ^/status(/[^/]+)+$
                       maxLength: 512
                     container:
@@ -626,7 +626,7 @@ spec:
                             enum:
                               - Level
                               - Counter
-                            description: "Counter: the value only grows, and its growth since the last report is checked. Restarts of pods do not matter. Default: Level."
+                            description: "Counter: the value only grows, and its growth since the last value is checked. Restarts of pods do not matter. Default: Level."
                           tolerance:
                             type: object
                             properties:
@@ -636,7 +636,7 @@ spec:
                               floor:
                                 type: number
                                 description: An amount.
-                            description: "How much worse than before the update the value may be: the larger one of both. For a Counter, floor is the growth that is allowed."
+                            description: "How much worse than before the update the value may be: the larger one of both. Without a value before, it counts from 0. For a Counter, floor is the growth that is allowed."
                           min:
                             type: number
                             description: A lower value fails.
@@ -662,8 +662,8 @@ spec:
                             message: set exactly one of pods, member and prometheus
                           - rule: has(self.tolerance) || has(self.min) || has(self.max)
                             message: set at least one of tolerance, min and max
-                          - rule: "!has(self.type) || self.type != 'Counter' || has(self.pods)"
-                            message: "type: Counter needs pods; in a query for Prometheus, use rate() or increase()"
+                          - rule: "!has(self.type) || self.type != 'Counter' || has(self.pods) || has(self.member)"
+                            message: "type: Counter needs pods or member; in a query for Prometheus, use rate() or increase()"
                       description: Signals of the application.
                       maxItems: 32
                       x-kubernetes-list-type: map
@@ -737,7 +737,7 @@ spec:
                         maxLength: 253
                       completedFor:
                         type: string
-                        description: How long ago it must have completed the version.
+                        description: For how long all its members must have been ready with the version.
                         pattern: ^([0-9]+(\.[0-9]+)?(ns|us|µs|ms|s|m|h))+$
                         maxLength: 32
                         x-kubernetes-validations:
@@ -977,6 +977,12 @@ spec:
                       format: int64
                       minimum: 0
                       maximum: 9007199254740991
+                    empty:
+                      type: integer
+                      description: Those of readyUpdated that have no pods.
+                      format: int64
+                      minimum: 0
+                      maximum: 9007199254740991
                   description: Number of members.
                 leftOut:
                   type: array
@@ -1021,6 +1027,56 @@ spec:
                   format: int64
                   minimum: 0
                   maximum: 9007199254740991
+                missingAccounts:
+                  type: array
+                  items:
+                    type: string
+                    description: An account.
+                    maxLength: 253
+                  description: The first of spec.ownAccounts that no member has.
+                  maxItems: 20
+                  x-kubernetes-list-type: atomic
+                reported:
+                  type: array
+                  items:
+                    type: string
+                    description: A name.
+                    maxLength: 63
+                  description: The standard signals that members have.
+                  maxItems: 32
+                  x-kubernetes-list-type: atomic
+                healthy:
+                  type: array
+                  items:
+                    type: object
+                    required:
+                      - version
+                      - seconds
+                    properties:
+                      version:
+                        type: string
+                        description: The version.
+                        minLength: 1
+                        pattern: ^[A-Za-z0-9_][A-Za-z0-9_.+-]{0,127}$
+                        maxLength: 128
+                      seconds:
+                        type: integer
+                        description: The time, without that after `since`.
+                        format: int64
+                        minimum: 0
+                        maximum: 9007199254740991
+                      since:
+                        type: string
+                        description: Since when all members are ready with it; absent while they are not.
+                        format: date-time
+                        maxLength: 64
+                      movedOn:
+                        type: boolean
+                        description: Whether a new version has replaced it while they were.
+                    description: One version.
+                  description: For how long all members were ready with the last completed versions, newest first.
+                  maxItems: 20
+                  x-kubernetes-list-type: atomic
                 versions:
                   type: array
                   items:

@@ -123,10 +123,36 @@ spec:
                               - Unhealthy
                               - Unmeasured
                             description: Why the gate did not check it.
+                          failedBefore:
+                            type: boolean
+                            description: Whether it had a failure.
+                          render:
+                            type: string
+                            description: Its render, if that did not name its version.
+                            maxLength: 16
                         description: "If it has a version that never completed: what it had before that one."
                       failedBefore:
                         type: boolean
                         description: It has had a failure since before its update, which does not count.
+                      mustRecover:
+                        type: boolean
+                        description: That failure is not from a completed version, so it has to go.
+                      failedIn:
+                        type: integer
+                        description: The attempt in which it was last seen failing, if it has not passed since.
+                        format: int64
+                        minimum: 0
+                        maximum: 9007199254740991
+                      laterIn:
+                        type: integer
+                        description: The attempt in which it has joined with a later version. That one does not update it.
+                        format: int64
+                        minimum: 0
+                        maximum: 9007199254740991
+                      render:
+                        type: string
+                        description: The start of the digest of its render before the update, if that did not name its version.
+                        maxLength: 16
                       reference:
                         type: object
                         description: "While it belongs to the control group: its signals when the rollout began."

@@ -3224,6 +3224,25 @@ spec:
                       minimum: 0
                       maximum: 9007199254740991
                   description: The combined reports of the pods.
+                inFleet:
+                  type: object
+                  properties:
+                    pods:
+                      type: string
+                      enum:
+                        - None
+                        - Old
+                        - Replaced
+                        - Edited
+                      description: "None: it has no pods. Old: not all are updated. Replaced: an edit has removed the version. Edited: they differ from the render."
+                    message:
+                      type: string
+                      description: The workload.
+                      maxLength: 32768
+                    isUnnamed:
+                      type: boolean
+                      description: Nothing in the render names the version.
+                  description: "Only for a member of a Fleet: why it may not run its version."
                 inventory:
                   type: object
                   required:

@@ -134,7 +134,7 @@ function whileActive({ spec, status = {} }: FleetRollout): Draft[] {
       label: 'Update all now',
       next: isProven
         ? 'All other members are updated at once.'
-        : `This Fleet has never completed ${spec.version}, so wave 0 has to pass first. Then all other members are updated at once.`,
+        : `This Fleet has never completed ${spec.version}, so the canary has to pass first. Then all other members are updated at once.`,
       ...(isProven ? {} : { asks: ['skipCanary'], typed: spec.version }),
     },
   ];

@@ -21,9 +21,10 @@ export const fleetResume = command('Resume', ({ flags }) =>
 export const fleetExpedite = command('Expedite', ({ flags }) =>
   flags.skipCanary ? { skipCanary: true } : {},
 );
-export const fleetApprove = command('Approve', ({ flags }) =>
-  flags.wave === undefined ? {} : { wave: flags.wave },
-);
+export const fleetApprove = command('Approve', ({ flags: { wave, version } }) => ({
+  ...(wave !== undefined && { wave }),
+  ...(version !== undefined && { version }),
+}));
 export const fleetAbort = command('Abort');
 export const fleetClearHold = command('ClearHold');
 export const fleetSetVersion = command('SetVersion', ({ flags, words: [version, ...more] }) => {

@@ -31,11 +31,13 @@ export const fleetStatus: Command = async (invocation) => {
 };
 
 /** `fleet why NAME`: what the rollout waits for, and what to do. */
-export const fleetWhy: Command = async ({ flags, name = '', io, paint, width }) => {
+export const fleetWhy: Command = async (invocation) => {
+  const { flags, name = '', io, paint, width } = invocation;
+  const { readCauses } = await import('./causes.ts');
   const state = await withSession(flags, io.env, async (session) => {
     const found = await readFleet(session, name);
     const [fleet] = await asShown(session, [found.fleet] as const, io.stderr);
-    return { ...found, fleet };
+    return { ...found, fleet, causes: await readCauses(session, found, invocation) };
   });
   io.stdout.write(textOf(whyPage(state, { now: io.now(), width, paint })));
   return 0;

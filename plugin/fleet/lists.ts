@@ -12,6 +12,7 @@ import { type Column, table } from '../page/table.ts';
 import { getNamed } from '../session/get.ts';
 import { withSession } from '../session/session.ts';
 import { span } from '../text/span.ts';
+import { usedSignals } from './statusPage.ts';
 import { ageOf } from '../text/text.ts';
 
 type Row = KubeObject & { spec: { fleet: string } };
@@ -132,6 +133,7 @@ export const fleetSignals: Command = async (invocation) => {
       : (pods?.field ?? (prometheus === undefined ? 'member' : `Prometheus ${prometheus.server}`));
     return { name: signal, from, rule, onBreach };
   });
+  const used = new Set(usedSignals(fleet).map((signal) => signal.name));
   if (flags.output === 'json' || flags.output === 'yaml')
     io.stdout.write(await dataText(signals, flags.output));
   else
@@ -142,7 +144,7 @@ export const fleetSignals: Command = async (invocation) => {
         { header: 'PASSES WHEN', cell: ({ rule }) => rule },
         { header: 'OTHERWISE', cell: ({ onBreach }) => BREACHES[onBreach] },
       ],
-      signals,
+      signals.filter((signal) => flags.output === 'wide' || used.has(signal.name)),
       invocation,
     );
   return 0;

@@ -4,7 +4,7 @@ import { RESOURCES } from '../../api/group.ts';
 import { memberOf } from '../../engine/fleet/member.ts';
 import { keeperOf } from '../../engine/fleet/membership.ts';
 import { planNext } from '../../engine/fleet/start.ts';
-import type { PlannedWave } from '../../engine/fleet/waves.ts';
+import { missingAccounts, type PlannedWave } from '../../engine/fleet/waves.ts';
 import { NAMESPACES } from '../../kube/resource.ts';
 import type { Command } from '../cli/command.ts';
 import { textOf } from '../cli/io.ts';
@@ -18,7 +18,7 @@ import { areReleases } from '../../api/fleet/memberKind.ts';
 import { Discovery } from '../../kube/discovery/discovery.ts';
 import { labelSelectorText } from '../../kube/find.ts';
 import { CliProblem } from '../cli/problem.ts';
-import { manualText, named } from './statusPage.ts';
+import { manualText, missingLines, named } from './statusPage.ts';
 
 /** Accounts that are named in the table. */
 const MAX_ACCOUNTS = 4;
@@ -33,14 +33,19 @@ const UNKNOWN = {
 
 /** `fleet plan NAME`: the waves of the next rollout, before it starts. */
 export const fleetPlan: Command = async ({ flags, name = '', io, paint, width }) => {
-  const waves = await withSession(flags, io.env, (session) => planOf(session, name));
+  const { waves, missing } = await withSession(flags, io.env, (session) => planOf(session, name));
   if (flags.output === 'json' || flags.output === 'yaml')
     io.stdout.write(await dataText(waves.map(dataOf), flags.output));
-  else io.stdout.write(textOf(planPage(waves, { now: io.now(), paint, width }, flags.output === 'wide')));
+  else {
+    const page = { now: io.now(), paint, width };
+    io.stdout.write(
+      textOf([...planPage(waves, page, flags.output === 'wide'), ...missingLines(missing, page)]),
+    );
+  }
   return 0;
 };
 
-async function planOf(session: Session, name: string): Promise<PlannedWave[]> {
+async function planOf(session: Session, name: string): Promise<{ waves: PlannedWave[]; missing: string[] }> {
   const { client, namespace } = session;
   const fleet = await getNamed<Fleet>(session, RESOURCES.Fleet, name);
   const isEverywhere = fleet.spec.members.namespaceSelector !== undefined;
@@ -60,7 +65,10 @@ async function planOf(session: Session, name: string): Promise<PlannedWave[]> {
   const own = rollouts.items
     .filter(({ spec }) => spec.fleet === name)
     .sort((a, b) => a.spec.number - b.spec.number);
-  return planNext({ fleet, rollouts: own, members });
+  return {
+    waves: planNext({ fleet, rollouts: own, members }),
+    missing: missingAccounts(fleet.spec, members),
+  };
 }
 
 /** The objects that the selector of a Fleet matches. */

@@ -1,12 +1,12 @@
 import { limitText } from '../../api/duration.ts';
 import type { FleetRollout, FleetRolloutStatus } from '../../api/fleet/rollout.ts';
-import { signalsOf } from '../../engine/fleet/signals.ts';
+import { type Signal, signalsOf } from '../../engine/fleet/signals.ts';
 import { count, field, headline, joinSections, type Page } from '../page/page.ts';
 import { type Column, table } from '../page/table.ts';
 import { ago } from '../text/text.ts';
 import type { FleetState } from './read.ts';
 import { conditionOf } from './table.ts';
-import type { FleetStatus } from '../../api/fleet/fleet.ts';
+import type { Fleet, FleetStatus } from '../../api/fleet/fleet.ts';
 import { span } from '../text/span.ts';
 import { storeKey } from '../../kube/watch/store.ts';
 
@@ -39,7 +39,12 @@ function verdict(
   now: Date,
 ): { tone: 'good' | 'bad' | 'warn' | 'plain'; text: string } {
   const { state, pause, waiting, wave = 0 } = status;
-  const { total = 0, updated = total } = fleet.status?.members ?? {};
+  const { total = 0, updated = total, ready = total, skipped = 0 } = fleet.status?.members ?? {};
+  if (state === 'Completed' && updated === total && ready + skipped < total)
+    return {
+      tone: 'warn',
+      text: `runs ${spec.version}, and ${total - skipped - ready} of ${total} members are not ready`,
+    };
   if (state === 'Completed')
     return updated < total
       ? {
@@ -97,15 +102,23 @@ function details(state: FleetState, { metadata, spec, status = {} }: FleetRollou
     sourceVersion === undefined || sourceVersion === version ? version : `${sourceVersion} → ${version}`;
   const { updated = 0, total = 0 } = fleet.status?.members ?? {};
   const rollout = `(${metadata.name}, attempt ${status.attempt ?? 1})`;
+  const only = spec.joining === true ? '; this rollout is for those that joined or returned' : '';
   const { hold, manual = [], members } = fleet.status ?? {};
   const [out, canary] = [leftOutText(fleet.status ?? {}), canaryText(status)];
   return [
-    ...field(page, 'Version', `${change} ${rollout}, on ${number(updated)} of ${number(total)} members`),
+    ...field(
+      page,
+      'Version',
+      `${change} ${rollout}, on ${number(updated)} of ${number(total)} members${only}`,
+    ),
     ...(status.mode === undefined || status.mode === 'Progressive'
       ? []
       : field(page, 'Mode', modeText(status.mode))),
     ...(status.pause === undefined ? [] : field(page, 'Paused', pauseText(status.pause, page.now))),
-    ...(status.signals === undefined ? [] : field(page, 'Gated by', gateText(status.signals, state))),
+    ...(status.signals === undefined || status.mode === 'Expedited'
+      ? []
+      : field(page, 'Gated by', gateText(state))),
+    ...missingLines(fleet.status?.missingAccounts ?? [], page),
     ...(canary === undefined ? [] : field(page, 'Canary', canary)),
     ...(out === '' ? [] : field(page, 'Left out', out)),
     ...(manual.length === 0 ? [] : field(page, 'Manual', manualText(manual, members?.manual ?? 0))),
@@ -143,8 +156,21 @@ function pauseText(
   return `${ago(at, now)} by the gate${signal === undefined ? '' : `: ${signal}${who}`}`;
 }
 
-function gateText(signals: number, { fleet, members }: FleetState): string {
-  const gated = `${signals} of ${signalsOf(fleet.spec).length} signals`;
+export function missingLines(accounts: readonly string[], page: Page): string[] {
+  const text = `no member has the account ${named(accounts, accounts.length)}: correct spec.ownAccounts`;
+  return accounts.length === 0 ? [] : field(page, 'Warning', text);
+}
+
+/** The signals of a Fleet, without the standard ones that no member has. */
+export function usedSignals({ spec, status }: Fleet): Signal[] {
+  return signalsOf(spec).filter(
+    ({ name, isOwn }) => isOwn === true || status?.reported?.includes(name) !== false,
+  );
+}
+
+function gateText({ fleet, members }: FleetState): string {
+  const names = usedSignals(fleet).flatMap(({ name, onBreach }) => (onBreach === 'Observe' ? [] : [name]));
+  const gated = names.join(', ') || 'nothing: no member has a signal';
   const exempt = (['Unhealthy', 'Unmeasured'] as const).map(
     (reason) => members.filter((member) => member.exempt === reason).length,
   );

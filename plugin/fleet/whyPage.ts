@@ -11,8 +11,11 @@ import { conditionOf } from './table.ts';
 /** Members that are named; the others are counted. */
 export const MAX_NAMED = 5;
 
+/** Lines about the pods of members, by their keys. */
+export type Causes = ReadonlyMap<string, readonly string[]>;
+
 /** The page of `fleet why`: what the Fleet waits for, and the commands that help. */
-export function whyPage(state: FleetState, page: Page): string[] {
+export function whyPage(state: FleetState & { causes: Causes }, page: Page): string[] {
   const { fleet, rollout } = state;
   const { name, namespace = '' } = fleet.metadata;
   const subject = `Fleet ${name} in ${namespace}`;
@@ -28,6 +31,18 @@ export function whyPage(state: FleetState, page: Page): string[] {
   const { state: phase, late = [] } = rollout.status;
   const out = leftOutText(fleet.status ?? {});
   const leftOut = out === '' ? [] : field(page, 'Left out', out);
+  const withCause = (member: string, text: string): string[] => [
+    ...paragraph(page, text, ''),
+    ...(state.causes.get(member) ?? []).flatMap((line) =>
+      paragraph(line.startsWith('kubectl') ? { ...page, width: Infinity } : page, line, '  '),
+    ),
+  ];
+  const converged = conditionOf(fleet, 'Converged');
+  if (converged?.reason === 'Diverged')
+    return [
+      ...headline(page, subject, ` has completed ${rollout.spec.version}, but ${converged.message}`, 'warn'),
+      ...leftOut,
+    ];
   if (phase !== 'Running' && phase !== 'Paused')
     return [
       ...headline(
@@ -43,8 +58,8 @@ export function whyPage(state: FleetState, page: Page): string[] {
       ...verdict(subject, rollout.status, page),
       ...(rollout.status.failing ?? [])
         .slice(0, MAX_NAMED)
-        .flatMap((one) => paragraph(page, failingText(one, signals), '')),
-      ...late.flatMap((one) => paragraph(page, lateText(one), '')),
+        .flatMap((one) => withCause(one.member, failingText(one, signals))),
+      ...late.flatMap((one) => withCause(one.member, lateText(one))),
       ...leftOut,
       ...field(page, 'Then', nextText(rollout)),
       ...commands(state, rollout, page),
@@ -82,6 +97,9 @@ export function failingText(
 ): string {
   const rule = signals.find(({ name }) => name === signal)?.rule;
   const place = region === undefined ? member : `${member} in ${region}`;
+  if (signal === 'version' && rule === undefined) return `${place}: it does not run the version any more`;
+  if (signal === 'healthy' && value === 0 && rule === 'it must be healthy')
+    return `${place}: it is not healthy`;
   if (value === undefined)
     return rule === undefined
       ? `${place}: it has not reported in time`
@@ -124,7 +142,11 @@ function commands({ fleet }: FleetState, rollout: FleetRollout, page: Page): str
   const command = (verb: string): string => `kubectl convoy fleet ${verb} -n ${namespace} --reason "…"`;
   const wide = { ...page, width: Infinity };
   return [
-    ...field(wide, 'Try again', command(`resume ${name}`)),
+    ...field(
+      wide,
+      rollout.status.pause?.signal === 'Downgrade' ? 'Downgrade' : 'Try again',
+      command(`resume ${name}`),
+    ),
     ...(currentVersion === undefined || currentVersion === rollout.spec.version
       ? []
       : field(wide, 'Go back', command(`set-version ${name} ${currentVersion} --expedite`))),

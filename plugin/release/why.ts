@@ -1,5 +1,5 @@
 import { KubeError } from '../../kube/transport/errors.ts';
-import type { Command } from '../cli/command.ts';
+import type { Command, Invocation } from '../cli/command.ts';
 import { textOf } from '../cli/io.ts';
 import { dataText } from '../cli/printObjects.ts';
 import { CliProblem, usageProblem } from '../cli/problem.ts';
@@ -23,22 +23,10 @@ import { type Hide, hidingFor } from '../pods/hiding.ts';
 
 /** `release why NAME`: shows what a Release is waiting for, including the state of the pods of unhealthy objects. */
 export const releaseWhy: Command = async ({ flags, name = '', io, paint, width }) => {
-  const { output, logs } = flags;
+  const { output } = flags;
   if (output === 'name' || output === 'wide')
     throw usageProblem(`invalid value "${output}" for --output`, 'use one of: table, json, yaml');
-  const report = await withSession(flags, io.env, async (session) => {
-    const [release] = await asShown(session, [await getRelease(session, name)] as const, io.stderr);
-    const inventory = await readInventory(session, release);
-    const report = whyReport(release, inventory, io.now());
-    if (report.objects.length === 0) return report;
-    const hide = await hidingFor(session, release);
-    return await withTarget({ session, release }, { flags, env: io.env }, (target) =>
-      withPods(target, report, { logs, hide }),
-    ).catch((error: unknown) => {
-      if (!(error instanceof CliProblem || error instanceof KubeError)) throw error;
-      return withoutPods(report, error);
-    });
-  });
+  const report = await withSession(flags, io.env, (session) => readWhy(session, name, { flags, io }));
   io.stdout.write(
     output === 'table'
       ? textOf(whyPage(report, { now: io.now(), width, paint }))
@@ -46,6 +34,24 @@ export const releaseWhy: Command = async ({ flags, name = '', io, paint, width }
   );
   return 0;
 };
+
+export async function readWhy(
+  session: Session,
+  name: string,
+  { flags, io }: Pick<Invocation, 'flags' | 'io'>,
+): Promise<WhyReport> {
+  const [release] = await asShown(session, [await getRelease(session, name)] as const, io.stderr);
+  const inventory = await readInventory(session, release);
+  const report = whyReport(release, inventory, io.now());
+  if (report.objects.length === 0) return report;
+  const hide = await hidingFor(session, release);
+  return await withTarget({ session, release }, { flags, env: io.env }, (target) =>
+    withPods(target, report, { logs: flags.logs, hide }),
+  ).catch((error: unknown) => {
+    if (!(error instanceof CliProblem || error instanceof KubeError)) throw error;
+    return withoutPods(report, error);
+  });
+}
 
 interface Look {
   logs: boolean;

@@ -24,7 +24,7 @@ export function isMissing({ health }: WhyObject): boolean {
 }
 
 /** @returns the command that shows more about an object: the log of a failing container, or `kubectl describe` */
-export function nextStep({ key, pods = [] }: WhyObject): string {
+export function nextStep({ key, pods = [] }: Pick<WhyObject, 'key' | 'pods'>): string {
   const worst = 'unreadable' in pods ? undefined : failing(pods);
   if (worst === undefined) return describeCommand(key);
   const kubectl = `kubectl -n ${key.namespace}`;

@@ -1,13 +1,15 @@
+import { isDeepStrictEqual } from 'node:util';
+import { accountWarnings } from '../../engine/admission/fleetWarnings.ts';
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import type { FleetRollout } from '../../api/fleet/rollout.ts';
-import type { FleetWave } from '../../api/fleet/wave.ts';
+import type { FleetWave, FleetWaveMember } from '../../api/fleet/wave.ts';
 import { type ConvoyKind, RESOURCES } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { firstLines } from '../../api/text.ts';
 import { accountOf, placeOf } from '../../engine/fleet/member.ts';
 import { hasRights, isSelected, keeperOf } from '../../engine/fleet/membership.ts';
 import { currentRollout } from '../../engine/fleet/situation.ts';
-import { updatesOf } from '../../engine/fleet/updates.ts';
+import { type Update, updatesOf } from '../../engine/fleet/updates.ts';
 import { Versions } from '../../engine/fleet/versions.ts';
 import { planWaves } from '../../engine/fleet/waves.ts';
 import { conditionOf } from '../../engine/status/conditions.ts';
@@ -85,6 +87,22 @@ export class FleetCache {
 
   /** @returns undefined if the Fleet leaves the version to this new member */
   versionOf(fleet: Fleet, member: KubeObject): string | undefined {
+    const versions = new Versions({ fleet, ...this.#recordsOf(fleet), updateOf: new Map() });
+    return versions.of({ uid: '', account: accountOf(member, fleet.spec) });
+  }
+
+  /** The members of the last rollout; undefined if an edited Fleet may have others, or if that was not for all. */
+  recordedMembers({ metadata: { namespace = '', name }, spec }: Fleet): FleetWaveMember[] | undefined {
+    const fleet = this.named(namespace, name);
+    const isSame = isDeepStrictEqual(
+      [fleet?.spec.members, fleet?.spec.accountLabel],
+      [spec.members, spec.accountLabel],
+    );
+    const records = fleet && isSame ? this.#recordsOf(fleet).updates.map(({ record }) => record) : [];
+    return records.length > 0 && records.length === fleet?.status?.members?.total ? records : undefined;
+  }
+
+  #recordsOf(fleet: Fleet): { rollouts: FleetRollout[]; updates: Update[] } {
     const { namespace, name } = fleet.metadata;
     const isHere = ({ metadata }: KubeObject): boolean => metadata.namespace === namespace;
     const rollouts = this.#rollouts
@@ -92,18 +110,18 @@ export class FleetCache {
       .filter((rollout) => isHere(rollout) && rollout.spec.fleet === name);
     const rollout = currentRollout({ fleet, rollouts });
     const updates = rollout === undefined ? [] : updatesOf(rollout, this.#waves.list().filter(isHere), []);
-    const versions = new Versions({ fleet, rollouts, updates, updateOf: new Map() });
-    return versions.of({ uid: '', account: accountOf(member, fleet.spec) });
+    return { rollouts, updates };
   }
 
   /** Says what is probably a mistake in a Fleet, given all Releases. */
   warningsAbout(fleet: Fleet, releases: readonly (KubeObject & { isAssessed: boolean })[]): string[] {
     const members = releases.filter((release) => isSelected(fleet, release, this.#labelsOf));
-    const accounts = new Set(members.map((member) => accountOf(member, fleet.spec)));
-    const empty = (fleet.spec.ownAccounts ?? []).filter((account) => !accounts.has(account));
     const blind = members.filter(({ isAssessed }) => !isAssessed).map(({ metadata }) => metadata.name);
     return [
-      ...(empty.length === 0 ? [] : [`spec.ownAccounts: no member has the account ${named(empty)}`]),
+      ...accountWarnings(
+        fleet.spec,
+        members.map((member) => placeOf(member, fleet.spec)),
+      ),
       ...(blind.length === 0
         ? []
         : [`spec.members: the gate cannot check Release ${named(blind)}: set spec.healthAssessment`]),

@@ -1,11 +1,13 @@
-import { EDITED_BY } from '../../api/annotations.ts';
+import { EDITED_BY, FLEET_HOLD } from '../../api/annotations.ts';
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import { ownedBy } from '../../api/ownership.ts';
+import type { KubeObject } from '../../api/object.ts';
 import type { FleetCache } from '../fleet/fleetCache.ts';
 import type { Access } from '../review/access.ts';
 import type { PatchOperation, WantedAnnotations } from '../review/jsonPatch.ts';
 import type { ReviewedRequest } from '../review/reviewRequest.ts';
 import { FLEET_MANAGER, RESOURCES } from '../../api/group.ts';
+import { memberKey } from '../../engine/fleet/member.ts';
 import { placeKey, slotPatch } from '../../engine/members/versionPatch.ts';
 
 /** A request whose object is not necessarily reviewed. */
@@ -43,7 +45,7 @@ export function editorAnnotations({ user, isFleetEdit, oldObject }: MutableReque
 }
 
 /**
- * Gives a new member of a Fleet its version, and keeps the version of one that exists: only the Fleet changes it. Writes nothing that the
+ * Gives a new member of a Fleet its version, and keeps the version of one that exists, unless a user has left it out. Writes nothing that the
  * ServiceAccount of the Fleet could not write now.
  */
 export async function versionPatch(
@@ -56,11 +58,26 @@ export async function versionPatch(
     return { patch: [], warnings: [] };
   const { fleet, patch, kept } = wanted;
   if (kept === undefined) return { patch: [patch], warnings: [] };
+  if (request.object !== undefined && (await isLeftOut(fleet, request.object)))
+    return { patch: [], warnings: [] };
   const { name, namespace = '' } = fleet.metadata;
   const warning = (await access.mayRead(request, { ...RESOURCES.Fleet, namespace, name }))
-    ? `Fleet ${name} sets it. Leave it out of this manifest, and use: kubectl convoy fleet set-version ${name} VERSION -n ${namespace}`
+    ? `Fleet ${name} sets it. Leave it out of this manifest, and use: kubectl convoy fleet set-version ${name} VERSION -n ${namespace}. For this member alone, annotate it with ${FLEET_HOLD}`
     : 'a Fleet sets it. Leave it out of this manifest';
   return { patch: [patch], warnings: [`the version stays ${kept}: ${warning}`] };
+}
+
+/** Only the metadata of the member is known here. The status of the Fleet has the verdict on the rest, a moment later. */
+async function isLeftOut({ spec, status }: Fleet, member: KubeObject): Promise<boolean> {
+  const { skipWhen } = spec.members;
+  if (member.metadata.annotations?.[FLEET_HOLD] !== undefined) return true;
+  if (skipWhen === undefined) return false;
+  if (/\b(?:spec|status)\b/.test(skipWhen))
+    return status?.leftOut?.some((one) => one.member === memberKey(member.metadata)) === true;
+  const { bindingsOf, compileExpression, METER } = await import('../../engine/cel/evaluate.ts');
+  METER.start();
+  const outcome = compileExpression(skipWhen).evaluate(bindingsOf(member, new Date(), METER));
+  return 'value' in outcome && outcome.value === true;
 }
 
 interface WantedVersion {

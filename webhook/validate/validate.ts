@@ -2,6 +2,7 @@ import { firstLines } from '../../api/text.ts';
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import { GROUP, RESOURCES } from '../../api/group.ts';
 import { syncRequestProblem } from '../../engine/admission/syncRequest.ts';
+import { accountWarnings, lateEdits } from '../../engine/admission/fleetWarnings.ts';
 import type { FleetCache } from '../fleet/fleetCache.ts';
 import type { Access } from '../review/access.ts';
 import type { AdmissionRequest } from '../review/admissionReview.ts';
@@ -15,7 +16,7 @@ import type { Release } from '../../api/release.ts';
 
 export interface ValidateServices {
   releases: Pick<ReleaseCache, 'list' | 'onCluster'>;
-  fleets: Pick<FleetCache, 'warningsAbout' | 'planOf'>;
+  fleets: Pick<FleetCache, 'warningsAbout' | 'planOf' | 'named' | 'recordedMembers'>;
   access: Pick<Access, 'mayRead'>;
   now: () => Date;
   /** User names of the controllers, whose requests are always allowed. */
@@ -45,9 +46,10 @@ export async function validate(
     return { ...decision, warnings: [...(decision.warnings ?? []), IN_REGISTRY] };
   if (!decision.allowed || request.object?.kind !== RESOURCES.Fleet.kind) return decision;
   const fleet = request.object as Fleet;
-  // The webhook does not know members of other kinds.
-  if (!areReleases(fleet.spec.members)) return decision;
-  const warnings = await aboutMembers(request, fleet, services);
+  const before =
+    request.operation === 'UPDATE' ? services.fleets.named(request.namespace, request.name) : undefined;
+  const about = areReleases(fleet.spec.members) ? aboutMembers : aboutRecordedMembers;
+  const warnings = [...lateEdits(fleet, before), ...(await about(request, fleet, services))];
   return { ...decision, warnings: [...(decision.warnings ?? []), ...warnings] };
 }
 
@@ -64,6 +66,20 @@ async function aboutMembers(
   }
   const all = releases.list();
   return [...fleets.warningsAbout(fleet, all), ...(request.isDryRun ? fleets.planOf(fleet, all) : [])];
+}
+
+/** The webhook may not read members of other kinds, so it knows them only from the last rollout. */
+async function aboutRecordedMembers(
+  request: AdmissionRequest,
+  fleet: Fleet,
+  { fleets, access }: ValidateServices,
+): Promise<string[]> {
+  const { namespace, name, isDryRun } = request;
+  const recorded = fleets.recordedMembers(fleet);
+  const mayKnow =
+    recorded !== undefined && (await access.mayRead(request, { ...RESOURCES.FleetWave, namespace }));
+  const plan = `plan: not shown for members of this kind: once it is applied, run: kubectl convoy fleet plan ${name} -n ${namespace}`;
+  return [...(mayKnow ? accountWarnings(fleet.spec, recorded) : []), ...(isDryRun ? [plan] : [])];
 }
 
 const IN_REGISTRY =

@@ -103,10 +103,10 @@ export const REFUSED: readonly RefusedCase[] = [
     message: 'set at least one of tolerance, min and max',
   },
   {
-    name: 'a counter that no pod reports',
-    object: ofSignal({ member: '1', type: 'Counter', max: 1 }),
+    name: 'a counter in a query',
+    object: ofSignal({ prometheus: { server: 'main', query: 'up', scope: 'Fleet' }, type: 'Counter', max: 1 }),
     path: SIGNAL,
-    message: 'type: Counter needs pods; in a query for Prometheus, use rate() or increase()',
+    message: 'type: Counter needs pods or member; in a query for Prometheus, use rate() or increase()',
   },
   {
     name: 'a text with two meanings',

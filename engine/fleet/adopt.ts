@@ -1,0 +1,69 @@
+import type { FleetStatus } from '../../api/fleet/fleet.ts';
+import { FLEET_DEFAULTS } from '../../api/limits.ts';
+import { medianOf } from './baseline.ts';
+import { allowed } from './budget.ts';
+import { type Baseline, fixedBreach, isMeasured, judge } from './judge.ts';
+import { isWell, type Member } from './member.ts';
+import { currentRollout, type Situation, type Write } from './situation.ts';
+import { mostCommon } from './versions.ts';
+
+/**
+ * A new Fleet takes the version that it finds as completed, if the members pass with it (docs/fleet.md, "A new Fleet"). It tries until it
+ * has changed the version of a member, since the first reports may come later.
+ */
+export function adoptVersion(situation: Situation): Write[] | undefined {
+  const { fleet, members, isAsking = false } = situation;
+  const { version: wanted, currentVersion } = fleet.status ?? {};
+  if (wanted === undefined || currentVersion !== undefined || isAsking || !isUntouched(situation))
+    return undefined;
+  const found = members.map(versionOn);
+  // Otherwise, creating a Fleet again would send a version that was stopped to the remaining members.
+  const version = found.every((one) => one === wanted)
+    ? wanted
+    : mostCommon(found.flatMap((one) => (one === wanted ? [] : (one ?? []))));
+  if (version === undefined || !passes(version, situation)) return undefined;
+  const status: FleetStatus = { ...fleet.status, currentVersion: version, completedVersions: [version] };
+  return [{ do: 'writeStatus', object: { ...fleet, status } }];
+}
+
+function versionOn({ running, version }: Member): string | undefined {
+  return running ?? version;
+}
+
+/** What a rollout has written without completing proves nothing. */
+function isUntouched(situation: Situation): boolean {
+  const { fleet, rollouts, updates } = situation;
+  const current = currentRollout(situation);
+  return (
+    (current === undefined || current.status?.state === 'Running') &&
+    rollouts.every((rollout) => rollout === current || rollout.status?.state === undefined) &&
+    updates.every(({ record }) => record.attempt === undefined || record.from === fleet.status?.version)
+  );
+}
+
+function passes(version: string, situation: Situation): boolean {
+  const { fleet, members, gating } = situation;
+  const withPods = members.filter(({ isEmpty }) => !isEmpty);
+  const own = withPods.filter((member) => versionOn(member) === version && member.skippedBy === undefined);
+  const others = withPods.filter((member) => versionOn(member) !== version);
+  const baseline: Baseline = {};
+  for (const { name, of } of gating.signals)
+    baseline[name] = medianOf(others.flatMap((one) => of(one) ?? []));
+  // The levels from before a former Fleet wrote the version are lost, but the other members still have theirs.
+  const isWorse = (member: Member): boolean =>
+    member.attempt !== undefined &&
+    others.length > 0 &&
+    judge(member, { ...gating, baseline, before: member.sample?.report }).is === 'failing';
+  const isPassing = (member: Member): boolean =>
+    member.running === version &&
+    member.failure === undefined &&
+    isWell(member) &&
+    (!member.reports || isMeasured(member, gating)) &&
+    fixedBreach(member, gating.signals) === undefined &&
+    !isWorse(member);
+  const passing = own.filter(isPassing).length;
+  // Somebody has taken these back.
+  const pinned = withPods.filter((one) => one.version === version && one.skippedBy === 'pinned').length;
+  const budget = allowed(fleet.spec.gate?.maxFailing ?? FLEET_DEFAULTS.maxFailing, own.length, 'down');
+  return passing > 0 && own.length - passing + (version === fleet.status?.version ? pinned : 0) <= budget;
+}
