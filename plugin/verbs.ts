@@ -436,7 +436,7 @@ export const VERBS: readonly Verb[] = [
     positional: '<NAME>',
     summary: 'Show what the gate checks of each member',
     flags: ['namespace', 'output', 'no-headers'],
-    flagTexts: { output: 'table, json, yaml' },
+    flagTexts: { output: 'table, json, yaml; wide adds the signals that no member has' },
     examples: [['fleet signals kura -n fleets', 'Show the signals that members have, and their limits']],
     load: async () => (await import('./fleet/lists.ts')).fleetSignals,
   },

@@ -12,15 +12,7 @@ import type { KubeClient } from '../../kube/client.ts';
 import { NAMESPACES } from '../../kube/resource.ts';
 import { listWatchOf } from '../../kube/watch/listWatch.ts';
 import { Reflector, type ReflectorFault } from '../../kube/watch/reflector.ts';
-
-/** What the reconcile of a Release needs to know about its Fleet. */
-export interface Membership {
-  version: string | undefined;
-  /** It is the version of its source, which the manifests need not name. */
-  isOfSource: boolean;
-  /** The Fleet is rolling it out. */
-  isUpdating: boolean;
-}
+import type { Membership } from '../run/services.ts';
 
 /** All Fleets. Every shard knows them, because each asks the pods of its own Releases for their signals. */
 export class FleetCatalogue {

@@ -292,6 +292,9 @@ export class Fleets {
       others: this.#requiredBy(fleet),
       waves: this.#waves.list().filter(({ metadata }) => metadata.namespace === fleet.metadata.namespace),
       actions: ofFleet(fleet, this.#actions.list()).sort(byAge),
+      former: [...this.#rollouts.list(), ...this.#actions.list()].filter(
+        (one) => isNamed(fleet, one) && !isOwn(fleet, one),
+      ),
       memory: known.memory,
       lease: this.#services.lease,
       now: this.#services.now(),
@@ -410,18 +413,22 @@ export class Fleets {
   }
 }
 
-/** Those of the Fleet itself, not of an earlier one with the same name. */
-function ofFleet<T extends FleetRollout | FleetAction>({ metadata }: Fleet, objects: readonly T[]): T[] {
-  const { name, namespace, uid, creationTimestamp = '' } = metadata;
-  return objects.filter(({ metadata: { ownerReferences = [], ...its }, spec }) => {
-    const isOurs = ownerReferences.length === 0 || ownerReferences.some((owner) => owner.uid === uid);
-    return (
-      its.namespace === namespace &&
-      spec.fleet === name &&
-      isOurs &&
-      (its.creationTimestamp ?? '') >= creationTimestamp
-    );
-  });
+function ofFleet<T extends FleetRollout | FleetAction>(fleet: Fleet, objects: readonly T[]): T[] {
+  return objects.filter((object) => isNamed(fleet, object) && isOwn(fleet, object));
+}
+
+function isNamed(
+  { metadata: { name, namespace } }: Fleet,
+  { metadata, spec }: FleetRollout | FleetAction,
+): boolean {
+  return metadata.namespace === namespace && spec.fleet === name;
+}
+
+/** False for a record of an earlier Fleet with the same name. */
+function isOwn({ metadata: { uid, creationTimestamp = '' } }: Fleet, { metadata }: KubeObject): boolean {
+  const { ownerReferences = [] } = metadata;
+  const isOwned = ownerReferences.length === 0 || ownerReferences.some((owner) => owner.uid === uid);
+  return isOwned && (metadata.creationTimestamp ?? '') >= creationTimestamp;
 }
 
 function conflictOf({ spec }: Fleet, taken: Members['taken']): Obstacle | undefined {

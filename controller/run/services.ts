@@ -7,7 +7,6 @@ import type { ReflectorFault } from '../../kube/watch/reflector.ts';
 import type { Log } from '../base/log.ts';
 import type { Metrics } from '../base/metrics.ts';
 import type { Wakeups } from '../base/wakeups.ts';
-import type { FleetCatalogue } from '../fleet/catalogue.ts';
 import type { RuleCatalogue } from '../health/ruleCatalogue.ts';
 import type { ClusterWaves } from '../observer/clusterWaves.ts';
 import type { HookJobs } from '../observer/hookJobs.ts';
@@ -48,7 +47,7 @@ export interface Services {
   observer: Observer;
   inventories: KnownInventories;
   rules: RuleCatalogue;
-  fleets: Pick<FleetCatalogue, 'membershipOf' | 'hasSynced'>;
+  fleets: { membershipOf(release: Release): Membership | undefined; readonly hasSynced: boolean };
   clusterWaves: ClusterWaves;
   dependents: Dependents;
   heirs: Heirs;
@@ -98,4 +97,13 @@ export function signatureOf(
 /** `namespace/name` of a Release: its key in the work queue. */
 export function releaseKey(release: Pick<Release, 'metadata'>): string {
   return `${release.metadata.namespace ?? ''}/${release.metadata.name}`;
+}
+
+/** What the reconcile of a Release needs to know about its Fleet. */
+export interface Membership {
+  version: string | undefined;
+  /** It is the version of its source, which the manifests need not name. */
+  isOfSource: boolean;
+  /** The Fleet is rolling it out. */
+  isUpdating: boolean;
 }

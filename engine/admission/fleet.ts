@@ -5,7 +5,7 @@ import { compileExpression } from '../cel/evaluate.ts';
 import { ExpressionError } from '../cel/parse.ts';
 import { type Review, reviewSchema } from './review.ts';
 import { problemsOf } from './selectors.ts';
-import { idleSettings } from './fleetWarnings.ts';
+import { idleSettings } from './idleSettings.ts';
 import { fleetProblems } from './fleetProblems.ts';
 
 /** Reviews a Fleet, see reviewObject. */

@@ -278,13 +278,14 @@ function fleetStatus(
 const MAX_FORMER = 1_000_000;
 
 /** Members remember attempts of a deleted Fleet of the same name, so its numbers are not used again. */
-function nextName({ fleet: { metadata }, rollouts, members }: Situation): string {
+function nextName({ fleet: { metadata }, rollouts, members, former = [] }: Situation): string {
   const prefix = `${metadata.name}-`;
   const attempts = members.flatMap(({ attempt = '' }) =>
     attempt.startsWith(prefix) ? attempt.split('/', 1) : [],
   );
-  const former = attempts.map(numberOf).filter((number) => number > 0 && number < MAX_FORMER);
-  return `${prefix}${Math.max(0, ...former, ...rollouts.map(({ spec }) => spec.number)) + 1}`;
+  const written = new Set(attempts.map(numberOf).filter((number) => number > 0 && number < MAX_FORMER));
+  const recorded = [...rollouts, ...former].flatMap(({ spec }) => ('number' in spec ? spec.number : []));
+  return `${prefix}${Math.max(0, ...written, ...recorded) + 1}`;
 }
 
 function result(

@@ -17,14 +17,16 @@ export function declaresAnother(fleet: Fleet): boolean {
 }
 
 /** Records a new version or mode of the spec as a FleetAction. @returns undefined if there is none, or it is recorded */
-export function recordEdit({ fleet, actions }: Situation): Write[] | undefined {
+export function recordEdit({ fleet, actions, former = [] }: Situation): Write[] | undefined {
   const { spec, status = {}, metadata } = fleet;
   const { mode = FLEET_DEFAULTS.mode } = spec;
   const hasNewMode = status.mode !== undefined && status.mode !== mode;
   if (!declaresAnother(fleet) && !hasNewMode) return undefined;
   const name = `${metadata.name}-edit-${metadata.generation ?? 1}`;
-  if (actions.some((action) => action.metadata.name === name)) return undefined;
-  return [{ do: 'create', object: editOf(fleet, name) }];
+  const other = `${name}-${(metadata.uid ?? '').slice(0, 5)}`;
+  if (actions.some((action) => [name, other].includes(action.metadata.name))) return undefined;
+  const isTaken = former.some((record) => record.metadata.name === name);
+  return [{ do: 'create', object: editOf(fleet, isTaken ? other : name) }];
 }
 
 function editOf(fleet: Fleet, name: string): FleetAction {

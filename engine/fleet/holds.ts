@@ -1,21 +1,12 @@
 import type { FleetRollout } from '../../api/fleet/rollout.ts';
 import { timestamp } from '../status/conditions.ts';
+import type { Hold } from './hold.ts';
 import { runs } from './member.ts';
 import { requirementOf } from './requires.ts';
 import type { Situation } from './situation.ts';
 import { isDue, isLive } from './updates.ts';
 import { closureAt } from '../time/windows.ts';
 import { wantedWaveOf } from './waves.ts';
-
-/** Why members are not updated although the gate would allow it. This time counts toward no deadline (docs/fleet-pacing.md, "When and where a Fleet updates"). */
-export interface Hold {
-  for: 'Requirement' | 'Approval' | 'Window' | 'Pods';
-  message: string;
-  /** When it ends by itself. */
-  until?: string;
-  /** It never will. */
-  isFinal?: boolean;
-}
 
 /** What keeps the members of a wave from being scheduled. */
 export function holdOf(situation: Situation, rollout: FleetRollout, wave: number): Hold | undefined {

@@ -13,7 +13,8 @@ import { isMeasured, levelsOf } from './judge.ts';
 import { isDue, isLive, type LiveUpdate, type Update } from './updates.ts';
 import { controlOf } from './baseline.ts';
 import { type Canary, canaryOf, isProven } from './canary.ts';
-import { firstUnapproved, type Hold, holdOf } from './holds.ts';
+import type { Hold } from './hold.ts';
+import { firstUnapproved, holdOf } from './holds.ts';
 
 /** What changes in the status of a rollout; undefined removes a field. */
 export type StatusChange = { [Field in keyof FleetRolloutStatus]?: FleetRolloutStatus[Field] | undefined };

@@ -2,7 +2,7 @@ import { formatDuration, parseDuration } from '../../api/duration.ts';
 import type { FleetRollout } from '../../api/fleet/rollout.ts';
 import { timestamp } from '../status/conditions.ts';
 import { healthyMs } from './healthyTime.ts';
-import type { Hold } from './holds.ts';
+import type { Hold } from './hold.ts';
 import { type Promoting, promotionOf } from './promotion.ts';
 import type { Situation } from './situation.ts';
 import { isLater } from './versions.ts';

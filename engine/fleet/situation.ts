@@ -23,6 +23,8 @@ export interface Observation {
   members: readonly Member[];
   /** The oldest first. */
   actions: readonly FleetAction[];
+  /** The rollouts and actions that an earlier Fleet of this name has left. Their names are taken. */
+  former?: readonly (FleetRollout | FleetAction)[];
   memory: Memory;
   /** For `status.lease`. */
   lease?: string;

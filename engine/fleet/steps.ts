@@ -4,7 +4,7 @@ import { withReferences } from './baseline.ts';
 import { areTooManyUnreachable } from './budget.ts';
 import { canaryOf, doubtAbout, isProven } from './canary.ts';
 import { isFinished } from './gate.ts';
-import type { Hold } from './holds.ts';
+import type { Hold } from './hold.ts';
 import { whyLate } from './late.ts';
 import type { Look } from './look.ts';
 import { isWell, lacks, runs } from './member.ts';

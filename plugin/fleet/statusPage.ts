@@ -194,7 +194,7 @@ function waves({ spec, status = {} }: FleetRollout, page: Page): string[] {
     },
     { header: 'ACCOUNTS', cell: ({ accounts }) => number(accounts), dropAt: 1 },
     {
-      header: 'CONVERGED',
+      header: 'UPDATED',
       cell: (wave) =>
         `${number(countsOf(wave)?.converged ?? 0)}/${number(countsOf(wave)?.members ?? wave.members)}`,
     },

@@ -18,15 +18,20 @@ export function instancesPath(namespace: string): string {
   return `/apis/${INSTANCES.apiVersion}/namespaces/${namespace}/instances`;
 }
 
-/** Installs the CRD of Instances, unless the cluster has it. */
 export async function installInstances(api: ApiAccess): Promise<void> {
-  const name = `instances.${GROUP}`;
+  await installKind(api, INSTANCES.kind);
+}
+
+/** Installs a CRD with a status, unless the cluster has it. */
+export async function installKind(api: ApiAccess, kind: string): Promise<void> {
+  const plural = `${kind.toLowerCase()}s`;
+  const name = `${plural}.${GROUP}`;
   const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } };
   const versions = [{ name: 'v1', served: true, storage: true, subresources: { status: {} }, schema }];
   const spec = {
     group: GROUP,
     scope: 'Namespaced',
-    names: { kind: 'Instance', plural: 'instances' },
+    names: { kind, plural },
     versions,
   };
   if ((await api.request('GET', `${CRDS}/${name}`)).status === 404)

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { accountWarnings } from '../../engine/admission/fleetWarnings.ts';
+import { accountWarnings } from '../../engine/fleet/warnings.ts';
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import type { FleetRollout } from '../../api/fleet/rollout.ts';
 import type { FleetWave, FleetWaveMember } from '../../api/fleet/wave.ts';

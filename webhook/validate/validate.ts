@@ -2,7 +2,7 @@ import { firstLines } from '../../api/text.ts';
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import { GROUP, RESOURCES } from '../../api/group.ts';
 import { syncRequestProblem } from '../../engine/admission/syncRequest.ts';
-import { accountWarnings, lateEdits } from '../../engine/admission/fleetWarnings.ts';
+import { accountWarnings, lateEdits } from '../../engine/fleet/warnings.ts';
 import type { FleetCache } from '../fleet/fleetCache.ts';
 import type { Access } from '../review/access.ts';
 import type { AdmissionRequest } from '../review/admissionReview.ts';

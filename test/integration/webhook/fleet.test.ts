@@ -1,4 +1,5 @@
 import { afterEach, beforeAll, beforeEach, expect, test } from 'vitest';
+import { FLEET_HOLD } from '../../../api/annotations.ts';
 import type { Fleet } from '../../../api/fleet/fleet.ts';
 import { API_VERSION } from '../../../api/group.ts';
 import type { Release } from '../../../api/release.ts';
@@ -234,6 +235,8 @@ test('a custom resource starts with the version of its Fleet, and keeps it when 
   expect(await specOf('GET', `${instances}/a`)).toEqual({ version: '1.1.0' });
   const next = { spec: { version: '1.2.0' } };
   expect(await specOf('PATCH', `${instances}/a?fieldManager=convoy-fleet`, next)).toEqual(next.spec);
+  const held = { metadata: { annotations: { [FLEET_HOLD]: 'INC-1' } }, spec: { version: '1.0.0' } };
+  expect(await specOf('PATCH', `${instances}/a`, held), 'it is taken back by hand').toEqual(held.spec);
 
   await admission.api.must('DELETE', path('fleets'));
   const configuration = '/apis/admissionregistration.k8s.io/v1/mutatingwebhookconfigurations/convoy';

@@ -104,7 +104,11 @@ export const REFUSED: readonly RefusedCase[] = [
   },
   {
     name: 'a counter in a query',
-    object: ofSignal({ prometheus: { server: 'main', query: 'up', scope: 'Fleet' }, type: 'Counter', max: 1 }),
+    object: ofSignal({
+      prometheus: { server: 'main', query: 'up', scope: 'Fleet' },
+      type: 'Counter',
+      max: 1,
+    }),
     path: SIGNAL,
     message: 'type: Counter needs pods or member; in a query for Prometheus, use rate() or increase()',
   },

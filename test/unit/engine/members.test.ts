@@ -140,6 +140,27 @@ test.for([
   ]);
 });
 
+const CACHES = { ...DATABASES, versionPath: '/spec/image', observedVersionPath: '/status/observedImage' };
+
+test.for([
+  ['example.com/cache:1.0.0', '1.0.0', 'example.com/cache:2'],
+  ['registry:5000/cache', undefined, 'registry:5000/cache:2'],
+  ['cache:v1@sha256:00', 'v1', 'cache:2'],
+  ['cache', undefined, 'cache:2'],
+  ['1.0.0', '1.0.0', '2'],
+] as const)('A custom resource with the image %s has and runs %s, and gets %s', ([image, version, next]) => {
+  const object = { ...CACHES, metadata: { name: 'a' }, spec: { image }, status: { observedImage: image } };
+  expect(read(CACHES, object)).toMatchObject({ version, running: version });
+  expect(adapterOf(CACHES).patch(object, CACHES, { version: '2' })).toMatchObject({
+    patch: { spec: { image: next } },
+  });
+});
+
+test('A custom resource that leaves the image to its operator is not given a bare version', () => {
+  const object = { ...CACHES, metadata: { name: 'a' }, spec: {} };
+  expect(adapterOf(CACHES).patch(object, CACHES, { version: '2' })).toHaveProperty('refused');
+});
+
 test('A workload without the container is not given one', () => {
   const object = { metadata: {}, spec: { template: { spec: { containers: [] } } } } as unknown as KubeObject;
   expect(adapterOf(DEPLOYMENTS).patch(object, DEPLOYMENTS, { version: '2' })).toHaveProperty('refused');

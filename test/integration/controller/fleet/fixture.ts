@@ -48,6 +48,11 @@ export class Fleets {
     await Promise.all(ACCOUNTS.map((account) => this.addMember(account)));
     await Promise.all(ACCOUNTS.map((account) => this.runs(account, FIRST)));
     const members = this.kind === 'Instance' ? INSTANCES : { apiVersion: API_VERSION, kind: 'Release' };
+    await this.declare(members, spec);
+  }
+
+  /** Creates the Fleet over members that run the first version. */
+  async declare(members: Omit<FleetSpec['members'], 'selector'>, spec: Partial<FleetSpec>): Promise<void> {
     await this.#send('POST', 'fleets', {
       apiVersion: API_VERSION,
       kind: 'Fleet',

@@ -3,6 +3,7 @@ import { createServer, type IncomingHttpHeaders } from 'node:http';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { PrometheusClient } from '../../../../controller/fleet/prometheus.ts';
+import { Queries } from '../../../../controller/fleet/queries.ts';
 import { parseOptions } from '../../../../controller/options.ts';
 import { testFolder } from '../../../sources/standIn.ts';
 import { listening } from '../../../support/loginProxy.ts';
@@ -25,7 +26,7 @@ async function serverWith(
   const server = parseOptions(args)?.prometheus.get('main') ?? { url: '' };
   const client = new PrometheusClient();
   onTestFinished(() => client.stop());
-  return { received, query: () => client.query(server, 'up', new AbortController().signal) };
+  return { received, server, query: () => client.query(server, 'up', new AbortController().signal) };
 }
 
 const SUCCESS = '{"status":"success","data":{}}';
@@ -59,8 +60,37 @@ test.each([
     '{"status":"success","data":{},"warnings":["store a is down"]}',
     'the result may be incomplete: store a is down',
   ],
+  [
+    200,
+    '{"status":"success","data":{},"warnings":["PromQL info: a hint","b is down"]}',
+    'incomplete: b is down',
+  ],
+  [200, '{"status":"success","data":{},"isPartial":true}', 'the result is partial'],
 ])('The answer %i %s is no data', async (status, body, message) => {
   await expect((await serverWith([status, body])).query()).rejects.toThrow(message);
+});
+
+test('Hints about the query do not make the answer incomplete', async () => {
+  const hints = '"warnings":["PromQL info: metric might not be a counter"],"infos":["another one"]';
+  const { query } = await serverWith([200, `{"status":"success","data":{"result":[]},${hints}}`]);
+  expect(await query()).toEqual({ result: [] });
+});
+
+test('An answer in which no series has the label of `join` is not taken for one without errors', async () => {
+  const data = { resultType: 'vector', result: [{ metric: { service: 'a' }, value: [0, '500'] }] };
+  const { server } = await serverWith([200, JSON.stringify({ status: 'success', data })]);
+  const queries = new Queries({
+    servers: new Map([['main', server]]),
+    onAnswer: () => {},
+    onError: () => {},
+  });
+  onTestFinished(() => queries.stop());
+  const ask = () =>
+    queries.resultsOf('a', 'up', { server: 'main', query: 'up', join: { app: 'metadata.name' } });
+  await expect.poll(ask).toEqual({
+    why: 'Prometheus main gives no usable answer: no series has the label app of join; the first one has: service',
+    isAsking: false,
+  });
 });
 
 test('A server that asks for a pause is not asked during it', async () => {

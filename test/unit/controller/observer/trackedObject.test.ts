@@ -25,6 +25,7 @@ function state({
   unconfirmed,
 }: State): Observed {
   return {
+    pods: undefined,
     apiVersion: 'apps/v1',
     kind: 'Deployment',
     metadata: { name: 'web', namespace: 'shop', uid, resourceVersion: String(version) },

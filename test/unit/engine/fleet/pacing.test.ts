@@ -133,6 +133,77 @@ test('`requires` holds wave 0 until the other Fleet has completed the version fo
   expect(world.state).toBe('Completed');
 });
 
+/** Staging has just completed 1.1.0, and production wants it after 20 minutes there. */
+function promoted(): { staging: World; world: World; run: (ms: number) => void } {
+  const staging = fleetWith({ mode: 'Expedited' });
+  const world = fleetWith({ requires: [{ fleet: 'staging', completedFor: '20m' }] });
+  world.surroundings = { others: new Map([['staging', staging]]) };
+  const run = (ms: number): void => {
+    for (const end = world.nowMs + ms; world.nowMs < end;) {
+      staging.run(MINUTE);
+      world.run(staging.nowMs - world.nowMs);
+    }
+  };
+  staging.edit({ version: '1.1.0' });
+  run(MINUTE);
+  return { staging, world, run };
+}
+
+test('`requires` does not count the time in which the other Fleet was down', () => {
+  const { staging, world, run } = promoted();
+  world.edit({ version: '1.1.0' });
+  run(10 * MINUTE);
+  staging.behaviour = () => ({ healthy: false });
+  run(30 * MINUTE);
+  staging.behaviour = () => ({});
+  run(5 * MINUTE);
+  expect(world.updated('1.1.0')).toEqual([]);
+  run(15 * MINUTE);
+  expect(world.state).toBe('Completed');
+});
+
+test.for([
+  [30, '1.2.0', 'Completed', undefined],
+  [5, '1.2.0', 'Paused', 'of 20m with all members ready'],
+  [30, '1.0.0', 'Paused', 'by going back'],
+] as const)(
+  'If the required Fleet goes on after %i minutes to %s, the rollout is %s',
+  ([minutes, version, state, why]) => {
+    const { staging, world, run } = promoted();
+    run(minutes * MINUTE);
+    staging.edit({ version });
+    run(MINUTE);
+    world.edit({ version: '1.1.0' });
+    run(10 * MINUTE);
+    expect([world.state, world.rollout.status?.pause?.message]).toEqual([
+      state,
+      why && expect.stringContaining(why),
+    ]);
+  },
+);
+
+test('An approval for another version than the one that is rolled out is refused', () => {
+  const world = fleetWith({ canary: { soak: '1m', approval: 'Required' } });
+  world.edit({ version: '1.1.0' });
+  world.run(MINUTE);
+  expect(waiting(world)?.message).toContain('approve kura --version 1.1.0 --wave 0');
+  world.edit({ version: '1.2.0' });
+  world.run(MINUTE);
+  const stale = world.act('Approve', { wave: 0, version: '1.1.0' });
+  world.run(MINUTE);
+  expect([world.action(stale).status?.result, world.updated('1.2.0')]).toEqual(['Refused', []]);
+});
+
+test('A member that joins with a later version is downgraded only after a resume', () => {
+  const world = fleetWith({});
+  world.add('late', { version: '3.0.0' }).creationTimestamp = at(-HOUR);
+  world.run(10 * MINUTE);
+  expect([world.rollout.status?.pause?.signal, world.updated('3.0.0')]).toEqual(['Downgrade', ['late-0']]);
+  world.act('Resume');
+  world.run(10 * MINUTE);
+  expect([world.state, world.updated('3.0.0')]).toEqual(['Completed', []]);
+});
+
 test('A wave with a selector takes its share of the accounts whose members all match', () => {
   const members = [
     ['a', 'eu'],

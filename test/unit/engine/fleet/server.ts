@@ -56,6 +56,7 @@ export abstract class FleetServer {
   #unstoredMs = 0;
   #summarizedMs = 0;
   #uid = 0;
+  #former: (FleetRollout | FleetAction)[] = [];
   #version = 0;
 
   constructor(spec: FleetSpec) {
@@ -68,8 +69,11 @@ export abstract class FleetServer {
   /** The members go on by themselves. */
   protected abstract live(): void;
 
-  /** Deletes the one before, with all its records. */
-  createFleet(spec: FleetSpec): void {
+  /** Deletes the one before. @param orphans whether its records stay, as with `--cascade=orphan` */
+  createFleet(spec: FleetSpec, orphans = false): void {
+    this.#former = orphans
+      ? [...this.#former, ...this.rollouts, ...this.list<FleetAction>('FleetAction')]
+      : [];
     this.objects.clear();
     this.restart();
     const metadata = { name: 'kura', namespace: 'fleets' };
@@ -161,6 +165,7 @@ export abstract class FleetServer {
       actions: this.areActionsReversed
         ? this.list<FleetAction>('FleetAction').reverse()
         : this.list<FleetAction>('FleetAction'),
+      former: this.#former,
       memory: this.#memory,
       now: new Date(START + this.nowMs + this.skewMs),
       nowMs: this.nowMs,
@@ -207,7 +212,8 @@ export abstract class FleetServer {
 
   #create(object: KubeObject): void {
     const id = `${object.kind} ${object.metadata.name}`;
-    if (this.objects.has(id)) throw new Error(`${id} already exists`);
+    const isLeft = this.#former.some(({ kind, metadata }) => `${kind} ${metadata.name}` === id);
+    if (this.objects.has(id) || isLeft) throw new Error(`${id} already exists`);
     this.#uid += 1;
     const creationTimestamp = new Date(START + this.nowMs).toISOString();
     this.#store({

@@ -39,6 +39,8 @@ export interface SimulatedMember {
   /** The version that a pin has taken it back to. */
   pinned?: string | undefined;
   labels?: Record<string, string>;
+  /** Without it, a member that joins is a new one. */
+  creationTimestamp?: string;
   /** Changes if it is created again. */
   uid?: string;
   /** Whether its Cluster answers. */
@@ -211,6 +213,7 @@ export class World extends FleetServer {
         name,
         namespace: account,
         uid,
+        creationTimestamp: member.creationTimestamp,
         generation: 1,
         labels: { app: 'kura', 'convoy.kumodo.io/account': account, ...labels },
         annotations: {

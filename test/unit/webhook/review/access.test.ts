@@ -53,7 +53,12 @@ function request(kind: string, fields: object): ReviewedRequest {
 async function answerTo(asked: ReviewedRequest, grants: readonly string[] | undefined): Promise<string> {
   const decision = await validate(asked, {
     releases: { list: () => [], onCluster: () => ['merger'] },
-    fleets: { warningsAbout: () => ['about merger'], planOf: () => ['plan with merger'] },
+    fleets: {
+      warningsAbout: () => ['about merger'],
+      planOf: () => ['plan with merger'],
+      named: () => undefined,
+      recordedMembers: () => undefined,
+    },
     ...{ access: accessWith(grants), now: () => NOW, controllerUsers: [] },
   });
   return JSON.stringify(decision);

@@ -175,7 +175,7 @@ class Incident {
       'edit the waves': () => estate.edit({ waves: this.#waves(this.#pick([1, 100]), true) }),
       'create the Fleet again': () => {
         this.judge.fleetReplaced();
-        estate.createFleet(spec);
+        estate.createFleet(spec, this.steps.length % 2 === 0);
       },
       restart: () => estate.sleep(0),
       'kill often': () => (estate.maxWrites = 2),

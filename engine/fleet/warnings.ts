@@ -1,0 +1,50 @@
+import { isDeepStrictEqual } from 'node:util';
+import type { Fleet, FleetSpec } from '../../api/fleet/fleet.ts';
+import { firstLines } from '../../api/text.ts';
+import { missingAccounts } from './waves.ts';
+import { conditionOf } from '../status/conditions.ts';
+
+/** Warns of an edit that the active rollout does not follow (docs/fleet-rollout.md, "Edit a Fleet during a rollout"). */
+export function lateEdits({ spec }: Fleet, before: Fleet | undefined): string[] {
+  const { reason } = conditionOf(before?.status?.conditions, 'Converged') ?? {};
+  if (
+    before === undefined ||
+    before.spec.version !== spec.version ||
+    (reason !== 'Running' && reason !== 'Paused')
+  )
+    return [];
+  const [now, then] = [planned(spec), planned(before.spec)];
+  const changed = Object.keys(now).filter((field) => !isDeepStrictEqual(now[field], then[field]));
+  const hasFewer = approvals(spec) < approvals(before.spec);
+  return [
+    ...changed.map(
+      (field) => `spec.${field}: the change applies from the next rollout on, except for an added approval`,
+    ),
+    ...(hasFewer
+      ? ['an approval that is removed still holds the present rollout: kubectl convoy fleet approve']
+      : []),
+  ];
+}
+
+function planned({
+  mode,
+  ownAccounts,
+  accountLabel,
+  usageAnnotation,
+  canary,
+  waves,
+}: FleetSpec): Record<string, unknown> {
+  const withoutApprovals = waves?.map((wave) => ({ ...wave, approval: undefined }));
+  return { mode, ownAccounts, accountLabel, usageAnnotation, canary: canary?.soak, waves: withoutApprovals };
+}
+
+function approvals({ canary, waves = [] }: FleetSpec): number {
+  return [canary, ...waves].filter((wave) => wave?.approval !== undefined).length;
+}
+
+export function accountWarnings(spec: FleetSpec, members: readonly { account: string }[]): string[] {
+  const missing = missingAccounts(spec, members);
+  return missing.length === 0
+    ? []
+    : [`spec.ownAccounts: no member has the account ${firstLines(missing, 5).join(', ')}`];
+}
