@@ -17,7 +17,7 @@ export interface Remembered {
   /** Since when it is Degraded with the version that it runs. */
   degradedSinceMs: number | undefined;
   running: string | undefined;
-  /** The last version that it was known to run; empty after it was left out. */
+  /** The last version that it was known to run; empty after it was left out, or an edit has replaced the version. */
   ran: string | undefined;
   /** The counters in the member itself, as they were before they last grew, and when that was. */
   grown: { from: Baseline; atMs: number } | undefined;
@@ -127,7 +127,7 @@ function next(
     ...{
       member,
       running,
-      ran: member.skippedBy === undefined ? (running ?? before.ran) : '',
+      ran: member.skippedBy === undefined && member.pods !== 'Replaced' ? (running ?? before.ran) : '',
       grown,
       unwellSinceMs,
       troubledSinceMs,

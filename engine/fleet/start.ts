@@ -76,9 +76,9 @@ function firstIn({ fleet, rollouts, members }: Planning): (account: Account) => 
   if (version !== undefined && version !== last?.spec.version && completedVersions.includes(version))
     return (account) => account.members.some((member) => member.version !== version);
   if (last?.status?.state !== 'Superseded') return () => false;
-  const order = [
-    ...new Set([...completedVersions.toReversed(), ...rollouts.map(({ spec }) => spec.version)]),
-  ];
+  // The plan must be the same once its own rollout exists.
+  const begun = rollouts.flatMap(({ spec, status }) => (status?.state === undefined ? [] : spec.version));
+  const order = [...new Set([...completedVersions.toReversed(), ...begun])];
   const ageOf = ({ version: its = '' }: Member): number => order.indexOf(its);
   const oldest = Math.min(...members.map(ageOf));
   return (account) => account.members.some((member) => ageOf(member) === oldest);

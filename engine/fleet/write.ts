@@ -1,3 +1,4 @@
+import type { Fleet } from '../../api/fleet/fleet.ts';
 import type { FleetRollout } from '../../api/fleet/rollout.ts';
 import { windowOf } from './holds.ts';
 import { isNew, type Member } from './member.ts';
@@ -34,7 +35,9 @@ export function writeMembers(situation: Situation): { writes: Write[]; memory: M
       continue;
     }
     const stuckIn =
-      rollout && update && isStuck(update, rollout) ? `${member.attempt ?? ''} ${member.detail}` : undefined;
+      rollout && update && isStuck(update, rollout, situation.fleet)
+        ? `${member.attempt ?? ''} ${member.detail}`
+        : undefined;
     if (stuckIn !== undefined && stuckIn !== known.replacedIn) {
       writes.push({ do: 'replacePods', member });
       learned.set(member.key, { ...known, replacedIn: stuckIn });
@@ -72,10 +75,12 @@ function beginOf(member: Member, update: Update, rollout: FleetRollout): Write |
 }
 
 /** Pods are looked at only if the member was broken before, so that other updates need no right to them. */
-function isStuck({ record, member }: Update, rollout: FleetRollout): boolean {
+function isStuck({ record, member }: Update, rollout: FleetRollout, { status }: Fleet): boolean {
   const { spec } = rollout;
   if (member?.isStuck !== true || member.version !== spec.version || !isActive(rollout)) return false;
-  const wasBroken = spec.completedBefore || record.kept !== undefined || record.exempt === 'Unhealthy';
+  const isFromUnproven = status?.completedVersions?.includes(record.from ?? '') !== true;
+  const wasBroken =
+    spec.completedBefore || isFromUnproven || record.kept !== undefined || record.exempt === 'Unhealthy';
   return wasBroken && record.state !== 'Waiting';
 }
 

@@ -113,7 +113,9 @@ export class Judge {
     );
     this.expect(!isClosed || bypasses, `window: ${what} while it is closed`);
     this.expect(!aborted, `abort: ${what} after it`);
-    const isBack = mode === 'Expedited' && this.#free.has(version) && instance.attempt !== undefined;
+    // Going back at once needs no approval, but a member that merely joins is not going back.
+    const isLeaving = instance.attempt !== undefined || this.#estate.rollout.spec.sourceVersion !== version;
+    const isBack = mode === 'Expedited' && this.#free.has(version) && isLeaving;
     if (instance.name.startsWith('bank') && waves.at(-1)?.approval !== undefined && !isBack)
       this.expect(this.#approved.has(version), `approval: ${what} without one`);
     if (instance.replicas > 0) this.#updating.add(instance);
@@ -125,9 +127,15 @@ export class Judge {
     const { fleet, rollout } = this.#estate;
     const message = rollout.status?.conditions?.[0]?.message ?? '';
     this.expect(this.#ran.has(version), `completed: no pod was ever ready with ${version}`);
-    if (fleet.spec.mode !== 'Expedited' && this.#bad.includes(version))
+    // A tolerance compares with the version before, which a user may have forced through with the same fault.
+    const isNoWorse =
+      fleet.spec.gate?.signals?.[0]?.tolerance !== undefined &&
+      this.#bad.some((other) => this.#free.has(other) && other === rollout.spec.sourceVersion);
+    if (fleet.spec.mode !== 'Expedited' && this.#bad.includes(version) && !isNoWorse)
       this.expect(this.#free.has(version), `completed: ${version} is bad`);
-    const others = this.#estate.members.filter((one) => !one.isLeftOut && !one.runsOnly(version));
+    const others = this.#estate.members.filter(
+      (one) => !one.isLeftOut && one.replicas > 0 && !one.runsOnly(version),
+    );
     // It is only about the members that have joined.
     const isPartial = rollout.spec.sourceVersion === version;
     this.expect(
