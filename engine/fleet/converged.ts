@@ -66,7 +66,9 @@ export function divergedIn({ members, updateOf, memory, now }: Situation, { spec
 /** Members that were left out get the version when they return, so those that are left out now are named. */
 function completedText({ spec, status = {} }: FleetRollout, members: readonly Member[]): string {
   const others = exceptions({ waves: (status.waves ?? []).map((wave) => ({ ...wave, skipped: 0 })) });
-  const out = members.filter((member) => member.skippedBy !== undefined && !runs(member, spec.version));
+  const out = members.filter(
+    (member) => member.skippedBy !== undefined && (!runs(member, spec.version) || member.isHealthy === false),
+  );
   const names = firstLines(out, NAMED, ({ key, skippedBy = '' }) => `${key} (${skippedBy})`).join(', ');
   const left =
     out.length === 0 ? '' : `${others === '' ? ', except for' : ' and'} ${out.length} left out: ${names}`;

@@ -23,7 +23,7 @@ export function recordEdit({ fleet, actions, former = [] }: Situation): Write[] 
   const hasNewMode = status.mode !== undefined && status.mode !== mode;
   if (!declaresAnother(fleet) && !hasNewMode) return undefined;
   const name = `${metadata.name}-edit-${metadata.generation ?? 1}`;
-  const other = `${name}-${(metadata.uid ?? '').slice(0, 5)}`;
+  const other = `${name}-${(metadata.uid ?? '').slice(-5)}`;
   if (actions.some((action) => [name, other].includes(action.metadata.name))) return undefined;
   const isTaken = former.some((record) => record.metadata.name === name);
   return [{ do: 'create', object: editOf(fleet, isTaken ? other : name) }];

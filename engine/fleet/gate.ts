@@ -71,7 +71,9 @@ export function judgeUpdates(updates: readonly Update[], rollout: FleetRollout, 
     const record = markedBy(verdict, update, rollout, judging.gating);
     if (record !== update.record) marked.set(update, record);
     if (verdict === undefined) continue;
-    const counts = isGated(update, rollout) || lacksVersion(verdict);
+    // The member that has proven the version by recovering is not exempt any more.
+    const isProof = update.member.key === rollout.status?.canary?.provenBy;
+    const counts = isGated(update, rollout) || isProof || lacksVersion(verdict);
     if (verdict.is === 'passing' && update.wave === canaryWave) passing.add(update.record.uid);
     verdicts[counts ? verdict.is : 'exempt'] += 1;
     if (verdict.is !== 'passing' && counts) failing.push({ update, verdict });

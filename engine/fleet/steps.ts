@@ -103,7 +103,8 @@ export function expedite(look: Look): Step {
 
 function isDoneAtOnce({ record, member }: LiveUpdate, { rollout }: Look): boolean {
   if (record.state !== 'Converged' || lacks(member, rollout.spec.version)) return false;
-  return record.exempt !== undefined || member.isEmpty || isWell(member);
+  // What an abandoned version has broken has to recover.
+  return (record.kept ?? record).exempt !== undefined || member.isEmpty || isWell(member);
 }
 
 /** A version that is new to the Fleet does not complete before a pod is ready with it. */

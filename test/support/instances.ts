@@ -1,3 +1,4 @@
+import { setTimeout } from 'node:timers/promises';
 import type { ApiAccess, ApiObject } from '../controlplane/apiAccess.ts';
 import type { Behaviour } from './reportingMembers.ts';
 
@@ -36,7 +37,8 @@ export async function installKind(api: ApiAccess, kind: string): Promise<void> {
   };
   if ((await api.request('GET', `${CRDS}/${name}`)).status === 404)
     await api.must('POST', CRDS, { metadata: { name }, spec });
-  await api.waitForNamed(CRDS, name, ({ status }) => JSON.stringify(status).includes('"Established"'));
+  // A type is served a moment after it is established.
+  while ((await api.request('GET', `/apis/${GROUP}/v1/${plural}`)).status === 404) await setTimeout(50);
 }
 
 /** The status of an Instance that runs the version of its spec. @param said what its pods report, with their names */

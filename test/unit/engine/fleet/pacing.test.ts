@@ -182,6 +182,21 @@ test.for([
   },
 );
 
+test('A canary that has proven the version by recovering stops it if it fails again', () => {
+  const world = fleetWith({ waves: [{ percent: 25, soak: '10m' }, { soak: '1m' }] });
+  const sick = new Set(['1.0.0']);
+  world.behaviour = ({ account }, version) => ({
+    updateMs: 10_000,
+    healthy: account !== 'own' || !sick.has(version),
+  });
+  world.run(10 * MINUTE);
+  world.edit({ version: '1.1.0' });
+  world.run(20 * MINUTE, () => world.state === 'Running 1 Soaking');
+  sick.add('1.1.0');
+  world.run(30 * MINUTE);
+  expect([world.state, world.updated('1.1.0')]).toEqual(['Paused', ['own-0', 'a0001-0']]);
+});
+
 test('An approval for another version than the one that is rolled out is refused', () => {
   const world = fleetWith({ canary: { soak: '1m', approval: 'Required' } });
   world.edit({ version: '1.1.0' });

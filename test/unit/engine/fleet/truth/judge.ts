@@ -18,6 +18,7 @@ export class Judge {
   readonly #shown = new Map<string, number>();
   /** Versions that may go anywhere: they have completed, or a user has said so. */
   readonly #free = new Set([FIRST]);
+  readonly #withErrors = new Set<string>();
   readonly #approved = new Set<string>();
   readonly #ran = new Set([FIRST]);
   /** Members that the present rollout has written, and whose pods have not followed yet. */
@@ -55,6 +56,7 @@ export class Judge {
       for (const pod of instance.pods) {
         const symptom = estate.physics.symptomOf(pod, instance);
         if (symptom !== 'crash') this.#ran.add(pod.version);
+        if (symptom === 'errors') this.#withErrors.add(pod.version);
         const isInGate = instance.account === 'own' && !instance.isLeftOut && instance.replicas > 0;
         if (
           symptom !== undefined &&
@@ -105,7 +107,7 @@ export class Judge {
     // A fault that shows only after the soak does not stop a rollout that a user has expedited.
     const isKnown = !atOnce && nowMs - (this.#shown.get(version) ?? Infinity) >= REACTION_MS;
     const isGuarded = mode !== 'Expedited' && instance.account !== 'own' && instance.symptoms.length === 0;
-    if (isGuarded && !this.#free.has(version))
+    if (isGuarded && !this.#free.has(version) && !this.#isNoWorse())
       this.expect(!this.#bad.includes(version) && !isKnown, `canary: ${what}, which is bad`);
     if (instance.pods.length === 0 && instance.createdMs === nowMs) return;
     const isClosed = windows.some(
@@ -123,15 +125,19 @@ export class Judge {
       this.expect(this.#updating.size <= (pace?.maxConcurrent ?? 0), `limit: ${what}, beside others`);
   }
 
+  /** A tolerance compares with the version before, which a user may have forced through with the same errors. */
+  #isNoWorse(): boolean {
+    const { fleet, rollout } = this.#estate;
+    const { sourceVersion = '' } = rollout.spec;
+    const isRelative = fleet.spec.gate?.signals?.[0]?.tolerance !== undefined;
+    return isRelative && this.#free.has(sourceVersion) && this.#withErrors.has(sourceVersion);
+  }
+
   #judgeCompletion(version: string): void {
     const { fleet, rollout } = this.#estate;
     const message = rollout.status?.conditions?.[0]?.message ?? '';
     this.expect(this.#ran.has(version), `completed: no pod was ever ready with ${version}`);
-    // A tolerance compares with the version before, which a user may have forced through with the same fault.
-    const isNoWorse =
-      fleet.spec.gate?.signals?.[0]?.tolerance !== undefined &&
-      this.#bad.some((other) => this.#free.has(other) && other === rollout.spec.sourceVersion);
-    if (fleet.spec.mode !== 'Expedited' && this.#bad.includes(version) && !isNoWorse)
+    if (fleet.spec.mode !== 'Expedited' && this.#bad.includes(version) && !this.#isNoWorse())
       this.expect(this.#free.has(version), `completed: ${version} is bad`);
     const others = this.#estate.members.filter(
       (one) => !one.isLeftOut && one.replicas > 0 && !one.runsOnly(version),
