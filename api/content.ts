@@ -25,7 +25,37 @@ const reference = {
 };
 
 const assignments = (description: string) =>
-  optional(list(description, string('Such as image.tag=1.4.2.', 16_384, { minLength: 1 }), { maxItems: 64 }));
+  optional(
+    list(description, string('Such as image.tag=1.4.2.', 16_384, { minLength: 1 }), { maxItems: 256 }),
+  );
+
+const text = (description: string) => optional(string(description, 1024));
+
+const patch = object('A strategic merge patch, or a JSON patch with a target.', {
+  patch: string('The patch, as YAML or JSON.', 262_144, { minLength: 1 }),
+  target: optional(
+    object('The objects to patch, as in a kustomization.', {
+      group: text('API group.'),
+      version: text('API version.'),
+      kind: text('Kind.'),
+      name: text('Name, as a regular expression.'),
+      namespace: text('Namespace.'),
+      labelSelector: text('Labels, such as app=web.'),
+      annotationSelector: text('Annotations, in the same form.'),
+    }),
+  ),
+});
+
+const image = object('An entry of `images`.', {
+  name: string('The image in the manifests.', 512, { minLength: 1 }),
+  newName: text('Its new name.'),
+  newTag: text('Its new tag.'),
+  digest: text('Its new digest.'),
+});
+
+const flag = (description: string) => optional(boolean(description, { documentedDefault: false }));
+const tools = (description: string) =>
+  optional(list(description, oneOf('ArgoCD or Flux.', ['ArgoCD', 'Flux'] as const), { maxItems: 2 }));
 
 const helm = object('How the chart is rendered.', {
   releaseName: optional(
@@ -47,18 +77,32 @@ const helm = object('How the chart is rendered.', {
       object('A values file.', {
         path: string('Path of the file, relative to the root of the source.', 1024, { minLength: 1 }),
         optional: optional(boolean('If true, the file may be missing.', { documentedDefault: false })),
+        glob: flag('If true, the path is a pattern with *, ?, [a-z] and **.'),
       }),
       { maxItems: 32 },
     ),
   ),
+  replaceDefaults: flag('If true, valuesFiles take the place of the chart’s values.yaml, as in Flux.'),
   valuesFrom: optional(
     list(
       'Helm values from ConfigMaps and Secrets; later entries override earlier ones.',
       object('A ConfigMap or Secret with values.', {
         ...reference,
         key: optional(dataKey('The key that contains the values.', 'values.yaml')),
+        targetPath: text('The key contains one value, which is set at this path as with helm’s --set.'),
+        literal: flag('With targetPath: the value is a text, whatever it contains.'),
       }),
       { maxItems: 32 },
+    ),
+  ),
+  postRenderers: optional(
+    list(
+      'kustomize changes the output of the chart with each of these, before the mutations.',
+      object('The fields mean what they mean in a kustomization.', {
+        patches: optional(list('Patches.', patch, { maxItems: 64 })),
+        images: optional(list('Images.', image, { maxItems: 64 })),
+      }),
+      { maxItems: 8 },
     ),
   ),
   includeCRDs: optional(
@@ -93,30 +137,6 @@ const helm = object('How the chart is rendered.', {
   ),
 });
 
-const text = (description: string) => optional(string(description, 1024));
-
-const patch = object('A strategic merge patch, or a JSON patch with a target.', {
-  patch: string('The patch, as YAML or JSON.', 262_144, { minLength: 1 }),
-  target: optional(
-    object('The objects to patch, as in a kustomization.', {
-      group: text('API group.'),
-      version: text('API version.'),
-      kind: text('Kind.'),
-      name: text('Name, as a regular expression.'),
-      namespace: text('Namespace.'),
-      labelSelector: text('Labels, such as app=web.'),
-      annotationSelector: text('Annotations, in the same form.'),
-    }),
-  ),
-});
-
-const image = object('An entry of `images`.', {
-  name: string('The image in the manifests.', 512, { minLength: 1 }),
-  newName: text('Its new name.'),
-  newTag: text('Its new tag.'),
-  digest: text('Its new digest.'),
-});
-
 const replicas = object('An entry of `replicas`.', {
   name: objectName('Name of the workload.'),
   count: integer('Its replicas.', { minimum: 0 }),
@@ -126,14 +146,36 @@ const kustomize = object('Added to the kustomization at `path`. The fields mean 
   components: optional(
     list('Components, relative to `path`.', string('A folder.', 1024, { minLength: 1 }), { maxItems: 32 }),
   ),
+  ignoreMissingComponents: flag('If true, components that do not exist are skipped.'),
   patches: optional(list('Patches, after those of the kustomization.', patch, { maxItems: 64 })),
-  images: optional(list('Images; each replaces the entry with its name.', image, { maxItems: 64 })),
+  images: optional(
+    list('Images; each replaces the entry with its name, but a field with * stays as it is there.', image, {
+      maxItems: 64,
+    }),
+  ),
   replicas: optional(list('Replicas; each replaces the entry with its name.', replicas, { maxItems: 64 })),
   namespace: text('The namespace of all objects, also of those that name another one.'),
   namePrefix: text('Comes before all names.'),
   nameSuffix: text('Comes after all names.'),
   commonLabels: optional(
     stringMap('Labels for all objects and their selectors.', { maxProperties: 64, maxLength: 63 }),
+  ),
+  labels: optional(
+    list(
+      'Labels that are not added to selectors.',
+      object('An entry of `labels`.', {
+        pairs: stringMap('The labels.', { maxProperties: 64, maxLength: 63 }),
+        includeTemplates: flag('If true, pod templates get them too.'),
+      }),
+      { maxItems: 8 },
+    ),
+  ),
+  buildMetadata: optional(
+    list(
+      'What kustomize records in the objects.',
+      oneOf('An annotation.', ['originAnnotations', 'transformerAnnotations'] as const),
+      { maxItems: 2 },
+    ),
   ),
   commonAnnotations: optional(
     stringMap('Annotations for all objects.', { maxProperties: 64, maxLength: 4096 }),
@@ -164,11 +206,30 @@ export const content = object('How the source is rendered into objects.', {
   exclude: patterns('In a plain folder, these files are not read.'),
   helm: optional(helm),
   kustomize: optional(kustomize),
-  compatibility: optional(
+  sourceIgnore: optional(
+    object(
+      'Files of a plain folder or a chart are left out as in Flux: by .sourceignore files, and then by patterns.',
+      {
+        patterns: optional(
+          list('Further rules.', string('A line of a .sourceignore file.', 256), { maxItems: 256 }),
+        ),
+      },
+    ),
+  ),
+  overrideFiles: optional(
     list(
-      'Tools whose annotations and rules the manifests were written for.',
-      oneOf('ArgoCD or Flux.', ['ArgoCD', 'Flux'] as const),
-      { maxItems: 2 },
+      'Files like .argocd-source.yaml, whose settings override those of helm or kustomize. They may be missing.',
+      string('A name in the folder `path`.', 300, { pattern: '^[^/]+$' }),
+      { maxItems: 4 },
+    ),
+  ),
+  compatibility: tools('Tools whose annotations and rules the manifests were written for.'),
+  leaveOut: tools('The objects for these tools, and those that install them, are not applied.'),
+  stableNames: optional(
+    list(
+      'ConfigMaps and Secrets of generators that are applied without the hash in their name, so that other Releases can read them.',
+      objectName('The name without the hash.'),
+      { maxItems: 256 },
     ),
   ),
   decryption: optional(
@@ -204,6 +265,17 @@ export const content = object('How the source is rendered into objects.', {
       maxProperties: 256,
       maxLength: 4096,
     }),
+  ),
+  undefinedVariables: optional(
+    oneOf('With compatibility Flux: what a variable without a value does.', ['Empty', 'Fail'] as const, {
+      documentedDefault: 'Empty',
+    }),
+  ),
+  substitute: optional(
+    oneOf(
+      'WithVariables: nothing is replaced unless a variable exists. Always: also without variables and variablesFrom.',
+      ['WithVariables', 'Always'] as const,
+    ),
   ),
   variablesFrom: optional(
     list(

@@ -119,7 +119,7 @@ const syncPolicy = object(
             ),
           ),
         }),
-        { maxItems: 32 },
+        { maxItems: 128 },
       ),
     ),
     createNamespace: optional(

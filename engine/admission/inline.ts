@@ -9,7 +9,7 @@ import { invalidText } from '../plan/annotations.ts';
 import { orderProblems, recordProblem } from '../plan/order.ts';
 import { type Plan, planOf } from '../plan/plan.ts';
 import { builtInScope } from '../objects/builtIn.ts';
-import { type RenderedObjects, renderTexts } from '../render/render.ts';
+import { type RenderedObjects, renderTexts, rulesOf } from '../render/render.ts';
 import { selectFiles } from '../source/files.ts';
 import { annotationNameWarnings } from './annotationNames.ts';
 import type { Review } from './review.ts';
@@ -66,7 +66,7 @@ function rendered(
     targetNamespace: spec.targetNamespace ?? namespace,
     scopeOf: builtInScope,
     unknownKinds: 'keep',
-    compatibility: spec.content?.compatibility,
+    ...rulesOf(spec.content),
     mutations,
     limits,
     allowEmpty: metadata.annotations?.[ALLOW_EMPTY] === 'true',

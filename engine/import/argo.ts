@@ -1,6 +1,6 @@
 import { ALLOW_EMPTY } from '../../api/annotations.ts';
 import { isMap } from '../objects/value.ts';
-import { argoContent } from './argoSource.ts';
+import { APPLICATIONS, argoContent } from './argoSource.ts';
 import { Fields, type Finding } from './fields.ts';
 import {
   deleteStep,
@@ -8,34 +8,35 @@ import {
   type Imported,
   patchStep,
   releaseWith,
+  type Step,
   type Surroundings,
 } from './imported.ts';
 import { textsOf } from './kustomizeSettings.ts';
-
-const APPLICATIONS = 'applications.argoproj.io';
 
 /** The Release is in the namespace of the destination: deleting that of Argo CD must not delete the applications. */
 export function importApplication(from: Foreign, around: Surroundings): Imported {
   const findings: Finding[] = [];
   const { metadata } = from.object;
   const spec = Fields.of(from.object['spec'], 'spec', findings);
-  const rendered = argoContent(spec, from, around);
-  if (rendered === undefined) return { from, release: undefined, findings, steps: {} };
   const destination = spec.at('destination');
+  const namespace = destination.text('namespace');
+  const home = namespace ?? metadata.namespace ?? '';
+  const rendered = argoContent(spec, { from, around, namespace: home });
+  if (rendered === undefined) return { from, release: undefined, findings, steps: {} };
+  const { source, content, prepare = [], standIns = [] } = rendered;
   const policy = spec.at('syncPolicy');
   const automated = policy.at('automated');
   const isAutomatic = policy.has('automated') && automated.flag('enabled') !== false;
   if (isAutomatic && automated.flag('selfHeal') !== true)
     automated.report('differs', 'selfHeal', 'Convoy always corrects drift');
-  automated.note('same', 'selfHeal');
-  policy.note('same', 'retry');
+  automated.note('same', 'selfHeal', 'Convoy always corrects drift');
+  policy.note('same', 'retry', 'Convoy always tries again');
   spec.note(
     spec.text('project') === 'default' ? 'same' : 'differs',
     'project',
     'what a Release may do follows from the rights of its ServiceAccount',
   );
-  spec.note('same', 'info');
-  const namespace = destination.text('namespace');
+  spec.note('same', 'info', 'it is only shown');
   if (namespace === undefined)
     destination.report(
       'differs',
@@ -46,16 +47,18 @@ export function importApplication(from: Foreign, around: Surroundings): Imported
   const deletes = Fields.of(metadata, 'metadata', findings)
     .texts('finalizers')
     .some((name) => name.startsWith('resources-finalizer.argocd'));
+  const clusterRef = clusterOf(destination);
+  const keeps = (verb: string): boolean => options.has(`${verb}=false`) || options.has(`${verb}=confirm`);
   const history = spec.text('revisionHistoryLimit');
   const release = releaseWith(
     {
       name: metadata.name,
-      namespace: namespace ?? metadata.namespace ?? '',
+      namespace: home,
       annotations: automated.flag('allowEmpty') === true ? { [ALLOW_EMPTY]: 'true' } : undefined,
     },
     {
-      ...rendered,
-      clusterRef: clusterOf(destination),
+      ...{ source, content, clusterRef },
+      suspend: metadata.annotations?.['argocd.argoproj.io/skip-reconcile'] === 'true' || undefined,
       healthAssessment: {},
       historyLimit: history && Math.min(Math.max(Number(history), 1), 50),
       syncPolicy: {
@@ -64,11 +67,11 @@ export function importApplication(from: Foreign, around: Surroundings): Imported
           ? namespaceOf(policy.at('managedNamespaceMetadata'))
           : undefined,
         prune: {
-          orphaned: automated.flag('prune') === true || undefined,
+          orphaned: (automated.flag('prune') === true && !keeps('Prune')) || undefined,
           after: options.has('PruneLast=true') ? 'Healthy' : undefined,
         },
         ignoreFields: spec.list('ignoreDifferences').flatMap(ignoredIn),
-        deletionPolicy: deletes && !options.has('Delete=false') ? undefined : 'Orphan',
+        deletionPolicy: deletes && !keeps('Delete') ? undefined : 'Orphan',
       },
     },
   );
@@ -80,10 +83,40 @@ export function importApplication(from: Foreign, around: Surroundings): Imported
     });
   spec.reportRest();
   const steps = {
-    stop: [patchStep(APPLICATIONS, metadata, { metadata: { finalizers: null } })],
+    prepare: [...(clusterRef === undefined ? [] : [createNamespaceStep(home)]), ...prepare],
+    stop: [...detachSteps(from), patchStep(APPLICATIONS, metadata, { metadata: { finalizers: null } })],
     remove: [deleteStep(APPLICATIONS, metadata)],
   };
-  return { from, release, findings, steps };
+  return { from, release, findings, steps, standIns };
+}
+
+/** The namespace of a destination need not exist on the cluster of the Release. */
+function createNamespaceStep(name: string): Step {
+  return [
+    'kubectl',
+    'create',
+    'namespace',
+    name,
+    '--dry-run=client',
+    '-o',
+    'yaml',
+    '|',
+    'kubectl',
+    'apply',
+    '-f',
+    '-',
+  ];
+}
+
+/** An ApplicationSet would make a deleted Application again. */
+function detachSteps({ object: { metadata } }: Foreign): Step[] {
+  return Fields.of(metadata, '', [])
+    .list('ownerReferences')
+    .filter((owner) => owner.text('kind') === 'ApplicationSet')
+    .map((owner) => [
+      ...deleteStep('applicationsets.argoproj.io', { ...metadata, name: owner.text('name') ?? '' }),
+      '--cascade=orphan',
+    ]);
 }
 
 function namespaceOf(managed: Fields): object {
@@ -91,15 +124,15 @@ function namespaceOf(managed: Fields): object {
   return { ...(labels && { labels }), ...(annotations && { annotations }) };
 }
 
-const CARRIED = /^(?:CreateNamespace=|PruneLast=|Delete=false)/;
+const CARRIED = /^(?:CreateNamespace=|PruneLast=|(?:Prune|Delete)=(?:false|confirm)$)/;
 const BUILT_IN =
-  /^(?:ServerSideApply|ApplyOutOfSyncOnly|SkipDryRunOnMissingResource|RespectIgnoreDifferences|ClientSideApplyMigration|FailOnSharedResource)=|^(?:Validate=true|Replace=false)$/;
+  /^(?:ServerSideApply|ApplyOutOfSyncOnly|SkipDryRunOnMissingResource|RespectIgnoreDifferences|ClientSideApplyMigration|FailOnSharedResource)=|^(?:(?:Validate|Prune|Delete)=true|(?:Replace|Force)=false)$/;
 
 function optionsIn(policy: Fields): ReadonlySet<string> {
   const options = policy.texts('syncOptions');
   for (const option of options.filter((one) => !CARRIED.test(one)))
     policy.report(
-      BUILT_IN.test(option) ? 'same' : /^(?:Prune|Delete)=/.test(option) ? 'edit' : 'differs',
+      BUILT_IN.test(option) ? 'same' : 'differs',
       `syncOptions ${option}`,
       'Convoy has no such option',
     );
@@ -173,20 +206,11 @@ export function importApplicationSet(from: Foreign, around: Surroundings): Impor
     spec.report('edit', '', `its Applications would be too large: ${RECIPE}`);
   if (findings.length > 0) return [{ from, release: undefined, findings, steps: {} }];
   const keeps = spec.at('syncPolicy').flag('preserveResourcesOnDeletion') === true;
-  spec.note('same', ['goTemplate', 'goTemplateOptions']);
+  spec.note('same', ['goTemplate', 'goTemplateOptions'], 'plain names are filled in either way');
   spec.reportRest();
   // What needs an edit comes first, so that it is among those that are repeated.
   findings.sort((a, b) => Number(b.fate === 'edit') - Number(a.fate === 'edit'));
   const { namespace = '', name } = from.object.metadata;
-  const detach = [
-    'kubectl',
-    '-n',
-    namespace,
-    'delete',
-    'applicationsets.argoproj.io',
-    name,
-    '--cascade=orphan',
-  ];
   return elements.map((element) => {
     const unknown = new Set<string>();
     const made = filled(template, element, unknown) as Record<string, unknown>;
@@ -204,7 +228,10 @@ export function importApplicationSet(from: Foreign, around: Surroundings): Impor
       ...(!keeps && { finalizers: ['resources-finalizer.argocd.argoproj.io'] }),
       ...(isMap(made['metadata']) && made['metadata']),
       name: Fields.of(made['metadata'], 'spec.template.metadata', own).text('name') ?? name,
-      namespace,
+      ...{
+        namespace,
+        ownerReferences: [{ apiVersion: from.object.apiVersion, kind: 'ApplicationSet', name, uid: '' }],
+      },
     };
     const one = importApplication(
       { ...from, object: { ...made, apiVersion: from.object.apiVersion, kind: 'Application', metadata } },
@@ -213,7 +240,6 @@ export function importApplicationSet(from: Foreign, around: Surroundings): Impor
     return {
       ...one,
       findings: [...findings.slice(0, MAX_SHARED_FINDINGS), ...own, ...one.findings],
-      steps: { ...one.steps, stop: [detach, ...(one.steps.stop ?? [])] },
     };
   });
 }

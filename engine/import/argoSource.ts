@@ -1,13 +1,16 @@
-import { posix } from 'node:path';
 import type { Source } from '../../api/release.ts';
 import { RenderError } from '../objects/errors.ts';
 import { isMap } from '../objects/value.ts';
+import { assignmentOf, imageOf, valuesFileOf } from '../render/argoSettings.ts';
 import { merge } from '../render/helmRecord.ts';
 import { parseYaml } from '../render/yaml.ts';
+import { type Expand, variablesOf } from './argoVariables.ts';
 import { Fields } from './fields.ts';
-import { withParameters } from './helmParameters.ts';
 import { chartSource, type Foreign, pathOf, type Surroundings } from './imported.ts';
-import { patchesIn } from './kustomizeSettings.ts';
+import { patchesIn, textsOf } from './kustomizeSettings.ts';
+import { type SplitValues, splitValues } from './secretValues.ts';
+
+export const APPLICATIONS = 'applications.argoproj.io';
 
 type ContentType = 'helm' | 'kustomize' | 'yaml';
 
@@ -19,15 +22,26 @@ const SOURCE_TYPES: ReadonlyMap<string | undefined, ContentType> = new Map([
 /** Each one is merged with all before it. */
 const MAX_VALUES_DOCUMENTS = 20;
 
+interface Application {
+  from: Foreign;
+  around: Surroundings;
+  /** That of its destination. */
+  namespace: string;
+}
+
+type Rendered = { source: Source; content: object } & Partial<Pick<SplitValues, 'prepare' | 'standIns'>>;
+
 /** `spec.source` and `spec.content` for an Application; undefined if it has no source that a Release can have. */
-export function argoContent(
-  spec: Fields,
-  from: Foreign,
-  around: Surroundings,
-): { source: Source; content: object } | undefined {
+export function argoContent(spec: Fields, application: Application): Rendered | undefined {
   const all = spec.has('sources') ? spec.list('sources') : [spec.at('source')];
   const [main, ...others] = all.filter((one) => one.has('path') || one.has('chart') || !one.has('ref'));
-  if (others.length > 0)
+  if (spec.has('sourceHydrator'))
+    spec.note(
+      'edit',
+      'sourceHydrator',
+      'Convoy writes no manifests to Git: make a Release of the dry source',
+    );
+  else if (others.length > 0)
     spec.note('edit', 'sources', 'a Release has one source, and one for values: make a Release of each');
   else if (main?.has('plugin') === true)
     main.note(
@@ -36,27 +50,57 @@ export function argoContent(
       'Convoy runs no plugins: render the manifests in your pipeline, and push them',
     );
   else if (main?.has('repoURL') !== true) spec.report('edit', 'source', 'it has no repoURL');
-  else {
-    const path = pathOf(main.text('path'));
-    const type = typeOf(main, from, around.typeAt(from, path ?? '.'));
-    main.note('same', ['name', 'ref']);
-    const content = {
-      ...{ path, type: type === 'yaml' || main.has('chart') ? undefined : type, compatibility: ['ArgoCD'] },
-      ...(type === 'yaml' && filesOf(main.at('directory'))),
-      ...(type === 'kustomize' && { kustomize: kustomizeOf(main.at('kustomize')) }),
-      ...(type === 'helm' && { helm: helmOf(main, path, all) }),
-    };
-    if (type !== 'yaml') main.note('same', 'directory');
-    return { source: sourceOf(main), content };
-  }
+  else return contentOf(main, all, { ...application, project: spec.text('project') ?? '' });
   return undefined;
 }
 
+function contentOf(
+  main: Fields,
+  all: readonly Fields[],
+  application: Application & { project: string },
+): Rendered {
+  const { from, around, namespace, project } = application;
+  const path = pathOf(main.text('path'));
+  const type = typeOf(main, from, around.typeAt(from, path ?? '.', main.text('repoURL') ?? ''));
+  const expand = variablesOf({ name: from.object.metadata.name, namespace, project }, main);
+  for (const one of all) one.note('same', ['name', 'ref'], 'it only names the source');
+  if (type !== 'yaml') main.note('same', 'directory', 'it is only for plain files');
+  const { helm, ...needs } =
+    type === 'helm' ? helmOf(main, all, { ...application, expand }) : { helm: undefined };
+  const content = {
+    ...{ path, type: type === 'yaml' || main.has('chart') ? undefined : type, helm },
+    ...(type === 'yaml' && filesOf(main.at('directory'))),
+    ...(type === 'kustomize' && { kustomize: kustomizeOf(main.at('kustomize'), expand) }),
+    // If the folder turns out to have no kustomization, Argo CD has not read its subfolders.
+    ...(type === 'kustomize' && main.has('directory') && { exclude: ['*/*'] }),
+    overrideFiles: type === 'yaml' || main.has('chart') ? undefined : overrideFilesOf(from),
+    ...{ compatibility: ['ArgoCD'], leaveOut: ['ArgoCD'] },
+  };
+  return { source: sourceOf(main), content, ...needs };
+}
+
+/** An Application outside of the namespace of Argo CD has its own in its name. */
+export function overrideFilesOf({ object: { metadata } }: Foreign): string[] {
+  const { name, namespace = '' } = metadata;
+  const names = namespace === 'argocd' ? [name] : [name, `${namespace}_${name}`];
+  return ['.argocd-source.yaml', ...names.map((one) => `.argocd-source-${one}.yaml`)];
+}
+
+/** Argo CD drops a map of settings that has only zero values. */
+function isSet(value: unknown): boolean {
+  if (Array.isArray(value)) return value.length > 0;
+  return isMap(value) ? Object.values(value).some(isSet) : Boolean(value);
+}
+
 function typeOf(source: Fields, { object }: Foreign, found: ContentType | undefined): ContentType {
-  if (source.has('chart') || source.has('helm')) return 'helm';
-  if (source.has('kustomize')) return 'kustomize';
-  if (source.has('directory')) return 'yaml';
-  const known = SOURCE_TYPES.get(Fields.of(object['status'], 'status', []).text('sourceType')) ?? found;
+  if (source.has('chart') || isSet(source.peek('helm'))) return 'helm';
+  if (isSet(source.peek('kustomize'))) return 'kustomize';
+  if (isSet(source.peek('directory'))) return 'yaml';
+  const named = source.has('helm') ? 'helm' : source.has('kustomize') ? 'kustomize' : undefined;
+  const known =
+    SOURCE_TYPES.get(Fields.of(object['status'], 'status', []).text('sourceType')) ?? found ?? named;
+  for (const tool of ['helm', 'kustomize'].filter((one) => one !== known))
+    source.note('same', tool, 'it sets nothing');
   if (known === undefined)
     source.report(
       'differs',
@@ -72,6 +116,7 @@ function sourceOf(source: Fields): Source {
     source.text('chart'),
     source.text('targetRevision'),
   ];
+  source.note('edit', 'tagPrefix', 'a range of versions has no prefix: name one tag');
   if (chart !== undefined) return chartSource(url, chart, revision === 'HEAD' ? '*' : revision);
   const isRange = /[*<>=~^|]|^v?\d+(?:\.\d+)?\.x/.test(revision);
   if (url.startsWith('oci://'))
@@ -104,8 +149,13 @@ function filesOf(directory: Fields): object {
     const [, before = '', choices, after = ''] = /^([^{]*)\{([^{}]*)\}([^{]*)$/.exec(text) ?? [];
     return choices?.split(',').map((choice) => before + choice + after) ?? (text === '' ? [] : [text]);
   };
+  directory.note(
+    'edit',
+    'disableExtensionFilter',
+    'Convoy reads only files that end in .yaml, .yml or .json',
+  );
   const jsonnet = directory.take('jsonnet');
-  if (isMap(jsonnet) && Object.keys(jsonnet).length > 0)
+  if (isSet(jsonnet))
     directory.report('edit', 'jsonnet', 'Convoy does not run Jsonnet: render it in your pipeline');
   return {
     include: patterns('include'),
@@ -113,51 +163,97 @@ function filesOf(directory: Fields): object {
   };
 }
 
-function kustomizeOf(settings: Fields): object {
-  settings.note('same', ['forceCommonLabels', 'forceCommonAnnotations']);
+function kustomizeOf(settings: Fields, expand: Expand): object {
+  settings.note('same', ['forceCommonLabels', 'forceCommonAnnotations'], 'those of the Release always win');
+  settings.note(
+    'same',
+    ['kubeVersion', 'apiVersions'],
+    'it is for charts in a kustomization, which are reported',
+  );
   settings.note('differs', 'version', 'Convoy has one version of kustomize');
-  const images = settings.texts('images').map((text) => {
-    const [, name, fresh = '', newTag, digest] =
-      /^(?:([^=]+)=)?(.*?)(?::([^:/@]+))?(?:@(.+))?$/s.exec(text) ?? [];
-    return { name: name ?? fresh, newName: name === undefined ? undefined : fresh, newTag, digest };
-  });
+  const expanded = (field: string, isExpanded = true): Record<string, string> | undefined => {
+    const map = settings.textMap(field);
+    if (map === undefined || !isExpanded) return map;
+    return Object.fromEntries(Object.entries(map).map(([key, text]) => [key, expand(text, settings, field)]));
+  };
+  const [pairs, includeTemplates] = [expanded('commonLabels'), settings.flag('labelIncludeTemplates')];
+  const isInSelectors = settings.flag('labelWithoutSelector') !== true;
   return {
-    ...{
-      namespace: settings.text('namespace'),
-      namePrefix: settings.text('namePrefix'),
-      nameSuffix: settings.text('nameSuffix'),
-    },
-    ...{
-      commonLabels: settings.textMap('commonLabels'),
-      commonAnnotations: settings.textMap('commonAnnotations'),
-    },
-    ...{ components: settings.texts('components'), patches: patchesIn(settings), images },
+    ...textsOf(settings, ['namespace', 'namePrefix', 'nameSuffix']),
+    ...(isInSelectors ? { commonLabels: pairs } : { labels: pairs && [{ pairs, includeTemplates }] }),
+    commonAnnotations: expanded('commonAnnotations', settings.flag('commonAnnotationsEnvsubst') === true),
+    components: settings.texts('components'),
+    ignoreMissingComponents: settings.flag('ignoreMissingComponents'),
+    patches: patchesIn(settings),
+    images: settings.texts('images').map((text) => imageOf(expand(text, settings, 'images'))),
     replicas: settings
       .list('replicas')
       .map((one) => ({ name: one.text('name'), count: Number(one.text('count')) })),
   };
 }
 
-function helmOf(source: Fields, path: string | undefined, all: readonly Fields[]): object {
+function helmOf(
+  source: Fields,
+  all: readonly Fields[],
+  { from, around, namespace, expand }: Application & { expand: Expand },
+): { helm: object } & Pick<SplitValues, 'prepare' | 'standIns'> {
   const helm = source.at('helm');
+  const { values, valuesFrom, ...needs } = splitValues(valuesOf(helm), {
+    ...{
+      from,
+      resource: APPLICATIONS,
+      holder: helm,
+      field: helm.has('valuesObject') ? 'valuesObject' : 'values',
+    },
+    ...{ name: from.object.metadata.name, namespace, showsSecrets: around.showsSecrets === true },
+  });
+  const parameters = helm.list('parameters').map((one) => ({
+    isText: one.flag('forceString') === true,
+    text: assignmentOf(one.text('name') ?? '', expand(one.text('value') ?? '', one, 'value')),
+  }));
+  helm.note('same', 'version', 'Convoy has one version of helm');
+  helm.note('same', 'skipTests', 'the tests of a chart are never applied');
+  helm.note('differs', 'passCredentials', 'the credentials of a repository are not sent to other hosts');
+  helm.note('differs', ['kubeVersion', 'apiVersions'], 'the chart sees what the cluster has');
+  helm.note(
+    'differs',
+    'skipSchemaValidation',
+    'Convoy always checks the values against the schema of the chart',
+  );
+  helm.note('edit', 'fileParameters', 'a value cannot come from a file: write it into a values file');
+  helm.note(
+    helm.text('namespace') === namespace ? 'same' : 'edit',
+    'namespace',
+    'the chart sees spec.targetNamespace',
+  );
+  return {
+    ...needs,
+    helm: {
+      releaseName: helm.text('releaseName'),
+      ...valuesFilesOf(source, all, expand),
+      ...{ valuesFrom, values },
+      set: parameters.flatMap(({ isText, text }) => (isText ? [] : text)),
+      setString: parameters.flatMap(({ isText, text }) => (isText ? text : [])),
+      includeCRDs: helm.flag('skipCrds') === true ? false : undefined,
+    },
+  };
+}
+
+function valuesFilesOf(source: Fields, all: readonly Fields[], expand: Expand): object {
+  const helm = source.at('helm');
+  const holderOf = (file: string): Fields | undefined =>
+    all.find((one) => file.startsWith(`$${one.text('ref') ?? ''}/`));
   const files = helm.texts('valueFiles');
-  const refs = new Set(files.map((file) => /^\$([^/]+)\//.exec(file)?.[1]));
-  const holder = all.find((one) => one !== source && refs.has(one.text('ref') ?? ''));
-  if (refs.size > 1 || files.some((file) => file.includes('://')))
+  const [holder, ...others] = new Set(files.map((file) => holderOf(file) ?? source));
+  if (others.length > 0 || files.some((file) => file.includes('://')))
     helm.report('edit', 'valueFiles', 'the values files of a Release are in one source, and have no URL');
   const optional = helm.flag('ignoreMissingValueFiles') === true || undefined;
-  const folder = source.text('chart') ?? path ?? '.';
-  const inSource = (file: string): string =>
-    /^\$[^/]+\/|^\//.test(file) ? file.replace(/^[^/]*\//, '') : posix.join(folder, file);
-  helm.note('same', ['version', 'passCredentials', 'skipTests']);
-  const values = withParameters(valuesOf(helm), helm.list('parameters'));
-  return {
-    releaseName: helm.text('releaseName'),
-    valuesSource: holder && sourceOf(holder),
-    valuesFiles: files.map((file) => ({ path: inSource(file), optional })),
-    values: Object.keys(values).length === 0 ? undefined : values,
-    includeCRDs: helm.flag('skipCrds') === true ? false : undefined,
-  };
+  const folder = source.text('chart') ?? pathOf(source.text('path')) ?? '.';
+  const valuesFiles = files.map((file) => {
+    const inSource = holderOf(file) === undefined ? file : file.replace(/^[^/]*/, '');
+    return { ...valuesFileOf(expand(inSource, helm, 'valueFiles'), folder), optional };
+  });
+  return { valuesSource: holder === source ? undefined : holder && sourceOf(holder), valuesFiles };
 }
 
 /** As in Argo CD, `valuesObject` replaces `values`. */

@@ -3,10 +3,11 @@ import { isMap, isRawNumber } from '../objects/value.ts';
 /**
  * What has become of a field that the Release has no field for:
  * - `same`: Convoy behaves like that anyway
+ * - `note`: the Release works as before, in a way that the user should know
  * - `differs`: the Release works, but not quite as before
  * - `edit`: the Release is wrong or missing until somebody edits it
  */
-export type Fate = 'same' | 'differs' | 'edit';
+export type Fate = 'same' | 'note' | 'differs' | 'edit';
 
 export interface Finding {
   field: string;
@@ -28,11 +29,13 @@ const FREE_TEXT: ReadonlySet<string> = new Set([
   'values.yaml',
   'value',
   'patch',
+  'ignore',
   'current',
   'failed',
   'inProgress',
 ]);
 const MAX_PATH = 300;
+const UNKNOWN = 'Convoy has no such setting';
 
 /** A map in an object of another tool. It records which fields are read, so that none is dropped without a word. */
 export class Fields {
@@ -63,6 +66,11 @@ export class Fields {
     return this.#items(name).map(
       (item, index) => new Fields(item, `${this.path}.${name}[${index}]`, this.#ledger),
     );
+  }
+
+  /** The field, which does not count as read. */
+  peek(name: string): unknown {
+    return this.#map[name];
   }
 
   /** The field with everything below it, as it is. */
@@ -101,10 +109,10 @@ export class Fields {
   }
 
   /** Reports the fields that are set. */
-  note(fate: Fate, names: string | readonly string[], why = ''): void {
+  note(fate: Fate, names: string | readonly string[], why: string): void {
     for (const name of [names].flat()) {
       const value = this.take(name);
-      if (value !== undefined) this.report(value === false && fate === 'edit' ? 'same' : fate, name, why);
+      if (value !== undefined) this.report(value === false ? 'same' : fate, name, why);
     }
   }
 
@@ -120,12 +128,12 @@ export class Fields {
         this.#ledger.findings.push({
           field: `${path.slice(0, MAX_PATH)}…`,
           fate: 'edit',
-          why: 'Convoy has no such setting',
+          why: UNKNOWN,
         });
       else if (Array.isArray(value)) value.forEach((item, index) => visit(item, `${path}[${index}]`));
       else if (isMap(value))
         for (const [name, field] of Object.entries(value)) visit(field, `${path}.${name}`);
-      else this.#ledger.findings.push({ field: path, fate: 'edit', why: 'Convoy has no such setting' });
+      else this.#ledger.findings.push({ field: path, fate: 'edit', why: UNKNOWN });
     };
     visit(this.#map, this.path);
   }

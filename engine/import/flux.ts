@@ -2,7 +2,7 @@ import { UPDATE_POLICY } from '../../api/annotations.ts';
 import { parseDuration } from '../../api/duration.ts';
 import { groupOf } from '../../api/object.ts';
 import { Fields, type Finding } from './fields.ts';
-import { fluxSourceOf } from './fluxSource.ts';
+import { type FluxSource, fluxSourceOf } from './fluxSource.ts';
 import {
   deleteStep,
   type Foreign,
@@ -29,24 +29,35 @@ export function importKustomization(from: Foreign, around: Surroundings): Import
   const prunes = spec.flag('prune') === true;
   const deletion = spec.text('deletionPolicy') ?? 'MirrorPrune';
   const postBuild = spec.at('postBuild');
-  const common = commonOf(spec, found.interval, (name) => name);
-  spec.note('same', ['retryInterval', 'timeout']);
+  const common = commonOf(spec, found, (name) => name);
+  const hasVariables = spec.has('postBuild');
+  spec.note('same', 'retryInterval', 'Convoy always tries again');
   const release = releaseWith(
     { name: metadata.name, namespace: metadata.namespace ?? '' },
     {
       source: found.source,
       content: {
-        ...{ path: found.path, type: 'kustomize', compatibility: ['Flux'] },
+        ...{
+          path: found.path,
+          type: 'kustomize',
+          sourceIgnore: found.sourceIgnore,
+          compatibility: ['Flux'],
+          leaveOut: ['Flux'],
+        },
         kustomize: {
           ...{
             namespace: targetNamespace,
             ...textsOf(spec, ['namePrefix', 'nameSuffix']),
             components: spec.texts('components'),
+            ignoreMissingComponents: spec.flag('ignoreMissingComponents'),
             patches: patchesIn(spec),
+            buildMetadata: spec.texts('buildMetadata'),
           },
-          images: spec.list('images').map((image) => textsOf(image, ['name', 'newName', 'newTag', 'digest'])),
+          images: spec.list('images').map(imageOf),
         },
         decryption: decryptionOf(spec),
+        substitute: hasVariables ? (postBuild.text('substituteStrategy') ?? 'WithVariables') : undefined,
+        undefinedVariables: hasVariables ? 'Fail' : undefined,
         variables: postBuild.textMap('substitute'),
         variablesFrom: postBuild
           .list('substituteFrom')
@@ -64,6 +75,7 @@ export function importKustomization(from: Foreign, around: Surroundings): Import
       syncPolicy: {
         ...common.syncPolicy,
         prune: { orphaned: prunes || undefined },
+        ignoreFields: ignoredIn(spec),
         deletionPolicy:
           deletion === 'Orphan' || (deletion === 'MirrorPrune' && !prunes) ? 'Orphan' : undefined,
       },
@@ -73,7 +85,41 @@ export function importKustomization(from: Foreign, around: Surroundings): Import
   const stop = patchStep(KUSTOMIZATIONS, metadata, {
     spec: { suspend: true, prune: false, deletionPolicy: 'Orphan' },
   });
-  return { from, release, findings, steps: { stop: [stop], remove: [deleteStep(KUSTOMIZATIONS, metadata)] } };
+  const { prepare = [], standIns = [] } = found;
+  return {
+    from,
+    release,
+    findings,
+    standIns,
+    steps: { prepare, stop: [stop], remove: [deleteStep(KUSTOMIZATIONS, metadata)] },
+  };
+}
+
+/** Flux keeps the name, or the tag and digest, that the kustomization has for the image. */
+function imageOf(image: Fields): object {
+  const { name, newName = '*', ...version } = textsOf(image, ['name', 'newName', 'newTag', 'digest']);
+  return {
+    name,
+    newName,
+    ...((version['newTag'] ?? version['digest']) === undefined ? { newTag: '*', digest: '*' } : version),
+  };
+}
+
+/** `syncPolicy.ignoreFields` for the list `ignore`. */
+export function ignoredIn(holder: Fields): object[] {
+  return holder.list('ignore').map((one) => {
+    const target = one.at('target');
+    const plain = textsOf(target, ['group', 'version', 'kind', 'name', 'namespace']);
+    for (const [field, text = ''] of Object.entries(plain))
+      if (/[^\w.-]/.test(text))
+        target.report('edit', field, 'a Release selects names by * and ?, not by a regular expression');
+    target.note(
+      'edit',
+      ['labelSelector', 'annotationSelector'],
+      'write it with matchLabels into the target in syncPolicy.ignoreFields',
+    );
+    return { target: plain, paths: one.texts('paths') };
+  });
 }
 
 /** Reports an object that lacks what each whole one has. */
@@ -93,13 +139,20 @@ export interface Common extends Record<string, unknown> {
 /** @param nameOf the name of the Release for a dependency */
 export function commonOf(
   spec: Fields,
-  ofSource: string | undefined,
+  source: Pick<FluxSource, 'interval' | 'isSuspended'>,
   nameOf: (name: string, namespace: string | undefined) => string,
 ): Common {
   const metadata = spec.at('commonMetadata');
   const [labels, annotations] = [metadata.textMap('labels'), metadata.textMap('annotations')];
   const cluster = spec.at('kubeConfig').at('secretRef');
   const name = cluster.text('name');
+  spec
+    .at('kubeConfig')
+    .note(
+      'edit',
+      'configMapRef',
+      'Convoy does not use the identity of a cloud: create a Cluster, and name it in clusterRef (docs/clusters.md)',
+    );
   if (name !== undefined)
     cluster.report(
       'differs',
@@ -112,7 +165,7 @@ export function commonOf(
     return { namespace, name: nameOf(one.text('name') ?? '', namespace) };
   });
   // One interval is for both the source and the objects.
-  const [interval] = [spec.text('interval'), ofSource]
+  const [interval] = [spec.text('interval'), source.interval]
     .filter((one) => one !== undefined)
     .sort((a, b) => (parseDuration(a) ?? 0) - (parseDuration(b) ?? 0));
   return {
@@ -120,7 +173,7 @@ export function commonOf(
       clusterRef: name && { name },
       serviceAccountName: spec.text('serviceAccountName'),
       interval,
-      suspend: spec.flag('suspend') === true || undefined,
+      suspend: spec.flag('suspend') === true || source.isSuspended === true || undefined,
     },
     mutations: [
       ...(labels ? [{ type: 'labels', labels }] : []),
@@ -133,7 +186,8 @@ export function commonOf(
 function decryptionOf(spec: Fields): object | undefined {
   if (!spec.has('decryption')) return undefined;
   const decryption = spec.at('decryption');
-  decryption.text('provider');
+  decryption.note('same', 'provider', 'there is only SOPS');
+  decryption.note('differs', 'serviceAccountName', 'Convoy uses no key service: the files need an age key');
   const name = decryption.at('secretRef').text('name');
   if (name === undefined)
     decryption.report(
@@ -141,19 +195,36 @@ function decryptionOf(spec: Fields): object | undefined {
       '',
       `Convoy has no key for the whole controller and uses no key service: if files are encrypted, put an age key for them into the Secret ${KEY_SECRET}`,
     );
-  return { sops: { secretRef: { name: name ?? KEY_SECRET } } };
+  // Flux does not check it.
+  return { sops: { secretRef: { name: name ?? KEY_SECRET }, ignoreMAC: true } };
 }
 
 function healthOf(spec: Fields): object | undefined {
   const waits = spec.flag('wait') === true;
-  const hasChecks = spec.list('healthChecks').length > 0;
+  const checks = spec.list('healthChecks');
+  // Those become entries of dependsOn.
+  const isOrder = checks.every(
+    (one) => one.text('kind') === 'HelmRelease' || one.text('kind') === 'Kustomization',
+  );
   spec.note(
-    waits ? 'same' : 'differs',
+    waits || isOrder ? 'same' : 'differs',
     'healthChecks',
     'the health of all objects of the Release counts, and of no others',
   );
+  const rules = healthRulesIn(spec);
+  if (waits || checks.length > 0 || rules !== undefined) return assessmentOf(rules, spec.text('timeout'));
+  spec.note('same', 'timeout', 'nothing is waited for');
+  return undefined;
+}
+
+export function assessmentOf(rules: object[] | undefined, deadline: string | undefined): object {
+  return { ...(deadline !== undefined && { deadline }), ...(rules && { rules }) };
+}
+
+export function healthRulesIn(spec: Fields): object[] | undefined {
   const rules = spec.list('healthCheckExprs').map((one) => {
-    const target = { group: groupOf(one.text('apiVersion') ?? ''), kind: one.text('kind') };
+    const kind = one.text('kind');
+    const target = { group: groupOf(one.text('apiVersion') ?? ''), ...(kind !== undefined && { kind }) };
     const expressions = Object.entries({
       degraded: one.text('failed'),
       progressing: one.text('inProgress'),
@@ -161,5 +232,5 @@ function healthOf(spec: Fields): object | undefined {
     });
     return { target, ...Object.fromEntries(expressions.filter(([, text]) => text !== undefined)) };
   });
-  return rules.length > 0 ? { rules } : waits || hasChecks ? {} : undefined;
+  return rules.length > 0 ? rules : undefined;
 }

@@ -1,21 +1,21 @@
+import { createHash } from 'node:crypto';
 import { posix } from 'node:path';
-import { RenderError } from '../objects/errors.ts';
-import { isMap } from '../objects/value.ts';
-import { parseYaml } from '../render/yaml.ts';
+import { parseDuration } from '../../api/duration.ts';
 import { Fields, type Finding } from './fields.ts';
-import { commonOf, isPatch } from './flux.ts';
+import { assessmentOf, commonOf, healthRulesIn, ignoredIn, isPatch } from './flux.ts';
 import { type Consumer, type FluxSource, fluxSourceOf } from './fluxSource.ts';
 import {
+  copySecretsStep,
   deleteStep,
   type Foreign,
   forgetHelmStep,
   type Imported,
   patchStep,
   releaseWith,
-  type Step,
   type Surroundings,
 } from './imported.ts';
-import { textsOf } from './kustomizeSettings.ts';
+import { patchesIn, targetIn, textsOf } from './kustomizeSettings.ts';
+import { splitValues } from './secretValues.ts';
 
 const HELM_RELEASES = 'helmreleases.helm.toolkit.fluxcd.io';
 
@@ -30,41 +30,50 @@ export function importHelmRelease(from: Foreign, around: Surroundings): Imported
     hasKustomization(name, other, around) ? `${name}-chart` : name;
   const name = nameOf(metadata.name);
   const targetNamespace = spec.text('targetNamespace');
-  const releaseName =
+  const releaseName = shortened(
     spec.text('releaseName') ??
-    [targetNamespace, metadata.name].filter((part) => part !== undefined).join('-');
+      [targetNamespace, metadata.name].filter((part) => part !== undefined).join('-'),
+  );
+  const split = splitValues(spec.take('values'), {
+    ...{ from, resource: HELM_RELEASES, holder: spec, field: 'values' },
+    ...{ name, namespace, showsSecrets: around.showsSecrets === true },
+  });
   const [install, upgrade, drift] = [spec.at('install'), spec.at('upgrade'), spec.at('driftDetection')];
-  const common = commonOf(spec, found.interval, nameOf);
+  const common = commonOf(spec, found, nameOf);
   const history = Number(spec.text('maxHistory') ?? 0);
   const release = releaseWith(
     { name, namespace },
     {
       source: found.source,
       content: {
-        ...{ path: found.path, type: found.source.chart === undefined ? 'helm' : undefined },
+        ...{
+          path: found.path,
+          type: found.source.chart === undefined ? 'helm' : undefined,
+          sourceIgnore: found.sourceIgnore,
+          leaveOut: ['Flux'],
+        },
         helm: {
           releaseName: releaseName === name ? undefined : releaseName,
-          ...valuesOf(spec, found),
+          ...valuesFilesOf(spec, found),
+          valuesFrom: [...spec.list('valuesFrom').map(valuesReferenceOf), ...split.valuesFrom],
+          values: split.values,
+          postRenderers: spec.list('postRenderers').flatMap((one) => postRendererOf(one.at('kustomize'))),
           includeCRDs:
             install.text('crds') === 'Skip' || install.flag('skipCRDs') === true ? false : undefined,
           deleteHooks: spec.at('uninstall').flag('disableHooks') !== true,
+          rollbackHooks: spec.at('rollback').flag('disableHooks') === true ? false : undefined,
+          hookTimeout: timeoutOf(spec),
         },
       },
       targetNamespace,
       ...common,
-      mutations: [
-        ...spec.list('postRenderers').flatMap((one) => mutationsOf(one.at('kustomize'))),
-        ...common.mutations,
-      ],
       ...rolloutOf(spec),
       historyLimit: history > 0 ? Math.min(history, 50) : undefined,
       syncPolicy: {
         ...common.syncPolicy,
         createNamespace: install.flag('createNamespace') === true ? {} : undefined,
         prune: { orphaned: true },
-        ignoreFields: drift
-          .list('ignore')
-          .map((one) => ({ target: targetOf(one.at('target')), paths: one.texts('paths') })),
+        ignoreFields: ignoredIn(drift),
       },
     },
   );
@@ -74,34 +83,25 @@ export function importHelmRelease(from: Foreign, around: Surroundings): Imported
   const stored = spec.text('storageNamespace') ?? namespace;
   spec.reportRest();
   const installed = targetNamespace ?? namespace;
+  // A Release looks for Helm's record in these namespaces. Without it, passwords would be new and install hooks would run.
+  const isFound = stored === installed || stored === namespace;
+  const record = isFound
+    ? []
+    : [copySecretsStep(['-l', `owner=helm,name=${releaseName},status=deployed`], stored, installed)];
   const steps = {
-    prepare: stored === installed ? [] : [copyRecordStep(releaseName, stored, installed)],
+    prepare: [...(found.prepare ?? []), ...split.prepare, ...record],
     stop: [patchStep(HELM_RELEASES, metadata, { spec: { suspend: true } })],
     remove: [deleteStep(HELM_RELEASES, metadata)],
-    finish: [stored, installed].map((where) => forgetHelmStep(releaseName, where)),
+    finish: (isFound ? [stored] : [stored, installed]).map((where) => forgetHelmStep(releaseName, where)),
   };
-  return { from, release, findings, steps };
+  return { from, release, findings, steps, standIns: [...(found.standIns ?? []), ...split.standIns] };
 }
 
-/** A Release continues Helm's record only in the namespace of the chart. Without it, passwords would be new and install hooks would run. */
-function copyRecordStep(name: string, from: string, to: string): Step {
-  const moved = JSON.stringify({ metadata: { namespace: to, resourceVersion: null, uid: null } });
-  return [
-    ...[
-      'kubectl',
-      '-n',
-      from,
-      'get',
-      'secrets',
-      '-l',
-      `owner=helm,name=${name},status=deployed`,
-      '-o',
-      'json',
-      '|',
-    ],
-    ...['kubectl', 'patch', '--local', '-f', '-', '--type', 'merge', '-p', moved, '-o', 'json', '|'],
-    ...['kubectl', 'create', '-f', '-'],
-  ];
+/** Helm allows 53 characters. */
+function shortened(name: string): string {
+  return name.length <= 53
+    ? name
+    : `${name.slice(0, 40)}-${createHash('sha256').update(name).digest('hex').slice(0, 12)}`;
 }
 
 /** The Kustomization that applies a HelmRelease often has the same name, and becomes a Release, too. */
@@ -120,7 +120,16 @@ function chartOf(spec: Fields, consumer: Consumer): FluxSource | undefined {
   if (spec.has('chartRef')) return fluxSourceOf(spec.at('chartRef'), { path: undefined }, consumer);
   const chart = spec.at('chart').at('spec');
   if (isPatch(spec, chart.has('sourceRef') && chart.has('chart'), 'chart')) return undefined;
-  chart.note('same', 'reconcileStrategy');
+  spec.at('chart').note('same', 'metadata', 'it is for an object of Flux');
+  const isOfCommits =
+    chart.at('sourceRef').text('kind') === 'GitRepository' && chart.text('reconcileStrategy') !== 'Revision';
+  if (isOfCommits)
+    chart.report(
+      'differs',
+      'reconcileStrategy',
+      'each change of the chart is applied, also without a new version in Chart.yaml',
+    );
+  else chart.note('same', 'reconcileStrategy', 'each change of the chart is applied');
   chart.note('differs', 'verify', 'Convoy does not verify signatures');
   const [found, interval] = [
     fluxSourceOf(
@@ -133,24 +142,35 @@ function chartOf(spec: Fields, consumer: Consumer): FluxSource | undefined {
   return found && { ...found, interval: interval ?? found.interval };
 }
 
-function valuesOf(spec: Fields, { source }: FluxSource): object {
+function valuesFilesOf(spec: Fields, { source }: FluxSource): object {
   const chart = spec.at('chart').at('spec');
   const optional = chart.flag('ignoreMissingValuesFiles') === true || undefined;
-  const values = spec.take('values');
+  const paths = [chart.text('valuesFile') ?? [], chart.texts('valuesFiles')].flat();
   return {
-    valuesFiles: chart
-      .texts('valuesFiles')
-      .map((path) => ({ path: posix.join(source.chart?.name ?? '.', path), optional })),
-    valuesFrom: spec.list('valuesFrom').map((one) => {
-      one.note('edit', 'targetPath', 'the key has to contain a values file: write the path into it');
-      return {
-        ...textsOf(one, ['kind', 'name']),
-        key: one.text('valuesKey'),
-        optional: one.flag('optional'),
-      };
-    }),
-    values: isMap(values) && Object.keys(values).length > 0 ? values : undefined,
+    valuesFiles: paths.map((path) => ({ path: posix.join(source.chart?.name ?? '.', path), optional })),
+    replaceDefaults: paths.length > 0 || undefined,
   };
+}
+
+function valuesReferenceOf(one: Fields): object {
+  const flags = { optional: one.flag('optional'), literal: one.flag('literal') };
+  return {
+    ...textsOf(one, ['kind', 'name']),
+    key: one.text('valuesKey'),
+    targetPath: one.text('targetPath'),
+    ...flags,
+  };
+}
+
+/** The longest time that an install or an upgrade may take. */
+function timeoutOf(spec: Fields): string | undefined {
+  const times = ['install', 'upgrade'].map(
+    (action) => spec.at(action).text('timeout') ?? spec.text('timeout'),
+  );
+  spec.text('timeout');
+  return times
+    .filter((one) => one !== undefined)
+    .sort((a, b) => (parseDuration(b) ?? 0) - (parseDuration(a) ?? 0))[0];
 }
 
 function rolloutOf(spec: Fields): object {
@@ -160,7 +180,8 @@ function rolloutOf(spec: Fields): object {
     Number(remediation.text('retries') ?? 0),
     remediation.flag('remediateLastFailure'),
   ];
-  const [ofUpgrade, ofAll] = [upgrade.text('timeout'), spec.text('timeout')];
+  const rules = healthRulesIn(spec);
+  const onlyRetries = upgrade.at('strategy').text('name') === 'RetryOnFailure';
   const waits = ![install.flag('disableWait'), upgrade.flag('disableWait')].every((one) => one === true);
   if (remediation.text('strategy') === 'uninstall')
     remediation.report('differs', 'strategy', 'Convoy rolls back, and never uninstalls');
@@ -170,26 +191,34 @@ function rolloutOf(spec: Fields): object {
       'retries',
       'a version that was rolled back is tried again only by `kubectl convoy release sync NAME --force`',
     );
+  remediation.note('same', 'ignoreTestFailures', 'the tests of a chart are not run');
   if (!waits) return {};
-  if (!(atLast ?? retries !== 0)) return { healthAssessment: {} };
+  if (onlyRetries || !(atLast ?? retries !== 0))
+    return { healthAssessment: assessmentOf(rules, timeoutOf(spec)) };
   return {
-    healthAssessment: { deadline: ofUpgrade ?? ofAll ?? '5m' },
+    healthAssessment: assessmentOf(rules, timeoutOf(spec) ?? '5m'),
     failurePolicy: { rollback: 'OnReleaseFailure' },
   };
 }
 
 function noteTheRest(spec: Fields): void {
-  const [install, upgrade] = [spec.at('install'), spec.at('upgrade')];
-  install.note('same', ['timeout', 'replace', 'strategy']);
+  const [install, upgrade, rollback] = [spec.at('install'), spec.at('upgrade'), spec.at('rollback')];
+  install.note('same', 'replace', 'the chart is installed already');
   install.note('differs', 'remediation', 'an install that fails stays as it is, and goes on when it can');
-  upgrade.note('same', ['cleanupOnFail', 'strategy']);
+  upgrade.note('same', 'chartNameChangeStrategy', 'another chart is applied like another version');
+  upgrade.note(
+    'edit',
+    'preserveValues',
+    'the Release lacks the values of earlier revisions: add them from `helm get values`',
+  );
   upgrade.note(
     'differs',
     'force',
     'objects that cannot be updated need the annotation convoy.kumodo.io/update-policy: Recreate',
   );
   for (const action of [install, upgrade]) {
-    action.note('same', ['disableWaitForJobs', 'serverSideApply', 'disableTakeOwnership']);
+    action.note('same', 'strategy', 'Convoy always tries again');
+    action.note('differs', 'disableTakeOwnership', 'Convoy adopts objects unless another Release has them');
     action.note(
       'differs',
       ['disableOpenAPIValidation', 'disableSchemaValidation'],
@@ -197,8 +226,27 @@ function noteTheRest(spec: Fields): void {
     );
     action.note('edit', 'disableHooks', 'Convoy runs the hooks of the chart: turn them off with its values');
   }
-  spec.note('same', ['rollback', 'persistentClient']);
-  spec.at('uninstall').note('same', ['keepHistory', 'timeout', 'disableWait', 'deletionPropagation']);
+  for (const action of [install, upgrade, rollback]) {
+    action.note('same', 'serverSideApply', 'Convoy always uses server-side apply');
+    action.note('same', 'disableWaitForJobs', 'a Job only delays the health of the Release');
+  }
+  for (const action of [upgrade, rollback])
+    action.note('same', 'cleanupOnFail', 'a rollback prunes what the failed version has added');
+  rollback.note(
+    'same',
+    ['timeout', 'disableWait', 'force', 'recreate'],
+    'a rollback is applied like any version',
+  );
+  spec.note('same', ['persistentClient', 'waitStrategy'], 'it is about how Flux works');
+  spec
+    .at('uninstall')
+    .note(
+      'same',
+      ['keepHistory', 'timeout', 'disableWait', 'deletionPropagation'],
+      'a deletion ends when the objects are gone',
+    );
+  const patchesHooks = spec.text('postRenderStrategy') !== 'nohooks' || !spec.has('postRenderers');
+  spec.note(patchesHooks ? 'same' : 'differs', 'postRenderStrategy', 'post-renderers also change the hooks');
   spec.note(
     spec.at('test').flag('enable') === true ? 'differs' : 'same',
     'test',
@@ -206,49 +254,18 @@ function noteTheRest(spec: Fields): void {
   );
 }
 
-function targetOf(target: Fields): object {
-  const plain = textsOf(target, ['group', 'version', 'kind', 'name', 'namespace']);
-  if (/[^\w.-]/.test(plain['name'] ?? ''))
-    target.report('edit', 'name', 'a Release selects names by * and ?, not by a regular expression');
-  return plain;
-}
-
-/** Patches as mutations. Only kustomize knows how a strategic merge patch merges lists. */
-function mutationsOf(kustomize: Fields): object[] {
+/** Also with the fields of earlier versions of HelmRelease. */
+function postRendererOf(kustomize: Fields): object[] {
+  const merges = kustomize.take('patchesStrategicMerge');
+  const patches = [
+    ...patchesIn(kustomize),
+    ...[merges ?? []].flat().map((patch) => ({ patch: JSON.stringify(patch) })),
+    ...kustomize
+      .list('patchesJson6902')
+      .map((one) => ({ patch: JSON.stringify(one.take('patch')), target: targetIn(one) })),
+  ];
   const images = kustomize
     .list('images')
     .map((image) => textsOf(image, ['name', 'newName', 'newTag', 'digest']));
-  const patches = kustomize.list('patches').flatMap((one): object[] => {
-    const patch = parsed(one.text('patch') ?? '');
-    if (Array.isArray(patch))
-      return [{ type: 'jsonPatch', target: targetOf(one.at('target')), jsonPatch: patch }];
-    if (!isMap(patch) || /\[|"\$/.test(JSON.stringify(patch).replaceAll(/:"(?:[^"\\]|\\.)*"/g, ''))) {
-      one.note(
-        'edit',
-        ['patch', 'target'],
-        'write this strategic merge patch as a mutation of type jsonPatch',
-      );
-      return [];
-    }
-    const { apiVersion: _, kind, metadata, ...fields } = patch;
-    const { name, namespace: __, ...others } = isMap(metadata) ? metadata : {};
-    const mergePatch = { ...(Object.keys(others).length > 0 && { metadata: others }), ...fields };
-    return [
-      {
-        type: 'mergePatch',
-        target: one.has('target') ? targetOf(one.at('target')) : { kind, name },
-        mergePatch,
-      },
-    ];
-  });
-  return [...patches, ...(images.length === 0 ? [] : [{ type: 'images', images }])];
-}
-
-function parsed(text: string): unknown {
-  try {
-    return parseYaml(text, 'patch')[0]?.value;
-  } catch (error) {
-    if (error instanceof RenderError) return undefined;
-    throw error;
-  }
+  return patches.length + images.length === 0 ? [] : [{ patches, images }];
 }

@@ -2,7 +2,15 @@ import { posix } from 'node:path';
 import { groupOf, type KubeObject } from '../../api/object.ts';
 import type { Source } from '../../api/release.ts';
 import { Fields, type Finding } from './fields.ts';
-import { chartSource, type Foreign, pathOf, type Surroundings } from './imported.ts';
+import {
+  chartSource,
+  copySecretsStep,
+  type Foreign,
+  pathOf,
+  type StandIn,
+  type Step,
+  type Surroundings,
+} from './imported.ts';
 import { parseParts } from '../render/yaml.ts';
 
 /** A source of Flux as that of a Release. */
@@ -11,6 +19,11 @@ export interface FluxSource {
   /** The folder in it; undefined for its root. */
   path: string | undefined;
   interval: string | undefined;
+  sourceIgnore?: object | undefined;
+  isSuspended?: boolean;
+  /** What gives the Release its credentials. */
+  prepare?: Step[];
+  standIns?: StandIn[];
 }
 
 /** The object that names a source. */
@@ -35,7 +48,7 @@ export function fluxSourceOf(reference: Fields, wanted: Wanted, consumer: Consum
     reference.text('name'),
     reference.text('namespace'),
   ];
-  reference.note('same', 'apiVersion');
+  reference.note('same', 'apiVersion', 'the kind says enough');
   if (kind === 'ExternalArtifact') return generated(name, reference, wanted, consumer);
   const named = around.all.filter((one) => isNamed(one, kind, name));
   // The namespace of a file is often set elsewhere.
@@ -68,6 +81,7 @@ export function fluxSourceOf(reference: Fields, wanted: Wanted, consumer: Consum
     return {
       source:
         kind === 'OCIRepository' ? { oci: { url: repository, tag: 'latest' } } : { git: { url: repository } },
+      sourceIgnore: kind === 'GitRepository' ? {} : undefined,
       path,
       interval: undefined,
     };
@@ -190,31 +204,70 @@ function read({ object }: Foreign, wanted: Wanted, { from, findings }: Consumer)
   const { kind, metadata } = object;
   const spec = Fields.of(object['spec'], `${kind} ${metadata.name}: spec`, findings);
   const secret = spec.at('secretRef').text('name');
-  if (secret !== undefined && metadata.namespace !== from.object.metadata.namespace)
-    spec.report(
-      'differs',
-      'secretRef',
-      `copy the Secret ${secret} from ${metadata.namespace ?? ''} to the namespace of the Release`,
-    );
+  const path = kind === 'HelmRepository' ? undefined : pathOf(wanted.path);
+  noteTheRest(spec, path);
+  const isSuspended = spec.flag('suspend') === true;
+  if (isSuspended) spec.report('differs', 'suspend', 'a source cannot be suspended, so the Release is');
+  const patterns = spec
+    .text('ignore')
+    ?.split('\n')
+    .filter((line) => !/^\s*(?:#|$)/.test(line));
+  const sourceIgnore = patterns === undefined ? (kind === 'GitRepository' ? {} : undefined) : { patterns };
+  const source = READERS[kind]?.(spec, secret === undefined ? undefined : { name: secret }, wanted);
+  const interval = spec.text('interval');
+  spec.reportRest();
+  const [there = '', here = ''] = [metadata.namespace, from.object.metadata.namespace];
+  const copy =
+    secret !== undefined && there !== here && copied(spec, { name: secret, namespace: there }, here);
+  return source && { source, path, interval, sourceIgnore, isSuspended, ...copy };
+}
+
+/** A Release reads Secrets only in its own namespace. */
+function copied(
+  spec: Fields,
+  secret: { name: string; namespace: string },
+  to: string,
+): Pick<FluxSource, 'prepare' | 'standIns'> {
+  const { name, namespace } = secret;
+  spec.report(
+    'differs',
+    'secretRef',
+    `the handover copies the Secret ${name} from ${namespace} to ${to}: keep the copy up to date`,
+  );
+  return {
+    prepare: [copySecretsStep([name], namespace, to)],
+    standIns: [{ kind: 'Secret', name, copyOf: secret }],
+  };
+}
+
+function noteTheRest(spec: Fields, path = ''): void {
+  const cloud =
+    'Convoy does not use the identity of a cloud: if the source is private, name a Secret in secretRef';
   spec.note(
     ['generic', 'github'].includes(spec.text('provider') ?? '') ? 'same' : 'differs',
     'provider',
-    'Convoy does not use the identity of a cloud: if the source is private, name a Secret in secretRef',
+    cloud,
   );
-  spec.note('same', ['timeout', 'passCredentials', 'sparseCheckout']);
+  spec.note('differs', 'serviceAccountName', cloud);
+  spec.note('same', 'timeout', 'the controller limits the time of all fetches');
+  spec.note('same', 'accessFrom', 'each Release fetches its source itself');
+  spec.note('differs', 'passCredentials', 'the credentials of a repository are not sent to other hosts');
+  const isWhole = spec
+    .texts('sparseCheckout')
+    .some((folder) => `${path}/`.startsWith(`${pathOf(folder) ?? ''}/`));
+  spec.note(
+    isWhole ? 'same' : 'edit',
+    'sparseCheckout',
+    'all files below the path are read: leave the others out with content.exclude',
+  );
   spec.note('differs', 'verify', 'Convoy does not verify signatures: to keep that, use source.flux');
-  spec.note('differs', 'ignore', 'all files below the path are read: leave some out with content.exclude');
   spec.note(
     'differs',
     ['certSecretRef', 'proxySecretRef'],
     'put ca.crt into the Secret of secretRef; proxies are set for the controller',
   );
-  spec.note('differs', 'suspend', 'a source cannot be suspended, only the Release');
-  spec.note('edit', ['recurseSubmodules', 'include'], 'Convoy fetches one repository: use source.flux');
-  const source = READERS[kind]?.(spec, secret === undefined ? undefined : { name: secret }, wanted);
-  const interval = spec.text('interval');
-  spec.reportRest();
-  return source && { source, path: kind === 'HelmRepository' ? undefined : pathOf(wanted.path), interval };
+  spec.note('edit', 'recurseSubmodules', 'name the addresses of the submodules in content.remotes');
+  spec.note('edit', 'include', 'Convoy fetches one repository: use source.flux');
 }
 
 type Reader = (spec: Fields, secretRef: { name: string } | undefined, wanted: Wanted) => Source;
@@ -246,7 +299,8 @@ const READERS: Readonly<Record<string, Reader>> = {
     };
   },
   OCIRepository: (spec, secretRef) => {
-    spec.note('same', 'layerSelector');
+    spec.note('same', 'layerSelector', 'Convoy reads the layer with the manifests or the chart');
+    spec.at('ref').note('edit', 'semverFilter', 'a range of versions has no filter: name one tag');
     const version = versionIn(spec.at('ref'), ['digest', 'semver', 'tag']) ?? { tag: 'latest' };
     return {
       oci: {
@@ -258,7 +312,8 @@ const READERS: Readonly<Record<string, Reader>> = {
     };
   },
   HelmRepository: (spec, secretRef, { path = '', version }) => {
-    spec.text('type');
+    spec.note('same', 'type', 'the address says it');
+    spec.note('edit', 'insecure', 'a chart in a registry without TLS needs source.oci');
     return chartSource(spec.text('url') ?? '', path, version, secretRef);
   },
 };

@@ -1,6 +1,8 @@
 import { isMap } from '../objects/value.ts';
 import { assignment } from '../render/assignments.ts';
 import type { HelmRecord, Recorded } from '../render/helmRecord.ts';
+import { CIPHERTEXT } from '../source/encrypted.ts';
+import { looksSecret } from './secrets.ts';
 import type { Finding } from './fields.ts';
 import { chartSource, forgetHelmStep, type Imported, releaseWith } from './imported.ts';
 
@@ -27,7 +29,6 @@ export function importHelm({
   const { name: chart, version } = recorded.chart.metadata;
   const values =
     isMap(recorded.config) && Object.keys(recorded.config).length > 0 ? recorded.config : undefined;
-  const isHidden = !showsSecrets && hasSecret(values, '', secretsIn(recorded.manifest ?? ''));
   const secret = `${name}-values`;
   const url =
     repository.startsWith('oci://') && repository.endsWith(`/${chart}`)
@@ -36,6 +37,7 @@ export function importHelm({
   const manifests = [recorded.manifest ?? '', ...(recorded.hooks ?? []).map((hook) => hook.manifest)].join(
     '\n---\n',
   );
+  const isHidden = !showsSecrets && hasSecret(values, '', secretsIn(manifests));
   const set = assignmentsFor(values, [], { manifests, isHidden });
   const helm = {
     ...(isHidden ? { valuesFrom: [{ kind: 'Secret', name: secret }] } : { values }),
@@ -68,6 +70,7 @@ export function importHelm({
     from: { object: { apiVersion: '', kind: 'Helm release', metadata: { name, namespace } }, file: '' },
     release,
     findings: record.status === 'deployed' ? [] : [notDeployed(name, namespace, record)],
+    standIns: isHidden ? [{ kind: 'Secret', name: secret, text: JSON.stringify(values) }] : [],
     steps: { prepare: isHidden ? [copy] : [], finish: [forgetHelmStep(name, namespace, record.resource)] },
   };
 }
@@ -109,12 +112,17 @@ function assignmentsFor(
 
 const SECRET_KEY = /passw|passphrase|secret|token|credential|key$|dsn|connectionstring/i;
 
-/** The text of the Secrets among the objects of a release. */
+/** The text of the Secrets among the objects of a release, also decoded. */
 function secretsIn(manifest: string): string {
   return manifest
     .split(/^---/m)
     .filter((document) => /^kind:\s*["']?Secret\b/m.test(document))
+    .flatMap((document) => [document, ...(document.match(/[A-Za-z\d+/]{6,}={0,2}/g) ?? []).map(decodedText)])
     .join('\n');
+}
+
+function decodedText(base64: string): string {
+  return Buffer.from(base64, 'base64').toString();
 }
 
 /** Whether a value has the name of a secret, looks like one, or ends up in a Secret. */
@@ -130,5 +138,5 @@ function hasSecret(value: unknown, key: string, secrets: string): boolean {
   if (text === '') return false;
   const isInSecret =
     text.length >= 4 && [text, Buffer.from(text).toString('base64')].some((form) => secrets.includes(form));
-  return isInSecret || SECRET_KEY.test(key) || /:\/\/[^/\s]*:[^/\s]*@|PRIVATE KEY/.test(text);
+  return isInSecret || SECRET_KEY.test(key) || looksSecret(text) || text.includes(CIPHERTEXT);
 }

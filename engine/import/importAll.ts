@@ -1,6 +1,9 @@
 import { groupOf } from '../../api/object.ts';
 import { isMap } from '../objects/value.ts';
 import { importApplication, importApplicationSet } from './argo.ts';
+import { dropPatchesOfTool, installsTool } from './contained.ts';
+import { relate } from './family.ts';
+import { withoutSecrets } from './secrets.ts';
 import { importKustomization } from './flux.ts';
 import { importHelmRelease } from './fluxHelm.ts';
 import type { Foreign, Imported, Surroundings } from './imported.ts';
@@ -18,7 +21,14 @@ export function importAll(around: Surroundings): Imported[] {
   const converted = around.all.flatMap(
     (from) => CONVERSIONS[`${groupOf(from.object.apiVersion)}/${from.object.kind}`]?.(from, around) ?? [],
   );
-  const all = converted.map((one) => (isTooLarge(one.release) ? withoutRelease(one) : one));
+  const all = converted.map((one) => {
+    if (isTooLarge(one.release)) return withoutRelease(one, TOO_LARGE);
+    dropPatchesOfTool(one);
+    return installsTool(one)
+      ? withoutRelease(one, IS_TOOL)
+      : withoutSecrets(one, around.showsSecrets === true);
+  });
+  relate(all);
   const idOf = ({
     from: { object },
     release = object,
@@ -44,8 +54,10 @@ function isTooLarge(release: unknown): boolean {
   return exceeds(release, 0);
 }
 
-function withoutRelease({ from }: Imported): Imported {
-  const why = 'its Release would be too large: move the values into a file of the source';
+const TOO_LARGE = 'its Release would be too large: move the values into a file of the source';
+const IS_TOOL = 'it installs the tool that you are leaving: uninstall it after the handover';
+
+function withoutRelease({ from }: Imported, why: string): Imported {
   return { from, release: undefined, findings: [{ field: 'the object', fate: 'edit', why }], steps: {} };
 }
 
@@ -71,11 +83,18 @@ function withDoubts(one: Imported, namesakes: readonly Imported[]): Imported {
   ];
   return {
     ...one,
-    findings: [...findings, ...doubts.map((why) => ({ field: 'the object', fate: 'edit' as const, why }))],
+    findings: [
+      ...findings,
+      ...(from.findings ?? []),
+      ...doubts.map((why) => ({ field: 'the object', fate: 'edit' as const, why })),
+    ],
   };
 }
 
-function hasVariable({ from: { object }, release }: Imported): boolean {
+function hasVariable({ from: { object, unknownVariables }, release, steps }: Imported): boolean {
+  const text = JSON.stringify([release, steps.prepare]).toLowerCase();
+  if (unknownVariables !== undefined)
+    return [...unknownVariables].some((name) => text.includes(`\${${name.toLowerCase()}`));
   const isDisabled = object.metadata.annotations?.['kustomize.toolkit.fluxcd.io/substitute'] === 'disabled';
-  return object.apiVersion.includes('fluxcd') && !isDisabled && /\$\{/.test(JSON.stringify(release));
+  return object.apiVersion.includes('fluxcd') && !isDisabled && text.includes('${');
 }

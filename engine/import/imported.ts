@@ -1,5 +1,5 @@
 import { API_VERSION } from '../../api/group.ts';
-import type { KubeObject } from '../../api/object.ts';
+import type { KubeObject, ObjectKey } from '../../api/object.ts';
 import type { Release, Source } from '../../api/release.ts';
 import { isMap } from '../objects/value.ts';
 import type { Finding } from './fields.ts';
@@ -9,6 +9,12 @@ export interface Foreign {
   object: KubeObject;
   /** Empty if it is not from a file. */
   file: string;
+  /** The objects of the tool in its content, if that was read. */
+  contains?: ObjectKey[];
+  /** What reading its content has shown. */
+  findings?: Finding[];
+  /** Set if its parent was built: the variables that are left in it. */
+  unknownVariables?: ReadonlySet<string>;
 }
 
 /** What the conversions know besides the object itself. */
@@ -17,8 +23,21 @@ export interface Surroundings {
   /** The address for a source that is not among the objects. */
   repository: string | undefined;
   /** What a folder of a repository contains, if the repository is at hand. */
-  typeAt: (from: Foreign, path: string) => 'helm' | 'kustomize' | 'yaml' | undefined;
+  typeAt: (from: Foreign, path: string, url: string) => 'helm' | 'kustomize' | 'yaml' | undefined;
+  /** Also print values that may be secret. */
+  showsSecrets?: boolean;
 }
+
+/** Keys of maps and indexes of lists. */
+export type Path = readonly (string | number)[];
+
+/** A ConfigMap or Secret that the Release reads in its namespace, and that exists only after the handover. */
+export type StandIn = { kind: 'ConfigMap' | 'Secret'; name: string } & (
+  | { copyOf: { namespace: string; name: string } }
+  | { text: string }
+  /** It has the values at `paths` below `base` of the application. */
+  | { values: { base: Path; paths: Path[] } }
+);
 
 /** A command, word by word. `|` is a pipe. */
 export type Step = readonly string[];
@@ -31,6 +50,7 @@ export interface Imported {
   findings: Finding[];
   /** The commands of the handover, by phase. */
   steps: Partial<Record<'prepare' | 'stop' | 'remove' | 'finish', Step[]>>;
+  standIns?: StandIn[];
 }
 
 /** A Release of fields that may be undefined. It has to be validated. */
@@ -44,14 +64,13 @@ export function releaseWith(
 /** Fields whose content is the user's, or that mean something if they are empty. */
 const VERBATIM: ReadonlySet<string> = new Set([
   'values',
-  'mergePatch',
-  'value',
   'healthAssessment',
   'createNamespace',
+  'sourceIgnore',
 ]);
 
 function defined(value: unknown): unknown {
-  if (Array.isArray(value)) return value.length === 0 ? undefined : value.map(defined);
+  if (Array.isArray(value)) return value.length === 0 ? undefined : value.map((item) => defined(item) ?? {});
   if (!isMap(value)) return value;
   const entries = Object.entries(value).map(
     ([name, field]) => [name, VERBATIM.has(name) ? field : defined(field)] as const,
@@ -108,4 +127,16 @@ export function deleteStep(resource: string, { name, namespace = '' }: KubeObjec
 /** Without its records, nobody can uninstall the release with Helm by mistake. */
 export function forgetHelmStep(name: string, namespace: string, resource = 'secrets'): Step {
   return ['kubectl', '-n', namespace, 'delete', resource, '-l', `owner=helm,name=${name}`];
+}
+
+/** Copies the Secrets that the arguments of `kubectl get` select to another namespace. */
+export function copySecretsStep(which: readonly string[], from: string, to: string): Step {
+  const moved = JSON.stringify({
+    metadata: { namespace: to, resourceVersion: null, uid: null, ownerReferences: null },
+  });
+  return [
+    ...['kubectl', '-n', from, 'get', 'secrets', ...which, '-o', 'json', '|'],
+    ...['kubectl', 'patch', '--local', '-f', '-', '--type', 'merge', '-p', moved, '-o', 'json', '|'],
+    ...['kubectl', 'create', '-f', '-'],
+  ];
 }

@@ -4,9 +4,18 @@ const TARGET = ['group', 'version', 'kind', 'name', 'namespace', 'labelSelector'
 
 /** The entries of `patches`, as `content.kustomize` has them. */
 export function patchesIn(holder: Fields): object[] {
-  return holder
-    .list('patches')
-    .map((one) => ({ patch: one.text('patch'), target: textsOf(one.at('target'), TARGET) }));
+  return holder.list('patches').map((one) => {
+    one.note(
+      'edit',
+      ['path', 'options'],
+      'a patch of a Release has only a text and a target: move it into the kustomization',
+    );
+    return { patch: one.text('patch'), target: targetIn(one) };
+  });
+}
+
+export function targetIn(holder: Fields): object {
+  return textsOf(holder.at('target'), TARGET);
 }
 
 export function textsOf(fields: Fields, names: readonly string[]): Record<string, string | undefined> {

@@ -34,6 +34,10 @@ const AT_SYNC: Readonly<Record<NonNullable<Occasion['hooks']>, Due>> = {
 
 const IN_CRDS = /^(?:[^/]+\/)?(?:charts\/[^/]+\/)*crds\//;
 
+export function isInCrds(path: string): boolean {
+  return IN_CRDS.test(path);
+}
+
 /**
  * Translates the hooks and policies of Helm in the objects of a chart (docs/content-helm.md, "Hooks"). Modifies the objects.
  * @param warnings receives a message for each object that is left out

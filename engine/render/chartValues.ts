@@ -2,6 +2,7 @@ import type { ReleaseSpec } from '../../api/release.ts';
 import { RenderError } from '../objects/errors.ts';
 import { canonicalJson } from '../objects/canonical.ts';
 import { isMap, isRawNumber } from '../objects/value.ts';
+import { withAssignments } from './assignments.ts';
 import { masked } from './job.ts';
 import { parseYaml } from './yaml.ts';
 import { SourceError } from '../source/fetched.ts';
@@ -16,16 +17,29 @@ export type ValuesReference = NonNullable<Helm['valuesFrom']>[number];
  * @throws SourceError
  */
 export function valuesIn(
-  { kind, name, key = 'values.yaml', optional = false }: ValuesReference,
+  { kind, name, key = 'values.yaml', optional = false, targetPath, literal = false }: ValuesReference,
   namespace: string,
   object: DataObject | undefined,
 ): string | undefined {
   const what = `${kind} ${name} in ${namespace} (from spec.content.helm.valuesFrom)`;
   const value = object?.data?.[key];
-  if (value !== undefined) return kind === 'Secret' ? decoded(value, `${what} key ${key}`) : value;
+  const text = kind === 'Secret' && value !== undefined ? decoded(value, `${what} key ${key}`) : value;
+  if (text !== undefined && targetPath !== undefined) {
+    const values = withAssignments({}, [flagFor(targetPath, text, literal)]);
+    if (values !== undefined) return canonicalJson(values);
+    throw new SourceError(`${what} key ${key} is not one value for helm's --set: set literal: true`);
+  }
+  if (text !== undefined) return text;
   if (optional) return undefined;
   const problem = object === undefined ? 'does not exist: create it' : `has no key ${key}: add it`;
   throw new SourceError(`${what} ${problem}, or mark the entry as optional`);
+}
+
+/** As in Flux, a value in quotes is a text. */
+function flagFor(path: string, value: string, isLiteral: boolean): string {
+  if (isLiteral) return `--set-string=${path}=${value.replaceAll(/[\\,{]/g, '\\$&')}`;
+  const [, , quoted] = /^(["'])(.*)\1$/s.exec(value) ?? [];
+  return quoted === undefined ? `--set=${path}=${value}` : `--set-string=${path}=${quoted}`;
 }
 
 /** All texts and numbers in a values file. @throws SourceError if it is not valid YAML */

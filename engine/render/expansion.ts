@@ -11,6 +11,8 @@ export interface Unexpanded {
 export interface ExpandOptions {
   /** A name without a value is empty, and `:=` also replaces an empty value. */
   isFlux: boolean;
+  /** Called with each name without a value. With `false`, it is an error also for Flux. */
+  mayBeEmpty?: ((name: string) => boolean) | undefined;
   /** A longer result is too large anyway, and is cut. */
   maxLength: number;
 }
@@ -47,7 +49,7 @@ export function expand(
   if (isDefault && value !== undefined && !(value === '' && replacesEmpty)) return value;
   const argument = expandAll(rest, variables, options, depth + 1);
   if (isDefault || typeof argument !== 'string') return argument;
-  if (value === undefined && !options.isFlux) return { name };
+  if (value === undefined && !(options.mayBeEmpty?.(name) ?? options.isFlux)) return { name };
   if (length === '#') return String(value?.length ?? 0);
   return OPERATORS[operator]?.(value ?? '', argument, options.maxLength) ?? {};
 }

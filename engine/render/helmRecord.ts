@@ -86,7 +86,7 @@ export function isRecorded(
 function isSameChart(chart: Recorded['chart'], own: ReadonlyMap<string, SourceFile>): boolean {
   const { name, version, appVersion, dependencies } = merged([textOf(own.get('Chart.yaml'))]);
   // Flux adds the digest of the source.
-  const bare = (text: unknown): string => String(text).replace(/\+.*/, '');
+  const bare = (text: unknown): string => String(text).replaceAll(/^v|\+.*/g, '');
   const locked = merged([textOf(own.get('Chart.lock'))])['dependencies'];
   const templates = chart.templates ?? [];
   const isSame = ({ name: path, data }: StoredFile): boolean =>

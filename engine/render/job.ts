@@ -8,7 +8,9 @@ import type { Scope } from '../objects/types.ts';
 import type { SourceFile, TextFile } from '../source/files.ts';
 import { withoutNulls } from './nulls.ts';
 import {
+  type ContentRules,
   render,
+  rulesOf,
   type RenderContent,
   type RenderedObjects,
   type RenderOptions,
@@ -34,7 +36,7 @@ export function renderRefOf(objects: readonly KubeObject[]): string {
 export type RenderSource = { files: SourceFile[]; content: RenderContent } | { texts: readonly TextFile[] };
 
 /** Input of one render as plain data, which can be sent to another process. */
-export interface RenderJob {
+export interface RenderJob extends ContentRules {
   source: RenderSource;
   targetNamespace: string;
   mutations: readonly Mutation[];
@@ -46,7 +48,6 @@ export interface RenderJob {
   /** Scope of each type that the cluster serves, by `group/kind`. */
   scopes: Map<string, Scope>;
   labels: OwnerLabels;
-  compatibility?: RenderOptions['compatibility'];
   limits?: Partial<RenderLimits>;
   /** Values from Secrets that are in the texts already. */
   hidden?: readonly string[];
@@ -126,7 +127,7 @@ function renderOnce(job: RenderJob): RenderOutcome {
       mutations: job.mutations,
       allowEmpty: job.allowEmpty,
       variables: job.variables,
-      compatibility: job.compatibility,
+      ...rulesOf(job),
       unknownKinds: 'assume',
       scopeOf: (group, kind) => job.scopes.get(`${group}/${kind}`),
       ...(job.limits === undefined ? {} : { limits: job.limits }),

@@ -101,18 +101,30 @@ export function withSettings(
   kustomization: Kustomization,
   settings: Content['kustomize'] = {},
 ): Kustomization {
-  const { components, patches, images, replicas, commonLabels, commonAnnotations, ...texts } = settings;
+  const { components, patches, labels, images, replicas, commonLabels, commonAnnotations, ...others } =
+    settings;
+  const { ignoreMissingComponents: _, ...texts } = others;
   const result: Kustomization = { ...kustomization, ...texts };
-  for (const [field, added] of Object.entries({ components, patches }))
+  for (const [field, added] of Object.entries({ components, patches, labels }))
     if (added) result[field] = [...entriesOf(kustomization, field), ...added];
   for (const [field, added] of Object.entries({ images, replicas })) {
     const isKept = (entry: unknown): boolean =>
       !added?.some(({ name }) => isMap(entry) && entry['name'] === name);
-    if (added) result[field] = [...entriesOf(kustomization, field).filter(isKept), ...added];
+    const before = entriesOf(kustomization, field);
+    if (added) result[field] = [...before.filter(isKept), ...added.map((entry) => withKept(entry, before))];
   }
   for (const [field, added] of Object.entries({ commonLabels, commonAnnotations }))
     if (added) result[field] = { ...(isMap(result[field]) && result[field]), ...added };
   return result;
+}
+
+/** As with `kustomize edit set image`, a field with `*` keeps its value. */
+function withKept(entry: { name: string }, before: readonly unknown[]): object {
+  const old = before.filter(isMap).find(({ name }) => name === entry.name);
+  const fields = Object.entries(entry).map(
+    ([field, value]) => [field, value === '*' ? old?.[field] : value] as const,
+  );
+  return Object.fromEntries(fields.filter(([, value]) => value !== undefined));
 }
 
 /** The resources of a folder without a kustomization, as Flux finds them. @param paths of all files, relative to the folder */

@@ -18,6 +18,7 @@ import {
   type RenderResult,
   type RenderSource,
 } from './job.ts';
+import { rulesOf } from './render.ts';
 import { parseJson } from './json.ts';
 import { isBuiltInGroup } from '../objects/builtIn.ts';
 import { chartPhasesOf } from '../plan/annotations.ts';
@@ -45,7 +46,7 @@ export function renderJobOf(release: Release, input: RenderInput, scopes: Map<st
     allowEmpty: release.metadata.annotations?.[ALLOW_EMPTY] === 'true',
     scopes,
     labels: labelsFor(release),
-    compatibility: release.spec.content?.compatibility,
+    ...rulesOf(release.spec.content),
   };
 }
 

@@ -1,5 +1,6 @@
 import { describe, keyOf, keyString, type KubeObject } from '../../api/object.ts';
 import type { Content, Mutation } from '../../api/release.ts';
+import { firstLines } from '../../api/text.ts';
 import { mutate } from '../mutations/mutate.ts';
 import { sortObjects } from '../objects/canonical.ts';
 import { problem, Problems, tooLarge } from '../objects/errors.ts';
@@ -18,12 +19,22 @@ import { adoptArgo, ignoredArgoAnnotations, nameHook } from './argoObjects.ts';
 import { adoptFlux } from './fluxObjects.ts';
 import { CIPHERTEXT, isEncrypted, withoutKey } from '../source/encrypted.ts';
 import { parseYaml } from './yaml.ts';
+import { withoutTools, withStableNames } from './otherTools.ts';
 import { refuseCiphertext } from './ciphertext.ts';
 
 /** The fields of `spec.content` that a plain YAML render uses. */
 export type RenderContent = Pick<Content, 'path' | 'include' | 'exclude'>;
 
-export interface RenderOptions extends NamespaceOptions {
+type Rule = 'compatibility' | 'leaveOut' | 'stableNames' | 'undefinedVariables' | 'substitute';
+/** The fields of `spec.content` that every render follows. */
+export type ContentRules = { [Name in Rule]?: Content[Name] | undefined };
+
+export function rulesOf(content: ContentRules = {}): ContentRules {
+  const { compatibility, leaveOut, stableNames, undefinedVariables, substitute: when } = content;
+  return { compatibility, leaveOut, stableNames, undefinedVariables, substitute: when };
+}
+
+export interface RenderOptions extends NamespaceOptions, ContentRules {
   /** Whether a render without objects is allowed (`convoy.kumodo.io/allow-empty`). */
   allowEmpty?: boolean;
   limits?: Partial<RenderLimits>;
@@ -31,7 +42,6 @@ export interface RenderOptions extends NamespaceOptions {
   mutations?: readonly Mutation[];
   /** Values of the variables in the files; if undefined, no variables are replaced. */
   variables?: Variables | undefined;
-  compatibility?: Content['compatibility'] | undefined;
 }
 
 export interface RenderedObjects {
@@ -68,11 +78,13 @@ export function renderTexts(texts: readonly TextFile[], options: RenderOptions):
   const warnings: string[] = [];
   for (const { path, text, madeBy } of texts)
     if (madeBy === undefined && isEncrypted(text)) problems.add(withoutKey(path));
-  const final = substituteAll(texts, { ...options, limits }, problems);
+  const final = substituteAll(texts, { ...options, limits }, problems, warnings);
   problems.throwIfAny();
-  const all = adopted(final, { ...options, limits }, problems, warnings);
+  const found = adopted(final, { ...options, limits }, problems, warnings);
+  const own = withoutTools(found, options.leaveOut ?? [], warnings);
+  const all = withStableNames(own, options.stableNames ?? []);
   // A chart may only run a migration. An upgrade of it can even have no hook that is due.
-  const mayBeEmpty = options.allowEmpty === true || all.some(isSyncHookOfChart);
+  const mayBeEmpty = options.allowEmpty === true || own.length < found.length || all.some(isSyncHookOfChart);
   const read = adoptCharts(all, warnings);
   const sources = mutated(read, { ...options, limits }, problems, warnings);
   refuseCiphertext(
@@ -92,15 +104,31 @@ export function renderTexts(texts: readonly TextFile[], options: RenderOptions):
 
 function substituteAll(
   texts: readonly TextFile[],
-  { variables, limits, compatibility = [] }: RenderOptions & { limits: RenderLimits },
+  { limits, compatibility = [], substitute: when, ...options }: RenderOptions & { limits: RenderLimits },
   problems: Problems,
+  warnings: string[],
 ): readonly TextFile[] {
-  if (variables === undefined) return texts;
+  const { variables = when === 'Always' ? new Map<string, string>() : undefined } = options;
+  if (variables === undefined || (when === 'WithVariables' && variables.size === 0)) return texts;
   const isFlux = compatibility.includes('Flux');
-  const substitution = { variables, room: { characters: limits.text }, isFlux };
+  const emptied = new Set<string>();
+  const mayBeEmpty = (name: string): boolean =>
+    isFlux && options.undefinedVariables !== 'Fail' && emptied.add(name).size > 0;
+  const substitution = {
+    variables,
+    room: { characters: limits.text },
+    isFlux,
+    mayBeEmpty,
+    leaveOut: options.leaveOut,
+  };
   // Flux replaces them last, so also in the output of kustomize and in decrypted files.
   const isDue = ({ madeBy }: TextFile): boolean => madeBy === undefined || (isFlux && madeBy !== 'helm');
-  return texts.map((text) => (isDue(text) ? substitute(text, substitution, problems) : text));
+  const result = texts.map((text) => (isDue(text) ? substitute(text, substitution, problems) : text));
+  if (emptied.size > 0)
+    warnings.push(
+      `variables without a value are replaced with nothing: ${firstLines([...emptied], 5).join(', ')}: set them, or write $$ for the dollar sign`,
+    );
+  return result;
 }
 
 /** Reads the objects, and translates the annotations of the tools that they were written for. */

@@ -1,9 +1,12 @@
 import { Lexer } from 'yaml';
+import type { KubeObject } from '../../api/object.ts';
+import { objectFindings } from '../objects/kubeObject.ts';
 import { type Problems, RenderError, tooLarge } from '../objects/errors.ts';
 import { countLines, quote } from '../objects/syntax.ts';
 import { isMap } from '../objects/value.ts';
 import type { TextFile } from '../source/files.ts';
-import { expand, referenceEnd, type Variables } from './expansion.ts';
+import { expand, type ExpandOptions, referenceEnd, type Variables } from './expansion.ts';
+import { isOf, type Tool } from './otherTools.ts';
 import { parseYaml } from './yaml.ts';
 
 export interface Substitution {
@@ -12,6 +15,9 @@ export interface Substitution {
   room: { characters: number };
   /** As in Flux, a name without a value is empty. */
   isFlux?: boolean;
+  mayBeEmpty?: ExpandOptions['mayBeEmpty'];
+  /** The objects of these tools keep their text, since they are not applied. */
+  leaveOut?: readonly Tool[] | undefined;
 }
 
 /** With the value `disabled` as an annotation or label, an object keeps its text. */
@@ -29,7 +35,7 @@ export function substitute(file: TextFile, substitution: Substitution, problems:
   const documents = text.split(/^(?=---(?:\s|$))/m).map((document) => {
     const start = offset;
     offset += document.length;
-    if (isDisabled(document, path)) return document;
+    if (isDisabled(document, path, substitution.leaveOut)) return document;
     return replaced(document, { ...substitution, path }, (at, finding) =>
       problems.add({ where: `${path}:${countLines(text, 0, start + at) + 1}`, ...finding }),
     );
@@ -41,7 +47,7 @@ type Finding = { what: string; remedy: string };
 
 function replaced(
   text: string,
-  { variables, room, isFlux = false, path }: Substitution & { path: string },
+  { variables, room, isFlux = false, mayBeEmpty, path }: Substitution & { path: string },
   report: (at: number, finding: Finding) => void,
 ): string {
   const comments = commentsIn(text);
@@ -55,7 +61,9 @@ function replaced(
     const end = found[0] === '$$' ? index + 2 : referenceEnd(text, index);
     const reference = text.slice(index, end);
     const value =
-      reference === '$$' ? '$' : expand(reference, variables, { isFlux, maxLength: room.characters });
+      reference === '$$'
+        ? '$'
+        : expand(reference, variables, { isFlux, mayBeEmpty, maxLength: room.characters });
     if (typeof value === 'string') {
       room.characters -= value.length;
       if (room.characters < 0)
@@ -87,11 +95,13 @@ function commentsIn(text: string): { start: number; end: number }[] {
   return comments.reverse();
 }
 
-function isDisabled(document: string, path: string): boolean {
-  if (!document.includes(SUBSTITUTE)) return false;
+function isDisabled(document: string, path: string, leaveOut: readonly Tool[] = []): boolean {
+  if (!document.includes(SUBSTITUTE) && (leaveOut.length === 0 || !document.includes('${'))) return false;
   try {
     const value = parseYaml(document, path)[0]?.value;
     const metadata = isMap(value) && isMap(value['metadata']) ? value['metadata'] : {};
+    if (objectFindings(value).length === 0 && leaveOut.some((tool) => isOf(tool, value as KubeObject)))
+      return true;
     return [metadata['annotations'], metadata['labels']].some(
       (map) => isMap(map) && map[SUBSTITUTE] === 'disabled',
     );

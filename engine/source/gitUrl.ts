@@ -5,3 +5,11 @@ const SCP = /^([\w.-]+@[a-z\d][a-z\d.-]*):(?!\/\/)\/?(.+)$/i;
 export function parseGitUrl(address: string): URL | null {
   return URL.parse(address.replace(SCP, 'ssh://$1/$2'));
 }
+
+/** A user name alone may be a token, unless it is for ssh or also in the path, as in the clone URLs of Azure DevOps. */
+export function hasCredentials(address: string): boolean {
+  const { protocol, username = '', password = '', pathname = '' } = parseGitUrl(address) ?? {};
+  return (
+    password !== '' || (username !== '' && protocol !== 'ssh:' && !pathname.split('/').includes(username))
+  );
+}

@@ -424,7 +424,7 @@ spec:
                             minLength: 1
                             maxLength: 16384
                           description: Arguments of helm’s --set; they override `values`.
-                          maxItems: 64
+                          maxItems: 256
                           x-kubernetes-list-type: atomic
                         setString:
                           type: array
@@ -434,7 +434,7 @@ spec:
                             minLength: 1
                             maxLength: 16384
                           description: Arguments of helm’s --set-string; they override `set`.
-                          maxItems: 64
+                          maxItems: 256
                           x-kubernetes-list-type: atomic
                         valuesSource:
                           type: object
@@ -733,10 +733,16 @@ spec:
                               optional:
                                 type: boolean
                                 description: "If true, the file may be missing. Default: false."
+                              glob:
+                                type: boolean
+                                description: "If true, the path is a pattern with *, ?, [a-z] and **. Default: false."
                             description: A values file.
                           description: Values files in the source, or in valuesSource; later entries override earlier ones, and valuesFrom overrides them.
                           maxItems: 32
                           x-kubernetes-list-type: atomic
+                        replaceDefaults:
+                          type: boolean
+                          description: "If true, valuesFiles take the place of the chart’s values.yaml, as in Flux. Default: false."
                         valuesFrom:
                           type: array
                           items:
@@ -766,9 +772,101 @@ spec:
                                 minLength: 1
                                 pattern: ^[-._a-zA-Z0-9]+$
                                 maxLength: 253
+                              targetPath:
+                                type: string
+                                description: The key contains one value, which is set at this path as with helm’s --set.
+                                maxLength: 1024
+                              literal:
+                                type: boolean
+                                description: "With targetPath: the value is a text, whatever it contains. Default: false."
                             description: A ConfigMap or Secret with values.
                           description: Helm values from ConfigMaps and Secrets; later entries override earlier ones.
                           maxItems: 32
+                          x-kubernetes-list-type: atomic
+                        postRenderers:
+                          type: array
+                          items:
+                            type: object
+                            properties:
+                              patches:
+                                type: array
+                                items:
+                                  type: object
+                                  required:
+                                    - patch
+                                  properties:
+                                    patch:
+                                      type: string
+                                      description: The patch, as YAML or JSON.
+                                      minLength: 1
+                                      maxLength: 262144
+                                    target:
+                                      type: object
+                                      properties:
+                                        group:
+                                          type: string
+                                          description: API group.
+                                          maxLength: 1024
+                                        version:
+                                          type: string
+                                          description: API version.
+                                          maxLength: 1024
+                                        kind:
+                                          type: string
+                                          description: Kind.
+                                          maxLength: 1024
+                                        name:
+                                          type: string
+                                          description: Name, as a regular expression.
+                                          maxLength: 1024
+                                        namespace:
+                                          type: string
+                                          description: Namespace.
+                                          maxLength: 1024
+                                        labelSelector:
+                                          type: string
+                                          description: Labels, such as app=web.
+                                          maxLength: 1024
+                                        annotationSelector:
+                                          type: string
+                                          description: Annotations, in the same form.
+                                          maxLength: 1024
+                                      description: The objects to patch, as in a kustomization.
+                                  description: A strategic merge patch, or a JSON patch with a target.
+                                description: Patches.
+                                maxItems: 64
+                                x-kubernetes-list-type: atomic
+                              images:
+                                type: array
+                                items:
+                                  type: object
+                                  required:
+                                    - name
+                                  properties:
+                                    name:
+                                      type: string
+                                      description: The image in the manifests.
+                                      minLength: 1
+                                      maxLength: 512
+                                    newName:
+                                      type: string
+                                      description: Its new name.
+                                      maxLength: 1024
+                                    newTag:
+                                      type: string
+                                      description: Its new tag.
+                                      maxLength: 1024
+                                    digest:
+                                      type: string
+                                      description: Its new digest.
+                                      maxLength: 1024
+                                  description: An entry of `images`.
+                                description: Images.
+                                maxItems: 64
+                                x-kubernetes-list-type: atomic
+                            description: The fields mean what they mean in a kustomization.
+                          description: kustomize changes the output of the chart with each of these, before the mutations.
+                          maxItems: 8
                           x-kubernetes-list-type: atomic
                         includeCRDs:
                           type: boolean
@@ -807,6 +905,9 @@ spec:
                           description: Components, relative to `path`.
                           maxItems: 32
                           x-kubernetes-list-type: atomic
+                        ignoreMissingComponents:
+                          type: boolean
+                          description: "If true, components that do not exist are skipped. Default: false."
                         patches:
                           type: array
                           items:
@@ -880,7 +981,7 @@ spec:
                                 description: Its new digest.
                                 maxLength: 1024
                             description: An entry of `images`.
-                          description: Images; each replaces the entry with its name.
+                          description: Images; each replaces the entry with its name, but a field with * stays as it is there.
                           maxItems: 64
                           x-kubernetes-list-type: atomic
                         replicas:
@@ -926,6 +1027,38 @@ spec:
                           additionalProperties:
                             type: string
                             maxLength: 63
+                        labels:
+                          type: array
+                          items:
+                            type: object
+                            required:
+                              - pairs
+                            properties:
+                              pairs:
+                                type: object
+                                description: The labels.
+                                maxProperties: 64
+                                additionalProperties:
+                                  type: string
+                                  maxLength: 63
+                              includeTemplates:
+                                type: boolean
+                                description: "If true, pod templates get them too. Default: false."
+                            description: An entry of `labels`.
+                          description: Labels that are not added to selectors.
+                          maxItems: 8
+                          x-kubernetes-list-type: atomic
+                        buildMetadata:
+                          type: array
+                          items:
+                            type: string
+                            enum:
+                              - originAnnotations
+                              - transformerAnnotations
+                            description: An annotation.
+                          description: What kustomize records in the objects.
+                          maxItems: 2
+                          x-kubernetes-list-type: atomic
                         commonAnnotations:
                           type: object
                           description: Annotations for all objects.
@@ -934,6 +1067,29 @@ spec:
                             type: string
                             maxLength: 4096
                       description: Added to the kustomization at `path`. The fields mean what they mean there.
+                    sourceIgnore:
+                      type: object
+                      properties:
+                        patterns:
+                          type: array
+                          items:
+                            type: string
+                            description: A line of a .sourceignore file.
+                            maxLength: 256
+                          description: Further rules.
+                          maxItems: 256
+                          x-kubernetes-list-type: atomic
+                      description: "Files of a plain folder or a chart are left out as in Flux: by .sourceignore files, and then by patterns."
+                    overrideFiles:
+                      type: array
+                      items:
+                        type: string
+                        description: A name in the folder `path`.
+                        pattern: ^[^/]+$
+                        maxLength: 300
+                      description: Files like .argocd-source.yaml, whose settings override those of helm or kustomize. They may be missing.
+                      maxItems: 4
+                      x-kubernetes-list-type: atomic
                     compatibility:
                       type: array
                       items:
@@ -944,6 +1100,28 @@ spec:
                         description: ArgoCD or Flux.
                       description: Tools whose annotations and rules the manifests were written for.
                       maxItems: 2
+                      x-kubernetes-list-type: atomic
+                    leaveOut:
+                      type: array
+                      items:
+                        type: string
+                        enum:
+                          - ArgoCD
+                          - Flux
+                        description: ArgoCD or Flux.
+                      description: The objects for these tools, and those that install them, are not applied.
+                      maxItems: 2
+                      x-kubernetes-list-type: atomic
+                    stableNames:
+                      type: array
+                      items:
+                        type: string
+                        description: The name without the hash.
+                        minLength: 1
+                        pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                        maxLength: 253
+                      description: ConfigMaps and Secrets of generators that are applied without the hash in their name, so that other Releases can read them.
+                      maxItems: 256
                       x-kubernetes-list-type: atomic
                     decryption:
                       type: object
@@ -1007,6 +1185,18 @@ spec:
                       additionalProperties:
                         type: string
                         maxLength: 4096
+                    undefinedVariables:
+                      type: string
+                      enum:
+                        - Empty
+                        - Fail
+                      description: "With compatibility Flux: what a variable without a value does. Default: Empty."
+                    substitute:
+                      type: string
+                      enum:
+                        - WithVariables
+                        - Always
+                      description: "WithVariables: nothing is replaced unless a variable exists. Always: also without variables and variablesFrom."
                     variablesFrom:
                       type: array
                       items:
@@ -1633,7 +1823,7 @@ spec:
                                 message: must be longer than 0s, for example 30s or 5m
                         description: Another Release.
                       description: Releases that must be ready before a new render is applied. The ServiceAccount needs the right to get them.
-                      maxItems: 32
+                      maxItems: 128
                       x-kubernetes-list-type: atomic
                     createNamespace:
                       type: object

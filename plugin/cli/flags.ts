@@ -78,6 +78,10 @@ export const FLAGS = {
     value: 'FILE',
     description: 'ConfigMaps with variables of Flux that the folder does not define',
   },
+  verify: {
+    type: 'boolean',
+    description: 'Compare each Release with what runs on the cluster, and change nothing',
+  },
   strict: { type: 'boolean', description: 'Fail if a field cannot be carried over' },
   wait: { type: 'boolean', description: 'Wait until the Release is applied and ready, or has failed' },
   timeout: {
@@ -350,6 +354,7 @@ export interface Flags {
   repo: string | undefined;
   variables: string | undefined;
   strict: boolean;
+  verify: boolean;
   controllerArgs: string[];
   webhookPort: number | undefined;
   architectures: string[];
@@ -443,6 +448,7 @@ export function readFlags(parsed: Readonly<Record<string, unknown>>): Flags {
     repo: text('repo'),
     variables: text('variables'),
     strict: on('strict'),
+    verify: on('verify'),
     dryRun: on('dry-run'),
     port: portOf('port', text('port')),
     readOnly: on('read-only'),

@@ -4,7 +4,7 @@ import type { ObjectPreview } from '../../apply/objectPreview.ts';
 import { previewSync } from '../../apply/preview.ts';
 import { compareKeys } from '../../engine/objects/canonical.ts';
 import { invalidText } from '../../engine/plan/annotations.ts';
-import { objectsOfPlan } from '../../engine/plan/plan.ts';
+import { objectsOfPlan, type Plan } from '../../engine/plan/plan.ts';
 import { Discovery } from '../../kube/discovery/discovery.ts';
 import { Secrecy } from '../compare/secrecy.ts';
 import { renderRelease } from '../render/renderRelease.ts';
@@ -31,10 +31,33 @@ export interface Sessions {
  * @throws CliProblem if a sync would end before its dry run; the errors of KubeClient
  */
 export async function diffRelease(
+  sessions: Sessions,
+  input: DiffInput,
+  onProgress: OnProgress,
+): Promise<DiffReport> {
+  const { previews, secrecy, notes, gaps } = await previewRelease(sessions, input, onProgress);
+  const { name, namespace = '' } = input.release.metadata;
+  return {
+    release: { namespace, name },
+    objects: previews.map((preview) => asDiff(preview, secrecy)).sort(byWave),
+    ...{ notes, gaps },
+    missing: previews.flatMap(({ error }) => missingRight(error?.cause) ?? []),
+  };
+}
+
+/** The previews have the values of Secrets. */
+export interface ReleasePreview extends Pick<DiffReport, 'notes' | 'gaps'> {
+  previews: ObjectPreview[];
+  plan: Plan;
+  secrecy: Secrecy;
+}
+
+/** @throws like diffRelease */
+export async function previewRelease(
   { session, target }: Sessions,
   { release, local, stored, notes }: DiffInput,
   onProgress: OnProgress,
-): Promise<DiffReport> {
+): Promise<ReleasePreview> {
   const discovery = new Discovery(target.transport);
   const [live, entries, applied] = await Promise.all([
     stored === undefined
@@ -66,14 +89,12 @@ export async function diffRelease(
   });
   const warnings = [...render.warnings, ...plan.invalid.map(invalidText)];
   return {
-    release: { namespace: release.metadata.namespace ?? '', name: release.metadata.name },
-    objects: previews.map((preview) => asDiff(preview, secrecy)).sort(byWave),
+    ...{ previews, plan, secrecy },
     notes: [...notes, ...(live.notes ?? []), ...warnings.map((warning) => secrecy.say(warning))],
     gaps:
       'unreadable' in entries
         ? [`what would be deleted is not known: the inventory cannot be read: ${entries.unreadable}`]
         : [],
-    missing: previews.flatMap(({ error }) => missingRight(error?.cause) ?? []),
   };
 }
 

@@ -1,167 +1,294 @@
 import { relative, resolve } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { groupOf, keyOf, keyString, type KubeObject } from '../../api/object.ts';
 import type { Content } from '../../api/release.ts';
-import { Fields } from '../../engine/import/fields.ts';
+import { firstLines } from '../../api/text.ts';
+import { isApplication, notImported } from '../../engine/import/contained.ts';
+import { PARENT } from '../../engine/import/family.ts';
+import { Fields, type Finding } from '../../engine/import/fields.ts';
 import { importKustomization } from '../../engine/import/flux.ts';
-import type { Foreign } from '../../engine/import/imported.ts';
-import { Problems, RenderError } from '../../engine/objects/errors.ts';
-import { RENDER_LIMITS } from '../../engine/objects/limits.ts';
+import type { Foreign, Imported } from '../../engine/import/imported.ts';
+import { textAt } from '../../engine/objects/pointer.ts';
 import { isMap } from '../../engine/objects/value.ts';
 import { KUSTOMIZATION_NAMES } from '../../engine/render/kustomization.ts';
-import { substitute } from '../../engine/render/variables.ts';
-import type { SourceFile, TextFile } from '../../engine/source/files.ts';
-import { kustomize } from '../../source/kustomize/build.ts';
-import { findProgram, missingProgram } from '../../source/programs/find.ts';
-import { Decryption } from '../../source/sops/decryption.ts';
+import { isOf } from '../../engine/render/otherTools.ts';
+import { CIPHERTEXT } from '../../engine/source/encrypted.ts';
 import { isA } from '../offline/diskTree.ts';
-import { kustomizationAt } from '../offline/manifests.ts';
-import { checkoutWith, typeAt } from './checkout.ts';
-import { objectsIn } from './input.ts';
+import { type Built, builtAt, type Variables } from './build.ts';
+import type { Checkouts } from './checkouts.ts';
+import { inNamespaces } from './input.ts';
 
-/** Only the objects of Flux are needed, so encrypted files stay as they are. */
-class NoDecryption extends Decryption {
-  override of(file: SourceFile): Promise<SourceFile> {
-    return Promise.resolve(file);
-  }
-}
-
-/** If a Secret or an unknown ConfigMap has variables, each other name stays as it is written. */
-class SomeVariables extends Map<string, string> {
-  override get(name: string): string {
-    return super.get(name) ?? `\${${name}}`;
-  }
+/** What one `-f` names. */
+export interface Input {
+  /** Undefined for a file or stdin. */
+  folder: string | undefined;
+  /** The objects in its files. */
+  written: readonly Foreign[];
 }
 
 export interface Following {
-  /** The folder of a cluster. */
-  folder: string;
-  /** The objects in its files. */
-  written: readonly Foreign[];
+  checkouts: Checkouts;
   /** Variables that every Kustomization has, although the files do not say so. */
   given: Readonly<Record<string, string>>;
+  /** For objects that have none. */
+  namespace: string | undefined;
   warn: (text: string) => void;
 }
 
+/** Where the content of a Kustomization is in the checkout. */
+interface Place {
+  root: string;
+  at: string;
+  content: Content;
+}
+
 /**
- * The objects that Flux makes of a folder: it is built, and so are the folders that its Kustomizations name elsewhere in the checkout,
- * with their patches and variables.
+ * The objects that Flux makes of the input: a folder is built, and so are the folders that its Kustomizations name, with their patches
+ * and variables.
+ * @returns also the applications in folders that cannot be built
  */
-export async function followed({ folder, written, given, warn }: Following): Promise<Foreign[]> {
-  const built = async (
-    root: string,
-    content: Content,
-    variables?: Map<string, string>,
-  ): Promise<Foreign[] | undefined> => {
-    const file = relative('.', resolve(root, content.path ?? '.', KUSTOMIZATION_NAMES[0]));
-    try {
-      return objectsIn(await textsAt(root, content, variables), warn).map((object) => ({ object, file }));
-    } catch (error) {
-      if (!(error instanceof RenderError)) throw error;
-      warn(
-        `${file} cannot be built, so its objects are missing, or as they are written: ${error.message.split('\n')[0] ?? ''}`,
-      );
-      return undefined;
-    }
-  };
-  const isBuilt = KUSTOMIZATION_NAMES.some((name) => isA('file', resolve(folder, name)));
-  const first = (isBuilt ? await built(folder, {}) : undefined) ?? written;
-  const isOwn = (one: Foreign): boolean => placeOf(one, first)?.at === resolve(folder);
-  if (!isBuilt && !first.some((one) => placeOf(one, first)?.at.startsWith(`${resolve(folder)}/`) === false))
-    return [...first];
-  const all = new Map(first.map((one) => [keyString(keyOf(one.object)), one]));
-  const done = new Set<string>();
-  // The Kustomization of the folder itself comes first: it changes the others.
-  const waiting = first
-    .toSorted((a, b) => Number(isOwn(b)) - Number(isOwn(a)))
-    .map(({ object }) => keyString(keyOf(object)));
-  for (const key of waiting) {
-    const found = all.get(key);
-    const one = found && withVariables(found, given);
-    const place = done.has(key) ? undefined : one && placeOf(one, [...all.values()]);
-    if (one === undefined || place === undefined) continue;
-    done.add(key);
-    const variables = variablesOf(place.content, one.object, [...all.values()], given);
-    const made = (await built(place.root, place.content, variables)) ?? [];
-    if (isOwn(one) && made.length > 0) for (const { object } of first) all.delete(keyString(keyOf(object)));
-    for (const next of [one, ...made]) {
-      all.set(keyString(keyOf(next.object)), next);
-      waiting.push(keyString(keyOf(next.object)));
-    }
+export async function followed(
+  inputs: readonly Input[],
+  following: Following,
+): Promise<{ all: Foreign[]; unbuilt: Imported[] }> {
+  const walk = new Walk(following);
+  for (const input of inputs) await walk.begin(input);
+  // A source or a ConfigMap may come from a Kustomization that is built later.
+  for (let isOpen = true; isOpen;) isOpen = (await walk.step(true)) || (await walk.step(false));
+  return walk.result();
+}
+
+class Walk {
+  readonly #following: Following;
+  #all: Foreign[] = [];
+  /** Kustomizations whose content is still to be built. */
+  readonly #waiting = new Set<Foreign>();
+  /** The objects that are as in the input, by the folder that was given. */
+  readonly #written = new Map<Foreign, string | undefined>();
+  readonly #done = new Set<string>();
+  /** The names of the variables that any Kustomization gets from a ConfigMap. */
+  readonly #names = new Set<string>();
+  readonly #unbuilt: Imported[] = [];
+
+  constructor(following: Following) {
+    this.#following = following;
   }
-  return [...all.values()];
+
+  async begin({ folder, written }: Input): Promise<void> {
+    const top = folder === undefined ? undefined : resolve(folder);
+    const isBuilt = top !== undefined && KUSTOMIZATION_NAMES.some((name) => isA('file', resolve(top, name)));
+    const built = isBuilt ? await builtAt(top, {}) : undefined;
+    if (built?.problem !== undefined)
+      this.#following.warn(
+        `${fileOf(top ?? '')} cannot be built, so its objects are as they are written: ${built.problem}`,
+      );
+    const made =
+      built?.problem === undefined
+        ? built?.objects.map((object) => ({ object, file: fileOf(top ?? '') }))
+        : undefined;
+    const first = inNamespaces(made ?? written, this.#following.namespace);
+    this.#all = this.#all.concat(first);
+    for (const one of first) this.#written.set(one, top);
+    const places = new Map(first.filter(isKustomization).map((one) => [one, this.#placeOf(one)] as const));
+    // Such a folder may have several clusters, which would overwrite each other.
+    const isWhole =
+      top !== undefined &&
+      !isBuilt &&
+      places.values().every((place) => place?.at.startsWith(`${top}/`) ?? true);
+    if (isWhole) adoptByFolder(first, places);
+    // The Kustomization of the folder itself comes first: it changes the others.
+    const inOrder = [...places].toSorted(([, a], [, b]) => Number(b?.at === top) - Number(a?.at === top));
+    for (const [one] of inOrder)
+      if (!isWhole && one.object.metadata.uid === undefined) this.#waiting.add(one);
+  }
+
+  /**
+   * @param isStrict builds all whose ConfigMaps are known; otherwise one whose ConfigMaps are not
+   * @returns whether it has built any
+   */
+  async step(isStrict: boolean): Promise<boolean> {
+    let hasBuilt = false;
+    for (const one of this.#waiting) {
+      const place = this.#placeOf(one);
+      const maps = place === undefined ? [] : this.#configMapsOf(one.object, place.content);
+      if (place === undefined || (isStrict && maps.includes(undefined))) continue;
+      this.#waiting.delete(one);
+      this.#done.add(idOf(one));
+      for (const name of maps.flatMap((map) => Object.keys(dataOf(map)))) this.#names.add(name);
+      const variables = variablesOf(place.content, maps, this.#following.given);
+      this.#take(one, place, await builtAt(place.root, place.content, variables), variables);
+      if (!isStrict) return true;
+      hasBuilt = true;
+    }
+    return hasBuilt;
+  }
+
+  result(): { all: Foreign[]; unbuilt: Imported[] } {
+    const why =
+      'it is not in this checkout, so its HelmReleases and Kustomizations are not seen, and the Release leaves them out: import them from the cluster';
+    for (const one of this.#waiting)
+      one.findings = [
+        {
+          field: 'its content',
+          fate: this.#written.has(one) && this.#written.get(one) === undefined ? 'note' : 'differs',
+          why,
+        },
+      ];
+    return { all: this.#all.map((one) => withVariables(one, this.#following.given)), unbuilt: this.#unbuilt };
+  }
+
+  #take(parent: Foreign, { at }: Place, built: Built, variables: Variables | undefined): void {
+    const file = fileOf(at);
+    const { objects, problem, unknown } = built;
+    const findings = findingsOf(built, variables, this.#names);
+    const contains = objects.filter((object) => isOf('Flux', object)).map(keyOf);
+    if (problem !== undefined) {
+      parent.findings = findings;
+      const why = `${file} cannot be built, so its settings are not known: import it from the cluster`;
+      for (const key of new Map(contains.map((one) => [one.kind + one.name, one])).values())
+        if (isApplication('Flux', key)) this.#unbuilt.push(notImported(key, why, file));
+      return;
+    }
+    const found = objects.map((object) => ({
+      object: childOf(parent.object, object),
+      file,
+      ...(variables && { unknownVariables: unknown }),
+    }));
+    const made = inNamespaces(found, this.#following.namespace);
+    const byId = new Map(made.map((one) => [idOf(one), one]));
+    const itself = byId.get(idOf(parent));
+    const isReplaced = (one: Foreign): boolean => {
+      const isWritten = this.#written.has(one);
+      const isSame = isDeepStrictEqual(byId.get(idOf(one))?.object['spec'] ?? {}, one.object['spec'] ?? {});
+      if (one === parent) return itself !== undefined;
+      return (
+        (byId.has(idOf(one)) && (isWritten || isSame) && !this.#done.has(idOf(one))) ||
+        (isWritten && this.#written.get(one) === at && made.length > 0)
+      );
+    };
+    const replaced = new Set(this.#all.filter(isReplaced));
+    for (const one of replaced) this.#waiting.delete(one);
+    const fresh = made.filter((one) => one === itself || !this.#done.has(idOf(one)));
+    this.#all = [...this.#all.filter((one) => !replaced.has(one)), ...fresh];
+    Object.assign(itself ?? parent, { findings, contains });
+    for (const one of fresh) if (isKustomization(one) && one !== itself) this.#waiting.add(one);
+    // One that was built before its parent was still has that parent.
+    for (const one of this.#all)
+      if (this.#done.has(idOf(one)) && byId.has(idOf(one))) one.object = childOf(parent.object, one.object);
+  }
+
+  #placeOf(from: Foreign): Place | undefined {
+    const { checkouts } = this.#following;
+    const around = {
+      all: this.#all,
+      repository: 'file:///unknown',
+      typeAt: checkouts.typeAt,
+      showsSecrets: true,
+    };
+    const { content, source } = importKustomization(from, around).release?.spec ?? {};
+    const { path = '.' } = content ?? {};
+    if (
+      textAt(from.object, '/spec/sourceRef/name') === 'flux-system' ||
+      resolve(from.file).includes(`/${path}/`)
+    )
+      checkouts.learn(source?.git?.url);
+    const root = checkouts.rootOf(from, path, source?.git?.url);
+    return root === undefined || content === undefined
+      ? undefined
+      : { root, at: resolve(root, path), content };
+  }
+
+  #configMapsOf({ metadata }: KubeObject, { variablesFrom = [] }: Content): (KubeObject | undefined)[] {
+    return variablesFrom
+      .filter(({ kind }) => kind === 'ConfigMap')
+      .map(
+        ({ name }) =>
+          this.#all.find(
+            ({ object }) =>
+              object.kind === 'ConfigMap' &&
+              object.metadata.name === name &&
+              object.metadata.namespace === metadata.namespace,
+          )?.object,
+      );
+  }
+}
+
+function idOf({ object }: Foreign): string {
+  return keyString(keyOf(object));
+}
+
+function fileOf(folder: string): string {
+  return relative('.', resolve(folder, KUSTOMIZATION_NAMES[0]));
+}
+
+function isKustomization({ object: { apiVersion, kind } }: Foreign): boolean {
+  return groupOf(apiVersion) === 'kustomize.toolkit.fluxcd.io' && kind === 'Kustomization';
+}
+
+function childOf({ metadata: { name, namespace = '' } }: KubeObject, object: KubeObject): KubeObject {
+  const labels = { ...object.metadata.labels, [PARENT.name]: name, [PARENT.namespace]: namespace };
+  return { ...object, metadata: { ...object.metadata, labels } };
+}
+
+/** Without a build, an object belongs to the Kustomization of the closest folder. */
+function adoptByFolder(all: readonly Foreign[], places: ReadonlyMap<Foreign, Place | undefined>): void {
+  const deepestFirst = [...places].toSorted(([, a], [, b]) => (b?.at.length ?? 0) - (a?.at.length ?? 0));
+  for (const one of all) {
+    const [parent] =
+      deepestFirst.find(([, place]) => place !== undefined && resolve(one.file).startsWith(`${place.at}/`)) ??
+      [];
+    if (parent !== undefined) one.object = childOf(parent.object, one.object);
+  }
+}
+
+function findingsOf(
+  { problem, hasRemoteBases, needed }: Built,
+  variables: Variables | undefined,
+  ofOthers: ReadonlySet<string>,
+): Finding[] {
+  const unseen =
+    'so HelmReleases and Kustomizations in it are not seen, and the Release leaves them out: import them from the cluster';
+  const lacking = [...needed].filter((name) =>
+    variables === undefined ? ofOthers.has(name) : variables.areAll,
+  );
+  const names = firstLines(lacking, 5).join(', ');
+  const injected = `it uses variables of other Kustomizations, but has no postBuild: ${names}. If a webhook adds that, import it from the cluster, or pass --variables`;
+  const undefinedOnes = `these variables have no value: ${names}. Set them, or write $$ for the dollar sign. Flux before 2.9 has replaced them with nothing: to keep that, set content.undefinedVariables: Empty`;
+  const found: [isSo: boolean, fate: Finding['fate'], why: string][] = [
+    [problem !== undefined, hasRemoteBases ? 'differs' : 'edit', `it cannot be built here: ${problem ?? ''}`],
+    [problem === undefined && hasRemoteBases, 'differs', `a remote base is not fetched, ${unseen}`],
+    [lacking.length > 0, 'edit', variables === undefined ? injected : undefinedOnes],
+  ];
+  return found.flatMap(([isSo, fate, why]) => (isSo ? { field: 'its content', fate, why } : []));
 }
 
 /** A Kustomization that names no objects with variables gets them itself, so that its Release has them. */
 function withVariables(one: Foreign, given: Following['given']): Foreign {
   const { spec } = one.object;
-  if (!isMap(spec) || Object.keys(given).length === 0) return one;
-  const { substitute: own, substituteFrom } = isMap(spec['postBuild']) ? spec['postBuild'] : {};
-  if (substituteFrom !== undefined) return one;
-  const postBuild = { substitute: { ...given, ...(isMap(own) && own) } };
+  if (!isKustomization(one) || !isMap(spec) || Object.keys(given).length === 0) return one;
+  const { substitute: own, ...others } = isMap(spec['postBuild']) ? spec['postBuild'] : {};
+  if (others['substituteFrom'] !== undefined) return one;
+  const postBuild = { ...others, substitute: { ...given, ...(isMap(own) && own) } };
   return { ...one, object: { ...one.object, spec: { ...spec, postBuild } } };
 }
 
-/** Where the content of a Kustomization is in the checkout; undefined for other objects, and if it is not there. */
-function placeOf(
-  from: Foreign,
-  all: readonly Foreign[],
-): { root: string; at: string; content: Content } | undefined {
-  const { apiVersion, kind } = from.object;
-  if (groupOf(apiVersion) !== 'kustomize.toolkit.fluxcd.io' || kind !== 'Kustomization') return undefined;
-  const { content } =
-    importKustomization(from, { all, repository: 'https://unknown', typeAt }).release?.spec ?? {};
-  const root = checkoutWith(from, content?.path ?? '');
-  return root === undefined || content === undefined
-    ? undefined
-    : { root, at: resolve(root, content.path ?? '.'), content };
+function dataOf(map: KubeObject | undefined): Record<string, string> {
+  return Fields.of(map, '', []).textMap('data') ?? {};
 }
 
-/** Values of Secrets are left out: they would be printed. */
+/** Values of Secrets are left out, since they would be printed, and so are encrypted ones. */
 function variablesOf(
-  { variables = {}, variablesFrom = [] }: Content,
-  { metadata }: KubeObject,
-  all: readonly Foreign[],
-  given: Following['given'],
-): Map<string, string> | undefined {
-  const maps = variablesFrom.map(({ kind, name }) =>
-    all.find(
-      ({ object }) =>
-        kind === 'ConfigMap' &&
-        object.kind === kind &&
-        object.metadata.name === name &&
-        object.metadata.namespace === metadata.namespace,
-    ),
-  );
-  const entries = [
-    given,
-    ...maps.map((one) => Fields.of(one?.object, '', []).textMap('data') ?? {}),
-    variables,
-  ].flatMap((data) => Object.entries(data));
-  if (maps.includes(undefined) || Object.keys(given).length > 0) return new SomeVariables(entries);
-  return entries.length === 0 ? undefined : new Map(entries);
-}
-
-async function textsAt(
-  root: string,
   content: Content,
-  variables: Map<string, string> | undefined,
-): Promise<TextFile[]> {
-  const program = await findProgram('kustomize');
-  if (program === undefined) throw missingProgram('kustomize');
-  const { files, path } = await kustomizationAt({ root, path: content.path ?? '.' }, content);
-  const call = {
-    program,
-    decryption: new NoDecryption(undefined),
-    prepare: (file: SourceFile) => file,
-    signal: new AbortController().signal,
-  };
-  const texts = await kustomize(
-    { source: { files, archives: [] }, content: { ...content, path }, bases: [] },
-    call,
-  );
-  if (variables === undefined) return texts;
-  // What is not a variable stays as it is; the Release reports it.
-  return texts.map((text) =>
-    substitute(text, { variables, room: { characters: RENDER_LIMITS.text }, isFlux: true }, new Problems()),
-  );
+  maps: readonly (KubeObject | undefined)[],
+  given: Following['given'],
+): Variables | undefined {
+  const { variables = {}, variablesFrom = [] } = content;
+  const all = new Map([given, ...maps.map(dataOf), variables].flatMap((data) => Object.entries(data)));
+  const values = new Map([...all].filter(([, value]) => !value.includes(CIPHERTEXT)));
+  const areAll =
+    maps.length === variablesFrom.length &&
+    !maps.includes(undefined) &&
+    values.size === all.size &&
+    Object.keys(given).length === 0;
+  return areAll && values.size === 0 && content.substitute !== 'Always' ? undefined : { values, areAll };
 }

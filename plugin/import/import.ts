@@ -1,8 +1,12 @@
+import pMap from 'p-map';
 import { validate } from '../../api/validation/validate.ts';
 import { importHelm } from '../../engine/import/helm.ts';
 import { Fields } from '../../engine/import/fields.ts';
 import { importAll } from '../../engine/import/importAll.ts';
-import type { Foreign, Imported } from '../../engine/import/imported.ts';
+import { withContained } from '../../engine/import/contained.ts';
+import { withoutSecrets } from '../../engine/import/secrets.ts';
+import { publicUrl } from '../../engine/source/urlSecrets.ts';
+import type { Imported, Step } from '../../engine/import/imported.ts';
 import { readRecord } from '../../engine/render/helmRecord.ts';
 import { latestRecord } from '../../source/chart/helmRecords.ts';
 import type { Command, Invocation } from '../cli/command.ts';
@@ -11,15 +15,16 @@ import { readFiles } from '../offline/readFiles.ts';
 import { count } from '../page/page.ts';
 import { withSession } from '../session/session.ts';
 import { printable } from '../text/text.ts';
-import { typeAt, withContent } from './checkout.ts';
-import { inNamespaces, objectsIn } from './input.ts';
-import { followed } from './follow.ts';
+import { Checkouts } from './checkouts.ts';
+import { withContent } from './content.ts';
+import { objectsIn } from './input.ts';
+import { followed, type Input } from './follow.ts';
 import { isA } from '../offline/diskTree.ts';
-import { importText, lossesOf, needsEdit, originOf } from './output.ts';
+import { discreet, importText, lossesOf, needsEdit, originOf } from './output.ts';
 
 /**
  * `import -f FILE…` and `import helm/NAME`: prints Releases for the applications of other tools, and changes nothing.
- * @returns 1 if there is no Release, or with `--strict` if a field is not carried over
+ * @returns 1 if there is no Release, with `--strict` if anything is not carried over, or with `--verify` if a Release is not ready
  */
 export const importCommand: Command = async (call) => {
   const { flags, name, io } = call;
@@ -29,38 +34,48 @@ export const importCommand: Command = async (call) => {
       'pass either files with -f, or an installed Helm release as helm/NAME',
     );
   const warn = (text: string): void => {
-    io.stderr.write(`Warning: ${printable(text)}\n`);
+    io.stderr.write(`Warning: ${printable(discreet(text))}\n`);
   };
-  const all: Imported[] = [];
-  for (const one of name === undefined
-    ? await fromFiles(call, warn)
-    : [await fromHelm(call, name.slice('helm/'.length))])
-    all.push(await checked(one));
-  io.stdout.write(await importText(all));
+  const found =
+    name === undefined
+      ? await fromFiles(call, warn)
+      : [await validated(await fromHelm(call, name.slice('helm/'.length)))];
+  const all = flags.verify ? await verified(found, call) : found;
+  io.stdout.write(await importText(all, verifyCommand(call)));
   for (const one of all) for (const loss of lossesOf(one)) warn(`${originOf(one)}: ${loss}`);
   const made = all.filter(({ release }) => release !== undefined);
   const edited = made.filter(needsEdit).length;
   io.stderr.write(
     `${count(made.length, 'Release')}: ${made.length - edited} ready, ${edited} to edit; ${all.length - made.length} not imported\n`,
   );
-  return made.length === 0 || (flags.strict && all.some((one) => lossesOf(one).length > 0)) ? 1 : 0;
+  const hasFailed =
+    (flags.strict && all.some((one) => lossesOf(one).length > 0)) || (flags.verify && edited > 0);
+  return made.length === 0 || hasFailed ? 1 : 0;
 };
 
 async function fromFiles({ flags, io }: Invocation, warn: (text: string) => void): Promise<Imported[]> {
-  const found: Foreign[] = [];
-  const given = flags.variables === undefined ? {} : await variablesIn(flags.variables, io.stdin, warn);
+  const { namespace, repo: repository, showSecrets: showsSecrets } = flags;
+  const given = flags.variables === undefined ? {} : await variablesIn(flags.variables, io.stdin);
+  const unreadable: Imported[] = [];
+  const inputs: Input[] = [];
   for (const name of flags.filenames) {
-    const files = await readFiles([name], io.stdin);
-    const read = files.flatMap((file) =>
-      objectsIn([file], warn).map((object) => ({ object, file: name === '-' ? '' : file.path })),
+    const written = (await readFiles([name], io.stdin)).flatMap((file) =>
+      objectsIn([file], unreadable).map((object) => ({ object, file: name === '-' ? '' : file.path })),
     );
-    const written = inNamespaces(read, flags.namespace);
-    for (const one of name !== '-' && isA('folder', name)
-      ? await followed({ folder: name, written, given, warn })
-      : written)
-      found.push(one);
+    inputs.push({ folder: name !== '-' && isA('folder', name) ? name : undefined, written });
   }
-  const imported = importAll({ all: inNamespaces(found, flags.namespace), repository: flags.repo, typeAt });
+  const checkouts = new Checkouts(inputs.flatMap(({ written }) => written));
+  const { all, unbuilt } = await followed(inputs, { checkouts, given, namespace, warn });
+  const checked: Imported[] = [];
+  for (const one of importAll({ all, repository, typeAt: checkouts.typeAt, showsSecrets })) {
+    const valid = await validated(one);
+    checked.push(valid === one ? await withContent(one, checkouts) : valid);
+  }
+  const imported = [
+    ...withContained(checked, [...all, ...unbuilt.map(({ from }) => from)]),
+    ...unbuilt,
+    ...unreadable,
+  ];
   if (imported.length > 0) return imported;
   throw new CliProblem('the input has nothing to import', {
     why: ['it has no Application or ApplicationSet of Argo CD, and no Kustomization or HelmRelease of Flux'],
@@ -69,12 +84,8 @@ async function fromFiles({ flags, io }: Invocation, warn: (text: string) => void
 }
 
 /** The data of ConfigMaps. Secrets are not read, because their values would be printed. */
-async function variablesIn(
-  name: string,
-  stdin: Invocation['io']['stdin'],
-  warn: (text: string) => void,
-): Promise<Record<string, string>> {
-  const maps = objectsIn(await readFiles([name], stdin), warn).filter(({ kind }) => kind === 'ConfigMap');
+async function variablesIn(name: string, stdin: Invocation['io']['stdin']): Promise<Record<string, string>> {
+  const maps = objectsIn(await readFiles([name], stdin)).filter(({ kind }) => kind === 'ConfigMap');
   if (maps.length === 0)
     throw usageProblem(
       `--variables: ${name} has no ConfigMap`,
@@ -98,17 +109,52 @@ async function fromHelm({ flags, io }: Invocation, name: string): Promise<Import
     const record = await latestRecord(client, { name, namespace });
     const recorded = record && readRecord(record.data);
     if (record !== undefined && recorded !== undefined)
-      return importHelm({ name, namespace, record, recorded, repository, showsSecrets });
+      return withoutSecrets(
+        importHelm({ name, namespace, record, recorded, repository, showsSecrets }),
+        true,
+      );
     throw new CliProblem(`Helm has no readable record of a release ${name} in ${namespace}`, {
       hints: ['to see the releases and their state: helm list -A'],
     });
   });
 }
 
-/** Adds what the content and the schema say about a Release. */
-async function checked(one: Imported): Promise<Imported> {
+const VERIFIED_AT_ONCE = 4;
+
+/** A suspended Release changes nothing, and one that needs an edit is not final. */
+async function verified(all: readonly Imported[], call: Invocation): Promise<Imported[]> {
+  const { Verifier } = await import('./verify.ts');
+  const { flags, io } = call;
+  return await withSession(flags, io.env, async (session) => {
+    const verifier = new Verifier(session, call);
+    const verify = async (one: Imported): Promise<Imported> => {
+      const { release } = one;
+      if (release === undefined || release.spec.suspend === true || needsEdit(one)) return one;
+      const result = { ...one, findings: [...one.findings, ...(await verifier.findingsOf(one, release))] };
+      const { name, namespace = '' } = release.metadata;
+      io.stderr.write(`${namespace}/${name}: ${needsEdit(result) ? 'not equal' : 'equal'}\n`);
+      return result;
+    };
+    return await pMap(all, verify, { concurrency: VERIFIED_AT_ONCE });
+  });
+}
+
+/** The same import with `--verify`. */
+function verifyCommand({ flags, name }: Invocation): Step {
+  const files = flags.filenames.flatMap((file) => ['-f', file === '-' ? 'FILE' : file]);
+  const options = Object.entries({
+    '-n': flags.namespace,
+    '--repo': flags.repo && publicUrl(flags.repo),
+    '--variables': flags.variables,
+  });
+  const set = options.flatMap(([flag, value]) => (value === undefined ? [] : [flag, value]));
+  return ['kubectl', 'convoy', 'import', ...(name === undefined ? files : [name]), ...set, '--verify'];
+}
+
+/** @returns the same object if the schema accepts the Release */
+async function validated(one: Imported): Promise<Imported> {
   const problems = one.release === undefined ? [] : await validate(one.release);
-  if (problems.length === 0) return await withContent(one);
+  if (problems.length === 0) return one;
   return {
     ...one,
     findings: [

@@ -1,7 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import type { KubeObject } from '../../api/object.ts';
-import type { Foreign } from '../../engine/import/imported.ts';
+import { notImported } from '../../engine/import/contained.ts';
+import type { Foreign, Imported } from '../../engine/import/imported.ts';
 import { Problems } from '../../engine/objects/errors.ts';
 import { isMap } from '../../engine/objects/value.ts';
 import { KUSTOMIZATION_NAMES } from '../../engine/render/kustomization.ts';
@@ -13,20 +14,23 @@ const MAY_BE_FOREIGN = /argoproj\.io\/|fluxcd\.(?:controlplane\.)?io\//;
 
 /**
  * The objects of Argo CD and Flux in files, and the ConfigMaps with their settings. A repository also has templates and other YAML, so
- * what cannot be read is only reported.
+ * what cannot be read is no error.
+ * @param unreadable receives the applications among that
  */
-export function objectsIn(files: readonly TextFile[], warn: (text: string) => void): KubeObject[] {
+export function objectsIn(files: readonly TextFile[], unreadable: Imported[] = []): KubeObject[] {
   return files
-    .filter(({ text }) => MAY_BE_FOREIGN.test(text) || text.includes('ConfigMap'))
+    .filter(({ text }) => MAY_BE_FOREIGN.test(text) || /ConfigMap|part-of/.test(text))
     .flatMap(({ path, text }) =>
       [...parseParts(text, path)].flatMap((part) => {
         if (!('problem' in part))
           return part.documents
             .flatMap(({ value }) => [...unfold(value, path, new Problems(), 0)].map(({ object }) => object))
             .filter(isForeign);
-        if (/^kind: *(?:Application(?:Set)?|Kustomization|HelmRelease)\s*$/m.test(part.text))
-          warn(
-            `${part.problem.where}: skipped: ${part.problem.what}; if it is a template, import the output of \`kubectl convoy render\``,
+        const [, kind] = /^kind: *(Application(?:Set)?|Kustomization|HelmRelease)\s*$/m.exec(part.text) ?? [];
+        const why = `it cannot be read: ${part.problem.what}; if it is a template, import the output of \`kubectl convoy render\``;
+        if (kind !== undefined && MAY_BE_FOREIGN.test(part.text))
+          unreadable.push(
+            notImported({ group: '', kind, namespace: '', name: `at line ${part.line}` }, why, path),
           );
         return [];
       }),
@@ -35,14 +39,15 @@ export function objectsIn(files: readonly TextFile[], warn: (text: string) => vo
 
 /** @param namespace for objects that get none from a kustomization above their file */
 export function inNamespaces(found: readonly Foreign[], namespace: string | undefined): Foreign[] {
-  return found.map(({ object, file }) => {
+  return found.map((one) => {
+    const { object, file } = one;
     const standard = object.apiVersion.startsWith('argoproj') ? 'argocd' : 'flux-system';
     const placed =
       object.metadata.namespace ??
       (file === '' ? undefined : inherited(file, found)) ??
       namespace ??
       standard;
-    return { file, object: { ...object, metadata: { ...object.metadata, namespace: placed } } };
+    return { ...one, object: { ...object, metadata: { ...object.metadata, namespace: placed } } };
   });
 }
 
@@ -54,9 +59,10 @@ function isForeign(value: unknown): value is KubeObject {
     !isMap(value['metadata'])
   )
     return false;
-  const { name, namespace = '' } = value['metadata'];
+  const { name, namespace = '', labels } = value['metadata'];
+  const isPart = isMap(labels) && ['flux', 'argocd'].includes(labels['app.kubernetes.io/part-of'] as string);
   return (
-    (MAY_BE_FOREIGN.test(value['apiVersion']) || value['kind'] === 'ConfigMap') &&
+    (MAY_BE_FOREIGN.test(value['apiVersion']) || value['kind'] === 'ConfigMap' || isPart) &&
     typeof name === 'string' &&
     typeof namespace === 'string'
   );

@@ -3,6 +3,7 @@ import type { Release } from '../../api/release.ts';
 import { DEFAULTS } from '../../api/limits.ts';
 import type { Fate } from '../../engine/import/fields.ts';
 import type { Imported, Step } from '../../engine/import/imported.ts';
+import { withoutUrlSecrets } from '../../engine/source/urlSecrets.ts';
 import { documents } from '../print/documents.ts';
 import { printable } from '../text/text.ts';
 
@@ -24,13 +25,14 @@ export function needsEdit({ findings }: Imported): boolean {
 }
 
 /** The Releases as YAML, each after its findings, and then the steps of the handover. */
-export async function importText(all: readonly Imported[]): Promise<string> {
+export async function importText(all: readonly Imported[], verify: Step): Promise<string> {
   const parts: string[] = [];
   for (const one of all) {
-    const same = one.findings.filter(({ fate }) => fate === 'same').map(({ field }) => field);
+    const same = [...new Set(one.findings.filter(({ fate }) => fate === 'same').map(({ field }) => field))];
     const notes = comments([
       `${one.release === undefined ? 'Not imported:' : 'From'} ${originOf(one)}`,
       ...lossesOf(one),
+      ...one.findings.flatMap(({ fate, field, why }) => (fate === 'note' ? `note: ${field}: ${why}` : [])),
       ...(same.length === 0 || one.release === undefined
         ? []
         : [`Convoy needs no setting for: ${same.join(', ')}`]),
@@ -42,21 +44,30 @@ export async function importText(all: readonly Imported[]): Promise<string> {
     );
   }
   const ready = all.filter((one) => one.release !== undefined);
-  return parts.join('') + (ready.length === 0 ? '' : `\n${comments(handover(ready))}`);
+  return parts.join('') + (ready.length === 0 ? '' : `\n${comments(handover(ready, verify))}`);
+}
+
+/** Findings and steps quote the input. */
+export function discreet(text: string): string {
+  return withoutUrlSecrets(text).replaceAll(/ENC\[AES256_GCM,[^\s\]]*\]?/g, 'HIDDEN');
 }
 
 function comments(lines: readonly string[]): string {
   return lines
-    .map((line) => `${`# ${printable(line.replaceAll(/[\n\r\u0085\u2028\u2029]/g, ' '))}`.trimEnd()}\n`)
+    .map(
+      (line) =>
+        `${`# ${printable(discreet(line).replaceAll(/[\n\r\u0085\u2028\u2029]/g, ' '))}`.trimEnd()}\n`,
+    )
     .join('');
 }
 
-function handover(all: readonly Imported[]): string[] {
+function handover(all: readonly Imported[], verify: Step): string[] {
   const releases = all.flatMap(({ release }) => release ?? []);
   const of = (phase: keyof Imported['steps']): Step[] => all.flatMap(({ steps }) => steps[phase] ?? []);
+  const edited = new Set(all.filter(needsEdit).map(({ release }) => release));
   const each = (verb: string, ...flags: string[]): Step[] =>
     inOrder(releases)
-      .filter(({ spec }) => verb !== 'sync' || spec.suspend !== true)
+      .filter((release) => (verb === 'sync' ? release.spec.suspend !== true : edited.has(release)))
       .map(({ metadata }) => [
         'kubectl',
         'convoy',
@@ -69,9 +80,15 @@ function handover(all: readonly Imported[]): string[] {
       ]);
   const hasFlux = all.some(({ from }) => from.object.apiVersion.includes('fluxcd'));
   const phases: [text: string[], steps: Step[]][] = [
-    [['Create what the Releases need.'], [...of('prepare'), ...releases.flatMap(rightsOf)]],
     [
-      ['See what would change. Exit code 1 means that something would, such as the labels of Convoy.'],
+      ['Compare the Releases with what runs. This changes nothing. Go on with those that it calls ready.'],
+      [verify],
+    ],
+    [['Create what the Releases need.'], [...of('prepare'), ...rightsOf(releases)]],
+    [
+      [
+        'See what those that you have edited would change. Exit code 1 means that something would, such as the labels of Convoy.',
+      ],
       each('diff', '-f', FILE),
     ],
     [
@@ -128,36 +145,35 @@ function inOrder(releases: readonly Release[]): Release[] {
   return order;
 }
 
-/** The right to read the Releases that one depends on. */
-function rightsOf({ metadata: { namespace: own = '' }, spec }: Release): Step[] {
-  const { serviceAccountName: account = DEFAULTS.serviceAccountName } = spec;
-  return (spec.syncPolicy?.dependsOn ?? []).flatMap(({ namespace = own, name }) => {
-    if (namespace === own) return [];
-    const role = `convoy-depends-on-${name}`;
-    return [
-      [
-        'kubectl',
-        '-n',
-        namespace,
-        'create',
-        'role',
-        role,
-        '--verb=get',
-        '--resource=releases.core.convoy.kumodo.io',
-        `--resource-name=${name}`,
-      ],
-      [
-        'kubectl',
-        '-n',
-        namespace,
-        'create',
-        'rolebinding',
-        `${role}-${own}-${account}`,
-        `--role=${role}`,
-        `--serviceaccount=${own}:${account}`,
-      ],
-    ];
-  });
+/** The right to read the Releases of other namespaces that one depends on. */
+function rightsOf(releases: readonly Release[]): Step[] {
+  const needed = releases.flatMap(({ metadata: { namespace: own = '' }, spec }) =>
+    (spec.syncPolicy?.dependsOn ?? []).flatMap(({ namespace = own, name }) =>
+      namespace === own
+        ? []
+        : { namespace, name, account: `${own}:${spec.serviceAccountName ?? DEFAULTS.serviceAccountName}` },
+    ),
+  );
+  return [...Map.groupBy(needed, ({ namespace, account }) => `${namespace} ${account}`)].flatMap(
+    ([key, its]) => {
+      const [namespace = '', account = ''] = key.split(' ');
+      const names = [...new Set(its.map(({ name }) => name))].sort();
+      // Another import must not find the name taken.
+      const role = `convoy-${account.replace(':', '-')}-depends-on-${names[0] ?? ''}`;
+      const create = ['kubectl', '-n', namespace, 'create'];
+      return [
+        [
+          ...create,
+          'role',
+          role,
+          '--verb=get',
+          '--resource=releases.core.convoy.kumodo.io',
+          ...names.map((name) => `--resource-name=${name}`),
+        ],
+        [...create, 'rolebinding', role, `--role=${role}`, `--serviceaccount=${account}`],
+      ];
+    },
+  );
 }
 
 function quoted(word: string, index: number, { [index + 1]: next }: Step): string {

@@ -20,6 +20,8 @@ import { isEncrypted } from '../../engine/source/encrypted.ts';
 import { diskTree } from './diskTree.ts';
 import { NONE_IS_READ, treeOf } from '../../source/read/tree.ts';
 import { filesOf } from '../../source/read/unpack.ts';
+import { ignoredInSource } from '../../source/read/ignored.ts';
+import { valuesFilesIn } from '../../source/chart/values.ts';
 import { plainFilesIn } from '../../source/read/plain.ts';
 import { manifestText } from '../../engine/source/encoding.ts';
 import { type Files, type Keys } from '../../engine/source/fetched.ts';
@@ -227,12 +229,16 @@ async function contentAt(place: Place, release: Release | undefined, namespace: 
 /** Reads a chart, with the values files and the `file://` dependencies, which can be outside of its folder. */
 export async function chartAt(
   { root, path }: Place,
-  { helm }: NonNullable<Release['spec']['content']>,
+  { helm, sourceIgnore }: NonNullable<Release['spec']['content']>,
 ): Promise<{ files: SourceFile[]; path: string }> {
   const own = await chartFiles(join(root, path));
   const files = new Map(own.map(({ path: inner, content }) => [join(path, inner), content]));
-  const values = (helm?.valuesFiles ?? []).flatMap((entry) => safePath(entry.path) ?? []);
-  for (const file of await diskTree(root).read(values)) files.set(file.path, file.content);
+  const values = (helm?.valuesFiles ?? []).flatMap((entry) =>
+    safePath(entry.path) === undefined ? [] : { ...entry, optional: true },
+  );
+  const { files: rules } = await ignoredInSource(diskTree(root), path, sourceIgnore);
+  for (const file of [...(await valuesFilesIn(diskTree(root), values)), ...rules])
+    files.set(file.path, file.content);
   const { dependenciesOf, localFolder } = await import('../../engine/render/dependencies.ts');
   for (const dependency of dependenciesOf(own, '.')) {
     const folder = localFolder(dependency, path);
@@ -266,7 +272,10 @@ export async function kustomizationAt(
   });
   // A file whose name has a variable is not among them.
   const named = content.variables === undefined ? [] : tree.below(start, NONE_IS_READ);
-  const files = await tree.readWithPointers([...new Set([...ownPaths, ...named])]);
+  const { files: rules } = await ignoredInSource(tree, start, content.sourceIgnore);
+  const files = await tree.readWithPointers([
+    ...new Set([...ownPaths, ...named, ...rules.map((one) => one.path)]),
+  ]);
   let common = isRoot ? '.' : start;
   while (common !== '.' && !files.every((file) => file.path.startsWith(`${common}/`)))
     common = dirname(common);

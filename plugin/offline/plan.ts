@@ -15,7 +15,7 @@ import {
   planOf,
 } from '../../engine/plan/plan.ts';
 import { guessingScopes } from '../../engine/render/namespace.ts';
-import { renderTexts } from '../../engine/render/render.ts';
+import { renderTexts, rulesOf } from '../../engine/render/render.ts';
 import { type Gate, gateOf } from '../../engine/waves/gate.ts';
 import type { PlanInput } from './input.ts';
 import { idleDeleteHooks } from '../../engine/hooks/idleHooks.ts';
@@ -94,7 +94,9 @@ export function renderOffline(
     mutations: release?.spec.mutations ?? [],
     allowEmpty,
     variables: variablesOf(release),
-    compatibility: release?.spec.content?.compatibility,
+    ...rulesOf(release?.spec.content),
+    // Their values are not known offline.
+    ...(release?.spec.content?.variablesFrom !== undefined && { undefinedVariables: 'Empty' }),
   });
   return { objects, warnings, notes: notes(guessed, objects, targetNamespace) };
 }

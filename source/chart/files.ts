@@ -4,7 +4,7 @@ import type { Content } from '../../api/release.ts';
 import { problem } from '../../engine/objects/errors.ts';
 import { chartFolder, textOf } from '../../engine/render/chart.ts';
 import { partOfChart } from '../../engine/render/templates.ts';
-import { isArchive, safePath, type SourceFile } from '../../engine/source/files.ts';
+import { isArchive, type SourceFile } from '../../engine/source/files.ts';
 import type { ChartInput } from '../programs/helm.ts';
 import { filesOf } from '../read/unpack.ts';
 import { isDeepStrictEqual } from 'node:util';
@@ -19,6 +19,11 @@ import { sourceRoom } from '../read/archive.ts';
 import { NONE_IS_READ, type SourceTree, treeOf } from '../read/tree.ts';
 import type { Decryption } from '../sops/decryption.ts';
 import { filesOfChart, refuseUnreadData, withoutIgnored, withoutIgnoring } from './whole.ts';
+import { canonicalJson } from '../../engine/objects/canonical.ts';
+import { helmOverridesIn } from '../../engine/render/argoSettings.ts';
+import { merged } from '../../engine/render/helmRecord.ts';
+import { ignoredInSource } from '../read/ignored.ts';
+import { type ValuesFiles, valuesFilesIn } from './values.ts';
 import { relativePath } from '../../engine/source/paths.ts';
 import { manifestText, utf16Of } from '../../engine/source/encoding.ts';
 import { refuseEncryptedValues } from '../../engine/render/ciphertext.ts';
@@ -29,7 +34,10 @@ export interface ChartWork {
   program: string;
   /** `content.path` */
   path: string;
-  valuesFiles: NonNullable<NonNullable<Content['helm']>['valuesFiles']>;
+  valuesFiles: ValuesFiles;
+  replaceDefaults?: boolean | undefined;
+  overrideFiles?: Content['overrideFiles'];
+  sourceIgnore?: Content['sourceIgnore'];
   /** `content.remotes`, for advice. */
   remotes?: readonly { url: string }[] | undefined;
   /** The source is a repository, and so no packaged chart. */
@@ -54,10 +62,10 @@ export async function chartIn(
   work: ChartWork,
   decryption: Decryption,
 ): Promise<Chart> {
-  const { program, path, valuesFiles, remotes = [], input } = work;
+  const { program, path, remotes = [] } = work;
   const { values: elsewhere, dependencies = [] } = source;
   const tree = await treeOf(source);
-  const own = await ownFiles(tree, path, work.isOfGit === true);
+  const own = await ownFiles(tree, path, work);
   const { folder, missing } = own;
   let { files, withIgnored } = own;
   for (const wanted of missing) {
@@ -71,12 +79,21 @@ export async function chartIn(
     files = withSubchart(files, posix.join(folder, 'charts'), used);
     withIgnored = withSubchart(withIgnored, posix.join(folder, 'charts'), found);
   }
+  const { valuesFiles, input } = overridden(work, own);
   const values: string[] = [];
-  const read = await valuesIn(elsewhere === undefined ? tree : await treeOf(elsewhere), valuesFiles);
+  const read = await valuesFilesIn(elsewhere === undefined ? tree : await treeOf(elsewhere), valuesFiles);
   for (const file of read) values.push(valuesText(await decryption.of(file)));
   const valueNames = [...read.map((file) => file.path), ...input.valueNames];
   for (const [index, text] of [...values, ...input.values].entries())
     refuseEncryptedValues(valueNames[index] ?? '', text);
+  if (work.replaceDefaults === true && read.length > 0) {
+    const defaults = {
+      path: posix.join(folder, 'values.yaml'),
+      content: canonicalJson(merged(values.splice(0))),
+    };
+    files = withIgnored = [...files.filter((file) => file.path !== defaults.path), defaults];
+    valueNames.splice(0, read.length);
+  }
   const isAll = files.length === withIgnored.length;
   files = await withSubcharts(files, folder);
   withIgnored = isAll ? files : await withSubcharts(withIgnored, folder);
@@ -91,6 +108,31 @@ export async function chartIn(
   };
 }
 
+/** The values after `content.overrideFiles`. */
+function overridden(
+  { overrideFiles = [], valuesFiles, input }: ChartWork,
+  { folder, withIgnored }: Pick<Chart, 'folder' | 'withIgnored'>,
+): Pick<ChartWork, 'valuesFiles' | 'input'> {
+  const files = overrideFiles.flatMap((name) =>
+    withIgnored.filter(({ path }) => path === posix.join(folder, name)),
+  );
+  const texts = files.map((file) => ({ path: file.path, text: textOf(file) }));
+  const { values, assignments, ...found } = helmOverridesIn(texts, folder);
+  const valueNames = [
+    ...input.valueNames.slice(0, input.values.length),
+    ...values.map(() => 'spec.content.overrideFiles'),
+  ];
+  return {
+    valuesFiles: found.valuesFiles ?? valuesFiles,
+    input: {
+      ...input,
+      values: [...input.values, ...values],
+      valueNames,
+      ...(assignments && { assignments }),
+    },
+  };
+}
+
 /** The byte order mark of UTF-8 stays, since the text is part of the input digest. */
 function valuesText(file: SourceFile): string {
   const { content } = file;
@@ -99,13 +141,13 @@ function valuesText(file: SourceFile): string {
 
 /** The charts that the one at a path of the source depends on and lacks. @throws RenderError, SourceError */
 export async function missingIn(source: Files, path: string): Promise<Dependency[]> {
-  return (await ownFiles(await treeOf(source), path, false)).missing;
+  return (await ownFiles(await treeOf(source), path, {})).missing;
 }
 
 async function ownFiles(
   tree: SourceTree,
   path: string,
-  isOfGit: boolean,
+  { isOfGit = false, sourceIgnore }: Pick<ChartWork, 'isOfGit' | 'sourceIgnore'>,
 ): Promise<Pick<Chart, 'folder' | 'files' | 'withIgnored'> & { missing: Dependency[] }> {
   // The error of a gap says more than that there is no chart.
   tree.kindOf(posix.join(path, 'Chart.yaml'));
@@ -113,7 +155,8 @@ async function ownFiles(
     tree.below('.', NONE_IS_READ).filter((one) => one.endsWith('Chart.yaml')),
     path,
   );
-  const all = await filesOfChart(tree, folder);
+  const { isIgnored } = await ignoredInSource(tree, folder, sourceIgnore);
+  const all = (await filesOfChart(tree, folder)).filter((file) => !isIgnored(file.path));
   // `helm package` puts a chart into one folder.
   const isPackaged = !isOfGit && folder !== '.' && !folder.includes('/');
   const used = withoutIgnored(all, folder, isPackaged);
@@ -147,22 +190,6 @@ function withSubchart(
     content,
   }));
   return [...files, ...moved];
-}
-
-async function valuesIn(tree: SourceTree, files: ChartWork['valuesFiles']): Promise<SourceFile[]> {
-  const paths = files.map(({ path, optional }) => {
-    const where = `spec.content.helm.valuesFiles ${JSON.stringify(path)}`;
-    const wanted = safePath(path);
-    if (wanted === undefined)
-      throw problem(where, 'it is outside of the source', 'use a path relative to its root, without ".."');
-    if (optional === true || tree.kindOf(wanted) === 'file') return wanted;
-    throw problem(
-      where,
-      'it is not in the source',
-      'use a path relative to its root, or mark the entry as optional',
-    );
-  });
-  return await tree.read(paths);
 }
 
 /** Charts that are in other charts, and so on. */

@@ -1,7 +1,10 @@
 import { randomUUID } from 'node:crypto';
+import { posix } from 'node:path';
+import { valueAt } from '../../engine/objects/pointer.ts';
+import { textOf } from '../../engine/render/chart.ts';
 import { type PackedRender, packRender } from '../../api/storedRender.ts';
 import type { KubeObject } from '../../api/object.ts';
-import { type HelmRecord, isRecorded, readRecord } from '../../engine/render/helmRecord.ts';
+import { type HelmRecord, isRecorded, readRecord, type Recorded } from '../../engine/render/helmRecord.ts';
 import { Takeover } from '../../engine/render/takeover.ts';
 import { type Lookup, mayLookUp, type Question } from '../../engine/render/lookups.ts';
 import type { ChartParts, Files } from '../../engine/source/fetched.ts';
@@ -111,15 +114,16 @@ async function templated(
   decryption: Decryption,
   signal: AbortSignal,
 ): Promise<Templated> {
-  const chart = await chartIn(step.source, step.work, decryption);
+  const own = await chartIn(step.source, step.work, decryption);
+  const recorded = step.record && readRecord(step.record.data);
+  const chart = withVersionOf(recorded, own);
   const outcome = await template(chart, step, signal);
   if ('question' in outcome) return outcome;
   const isPlain = await isRepeatable(chart, step, { ...outcome, signal });
   const made = (texts: readonly TextFile[], notes: string[]): Templated =>
-    isPlain && texts === outcome.texts
+    isPlain && texts === outcome.texts && chart === own
       ? { output: packed(texts, []), isRepeatable: true, notes }
       : { output: packed(texts, [...step.secrets, ...decryption.secrets]), isRepeatable: false, notes };
-  const recorded = step.record && readRecord(step.record.data);
   if (recorded === undefined) return made(outcome.texts, []);
   const again = isPlain ? outcome : await templateAgain(chart, step, signal);
   if ('question' in again) return again;
@@ -128,6 +132,22 @@ async function templated(
   if (step.running === undefined && withRandomValues.length > 0) return { withRandomValues };
   const { texts, notes } = takeover.keep(recorded, step.running ?? [], likeHelm(step, chart) === true);
   return made(texts, notes);
+}
+
+/** Flux appends a digest to the version of a chart. Labels of pods have it, so without it the takeover would restart them. */
+function withVersionOf(recorded: Recorded | undefined, chart: Chart): Chart {
+  const [, bare, build] =
+    /^([^+]+)\+([\w.-]+)$/.exec(String(valueAt(recorded, '/chart/metadata/version'))) ?? [];
+  const file = chart.files.find(({ path }) => path === posix.join(chart.folder, 'Chart.yaml'));
+  if (file === undefined || build === undefined) return chart;
+  const content = textOf(file).replace(/^version: *["']?([^\s"'+]+)\S*/m, (line, version: string) =>
+    version.replace(/^v/, '') === bare?.replace(/^v/, '') && !line.includes(`+${build}`)
+      ? `version: ${bare}+${build}`
+      : line,
+  );
+  return content === textOf(file)
+    ? chart
+    : { ...chart, files: chart.files.map((one) => (one === file ? { ...file, content } : one)) };
 }
 
 function likeHelm({ record }: Step, { files, folder, input }: Chart): boolean | undefined {

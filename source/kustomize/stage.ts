@@ -22,6 +22,8 @@ import { safePath, type SourceFile } from '../../engine/source/files.ts';
 import { baseText, isSameBase, type RemoteBase, remoteBaseOf } from '../../engine/source/remoteBase.ts';
 import { isSelected, maySelect } from '../../engine/source/selection.ts';
 import { NONE_IS_READ, type SourceTree, treeOf } from '../read/tree.ts';
+import { overriddenKustomize } from '../../engine/render/argoSettings.ts';
+import { ignoredInSource } from '../read/ignored.ts';
 import { refuseUrls } from './plugins.ts';
 import { unfetched } from './unfetched.ts';
 import { relativePath, withFoldersAbove } from '../../engine/source/paths.ts';
@@ -185,9 +187,9 @@ export class Stage {
   ): Promise<{ file: SourceFile; kustomization: Kustomization; isChanged: boolean } | undefined> {
     const { content, prepare } = this.#input;
     const [read] = await origin.tree.read(KUSTOMIZATION_NAMES.map((name) => posix.join(folder, name)));
-    const settings = isTop ? content.kustomize : undefined;
+    const settings = isTop ? await this.#settingsFor(folder) : undefined;
     if (read === undefined) {
-      const resources = isTop ? this.#resourcesIn(folder) : [];
+      const resources = isTop ? await this.#resourcesIn(folder) : [];
       const file = { path: posix.join(folder, KUSTOMIZATION_NAMES[0]), content: '' };
       if (resources.length > 0)
         return { file, kustomization: withSettings({ resources }, settings), isChanged: true };
@@ -219,10 +221,33 @@ export class Stage {
     }
   }
 
-  #resourcesIn(folder: string): string[] {
+  /** `content.kustomize`, as it applies to this source. */
+  async #settingsFor(folder: string): Promise<Content['kustomize']> {
+    const { tree } = this.#own;
+    const { kustomize, overrideFiles = [] } = this.#input.content;
+    const files = await tree.read(overrideFiles.map((name) => posix.join(folder, name)));
+    for (const { path } of files) this.ownPaths.add(path);
+    try {
+      const settings = overriddenKustomize(
+        kustomize,
+        files.map((file) => ({ path: file.path, text: textOf(file) })),
+      );
+      if (settings?.ignoreMissingComponents !== true) return settings;
+      const exists = (path: string): boolean => tree.kindOf(posix.join(folder, path, '.')) !== undefined;
+      return { ...settings, components: settings.components?.filter(exists) ?? [] };
+    } catch (error) {
+      this.problems.absorb(error);
+      return kustomize;
+    }
+  }
+
+  async #resourcesIn(folder: string): Promise<string[]> {
     const { tree } = this.#own;
     const { content } = this.#input;
-    const paths = tree.below(folder, NONE_IS_READ).map((path) => relativePath(folder, path));
+    const { isIgnored } = await ignoredInSource(tree, folder, content.sourceIgnore);
+    const paths = tree
+      .below(folder, NONE_IS_READ)
+      .flatMap((path) => (isIgnored(path) ? [] : relativePath(folder, path)));
     if (paths.includes('Chart.yaml')) return [];
     const resources = resourcesAmong(paths, (path) => isSelected(content, path));
     // In a folder with its own kustomization, only what that names is read.
@@ -230,7 +255,11 @@ export class Stage {
     tree.below(folder, (gap) => {
       const path = relativePath(folder, gap.path);
       const isSkipped = /(?:^|\/)\./.test(path) || withFoldersAbove(path).some((above) => built.has(above));
-      return !isSkipped && maySelect(content, { ...gap, path });
+      return (
+        !isSkipped &&
+        !isIgnored(gap.mayBeFolder ? `${gap.path}/` : gap.path) &&
+        maySelect(content, { ...gap, path })
+      );
     });
     return resources;
   }

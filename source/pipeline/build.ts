@@ -11,12 +11,13 @@ import { contentTypeOf } from '../../engine/source/contentType.ts';
 import type { Occasion } from '../../engine/objects/kubeObject.ts';
 import { wantsDeleteHooks } from '../../engine/hooks/hook.ts';
 import { buildDiscreetly } from '../chart/discreet.ts';
+import type { PostRenderers } from '../kustomize/postRender.ts';
 import type { FetchedValues } from '../read/read.ts';
 
 /** How manifests are made of the files of a source, as plain data that can be sent to another process. See manifestsOf. */
 export type Recipe =
   | { kustomize: { program: string; content: Content } }
-  | { output: PackedRender; occasion: Occasion };
+  | { output: PackedRender; occasion: Occasion; after?: { program: string; renderers: PostRenderers } };
 
 export interface Built {
   /** Undefined for plain YAML. */
@@ -64,13 +65,20 @@ export async function build(
     program: await installed(type),
     path,
     valuesFiles: helm.valuesFiles ?? [],
+    ...{
+      replaceDefaults: helm.replaceDefaults,
+      overrideFiles: content.overrideFiles,
+      sourceIgnore: content.sourceIgnore,
+    },
     remotes: content.remotes,
     isOfGit: spec.source.git !== undefined || spec.source.flux?.kind === 'GitRepository',
     input,
   };
   const chart = await buildDiscreetly({ metadata, status }, { source, work, values }, context);
   const occasion = { ...chart.render, ...(wantsDeleteHooks(spec) && { deleteHooks: true }) };
-  return { recipe: { output: chart.output, occasion }, chart };
+  const { postRenderers: renderers = [] } = helm;
+  const after = renderers.length > 0 && { after: { program: await installed('kustomize'), renderers } };
+  return { recipe: { output: chart.output, occasion, ...after }, chart };
 }
 
 async function installed(name: ProgramName): Promise<string> {

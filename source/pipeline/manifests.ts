@@ -25,7 +25,12 @@ export async function manifestsOf(
   signal: AbortSignal,
 ): Promise<TextFile[]> {
   if ('output' in recipe) {
-    const texts = JSON.parse((await unpackRender(recipe.output)).text) as TextFile[];
+    let texts = JSON.parse((await unpackRender(recipe.output)).text) as TextFile[];
+    if (recipe.after !== undefined) {
+      const { postRendered } = await import('../kustomize/postRender.ts');
+      const { program, renderers } = recipe.after;
+      texts = await postRendered(texts, renderers, { program, decryption, prepare: (file) => file, signal });
+    }
     return texts.map((text) => ({ ...text, occasion: recipe.occasion }));
   }
   const { program, content } = recipe.kustomize;

@@ -3,6 +3,7 @@ import { problem, RenderError } from '../../engine/objects/errors.ts';
 import { safePath, type SourceFile, YAML_FILE } from '../../engine/source/files.ts';
 import { relativePath } from '../../engine/source/paths.ts';
 import { isSelected, maySelect } from '../../engine/source/selection.ts';
+import { ignoredInSource } from './ignored.ts';
 import { NONE_IS_READ, type SourceTree } from './tree.ts';
 import { isMap } from '../../engine/objects/value.ts';
 import { parseYaml } from '../../engine/render/yaml.ts';
@@ -23,7 +24,8 @@ export async function plainFilesIn(tree: SourceTree, content: Content): Promise<
       : tree.kindOf(folder) === 'file'
         ? [folder]
         : tree.below(folder, (gap) => maySelect(content, { ...gap, path: inFolder(gap.path) }));
-  const manifests = found.filter((path) => YAML_FILE.test(path));
+  const { isIgnored } = await ignoredInSource(tree, folder ?? '.', content.sourceIgnore);
+  const manifests = found.filter((path) => YAML_FILE.test(path) && !isIgnored(path));
   const wanted = manifests.filter((path) => isSelected(content, inFolder(path)));
   if (wanted.length === 0 && manifests.length > 0)
     throw problem(

@@ -5,7 +5,7 @@ import { findLive } from '../../kube/find.ts';
 import { SECRETS } from '../../kube/resource.ts';
 import type { SourceSecret } from '../remote/credentials.ts';
 import { unreadable } from './unreadable.ts';
-import { parseGitUrl } from '../../engine/source/gitUrl.ts';
+import { hasCredentials, parseGitUrl } from '../../engine/source/gitUrl.ts';
 
 /** The credentials of a source outside of the cluster. @throws SourceError if its Secret does not exist, or its URL has any */
 export async function secretOf(
@@ -16,16 +16,12 @@ export async function secretOf(
   return secretRef && (await readSecret(client, namespace, secretRef.name));
 }
 
-/**
- * Everyone who can read the Release, its events or the log would see them. A user name alone may be a token, unless it is for ssh or
- * also in the path, as in the clone URLs of Azure DevOps.
- */
+/** Everyone who can read the Release, its events or the log would see them. */
 function refuseCredentials(address: string): void {
   const url = parseGitUrl(address);
   if (url === null) throw new SourceError('the url in spec.source is not a valid URL: correct it');
-  const { protocol, username, password, host, pathname } = url;
-  const isPublic = username === '' || protocol === 'ssh:' || pathname.split('/').includes(username);
-  if (password === '' && isPublic) return;
+  if (!hasCredentials(address)) return;
+  const { protocol, host, pathname } = url;
   throw new SourceError(
     `the url in spec.source contains credentials: set it to ${protocol}//${host}${pathname}, move them to a Secret, and name it in secretRef`,
   );

@@ -108,7 +108,8 @@ function treeWith(
 async function largeTree({ files, archives }: Files): Promise<SourceTree> {
   const room = sourceRoom();
   const listings: Listing[] = [];
-  const isFirst = (path: string): boolean => isKustomizationFile(path) || /(?:^|\/)\.gitmodules$/.test(path);
+  const isFirst = (path: string): boolean =>
+    isKustomizationFile(path) || /(?:^|\/)\.(?:gitmodules|sourceignore|argocd-source.*)$/.test(path);
   for (const archive of archives) listings.push(await listingOf(archive, isFirst, sourceRoom()));
   const known = new Map(
     [...files, ...listings.flatMap((one) => one.files)].map((file) => [file.path, file.content]),

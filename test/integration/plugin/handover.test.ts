@@ -1,5 +1,5 @@
 import { execFile } from 'node:child_process';
-import { writeFile } from 'node:fs/promises';
+import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -64,7 +64,7 @@ async function identities(): Promise<string> {
 }
 
 /** Runs the commands that `import` prints. */
-async function handOver(input: string): Promise<void> {
+async function handOver(input: string, isVerified = true): Promise<void> {
   await kubectl('wait', '--for=condition=Available', 'deployments', '--all');
   const [before, folder] = [await identities(), await testFolder()];
   const text = await shell(input, folder);
@@ -73,7 +73,10 @@ async function handOver(input: string): Promise<void> {
     join(folder, 'releases.yaml'),
     text.replace(/^ {4}git:$/m, '$&\n      secretRef: {name: git}'),
   );
-  const steps = [...text.matchAll(/^# {6}(\S.*)/gm)].map(([, step = '']) => step);
+  const [first, ...steps] = [...text.matchAll(/^# {6}(\S.*)/gm)].map(([, step = '']) => step);
+  expect(first).toMatch(/^kubectl convoy import .* --verify$/);
+  if (isVerified)
+    expect(await shell(`${input} --verify`, folder)).toContain('# note: on the cluster: verified');
   for (const step of steps) await shell(step.includes(' diff ') ? `${step} || [ $? = 1 ]` : step, folder);
   await releases.ready('Applied', 'shop');
   for (const line of before.split('\n')) expect(await identities()).toContain(line);
@@ -110,7 +113,10 @@ test('An Application of Argo CD is handed over by the printed steps', async () =
       },
     }),
   );
-  await handOver(`kubectl get applications -n ${releases.namespace} -o yaml | kubectl convoy import -f -`);
+  await handOver(
+    `kubectl get applications -n ${releases.namespace} -o yaml | kubectl convoy import -f -`,
+    false,
+  );
 });
 
 test('A Kustomization of Flux is handed over by the printed steps', LONG_ONLY, async () => {
@@ -128,6 +134,7 @@ test('A Kustomization of Flux is handed over by the printed steps', LONG_ONLY, a
   );
   await handOver(
     `kubectl get kustomizations -n ${releases.namespace} -o yaml | kubectl convoy import -f - --repo ${url}`,
+    false,
   );
 });
 
@@ -169,7 +176,52 @@ test(
     );
     await handOver(
       `kubectl get helmreleases -n ${releases.namespace} -o yaml | kubectl convoy import -f - --repo ${url}`,
+      false,
     );
     expect(await kubectl('get', 'secrets', '-l', 'owner=helm', '-o', 'name')).toBe('');
   },
 );
+
+/** A HelmRelease with a password in its values, for which Flux has appended a digest to the version of the chart. */
+async function installedByFlux(): Promise<string> {
+  const server = await FileServer.start();
+  const web = sourceOf(deploymentIn({ wave: 0 }, 'web')).replace(
+    '"containers"',
+    '"hostname":"{{ .Chart.Version | sha1sum }}","containers"',
+  );
+  const login =
+    'apiVersion: v1\nkind: Secret\nmetadata: {name: login}\nstringData: {a: {{ .Values.db.password | quote }}, b: {{ .Values.db.user }}}';
+  const folder = await testFolder();
+  await shell('mkdir -p shop/templates', folder);
+  await writeFile(join(folder, 'shop/Chart.yaml'), 'apiVersion: v2\nname: shop\nversion: 1.0.0\n');
+  await writeFile(join(folder, 'shop/templates/all.yaml'), documents(web, login));
+  const values = { db: { user: 'shop', password: 'canary "1"' } };
+  await writeFile(join(folder, 'values.yaml'), stringify(values));
+  await shell('helm package shop && helm package shop --version 1.0.0+0a1b2c', folder);
+  await shell(`helm install shop shop-1.0.0+0a1b2c.tgz -f values.yaml -n ${releases.namespace}`, folder);
+  server.files.set('/shop.tgz', await readFile(join(folder, 'shop-1.0.0.tgz')));
+  server.files.set(
+    '/index.yaml',
+    stringify({ entries: { shop: [{ name: 'shop', version: '1.0.0', urls: ['shop.tgz'] }] } }),
+  );
+  const spec = { chart: 'shop', version: '1.0.0', sourceRef: { kind: 'HelmRepository', name: 'shop' } };
+  await apply(
+    stringify({
+      apiVersion: 'helm.toolkit.fluxcd.io/v2',
+      kind: 'HelmRelease',
+      metadata: { name: 'shop' },
+      spec: { chart: { spec }, values },
+    }),
+  );
+  return `kubectl get helmreleases -n ${releases.namespace} -o yaml | kubectl convoy import -f - --repo ${server.url}`;
+}
+
+test('--verify names what a handover would change, and one that it calls ready changes nothing', async () => {
+  const input = await installedByFlux();
+  const other = input.replace(' | ', " | sed 's/user: shop/user: other/' | ");
+  const said = await shell(`${other} --verify 2>&1 || echo "exit $?"`, await testFolder());
+  expect(said).toMatch(/needs an edit: on the cluster: Secret login in \S+ would change: \/data\/b\n/);
+  expect(said).toContain('1 Release: 0 ready, 1 to edit; 0 not imported\nexit 1');
+  expect(said).not.toContain('canary');
+  await handOver(input);
+});

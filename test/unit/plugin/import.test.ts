@@ -1,46 +1,289 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { expect, test } from 'vitest';
-import { objectsIn } from '../../../plugin/import/input.ts';
-import { followed } from '../../../plugin/import/follow.ts';
+import { Readable } from 'node:stream';
+import { beforeAll, expect, test } from 'vitest';
+import { parseAllDocuments, stringify } from 'yaml';
+import type { KubeObject } from '../../../api/object.ts';
+import type { Release } from '../../../api/release.ts';
+import { processIo } from '../../../plugin/cli/io.ts';
+import { run } from '../../../plugin/run.ts';
+import { ensurePrograms } from '../../../tools/programs/go.ts';
 import { testFolder } from '../../sources/standIn.ts';
 
-const CLUSTER = `apiVersion: kustomize.toolkit.fluxcd.io/v1
-kind: Kustomization
-metadata: {name: apps, namespace: flux-system}
-spec: {path: ./apps, targetNamespace: shop, sourceRef: {kind: GitRepository, name: flux-system}, POST_BUILD}`;
-const CHART = `apiVersion: helm.toolkit.fluxcd.io/v2
-kind: HelmRelease
-metadata: {name: web}
-spec:
-  values:
-    host: \${HOST}
-    key: a-\${KEY}`;
+beforeAll(async () => {
+  const programs = await ensurePrograms('render', (line) => console.log(line));
+  process.env['PATH'] = `${programs}:${process.env['PATH'] ?? ''}`;
+});
 
-test.each([
-  ['its own', 'postBuild: {substitute: {HOST: own}}', {}, { host: 'own', key: 'a-' }],
-  ['those of --variables', '', { HOST: 'given' }, { host: 'given', key: 'a-${KEY}' }],
-  [
-    'none of a Secret',
-    'postBuild: {substituteFrom: [{kind: Secret, name: a}]}',
-    {},
-    { host: '${HOST}', key: 'a-${KEY}' },
-  ],
-])(
-  'import follows a Kustomization into its folder, with variables: %s',
-  async (_, postBuild, given, values) => {
-    const root = await testFolder();
-    const file = { path: join(root, 'clusters/a/apps.yaml'), text: CLUSTER.replace('POST_BUILD', postBuild) };
-    for (const { path, text } of [file, { path: join(root, 'apps/web.yaml'), text: CHART }]) {
-      await mkdir(dirname(path), { recursive: true });
-      await writeFile(path, text);
+async function convoy(...args: string[]) {
+  const said = { stdout: '', stderr: '' };
+  const sink = (name: keyof typeof said) => ({
+    isTTY: false,
+    columns: undefined,
+    rows: undefined,
+    write: (text: string) => void (said[name] += text),
+  });
+  const code = await run(args, {
+    ...processIo(),
+    stdin: Readable.from([]),
+    stdout: sink('stdout'),
+    stderr: sink('stderr'),
+  });
+  const objects = parseAllDocuments(said.stdout).flatMap((one) => (one.toJS() as KubeObject | null) ?? []);
+  return { ...said, code, objects };
+}
+
+const flux = (group: string, kind: string, name: string, spec: string) =>
+  `---\napiVersion: ${group}.toolkit.fluxcd.io/v1\nkind: ${kind}\nmetadata: {name: ${name}, namespace: flux-system}\nspec: {${spec}}\n`;
+const REPO = 'sourceRef: {kind: GitRepository, name: flux-system}';
+const ks = (name: string, more = '') =>
+  flux('kustomize', 'Kustomization', name, `path: ./${name}, ${REPO}, ${more}`);
+const hr = (name: string, more = '', chart = '') =>
+  flux('helm', 'HelmRelease', name, `chart: {spec: {chart: chart, ${REPO}, ${chart}}}, ${more}`);
+const git = (name: string, path: string) =>
+  flux('source', 'GitRepository', name, `url: "https://git.example/${path}"`);
+const map = (name: string, data = '') =>
+  `---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: ${name}, namespace: flux-system}\ndata: {${data}}\n`;
+const app = (source: string) =>
+  `apiVersion: argoproj.io/v1alpha1\nkind: Application\nmetadata: {name: web, namespace: argocd}\nspec: {source: {repoURL: "https://git.example/team/repo", ${source}}}`;
+const pod = (image: string) =>
+  `{apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {containers: [{name: web, image: "${image}"}, {name: proxy, image: proxy}]}}`;
+const CHART = {
+  'chart/Chart.yaml': '{apiVersion: v2, name: chart, version: 1.0.0}',
+  'chart/values.yaml': '{a: default, b: default}',
+  'chart/templates/all.yaml': map('web', 'values: {{ toJson .Values | quote }}'),
+};
+
+/** Imports the folder `cluster` of a checkout with these files. */
+async function imported(files: Record<string, string>, ...flags: string[]) {
+  const root = await testFolder();
+  const put = async (more: Record<string, string>) => {
+    for (const [path, text] of Object.entries(more)) {
+      await mkdir(dirname(join(root, path)), { recursive: true });
+      await writeFile(join(root, path), text);
     }
-    const warn = (text: string) => expect.fail(text);
-    const written = objectsIn([file], warn).map((object) => ({ object, file: file.path }));
-    const all = await followed({ folder: dirname(file.path), written, given, warn });
-    expect(all.map(({ object }) => object)).toMatchObject([
-      { kind: 'Kustomization' },
-      { metadata: { name: 'web', namespace: 'shop' }, spec: { values } },
-    ]);
+  };
+  await put({ 'cluster/source.yaml': git('flux-system', 'team/repo'), '.git/config': '', ...files });
+  const result = await convoy(
+    'import',
+    '-f',
+    join(root, 'cluster'),
+    ...flags.map((flag) => flag.replace('ROOT', root)),
+  );
+  const releases = new Map((result.objects as Release[]).map((one) => [one.metadata.name, one]));
+  const render = async (name: string) => {
+    await put({ 'release.yaml': stringify(releases.get(name)) });
+    return await convoy('render', '-f', join(root, 'release.yaml'), '-f', root);
+  };
+  const valuesOf = async (name: string): Promise<unknown> =>
+    JSON.parse(((await render(name)).objects[0]?.['data'] as { values: string }).values);
+  const awaitedBy = (name: string) => releases.get(name)?.spec.syncPolicy?.dependsOn?.map((one) => one.name);
+  return {
+    ...result,
+    releases,
+    put,
+    render,
+    valuesOf,
+    awaitedBy,
+    summary: result.stderr.trim().split('\n').at(-1),
+  };
+}
+
+const WITH_HOST = { 'apps/web.yaml': hr('web', 'values: {host: "a${HOST}"}') };
+
+test.for([
+  ['its own', 'postBuild: {substitute: {HOST: -own}}', [], 'a-own', 0],
+  ['those of --variables', '', ['--variables', 'ROOT/given.yaml'], 'a-given', 0],
+  [
+    'those of a ConfigMap that is found later',
+    'postBuild: {substituteFrom: [{kind: ConfigMap, name: later}]}',
+    [],
+    'a-later',
+    0,
+  ],
+  ['none of a Secret', 'postBuild: {substituteFrom: [{kind: Secret, name: a}]}', [], 'a${HOST}', 1],
+  [
+    'none that is encrypted',
+    'postBuild: {substituteFrom: [{kind: ConfigMap, name: sealed}]}',
+    [],
+    'a${HOST}',
+    1,
+  ],
+  ['none that is undefined', 'postBuild: {substitute: {OTHER: a}}', [], 'a${HOST}', 1],
+] as const)(
+  'A Kustomization is followed into its folder, with variables: %s',
+  async ([, postBuild, flags, host, edits]) => {
+    const maps = map('later', 'HOST: -later') + map('sealed', 'HOST: "ENC[AES256_GCM,data:a]"');
+    const files = {
+      'cluster/all.yaml': ks('apps', postBuild) + ks('maps'),
+      'maps/all.yaml': maps,
+      'given.yaml': map('a', 'HOST: -given'),
+    };
+    const { releases, summary } = await imported({ ...files, ...WITH_HOST }, ...flags);
+    expect(releases.get('web')?.spec.content?.helm?.values).toEqual({ host });
+    expect(summary).toContain(`${edits} to edit`);
   },
 );
+
+test('A variable without a value fails the Release, unless no variable exists at all', async () => {
+  const script = map('clean', 'run: "rm -rf /data/${OLD}"');
+  const { render, stderr } = await imported({
+    'cluster/all.yaml':
+      ks('some', 'postBuild: {substitute: {A: a}}') +
+      ks('none', 'postBuild: {substituteFrom: [{kind: ConfigMap, name: a, optional: true}]}'),
+    ...{ 'some/a.yaml': script, 'none/a.yaml': script },
+  });
+  expect(stderr).toMatch(/Kustomization some .* needs an edit: .* no value: OLD/);
+  expect((await render('some')).stderr).toContain('the variable OLD has no value');
+  expect((await render('none')).stdout).toContain('/data/${OLD}');
+});
+
+test('Charts keep the order of their Kustomizations, as far as those wait for them', async () => {
+  const checks = 'healthChecks: [{kind: HelmRelease, name: db}]';
+  const { awaitedBy } = await imported({
+    'cluster/all.yaml':
+      ks('infra', 'wait: true') + ks('data', checks) + ks('apps', 'dependsOn: [{name: infra}, {name: data}]'),
+    ...{ 'infra/all.yaml': hr('operator') + ks('nested', 'wait: true'), 'nested/all.yaml': hr('deep') },
+    ...{ 'data/all.yaml': hr('db') + hr('backup', 'dependsOn: [{name: shop}]'), 'apps/all.yaml': hr('shop') },
+  });
+  expect(awaitedBy('shop')?.sort()).toEqual(['data', 'db', 'deep', 'infra', 'nested', 'operator']);
+  expect([awaitedBy('backup'), awaitedBy('db')]).toEqual([['shop'], undefined]);
+});
+
+test('What is below a suspended Kustomization is suspended, and holds no other Release up', async () => {
+  const { releases, awaitedBy } = await imported({
+    'cluster/all.yaml': ks('idle', 'suspend: true') + hr('shop', 'dependsOn: [{name: driver}]'),
+    ...{ 'idle/all.yaml': ks('gpu'), 'gpu/all.yaml': hr('driver') },
+  });
+  expect([...releases].flatMap(([name, { spec }]) => (spec.suspend === true ? name : []))).toEqual([
+    'idle',
+    'gpu',
+    'driver',
+  ]);
+  expect(awaitedBy('shop')).toBeUndefined();
+});
+
+test('Values of a generator are found after their next change, and Flux is not applied again', async () => {
+  const { releases, put, render, awaitedBy } = await imported({
+    'cluster/all.yaml': ks('apps'),
+    'apps/web.yaml': hr('web', 'valuesFrom: [{kind: ConfigMap, name: values}]'),
+    'apps/names.yaml':
+      'nameReference: [{kind: ConfigMap, fieldSpecs: [{path: spec/valuesFrom/name, kind: HelmRelease}]}]',
+    'apps/kustomization.yaml':
+      '{namespace: flux-system, resources: [web.yaml], configurations: [names.yaml], configMapGenerator: [{name: values, files: [values.yaml]}]}',
+    'apps/values.yaml': 'a: 1',
+  });
+  expect([releases.get('web')?.spec.content?.helm?.valuesFrom, awaitedBy('web')]).toEqual([
+    [{ kind: 'ConfigMap', name: 'values' }],
+    ['apps'],
+  ]);
+  await put({ 'apps/values.yaml': 'a: 2' });
+  expect((await render('apps')).objects).toMatchObject([
+    { metadata: { name: 'values' }, data: { 'values.yaml': 'a: 2' } },
+  ]);
+});
+
+test.for([
+  [
+    'beside a remote base',
+    { 'apps/kustomization.yaml': 'resources: [web.yaml, "https://git.example/a/b//c"]' },
+    '2 Releases: 2 ready, 0 to edit; 0 not imported',
+  ],
+  [
+    'in a folder that cannot be built',
+    { 'apps/kustomization.yaml': 'resources: [web.yaml, gone.yaml]' },
+    '1 Release: 0 ready, 1 to edit; 1 not imported',
+  ],
+  [
+    'of another repository',
+    {
+      'cluster/all.yaml':
+        git('other', 'tenant/repo') +
+        ks('self') +
+        ks('apps').replace(REPO, REPO.replace('flux-system', 'other')),
+      'self/a.yaml': map('a'),
+    },
+    '2 Releases: 2 ready, 0 to edit; 0 not imported',
+  ],
+  [
+    'in a template',
+    { 'cluster/template.yaml': hr('{{ .name }}: {{') },
+    '2 Releases: 2 ready, 0 to edit; 1 not imported',
+  ],
+] as const)('A HelmRelease %s is imported or counted, and --strict fails', async ([, files, counts]) => {
+  const { summary, code } = await imported(
+    { 'cluster/all.yaml': ks('apps'), 'apps/web.yaml': hr('web'), ...files },
+    '--strict',
+  );
+  expect([summary, code]).toEqual([counts, 1]);
+});
+
+test('An application that only the status of its parent names is counted', async () => {
+  const status = 'status: {inventory: {entries: [{id: shop_web_helm.toolkit.fluxcd.io_HelmRelease}]}}\n';
+  const { stdout } = await imported({ 'cluster/all.yaml': ks('apps') + status });
+  expect(stdout).toContain('# Not imported: HelmRelease web in shop');
+});
+
+test('The files that Flux ignores are not rendered, and an image keeps what the kustomization has set', async () => {
+  const { render } = await imported({
+    'cluster/all.yaml':
+      ks('apps') +
+      ks(
+        'web',
+        'images: [{name: web, newName: mirror/web}], components: [gone], ignoreMissingComponents: true',
+      ),
+    ...{ '.sourceignore': 'old/', 'apps/live.yaml': map('live'), 'apps/old/a.yaml': map('old') },
+    ...{
+      'web/kustomization.yaml': '{resources: [pod.yaml], images: [{name: web, newTag: "2"}]}',
+      'web/pod.yaml': pod('web'),
+    },
+  });
+  expect((await render('apps')).objects.map(({ metadata }) => metadata.name)).toEqual(['live']);
+  expect((await render('web')).stdout).toContain('image: mirror/web:2');
+});
+
+test('The values files of Flux replace the defaults, and kustomize runs its post-renderers', async () => {
+  const merge =
+    '{apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {containers: [{name: web, args: [fast]}]}}';
+  const { valuesOf, render } = await imported({
+    'cluster/all.yaml': hr(
+      'web',
+      `postRenderers: [{kustomize: {patches: [{patch: '${merge}'}]}}]`,
+      'valuesFiles: [chart/prod.yaml]',
+    ),
+    ...{ ...CHART, 'chart/prod.yaml': 'a: prod', 'chart/templates/pod.yaml': pod('web') },
+  });
+  expect(await valuesOf('web')).toEqual({ a: 'prod' });
+  expect((await render('web')).objects[1]?.['spec']).toEqual({
+    containers: [
+      { name: 'web', image: 'web', args: ['fast'] },
+      { name: 'proxy', image: 'proxy' },
+    ],
+  });
+});
+
+test('An Application has its variables, patterns and parameters, and follows .argocd-source.yaml', async () => {
+  const helm =
+    'valueFiles: ["env/**/*.yaml", "$ARGOCD_APP_NAME.yaml"], parameters: [{name: c, value: "x,y"}]';
+  const { valuesOf, put, render } = await imported({
+    ...{ 'cluster/app.yaml': app(`path: chart, helm: {${helm}}`), ...CHART },
+    ...{ 'chart/env/z.yaml': 'a: first', 'chart/env/a/a.yaml': 'a: last', 'chart/web.yaml': 'b: named' },
+  });
+  expect(await valuesOf('web')).toEqual({ a: 'last', b: 'named', c: 'x,y' });
+  await put({
+    'chart/.argocd-source-web.yaml': 'helm: {parameters: [{name: tag, value: "2", forcestring: true}]}',
+  });
+  expect(await valuesOf('web')).toEqual({ a: 'last', b: 'named', tag: '2' });
+  await put({ 'chart/.argocd-source.yaml': 'helm: {releaseName: other}' });
+  expect((await render('web')).stderr).toContain('Convoy does not read helm.releaseName from this file');
+});
+
+test('An Application of Applications leaves them out, and those that are not in the input are counted', async () => {
+  const { render, summary } = await imported({
+    'cluster/app.yaml': app('path: apps, directory: {recurse: false}'),
+    ...{ 'apps/kustomization.yaml': 'resources: [child.yaml, a.yaml]', 'apps/a.yaml': map('a') },
+    'apps/child.yaml': app('path: child').replace('name: web', 'name: child'),
+  });
+  expect((await render('web')).objects.map(({ kind }) => kind)).toEqual(['ConfigMap']);
+  expect(summary).toBe('1 Release: 1 ready, 0 to edit; 1 not imported');
+});

@@ -44,7 +44,7 @@ test.each([
     ),
     {
       source: { chart: { name: 'shop', version: '1.2.3' } },
-      content: { helm: { values: { a: { b: 1, c: 'x' } } } },
+      content: { helm: { values: { a: { b: 1 } }, set: ['a.c=x'] } },
     },
   ],
   [
@@ -89,10 +89,6 @@ test.each([
   [application(`source: {${CHART}, helm: {future: [1]}}`), 'spec.source.helm.future[0]'],
   [flux('Kustomization', 'future: true'), 'spec.future'],
   [flux('HelmRelease', 'upgrade: {disableHooks: true}'), 'spec.upgrade.disableHooks'],
-  [
-    flux('HelmRelease', 'valuesFrom: [{kind: Secret, name: a, targetPath: b}]'),
-    'spec.valuesFrom[0].targetPath',
-  ],
 ])('No field is dropped without a word: %#', (text, field) => {
   expect(imported(text).flatMap(lossesOf).join('\n')).toContain(`needs an edit: ${field}: `);
 });
@@ -118,6 +114,7 @@ spec:
 test('Text of the input stays in the comments and quoted in the steps', async () => {
   const text = await importText(
     imported(flux('HelmRelease', `releaseName: "a'; id", "b\\nkind: Secret": 1`)),
+    [],
   );
   expect(parseAllDocuments(text).map((one) => one.get('kind'))).toEqual(['Release']);
   expect(text).toContain(`-l 'owner=helm,name=a'\\''; id'`);
@@ -127,6 +124,7 @@ test.each([
   [{ auth: { password: 'canary' } }, '', false],
   [{ env: [{ name: 'API_TOKEN', value: 'canary' }] }, '', false],
   [{ a: 'canary' }, `kind: Secret\ndata: {a: ${btoa('canary')}}`, false],
+  [{ a: { b: 'canary' } }, `kind: Secret\ndata: {all: ${btoa('a:\n  b: canary\n')}}`, false],
   [{ color: 'canary' }, 'kind: ConfigMap\ndata: {a: canary}', true],
 ])('Values of Helm are printed only if none is secret: %j', (config, manifest, isPrinted) => {
   expect(JSON.stringify(ofHelm(config, manifest).release).includes('canary')).toBe(isPrinted);

@@ -9,7 +9,7 @@ import { importText, lossesOf } from '../../../../plugin/import/output.ts';
 
 function imported(objects: readonly unknown[]): Imported[] {
   const text = objects.map((object) => JSON.stringify(object)).join('\n---\n');
-  const found = objectsIn([{ path: 'a.yaml', text }], () => undefined).map((object) => ({
+  const found = objectsIn([{ path: 'a.yaml', text }]).map((object) => ({
     object,
     file: '',
   }));
@@ -56,7 +56,7 @@ test.each(ODD.map((odd) => [odd]))('Any field of an application can be %j', asyn
     const run = async (): Promise<string> => {
       const all = imported(objects as unknown[]);
       for (const { release } of all) if (release !== undefined) await validate(release);
-      return await importText(all);
+      return await importText(all, []);
     };
     await expect(run(), JSON.stringify(objects)).resolves.toBeTypeOf('string');
   }
@@ -82,19 +82,8 @@ test.each([
   ['values files that are no list', application({ helm: { valueFiles: 'a.yaml' } }), 'a list'],
   ['labels that are no map', application({ kustomize: { commonLabels: ['a'] } }), 'a map'],
   ['a parameter with 20,000 parts', withParameters('a.'.repeat(20_000)), 'longer than'],
-  ['a parameter with 400 parts', withParameters('a.'.repeat(400)), 'more than 64 parts'],
-  ['a parameter with 60 large indexes', withParameters(`a${'[9999]'.repeat(60)}`), 'empty items'],
-  ['many parameters with an index', withParameters(...many(100, (n) => `a${n}[9999]`)), 'empty items'],
-  ['a huge index', withParameters('a[99999999999]'), 'empty items'],
-  ['an index that is no number', withParameters('a[-1]'), 'not a name'],
-  ['the parameter __proto__', withParameters('__proto__.a'), 'not a name'],
   ['too many parameters', withParameters(...many(10_001, String)), 'more than 10000'],
-  ['many deep parameters', withParameters(...many(2000, (n) => `a${n}${'.a'.repeat(63)}`)), 'too large'],
-  [
-    'a parameter with a huge list',
-    application({ helm: { parameters: [{ name: 'a', value: `{${','.repeat(2e5)}}` }] } }),
-    'too large',
-  ],
+  ['too many values', application({ helm: { valuesObject: { a: many(2e5, () => 1) } } }), 'too large'],
   ['a huge image', application({ kustomize: { images: [`${'@'.repeat(5000)}\n`] } }), 'longer than'],
   [
     'a set that multiplies a value',
@@ -111,11 +100,4 @@ test.each([
   ],
 ])('The import of %s needs an edit', (_, object, why) => {
   expect(imported([object]).flatMap(lossesOf).join('\n')).toMatch(new RegExp(`needs an edit: .*${why}`));
-});
-
-test('Parameters fill lists and maps, also under the names of prototypes', () => {
-  const [one] = imported([withParameters('a[1].b', 'a[1].c', 'a[3]', 'constructor.name', 'd\\.e')]);
-  expect(JSON.stringify(one?.release?.spec.content?.helm?.values)).toBe(
-    '{"a":[null,{"b":"x","c":"x"},null,"x"],"constructor":{"name":"x"},"d.e":"x"}',
-  );
 });

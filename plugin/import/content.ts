@@ -1,60 +1,62 @@
-import { join } from 'node:path';
+import { posix } from 'node:path';
+import { keyOf } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import type { Finding } from '../../engine/import/fields.ts';
-import type { Foreign, Imported, Surroundings } from '../../engine/import/imported.ts';
+import type { Imported } from '../../engine/import/imported.ts';
 import { RenderError } from '../../engine/objects/errors.ts';
 import { textOf } from '../../engine/render/chart.ts';
 import { addressOf, missingDependencies } from '../../engine/render/dependencies.ts';
-import { KUSTOMIZATION_NAMES } from '../../engine/render/kustomization.ts';
+import { helmOverridesIn } from '../../engine/render/argoSettings.ts';
+import { isOf } from '../../engine/render/otherTools.ts';
+import { toolOf } from '../../engine/import/contained.ts';
+import { overrideFilesOf } from '../../engine/import/argoSource.ts';
+import { SourceError } from '../../engine/source/fetched.ts';
 import { contentTypeOf } from '../../engine/source/contentType.ts';
 import { isEncrypted } from '../../engine/source/encrypted.ts';
-import { safePath } from '../../engine/source/files.ts';
+import type { SourceFile } from '../../engine/source/files.ts';
 import { Stage } from '../../source/kustomize/stage.ts';
 import { entryUrlFor } from '../../source/kustomize/unfetched.ts';
 import { NONE_IS_READ, type SourceTree } from '../../source/read/tree.ts';
-import { diskTree, isA } from '../offline/diskTree.ts';
-import { foldersAbove } from './input.ts';
+import { diskTree } from '../offline/diskTree.ts';
+import type { Checkouts } from './checkouts.ts';
+import { objectsIn } from './input.ts';
 import { plainFilesIn } from '../../source/read/plain.ts';
-
-/** The checkout above the file of an object, or the current folder, if that has the path. The root alone would be any folder. */
-export function checkoutWith({ file }: Foreign, path: string): string | undefined {
-  if ((safePath(path) ?? '') === '') return undefined;
-  return [...foldersAbove(file || 'stdin'), process.cwd()].find((root) => isA('folder', join(root, path)));
-}
-
-function treeWith(from: Foreign, path: string): SourceTree | undefined {
-  const root = checkoutWith(from, path);
-  return root === undefined ? undefined : diskTree(root);
-}
-
-export const typeAt: Surroundings['typeAt'] = (from, path) => {
-  const root = checkoutWith(from, path);
-  if (root === undefined) return undefined;
-  const has = (name: string): boolean => isA('file', join(root, path, name));
-  return has('Chart.yaml') ? 'helm' : KUSTOMIZATION_NAMES.some(has) ? 'kustomize' : 'yaml';
-};
 
 /** What only the content of a Release tells. */
 interface Needs {
   remotes: (string | undefined)[];
   problems: string[];
+  /** Its manifests, as they are written. */
+  files?: readonly SourceFile[];
 }
 
 /** Adds `content.remotes`, and what keeps the content from being rendered, if it is at hand. */
-export async function withContent(one: Imported): Promise<Imported> {
-  const { release } = one;
-  const { content = {} } = release?.spec ?? {};
+export async function withContent(one: Imported, checkouts: Checkouts): Promise<Imported> {
+  const { release, from } = one;
+  const { content = {}, source } = release?.spec ?? {};
   const { path = '.' } = content;
-  const tree = treeWith(one.from, path);
-  if (release === undefined || tree === undefined) return one;
-  const needs = await NEEDS[contentTypeOf(release.spec)](tree, path, release).catch((error: unknown) => ({
-    remotes: [],
-    problems: linesOf(error),
-  }));
+  const root = source?.chart === undefined ? checkouts.rootOf(from, path, source?.git?.url) : undefined;
+  if (release === undefined || root === undefined) return one;
+  const tree = diskTree(root);
+  const needs = await NEEDS[contentTypeOf(release.spec)](tree, path, release).catch(
+    (error: unknown): Needs => ({
+      remotes: [],
+      problems: linesOf(error),
+    }),
+  );
   const remotes = [...new Set(needs.remotes)].flatMap((url) => (url === undefined ? [] : { url }));
-  const findings = needs.problems.map((why): Finding => ({ field: 'its content', fate: 'edit', why }));
+  const tool = toolOf(from.object);
+  const unread = tool === 'ArgoCD' && content.overrideFiles === undefined ? overrideFilesOf(from) : [];
+  const overrides = unread.filter((name) => tree.kindOf(posix.join(path, name)) === 'file');
+  const problems = [
+    ...needs.problems,
+    ...overrides.map((name) => `${name} is not read for plain files: write its settings into the Release`),
+  ];
+  const findings = problems.map((why): Finding => ({ field: 'its content', fate: 'edit', why }));
+  const written = objectsIn((needs.files ?? []).map((file) => ({ path: file.path, text: textOf(file) })));
   return {
     ...one,
+    from: { contains: written.filter((object) => isOf(tool, object)).map(keyOf), ...from },
     release:
       remotes.length === 0
         ? release
@@ -70,10 +72,14 @@ const NEEDS: Readonly<
     const hasJsonnet = tree.below(path, NONE_IS_READ).some((file) => file.endsWith('.jsonnet'));
     if (hasJsonnet)
       return { remotes: [], problems: ['Convoy does not run Jsonnet: render it in your pipeline'] };
-    await plainFilesIn(tree, content);
-    return { remotes: [], problems: [] };
+    return { remotes: [], problems: [], files: await plainFilesIn(tree, content) };
   },
-  helm: async (tree, path) => {
+  helm: async (tree, path, { spec: { content: { overrideFiles = [] } = {} } }) => {
+    const overrides = await tree.read(overrideFiles.map((name) => posix.join(path, name)));
+    helmOverridesIn(
+      overrides.map((file) => ({ path: file.path, text: textOf(file) })),
+      path,
+    );
     const files = await tree.read(
       tree.below(path, NONE_IS_READ).filter((file) => /(?:Chart|requirements)\.(?:yaml|lock)$/.test(file)),
     );
@@ -84,7 +90,8 @@ const NEEDS: Readonly<
   },
   kustomize: async (tree, _, { spec: { content = {} } }) => {
     const stage = await Stage.of(tree, { content, bases: [], prepare: (file) => file });
-    const sealed = (await stage.files()).filter(
+    const files = await stage.files();
+    const sealed = files.filter(
       (file) => file.field !== 'configmapgenerator' && file.field !== '' && isEncrypted(file.content),
     );
     const locked = sealed.find(
@@ -96,6 +103,7 @@ const NEEDS: Readonly<
         : ', but not for an age key: add one with sops rotate --add-age';
     const problems = problemsOf(stage).filter((text) => !text.includes('spec.content.remotes'));
     return {
+      files: files.filter(({ field }) => field === 'resources'),
       remotes: stage.missing.map(entryUrlFor),
       problems: [...problems, ...(locked ? [`${locked.label} is encrypted with SOPS${remedy}`] : [])],
     };
@@ -112,6 +120,7 @@ function problemsOf({ problems }: Stage): string[] {
 }
 
 function linesOf(error: unknown): string[] {
+  if (error instanceof SourceError) return [error.message];
   if (!(error instanceof RenderError)) throw error;
   return error.problems.map(({ where, what, remedy }) => `${where}: ${what}: ${remedy}`);
 }

@@ -1,0 +1,125 @@
+import type { Release } from '../../api/release.ts';
+import { firstLines } from '../../api/text.ts';
+import { isMap } from '../objects/value.ts';
+import { parseParts } from '../render/yaml.ts';
+import { CIPHERTEXT } from '../source/encrypted.ts';
+import { hasCredentials } from '../source/gitUrl.ts';
+import { publicUrl } from '../source/urlSecrets.ts';
+import type { Finding } from './fields.ts';
+import type { Imported, Path } from './imported.ts';
+
+// The output of `import` is meant for Git, so it has no password, token or ciphertext (docs/import.md, "Secret values").
+
+const HIDDEN = 'HIDDEN';
+const PASSWORD_KEY =
+  /(?:passw(?:or)?d|passphrase|[_-]pass|pwd|token|(?:api|access|secret|private|license|encryption|master|signing|auth|app)[_-]?key|(?:client|app|jwt|cookie|session|shared|webhook)[_-]?secret|dsn|connection[_-]?string)$/i;
+/** These keys have a password or the name of a Secret. */
+const AMBIGUOUS_KEY = /(?:secret|credentials?)$/i;
+const NAMING_KEY = /^(?:existing|automount|use|create|enable)|(?:Secret|Password|Token)Key$/;
+const SECRET_TEXT =
+  /:\/\/[^/\s:@]*:[^/\s@${]+@|PRIVATE KEY-----|\b(?:gh[pousr]_|github_pat_|glpat-|xox[abp]-|AKIA|AGE-SECRET-KEY-)[\w-]{12}|hooks\.slack\.com\/services\/\w|\/api\/webhooks\/\d+\/\w/;
+/** A template, a variable or a file stands for the value. */
+const REFERENCE = /\{\{|\$[{(]|^\$\w+$|^\/[\w./-]+$|^(?:true|false|null)$/i;
+
+export function looksSecret(text: string): boolean {
+  return SECRET_TEXT.test(text);
+}
+
+function isSecret(key: string, value: unknown, showsSecrets: boolean): boolean {
+  const text = typeof value === 'string' || typeof value === 'number' ? String(value) : '';
+  if (text.includes(CIPHERTEXT)) return true;
+  if (showsSecrets || text === '') return false;
+  if (looksSecret(text)) return true;
+  if (REFERENCE.test(text) || NAMING_KEY.test(key)) return false;
+  return PASSWORD_KEY.test(key) || (AMBIGUOUS_KEY.test(key) && !/^[a-z][a-z\d.-]*$/.test(text));
+}
+
+/** The places of the secret values below one. @param key what the value is called */
+export function secretsIn(value: unknown, showsSecrets: boolean, key = ''): Path[] {
+  if (Array.isArray(value))
+    return value.flatMap((item, index) => secretsIn(item, showsSecrets, key).map((path) => [index, ...path]));
+  if (!isMap(value)) return isSecret(key, value, showsSecrets) ? [[]] : [];
+  // As in the `env` of a container, or in a JSON patch.
+  const name = [value['name'], value['path']].find((one) => typeof one === 'string') ?? key;
+  const isData = key === 'stringData';
+  return Object.entries(value).flatMap(([field, below]) => {
+    const called = isData
+      ? 'password'
+      : field === 'value'
+        ? name
+        : field === 'data' && value['kind'] === 'Secret'
+          ? 'stringData'
+          : field;
+    // `secretKeyRef: {name, key}` and its like only name a Secret.
+    const isName = /(?:Ref|existingSecret|secretKeys)$/i.test(key) && typeof below === 'string';
+    return secretsIn(below, showsSecrets, isName ? '' : called).map((path) => [field, ...path]);
+  });
+}
+
+/** Replaces the secret values that are left in a Release, which then needs an edit. */
+export function withoutSecrets(one: Imported, showsSecrets: boolean): Imported {
+  const hidden: string[] = [];
+  const findings: Finding[] = [];
+  const visit = (value: unknown, path: string, key: string): unknown => {
+    if (Array.isArray(value)) return value.map((item, index) => visit(item, `${path}[${index}]`, key));
+    if (isMap(value))
+      return Object.fromEntries(
+        Object.entries(value).map(([name, below]) => [name, visit(below, `${path}.${name}`, name)]),
+      );
+    if (typeof value !== 'string') return value;
+    if (key === 'url' && !path.includes('.values.') && hasCredentials(value)) {
+      const why = 'its credentials are left out: put them into a Secret, and name it in secretRef';
+      findings.push({ field: `${path} of the Release`, fate: 'edit', why });
+      return publicUrl(value);
+    }
+    const text = shown(value, { key, isVariable: path.startsWith('spec.content.variables.'), showsSecrets });
+    if (text !== value) hidden.push(path);
+    return text;
+  };
+  const release = one.release && ({ ...one.release, spec: visit(one.release.spec, 'spec', '') } as Release);
+  if (hidden.length > 0)
+    findings.push({
+      field: `${firstLines(hidden, 5).join(', ')} of the Release`,
+      fate: 'edit',
+      why: `${HIDDEN} stands for a value that is secret or encrypted with SOPS: put it into a Secret, and name that in valuesFrom or variablesFrom`,
+    });
+  return { ...one, release, findings: [...one.findings, ...findings] };
+}
+
+function shown(
+  text: string,
+  { key, isVariable, showsSecrets }: { key: string; isVariable: boolean; showsSecrets: boolean },
+): string {
+  if (key === 'set' || key === 'setString') {
+    const [name = '', value] = text.split(/=(.*)/s);
+    return isSecret(name.split('.').at(-1) ?? '', value, showsSecrets) ? `${name}=${HIDDEN}` : text;
+  }
+  if (key !== 'patch') return isSecret(isVariable ? key : '', text, showsSecrets) ? HIDDEN : text;
+  const patches = [...parseParts(text, 'patch')]
+    .flatMap((part) => ('documents' in part ? part.documents : []))
+    .map(({ value }) => value);
+  const paths = secretsIn(patches, showsSecrets);
+  if (paths.length === 0) return isSecret('', text, showsSecrets) ? HIDDEN : text;
+  return (withValuesAt(patches, paths, () => HIDDEN) as unknown[])
+    .map((patch) => JSON.stringify(patch))
+    .join('\n---\n');
+}
+
+/** A copy with other values at some places. Where `made` returns undefined, a field is left out. */
+export function withValuesAt(
+  value: unknown,
+  paths: readonly Path[],
+  made: (before: unknown, path: Path) => unknown,
+  above: Path = [],
+): unknown {
+  const here = paths.filter((path) => above.length === 0 || path[above.length - 1] === above.at(-1));
+  if (here.some((path) => path.length === above.length)) return made(value, above);
+  if (here.length === 0) return value;
+  if (Array.isArray(value))
+    return value.map((item, index) => withValuesAt(item, here, made, [...above, index]));
+  if (!isMap(value)) return value;
+  const entries = Object.entries(value).map(
+    ([name, below]) => [name, withValuesAt(below, here, made, [...above, name])] as const,
+  );
+  return Object.fromEntries(entries.filter(([, below]) => below !== undefined));
+}

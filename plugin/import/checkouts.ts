@@ -1,0 +1,77 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Foreign, Surroundings } from '../../engine/import/imported.ts';
+import { KUSTOMIZATION_NAMES } from '../../engine/render/kustomization.ts';
+import { safePath } from '../../engine/source/files.ts';
+import { parseGitUrl } from '../../engine/source/gitUrl.ts';
+import { isA } from '../offline/diskTree.ts';
+import { foldersAbove } from './input.ts';
+
+/** Finds the content of applications on this machine. A folder with the same path may belong to another repository. */
+export class Checkouts {
+  /** The repositories that Flux was bootstrapped from, which is where the folder of a cluster is. */
+  readonly #bootstrapped = new Set<string>();
+  /** Those of all Applications. */
+  readonly #named: ReadonlySet<string | undefined>;
+
+  constructor(written: readonly Foreign[]) {
+    const urls = written.flatMap(({ object }) => [
+      ...JSON.stringify(object).matchAll(/"repoURL":"([^"]*)"/g),
+    ]);
+    this.#named = new Set(urls.map(([, url]) => repositoryOf(url)));
+  }
+
+  /** Call it with the source of a Kustomization that is known to read this checkout. */
+  learn(url: string | undefined): void {
+    const repository = repositoryOf(url);
+    if (repository !== undefined) this.#bootstrapped.add(repository);
+  }
+
+  /**
+   * The checkout above the file of an object, or the current folder, if that has the path.
+   * @param url of the Git repository, if that is known
+   */
+  rootOf({ file, object }: Foreign, path: string, url: string | undefined): string | undefined {
+    const folders = [...foldersAbove(file || 'stdin'), process.cwd()];
+    const wanted = repositoryOf(url);
+    const isIn = (folder: string): boolean => wanted !== undefined && remotesOf(folder).includes(wanted);
+    const inner = safePath(path);
+    if (inner === undefined) return undefined;
+    // The root alone would be any folder.
+    const root =
+      inner === '' ? folders.find(isIn) : folders.find((folder) => isA('folder', join(folder, inner)));
+    if (root === undefined || wanted === undefined) return root;
+    const remotes = [root, ...foldersAbove(root)].flatMap(remotesOf);
+    // If no Application has the address of the checkout, that is a fork or a mirror.
+    const own = object.apiVersion.startsWith('argoproj')
+      ? remotes.filter((one) => this.#named.has(one))
+      : [...remotes, ...this.#bootstrapped];
+    return own.length === 0 || own.includes(wanted) ? root : undefined;
+  }
+
+  readonly typeAt: Surroundings['typeAt'] = (from, path, url) => {
+    const root = this.rootOf(from, path, url);
+    if (root === undefined) return undefined;
+    const has = (name: string): boolean => isA('file', join(root, path, name));
+    return has('Chart.yaml') ? 'helm' : KUSTOMIZATION_NAMES.some(has) ? 'kustomize' : 'yaml';
+  };
+}
+
+/** `team/shop`, whatever the protocol and the host are. Undefined for a path on a disk. */
+function repositoryOf(address = ''): string | undefined {
+  const url = parseGitUrl(address);
+  if (url === null || url.host === '') return undefined;
+  return url.pathname
+    .toLowerCase()
+    .replace(/\/?(?:\.git)?\/?$/, '')
+    .split('/')
+    .slice(-2)
+    .join('/');
+}
+
+function remotesOf(folder: string): string[] {
+  const config = join(folder, '.git', 'config');
+  const text = isA('file', config) ? readFileSync(config, 'utf8') : '';
+  const remotes = text.split(/^\[/m).filter((section) => section.startsWith('remote '));
+  return remotes.flatMap((section) => repositoryOf(/^\s*url\s*=\s*(\S+)/m.exec(section)?.[1]) ?? []);
+}

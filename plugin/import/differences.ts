@@ -1,0 +1,131 @@
+import { describe, keyOf, type KubeObject, type ObjectKey } from '../../api/object.ts';
+import type { Release } from '../../api/release.ts';
+import { firstLines } from '../../api/text.ts';
+import type { ObjectPreview } from '../../apply/objectPreview.ts';
+import type { Finding } from '../../engine/import/fields.ts';
+import { objectFindings } from '../../engine/objects/kubeObject.ts';
+import { RENDER_LIMITS } from '../../engine/objects/limits.ts';
+import { valueAt } from '../../engine/objects/pointer.ts';
+import { sameJson } from '../../engine/objects/value.ts';
+import { keepsPodsRunning } from '../../engine/pods/workload.ts';
+import { isKindOf, withoutHash } from '../../engine/render/otherTools.ts';
+import { parseParts } from '../../engine/render/yaml.ts';
+import { fieldChanges } from '../compare/compare.ts';
+import type { ReleasePreview } from '../diff/diffRelease.ts';
+import { count } from '../page/page.ts';
+
+/** What the other tool has applied. */
+export interface Running {
+  keys: ObjectKey[];
+  /** As Helm has sent them. */
+  manifests: KubeObject[];
+}
+
+export function runningIn(manifest: string): Running {
+  const parts = [...parseParts(manifest, 'the record of Helm', { ...RENDER_LIMITS, isLenient: true })];
+  const values = parts
+    .flatMap((part) => ('documents' in part ? part.documents : []))
+    .map(({ value }) => value);
+  const manifests = values.filter((value) => objectFindings(value).length === 0) as KubeObject[];
+  return { keys: manifests.map(keyOf), manifests };
+}
+
+const MAX_NAMED = 10;
+
+/** What a handover would change. Only the names of fields are shown, since their values may be secret. */
+export function differencesIn(
+  { previews, plan, secrecy }: ReleasePreview,
+  { spec }: Release,
+  running: Running,
+): Finding[] {
+  const { stableNames = [], leaveOut = [] } = spec.content ?? {};
+  const changes = previews.flatMap((preview) => {
+    const { key, action } = preview;
+    if (action === 'create' && stableNames.includes(key.name)) return [];
+    const what = changeOf(
+      preview,
+      running.manifests.find((one) => isSame(keyOf(one), key)),
+    );
+    return what === undefined
+      ? []
+      : secrecy.say(`${describe(key)} ${what}`, [preview.rendered, preview.before, preview.after]);
+  });
+  const isKept = (key: ObjectKey): boolean =>
+    [...previews.map((one) => one.key), ...plan.hooks.map(({ object }) => keyOf(object))].some((one) =>
+      isSame(key, one),
+    ) ||
+    stableNames.includes(withoutHash(key.name) ?? '') ||
+    leaveOut.some((tool) => isKindOf(tool, key));
+  const lacking = running.keys
+    .filter((key) => !isKept(key))
+    .map((key) => `${describe(key)} is not in the render`);
+  const all = firstLines([...changes, ...lacking], MAX_NAMED).map((why): Finding => ({
+    field: 'on the cluster',
+    fate: 'edit',
+    why,
+  }));
+  const hooks = plan.hooks.filter(({ phase }) => phase === 'preSync' || phase === 'postSync');
+  const names = firstLines(hooks, 3, ({ object }) => `${object.kind} ${object.metadata.name}`).join(', ');
+  return [
+    ...(all.length > 0
+      ? all
+      : [
+          {
+            field: 'on the cluster',
+            fate: 'note',
+            why: `verified, ${count(previews.length, 'object')} equal`,
+          } as const,
+        ]),
+    ...(hooks.length === 0
+      ? []
+      : [{ field: 'on the cluster', fate: 'differs', why: `the handover runs hooks: ${names}` } as const]),
+  ];
+}
+
+/** @param written may lack its namespace */
+function isSame(written: ObjectKey, key: ObjectKey): boolean {
+  const isThere = written.namespace === key.namespace || written.namespace === '' || key.namespace === '';
+  return isThere && written.name === key.name && written.kind === key.kind && written.group === key.group;
+}
+
+function changeOf(preview: ObjectPreview, manifest: KubeObject | undefined): string | undefined {
+  const { action, remarks, before, after, rendered } = preview;
+  if (action === 'refused') return `would be rejected: ${remarks.join('; ')}`;
+  if (action === 'create' || action === 'recreate')
+    return `would be ${action === 'create' ? 'created' : 'deleted and created again'}`;
+  if (before === undefined || after === undefined) return undefined;
+  // The dry run keeps a field that Helm has written without server-side apply, but the handover removes it.
+  const removed = fieldChanges(withoutMarks(manifest), withoutMarks(manifest && rendered)).filter(
+    ({ path, before: old, after: now }) =>
+      now === undefined &&
+      old !== null &&
+      !path.startsWith('/metadata/namespace') &&
+      !/^(?:\{\}|\[\])$/.test(JSON.stringify(old)) &&
+      sameJson(valueAt(before, path), old),
+  );
+  const paths = [
+    ...new Set(
+      [...fieldChanges(withoutMarks(before), withoutMarks(after)), ...removed].map(({ path }) => path),
+    ),
+  ];
+  if (paths.length === 0)
+    return action === 'change' && remarks.some((one) => one.startsWith('fields of others'))
+      ? 'would change'
+      : undefined;
+  const restarts = keepsPodsRunning(before) && paths.some((path) => path.startsWith('/spec/template'));
+  return `would ${restarts ? 'restart its pods' : 'change'}: ${firstLines(paths, 3).join(', ')}`;
+}
+
+/** With these labels and annotations, a tool says which objects are its own. */
+const MARK =
+  /^(?:convoy\.kumodo\.io|meta\.helm\.sh|argocd\.argoproj\.io|\w+\.toolkit\.fluxcd\.io)\/|^app\.kubernetes\.io\/(?:managed-by|instance)$|\/last-applied-configuration$/;
+
+function withoutMarks(object: KubeObject | undefined): object {
+  const unmarked = (map: Record<string, string> | undefined): object =>
+    Object.fromEntries(Object.entries(map ?? {}).filter(([key]) => !MARK.test(key)));
+  const { labels, annotations, ...metadata } = object?.metadata ?? {};
+  return {
+    ...object,
+    metadata: { ...metadata, labels: unmarked(labels), annotations: unmarked(annotations) },
+  };
+}

@@ -1,0 +1,126 @@
+import { groupOf, type KubeObject, type ObjectKey } from '../../api/object.ts';
+import type { Release } from '../../api/release.ts';
+import { inventoryOf } from '../../engine/import/contained.ts';
+import type { Finding } from '../../engine/import/fields.ts';
+import type { Imported, StandIn } from '../../engine/import/imported.ts';
+import { valuesAt } from '../../engine/import/secretValues.ts';
+import { textAt, valueAt } from '../../engine/objects/pointer.ts';
+import { readRecord } from '../../engine/render/helmRecord.ts';
+import type { KubeClient } from '../../kube/client.ts';
+import { Discovery } from '../../kube/discovery/discovery.ts';
+import { findLive } from '../../kube/find.ts';
+import { ApiError } from '../../kube/transport/errors.ts';
+import { latestRecord } from '../../source/chart/helmRecords.ts';
+import type { Invocation } from '../cli/command.ts';
+import { explain } from '../cli/explain.ts';
+import { CliProblem } from '../cli/problem.ts';
+import { previewRelease } from '../diff/diffRelease.ts';
+import { type Session, withSession } from '../session/session.ts';
+import { withTarget } from '../session/target.ts';
+import { differencesIn, type Running, runningIn } from './differences.ts';
+
+/** Compares Releases with what the other tool runs, with dry runs and the rights of the user (docs/import.md, "Verify"). */
+export class Verifier {
+  readonly #session: Session;
+  readonly #call: Invocation;
+  readonly #discovery: Discovery;
+
+  constructor(session: Session, call: Invocation) {
+    this.#session = session;
+    this.#call = call;
+    this.#discovery = new Discovery(session.transport);
+  }
+
+  /** @throws ConnectionError; anything else that keeps it from being verified is a finding */
+  async findingsOf(one: Imported, release: Release): Promise<Finding[]> {
+    try {
+      const live = one.from.object.apiVersion === '' ? one.from.object : await this.#liveOf(one.from.object);
+      if (live === undefined)
+        return [
+          unverified('the application is not on this cluster: select its context, or remove the Release'),
+        ];
+      const session = {
+        ...this.#session,
+        client: withStandIns(this.#session.client, release, one.standIns ?? [], live),
+      };
+      return await this.#withTarget(session, release, async (target) => {
+        const running = await runningOf(live, release, target);
+        if (running === undefined) return [unverified('the other tool has not applied it yet')];
+        const input = { release, local: undefined, notes: [] };
+        return differencesIn(
+          await previewRelease({ session, target }, input, () => undefined),
+          release,
+          running,
+        );
+      });
+    } catch (error) {
+      if (!(error instanceof CliProblem || error instanceof ApiError)) throw error;
+      const { message, why } = explain(error);
+      return [unverified([message, ...why.slice(0, 2)].join(': '))];
+    }
+  }
+
+  async #liveOf({ apiVersion, kind, metadata }: KubeObject): Promise<KubeObject | undefined> {
+    const resource = await this.#discovery.resourceFor(groupOf(apiVersion), kind);
+    return resource && (await findLive(this.#session.client, resource, metadata));
+  }
+
+  /** Before the handover, the Cluster of a Release need not exist. */
+  async #withTarget<T>(session: Session, release: Release, use: (target: Session) => Promise<T>): Promise<T> {
+    const { flags, io } = this.#call;
+    const { targetContext: context } = flags;
+    if (release.spec.clusterRef === undefined || context === undefined)
+      return await withTarget({ session, release }, { flags, env: io.env }, use);
+    return await withSession({ ...flags, context, cluster: undefined, user: undefined }, io.env, use);
+  }
+}
+
+function unverified(why: string): Finding {
+  return { field: 'on the cluster', fate: 'edit', why: `it cannot be verified: ${why}` };
+}
+
+async function runningOf(
+  live: KubeObject,
+  { metadata, spec }: Release,
+  { client }: Session,
+): Promise<Running | undefined> {
+  if (!live.kind.startsWith('Helm')) {
+    const keys: ObjectKey[] | undefined = inventoryOf(live);
+    return keys && { keys, manifests: [] };
+  }
+  const name = spec.content?.helm?.releaseName ?? metadata.name;
+  const namespace = textAt(live, '/spec/storageNamespace') ?? live.metadata.namespace ?? '';
+  const record = await latestRecord(client, { name, namespace });
+  const recorded = record && readRecord(record.data);
+  return recorded && runningIn(recorded.manifest ?? '');
+}
+
+/** A client that also has the ConfigMaps and Secrets that the handover will create. */
+function withStandIns(
+  client: KubeClient,
+  { metadata }: Release,
+  standIns: readonly StandIn[],
+  live: KubeObject,
+): KubeClient {
+  const get = async (...[resource, at, options]: Parameters<KubeClient['get']>): Promise<KubeObject> => {
+    const standIn = standIns.find(
+      ({ kind, name }) => kind === resource.kind && name === at.name && at.namespace === metadata.namespace,
+    );
+    if (standIn === undefined || 'copyOf' in standIn)
+      return await client.get(resource, standIn?.copyOf ?? at, options);
+    const text =
+      'text' in standIn
+        ? standIn.text
+        : JSON.stringify(
+            valuesAt(valueAt(live, `/${standIn.values.base.join('/')}`) ?? {}, standIn.values.paths),
+          );
+    const data = { 'values.yaml': Buffer.from(text).toString('base64') };
+    return { apiVersion: 'v1', kind: standIn.kind, metadata: { name: standIn.name }, data };
+  };
+  return new Proxy(client, {
+    get: (_, name): unknown => {
+      const member: unknown = name === 'get' ? get : Reflect.get(client, name);
+      return typeof member === 'function' ? member.bind(client) : member;
+    },
+  });
+}

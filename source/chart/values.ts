@@ -1,0 +1,38 @@
+import { posix } from 'node:path';
+import type { Content } from '../../api/release.ts';
+import { problem } from '../../engine/objects/errors.ts';
+import { safePath, type SourceFile } from '../../engine/source/files.ts';
+import { prefixesMatching } from '../../engine/source/pathPatterns.ts';
+import { NONE_IS_READ, type SourceTree } from '../read/tree.ts';
+
+export type ValuesFiles = NonNullable<NonNullable<Content['helm']>['valuesFiles']>;
+
+/** Reads `helm.valuesFiles`. A file that has an entry of its own is read there, and not where a pattern matches it. @throws RenderError, SourceError */
+export async function valuesFilesIn(tree: SourceTree, entries: ValuesFiles): Promise<SourceFile[]> {
+  const named = new Set(entries.map(({ path }) => safePath(path)));
+  const paths = entries.flatMap(({ path, optional = false, glob = false }) => {
+    const where = `spec.content.helm.valuesFiles ${JSON.stringify(path)}`;
+    const wanted = safePath(path);
+    if (wanted === undefined)
+      throw problem(where, 'it is outside of the source', 'use a path relative to its root, without ".."');
+    const found = glob ? matching(tree, wanted) : tree.kindOf(wanted) === 'file' ? [wanted] : [];
+    if (found.length > 0 || optional) return found.filter((one) => !glob || !named.has(one));
+    throw problem(
+      where,
+      'it is not in the source',
+      'use a path relative to its root, or mark the entry as optional',
+    );
+  });
+  return await tree.read(paths);
+}
+
+/** In alphabetical order, with the files of a folder before those of its subfolders. */
+function matching(tree: SourceTree, pattern: string): string[] {
+  const prefixesOf = prefixesMatching(pattern);
+  const inOrder = (path: string): string =>
+    `${posix.dirname(path).replaceAll('/', '\u0001')}\0${posix.basename(path)}`;
+  return tree
+    .below(posix.dirname(pattern.replace(/[*?[].*/s, 'x')), NONE_IS_READ)
+    .filter((path) => prefixesOf(path.split('/')).includes(path.split('/').length))
+    .sort((a, b) => (inOrder(a) < inOrder(b) ? -1 : 1));
+}

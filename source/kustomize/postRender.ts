@@ -1,0 +1,61 @@
+import { keyOf, keyString, type KubeObject } from '../../api/object.ts';
+import type { Content } from '../../api/release.ts';
+import { canonicalJson } from '../../engine/objects/canonical.ts';
+import { Problems } from '../../engine/objects/errors.ts';
+import { helmPhasesOf } from '../../engine/objects/helmAnnotations.ts';
+import { objectFindings } from '../../engine/objects/kubeObject.ts';
+import { RENDER_LIMITS } from '../../engine/objects/limits.ts';
+import { isInCrds, passHookToItems } from '../../engine/render/chartObjects.ts';
+import { unfold } from '../../engine/render/toObjects.ts';
+import { parseYaml } from '../../engine/render/yaml.ts';
+import type { TextFile } from '../../engine/source/files.ts';
+import { kustomize, type KustomizeCall } from './build.ts';
+
+export type PostRenderers = NonNullable<NonNullable<Content['helm']>['postRenderers']>;
+
+/** Runs kustomize over the output of helm, without `crds/` (docs/content-helm.md, "Post-renderers"). @throws RenderError */
+export async function postRendered(
+  texts: readonly TextFile[],
+  renderers: PostRenderers,
+  call: KustomizeCall,
+): Promise<TextFile[]> {
+  const { patched, others } = sorted(texts.filter(({ path }) => !isInCrds(path)).flatMap(objectsIn));
+  if (patched.length === 0) return [...texts];
+  let text = asText(patched);
+  for (const [index, settings] of renderers.entries()) {
+    const path = `spec.content.helm.postRenderers[${index}]`;
+    const source = { files: [{ path: `${path}/chart.yaml`, content: text }], archives: [] };
+    const [built] = await kustomize({ source, content: { path, kustomize: settings }, bases: [] }, call);
+    text = built?.text ?? '';
+  }
+  const made = [text, asText(others)].map((one): TextFile => ({
+    path: 'the chart after its post-renderers',
+    text: one,
+    madeBy: 'helm',
+  }));
+  return [...texts.filter(({ path }) => isInCrds(path)), ...made];
+}
+
+function objectsIn({ path, text }: TextFile): unknown[] {
+  return parseYaml(text, path, { ...RENDER_LIMITS, isLenient: true }).flatMap(({ value }) => {
+    passHookToItems(value);
+    const problems = new Problems();
+    const objects = [...unfold(value, path, problems, 0)].map(({ object }) => object);
+    problems.throwIfAny();
+    return objects;
+  });
+}
+
+/** kustomize takes no object without a name, and no hook with the name of another object. */
+function sorted(all: readonly unknown[]): { patched: unknown[]; others: unknown[] } {
+  const objects = all.filter((one) => objectFindings(one).length === 0) as KubeObject[];
+  const copies = Map.groupBy(objects, (object) => keyString(keyOf(object))).values();
+  const patched = new Set<unknown>(
+    copies.map((same) => same.find((one) => helmPhasesOf(one).length === 0) ?? same[0]),
+  );
+  return { patched: [...patched], others: all.filter((one) => !patched.has(one)) };
+}
+
+function asText(objects: readonly unknown[]): string {
+  return objects.map((object) => `---\n${canonicalJson(object)}\n`).join('');
+}

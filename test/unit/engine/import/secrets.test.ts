@@ -1,0 +1,90 @@
+import { expect, test } from 'vitest';
+import { importAll } from '../../../../engine/import/importAll.ts';
+import { importText, needsEdit } from '../../../../plugin/import/output.ts';
+
+const CIPHER = 'ENC[AES256_GCM,data:canary,iv:a,tag:a,type:str]';
+const metadata = { name: 'a', namespace: 'a' };
+const flux = (kind: string, spec: object) => ({
+  apiVersion: `${kind === 'HelmRelease' ? 'helm' : 'kustomize'}.toolkit.fluxcd.io/v1`,
+  kind,
+  metadata,
+  spec,
+});
+const chart = (values: object, more = {}) =>
+  flux('HelmRelease', {
+    chart: { spec: { chart: 'a', sourceRef: { kind: 'HelmRepository', name: 'a' } } },
+    values,
+    ...more,
+  });
+const kustomization = (spec: object) =>
+  flux('Kustomization', { sourceRef: { kind: 'GitRepository', name: 'a' }, ...spec });
+const application = (source: object) => ({
+  apiVersion: 'argoproj.io/v1alpha1',
+  kind: 'Application',
+  metadata,
+  spec: { source: { repoURL: 'https://a.example/a', path: 'a', ...source } },
+});
+
+async function imported(object: ReturnType<typeof flux>, showsSecrets = false) {
+  const all = importAll({
+    all: [{ object, file: '' }],
+    repository: 'https://a.example',
+    typeAt: () => 'yaml',
+    showsSecrets,
+  });
+  return { text: await importText(all, []), isReady: !all.some(needsEdit), release: all[0]?.release };
+}
+
+test.for([
+  ['a password of a chart', chart({ auth: { password: 'canary' } }), true],
+  ['an encrypted value', chart({ host: CIPHER }), true],
+  ['a variable of a container', chart({ env: [{ name: 'API_TOKEN', value: 'canary' }] }), true],
+  ['an address with a password', chart({ db: 'postgres://shop:canary@db/shop' }), true],
+  ['a Secret among extra objects', chart({ extra: [{ kind: 'Secret', data: { a: 'canary' } }] }), true],
+  ['a value of an Application', application({ helm: { valuesObject: { apiKey: 'canary' } } }), true],
+  ['a value in a text', application({ helm: { values: 'apiKey: canary' } }), false],
+  ['a parameter', application({ helm: { parameters: [{ name: 'db.password', value: 'canary' }] } }), false],
+  ['a token in place of a user', application({ repoURL: 'https://canary@a.example/a' }), false],
+  ['a variable', kustomization({ postBuild: { substitute: { DB_PASSWORD: 'canary' } } }), false],
+  [
+    'a patch of a Secret',
+    kustomization({ patches: [{ patch: 'kind: Secret\nstringData: {a: canary}' }] }),
+    false,
+  ],
+  [
+    'a post-renderer',
+    chart(
+      {},
+      {
+        postRenderers: [
+          { kustomize: { patches: [{ patch: '[{op: add, path: /data/token, value: canary}]' }] } },
+        ],
+      },
+    ),
+    false,
+  ],
+  ['an encrypted setting', chart({}, { releaseName: CIPHER }), false],
+] as const)('%s is not printed', async ([, object, isReady]) => {
+  const found = await imported(object);
+  expect(found.text).not.toContain('canary');
+  expect(found.isReady).toBe(isReady);
+});
+
+test.for([
+  { existingSecret: 'canary' },
+  { secretKeyRef: { name: 'canary', key: 'password' } },
+  { envFrom: [{ secret: 'canary-env' }] },
+  { auth: { secretKeys: { userPasswordKey: 'canary' } } },
+  { password: '{{ .Values.canary }}' },
+  { tolerations: [{ key: 'canary' }] },
+])('%j only names a secret, and stays', async (values) => {
+  expect((await imported(chart(values))).release?.spec.content?.helm?.values).toEqual(values);
+});
+
+test('--show-secrets prints a password, but no ciphertext', async () => {
+  const { release } = await imported(chart({ password: 'plain', host: CIPHER }), true);
+  expect(release?.spec.content?.helm).toMatchObject({
+    valuesFrom: [{ kind: 'Secret', name: 'a-secret-values' }],
+  });
+  expect(release?.spec.content?.helm?.values).toEqual({ password: 'plain' });
+});
