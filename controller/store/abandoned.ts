@@ -23,11 +23,8 @@ export async function findAbandoned(
   exists: (uid: string) => boolean,
 ): Promise<InventoryOwner[]> {
   const { items } = await client.listAll(RESOURCES.ReleaseInventory, { metadataOnly: true });
-  // What a backup has restored has no owner, and waits for its Release.
   const owners = items
-    .filter(
-      ({ metadata }) => metadata.ownerReferences !== undefined || metadata.deletionTimestamp !== undefined,
-    )
+    .filter((shard) => !isRestored(shard))
     .flatMap((shard) => ownerOf(shard) ?? [])
     .filter(({ uid }) => !exists(uid));
   return [...new Map(owners.map((owner) => [owner.uid, owner])).values()];
@@ -43,7 +40,7 @@ export async function removeAbandoned(
 ): Promise<number> {
   const options = { namespace, metadataOnly: true };
   const { items } = await client.listAll(RESOURCES.ReleaseInventory, options);
-  const shards = items.filter((shard) => ownerOf(shard)?.uid === uid);
+  const shards = items.filter((shard) => ownerOf(shard)?.uid === uid && !isRestored(shard));
   if (shards.length === 0) return 0;
   const releases = await client.listAll(RESOURCES.Release, options);
   if (releases.items.some(({ metadata }) => metadata.uid === uid)) return 0;
@@ -52,6 +49,11 @@ export async function removeAbandoned(
   for (const { metadata } of shards)
     await removeOwn(client, RESOURCES.ReleaseInventory, { namespace, name: metadata.name });
   return shards.length;
+}
+
+/** What a backup has restored has no owner, and waits for its Release. It can come before the cleanup after a deleted one. */
+function isRestored({ metadata }: KubeObject): boolean {
+  return metadata.ownerReferences === undefined && metadata.deletionTimestamp === undefined;
 }
 
 /** The Release of an inventory, even if a deletion with `--cascade=orphan` has removed the owner reference. */

@@ -166,6 +166,7 @@ describe('flags', () => {
       repo: undefined,
       variables: undefined,
       strict: false,
+      verify: false,
       controllerArgs: [],
       webhookPort: undefined,
       architectures: [],
