@@ -100,7 +100,8 @@ async function previewObject(scope: PreviewScope, tested: TestedObject): Promise
         action: 'unchanged',
         remarks: [sent.notRestored ?? sent.left.notice ?? []].flat(),
       };
-    const preview = sent === undefined ? asRendered(planned, live) : compare(planned, { live, sent, isOurs });
+    const preview =
+      sent === undefined ? asRendered(planned, live) : await compare(scope, planned, { live, sent, isOurs });
     const isAdopted = !isOurs && (preview.action === 'change' || preview.action === 'unchanged');
     return isAdopted ? { ...preview, remarks: [...preview.remarks, ADOPTED] } : preview;
   } catch (caught) {
@@ -148,7 +149,11 @@ interface Existing {
   isOurs: boolean;
 }
 
-function compare(planned: PlannedObject, { live, sent, isOurs }: Existing): ObjectPreview {
+async function compare(
+  scope: PreviewScope,
+  planned: PlannedObject,
+  { live, sent, isOurs }: Existing,
+): Promise<ObjectPreview> {
   const rendered = asRendered(planned, live);
   if (planned.updatePolicy === 'Once') {
     const remark = `it differs, and is left as it is (${UPDATE_POLICY}: Once)`;
@@ -175,10 +180,37 @@ function compare(planned: PlannedObject, { live, sent, isOurs }: Existing): Obje
   const before = comparable(live);
   const isTakenOver =
     !isOurs && sent.isFilled !== true && takenOver(sent.object, FIELD_MANAGER) !== undefined;
-  const after = comparable(isTakenOver ? afterTakeOver(sent.object) : sent.object);
+  const after = comparable(
+    isTakenOver ? await withDefaults(scope, afterTakeOver(sent.object), sent.object) : sent.object,
+  );
   const isHidden = isTakenOver && live.metadata.annotations?.[LAST_APPLIED] === undefined;
   const action = sameJson(before, after) ? 'unchanged' : 'change';
   return { ...about(planned), action, remarks: isHidden ? [NOT_SHOWN] : [], before, after };
+}
+
+/** The API server fills in again some of the fields that a takeover removes: Flux owns the empty `strategy` of a Deployment, for example. */
+async function withDefaults(
+  { target, signal }: PreviewScope,
+  reduced: KubeObject,
+  whole: KubeObject,
+): Promise<KubeObject> {
+  const patch = Object.keys(whole)
+    .filter((field) => field !== 'metadata' && field !== 'status' && !sameJson(whole[field], reduced[field]))
+    .map((field) => ({ op: 'add', path: `/${field}`, value: reduced[field] ?? null }));
+  if (patch.length === 0) return reduced;
+  const { group, kind } = keyOf(whole);
+  const resource = await target.discovery.resourceFor(group, kind, versionOf(whole.apiVersion));
+  if (resource === undefined) return reduced;
+  const filled = await target.client.patch(
+    resource,
+    whole.metadata,
+    { type: 'json', patch },
+    { dryRun: true, signal },
+  );
+  return {
+    ...reduced,
+    ...Object.fromEntries(patch.map(({ path }) => [path.slice(1), filled[path.slice(1)]])),
+  };
 }
 
 /** Compares the fields of the source alone, if the API server cannot say what it would make of them. */

@@ -3,7 +3,8 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { stringify } from 'yaml';
+import { parse, stringify } from 'yaml';
+import { API_VERSION } from '../../../api/group.ts';
 import { createNamespace } from '../../controlplane/fixture.ts';
 import { chartArchive, WITH_PASSWORD } from '../../sources/chart.ts';
 import { FileServer } from '../../sources/fileServer.ts';
@@ -224,4 +225,17 @@ test('--verify names what a handover would change, and one that it calls ready c
   expect(said).toContain('1 Release: 0 ready, 1 to edit; 0 not imported\nexit 1');
   expect(said).not.toContain('canary');
   await handOver(input);
+});
+
+test('A default that Flux owns as an empty field is no difference, but a field that the source lacks is', async () => {
+  const web = sourceOf(deploymentIn({ wave: 0 }, 'web'));
+  const { spec, ...object } = parse(web);
+  const typed = stringify({ ...object, spec: { ...spec, strategy: {}, minReadySeconds: 1 } });
+  await apply(typed, '--server-side', '--field-manager=kustomize-controller');
+  const folder = await testFolder();
+  const release = { apiVersion: API_VERSION, kind: 'Release', metadata: { name: 'shop' } };
+  await writeFile(join(folder, 'shop.yaml'), stringify({ ...release, spec: { source: { inline: web } } }));
+  const diff = `kubectl convoy release diff shop -n ${releases.namespace} -f shop.yaml || [ $? = 1 ]`;
+  const removed = (await shell(diff, folder)).split('\n').filter((line) => /^\s*- {2}/.test(line));
+  expect(removed).toEqual([expect.stringContaining('minReadySeconds')]);
 });
