@@ -79,13 +79,19 @@ function restOf(entry: ManagedFields): ManagedFields[] {
   const pick = (set: FieldSet, path: string): FieldSet | undefined => {
     const parts = Object.entries(set).flatMap(([element, below]) => {
       const at = `${path}/${element}`;
-      const part = stays(at) || (isTool && OF_TOOLS.test(element)) ? below : pick(below, at);
+      const isKept = stays(at) || (isTool && OF_TOOLS.test(element)) || isEmptyMetadata(element, below);
+      const part = isKept ? below : pick(below, at);
       return part === undefined ? [] : [[element, part] as const];
     });
     return parts.length === 0 ? undefined : Object.fromEntries(parts);
   };
   const fieldsV1 = pick(entry.fieldsV1 ?? {}, '');
   return fieldsV1 === undefined ? [] : [{ ...entry, fieldsV1 }];
+}
+
+/** Go programs send this for a template without metadata. Dropping it would remove the labels that Kubernetes generates for a Job. */
+function isEmptyMetadata(element: string, below: FieldSet): boolean {
+  return element === 'f:metadata' && Object.keys(below).every((field) => field === 'f:creationTimestamp');
 }
 
 /**

@@ -13,7 +13,7 @@ import { serveRepository } from '../../sources/servedRepository.ts';
 import { testFolder } from '../../sources/standIn.ts';
 import { configMapYaml } from '../../support/releases.ts';
 import { deploymentIn, sourceOf } from '../../support/wavedObjects.ts';
-import { documents, useReleases } from '../controller/fixture.ts';
+import { condition, documents, useReleases } from '../controller/fixture.ts';
 import { useConvoy } from './plugin.ts';
 import { LONG_ONLY } from '../../support/size.ts';
 
@@ -239,3 +239,21 @@ test('A default that Flux owns as an empty field is no difference, but a field t
   const removed = (await shell(diff, folder)).split('\n').filter((line) => /^\s*- {2}/.test(line));
   expect(removed).toEqual([expect.stringContaining('minReadySeconds')]);
 });
+
+test.each([{}, { creationTimestamp: null }])(
+  'A Job to whose template Flux has added the metadata %j is adopted with the labels that Kubernetes has generated',
+  async (metadata) => {
+    const spec = { restartPolicy: 'Never', containers: [{ name: 'main', image: 'migrate:1' }] };
+    const job = (template: object) =>
+      sourceOf({ apiVersion: 'batch/v1', kind: 'Job', metadata: { name: 'migrate' }, spec: { template } });
+    await apply(job({ metadata, spec }), '--server-side', '--field-manager=kustomize-controller');
+    const uid = () => kubectl('get', 'job/migrate', '-o', 'jsonpath={.metadata.uid}');
+    const before = await uid();
+    await releases.create({ source: { inline: job({ spec }) } });
+    const { status } = await releases.until((release) =>
+      ['Applied', 'ApplyFailed'].includes(condition(release, 'Ready')?.reason),
+    );
+    expect(status?.lastSuccessful).toBeDefined();
+    expect(await uid()).toBe(before);
+  },
+);
