@@ -229,7 +229,7 @@ test('--verify names what a handover would change, and one that it calls ready c
 
 test('A default that Flux owns as an empty field is no difference, but a field that the source lacks is', async () => {
   const web = sourceOf(deploymentIn({ wave: 0 }, 'web'));
-  const { spec, ...object } = parse(web);
+  const { spec, ...object } = parse(web) as { spec: object };
   const typed = stringify({ ...object, spec: { ...spec, strategy: {}, minReadySeconds: 1 } });
   await apply(typed, '--server-side', '--field-manager=kustomize-controller');
   const folder = await testFolder();
