@@ -1,4 +1,4 @@
-// One direction: api, runtime <- engine, kube <- source, apply <- programs (docs/design.md).
+// One direction: api, runtime <- engine, kube <- source, apply <- programs (docs/development/design.md).
 const library = (name, allowed) => ({
   name: `${name}-stays-below`,
   comment: `${name}/ is a library: it may import ${allowed.join(', ') || 'nothing of the house'} and itself`,

@@ -1,6 +1,6 @@
 import { defineConfig } from 'oxlint';
 
-const PURE = 'api/ and engine/ are pure: take it as a parameter (docs/design.md)';
+const PURE = 'api/ and engine/ are pure: take it as a parameter (docs/development/design.md)';
 const IMPURE_GLOBALS = [
   'process',
   'fetch',

@@ -9,7 +9,7 @@ const HASH_DIGITS = 8;
 
 /**
  * Converts a name into a valid label value: a name that is too long becomes its first 54 characters, `-`, and 8 hex
- * digits of its SHA-256 (docs/api.md, "Labels").
+ * digits of its SHA-256 (docs/reference/api.md, "Labels").
  */
 export function labelValue(name: string): string {
   return shortened(name, MAX_LABEL);

@@ -50,7 +50,7 @@ export type DeletionDecision = { entry: InventoryEntry } & (
 );
 
 /**
- * Decides what to do with the objects of one stage of a deletion (docs/deletion.md, "Prune and deletion"). An object stays if another
+ * Decides what to do with the objects of one stage of a deletion (docs/reference/deletion.md, "Prune and deletion"). An object stays if another
  * user created it again, if another Release owns it, if it is annotated `prune: disabled`, or if it would take along anything of
  * that kind.
  * @throws ApiError, ConnectionError, DiscoveryIncomplete: an object that cannot be read is never taken for absent

@@ -41,7 +41,7 @@ export interface TestedObject {
 }
 
 /**
- * Tests a render before anything changes (docs/applying.md, "Before anything is applied").
+ * Tests a render before anything changes (docs/reference/applying.md, "Before anything is applied").
  * @returns the objects that exist, and those that could not be tested
  * @throws DryRunRefused that names each rejected object with the answer of the API server
  */

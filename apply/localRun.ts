@@ -2,7 +2,7 @@ import type { GlobalHealthRuleSet } from '../api/healthRules.ts';
 import type { Release } from '../api/release.ts';
 import type { ConnectionConfig } from '../kube/transport/connection.ts';
 
-// What the plugin and the controller that it starts for `--local` tell each other (docs/design.md, "Local runs").
+// What the plugin and the controller that it starts for `--local` tell each other (docs/development/design.md, "Local runs").
 
 /** The first argument with which the bundle runs the controller instead of the plugin. */
 export const CONTROLLER_ARGUMENT = '__controller';

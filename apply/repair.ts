@@ -13,7 +13,7 @@ import { applyObject, resourceOf, type Sendable, type SendOptions, type Sent } f
 
 /**
  * Applies an object. If the manifest is valid and its merge with the live object is not, what is in the way is removed first
- * (docs/drift.md, "Fields of others").
+ * (docs/reference/drift.md, "Fields of others").
  * @throws as applyObject
  */
 export async function applyOrRepair(

@@ -283,7 +283,7 @@ const IRREVERSIBLE: Readonly<Record<string, { refusal: RegExp; why: string }>> =
   },
 };
 
-/** Handles an earlier version that the API server rejects (docs/rollout.md, "What a rollback cannot restore"). */
+/** Handles an earlier version that the API server rejects (docs/reference/rollout.md, "What a rollback cannot restore"). */
 async function goBack(
   cluster: TargetCluster,
   sendable: Sendable,

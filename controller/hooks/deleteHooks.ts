@@ -16,7 +16,7 @@ export function hasDeleteHooks({ status }: Release): boolean {
 }
 
 /**
- * Deletes the objects of a Release between the delete hooks of its chart (docs/content-helm.md, "Delete hooks"). Each hook runs once,
+ * Deletes the objects of a Release between the delete hooks of its chart (docs/reference/content-helm.md, "Delete hooks"). Each hook runs once,
  * unless it has failed and a user asks again.
  * @returns what blocks the deletion
  */

@@ -35,7 +35,7 @@ export type SyncPhase = 'preSync' | 'postSync';
 const STAGES = { preSync: 'PreSync', postSync: 'PostSync' } as const satisfies Record<SyncPhase, string>;
 
 /**
- * The lifecycle hooks of a Release in one reconcile (docs/hooks.md, "Once for each sync"). Nothing blocks here: while a hook runs, the
+ * The lifecycle hooks of a Release in one reconcile (docs/reference/hooks.md, "Once for each sync"). Nothing blocks here: while a hook runs, the
  * reconcile ends with a Halt, and the Job of the hook triggers the next one.
  */
 export class LifecycleHooks {

@@ -4,7 +4,7 @@ import { type HookRecord, pending, skipPending, UNTIL_HEALTHY, withHook } from '
 import { Halt } from '../base/halt.ts';
 import { failureText, type HookRunner, textOf } from './hookRunner.ts';
 
-// The pre-rollback and post-rollback hooks of a chart (docs/content-helm.md, "Rollback hooks").
+// The pre-rollback and post-rollback hooks of a chart (docs/reference/content-helm.md, "Rollback hooks").
 
 /** Whether a pin to a render takes anything back. One that only holds the present version does not. */
 export function isGoingBack(

@@ -7,7 +7,7 @@ import { unlessAborted, within } from '../../runtime/time/clock.ts';
 /** How long a deletion of data waits until other Releases have said whether they want it (ms). */
 const SETTLED_WITHIN_MS = 10_000;
 
-/** The Releases that wait for objects of others (docs/deletion.md, "Moving objects to another Release"). */
+/** The Releases that wait for objects of others (docs/reference/deletion.md, "Moving objects to another Release"). */
 export class Heirs {
   readonly #releases: Reflector<Release>;
   readonly #wake: (release: string) => void;

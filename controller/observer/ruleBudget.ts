@@ -16,7 +16,7 @@ const USED_UP: Assessment = {
 
 /**
  * Limits the steps of expensive health rules per namespace, so that the rules of one cannot block the controller for all others
- * (docs/health.md, "Rules of your own"). Assessments of up to `FEW_STEPS` steps cost nothing.
+ * (docs/reference/health.md, "Rules of your own"). Assessments of up to `FEW_STEPS` steps cost nothing.
  */
 export class RuleBudget {
   /** About half a second of CPU time at once, then 20,000 steps or 10 ms per second. */

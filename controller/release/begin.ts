@@ -58,7 +58,7 @@ export async function begin(run: ReleaseRun, clusters: Clusters): Promise<Releas
 
 /**
  * A controller that is limited to one namespace sees nothing outside it: an object there would never be corrected, nor become healthy
- * (docs/install.md, "In one namespace").
+ * (docs/operation/install.md, "In one namespace").
  * @throws Halt `AccessDenied` that names each object outside
  */
 export function refuseOutside({ onlyNamespace }: TargetCluster, plan: Plan): void {

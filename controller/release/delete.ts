@@ -41,7 +41,7 @@ const WAIT_MS = 1_500;
 const CASCADE_ORPHAN = 'the Release was deleted with --cascade=orphan';
 
 /**
- * Deletes everything that the Release has applied, then its inventory, then removes its finalizer (docs/deletion.md, "Prune and deletion").
+ * Deletes everything that the Release has applied, then its inventory, then removes its finalizer (docs/reference/deletion.md, "Prune and deletion").
  * The status says what blocks. `spec.suspend` does not stop a deletion. With deletionPolicy Orphan, `--cascade=orphan`
  * or the annotation `force-finalize`, the Release is deleted without its objects.
  *

@@ -42,7 +42,7 @@ const NAMED = 5;
 
 /**
  * Manual mode without a sync request: applies nothing, but reports drift and health, and decides the rollout by them
- * (docs/rollout.md, "Manual mode").
+ * (docs/reference/rollout.md, "Manual mode").
  * @returns what was found, with `stop` `WaitingForSync`, or the failure of the last request; `apply`: `lastHealthy` if the rollout has
  *   failed and rolls back
  * @throws errors that say nothing about the Release

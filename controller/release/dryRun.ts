@@ -20,7 +20,7 @@ export interface DryRunOptions {
 }
 
 /**
- * Asks the API server and the other Releases whether the render can be applied, before anything changes (docs/applying.md, "Before
+ * Asks the API server and the other Releases whether the render can be applied, before anything changes (docs/reference/applying.md, "Before
  * anything is applied").
  * @throws DryRunRefused, OwnershipConflict
  */

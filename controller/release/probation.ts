@@ -32,7 +32,7 @@ export function workloadsOf(plan: Plan): PlannedObject[] {
 }
 
 /**
- * Looks at the pods of a version if that is due (docs/rollout.md, "Pods that crash later"), and stores what follows for `lastHealthy`.
+ * Looks at the pods of a version if that is due (docs/reference/rollout.md, "Pods that crash later"), and stores what follows for `lastHealthy`.
  * @returns the run with that status, and the render with its crashing workloads, which are Degraded for the rest of the reconcile
  */
 export async function judgePods(

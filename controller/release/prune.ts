@@ -13,7 +13,7 @@ import { redundantEntries } from './listing.ts';
 const WAIT_MS = 10_000;
 
 /**
- * Deletes the objects that the inventory lists and the render no longer has, after all waves are applied (docs/deletion.md, "Prune and
+ * Deletes the objects that the inventory lists and the render no longer has, after all waves are applied (docs/reference/deletion.md, "Prune and
  * deletion"). With `prune.orphaned: false`, they stay on the cluster and leave the inventory.
  * @param options `isRollingOut`: keeps ConfigMaps and Secrets that running pods of the previous version may need
  * @returns Halt `PruneFailed` if an object cannot be deleted; it stays in the inventory

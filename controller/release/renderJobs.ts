@@ -6,7 +6,7 @@ import { objectsOfPlan, type PlannedObject } from '../../engine/plan/plan.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
 import { releaseKey } from '../run/services.ts';
 
-// A Job that has ended is not run again for the same render, even if it was removed since (docs/waves.md, "Jobs that have ended").
+// A Job that has ended is not run again for the same render, even if it was removed since (docs/reference/waves.md, "Jobs that have ended").
 // `status.jobs` records that for each render that the Release can go back to.
 
 /** Before an apply: marks the Jobs of the render that have ended and are removed, so that they are not applied again. */

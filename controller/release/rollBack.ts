@@ -20,7 +20,7 @@ export interface RollbackInput {
 }
 
 /**
- * Applies the last healthy render in place of one that failed (docs/rollout.md, "What a rollback does"): in one step, without a dry
+ * Applies the last healthy render in place of one that failed (docs/reference/rollout.md, "What a rollback does"): in one step, without a dry
  * run or an entry in the history, and with no hooks but the rollback hooks of a chart. It runs again at each reconcile, and corrects drift then.
  * @returns what was found, with `stop` if the render is not completely applied and pruned
  * @throws errors that say nothing about the Release

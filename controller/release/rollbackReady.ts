@@ -15,7 +15,7 @@ import { planRender } from './render.ts';
 const NAMED = 10;
 const ONLY_OBJECTS = 'data is not judged';
 
-/** Once a new render is applied, asks the API server whether the last healthy one could replace it (docs/rollout.md, "Will it go back"). */
+/** Once a new render is applied, asks the API server whether the last healthy one could replace it (docs/reference/rollout.md, "Will it go back"). */
 export async function testRollback(
   run: ReleaseRun,
   current: CurrentRender,

@@ -27,7 +27,7 @@ export type RolloutInput = Pick<Situation, 'before' | 'health' | 'isAuthorised' 
   Partial<Pick<Situation, 'isForced' | 'wasPinned' | 'waveFailure' | 'applyFailure'>>;
 
 /**
- * Decides the rollout of the render, before it is applied and again after it (docs/rollout.md, "States"). If the rollout fails now, its
+ * Decides the rollout of the render, before it is applied and again after it (docs/reference/rollout.md, "States"). If the rollout fails now, its
  * message says why pods fail: a rollback would remove them.
  */
 export async function decide(

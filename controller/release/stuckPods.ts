@@ -7,7 +7,7 @@ import { ApiError } from '../../kube/transport/errors.ts';
 import { report } from '../run/report.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
 
-/** After going back, deletes the pods that keep a StatefulSet at the abandoned revision (docs/rollout.md, "What a rollback does"). */
+/** After going back, deletes the pods that keep a StatefulSet at the abandoned revision (docs/reference/rollout.md, "What a rollback does"). */
 export async function replaceStuckPods(
   run: ReleaseRun,
   { plan }: CurrentRender,

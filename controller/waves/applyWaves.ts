@@ -45,7 +45,7 @@ export interface AppliedWaves {
 }
 
 /**
- * Applies the waves of a render in ascending order, each completely before the next one (docs/waves.md, "Waves"). Every step can run
+ * Applies the waves of a render in ascending order, each completely before the next one (docs/reference/waves.md, "Waves"). Every step can run
  * twice, and unchanged objects cost no request. It stops
  * - before a wave whose gate is closed,
  * - in a wave if an object cannot be applied, with all errors of its stage,

@@ -57,7 +57,7 @@ export interface Obstacle {
 export type DeletionRun = Pick<ReleaseRun, 'services' | 'release' | 'signal'>;
 
 /**
- * Deletes objects in delete waves, and in each wave in the reverse order of the stages (docs/deletion.md, "Prune and deletion"). The
+ * Deletes objects in delete waves, and in each wave in the reverse order of the stages (docs/reference/deletion.md, "Prune and deletion"). The
  * next stage begins when all objects of the previous one are deleted. The inventory drops an object as soon as it is deleted; the caller
  * writes it. Every step can run twice.
  * @returns what blocks; undefined if nothing is left to delete

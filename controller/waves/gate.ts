@@ -28,7 +28,7 @@ export interface GateInput {
 const UNWATCHED_INTERVAL_MS = 10_000;
 
 /**
- * Lets a wave pass if the one before it is healthy (docs/waves.md, "Gates").
+ * Lets a wave pass if the one before it is healthy (docs/reference/waves.md, "Gates").
  * @throws Halt `WaitingForWaveHealth` until it is; `WaveFailed` if it did not become healthy in time
  */
 export function passGate(input: GateInput, wave: PlannedWave, previous: PlannedWave | undefined): void {

@@ -79,7 +79,7 @@ export function validatingConfiguration(registration: Registration): KubeObject 
 
 /**
  * Returns the MutatingWebhookConfiguration. It fails closed for Convoy's kinds, but open for all other objects, so that an
- * outage of the webhook does not block them (docs/webhook.md, "When it does not answer").
+ * outage of the webhook does not block them (docs/operation/webhook.md, "When it does not answer").
  */
 export function mutatingConfiguration(registration: Registration): KubeObject {
   const { name, client, exemptNamespaces, controllerUser, only } = registration;

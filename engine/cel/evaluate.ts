@@ -66,7 +66,7 @@ export interface Expression {
 }
 
 /**
- * Parses and checks a CEL expression (docs/health.md, "Rules of your own").
+ * Parses and checks a CEL expression (docs/reference/health.md, "Rules of your own").
  * @throws ExpressionError with the error and its position
  */
 export function compileExpression(text: string): Expression {

@@ -5,7 +5,7 @@ import { isMap } from '../objects/value.ts';
 import { managedFieldsOf } from './mark.ts';
 import { childrenOf, isKeyOf, type Owners, ownersOf, stepsOf } from './yielded.ts';
 
-// What Convoy applies to an object while emergency edits are allowed (docs/emergency-edits.md, "What stays").
+// What Convoy applies to an object while emergency edits are allowed (docs/guides/emergency-edits.md, "What stays").
 
 /** The path that stands for all fields. */
 export const ALL_FIELDS = '';

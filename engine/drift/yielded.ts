@@ -4,7 +4,7 @@ import type { FieldSet } from './fieldSet.ts';
 import { managedFieldsOf } from './mark.ts';
 import { isOfTool } from './takeOver.ts';
 
-// Fields that Convoy sends only until another manager takes them (docs/drift.md, "Fields of others").
+// Fields that Convoy sends only until another manager takes them (docs/reference/drift.md, "Fields of others").
 
 export const REPLICAS = '/spec/replicas';
 

@@ -8,7 +8,7 @@ import { currentRollout, type Situation, type Write } from './situation.ts';
 import { mostCommon } from './versions.ts';
 
 /**
- * A new Fleet takes the version that it finds as completed, if the members pass with it (docs/fleet.md, "A new Fleet"). It tries until it
+ * A new Fleet takes the version that it finds as completed, if the members pass with it (docs/guides/fleet.md, "A new Fleet"). It tries until it
  * has changed the version of a member, since the first reports may come later.
  */
 export function adoptVersion(situation: Situation): Write[] | undefined {

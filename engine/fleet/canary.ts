@@ -4,7 +4,7 @@ import type { Gate } from './gate.ts';
 import { runs } from './member.ts';
 import { isLive, type LiveUpdate, type Update } from './updates.ts';
 
-// The rule of the canary (docs/fleet.md, "The canary"): a member that was healthy gets a version that the Fleet never completed only
+// The rule of the canary (docs/guides/fleet.md, "The canary"): a member that was healthy gets a version that the Fleet never completed only
 // after a member of the first wave with members has run it and held the gate for the whole soak, or if the rollout is expedited, which
 // without that takes `--skip-canary` or `mode: Expedited`.
 

@@ -13,7 +13,7 @@ import { isDue, isLive, type LiveUpdate } from './updates.ts';
 type Pause = NonNullable<FleetRolloutStatus['pause']>;
 type Reason = Omit<Pause, 'by' | 'wave' | 'at'>;
 
-/** Why the rollout has to be paused now; undefined if it continues (docs/fleet.md, "What pauses a rollout"). */
+/** Why the rollout has to be paused now; undefined if it continues (docs/guides/fleet.md, "What pauses a rollout"). */
 export function reasonToPause(look: Look): Reason | undefined {
   const { status, live, gate, schedule, behind, clock, hold } = look;
   const isExpedited = status.mode === 'Expedited';

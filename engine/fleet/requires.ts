@@ -7,7 +7,7 @@ import { type Promoting, promotionOf } from './promotion.ts';
 import type { Situation } from './situation.ts';
 import { isLater } from './versions.ts';
 
-/** Holds only the first update of a version that is new to the Fleet (docs/fleet-pacing.md, "Other Fleets"). */
+/** Holds only the first update of a version that is new to the Fleet (docs/reference/fleet-pacing.md, "Other Fleets"). */
 export function requirementOf(
   { fleet, others, updates, now }: Situation,
   { spec, status }: FleetRollout,

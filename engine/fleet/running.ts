@@ -22,7 +22,7 @@ import { parseDuration } from '../../api/duration.ts';
 import { changedParts, isDue, isLive, partsOf, type Update } from './updates.ts';
 import { runs } from './member.ts';
 
-/** One tick of a rollout that is running or paused (docs/fleet.md, "How a wave proceeds"). */
+/** One tick of a rollout that is running or paused (docs/guides/fleet.md, "How a wave proceeds"). */
 export function continueRollout(
   situation: Situation,
   rollout: FleetRollout,

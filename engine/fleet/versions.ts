@@ -5,7 +5,7 @@ import { currentRollout, type Situation } from './situation.ts';
 import type { Update } from './updates.ts';
 import { isProven } from './canary.ts';
 
-/** Which version a member has to have (docs/fleet-members.md, "Versions of members"). */
+/** Which version a member has to have (docs/guides/fleet-members.md, "Versions of members"). */
 export class Versions {
   readonly #fleet: Fleet;
   readonly #rollout: FleetRollout | undefined;

@@ -23,7 +23,7 @@ export interface PlannedWave<M extends Placed = Member> {
 type WantedWave = NonNullable<FleetSpec['waves']>[number];
 
 /**
- * Assigns the members to waves (docs/fleet.md, "Waves"). The same members always give the same waves.
+ * Assigns the members to waves (docs/guides/fleet.md, "Waves"). The same members always give the same waves.
  * @param isFirst accounts that come first after wave 0
  */
 export function planWaves<M extends Placed>(

@@ -17,7 +17,7 @@ import { type Fields, type HealthCheck, ShapeError, type Subject } from './subje
 import { tellsFailure } from './words.ts';
 
 /**
- * Health of kinds without a rule, from what fields of a status usually mean (docs/health.md, "Any other kind"). The first level of
+ * Health of kinds without a rule, from what fields of a status usually mean (docs/reference/health.md, "Any other kind"). The first level of
  * the status that says anything decides by its most urgent field, but a failure in the level below counts, too, and so do
  * conditions at any depth that report a setback.
  */

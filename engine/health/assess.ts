@@ -14,7 +14,7 @@ export interface OwnRule {
 
 /**
  * Assesses the health of a live object, by the first matching user rule or else by the rules of its kind
- * (docs/health.md, "By kind"). The result depends only on the arguments. Never throws: an object with a malformed
+ * (docs/reference/health.md, "By kind"). The result depends only on the arguments. Never throws: an object with a malformed
  * status is Unknown.
  * @param object object from the API server; undefined if it does not exist
  * @param facts facts from the definition of the kind that the object does not contain

@@ -16,7 +16,7 @@ export interface ChartHook {
 const WITH_DATA: ReadonlySet<string> = new Set(['Namespace', 'PersistentVolume', 'PersistentVolumeClaim']);
 
 /**
- * Reads `helm.sh/hook-delete-policy` (docs/content-helm.md, "Hooks").
+ * Reads `helm.sh/hook-delete-policy` (docs/reference/content-helm.md, "Hooks").
  * @param options `isShared`: the render also applies an object with this name
  */
 export function chartHookOf(object: KubeObject, { isShared }: { isShared: boolean }): ChartHook {

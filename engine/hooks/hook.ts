@@ -37,7 +37,7 @@ const DEFAULT_TIMEOUT_MS = parseDuration(DEFAULTS.hookTimeout) ?? NaN;
 
 /**
  * Returns all hooks of a Release in the order in which they run: by phase, hooks of the spec before those of the
- * render (docs/hooks.md, "Lifecycle hooks").
+ * render (docs/reference/hooks.md, "Lifecycle hooks").
  */
 export function hooksOf(release: Release, { hooks: planned }: Pick<Plan, 'hooks'>): Hook[] {
   const { spec, metadata } = release;

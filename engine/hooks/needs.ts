@@ -21,7 +21,7 @@ const REFERENCES: Readonly<Record<string, readonly [kind: string, ...path: strin
 };
 
 /**
- * The objects of a render without which hooks cannot run (docs/hooks.md, "What a hook needs"). Hooks of a chart get only what Helm
+ * The objects of a render without which hooks cannot run (docs/reference/hooks.md, "What a hook needs"). Hooks of a chart get only what Helm
  * would give them.
  */
 export function neededByHooks(hooks: readonly Hook[], objects: readonly PlannedObject[]): PlannedObject[] {

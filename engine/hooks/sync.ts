@@ -26,7 +26,7 @@ export type SyncStep = NonNullable<HookSync['passed']>[number];
 
 /**
  * Whether hooks have to run: for a new render, or for a sync request that they have not run for, but never for drift
- * (docs/hooks.md, "Once for each sync").
+ * (docs/reference/hooks.md, "Once for each sync").
  */
 export function isNewSync(recorded: HookSync | undefined, wanted: WantedSync): boolean {
   const { renderRef, request, lastSuccessful, isUnpinned } = wanted;

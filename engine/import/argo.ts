@@ -149,7 +149,7 @@ function clusterOf(destination: Fields): { name: string } | undefined {
   destination.report(
     'differs',
     '',
-    `create the Cluster ${name} in the namespace of the Release (docs/clusters.md)`,
+    `create the Cluster ${name} in the namespace of the Release (docs/guides/clusters.md)`,
   );
   return { name };
 }
@@ -181,7 +181,7 @@ function ignoredIn(entry: Fields): object[] {
 }
 
 const RECIPE =
-  'write a small chart whose objects are Releases (docs/fleet-members.md, "Many Releases from a list")';
+  'write a small chart whose objects are Releases (docs/guides/fleet-members.md, "Many Releases from a list")';
 
 /** For all Applications of a set together. */
 const MAX_CHARACTERS = 4 * 1024 * 1024;

@@ -4,7 +4,7 @@ import { withoutHash } from '../render/otherTools.ts';
 import { Fields } from './fields.ts';
 import type { Imported } from './imported.ts';
 
-// What an object of Flux gets from the Kustomization that applies it (docs/from-flux.md, "Order").
+// What an object of Flux gets from the Kustomization that applies it (docs/guides/from-flux.md, "Order").
 
 /** Flux puts these labels on each object that a Kustomization applies. */
 export const PARENT = {

@@ -151,13 +151,13 @@ export function commonOf(
     .note(
       'edit',
       'configMapRef',
-      'Convoy does not use the identity of a cloud: create a Cluster, and name it in clusterRef (docs/clusters.md)',
+      'Convoy does not use the identity of a cloud: create a Cluster, and name it in clusterRef (docs/guides/clusters.md)',
     );
   if (name !== undefined)
     cluster.report(
       'differs',
       '',
-      `create the Cluster ${name} with this Secret and its key ${cluster.text('key') ?? 'value'} (docs/clusters.md)`,
+      `create the Cluster ${name} with this Secret and its key ${cluster.text('key') ?? 'value'} (docs/guides/clusters.md)`,
     );
   const dependsOn = spec.list('dependsOn').map((one) => {
     one.note('differs', 'readyExpr', 'the Release waits until the other one is healthy');

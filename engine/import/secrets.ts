@@ -8,7 +8,7 @@ import { publicUrl } from '../source/urlSecrets.ts';
 import type { Finding } from './fields.ts';
 import type { Imported, Path } from './imported.ts';
 
-// The output of `import` is meant for Git, so it has no password, token or ciphertext (docs/import.md, "Secret values").
+// The output of `import` is meant for Git, so it has no password, token or ciphertext (docs/guides/import.md, "Secret values").
 
 const HIDDEN = 'HIDDEN';
 const PASSWORD_KEY =

@@ -4,7 +4,7 @@ import { RELEASE_MEMBERS } from './release.ts';
 import { RESOURCE_MEMBERS } from './resource.ts';
 import { WORKLOAD_MEMBERS } from './workload.ts';
 
-/** How the members of a Fleet are read and written (docs/fleet-members.md, "Members of a Fleet"). */
+/** How the members of a Fleet are read and written (docs/guides/fleet-members.md, "Members of a Fleet"). */
 export function adapterOf(members: Omit<MembersSpec, 'selector'>): MemberAdapter {
   if (areReleases(members)) return RELEASE_MEMBERS;
   return members.container === undefined ? RESOURCE_MEMBERS : WORKLOAD_MEMBERS;

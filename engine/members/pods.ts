@@ -6,7 +6,7 @@ import { listAt } from '../objects/podSpec.ts';
 import { textAt, valueAt } from '../objects/pointer.ts';
 import { keepsPodsRunning } from '../pods/workload.ts';
 
-// Whether the pods of a member run its version (docs/fleet-members.md, "When a member runs a version").
+// Whether the pods of a member run its version (docs/guides/fleet-members.md, "When a member runs a version").
 
 /** What a live workload says about its pods. */
 export interface WorkloadPods {

@@ -6,7 +6,7 @@ import { conditionOf, timestamp } from '../status/conditions.ts';
 import { patientOf, remedyFor } from '../summary/remedies.ts';
 import { detailsIn, isOver, type Standing, standingOf, STATES } from '../summary/standing.ts';
 
-// What the receivers of `spec.notifications` hear of (docs/notifications.md, "Events").
+// What the receivers of `spec.notifications` hear of (docs/guides/notifications.md, "Events").
 
 /** One message about a Release. */
 export interface ReleaseNews {

@@ -66,7 +66,7 @@ const INTEGER = /^-?[0-9]{1,10}$/;
 const DEFAULT_TIMEOUT_MS = parsePositiveDuration(DEFAULT_SYNC_TIMEOUT) ?? NaN;
 
 /**
- * Parses Convoy's annotations of an object. An invalid value is not an error (docs/api.md, "Annotations").
+ * Parses Convoy's annotations of an object. An invalid value is not an error (docs/reference/api.md, "Annotations").
  * @param invalid receives an entry for each invalid value
  */
 export function readAnnotations(object: KubeObject, invalid: InvalidAnnotation[] = []): ObjectAnnotations {

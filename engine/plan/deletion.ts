@@ -35,7 +35,7 @@ export interface DeletionWave<E> {
 const MIRRORED: readonly StageName[] = STAGE_ORDER.toReversed();
 
 /**
- * Groups deletions by ascending delete-order, and within one delete-order by stage in reverse order (docs/deletion.md,
+ * Groups deletions by ascending delete-order, and within one delete-order by stage in reverse order (docs/reference/deletion.md,
  * "Prune and deletion"). A Namespace or CRD is deleted no earlier than the last object that depends on it.
  * @param kept objects in the inventory that are not deleted; Namespaces that contain any of them are kept too
  */
@@ -117,7 +117,7 @@ function raise(orders: Map<string, number>, key: string, order: number): void {
 }
 
 /**
- * Returns why the live object of an inventory entry must not be deleted (docs/deletion.md, "What is never deleted"). The
+ * Returns why the live object of an inventory entry must not be deleted (docs/reference/deletion.md, "What is never deleted"). The
  * inventory alone does not prove that an object belongs to the Release, because users can edit it. Proof requires
  * that Convoy is a field manager of the object, and that either its labels or its UID match.
  * @param home the Namespace that contains the Release

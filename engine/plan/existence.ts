@@ -13,7 +13,7 @@ export interface AdoptionFacts {
 
 /**
  * Returns why a Release must not apply an existing object, as the end of a sentence that starts with the object's
- * name (docs/applying.md, "Objects that exist already").
+ * name (docs/reference/applying.md, "Objects that exist already").
  * @returns undefined if the Release may apply it
  */
 export function adoptionObstacle({ adoptionPolicy, live, isOurs, owner }: AdoptionFacts): string | undefined {
@@ -46,7 +46,7 @@ interface StatusCondition {
 }
 
 /**
- * Checks whether objects that depend on a Namespace, CRD or APIService can be applied (docs/waves.md, "Stages").
+ * Checks whether objects that depend on a Namespace, CRD or APIService can be applied (docs/reference/waves.md, "Stages").
  * @returns undefined for all other kinds
  */
 export function existence(object: KubeObject): Existing | undefined {
@@ -150,7 +150,7 @@ type SentObject = Pick<PlannedObject, 'key' | 'object'>;
 
 /**
  * Whether the API server rejected an object only because another object of the same render is missing or outdated.
- * Such errors do not fail the dry run, and the apply is retried (docs/applying.md, "Before anything is applied").
+ * Such errors do not fail the dry run, and the apply is retried (docs/reference/applying.md, "Before anything is applied").
  * @param message error message of the API server
  * @param render all objects that are being applied
  */

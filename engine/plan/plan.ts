@@ -27,7 +27,7 @@ const REFERENCES: Readonly<Record<string, (object: KubeObject) => unknown[]>> = 
 
 /**
  * Returns the Services behind a webhook configuration or APIService, if the render applies them in the same wave or
- * an earlier one. Without a ready endpoint, requests to the API server could fail or hang (docs/waves.md, "Stages").
+ * an earlier one. Without a ready endpoint, requests to the API server could fail or hang (docs/reference/waves.md, "Stages").
  * @param waves the wave of each object in the render, by keyString
  */
 export function backendsOf(
@@ -167,7 +167,7 @@ export interface Plan {
 }
 
 /**
- * Assigns every object of a render to a wave and a stage (docs/waves.md, "Waves"). The plan does not depend on the
+ * Assigns every object of a render to a wave and a stage (docs/reference/waves.md, "Waves"). The plan does not depend on the
  * order of the objects. Violations of the order rules are not corrected here, but reported by orderProblems.
  * @param defaultStrategy value of `spec.syncPolicy.defaultStrategy`
  */
@@ -292,7 +292,7 @@ function toStages(objects: readonly PlannedObject[]): PlannedStage[] {
 
 /**
  * Order in which the stages of a wave are applied, so that dependencies come first. Deletion uses the reverse order
- * (docs/waves.md, "Stages").
+ * (docs/reference/waves.md, "Stages").
  */
 export const STAGE_ORDER: readonly StageName[] = [
   'Namespaces',
@@ -344,7 +344,7 @@ export function stageOf({ group, kind }: { group: string; kind: string }): Stage
 }
 
 /**
- * Returns the strategy for objects without a valid `sync-strategy` (docs/waves.md, "Gates").
+ * Returns the strategy for objects without a valid `sync-strategy` (docs/reference/waves.md, "Gates").
  * @param configured value of `spec.syncPolicy.defaultStrategy`
  */
 export function defaultStrategyOf(

@@ -15,7 +15,7 @@ export interface CrashLoop {
 }
 
 /**
- * Finds a container that keeps crashing, also while it runs between two crashes (docs/rollout.md, "Pods that crash later").
+ * Finds a container that keeps crashing, also while it runs between two crashes (docs/reference/rollout.md, "Pods that crash later").
  * @param now in milliseconds since the epoch
  */
 export function crashLoopOf({ metadata, status = {} }: Pod, now: number): CrashLoop | undefined {

@@ -73,7 +73,7 @@ export function nameHook(document: unknown): void {
 }
 
 /**
- * Translates the annotations of Argo CD (docs/from-argo-cd.md, "Annotations"). Those of Convoy are kept. Modifies the objects.
+ * Translates the annotations of Argo CD (docs/guides/from-argo-cd.md, "Annotations"). Those of Convoy are kept. Modifies the objects.
  * @returns those that are not left out
  */
 export function adoptArgo(sources: readonly SourceObject[], warnings: string[]): SourceObject[] {

@@ -39,7 +39,7 @@ export function isInCrds(path: string): boolean {
 }
 
 /**
- * Translates the hooks and policies of Helm in the objects of a chart (docs/content-helm.md, "Hooks"). Modifies the objects.
+ * Translates the hooks and policies of Helm in the objects of a chart (docs/reference/content-helm.md, "Hooks"). Modifies the objects.
  * @param warnings receives a message for each object that is left out
  */
 export function adoptCharts(sources: SourceObject[], warnings: string[]): SourceObject[] {

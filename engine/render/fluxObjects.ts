@@ -4,7 +4,7 @@ import type { SourceObject } from '../objects/kubeObject.ts';
 import { annotate } from './chartObjects.ts';
 
 /**
- * Translates the annotations and labels of Flux (docs/from-flux.md, "Annotations"). Those of Convoy are kept. Modifies the objects.
+ * Translates the annotations and labels of Flux (docs/guides/from-flux.md, "Annotations"). Those of Convoy are kept. Modifies the objects.
  */
 export function adoptFlux(sources: readonly SourceObject[], warnings: string[]): void {
   for (const { object, where } of sources) {

@@ -35,7 +35,7 @@ const MIN_SHARED = 6;
 const FLOAT = /\d(?:\.\d+)?e\+\d\d/g;
 
 /**
- * Gives the first render of a Helm release the random values that its objects have (docs/from-helm.md, "Random values"). They are what
+ * Gives the first render of a Helm release the random values that its objects have (docs/guides/from-helm.md, "Random values"). They are what
  * differs between two renders. Nothing else is taken from Helm, which may have had another chart, or a post-renderer.
  */
 export class Takeover {

@@ -20,7 +20,7 @@ export interface RolloutDecision {
 }
 
 /**
- * Decides about the rollout of a Release, both before and after its render is applied (docs/rollout.md, "States").
+ * Decides about the rollout of a Release, both before and after its render is applied (docs/reference/rollout.md, "States").
  * The function is idempotent: with its own result as input, the decision stays the same.
  */
 export function decideRollout(situation: Situation): RolloutDecision {
@@ -114,7 +114,7 @@ function succeeded(rollout: Rollout): Rollout {
 
 /**
  * Handles a missed deadline: the rollout becomes RolledBack if the policy and the render store allow it, otherwise
- * Failed (docs/rollout.md, "What happens when it fails").
+ * Failed (docs/reference/rollout.md, "What happens when it fails").
  */
 function failByDeadline(rollout: Rollout, situation: Situation): Rollout {
   const { rollback, deadlineMs = 0, target, health } = situation;

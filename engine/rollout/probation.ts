@@ -5,7 +5,7 @@ import type { Pod } from '../pods/podStatus.ts';
 import { revisionOf } from '../pods/workload.ts';
 import { rollsBack } from './rollout.ts';
 
-// A healthy version can still fail until its deadline, if its pods keep crashing (docs/rollout.md, "Pods that crash later").
+// A healthy version can still fail until its deadline, if its pods keep crashing (docs/reference/rollout.md, "Pods that crash later").
 // Times are in milliseconds since the epoch.
 
 type Probation = NonNullable<ReleaseStatus['probation']>;

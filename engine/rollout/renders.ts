@@ -1,7 +1,7 @@
 import type { HistoryEntry, Pin, Release, ReleaseStatus } from '../../api/release.ts';
 import { type Plan, STAGE_ORDER } from '../plan/plan.ts';
 
-/** Returns the digests of all renders that must remain in the render store (docs/controller.md, "Renders"). */
+/** Returns the digests of all renders that must remain in the render store (docs/operation/controller.md, "Renders"). */
 export function rendersToKeep({ spec }: Pick<Release, 'spec'>, status: ReleaseStatus): Set<string> {
   const { lastAttempted, lastHealthy, lastSuccessful, rollout, pin, history = [], unfinished = [] } = status;
   const named = [
@@ -20,7 +20,7 @@ export function rendersToKeep({ spec }: Pick<Release, 'spec'>, status: ReleaseSt
 
 /**
  * Converts a plan for a rollback, which applies all objects in one wave but keeps the order of the stages
- * (docs/rollout.md, "What a rollback does"). The objects keep their own wave number for the inventory.
+ * (docs/reference/rollout.md, "What a rollback does"). The objects keep their own wave number for the inventory.
  */
 export function inOneStep(plan: Plan): Plan {
   const stages = STAGE_ORDER.flatMap((name) => {

@@ -12,7 +12,7 @@ type Span = readonly [start: number, end: number];
 
 /**
  * Removes the values of Secrets from texts, because the API server, for example, quotes what it rejects. It finds a value in each of
- * its forms, what a cut has left of it, and any fragment of a generated one (docs/diff.md, "Values of Secrets").
+ * its forms, what a cut has left of it, and any fragment of a generated one (docs/guides/diff.md, "Values of Secrets").
  */
 export class Redaction {
   readonly #values = new Set<string>();

@@ -21,7 +21,7 @@ const STANDARD = [
 ];
 
 /**
- * Whether Flux leaves a file out (docs/sources.md, "Ignored files"). Unlike in Git, a rule can bring back a file of an ignored folder.
+ * Whether Flux leaves a file out (docs/reference/sources.md, "Ignored files"). Unlike in Git, a rule can bring back a file of an ignored folder.
  * @param files those named `.sourceignore`, each after the ones above it
  */
 export function ignoredBySource(

@@ -4,7 +4,7 @@ import { describe } from '../../api/object.ts';
 import type { AllowedDrift, Release } from '../../api/release.ts';
 import { conditionOf } from './conditions.ts';
 
-// When emergency edits are allowed (docs/emergency-edits.md, "The end"). Times are in milliseconds since the epoch.
+// When emergency edits are allowed (docs/guides/emergency-edits.md, "The end"). Times are in milliseconds since the epoch.
 
 const WARN_BEFORE_MS = 15 * 60_000;
 /** The longest edit must also be allowed if the clock of its writer is a little ahead. */

@@ -20,7 +20,7 @@ const UNDER_WAY: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * Converts a status of format 1 (docs/compatibility.md, "Stored data"), which had no `attempt`.
+ * Converts a status of format 1 (docs/operation/compatibility.md, "Stored data"), which had no `attempt`.
  * @returns undefined if the status has the current format
  */
 export function migratedStatus({ status }: Release): ReleaseStatus | undefined {

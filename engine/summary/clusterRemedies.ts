@@ -23,7 +23,7 @@ const REMEDIES: Readonly<Record<ClusterReason, ClusterRemedy>> = {
     ];
   },
   KubeconfigRefused: (cluster) => [
-    'Fix the kubeconfig in the Secret. Convoy uses it immediately. For the supported fields, see docs/clusters.md.',
+    'Fix the kubeconfig in the Secret. Convoy uses it immediately. For the supported fields, see docs/guides/clusters.md.',
     ...editSecret(cluster),
   ],
   Unreachable: () => [

@@ -97,7 +97,7 @@ function ancestorsOf(place: ClusterWavePlace, others: readonly Standing[]): Set<
 
 /**
  * Returns a key for the cluster of a Release. Only Releases with the same key wait for each other: those in the same
- * namespace with the same clusterRef, or without one (docs/waves.md, "Waves of Releases").
+ * namespace with the same clusterRef, or without one (docs/reference/waves.md, "Waves of Releases").
  */
 export function clusterOf({ metadata, spec }: Pick<Release, 'metadata' | 'spec'>): string {
   return `${metadata.namespace ?? ''}/${spec.clusterRef?.name ?? ''}`;
@@ -185,7 +185,7 @@ export interface ClosedClusterWave {
 export type ClusterVerdict = { gate: 'open' } | ClosedClusterWave;
 
 /**
- * Decides whether a Release may be applied (docs/waves.md, "Waves of Releases"). Only lower waves count, so Releases
+ * Decides whether a Release may be applied (docs/reference/waves.md, "Waves of Releases"). Only lower waves count, so Releases
  * can never wait for each other in a cycle.
  * @param place wave of the Release
  * @param others Releases on the same cluster that are not being deleted; may include the Release itself

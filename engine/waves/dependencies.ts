@@ -31,7 +31,7 @@ export function dependenciesOf({ metadata, spec }: Release): Dependency[] {
 /** The Releases that were read, by key. `unreadable` does not tell whether one exists. */
 export type Known = ReadonlyMap<string, Release | 'missing' | 'unreadable'>;
 
-/** Why a new render is not applied (docs/waves.md, "Dependencies"). */
+/** Why a new render is not applied (docs/reference/waves.md, "Dependencies"). */
 export interface Unmet {
   is: 'waiting' | 'failed';
   message: string;

@@ -18,7 +18,7 @@ export interface WaveFailure {
 }
 
 /**
- * Decides what happens after a failed wave (docs/rollout.md, "What happens when it fails").
+ * Decides what happens after a failed wave (docs/reference/rollout.md, "What happens when it fails").
  * @param rollback `spec.failurePolicy.rollback` or its default; undefined without a failurePolicy
  * @param circumstances `pinned`: a pin is applied; `canRollBack`: another healthy render is stored
  */
@@ -40,7 +40,7 @@ export interface Gate {
 
 /**
  * Returns the gate of a wave, which depends on the strategies of its objects. If several have a timeout, the longest
- * is used (docs/waves.md, "Gates").
+ * is used (docs/reference/waves.md, "Gates").
  * @returns undefined if the wave has no gate
  */
 export function gateOf(objects: readonly { strategy: SyncStrategy; timeoutMs: number }[]): Gate | undefined {
@@ -112,7 +112,7 @@ export function timeText(at: number): string {
 
 /**
  * Whether the stages of a wave wait for healthy objects in earlier stages when a render is first applied. This is the
- * case if the wave has a gate or the default strategy is waitForHealthy (docs/waves.md, "Stages").
+ * case if the wave has a gate or the default strategy is waitForHealthy (docs/reference/waves.md, "Stages").
  */
 export function isStaged(wave: PlannedWave, defaultStrategy: SyncStrategy): boolean {
   return defaultStrategy === 'waitForHealthy' || gateOf(objectsOfWave(wave)) !== undefined;
@@ -163,7 +163,7 @@ export type GateDecision =
     };
 
 /**
- * Decides whether a wave may be applied (docs/waves.md, "Gates"). The timeout starts when the previous wave is first
+ * Decides whether a wave may be applied (docs/reference/waves.md, "Gates"). The timeout starts when the previous wave is first
  * applied, or, if the gate was open before, when that wave stopped being healthy.
  * @param gate gate of the wave; undefined if it has none
  * @param previous the previous wave with objects; undefined for the first wave, which never waits

@@ -86,7 +86,7 @@ async function withPlugin(
 ): Promise<ConnectionConfig> {
   if (!trust.allowExec)
     throw new ConfigError(
-      'the user has a credential plugin (exec or auth-provider), which is not allowed here: use the token of a ServiceAccount (docs/clusters.md, "Cloud clusters")',
+      'the user has a credential plugin (exec or auth-provider), which is not allowed here: use the token of a ServiceAccount (docs/guides/clusters.md, "Cloud clusters")',
     );
   const { exec } = user;
   if (!isRecord(exec)) return await (await import('./authProvider.ts')).providerConnection(config, user);

@@ -1,4 +1,4 @@
-# Releases with the label app: kura run the same version. A new one goes out in waves of accounts (docs/fleet.md).
+# Releases with the label app: kura run the same version. A new one goes out in waves of accounts (docs/guides/fleet.md).
 apiVersion: core.convoy.kumodo.io/v1alpha1
 kind: Fleet
 metadata:

@@ -22,7 +22,7 @@ import { isSameSpec, requestIfNeeded, store } from './write.ts';
 import { typeInGit } from './remote.ts';
 import type { Driving } from '../local/process.ts';
 
-/** `apply`: creates or updates Releases, and follows their rollouts (docs/apply.md, "Apply, roll back and delete"). */
+/** `apply`: creates or updates Releases, and follows their rollouts (docs/guides/apply.md, "Apply, roll back and delete"). */
 export const apply = async (call: Driving): Promise<number> => {
   const { flags } = call;
   refuseConflictingFlags(call);

@@ -34,7 +34,7 @@ export async function review({ release }: Pick<Wanted, 'release'>): Promise<stri
   if (problems.length === 0) return warnings;
   throw new CliProblem(`Release ${name} would be invalid, so nothing was changed`, {
     why: problems,
-    hints: ['correct the flags or the file; docs/api.md describes each field'],
+    hints: ['correct the flags or the file; docs/reference/api.md describes each field'],
   });
 }
 

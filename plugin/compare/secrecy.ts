@@ -16,7 +16,7 @@ export interface Known {
   source?: readonly KubeObject[] | undefined;
 }
 
-/** Hides values of Secrets in everything that a command prints (docs/diff.md, "Values of Secrets"). */
+/** Hides values of Secrets in everything that a command prints (docs/guides/diff.md, "Values of Secrets"). */
 export class Secrecy {
   readonly #hasSecrets: boolean;
   readonly #values: ReadonlySet<string>;

@@ -118,7 +118,7 @@ function handover(all: readonly Imported[], verify: Step): string[] {
     ]);
   return [
     `To hand the objects over without deleting one, save this output as ${FILE}, and make the edits that it names.`,
-    `A Release acts as a ServiceAccount of its namespace, by default ${DEFAULTS.serviceAccountName}, which needs the rights for its objects (docs/tenancy.md).`,
+    `A Release acts as a ServiceAccount of its namespace, by default ${DEFAULTS.serviceAccountName}, which needs the rights for its objects (docs/operation/tenancy.md).`,
     'A private repository needs a Secret in secretRef.',
     ...lines,
     ...(hasFlux

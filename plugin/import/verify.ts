@@ -19,7 +19,7 @@ import { type Session, withSession } from '../session/session.ts';
 import { withTarget } from '../session/target.ts';
 import { differencesIn, type Running, runningIn } from './differences.ts';
 
-/** Compares Releases with what the other tool runs, with dry runs and the rights of the user (docs/import.md, "Verify"). */
+/** Compares Releases with what the other tool runs, with dry runs and the rights of the user (docs/guides/import.md, "Verify"). */
 export class Verifier {
   readonly #session: Session;
   readonly #call: Invocation;

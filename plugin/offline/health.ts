@@ -107,7 +107,7 @@ function throwIfAny(what: string, problems: readonly string[]): void {
   if (problems.length === 0) return;
   throw new CliProblem(what, {
     why: firstLines(problems, MAX_LISTED),
-    hints: ['see docs/health.md for the format of health rules'],
+    hints: ['see docs/reference/health.md for the format of health rules'],
   });
 }
 

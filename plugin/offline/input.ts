@@ -93,7 +93,7 @@ export async function checkRelease(release: Release): Promise<void> {
   if (why.length === 0) return;
   throw new CliProblem(`${describe(keyOf(release))} is invalid`, {
     why,
-    hints: ['fix these fields; see docs/api.md for a description of each field'],
+    hints: ['fix these fields; see docs/reference/api.md for a description of each field'],
   });
 }
 

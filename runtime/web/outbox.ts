@@ -89,6 +89,6 @@ function whyUnanswered(cause: unknown): string {
     return `its receiver has an address that is not allowed – see the flag ${cause.isLocal ? '--allow-loopback-clusters' : '--receiver-networks'} of the controller`;
   const code = codeOf(cause);
   if (/CERT|SIGNATURE/.test(code))
-    return `the certificate of its receiver is not accepted (${code}) – for a private certificate authority, see docs/platforms.md`;
+    return `the certificate of its receiver is not accepted (${code}) – for a private certificate authority, see docs/operation/platforms.md`;
   return `its receiver does not answer${code === '' ? '' : ` (${code})`}`;
 }

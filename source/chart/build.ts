@@ -35,7 +35,7 @@ export interface BuiltChart {
 }
 
 /**
- * Renders a chart once for each input, as `helm upgrade --install` would (docs/content-helm.md, "When a chart is rendered").
+ * Renders a chart once for each input, as `helm upgrade --install` would (docs/reference/content-helm.md, "When a chart is rendered").
  * @throws RenderError, SourceError
  */
 export async function buildChart(

@@ -5,7 +5,7 @@ import type { SourceFile } from '../../engine/source/files.ts';
 import { manifestText } from '../../engine/source/encoding.ts';
 import { firstLines } from '../../api/text.ts';
 
-/** Decrypts the files that one render reads (docs/sops.md, "What is decrypted"). */
+/** Decrypts the files that one render reads (docs/reference/sops.md, "What is decrypted"). */
 export class Decryption {
   /** The values that were encrypted. No message may contain them. */
   readonly secrets: string[] = [];

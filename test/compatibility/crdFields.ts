@@ -74,5 +74,5 @@ if (import.meta.main) {
     }
   }
   if (process.exitCode === 1)
-    console.error('Keep the field, and add a new one beside it: see docs/compatibility.md.');
+    console.error('Keep the field, and add a new one beside it: see docs/operation/compatibility.md.');
 }

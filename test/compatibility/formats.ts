@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** The formats of stored data that were released, and the commits that wrote them (docs/compatibility.md, "Stored data"). */
+/** The formats of stored data that were released, and the commits that wrote them (docs/operation/compatibility.md, "Stored data"). */
 export const FORMATS = { 1: '1ba436d', 2: 'a485c1b', 3: '4e8d206' } as const;
 export type Format = keyof typeof FORMATS;
 

@@ -16,7 +16,7 @@ import { readStored } from './stored.ts';
 
 // node test/compatibility/record.ts FORMAT CHECKOUT
 // Runs the controller and the plugin of a release on a new cluster, and records what they store and print. The checkout needs its
-// packages (docs/compatibility.md, "Recording a release").
+// packages (docs/operation/compatibility.md, "Recording a release").
 
 const run = promisify(execFile);
 const format = Number(process.argv[2]) as Format;

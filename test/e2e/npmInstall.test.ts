@@ -16,7 +16,7 @@ const LIMIT_MS = 600_000;
 
 const GIT_URL = `git+file://${ROOT}`;
 
-/** The arguments of `npm install`, as in docs/install.md, "The plugin". Each installs all packages of the project. */
+/** The arguments of `npm install`, as in docs/operation/install.md, "The plugin". Each installs all packages of the project. */
 const SOURCES: readonly (readonly [string, () => Promise<string[]>])[] = [
   [
     'a tarball from a fresh clone',

@@ -13,7 +13,7 @@ export interface Comparison {
 }
 
 interface Difference {
-  /** The row in the manual (docs/content-helm.md, "Differences from Helm"). */
+  /** The row in the manual (docs/reference/content-helm.md, "Differences from Helm"). */
   row: [when: string, helm: string, convoy: string];
   /** Absent if the sequences avoid the case, or if the comparison does not see it. */
   explains?: (comparison: Comparison) => boolean;

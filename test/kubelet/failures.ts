@@ -6,7 +6,7 @@ import { recordingOf } from './recordings.ts';
 
 type Status = NonNullable<Pod['status']>;
 
-/** The values of the annotation `test-fail` (docs/testing.md, "Pods that fail"). */
+/** The values of the annotation `test-fail` (docs/development/testing.md, "Pods that fail"). */
 const FAILURES = [
   'crash',
   'crash-later',

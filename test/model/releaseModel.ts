@@ -25,7 +25,7 @@ export interface Expected {
 
 const NOTHING = { changed: [], render: [], purged: [], deletions: [] };
 
-/** Order by kind within a wave (docs/waves.md, "Stages"). Deletion uses the reverse order. */
+/** Order by kind within a wave (docs/reference/waves.md, "Stages"). Deletion uses the reverse order. */
 const STAGES: Readonly<Record<string, number>> = {
   Namespace: 0,
   CustomResourceDefinition: 1,

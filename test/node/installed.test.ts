@@ -75,7 +75,7 @@ async function restarts(): Promise<number[]> {
 const CHART = 'apiVersion: v2\nname: shop\nversion: 1.0.0\n';
 
 test('The tutorial works, from the first apply to the rollback', async () => {
-  const page = await readFile(new URL('../../docs/first-release.md', import.meta.url), 'utf8');
+  const page = await readFile(new URL('../../docs/guides/first-release.md', import.meta.url), 'utf8');
   const [, example = ''] = /```yaml\n([^]*?)```/.exec(page) ?? [];
   const apply = async (text: string): Promise<void> => {
     const file = join(node().plane.dir, 'podinfo.yaml');

@@ -9,12 +9,12 @@ nodeSelector: {}
 tolerations: []
 # Manage only the Releases in the namespace of this Helm release, without rights in others.
 namespaced: false
-# Health rules for operators such as cert-manager (docs/health-rules.md).
+# Health rules for operators such as cert-manager (docs/reference/health-rules.md).
 healthRules: true
 # Private certificate authorities (PEM) of sources, registries and proxies.
 ca: ''
 controller:
-  # More flags (docs/controller.md), such as [--render-store=none].
+  # More flags (docs/operation/controller.md), such as [--render-store=none].
   args: []
   # Such as [{name: HTTPS_PROXY, value: http://proxy.example:3128}].
   env: []

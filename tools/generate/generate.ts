@@ -36,8 +36,8 @@ export async function generatedFiles(): Promise<Map<string, string>> {
   ]);
   return new Map([
     ...crds,
-    ['docs/api.md', apiReference()],
-    ['docs/health-rules.md', healthRulesReference()],
+    ['docs/reference/api.md', apiReference()],
+    ['docs/reference/health-rules.md', healthRulesReference()],
     ...onCallPages(),
     [WEBHOOKS, webhookConfigurations()],
     ['manifests/dashboards/fleet.json', `${JSON.stringify(fleetDashboard(), null, 2)}\n`],

@@ -10,7 +10,7 @@ const INTRO = `# Health rules that come with Convoy
 Generated from manifests/health/ by \`node tools/generate/generate.ts\`. Do not edit.
 
 Convoy can read the status of most custom resources [without a rule](health.md#any-other-kind). The rules in
-[manifests/health](../manifests/health) are for kinds whose status means something else than usual. The last column names the version
+[manifests/health](../../manifests/health) are for kinds whose status means something else than usual. The last column names the version
 of the operator whose types and status code a rule was checked against. A rule that is marked **unchecked** follows only the operator's
 documentation. test/fixtures/health contains sample objects of these and of other operators, with model-labelled results.
 
@@ -57,7 +57,7 @@ function section({ name, about, entries }: ReturnType<typeof readFamily>): strin
     (group) => `| ${kindsOf(group)} | ${group[0]?.healthy ?? ''} | ${group[0]?.source ?? ''} |\n`,
   );
   const head = '| kind | Healthy | from |\n|---|---|---|\n';
-  return `\n## [${name}](../manifests/health/${name}.yaml)\n\n${about}\n\n${head}${rows.join('')}`;
+  return `\n## [${name}](../../manifests/health/${name}.yaml)\n\n${about}\n\n${head}${rows.join('')}`;
 }
 
 /** Combines kinds with the same description into one row. */

@@ -34,10 +34,10 @@ No \`syncFailed\` hook starts.`,
   Deleting: `To delete a Release without waiting for its objects, which then stay:
 
     kubectl annotate release shop -n apps convoy.kumodo.io/force-finalize=true`,
-  RolledBack: 'See also [rollout and rollback](../rollout.md).',
-  AccessDenied: 'See also [teams and rights](../tenancy.md).',
+  RolledBack: 'See also [rollout and rollback](../reference/rollout.md).',
+  AccessDenied: 'See also [teams and rights](../operation/tenancy.md).',
   WaitingForStage: `Objects wait for a CRD, an APIService or a Namespace that is not ready, for a Service without an endpoint, or for the health of
-[earlier stages](../waves.md).`,
+[earlier stages](../reference/waves.md).`,
 };
 
 const CLUSTER = {
@@ -81,7 +81,7 @@ const OF_CLUSTERS = keysOf(CLUSTER_CONSEQUENCES).map((reason): Reason => ({
   meaning: CLUSTER_REASONS[reason].meaning,
   check: 'kubectl convoy cluster status prod -n apps',
   fix: clusterRemedy(CLUSTER, reason),
-  more: 'See also [other clusters](../../clusters.md).',
+  more: 'See also [other clusters](../../guides/clusters.md).',
   otherwise: CLUSTER_CONSEQUENCES[reason],
 }));
 
@@ -92,7 +92,7 @@ const OF_RULE_SETS = keysOf(RULE_SET_CONSEQUENCES).map((reason): Reason => ({
   meaning: RULE_SET_REASONS[reason].meaning,
   check: 'kubectl describe globalhealthrulesets.core.convoy.kumodo.io NAME',
   fix: RULE_SET_REMEDIES[reason],
-  more: 'See also [rules of your own](../../health.md#rules-of-your-own).',
+  more: 'See also [rules of your own](../../reference/health.md#rules-of-your-own).',
   otherwise: RULE_SET_CONSEQUENCES[reason],
 }));
 
@@ -121,7 +121,7 @@ function overview(): string {
 
 This says what the Release waits for, and what to do. Its first line names the reason, which has a page here.
 See also: [a Cluster is not connected](#a-cluster-is-not-connected), [a health rule does not work](#a-health-rule-does-not-work),
-[the rollout of a fleet is paused](../fleet-paused.md).
+[the rollout of a fleet is paused](../operation/fleet-paused.md).
 
 ${sections.join('\n')}
 ## A Cluster is not connected

@@ -5,7 +5,7 @@ export function outputFile(name: string): string {
   return join(import.meta.dirname, '../../docs/output', `${name}.txt`);
 }
 
-/** What a command has printed on a real cluster, in a test (docs/testing.md, "Output in the docs"). */
+/** What a command has printed on a real cluster, in a test (docs/development/testing.md, "Output in the docs"). */
 export function recordedOutput(name: string): string {
   return readFileSync(outputFile(name), 'utf8');
 }

@@ -26,7 +26,7 @@ function comparable(text: string): string {
 /** Waits until a command prints what the docs show. With `RECORD=1`, it stores what the command prints instead. */
 export async function expectRecorded(name: string, print: () => Promise<string>): Promise<void> {
   if (process.env['RECORD'] === '1') await record(name, print);
-  const message = `the output ${name} has changed; see "Output in the docs" in docs/testing.md`;
+  const message = `the output ${name} has changed; see "Output in the docs" in docs/development/testing.md`;
   await expect
     .poll(async () => comparable(await print()), { message, interval: 500 })
     .toBe(comparable(recordedOutput(name)));

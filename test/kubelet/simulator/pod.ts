@@ -27,7 +27,7 @@ export interface Pod extends KubeObject {
   };
 }
 
-/** Returns an annotation that directs the simulation (docs/testing.md, "Pods that fail"). */
+/** Returns an annotation that directs the simulation (docs/development/testing.md, "Pods that fail"). */
 export function testAnnotation({ metadata }: Pod, name: 'fail' | 'delay' | 'pod-ip'): string | undefined {
   return metadata.annotations?.[`convoy.kumodo.io/test-${name}`];
 }

@@ -25,11 +25,11 @@ describe('The generated files', () => {
   });
 
   it('are reported as outdated if they are edited, missing or superfluous', async () => {
-    await writeFile(join(copy, 'docs/api.md'), 'edited');
+    await writeFile(join(copy, 'docs/reference/api.md'), 'edited');
     await rm(join(copy, 'manifests/crds/clusters.yaml'));
     await writeFile(join(copy, 'manifests/crds/gone.yaml'), '');
     expect((await outdatedFiles(copy)).sort()).toEqual([
-      'docs/api.md',
+      'docs/reference/api.md',
       'manifests/crds/clusters.yaml',
       'manifests/crds/gone.yaml',
     ]);
@@ -46,8 +46,8 @@ describe('The generated files', () => {
       'manifests/crds/fleetrollouts.yaml',
       'manifests/crds/fleetwaves.yaml',
       'manifests/crds/fleetactions.yaml',
-      'docs/api.md',
-      'docs/health-rules.md',
+      'docs/reference/api.md',
+      'docs/reference/health-rules.md',
       'manifests/install/webhook/configurations.yaml',
       'manifests/dashboards/fleet.json',
       'manifests/alerts/prometheusrule.yaml',

@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { ROOT } from './tree.ts';
 
 const COMMENT = /\/\*[^]*?\*\/|(?:^|[ \t])\/\/ .*(?:\n[ \t]*\/\/ .*)*/gm;
-const CITATION = /(?:docs\/)?([\w-]+\.md)\b(?:, "([^"]+)")?/g;
+const CITATION = /(?:docs\/)?((?:[\w-]+\/)?[\w-]+\.md)\b(?:, "([^"]+)")?/g;
 /** Names of parts of the specification, which is not in this repository. */
 const PRIVATE = /\bedge case \d+|\baxis [AB]\b/g;
 
@@ -71,10 +71,10 @@ describe('Comments cite only headings that exist', () => {
     const md = '.md';
     const edgeCase = ['edge', 'case', '4'].join(' ');
     const comments = commentsIn(
-      `/** Opens (docs/waves${md},\n * "Gates"). */\nconst a = 1; // docs/waves${md}, "Doors"\n// docs/doors${md}, "Gates" and rollout${md} (${edgeCase})\n`,
+      `/** Opens (docs/reference/waves${md},\n * "Gates"). */\nconst a = 1; // docs/reference/waves${md}, "Doors"\n// docs/doors${md}, "Gates" and rollout${md} (${edgeCase})\n`,
     );
     expect(comments.flatMap((comment) => problemsIn(comment, headings))).toEqual([
-      `docs/waves${md}, "Doors": there is no such heading`,
+      `docs/reference/waves${md}, "Doors": there is no such heading`,
       `docs/doors${md}, "Gates": there is no such page`,
       `rollout${md}: write docs/PAGE${md}, "Heading"`,
       edgeCase,

@@ -28,7 +28,7 @@ describe('Every link leads to a file and a heading that exist, and only comparis
   it('finds a file and a heading that do not exist, and a link to another site', () => {
     const text =
       '# Waves and `gates`\n[a](#waves-and-gates) [b](#doors) [c](waves.md#gates) [d](waves.md#doors)\n\n| [e](nowhere.md) |\n|---|\n| https://example.com |\n\n`[f](code.md)`\n\n<img src="no.png">\n';
-    expect(problemsIn('docs/rollout.md', text)).toEqual([
+    expect(problemsIn('docs/reference/rollout.md', text)).toEqual([
       '#doors: there is no such heading',
       'waves.md#doors: there is no such heading',
       'nowhere.md: there is no such file',

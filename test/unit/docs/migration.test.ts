@@ -17,9 +17,9 @@ import { ROOT } from '../checks/tree.ts';
 
 const NAMESPACE = 'default';
 /** A link to an example, and the text that follows it. */
-const SHOWN_FILE = /\]\(\.\.\/(manifests\/examples\/[^)]+)\):\n\n```yaml\n([^]*?)```\n/g;
+const SHOWN_FILE = /\]\(\.\.\/\.\.\/(manifests\/examples\/[^)]+)\):\n\n```yaml\n([^]*?)```\n/g;
 
-const guideFor = (tool: Tool): Promise<string> => readFile(join(ROOT, `docs/from-${tool}.md`), 'utf8');
+const guideFor = (tool: Tool): Promise<string> => readFile(join(ROOT, `docs/guides/from-${tool}.md`), 'utf8');
 
 function planned(release: Release): PlanReport {
   const texts = [{ path: 'spec.source.inline', text: release.spec.source.inline ?? '' }];
@@ -52,7 +52,7 @@ function objectsIn({ stages }: PlanWave): string {
 
 describe.each(TOOLS)('The guide for users of %s', (tool) => {
   it('links to its example', async () => {
-    expect(await guideFor(tool)).toContain(`](../${exampleFolder(tool)}/after.yaml)`);
+    expect(await guideFor(tool)).toContain(`](../../${exampleFolder(tool)}/after.yaml)`);
   });
 
   it('has valid Releases', async () => {

@@ -1,4 +1,4 @@
-// Which Namespaces a Release never deletes: docs/deletion.md, "Prune and deletion".
+// Which Namespaces a Release never deletes: docs/reference/deletion.md, "Prune and deletion".
 import { expect, test } from 'vitest';
 import { API_VERSION } from '../../../../api/group.ts';
 import { createNamespace } from '../../../controlplane/fixture.ts';

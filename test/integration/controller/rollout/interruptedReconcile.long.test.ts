@@ -1,4 +1,4 @@
-// A reconcile stores what it does before it starts, so that the next one can continue it (docs/api.md, "Release status").
+// A reconcile stores what it does before it starts, so that the next one can continue it (docs/reference/api.md, "Release status").
 import { describe, expect, test } from 'vitest';
 import type { ReleaseSpec } from '../../../../api/release.ts';
 import type { ApiObject } from '../../../controlplane/apiAccess.ts';
