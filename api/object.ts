@@ -77,3 +77,11 @@ export function describe({ group, kind, namespace, name }: ObjectKey): string {
   const type = group === '' ? kind : `${group}/${kind}`;
   return namespace === '' ? `${type} ${name}` : `${type} ${name} in ${namespace}`;
 }
+
+type Named = Pick<ObjectMeta, 'name' | 'namespace'>;
+
+/** The key in caches and work queues: `shop/web`, or `web` for a cluster-scoped object, like MetaNamespaceKeyFunc of client-go. */
+export function storeKey(object: Named | { metadata: Named }): string {
+  const { namespace = '', name } = 'metadata' in object ? object.metadata : object;
+  return namespace === '' ? name : `${namespace}/${name}`;
+}

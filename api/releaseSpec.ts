@@ -1,9 +1,10 @@
 import type { HOOK_PHASES } from './annotations.ts';
 import { content } from './content.ts';
-import { labelSelector, secretRef } from './fragments.ts';
+import { labelSelector } from './fragments.ts';
 import { healthRules } from './healthRules.ts';
 import { DEFAULTS, MAX_REASON } from './limits.ts';
 import { mutation, target } from './mutation.ts';
+import { receiverOf } from './notifications.ts';
 import {
   boolean,
   digest,
@@ -216,19 +217,10 @@ const pin = object(
   { rules: [exactlyOne(['renderRef', 'history'], 'set exactly one of renderRef and history')] },
 );
 
-const notification = object('A receiver of messages.', {
-  format: oneOf('The format of the messages.', ['Slack', 'JSON'] as const),
-  secretRef: secretRef(
-    'The Secret with the https URL under the key `url`. The ServiceAccount needs the right to get it.',
-  ),
-  events: optional(
-    list(
-      'What it hears of. Default: all but Succeeded.',
-      oneOf('An event.', ['Failed', 'Recovered', 'Succeeded', 'AllowedDriftEnding'] as const),
-      { minItems: 1, maxItems: 4 },
-    ),
-  ),
-});
+const notification = receiverOf(
+  ['Failed', 'Recovered', 'Succeeded', 'AllowedDriftEnding'],
+  'all but Succeeded',
+);
 
 const rollbackNeedsDeadline: KeywordRule = {
   rule:

@@ -1,13 +1,15 @@
 import { RESOURCES } from '../api/group.ts';
+import { storeKey } from '../api/object.ts';
 import type { Release } from '../api/release.ts';
 import type { TargetCluster } from '../apply/cluster.ts';
+import { releaseMessage } from '../engine/notifications/messages.ts';
 import { type ControllerShard, holdsRelease, holdsTheRest } from '../engine/shards/shard.ts';
 import type { Fence } from '../kube/lease/term.ts';
 import { listWatchOf } from '../kube/watch/listWatch.ts';
 import { Reflector, type ReflectorFault } from '../kube/watch/reflector.ts';
-import type { WorkQueue } from '../runtime/queue/workQueue.ts';
 import type { SteadyTime } from '../runtime/time/steadyTime.ts';
 import type { AllowedNetworks } from '../runtime/web/allowedNetworks.ts';
+import { ReconcileLoop } from './base/loop.ts';
 import { type Loop, Manager, remembering, running } from './base/manager.ts';
 import { Wakeups } from './base/wakeups.ts';
 import { Clusters } from './clusters/clusters.ts';
@@ -20,18 +22,18 @@ import { Heirs } from './observer/heirs.ts';
 import { HookJobs } from './observer/hookJobs.ts';
 import { Observer } from './observer/observer.ts';
 import { reportRuleFault } from './release/events.ts';
-import { createReleaseQueue, ReleaseLoop } from './releaseLoop.ts';
+import { BACKOFF, ReleaseLoop } from './releaseLoop.ts';
 import { RenderTurns } from './render/turns.ts';
 import { Reports } from './reports/reports.ts';
 import { ServiceAccounts } from './run/serviceAccounts.ts';
-import { releaseKey, type Services } from './run/services.ts';
+import type { Services } from './run/services.ts';
 import { RemoteSources } from './source/remoteSources.ts';
 import { SourceWatches } from './source/watches.ts';
 import { KnownInventories } from './store/inventory.ts';
 import { watchInventoryEdits } from './store/inventoryEdits.ts';
 import type { PrometheusServer } from './fleet/prometheus.ts';
 import { Dependents } from './observer/dependents.ts';
-import { ReleaseNotifier } from './base/releaseNotifier.ts';
+import { Notifier } from './base/notifier.ts';
 import { Sender } from './base/sender.ts';
 import { actingFor } from './run/actingFor.ts';
 import { report } from './run/report.ts';
@@ -84,7 +86,7 @@ export class Controller {
   readonly #manager = new Manager();
   readonly #base: BaseServices;
   readonly #options: ControllerOptions;
-  readonly #queue: WorkQueue;
+  readonly #queue: ReconcileLoop<Release>;
   readonly #releases: Reflector<Release>;
   readonly #catalogue: FleetCatalogue;
   readonly #rules: RuleCatalogue;
@@ -101,7 +103,10 @@ export class Controller {
     this.#options = options;
     manager.add(renders, () => ({ stop: () => renders.close() }));
     manager.add(events, () => ({ stop: () => events.close(EVENTS_MS) }));
-    const queue = createReleaseQueue(base.log, base.metrics);
+    const queue = new ReconcileLoop<Release>('Release', base, {
+      backoff: BACKOFF,
+      hooks: base.metrics.queue,
+    });
     const releases = new Reflector(listWatchOf<Release>(home.client, RESOURCES.Release), {
       onFault: this.#fault,
     });
@@ -135,7 +140,7 @@ export class Controller {
       running,
     );
     this.#catalogue.onMembership(releases, (release) => {
-      if (holdsRelease(shard, release)) this.#wake(releaseKey(release));
+      if (holdsRelease(shard, release)) this.#wake(storeKey(release));
     });
     // One controller sees all members of a Fleet.
     this.#fleets = holdsTheRest(shard) ? this.#addFleets(clusters) : undefined;
@@ -176,13 +181,8 @@ export class Controller {
     });
 
   #addRules(): RuleCatalogue {
-    const { home, now, log } = this.#base;
-    const statuses = new RuleSetStatuses({
-      client: home.client,
-      find: (name) => this.#rules.find(name),
-      now,
-      log,
-    });
+    const { home } = this.#base;
+    const statuses = new RuleSetStatuses(this.#base, (name) => this.#rules.find(name));
     const rules = new RuleCatalogue({
       client: home.client,
       given: this.#base.command?.ruleSets,
@@ -225,7 +225,7 @@ export class Controller {
       rules: this.#rules,
       fleets: this.#catalogue,
       notifier: this.#notifier(),
-      clusterWaves: new ClusterWaves((key, delayMs) => this.#queue.addAfter(key, delayMs)),
+      clusterWaves: new ClusterWaves((key, delayMs) => this.#queue.add(key, delayMs)),
       dependents: manager.add(new Dependents(this.#releases, wake), (part) => ({
         forget: (key) => part.forget(key),
       })),
@@ -249,8 +249,9 @@ export class Controller {
     };
   }
 
-  #notifier(): ReleaseNotifier {
-    return new ReleaseNotifier({
+  #notifier(): Services['notifier'] {
+    return new Notifier({
+      messageOf: releaseMessage,
       sender: this.#sender,
       clientOf: (release) =>
         actingFor(release, this.#services, this.#options.defaultServiceAccount).sourceReader,

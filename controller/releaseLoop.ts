@@ -1,15 +1,12 @@
 import { FINALIZER } from '../api/annotations.ts';
+import { storeKey } from '../api/object.ts';
 import type { Release } from '../api/release.ts';
 import { type ControllerShard, holdsRelease, holdsTheRest } from '../engine/shards/shard.ts';
-import { Redaction } from '../engine/source/redaction.ts';
 import { conditionOf } from '../engine/status/conditions.ts';
 import { ConnectionError } from '../kube/transport/errors.ts';
 import type { Reflector } from '../kube/watch/reflector.ts';
-import { WorkQueue } from '../runtime/queue/workQueue.ts';
 import type { SteadyTime } from '../runtime/time/steadyTime.ts';
-import type { Log } from './base/log.ts';
-import type { Metrics } from './base/metrics.ts';
-import { UnexpectedErrors } from './base/unexpected.ts';
+import type { ReconcileLoop, Reconciler, ReportError, Requeue, Turn } from './base/loop.ts';
 import type { Clusters } from './clusters/clusters.ts';
 import { LatestReleases } from './latest.ts';
 import type { ObjectChange, TrackedObject } from './observer/trackedObject.ts';
@@ -17,13 +14,13 @@ import { warnOfFight } from './release/events.ts';
 import { failureOf } from './release/failure.ts';
 import { isAssessed } from './release/health.ts';
 import { reconcile } from './release/reconcile.ts';
-import { type Result, UNANSWERED_MS } from './release/result.ts';
-import { releaseKey, type Services } from './run/services.ts';
+import { UNANSWERED_MS } from './release/result.ts';
+import type { Services } from './run/services.ts';
 import { findAbandoned, type InventoryOwner, removeAbandoned } from './store/abandoned.ts';
 import { deletionNews } from '../engine/notifications/news.ts';
 
 /** Back-off for failed reconciles. */
-const BACKOFF = { baseMs: 200, maxMs: 120_000 };
+export const BACKOFF = { baseMs: 200, maxMs: 120_000 };
 
 /**
  * Delay between a change of an object and the reconcile of its Release, in milliseconds. A new message is not urgent, so that
@@ -43,7 +40,7 @@ const LIGHT_WEIGHT = 1 / 32;
 const SET_MS = 1_000;
 
 export interface ReleaseLoopOptions {
-  queue: WorkQueue;
+  queue: ReconcileLoop<Release>;
   releases: Reflector<Release>;
   clusters: Clusters;
   shard: ControllerShard;
@@ -60,7 +57,7 @@ export interface ReleaseLoopOptions {
  */
 export class ReleaseLoop {
   readonly #services: Services;
-  readonly #queue: WorkQueue;
+  readonly #queue: ReconcileLoop<Release>;
   readonly #releases: Reflector<Release>;
   readonly #clusters: Clusters;
   readonly #shard: ControllerShard;
@@ -71,14 +68,11 @@ export class ReleaseLoop {
   #count = 0;
   /** Deleted Releases that may have left an inventory behind, by UID. */
   readonly #gone = new Map<string, InventoryOwner>();
-  readonly #errors: UnexpectedErrors<Release>;
   readonly #latest = new LatestReleases();
   /** Releases whose render was small at the last reconcile. */
   readonly #light = new Set<string>();
   /** See ReleaseRun.changedMs, for the Releases in the queue. */
   readonly #changedMs = new Map<string, number>();
-  /** Aborts the running reconcile of a Release. */
-  readonly #running = new Map<string, AbortController>();
 
   constructor(services: Services, options: ReleaseLoopOptions) {
     this.#services = services;
@@ -89,7 +83,6 @@ export class ReleaseLoop {
     this.#time = options.time;
     this.#concurrency = options.concurrency;
     this.#forgetInAll = options.forget;
-    this.#errors = new UnexpectedErrors('Release', services);
     this.#enqueueChanges();
   }
 
@@ -98,13 +91,20 @@ export class ReleaseLoop {
     const { states } = this.#services.metrics;
     states.show(() => this.#releases.list().filter((release) => holdsRelease(this.#shard, release)));
     const searching = holdsTheRest(this.#shard) ? this.#findAbandoned(signal) : undefined;
-    const weightOf = (key: string): number => (this.#light.has(key) ? LIGHT_WEIGHT : 1);
-    await this.#queue.run((key) => this.#reconcile(key, signal), {
+    const reconciler: Reconciler<Release> = {
       concurrency: this.#concurrency,
-      weightOf,
-      signal,
-    });
-    await this.#queue.shutDown();
+      weightOf: (key) => (this.#light.has(key) ? LIGHT_WEIGHT : 1),
+      find: (key) => this.#find(key),
+      forget: (key) => {
+        this.#light.delete(key);
+        this.#changedMs.delete(key);
+      },
+      reconcile: (release, turn) => this.#reconcile(release, turn),
+      failed: (release, error, report) => this.#failed(release, error, report),
+      // A long back-off alone would delay the Release after the API server is back.
+      retryWithinMs: (error) => (error instanceof ConnectionError ? UNANSWERED_MS : undefined),
+    };
+    await this.#queue.run(reconciler, signal);
     states.show(() => []);
     await searching;
   }
@@ -113,18 +113,18 @@ export class ReleaseLoop {
     const holds = (release: Release): boolean => holdsRelease(this.#shard, release);
     this.#releases.addHandler({
       onAdd: (release) => {
-        this.#clusters.learn(releaseKey(release), release);
+        this.#clusters.learn(storeKey(release), release);
         if (holds(release)) this.#add(release);
       },
       onUpdate: (release, previous) => {
-        this.#clusters.learn(releaseKey(release), release);
+        this.#clusters.learn(storeKey(release), release);
         // The shard changes if a Release was deleted and created again for another cluster, and the watch missed the deletion.
         if (holds(previous) && !holds(release)) this.#remove(previous);
         else if (!holds(previous) && holds(release)) this.#add(release);
         else if (holds(release)) this.#change(release, previous);
       },
       onDelete: (release) => {
-        this.#clusters.forget(releaseKey(release));
+        this.#clusters.forget(storeKey(release));
         if (holds(release)) this.#remove(release);
       },
     });
@@ -132,14 +132,14 @@ export class ReleaseLoop {
 
   #add(release: Release): void {
     this.#addToCount(1);
-    this.#enqueue(releaseKey(release));
+    this.#enqueue(storeKey(release));
     this.#learn(release);
   }
 
   #change(release: Release, previous: Release): void {
-    const key = releaseKey(release);
+    const key = storeKey(release);
     this.#latest.seen(key, release);
-    if (supersedes(release, previous)) this.#running.get(key)?.abort();
+    if (supersedes(release, previous)) this.#queue.supersede(key);
     if (concerns(release, previous)) this.#enqueue(key);
     this.#learn(release);
   }
@@ -150,7 +150,7 @@ export class ReleaseLoop {
   }
 
   #remove(release: Release): void {
-    const key = releaseKey(release);
+    const key = storeKey(release);
     this.#addToCount(-1);
     this.#services.notifier.send(release, deletionNews(release));
     this.#services.rules.forget(key);
@@ -159,8 +159,8 @@ export class ReleaseLoop {
   }
 
   #learn(release: Release): void {
-    this.#services.rules.learn(releaseKey(release), release);
-    this.#services.clusterWaves.learn(releaseKey(release), release);
+    this.#services.rules.learn(storeKey(release), release);
+    this.#services.clusterWaves.learn(storeKey(release), release);
   }
 
   #addToCount(change: number): void {
@@ -172,7 +172,7 @@ export class ReleaseLoop {
     const release = this.#releases.get(object.release);
     // Nothing follows from health that is not assessed.
     if (release !== undefined && !isAssessed(release) && object.isAsApplied) return;
-    this.#queue.addAfter(object.release, CHANGE_DELAY_MS[change]);
+    this.#queue.add(object.release, CHANGE_DELAY_MS[change]);
     // In manual mode drift is not corrected, so there is no fight.
     if (change === 'fight' && release !== undefined && !isManual(release))
       warnOfFight(this.#services, release, object);
@@ -180,19 +180,19 @@ export class ReleaseLoop {
 
   /** Reconciles a Release whose inventory was edited. One that is being deleted deletes its inventory itself. */
   inventoryChanged(owner: InventoryOwner, { isEnding }: { isEnding: boolean }): void {
-    const release = this.#releases.get(`${owner.namespace}/${owner.name}`);
+    const release = this.#releases.get(storeKey(owner));
     // Its finalizer would block the deletion of its Namespace.
     if (isEnding && release === undefined && this.#releases.hasSynced && holdsTheRest(this.#shard))
       this.#forget(owner);
     if (release === undefined || release.metadata.deletionTimestamp !== undefined) return;
     if (!holdsRelease(this.#shard, release)) return;
-    this.#queue.add(releaseKey(release));
+    this.#queue.add(storeKey(release));
   }
 
   /** Cleans up in the work queue, so that no reconcile of the Release runs at the same time. */
   #forget(release: InventoryOwner): void {
     this.#gone.set(release.uid, release);
-    this.#queue.add(`${release.namespace}/${release.name}`);
+    this.#queue.add(storeKey(release));
   }
 
   /** Finds the Releases that were deleted while no controller was running. */
@@ -209,7 +209,7 @@ export class ReleaseLoop {
 
   async #cleanUp(key: string): Promise<void> {
     const { home, log, inventories, metrics } = this.#services;
-    const gone = [...this.#gone.values()].filter(({ namespace, name }) => `${namespace}/${name}` === key);
+    const gone = [...this.#gone.values()].filter((owner) => storeKey(owner) === key);
     for (const release of gone) {
       this.#forgetInAll(key);
       inventories.forget(release.uid);
@@ -224,69 +224,51 @@ export class ReleaseLoop {
     }
   }
 
-  async #reconcile(key: string, signal: AbortSignal): Promise<void> {
+  async #find(key: string): Promise<Release | undefined> {
     await this.#cleanUp(key);
     const release = this.#latest.of(key, this.#releases.get(key));
+    if (release === undefined || !holdsRelease(this.#shard, release)) return undefined;
+    this.#takeOverTime();
+    return release;
+  }
+
+  async #reconcile(release: Release, { key, signal, redaction }: Turn): Promise<Requeue> {
     const changedMs = this.#changedMs.get(key);
     this.#changedMs.delete(key);
-    if (release === undefined || !holdsRelease(this.#shard, release)) {
-      this.#light.delete(key);
-      this.#errors.forget(key);
-      return;
-    }
-    this.#takeOverTime();
-    const { metrics } = this.#services;
-    const superseded = new AbortController();
-    this.#running.set(key, superseded);
-    const run = { signal: AbortSignal.any([signal, superseded.signal]), redaction: new Redaction() };
     try {
-      if (!this.#clusters.isKnown(release)) return;
-      const next = await reconcile(this.#services, this.#clusters, release, { ...run, changedMs });
-      this.#errors.forget(key);
-      metrics.reconciles.inc({ result: next.retry ? 'failed' : 'done' });
+      if (!this.#clusters.isKnown(release)) return { isPostponed: true };
+      const next = await reconcile(this.#services, this.#clusters, release, { signal, redaction, changedMs });
+      this.#services.metrics.reconciles.inc({ result: next.retry ? 'failed' : 'done' });
       if (next.isLight === true) this.#light.add(key);
       else if (next.isLight === false) this.#light.delete(key);
       if (next.release !== undefined) this.#latest.written(key, next.release);
-      this.#schedule(key, next);
       this.#services.command?.onReconciled(next.release ?? release);
-    } catch (error) {
-      // The change that aborted this reconcile has already requeued the Release.
-      if (run.signal.aborted) return;
-      metrics.reconciles.inc({ result: 'error' });
-      const failure = failureOf(this.#services, release, { error, ...run });
-      const { written } = (await this.#errors.report(release, failure)) ?? {};
-      if (written !== undefined) {
-        this.#latest.written(key, written);
-        this.#services.notifier.send(written, failure.news());
-        this.#services.command?.onReconciled(written);
-      }
-      // A long back-off alone would delay the Release after the API server is back.
-      this.#schedule(key, {
-        retry: true,
-        ...(error instanceof ConnectionError && { lookInMs: UNANSWERED_MS }),
-      });
+      return next;
     } finally {
-      this.#running.delete(key);
       this.#latest.seen(key, this.#releases.get(key));
     }
   }
 
+  async #failed(release: Release, error: unknown, report: ReportError<Release>): Promise<void> {
+    this.#services.metrics.reconciles.inc({ result: 'error' });
+    const failure = failureOf(this.#services, release, error);
+    const { written } = (await report(failure)) ?? {};
+    if (written === undefined) return;
+    const key = storeKey(release);
+    this.#latest.written(key, written);
+    this.#latest.seen(key, this.#releases.get(key));
+    this.#services.notifier.send(written, failure.news());
+    this.#services.command?.onReconciled(written);
+  }
+
   /** Takes over a system time that was set forward as soon as no Release waits, so that no time limit ends early. */
   #takeOverTime(): void {
-    if (this.#time.behindMs < SET_MS || this.#running.size > 0) return;
+    if (this.#time.behindMs < SET_MS || this.#queue.running > 0) return;
     const isWaiting = (release: Release): boolean => {
-      const { status } = this.#latest.of(releaseKey(release), release) ?? release;
+      const { status } = this.#latest.of(storeKey(release), release) ?? release;
       return conditionOf(status?.conditions, 'Ready')?.status === 'False';
     };
     if (!this.#releases.list().some(isWaiting)) this.#time.catchUp();
-  }
-
-  /** The only place that decides when a Release is reconciled again without a change. */
-  #schedule(key: string, { retry, afterMs, lookInMs }: Result): void {
-    if (!retry) this.#queue.forget(key);
-    else if (afterMs === undefined) this.#queue.addRateLimited(key);
-    if (afterMs !== undefined) this.#queue.addAfter(key, afterMs);
-    if (lookInMs !== undefined) this.#queue.addAfter(key, lookInMs);
   }
 }
 
@@ -318,13 +300,4 @@ function isHeld({ metadata }: Release): boolean {
 
 function named({ metadata }: Release): { namespace: string; name: string } {
   return { namespace: metadata.namespace ?? '', name: metadata.name };
-}
-
-export function createReleaseQueue(log: Log, metrics: Metrics): WorkQueue {
-  return new WorkQueue({
-    onHandlerError: (key, error) => log.error({ release: key, err: error }, 'the reconcile failed; retrying'),
-    groupOf: (key) => key.slice(0, key.indexOf('/')),
-    backoff: BACKOFF,
-    hooks: metrics.queue,
-  });
 }

@@ -1,5 +1,5 @@
 import type { Static } from 'typebox';
-import { commonStatus, leaseStatus, labelSelector, restrictingSelector, secretRef } from '../fragments.ts';
+import { commonStatus, leaseStatus, labelSelector, restrictingSelector } from '../fragments.ts';
 import type { KindDefinition } from '../kind.ts';
 import {
   FLEET_DEFAULTS,
@@ -8,6 +8,7 @@ import {
   MAX_SIGNALS,
   MAX_VERSIONS,
 } from '../limits.ts';
+import { receiverOf } from '../notifications.ts';
 import type { KubeObject } from '../object.ts';
 import {
   boolean,
@@ -270,10 +271,18 @@ const gate = object(
   { rules: [noneNeedsSignals] },
 );
 
-const notification = object('A receiver of messages about rollouts.', {
-  format: oneOf('The format of the message.', ['Slack', 'JSON']),
-  secretRef: secretRef('The Secret with the https URL under the key `url`.'),
-});
+const ROLLOUT_EVENTS = [
+  'RolloutStarted',
+  'RolloutPaused',
+  'RolloutResumed',
+  'RolloutExpedited',
+  'RolloutCompleted',
+  'RolloutAborted',
+  'RolloutSuperseded',
+] as const;
+export type RolloutEvent = (typeof ROLLOUT_EVENTS)[number];
+
+const notification = receiverOf(ROLLOUT_EVENTS, 'all');
 
 const requirement = object('A Fleet of the same namespace.', {
   fleet: optional(objectName('Its name. Required.')),

@@ -1,6 +1,6 @@
 import { UNEXPECTED_ERROR } from '../../api/conditions.ts';
 import { type ConvoyKind, FIELD_MANAGER, RESOURCES } from '../../api/group.ts';
-import type { KubeObject } from '../../api/object.ts';
+import { type KubeObject, storeKey } from '../../api/object.ts';
 import type { Condition } from '../../api/release.ts';
 import { conditionOf, timestamp, withCondition } from '../../engine/status/conditions.ts';
 import type { KubeClient } from '../../kube/client.ts';
@@ -13,7 +13,7 @@ import type { Metrics } from './metrics.ts';
 /** Errors in a row that are tolerated, if the next try may succeed. With back-off they take about 3 seconds, and conflicts a minute. */
 const TOLERATED = { temporary: 4, conflict: 8 };
 
-interface Reconciled extends KubeObject {
+export interface Reconciled extends KubeObject {
   status?: { conditions?: Condition[] };
 }
 
@@ -33,9 +33,15 @@ export interface Failure<T> {
   /** The sentence with which the message begins. */
   summary?: string;
   /** Removes the values of Secrets from a text. */
-  redact?: (text: string) => string;
+  redact: (text: string) => string;
   /** More fields for the status. */
   statusOf?: (current: T, message: string) => object;
+}
+
+/** What was reported, and the object if its status was written. */
+export interface Report<T> {
+  message: string;
+  written?: T;
 }
 
 /**
@@ -59,12 +65,12 @@ export class UnexpectedErrors<T extends Reconciled> {
 
   /**
    * Logs and counts the error, records an event, and sets Ready to False. It never throws.
-   * @returns undefined if the error is still tolerated; otherwise what was reported, and the object if its status was written
+   * @returns undefined if the error is still tolerated
    */
-  async report(object: T, failure: Failure<T>): Promise<{ message: string; written?: T } | undefined> {
+  async report(object: T, failure: Failure<T>): Promise<Report<T> | undefined> {
     const { log, metrics, events } = this.#services;
-    const { error, signal, summary, redact = (text: string): string => text } = failure;
-    const key = `${object.metadata.namespace ?? ''}/${object.metadata.name}`;
+    const { error, signal, summary, redact } = failure;
+    const key = storeKey(object);
     const about = { [this.#kind.toLowerCase()]: key };
     const inRow = (this.#inRow.get(key) ?? 0) + 1;
     this.#inRow.set(key, inRow);

@@ -1,17 +1,17 @@
 import { type Cluster, CONTACT_EVERY_MS } from '../../api/cluster.ts';
 import { UNEXPECTED_ERROR } from '../../api/conditions.ts';
 import { RESOURCES } from '../../api/group.ts';
+import { storeKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { type ControllerShard, holdsCluster } from '../../engine/shards/shard.ts';
 import { conditionOf } from '../../engine/status/conditions.ts';
-import { WorkQueue } from '../../runtime/queue/workQueue.ts';
 import { adviceOnRights } from '../../kube/refusal.ts';
 import { ConnectionError, isForbidden, isNotFound } from '../../kube/transport/errors.ts';
 import { listWatchOf } from '../../kube/watch/listWatch.ts';
 import { Reflector, type ReflectorFault } from '../../kube/watch/reflector.ts';
 import { Halt } from '../base/halt.ts';
+import { ReconcileLoop, type Reconciler, type ReportError, type Requeue } from '../base/loop.ts';
 import { writeStatus } from '../base/own.ts';
-import { UnexpectedErrors } from '../base/unexpected.ts';
 import { actingFor } from '../run/actingFor.ts';
 import type { Services } from '../run/services.ts';
 import {
@@ -49,8 +49,7 @@ export class Clusters {
   readonly #shard: ControllerShard;
   readonly #users = new ReleasesByCluster();
   readonly #links = new Map<string, ClusterConnection>();
-  readonly #queue: WorkQueue;
-  readonly #errors: UnexpectedErrors<Cluster>;
+  readonly #loop: ReconcileLoop<Cluster>;
   /** Why the first list of Clusters is not complete. */
   #listFault: ReflectorFault | undefined;
 
@@ -62,14 +61,8 @@ export class Clusters {
     this.#defaultServiceAccount = options.defaultServiceAccount;
     this.#wakeRelease = options.wake;
     this.#shard = options.shard;
-    this.#errors = new UnexpectedErrors('Cluster', home);
+    this.#loop = new ReconcileLoop('Cluster', home, { backoff: BACKOFF });
     this.#connector = new Connector(home, options, (link, fault) => this.#faulty(link, fault));
-    this.#queue = new WorkQueue({
-      onHandlerError: (cluster, error) =>
-        home.log.warn({ cluster, err: error }, 'reconciling a Cluster failed; retrying'),
-      groupOf: (cluster) => cluster.slice(0, cluster.indexOf('/')),
-      backoff: BACKOFF,
-    });
     this.#clusters = new Reflector<Cluster>(listWatchOf<Cluster>(home.home.client, RESOURCES.Cluster), {
       onFault: (fault) => {
         home.watchFault(fault);
@@ -78,12 +71,12 @@ export class Clusters {
         for (const release of this.#users.all()) this.#wakeRelease(release);
       },
     });
-    const changed = (cluster: Cluster): void => this.#queue.add(keyOf(cluster));
+    const changed = (cluster: Cluster): void => this.#loop.add(storeKey(cluster));
     this.#clusters.addHandler({
       onAdd: changed,
       onUpdate: (cluster, before) => {
         if (concerns(cluster, before)) changed(cluster);
-        if (cluster.spec?.paused !== before.spec?.paused) this.#wake(keyOf(cluster));
+        if (cluster.spec?.paused !== before.spec?.paused) this.#wake(storeKey(cluster));
       },
       onDelete: changed,
     });
@@ -99,8 +92,14 @@ export class Clusters {
       // The signal has aborted before the first list was complete.
       () => undefined,
     );
-    await this.#queue.run((key) => this.#process(key, signal), { concurrency: CONCURRENCY, signal });
-    await this.#queue.shutDown();
+    const reconciler: Reconciler<Cluster> = {
+      concurrency: CONCURRENCY,
+      find: (key) => (holdsCluster(this.#shard, key) ? this.#clusters.get(key) : undefined),
+      forget: (key) => this.#drop(key),
+      reconcile: async (cluster, turn) => requeueOf(await this.#reconcile(cluster, turn.signal)),
+      failed: (cluster, error, report) => this.#failed(cluster, error, report),
+    };
+    await this.#loop.run(reconciler, signal);
     await watching;
     await Promise.all([...this.#links.values()].map((link) => link.close()));
   }
@@ -111,8 +110,8 @@ export class Clusters {
    */
   learn(release: string, { metadata, spec }: Release): void {
     if (spec.clusterRef === undefined) return;
-    const cluster = `${metadata.namespace ?? ''}/${spec.clusterRef.name}`;
-    if (this.#users.add(cluster, release)) this.#queue.add(cluster);
+    const cluster = storeKey({ ...metadata, name: spec.clusterRef.name });
+    if (this.#users.add(cluster, release)) this.#loop.add(cluster);
   }
 
   /** Forgets a deleted Release. */
@@ -122,7 +121,7 @@ export class Clusters {
     const { observer, hookJobs } = this.#links.get(cluster)?.connection?.services ?? {};
     observer?.forget(release);
     hookJobs?.forgetRelease(release);
-    this.#queue.add(cluster);
+    this.#loop.add(cluster);
   }
 
   /**
@@ -138,7 +137,7 @@ export class Clusters {
     }
     const cluster = this.#clusterOf(release);
     if (cluster?.spec?.kubeconfig === undefined) return true;
-    const { lastProbe, isHeld } = this.#linkOf(keyOf(cluster));
+    const { lastProbe, isHeld } = this.#linkOf(storeKey(cluster));
     const isGoing = cluster.metadata.deletionTimestamp !== undefined;
     return lastProbe !== undefined && (isHeld || isGoing || lastProbe.reason !== 'Connected');
   }
@@ -172,7 +171,7 @@ export class Clusters {
         `Cluster ${clusterRef.name} does not exist in namespace ${release.metadata.namespace ?? ''}`,
       );
     if (cluster.spec?.kubeconfig === undefined) return this.#home;
-    const link = this.#linkOf(keyOf(cluster));
+    const link = this.#linkOf(storeKey(cluster));
     if (link.lastProbe?.reason === 'Connected' && link.connection !== undefined)
       return link.connection.services;
     const found = link.lastProbe;
@@ -184,33 +183,16 @@ export class Clusters {
 
   #clusterOf({ metadata, spec }: Release): Cluster | undefined {
     if (spec.clusterRef === undefined) return undefined;
-    return this.#clusters.get(`${metadata.namespace ?? ''}/${spec.clusterRef.name}`);
-  }
-
-  /** Handles one key of the work queue. */
-  async #process(key: string, signal: AbortSignal): Promise<void> {
-    if (!holdsCluster(this.#shard, key)) return;
-    const cluster = this.#clusters.get(key);
-    if (cluster === undefined) {
-      await this.#drop(key);
-      return;
-    }
-    try {
-      const found = await this.#reconcile(cluster, signal);
-      this.#errors.forget(key);
-      this.#schedule(key, found);
-    } catch (error) {
-      signal.throwIfAborted();
-      this.#queue.addRateLimited(key);
-      // The Cluster was deleted meanwhile, and its watch event is on the way.
-      if (isNotFound(error) && error.details?.name === cluster.metadata.name) return;
-      const reported = await this.#errors.report(cluster, { error, signal });
-      if (reported !== undefined) this.#stopReleases(key, reported.message);
-    }
+    return this.#clusters.get(storeKey({ ...metadata, name: spec.clusterRef.name }));
   }
 
   /** Releases that wait for their Cluster would keep their last status, so they report that it is unavailable. */
-  #stopReleases(key: string, message: string): void {
+  async #failed(cluster: Cluster, error: unknown, report: ReportError<Cluster>): Promise<void> {
+    // The Cluster was deleted meanwhile, and its watch event is on the way.
+    if (isNotFound(error) && error.details?.name === cluster.metadata.name) return;
+    const { message } = (await report()) ?? {};
+    if (message === undefined) return;
+    const key = storeKey(cluster);
     const link = this.#linkOf(key);
     if (link.lastProbe?.reason !== 'Connected' || !link.isHeld)
       this.#announce(key, link, { found: { reason: UNEXPECTED_ERROR, message }, isHeld: link.isHeld });
@@ -218,7 +200,7 @@ export class Clusters {
 
   async #reconcile(cluster: Cluster, signal: AbortSignal): Promise<ProbeResult> {
     const { client } = this.#home.home;
-    const key = keyOf(cluster);
+    const key = storeKey(cluster);
     const link = this.#linkOf(key);
     const releases = this.#users.count(key);
     let found: ProbeResult;
@@ -274,7 +256,7 @@ export class Clusters {
       client,
       { namespace: cluster.metadata.namespace ?? '', name: ref.name },
       {
-        change: () => this.#queue.add(keyOf(cluster)),
+        change: () => this.#loop.add(storeKey(cluster)),
         fault: this.#home.watchFault,
         crowd: () => this.#links.size,
       },
@@ -291,7 +273,7 @@ export class Clusters {
   #faulty(link: ClusterConnection, fault: ReflectorFault): void {
     this.#home.watchFault(fault);
     if (!(fault.error instanceof ConnectionError) || link.lastProbe?.reason !== 'Connected') return;
-    for (const [key, known] of this.#links) if (known === link) this.#queue.add(key);
+    for (const [key, known] of this.#links) if (known === link) this.#loop.add(key);
   }
 
   /** Wakes the Releases of a Cluster if they can be applied now, or no longer can. */
@@ -314,20 +296,10 @@ export class Clusters {
     for (const release of this.#users.of(cluster)) this.#wakeRelease(release);
   }
 
-  #schedule(key: string, { reason }: ProbeResult): void {
-    if (reason === 'Unreachable' || reason === 'AccessDenied') {
-      this.#queue.addRateLimited(key);
-      return;
-    }
-    this.#queue.forget(key);
-    // Usually the fix is a change of the Secret, which is watched. But a refused host name can also get another address.
-    if (reason !== 'KubeconfigMissing') this.#queue.addAfter(key, CONTACT_EVERY_MS);
-  }
-
   async #drop(key: string): Promise<void> {
+    if (!holdsCluster(this.#shard, key)) return;
     const link = this.#links.get(key);
     this.#links.delete(key);
-    this.#errors.forget(key);
     await link?.close();
     this.#wake(key);
   }
@@ -346,8 +318,8 @@ export class Clusters {
       .list()
       .some(
         (other) =>
-          keyOf(other) !== keyOf(cluster) &&
-          this.#users.count(keyOf(other)) > 0 &&
+          storeKey(other) !== storeKey(cluster) &&
+          this.#users.count(storeKey(other)) > 0 &&
           other.metadata.namespace === cluster.metadata.namespace &&
           other.spec?.kubeconfig?.secretRef.name === secret,
       );
@@ -361,10 +333,6 @@ export class ClusterGone extends Halt {
   }
 }
 
-function keyOf({ metadata }: Cluster): string {
-  return `${metadata.namespace ?? ''}/${metadata.name}`;
-}
-
 /** False if only the status has changed, which Convoy itself writes. */
 function concerns({ metadata: now }: Cluster, { metadata: before }: Cluster): boolean {
   return (
@@ -373,4 +341,10 @@ function concerns({ metadata: now }: Cluster, { metadata: before }: Cluster): bo
     now.deletionTimestamp !== before.deletionTimestamp ||
     JSON.stringify(now.finalizers) !== JSON.stringify(before.finalizers)
   );
+}
+
+function requeueOf({ reason }: ProbeResult): Requeue {
+  if (reason === 'Unreachable' || reason === 'AccessDenied') return { retry: true };
+  // Usually the fix is a change of the Secret, which is watched. But a refused host name can also get another address.
+  return reason === 'KubeconfigMissing' ? {} : { requeueAfterMs: CONTACT_EVERY_MS };
 }

@@ -3,18 +3,18 @@ import type { FleetAction } from '../../api/fleet/action.ts';
 import type { FleetRollout } from '../../api/fleet/rollout.ts';
 import type { FleetWave } from '../../api/fleet/wave.ts';
 import { type ConvoyKind, RESOURCES } from '../../api/group.ts';
-import type { KubeObject } from '../../api/object.ts';
+import { type KubeObject, storeKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { byAge } from '../../engine/fleet/membership.ts';
 import type { Observation, Obstacle, Write } from '../../engine/fleet/situation.ts';
 import { type Decision, tick } from '../../engine/fleet/tick.ts';
+import { fleetMessage, type FleetNews } from '../../engine/notifications/messages.ts';
 import type { KubeClient } from '../../kube/client.ts';
-import { WorkQueue } from '../../runtime/queue/workQueue.ts';
+import { ReconcileLoop, type Reconciler, type Requeue, type Turn } from '../base/loop.ts';
 import type { Sender } from '../base/sender.ts';
 import { listWatchOf } from '../../kube/watch/listWatch.ts';
 import { Reflector, type ReflectorFault } from '../../kube/watch/reflector.ts';
 import type { FleetView } from '../base/fleetMetrics.ts';
-import { UnexpectedErrors } from '../base/unexpected.ts';
 import { ServiceAccounts } from '../run/serviceAccounts.ts';
 import type { Services } from '../run/services.ts';
 import type { FleetCatalogue } from './catalogue.ts';
@@ -22,7 +22,7 @@ import { MemberExpressions } from './expressions.ts';
 import { MemberRules } from './memberRules.ts';
 import { type Members, membersOf } from './members.ts';
 import { isWaiting, type Known, learn, refusalOf } from './known.ts';
-import { Notifier } from './notifier.ts';
+import { Notifier } from '../base/notifier.ts';
 import { OwnWrites } from './ownWrites.ts';
 import { Queries } from './queries.ts';
 import { type MemberSource, type ReleaseMembers, releaseSource } from './source.ts';
@@ -62,7 +62,7 @@ type Seen = Pick<Observation, 'members' | 'obstacle' | 'unanswered' | 'isAsking'
 export class Fleets {
   readonly #services: Services;
   readonly #options: FleetsOptions;
-  readonly #queue: WorkQueue;
+  readonly #loop: ReconcileLoop<Fleet>;
   readonly #accounts: ServiceAccounts;
   readonly #catalogue: FleetCatalogue;
   readonly #fleets: Reflector<Fleet>;
@@ -76,8 +76,7 @@ export class Fleets {
   readonly #conditions: MemberExpressions;
   readonly #queries: Queries;
   readonly #rules: MemberRules;
-  readonly #notifier: Notifier;
-  readonly #errors: UnexpectedErrors<Fleet>;
+  readonly #notifier: Notifier<Fleet, FleetNews>;
   readonly #listFailed = Promise.withResolvers<undefined>();
   /** The last fault of a watch of the records. */
   #listFault: ReflectorFault | undefined;
@@ -86,7 +85,7 @@ export class Fleets {
   constructor(services: Services, options: FleetsOptions) {
     this.#services = services;
     this.#options = options;
-    this.#errors = new UnexpectedErrors('Fleet', services);
+    this.#loop = new ReconcileLoop('Fleet', services, { backoff: BACKOFF });
     this.#samples = new Samples(services.reports, options.isOwn);
     this.#expressions = new MemberExpressions(services.now);
     this.#conditions = new MemberExpressions(services.now);
@@ -103,24 +102,20 @@ export class Fleets {
       onError: (fleet, message) => this.#warn(fleet, 'QueryFailed', message),
     });
     this.#notifier = new Notifier({
+      messageOf: fleetMessage,
       clientOf: (fleet) => this.#clientOf(fleet),
       sender: options.sender,
       onError: (fleet, message) => {
         services.metrics.fleets.notificationsFailed.inc();
-        this.#warn(keyOf(fleet), 'NotificationFailed', message);
+        this.#warn(storeKey(fleet), 'NotificationFailed', message);
       },
     });
     services.metrics.fleets.show(() => this.#views());
     this.#catalogue = options.catalogue;
     this.#fleets = options.catalogue.fleets;
-    const { home, log, watchFault: onFault } = services;
-    this.#queue = new WorkQueue({
-      onHandlerError: (fleet, error) => log.warn({ fleet, err: error }, 'a tick of a Fleet failed; retrying'),
-      groupOf: (key) => key.slice(0, key.indexOf('/')),
-      backoff: BACKOFF,
-    });
+    const { home, watchFault: onFault } = services;
     this.#accounts = new ServiceAccounts(home.client, {
-      wake: (key) => this.#queue.add(key),
+      wake: (key) => this.#loop.add(key),
       fault: onFault,
     });
     const reflect = <T extends KubeObject>(kind: ConvoyKind): Reflector<T> =>
@@ -142,8 +137,7 @@ export class Fleets {
     // If a list fails, the Fleets say so. Otherwise they would keep their last status.
     const lists = [this.#options.releases, this.#fleets, ...this.#records].map(({ synced }) => synced);
     await Promise.race([Promise.allSettled(lists), this.#listFailed.promise]);
-    await this.#queue.run((key) => this.#process(key, signal), { concurrency: CONCURRENCY, signal });
-    await this.#queue.shutDown();
+    await this.#loop.run(this.#reconciler, signal);
     this.#accounts.stop();
     await Promise.all([this.#queries.stop(), this.#sources.stop()]);
     this.#services.metrics.fleets.show(() => []);
@@ -152,7 +146,7 @@ export class Fleets {
 
   /** Call this if a Release, or the report of its pods, has changed. */
   releaseChanged(release: Release): void {
-    for (const fleet of this.#catalogue.selecting(release)) this.#wake(keyOf(fleet));
+    for (const fleet of this.#catalogue.selecting(release)) this.#wake(storeKey(fleet));
   }
 
   get #records(): Pick<Reflector<KubeObject>, 'run' | 'synced' | 'hasSynced'>[] {
@@ -174,7 +168,7 @@ export class Fleets {
     ): void => {
       const wake = (object: T): void => {
         const name = fleetOf(object);
-        if (name !== undefined) this.#wake(`${object.metadata.namespace ?? ''}/${name}`);
+        if (name !== undefined) this.#wake(storeKey({ ...object.metadata, name }));
       };
       watch.addHandler({ onAdd: wake, onUpdate: wake, onDelete: wake });
     };
@@ -188,54 +182,55 @@ export class Fleets {
         changed(release);
       },
     });
-    this.#catalogue.onNamespace((fleet) => this.#wake(keyOf(fleet)));
+    this.#catalogue.onNamespace((fleet) => this.#wake(storeKey(fleet)));
     on(this.#fleets, ({ metadata }) => metadata.name);
     on(this.#rollouts, ({ spec }) => spec.fleet);
     on(this.#actions, ({ spec }) => spec.fleet);
     on(this.#waves, ({ metadata: { namespace = '', ownerReferences = [] } }) => {
       const [owner] = ownerReferences;
-      return owner && this.#rollouts.get(`${namespace}/${owner.name}`)?.spec.fleet;
+      return owner && this.#rollouts.get(storeKey({ namespace, name: owner.name }))?.spec.fleet;
     });
   }
 
   #wake(key: string): void {
     const known = this.#known.get(key);
     const waitMs = known === undefined || known.isBusy ? 0 : known.lastMs + APART_MS - performance.now();
-    if (waitMs > 0) this.#queue.addAfter(key, waitMs);
-    else this.#queue.add(key);
+    this.#loop.add(key, waitMs);
   }
 
-  async #process(key: string, signal: AbortSignal): Promise<void> {
-    const fleet = this.#fleets.get(key);
-    if (fleet === undefined || fleet.metadata.deletionTimestamp !== undefined) {
+  readonly #reconciler: Reconciler<Fleet> = {
+    concurrency: CONCURRENCY,
+    find: (key) => {
+      const fleet = this.#fleets.get(key);
+      return fleet?.metadata.deletionTimestamp === undefined ? fleet : undefined;
+    },
+    forget: async (key) => {
       this.#queries.forget(key);
       this.#known.delete(key);
-      this.#errors.forget(key);
       await this.#sources.forget(key);
-      return;
-    }
+    },
+    reconcile: (fleet, turn) => this.#reconcile(fleet, turn),
+    // What was written before stays; the next tick continues from there.
+    failed: async (fleet, _, report) => {
+      if ((await report()) !== undefined) this.#knownOf(storeKey(fleet), fleet).isBusy = false;
+    },
+  };
+
+  async #reconcile(fleet: Fleet, { key, signal }: Turn): Promise<Requeue> {
     const known = this.#knownOf(key, fleet);
-    try {
-      const source = this.#hasLists() && known.written.areSeen ? await this.#sources.of(fleet) : undefined;
-      const seen =
-        source &&
-        ('reason' in source
-          ? { members: [], obstacle: source }
-          : await this.#see(fleet, known, source, signal));
-      if (seen === undefined) {
-        this.#queue.addAfter(key, APART_MS);
-        return;
-      }
-      await this.#write(key, fleet, { known, decision: this.#tick(fleet, known, seen) });
-      if (seen.obstacle !== undefined) this.#queue.addAfter(key, AGAIN_MS.blocked);
-      this.#errors.forget(key);
-    } catch (error) {
-      // What was written before stays; the next tick continues from there.
-      signal.throwIfAborted();
-      this.#queue.addRateLimited(key);
-      const reported = await this.#errors.report(fleet, { error, signal });
-      if (reported !== undefined) known.isBusy = false;
-    }
+    const source = this.#hasLists() && known.written.areSeen ? await this.#sources.of(fleet) : undefined;
+    const seen =
+      source &&
+      ('reason' in source
+        ? { members: [], obstacle: source }
+        : await this.#see(fleet, known, source, signal));
+    if (seen === undefined) return { isPostponed: true, requeueAfterMs: APART_MS };
+    await this.#write(fleet, known, this.#tick(fleet, known, seen));
+    const ms = Math.min(
+      this.#nextTickMs(key, known),
+      seen.obstacle === undefined ? Infinity : AGAIN_MS.blocked,
+    );
+    return ms === Infinity ? {} : { requeueAfterMs: ms };
   }
 
   /** @returns undefined if it is not known yet for all members whether they are left out or have failed */
@@ -273,7 +268,7 @@ export class Fleets {
       obstacle: refusalOf(known) ?? conflictOf(fleet, taken),
       unanswered: values.unanswered,
       isAsking: values.isAsking,
-      answersAgeMs: this.#queries.ageMs(keyOf(fleet), askedMs),
+      answersAgeMs: this.#queries.ageMs(storeKey(fleet), askedMs),
       memberResource: areReleases(fleet.spec.members) ? undefined : source.resource.plural,
       askedMs,
     };
@@ -309,11 +304,7 @@ export class Fleets {
     return decision;
   }
 
-  async #write(
-    key: string,
-    fleet: Fleet,
-    { known, decision }: { known: Known; decision: Decision },
-  ): Promise<void> {
+  async #write(fleet: Fleet, known: Known, decision: Decision): Promise<void> {
     const { home, events } = this.#services;
     const writes = decision.writes.filter((write) => !isWaiting(write, known));
     known.isBusy = writes.length > 0;
@@ -325,15 +316,13 @@ export class Fleets {
     });
     learn(known, decision, refusals);
     this.#announce(fleet, writes);
-    this.#queue.forget(key);
-    this.#plan(key, known);
   }
 
   #announce(fleet: Fleet, writes: readonly Write[]): void {
     this.#services.metrics.fleets.wrote(writes);
     for (const write of writes)
       if (write.do === 'event' && write.rollout !== undefined)
-        this.#notifier.send(fleet, { ...write, rollout: write.rollout });
+        this.#notifier.send(fleet, [{ ...write, rollout: write.rollout }]);
   }
 
   #rolloutsOf(fleet: Fleet): FleetRollout[] {
@@ -343,7 +332,7 @@ export class Fleets {
   #requiredBy({ metadata: { namespace = '' }, spec: { requires = [] } }: Fleet): Map<string, Promoting> {
     return new Map(
       requires.flatMap(({ fleet: name = '' }) => {
-        const fleet = this.#fleets.get(`${namespace}/${name}`);
+        const fleet = this.#fleets.get(storeKey({ namespace, name }));
         return fleet === undefined ? [] : [[name, { fleet, rollouts: this.#rolloutsOf(fleet) }] as const];
       }),
     );
@@ -351,22 +340,22 @@ export class Fleets {
 
   #views(): FleetView[] {
     return this.#fleets.list().flatMap((fleet) => {
-      const view = this.#known.get(keyOf(fleet))?.view;
+      const view = this.#known.get(storeKey(fleet))?.view;
       return view === undefined ? [] : [{ ...view, fleet, rollout: this.#rolloutOf(fleet) }];
     });
   }
 
   #rolloutOf({ metadata, status }: Fleet): FleetRollout | undefined {
-    return this.#rollouts.get(`${metadata.namespace ?? ''}/${status?.rollout ?? ''}`);
+    return this.#rollouts.get(storeKey({ ...metadata, name: status?.rollout ?? '' }));
   }
 
   /** After a write, the watches wake the Fleet, usually at once. */
-  #plan(key: string, { isBusy }: Known): void {
+  #nextTickMs(key: string, { isBusy }: Known): number {
     const fleet = this.#fleets.get(key);
     const state = fleet && this.#rolloutOf(fleet)?.status?.state;
-    if (isBusy) this.#queue.addAfter(key, APART_MS);
-    else if (state === 'Running' || state === 'Paused') this.#queue.addAfter(key, AGAIN_MS[state]);
-    else if (fleet?.spec.gate?.baseline?.window !== undefined) this.#queue.addAfter(key, AGAIN_MS.sampling);
+    if (isBusy) return APART_MS;
+    if (state === 'Running' || state === 'Paused') return AGAIN_MS[state];
+    return fleet?.spec.gate?.baseline?.window === undefined ? Infinity : AGAIN_MS.sampling;
   }
 
   #knownOf(key: string, { metadata: { uid = '' } }: Fleet): Known {
@@ -401,7 +390,7 @@ export class Fleets {
     const { client } = this.#services.home;
     const account = spec.serviceAccountName ?? this.#options.defaultServiceAccount;
     if (account === undefined) return client;
-    const actor = { namespace, name: account, release: `${namespace}/${name}` };
+    const actor = { namespace, name: account, release: storeKey({ namespace, name }) };
     const user = `system:serviceaccount:${namespace}:${account}`;
     return client.as({ user }, () => this.#accounts.require(actor));
   }
@@ -437,8 +426,4 @@ function conflictOf({ spec }: Fleet, taken: Members['taken']): Obstacle | undefi
   const more = taken.length === 1 ? '' : `, and ${taken.length - 1} more`;
   const message = `${spec.members.kind} ${first.member} belongs to Fleet ${first.by}, which is older${more}: change the selector of one of them`;
   return { reason: 'MemberConflict', message, isBlocking: false };
-}
-
-function keyOf({ metadata }: KubeObject): string {
-  return `${metadata.namespace ?? ''}/${metadata.name}`;
 }

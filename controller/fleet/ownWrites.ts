@@ -1,6 +1,5 @@
-import type { KubeObject, ObjectMeta } from '../../api/object.ts';
+import { type KubeObject, type ObjectMeta, storeKey } from '../../api/object.ts';
 import { isOlderVersion } from '../../kube/watch/watchTimes.ts';
-import { storeKey } from '../../kube/watch/store.ts';
 
 /** A watch that lags for longer is restarted, and reads everything again (ms). */
 const PATIENCE_MS = 10_000;

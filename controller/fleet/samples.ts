@@ -1,7 +1,7 @@
+import { storeKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import type { Sample } from '../../engine/fleet/member.ts';
 import type { Reports } from '../reports/reports.ts';
-import { releaseKey } from '../run/services.ts';
 
 /** The last reports of members, with their age by a clock that only goes forward. */
 export class Samples {
@@ -22,7 +22,7 @@ export class Samples {
   of(release: Release): Sample | undefined {
     // The controller of another shard stores each change, and marks a report that is too old.
     if (!this.#asks(release)) return this.#stored(release);
-    const key = releaseKey(release);
+    const key = storeKey(release);
     const report = this.#reports.latestOf(key);
     if (report === undefined) return undefined;
     const { sampledAt } = report;
@@ -50,6 +50,6 @@ export class Samples {
   }
 
   forget(release: Release): void {
-    this.#seen.delete(releaseKey(release));
+    this.#seen.delete(storeKey(release));
   }
 }

@@ -1,13 +1,12 @@
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import { RESOURCES } from '../../api/group.ts';
-import { groupOf, versionOf } from '../../api/object.ts';
+import { groupOf, versionOf, storeKey } from '../../api/object.ts';
 import { fleetProblems } from '../../engine/admission/fleetProblems.ts';
 import type { Obstacle } from '../../engine/fleet/situation.ts';
 import { areReleases } from '../../api/fleet/memberKind.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import type { ApiResource } from '../../kube/resource.ts';
 import { isForbidden } from '../../kube/transport/errors.ts';
-import { storeKey } from '../../kube/watch/store.ts';
 import type { Services } from '../run/services.ts';
 import { FleetRights, grantAdvice } from './rights.ts';
 import type { MemberSource } from './source.ts';

@@ -6,11 +6,10 @@ import { ruleProblems } from '../../engine/admission/healthRules.ts';
 import { counted } from '../../engine/health/assessment.ts';
 import type { Rule } from '../../engine/health/rule.ts';
 import { timestamp, withCondition } from '../../engine/status/conditions.ts';
-import type { KubeClient } from '../../kube/client.ts';
-import { WorkQueue } from '../../runtime/queue/workQueue.ts';
 import { isConflict, isNotFound } from '../../kube/transport/errors.ts';
-import type { Log } from '../base/log.ts';
+import { ReconcileLoop, type Reconciler, type Requeue } from '../base/loop.ts';
 import { writeStatus } from '../base/own.ts';
+import type { UnexpectedServices } from '../base/unexpected.ts';
 
 /** The current version of a rule set, with its parsed rules. */
 export interface KnownRuleSet {
@@ -20,67 +19,56 @@ export interface KnownRuleSet {
   fault: string | undefined;
 }
 
-interface RuleSetStatusOptions {
-  client: KubeClient;
-  find: (name: string) => KnownRuleSet | undefined;
-  now: () => Date;
-  log: Log;
-}
-
 /** Back-off for failed writes. */
 const BACKOFF = { baseMs: 200, maxMs: 120_000 };
 
 /** Writes the status of each GlobalHealthRuleSet: whether its expressions are valid. */
 export class RuleSetStatuses {
-  readonly #options: RuleSetStatusOptions;
-  readonly #queue: WorkQueue;
+  readonly #services: UnexpectedServices;
+  readonly #find: (name: string) => KnownRuleSet | undefined;
+  readonly #loop: ReconcileLoop<GlobalHealthRuleSet>;
 
-  constructor(options: RuleSetStatusOptions) {
-    this.#options = options;
-    this.#queue = new WorkQueue({
-      onHandlerError: (name, error) =>
-        options.log.warn({ ruleSet: name, err: error }, 'writing the status of a rule set failed; retrying'),
-      backoff: BACKOFF,
-    });
+  constructor(services: UnexpectedServices, find: (name: string) => KnownRuleSet | undefined) {
+    this.#services = services;
+    this.#find = find;
+    this.#loop = new ReconcileLoop('GlobalHealthRuleSet', services, { backoff: BACKOFF });
   }
 
   /** Adds a new or changed rule set to the work queue. */
   add(name: string): void {
-    this.#queue.add(name);
+    this.#loop.add(name);
   }
 
   async run(signal: AbortSignal): Promise<void> {
-    await this.#queue.run((name) => this.#write(name), { concurrency: 1, signal });
-    await this.#queue.shutDown();
+    const reconciler: Reconciler<GlobalHealthRuleSet> = {
+      concurrency: 1,
+      find: (name) => this.#find(name)?.set,
+      reconcile: (_, { key }) => this.#write(key),
+      failed: ({ metadata: { name: ruleSet } }, err) => {
+        // After a conflict, the rule set has changed since it was read, and its watch event is on the way.
+        if (!isConflict(err) && !isNotFound(err))
+          this.#services.log.warn({ ruleSet, err }, 'writing the status of a rule set failed; retrying');
+      },
+    };
+    await this.#loop.run(reconciler, signal);
   }
 
-  async #write(name: string): Promise<void> {
-    const known = this.#options.find(name);
-    if (known === undefined) return;
-    const problems = await problemsOf(known.rules);
-    try {
-      await this.#apply(known, problems);
-    } catch (error) {
-      // The rule set has changed since it was read, and its watch event is on the way.
-      if (isConflict(error)) {
-        this.#queue.addRateLimited(name);
-        return;
-      }
-      if (!isNotFound(error)) throw error;
-    }
-    this.#queue.forget(name);
+  async #write(name: string): Promise<Requeue> {
+    const known = this.#find(name);
+    if (known !== undefined) await this.#apply(known, await problemsOf(known.rules));
+    return {};
   }
 
   async #apply({ set, fault }: KnownRuleSet, problems: readonly string[]): Promise<void> {
     const { generation = 0 } = set.metadata;
     const [reason, message] = resultOf(set, problems, fault);
     const { status } = RULE_SET_REASONS[reason];
-    const context = { now: timestamp(this.#options.now()), generation };
+    const context = { now: timestamp(this.#services.now()), generation };
     const wanted: GlobalHealthRuleSetStatus = {
       observedGeneration: generation,
       conditions: withCondition(set.status?.conditions ?? [], 'Ready', { status, reason, message }, context),
     };
-    await writeStatus(this.#options.client, RESOURCES.GlobalHealthRuleSet, set, wanted);
+    await writeStatus(this.#services.home.client, RESOURCES.GlobalHealthRuleSet, set, wanted);
   }
 }
 

@@ -1,5 +1,5 @@
 import { FIELD_MANAGER } from '../../api/group.ts';
-import { describe, keyOf } from '../../api/object.ts';
+import { describe, keyOf, storeKey } from '../../api/object.ts';
 import type { HookStatus, HookSync, Release } from '../../api/release.ts';
 import { applyErrorOf } from '../../apply/applyError.ts';
 import { chartTimeoutMs, type Hook, isDeletePhase } from '../../engine/hooks/hook.ts';
@@ -9,7 +9,7 @@ import { findLive } from '../../kube/find.ts';
 import { type ApiResource, JOBS, PODS } from '../../kube/resource.ts';
 import { isAlreadyExists, isConflict } from '../../kube/transport/errors.ts';
 import type { ReleaseRun } from '../run/run.ts';
-import { releaseKey, type Services } from '../run/services.ts';
+import type { Services } from '../run/services.ts';
 import { isOwnedBy } from '../../api/ownership.ts';
 import { NotServed } from '../../apply/errors.ts';
 import { hookKey, isSpent } from '../../engine/hooks/chartHook.ts';
@@ -67,7 +67,7 @@ async function isGone(services: Services, release: Release, hook: HookStatus, wh
     services.hookJobs.forget(uid);
     return true;
   }
-  services.hookJobs.follow({ release: releaseKey(release), uid, resource, ...at });
+  services.hookJobs.follow({ release: storeKey(release), uid, resource, ...at });
   return false;
 }
 
@@ -87,7 +87,7 @@ function tellHeld({ events, log }: Services, release: Release, hook: HookStatus,
   const message =
     `${describe(hookKey(hook))} of the ${hook.phase} hook ${hook.name} cannot be deleted: it is held by the finalizer ` +
     `${finalizers.join(', ')}, which its controller has to remove`;
-  log.warn({ release: releaseKey(release) }, message);
+  log.warn({ release: storeKey(release) }, message);
   events.record({ regarding: release, type: 'Warning', reason: 'HookHeld', action: 'RunHook', message });
 }
 
@@ -171,7 +171,7 @@ async function findJob(status: HookStatus, { run }: HookContext): Promise<HookOb
 function running(status: HookStatus, { message }: HookOutcome, { run }: HookContext): HookStatus {
   const { services, release, redaction } = run;
   const { uid } = status;
-  const job = { release: releaseKey(release), resource: runnerOf(status), ...placeOf(status) };
+  const job = { release: storeKey(release), resource: runnerOf(status), ...placeOf(status) };
   if (uid !== undefined) services.hookJobs.follow({ ...job, uid });
   return { ...status, message: redaction.apply(message) };
 }

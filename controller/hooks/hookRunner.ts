@@ -106,8 +106,12 @@ export class HookRunner {
       if (uid === undefined) return RETRY_MS;
       return hookJobs.isFollowed(uid) ? Infinity : UNWATCHED_INTERVAL_MS;
     });
-    const lookAt = now().getTime() + Math.min(...pauses);
-    return new Halt(message, { reason: 'WaitingForHook', resume: 'event', dueAt: Math.min(dueAt, lookAt) });
+    const requeueAt = now().getTime() + Math.min(...pauses);
+    return new Halt(message, {
+      reason: 'WaitingForHook',
+      resume: 'event',
+      dueAt: Math.min(dueAt, requeueAt),
+    });
   }
 
   /** Writes the hooks and leaves everything else of the stored status as it is. */

@@ -1,3 +1,4 @@
+import { storeKey } from '../../api/object.ts';
 import type { HookStatus } from '../../api/release.ts';
 import { type Hook, hooksOf, isDeletePhase, isRollbackPhase, isSameHook } from '../../engine/hooks/hook.ts';
 import { hookProblems } from '../../engine/hooks/problems.ts';
@@ -21,7 +22,6 @@ import { isUnpinned } from '../../engine/status/attempt.ts';
 import { passedFor } from '../../engine/status/chartStatus.ts';
 import { Halt } from '../base/halt.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
-import { releaseKey } from '../run/services.ts';
 import { endHooks } from './hookJob.ts';
 import { failureText, HookRunner, objectOf, textOf } from './hookRunner.ts';
 import { type PostSyncVerdict, rollsBack } from '../../engine/rollout/rollout.ts';
@@ -43,7 +43,7 @@ export class LifecycleHooks {
   readonly #current: CurrentRender;
   readonly #runner: HookRunner;
   readonly #wanted: WantedSync;
-  #lookAt = Infinity;
+  #requeueAt = Infinity;
   #hasBegun = false;
 
   /** @param request id of the sync request that authorizes the render */
@@ -68,8 +68,8 @@ export class LifecycleHooks {
   }
 
   /** When to check syncFailed hooks, milliseconds since the epoch; Infinity if watches report their changes. */
-  get lookAt(): number {
-    return this.#lookAt;
+  get requeueAt(): number {
+    return this.#requeueAt;
   }
 
   /** Whether the postSync hooks keep the render from counting as healthy. */
@@ -209,7 +209,10 @@ export class LifecycleHooks {
         continue;
       }
       if (due.next === 'wait')
-        this.#lookAt = Math.min(this.#lookAt, this.#runner.waitFor(due.status, due.hook).dueAt ?? Infinity);
+        this.#requeueAt = Math.min(
+          this.#requeueAt,
+          this.#runner.waitFor(due.status, due.hook).dueAt ?? Infinity,
+        );
       if (due.next === 'failed')
         this.#runner.record = skipPending(
           this.#runner.record,
@@ -229,7 +232,7 @@ export class LifecycleHooks {
     );
     for (const status of running) {
       if (isRunningChartHook(status))
-        this.#lookAt = Math.min(this.#lookAt, this.#awaitEnd(status).dueAt ?? Infinity);
+        this.#requeueAt = Math.min(this.#requeueAt, this.#awaitEnd(status).dueAt ?? Infinity);
       else if (!isRollbackPhase(status.phase)) await this.#stop(status, why);
     }
     await this.continueFailed();
@@ -279,10 +282,7 @@ export class LifecycleHooks {
       await endHooks(services, release, [status], why);
     } catch (error) {
       signal.throwIfAborted();
-      services.log.warn(
-        { release: releaseKey(release), err: error },
-        `stopping the ${textOf(status)} failed`,
-      );
+      services.log.warn({ release: storeKey(release), err: error }, `stopping the ${textOf(status)} failed`);
       return;
     }
     const skipped = { ...status, state: 'Skipped', completedAt: this.#runner.now, message: why } as const;

@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import { storeKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { clusterOf } from '../../engine/waves/clusterWave.ts';
 import type { Reflector } from '../../kube/watch/reflector.ts';
@@ -44,7 +45,7 @@ export class Heirs {
     return new Map(
       othersThan(release, [...this.#waiting.values()])
         .filter(isRelated)
-        .flatMap((other) => (other.status?.awaited ?? []).map((uid) => [uid, keyOf(other)] as const)),
+        .flatMap((other) => (other.status?.awaited ?? []).map((uid) => [uid, storeKey(other)] as const)),
     );
   }
 
@@ -72,12 +73,8 @@ export class Heirs {
   }
 
   #latest(release: Release): Release {
-    return this.#releases.get(keyOf(release)) ?? release;
+    return this.#releases.get(storeKey(release)) ?? release;
   }
-}
-
-function keyOf({ metadata }: Release): string {
-  return `${metadata.namespace ?? ''}/${metadata.name}`;
 }
 
 function othersThan(release: Release, all: readonly Release[]): Release[] {

@@ -1,5 +1,5 @@
 import { RELEASE_LABEL, RELEASE_NAMESPACE_LABEL } from '../../api/annotations.ts';
-import type { KubeObject } from '../../api/object.ts';
+import { type KubeObject, storeKey } from '../../api/object.ts';
 import { labelsOf } from '../../api/ownership.ts';
 import type { KindFacts } from '../../engine/health/subject.ts';
 import type { KubeClient } from '../../kube/client.ts';
@@ -8,7 +8,6 @@ import { unlessAborted } from '../../runtime/time/clock.ts';
 import { isForbidden } from '../../kube/transport/errors.ts';
 import { listWatchOf, type WatchScope } from '../../kube/watch/listWatch.ts';
 import { Reflector, type ReflectorFault } from '../../kube/watch/reflector.ts';
-import { storeKey } from '../../kube/watch/store.ts';
 import { type Judge, observe, type Observed } from './observed.ts';
 import type { TrackedObject } from './trackedObject.ts';
 

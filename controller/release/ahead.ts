@@ -23,7 +23,7 @@ export async function applyAhead(
   );
   if (missing.length === 0) return;
   const part = { ...current, plan: planFor(planOf(missing.map(({ object }) => object)), run.release) };
-  await listObjects(run, part, { isRollback: false });
+  await listObjects(run, part);
   const applied = await applyWaves(run, part, { healthOf: undefined, before: [], wasRefused: false });
   reportChanges(run, current.rendered.renderRef, applied);
   await writeInventory(run, part);

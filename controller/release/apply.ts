@@ -3,12 +3,11 @@ import { objectsOfPlan } from '../../engine/plan/plan.ts';
 import { type HealthOf, healthOfRender } from '../../engine/status/renderHealth.ts';
 import { withHealth } from '../../engine/status/waveEntries.ts';
 import { hasPods } from '../../kube/find.ts';
-import { haltOf } from '../base/haltOf.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
 import { type ApplyOptions, applyWaves } from '../waves/applyWaves.ts';
 import { markEndedJobs, recordJobs } from './renderJobs.ts';
 import { reportChanges } from './events.ts';
-import { earlier, type Found } from './found.ts';
+import { type Found, type Findings, stopped } from './found.ts';
 import { healthReader, isAssessed, recordHealth } from './health.ts';
 import { listObjects, redundantEntries } from './listing.ts';
 import { prune } from './prune.ts';
@@ -23,6 +22,11 @@ export interface ApplyInput extends Omit<ApplyOptions, 'healthOf'> {
   jobs: readonly JobRecord[];
 }
 
+type Waves = Findings<'waves' | 'notRestored' | 'stoppedAt' | 'applied'>;
+/** The state of the objects of a render, whether or not they were applied now. */
+export type Observed = Findings<'health' | 'healthy' | 'jobs' | 'inventory' | 'writeAt'>;
+export type Applied = Waves & Observed;
+
 /**
  * Applies a render in waves, then prunes what it no longer has. The inventory is written before the first object, and again at the end
  * however the apply ends.
@@ -33,45 +37,43 @@ export async function applyRender(
   run: ReleaseRun,
   current: CurrentRender,
   input: ApplyInput,
-): Promise<Found> {
-  const { plan, rendered, revision } = current;
-  const render = { renderRef: rendered.renderRef, revision };
-  const { isRollback = false, jobs } = input;
+): Promise<Applied> {
   const healthOf = isAssessed(run.release) ? healthReader(run, current) : undefined;
-  const gates = isRollback ? undefined : healthOf;
+  markEndedJobs(run, current, input.jobs);
+  await listObjects(run, current);
+  const requeueAt = current.purpose === 'Rollback' ? undefined : await keepRender(run, current.rendered);
+  const [ended] = await Promise.allSettled([applyAndPrune(run, current, { ...input, healthOf })]);
+  const done = ended.status === 'fulfilled' ? ended.value : {};
+  const health = assess(current, healthOf, done.applied !== undefined);
+  const written = run.signal.aborted ? {} : await writeInventory(run, current);
+  if (ended.status === 'rejected') throw ended.reason;
+  return { ...done, ...health, ...written, requeueAt, jobs: recordJobs(run, current, input.jobs) };
+}
 
-  markEndedJobs(run, current, jobs);
-  await listObjects(run, current, { isRollback });
-  const storeAt = isRollback ? undefined : await keepRender(run, rendered);
-  let found: Found = {};
+async function applyAndPrune(run: ReleaseRun, current: CurrentRender, options: ApplyOptions): Promise<Waves> {
+  const { plan, rendered, revision, purpose } = current;
+  const { renderRef } = rendered;
+  const { healthOf } = options;
+  const isRollback = purpose === 'Rollback';
+  const gates = isRollback ? undefined : healthOf;
+  const done: Waves = {};
   try {
-    const result = await applyWaves(run, current, { ...input, healthOf: gates });
-    reportChanges(run, rendered.renderRef, result);
+    const result = await applyWaves(run, current, { ...options, healthOf: gates });
+    reportChanges(run, renderRef, result);
     const waves = gates === undefined ? result.waves : withHealth(result.waves, plan, gates);
-    found = {
-      waves: isRollback ? undefined : waves,
-      notRestored: notRestored(run, result.changes, isRollback),
-    };
-    let stop = result.stop && (await clearHolders(run, current, result.stop));
-    if (!isRollback && result.stoppedAt !== undefined) found = { ...found, stoppedAt: result.stoppedAt };
-    if (stop === undefined) {
-      found = { ...found, applied: { render, by: isRollback ? 'Rollback' : 'Sync', plan } };
-      const isByFleet = run.services.fleets.membershipOf(run.release)?.isUpdating === true;
-      if (isRollback || isByFleet || run.release.spec.pin !== undefined)
-        await replaceStuckPods(run, current, healthOf);
-      stop = await pruneInTime(run, current, gates);
-    } else if (isRollback && stop.reason === 'ApplyFailed') {
-      await finishAround(run, current, stop, healthOf);
-    }
-    if (stop !== undefined) found = { ...found, stop };
+    done.waves = isRollback ? undefined : waves;
+    done.notRestored = purpose === 'Sync' ? [] : notRestored(run, result.changes);
+    const stop = result.stop && (await clearHolders(run, current, result.stop));
+    if (!isRollback && result.stoppedAt !== undefined) done.stoppedAt = result.stoppedAt;
+    if (isRollback && stop?.reason === 'ApplyFailed') await finishAround(run, current, stop, healthOf);
+    if (stop !== undefined) return { ...done, stop };
+    done.applied = { render: { renderRef, revision }, by: isRollback ? 'Rollback' : 'Sync', plan };
+    const isByFleet = run.services.fleets.membershipOf(run.release)?.isUpdating === true;
+    if (purpose !== 'Sync' || isByFleet) await replaceStuckPods(run, current, healthOf);
+    return { ...done, stop: await pruneInTime(run, current, gates) };
   } catch (error) {
-    run.signal.throwIfAborted();
-    found = { ...found, stop: haltOf(error) };
-  } finally {
-    found = { ...found, ...assess(current, healthOf, found.applied !== undefined) };
-    if (!run.signal.aborted) found = { ...found, ...(await writeInventory(run, current)) };
+    return { ...done, ...stopped(error, run.signal) };
   }
-  return { ...found, ...earlier(found.lookAt, storeAt), jobs: recordJobs(run, current, jobs) };
 }
 
 /**
@@ -90,8 +92,7 @@ async function finishAround(
 }
 
 /** An object that was not sent again is as it was in the last reconcile. */
-function notRestored({ release }: ReleaseRun, changes: readonly Change[], isRollback: boolean): string[] {
-  if (!isRollback && release.spec.pin === undefined) return [];
+function notRestored({ release }: ReleaseRun, changes: readonly Change[]): string[] {
   const before = release.status?.notRestored ?? [];
   return changes.flatMap(({ key, action, notRestored: why }) => {
     const start = `${describe(key)}: `;

@@ -1,25 +1,48 @@
-import { describe } from '../../api/object.ts';
+import { storeKey } from '../../api/object.ts';
+import type { Release } from '../../api/release.ts';
 import type { SyncRequest } from '../../api/syncRequest.ts';
-import { firstLines } from '../../api/text.ts';
-import type { TargetCluster } from '../../apply/cluster.ts';
-import { objectsOfPlan, type Plan } from '../../engine/plan/plan.ts';
 import { timestamp } from '../../engine/status/conditions.ts';
 import { waitingRequest, withRequestTaken } from '../../engine/status/syncRequests.ts';
 import { Halt } from '../base/halt.ts';
 import type { Clusters } from '../clusters/clusters.ts';
-import type { ReleaseRun, StoredRelease } from '../run/run.ts';
-import { releaseKey, type Services } from '../run/services.ts';
+import { type ReleaseRun, StoredRelease } from '../run/run.ts';
+import type { Services } from '../run/services.ts';
+import { takeAllowances } from './allowedDrift.ts';
 import { warnOfRequest } from './events.ts';
+import { stopped } from './found.ts';
+import { adoptRestored } from './restored.ts';
 import { intervalMs } from './result.ts';
 
-/** Maximum number of objects or fields that a message names. */
-const NAMED = 10;
+export interface Begun {
+  run: ReleaseRun;
+  /** The sync request that this reconcile handles. */
+  request: SyncRequest | undefined;
+  stop?: Halt;
+}
+
+/** Stores the emergency edits that are allowed now, accepts a sync request, and connects to the cluster. */
+export async function begin(
+  home: Services,
+  clusters: Clusters,
+  read: Release,
+  turn: Pick<ReleaseRun, 'signal' | 'redaction' | 'changedMs'>,
+): Promise<Begun> {
+  await adoptRestored(home, read);
+  const stored = new StoredRelease(home, read);
+  await takeAllowances(home, stored);
+  const request = await takeRequest(home, stored);
+  let run: ReleaseRun = { ...turn, services: home, release: stored.release, stored };
+  try {
+    run = await connect(run, clusters);
+    await run.services.reports.follow(storeKey(run.release), run.release, run.services);
+    return { run, request };
+  } catch (error) {
+    return { run, request, ...stopped(error, run.signal) };
+  }
+}
 
 /** Accepts a pending sync request, and first stores that, so that no request is handled twice. */
-export async function takeRequest(
-  services: Services,
-  stored: StoredRelease,
-): Promise<SyncRequest | undefined> {
+async function takeRequest(services: Services, stored: StoredRelease): Promise<SyncRequest | undefined> {
   const { release } = stored;
   const request = waitingRequest(release);
   if (request === undefined) return undefined;
@@ -35,11 +58,11 @@ export async function takeRequest(
  * Connects to the cluster of the Release, and adds the finalizer.
  * @throws Halt `Suspended`, `ClusterUnavailable`
  */
-export async function begin(run: ReleaseRun, clusters: Clusters): Promise<ReleaseRun> {
+async function connect(run: ReleaseRun, clusters: Clusters): Promise<ReleaseRun> {
   const { services: home, release, stored, signal } = run;
   const { suspend, suspendReason, pin } = release.spec;
   const readsSource = suspend !== true && pin === undefined && !clusters.isPaused(release);
-  if (!readsSource) home.remoteSources.forget(releaseKey(release));
+  if (!readsSource) home.remoteSources.forget(storeKey(release));
   if (suspend === true) {
     const why = suspendReason === undefined ? '' : `: ${suspendReason}`;
     throw new Halt(`suspended by spec.suspend${why}`, { reason: 'Suspended', resume: 'change' });
@@ -52,24 +75,6 @@ export async function begin(run: ReleaseRun, clusters: Clusters): Promise<Releas
   // Nothing is stored before the finalizer, and its write has proved that the Release was read as it is.
   if (release.status === undefined && stored.release !== release && home.inventories.assumeNone(release))
     home.renders.assumeNone(release);
-  services.observer.check(releaseKey(release), intervalMs(release));
+  services.observer.check(storeKey(release), intervalMs(release));
   return { ...run, services, release: stored.release };
-}
-
-/**
- * A controller that is limited to one namespace sees nothing outside it: an object there would never be corrected, nor become healthy
- * (docs/operation/install.md, "In one namespace").
- * @throws Halt `AccessDenied` that names each object outside
- */
-export function refuseOutside({ onlyNamespace }: TargetCluster, plan: Plan): void {
-  if (onlyNamespace === undefined) return;
-  const outside = objectsOfPlan(plan).filter(({ key }) => key.namespace !== onlyNamespace);
-  if (outside.length === 0) return;
-  const lines = outside.map(
-    ({ key }) =>
-      `${describe(key)}: it is ${key.namespace === '' ? 'cluster-scoped' : 'in another namespace'}`,
-  );
-  const why = `the controller is limited to namespace ${onlyNamespace} (--namespace); nothing was applied`;
-  const message = [...firstLines(lines, NAMED), why].join('\n');
-  throw new Halt(message, { reason: 'AccessDenied', stage: 'DryRun', resume: 'change' });
 }

@@ -2,7 +2,7 @@ import { firstLines } from '../../api/text.ts';
 import { FINALIZER, FORCE_FINALIZE, RELEASE_LABEL } from '../../api/annotations.ts';
 import { RESOURCES } from '../../api/group.ts';
 import type { InventoryEntry } from '../../api/inventory.ts';
-import { describe } from '../../api/object.ts';
+import { describe, storeKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { RenderUnreadable } from '../../api/storedRender.ts';
 import { entryKey, Inventory } from '../../apply/inventory.ts';
@@ -20,7 +20,7 @@ import { ClusterGone, type Clusters } from '../clusters/clusters.ts';
 import { endHooks } from '../hooks/hookJob.ts';
 import { report } from '../run/report.ts';
 import { StoredRelease } from '../run/run.ts';
-import { releaseKey, type Services } from '../run/services.ts';
+import type { Services } from '../run/services.ts';
 import { InventoryStore } from '../store/inventory.ts';
 import { deleteObjects, type DeletionRun, type Obstacle } from '../waves/deleteObjects.ts';
 import { announce } from './events.ts';
@@ -57,7 +57,7 @@ export async function removeRelease(
   // A command has no finalizer, so it deletes the Release itself last.
   const { startedAt = '' } = home.command ?? {};
   const release = { ...read, metadata: { deletionTimestamp: startedAt, ...read.metadata } };
-  const key = releaseKey(release);
+  const key = storeKey(release);
   home.sources.unfollow(key);
   home.metrics.drifted(key, 0);
   const isHeld = (release.metadata.finalizers ?? []).includes(FINALIZER);
@@ -161,7 +161,7 @@ async function removeHooksAndObjects(removal: Removal): Promise<Obstacle | undef
   const hasHooks = whyKept === undefined && (await runsDeleteHooks(removal));
   if (!hasHooks || !hasDeleteHooks(release)) {
     await endHooks(services, release, release.status?.hooks ?? [], 'the Release is deleted');
-    services.hookJobs.forgetRelease(releaseKey(release));
+    services.hookJobs.forgetRelease(storeKey(release));
   }
   if (whyKept !== undefined) return undefined;
   if (!hasHooks) return await removeObjects(removal);
@@ -298,8 +298,8 @@ async function reportObstacle({ services, release, stored }: Removal, obstacle: 
   await stored.write(status);
   if (stored.release !== release) announce(services, release, status);
   const { resume, dueAt = Infinity } = obstacle;
-  const look = dueAt === Infinity ? {} : { lookInMs: Math.max(0, dueAt - services.now().getTime()) };
-  return { retry: resume !== 'event', ...look, release: stored.release };
+  const due = dueAt === Infinity ? {} : { requeueAfterMs: Math.max(0, dueAt - services.now().getTime()) };
+  return { retry: resume !== 'event', ...due, release: stored.release };
 }
 
 /**

@@ -1,7 +1,7 @@
 import { RESOURCES } from '../../api/group.ts';
+import { storeKey } from '../../api/object.ts';
 import type { JobRecord, Release } from '../../api/release.ts';
-import { RenderUnreadable } from '../../api/storedRender.ts';
-import { newRenderOf } from '../../engine/waves/clusterWave.ts';
+import type { newRenderOf } from '../../engine/waves/clusterWave.ts';
 import {
   dependenciesOf,
   type Dependency,
@@ -14,11 +14,8 @@ import { findLive } from '../../kube/find.ts';
 import { isForbidden } from '../../kube/transport/errors.ts';
 import { Halt } from '../base/halt.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
-import { releaseKey } from '../run/services.ts';
-import { applyRender } from './apply.ts';
-import type { Found } from './found.ts';
-import { isWhollyApplied } from './listing.ts';
-import { planRender } from './render.ts';
+import { applyRender, type Applied, type Observed } from './apply.ts';
+import { lastApplied } from './render.ts';
 
 /** Releases that are read to explain a wait, besides the own dependencies. */
 const MAX_FURTHER = 32;
@@ -26,16 +23,11 @@ const MAX_FURTHER = 32;
 /** Why `syncPolicy.dependsOn` keeps a new render from being applied; undefined if it does not. */
 export async function unmetDependencies(
   run: ReleaseRun,
-  { attempt, inputs }: Found,
+  { inputs: versions, since }: ReturnType<typeof newRenderOf>,
 ): Promise<Halt | undefined> {
   const { services, release } = run;
-  services.dependents.forget(releaseKey(release));
+  services.dependents.forget(storeKey(release));
   const own = dependenciesOf(release);
-  const { inputs: versions, since } = newRenderOf({
-    attempt,
-    inputs,
-    lastSuccessful: release.status?.lastSuccessful,
-  });
   if (own.length === 0 || versions === undefined || since === undefined) return undefined;
   const known = await readChains(run, own);
   const denied = own.find(({ key }) => known.get(key) === 'unreadable');
@@ -70,7 +62,7 @@ async function readChains(
   // The loop also visits what it adds.
   for (const { key, namespace, name } of wanted) {
     if (known.has(key) || known.size >= own.length + MAX_FURTHER) continue;
-    services.dependents.follow(releaseKey(release), key);
+    services.dependents.follow(storeKey(release), key);
     try {
       const other = await findLive<Release>(
         services.sourceReader,
@@ -82,42 +74,25 @@ async function readChains(
       if (other !== undefined && mayWait(other)) wanted.push(...dependenciesOf(other));
     } catch (error) {
       if (!isForbidden(error)) throw error;
-      services.dependents.unfollow(releaseKey(release), key);
+      services.dependents.unfollow(storeKey(release), key);
       known.set(key, 'unreadable');
     }
   }
   return known;
 }
 
-/** While a new render waits for another team, the drift of the one before it is corrected, if the store still has that. */
+/** While a new render waits for another team, the drift of the one before it is corrected. */
 export async function keepLastApplied(
   run: ReleaseRun,
-  { store, inventory }: CurrentRender,
+  current: CurrentRender,
   jobs: readonly JobRecord[],
-): Promise<Found> {
-  const { services, release } = run;
-  const { lastSuccessful, waves } = release.status ?? {};
-  if (lastSuccessful === undefined || release.spec.syncPolicy?.mode === 'Manual') return {};
-  const { renderRef, revision } = lastSuccessful;
-  try {
-    const rendered = await services.renders.load(services.target, release, renderRef);
-    const last = { plan: planRender(rendered, release), rendered, revision, store, inventory };
-    if (!isWhollyApplied(release, last)) return {};
-    const before = waveProgress(waves === undefined ? {} : { waves });
-    const {
-      applied: _,
-      waves: __,
-      stoppedAt: ___,
-      stop,
-      ...found
-    } = await applyRender(run, last, { before, wasRefused: false, jobs });
-    return stop?.stage === undefined ? found : { ...found, stop };
-  } catch (error) {
-    if (!(error instanceof RenderUnreadable)) throw error;
-    services.log.warn(
-      { release: releaseKey(release) },
-      `drift is not corrected while a new render waits: ${error.message}`,
-    );
-    return {};
-  }
+): Promise<Observed & Pick<Applied, 'notRestored'>> {
+  const { spec, status = {} } = run.release;
+  const last = spec.syncPolicy?.mode === 'Manual' ? undefined : await lastApplied(run, current);
+  if (last === undefined) return {};
+  const before = waveProgress(status.waves === undefined ? {} : { waves: status.waves });
+  const kept = await applyRender(run, last, { before, wasRefused: false, jobs });
+  // These are about the new render.
+  for (const field of ['applied', 'waves', 'stoppedAt'] as const) Reflect.deleteProperty(kept, field);
+  return kept.stop?.stage === undefined ? { ...kept, stop: undefined } : kept;
 }

@@ -7,38 +7,36 @@ import {
   READY_REASONS,
   type ReadyReason,
 } from '../../api/conditions.ts';
-import { describe, keyString } from '../../api/object.ts';
+import { describe, keyString, storeKey } from '../../api/object.ts';
 import { labelledOwner, ownerLabels } from '../../api/ownership.ts';
 import type { Condition, JobRecord, Release } from '../../api/release.ts';
-import { RenderUnreadable } from '../../api/storedRender.ts';
 import { applyErrorOf } from '../../apply/applyError.ts';
 import { CONCURRENCY } from '../../apply/cluster.ts';
 import { otherOwner } from '../../apply/ownership.ts';
 import { compareObject } from '../../apply/compare.ts';
 import { NotServed } from '../../apply/errors.ts';
 import { objectsOfPlan, type PlannedObject } from '../../engine/plan/plan.ts';
-import type { Wanted } from '../../engine/rollout/decide.ts';
 import { conditionOf, hasUnexpectedError } from '../../engine/status/conditions.ts';
 import { withDrift } from '../../engine/status/releaseConditions.ts';
 import { withHealth } from '../../engine/status/waveEntries.ts';
 import { waveProgress } from '../../engine/waves/health.ts';
 import { Halt } from '../base/halt.ts';
-import { haltOf } from '../base/haltOf.ts';
 import type { ReleaseObjects } from '../observer/followed.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
 import { followingOf } from '../run/following.ts';
-import { releaseKey } from '../run/services.ts';
-import { assess, writeInventory } from './apply.ts';
+import { assess, writeInventory, type Observed } from './apply.ts';
 import { markEndedJobs, recordJobs } from './renderJobs.ts';
 import { DRIFTED } from './events.ts';
-import type { Found } from './found.ts';
+import { type Findings, merged, stopped } from './found.ts';
 import { healthReader, isAssessed } from './health.ts';
 import { existingNamespaces, isWhollyApplied, listBeforeApply } from './listing.ts';
-import { planRender } from './render.ts';
-import { decideAgain } from './rollout.ts';
+import { lastApplied } from './render.ts';
+import { decideAgain, type Decided, type Rolling } from './rollout.ts';
 
 /** Maximum number of objects that a message names. */
 const NAMED = 5;
+
+type Inspected = Observed & Findings<'drifted' | 'drift' | 'waves' | 'applied'>;
 
 /**
  * Manual mode without a sync request: applies nothing, but reports drift and health, and decides the rollout by them
@@ -47,78 +45,41 @@ const NAMED = 5;
  *   failed and rolls back
  * @throws errors that say nothing about the Release
  */
-export async function checkDrift(
-  run: ReleaseRun,
-  current: CurrentRender,
-  begun: Found,
-  jobs: readonly JobRecord[],
-): Promise<{ found: Found; apply: Wanted['what'] }> {
-  const { release, signal } = run;
-  const { renderRef } = current.rendered;
-  const failure = failureBefore(release, renderRef);
-  let found = begun;
-  let apply: Wanted['what'] = 'nothing';
+export async function checkDrift(rolling: Rolling, decided: Decided): Promise<Inspected & Decided> {
+  const { run, current, hooks } = rolling;
+  const { plan, rendered, revision, inventory } = current;
+  const { renderRef } = rendered;
+  await hooks.continueFailed();
+  const failure = failureBefore(run.release, renderRef);
+  const isApplied = isWhollyApplied(run.release, current);
+  const begun = objectsOfPlan(plan).filter(({ key }) => inventory.get(key)?.health?.renderRef === renderRef);
+  const refusal = !isApplied && failure?.stage === 'Apply' ? failure : undefined;
+  let seen: Inspected = {};
   try {
-    if (isWhollyApplied(release, current)) {
-      const applied = {
-        render: { renderRef, revision: current.revision },
-        by: 'Before',
-        plan: current.plan,
-      } as const;
-      found = { ...found, ...(await inspect(run, current, found, jobs)), applied };
-      ({ found, apply } = await decideAgain(run, current, found, { isAuthorised: false }));
-      return apply === 'nothing' && failure !== undefined
-        ? { found: { ...found, stop: failure }, apply }
-        : { found, apply };
+    if (!isApplied && begun.length === 0 && refusal === undefined) {
+      const last = await lastApplied(run, current);
+      seen = last === undefined ? {} : await inspect(rolling, last);
+      return { ...decided, ...seen, stop: failure ?? waitsForSync(run.release, renderRef, seen.drift) };
     }
-    const begunObjects = objectsOfPlan(current.plan).filter(
-      ({ key }) => current.inventory.get(key)?.health?.renderRef === renderRef,
-    );
-    const refusal = failure?.stage === 'Apply' ? failure : undefined;
-    if (begunObjects.length > 0 || refusal !== undefined) {
-      await compareRender(run, current, begunObjects, jobs);
-      found = { ...found, ...(await assessWithoutApply(run, current, found, jobs)) };
-      ({ found, apply } = await decideAgain(run, current, found, { isAuthorised: false, stop: refusal }));
-      if (apply === 'lastHealthy') return { found, apply };
+    if (isApplied) {
+      const applied = { render: { renderRef, revision }, by: 'Before', plan } as const;
+      seen = { ...(await inspect(rolling, current)), applied };
     } else {
-      found = { ...found, ...(await inspectLastSuccessful(run, current, found, jobs)) };
+      await compareRender(run, current, begun, rolling.jobs);
+      seen = await assessWithoutApply(rolling, current);
     }
-    return { found: { ...found, stop: failure ?? waitsForSync(release, renderRef, found) }, apply };
+    const judged = await decideAgain(rolling, decided, { ...seen, isAuthorised: false, stop: refusal });
+    const found = merged(merged(decided, seen), judged);
+    if (isApplied ? judged.apply !== 'nothing' : judged.apply === 'lastHealthy') return found;
+    return { ...found, stop: failure ?? (isApplied ? undefined : waitsForSync(run.release, renderRef)) };
   } catch (error) {
-    signal.throwIfAborted();
-    return { found: { ...found, stop: haltOf(error) }, apply: 'nothing' };
-  }
-}
-
-/** While a new render waits, the one before it is inspected, if the store still has it. */
-async function inspectLastSuccessful(
-  run: ReleaseRun,
-  { store, inventory }: CurrentRender,
-  begun: Found,
-  jobs: readonly JobRecord[],
-): Promise<Found> {
-  const { services, release } = run;
-  const { lastSuccessful } = release.status ?? {};
-  if (lastSuccessful === undefined) return {};
-  const { renderRef, revision } = lastSuccessful;
-  try {
-    const rendered = await services.renders.load(services.target, release, renderRef);
-    const applied = { plan: planRender(rendered, release), rendered, revision, store, inventory };
-    return isWhollyApplied(release, applied) ? await inspect(run, applied, begun, jobs) : {};
-  } catch (error) {
-    if (!(error instanceof RenderUnreadable)) throw error;
-    services.log.warn({ release: releaseKey(release) }, `drift detection skipped: ${error.message}`);
-    return {};
+    return { ...decided, ...seen, ...stopped(error, run.signal) };
   }
 }
 
 /** Drift and health of a completely applied render. */
-async function inspect(
-  run: ReleaseRun,
-  current: CurrentRender,
-  begun: Found,
-  jobs: readonly JobRecord[],
-): Promise<Found> {
+async function inspect(rolling: Rolling, current: CurrentRender): Promise<Inspected> {
+  const { run, jobs } = rolling;
   const { plan, inventory, rendered } = current;
   listBeforeApply(inventory, plan, rendered.renderRef, await existingNamespaces(run, current));
   const drifted = await compareRender(run, current, objectsOfPlan(plan), jobs);
@@ -126,7 +87,7 @@ async function inspect(
   return {
     drifted: drifted.length,
     drift: run.redaction.apply(driftText(run, drifted)),
-    ...(await assessWithoutApply(run, current, begun, jobs)),
+    ...(await assessWithoutApply(rolling, current)),
   };
 }
 
@@ -135,7 +96,7 @@ async function restoreUids(
   { services, release }: ReleaseRun,
   { plan, inventory }: CurrentRender,
 ): Promise<void> {
-  const observer = services.observer.of(releaseKey(release));
+  const observer = services.observer.of(storeKey(release));
   const labels = ownerLabels(release);
   const own = labelledOwner({ metadata: { name: '', labels } });
   const scope = { home: services.home.client, target: services.target, release };
@@ -149,11 +110,9 @@ async function restoreUids(
 }
 
 async function assessWithoutApply(
-  run: ReleaseRun,
+  { run, attempt, jobs }: Rolling,
   current: CurrentRender,
-  { attempt }: Found,
-  jobs: readonly JobRecord[],
-): Promise<Found> {
+): Promise<Inspected> {
   const { release, signal } = run;
   const healthOf = isAssessed(release) ? healthReader(run, current) : undefined;
   const health = assess(current, healthOf, true);
@@ -187,7 +146,7 @@ async function compareRender(
 ): Promise<PlannedObject[]> {
   const { services, release, signal } = run;
   const { inventory } = current;
-  const key = releaseKey(release);
+  const key = storeKey(release);
   await services.observer.follow(key, followingOf(run, current, true), signal);
   const observer = services.observer.of(key);
   markEndedJobs(run, current, jobs);
@@ -231,7 +190,7 @@ async function compare(
 /** One line; empty if nothing differs. */
 function driftText({ services, release }: ReleaseRun, drifted: readonly PlannedObject[]): string {
   if (drifted.length === 0) return '';
-  const observer = services.observer.of(releaseKey(release));
+  const observer = services.observer.of(storeKey(release));
   const why = ({ key }: PlannedObject): string => {
     const difference = observer.differenceOf(key) ?? '';
     const editor = observer.editorOf(key);
@@ -241,7 +200,7 @@ function driftText({ services, release }: ReleaseRun, drifted: readonly PlannedO
   return `${DRIFTED}${named.join('; ')} – a sync request corrects this`.replaceAll('\n', ' ');
 }
 
-function waitsForSync({ metadata }: Release, renderRef: string, { drift }: Found): Halt {
+function waitsForSync({ metadata }: Release, renderRef: string, drift?: string): Halt {
   const { name, namespace = '' } = metadata;
   const message = `render ${renderRef} waits for a sync request, since spec.syncPolicy.mode is Manual: kubectl convoy release sync ${name} -n ${namespace}`;
   return new Halt(withDrift(drift, message), { reason: 'WaitingForSync', resume: 'change' });

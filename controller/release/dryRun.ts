@@ -6,8 +6,7 @@ import { refuseOwned } from '../../apply/ownership.ts';
 import { objectsOfPlan, type PlannedObject } from '../../engine/plan/plan.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
 import { followingOf } from '../run/following.ts';
-import { releaseKey } from '../run/services.ts';
-import { isNamespace, keyString } from '../../api/object.ts';
+import { isNamespace, keyString, storeKey } from '../../api/object.ts';
 import { blockers } from '../../apply/gone.ts';
 import { Halt } from '../base/halt.ts';
 import { holdersOf } from '../../apply/holders.ts';
@@ -32,7 +31,7 @@ export async function testRender(
   const { home, target, observer } = run.services;
   const { inventory } = current;
   const known = inventory.uids();
-  const key = releaseKey(run.release);
+  const key = storeKey(run.release);
   const refuse = async (objects: readonly PlannedObject[]): Promise<void> => {
     if (objects.length > 0)
       await refuseOwned({ target, home: home.client, release: run.release, inventory, known }, objects);
@@ -85,7 +84,7 @@ async function foreignObjects(
   const isApplied = ({ key }: PlannedObject): boolean => inventory.get(key)?.uid !== undefined;
   if (isForced) return objectsOfPlan(plan).filter((planned) => !isApplied(planned));
   const { bodies, unknown } = rendered;
-  const observed = services.observer.of(releaseKey(release));
+  const observed = services.observer.of(storeKey(release));
   const isUnchanged = (planned: PlannedObject): boolean =>
     isApplied(planned) &&
     observed.isWatched(planned) &&
@@ -100,7 +99,7 @@ async function foreignObjects(
     isUnchanged,
     isSolvable: async (refusal) =>
       (await holdersOf({ ...current, target: services.target, signal }, refusal)).length > 0,
-    isGoingBack: release.spec.pin !== undefined,
+    isGoingBack: current.purpose !== 'Sync',
   });
   const foreign = found.existing.filter(({ uid = '' }) => !known.has(uid));
   // An adoption would remove fields of an object whose controller is cleaning up after it.
@@ -121,7 +120,7 @@ async function foreignObjects(
 
 /** Objects whose labels name another Release: it may have taken them over, or created them at the same time. */
 function labelledForOthers({ services, release }: ReleaseRun, { plan }: CurrentRender): PlannedObject[] {
-  const observer = services.observer.of(releaseKey(release));
+  const observer = services.observer.of(storeKey(release));
   const own = labelledOwner({ metadata: { name: '', labels: ownerLabels(release) } });
   return objectsOfPlan(plan).filter(({ key, shared }) => {
     const owner = observer.ownerOf(key);

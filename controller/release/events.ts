@@ -1,6 +1,6 @@
 import { detailsIn } from '../../engine/summary/standing.ts';
 import { SYNC } from '../../api/annotations.ts';
-import { describe } from '../../api/object.ts';
+import { describe, storeKey } from '../../api/object.ts';
 import type { Condition, HookStatus, Release, ReleaseStatus, RolloutStatus } from '../../api/release.ts';
 import { firstLines } from '../../api/text.ts';
 import { ignoredGates } from '../../engine/admission/waits.ts';
@@ -12,7 +12,7 @@ import { conditionOf } from '../../engine/status/conditions.ts';
 import type { TrackedObject } from '../observer/trackedObject.ts';
 import { report } from '../run/report.ts';
 import type { ReleaseRun } from '../run/run.ts';
-import { releaseKey, type Services } from '../run/services.ts';
+import type { Services } from '../run/services.ts';
 import type { AppliedWaves, StoppedAt } from '../waves/applyWaves.ts';
 import { announceWaves } from './waveEvents.ts';
 import { hookKey } from '../../engine/hooks/chartHook.ts';
@@ -47,7 +47,7 @@ export function announce(
   const fields = { render: status.lastAttempted?.renderRef, wave: stoppedAt?.wave };
   // The event of the rollout, or of the hook, says the same.
   if (reason === 'RolledBack' || reason === 'HookFailed')
-    services.log.warn({ release: releaseKey(release), reason, ...fields }, message);
+    services.log.warn({ release: storeKey(release), reason, ...fields }, message);
   else
     report(
       services,
@@ -106,7 +106,7 @@ function announceHooks(services: Services, release: Release, after: ReleaseStatu
     services.metrics.hooks.inc({ phase, outcome: state });
     const text = `${phase} hook ${name} ${HOOK_ENDS[state]}${message === undefined ? '' : `: ${message}`}`;
     if (state === 'Skipped') {
-      services.log.info({ release: releaseKey(release), job }, text);
+      services.log.info({ release: storeKey(release), job }, text);
       continue;
     }
     const type = state === 'Failed' ? 'Warning' : 'Normal';

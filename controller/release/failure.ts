@@ -1,7 +1,6 @@
 import { SYNC } from '../../api/annotations.ts';
 import { UNEXPECTED_ERROR } from '../../api/conditions.ts';
 import type { Release, ReleaseStatus } from '../../api/release.ts';
-import type { Redaction } from '../../engine/source/redaction.ts';
 import { type ReleaseNews, withNews } from '../../engine/notifications/news.ts';
 import { timestamp, withCondition } from '../../engine/status/conditions.ts';
 import { endRequests, waitingRequest, withRequestTaken } from '../../engine/status/syncRequests.ts';
@@ -14,8 +13,8 @@ import { type Services, signatureOf } from '../run/services.ts';
 export function failureOf(
   services: Services,
   release: Release,
-  { error, redaction, signal }: { error: unknown; redaction: Redaction; signal: AbortSignal },
-): Failure<Release> & { news: () => ReleaseNews[] } {
+  error: unknown,
+): Pick<Failure<Release>, 'summary' | 'statusOf'> & { news: () => ReleaseNews[] } {
   const { now } = services;
   let news: ReleaseNews[] = [];
   const notifiedOf = (current: Release, message: string): Pick<ReleaseStatus, 'notified'> => {
@@ -28,9 +27,7 @@ export function failureOf(
   };
   return {
     news: () => news,
-    ...{ error, signal },
     summary: summaryOf(release, UNEXPECTED_ERROR),
-    redact: (text) => redaction.apply(text),
     // A sync request outlasts an outage. Any other error is its result, so that `sync --wait` ends.
     statusOf: (current, message) =>
       error instanceof ConnectionError

@@ -1,4 +1,4 @@
-import { keyString, type ObjectKey } from '../../api/object.ts';
+import { keyString, type ObjectKey, storeKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import type { Inventory } from '../../apply/inventory.ts';
 import { objectsOfPlan, type Plan } from '../../engine/plan/plan.ts';
@@ -7,7 +7,6 @@ import { type HealthOf, healthOfRender, type RenderHealth } from '../../engine/s
 import type { ObjectHealth } from '../../engine/waves/gate.ts';
 import { toRecord } from '../../engine/waves/health.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
-import { releaseKey } from '../run/services.ts';
 
 export function isAssessed({ spec }: Release): boolean {
   return spec.healthAssessment !== undefined;
@@ -29,7 +28,7 @@ export function healthReader(
   { inventory, rendered, crashing }: CurrentRender,
 ): HealthOf {
   redaction.hide(rendered.secrets);
-  const observer = services.observer.of(releaseKey(release));
+  const observer = services.observer.of(storeKey(release));
   const read = (key: ObjectKey): ObjectHealth | undefined => {
     const entry = inventory.get(key);
     const end = inventory.endOf(key);

@@ -1,7 +1,7 @@
+import { storeKey } from '../../api/object.ts';
 import { doubtsAbout, isWorkload, names, type RenderedWorkload } from '../../engine/members/pods.ts';
 import { objectsOfPlan, type PlannedObject } from '../../engine/plan/plan.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
-import { releaseKey } from '../run/services.ts';
 import type { Found } from './found.ts';
 import { isAssessed } from './health.ts';
 
@@ -9,12 +9,12 @@ import { isAssessed } from './health.ts';
 export function inFleet(
   { services, release }: ReleaseRun,
   { plan, rendered }: CurrentRender,
-  { applied }: Found,
+  { applied }: Pick<Found, 'applied'>,
 ): Pick<Found, 'inFleet'> {
   const membership = services.fleets.membershipOf(release);
   if (membership === undefined) return services.fleets.hasSynced ? { inFleet: undefined } : {};
   if (applied === undefined || applied.by === 'Rollback') return {};
-  const observer = services.observer.of(releaseKey(release));
+  const observer = services.observer.of(storeKey(release));
   const workloadOf = ({ key, object, allowed, yielded }: PlannedObject): RenderedWorkload => {
     const live = observer.podsOf(key);
     const isKept = allowed !== undefined || observer.differenceOf(key) !== undefined;

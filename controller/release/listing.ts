@@ -14,15 +14,11 @@ import type { CurrentRender, ReleaseRun } from '../run/run.ts';
  * Lists every object of the render in the inventory and writes it. This happens before the first apply, so that a controller that is
  * killed never loses track of an object. It also restores an inventory that a user has edited or deleted.
  */
-export async function listObjects(
-  run: ReleaseRun,
-  current: CurrentRender,
-  { isRollback }: { isRollback: boolean },
-): Promise<void> {
+export async function listObjects(run: ReleaseRun, current: CurrentRender): Promise<void> {
   const { plan, rendered, inventory, store } = current;
   listBeforeApply(inventory, plan, rendered.renderRef, await existingNamespaces(run, current));
   // Objects with a purge-order have done their work for this render before.
-  if (isRollback)
+  if (current.purpose === 'Rollback')
     for (const { key, purgeOrder } of objectsOfPlan(plan))
       if (purgeOrder !== undefined) inventory.purging(key);
   run.signal.throwIfAborted();

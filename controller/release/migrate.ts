@@ -1,8 +1,9 @@
 import { FIELD_MANAGER, RESOURCES } from '../../api/group.ts';
+import { storeKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { migratedStatus } from '../../engine/status/migrate.ts';
 import { writeStatus } from '../base/own.ts';
-import { releaseKey, type Services } from '../run/services.ts';
+import type { Services } from '../run/services.ts';
 
 /**
  * Stores the status of a Release in the current format, if an earlier release of Convoy has written it.
@@ -24,7 +25,7 @@ export async function migrate({ home: { client }, log }: Services, release: Rele
     { type: 'json', patch },
     options,
   );
-  log.info({ release: releaseKey(release) }, 'migrated the status from format 1');
+  log.info({ release: storeKey(release) }, 'migrated the status from format 1');
   // Later applies only remove the fields that an apply has set.
   return (await writeStatus(client, RESOURCES.Release, { ...patched, status: {} }, status)) ?? patched;
 }

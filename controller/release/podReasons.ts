@@ -1,12 +1,11 @@
 import pMap from 'p-map';
-import { describe } from '../../api/object.ts';
+import { describe, storeKey } from '../../api/object.ts';
 import { podGroupsOf } from '../../apply/pods.ts';
 import { objectsOfPlan, type PlannedObject } from '../../engine/plan/plan.ts';
 import { podGroupText } from '../../engine/pods/podGroups.ts';
 import { hasPods } from '../../kube/find.ts';
 import { ApiError } from '../../kube/transport/errors.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
-import { releaseKey } from '../run/services.ts';
 import { healthReader } from './health.ts';
 import { rendersToKeep } from '../../engine/rollout/renders.ts';
 
@@ -43,7 +42,7 @@ async function reasonOf(
     // Only the explanation is missing, so the rollout still ends.
     if (!(error instanceof ApiError)) throw error;
     services.log.info(
-      { release: releaseKey(release), err: error },
+      { release: storeKey(release), err: error },
       'reading the pods of a failed rollout failed',
     );
     return undefined;

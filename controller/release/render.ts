@@ -1,8 +1,9 @@
 import type { SyncStrategy } from '../../api/annotations.ts';
-import type { KubeObject } from '../../api/object.ts';
+import { type KubeObject, storeKey } from '../../api/object.ts';
 import type { Pin, Release, ReleaseStatus } from '../../api/release.ts';
 import { RenderUnreadable } from '../../api/storedRender.ts';
 import type { SyncRequest } from '../../api/syncRequest.ts';
+import type { RenderId } from '../../engine/status/progress.ts';
 import { fetchValues, fetchVariables } from '../../source/read/read.ts';
 import { RenderError } from '../../engine/objects/errors.ts';
 import { renderHookProblems } from '../../engine/hooks/problems.ts';
@@ -17,9 +18,10 @@ import type { CurrentChart } from '../../engine/status/chartStatus.ts';
 import { Halt } from '../base/halt.ts';
 import type { PreparedRender } from '../render/rendered.ts';
 import { report } from '../run/report.ts';
-import type { ReleaseRun } from '../run/run.ts';
+import type { ReleaseRun, CurrentRender } from '../run/run.ts';
 import { chartContextOf, currentChart, keepOutput } from './chart.ts';
 import { sourceInputs } from '../../engine/waves/inputs.ts';
+import { isWhollyApplied } from './listing.ts';
 
 /** The render that the spec of a Release selects. */
 export interface WantedRender {
@@ -77,6 +79,36 @@ export async function loadPinned(
     const others = await services.renders.held(release);
     const isHeld = others.includes(renderRef);
     throw cannotPin(isHeld ? error.message : notHeld(renderRef, others, status.history));
+  }
+}
+
+/** Another stored render of the same Release. @throws RenderUnreadable */
+export async function loadEarlier(
+  { services, release }: ReleaseRun,
+  { store, inventory, purpose }: CurrentRender,
+  { renderRef, revision }: RenderId,
+): Promise<CurrentRender> {
+  const rendered = await services.renders.load(services.target, release, renderRef);
+  return { purpose, plan: planRender(rendered, release), rendered, revision, store, inventory };
+}
+
+/** The render that runs while a new one waits, if all of it is applied and the store still has it. */
+export async function lastApplied(
+  run: ReleaseRun,
+  current: CurrentRender,
+): Promise<CurrentRender | undefined> {
+  const { services, release } = run;
+  const { lastSuccessful } = release.status ?? {};
+  try {
+    const last = lastSuccessful && (await loadEarlier(run, current, lastSuccessful));
+    return last && isWhollyApplied(release, last) ? last : undefined;
+  } catch (error) {
+    if (!(error instanceof RenderUnreadable)) throw error;
+    services.log.warn(
+      { release: storeKey(release) },
+      `drift is not checked while a new render waits: ${error.message}`,
+    );
+    return undefined;
   }
 }
 

@@ -1,10 +1,9 @@
 import { MAX_JOBS } from '../../api/limits.ts';
-import { keyString } from '../../api/object.ts';
+import { keyString, storeKey } from '../../api/object.ts';
 import type { JobRecord } from '../../api/release.ts';
 import { isJob } from '../../engine/health/workloads.ts';
 import { objectsOfPlan, type PlannedObject } from '../../engine/plan/plan.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
-import { releaseKey } from '../run/services.ts';
 
 // A Job that has ended is not run again for the same render, even if it was removed since (docs/reference/waves.md, "Jobs that have ended").
 // `status.jobs` records that for each render that the Release can go back to.
@@ -13,7 +12,7 @@ import { releaseKey } from '../run/services.ts';
 export function markEndedJobs(run: ReleaseRun, current: CurrentRender, jobs: readonly JobRecord[]): void {
   const { services, release } = run;
   const { rendered, inventory } = current;
-  const observer = services.observer.of(releaseKey(release));
+  const observer = services.observer.of(storeKey(release));
   for (const planned of jobsOf(current)) {
     const { key } = planned;
     const { exists, wasSent, ended } = observer.jobOf(key, bodyOf(current, planned));
@@ -40,7 +39,7 @@ export function recordJobs(
 ): JobRecord[] {
   const { inventory, rendered } = current;
   const { renderRef } = rendered;
-  const observer = services.observer.of(releaseKey(release));
+  const observer = services.observer.of(storeKey(release));
   const records = jobsOf(current).flatMap((planned): JobRecord[] => {
     const { namespace, name } = planned.key;
     const body = bodyOf(current, planned);

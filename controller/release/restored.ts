@@ -1,5 +1,6 @@
 import { RESOURCES } from '../../api/group.ts';
 import type { ReleaseInventory } from '../../api/inventory.ts';
+import { storeKey } from '../../api/object.ts';
 import { labelsOf } from '../../api/ownership.ts';
 import type { Release } from '../../api/release.ts';
 import {
@@ -28,7 +29,9 @@ type RestoreServices = Pick<
 export async function adoptRestored(services: RestoreServices, release: Release): Promise<void> {
   const { home, inventories, log } = services;
   const { namespace = '', name, uid: own } = release.metadata;
-  const found = inventories.ownerless(labelsOf(`${namespace}/${name}`)).filter(({ uid }) => uid !== own);
+  const found = inventories
+    .ownerless(labelsOf(storeKey({ namespace, name })))
+    .filter(({ uid }) => uid !== own);
   for (const [uid, shards] of Map.groupBy(found, (shard) => shard.uid)) {
     const old: RenderOwner = { metadata: { namespace, name, uid } };
     await copy(services, old, RENDER_SECRET_TYPE, (packed) => services.renders.keep(release, packed));
@@ -47,7 +50,10 @@ export async function adoptRestored(services: RestoreServices, release: Release)
     await clearRenders(home.client, old);
     for (const shard of shards)
       await removeOwn(home.client, RESOURCES.ReleaseInventory, { namespace, name: shard.name });
-    log.info({ release: `${namespace}/${name}`, uid }, 'adopted the inventory and the renders of a backup');
+    log.info(
+      { release: storeKey({ namespace, name }), uid },
+      'adopted the inventory and the renders of a backup',
+    );
   }
 }
 
@@ -65,10 +71,7 @@ async function copy(
       );
     } catch (error) {
       if (!(error instanceof RenderUnreadable)) throw error;
-      log.warn(
-        { release: `${old.metadata.namespace ?? ''}/${old.metadata.name}` },
-        `a restored render is dropped: ${error.why}`,
-      );
+      log.warn({ release: storeKey(old) }, `a restored render is dropped: ${error.why}`);
     }
   }
 }

@@ -1,18 +1,14 @@
 import { parseDuration } from '../../api/duration.ts';
 import { DEFAULTS } from '../../api/limits.ts';
 import type { Release } from '../../api/release.ts';
-import type { Found } from './found.ts';
+import type { Requeue } from '../base/loop.ts';
+import { type Found, earliest } from './found.ts';
 
 /** When the next reconcile of the Release is due. */
-export interface Result {
-  /** Requeue with back-off: a failure may pass without any change. */
+export interface Result extends Requeue {
   retry: boolean;
-  /** In milliseconds: with `retry`, the minimum time until the next reconcile; without, the maximum. */
-  afterMs?: number;
-  /** Maximum time until the next reconcile, in milliseconds, also with `retry`. */
-  lookInMs?: number;
   /** The render is small, so that many such Releases can be reconciled at once; undefined if this reconcile has not seen it. */
-  isLight?: boolean;
+  isLight?: boolean | undefined;
   /** The Release as it was last read or written: the watch may lag behind. */
   release?: Release;
 }
@@ -21,19 +17,20 @@ export interface Result {
 export const UNANSWERED_MS = 5_000;
 
 /** The result of a reconcile. Whatever it waits for, an open rollout is checked in time, and the inventory written. */
-export function resultOf(release: Release, { stop, lookAt, writeAt }: Found, now: number): Result {
-  const checkAt = Math.min(
-    lookAt ?? Infinity,
-    writeAt ?? Infinity,
-    stop?.isUnanswered === true ? now + UNANSWERED_MS : Infinity,
+export function resultOf(
+  release: Release,
+  { stop, requeueAt, writeAt, isLight }: Found,
+  now: number,
+): Result {
+  const retry = stop?.resume === 'retry';
+  const at = earliest(
+    requeueAt,
+    writeAt,
+    stop?.isUnanswered === true ? now + UNANSWERED_MS : undefined,
+    ...(retry ? [] : [stop?.dueAt, now + intervalMs(release)]),
   );
-  const look = checkAt === Infinity ? {} : { lookInMs: Math.max(0, checkAt - now) };
-  if (stop?.resume === 'retry') {
-    const { retryAfterMs } = stop;
-    return { retry: true, ...(retryAfterMs === undefined ? {} : { afterMs: retryAfterMs }), ...look };
-  }
-  const dueMs = Math.max(0, (stop?.dueAt ?? Infinity) - now);
-  return { retry: false, afterMs: Math.min(intervalMs(release), dueMs), ...look };
+  const requeueAfterMs = at === undefined ? undefined : Math.max(0, at - now);
+  return { retry, retryAfterMs: stop?.retryAfterMs, requeueAfterMs, isLight };
 }
 
 export function intervalMs({ spec }: Release): number {

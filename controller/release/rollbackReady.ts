@@ -19,7 +19,7 @@ const ONLY_OBJECTS = 'data is not judged';
 export async function testRollback(
   run: ReleaseRun,
   current: CurrentRender,
-  { applied }: Found,
+  { applied }: Pick<Found, 'applied'>,
 ): Promise<Pick<Found, 'rollbackReady'>> {
   const { spec, status = {} } = run.release;
   const { renderRef } = current.rendered;

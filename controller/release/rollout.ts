@@ -1,7 +1,9 @@
 import { parseDuration } from '../../api/duration.ts';
 import { DEFAULTS } from '../../api/limits.ts';
-import type { Release } from '../../api/release.ts';
+import type { Release, Attempt, JobRecord } from '../../api/release.ts';
 import { RenderUnreadable } from '../../api/storedRender.ts';
+import type { SyncRequest } from '../../api/syncRequest.ts';
+import { RECOVERED_AFTER_MS } from '../../engine/pods/crashes.ts';
 import {
   asksForTarget,
   beginApply,
@@ -14,23 +16,44 @@ import {
   rollbackTarget,
   type Rollout,
   type Situation,
+  allHealthy,
 } from '../../engine/rollout/rollout.ts';
-import { isRollingBack } from '../../engine/status/attempt.ts';
+import { wasHealthyByEdits } from '../../engine/status/allowances.ts';
+import { isRollingBack, isUnpinned } from '../../engine/status/attempt.ts';
+import { healthOfRender } from '../../engine/status/renderHealth.ts';
 import { Halt } from '../base/halt.ts';
+import type { LifecycleHooks } from '../hooks/lifecycleHooks.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
-import { earlier, type Found } from './found.ts';
-import { isAssessed, rolloutHealth } from './health.ts';
+import { type Found, earliest, type Findings } from './found.ts';
+import { isAssessed, rolloutHealth, healthReader } from './health.ts';
 import { podReasons } from './podReasons.ts';
 
+/** What the steps of a rollout start from. None of them changes it. */
+export interface Rolling {
+  run: ReleaseRun;
+  current: CurrentRender;
+  request: SyncRequest | undefined;
+  attempt: Attempt | undefined;
+  inputs: Found['inputs'];
+  jobs: readonly JobRecord[];
+  hooks: LifecycleHooks;
+  /** Writes the status in the middle of the reconcile: what was found up to the rollout, and this. */
+  store: (found: Found) => Promise<void>;
+}
+
+export interface Decided extends Findings<'rollout' | 'healthy' | 'pin'> {
+  apply: Wanted['what'];
+}
+
 /** Input of a rollout decision besides the spec. */
-export type RolloutInput = Pick<Situation, 'before' | 'health' | 'isAuthorised' | 'lastHealthy'> &
+type RolloutInput = Pick<Situation, 'before' | 'health' | 'isAuthorised' | 'lastHealthy'> &
   Partial<Pick<Situation, 'isForced' | 'wasPinned' | 'waveFailure' | 'applyFailure'>>;
 
 /**
  * Decides the rollout of the render, before it is applied and again after it (docs/reference/rollout.md, "States"). If the rollout fails now, its
  * message says why pods fail: a rollback would remove them.
  */
-export async function decide(
+async function decide(
   run: ReleaseRun,
   current: CurrentRender,
   input: RolloutInput,
@@ -44,25 +67,56 @@ export async function decide(
   return { ...decision, rollout: { ...rollout, message: [rollout.message, ...reasons].join('\n') } };
 }
 
-/** Decides again after the apply. @param stop why the apply ended early */
+/** Decides the rollout before anything is applied, by what is known about the objects of the render. */
+export async function decideFirst({ run, current, attempt, request }: Rolling): Promise<Decided> {
+  const { release } = run;
+  const { plan, rendered, revision, inventory } = current;
+  const { renderRef } = rendered;
+  const isUnproven = isAssessed(release) && wasHealthyByEdits(release, renderRef);
+  const isKnown = isAssessed(release) && plan.waves.length > 0 && !isUnproven;
+  const health = isKnown
+    ? rolloutHealth(renderRef, healthOfRender(plan, healthReader(run, current)))
+    : undefined;
+  const before = storedRollout(release, renderRef);
+  const isAbandoned = before?.renderRef === renderRef && before.state === 'RolledBack';
+  const isHealthy = !isAbandoned && allHealthy(health, renderRef) && current.postSync?.() === undefined;
+  // No event says that a container has stopped crashing.
+  const recoveredAt = current.crashing && run.services.now().getTime() + RECOVERED_AFTER_MS;
+  const { rollout, apply, requeueAt } = await decide(run, current, {
+    before,
+    health,
+    lastHealthy: isHealthy ? renderRef : release.status?.lastHealthy?.renderRef,
+    isForced: request?.force === true || isUnproven,
+    isAuthorised: attempt?.request !== undefined,
+    wasPinned: release.status?.pin !== undefined,
+  });
+  return {
+    apply: apply.what,
+    rollout,
+    healthy: isHealthy ? { renderRef, revision } : undefined,
+    ...(isUnpinned(release) && { pin: undefined }),
+    // Nothing is decided by time about a render that was never applied.
+    requeueAt: inventory.isListedFor(renderRef) ? earliest(requeueAt, recoveredAt) : undefined,
+  };
+}
+
+/** Decides again, by the health that the objects have now and by why the apply has ended early. */
 export async function decideAgain(
-  run: ReleaseRun,
-  current: CurrentRender,
-  begun: Found,
-  { isAuthorised, stop }: { isAuthorised: boolean; stop?: Halt | undefined },
-): Promise<{ found: Found; apply: Wanted['what'] }> {
-  const { healthy: _, ...unproven } = begun;
-  const found: Found = current.postSync?.() === undefined ? begun : unproven;
-  const { rollout, apply, lookAt } = await decide(run, current, {
-    before: found.rollout,
+  { run, current }: Rolling,
+  before: Pick<Decided, 'rollout' | 'healthy'>,
+  { health, stop, isAuthorised, ...seen }: Findings<'health' | 'healthy'> & { isAuthorised: boolean },
+): Promise<Decided> {
+  const healthy = current.postSync?.() === undefined ? (seen.healthy ?? before.healthy) : undefined;
+  const { rollout, apply, requeueAt } = await decide(run, current, {
+    before: before.rollout,
     isAuthorised,
-    health: rolloutHealth(current.rendered.renderRef, isAssessed(run.release) ? found.health : 'NotAssessed'),
-    lastHealthy: found.healthy?.renderRef ?? run.release.status?.lastHealthy?.renderRef,
+    health: rolloutHealth(current.rendered.renderRef, isAssessed(run.release) ? health : 'NotAssessed'),
+    lastHealthy: healthy?.renderRef ?? run.release.status?.lastHealthy?.renderRef,
     waveFailure: stop?.reason === 'WaveFailed' ? stop.failure : undefined,
     applyFailure:
       stop?.reason === 'ApplyFailed' || stop?.reason === 'AccessDenied' ? stop.failure : undefined,
   });
-  return { found: { ...found, rollout, ...earlier(found.lookAt, lookAt) }, apply: apply.what };
+  return { apply: apply.what, rollout, healthy, requeueAt };
 }
 
 function situationOf(
@@ -113,7 +167,7 @@ export function restartDeadline(
 }
 
 /** The rollout as the status has it. One that is rolling back continues to, even if its status does not say so yet. */
-export function storedRollout(release: Release, renderRef: string): Rollout | undefined {
+function storedRollout(release: Release, renderRef: string): Rollout | undefined {
   const { rollout } = release.status ?? {};
   if (rollout === undefined) return undefined;
   const { message = '', startedAt, pausedAt } = rollout;

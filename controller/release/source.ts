@@ -1,8 +1,8 @@
+import { storeKey } from '../../api/object.ts';
 import type { SyncRequest } from '../../api/syncRequest.ts';
 import type { SourceError } from '../../engine/source/fetched.ts';
 import { type Fetcher, fetchWhole, type WholeSource } from '../../source/pipeline/fetch.ts';
 import type { ReleaseRun } from '../run/run.ts';
-import { releaseKey } from '../run/services.ts';
 import { intervalMs } from './result.ts';
 import { fetchKeys } from '../../source/sops/keys.ts';
 
@@ -19,7 +19,7 @@ export async function readSource(
   request: SyncRequest | undefined,
 ): Promise<ReadSource> {
   const { sources, remoteSources, renderer } = services;
-  const key = releaseKey(release);
+  const key = storeKey(release);
   await sources.follow(key, release, signal);
   const { namespace = '' } = release.metadata;
   const reader = { release: key, namespace, maxAgeMs: intervalMs(release), request: request?.id };

@@ -1,7 +1,8 @@
+import { storeKey } from '../../api/object.ts';
 import type { Release, ReleaseStatus, WaveProgress } from '../../api/release.ts';
 import { count } from '../../engine/status/releaseConditions.ts';
 import { waveProgress } from '../../engine/waves/health.ts';
-import { releaseKey, type Services } from '../run/services.ts';
+import type { Services } from '../run/services.ts';
 import type { StoppedAt } from '../waves/applyWaves.ts';
 
 /** Logs and counts what has happened to waves since the last status. Events for them would be too many. */
@@ -21,7 +22,7 @@ export function announceWaves(
       metrics.waveHolds.observe((Date.parse(startedAt) - Date.parse(heldSince)) / 1000);
     if (completedAt === undefined || known?.completedAt === completedAt) continue;
     metrics.waves.inc({ outcome: 'Applied' });
-    const fields = { release: releaseKey(release), reason: 'WaveApplied', render, wave };
+    const fields = { release: storeKey(release), reason: 'WaveApplied', render, wave };
     log.info(fields, `wave ${wave} is applied: ${count(resources, 'object')}`);
   }
   if (stoppedAt?.reason === 'WaveFailed' && !hadFailed(release, render))

@@ -1,5 +1,6 @@
+import { storeKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
-import { releaseKey, type Services } from './services.ts';
+import type { Services } from './services.ts';
 
 /**
  * The services of a Release that acts as a ServiceAccount of its namespace. Its objects and
@@ -18,7 +19,7 @@ export function actingFor(
   if (name === undefined || services.command !== undefined) return services;
   const { namespace = '' } = metadata;
   const user = { user: `system:serviceaccount:${namespace}:${name}` };
-  const actor = { namespace, name, release: releaseKey({ metadata }) };
+  const actor = { namespace, name, release: storeKey({ metadata }) };
   const { target, sourceReader, accounts, homeAccounts } = services;
   const client = target.client.as(user, () => accounts.require(actor));
   return {

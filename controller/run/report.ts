@@ -1,6 +1,7 @@
+import { storeKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import type { EventInput } from '../../kube/events.ts';
-import { releaseKey, type Services } from './services.ts';
+import type { Services } from './services.ts';
 
 /**
  * Records an event for a Release, and writes it to the log with its reason.
@@ -13,6 +14,6 @@ export function report(
   fields: Readonly<Record<string, unknown>> = {},
 ): void {
   const level = event.type === 'Normal' ? 'info' : 'warn';
-  log[level]({ release: releaseKey(release), reason: event.reason, ...fields }, event.message);
+  log[level]({ release: storeKey(release), reason: event.reason, ...fields }, event.message);
   events.record({ regarding: release, ...event });
 }

@@ -29,6 +29,8 @@ export interface ReleaseRun {
 
 /** The render that is applied, and the inventory of the Release. */
 export interface CurrentRender {
+  /** Why this render is the one: it is that of the source, `spec.pin` names it, or it replaces one that has failed. */
+  purpose: 'Sync' | 'Pin' | 'Rollback';
   plan: Plan;
   rendered: PreparedRender;
   revision: string;

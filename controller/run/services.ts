@@ -1,5 +1,6 @@
 import { type Release, type ReleaseStatus } from '../../api/release.ts';
 import type { TargetCluster } from '../../apply/cluster.ts';
+import type { ReleaseNews } from '../../engine/notifications/news.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import type { EventRecorder } from '../../kube/events.ts';
 import type { Transport } from '../../kube/transport/transport.ts';
@@ -23,7 +24,7 @@ import type { Renders } from '../store/renders.ts';
 import type { ServiceAccounts } from './serviceAccounts.ts';
 import type { Heirs } from '../observer/heirs.ts';
 import type { Dependents } from '../observer/dependents.ts';
-import type { ReleaseNotifier } from '../base/releaseNotifier.ts';
+import type { Notifier } from '../base/notifier.ts';
 import { commandLeaseOf } from '../../api/ownership.ts';
 import type { GlobalHealthRuleSet } from '../../api/healthRules.ts';
 
@@ -62,7 +63,7 @@ export interface Services {
   /** The Jobs of running hooks on `target`. */
   hookJobs: HookJobs;
   events: EventRecorder;
-  notifier: ReleaseNotifier;
+  notifier: Notifier<Release, ReleaseNews>;
   metrics: Metrics;
   /** Called for each list or watch that failed. It is restarted automatically. */
   watchFault: (fault: ReflectorFault) => void;
@@ -92,11 +93,6 @@ export function signatureOf(
   if (command === undefined) return { lease };
   const { namespace, name } = commandLeaseOf(release);
   return { lease: `${namespace}/${name}`, local: { at: command.startedAt } };
-}
-
-/** `namespace/name` of a Release: its key in the work queue. */
-export function releaseKey(release: Pick<Release, 'metadata'>): string {
-  return `${release.metadata.namespace ?? ''}/${release.metadata.name}`;
 }
 
 /** What the reconcile of a Release needs to know about its Fleet. */

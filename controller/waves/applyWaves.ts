@@ -1,3 +1,4 @@
+import { storeKey } from '../../api/object.ts';
 import type { WaveProgress } from '../../api/release.ts';
 import type { ApplyError } from '../../apply/applyError.ts';
 import { objectsOfPlan, type PlannedObject, type PlannedWave } from '../../engine/plan/plan.ts';
@@ -6,7 +7,6 @@ import { WaveEntries } from '../../engine/status/waveEntries.ts';
 import { Halt, isHold } from '../base/halt.ts';
 import { applyFailure, stopOf } from '../base/haltOf.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
-import { releaseKey } from '../run/services.ts';
 import { Backends } from './backends.ts';
 import { type GateInput, holdBefore, passGate } from './gate.ts';
 import type { Change } from './object.ts';
@@ -22,8 +22,6 @@ export interface ApplyOptions {
   before: readonly WaveProgress[];
   /** True if the last reconcile ended because the API server rejected objects temporarily. */
   wasRefused: boolean;
-  /** A rollback waits neither for Services nor for types that are not served yet. */
-  isRollback?: boolean;
 }
 
 /** The wave in which an apply ended early, or before which it waits. */
@@ -156,16 +154,16 @@ class Application {
 
 function gateInput(
   { services, release }: ReleaseRun,
-  { rendered, inventory }: CurrentRender,
-  { healthOf, isRollback = false }: ApplyOptions,
+  { rendered, inventory, purpose }: CurrentRender,
+  { healthOf }: ApplyOptions,
   entries: WaveEntries,
 ): GateInput {
   const { renderRef } = rendered;
-  const observer = services.observer.of(releaseKey(release));
+  const observer = services.observer.of(storeKey(release));
+  const isRollback = purpose === 'Rollback';
   const isSuccessful = release.status?.lastSuccessful?.renderRef === renderRef;
   return {
     healthOf,
-    isRollback,
     isWatched: (planned) => observer.isWatched(planned),
     wasApplied: (key) =>
       isRollback ||
@@ -191,7 +189,7 @@ function watchInBackground(
   const awaited = waiting.flatMap(({ services: backends = [] }) => backends);
   const unknown = waiting.flatMap(({ planned, isUnknown }) => (isUnknown === true ? [planned.object] : []));
   if (needs.length === 0 && awaited.length === 0 && unknown.length === 0) return false;
-  services.wakeups.add(releaseKey(release), async (signal) => {
+  services.wakeups.add(storeKey(release), async (signal) => {
     try {
       await waits.prerequisites.usable(needs, signal);
       await waits.backends.ready(awaited, signal);

@@ -1,7 +1,7 @@
 import pMap from 'p-map';
 import { PRUNE, PRUNE_DISABLED } from '../../api/annotations.ts';
 import type { InventoryEntry } from '../../api/inventory.ts';
-import { describe, keyString, type ObjectKey } from '../../api/object.ts';
+import { describe, keyString, type ObjectKey, storeKey } from '../../api/object.ts';
 import { type ApplyError, applyErrorLines, applyErrorOf } from '../../apply/applyError.ts';
 import { CONCURRENCY } from '../../apply/cluster.ts';
 import { decideDeletions, type DeletionDecision } from '../../apply/deletion.ts';
@@ -14,7 +14,6 @@ import { ADMISSION, webhooksOf } from '../../engine/plan/existence.ts';
 import { isConflict, isNotFound } from '../../kube/transport/errors.ts';
 import { report } from '../run/report.ts';
 import type { ReleaseRun } from '../run/run.ts';
-import { releaseKey } from '../run/services.ts';
 
 /** Why objects are deleted. */
 export type DeletionCause =
@@ -245,7 +244,7 @@ class Deletion {
   #wakeOnChange(awaited: Deletable[]): void {
     const { services, release } = this.#run;
     const reported = blockers(awaited.map(({ live }) => live));
-    services.wakeups.add(releaseKey(release), (signal) =>
+    services.wakeups.add(storeKey(release), (signal) =>
       awaitChange(services.target, awaited, reported, signal),
     );
   }

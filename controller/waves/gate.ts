@@ -21,7 +21,6 @@ export interface GateInput {
   /** First apply of a wave for this render. */
   startedAt: (wave: number) => number;
   now: () => number;
-  isRollback: boolean;
 }
 
 /** How often to check whether a wave is healthy if its objects cannot be watched (ms). */
@@ -75,17 +74,17 @@ function closedGate(
   const waves = { waiting: wave.number, previous: previous.number };
   const message = gateMessage(decision, waves);
   const summary = gateSummary(decision, waves);
-  const lookAt = nextCheckOf(input, objectsOfWave(previous));
+  const requeueAt = nextCheckOf(input, objectsOfWave(previous));
   if (decision.gate === 'failed')
     return new Halt(message, {
       reason: 'WaveFailed',
       stage: 'Wave',
       resume: 'event',
-      dueAt: lookAt,
+      dueAt: requeueAt,
       failure: gateFailure(decision),
       summary,
     });
-  const dueAt = Math.min(decision.until ?? Infinity, lookAt);
+  const dueAt = Math.min(decision.until ?? Infinity, requeueAt);
   return new Halt(message, { reason: 'WaitingForWaveHealth', resume: 'event', dueAt, summary });
 }
 

@@ -1,4 +1,4 @@
-import { keyString, type ObjectKey } from '../../api/object.ts';
+import { keyString, type ObjectKey, storeKey } from '../../api/object.ts';
 import { type ApplyError, applyErrorOf, keepsVanishing } from '../../apply/applyError.ts';
 import { sendObject } from '../../apply/updatePolicy.ts';
 import { isJob } from '../../engine/health/workloads.ts';
@@ -9,7 +9,6 @@ import { ApiError } from '../../kube/transport/errors.ts';
 import type { ReleaseObjects } from '../observer/followed.ts';
 import type { SentApply } from '../observer/trackedObject.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
-import { releaseKey } from '../run/services.ts';
 import type { Prerequisites } from './prerequisites.ts';
 
 /** An object that now matches the render, and what was needed for that. */
@@ -35,14 +34,12 @@ export class ObjectApplier {
   readonly #current: CurrentRender;
   readonly #prerequisites: Prerequisites;
   readonly #observer: ReleaseObjects;
-  readonly #isGoingBack: boolean;
 
-  constructor(run: ReleaseRun, current: CurrentRender, prerequisites: Prerequisites, isRollback: boolean) {
-    this.#isGoingBack = isRollback || run.release.spec.pin !== undefined;
+  constructor(run: ReleaseRun, current: CurrentRender, prerequisites: Prerequisites) {
     this.#run = run;
     this.#current = current;
     this.#prerequisites = prerequisites;
-    this.#observer = run.services.observer.of(releaseKey(run.release));
+    this.#observer = run.services.observer.of(storeKey(run.release));
   }
 
   /** Sends an object that differs or may differ; an unchanged one costs no request. */
@@ -105,7 +102,7 @@ export class ObjectApplier {
         fresh: planned.stage === 'Instances',
         knownUid,
         wasApplied: isApplied,
-        isGoingBack: this.#isGoingBack,
+        isGoingBack: this.#current.purpose !== 'Sync',
         wasEnding: this.#observer.isEnding(key),
         signal,
       };

@@ -81,7 +81,7 @@ export class WaveApplier {
     this.#current = current;
     this.#gate = gate;
     this.#waits = waits;
-    this.#applier = new ObjectApplier(run, current, waits.prerequisites, gate.isRollback);
+    this.#applier = new ObjectApplier(run, current, waits.prerequisites);
   }
 
   get changes(): readonly Change[] {
@@ -121,7 +121,7 @@ export class WaveApplier {
   /** An instance that fails does not stop later stages, since they may contain what it needs, such as its webhook. */
   #isBlocked(wave: PlannedWave): boolean {
     // Going back restores all that it can.
-    if (this.#gate.isRollback || this.#run.release.spec.pin !== undefined) return false;
+    if (this.#current.purpose !== 'Sync') return false;
     const early = new Set(instancesOf(wave).map(({ key }) => keyString(key)));
     return this.#applier.errors.some(({ key }) => !early.has(keyString(key)));
   }

@@ -1,3 +1,4 @@
+import type { RolloutEvent } from '../../api/fleet/fleet.ts';
 import type { FleetRollout, FleetRolloutStatus } from '../../api/fleet/rollout.ts';
 import type { Write } from './situation.ts';
 
@@ -10,19 +11,10 @@ export function newsOf(before: FleetRolloutStatus | undefined, rollout: FleetRol
   return [{ do: 'event', type, reason, message: `${metadata.name}: ${textOf(reason, rollout)}`, rollout }];
 }
 
-type Reason =
-  | 'RolloutStarted'
-  | 'RolloutPaused'
-  | 'RolloutResumed'
-  | 'RolloutExpedited'
-  | 'RolloutCompleted'
-  | 'RolloutAborted'
-  | 'RolloutSuperseded';
-
 function reasonOf(
   before: FleetRolloutStatus | undefined,
   { state, mode, canary }: FleetRolloutStatus,
-): Reason | undefined {
+): RolloutEvent | undefined {
   if (state === 'Running') {
     if (before?.state === undefined) return 'RolloutStarted';
     const isPlanned = before.mode === 'CanaryFirst' && canary?.skippedBy === undefined;
@@ -32,7 +24,7 @@ function reasonOf(
   return state === undefined || state === before?.state ? undefined : `Rollout${state}`;
 }
 
-function textOf(reason: Reason, { spec, status = {} }: FleetRollout): string {
+function textOf(reason: RolloutEvent, { spec, status = {} }: FleetRollout): string {
   const { version, sourceVersion, waves } = spec;
   const members = waves.reduce((sum, wave) => sum + wave.members, 0);
   if (reason === 'RolloutStarted' && spec.joining === true)

@@ -16,7 +16,7 @@ export interface RolloutDecision {
   rollout: Rollout | undefined;
   apply: Wanted;
   /** When to decide again at the latest, in epoch milliseconds; if absent, events trigger the next decision. */
-  lookAt?: number;
+  requeueAt?: number;
 }
 
 /**
@@ -63,7 +63,7 @@ function withoutPauses(rollout: Rollout, { health, now }: Situation): Rollout {
   return pausedAt === undefined ? rollout : { ...running, startedAt: rollout.startedAt + now - pausedAt };
 }
 
-type Settled = Pick<RolloutDecision, 'rollout' | 'lookAt'>;
+type Settled = Pick<RolloutDecision, 'rollout' | 'requeueAt'>;
 
 function settle(rollout: Rollout | undefined, situation: Situation): Settled {
   const { isPinned, waveFailure, rollback, renderRef } = situation;
@@ -81,10 +81,10 @@ function settle(rollout: Rollout | undefined, situation: Situation): Settled {
 }
 
 function settleByTime(rollout: Rollout, situation: Situation): Settled {
-  const { outcome, lookAt } = judgeRollout(rollout, situation);
+  const { outcome, requeueAt } = judgeRollout(rollout, situation);
   if (outcome === 'failed') return { rollout: failByDeadline(rollout, situation) };
   if (outcome === 'succeeded') return { rollout: succeeded(rollout) };
-  return { rollout, ...(lookAt === undefined ? {} : { lookAt }) };
+  return { rollout, ...(requeueAt === undefined ? {} : { requeueAt }) };
 }
 
 /** Whether the deadline has already passed when a wave fails. */
@@ -180,7 +180,7 @@ const LOOK_EVERY_MS = 10_000;
 export interface RolloutVerdict {
   outcome: 'waits' | 'succeeded' | 'failed';
   /** When to check again at the latest, in epoch milliseconds; if absent, events trigger the next check. */
-  lookAt?: number;
+  requeueAt?: number;
 }
 
 /**
@@ -205,9 +205,9 @@ function judgeRollout(
   const deadline = deadlineMs === undefined || !isOpen ? Infinity : startedAt + deadlineMs;
   if (now >= deadline && (applyFailure !== undefined || anyUnhealthy(health, renderRef)))
     return { outcome: 'failed' };
-  const lookAt = Math.min(
+  const requeueAt = Math.min(
     now < deadline ? deadline : Infinity,
     state === 'Progressing' ? now + LOOK_EVERY_MS : Infinity,
   );
-  return { outcome: 'waits', ...(lookAt === Infinity ? {} : { lookAt }) };
+  return { outcome: 'waits', ...(requeueAt === Infinity ? {} : { requeueAt }) };
 }

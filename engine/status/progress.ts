@@ -46,7 +46,7 @@ export interface Progress {
   hooks?: HookRecord;
   rollout?: Rollout | undefined;
   /** A render whose objects are all healthy. */
-  healthy?: RenderId;
+  healthy?: RenderId | undefined;
   /** Whether the render has pods that have to keep running; absent if the reconcile has not come to its objects. */
   hasPods?: boolean;
   /** `NotAssessed`: there is no spec.healthAssessment. */
@@ -67,7 +67,7 @@ export interface Progress {
   /** Why the rollout failed. */
   rolloutFailure?: string;
   /** Why the reconcile ended early. */
-  stop?: Stop;
+  stop?: Stop | undefined;
   /** What Ready says while the reconcile continues; absent at its end, when the other conditions decide. */
   ready?: Observation | 'unchanged';
   /** `status.lastAttempted` as it was before this reconcile. */

@@ -1,5 +1,4 @@
-import type { KubeObject } from '../../api/object.ts';
-import { storeKey } from './store.ts';
+import { type KubeObject, storeKey } from '../../api/object.ts';
 import { isOlderVersion } from './watchTimes.ts';
 
 /** A list of which only the metadata is used. */

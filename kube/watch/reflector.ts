@@ -1,4 +1,4 @@
-import type { KubeObject } from '../../api/object.ts';
+import { type KubeObject, storeKey } from '../../api/object.ts';
 import type { WatchEvent, WatchOptions } from '../client.ts';
 import { Backoff, type BackoffLimits } from '../../runtime/time/backoff.ts';
 import { type Clock, pause, type Random, systemClock, unlessAborted } from '../../runtime/time/clock.ts';
@@ -14,7 +14,7 @@ import {
   retryAfterMs,
   wasConnected,
 } from './resume.ts';
-import { ObjectStore, storeKey } from './store.ts';
+import { ObjectStore } from './store.ts';
 import { isOlderVersion, SILENCE_MS, silenceMs, watchSeconds } from './watchTimes.ts';
 
 /** A failure that the reflector has already handled. */

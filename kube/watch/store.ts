@@ -1,5 +1,4 @@
-import type { KubeObject } from '../../api/object.ts';
-import type { ObjectName } from '../client.ts';
+import { type KubeObject, storeKey } from '../../api/object.ts';
 
 /** A change of one object in a store. */
 export type StoreChange<T> =
@@ -7,11 +6,6 @@ export type StoreChange<T> =
   | { type: 'update'; object: T; previous: T }
   /** `finalStateKnown` is false if the deletion event was missed; `object` is then the last known state. */
   | { type: 'delete'; object: T; finalStateKnown: boolean };
-
-/** Returns `shop/web`, or `web` for a cluster-scoped object, like MetaNamespaceKeyFunc of client-go. */
-export function storeKey({ namespace = '', name }: ObjectName): string {
-  return namespace === '' ? name : `${namespace}/${name}`;
-}
 
 /**
  * Stores objects of one kind and derives the changes from new states: each uid is added once, updated any

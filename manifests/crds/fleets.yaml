@@ -766,7 +766,7 @@ spec:
                         enum:
                           - Slack
                           - JSON
-                        description: The format of the message.
+                        description: The format of the messages.
                       secretRef:
                         type: object
                         required:
@@ -778,8 +778,25 @@ spec:
                             minLength: 1
                             pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                             maxLength: 253
-                        description: The Secret with the https URL under the key `url`.
-                    description: A receiver of messages about rollouts.
+                        description: The Secret with the https URL under the key `url`. The ServiceAccount needs the right to get it.
+                      events:
+                        type: array
+                        items:
+                          type: string
+                          enum:
+                            - RolloutStarted
+                            - RolloutPaused
+                            - RolloutResumed
+                            - RolloutExpedited
+                            - RolloutCompleted
+                            - RolloutAborted
+                            - RolloutSuperseded
+                          description: An event.
+                        description: "What it hears of. Default: all."
+                        minItems: 1
+                        maxItems: 7
+                        x-kubernetes-list-type: atomic
+                    description: A receiver of messages.
                   description: Receivers of messages about rollouts.
                   maxItems: 10
                   x-kubernetes-list-type: atomic

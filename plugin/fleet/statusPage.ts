@@ -1,5 +1,6 @@
 import { limitText } from '../../api/duration.ts';
 import type { FleetRollout, FleetRolloutStatus } from '../../api/fleet/rollout.ts';
+import { storeKey } from '../../api/object.ts';
 import { type Signal, signalsOf } from '../../engine/fleet/signals.ts';
 import { count, field, headline, joinSections, type Page } from '../page/page.ts';
 import { type Column, table } from '../page/table.ts';
@@ -8,7 +9,6 @@ import type { FleetState } from './read.ts';
 import { conditionOf } from './table.ts';
 import type { Fleet, FleetStatus } from '../../api/fleet/fleet.ts';
 import { span } from '../text/span.ts';
-import { storeKey } from '../../kube/watch/store.ts';
 
 /** The page of `fleet status`: what the Fleet does, and how far each wave is. */
 export function fleetPage(state: FleetState, page: Page): string[] {

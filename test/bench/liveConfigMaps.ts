@@ -1,10 +1,9 @@
 import { RELEASE_LABEL } from '../../api/annotations.ts';
-import type { KubeObject } from '../../api/object.ts';
+import { type KubeObject, storeKey } from '../../api/object.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { CONFIG_MAPS } from '../../kube/resource.ts';
 import { listWatchOf } from '../../kube/watch/listWatch.ts';
 import { Reflector } from '../../kube/watch/reflector.ts';
-import { storeKey } from '../../kube/watch/store.ts';
 
 /** The ConfigMaps that Convoy has applied, mirrored by a watch. */
 export class LiveConfigMaps {

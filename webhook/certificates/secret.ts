@@ -1,9 +1,8 @@
-import type { KubeObject } from '../../api/object.ts';
+import { type KubeObject, storeKey } from '../../api/object.ts';
 import type { KubeClient, ObjectName } from '../../kube/client.ts';
 import type { ApiResource } from '../../kube/resource.ts';
 import { listWatchOf } from '../../kube/watch/listWatch.ts';
 import { Reflector, type ReflectorFault } from '../../kube/watch/reflector.ts';
-import { storeKey } from '../../kube/watch/store.ts';
 
 export const SECRETS: ApiResource = {
   group: '',

@@ -7,7 +7,8 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
 import type { Fleet } from '../../../../api/fleet/fleet.ts';
-import { type News, Notifier } from '../../../../controller/fleet/notifier.ts';
+import { Notifier } from '../../../../controller/base/notifier.ts';
+import { fleetMessage, type FleetNews } from '../../../../engine/notifications/messages.ts';
 import type { KubeClient } from '../../../../kube/client.ts';
 import { AllowedNetworks } from '../../../../runtime/web/allowedNetworks.ts';
 import { CertificateAuthority } from '../../../controlplane/certificates.ts';
@@ -53,7 +54,7 @@ const NEWS = {
     spec: { version: '1.43.0' },
     status: { state: 'Paused', wave: 2 },
   },
-} as News;
+} as FleetNews;
 
 /** @returns the errors that are reported */
 function notify(
@@ -65,6 +66,7 @@ function notify(
   const secret = { data: { url: Buffer.from(url).toString('base64') } };
   const sender = new Sender(networks);
   const notifier = new Notifier({
+    messageOf: fleetMessage,
     clientOf: () => ({ get: () => Promise.resolve(secret) }) as unknown as KubeClient,
     sender,
     onError: (_, message) => failed.resolve(message),
@@ -72,7 +74,7 @@ function notify(
   senders.push(sender);
   notifier.send(
     { ...fleet, spec: { ...fleet.spec, notifications: [{ format, secretRef: { name: 'slack' } }] } },
-    NEWS,
+    [NEWS],
   );
   return failed.promise;
 }
@@ -109,4 +111,27 @@ test('A JSON message has the event and the state of the rollout as fields', asyn
     ...{ event: 'RolloutPaused', namespace: 'shop', fleet: 'kura', rollout: 'kura-7', version: '1.43.0' },
     ...{ state: 'Paused', wave: 2, message: NEWS.message },
   });
+});
+
+test('A receiver of a Fleet hears only of the events that it names, and by default of all', () => {
+  const send = vi.fn<Sender['send']>();
+  const notifier = new Notifier({
+    messageOf: fleetMessage,
+    clientOf: () => ({}) as KubeClient,
+    sender: { send } as unknown as Sender,
+    onError: () => undefined,
+  });
+  const notifications: Fleet['spec']['notifications'] = [
+    { format: 'JSON', secretRef: { name: 'pager' }, events: ['RolloutPaused'] },
+    { format: 'JSON', secretRef: { name: 'audit' } },
+  ];
+  notifier.send({ ...fleet, spec: { ...fleet.spec, notifications } }, [
+    { ...NEWS, reason: 'RolloutStarted' },
+    NEWS,
+  ]);
+  expect(send.mock.calls.map(([{ name }, body]) => [name, (body as { event: string }).event])).toEqual([
+    ['audit', 'RolloutStarted'],
+    ['pager', 'RolloutPaused'],
+    ['audit', 'RolloutPaused'],
+  ]);
 });

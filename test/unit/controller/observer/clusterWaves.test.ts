@@ -1,8 +1,8 @@
 import { setImmediate } from 'node:timers/promises';
 import { beforeEach, describe, expect, test } from 'vitest';
+import { storeKey } from '../../../../api/object.ts';
 import type { Condition, Release } from '../../../../api/release.ts';
 import { ClusterWaves } from '../../../../controller/observer/clusterWaves.ts';
-import { releaseKey } from '../../../../controller/run/services.ts';
 import { conditionOf, releaseOf } from '../../engine/waves/clusterWaveSupport.ts';
 
 const HEALTHY = [conditionOf('Applied True Applied'), conditionOf('Healthy True AllHealthy')];
@@ -28,7 +28,7 @@ function front(name = 'front', changes = {}): Release {
 }
 
 async function learn(...releases: Release[]): Promise<void> {
-  for (const release of releases) waves.learn(releaseKey(release), release);
+  for (const release of releases) waves.learn(storeKey(release), release);
   await setImmediate();
 }
 

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Release, ReleaseStatus } from '../../../../api/release.ts';
-import { bodyFor } from '../../../../engine/notifications/bodies.ts';
+import { FORMATS } from '../../../../api/notifications.ts';
+import { releaseMessage } from '../../../../engine/notifications/messages.ts';
 import { deletionNews, withNews } from '../../../../engine/notifications/news.ts';
 import { condition, digest } from '../../plugin/release.ts';
 import type { ReadyReason } from '../../../../api/conditions.ts';
@@ -73,7 +74,9 @@ test('Markup and terminal codes in a message stay text, and its length is limite
     'ApplyFailed',
     `a\n<!here> <https://a|b> \u001b[2J\u202e\n${'x'.repeat(9000)}`,
   );
-  const [body] = withNews(release, status, new Date()).news.map((news) => bodyFor(SLACK, release, news));
+  const [body] = withNews(release, status, new Date()).news.map((news) =>
+    FORMATS.Slack(releaseMessage(release, news)),
+  );
   const { text, mrkdwn } = body as { text: string; mrkdwn: boolean };
   expect(text).toContain('&lt;!here&gt; &lt;https://a|b&gt; \ufffd[2J\ufffd');
   expect([mrkdwn, text.length < 2000]).toEqual([false, true]);

@@ -344,8 +344,8 @@ describe('The message of a rollout', () => {
 describe('The next decision about a rollout is due', () => {
   const lookIn = (changes: Partial<Situation>): number | undefined => {
     const { now, ...others } = situationOf(changes);
-    const { lookAt } = decideRollout({ now, ...others });
-    return lookAt === undefined ? undefined : lookAt - now;
+    const { requeueAt } = decideRollout({ now, ...others });
+    return requeueAt === undefined ? undefined : requeueAt - now;
   };
 
   test.each<readonly [string, Partial<Situation>, number | undefined]>([

@@ -1,0 +1,56 @@
+import { storeKey } from '../../api/object.ts';
+import type { Release } from '../../api/release.ts';
+import { rendersToKeep } from '../../engine/rollout/renders.ts';
+import { statusOf } from '../../engine/status/statusOf.ts';
+import { BEFORE_RENDER } from '../../engine/status/syncRequests.ts';
+import type { Halt } from '../base/halt.ts';
+import type { ReleaseRun } from '../run/run.ts';
+import { namespacesReady } from '../waves/waits.ts';
+import { announce } from './events.ts';
+import { type Found, earliest } from './found.ts';
+import { collectRenders } from './render.ts';
+import { type Result, resultOf } from './result.ts';
+import { nextChangeOf } from '../../engine/status/allowances.ts';
+import { withNews } from '../../engine/notifications/news.ts';
+import { probationEnd } from '../../engine/rollout/probation.ts';
+
+/** Writes the status, reports what has changed, and returns when the next reconcile is due. */
+export async function finish(run: ReleaseRun, read: Release, found: Found): Promise<Result> {
+  const { services, stored } = run;
+  const now = services.now();
+  const progress = { ...found, attemptedBefore: read.status?.lastAttempted };
+  if (found.stop !== undefined) {
+    await redact(run, found.stop, rendersToKeep(read, statusOf(stored.release, progress, now)));
+    wakeWhenNamespacesExist(run, found.stop);
+  }
+  const { status, news, dueAt } = withNews(stored.release, statusOf(stored.release, progress, now), now);
+  await stored.write(status);
+  services.notifier.send(stored.release, news);
+  if (stored.release !== read) announce(services, read, status, found.stoppedAt);
+  if (status.lastSuccessful?.renderRef !== read.status?.lastSuccessful?.renderRef)
+    services.heirs.wakeFor(read);
+  services.metrics.drifted(storeKey(read), found.drifted ?? 0);
+  await collectRenders(run, status);
+  const trialAt = found.hasPods === undefined ? undefined : probationEnd(status);
+  const requeueAt = earliest(found.requeueAt, dueAt, nextChangeOf(status.allowedDrift), trialAt);
+  return { ...resultOf(read, { ...found, requeueAt }, now.getTime()), release: stored.release };
+}
+
+/** An API server may quote objects of renders that were applied before, with the values that Secrets had then. */
+async function redact(
+  { services, release, redaction }: ReleaseRun,
+  stop: Halt,
+  renders: ReadonlySet<string>,
+): Promise<void> {
+  if (stop.stage !== undefined && !BEFORE_RENDER.has(stop.stage))
+    redaction.hide(await services.renders.hidden(release, renders));
+  stop.reword((text) => redaction.apply(text));
+}
+
+/** Objects that were rejected because their Namespace does not exist are applied as soon as it does. */
+function wakeWhenNamespacesExist({ services, release }: ReleaseRun, { namespaces }: Halt): void {
+  if (namespaces.length === 0) return;
+  services.wakeups.add(storeKey(release), async (signal) => {
+    await namespacesReady(services.target, namespaces, services.watchFault, signal);
+  });
+}

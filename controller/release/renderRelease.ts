@@ -1,0 +1,95 @@
+import { describe } from '../../api/object.ts';
+import type { SyncRequest } from '../../api/syncRequest.ts';
+import { firstLines } from '../../api/text.ts';
+import type { TargetCluster } from '../../apply/cluster.ts';
+import { objectsOfPlan, type Plan } from '../../engine/plan/plan.ts';
+import { baseText } from '../../engine/source/remoteBase.ts';
+import { Halt } from '../base/halt.ts';
+import { haltOf } from '../base/haltOf.ts';
+import { isLight } from '../render/rendered.ts';
+import type { CurrentRender, ReleaseRun } from '../run/run.ts';
+import { InventoryStore } from '../store/inventory.ts';
+import { warnOfRender } from './events.ts';
+import { type Findings, stopped } from './found.ts';
+import { judgePods, workloadsOf } from './probation.ts';
+import { loadPinned, planRender, renderSource, type WantedRender } from './render.ts';
+import { readSource } from './source.ts';
+
+/** Maximum number of objects or fields that a message names. */
+const NAMED = 10;
+
+/** What the status says about the source and its render. */
+export type RenderFindings = Findings<
+  'revision' | 'bases' | 'chart' | 'inputs' | 'pin' | 'render' | 'isLight' | 'hasPods'
+>;
+
+export interface Rendered {
+  run: ReleaseRun;
+  found: RenderFindings;
+  /** Absent if `found.stop` says why there is no render. */
+  current?: CurrentRender;
+  /** The source cannot be fetched now, which does not keep its last revision from being applied. */
+  outage?: Halt | undefined;
+}
+
+/** Renders the source, or loads the render that `spec.pin` names; sorts it into waves, and checks its pods if that is due. */
+export async function renderRelease(run: ReleaseRun, request: SyncRequest | undefined): Promise<Rendered> {
+  const { services, release, signal } = run;
+  const { pin } = release.spec;
+  const found: RenderFindings = {};
+  let outage: Halt | undefined;
+  const fromSource = async (): Promise<WantedRender> => {
+    const { content, problem } = await readSource(run, request);
+    found.revision = content.revision;
+    found.bases = (content.bases ?? []).map(({ base, revision }) => ({
+      url: baseText(base).slice(0, 2048),
+      revision,
+    }));
+    outage = problem && haltOf(problem);
+    return await renderSource(run, content, request);
+  };
+  try {
+    const { rendered, revision, ...origin } = await (pin === undefined
+      ? services.renderTurns.take(release.metadata.namespace ?? '', signal, fromSource)
+      : loadPinned(run, pin));
+    Object.assign(found, origin, {
+      render: { renderRef: rendered.renderRef, revision },
+      isLight: isLight(rendered),
+    });
+    const plan = planRender(rendered, release);
+    refuseOutside(services.target, plan);
+    warnOfRender(run, rendered, plan);
+
+    const store = new InventoryStore(services.home.client, release, services.inventories);
+    const purpose = pin === undefined ? 'Sync' : 'Pin';
+    const judged = await judgePods(run, {
+      purpose,
+      plan,
+      rendered,
+      revision,
+      store,
+      inventory: await store.read(),
+    });
+    return { ...judged, found: { ...found, hasPods: workloadsOf(plan).length > 0 }, outage };
+  } catch (error) {
+    return { run, found: { ...found, ...stopped(error, signal) } };
+  }
+}
+
+/**
+ * A controller that is limited to one namespace sees nothing outside it: an object there would never be corrected, nor become healthy
+ * (docs/operation/install.md, "In one namespace").
+ * @throws Halt `AccessDenied` that names each object outside
+ */
+function refuseOutside({ onlyNamespace }: TargetCluster, plan: Plan): void {
+  if (onlyNamespace === undefined) return;
+  const outside = objectsOfPlan(plan).filter(({ key }) => key.namespace !== onlyNamespace);
+  if (outside.length === 0) return;
+  const lines = outside.map(
+    ({ key }) =>
+      `${describe(key)}: it is ${key.namespace === '' ? 'cluster-scoped' : 'in another namespace'}`,
+  );
+  const why = `the controller is limited to namespace ${onlyNamespace} (--namespace); nothing was applied`;
+  const message = [...firstLines(lines, NAMED), why].join('\n');
+  throw new Halt(message, { reason: 'AccessDenied', stage: 'DryRun', resume: 'change' });
+}

@@ -1,0 +1,53 @@
+import type { Fleet } from '../../api/fleet/fleet.ts';
+import type { FleetRollout } from '../../api/fleet/rollout.ts';
+import type { Message } from '../../api/notifications.ts';
+import type { Release } from '../../api/release.ts';
+import { firstLines, withoutControls } from '../../api/text.ts';
+import type { ReleaseNews } from './news.ts';
+
+const MAX_DETAILS = 10;
+const MAX_LINE = 500;
+
+export function isWanted({ events }: { events?: readonly string[] }, { event }: Message): boolean {
+  return events?.includes(event) ?? event !== 'Succeeded';
+}
+
+export function releaseMessage({ metadata, status = {} }: Release, news: ReleaseNews): Message {
+  const { name, namespace = '' } = metadata;
+  const { event, title, summary, details, remedies, standing } = news;
+  const why = `kubectl convoy release why ${name} -n ${namespace}`;
+  const lines = [
+    `Release ${name} in ${namespace}: ${title}`,
+    ...(event === 'Recovered' && standing !== undefined ? [`It has recovered. ${summary}`] : [summary]),
+    ...firstLines(details, MAX_DETAILS).map((line) => `  ${line.slice(0, MAX_LINE)}`),
+    ...remedies,
+    ...(event === 'Failed' && !remedies.includes(why) ? ['For the state now:', why] : []),
+  ];
+  const text = lines.map(withoutControls).join('\n');
+  const { renderRef, revision } = status.lastAttempted ?? {};
+  const { state, reason } = standing ?? {};
+  return {
+    event,
+    text,
+    fields: { namespace, release: name, state, reason, summary, renderRef, revision, text },
+  };
+}
+
+/** What has happened to a rollout. */
+export interface FleetNews {
+  reason: string;
+  message: string;
+  rollout: FleetRollout;
+}
+
+export function fleetMessage({ metadata }: Fleet, { reason, message, rollout }: FleetNews): Message {
+  const { name: fleet, namespace = '' } = metadata;
+  const { version, sourceVersion } = rollout.spec;
+  const { state, mode, wave, pause } = rollout.status ?? {};
+  const about = { namespace, fleet, rollout: rollout.metadata.name, version, sourceVersion };
+  return {
+    event: reason,
+    text: `Fleet ${fleet} in ${namespace}, ${message}\nkubectl convoy fleet why ${fleet} -n ${namespace}`,
+    fields: { ...about, state, mode, wave, pause, message },
+  };
+}
