@@ -27,7 +27,7 @@ export interface FoundConfigMaps {
 }
 
 /**
- * Returns the files and archives in the ConfigMaps of a source (docs/reference/sources.md, "configMap").
+ * Returns the files and archives in the ConfigMaps of a source (docs/reference/source-kinds.md, "configMap").
  * @throws SourceError if a ConfigMap or key does not exist
  */
 export function filesOfConfigMaps(source: ConfigMapSource, found: FoundConfigMaps): Fetched {

@@ -7,7 +7,7 @@ import { SourceError } from '../../engine/source/fetched.ts';
 import type { SourceArchive, SourceFile } from '../../engine/source/files.ts';
 import { type Gap, mayBeFolder } from '../../engine/source/gaps.ts';
 
-/** Limits for the unpacked archives of one source (docs/reference/sources.md, "configMap"). */
+/** Limits for the unpacked archives of one source (docs/reference/source-kinds.md, "configMap"). */
 const MAX_BYTES = 64 * 1024 * 1024;
 const MAX_FILES = 10_000;
 /** Upper limit for the headers and padding of each entry in a tar file (bytes). */

@@ -10,7 +10,7 @@ import { unreadable } from './unreadable.ts';
 
 const CONCURRENCY = 4;
 
-/** Reads the files in Secrets (docs/reference/sources.md, "secret"). @throws SourceError if one of them cannot be read */
+/** Reads the files in Secrets (docs/reference/source-kinds.md, "secret"). @throws SourceError if one of them cannot be read */
 export async function fetchSecrets(
   names: readonly string[],
   { client, namespace }: { client: KubeClient; namespace: string },

@@ -40,6 +40,26 @@ No \`syncFailed\` hook starts.`,
 [earlier stages](../reference/waves.md).`,
 };
 
+const WHY = `## Why does it wait?
+
+\`release why\` also shows the pods that hold a wave back, those of the new revision first. It reads them with your rights: \`get\` on
+Releases, ReleaseInventories and the workload, and \`list\` on pods and events. If you may not read the pods, it says so and shows the rest.
+
+\`--logs\` adds the last log lines of one failing container of each workload, and needs \`get\` on \`pods/log\`. With \`-o json\`, \`gate.until\` is
+the time at which the wave fails. \`kubectl convoy waves status -A\` shows the remaining time of every [gate](../reference/waves.md#gates).`;
+
+const IN_A_PIPELINE = `## In a pipeline
+
+    kubectl convoy release sync shop --wait
+
+Use this instead of \`kubectl wait\`, which can succeed too early: \`Ready\` stays True until Convoy sees that the source has changed, and
+while the Release is pinned. The [exit code](../reference/commands.md#exit-codes) is 0 when the request is applied and the Release is ready
+for its current generation. A wave that waits is not a failure, but a failed Job ends the wait at once. The default \`--timeout\` is 10 minutes.
+
+If an equal or stronger request is already waiting, yours joins it, and the sync runs once. A forced request replaces one that is not
+forced, and names it.
+`;
+
 const CLUSTER = {
   apiVersion: API_VERSION,
   kind: 'Cluster',
@@ -121,7 +141,9 @@ function overview(): string {
 
 This says what the Release waits for, and what to do. Its first line names the reason, which has a page here.
 See also: [a Cluster is not connected](#a-cluster-is-not-connected), [a health rule does not work](#a-health-rule-does-not-work),
-[the rollout of a fleet is paused](../operation/fleet-paused.md).
+[the rollout of a fleet is paused](../operation/fleet-paused.md), [waiting in a pipeline](#in-a-pipeline).
+
+${WHY}
 
 ${sections.join('\n')}
 ## A Cluster is not connected
@@ -133,7 +155,8 @@ ${tableOf(OF_CLUSTERS)}
 
     kubectl get globalhealthrulesets.core.convoy.kumodo.io
 
-${tableOf(OF_RULE_SETS)}`;
+${tableOf(OF_RULE_SETS)}
+${IN_A_PIPELINE}`;
 }
 
 function tableOf(reasons: readonly Reason[]): string {

@@ -14,16 +14,22 @@ import { useReleases } from '../fixture.ts';
 const releases = useReleases(['--allow-loopback-sources']);
 const registry = useRegistry();
 
-/** Creates what the source of an example needs, and returns the example with the address of a real server. */
+/** The page of each heading that is not in the page of the kinds of sources. */
+const PAGES: Readonly<Record<string, string>> = {
+  Kustomizations: 'content-kustomize',
+  'Helm charts': 'content-helm',
+};
+
+/** By heading: creates what the source of its example needs, and returns the example with the address of a real server. */
 const SERVERS: Readonly<Record<string, (spec: ReleaseSpec) => Promise<ReleaseSpec>>> = {
-  'source-git': async (spec) => await fromGit(spec, { 'deploy/a.yaml': configMapYaml('shop') }),
-  'content-kustomize': async (spec) =>
+  Git: async (spec) => await fromGit(spec, { 'deploy/a.yaml': configMapYaml('shop') }),
+  Kustomizations: async (spec) =>
     await fromGit(spec, {
       'deploy/production/kustomization.yaml': 'resources: [../base]\n',
       'deploy/base/kustomization.yaml': 'resources: [a.yaml]\n',
       'deploy/base/a.yaml': configMapYaml('shop'),
     }),
-  'source-oci': async (spec) => {
+  OCI: async (spec) => {
     const url = `oci://${registry().host}/team/shop-manifests`;
     const content = tarGzOf([{ path: 'a.yaml', content: configMapYaml('shop') }]);
     await pushArtifact(url, '1.4.2', [{ mediaType: FLUX_LAYER, content }]);
@@ -31,13 +37,13 @@ const SERVERS: Readonly<Record<string, (spec: ReleaseSpec) => Promise<ReleaseSpe
     await releases.createSecret('shop-registry', config, 'kubernetes.io/dockerconfigjson');
     return { ...spec, source: { oci: { ...spec.source.oci, url } } };
   },
-  'source-http': async (spec) => {
+  HTTP: async (spec) => {
     const server = await FileServer.start();
     const { pathname } = new URL(spec.source.http?.url ?? '');
     server.files.set(pathname, configMapYaml('shop'));
     return { ...spec, source: { http: { url: `${server.url}${pathname}` } } };
   },
-  'content-helm': async (spec) => {
+  'Helm charts': async (spec) => {
     const url = `oci://${registry().host}/charts/shop`;
     const files = Object.entries(CHART).map(([path, content]) => ({ path, content }));
     const mediaType = 'application/vnd.cncf.helm.chart.content.v1.tar+gzip';
@@ -55,8 +61,11 @@ async function fromGit(spec: ReleaseSpec, files: Readonly<Record<string, string>
   return { ...spec, source: { git: { ...spec.source.git, ...git } } };
 }
 
-test.each(Object.entries(SERVERS))('The example of docs/%s.md is applied', async (page, serve) => {
-  await releases.create(await serve(await exampleIn(page)));
-  await releases.ready('Applied');
-  expect(await releases.listed()).not.toEqual([]);
-});
+test.each(Object.entries(SERVERS))(
+  'The example below "%s" in the docs is applied',
+  async (heading, serve) => {
+    await releases.create(await serve(await exampleIn(PAGES[heading] ?? 'source-kinds', heading)));
+    await releases.ready('Applied');
+    expect(await releases.listed()).not.toEqual([]);
+  },
+);
