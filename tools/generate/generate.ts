@@ -10,6 +10,7 @@ import {
   type Registration,
   validatingConfiguration,
 } from '../../engine/admission/registration.ts';
+import { commandsReference } from './commands.ts';
 import { fleetDashboard } from './fleetDashboard.ts';
 import { healthRulesReference } from './healthDocs.ts';
 import { onCallPages } from './onCall.ts';
@@ -37,6 +38,7 @@ export async function generatedFiles(): Promise<Map<string, string>> {
   return new Map([
     ...crds,
     ['docs/reference/api.md', apiReference()],
+    ['docs/reference/commands.md', await commandsReference()],
     ['docs/reference/health-rules.md', healthRulesReference()],
     ...onCallPages(),
     [WEBHOOKS, webhookConfigurations()],

@@ -4,7 +4,9 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, test } from 'vitest';
 import { ANNOTATION_DOCS } from '../../../api/annotations.ts';
 import { CLUSTER_REASONS, READY_MEANINGS, REASONS, RULE_SET_REASONS } from '../../../api/conditions.ts';
+import { VERBS } from '../../../plugin/verbs.ts';
 import { apiReference } from '../../../tools/generate/apiReference.ts';
+import { commandsReference } from '../../../tools/generate/commands.ts';
 import { generatedFiles, outdatedFiles } from '../../../tools/generate/generate.ts';
 
 const root = join(import.meta.dirname, '../../..');
@@ -35,7 +37,7 @@ describe('The generated files', () => {
     ]);
   });
 
-  it('include the CRDs, the API reference, the health rules, the webhook configurations, the dashboard and the alerts', async () => {
+  it('include the CRDs, the API reference, the commands, the health rules, the webhook configurations, the dashboard and the alerts', async () => {
     const paths = [...(await generatedFiles()).keys()];
     expect(paths.filter((path) => !path.startsWith('docs/on-call/'))).toEqual([
       'manifests/crds/releases.yaml',
@@ -47,6 +49,7 @@ describe('The generated files', () => {
       'manifests/crds/fleetwaves.yaml',
       'manifests/crds/fleetactions.yaml',
       'docs/reference/api.md',
+      'docs/reference/commands.md',
       'docs/reference/health-rules.md',
       'manifests/install/webhook/configurations.yaml',
       'manifests/dashboards/fleet.json',
@@ -88,4 +91,13 @@ describe('The API reference', () => {
     });
     expect(malformed).toEqual([]);
   });
+});
+
+test('The list of commands has each command of the plugin, with its whole summary', async () => {
+  const rows = (await commandsReference()).split('\n');
+  const missing = VERBS.filter(
+    ({ path, summary }) =>
+      !rows.some((row) => row.includes(`\`${path.join(' ')}`) && row.endsWith(`| ${summary} |`)),
+  );
+  expect(missing.map(({ path }) => path.join(' '))).toEqual([]);
 });
