@@ -26,7 +26,7 @@ const PAGES: Readonly<Record<string, string>> = {
 const INTRODUCTION = `<!-- Generated from the help of the plugin by \`node tools/generate/generate.ts\`. Do not edit. -->
 # \`kubectl convoy\`
 
-[Install the plugin](../operation/install.md#the-plugin) first. \`kubectl convoy COMMAND --help\` shows the flags of a command, with examples.
+[Install the plugin](../operation/install.md#the-plugin) first. Each command has a \`--help\` page with its flags and examples.
 The common flags are those of kubectl (\`-n\`, \`-A\`, \`-o\`, \`--context\` …).
 `;
 
