@@ -22,7 +22,7 @@ type RestoreServices = Pick<
 >;
 
 /**
- * Gives a Release the inventory and the renders that were restored from a backup under its earlier UID (docs/operation/controller.md, "Backup and
+ * Gives a Release the inventory and the renders that were restored from a backup under its earlier UID (docs/operation/backup.md, "Backup and
  * restore"). The old inventory is removed last, so that an interruption loses nothing.
  */
 export async function adoptRestored(services: RestoreServices, release: Release): Promise<void> {
