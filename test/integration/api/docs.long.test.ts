@@ -7,7 +7,7 @@ import { createNamespace, useCluster } from '../../controlplane/fixture.ts';
 import { PAGES, readPage, ROOT, yamlIn } from '../../support/pages.ts';
 
 /** Their blocks are the files in manifests/examples/migration, which other tests apply. */
-const GUIDES = /^docs\/from-/;
+const GUIDES = /^docs\/guides\/from-/;
 /** Kustomize reads it, not the API server. */
 const KUSTOMIZATION = /^kind: Kustomization$/m;
 

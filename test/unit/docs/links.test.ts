@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { anchorsIn, linksIn, PAGES, readPage, ROOT } from '../../support/pages.ts';
 
 /** Pages that compare Convoy with other tools, and the sources of the health rules. */
-const WITH_EXTERNAL_LINKS = /^docs\/(?:comparison|from-[\w-]+|health-rules)\.md$/;
+const WITH_EXTERNAL_LINKS = /^docs\/(?:comparison|guides\/from-[\w-]+|reference\/health-rules)\.md$/;
 const EXTERNAL = /^[a-z]+:/;
 
 /** What is wrong with the links of a page. */
