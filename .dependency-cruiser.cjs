@@ -1,11 +1,11 @@
-// One direction: api, runtime <- engine, kube <- source, apply <- programs (docs/development/design.md).
+// One direction: api, runtime <- engine, kube <- source, apply <- client <- programs (docs/development/design.md).
 const library = (name, allowed) => ({
   name: `${name}-stays-below`,
   comment: `${name}/ is a library: it may import ${allowed.join(', ') || 'nothing of the house'} and itself`,
   severity: 'error',
   from: { path: `^${name}/` },
   to: {
-    path: '^(api|engine|runtime|kube|source|apply|controller|webhook|plugin|tools|test)/',
+    path: '^(api|engine|runtime|kube|source|apply|client|controller|webhook|plugin|tools|test)/',
     pathNot: `^(${[name, ...allowed].join('|')})/`,
   },
 });
@@ -32,6 +32,7 @@ module.exports = {
     },
     library('source', ['api', 'engine', 'runtime', 'kube']),
     library('apply', ['api', 'engine', 'runtime', 'kube']),
+    library('client', ['api', 'engine', 'runtime', 'kube', 'source', 'apply']),
     program('controller'),
     program('webhook'),
     program('plugin'),
@@ -48,7 +49,7 @@ module.exports = {
       comment: 'what ships imports only the shippedPackages of package.json',
       severity: 'error',
       from: {
-        path: '^(api|engine|runtime|kube|source|apply|controller|webhook|plugin)/',
+        path: '^(api|engine|runtime|kube|source|apply|client|controller|webhook|plugin)/',
       },
       to: {
         dependencyTypes: ['npm-dev', 'npm-no-pkg', 'npm-unknown'],
@@ -68,7 +69,7 @@ module.exports = {
       comment: 'folders import each other in one direction; the folder above is for what uses those below',
       severity: 'error',
       scope: 'folder',
-      from: { path: '^(api|engine|runtime|kube|source|apply|controller|webhook|plugin|tools)' },
+      from: { path: '^(api|engine|runtime|kube|source|apply|client|controller|webhook|plugin|tools)' },
       to: { circular: true },
     },
     { name: 'resolvable', severity: 'error', from: {}, to: { couldNotResolve: true } },

@@ -1,7 +1,7 @@
 import parser from 'yargs-parser';
 import { closest } from '../api/text.ts';
 import { CONNECTION_FLAGS, type FlagName, FLAGS, type FlagSpec } from './cli/flags.ts';
-import { CliProblem, usageProblem } from './cli/problem.ts';
+import { CliProblem, usageProblem } from '../client/base/problem.ts';
 import { CHART_FLAGS, equivalentsOf, OTHER_SWITCHES, otherWords, withoutTool } from './otherTools.ts';
 import { NOUNS, type Verb, VERBS } from './verbs.ts';
 

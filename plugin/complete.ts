@@ -2,7 +2,7 @@ import { RESOURCES } from '../api/group.ts';
 import { KubeError } from '../kube/transport/errors.ts';
 import { CONNECTION_FLAGS, type FlagName, FLAGS, type FlagSpec, readFlags } from './cli/flags.ts';
 import type { Io } from './cli/io.ts';
-import { CliProblem } from './cli/problem.ts';
+import { CliProblem } from '../client/base/problem.ts';
 import { commandLine } from './commandLine.ts';
 import { NOUNS, type Verb, VERBS } from './verbs.ts';
 
@@ -111,7 +111,7 @@ function parsed(args: readonly string[]): Typed | undefined {
 
 async function namesFor({ path }: Verb, { flags = {} }: Typed, { env }: Io): Promise<string[]> {
   try {
-    const { withSession } = await import('./session/session.ts');
+    const { withSession } = await import('../client/session/session.ts');
     const given = readFlags(flags);
     return await withSession({ ...given, requestTimeoutMs: PATIENCE_MS }, env, async (session) => {
       const { client, namespace } = session;

@@ -1,7 +1,7 @@
 import { CONNECTION_FLAGS, FLAGS, type FlagSpec } from './cli/flags.ts';
 import { textOf } from './cli/io.ts';
 import { joinSections } from './page/page.ts';
-import { pad, wrap } from './text/text.ts';
+import { pad, wrap } from '../client/text/text.ts';
 import { NOUNS, type Verb, VERBS } from './verbs.ts';
 
 /** The `--help` text of a command, of a noun such as `release`, or of the whole program if there are no words. */

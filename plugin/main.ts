@@ -1,13 +1,14 @@
 import { setMaxListeners } from 'node:events';
 import { processIo } from './cli/io.ts';
-import { report, run } from './run.ts';
+import { printProblem } from './cli/problemLines.ts';
+import { run } from './run.ts';
 
 // Node 20 warns if more than ten requests share a signal.
 setMaxListeners(0);
 
 const io = processIo();
 // An error in a callback or a timer reaches no command.
-process.once('uncaughtException', (error) => process.exit(report(error, io)));
+process.once('uncaughtException', (error) => process.exit(printProblem(error, io)));
 
 // process.exit() could cut off output that a slow reader has not received yet.
 void run(process.argv.slice(2), io).then((code) => {

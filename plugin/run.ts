@@ -1,10 +1,9 @@
 import type { Invocation } from './cli/command.ts';
-import { DEBUG, explain, problemLines } from './cli/explain.ts';
-import { CONNECTION_FLAGS, readFlags } from './cli/flags.ts';
-import { type Io, textOf } from './cli/io.ts';
+import { readFlags } from './cli/flags.ts';
+import type { Io } from './cli/io.ts';
 import { paintFor } from './cli/paint.ts';
+import { printProblem } from './cli/problemLines.ts';
 import { commandLine, type ParsedCommand } from './commandLine.ts';
-import { printable } from './text/text.ts';
 
 /** The first argument that kubectl_complete-convoy passes, named like the hidden command of cobra. */
 const COMPLETE = '__complete';
@@ -27,39 +26,19 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
     const command = await found.verb.load();
     return await command(call);
   } catch (error) {
-    return report(error, io);
+    return printProblem(error, io);
   }
 }
 
 function invocation(args: readonly string[], { name, words, parsed }: ParsedCommand, io: Io): Invocation {
   const flags = readFlags(parsed);
   return {
-    ...{
-      args,
-      io,
-      flags,
-      name,
-      words,
-      paint: paintFor(io, flags.color),
-      width: io.stdout.columns ?? Infinity,
-    },
-    run: (other, its) => run([...other, ...connectionArguments(parsed)], its),
+    args,
+    io,
+    flags,
+    name,
+    words,
+    paint: paintFor(io, flags.color),
+    width: io.stdout.columns ?? Infinity,
   };
-}
-
-function connectionArguments(parsed: ParsedCommand['parsed']): string[] {
-  return CONNECTION_FLAGS.flatMap((name) =>
-    [parsed[name]].flat().flatMap((value) => (typeof value === 'string' ? [`--${name}`, value] : [])),
-  );
-}
-
-/** Prints an error. @returns the exit code */
-export function report(error: unknown, { stderr, env }: Io): number {
-  const problem = explain(error);
-  const paint = paintFor({ stdout: stderr, env }, 'auto');
-  stderr.write(textOf(problemLines(problem, { width: stderr.columns ?? Infinity, paint })));
-  const { cause } = problem;
-  if ((env[DEBUG] ?? '') !== '' && cause instanceof Error)
-    stderr.write(textOf((cause.stack ?? '').split('\n').map(printable)));
-  return problem.exitCode;
 }

@@ -283,7 +283,7 @@ export const VERBS: readonly Verb[] = [
         'Stop applying changes, correcting drift and pruning',
       ],
     ],
-    load: async () => (await import('./release/suspend.ts')).releaseSuspend,
+    load: async () => (await import('./release/pin.ts')).releaseSuspend,
   },
   {
     path: ['release', 'resume'],
@@ -292,7 +292,7 @@ export const VERBS: readonly Verb[] = [
     flags: ['namespace', 'output'],
     flagTexts: { output: 'table, json, yaml, name' },
     examples: [['release resume podinfo -n apps', 'Apply the current source, and continue from there']],
-    load: async () => (await import('./release/suspend.ts')).releaseResume,
+    load: async () => (await import('./release/pin.ts')).releaseResume,
   },
   {
     path: ['waves', 'plan'],

@@ -2,13 +2,13 @@ import type { KubeObject } from '../api/object.ts';
 import { serverVersionOf } from '../kube/serverVersion.ts';
 import { ApiError } from '../kube/transport/errors.ts';
 import type { Command } from './cli/command.ts';
-import { explain } from './cli/explain.ts';
+import { explain } from '../client/base/explain.ts';
 import { textOf } from './cli/io.ts';
 import { dataText } from './cli/printObjects.ts';
-import type { CliProblem } from './cli/problem.ts';
-import { CLIENT_VERSION } from './cli/version.ts';
-import type { Session } from './session/session.ts';
-import { printable } from './text/text.ts';
+import type { CliProblem } from '../client/base/problem.ts';
+import { CLIENT_VERSION } from '../client/base/version.ts';
+import type { Session } from '../client/session/session.ts';
+import { printable } from '../client/text/text.ts';
 
 /**
  * The `version` command. If the server cannot be reached, it still prints the version of the plugin, and the exit code is 1.
@@ -19,7 +19,7 @@ export const version: Command = async ({ flags, io }) => {
   if (!flags.client) {
     try {
       // Loaded only here, because `version --client` needs no connection and the code for it is slow to load.
-      const { withSession } = await import('./session/session.ts');
+      const { withSession } = await import('../client/session/session.ts');
       await withSession(flags, io.env, async (session) => {
         versions.server = await serverVersion(session);
         versions.controllers = await controllerVersions(session);
@@ -48,7 +48,7 @@ const VERSION_LABEL = 'app.kubernetes.io/version';
 /** @returns the controllers in the cluster; undefined if the user may not list Deployments */
 async function controllerVersions(session: Session): Promise<Versions['controllers']> {
   try {
-    const { findControllers } = await import('./session/inventory.ts');
+    const { findControllers } = await import('../client/session/inventory.ts');
     return (await findControllers(session)).map(({ metadata }: KubeObject) => ({
       namespace: metadata.namespace ?? '',
       name: metadata.name,

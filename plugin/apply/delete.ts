@@ -8,18 +8,18 @@ import { previewRemoval } from '../../apply/previewDeletions.ts';
 import { planDeletion } from '../../engine/plan/deletion.ts';
 import { Discovery } from '../../kube/discovery/discovery.ts';
 import type { Invocation } from '../cli/command.ts';
-import { firstLine, textOf } from '../cli/io.ts';
-import { CliProblem } from '../cli/problem.ts';
+import { firstLine, textOf, warnTo } from '../cli/io.ts';
+import { CliProblem } from '../../client/base/problem.ts';
 import { removeAbandoned } from '../local/lock.ts';
 import { count } from '../page/page.ts';
-import { followReleases } from '../session/follow.ts';
-import { getRelease } from '../session/get.ts';
-import { readInventory } from '../session/inventory.ts';
-import type { Session } from '../session/session.ts';
-import { TargetUnreachable, withTarget } from '../session/target.ts';
-import { ChangeLines } from '../session/watch.ts';
-import { readinessOf } from '../state/readiness.ts';
-import { printable } from '../text/text.ts';
+import { followReleases } from '../../client/session/follow.ts';
+import { getRelease } from '../../client/session/get.ts';
+import { readInventory } from '../../client/session/inventory.ts';
+import type { Session } from '../../client/session/session.ts';
+import { TargetUnreachable, withTarget } from '../../client/session/target.ts';
+import { ChangeLines } from '../page/watch.ts';
+import { readinessOf } from '../../client/state/readiness.ts';
+import { printable } from '../../client/text/text.ts';
 import { Driver, type Run } from './drive.ts';
 import { refuseManaged } from './manager.ts';
 import { findUploads, removeUploads, uploadNames } from './uploads.ts';
@@ -70,7 +70,7 @@ async function removalOf({ flags, io }: Invocation, session: Session, release: R
       why: [entries.unreadable],
       hints: ['ask for the right to get releaseinventories'],
     });
-  const reasons = await reasonsToStay({ flags, io }, session, release, entries);
+  const reasons = await reasonsToStay({ io }, session, release, entries);
   const reasonOf = (entry: InventoryEntry): string | undefined => reasons.get(keyString(entryKey(entry)));
   return {
     going: planDeletion(entries.filter((entry) => reasonOf(entry) === undefined)).map(
@@ -87,7 +87,7 @@ async function removalOf({ flags, io }: Invocation, session: Session, release: R
 
 /** By the keys of the objects. */
 async function reasonsToStay(
-  { flags, io }: Pick<Invocation, 'flags' | 'io'>,
+  { io }: Pick<Invocation, 'io'>,
   session: Session,
   release: Release,
   entries: readonly InventoryEntry[],
@@ -96,23 +96,19 @@ async function reasonsToStay(
     return new Map(
       entries.map((entry) => [keyString(entryKey(entry)), 'spec.syncPolicy.deletionPolicy is Orphan']),
     );
-  const previews = await withTarget(
-    { session, release },
-    { flags, env: io.env },
-    ({ server, client, transport }) => {
-      const target = {
-        name: server,
-        client,
-        watcher: client,
-        discovery: new Discovery(transport),
-        isHome: client === session.client,
-      };
-      return previewRemoval(
-        { target, home: session.client, release, inventory: new Inventory(entries) },
-        io.now(),
-      );
-    },
-  ).catch((error: unknown) => {
+  const previews = await withTarget(session, release, ({ server, client, transport }) => {
+    const target = {
+      name: server,
+      client,
+      watcher: client,
+      discovery: new Discovery(transport),
+      isHome: client === session.client,
+    };
+    return previewRemoval(
+      { target, home: session.client, release, inventory: new Inventory(entries) },
+      io.now(),
+    );
+  }).catch((error: unknown) => {
     if (!(error instanceof TargetUnreachable)) throw error;
     io.stderr.write(
       `Warning: some of these objects may stay, since they cannot be read from here: ${printable(error.message)}\n`,
@@ -165,7 +161,7 @@ async function untilGone(
   await followReleases(
     session,
     scope,
-    { changed: () => bell.ring(), signal, stderr: io.stderr },
+    { changed: () => bell.ring(), signal, warn: warnTo(io) },
     async (followed) => {
       let blocker: string | undefined;
       for (;;) {

@@ -8,15 +8,15 @@ import { isForbidden, isUnserved } from '../../kube/transport/errors.ts';
 import { LONGEST_TIMER_MS } from '../../runtime/time/clock.ts';
 import type { Invocation } from '../cli/command.ts';
 import { Bell, interruptible } from '../cli/live.ts';
-import { CliProblem } from '../cli/problem.ts';
+import { CliProblem } from '../../client/base/problem.ts';
 import { apiState, installApi, TO_INSTALL } from '../local/api.ts';
 import { checkWork, type Work } from '../local/checkWork.ts';
 import { withLock } from '../local/lock.ts';
 import { type Presence, presenceIn, requireFitting } from '../local/presence.ts';
 import { type Driving, type LocalController } from '../local/process.ts';
 import { commandsForAdministrator, lacksRights, Rights } from '../local/rights.ts';
-import { ruleSetsFor } from '../session/ruleSets.ts';
-import { type Session, withSession } from '../session/session.ts';
+import { ruleSetsFor } from '../../client/session/ruleSets.ts';
+import { type Session, withSession } from '../../client/session/session.ts';
 import { waitsFor } from '../release/syncPage.ts';
 
 const DEFAULT_TIMEOUT_MS = 600_000;

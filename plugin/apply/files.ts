@@ -12,7 +12,7 @@ import {
 } from '../../engine/source/files.ts';
 import { withoutStrays } from '../../source/chart/whole.ts';
 import type { Invocation } from '../cli/command.ts';
-import { CliProblem, usageProblem } from '../cli/problem.ts';
+import { CliProblem, usageProblem } from '../../client/base/problem.ts';
 import { checkRelease } from '../offline/input.ts';
 import {
   chartAt,

@@ -1,17 +1,17 @@
 import type { Release } from '../../api/release.ts';
 import type { Invocation } from '../cli/command.ts';
-import { problemLines } from '../cli/explain.ts';
-import { textOf } from '../cli/io.ts';
+import { textOf, warnTo } from '../cli/io.ts';
 import { Live } from '../cli/live.ts';
-import { CliProblem } from '../cli/problem.ts';
+import { CliProblem } from '../../client/base/problem.ts';
+import { problemLines, printProblem } from '../cli/problemLines.ts';
 import { noController } from '../local/presence.ts';
 import { joinSections } from '../page/page.ts';
-import type { SyncState } from '../release/requestSync.ts';
+import type { SyncState } from '../../client/act/sync.ts';
 import { doneText, syncLines, syncPage, type SyncView } from '../release/syncPage.ts';
-import { type Followed, followReleases } from '../session/follow.ts';
-import type { Session } from '../session/session.ts';
-import { ChangeLines } from '../session/watch.ts';
-import { readinessOf } from '../state/readiness.ts';
+import { type Followed, followReleases } from '../../client/session/follow.ts';
+import type { Session } from '../../client/session/session.ts';
+import { ChangeLines } from '../page/watch.ts';
+import { readinessOf } from '../../client/state/readiness.ts';
 import type { Run } from './drive.ts';
 import { verdictOn, type Written } from './verdict.ts';
 
@@ -49,7 +49,7 @@ export async function followRollouts(
   return await followReleases(
     session,
     scope,
-    { changed: () => bell.ring(), signal, stderr: io.stderr },
+    { changed: () => bell.ring(), signal, warn: warnTo(io) },
     async (followed) => {
       try {
         for (;;) {
@@ -194,7 +194,9 @@ export async function reportRollouts(
       ),
     );
     io.stdout.write('\n');
-    await call.run(['release', 'why', name, '-n', namespace], io);
+    const { releaseWhy } = await import('../release/why.ts');
+    const flags = { ...call.flags, namespace, output: 'table' } as const;
+    await releaseWhy({ ...call, name, flags }).catch((error: unknown) => printProblem(error, io));
   }
   return views.some(({ state }) => state.phase === 'failed') ? 1 : 0;
 }

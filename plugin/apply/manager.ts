@@ -1,7 +1,7 @@
 import { labelledOwner } from '../../api/ownership.ts';
 import type { Release, Source } from '../../api/release.ts';
 import { sourceText } from '../../source/read/kinds.ts';
-import { CliProblem } from '../cli/problem.ts';
+import { CliProblem } from '../../client/base/problem.ts';
 
 /** Labels and annotations by which other tools mark what they apply. */
 const TOOLS: Readonly<Record<string, string>> = {

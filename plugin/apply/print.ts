@@ -4,14 +4,13 @@ import { KubeClient } from '../../kube/client.ts';
 import type { Invocation } from '../cli/command.ts';
 import { textOf } from '../cli/io.ts';
 import { dataText } from '../cli/printObjects.ts';
-import { usageProblem } from '../cli/problem.ts';
-import { diffRelease } from '../diff/diffRelease.ts';
+import { usageProblem } from '../../client/base/problem.ts';
+import { diffRelease } from '../../client/diff/diffRelease.ts';
 import { diffPage } from '../diff/page.ts';
-import { isInDoubt } from '../diff/report.ts';
+import { isInDoubt } from '../../client/diff/report.ts';
 import { documents } from '../print/documents.ts';
-import type { Session } from '../session/session.ts';
-import { withTarget } from '../session/target.ts';
-import { printable } from '../text/text.ts';
+import type { Session } from '../../client/session/session.ts';
+import { printable } from '../../client/text/text.ts';
 import { review } from './check.ts';
 import { readNamed } from './files.ts';
 import { typeInGit } from './remote.ts';
@@ -57,7 +56,7 @@ export async function printRelease(call: Invocation): Promise<number> {
 
 /** `apply --dry-run`: prints what `release diff` would after the Releases are written. @returns 1 if a sync would fail, or may */
 export async function printDifference(
-  { flags, io, paint, width }: Invocation,
+  { io, paint, width }: Invocation,
   home: Session,
   all: readonly Wanted[],
 ): Promise<number> {
@@ -72,10 +71,7 @@ export async function printDifference(
       ...wanted.notes,
       ...(await review(wanted)),
     ];
-    const session = asIfUploaded(home, uploads);
-    const report = await withTarget({ session, release }, { flags, env: io.env }, (target) =>
-      diffRelease({ session, target }, { release, local: undefined, notes }, () => undefined),
-    );
+    const report = await diffRelease(asIfUploaded(home, uploads), { release, local: undefined, notes });
     io.stdout.write(textOf(diffPage(report, { now: io.now(), width, paint })));
     if (isInDoubt(report)) code = 1;
   }

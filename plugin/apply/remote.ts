@@ -3,9 +3,9 @@ import type { Content, Release, Source } from '../../api/release.ts';
 import { isKustomizationFile } from '../../engine/render/kustomization.ts';
 import { NONE_IS_READ, treeOf } from '../../source/read/tree.ts';
 import type { Flags } from '../cli/flags.ts';
-import { usageProblem } from '../cli/problem.ts';
-import { fetchContent } from '../render/fetchContent.ts';
-import type { Session } from '../session/session.ts';
+import { usageProblem } from '../../client/base/problem.ts';
+import { fetchContent } from '../../client/render/fetchContent.ts';
+import type { Session } from '../../client/session/session.ts';
 
 /** The source after `--chart`, `--git` and the flags that refine them. What they do not name stays, if the address does. */
 export function remoteSource(flags: Flags, before: Source): Source {

@@ -1,15 +1,23 @@
 import { ROLLBACK_PIN } from '../../api/annotations.ts';
 import type { Release } from '../../api/release.ts';
 import { entryKey } from '../../apply/inventory.ts';
+import { findHeld, pinOf } from '../../client/act/release.ts';
+import { diffRelease } from '../../client/diff/diffRelease.ts';
+import { releaseInput } from '../../client/diff/input.ts';
+import { isInDoubt } from '../../client/diff/report.ts';
+import type { Session } from '../../client/session/session.ts';
 import { goodVersionBefore, versionsOf } from '../../engine/rollout/versions.ts';
 import type { Invocation } from '../cli/command.ts';
-import { CliProblem } from '../cli/problem.ts';
-import { parseReference, type Reference } from '../history/stored.ts';
-import { findHeld, pinOf } from '../release/pin.ts';
+import { CliProblem } from '../../client/base/problem.ts';
+import { parseReference, type Reference } from '../../client/history/stored.ts';
+import { textOf } from '../cli/io.ts';
+import { printProblem } from '../cli/problemLines.ts';
+import { doubt } from '../diff/diff.ts';
+import { diffPage } from '../diff/page.ts';
 import type { SyncView } from '../release/syncPage.ts';
-import { getRelease } from '../session/get.ts';
-import { readInventory } from '../session/inventory.ts';
-import { readinessOf } from '../state/readiness.ts';
+import { getRelease } from '../../client/session/get.ts';
+import { readInventory } from '../../client/session/inventory.ts';
+import { readinessOf } from '../../client/state/readiness.ts';
 import { Driver } from './drive.ts';
 import { followRollouts, reportRollouts } from './follow.ts';
 import { isRollbackPin } from './wanted.ts';
@@ -33,8 +41,7 @@ export const rollback = async (call: Driving): Promise<number> => {
       const named = await findHeld(session, live, asked ?? versionBefore(live));
       const to = String(named.number ?? named.renderRef);
       io.stdout.write(`Release ${name} in ${session.namespace} goes back to version ${to}.\n\n`);
-      // Also if that cannot be shown: going back is urgent.
-      await call.run(['release', 'diff', name, '-n', session.namespace, '--to', to], io);
+      await showChanges(call, session, parseReference(to, '--to'));
       io.stdout.write('\n');
       const pin = pinOf(named, flags.reason ?? live.spec.pin?.reason ?? 'kubectl convoy rollback');
       const metadata = {
@@ -95,4 +102,19 @@ function wayBack({ metadata: { name, namespace = '' } }: Release, { flags }: Inv
   const then = flags.local ? `  kubectl convoy apply ${name} -n ${namespace} --local\n` : '';
   return `It is pinned, and ignores its source until \`apply\` gets a changed input. To return to the source as it is:
   kubectl convoy release unpin ${name} -n ${namespace}\n${then}`;
+}
+
+/** An error is only printed: going back is urgent. */
+async function showChanges(
+  { io, name = '', paint, width }: Driving,
+  session: Session,
+  to: Reference,
+): Promise<void> {
+  try {
+    const changes = await diffRelease(session, await releaseInput(session, name, to));
+    io.stdout.write(textOf(diffPage(changes, { now: io.now(), width, paint })));
+    if (isInDoubt(changes)) printProblem(doubt(changes), io);
+  } catch (error) {
+    printProblem(error, io);
+  }
 }

@@ -1,7 +1,7 @@
 import { formatDuration, parseDuration } from '../../api/duration.ts';
 import type { HealthAssessment, ReleaseSpec } from '../../api/release.ts';
 import type { Flags } from '../cli/flags.ts';
-import { usageProblem } from '../cli/problem.ts';
+import { usageProblem } from '../../client/base/problem.ts';
 
 type Settings = Pick<
   Flags,

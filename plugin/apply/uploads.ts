@@ -12,7 +12,7 @@ import { KubeClient } from '../../kube/client.ts';
 import { resourcePath, SECRETS } from '../../kube/resource.ts';
 import { isAlreadyExists, isConflict, isNotFound } from '../../kube/transport/errors.ts';
 import type { Transport } from '../../kube/transport/transport.ts';
-import type { Session } from '../session/session.ts';
+import type { Session } from '../../client/session/session.ts';
 
 const TYPE = 'convoy.kumodo.io/source.v1';
 const KEY = 'files.tar.gz';

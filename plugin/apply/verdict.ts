@@ -2,8 +2,8 @@ import { parseDuration } from '../../api/duration.ts';
 import type { Release } from '../../api/release.ts';
 import { ROLLBACK_AHEAD } from '../../engine/rollout/decide.ts';
 import { rollsBack } from '../../engine/rollout/rollout.ts';
-import { hasFailedJob, type SyncState } from '../release/requestSync.ts';
-import { conditionOf, isFailure, readinessOf, reasonOf } from '../state/readiness.ts';
+import { hasFailedJob, type SyncState } from '../../client/act/sync.ts';
+import { conditionOf, isFailure, readinessOf, reasonOf } from '../../client/state/readiness.ts';
 
 /** What a command has written. */
 export interface Written {

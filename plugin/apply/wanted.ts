@@ -9,7 +9,7 @@ import { merge, merged } from '../../engine/render/helmRecord.ts';
 import { contentTypeOf } from '../../engine/source/contentType.ts';
 import type { TextFile } from '../../engine/source/files.ts';
 import type { Flags } from '../cli/flags.ts';
-import { CliProblem, usageProblem } from '../cli/problem.ts';
+import { CliProblem, usageProblem } from '../../client/base/problem.ts';
 import { type Named, readContent } from './files.ts';
 import { remoteSource } from './remote.ts';
 import { withSettings } from './settings.ts';

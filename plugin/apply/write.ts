@@ -1,17 +1,16 @@
-import { randomUUID } from 'node:crypto';
 import { RESOURCES } from '../../api/group.ts';
 import type { Release } from '../../api/release.ts';
 import { sameJson } from '../../engine/objects/value.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { ApiError, isAlreadyExists, isConflict } from '../../kube/transport/errors.ts';
-import { CliProblem } from '../cli/problem.ts';
-import { requestSync } from '../release/requestSync.ts';
-import type { Session } from '../session/session.ts';
-import { isFailure, readinessOf } from '../state/readiness.ts';
+import { CliProblem } from '../../client/base/problem.ts';
+import { requestSync } from '../../client/act/sync.ts';
+import type { Session } from '../../client/session/session.ts';
+import { isFailure, readinessOf } from '../../client/state/readiness.ts';
 import { findUploads, removeUploads, settleUploads, upload, uploadNames } from './uploads.ts';
 import type { Written } from './verdict.ts';
 import type { Wanted } from './wanted.ts';
-import { explain } from '../cli/explain.ts';
+import { explain } from '../../client/base/explain.ts';
 import { hasAddress } from '../../engine/source/place.ts';
 
 /** The controller writes the status often, and each time can cause a conflict. */
@@ -131,7 +130,7 @@ export async function requestIfNeeded(
   const { release, request } = await requestSync(
     { ...session, namespace: metadata.namespace ?? '' },
     metadata.name,
-    { id: randomUUID(), force },
+    { force },
   );
   return { release, request: request.id };
 }

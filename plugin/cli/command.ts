@@ -13,8 +13,6 @@ export interface Invocation {
   /** Arguments after the NAME. */
   words: readonly string[];
   paint: Paint;
-  /** Runs another command line with the same connection. @returns its exit code */
-  run: (args: readonly string[], io: Io) => Promise<number>;
   /** Columns of the terminal; Infinity if the output is not a terminal. */
   width: number;
 }

@@ -1,6 +1,7 @@
 import { parseDuration } from '../../api/duration.ts';
+import type { SessionOptions } from '../../client/session/session.ts';
 import { type Grant, GRANTS } from '../../engine/installation/grants.ts';
-import { usageProblem } from './problem.ts';
+import { usageProblem } from '../../client/base/problem.ts';
 
 export const OUTPUTS = ['table', 'wide', 'json', 'yaml', 'name'] as const;
 export type Output = (typeof OUTPUTS)[number];
@@ -312,8 +313,7 @@ export const CONNECTION_FLAGS: readonly FlagName[] = [
 ];
 
 /** Parsed flags. Flags that were not given are undefined or have their default. */
-export interface Flags {
-  namespace: string | undefined;
+export interface Flags extends SessionOptions {
   allNamespaces: boolean;
   selector: string | undefined;
   filenames: string[];
@@ -343,7 +343,6 @@ export interface Flags {
   acceptLevels: boolean;
   version: string | undefined;
   allowUnready: number;
-  targetContext: string | undefined;
   client: boolean;
   namespaced: boolean;
   image: string | undefined;
@@ -388,14 +387,6 @@ export interface Flags {
   tlsServerName: string | undefined;
   imagePullSecrets: string[];
   color: Colour;
-  context: string | undefined;
-  kubeconfig: string | undefined;
-  cluster: string | undefined;
-  user: string | undefined;
-  as: string | undefined;
-  asGroups: string[];
-  /** Milliseconds; 0 means no timeout. */
-  requestTimeoutMs: number | undefined;
 }
 
 /**

@@ -1,3 +1,5 @@
+import type { Warn } from '../../client/base/problem.ts';
+
 /** An output stream. */
 export interface Sink {
   write(text: string): void;
@@ -109,4 +111,8 @@ export async function firstLine(input: AsyncIterable<Uint8Array>): Promise<strin
     if (text.includes('\n')) break;
   }
   return text.split('\n')[0] ?? '';
+}
+
+export function warnTo({ stderr }: Pick<Io, 'stderr'>): Warn {
+  return (line) => stderr.write(`${line}\n`);
 }

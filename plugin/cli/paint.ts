@@ -1,9 +1,7 @@
 import pc from 'picocolors';
+import type { Tone } from '../../client/text/text.ts';
 import type { Colour } from './flags.ts';
 import type { Io } from './io.ts';
-
-/** The meaning of a piece of text, which determines its color. */
-export type Tone = 'good' | 'warn' | 'bad' | 'dim' | 'strong' | 'plain';
 
 export type Paint = (text: string, tone: Tone) => string;
 

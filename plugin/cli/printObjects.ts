@@ -1,4 +1,5 @@
 import { groupOf, type KubeObject } from '../../api/object.ts';
+import { usageProblem } from '../../client/base/problem.ts';
 import type { Output } from './flags.ts';
 
 /** Formats that print the objects of the API server instead of a table. */
@@ -37,4 +38,14 @@ function nameText({ apiVersion, kind, metadata }: KubeObject): string {
 function withoutManagedFields(object: KubeObject): KubeObject {
   const metadata = Object.entries(object.metadata).filter(([field]) => field !== 'managedFields');
   return { ...object, metadata: Object.fromEntries(metadata) as unknown as KubeObject['metadata'] };
+}
+
+/** @throws CliProblem if the command does not have the format of `--output` */
+export function outputOf<const Format extends Output>(
+  { output }: { output: Output },
+  ...formats: Format[]
+): Format {
+  const format = formats.find((one) => one === output);
+  if (format !== undefined) return format;
+  throw usageProblem(`invalid value "${output}" for --output`, `use one of: ${formats.join(', ')}`);
 }

@@ -2,12 +2,13 @@ import type { Cluster } from '../../api/cluster.ts';
 import { RESOURCES } from '../../api/group.ts';
 import type { Release } from '../../api/release.ts';
 import type { Command } from '../cli/command.ts';
-import { textOf } from '../cli/io.ts';
+import { textOf, warnTo } from '../cli/io.ts';
 import { dataText, isDataOutput, objectText } from '../cli/printObjects.ts';
-import { usageProblem } from '../cli/problem.ts';
-import { asShown } from '../session/controllers.ts';
-import { getNamed, getObjects } from '../session/get.ts';
-import { withSession } from '../session/session.ts';
+import { usageProblem } from '../../client/base/problem.ts';
+import { asShown } from '../../client/session/controllers.ts';
+import { getNamed } from '../../client/session/get.ts';
+import { withSession } from '../../client/session/session.ts';
+import { getObjects } from '../page/list.ts';
 import { clusterPage, clusterTable } from './pages.ts';
 import { clusterWavesData, clusterWavesTable, rankReleases } from './wavesPage.ts';
 
@@ -19,13 +20,13 @@ export const clusterStatus: Command = async ({ flags, name = '', io, paint, widt
   const text = await withSession(flags, io.env, async (session) => {
     const stored = await getNamed<Cluster>(session, RESOURCES.Cluster, name);
     if (isDataOutput(output)) {
-      await asShown(session, [stored], io.stderr);
+      await asShown(session, [stored], warnTo(io));
       return await objectText(stored, output);
     }
     const { namespace, client } = session;
     const { items } = await client.listAll<Release>(RESOURCES.Release, { namespace });
     const own = items.filter(({ spec }) => spec.clusterRef?.name === name);
-    const [cluster, ...releases] = await asShown(session, [stored, ...own] as const, io.stderr);
+    const [cluster, ...releases] = await asShown(session, [stored, ...own] as const, warnTo(io));
     return textOf(clusterPage(cluster, releases, { now: io.now(), width, paint, wide: output === 'wide' }));
   });
   io.stdout.write(text);
@@ -43,7 +44,7 @@ export const clusterWaves: Command = async ({ flags, name, io, paint, width }) =
     const found = items.filter(({ spec }) => spec.clusterRef?.name === name);
     // Fails if the Cluster does not exist, so that a misspelled name does not look like a Cluster without Releases.
     if (found.length === 0 && name !== undefined) await getNamed(session, RESOURCES.Cluster, name);
-    return { releases: await asShown(session, found, io.stderr), namespace: asked };
+    return { releases: await asShown(session, found, warnTo(io)), namespace: asked };
   });
   const ranked = rankReleases(releases, io.now());
   if (output !== 'table') io.stdout.write(await dataText({ items: ranked.map(clusterWavesData) }, output));

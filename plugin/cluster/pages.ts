@@ -4,10 +4,10 @@ import { count, field, joinSections, type Page, paragraph, section, whatToDo } f
 import { clusterRemedy, secretOf } from '../../engine/summary/clusterRemedies.ts';
 import { type Column, type ListTable, NAMESPACE, table } from '../page/table.ts';
 import { releaseTable } from '../release/get.ts';
-import { type Readiness, readinessOf } from '../state/readiness.ts';
-import { span } from '../text/span.ts';
-import { ageOf, ago } from '../text/text.ts';
-import { hasNoController } from '../state/liveness.ts';
+import { type Readiness, readinessOf } from '../../client/state/readiness.ts';
+import { span } from '../../client/text/span.ts';
+import { ageOf, ago } from '../../client/text/text.ts';
+import { hasNoController } from '../../client/state/liveness.ts';
 
 export interface ClusterPageOptions extends Page {
   /** Show every Release, not only those that are not ready. */

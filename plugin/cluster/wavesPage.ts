@@ -9,8 +9,8 @@ import {
   standingOf,
 } from '../../engine/waves/clusterWave.ts';
 import { type Cell, type Column, table, type TableOptions } from '../page/table.ts';
-import { readinessOf } from '../state/readiness.ts';
-import { span } from '../text/span.ts';
+import { readinessOf } from '../../client/state/readiness.ts';
+import { span } from '../../client/text/span.ts';
 import { durationOf, timeOf } from '../waves/page.ts';
 
 /** A Release in the output of `cluster waves -o json`: like the table, but with exact times. */

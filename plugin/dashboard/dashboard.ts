@@ -4,11 +4,12 @@ import { setFlagsFromString } from 'node:v8';
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import { RESOURCES } from '../../api/group.ts';
 import type { Command, Invocation } from '../cli/command.ts';
+import { warnTo } from '../cli/io.ts';
 import { interruptible } from '../cli/live.ts';
-import { usageProblem } from '../cli/problem.ts';
-import { CLIENT_VERSION } from '../cli/version.ts';
-import { getNamed, getRelease } from '../session/get.ts';
-import { type Session, withSession } from '../session/session.ts';
+import { usageProblem } from '../../client/base/problem.ts';
+import { CLIENT_VERSION } from '../../client/base/version.ts';
+import { getNamed, getRelease } from '../../client/session/get.ts';
+import { type Session, withSession } from '../../client/session/session.ts';
 import { Access } from './access.ts';
 import { pageFiles } from './assets.ts';
 import { dataRoutes } from './routes.ts';
@@ -27,7 +28,7 @@ export const dashboard: Command = async (call) => {
       const path = await pathOf(session, name);
       const watched = await Watched.open(session, flags.allNamespaces ? undefined : flags.namespace, {
         signal,
-        stderr: io.stderr,
+        warn: warnTo(io),
       });
       const access = new Access();
       const hello = {
@@ -39,7 +40,7 @@ export const dashboard: Command = async (call) => {
         isReadOnly: flags.readOnly,
         version: CLIENT_VERSION,
       } as const;
-      const routes = { files: pageFiles(), data: dataRoutes(call, watched, hello) };
+      const routes = { files: pageFiles(), data: dataRoutes(watched, hello) };
       const server = await serve(routes, access, flags.port);
       const origin = `http://127.0.0.1:${portOf(server)}`;
       io.stdout.write(
@@ -84,7 +85,7 @@ async function pathOf(session: Session, wanted: string | undefined): Promise<str
 
 /** The name of the context says more than an address. */
 async function clusterName({ flags, io }: Invocation, { server }: Session): Promise<string> {
-  const { currentContext } = await import('../session/session.ts');
+  const { currentContext } = await import('../../client/session/session.ts');
   return flags.context ?? (await currentContext(flags, io.env)) ?? new URL(server).host;
 }
 

@@ -1,9 +1,9 @@
 import type { Release } from '../../api/release.ts';
 import { firstLines } from '../../api/text.ts';
-import { type ChangedObject, changesOf } from '../history/changeReport.ts';
-import type { Session } from '../session/session.ts';
-import { printable, shortDigest } from '../text/text.ts';
-import { imageChangeText } from '../text/versions.ts';
+import { type ChangedObject, changesOf } from '../../client/history/changeReport.ts';
+import type { Session } from '../../client/session/session.ts';
+import { printable, shortDigest } from '../../client/text/text.ts';
+import { imageChangeText } from '../../client/text/versions.ts';
 import type { Difference } from './protocol.ts';
 
 const NAMED = 3;

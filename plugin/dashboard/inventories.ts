@@ -1,5 +1,5 @@
 import type { Release } from '../../api/release.ts';
-import { type InventoryView, readInventory } from '../session/inventory.ts';
+import { type InventoryView, readInventory } from '../../client/session/inventory.ts';
 import type { Watched } from './watched.ts';
 
 const AT_ONCE = 8;

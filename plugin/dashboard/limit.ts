@@ -1,5 +1,5 @@
 import { rolloutDeadline, type TimeLimit } from '../release/rolloutFields.ts';
-import type { WhyGate, WhyReport } from '../release/whyReport.ts';
+import type { WhyGate, WhyReport } from '../../client/why/whyReport.ts';
 
 /** The time limit that ends first: that of the gate, or the deadline of the rollout. */
 export function nextLimit({ release, readiness, gate }: WhyReport): TimeLimit | undefined {

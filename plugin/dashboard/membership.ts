@@ -5,9 +5,9 @@ import type { Release } from '../../api/release.ts';
 import { signalsOf } from '../../engine/fleet/signals.ts';
 import { RELEASE_MEMBERS } from '../../engine/members/release.ts';
 import { selects } from '../../engine/mutations/target.ts';
-import type { FleetState } from '../fleet/read.ts';
+import type { FleetState } from '../../client/fleet/read.ts';
 import { failingText } from '../fleet/whyPage.ts';
-import { printable } from '../text/text.ts';
+import { printable } from '../../client/text/text.ts';
 import type { Membership } from './protocol.ts';
 import type { Watched } from './watched.ts';
 

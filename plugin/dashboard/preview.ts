@@ -1,43 +1,17 @@
-import type { ObjectKey } from '../../api/object.ts';
-import type { Invocation } from '../cli/command.ts';
-import type { DiffAction } from '../diff/report.ts';
-import { runCommand } from './actions.ts';
+import { diffRelease } from '../../client/diff/diffRelease.ts';
+import { releaseInput } from '../../client/diff/input.ts';
+import type { DiffAction, ObjectDiff } from '../../client/diff/report.ts';
+import { parseReference } from '../../client/history/stored.ts';
+import type { Session } from '../../client/session/session.ts';
 import type { Preview } from './protocol.ts';
 
-interface Item {
-  object: ObjectKey;
-  action: DiffAction;
-}
-
 /** What a sync would change, or going back to a version. @param to a version of the history; null for the source */
-export async function previewOf(
-  call: Invocation,
-  { namespace, name }: { namespace: string; name: string },
-  to: string | null,
-): Promise<Preview> {
-  const version = to === null ? [] : ['--to', to];
-  const { text } = await runCommand(call, [
-    'release',
-    'diff',
-    name,
-    '-n',
-    namespace,
-    '-o',
-    'json',
-    ...version,
-  ]);
-  const items = itemsIn(text);
-  if (items === undefined) return { changed: [], deleted: 0, problem: text };
+export async function previewOf(session: Session, name: string, to: string | null): Promise<Preview> {
+  const input = await releaseInput(session, name, to === null ? undefined : parseReference(to, 'to'));
+  const items = (await diffRelease(session, input)).objects.filter(({ action }) => action !== 'unchanged');
   const deleted = items.filter(({ action }) => action === 'delete' || action === 'recreate');
   const others = items.filter((item) => !deleted.includes(item));
   return { changed: [...deleted, ...others].map(textOf), deleted: deleted.length };
-}
-
-/** The output is JSON unless the diff failed. */
-function itemsIn(text: string): Item[] | undefined {
-  if (!text.startsWith('{')) return undefined;
-  const end = text.lastIndexOf('\n}');
-  return (JSON.parse(text.slice(0, end + 2)) as { items: Item[] }).items;
 }
 
 const WORDS: Partial<Record<DiffAction, string>> = {
@@ -49,6 +23,6 @@ const WORDS: Partial<Record<DiffAction, string>> = {
   unknown: ' (not known)',
 };
 
-function textOf({ object, action }: Item): string {
-  return `${object.kind} ${object.name}${WORDS[action] ?? ''}`;
+function textOf({ key, action }: ObjectDiff): string {
+  return `${key.kind} ${key.name}${WORDS[action] ?? ''}`;
 }

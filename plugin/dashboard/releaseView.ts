@@ -1,12 +1,12 @@
 import { limitText } from '../../api/duration.ts';
 import type { AllowedDrift, Release } from '../../api/release.ts';
+import { withPods } from '../../client/why/readWhy.ts';
 import { type PodGroup, podGroupText } from '../../engine/pods/podGroups.ts';
 import { hasPods } from '../../kube/find.ts';
-import { withPods } from '../release/why.ts';
-import { type WhyObject, nextStep, type WhyReport, whyReport } from '../release/whyReport.ts';
-import { readInventory } from '../session/inventory.ts';
-import type { WaveState } from '../state/waveStates.ts';
-import { printable, shortDigest } from '../text/text.ts';
+import { type WhyObject, nextStep, type WhyReport, whyReport } from '../../client/why/whyReport.ts';
+import { readInventory } from '../../client/session/inventory.ts';
+import type { WaveState } from '../../client/state/waveStates.ts';
+import { printable, shortDigest } from '../../client/text/text.ts';
 import { nextLimit } from './limit.ts';
 import { releaseOffers, versionBefore } from './offers.ts';
 import type {
@@ -22,9 +22,9 @@ import { releaseRow, rollbackCauses, shortRevision } from './rows.ts';
 import type { Watched } from './watched.ts';
 import { excuseText, fieldsText } from '../../engine/status/allowances.ts';
 import { versionsOf } from '../../engine/rollout/versions.ts';
-import { versionName } from '../text/versions.ts';
+import { versionName } from '../../client/text/versions.ts';
 import { readWaveObjects } from './waveObjects.ts';
-import { hidingFor } from '../pods/hiding.ts';
+import { hidingFor } from '../../client/pods/hiding.ts';
 import { hasOwnRevisions } from '../../engine/source/place.ts';
 
 /** Objects of which the page names the health. */

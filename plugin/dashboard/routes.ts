@@ -1,5 +1,10 @@
-import type { Invocation } from '../cli/command.ts';
-import { runCommand } from './actions.ts';
+import { compareRenders, readRender } from '../../client/history/renders.ts';
+import { parseReference, type Reference } from '../../client/history/stored.ts';
+import type { Session } from '../../client/session/session.ts';
+import { textOf } from '../cli/io.ts';
+import { historyDiffPage } from '../history/pages.ts';
+import { renderText } from '../history/renders.ts';
+import { perform, PLAIN, readWish, refusal } from './actions.ts';
 import { generationOf } from './fleetView.ts';
 import { overviewOf } from './overview.ts';
 import { previewOf } from './preview.ts';
@@ -8,16 +13,18 @@ import { bodyOf, type Route, sendJson } from './server.ts';
 import { type Stream, Tab, type View } from './tab.ts';
 import { fleetOf, framed, releaseOf } from './views.ts';
 import type { Watched } from './watched.ts';
-import { argumentsOf, isVerb, type Wish } from './wish.ts';
+import type { Wish } from './wish.ts';
 import { differencesOf } from './differences.ts';
 import { podLines } from './waveObjects.ts';
 
 /** The requests of the page for data. */
-export function dataRoutes(
-  call: Invocation,
-  watched: Watched,
-  hello: Omit<Hello, 'now'>,
-): Record<string, Route> {
+export function dataRoutes(watched: Watched, hello: Omit<Hello, 'now'>): Record<string, Route> {
+  const about =
+    (ask: (session: Session, name: string, query: URLSearchParams) => Promise<object>): Route =>
+    async (_, response, { searchParams }) => {
+      const { namespace, name } = placeIn(searchParams);
+      sendJson(response, await ask({ ...watched.session, namespace }, name, searchParams).catch(refusal));
+    };
   return {
     'GET /api/stream': (_, response, { searchParams }) => {
       const tab = new Tab(
@@ -30,19 +37,14 @@ export function dataRoutes(
     },
 
     /** What an action would change. */
-    'GET /api/preview': async (_, response, { searchParams }) => {
-      sendJson(response, await previewOf(call, placeIn(searchParams), searchParams.get('to')));
-    },
+    'GET /api/preview': about((session, name, query) => previewOf(session, name, query.get('to'))),
 
     /** All fields that differ between two versions. */
-    'GET /api/changes': async (_, response, { searchParams }) => {
-      const { namespace, name } = placeIn(searchParams);
-      const versions = [searchParams.get('from') ?? '', searchParams.get('to') ?? ''];
-      sendJson(
-        response,
-        await runCommand(call, ['release', 'history', name, 'diff', ...versions, '-n', namespace]),
-      );
-    },
+    'GET /api/changes': about(async (session, name, query) => {
+      const diff = await compareRenders(session, name, [versionIn(query, 'from'), versionIn(query, 'to')]);
+      const ok = diff.objects.every(({ action }) => action === 'unchanged');
+      return { ok, text: textOf(historyDiffPage(diff, { ...PLAIN, now: watched.now() })) };
+    }),
 
     'GET /api/differences': async (_, response, { searchParams }) => {
       const { namespace, name } = placeIn(searchParams);
@@ -57,24 +59,24 @@ export function dataRoutes(
     },
 
     /** The objects of a version. Values of Secrets are hidden. */
-    'GET /api/objects': async (_, response, { searchParams }) => {
-      const { namespace, name } = placeIn(searchParams);
-      const version = searchParams.get('version') ?? '';
-      sendJson(
-        response,
-        await runCommand(call, ['release', 'history', name, 'show', version, '-n', namespace]),
-      );
-    },
+    'GET /api/objects': about(async (session, name, query) => ({
+      ok: true,
+      text: await renderText(await readRender(session, name, versionIn(query, 'version'))),
+    })),
 
     'POST /api/action': async (request, response) => {
       const action = JSON.parse(await bodyOf(request)) as ActionRequest;
-      sendJson(response, await act(call, watched, action));
+      sendJson(response, await act(watched, action, hello).catch(refusal));
     },
   };
 }
 
 function placeIn(query: URLSearchParams): { namespace: string; name: string } {
   return { namespace: query.get('namespace') ?? '', name: query.get('name') ?? '' };
+}
+
+function versionIn(query: URLSearchParams, field: string): Reference {
+  return parseReference(query.get(field) ?? '', field);
 }
 
 function viewOf(watched: Watched, stream: Stream, query: URLSearchParams): View {
@@ -85,20 +87,23 @@ function viewOf(watched: Watched, stream: Stream, query: URLSearchParams): View 
   return overviewOf(watched, stream, { find, more: Number(query.get('more') ?? 0) });
 }
 
-async function act(call: Invocation, watched: Watched, action: ActionRequest): Promise<ActionResult> {
-  const { wish, generation } = action;
-  if (call.flags.readOnly) return { ok: false, text: 'The dashboard was started with --read-only.' };
-  if (!isVerb(wish.verb)) return { ok: false, text: 'This action does not exist.' };
+async function act(
+  watched: Watched,
+  action: ActionRequest,
+  { isReadOnly }: Pick<Hello, 'isReadOnly'>,
+): Promise<ActionResult> {
+  if (isReadOnly) return { ok: false, text: 'The dashboard was started with --read-only.' };
+  const wish = readWish(action.wish);
   const now = generationNow(watched, wish);
   if (now === undefined)
     return { ok: false, text: `${wish.namespace}/${wish.name} does not exist any more.` };
-  if (now !== generation)
+  if (now !== action.generation)
     return {
       ok: false,
       isStale: true,
       text: `${wish.namespace}/${wish.name} has changed since this dialog opened. Check it again.`,
     };
-  return await runCommand(call, argumentsOf(wish));
+  return { ok: true, text: await perform(watched.session, wish) };
 }
 
 /** The controller writes the status all the time: only what makes the dialog wrong counts. */

@@ -1,7 +1,7 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
-import { usageProblem } from '../cli/problem.ts';
+import { usageProblem } from '../../client/base/problem.ts';
 import type { Access } from './access.ts';
 
 /** Answers one request. */

@@ -6,6 +6,7 @@ import type { FleetWave } from '../../api/fleet/wave.ts';
 import { RESOURCES } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
+import type { Warn } from '../../client/base/problem.ts';
 import { ConfigError } from '../../kube/config/kubeconfig.ts';
 import { type Lease, LEASES } from '../../kube/lease/record.ts';
 import type { ApiResource } from '../../kube/resource.ts';
@@ -13,15 +14,14 @@ import { backoffDelay } from '../../runtime/time/backoff.ts';
 import { ApiError, isForbidden, isNotFound } from '../../kube/transport/errors.ts';
 import { listWatchOf, type WatchScope } from '../../kube/watch/listWatch.ts';
 import { Reflector } from '../../kube/watch/reflector.ts';
-import type { Sink } from '../cli/io.ts';
 import { newestFirst } from '../fleet/lists.ts';
-import { type FleetState, stateOf } from '../fleet/read.ts';
-import { ControllerWatch } from '../session/controllerWatch.ts';
-import { MAX_SHARDS } from '../session/inventory.ts';
-import type { Session } from '../session/session.ts';
-import { serverTime } from '../session/serverTime.ts';
+import { type FleetState, stateOf } from '../../client/fleet/read.ts';
+import { ControllerWatch } from '../../client/session/controllerWatch.ts';
+import { MAX_SHARDS } from '../../client/session/inventory.ts';
+import type { Session } from '../../client/session/session.ts';
+import { serverTime } from '../../client/session/serverTime.ts';
 import type { StateName } from '../../engine/summary/standing.ts';
-import { conditionOf } from '../state/readiness.ts';
+import { conditionOf } from '../../client/state/readiness.ts';
 import { standingNow } from './rows.ts';
 
 const BACKOFF = { baseMs: 500, maxMs: 3_000 };
@@ -84,14 +84,14 @@ export class Watched {
       namespace,
       signal,
       clockAheadMs,
-      stderr,
-    }: { namespace: string | undefined; signal: AbortSignal; clockAheadMs: number; stderr: Sink },
+      warn,
+    }: { namespace: string | undefined; signal: AbortSignal; clockAheadMs: number; warn: Warn },
   ) {
     this.session = session;
     this.namespace = namespace;
     this.#signal = signal;
     this.#clockAheadMs = clockAheadMs;
-    this.controllers = new ControllerWatch(session, { changed: () => this.#changed(), signal, stderr });
+    this.controllers = new ControllerWatch(session, { changed: () => this.#changed(), signal, warn });
     const scope = namespace === undefined ? {} : { namespace };
     this.#releases = this.#watch<Release>(RESOURCES.Release, scope, () => {
       this.#ailing = undefined;
@@ -114,12 +114,12 @@ export class Watched {
   static async open(
     session: Session,
     only: string | undefined,
-    { signal, stderr }: { signal: AbortSignal; stderr: Sink },
+    { signal, warn }: { signal: AbortSignal; warn: Warn },
   ): Promise<Watched> {
     const time = await serverTime(session);
     const clockAheadMs = Date.now() - time.getTime();
     const namespace = await namespaceToShow(session, only);
-    const watched = new Watched(session, { namespace, signal, clockAheadMs, stderr });
+    const watched = new Watched(session, { namespace, signal, clockAheadMs, warn });
     await watched.#releases.synced;
     await watched.controllers.learn(watched.#releases.list());
     return watched;

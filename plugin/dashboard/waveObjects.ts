@@ -8,11 +8,11 @@ import { podState } from '../../engine/pods/podState.ts';
 import { hasPods, labelSelectorText, workloadOf } from '../../kube/find.ts';
 import { ApiError, isForbidden } from '../../kube/transport/errors.ts';
 import pMap from 'p-map';
-import type { Session } from '../session/session.ts';
-import { currentRender, observedOf, type WaveState } from '../state/waveStates.ts';
-import { printable } from '../text/text.ts';
+import type { Session } from '../../client/session/session.ts';
+import { currentRender, observedOf, type WaveState } from '../../client/state/waveStates.ts';
+import { printable } from '../../client/text/text.ts';
 import type { Pods, WaveObject } from './protocol.ts';
-import { type Hide, hidingFor } from '../pods/hiding.ts';
+import { type Hide, hidingFor } from '../../client/pods/hiding.ts';
 
 /** Objects of each wave, and pods of each object, that are sent. */
 const SHOWN = 50;

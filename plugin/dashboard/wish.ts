@@ -34,7 +34,7 @@ export function isVerb(verb: string): verb is Verb {
   return ([...RELEASE_VERBS, ...FLEET_VERBS] as string[]).includes(verb);
 }
 
-/** The arguments after `kubectl convoy`. The page shows them, and the server runs them, so both do the same. */
+/** The arguments after `kubectl convoy`. The page shows them as the command that does the same. */
 export function argumentsOf(wish: Wish): string[] {
   const { verb, namespace, name, reason, force, to, version, expedite, skipCanary } = wish;
   return [

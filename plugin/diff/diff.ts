@@ -1,16 +1,15 @@
 import type { Command, Invocation } from '../cli/command.ts';
-import { explain } from '../cli/explain.ts';
+import { explain } from '../../client/base/explain.ts';
 import { type Io, textOf } from '../cli/io.ts';
 import { dataText } from '../cli/printObjects.ts';
-import { asTrouble, CliProblem, usageProblem } from '../cli/problem.ts';
+import { asTrouble, CliProblem, usageProblem } from '../../client/base/problem.ts';
 import { count } from '../page/page.ts';
-import { type MissingRight, rightText } from '../session/inventory.ts';
-import { withSession } from '../session/session.ts';
-import { withTarget } from '../session/target.ts';
-import { diffRelease, type OnProgress } from './diffRelease.ts';
+import { type MissingRight, rightText } from '../../client/session/inventory.ts';
+import { withSession } from '../../client/session/session.ts';
+import { diffRelease, type OnProgress } from '../../client/diff/diffRelease.ts';
 import { diffInput } from './input.ts';
 import { diffData, diffPage } from './page.ts';
-import { differs, type DiffReport, isInDoubt } from './report.ts';
+import { differs, type DiffReport, isInDoubt } from '../../client/diff/report.ts';
 
 /** `release diff NAME`: shows what a sync would change. Exits with 1 if it would change anything, like kubectl diff, and with 2 after an error. */
 export const releaseDiff: Command = async (invocation) => {
@@ -27,9 +26,7 @@ async function diff(invocation: Invocation): Promise<number> {
   const progress = new Progress(io);
   const report = await withSession(flags, io.env, async (session) => {
     const input = await diffInput(session, name, flags, io);
-    return await withTarget({ session, release: input.release }, { flags, env: io.env }, (target) =>
-      diffRelease({ session, target }, input, progress.show).finally(() => progress.end()),
-    );
+    return await diffRelease(session, input, progress.show).finally(() => progress.end());
   });
   const { output } = flags;
   io.stdout.write(
@@ -53,7 +50,7 @@ function refuseConflictingFlags({ flags }: Invocation): void {
     throw usageProblem(`--output ${flags.output}`, 'it takes table, json, yaml');
 }
 
-function doubt({ objects, gaps, missing }: DiffReport): CliProblem {
+export function doubt({ objects, gaps, missing }: DiffReport): CliProblem {
   const refused = objects.filter(({ action }) => action === 'refused').length;
   const unknown = objects.filter(({ action }) => action === 'unknown').length;
   const why = [

@@ -1,33 +1,16 @@
 import { ALLOW_EMPTY } from '../../api/annotations.ts';
 import { RESOURCES } from '../../api/group.ts';
 import type { Release } from '../../api/release.ts';
+import { type DiffInput, releaseInput, stateNotes } from '../../client/diff/input.ts';
 import { findLive } from '../../kube/find.ts';
 import type { Flags } from '../cli/flags.ts';
 import type { Io } from '../cli/io.ts';
-import { usageProblem } from '../cli/problem.ts';
-import {
-  nameOf,
-  parseReference,
-  type Reference,
-  resolveReference,
-  StoredRenders,
-} from '../history/stored.ts';
+import { usageProblem } from '../../client/base/problem.ts';
+import { parseReference } from '../../client/history/stored.ts';
 import { releaseIn } from '../offline/input.ts';
 import { readLocal } from '../offline/manifests.ts';
-import type { LocalSource } from '../render/renderRelease.ts';
-import { getRelease } from '../session/get.ts';
-import type { Session } from '../session/session.ts';
-import type { StoredRender } from '../../api/storedRender.ts';
-
-/** What is compared with the cluster. */
-export interface DiffInput {
-  release: Release;
-  /** Manifests that replace its source; undefined: its source is used. */
-  local: LocalSource | undefined;
-  /** A stored render that replaces the render of its source; undefined: none does. */
-  stored?: (StoredRender & { renderRef: string }) | undefined;
-  notes: string[];
-}
+import { getRelease } from '../../client/session/get.ts';
+import type { Session } from '../../client/session/session.ts';
 
 /**
  * Reads the Release. Files from `-f` replace its source, or its spec if they contain the Release itself; `--to` selects a stored
@@ -40,11 +23,8 @@ export async function diffInput(
   { filenames, to }: Pick<Flags, 'filenames' | 'to'>,
   { stdin }: Pick<Io, 'stdin'>,
 ): Promise<DiffInput> {
-  if (to !== undefined) return await storedInput(session, name, parseReference(to, '--to'));
-  if (filenames.length === 0) {
-    const release = await getRelease(session, name);
-    return { release, local: undefined, notes: stateNotes(release) };
-  }
+  if (to !== undefined) return await releaseInput(session, name, parseReference(to, '--to'));
+  if (filenames.length === 0) return await releaseInput(session, name);
   const live = await findLive<Release>(session.client, RESOURCES.Release, {
     namespace: session.namespace,
     name,
@@ -60,15 +40,6 @@ export async function diffInput(
   }
   refuseAnother(proposed, name, session.namespace);
   return inPlaceOfSpec(session, proposed, live);
-}
-
-async function storedInput(session: Session, name: string, reference: Reference): Promise<DiffInput> {
-  const release = await getRelease(session, name);
-  const store = await StoredRenders.of(session, release);
-  const named = resolveReference(reference, release, store.held);
-  const stored = { renderRef: named.renderRef, ...(await store.read(named)) };
-  const note = `this is what a sync would change if the Release was pinned to ${nameOf(named)}`;
-  return { release, local: undefined, stored, notes: [note, ...stateNotes(release, true)] };
 }
 
 function refuseAnother({ metadata }: Release, name: string, namespace: string): void {
@@ -90,18 +61,4 @@ function inPlaceOfSpec(session: Session, proposed: Release, live: Release | unde
   const annotations = { ...live.metadata.annotations, [ALLOW_EMPTY]: allowEmpty };
   const release = { ...live, metadata: { ...live.metadata, annotations }, spec: proposed.spec };
   return { release, local: undefined, notes: stateNotes(release) };
-}
-
-/** What blocks a sync, whatever the render is. @param isPin the render is one to pin the Release to */
-function stateNotes({ metadata, spec }: Release, isPin = false): string[] {
-  if (metadata.deletionTimestamp !== undefined)
-    return ['the Release is being deleted: nothing is applied any more'];
-  return [
-    ...(spec.suspend === true
-      ? ['the Release is suspended: nothing is applied until it is resumed (kubectl convoy release resume)']
-      : []),
-    ...(spec.pin === undefined || isPin
-      ? []
-      : ['the Release is pinned: this is what a sync would change without the pin']),
-  ];
 }

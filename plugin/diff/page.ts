@@ -1,10 +1,9 @@
 import { describe } from '../../api/object.ts';
-import type { Tone } from '../cli/paint.ts';
-import { fieldChanges } from '../compare/compare.ts';
-import { diffLines } from '../compare/lines.ts';
+import { fieldChanges } from '../../client/compare/compare.ts';
+import { diffLines } from '../page/diffLines.ts';
 import { count, headline, joinSections, type Page } from '../page/page.ts';
-import { printable, wrap } from '../text/text.ts';
-import { type DiffAction, differs, type DiffReport, type ObjectDiff } from './report.ts';
+import { printable, wrap, type Tone } from '../../client/text/text.ts';
+import { type DiffAction, differs, type DiffReport, type ObjectDiff } from '../../client/diff/report.ts';
 
 /** What `release diff -o json` prints. */
 export function diffData({ release, objects, notes, gaps }: DiffReport): unknown {

@@ -1,7 +1,7 @@
 import { programState } from '../../engine/installation/programState.ts';
 import { count } from '../page/page.ts';
-import { span } from '../text/span.ts';
-import { ageOf } from '../text/text.ts';
+import { span } from '../../client/text/span.ts';
+import { ageOf } from '../../client/text/text.ts';
 import type { Facts, Found } from './facts.ts';
 import { type Check, error, type Finding, UPGRADE, warning } from './finding.ts';
 import { missingRights } from './rights.ts';

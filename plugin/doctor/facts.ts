@@ -11,12 +11,12 @@ import { type Lease, LEASES } from '../../kube/lease/record.ts';
 import { PODS, SECRETS } from '../../kube/resource.ts';
 import { serverVersionOf } from '../../kube/serverVersion.ts';
 import { isForbidden, isNotFound } from '../../kube/transport/errors.ts';
-import { CLIENT_VERSION } from '../cli/version.ts';
+import { CLIENT_VERSION } from '../../client/base/version.ts';
 import { resourceOf } from '../install/objects.ts';
 import { DEPLOYMENTS } from '../install/programs.ts';
-import { shippedManifests } from '../cli/shipped.ts';
+import { shippedManifests } from '../../client/base/shipped.ts';
 import { webhookTrouble } from '../install/webhookCheck.ts';
-import type { Session } from '../session/session.ts';
+import type { Session } from '../../client/session/session.ts';
 import { type Rule, rulesOf } from './rights.ts';
 
 /** A controller or a webhook in the cluster. */

@@ -1,12 +1,12 @@
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import { RESOURCES } from '../../api/group.ts';
 import type { Command } from '../cli/command.ts';
-import { textOf } from '../cli/io.ts';
+import { textOf, warnTo } from '../cli/io.ts';
 import { dataText, isDataOutput } from '../cli/printObjects.ts';
-import { asShown } from '../session/controllers.ts';
-import { getObjects } from '../session/get.ts';
-import { withSession } from '../session/session.ts';
-import { readFleet } from './read.ts';
+import { asShown } from '../../client/session/controllers.ts';
+import { withSession } from '../../client/session/session.ts';
+import { readFleet } from '../../client/fleet/read.ts';
+import { getObjects } from '../page/list.ts';
 import { fleetPage } from './statusPage.ts';
 import { fleetTable } from './table.ts';
 import { whyPage } from './whyPage.ts';
@@ -19,7 +19,7 @@ export const fleetStatus: Command = async (invocation) => {
   if (flags.watch) return await (await import('./watch.ts')).watchFleet(invocation);
   const { state, shown } = await withSession(flags, io.env, async (session) => {
     const found = await readFleet(session, name);
-    return { state: found, shown: await asShown(session, [found.fleet] as const, io.stderr) };
+    return { state: found, shown: await asShown(session, [found.fleet] as const, warnTo(io)) };
   });
   const { fleet, rollout } = state;
   io.stdout.write(
@@ -33,11 +33,12 @@ export const fleetStatus: Command = async (invocation) => {
 /** `fleet why NAME`: what the rollout waits for, and what to do. */
 export const fleetWhy: Command = async (invocation) => {
   const { flags, name = '', io, paint, width } = invocation;
-  const { readCauses } = await import('./causes.ts');
+  const { readCauses } = await import('../../client/fleet/causes.ts');
+  const { whyRequest } = await import('../release/why.ts');
   const state = await withSession(flags, io.env, async (session) => {
     const found = await readFleet(session, name);
-    const [fleet] = await asShown(session, [found.fleet] as const, io.stderr);
-    return { ...found, fleet, causes: await readCauses(session, found, invocation) };
+    const [fleet] = await asShown(session, [found.fleet] as const, warnTo(io));
+    return { ...found, fleet, causes: await readCauses(session, found, whyRequest(invocation)) };
   });
   io.stdout.write(textOf(whyPage(state, { now: io.now(), width, paint })));
   return 0;

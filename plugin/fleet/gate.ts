@@ -2,11 +2,12 @@ import { limitText } from '../../api/duration.ts';
 import { RESOURCES } from '../../api/group.ts';
 import { LONGEST_TIMER_MS } from '../../runtime/time/clock.ts';
 import type { Command } from '../cli/command.ts';
+import { warnTo } from '../cli/io.ts';
 import { Bell, interruptible } from '../cli/live.ts';
-import { CliProblem, usageProblem } from '../cli/problem.ts';
-import { getNamed } from '../session/get.ts';
-import { withSession } from '../session/session.ts';
-import type { FleetState } from './read.ts';
+import { CliProblem, usageProblem } from '../../client/base/problem.ts';
+import { getNamed } from '../../client/session/get.ts';
+import { withSession } from '../../client/session/session.ts';
+import type { FleetState } from '../../client/fleet/read.ts';
 import { followFleet } from './watch.ts';
 import { promotionOf } from '../../engine/fleet/promotion.ts';
 import { leftOutText } from './statusPage.ts';
@@ -33,7 +34,7 @@ export const fleetGate: Command = async ({ flags, name = '', io }) => {
         return await followFleet(
           session,
           name,
-          { changed: () => bell.ring(), signal, stderr: io.stderr },
+          { changed: () => bell.ring(), signal, warn: warnTo(io) },
           async (read) => {
             for (;;) {
               const outcome = judge(name, read(), version, allowUnready);

@@ -9,11 +9,11 @@ import type { Command, Invocation } from '../cli/command.ts';
 import { textOf } from '../cli/io.ts';
 import { dataText, isDataOutput, objectsText } from '../cli/printObjects.ts';
 import { type Column, table } from '../page/table.ts';
-import { getNamed } from '../session/get.ts';
-import { withSession } from '../session/session.ts';
-import { span } from '../text/span.ts';
+import { getNamed } from '../../client/session/get.ts';
+import { withSession } from '../../client/session/session.ts';
+import { span } from '../../client/text/span.ts';
 import { usedSignals } from './statusPage.ts';
-import { ageOf } from '../text/text.ts';
+import { ageOf } from '../../client/text/text.ts';
 
 type Row = KubeObject & { spec: { fleet: string } };
 

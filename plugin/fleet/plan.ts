@@ -11,13 +11,13 @@ import { textOf } from '../cli/io.ts';
 import { dataText } from '../cli/printObjects.ts';
 import { field, joinSections, type Page, paragraph } from '../page/page.ts';
 import { table } from '../page/table.ts';
-import { getNamed } from '../session/get.ts';
-import { type Session, withSession } from '../session/session.ts';
+import { getNamed } from '../../client/session/get.ts';
+import { type Session, withSession } from '../../client/session/session.ts';
 import { groupOf, type KubeObject, versionOf } from '../../api/object.ts';
 import { areReleases } from '../../api/fleet/memberKind.ts';
 import { Discovery } from '../../kube/discovery/discovery.ts';
 import { labelSelectorText } from '../../kube/find.ts';
-import { CliProblem } from '../cli/problem.ts';
+import { CliProblem } from '../../client/base/problem.ts';
 import { manualText, missingLines, named } from './statusPage.ts';
 
 /** Accounts that are named in the table. */

@@ -4,11 +4,11 @@ import { storeKey } from '../../api/object.ts';
 import { type Signal, signalsOf } from '../../engine/fleet/signals.ts';
 import { count, field, headline, joinSections, type Page } from '../page/page.ts';
 import { type Column, table } from '../page/table.ts';
-import { ago } from '../text/text.ts';
-import type { FleetState } from './read.ts';
+import { ago } from '../../client/text/text.ts';
+import type { FleetState } from '../../client/fleet/read.ts';
 import { conditionOf } from './table.ts';
 import type { Fleet, FleetStatus } from '../../api/fleet/fleet.ts';
-import { span } from '../text/span.ts';
+import { span } from '../../client/text/span.ts';
 
 /** The page of `fleet status`: what the Fleet does, and how far each wave is. */
 export function fleetPage(state: FleetState, page: Page): string[] {

@@ -2,7 +2,7 @@ import type { Fleet } from '../../api/fleet/fleet.ts';
 import type { Condition } from '../../api/release.ts';
 import { fleetReady } from '../../engine/summary/fleetStanding.ts';
 import { type Column, type ListTable, NAMESPACE, table } from '../page/table.ts';
-import { ageOf } from '../text/text.ts';
+import { ageOf } from '../../client/text/text.ts';
 
 /** The table of `fleet get`, with the columns of `kubectl get fleets`. */
 export const fleetTable: ListTable<Fleet> = (fleets, options) => {

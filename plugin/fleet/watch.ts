@@ -3,13 +3,14 @@ import type { FleetRollout } from '../../api/fleet/rollout.ts';
 import type { FleetWave } from '../../api/fleet/wave.ts';
 import { RESOURCES } from '../../api/group.ts';
 import type { Invocation } from '../cli/command.ts';
+import { warnTo } from '../cli/io.ts';
 import { Bell, interruptible, Live } from '../cli/live.ts';
-import { ControllerWatch, type ControllerWatchOptions } from '../session/controllerWatch.ts';
-import { startMirror } from '../session/follow.ts';
-import { getNamed } from '../session/get.ts';
-import { type Session, withSession } from '../session/session.ts';
-import { ChangeLines } from '../session/watch.ts';
-import { type FleetState, stateOf } from './read.ts';
+import { ControllerWatch, type ControllerWatchOptions } from '../../client/session/controllerWatch.ts';
+import { startMirror } from '../../client/session/follow.ts';
+import { getNamed } from '../../client/session/get.ts';
+import { type Session, withSession } from '../../client/session/session.ts';
+import { ChangeLines } from '../page/watch.ts';
+import { type FleetState, stateOf } from '../../client/fleet/read.ts';
 import { fleetPage } from './statusPage.ts';
 import { conditionOf } from './table.ts';
 
@@ -26,7 +27,7 @@ export async function watchFleet(invocation: Invocation): Promise<number> {
       return await followFleet(
         session,
         name,
-        { changed: () => bell.ring(), signal, stderr: io.stderr },
+        { changed: () => bell.ring(), signal, warn: warnTo(io) },
         (read) => show(read, { ...invocation, bell, signal }),
       );
     }),
@@ -40,13 +41,13 @@ export async function watchFleet(invocation: Invocation): Promise<number> {
 export async function followFleet<T>(
   session: Session,
   name: string,
-  { changed, signal, stderr }: ControllerWatchOptions,
+  { changed, signal, warn }: ControllerWatchOptions,
   use: (read: () => FleetState | undefined) => Promise<T>,
 ): Promise<T> {
   const { client, namespace } = session;
   const end = new AbortController();
   const mirror = { client, changed, signal: AbortSignal.any([signal, end.signal]) };
-  const controllers = new ControllerWatch(session, { ...mirror, stderr });
+  const controllers = new ControllerWatch(session, { ...mirror, warn });
   const named = { namespace, fieldSelector: `metadata.name=${name}` };
   const fleets = startMirror<Fleet>(RESOURCES.Fleet, named, mirror);
   const rollouts = startMirror<FleetRollout>(RESOURCES.FleetRollout, { namespace }, mirror);

@@ -4,15 +4,9 @@ import { type Signal, signalsOf } from '../../engine/fleet/signals.ts';
 import { remedyForError } from '../../engine/summary/remedies.ts';
 import { count, field, headline, joinSections, type Page, paragraph } from '../page/page.ts';
 import { endText, leftOutText } from './statusPage.ts';
-import { ageOf } from '../text/text.ts';
-import type { FleetState } from './read.ts';
+import { ageOf } from '../../client/text/text.ts';
+import { type FleetState, type Causes, MAX_NAMED } from '../../client/fleet/read.ts';
 import { conditionOf } from './table.ts';
-
-/** Members that are named; the others are counted. */
-export const MAX_NAMED = 5;
-
-/** Lines about the pods of members, by their keys. */
-export type Causes = ReadonlyMap<string, readonly string[]>;
 
 /** The page of `fleet why`: what the Fleet waits for, and the commands that help. */
 export function whyPage(state: FleetState & { causes: Causes }, page: Page): string[] {

@@ -1,14 +1,14 @@
 import type { Command, Invocation } from '../cli/command.ts';
-import { explain } from '../cli/explain.ts';
-import { textOf } from '../cli/io.ts';
+import { explain } from '../../client/base/explain.ts';
+import { textOf, warnTo } from '../cli/io.ts';
 import { dataText } from '../cli/printObjects.ts';
-import { asTrouble, usageProblem } from '../cli/problem.ts';
-import { getRelease } from '../session/get.ts';
-import { withSession } from '../session/session.ts';
+import { asTrouble, usageProblem } from '../../client/base/problem.ts';
+import { getRelease } from '../../client/session/get.ts';
+import { withSession } from '../../client/session/session.ts';
 import { historyData, historyTable } from './pages.ts';
-import { asShown } from '../session/controllers.ts';
-import { printable } from '../text/text.ts';
-import { readinessOf } from '../state/readiness.ts';
+import { asShown } from '../../client/session/controllers.ts';
+import { printable } from '../../client/text/text.ts';
+import { readinessOf } from '../../client/state/readiness.ts';
 
 /** `release history NAME [show N | diff N M]`: lists the stored renders of a Release, shows one, or compares two. */
 export const releaseHistory: Command = async (invocation) => {
@@ -42,7 +42,7 @@ async function list({ flags, io, name = '', paint, width }: Invocation): Promise
   }
   if (release.status?.local !== undefined) {
     const [shown] = await withSession(flags, io.env, (session) =>
-      asShown(session, [release] as const, io.stderr),
+      asShown(session, [release] as const, warnTo(io)),
     );
     io.stderr.write(`Now: ${printable(readinessOf(shown).summary)}\n`);
   }

@@ -1,20 +1,12 @@
 import { describe } from '../../api/object.ts';
 import type { HistoryEntry, Release } from '../../api/release.ts';
-import type { Tone } from '../cli/paint.ts';
-import { fieldChanges } from '../compare/compare.ts';
-import { diffLines } from '../compare/lines.ts';
+import { fieldChanges } from '../../client/compare/compare.ts';
+import type { HistoryDiff } from '../../client/history/renders.ts';
+import { diffLines } from '../page/diffLines.ts';
 import { count, headline, joinSections, type Page } from '../page/page.ts';
 import { type Column, table, type TableOptions } from '../page/table.ts';
-import { ago, printable, shortDigest, wrap } from '../text/text.ts';
-import type { Named, RenderedDiff } from './stored.ts';
-
-/** The comparison of two stored renders. */
-export interface HistoryDiff {
-  before: Named;
-  after: Named;
-  objects: readonly RenderedDiff[];
-  notes: readonly string[];
-}
+import { ago, printable, shortDigest, wrap, type Tone } from '../../client/text/text.ts';
+import { type RenderedDiff, nameOf } from '../../client/history/stored.ts';
 
 const TONES: Readonly<Record<RenderedDiff['action'], Tone>> = {
   added: 'good',
@@ -45,12 +37,6 @@ function closing(objects: readonly RenderedDiff[], { before, after }: Record<'be
   const same = objects.filter(({ action }) => action === 'unchanged').length;
   if (counts.length === 0) return `no difference between ${before} and ${after}: ${count(same, 'object')}`;
   return `${counts.join(', ')} from ${before} to ${after}; ${count(same, 'object')} unchanged`;
-}
-
-/** A name such as `history 3 (sha256:9f2b5c0de1a4)`. */
-function nameOf({ renderRef, number }: Named): string {
-  const digest = shortDigest(renderRef);
-  return number === undefined ? digest : `history ${number} (${digest})`;
 }
 
 /** The output of `release history diff -o json`. */

@@ -1,21 +1,11 @@
+import { compareRenders, readRender, type ShownRender } from '../../client/history/renders.ts';
 import type { Invocation } from '../cli/command.ts';
 import { textOf } from '../cli/io.ts';
-import { dataText, isDataOutput, objectsText } from '../cli/printObjects.ts';
-import { usageProblem } from '../cli/problem.ts';
-import { getRelease } from '../session/get.ts';
-import { withSession } from '../session/session.ts';
-import { printableLines } from '../text/text.ts';
+import { dataText, objectsText, outputOf } from '../cli/printObjects.ts';
+import { withSession } from '../../client/session/session.ts';
+import { printableLines } from '../../client/text/text.ts';
 import { historyDiffData, historyDiffPage } from './pages.ts';
-import {
-  diffOfRenders,
-  nameOf,
-  objectsOf,
-  parseReference,
-  resolveReference,
-  StoredRenders,
-  tellingOf,
-  toldObject,
-} from './stored.ts';
+import { nameOf, parseReference } from '../../client/history/stored.ts';
 
 /**
  * `release history NAME diff N M`: compares two stored renders.
@@ -26,26 +16,9 @@ export async function diffRenders(
   from: string,
   to: string,
 ): Promise<number> {
-  const { output } = flags;
-  if (output === 'wide' || output === 'name')
-    throw usageProblem(`invalid value "${output}" for --output`, 'use one of: table, json, yaml');
+  const output = outputOf(flags, 'table', 'json', 'yaml');
   const references = [parseReference(from, 'diff'), parseReference(to, 'diff')] as const;
-  const report = await withSession(flags, io.env, async (session) => {
-    const release = await getRelease(session, name);
-    const store = await StoredRenders.of(session, release);
-    const [before, after] = [
-      resolveReference(references[0], release, store.held),
-      resolveReference(references[1], release, store.held),
-    ];
-    const [was, is] = [await store.read(before), await store.read(after)];
-    const { secrecyFor, notes } = await tellingOf(session, release);
-    return {
-      before,
-      after,
-      objects: diffOfRenders(objectsOf(was), objectsOf(is), secrecyFor(was, is)),
-      notes,
-    };
-  });
+  const report = await withSession(flags, io.env, (session) => compareRenders(session, name, references));
   io.stdout.write(
     output === 'table'
       ? textOf(historyDiffPage(report, { now: io.now(), paint, width }))
@@ -56,30 +29,15 @@ export async function diffRenders(
 
 /** `release history NAME show N`: prints the objects of a stored render, with hidden values of Secrets. */
 export async function showRender({ flags, io, name = '' }: Invocation, which: string): Promise<number> {
-  const { output } = flags;
-  if (output === 'wide')
-    throw usageProblem('invalid value "wide" for --output', 'use one of: table, json, yaml, name');
+  const output = outputOf(flags, 'table', 'json', 'yaml', 'name');
   const reference = parseReference(which, 'show');
-  const { title, objects, notes } = await withSession(flags, io.env, async (session) => {
-    const release = await getRelease(session, name);
-    const store = await StoredRenders.of(session, release);
-    const named = resolveReference(reference, release, store.held);
-    const stored = await store.read(named);
-    const telling = await tellingOf(session, release);
-    const secrecy = telling.secrecyFor(stored);
-    return {
-      title: nameOf(named),
-      objects: objectsOf(stored).map((object) => toldObject(object, secrecy)),
-      notes: telling.notes,
-    };
-  });
-  if (isDataOutput(output)) {
-    io.stdout.write(await objectsText(objects, output));
-    return 0;
-  }
-  const documents = await Promise.all(objects.map((object) => dataText(object, 'yaml')));
-  const heading = [title, ...notes].map((line) => `# ${line}\n`).join('');
-  const lines = documents.map((text) => `---\n${printableLines(text).join('\n')}`);
-  io.stdout.write(heading + lines.join(''));
+  const shown = await withSession(flags, io.env, (session) => readRender(session, name, reference));
+  io.stdout.write(await (output === 'table' ? renderText(shown) : objectsText(shown.objects, output)));
   return 0;
+}
+
+export async function renderText({ named, objects, notes }: ShownRender): Promise<string> {
+  const documents = await Promise.all(objects.map((object) => dataText(object, 'yaml')));
+  const heading = [nameOf(named), ...notes].map((line) => `# ${line}\n`).join('');
+  return heading + documents.map((text) => `---\n${printableLines(text).join('\n')}`).join('');
 }

@@ -10,8 +10,8 @@ import { sameJson } from '../../engine/objects/value.ts';
 import { keepsPodsRunning } from '../../engine/pods/workload.ts';
 import { isKindOf, withoutHash } from '../../engine/render/otherTools.ts';
 import { parseParts } from '../../engine/render/yaml.ts';
-import { fieldChanges } from '../compare/compare.ts';
-import type { ReleasePreview } from '../diff/diffRelease.ts';
+import { fieldChanges } from '../../client/compare/compare.ts';
+import type { ReleasePreview } from '../../client/diff/diffRelease.ts';
 import { count } from '../page/page.ts';
 
 /** What the other tool has applied. */

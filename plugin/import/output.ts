@@ -5,7 +5,7 @@ import type { Fate } from '../../engine/import/fields.ts';
 import type { Imported, Step } from '../../engine/import/imported.ts';
 import { withoutUrlSecrets } from '../../engine/source/urlSecrets.ts';
 import { documents } from '../print/documents.ts';
-import { printable } from '../text/text.ts';
+import { printable } from '../../client/text/text.ts';
 
 const FILE = 'releases.yaml';
 

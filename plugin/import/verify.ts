@@ -12,11 +12,11 @@ import { findLive } from '../../kube/find.ts';
 import { ApiError } from '../../kube/transport/errors.ts';
 import { latestRecord } from '../../source/chart/helmRecords.ts';
 import type { Invocation } from '../cli/command.ts';
-import { explain } from '../cli/explain.ts';
-import { CliProblem } from '../cli/problem.ts';
-import { previewRelease } from '../diff/diffRelease.ts';
-import { type Session, withSession } from '../session/session.ts';
-import { withTarget } from '../session/target.ts';
+import { explain } from '../../client/base/explain.ts';
+import { CliProblem } from '../../client/base/problem.ts';
+import { previewRelease } from '../../client/diff/diffRelease.ts';
+import { type Session, withSession } from '../../client/session/session.ts';
+import { withTarget } from '../../client/session/target.ts';
 import { differencesIn, type Running, runningIn } from './differences.ts';
 
 /** Compares Releases with what the other tool runs, with dry runs and the rights of the user (docs/guides/import.md, "Verify"). */
@@ -70,7 +70,7 @@ export class Verifier {
     const { flags, io } = this.#call;
     const { targetContext: context } = flags;
     if (release.spec.clusterRef === undefined || context === undefined)
-      return await withTarget({ session, release }, { flags, env: io.env }, use);
+      return await withTarget(session, release, use);
     return await withSession({ ...flags, context, cluster: undefined, user: undefined }, io.env, use);
   }
 }

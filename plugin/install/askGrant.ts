@@ -1,7 +1,7 @@
 import { type Grant, GRANTS, grantText } from '../../engine/installation/grants.ts';
 import type { Invocation } from '../cli/command.ts';
-import { usageProblem } from '../cli/problem.ts';
-import { pad } from '../text/text.ts';
+import { usageProblem } from '../../client/base/problem.ts';
+import { pad } from '../../client/text/text.ts';
 import { firstLine } from '../cli/io.ts';
 
 /** Asks which rights Releases get. Without a terminal, they get none. */

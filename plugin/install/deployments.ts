@@ -4,11 +4,11 @@ import { mergedFlags } from '../../engine/installation/ownFlags.ts';
 import { type Program, programState } from '../../engine/installation/programState.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { findLive } from '../../kube/find.ts';
-import { CliProblem } from '../cli/problem.ts';
+import { CliProblem } from '../../client/base/problem.ts';
 import { type ApplyOptions, applyObjects, conflictsOf } from './objects.ts';
 import { DEPLOYMENTS } from './programs.ts';
 import type { InstallRecord } from './record.ts';
-import { shippedManifests } from '../cli/shipped.ts';
+import { shippedManifests } from '../../client/base/shipped.ts';
 
 /** The Deployments as they are, in the same order. */
 type LivePrograms = readonly (Program | undefined)[];

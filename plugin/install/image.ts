@@ -1,6 +1,6 @@
 import type * as sea from 'node:sea';
-import { usageProblem } from '../cli/problem.ts';
-import { CLIENT_VERSION } from '../cli/version.ts';
+import { usageProblem } from '../../client/base/problem.ts';
+import { CLIENT_VERSION } from '../../client/base/version.ts';
 
 const SECRET_NAME = /^(?=.{1,253}$)[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*$/;
 

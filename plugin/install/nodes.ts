@@ -1,7 +1,7 @@
 import type { KubeClient } from '../../kube/client.ts';
 import type { ApiResource } from '../../kube/resource.ts';
 import { isForbidden } from '../../kube/transport/errors.ts';
-import { CliProblem } from '../cli/problem.ts';
+import { CliProblem } from '../../client/base/problem.ts';
 
 const NODES: ApiResource = {
   group: '',

@@ -3,7 +3,7 @@ import type { KubeClient, ObjectName } from '../../kube/client.ts';
 import { findLive } from '../../kube/find.ts';
 import type { ApiResource } from '../../kube/resource.ts';
 import { ApiError, isNotFound } from '../../kube/transport/errors.ts';
-import { CliProblem } from '../cli/problem.ts';
+import { CliProblem } from '../../client/base/problem.ts';
 
 /** Field manager of all objects that `install` applies. It proves that an object may be deleted by `uninstall`. */
 export const INSTALLER = 'kubectl-convoy-install';

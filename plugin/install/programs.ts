@@ -8,10 +8,10 @@ import {
 import type { Pod } from '../../engine/pods/podStatus.ts';
 import { type ApiResource, PODS } from '../../kube/resource.ts';
 import { Bell } from '../cli/live.ts';
-import { CliProblem } from '../cli/problem.ts';
-import { readLogLines } from '../pods/readPods.ts';
-import { startMirror } from '../session/follow.ts';
-import type { Session } from '../session/session.ts';
+import { CliProblem } from '../../client/base/problem.ts';
+import { readLogLines } from '../../client/pods/readPods.ts';
+import { startMirror } from '../../client/session/follow.ts';
+import type { Session } from '../../client/session/session.ts';
 import type { Note } from './steps.ts';
 
 export const DEPLOYMENTS: ApiResource = {

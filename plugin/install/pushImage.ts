@@ -13,8 +13,8 @@ import { dockerLogin } from '../../source/registry/dockerLogin.ts';
 import { RegistryError } from '../../source/registry/errors.ts';
 import { parseRepository } from '../../source/registry/reference.ts';
 import { digestOf, Registry } from '../../source/registry/registry.ts';
-import { CliProblem, usageProblem } from '../cli/problem.ts';
-import { CLIENT_VERSION } from '../cli/version.ts';
+import { CliProblem, usageProblem } from '../../client/base/problem.ts';
+import { CLIENT_VERSION } from '../../client/base/version.ts';
 import type { Note } from './steps.ts';
 
 export interface Push {

@@ -2,7 +2,7 @@ import type { KubeObject } from '../../api/object.ts';
 import type { InstallSettings } from '../../engine/installation/installation.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { CONFIG_MAPS } from '../../kube/resource.ts';
-import { CliProblem } from '../cli/problem.ts';
+import { CliProblem } from '../../client/base/problem.ts';
 import { INSTALLER } from './objects.ts';
 
 /** What `install` has applied. It is a ConfigMap next to the controller, so that `upgrade` and `uninstall` know it. */

@@ -2,7 +2,7 @@ import type { KubeObject } from '../../api/object.ts';
 import { withoutSyncWave } from '../../engine/admission/registration.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { type ApplyOptions, applyObjects, Refused } from './objects.ts';
-import { printable } from '../text/text.ts';
+import { printable } from '../../client/text/text.ts';
 
 /** AKS and GKE add their own namespaces to each selector, and do so again after it is replaced. */
 const SELECTOR = /\.namespaceSelector(?:\.|$)/;

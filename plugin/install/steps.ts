@@ -1,7 +1,7 @@
 import type { Invocation } from '../cli/command.ts';
 import { Live } from '../cli/live.ts';
-import { span } from '../text/span.ts';
-import { pad, printable } from '../text/text.ts';
+import { span } from '../../client/text/span.ts';
+import { pad, printable } from '../../client/text/text.ts';
 
 const NAME_WIDTH = 14;
 /** How often the elapsed time is redrawn. */

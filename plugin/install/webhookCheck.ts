@@ -3,7 +3,7 @@ import { API_VERSION, RESOURCES } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { ApiError } from '../../kube/transport/errors.ts';
-import { CliProblem } from '../cli/problem.ts';
+import { CliProblem } from '../../client/base/problem.ts';
 import { resourceOf, untilObject } from './objects.ts';
 import { DEFAULT_WEBHOOK_PORT, type InstallSettings } from '../../engine/installation/installation.ts';
 

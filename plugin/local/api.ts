@@ -7,9 +7,9 @@ import type { KubeClient } from '../../kube/client.ts';
 import { findLive } from '../../kube/find.ts';
 import { CUSTOM_RESOURCE_DEFINITIONS as CRDS } from '../../kube/resource.ts';
 import { isForbidden } from '../../kube/transport/errors.ts';
-import { CLIENT_VERSION } from '../cli/version.ts';
+import { CLIENT_VERSION } from '../../client/base/version.ts';
 import { applyObjects, conflictsOf, isEstablished, untilObject } from '../install/objects.ts';
-import { shippedManifests } from '../cli/shipped.ts';
+import { shippedManifests } from '../../client/base/shipped.ts';
 import { count } from '../page/page.ts';
 import { type Need, OWN_RIGHTS } from './rights.ts';
 

@@ -2,8 +2,8 @@ import { RESOURCES } from '../../api/group.ts';
 import type { ObjectKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import type { Discovery } from '../../kube/discovery/discovery.ts';
-import { CliProblem } from '../cli/problem.ts';
-import type { Session } from '../session/session.ts';
+import { CliProblem } from '../../client/base/problem.ts';
+import type { Session } from '../../client/session/session.ts';
 import {
   commandsForAdministrator,
   lacksRights,

@@ -1,9 +1,9 @@
 import type { Command } from '../cli/command.ts';
 import { interruptible } from '../cli/live.ts';
-import { usageProblem } from '../cli/problem.ts';
+import { usageProblem } from '../../client/base/problem.ts';
 import { install } from '../install/install.ts';
 import { applyObjects } from '../install/objects.ts';
-import { withSession } from '../session/session.ts';
+import { withSession } from '../../client/session/session.ts';
 
 /** `install`, and `install --local`, with which an administrator prepares a cluster for users who run the controller themselves. */
 export const installOrPrepare: Command = async (call) => {

@@ -9,11 +9,11 @@ import { type Lease, LEASES } from '../../kube/lease/record.ts';
 import type { Term } from '../../kube/lease/term.ts';
 import { ApiError, isConflict, isNotFound, isRetryable } from '../../kube/transport/errors.ts';
 import { isRunning } from '../../runtime/sandbox/temporary.ts';
-import type { Sink } from '../cli/io.ts';
-import { CliProblem } from '../cli/problem.ts';
-import { readLiveness } from '../session/controllers.ts';
-import type { Session } from '../session/session.ts';
-import { printable } from '../text/text.ts';
+import { type Sink, warnTo } from '../cli/io.ts';
+import { CliProblem } from '../../client/base/problem.ts';
+import { readLiveness } from '../../client/session/controllers.ts';
+import type { Session } from '../../client/session/session.ts';
+import { printable } from '../../client/text/text.ts';
 
 const TIMES = { leaseDurationMs: 20_000, renewDeadlineMs: 15_000, retryPeriodMs: 3_000 };
 
@@ -94,7 +94,7 @@ export async function removeAbandoned(
   release: { metadata: ObjectMeta },
   { session, stderr }: Omit<Locking, 'signal'>,
 ): Promise<void> {
-  const { lease, validMs } = await readLiveness(session, idOf(release), stderr);
+  const { lease, validMs } = await readLiveness(session, idOf(release), warnTo({ stderr }));
   if (lease !== undefined && (validMs === 0 || isKilled(lease))) await remove(session, lease);
 }
 

@@ -2,11 +2,11 @@ import { RESOURCES } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { ApiError } from '../../kube/transport/errors.ts';
-import { CliProblem } from '../cli/problem.ts';
-import { readLiveness } from '../session/controllers.ts';
-import { findControllers } from '../session/inventory.ts';
-import type { Session } from '../session/session.ts';
-import { leaseOf } from '../state/liveness.ts';
+import { CliProblem } from '../../client/base/problem.ts';
+import { readLiveness } from '../../client/session/controllers.ts';
+import { findControllers } from '../../client/session/inventory.ts';
+import type { Session } from '../../client/session/session.ts';
+import { leaseOf } from '../../client/state/liveness.ts';
 
 /** Whether a controller manages a namespace. */
 export type Presence =
@@ -22,7 +22,6 @@ interface Deployment extends KubeObject {
   spec?: { replicas?: number; template?: { spec?: { containers?: { args?: string[] }[] } } };
 }
 
-const SILENT = { write: () => undefined, isTTY: false, columns: undefined, rows: undefined };
 /** Enough to meet a Release that a controller has reconciled. */
 const SOME = 20;
 
@@ -50,7 +49,7 @@ export async function presenceIn(session: Session, namespace: string): Promise<P
     .filter((where) => !elsewhere.includes(where))
     .flatMap((where) => [`${where}/convoy-controller`, `${where}/convoy-controller-0`]);
   const leases = [...new Set([...reconciled.flatMap((release) => leaseOf(release) ?? []), ...usual])];
-  const read = await Promise.all(leases.map((id) => readLiveness(session, id, SILENT)));
+  const read = await Promise.all(leases.map((id) => readLiveness(session, id, () => undefined)));
   const held = leases.find((_, index) => (read[index]?.validMs ?? 0) > 0);
   if (held !== undefined) return { is: 'there', how: `it holds the Lease ${held}` };
   const unelected = reconciled.find(({ status }) => status?.lease === '')?.metadata.name;

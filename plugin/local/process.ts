@@ -10,8 +10,8 @@ import {
 } from '../../apply/localRun.ts';
 import type { ConnectionConfig, Credentials } from '../../kube/transport/connection.ts';
 import { within } from '../../runtime/time/clock.ts';
-import { DEBUG } from '../cli/explain.ts';
-import { CliProblem } from '../cli/problem.ts';
+import { DEBUG } from '../../client/base/explain.ts';
+import { CliProblem } from '../../client/base/problem.ts';
 import type { Lock } from './lock.ts';
 import type { Command, Invocation } from '../cli/command.ts';
 

@@ -5,7 +5,7 @@ import { firstLines } from '../../api/text.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { LEASES } from '../../kube/lease/record.ts';
 import { type ApiResource, SECRETS, SELF_SUBJECT_ACCESS_REVIEWS } from '../../kube/resource.ts';
-import { CliProblem } from '../cli/problem.ts';
+import { CliProblem } from '../../client/base/problem.ts';
 
 /** Verbs on one type. An empty namespace stands for the whole cluster. */
 export interface Need {

@@ -13,7 +13,7 @@ import type { Manifests } from '../../engine/installation/installation.ts';
 import { objectsOfFile } from '../../engine/render/toObjects.ts';
 import { type SourceObject } from '../../engine/objects/kubeObject.ts';
 import type { TextFile } from '../../engine/source/files.ts';
-import { CliProblem } from '../cli/problem.ts';
+import { CliProblem } from '../../client/base/problem.ts';
 import { isUnreadable, looseObjects } from './looseObjects.ts';
 
 /** The health of an object and the rule that determined it. */

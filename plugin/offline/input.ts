@@ -4,7 +4,7 @@ import { describe, keyOf } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { objectsOfFile } from '../../engine/render/toObjects.ts';
 import type { TextFile } from '../../engine/source/files.ts';
-import { CliProblem } from '../cli/problem.ts';
+import { CliProblem } from '../../client/base/problem.ts';
 
 /** The manifests to plan, and the Release that they belong to, if any. */
 export interface PlanInput {

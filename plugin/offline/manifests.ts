@@ -11,9 +11,9 @@ import {
   type SourceFile,
   type TextFile,
 } from '../../engine/source/files.ts';
-import { CliProblem } from '../cli/problem.ts';
-import type { Content } from '../render/manifests.ts';
-import type { LocalSource } from '../render/renderRelease.ts';
+import { CliProblem } from '../../client/base/problem.ts';
+import type { Content } from '../../client/render/manifests.ts';
+import type { LocalSource } from '../../client/render/renderRelease.ts';
 import { releaseAmong } from './input.ts';
 import { readFiles } from './readFiles.ts';
 import { isEncrypted } from '../../engine/source/encrypted.ts';
@@ -137,8 +137,8 @@ async function madeOffline(
   }: { spec: Release['spec'] | undefined } & Required<Pick<Keys, 'isBlind' | 'blinds'>>,
 ): Promise<Omit<OfflineManifests, 'blind'>> {
   const [{ runPipeline }, { decryptedTexts, ownKeys }, { Decryption }] = await Promise.all([
-    import('../render/pipeline.ts'),
-    import('../render/ownKeys.ts'),
+    import('../../client/render/pipeline.ts'),
+    import('../../client/render/ownKeys.ts'),
     import('../../source/sops/decryption.ts'),
   ]);
   // A Release that does not decrypt would fail, whatever keys the user has.

@@ -2,7 +2,7 @@ import { readdir, readFile, stat } from 'node:fs/promises';
 import { join, relative } from 'node:path';
 import { manifestText } from '../../engine/source/encoding.ts';
 import type { TextFile } from '../../engine/source/files.ts';
-import { CliProblem } from '../cli/problem.ts';
+import { CliProblem } from '../../client/base/problem.ts';
 
 const YAML_FILE = /\.(?:ya?ml|json)$/i;
 /** The same limit as for the source of a Release. */

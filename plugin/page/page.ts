@@ -1,5 +1,5 @@
-import type { Paint, Tone } from '../cli/paint.ts';
-import { pad, printable, printableLines, wrap } from '../text/text.ts';
+import type { Paint } from '../cli/paint.ts';
+import { pad, printable, printableLines, wrap, type Tone } from '../../client/text/text.ts';
 
 /** How a page is formatted. */
 export interface Page {

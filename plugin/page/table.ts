@@ -1,6 +1,6 @@
 import type { KubeObject } from '../../api/object.ts';
-import type { Paint, Tone } from '../cli/paint.ts';
-import { cut, printable, textWidth } from '../text/text.ts';
+import type { Paint } from '../cli/paint.ts';
+import { cut, printable, textWidth, type Tone } from '../../client/text/text.ts';
 
 export interface Cell {
   text: string;

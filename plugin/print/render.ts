@@ -3,17 +3,17 @@ import { parseJson } from '../../engine/render/json.ts';
 import { Discovery } from '../../kube/discovery/discovery.ts';
 import type { Command, Invocation } from '../cli/command.ts';
 import { objectsText } from '../cli/printObjects.ts';
-import { usageProblem } from '../cli/problem.ts';
-import { Secrecy } from '../compare/secrecy.ts';
-import { toldObject } from '../history/stored.ts';
+import { usageProblem } from '../../client/base/problem.ts';
+import { Secrecy } from '../../client/compare/secrecy.ts';
+import { toldObject } from '../../client/history/stored.ts';
 import { planInput, releaseAmong } from '../offline/input.ts';
 import { readManifests } from '../offline/manifests.ts';
 import { renderOffline } from '../offline/plan.ts';
-import { renderRelease } from '../render/renderRelease.ts';
-import { getRelease } from '../session/get.ts';
-import { withSession } from '../session/session.ts';
-import { withTarget } from '../session/target.ts';
-import { printable } from '../text/text.ts';
+import { renderRelease } from '../../client/render/renderRelease.ts';
+import { getRelease } from '../../client/session/get.ts';
+import { withSession } from '../../client/session/session.ts';
+import { withTarget } from '../../client/session/target.ts';
+import { printable } from '../../client/text/text.ts';
 import type { Release } from '../../api/release.ts';
 import { isIdleHook } from '../../engine/hooks/idleHooks.ts';
 import { withoutDecrypted } from '../offline/decrypted.ts';
@@ -70,7 +70,7 @@ async function offline({ flags, io }: Invocation): Promise<Rendered> {
 async function live({ flags, io }: Invocation, name: string): Promise<Rendered> {
   return await withSession(flags, io.env, async (session) => {
     const release = await getRelease(session, name);
-    const made = await withTarget({ session, release }, { flags, env: io.env }, (target) =>
+    const made = await withTarget(session, release, (target) =>
       renderRelease({ session, target, discovery: new Discovery(target.transport) }, release),
     );
     const { bodies, warnings } = made.render;

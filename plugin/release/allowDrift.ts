@@ -13,16 +13,17 @@ import { fieldsText } from '../../engine/status/allowances.ts';
 import { timestamp } from '../../engine/status/conditions.ts';
 import { isConflict } from '../../kube/transport/errors.ts';
 import type { Command, Invocation } from '../cli/command.ts';
-import { CliProblem, usageProblem } from '../cli/problem.ts';
-import { startMirror } from '../session/follow.ts';
-import { getRelease } from '../session/get.ts';
-import { readInventory } from '../session/inventory.ts';
-import { serverTime } from '../session/serverTime.ts';
-import { type Session, withSession } from '../session/session.ts';
-import { span } from '../text/span.ts';
-import { printable } from '../text/text.ts';
+import { CliProblem, usageProblem } from '../../client/base/problem.ts';
+import { startMirror } from '../../client/session/follow.ts';
+import { getRelease } from '../../client/session/get.ts';
+import { readInventory } from '../../client/session/inventory.ts';
+import { serverTime } from '../../client/session/serverTime.ts';
+import { type Session, withSession } from '../../client/session/session.ts';
+import { span } from '../../client/text/span.ts';
+import { printable } from '../../client/text/text.ts';
+import { textOf } from '../cli/io.ts';
+import { objectText, outputOf } from '../cli/printObjects.ts';
 import { namedObject } from './namedObject.ts';
-import { printChanged, refuseWide } from './pin.ts';
 import { checkPaths, pointerOf } from './editedPaths.ts';
 
 const WAIT_MS = 60_000;
@@ -32,7 +33,7 @@ const MAX_TRIES = 20;
 /** `release allow-drift NAME KIND/NAME [PATH…]`: lets edits of an object stay for some time. It ends when they are safe. */
 export const releaseAllowDrift: Command = async (invocation) => {
   const { flags, io, name = '' } = invocation;
-  refuseWide(invocation);
+  const output = outputOf(invocation.flags, 'table', 'json', 'yaml', 'name');
   const { object, paths, forMs, reason } = wishOf(invocation);
   await withSession(flags, io.env, async (session) => {
     const [release, now] = await Promise.all([getRelease(session, name), serverTime(session)]);
@@ -50,7 +51,8 @@ export const releaseAllowDrift: Command = async (invocation) => {
     const wanted: Allowance = { ...key, paths, since: timestamp(now), until, reason };
     const written = await write(session, release, wanted);
     const taken = await whenTaken(session, written, flags.timeoutMs ?? WAIT_MS, wanted);
-    await printChanged(invocation, taken, linesOf(taken, wanted, forMs).map(printable));
+    const lines = linesOf(taken, wanted, forMs).map(printable);
+    io.stdout.write(output === 'table' ? textOf(lines) : await objectText(taken, output));
   });
   return 0;
 };

@@ -3,10 +3,10 @@ import type { Release } from '../../api/release.ts';
 import { isPointer } from '../../api/allowedDrift.ts';
 import { closest } from '../../api/text.ts';
 import { stepsOf } from '../../engine/drift/yielded.ts';
-import { CliProblem, usageProblem } from '../cli/problem.ts';
-import { objectsOf, StoredRenders } from '../history/stored.ts';
-import type { Session } from '../session/session.ts';
-import { currentRender } from '../state/waveStates.ts';
+import { CliProblem, usageProblem } from '../../client/base/problem.ts';
+import { objectsOf, StoredRenders } from '../../client/history/stored.ts';
+import type { Session } from '../../client/session/session.ts';
+import { currentRender } from '../../client/state/waveStates.ts';
 import type { StoredRender } from '../../api/storedRender.ts';
 
 /** Also accepts `spec.replicas` and `.spec.containers[0].image`, as other commands of kubectl write them. */

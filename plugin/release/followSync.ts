@@ -2,23 +2,17 @@ import { formatDuration } from '../../api/duration.ts';
 import type { Release } from '../../api/release.ts';
 import { LONGEST_TIMER_MS } from '../../runtime/time/clock.ts';
 import type { Invocation } from '../cli/command.ts';
+import { warnTo } from '../cli/io.ts';
 import { Bell, interruptible, Live } from '../cli/live.ts';
 import { dataText } from '../cli/printObjects.ts';
-import { CliProblem } from '../cli/problem.ts';
+import { CliProblem } from '../../client/base/problem.ts';
 import { patientOf, remedyFor } from '../../engine/summary/remedies.ts';
-import { type Followed, followReleases } from '../session/follow.ts';
-import { withSession } from '../session/session.ts';
-import { ChangeLines } from '../session/watch.ts';
-import { readinessOf } from '../state/readiness.ts';
-import {
-  type Asked,
-  askedData,
-  askedText,
-  requestSync,
-  SyncFollower,
-  type SyncState,
-  wishOf,
-} from './requestSync.ts';
+import { type Followed, followReleases } from '../../client/session/follow.ts';
+import { withSession } from '../../client/session/session.ts';
+import { ChangeLines } from '../page/watch.ts';
+import { readinessOf } from '../../client/state/readiness.ts';
+import { type Asked, requestSync, SyncFollower, type SyncState } from '../../client/act/sync.ts';
+import { askedData, askedText } from './asked.ts';
 import { doneText, syncLines, syncPage, type SyncView, waitsFor } from './syncPage.ts';
 
 const DEFAULT_TIMEOUT_MS = 600_000;
@@ -32,10 +26,9 @@ const CLOCK_MS = 1000;
  */
 export async function followSync(invocation: Invocation): Promise<number> {
   const { flags, name = '', io } = invocation;
-  const wish = wishOf(flags);
   return await interruptible(io, (interrupted) =>
     withSession(flags, io.env, async (session) => {
-      const asked = await requestSync(session, name, wish);
+      const asked = await requestSync(session, name, flags);
       if (!isData(invocation)) io.stdout.write(askedText(asked));
       if (asked.release.status?.local !== undefined) {
         const { presenceIn } = await import('../local/presence.ts');
@@ -51,7 +44,7 @@ export async function followSync(invocation: Invocation): Promise<number> {
         return await followReleases(
           session,
           scope,
-          { changed: () => bell.ring(), signal, stderr: io.stderr },
+          { changed: () => bell.ring(), signal, warn: warnTo(io) },
           (followed) => following.run(followed, signal),
         );
       } catch (error) {

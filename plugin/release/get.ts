@@ -1,9 +1,9 @@
 import { RESOURCES } from '../../api/group.ts';
 import type { Release } from '../../api/release.ts';
+import { getObjects } from '../page/list.ts';
 import { type Cell, type Column, type ListTableOptions, NAMESPACE, table } from '../page/table.ts';
-import { getObjects } from '../session/get.ts';
-import { conditionOf, readinessOf, toneOf } from '../state/readiness.ts';
-import { ageOf, shortDigest } from '../text/text.ts';
+import { conditionOf, readinessOf, toneOf } from '../../client/state/readiness.ts';
+import { ageOf, shortDigest } from '../../client/text/text.ts';
 
 export const releaseGet = getObjects<Release>(RESOURCES.Release, releaseTable);
 

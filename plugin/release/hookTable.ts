@@ -1,9 +1,8 @@
 import type { HookStatus } from '../../api/release.ts';
-import type { Tone } from '../cli/paint.ts';
 import type { Page } from '../page/page.ts';
 import { type Column, table } from '../page/table.ts';
-import { span } from '../text/span.ts';
-import { ago } from '../text/text.ts';
+import { span } from '../../client/text/span.ts';
+import { ago, type Tone } from '../../client/text/text.ts';
 
 const TONES: Readonly<Record<HookStatus['state'], Tone>> = {
   Pending: 'dim',

@@ -1,7 +1,7 @@
 import type { InventoryEntry } from '../../api/inventory.ts';
 import { describe, type ObjectKey, type ObjectMeta } from '../../api/object.ts';
 import { closest, firstLines } from '../../api/text.ts';
-import { CliProblem, usageProblem } from '../cli/problem.ts';
+import { CliProblem, usageProblem } from '../../client/base/problem.ts';
 
 /** Those of kubectl, for the kinds that are edited most. */
 const SHORT_NAMES: Readonly<Record<string, string>> = {

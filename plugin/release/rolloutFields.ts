@@ -5,9 +5,9 @@ import { isMap } from '../../engine/objects/value.ts';
 import { probationEnd } from '../../engine/rollout/probation.ts';
 import { rollbackTarget, rollsBack } from '../../engine/rollout/rollout.ts';
 import { field, type Page } from '../page/page.ts';
-import { readinessOf } from '../state/readiness.ts';
-import { span } from '../text/span.ts';
-import { ageOf, ago, shortDigest } from '../text/text.ts';
+import { readinessOf } from '../../client/state/readiness.ts';
+import { span } from '../../client/text/span.ts';
+import { ageOf, ago, shortDigest } from '../../client/text/text.ts';
 import { excuseText, fieldsText } from '../../engine/status/allowances.ts';
 
 /** Page fields for the suspension, the pin, the emergency edits and the rollout of a Release, as far as it has them. */

@@ -1,11 +1,11 @@
 import type { Command } from '../cli/command.ts';
-import { textOf } from '../cli/io.ts';
+import { textOf, warnTo } from '../cli/io.ts';
 import { isDataOutput, objectText } from '../cli/printObjects.ts';
-import { usageProblem } from '../cli/problem.ts';
-import { asShown } from '../session/controllers.ts';
-import { getRelease } from '../session/get.ts';
-import { readInventory } from '../session/inventory.ts';
-import { withSession } from '../session/session.ts';
+import { usageProblem } from '../../client/base/problem.ts';
+import { asShown } from '../../client/session/controllers.ts';
+import { getRelease } from '../../client/session/get.ts';
+import { readInventory } from '../../client/session/inventory.ts';
+import { withSession } from '../../client/session/session.ts';
 import { releasePage } from './statusPage.ts';
 
 /** `release status NAME`: the status of a Release on one page. */
@@ -19,7 +19,7 @@ export const releaseStatus: Command = async (invocation) => {
   }
   const text = await withSession(flags, io.env, async (session) => {
     const stored = await getRelease(session, name);
-    const [release] = await asShown(session, [stored] as const, io.stderr);
+    const [release] = await asShown(session, [stored] as const, warnTo(io));
     if (isDataOutput(output)) return await objectText(stored, output);
     const inventory = await readInventory(session, release);
     return textOf(releasePage(release, { now: io.now(), width, paint, inventory, wide: output === 'wide' }));

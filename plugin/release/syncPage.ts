@@ -1,13 +1,13 @@
 import type { Release } from '../../api/release.ts';
 import type { SyncRequest } from '../../api/syncRequest.ts';
 import { count, headline, type Page, paragraph } from '../page/page.ts';
-import type { InventoryView } from '../session/inventory.ts';
-import type { ProgressLines } from '../session/watch.ts';
-import { readinessOf } from '../state/readiness.ts';
-import { type WaveState, waveStates } from '../state/waveStates.ts';
-import { span } from '../text/span.ts';
+import type { InventoryView } from '../../client/session/inventory.ts';
+import type { ProgressLines } from '../page/watch.ts';
+import { readinessOf } from '../../client/state/readiness.ts';
+import { type WaveState, waveStates } from '../../client/state/waveStates.ts';
+import { span } from '../../client/text/span.ts';
 import { waveLine, waveTable } from '../waves/page.ts';
-import type { SyncState } from './requestSync.ts';
+import type { SyncState } from '../../client/act/sync.ts';
 import { rolloutFields, rolloutLine } from './rolloutFields.ts';
 
 /** Input for the views of a sync. */

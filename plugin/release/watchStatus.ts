@@ -1,5 +1,5 @@
 import type { Invocation } from '../cli/command.ts';
-import { watchReleases } from '../session/watch.ts';
+import { watchReleases } from '../page/watch.ts';
 import { waveLines } from '../waves/page.ts';
 import { releasePage } from './statusPage.ts';
 import { rolloutTold, waitsFor } from './syncPage.ts';

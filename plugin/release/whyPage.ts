@@ -7,13 +7,20 @@ import { type PodGroup, podGroupText } from '../../engine/pods/podGroups.ts';
 import { STATES } from '../../engine/summary/standing.ts';
 import { count, field, headline, joinSections, type Page, paragraph, section } from '../page/page.ts';
 import { patientOf, remedyFor, remedyForSilence } from '../../engine/summary/remedies.ts';
-import { reasonOf, standingIn } from '../state/readiness.ts';
-import { span } from '../text/span.ts';
-import { ageOf, printable, shortDigest } from '../text/text.ts';
+import { reasonOf, standingIn } from '../../client/state/readiness.ts';
+import { span } from '../../client/text/span.ts';
+import { ageOf, printable, shortDigest } from '../../client/text/text.ts';
 import { durationOf, observedData, timeOf } from '../waves/page.ts';
 import { hookTable } from './hookTable.ts';
 import { rolloutDeadline, rolloutFields } from './rolloutFields.ts';
-import { isMissing, nextStep, type WhyGate, type WhyObject, type WhyReport } from './whyReport.ts';
+import {
+  isMissing,
+  nextStep,
+  type WhyGate,
+  type WhyObject,
+  type WhyReport,
+  SHOWN_OBJECTS,
+} from '../../client/why/whyReport.ts';
 
 /** The output of `release why -o json`: like the page, but with all objects and exact times. */
 export function whyData(report: WhyReport): Record<string, unknown> {
@@ -59,9 +66,6 @@ function objectData(object: WhyObject): Record<string, unknown> {
     nextStep: nextStep(object),
   };
 }
-
-/** Maximum number of objects on the page; there may be thousands. */
-export const SHOWN_OBJECTS = 10;
 
 /** The page of `release why`: what the Release is waiting for, the time limit, the state of the objects, and what to do. */
 export function whyPage(report: WhyReport, page: Page): string[] {

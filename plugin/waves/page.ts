@@ -1,15 +1,19 @@
 import { formatDuration, limitText } from '../../api/duration.ts';
 import type { Release } from '../../api/release.ts';
 import type { Gate, ObservedObject } from '../../engine/waves/gate.ts';
-import type { Tone } from '../cli/paint.ts';
 import { headline, joinSections, type Page, paragraph } from '../page/page.ts';
 import { type Cell, type Column, table, type TableOptions } from '../page/table.ts';
-import type { InventoryView } from '../session/inventory.ts';
-import type { ProgressLines } from '../session/watch.ts';
-import { readinessOf } from '../state/readiness.ts';
-import { currentRender, type WaveStanding, type WaveState, waveStates } from '../state/waveStates.ts';
-import { span } from '../text/span.ts';
-import { ageOf, ago } from '../text/text.ts';
+import type { InventoryView } from '../../client/session/inventory.ts';
+import type { ProgressLines } from '../page/watch.ts';
+import { readinessOf } from '../../client/state/readiness.ts';
+import {
+  currentRender,
+  type WaveStanding,
+  type WaveState,
+  waveStates,
+} from '../../client/state/waveStates.ts';
+import { span } from '../../client/text/span.ts';
+import { ageOf, ago, type Tone } from '../../client/text/text.ts';
 
 /** One line for each wave, or one for a Release without waves. The text changes only if the state does. */
 export function waveLines(

@@ -5,12 +5,12 @@ import type { Command, Invocation } from '../cli/command.ts';
 import type { Flags } from '../cli/flags.ts';
 import { textOf } from '../cli/io.ts';
 import { dataText } from '../cli/printObjects.ts';
-import { CliProblem, usageProblem } from '../cli/problem.ts';
+import { CliProblem, usageProblem } from '../../client/base/problem.ts';
 import { planInput } from '../offline/input.ts';
 import { readManifests } from '../offline/manifests.ts';
 import { planOffline, type PlanReport, type PlanStage, type PlanWave } from '../offline/plan.ts';
 import { count, joinSections, type Page, section } from '../page/page.ts';
-import { cut, printable, wrap } from '../text/text.ts';
+import { cut, printable, wrap } from '../../client/text/text.ts';
 import { withoutDecrypted } from '../offline/decrypted.ts';
 
 /**
@@ -38,7 +38,7 @@ async function planFor({ flags, name, io }: Invocation): Promise<PlanReport> {
   if (name !== undefined) {
     const [{ planLive }, { withSession }] = await Promise.all([
       import('./planLive.ts'),
-      import('../session/session.ts'),
+      import('../../client/session/session.ts'),
     ]);
     return await withSession(flags, io.env, (session) => planLive(session, name));
   }

@@ -1,8 +1,8 @@
 import { Redaction } from '../../engine/source/redaction.ts';
 import { type PlanReport, planReport } from '../offline/plan.ts';
-import { homeOf, renderRelease } from '../render/renderRelease.ts';
-import { getRelease } from '../session/get.ts';
-import { type Session } from '../session/session.ts';
+import { homeOf, renderRelease } from '../../client/render/renderRelease.ts';
+import { getRelease } from '../../client/session/get.ts';
+import { type Session } from '../../client/session/session.ts';
 
 /**
  * Plans how the objects of a Release would be applied and deleted, with its current source and variables.

@@ -1,13 +1,13 @@
 import { RESOURCES } from '../../api/group.ts';
 import type { Release } from '../../api/release.ts';
 import type { Command, Invocation } from '../cli/command.ts';
-import { textOf } from '../cli/io.ts';
+import { textOf, warnTo } from '../cli/io.ts';
 import { dataText } from '../cli/printObjects.ts';
-import { usageProblem } from '../cli/problem.ts';
-import { asShown } from '../session/controllers.ts';
-import { getRelease } from '../session/get.ts';
-import { type InventoryView, listInventories, readInventory } from '../session/inventory.ts';
-import { type Session, withSession } from '../session/session.ts';
+import { usageProblem } from '../../client/base/problem.ts';
+import { asShown } from '../../client/session/controllers.ts';
+import { getRelease } from '../../client/session/get.ts';
+import { type InventoryView, listInventories, readInventory } from '../../client/session/inventory.ts';
+import { type Session, withSession } from '../../client/session/session.ts';
 import { wavesData, wavesPage } from './page.ts';
 
 /** `waves status [NAME]`: the waves of one Release, or of all Releases in one or all namespaces. */
@@ -17,7 +17,7 @@ export const wavesStatus: Command = async (invocation) => {
   if (flags.watch) return await (await import('./watch.ts')).watchWaves(invocation);
   const { releases, inventoryOf, namespace } = await withSession(flags, io.env, async (session) => {
     const read = await (name === undefined ? readAll(session, flags.allNamespaces) : readOne(session, name));
-    return { ...read, releases: await asShown(session, read.releases, io.stderr) };
+    return { ...read, releases: await asShown(session, read.releases, warnTo(io)) };
   });
   const { output } = flags;
   if (output === 'json' || output === 'yaml') {

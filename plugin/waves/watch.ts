@@ -1,5 +1,5 @@
 import type { Invocation } from '../cli/command.ts';
-import { watchReleases } from '../session/watch.ts';
+import { watchReleases } from '../page/watch.ts';
 import { waveLines, wavesPage } from './page.ts';
 
 /** `waves status --watch`: redraws the tables on each change, with the remaining time. */

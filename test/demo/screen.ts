@@ -1,6 +1,6 @@
 import { stripVTControlCharacters } from 'node:util';
 import colors from 'picocolors';
-import { wrap } from '../../plugin/text/text.ts';
+import { wrap } from '../../client/text/text.ts';
 
 const SPINNER = ['⠋', '⠙', '⠹', '⠸', '⠼', '⠴', '⠦', '⠧', '⠇', '⠏'];
 const FRAME_MS = 80;

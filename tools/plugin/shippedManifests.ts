@@ -5,7 +5,7 @@ import { readManifests } from '../generate/readManifests.ts';
 export const shippedManifests: Plugin = {
   name: 'manifests',
   setup(build) {
-    build.onLoad({ filter: /\/plugin\/cli\/shipped\.ts$/ }, async () => ({
+    build.onLoad({ filter: /\/client\/base\/shipped\.ts$/ }, async () => ({
       contents: `export const shippedManifests = () => JSON.parse(${JSON.stringify(JSON.stringify(await readManifests()))});`,
     }));
   },

@@ -5,13 +5,13 @@ import { findLive } from '../../../kube/find.ts';
 import { NAMESPACES, SERVICE_ACCOUNTS } from '../../../kube/resource.ts';
 import { KubeError } from '../../../kube/transport/errors.ts';
 import type { Command, Invocation } from '../../cli/command.ts';
-import { explain } from '../../cli/explain.ts';
+import { explain } from '../../../client/base/explain.ts';
 import { interruptible } from '../../cli/live.ts';
-import { CliProblem, usageProblem } from '../../cli/problem.ts';
+import { CliProblem, usageProblem } from '../../../client/base/problem.ts';
 import { askGrant } from '../../install/askGrant.ts';
 import { Steps } from '../../install/steps.ts';
-import { connectionOf, type Session, withConnection, withSession } from '../../session/session.ts';
-import { span } from '../../text/span.ts';
+import { connectionOf, type Session, withConnection, withSession } from '../../../client/session/session.ts';
+import { span } from '../../../client/text/span.ts';
 import { type Access, ACCOUNT_NAMESPACE, accountName, GRANT_NOTE } from './access.ts';
 import { labelsOf, requireHomeRights, requireTargetRights, requireUsable, seesController } from './checks.ts';
 import { ChangedMeanwhile, type Entry, Home, notesOf, type Registered } from './home.ts';
@@ -50,7 +50,7 @@ export const clusterAdd: Command = async (call) => {
   const theirs = { ...flags, context, cluster: undefined, user: undefined, as: undefined, asGroups: [] };
   return await withSession(flags, io.env, async (session) => {
     const config = await onTarget(call, () => connectionOf(theirs, io.env));
-    return await withConnection(config, theirs, async (there) => {
+    return await withConnection(config, { options: theirs, env: io.env }, async (there) => {
       const plan = await planOf(call, { session, there }, labels);
       return await interruptible(io, (interrupted) => carryOut(call, plan, interrupted));
     });

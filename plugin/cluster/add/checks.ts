@@ -1,10 +1,10 @@
 import { RESOURCES } from '../../../api/group.ts';
 import { keyProblem, labelValueProblem } from '../../../engine/admission/labels.ts';
 import { NAMESPACES, SECRETS, SERVICE_ACCOUNTS, SUBJECT_ACCESS_REVIEWS } from '../../../kube/resource.ts';
-import { CliProblem, usageProblem } from '../../cli/problem.ts';
+import { CliProblem, usageProblem } from '../../../client/base/problem.ts';
 import { presenceIn } from '../../local/presence.ts';
 import { type Need, Rights } from '../../local/rights.ts';
-import type { Session } from '../../session/session.ts';
+import type { Session } from '../../../client/session/session.ts';
 import { ACCOUNT_NAMESPACE } from './access.ts';
 import { type Home, notesOf, type Registered } from './home.ts';
 

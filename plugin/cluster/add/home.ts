@@ -8,7 +8,7 @@ import { conditionOf } from '../../../engine/status/conditions.ts';
 import type { KubeClient } from '../../../kube/client.ts';
 import { findLive } from '../../../kube/find.ts';
 import { SECRETS } from '../../../kube/resource.ts';
-import { CliProblem } from '../../cli/problem.ts';
+import { CliProblem } from '../../../client/base/problem.ts';
 import type { Note } from '../../install/steps.ts';
 import type { Address } from './kubeconfig.ts';
 

@@ -1,5 +1,5 @@
 import type { ConnectionConfig } from '../../../kube/transport/connection.ts';
-import { usageProblem } from '../../cli/problem.ts';
+import { usageProblem } from '../../../client/base/problem.ts';
 
 /** Where the controller finds the API server of the target, if not where the context says. */
 export interface Address {

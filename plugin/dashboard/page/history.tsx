@@ -1,4 +1,4 @@
-import { OUTCOMES, versionName } from '../../text/versions.ts';
+import { OUTCOMES, versionName } from '../../../client/text/versions.ts';
 import type { Difference, HistoryLine, ReleasePage } from '../protocol.ts';
 import { Since, useAnswer } from './parts.tsx';
 import { differences } from './server.ts';

@@ -2,7 +2,7 @@ import { computed, type ReadonlySignal, useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo } from 'preact/hooks';
 import { type StateName, STATES } from '../../../engine/summary/standing.ts';
-import { span } from '../../text/span.ts';
+import { span } from '../../../client/text/span.ts';
 import { open } from './server.ts';
 import { calmNow, now, route } from './state.ts';
 

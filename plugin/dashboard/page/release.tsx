@@ -8,7 +8,7 @@ import { Command, Gone, Left, Link, Since, State } from './parts.tsx';
 import { objectsOf } from './server.ts';
 import { gone, release } from './state.ts';
 import { Waves } from './waves.tsx';
-import { versionName } from '../../text/versions.ts';
+import { versionName } from '../../../client/text/versions.ts';
 
 export function Release() {
   if (gone.value !== undefined) return <Gone name={gone.value} />;

@@ -52,6 +52,7 @@ describe('Comments cite only headings that exist', () => {
     'kube',
     'source',
     'apply',
+    'client',
     'controller',
     'webhook',
     'plugin',

@@ -10,6 +10,7 @@ const HOUSE = [
   'kube',
   'source',
   'apply',
+  'client',
   'controller',
   'webhook',
   'plugin',

@@ -111,17 +111,26 @@ describe('Every command of the docs exists, with its flags', () => {
 });
 
 describe('Every command of a message exists, with its flags', () => {
-  it.for(['api', 'engine', 'runtime', 'kube', 'source', 'apply', 'controller', 'webhook', 'plugin', 'tools'])(
-    'in %s/',
-    (folder) => {
-      const problems = textsBelow(folder).flatMap(({ place, text }) =>
-        [...problemsIn(text, problemInSentence), ...makeProblemsIn(text, MAKE_IN_SENTENCE)].map(
-          (problem) => `${place}: ${problem}`,
-        ),
-      );
-      expect(problems).toEqual([]);
-    },
-  );
+  it.for([
+    'api',
+    'engine',
+    'runtime',
+    'kube',
+    'source',
+    'apply',
+    'client',
+    'controller',
+    'webhook',
+    'plugin',
+    'tools',
+  ])('in %s/', (folder) => {
+    const problems = textsBelow(folder).flatMap(({ place, text }) =>
+      [...problemsIn(text, problemInSentence), ...makeProblemsIn(text, MAKE_IN_SENTENCE)].map(
+        (problem) => `${place}: ${problem}`,
+      ),
+    );
+    expect(problems).toEqual([]);
+  });
 
   it('in the alerts', async () => {
     const alerts = await readFile(join(ROOT, 'manifests/alerts/fleet.yaml'), 'utf8');

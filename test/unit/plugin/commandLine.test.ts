@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { readFlags } from '../../../plugin/cli/flags.ts';
-import { CliProblem } from '../../../plugin/cli/problem.ts';
+import { CliProblem } from '../../../client/base/problem.ts';
 import { commandLine } from '../../../plugin/commandLine.ts';
 import { equivalentsOf, otherWords } from '../../../plugin/otherTools.ts';
 

@@ -4,9 +4,10 @@ import { RenderError } from '../../../../engine/objects/errors.ts';
 import { ConfigError } from '../../../../kube/config/kubeconfig.ts';
 import { resourcePath } from '../../../../kube/resource.ts';
 import { ApiError, ConnectionError, ProtocolError } from '../../../../kube/transport/errors.ts';
-import { explain, problemLines } from '../../../../plugin/cli/explain.ts';
+import { explain } from '../../../../client/base/explain.ts';
 import { plain } from '../../../../plugin/cli/paint.ts';
-import { CliProblem } from '../../../../plugin/cli/problem.ts';
+import { CliProblem } from '../../../../client/base/problem.ts';
+import { problemLines } from '../../../../plugin/cli/problemLines.ts';
 
 const REQUEST = 'GET /apis/core.convoy.kumodo.io/v1alpha1/releases';
 

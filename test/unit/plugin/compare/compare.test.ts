@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { KubeObject } from '../../../../api/object.ts';
-import { fieldChanges } from '../../../../plugin/compare/compare.ts';
+import { fieldChanges } from '../../../../client/compare/compare.ts';
 import { comparable, cutTo } from '../../../../engine/drift/comparable.ts';
-import { unifiedDiff } from '../../../../plugin/compare/lines.ts';
+import { unifiedDiff } from '../../../../plugin/page/diffLines.ts';
 
 test('comparable removes the status and metadata of the API server', () => {
   const object: KubeObject = {

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { keyOf, keyString, type KubeObject } from '../../../../api/object.ts';
-import type { Pair } from '../../../../plugin/compare/mask.ts';
-import { Secrecy } from '../../../../plugin/compare/secrecy.ts';
+import type { Pair } from '../../../../client/compare/mask.ts';
+import { Secrecy } from '../../../../client/compare/secrecy.ts';
 
 const PASSWORD = 'hunter2-hunter2';
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { type Taint, taintOf } from '../../../../plugin/compare/mask.ts';
+import { type Taint, taintOf } from '../../../../client/compare/mask.ts';
 
 /** Converts a taint to plain JSON. */
 function plain(taint: Taint | undefined): unknown {

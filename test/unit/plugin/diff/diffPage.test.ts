@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { ObjectKey } from '../../../../api/object.ts';
 import { plain } from '../../../../plugin/cli/paint.ts';
 import { diffData, diffPage } from '../../../../plugin/diff/page.ts';
-import { type DiffReport, isInDoubt, type ObjectDiff } from '../../../../plugin/diff/report.ts';
+import { type DiffReport, isInDoubt, type ObjectDiff } from '../../../../client/diff/report.ts';
 
 const KEY: ObjectKey = { group: '', kind: 'ConfigMap', namespace: 'apps', name: 'a' };
 

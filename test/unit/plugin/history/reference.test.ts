@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Release, ReleaseStatus } from '../../../../api/release.ts';
-import { CliProblem } from '../../../../plugin/cli/problem.ts';
-import { parseReference, resolveReference } from '../../../../plugin/history/stored.ts';
+import { CliProblem } from '../../../../client/base/problem.ts';
+import { parseReference, resolveReference } from '../../../../client/history/stored.ts';
 import { digest, release } from '../release.ts';
 
 describe('parseReference', () => {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { KubeObject } from '../../../../api/object.ts';
 import { plain } from '../../../../plugin/cli/paint.ts';
-import { Secrecy } from '../../../../plugin/compare/secrecy.ts';
+import { Secrecy } from '../../../../client/compare/secrecy.ts';
 import { historyDiffPage } from '../../../../plugin/history/pages.ts';
-import { diffOfRenders, toldObject } from '../../../../plugin/history/stored.ts';
+import { diffOfRenders, toldObject } from '../../../../client/history/stored.ts';
 import { digest, NOW } from '../release.ts';
 
 function map(name: string, data: object): KubeObject {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { API_VERSION } from '../../../../api/group.ts';
 import { plain } from '../../../../plugin/cli/paint.ts';
-import { CliProblem } from '../../../../plugin/cli/problem.ts';
+import { CliProblem } from '../../../../client/base/problem.ts';
 import { healthTable } from '../../../../plugin/offline/commands.ts';
 import { checkHealth, readRules } from '../../../../plugin/offline/health.ts';
 

@@ -3,7 +3,7 @@ import { describe as nameOf } from '../../../../api/object.ts';
 import { plain } from '../../../../plugin/cli/paint.ts';
 import { planInput } from '../../../../plugin/offline/input.ts';
 import { planOffline, type PlanReport } from '../../../../plugin/offline/plan.ts';
-import { textWidth } from '../../../../plugin/text/text.ts';
+import { textWidth } from '../../../../client/text/text.ts';
 import { planPage } from '../../../../plugin/waves/plan.ts';
 
 async function plan(text: string, namespace = 'default'): Promise<PlanReport> {

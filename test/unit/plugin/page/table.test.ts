@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type Paint, plain } from '../../../../plugin/cli/paint.ts';
 import { type Column, table } from '../../../../plugin/page/table.ts';
-import { textWidth } from '../../../../plugin/text/text.ts';
+import { textWidth } from '../../../../client/text/text.ts';
 
 interface Row {
   name: string;

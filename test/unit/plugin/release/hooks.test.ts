@@ -5,8 +5,8 @@ import { planReport } from '../../../../plugin/offline/plan.ts';
 import { hookTable } from '../../../../plugin/release/hookTable.ts';
 import { releasePage } from '../../../../plugin/release/statusPage.ts';
 import { whyData, whyPage } from '../../../../plugin/release/whyPage.ts';
-import { whyReport } from '../../../../plugin/release/whyReport.ts';
-import { textWidth } from '../../../../plugin/text/text.ts';
+import { whyReport } from '../../../../client/why/whyReport.ts';
+import { textWidth } from '../../../../client/text/text.ts';
 import { planPage } from '../../../../plugin/waves/plan.ts';
 import { before, condition, NOW, release } from '../release.ts';
 

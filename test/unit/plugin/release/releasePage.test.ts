@@ -3,7 +3,7 @@ import type { ConditionReason } from '../../../../api/conditions.ts';
 import type { Release } from '../../../../api/release.ts';
 import { plain } from '../../../../plugin/cli/paint.ts';
 import { releasePage, type ReleasePageOptions } from '../../../../plugin/release/statusPage.ts';
-import { textWidth } from '../../../../plugin/text/text.ts';
+import { textWidth } from '../../../../client/text/text.ts';
 import { before, condition, digest, entry, NOW, release } from '../release.ts';
 
 function page(of: Release, options: Partial<ReleasePageOptions> = {}): string[] {

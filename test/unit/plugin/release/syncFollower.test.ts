@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { SYNC } from '../../../../api/annotations.ts';
 import type { Condition, Release, ReleaseStatus } from '../../../../api/release.ts';
-import { SyncFollower } from '../../../../plugin/release/requestSync.ts';
+import { SyncFollower } from '../../../../client/act/sync.ts';
 import { before, condition, digest, release } from '../release.ts';
 
 type Recent = NonNullable<NonNullable<ReleaseStatus['sync']>['recent']>[number];

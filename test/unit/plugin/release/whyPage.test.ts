@@ -5,7 +5,7 @@ import type { Release } from '../../../../api/release.ts';
 import type { PodGroup } from '../../../../engine/pods/podGroups.ts';
 import { plain } from '../../../../plugin/cli/paint.ts';
 import { whyData, whyPage } from '../../../../plugin/release/whyPage.ts';
-import { type WhyObject, whyReport } from '../../../../plugin/release/whyReport.ts';
+import { type WhyObject, whyReport } from '../../../../client/why/whyReport.ts';
 import { applied, before, condition, digest, entry, health, NOW, release, waiting } from '../release.ts';
 
 const { release: held, entries } = waiting();

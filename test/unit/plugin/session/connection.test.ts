@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { stringify } from 'yaml';
-import { type ConnectionFlags, connectionOf } from '../../../../plugin/session/session.ts';
+import { type ConnectionOptions, connectionOf } from '../../../../client/session/session.ts';
 
 const CONFIG = {
   apiVersion: 'v1',
@@ -25,7 +25,7 @@ const CONFIG = {
   ],
 };
 
-const NONE: ConnectionFlags = {
+const NONE: ConnectionOptions = {
   context: undefined,
   kubeconfig: undefined,
   cluster: undefined,
@@ -42,12 +42,12 @@ async function home(text = stringify(CONFIG)): Promise<string> {
   return folder;
 }
 
-async function connection(flags: Partial<ConnectionFlags>) {
+async function connection(flags: Partial<ConnectionOptions>) {
   return await connectionOf({ ...NONE, ...flags }, { HOME: await home() });
 }
 
 describe('the connection', () => {
-  it.each<[Partial<ConnectionFlags>, object]>([
+  it.each<[Partial<ConnectionOptions>, object]>([
     [{}, { server: 'https://one:6443', token: 't1', namespace: 'apps' }],
     [{ context: 'two' }, { server: 'https://two:6443', insecure: true, username: 'jane', password: '0644' }],
     [{ cluster: 'c2' }, { server: 'https://two:6443', insecure: true, token: 't1', namespace: 'apps' }],
@@ -66,7 +66,7 @@ describe('the connection', () => {
     expect(await connection(flags)).toEqual(expected);
   });
 
-  it.each<[Partial<ConnectionFlags>, RegExp]>([
+  it.each<[Partial<ConnectionOptions>, RegExp]>([
     [{ context: 'three' }, /no context "three"; it has one, two, nobody, broken/],
     [{ cluster: 'c3' }, /no cluster "c3"; it has c1, c2/],
     [{ user: 'u3' }, /no user "u3"; it has u1, u2/],

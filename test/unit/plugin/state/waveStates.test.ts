@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { InventoryEntry } from '../../../../api/inventory.ts';
 import type { Release, ReleaseStatus } from '../../../../api/release.ts';
-import { currentRender, waveStates } from '../../../../plugin/state/waveStates.ts';
+import { currentRender, waveStates } from '../../../../client/state/waveStates.ts';
 import { stateText } from '../../../../plugin/waves/page.ts';
 import { applied, before, condition, digest, entry, health, NOW, release } from '../release.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Source } from '../../../../api/release.ts';
-import { shortDigest } from '../../../../plugin/text/text.ts';
+import { shortDigest } from '../../../../client/text/text.ts';
 import { sourceText } from '../../../../source/read/kinds.ts';
 
 describe('sourceText', () => {

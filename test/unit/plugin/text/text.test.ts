@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { cut, pad, printable, printableLines, textWidth, wrap } from '../../../../plugin/text/text.ts';
+import { cut, pad, printable, printableLines, textWidth, wrap } from '../../../../client/text/text.ts';
 
 describe('printable', () => {
   it.each([

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { span } from '../../../../plugin/text/span.ts';
-import { ageOf, ago } from '../../../../plugin/text/text.ts';
+import { span } from '../../../../client/text/span.ts';
+import { ageOf, ago } from '../../../../client/text/text.ts';
 
 const SECOND = 1000;
 const MINUTE = 60 * SECOND;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { plain } from '../../../../plugin/cli/paint.ts';
-import type { InventoryView } from '../../../../plugin/session/inventory.ts';
+import type { InventoryView } from '../../../../client/session/inventory.ts';
 import { wavesData, wavesPage, type WavesPageOptions } from '../../../../plugin/waves/page.ts';
 import { condition, NOW, release, waiting } from '../release.ts';
 

@@ -1,7 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { runPipeline } from '../../../../plugin/render/pipeline.ts';
+import { runPipeline } from '../../../../client/render/pipeline.ts';
 import { FileServer } from '../../../sources/fileServer.ts';
 import { testFolder } from '../../../sources/standIn.ts';
 import { tarGzOf } from '../../../support/archive.ts';

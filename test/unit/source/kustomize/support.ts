@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import type { Content } from '../../../../api/release.ts';
 import type { SourceFile } from '../../../../engine/source/files.ts';
-import { type PipelineInput, runPipeline } from '../../../../plugin/render/pipeline.ts';
+import { type PipelineInput, runPipeline } from '../../../../client/render/pipeline.ts';
 import { testFolder } from '../../../sources/standIn.ts';
 
 /** Texts by path; other values are written as JSON. */

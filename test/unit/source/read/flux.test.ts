@@ -4,7 +4,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import type { KubeClient } from '../../../../kube/client.ts';
 import type { ApiResource } from '../../../../kube/resource.ts';
 import { statusError } from '../../../../kube/transport/errors.ts';
-import { withForwardedPort } from '../../../../plugin/render/forwardedPort.ts';
+import { withForwardedPort } from '../../../../client/render/forwardedPort.ts';
 import { AllowedNetworks } from '../../../../runtime/web/allowedNetworks.ts';
 import { fluxRemoteOf } from '../../../../source/read/flux.ts';
 import { digestOf } from '../../../../source/registry/registry.ts';

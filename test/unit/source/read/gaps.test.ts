@@ -7,7 +7,7 @@ import type { Content } from '../../../../api/release.ts';
 import { renderTexts } from '../../../../engine/render/render.ts';
 import type { TextFile } from '../../../../engine/source/files.ts';
 import { readManifests } from '../../../../plugin/offline/manifests.ts';
-import { runPipeline } from '../../../../plugin/render/pipeline.ts';
+import { runPipeline } from '../../../../client/render/pipeline.ts';
 import { AGE_KEY, encrypted } from '../../../sources/sops.ts';
 import { testFolder } from '../../../sources/standIn.ts';
 import { type ArchiveEntry, tarGzOf } from '../../../support/archive.ts';

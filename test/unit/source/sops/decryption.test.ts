@@ -8,7 +8,7 @@ import { textOf } from '../../../../engine/render/chart.ts';
 import { parseLibraryYaml } from '../../../../engine/render/libraryYaml.ts';
 import { isEncrypted } from '../../../../engine/source/encrypted.ts';
 import type { Keys } from '../../../../engine/source/fetched.ts';
-import { ownKeys } from '../../../../plugin/render/ownKeys.ts';
+import { ownKeys } from '../../../../client/render/ownKeys.ts';
 import { Decryption, withDecryption } from '../../../../source/sops/decryption.ts';
 import { identitiesIn } from '../../../../source/sops/keys.ts';
 

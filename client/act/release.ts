@@ -1,0 +1,103 @@
+import { isDeepStrictEqual } from 'node:util';
+import { RESOURCES } from '../../api/group.ts';
+import type { Pin, Release } from '../../api/release.ts';
+import { CliProblem } from '../base/problem.ts';
+import {
+  controllerStore,
+  type Named,
+  type Reference,
+  resolveReference,
+  StoredRenders,
+} from '../history/stored.ts';
+import { getRelease } from '../session/get.ts';
+import type { Session } from '../session/session.ts';
+
+/** A Release after a request. */
+export interface Changed {
+  release: Release;
+  /** It was like this before. */
+  wasAlready: boolean;
+}
+
+/** Pins a Release to a stored render. @throws CliProblem if that is not stored any more */
+export async function pinRelease(
+  session: Session,
+  name: string,
+  { to, reason }: { to: Reference; reason: string },
+): Promise<Changed & { named: Named }> {
+  const release = await getRelease(session, name);
+  const named = await findHeld(session, release, to);
+  const pin = pinOf(named, reason);
+  if (isDeepStrictEqual(pin, release.spec.pin)) return { release, named, wasAlready: true };
+  const change = { pin: { history: null, renderRef: null, ...pin } };
+  return { release: await changeRelease(session, release, change), named, wasAlready: false };
+}
+
+export async function unpinRelease(session: Session, name: string): Promise<Changed> {
+  const release = await getRelease(session, name);
+  const wasAlready = release.spec.pin === undefined;
+  return { release: wasAlready ? release : await changeRelease(session, release, { pin: null }), wasAlready };
+}
+
+export async function setSuspended(
+  session: Session,
+  name: string,
+  { suspend, reason }: { suspend: boolean; reason?: string | undefined },
+): Promise<Changed> {
+  const release = await getRelease(session, name);
+  const wasAlready = (release.spec.suspend ?? false) === suspend;
+  if (wasAlready && (reason === undefined || reason === release.spec.suspendReason))
+    return { release, wasAlready };
+  const change = { suspend: suspend ? true : null, suspendReason: reason ?? null };
+  return { release: await changeRelease(session, release, change), wasAlready };
+}
+
+export function rejectDeleted({ metadata: { name, namespace = '', deletionTimestamp } }: Release): void {
+  if (deletionTimestamp === undefined) return;
+  throw new CliProblem(`Release ${name} in namespace ${namespace} is being deleted`, {
+    why: [`the deletion started at ${deletionTimestamp}; changes are no longer applied`],
+    hints: [`to see what blocks the deletion: kubectl convoy release why ${name} -n ${namespace}`],
+  });
+}
+
+/**
+ * Merges a change into the spec of a Release.
+ * @param change fields to set; null removes a field
+ * @returns the changed Release
+ * @throws CliProblem if the Release is being deleted, and the errors of KubeClient
+ */
+async function changeRelease(
+  { client }: Session,
+  release: Release,
+  change: Record<string, unknown>,
+): Promise<Release> {
+  rejectDeleted(release);
+  const { name, namespace = '' } = release.metadata;
+  return await client.patch<Release>(
+    RESOURCES.Release,
+    { namespace, name },
+    { type: 'merge', patch: { spec: change } },
+    { fieldManager: 'kubectl-convoy' },
+  );
+}
+
+/**
+ * Finds the render to pin and checks that it is still stored. Users who may not read Secrets can still pin: for them the
+ * check is skipped, and the status of the Release reports a missing render.
+ */
+export async function findHeld(session: Session, release: Release, reference: Reference): Promise<Named> {
+  const store = await StoredRenders.of(session, release).catch((error: unknown) => {
+    if (error instanceof CliProblem) return undefined;
+    throw error;
+  });
+  const held = store?.held ?? [];
+  const named = resolveReference(reference, release, held);
+  if (store === undefined || held.includes(named.renderRef)) return named;
+  const kept = held.length > 0 ? 'secrets' : await controllerStore(session);
+  if (kept === 'secrets' || kept === 'none') throw await store.absent(named);
+  return named;
+}
+
+export function pinOf({ renderRef, number }: Named, reason: string): Pin {
+  return number === undefined ? { renderRef, reason } : { history: number, reason };
+}

@@ -1,0 +1,131 @@
+import { keyString } from '../../api/object.ts';
+import { Inventory } from '../../apply/inventory.ts';
+import type { ObjectPreview } from '../../apply/objectPreview.ts';
+import { previewSync } from '../../apply/preview.ts';
+import { compareKeys } from '../../engine/objects/canonical.ts';
+import { invalidText } from '../../engine/plan/annotations.ts';
+import { objectsOfPlan, type Plan } from '../../engine/plan/plan.ts';
+import { Discovery } from '../../kube/discovery/discovery.ts';
+import { Secrecy } from '../compare/secrecy.ts';
+import { renderRelease } from '../render/renderRelease.ts';
+import { restoreRelease } from '../render/restoreRelease.ts';
+import { missingRight, readInventory, rightText } from '../session/inventory.ts';
+import type { Session } from '../session/session.ts';
+import { withTarget } from '../session/target.ts';
+import type { DiffInput } from './input.ts';
+import type { DiffReport, ObjectDiff } from './report.ts';
+import { storedValues } from '../../apply/storedValues.ts';
+import { checkedPlan } from '../render/checkedPlan.ts';
+
+/** Called with the number of objects that were tested, and that of all. */
+export type OnProgress = (tested: number, all: number) => void;
+
+export interface Sessions {
+  /** The cluster that the Release is on. */
+  session: Session;
+  /** The cluster that its objects are on. */
+  target: Session;
+}
+
+/**
+ * Finds out what a sync would change now. Nothing is changed, and the report contains no value of a Secret.
+ * @throws CliProblem if a sync would end before its dry run; the errors of KubeClient
+ */
+export async function diffRelease(
+  session: Session,
+  input: DiffInput,
+  onProgress: OnProgress = () => undefined,
+): Promise<DiffReport> {
+  const { previews, secrecy, notes, gaps } = await withTarget(session, input.release, (target) =>
+    previewRelease({ session, target }, input, onProgress),
+  );
+  const { name, namespace = '' } = input.release.metadata;
+  return {
+    release: { namespace, name },
+    objects: previews.map((preview) => asDiff(preview, secrecy)).sort(byWave),
+    ...{ notes, gaps },
+    missing: previews.flatMap(({ error }) => missingRight(error?.cause) ?? []),
+  };
+}
+
+/** The previews have the values of Secrets. */
+export interface ReleasePreview extends Pick<DiffReport, 'notes' | 'gaps'> {
+  previews: ObjectPreview[];
+  plan: Plan;
+  secrecy: Secrecy;
+}
+
+/** @throws like diffRelease */
+export async function previewRelease(
+  { session, target }: Sessions,
+  { release, local, stored, notes }: DiffInput,
+  onProgress: OnProgress,
+): Promise<ReleasePreview> {
+  const discovery = new Discovery(target.transport);
+  const [live, entries, applied] = await Promise.all([
+    stored === undefined
+      ? renderRelease({ session, target, discovery }, release, local)
+      : restoreRelease({ session, target, discovery }, release, stored),
+    readInventory(session, release),
+    storedValues(session.client, release),
+  ]);
+  const { render } = live;
+  const secrecy = new Secrecy({ ...live, listed: [...live.listed, ...applied] });
+  const plan = checkedPlan(release, render.objects, secrecy);
+
+  const inventory = 'unreadable' in entries ? undefined : new Inventory(entries);
+  const all = objectsOfPlan(plan).length;
+  let tested = 0;
+  const previews = await previewSync({
+    target: {
+      name: target.server,
+      client: target.client,
+      watcher: target.client,
+      discovery,
+      isHome: target === session,
+    },
+    home: session.client,
+    ...{ release, render, plan, inventory },
+    known: inventory?.uids() ?? new Set(),
+    signal: new AbortController().signal,
+    onTested: () => onProgress(++tested, all),
+  });
+  const warnings = [...render.warnings, ...plan.invalid.map(invalidText)];
+  return {
+    ...{ previews, plan, secrecy },
+    notes: [...notes, ...(live.notes ?? []), ...warnings.map((warning) => secrecy.say(warning))],
+    gaps:
+      'unreadable' in entries
+        ? [`what would be deleted is not known: the inventory cannot be read: ${entries.unreadable}`]
+        : [],
+  };
+}
+
+/** A preview without values of Secrets. If you lack a right, it is not known what a sync would do. */
+function asDiff(preview: ObjectPreview, secrecy: Secrecy): ObjectDiff {
+  const { wave, rendered, before, after } = preview;
+  const id = keyString(preview.key);
+  const right = missingRight(preview.error?.cause);
+  const action = right === undefined ? preview.action : 'unknown';
+  const remarks = right === undefined ? preview.remarks : [`you may not ${rightText(right)}`];
+  const isSecretName = rendered !== undefined && secrecy.hasSecretName(id);
+  const pair =
+    rendered === undefined
+      ? { before: undefined, after: undefined }
+      : secrecy.mask(id, { before, after }, rendered);
+  return {
+    key: isSecretName ? withoutSecrets(preview.key, secrecy) : preview.key,
+    ...{ wave, action },
+    remarks: remarks.map((remark) => secrecy.say(remark, [rendered, before, after])),
+    ...pair,
+  };
+}
+
+function withoutSecrets(key: ObjectDiff['key'], secrecy: Secrecy): ObjectDiff['key'] {
+  const { group, kind, namespace, name } = key;
+  return { group, kind, namespace: secrecy.say(namespace), name: secrecy.say(name) };
+}
+
+function byWave(a: ObjectDiff, b: ObjectDiff): number {
+  return a.wave - b.wave || compareKeys(a.key, b.key);
+}

@@ -1,0 +1,45 @@
+import type { Release } from '../../api/release.ts';
+import { nameOf, type Reference, resolveReference, StoredRenders } from '../history/stored.ts';
+import type { LocalSource } from '../render/renderRelease.ts';
+import { getRelease } from '../session/get.ts';
+import type { Session } from '../session/session.ts';
+import type { StoredRender } from '../../api/storedRender.ts';
+
+/** What is compared with the cluster. */
+export interface DiffInput {
+  release: Release;
+  /** Manifests that replace its source; undefined: its source is used. */
+  local: LocalSource | undefined;
+  /** A stored render that replaces the render of its source; undefined: none does. */
+  stored?: (StoredRender & { renderRef: string }) | undefined;
+  notes: string[];
+}
+
+/** The Release with its own source, or with a stored render. */
+export async function releaseInput(
+  session: Session,
+  name: string,
+  reference?: Reference,
+): Promise<DiffInput> {
+  const release = await getRelease(session, name);
+  if (reference === undefined) return { release, local: undefined, notes: stateNotes(release) };
+  const store = await StoredRenders.of(session, release);
+  const named = resolveReference(reference, release, store.held);
+  const stored = { renderRef: named.renderRef, ...(await store.read(named)) };
+  const note = `this is what a sync would change if the Release was pinned to ${nameOf(named)}`;
+  return { release, local: undefined, stored, notes: [note, ...stateNotes(release, true)] };
+}
+
+/** What blocks a sync, whatever the render is. @param isPin the render is one to pin the Release to */
+export function stateNotes({ metadata, spec }: Release, isPin = false): string[] {
+  if (metadata.deletionTimestamp !== undefined)
+    return ['the Release is being deleted: nothing is applied any more'];
+  return [
+    ...(spec.suspend === true
+      ? ['the Release is suspended: nothing is applied until it is resumed (kubectl convoy release resume)']
+      : []),
+    ...(spec.pin === undefined || isPin
+      ? []
+      : ['the Release is pinned: this is what a sync would change without the pin']),
+  ];
+}

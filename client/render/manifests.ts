@@ -1,0 +1,92 @@
+import type { Release } from '../../api/release.ts';
+import { OUTPUT_SECRET_TYPE, unpackRender } from '../../api/storedRender.ts';
+import { listChunks, readRender } from '../../apply/renderSecrets.ts';
+import { maskedValues } from '../../engine/render/chartValues.ts';
+import { masked } from '../../engine/render/job.ts';
+import type { SourceArchive, SourceFile, TextFile } from '../../engine/source/files.ts';
+import type { FetchedVariables } from '../../engine/source/variables.ts';
+import type { KubeClient } from '../../kube/client.ts';
+import { isForbidden } from '../../kube/transport/errors.ts';
+import type { ChartContext } from '../../source/chart/build.ts';
+import type { FetchedValues } from '../../source/read/read.ts';
+import { CliProblem } from '../base/problem.ts';
+import type { ChartParts } from '../../engine/source/fetched.ts';
+
+/** Files, and the Release whose `content` says what they are. */
+export interface Content {
+  release: Release;
+  files: SourceFile[];
+  archives?: SourceArchive[];
+  parts?: ChartParts;
+}
+
+export interface ContentInput extends Pick<ChartContext, 'cluster' | 'hide'> {
+  /** Reads the stored outputs of charts. */
+  home: KubeClient;
+  variables: FetchedVariables;
+  values: FetchedValues;
+}
+
+export interface Manifests {
+  source: { texts: readonly TextFile[] };
+  notes: string[];
+  /** Makes them again, with other values in place of those from Secrets. */
+  blind: () => Promise<{ texts: readonly TextFile[] }>;
+}
+
+/** The manifests that a sync would make of the files. @throws RenderError, SourceError, CliProblem */
+export async function manifestsFor(
+  { release, files, archives, parts }: Content,
+  input: ContentInput,
+): Promise<Manifests> {
+  const { runPipeline } = await import('./pipeline.ts');
+  const { home, variables, values, cluster, hide } = input;
+  const context = { cluster, hide, load: loaderOf(home, release), rerender: release.status?.chart?.rerender };
+  const made = await runPipeline(
+    release,
+    { files, archives, parts, values, variables: variables.values },
+    context,
+  );
+  const blind = async (): Promise<{ texts: readonly TextFile[] }> => {
+    const others = {
+      files,
+      archives,
+      parts: parts?.keys === undefined ? parts : { ...parts, keys: { ...parts.keys, isBlind: true } },
+      values: {
+        ...values,
+        texts: values.texts.map((text) => (values.secret.has(text) ? maskedValues(text) : text)),
+      },
+      variables:
+        variables.values &&
+        new Map(
+          [...variables.values].map(([name, value]) => [
+            name,
+            variables.secret.has(name) ? masked(value) : value,
+          ]),
+        ),
+    };
+    const { texts } = await runPipeline(release, others, { ...context, blind: made.occasion });
+    return { texts };
+  };
+  return { source: { texts: made.texts }, notes: made.notes, blind };
+}
+
+function loaderOf(client: KubeClient, release: Release): ChartContext['load'] {
+  return async (renderRef) => {
+    try {
+      const chunks = await listChunks(client, release, OUTPUT_SECRET_TYPE);
+      return await readRender(client, release, { renderRef, chunks }, async (output) => ({
+        output,
+        hidden: (await unpackRender(output)).hidden,
+      }));
+    } catch (error) {
+      if (!isForbidden(error)) throw error;
+      const { name, namespace = '' } = release.metadata;
+      throw new CliProblem(`the stored output of the chart of ${name} in ${namespace} cannot be read`, {
+        why: [error.serverMessage],
+        hints: [`ask for permission to list and get Secrets in ${namespace}: a sync applies this output`],
+        cause: error,
+      });
+    }
+  };
+}

@@ -1,0 +1,231 @@
+import { firstLines } from '../../api/text.ts';
+import { access } from 'node:fs/promises';
+import { homedir } from 'node:os';
+import { delimiter, join } from 'node:path';
+import { KubeClient } from '../../kube/client.ts';
+import { contextConnection } from '../../kube/config/contextConnection.ts';
+import {
+  ConfigError,
+  type Kubeconfig,
+  readKubeconfigFiles,
+  type SelectedContext,
+} from '../../kube/config/kubeconfig.ts';
+import type { ConnectionConfig } from '../../kube/transport/connection.ts';
+import { httpsTransport } from '../../kube/transport/httpsTransport.ts';
+import { withRetry } from '../../kube/transport/retry.ts';
+import type { Transport } from '../../kube/transport/transport.ts';
+import { CLIENT_VERSION } from '../base/version.ts';
+import { proxyOf } from '../../kube/transport/route.ts';
+
+/** Which cluster to connect to, and as whom; the names are those of kubectl. */
+export interface ConnectionOptions {
+  context: string | undefined;
+  kubeconfig: string | undefined;
+  cluster: string | undefined;
+  user: string | undefined;
+  as: string | undefined;
+  asGroups: string[];
+}
+
+/**
+ * Finds the API server and the credentials from the flags and the kubeconfig, like kubectl.
+ * @throws ConfigError if something is missing
+ */
+export async function connectionOf(
+  options: ConnectionOptions,
+  env: NodeJS.ProcessEnv,
+): Promise<ConnectionConfig> {
+  const files = await kubeconfigFiles(options.kubeconfig, env);
+  const config = await readKubeconfigFiles(files);
+  const isInPod = config.clusters.size === 0 && (env['KUBERNETES_SERVICE_HOST'] ?? '') !== '';
+  return impersonated(
+    files.length === 0 || isInPod ? await withoutFiles(env) : await fromFiles(config, options),
+    options,
+  );
+}
+
+/** The current context; undefined without a kubeconfig. */
+export async function currentContext(
+  options: Pick<ConnectionOptions, 'kubeconfig'>,
+  env: NodeJS.ProcessEnv,
+): Promise<string | undefined> {
+  const files = await kubeconfigFiles(options.kubeconfig, env);
+  return files.length === 0 ? undefined : (await readKubeconfigFiles(files)).currentContext;
+}
+
+async function fromFiles(config: Kubeconfig, options: ConnectionOptions): Promise<ConnectionConfig> {
+  const selected = select(config, options);
+  return await contextConnection(selected, { allowExec: true, allowFiles: true });
+}
+
+/** Without a kubeconfig, a pod uses its own service account, like kubectl. */
+async function withoutFiles(env: NodeJS.ProcessEnv): Promise<ConnectionConfig> {
+  if ((env['KUBERNETES_SERVICE_HOST'] ?? '') === '')
+    throw new ConfigError('no kubeconfig found: set --kubeconfig or $KUBECONFIG, or create ~/.kube/config');
+  const { inClusterConnection } = await import('../../kube/config/inCluster.ts');
+  return await inClusterConnection(env);
+}
+
+/** Selects the cluster and user of the context. Flags override them; if both are given, no context is needed. */
+function select(config: Kubeconfig, options: ConnectionOptions): SelectedContext {
+  const contextName = options.context ?? config.currentContext;
+  const context = config.contexts.get(contextName) ?? {};
+  const isNeeded = options.cluster === undefined || options.user === undefined;
+  if (contextName === '' && isNeeded)
+    throw new ConfigError('the kubeconfig has no current-context, and --context is not set');
+  if (contextName !== '' && !config.contexts.has(contextName))
+    throw new ConfigError(
+      `the kubeconfig has no context ${JSON.stringify(contextName)}${listed(config.contexts)}`,
+    );
+  const { namespace } = context;
+  const cluster = part(config.clusters, 'cluster', options.cluster ?? context['cluster']);
+  const user = options.user ?? context['user'] ?? '';
+  // A server without TLS, such as that of `kubectl proxy`, needs no user.
+  const isAnonymous =
+    user === '' ||
+    (String(cluster['server']).startsWith('http:') &&
+      options.user === undefined &&
+      !config.users.has(user as string));
+  return {
+    cluster,
+    user: isAnonymous ? {} : part(config.users, 'user', user),
+    namespace: typeof namespace === 'string' ? namespace : '',
+  };
+}
+
+function part(parts: Kubeconfig['clusters'], what: string, name: unknown): Record<string, unknown> {
+  const key = typeof name === 'string' ? name : '';
+  const found = parts.get(key);
+  if (found === undefined)
+    throw new ConfigError(`the kubeconfig has no ${what} ${JSON.stringify(key)}${listed(parts)}`);
+  return found;
+}
+
+const LISTED = 10;
+
+function listed(parts: ReadonlyMap<string, unknown>): string {
+  if (parts.size === 0) return '';
+  return `; it has ${firstLines([...parts.keys()], LISTED).join(', ')}`;
+}
+
+function impersonated(config: ConnectionConfig, { as, asGroups }: ConnectionOptions): ConnectionConfig {
+  if (as === undefined) {
+    if (asGroups.length > 0) throw new ConfigError('--as-group requires --as');
+    return config;
+  }
+  return { ...config, impersonate: { user: as, ...(asGroups.length === 0 ? {} : { groups: asGroups }) } };
+}
+
+/**
+ * Finds the same kubeconfig files as kubectl: the one from the flag, the existing ones of $KUBECONFIG, or ~/.kube/config.
+ * @returns an empty list if there is no kubeconfig
+ * @throws ConfigError if $KUBECONFIG is set but none of its files exists
+ */
+async function kubeconfigFiles(named: string | undefined, env: NodeJS.ProcessEnv): Promise<string[]> {
+  if (named !== undefined) return [named];
+  const listed = (env['KUBECONFIG'] ?? '').split(delimiter).filter((file) => file !== '');
+  const candidates = listed.length > 0 ? listed : [join(env['HOME'] ?? homedir(), '.kube', 'config')];
+  const present = await Promise.all(candidates.map(exists));
+  const found = candidates.filter((_, index) => present[index]);
+  if (found.length === 0 && listed.length > 0)
+    throw new ConfigError(`none of the files in $KUBECONFIG exists: ${listed.join(', ')}`);
+  return found;
+}
+
+async function exists(file: string): Promise<boolean> {
+  return await access(file).then(
+    () => true,
+    () => false,
+  );
+}
+
+/** A connection to the API server for the duration of one command. */
+export interface Session {
+  transport: Transport;
+  client: KubeClient;
+  /** The namespace from -n, else from the context, else `default`. */
+  namespace: string;
+  /** Address of the API server, for messages. */
+  server: string;
+  /** The flags with which kubectl connects in the same way. */
+  kubectlFlags: string[];
+  config: ConnectionConfig;
+  /** What the session was opened with, for connections to further clusters. */
+  opened: Opened;
+}
+
+interface Opened {
+  options: SessionOptions;
+  env: NodeJS.ProcessEnv;
+}
+
+export interface SessionOptions extends ConnectionOptions {
+  namespace: string | undefined;
+  /** Milliseconds; 0 means no timeout. */
+  requestTimeoutMs: number | undefined;
+  /** The context that leads to the cluster of a Release, if that is another one. */
+  targetContext?: string | undefined;
+}
+
+/**
+ * Connects to the API server, runs `use` and closes the connections.
+ * @throws ConfigError, and the errors of `use`
+ */
+export async function withSession<T>(
+  options: SessionOptions,
+  env: NodeJS.ProcessEnv,
+  use: (session: Session) => Promise<T>,
+): Promise<T> {
+  return await withConnection(await connectionOf(options, env), { options, env }, use);
+}
+
+export async function withConnection<T>(
+  config: ConnectionConfig,
+  opened: Opened,
+  use: (session: Session) => Promise<T>,
+): Promise<T> {
+  const { options } = opened;
+  const transport = withRetry(await transportFor(config, options.requestTimeoutMs));
+  try {
+    return await use({
+      transport,
+      client: new KubeClient(transport),
+      namespace: options.namespace ?? config.namespace ?? 'default',
+      server: config.server,
+      kubectlFlags: kubectlFlagsOf(options),
+      config,
+      opened,
+    });
+  } finally {
+    await transport.close();
+  }
+}
+
+function kubectlFlagsOf({ kubeconfig, context, cluster, user, as, asGroups }: ConnectionOptions): string[] {
+  return [
+    ...Object.entries({ kubeconfig, context, cluster, user, as }).flatMap(([name, value]) =>
+      value === undefined ? [] : `--${name}=${value}`,
+    ),
+    ...asGroups.map((group) => `--as-group=${group}`),
+  ];
+}
+
+/** Timeout without --request-timeout. It is long, because the handshake with a busy API server can be slow. */
+const CONNECT_TIMEOUT_MS = 30_000;
+
+/** The longest timer in Node, for `--request-timeout 0`, which means no timeout. */
+const NO_LIMIT_MS = 2_147_483_647;
+
+async function transportFor(config: ConnectionConfig, timeoutMs: number | undefined): Promise<Transport> {
+  const limitMs = timeoutMs === 0 ? NO_LIMIT_MS : timeoutMs;
+  const options = {
+    userAgent: `kubectl-convoy/${CLIENT_VERSION}`,
+    connections: 8,
+    connectTimeoutMs: limitMs ?? CONNECT_TIMEOUT_MS,
+    ...(limitMs === undefined ? {} : { timeoutMs: limitMs }),
+  };
+  if (proxyOf(config) === undefined) return httpsTransport(config, options);
+  // Only undici supports proxies, and it takes ten times as long to load.
+  const { UndiciTransport } = await import('../../kube/transport/undiciTransport.ts');
+  return new UndiciTransport(config, options);
+}

@@ -1,0 +1,130 @@
+import {
+  APPLIED_REASONS,
+  type ConditionStatus,
+  type ConditionType,
+  HEALTHY_REASONS,
+  READY_REASONS,
+  type ReadyReason,
+} from '../../api/conditions.ts';
+import type { Condition, Release } from '../../api/release.ts';
+import { detailsIn, isOver, type Standing, standingOf } from '../../engine/summary/standing.ts';
+import { sentence } from '../../api/text.ts';
+import type { Tone } from '../text/text.ts';
+import { hasNoController } from './liveness.ts';
+
+/** Whether a Release is ready: its Ready condition, or Unknown if the status is missing or outdated. */
+export interface Readiness {
+  status: 'True' | 'False' | 'Unknown';
+  /** `-` if the controller has not reported a current status. */
+  reason: string;
+  /** One sentence. */
+  summary: string;
+  /** The details, without the summary. */
+  message: string;
+  /** RFC 3339; undefined if the controller has not reported a current status. */
+  since: string | undefined;
+  tone: Tone;
+}
+
+export function conditionOf(release: Release, type: ConditionType): Condition | undefined {
+  return release.status?.conditions?.find((condition) => condition.type === type);
+}
+
+const TONES: Readonly<Record<Readiness['status'], Tone>> = { True: 'good', False: 'bad', Unknown: 'warn' };
+
+/** Reasons for which False does not mean an error: the Release is still in progress, or a user wants this state. */
+const NOT_AN_ERROR: ReadonlySet<string> = new Set([
+  'Progressing',
+  'Suspended',
+  'Deleting',
+  'Retrying',
+  'WaitingForClusterWave',
+  'WaitingForDependency',
+  'WaitingForHook',
+  'WaitingForStage',
+  'WaitingForSync',
+  'WaitingForWaveHealth',
+]);
+
+/** Reasons that often resolve without any action. */
+const MAY_RECOVER: ReadonlySet<string> = new Set(['Degraded', 'AssessmentUnknown']);
+
+/**
+ * Whether a reason of the Ready condition means that the current attempt has failed or was rolled back. A Degraded object does
+ * not count, because it may still become healthy.
+ */
+export function isFailure(reason: string): boolean {
+  if (reason === 'RolledBack' || reason === 'Deleting') return true;
+  if (NOT_AN_ERROR.has(reason) || MAY_RECOVER.has(reason)) return false;
+  return REASON_STATUS[reason] === 'False';
+}
+
+const REASON_STATUS: Readonly<Record<string, ConditionStatus>> = Object.fromEntries(
+  Object.entries({ ...APPLIED_REASONS, ...HEALTHY_REASONS, ...READY_REASONS }).map(([reason, { status }]) => [
+    reason,
+    status,
+  ]),
+);
+
+/** The reason that determines the remedy. After a failed rollout it is RolloutFailed, even if Ready still says Progressing. */
+export function reasonOf(release: Release): string {
+  const { reason } = readinessOf(release);
+  return isOver(release, reason as ReadyReason) ? 'RolloutFailed' : reason;
+}
+
+/** The color of a condition. Waiting is not shown as an error. */
+export function toneOf({ status, reason }: Pick<Condition, 'status' | 'reason'>): Tone {
+  return status === 'False' && NOT_AN_ERROR.has(reason) ? 'warn' : TONES[status];
+}
+
+/**
+ * Reads whether a Release is ready. If the status is for an older generation of the spec, the result is Unknown, like in
+ * kstatus.
+ */
+export function readinessOf(release: Release): Readiness {
+  const ready = conditionOf(release, 'Ready');
+  if (ready === undefined) return unknown('no status yet: the controller has not reconciled this Release');
+  if (hasNoController(ready)) return unknown(ready.message);
+  const { generation = 0 } = release.metadata;
+  const { observedGeneration = 0 } = release.status ?? {};
+  if (observedGeneration < generation) {
+    if (release.metadata.deletionTimestamp !== undefined)
+      return unknown('the controller has not reported yet which objects remain to be deleted');
+    return unknown(
+      `the controller has not reconciled the last change of the spec yet (generation ${generation}, last reconciled ${observedGeneration})`,
+    );
+  }
+  const { status, reason, message: text } = ready;
+  const { summary } = standingOf(release, { reason: reason as ReadyReason, message: text });
+  const message = detailsIn(text) || text;
+  return { status, reason, summary, message, since: sinceOf(release, ready), tone: toneOf(ready) };
+}
+
+/**
+ * When the current reason began. `lastTransitionTime` changes only with the status of the condition and not with its reason, so
+ * a later start of the attempt or of the deletion takes precedence.
+ */
+function sinceOf({ metadata, status = {} }: Release, ready: Condition): string {
+  if (ready.status === 'True') return ready.lastTransitionTime;
+  const { attempt, lastAttempted } = status;
+  const begun = [
+    ready.lastTransitionTime,
+    metadata.deletionTimestamp,
+    attempt?.startedAt,
+    lastAttempted?.failure === undefined ? undefined : lastAttempted.at,
+  ];
+  return begun.reduce<string>(
+    (last, at = '') => (Date.parse(at) > Date.parse(last) ? at : last),
+    ready.lastTransitionTime,
+  );
+}
+
+/** The state of a Release, and the sentence about it. */
+export function standingIn(release: Release, { reason, summary }: Readiness): Standing {
+  if (reason !== '-') return standingOf(release, { reason: reason as ReadyReason, message: summary });
+  return { state: 'Unknown', summary: sentence(summary) };
+}
+
+function unknown(message: string): Readiness {
+  return { status: 'Unknown', reason: '-', summary: message, message, since: undefined, tone: 'warn' };
+}

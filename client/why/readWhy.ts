@@ -1,0 +1,93 @@
+import { KubeError } from '../../kube/transport/errors.ts';
+import { CliProblem, type Warn } from '../base/problem.ts';
+import { readLogLines, readPods } from '../pods/readPods.ts';
+import { asShown } from '../session/controllers.ts';
+import { getRelease } from '../session/get.ts';
+import { readInventory } from '../session/inventory.ts';
+import type { Session } from '../session/session.ts';
+import { TargetUnreachable, withTarget } from '../session/target.ts';
+import {
+  failing,
+  hasEnded,
+  hasRun,
+  type WhyLogs,
+  type WhyObject,
+  type WhyReport,
+  whyReport,
+  SHOWN_OBJECTS,
+} from './whyReport.ts';
+import { type Hide, hidingFor } from '../pods/hiding.ts';
+
+export interface WhyRequest {
+  /** Also read the log of a failing container. */
+  logs: boolean;
+  now: () => Date;
+  warn: Warn;
+}
+
+/** What a Release is waiting for, with the state of the pods of unhealthy objects. */
+export async function readWhy(
+  session: Session,
+  name: string,
+  { logs, now, warn }: WhyRequest,
+): Promise<WhyReport> {
+  const [release] = await asShown(session, [await getRelease(session, name)] as const, warn);
+  const inventory = await readInventory(session, release);
+  const report = whyReport(release, inventory, now());
+  if (report.objects.length === 0) return report;
+  const hide = await hidingFor(session, release);
+  return await withTarget(session, release, (target) => withPods(target, report, { logs, hide })).catch(
+    (error: unknown) => {
+      if (!(error instanceof CliProblem || error instanceof KubeError)) throw error;
+      return withoutPods(report, error);
+    },
+  );
+}
+
+interface Look {
+  logs: boolean;
+  hide: Hide;
+}
+
+/** Reads pods only for the objects that the page shows, because a Release may have thousands of unhealthy objects. */
+export async function withPods(session: Session, report: WhyReport, options: Look): Promise<WhyReport> {
+  const shown = await Promise.all(
+    report.objects.slice(0, SHOWN_OBJECTS).map((object) => lookInto(session, object, options)),
+  );
+  return { ...report, objects: [...shown, ...report.objects.slice(SHOWN_OBJECTS)] };
+}
+
+/** The report is still useful if you cannot reach the cluster that the pods are on. */
+function withoutPods(report: WhyReport, error: CliProblem | KubeError): WhyReport {
+  const causes = [error.message, ...(error instanceof CliProblem ? error.why : [])];
+  const unreadable =
+    error instanceof TargetUnreachable
+      ? `${causes.join(': ')} – use --target-context to select a context for it`
+      : causes.join(': ');
+  return { ...report, objects: report.objects.map((object) => ({ ...object, pods: { unreadable } })) };
+}
+
+async function lookInto(session: Session, object: WhyObject, { logs, hide }: Look): Promise<WhyObject> {
+  const pods = await readPods(session, object.key);
+  if (pods === undefined) return object;
+  const found = {
+    ...object,
+    pods: 'unreadable' in pods ? pods : pods.map((group) => ({ ...group, message: hide(group.message) })),
+  };
+  const log = logs ? await readLog(session, found, hide) : undefined;
+  return log === undefined ? found : { ...found, logs: log };
+}
+
+/** Reads the log of one failing container, if it has run. */
+async function readLog(
+  session: Session,
+  { key, pods = [] }: WhyObject,
+  hide: Hide,
+): Promise<WhyLogs | undefined> {
+  const group = 'unreadable' in pods ? undefined : failing(pods);
+  const { pod, container } = group ?? {};
+  if (group === undefined || pod === undefined || container === undefined || !hasRun(group)) return undefined;
+  const at = { namespace: key.namespace, pod, container, previous: hasEnded(group) };
+  const lines = await readLogLines(session, at);
+  return { pod, container, lines: 'unreadable' in lines ? lines : lines.map(hide) };
+}

@@ -1,0 +1,162 @@
+import type { InventoryEntry } from '../../api/inventory.ts';
+import { DEFAULTS } from '../../api/limits.ts';
+import { keyString, type ObjectKey } from '../../api/object.ts';
+import type { Release } from '../../api/release.ts';
+import { NOT_THERE } from '../../engine/health/assessment.ts';
+import type { PodGroup } from '../../engine/pods/podGroups.ts';
+import { NOT_READY, RESTARTING } from '../../engine/pods/podState.ts';
+import { rollsBack } from '../../engine/rollout/rollout.ts';
+import { type ObservedObject, onWaveFailure, type WaveFailure } from '../../engine/waves/gate.ts';
+import type { PodsView } from '../pods/readPods.ts';
+import type { InventoryView } from '../session/inventory.ts';
+import { type Readiness, readinessOf } from '../state/readiness.ts';
+import {
+  type ClosedWave,
+  currentRender,
+  observedOf,
+  type WaveState,
+  waveStates,
+} from '../state/waveStates.ts';
+
+/** Whether the object does not exist on the cluster: `kubectl describe` would fail, and the status says why it is missing. */
+export function isMissing({ health }: WhyObject): boolean {
+  return health === undefined || health.message === NOT_THERE;
+}
+
+/** @returns the command that shows more about an object: the log of a failing container, or `kubectl describe` */
+export function nextStep({ key, pods = [] }: Pick<WhyObject, 'key' | 'pods'>): string {
+  const worst = 'unreadable' in pods ? undefined : failing(pods);
+  if (worst === undefined) return describeCommand(key);
+  const kubectl = `kubectl -n ${key.namespace}`;
+  if (worst.container === undefined || worst.exitCode === undefined)
+    return `${kubectl} describe pod ${worst.pod}`;
+  return `${kubectl} logs ${worst.pod} -c ${worst.container}${hasEnded(worst) ? ' --previous' : ''}`;
+}
+
+/** @returns the group of pods to look into first */
+export function failing(pods: readonly PodGroup[]): PodGroup | undefined {
+  return pods.find(({ severity }) => severity !== 'fine');
+}
+
+/** Whether the container has crashed and waits for its restart, so that the relevant log is that of the previous run. */
+export function hasEnded({ reason, exitCode }: PodGroup): boolean {
+  return exitCode !== undefined && ['CrashLoopBackOff', RESTARTING].some((start) => reason.startsWith(start));
+}
+
+/** Whether the container has ever run, and so may have a log. */
+export function hasRun({ reason, exitCode }: PodGroup): boolean {
+  return exitCode !== undefined || reason === NOT_READY;
+}
+
+function describeCommand({ group, kind, namespace, name }: WhyObject['key']): string {
+  const type = `${kind.toLowerCase()}${group === '' ? '' : `.${group}`}`;
+  return `kubectl ${namespace === '' ? '' : `-n ${namespace} `}describe ${type} ${name}`;
+}
+
+/** The gate that blocks a Release. */
+export interface WhyGate {
+  /** The wave that is not applied yet. */
+  wave: number;
+  /** The wave that must become healthy first. */
+  after: number;
+  verdict: ClosedWave;
+  limitMs: number | undefined;
+  onFailure: WaveFailure;
+  /** Whether the rollout is rolled back automatically when its deadline passes. */
+  goesBack: boolean;
+}
+
+/** The last log lines of a failing container. */
+export interface WhyLogs {
+  pod: string;
+  container: string;
+  lines: readonly string[] | { unreadable: string };
+}
+
+/** An object that blocks a Release, with its pods and logs if they were read. */
+export interface WhyObject extends ObservedObject {
+  wave: number;
+  pods?: PodsView;
+  logs?: WhyLogs;
+}
+
+/** Why a Release is not ready. */
+export interface WhyReport {
+  release: Release;
+  readiness: Readiness;
+  waves: readonly WaveState[];
+  gate: WhyGate | undefined;
+  objects: readonly WhyObject[];
+}
+
+/** Reasons that are caused by a gate. */
+const CAUSED_BY_GATE: ReadonlySet<string> = new Set(['WaitingForWaveHealth', 'WaveFailed', 'RolloutFailed']);
+
+/** Finds the gate that blocks a Release and the objects that keep it closed, or else all objects that are not healthy. */
+export function whyReport(release: Release, inventory: InventoryView, now: Date): WhyReport {
+  const entries = 'unreadable' in inventory ? [] : inventory;
+  const readiness = readinessOf(release);
+  const waves = waveStates(release, entries, now);
+  const gate = CAUSED_BY_GATE.has(readiness.reason) ? gateOf(release, waves) : undefined;
+  const isWell = readiness.status === 'True' || release.spec.healthAssessment === undefined;
+  const unhealthy = gate === undefined ? unhealthyOf(release, entries, waves) : gate.verdict.unhealthy;
+  return { release, readiness, waves, gate, objects: isWell ? [] : withWaves(unhealthy, entries) };
+}
+
+function gateOf(release: Release, waves: readonly WaveState[]): WhyGate | undefined {
+  for (const { number, after, gate, standing } of waves) {
+    if ((standing.phase !== 'waits' && standing.phase !== 'failed') || after === undefined) continue;
+    const { verdict } = standing;
+    const { rollback, circumstances } = policyOf(release);
+    const onFailure = onWaveFailure(rollback, circumstances);
+    const goesBack = rollsBack(rollback) && circumstances.canRollBack && !circumstances.pinned;
+    return { wave: number, after, verdict, limitMs: gate?.limitMs, onFailure, goesBack };
+  }
+  return undefined;
+}
+
+function policyOf({ spec, status = {} }: Release): {
+  rollback: Parameters<typeof onWaveFailure>[0];
+  circumstances: Parameters<typeof onWaveFailure>[1];
+} {
+  const { lastHealthy, lastAttempted } = status;
+  const rollback =
+    spec.failurePolicy === undefined ? undefined : (spec.failurePolicy.rollback ?? DEFAULTS.rollback);
+  const canRollBack = lastHealthy !== undefined && lastHealthy.renderRef !== lastAttempted?.renderRef;
+  return { rollback, circumstances: { pinned: spec.pin !== undefined, canRollBack } };
+}
+
+/** Unhealthy objects of the waves that are applied; later waves have no health yet. */
+function unhealthyOf(
+  release: Release,
+  entries: readonly InventoryEntry[],
+  waves: readonly WaveState[],
+): ObservedObject[] {
+  const renderRef = currentRender(release);
+  const begun = new Set(waves.filter(({ startedAt }) => startedAt !== undefined).map(({ number }) => number));
+  return entries
+    .filter((entry) => entry.renderRef === renderRef && begun.has(entry.wave))
+    .map((entry) => observedOf(entry, renderRef))
+    .filter(({ health }) => health?.state !== 'Healthy');
+}
+
+/** Worst first. */
+const ORDER = ['Degraded', 'Progressing', 'Unknown'];
+
+function withWaves(objects: readonly ObservedObject[], entries: readonly InventoryEntry[]): WhyObject[] {
+  const waves = new Map(entries.map((entry) => [keyString(keyOfEntry(entry)), entry.wave]));
+  return objects
+    .map((object) => ({ ...object, wave: waves.get(keyString(object.key)) ?? 0 }))
+    .sort((a, b) => a.wave - b.wave || rank(a) - rank(b));
+}
+
+function keyOfEntry({ group, kind, namespace, name }: InventoryEntry): ObjectKey {
+  return { group, kind, namespace, name };
+}
+
+function rank({ health }: ObservedObject): number {
+  return health === undefined ? ORDER.length : ORDER.indexOf(health.state);
+}
+
+/** Maximum number of objects on the page; there may be thousands. */
+export const SHOWN_OBJECTS = 10;
