@@ -2,7 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { FIELD_MANAGER } from '../api/group.ts';
 import { groupOf, type KubeObject, versionOf } from '../api/object.ts';
 import { canonicalJson } from '../engine/objects/canonical.ts';
-import { parseJson } from '../engine/render/json.ts';
+import { parseJson } from '../engine/yaml/json.ts';
 import { withoutNullsAt } from '../engine/render/nulls.ts';
 import { NotServed } from './errors.ts';
 import type { ApiResource } from '../kube/resource.ts';

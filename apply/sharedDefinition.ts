@@ -2,7 +2,7 @@ import type { KubeObject } from '../api/object.ts';
 import { decideDefinition } from '../engine/drift/definitions.ts';
 import { canonicalJson } from '../engine/objects/canonical.ts';
 import type { PlannedObject } from '../engine/plan/plan.ts';
-import { parseJson } from '../engine/render/json.ts';
+import { parseJson } from '../engine/yaml/json.ts';
 import { findLive } from '../kube/find.ts';
 import type { TargetCluster } from './cluster.ts';
 import { resourceOf, type Sent } from './object.ts';

@@ -7,7 +7,7 @@ import { pathIntoAtomic, withoutFilled, yieldedManifest } from '../engine/drift/
 import { canonicalJson } from '../engine/objects/canonical.ts';
 import { sameJson } from '../engine/objects/value.ts';
 import type { PlannedObject } from '../engine/plan/plan.ts';
-import { parseJson } from '../engine/render/json.ts';
+import { parseJson } from '../engine/yaml/json.ts';
 import { findLive } from '../kube/find.ts';
 import { isConflict, isInvalid } from '../kube/transport/errors.ts';
 import type { TargetCluster } from './cluster.ts';

@@ -10,11 +10,11 @@ import type { ReconcileLoop, Reconciler, ReportError, Requeue, Turn } from './ba
 import type { Clusters } from './clusters/clusters.ts';
 import { LatestReleases } from './latest.ts';
 import type { ObjectChange, TrackedObject } from './observer/trackedObject.ts';
-import { warnOfFight } from './release/events.ts';
-import { failureOf } from './release/failure.ts';
-import { isAssessed } from './release/health.ts';
+import { warnOfFight } from './release/outcome/events.ts';
+import { failureOf } from './release/outcome/failure.ts';
+import { isAssessed } from './release/health/health.ts';
 import { reconcile } from './release/reconcile.ts';
-import { UNANSWERED_MS } from './release/result.ts';
+import { UNANSWERED_MS } from './release/outcome/result.ts';
 import type { Services } from './run/services.ts';
 import { findAbandoned, type InventoryOwner, removeAbandoned } from './store/abandoned.ts';
 import { deletionNews } from '../engine/notifications/news.ts';

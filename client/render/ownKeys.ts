@@ -3,7 +3,7 @@ import { homedir } from 'node:os';
 import { join } from 'node:path';
 import type { Keys } from '../../engine/source/fetched.ts';
 import type { TextFile } from '../../engine/source/files.ts';
-import { textOf } from '../../engine/render/chart.ts';
+import { textOf } from '../../engine/chart/chart.ts';
 import type { Decryption } from '../../source/sops/decryption.ts';
 import { identitiesIn, keysFor } from '../../source/sops/keys.ts';
 import type { Release } from '../../api/release.ts';

@@ -2,9 +2,9 @@ import { Counter, Gauge, Histogram, type Registry } from 'prom-client';
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import type { FleetAction } from '../../api/fleet/action.ts';
 import type { FleetRollout } from '../../api/fleet/rollout.ts';
-import type { Verdicts } from '../../engine/fleet/gate.ts';
-import type { Member } from '../../engine/fleet/member.ts';
-import type { Write } from '../../engine/fleet/situation.ts';
+import type { Verdicts } from '../../engine/fleet/evidence/gate.ts';
+import type { Member } from '../../engine/fleet/members/member.ts';
+import type { Write } from '../../engine/fleet/state/situation.ts';
 
 const SECONDS = [0.005, 0.02, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10];
 const PREFIX = 'convoy_fleet_';

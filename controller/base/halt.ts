@@ -2,7 +2,7 @@ import type { AppliedReason, FailureStage, ReadyReason } from '../../api/conditi
 import type { ObjectKey } from '../../api/object.ts';
 
 /**
- * What continues the Release after a halt, besides `spec.interval` (`resultOf` in controller/release/result.ts):
+ * What continues the Release after a halt, besides `spec.interval` (`resultOf` in controller/release/outcome/result.ts):
  * - `change`: a change of the Release, its source or the cluster
  * - `retry`: a retry with back-off, since the error may be temporary
  * - `event`: an event that a watch reports

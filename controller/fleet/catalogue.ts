@@ -6,7 +6,7 @@ import type { Fleet } from '../../api/fleet/fleet.ts';
 import { RESOURCES } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
-import { hasRights, isSelected, keeperOf, wantsPodsReplaced } from '../../engine/fleet/membership.ts';
+import { hasRights, isSelected, keeperOf, wantsPodsReplaced } from '../../engine/fleet/members/membership.ts';
 import { type PodField, podFieldOf } from '../../engine/reports/podFields.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { NAMESPACES } from '../../kube/resource.ts';

@@ -1,6 +1,6 @@
 import type { FleetView } from '../base/fleetMetrics.ts';
-import type { Memory } from '../../engine/fleet/memory.ts';
-import type { Obstacle, Write } from '../../engine/fleet/situation.ts';
+import type { Memory } from '../../engine/fleet/evidence/memory.ts';
+import type { Obstacle, Write } from '../../engine/fleet/state/situation.ts';
 import type { Decision } from '../../engine/fleet/tick.ts';
 import type { OwnWrites } from './ownWrites.ts';
 import type { Refusal } from './writer.ts';

@@ -1,7 +1,7 @@
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import type { KubeObject } from '../../api/object.ts';
-import { type Member, memberKey, memberOf } from '../../engine/fleet/member.ts';
-import { isSelected, keeperOf, type LabelsOf } from '../../engine/fleet/membership.ts';
+import { type Member, memberKey, memberOf } from '../../engine/fleet/members/member.ts';
+import { isSelected, keeperOf, type LabelsOf } from '../../engine/fleet/members/membership.ts';
 import type { MemberExpressions } from './expressions.ts';
 import type { ByRule } from './memberRules.ts';
 import type { MemberSource } from './source.ts';

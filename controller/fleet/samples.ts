@@ -1,6 +1,6 @@
 import { storeKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
-import type { Sample } from '../../engine/fleet/member.ts';
+import type { Sample } from '../../engine/fleet/members/member.ts';
 import type { Reports } from '../reports/reports.ts';
 
 /** The last reports of members, with their age by a clock that only goes forward. */

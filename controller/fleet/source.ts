@@ -2,7 +2,7 @@ import type { Fleet } from '../../api/fleet/fleet.ts';
 import { RESOURCES } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
-import type { Sample } from '../../engine/fleet/member.ts';
+import type { Sample } from '../../engine/fleet/members/member.ts';
 import type { ApiResource } from '../../kube/resource.ts';
 import type { Reflector } from '../../kube/watch/reflector.ts';
 import type { Samples } from './samples.ts';

@@ -2,7 +2,7 @@ import type { Fleet } from '../../api/fleet/fleet.ts';
 import { RESOURCES } from '../../api/group.ts';
 import { groupOf, versionOf, storeKey } from '../../api/object.ts';
 import { fleetProblems } from '../../engine/admission/fleetProblems.ts';
-import type { Obstacle } from '../../engine/fleet/situation.ts';
+import type { Obstacle } from '../../engine/fleet/state/situation.ts';
 import { areReleases } from '../../api/fleet/memberKind.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import type { ApiResource } from '../../kube/resource.ts';

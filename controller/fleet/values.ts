@@ -1,8 +1,8 @@
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import type { FleetSignal } from '../../api/fleet/signal.ts';
 import type { KubeObject } from '../../api/object.ts';
-import type { Member } from '../../engine/fleet/member.ts';
-import { worstOf } from '../../engine/fleet/signals.ts';
+import type { Member } from '../../engine/fleet/members/member.ts';
+import { worstOf } from '../../engine/fleet/evidence/signals.ts';
 import type { MemberExpressions } from './expressions.ts';
 import { joinKey, type Queries } from './queries.ts';
 

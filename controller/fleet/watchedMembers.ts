@@ -1,7 +1,7 @@
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { LAST_APPLIED } from '../../engine/drift/takeOver.ts';
-import { memberKey, type Sample } from '../../engine/fleet/member.ts';
+import { memberKey, type Sample } from '../../engine/fleet/members/member.ts';
 import { reportIn } from '../../engine/members/resource.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { labelSelectorText } from '../../kube/find.ts';

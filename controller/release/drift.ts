@@ -24,14 +24,14 @@ import { Halt } from '../base/halt.ts';
 import type { ReleaseObjects } from '../observer/followed.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
 import { followingOf } from '../run/following.ts';
-import { assess, writeInventory, type Observed } from './apply.ts';
-import { markEndedJobs, recordJobs } from './renderJobs.ts';
-import { DRIFTED } from './events.ts';
-import { type Findings, merged, stopped } from './found.ts';
-import { healthReader, isAssessed } from './health.ts';
-import { existingNamespaces, isWhollyApplied, listBeforeApply } from './listing.ts';
-import { lastApplied } from './render.ts';
-import { decideAgain, type Decided, type Rolling } from './rollout.ts';
+import { assess, writeInventory, type Observed } from './applying/apply.ts';
+import { markEndedJobs, recordJobs } from './applying/renderJobs.ts';
+import { DRIFTED } from './outcome/events.ts';
+import { type Findings, merged, stopped } from './outcome/found.ts';
+import { healthReader, isAssessed } from './health/health.ts';
+import { existingNamespaces, isWhollyApplied, listBeforeApply } from './rendering/listing.ts';
+import { lastApplied } from './rendering/render.ts';
+import { decideAgain, type Decided, type Rolling } from './health/rollout.ts';
 
 /** Maximum number of objects that a message names. */
 const NAMED = 5;

@@ -10,21 +10,21 @@ import type { Clusters } from '../clusters/clusters.ts';
 import { LifecycleHooks } from '../hooks/lifecycleHooks.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
 import type { Services } from '../run/services.ts';
-import { begin } from './begin.ts';
+import { begin } from './start/begin.ts';
 import { removeRelease } from './delete.ts';
 import { checkDrift } from './drift.ts';
 import { finish } from './finish.ts';
-import { runJobsAgain } from './renderJobs.ts';
-import { type Found, type Findings, merged, stopped } from './found.ts';
-import { inFleet } from './inFleet.ts';
-import { isWhollyApplied } from './listing.ts';
-import { migrate } from './migrate.ts';
+import { runJobsAgain } from './applying/renderJobs.ts';
+import { type Found, type Findings, merged, stopped } from './outcome/found.ts';
+import { inFleet } from './health/inFleet.ts';
+import { isWhollyApplied } from './rendering/listing.ts';
+import { migrate } from './start/migrate.ts';
 import { type Rendered, renderRelease } from './renderRelease.ts';
-import type { Result } from './result.ts';
+import type { Result } from './outcome/result.ts';
 import { rollBack } from './rollBack.ts';
-import { failureOf, type Decided, decideFirst, type Rolling } from './rollout.ts';
+import { failureOf, type Decided, decideFirst, type Rolling } from './health/rollout.ts';
 import { sync } from './sync.ts';
-import { takeOver } from './takeOver.ts';
+import { takeOver } from './start/takeOver.ts';
 
 /**
  * Reconciles one Release: applies its render to its cluster, or takes the next step towards that.

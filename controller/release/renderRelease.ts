@@ -9,11 +9,11 @@ import { haltOf } from '../base/haltOf.ts';
 import { isLight } from '../render/rendered.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
 import { InventoryStore } from '../store/inventory.ts';
-import { warnOfRender } from './events.ts';
-import { type Findings, stopped } from './found.ts';
-import { judgePods, workloadsOf } from './probation.ts';
-import { loadPinned, planRender, renderSource, type WantedRender } from './render.ts';
-import { readSource } from './source.ts';
+import { warnOfRender } from './outcome/events.ts';
+import { type Findings, stopped } from './outcome/found.ts';
+import { judgePods, workloadsOf } from './health/probation.ts';
+import { loadPinned, planRender, renderSource, type WantedRender } from './rendering/render.ts';
+import { readSource } from './rendering/source.ts';
 
 /** Maximum number of objects or fields that a message names. */
 const NAMED = 10;

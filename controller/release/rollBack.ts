@@ -6,11 +6,11 @@ import type { RenderId } from '../../engine/status/progress.ts';
 import { Halt } from '../base/halt.ts';
 import { haltOf, stopOf } from '../base/haltOf.ts';
 import type { CurrentRender } from '../run/run.ts';
-import { applyRender, type Applied } from './apply.ts';
-import { testRender } from './dryRun.ts';
-import { type Found, type Findings } from './found.ts';
-import { loadEarlier } from './render.ts';
-import { failureOf, type Rolling } from './rollout.ts';
+import { applyRender, type Applied } from './applying/apply.ts';
+import { testRender } from './applying/dryRun.ts';
+import { type Found, type Findings } from './outcome/found.ts';
+import { loadEarlier } from './rendering/render.ts';
+import { failureOf, type Rolling } from './health/rollout.ts';
 
 type RolledBack = Applied & Findings<'attempt' | 'rollout' | 'requestResult' | 'rolloutFailure'>;
 

@@ -13,16 +13,22 @@ import { stopOf } from '../base/haltOf.ts';
 import type { LifecycleHooks } from '../hooks/lifecycleHooks.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
 import { followingOf } from '../run/following.ts';
-import { applyRender, assess, writeInventory, type Applied, type Observed } from './apply.ts';
-import { testBeforeHooks, testRender } from './dryRun.ts';
-import { type Ending, type Findings, merged, stopped } from './found.ts';
-import { healthReader, isAssessed } from './health.ts';
-import { isWhollyApplied } from './listing.ts';
-import { testRollback } from './rollbackReady.ts';
-import { asRolloutFailure, decideAgain, restartDeadline, type Decided, type Rolling } from './rollout.ts';
+import { applyRender, assess, writeInventory, type Applied, type Observed } from './applying/apply.ts';
+import { testBeforeHooks, testRender } from './applying/dryRun.ts';
+import { type Ending, type Findings, merged, stopped } from './outcome/found.ts';
+import { healthReader, isAssessed } from './health/health.ts';
+import { isWhollyApplied } from './rendering/listing.ts';
+import { testRollback } from './applying/rollbackReady.ts';
+import {
+  asRolloutFailure,
+  decideAgain,
+  restartDeadline,
+  type Decided,
+  type Rolling,
+} from './health/rollout.ts';
 import { createNamespace } from '../../apply/targetNamespace.ts';
-import { applyAhead } from './ahead.ts';
-import { keepLastApplied, unmetDependencies } from './dependencies.ts';
+import { applyAhead } from './applying/ahead.ts';
+import { keepLastApplied, unmetDependencies } from './applying/dependencies.ts';
 
 /** A dry run that takes longer is reported in the status (ms). */
 const LONG_TEST_MS = 1_000;

@@ -30,7 +30,7 @@ import type { PackedResult } from './work.ts';
 import { contentTypeOf } from '../../engine/source/contentType.ts';
 import type { IndexEntry } from '../../source/remote/chartIndex.ts';
 import type { IndexSearch } from '../../source/remote/remote.ts';
-import type { Dependency } from '../../engine/render/dependencies.ts';
+import type { Dependency } from '../../engine/chart/dependencies.ts';
 import type { WholeSource } from '../../source/pipeline/fetch.ts';
 import type { RemoteBase } from '../../engine/source/remoteBase.ts';
 

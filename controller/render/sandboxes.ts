@@ -22,11 +22,11 @@ import {
 } from './work.ts';
 import type { IndexEntry } from '../../source/remote/chartIndex.ts';
 import type { IndexSearch } from '../../source/remote/remote.ts';
-import type { Dependency } from '../../engine/render/dependencies.ts';
+import type { Dependency } from '../../engine/chart/dependencies.ts';
 import { type Budget, CLOCK_FACTOR, DEFAULT_BUDGET, raiseAdvice } from '../../source/programs/budget.ts';
 import type { RemoteBase } from '../../engine/source/remoteBase.ts';
 import type { KustomizeStep } from '../../source/kustomize/build.ts';
-import { ChartRejected } from '../../engine/render/chart.ts';
+import { ChartRejected } from '../../engine/chart/chart.ts';
 
 /** What stays this small (in characters) is done in the main process, which is faster than starting another one. */
 const LITTLE = 64 * 1024;

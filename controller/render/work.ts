@@ -22,11 +22,11 @@ import { memoryToParse } from '../../kube/transport/jsonSize.ts';
 import type { IndexEntry } from '../../source/remote/chartIndex.ts';
 import type { IndexSearch } from '../../source/remote/remote.ts';
 import { searchIndex } from '../../source/remote/searchIndex.ts';
-import type { Dependency } from '../../engine/render/dependencies.ts';
+import type { Dependency } from '../../engine/chart/dependencies.ts';
 import { missingIn } from '../../source/chart/files.ts';
 import { type Budget, DEFAULT_BUDGET, OverBudget, withBudget } from '../../source/programs/budget.ts';
 import { secretValuesOf } from '../../engine/source/secretValues.ts';
-import { ChartRejected } from '../../engine/render/chart.ts';
+import { ChartRejected } from '../../engine/chart/chart.ts';
 
 /** The files of a source, and the archives that contain more of them. */
 export interface SourceWork extends Pick<ChartParts, 'bases' | 'keys'> {

@@ -22,7 +22,7 @@ export function restoredFor(shard: KubeObject): string | undefined {
 
 /**
  * Watches for inventories that users edit or delete. The Release is then reconciled at once, which lists all objects of its render again
- * (`listObjects` in controller/release/listing.ts, called before each apply). A Release that is suspended, or whose source fails, does not come that far: its
+ * (`listObjects` in controller/release/rendering/listing.ts, called before each apply). A Release that is suspended, or whose source fails, does not come that far: its
  * inventory is restored when it is applied again, or before it is deleted.
  * @param onEdit may also be called for Convoy's own deletions
  */

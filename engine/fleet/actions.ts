@@ -3,18 +3,18 @@ import type { FleetAction, FleetActionStatus } from '../../api/fleet/action.ts';
 import type { FleetRollout } from '../../api/fleet/rollout.ts';
 import { FLEET_DEFAULTS } from '../../api/limits.ts';
 import { timestamp } from '../status/conditions.ts';
-import type { StatusChange } from './look.ts';
-import { newsOf } from './news.ts';
-import { withReady } from './running.ts';
-import { currentRollout, isActive, type Situation, type Write } from './situation.ts';
-import { completedVersions } from './completed.ts';
-import { declaredVersion, declaresAnother } from './edits.ts';
-import { numberOf } from './start.ts';
+import type { StatusChange } from './rollout/look.ts';
+import { newsOf } from './state/news.ts';
+import { withReady } from './rollout/running.ts';
+import { currentRollout, isActive, type Situation, type Write } from './state/situation.ts';
+import { completedVersions } from './members/completed.ts';
+import { declaredVersion, declaresAnother } from './state/edits.ts';
+import { numberOf } from './rollout/start.ts';
 import { countsOf } from './summary.ts';
-import { canaryOf, isProven, resumedCanary } from './canary.ts';
+import { canaryOf, isProven, resumedCanary } from './evidence/canary.ts';
 import { beginning, divergedIn } from './converged.ts';
-import { stopped } from './healthyTime.ts';
-import { firstUnapproved, unapprovedWaves } from './holds.ts';
+import { stopped } from './state/healthyTime.ts';
+import { firstUnapproved, unapprovedWaves } from './state/holds.ts';
 import { closureAt } from '../time/windows.ts';
 
 /** What a verb does: the writes of one object, or the result if there is nothing to write. */

@@ -1,11 +1,11 @@
 import type { FleetStatus } from '../../api/fleet/fleet.ts';
 import { FLEET_DEFAULTS } from '../../api/limits.ts';
-import { medianOf } from './baseline.ts';
-import { allowed } from './budget.ts';
-import { type Baseline, fixedBreach, isMeasured, judge } from './judge.ts';
-import { isWell, type Member } from './member.ts';
-import { currentRollout, type Situation, type Write } from './situation.ts';
-import { mostCommon } from './versions.ts';
+import { medianOf } from './evidence/baseline.ts';
+import { allowed } from './evidence/budget.ts';
+import { type Baseline, fixedBreach, isMeasured, judge } from './evidence/judge.ts';
+import { isWell, type Member } from './members/member.ts';
+import { currentRollout, type Situation, type Write } from './state/situation.ts';
+import { mostCommon } from './state/versions.ts';
 
 /**
  * A new Fleet takes the version that it finds as completed, if the members pass with it (docs/guides/fleet.md, "A new Fleet"). It tries until it

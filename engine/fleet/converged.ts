@@ -4,10 +4,10 @@ import type { FleetRollout } from '../../api/fleet/rollout.ts';
 import { firstLines, sentence } from '../../api/text.ts';
 import { counted } from '../health/assessment.ts';
 import { type Observation, timestamp, withCondition } from '../status/conditions.ts';
-import { declaresAnother } from './edits.ts';
-import { isNew, lacks, type Member, runs } from './member.ts';
-import { exceptions } from './running.ts';
-import { currentRollout, type Situation } from './situation.ts';
+import { declaresAnother } from './state/edits.ts';
+import { isNew, lacks, type Member, runs } from './members/member.ts';
+import { exceptions } from './rollout/running.ts';
+import { currentRollout, type Situation } from './state/situation.ts';
 
 // The condition Converged of a Fleet.
 

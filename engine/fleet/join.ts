@@ -1,13 +1,13 @@
 import type { FleetRollout } from '../../api/fleet/rollout.ts';
 import type { FleetWaveMember } from '../../api/fleet/wave.ts';
 import { MEMBERS_PER_SHARD } from '../../api/limits.ts';
-import { isNew, lacks, type Member } from './member.ts';
-import { currentRollout, isActive, type Situation, type Write } from './situation.ts';
-import { partsWith, recorderOf, updatesByKey } from './records.ts';
-import { Versions } from './versions.ts';
-import { canaryOf, isProven } from './canary.ts';
-import { isLive } from './updates.ts';
-import { selectingWaveOf } from './waves.ts';
+import { isNew, lacks, type Member } from './members/member.ts';
+import { currentRollout, isActive, type Situation, type Write } from './state/situation.ts';
+import { partsWith, recorderOf, updatesByKey } from './state/records.ts';
+import { Versions } from './state/versions.ts';
+import { canaryOf, isProven } from './evidence/canary.ts';
+import { isLive } from './members/updates.ts';
+import { selectingWaveOf } from './members/waves.ts';
 
 /**
  * Adds members that have joined during a rollout to the wave of their account. Those of new accounts join the last wave. A wave that is

@@ -4,14 +4,14 @@ import type { FleetStatus } from '../../api/fleet/fleet.ts';
 import type { FleetRollout } from '../../api/fleet/rollout.ts';
 import { MAX_NAMED_MEMBERS, MAX_VERSIONS } from '../../api/limits.ts';
 import { timestamp, withCondition } from '../status/conditions.ts';
-import { completedVersions } from './completed.ts';
-import { isMeasured } from './judge.ts';
-import { isReady, type Member, runs } from './member.ts';
-import { currentRollout, type Obstacle, type Situation, type Write } from './situation.ts';
-import { missingAccounts } from './waves.ts';
+import { completedVersions } from './members/completed.ts';
+import { isMeasured } from './evidence/judge.ts';
+import { isReady, type Member, runs } from './members/member.ts';
+import { currentRollout, type Obstacle, type Situation, type Write } from './state/situation.ts';
+import { missingAccounts } from './members/waves.ts';
 import { convergedOf } from './converged.ts';
-import { healthyTimes } from './healthyTime.ts';
-import { reportedBy } from './signals.ts';
+import { healthyTimes } from './state/healthyTime.ts';
+import { reportedBy } from './evidence/signals.ts';
 
 /** Writes the status of the Fleet if it has changed. */
 export function summarize(situation: Situation): Write[] {

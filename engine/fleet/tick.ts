@@ -1,14 +1,14 @@
 import { timestamp } from '../status/conditions.ts';
 import { carryOut } from './actions.ts';
 import { adoptVersion } from './adopt.ts';
-import { recordJoin } from './latecomers.ts';
-import { stepMs } from './clock.ts';
-import { recordEdit } from './edits.ts';
+import { recordJoin } from './state/latecomers.ts';
+import { stepMs } from './members/clock.ts';
+import { recordEdit } from './state/edits.ts';
 import { joinWaves } from './join.ts';
-import type { Verdicts } from './gate.ts';
-import type { Memory } from './memory.ts';
-import { newsOf } from './news.ts';
-import { continueRollout, withReady } from './running.ts';
+import type { Verdicts } from './evidence/gate.ts';
+import type { Memory } from './evidence/memory.ts';
+import { newsOf } from './state/news.ts';
+import { continueRollout, withReady } from './rollout/running.ts';
 import {
   currentRollout,
   isActive,
@@ -16,11 +16,11 @@ import {
   type Situation,
   situationOf,
   type Write,
-} from './situation.ts';
-import { recordRollout } from './start.ts';
+} from './state/situation.ts';
+import { recordRollout } from './rollout/start.ts';
 import { summarize } from './summary.ts';
 import { tidy } from './tidy.ts';
-import { writeMembers } from './write.ts';
+import { writeMembers } from './state/write.ts';
 
 /** What a tick decides. */
 export interface Decision {

@@ -1,6 +1,6 @@
 import { FLEET_DEFAULTS } from '../../api/limits.ts';
-import { isActive, type Situation, type Write } from './situation.ts';
-import { partsOf } from './updates.ts';
+import { isActive, type Situation, type Write } from './state/situation.ts';
+import { partsOf } from './members/updates.ts';
 
 /** Rollouts whose members stay recorded: the current one and the one before. */
 const RECORDED = 2;

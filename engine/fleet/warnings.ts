@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Fleet, FleetSpec } from '../../api/fleet/fleet.ts';
 import { firstLines } from '../../api/text.ts';
-import { missingAccounts } from './waves.ts';
+import { missingAccounts } from './members/waves.ts';
 import { conditionOf } from '../status/conditions.ts';
 
 /** Warns of an edit that the active rollout does not follow (docs/reference/fleet-rollout.md, "Edit a Fleet during a rollout"). */

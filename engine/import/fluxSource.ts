@@ -11,7 +11,7 @@ import {
   type Step,
   type Surroundings,
 } from './imported.ts';
-import { parseParts } from '../render/yaml.ts';
+import { parseParts } from '../yaml/yaml.ts';
 
 /** A source of Flux as that of a Release. */
 export interface FluxSource {

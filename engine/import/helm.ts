@@ -1,6 +1,6 @@
 import { isMap } from '../objects/value.ts';
-import { assignment } from '../render/assignments.ts';
-import type { HelmRecord, Recorded } from '../render/helmRecord.ts';
+import { assignment } from '../chart/assignments.ts';
+import type { HelmRecord, Recorded } from '../chart/helmRecord.ts';
 import { CIPHERTEXT } from '../source/encrypted.ts';
 import { looksSecret } from './secrets.ts';
 import type { Finding } from './fields.ts';

@@ -1,7 +1,7 @@
 import type { Release } from '../../api/release.ts';
 import { firstLines } from '../../api/text.ts';
 import { isMap } from '../objects/value.ts';
-import { parseParts } from '../render/yaml.ts';
+import { parseParts } from '../yaml/yaml.ts';
 import { CIPHERTEXT } from '../source/encrypted.ts';
 import { hasCredentials } from '../source/gitUrl.ts';
 import { publicUrl } from '../source/urlSecrets.ts';

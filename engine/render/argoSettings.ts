@@ -4,7 +4,7 @@ import { canonicalJson } from '../objects/canonical.ts';
 import { problem } from '../objects/errors.ts';
 import { isMap } from '../objects/value.ts';
 import type { TextFile } from '../source/files.ts';
-import { parseYaml } from './yaml.ts';
+import { parseYaml } from '../yaml/yaml.ts';
 
 // The settings of a source as Argo CD writes them, in an Application or in `content.overrideFiles`.
 

@@ -2,9 +2,9 @@ import type { ReleaseSpec } from '../../api/release.ts';
 import { RenderError } from '../objects/errors.ts';
 import { canonicalJson } from '../objects/canonical.ts';
 import { isMap, isRawNumber } from '../objects/value.ts';
-import { withAssignments } from './assignments.ts';
+import { withAssignments } from '../chart/assignments.ts';
 import { masked } from './job.ts';
-import { parseYaml } from './yaml.ts';
+import { parseYaml } from '../yaml/yaml.ts';
 import { SourceError } from '../source/fetched.ts';
 import { type DataObject, decoded } from '../source/variables.ts';
 

@@ -4,7 +4,7 @@ import type { SourceObject } from '../objects/kubeObject.ts';
 import { isMap } from '../objects/value.ts';
 import { CIPHERTEXT, isForOperator } from '../source/encrypted.ts';
 import { isSecretObject } from '../source/secretObject.ts';
-import { parseYaml } from './yaml.ts';
+import { parseYaml } from '../yaml/yaml.ts';
 import { RENDER_LIMITS } from '../objects/limits.ts';
 
 /** A value that starts like this is ciphertext even if it was cut off. Within a text, it has to be complete. */

@@ -19,7 +19,7 @@ import {
   type RenderSource,
 } from './job.ts';
 import { rulesOf } from './render.ts';
-import { parseJson } from './json.ts';
+import { parseJson } from '../yaml/json.ts';
 import { isBuiltInGroup } from '../objects/builtIn.ts';
 import { chartPhasesOf } from '../plan/annotations.ts';
 

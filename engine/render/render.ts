@@ -18,7 +18,7 @@ import type { Variables } from './expansion.ts';
 import { adoptArgo, ignoredArgoAnnotations, nameHook } from './argoObjects.ts';
 import { adoptFlux } from './fluxObjects.ts';
 import { CIPHERTEXT, isEncrypted, withoutKey } from '../source/encrypted.ts';
-import { parseYaml } from './yaml.ts';
+import { parseYaml } from '../yaml/yaml.ts';
 import { withoutTools, withStableNames } from './otherTools.ts';
 import { refuseCiphertext } from './ciphertext.ts';
 

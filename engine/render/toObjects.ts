@@ -4,7 +4,7 @@ import { RENDER_LIMITS, type RenderLimits } from '../objects/limits.ts';
 import { isMap } from '../objects/value.ts';
 import type { TextFile } from '../source/files.ts';
 import { withoutNulls } from './nulls.ts';
-import { parseYaml, type YamlDocument } from './yaml.ts';
+import { parseYaml, type YamlDocument } from '../yaml/yaml.ts';
 import { type SourceObject } from '../objects/kubeObject.ts';
 
 /** Nested lists have no practical use, so deep nesting indicates an attack. */

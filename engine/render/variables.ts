@@ -7,7 +7,7 @@ import { isMap } from '../objects/value.ts';
 import type { TextFile } from '../source/files.ts';
 import { expand, type ExpandOptions, referenceEnd, type Variables } from './expansion.ts';
 import { isOf, type Tool } from './otherTools.ts';
-import { parseYaml } from './yaml.ts';
+import { parseYaml } from '../yaml/yaml.ts';
 
 export interface Substitution {
   variables: Variables;

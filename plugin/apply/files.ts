@@ -1,7 +1,7 @@
 import { basename, dirname, relative, resolve, sep } from 'node:path';
 import { API_VERSION } from '../../api/group.ts';
 import type { Content, Release } from '../../api/release.ts';
-import { chartFolder } from '../../engine/render/chart.ts';
+import { chartFolder } from '../../engine/chart/chart.ts';
 import { objectsOfFile } from '../../engine/render/toObjects.ts';
 import {
   asManifest,

@@ -5,7 +5,7 @@ import { API_VERSION } from '../../api/group.ts';
 import type { KubeObject, ObjectMeta } from '../../api/object.ts';
 import type { Content, Release, ReleaseSpec } from '../../api/release.ts';
 import { refuseEncryptedValues } from '../../engine/render/ciphertext.ts';
-import { merge, merged } from '../../engine/render/helmRecord.ts';
+import { merge, merged } from '../../engine/chart/helmRecord.ts';
 import { contentTypeOf } from '../../engine/source/contentType.ts';
 import type { TextFile } from '../../engine/source/files.ts';
 import type { Flags } from '../cli/flags.ts';

@@ -1,7 +1,7 @@
 import type { FleetAction } from '../../api/fleet/action.ts';
 import type { FleetRollout } from '../../api/fleet/rollout.ts';
 import type { Fleet } from '../../api/fleet/fleet.ts';
-import { signalsOf } from '../../engine/fleet/signals.ts';
+import { signalsOf } from '../../engine/fleet/evidence/signals.ts';
 import { type FleetState, MAX_NAMED } from '../../client/fleet/read.ts';
 import { soaked, waveState } from '../fleet/statusPage.ts';
 import { failingText, lateText, nextText } from '../fleet/whyPage.ts';

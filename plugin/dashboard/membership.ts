@@ -2,7 +2,7 @@ import type { Fleet } from '../../api/fleet/fleet.ts';
 import { RESOURCES } from '../../api/group.ts';
 import { groupOf } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
-import { signalsOf } from '../../engine/fleet/signals.ts';
+import { signalsOf } from '../../engine/fleet/evidence/signals.ts';
 import { RELEASE_MEMBERS } from '../../engine/members/release.ts';
 import { selects } from '../../engine/mutations/target.ts';
 import type { FleetState } from '../../client/fleet/read.ts';

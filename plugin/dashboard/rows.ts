@@ -1,7 +1,7 @@
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import type { FleetRollout } from '../../api/fleet/rollout.ts';
 import type { Release } from '../../api/release.ts';
-import { signalsOf } from '../../engine/fleet/signals.ts';
+import { signalsOf } from '../../engine/fleet/evidence/signals.ts';
 import { fleetStandingOf } from '../../engine/summary/fleetStanding.ts';
 import { type Standing, STATES, type StateName } from '../../engine/summary/standing.ts';
 import { placeOf } from '../../engine/waves/clusterWave.ts';

@@ -9,7 +9,7 @@ import { getNamed } from '../../client/session/get.ts';
 import { withSession } from '../../client/session/session.ts';
 import type { FleetState } from '../../client/fleet/read.ts';
 import { followFleet } from './watch.ts';
-import { promotionOf } from '../../engine/fleet/promotion.ts';
+import { promotionOf } from '../../engine/fleet/members/promotion.ts';
 import { leftOutText } from './statusPage.ts';
 
 const DEFAULT_TIMEOUT_MS = 600_000;

@@ -3,7 +3,7 @@ import type { Fleet } from '../../api/fleet/fleet.ts';
 import type { FleetRollout } from '../../api/fleet/rollout.ts';
 import { RESOURCES } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';
-import { type Signal, signalsOf } from '../../engine/fleet/signals.ts';
+import { type Signal, signalsOf } from '../../engine/fleet/evidence/signals.ts';
 import type { ApiResource } from '../../kube/resource.ts';
 import type { Command, Invocation } from '../cli/command.ts';
 import { textOf } from '../cli/io.ts';

@@ -1,10 +1,10 @@
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import type { FleetRollout } from '../../api/fleet/rollout.ts';
 import { RESOURCES } from '../../api/group.ts';
-import { memberOf } from '../../engine/fleet/member.ts';
-import { keeperOf } from '../../engine/fleet/membership.ts';
-import { planNext } from '../../engine/fleet/start.ts';
-import { missingAccounts, type PlannedWave } from '../../engine/fleet/waves.ts';
+import { memberOf } from '../../engine/fleet/members/member.ts';
+import { keeperOf } from '../../engine/fleet/members/membership.ts';
+import { planNext } from '../../engine/fleet/rollout/start.ts';
+import { missingAccounts, type PlannedWave } from '../../engine/fleet/members/waves.ts';
 import { NAMESPACES } from '../../kube/resource.ts';
 import type { Command } from '../cli/command.ts';
 import { textOf } from '../cli/io.ts';

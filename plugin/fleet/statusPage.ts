@@ -1,7 +1,7 @@
 import { limitText } from '../../api/duration.ts';
 import type { FleetRollout, FleetRolloutStatus } from '../../api/fleet/rollout.ts';
 import { storeKey } from '../../api/object.ts';
-import { type Signal, signalsOf } from '../../engine/fleet/signals.ts';
+import { type Signal, signalsOf } from '../../engine/fleet/evidence/signals.ts';
 import { count, field, headline, joinSections, type Page } from '../page/page.ts';
 import { type Column, table } from '../page/table.ts';
 import { ago } from '../../client/text/text.ts';

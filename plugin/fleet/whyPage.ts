@@ -1,6 +1,6 @@
 import { UNEXPECTED_ERROR } from '../../api/conditions.ts';
 import type { FleetRollout, FleetRolloutStatus } from '../../api/fleet/rollout.ts';
-import { type Signal, signalsOf } from '../../engine/fleet/signals.ts';
+import { type Signal, signalsOf } from '../../engine/fleet/evidence/signals.ts';
 import { remedyForError } from '../../engine/summary/remedies.ts';
 import { count, field, headline, joinSections, type Page, paragraph } from '../page/page.ts';
 import { endText, leftOutText } from './statusPage.ts';

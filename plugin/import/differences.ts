@@ -9,7 +9,7 @@ import { valueAt } from '../../engine/objects/pointer.ts';
 import { sameJson } from '../../engine/objects/value.ts';
 import { keepsPodsRunning } from '../../engine/pods/workload.ts';
 import { isKindOf, withoutHash } from '../../engine/render/otherTools.ts';
-import { parseParts } from '../../engine/render/yaml.ts';
+import { parseParts } from '../../engine/yaml/yaml.ts';
 import { fieldChanges } from '../../client/compare/compare.ts';
 import type { ReleasePreview } from '../../client/diff/diffRelease.ts';
 import { count } from '../page/page.ts';

@@ -7,7 +7,7 @@ import { withContained } from '../../engine/import/contained.ts';
 import { withoutSecrets } from '../../engine/import/secrets.ts';
 import { publicUrl } from '../../engine/source/urlSecrets.ts';
 import type { Imported, Step } from '../../engine/import/imported.ts';
-import { readRecord } from '../../engine/render/helmRecord.ts';
+import { readRecord } from '../../engine/chart/helmRecord.ts';
 import { latestRecord } from '../../source/chart/helmRecords.ts';
 import type { Command, Invocation } from '../cli/command.ts';
 import { CliProblem, usageProblem } from '../../client/base/problem.ts';

@@ -5,7 +5,7 @@ import type { Finding } from '../../engine/import/fields.ts';
 import type { Imported, StandIn } from '../../engine/import/imported.ts';
 import { valuesAt } from '../../engine/import/secretValues.ts';
 import { textAt, valueAt } from '../../engine/objects/pointer.ts';
-import { readRecord } from '../../engine/render/helmRecord.ts';
+import { readRecord } from '../../engine/chart/helmRecord.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { Discovery } from '../../kube/discovery/discovery.ts';
 import { findLive } from '../../kube/find.ts';

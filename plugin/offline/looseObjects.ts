@@ -4,7 +4,7 @@ import { Problems } from '../../engine/objects/errors.ts';
 import { isMap } from '../../engine/objects/value.ts';
 import { withoutNulls } from '../../engine/render/nulls.ts';
 import { unfold } from '../../engine/render/toObjects.ts';
-import { type ParsedPart, parseParts } from '../../engine/render/yaml.ts';
+import { type ParsedPart, parseParts } from '../../engine/yaml/yaml.ts';
 import type { TextFile } from '../../engine/source/files.ts';
 
 /** The reason why a document cannot be read. */

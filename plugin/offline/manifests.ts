@@ -239,7 +239,7 @@ export async function chartAt(
   const { files: rules } = await ignoredInSource(diskTree(root), path, sourceIgnore);
   for (const file of [...(await valuesFilesIn(diskTree(root), values)), ...rules])
     files.set(file.path, file.content);
-  const { dependenciesOf, localFolder } = await import('../../engine/render/dependencies.ts');
+  const { dependenciesOf, localFolder } = await import('../../engine/chart/dependencies.ts');
   for (const dependency of dependenciesOf(own, '.')) {
     const folder = localFolder(dependency, path);
     if (folder === undefined || isAbsolute(folder) || !existsSync(join(root, folder, 'Chart.yaml'))) continue;

@@ -1,5 +1,5 @@
 import type { KubeObject } from '../../api/object.ts';
-import { parseJson } from '../../engine/render/json.ts';
+import { parseJson } from '../../engine/yaml/json.ts';
 import { Discovery } from '../../kube/discovery/discovery.ts';
 import type { Command, Invocation } from '../cli/command.ts';
 import { objectsText } from '../cli/printObjects.ts';

@@ -1,7 +1,7 @@
 import pMap from 'p-map';
 import { groupOf, type KubeObject, versionOf } from '../../api/object.ts';
 import { masked } from '../../engine/render/job.ts';
-import { answerOf, type Lookup } from '../../engine/render/lookups.ts';
+import { answerOf, type Lookup } from '../../engine/chart/lookups.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
 import { isSecretObject } from '../../engine/source/secretObject.ts';
 import type { KubeClient } from '../../kube/client.ts';

@@ -1,7 +1,7 @@
 import { RenderError } from '../../engine/objects/errors.ts';
 import { maskedValues } from '../../engine/render/chartValues.ts';
 import { buildChart, type BuiltChart, type ChartContext } from './build.ts';
-import { ChartRejected } from '../../engine/render/chart.ts';
+import { ChartRejected } from '../../engine/chart/chart.ts';
 import { Redaction } from '../../engine/source/redaction.ts';
 import { masked } from '../../engine/render/job.ts';
 import { SourceError } from '../../engine/source/fetched.ts';

@@ -2,8 +2,8 @@ import { createHash } from 'node:crypto';
 import { posix } from 'node:path';
 import type { Content } from '../../api/release.ts';
 import { problem } from '../../engine/objects/errors.ts';
-import { chartFolder, textOf } from '../../engine/render/chart.ts';
-import { partOfChart } from '../../engine/render/templates.ts';
+import { chartFolder, textOf } from '../../engine/chart/chart.ts';
+import { partOfChart } from '../../engine/chart/templates.ts';
 import { isArchive, type SourceFile } from '../../engine/source/files.ts';
 import type { ChartInput } from '../programs/helm.ts';
 import { filesOf } from '../read/unpack.ts';
@@ -13,7 +13,7 @@ import {
   localFolder,
   missingDependencies,
   notAvailable,
-} from '../../engine/render/dependencies.ts';
+} from '../../engine/chart/dependencies.ts';
 import type { ChartParts, Files } from '../../engine/source/fetched.ts';
 import { sourceRoom } from '../read/archive.ts';
 import { NONE_IS_READ, type SourceTree, treeOf } from '../read/tree.ts';
@@ -21,7 +21,7 @@ import type { Decryption } from '../sops/decryption.ts';
 import { filesOfChart, refuseUnreadData, withoutIgnored, withoutIgnoring } from './whole.ts';
 import { canonicalJson } from '../../engine/objects/canonical.ts';
 import { helmOverridesIn } from '../../engine/render/argoSettings.ts';
-import { merged } from '../../engine/render/helmRecord.ts';
+import { merged } from '../../engine/chart/helmRecord.ts';
 import { ignoredInSource } from '../read/ignored.ts';
 import { type ValuesFiles, valuesFilesIn } from './values.ts';
 import { relativePath } from '../../engine/source/paths.ts';

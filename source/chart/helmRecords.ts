@@ -1,4 +1,4 @@
-import type { HelmRecord } from '../../engine/render/helmRecord.ts';
+import type { HelmRecord } from '../../engine/chart/helmRecord.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { type ApiResource, CONFIG_MAPS, SECRETS } from '../../kube/resource.ts';
 import { isForbidden } from '../../kube/transport/errors.ts';

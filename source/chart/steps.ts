@@ -1,12 +1,12 @@
 import { randomUUID } from 'node:crypto';
 import { posix } from 'node:path';
 import { valueAt } from '../../engine/objects/pointer.ts';
-import { textOf } from '../../engine/render/chart.ts';
+import { textOf } from '../../engine/chart/chart.ts';
 import { type PackedRender, packRender } from '../../api/storedRender.ts';
 import type { KubeObject } from '../../api/object.ts';
-import { type HelmRecord, isRecorded, readRecord, type Recorded } from '../../engine/render/helmRecord.ts';
-import { Takeover } from '../../engine/render/takeover.ts';
-import { type Lookup, mayLookUp, type Question } from '../../engine/render/lookups.ts';
+import { type HelmRecord, isRecorded, readRecord, type Recorded } from '../../engine/chart/helmRecord.ts';
+import { Takeover } from '../../engine/chart/takeover.ts';
+import { type Lookup, mayLookUp, type Question } from '../../engine/chart/lookups.ts';
 import type { ChartParts, Files } from '../../engine/source/fetched.ts';
 import type { TextFile } from '../../engine/source/files.ts';
 import { valuesIn } from '../../engine/source/redaction.ts';
@@ -21,7 +21,7 @@ import {
   typesAskedFor,
 } from './template.ts';
 import { MAX_MISSING_TYPES } from '../../api/limits.ts';
-import { withOwnSchemas } from '../../engine/render/valuesSchema.ts';
+import { withOwnSchemas } from '../../engine/chart/valuesSchema.ts';
 
 // The steps that read the content of a chart. They take and return plain data, so that the controller can run them in a sandbox.
 

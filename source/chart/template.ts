@@ -1,20 +1,20 @@
 import { isMap } from '../../engine/objects/value.ts';
-import { ChartRejected, textOf } from '../../engine/render/chart.ts';
+import { ChartRejected, textOf } from '../../engine/chart/chart.ts';
 import {
   type Answers,
   mayLookUp,
   type Question,
   questionIn,
   withAnswers,
-} from '../../engine/render/lookups.ts';
+} from '../../engine/chart/lookups.ts';
 import {
   mayBeRandom,
   partOfChart,
   revisionTemplate,
   withCallsPiped,
   withoutChance,
-} from '../../engine/render/templates.ts';
-import { parseParts } from '../../engine/render/yaml.ts';
+} from '../../engine/chart/templates.ts';
+import { parseParts } from '../../engine/yaml/yaml.ts';
 import type { SourceFile, TextFile } from '../../engine/source/files.ts';
 import { type HelmOutcome, helmTemplate } from '../programs/helm.ts';
 import type { Chart } from './files.ts';

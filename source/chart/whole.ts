@@ -1,7 +1,7 @@
 import { posix } from 'node:path';
-import { textOf } from '../../engine/render/chart.ts';
-import { ignoredBy } from '../../engine/render/helmIgnore.ts';
-import { partOfChart } from '../../engine/render/templates.ts';
+import { textOf } from '../../engine/chart/chart.ts';
+import { ignoredBy } from '../../engine/chart/helmIgnore.ts';
+import { partOfChart } from '../../engine/chart/templates.ts';
 import { isArchive, type SourceFile } from '../../engine/source/files.ts';
 import { isPointer, refusePointers } from '../../engine/source/gaps.ts';
 import { relativePath } from '../../engine/source/paths.ts';

@@ -1,6 +1,6 @@
 import { posix } from 'node:path';
 import { problem } from '../../engine/objects/errors.ts';
-import { textOf } from '../../engine/render/chart.ts';
+import { textOf } from '../../engine/chart/chart.ts';
 import type { Content } from '../../api/release.ts';
 import type { FetchedBase, Files } from '../../engine/source/fetched.ts';
 import type { SourceFile, TextFile } from '../../engine/source/files.ts';

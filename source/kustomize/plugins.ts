@@ -1,7 +1,7 @@
 import type { Problems } from '../../engine/objects/errors.ts';
 import { isMap } from '../../engine/objects/value.ts';
 import { folded } from '../../engine/render/kustomization.ts';
-import { parseYaml } from '../../engine/render/yaml.ts';
+import { parseYaml } from '../../engine/yaml/yaml.ts';
 import type { TextFile } from '../../engine/source/files.ts';
 import { withoutUrlSecrets } from '../../engine/source/urlSecrets.ts';
 

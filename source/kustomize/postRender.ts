@@ -7,7 +7,7 @@ import { objectFindings } from '../../engine/objects/kubeObject.ts';
 import { RENDER_LIMITS } from '../../engine/objects/limits.ts';
 import { isInCrds, passHookToItems } from '../../engine/render/chartObjects.ts';
 import { unfold } from '../../engine/render/toObjects.ts';
-import { parseYaml } from '../../engine/render/yaml.ts';
+import { parseYaml } from '../../engine/yaml/yaml.ts';
 import type { TextFile } from '../../engine/source/files.ts';
 import { kustomize, type KustomizeCall } from './build.ts';
 

@@ -3,7 +3,7 @@ import type { Content } from '../../api/release.ts';
 import { canonicalJson } from '../../engine/objects/canonical.ts';
 import { Problems } from '../../engine/objects/errors.ts';
 import { isMap } from '../../engine/objects/value.ts';
-import { textOf } from '../../engine/render/chart.ts';
+import { textOf } from '../../engine/chart/chart.ts';
 import {
   entriesOf,
   isInline,
@@ -16,7 +16,7 @@ import {
   withReferences,
   withSettings,
 } from '../../engine/render/kustomization.ts';
-import { parseYaml } from '../../engine/render/yaml.ts';
+import { parseYaml } from '../../engine/yaml/yaml.ts';
 import type { FetchedBase } from '../../engine/source/fetched.ts';
 import { safePath, type SourceFile } from '../../engine/source/files.ts';
 import { baseText, isSameBase, type RemoteBase, remoteBaseOf } from '../../engine/source/remoteBase.ts';

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { MAX_DEPENDENCIES } from '../../api/limits.ts';
 import type { ChartDependency, Release, Source } from '../../api/release.ts';
-import { addressOf, type Dependency, remoteFor } from '../../engine/render/dependencies.ts';
+import { addressOf, type Dependency, remoteFor } from '../../engine/chart/dependencies.ts';
 import { contentTypeOf } from '../../engine/source/contentType.ts';
 import {
   type ChartParts,

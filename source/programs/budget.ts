@@ -1,6 +1,6 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { RenderError } from '../../engine/objects/errors.ts';
-import { textOf } from '../../engine/render/chart.ts';
+import { textOf } from '../../engine/chart/chart.ts';
 import type { SourceFile } from '../../engine/source/files.ts';
 import type { ProgramFailed, ProgramLimits } from '../../runtime/sandbox/program.ts';
 import { parseDuration } from '../../api/duration.ts';

@@ -1,10 +1,10 @@
-import { splitByTemplate } from '../../engine/render/chart.ts';
+import { splitByTemplate } from '../../engine/chart/chart.ts';
 import type { SourceFile, TextFile } from '../../engine/source/files.ts';
 import { ProgramFailed } from '../../runtime/sandbox/program.ts';
 import { reasonOf, Scratch } from './scratch.ts';
 import { OverBudget } from './budget.ts';
 import { runHelm } from './helmLoop.ts';
-import { withOwnSchemas } from '../../engine/render/valuesSchema.ts';
+import { withOwnSchemas } from '../../engine/chart/valuesSchema.ts';
 
 interface ProgramCall {
   /** Absolute path of the program. */

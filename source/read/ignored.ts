@@ -1,6 +1,6 @@
 import { posix } from 'node:path';
 import type { Content } from '../../api/release.ts';
-import { textOf } from '../../engine/render/chart.ts';
+import { textOf } from '../../engine/chart/chart.ts';
 import type { SourceFile } from '../../engine/source/files.ts';
 import { withFoldersAbove } from '../../engine/source/paths.ts';
 import { ignoredBySource, SOURCE_IGNORE } from '../../engine/source/sourceIgnore.ts';

@@ -6,7 +6,7 @@ import { isSelected, maySelect } from '../../engine/source/selection.ts';
 import { ignoredInSource } from './ignored.ts';
 import { NONE_IS_READ, type SourceTree } from './tree.ts';
 import { isMap } from '../../engine/objects/value.ts';
-import { parseYaml } from '../../engine/render/yaml.ts';
+import { parseYaml } from '../../engine/yaml/yaml.ts';
 import { manifestText } from '../../engine/source/encoding.ts';
 
 /** A message about a path without manifests names so many other files. */

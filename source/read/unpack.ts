@@ -15,7 +15,7 @@ import { posix } from 'node:path';
 import { followLinks } from './links.ts';
 import { emptySubmodule, type Gap, submodulePathsIn, unfetchedSubmodule } from '../../engine/source/gaps.ts';
 import { pathsBelow } from '../../engine/source/paths.ts';
-import { textOf } from '../../engine/render/chart.ts';
+import { textOf } from '../../engine/chart/chart.ts';
 import { manifestText } from '../../engine/source/encoding.ts';
 
 /**

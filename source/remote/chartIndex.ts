@@ -1,7 +1,7 @@
 import { firstLines } from '../../api/text.ts';
 import { RenderError } from '../../engine/objects/errors.ts';
 import { isMap } from '../../engine/objects/value.ts';
-import { parseYaml } from '../../engine/render/yaml.ts';
+import { parseYaml } from '../../engine/yaml/yaml.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
 import { newest } from '../../engine/source/semver.ts';
 

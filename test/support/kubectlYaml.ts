@@ -1,6 +1,6 @@
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
-import { parseJsonStream } from '../../engine/render/json.ts';
+import { parseJsonStream } from '../../engine/yaml/json.ts';
 import { isMap, isRawNumber } from '../../engine/objects/value.ts';
 
 const ARGUMENTS = ['label', '--local', '--dry-run=client', '--show-managed-fields', '-o', 'json', 'k=v'];

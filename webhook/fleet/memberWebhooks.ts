@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import { FLEET_MANAGER } from '../../api/group.ts';
 import { groupOf, versionOf } from '../../api/object.ts';
-import { byAge } from '../../engine/fleet/membership.ts';
+import { byAge } from '../../engine/fleet/members/membership.ts';
 
 /** The end of the names of the webhooks that are added for Fleets. */
 export const MEMBER_WEBHOOKS = '.members.convoy.kumodo.io';

@@ -7,7 +7,7 @@ import type { Access } from '../review/access.ts';
 import type { PatchOperation, WantedAnnotations } from '../review/jsonPatch.ts';
 import type { ReviewedRequest } from '../review/reviewRequest.ts';
 import { FLEET_MANAGER, RESOURCES } from '../../api/group.ts';
-import { memberKey } from '../../engine/fleet/member.ts';
+import { memberKey } from '../../engine/fleet/members/member.ts';
 import { placeKey, slotPatch } from '../../engine/members/versionPatch.ts';
 
 /** A request whose object is not necessarily reviewed. */

@@ -5,7 +5,7 @@ import { keyString } from '../../../api/object.ts';
 import { orderProblems } from '../../../engine/plan/order.ts';
 import { planOf } from '../../../engine/plan/plan.ts';
 import { renderRefOf } from '../../../engine/render/job.ts';
-import { parseJson } from '../../../engine/render/json.ts';
+import { parseJson } from '../../../engine/yaml/json.ts';
 import { render } from '../../../engine/render/render.ts';
 import type { SourceFile } from '../../../engine/source/files.ts';
 import { NEEDS_DATA } from '../../support/manifests.ts';

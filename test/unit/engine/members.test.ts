@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { FleetSpec } from '../../../api/fleet/fleet.ts';
 import type { KubeObject } from '../../../api/object.ts';
-import { memberOf, runs } from '../../../engine/fleet/member.ts';
+import { memberOf, runs } from '../../../engine/fleet/members/member.ts';
 import { adapterOf } from '../../../engine/members/adapters.ts';
 import { reportIn } from '../../../engine/members/resource.ts';
 import { slotPatch } from '../../../engine/members/versionPatch.ts';

@@ -4,7 +4,7 @@ import { PREFIX } from '../../../api/annotations.ts';
 import type { GlobalHealthRuleSet } from '../../../api/healthRules.ts';
 import type { KubeObject } from '../../../api/object.ts';
 import { toObjects } from '../../../engine/render/toObjects.ts';
-import { parseYaml } from '../../../engine/render/yaml.ts';
+import { parseYaml } from '../../../engine/yaml/yaml.ts';
 
 const FOLDER = join(import.meta.dirname, '../../../manifests/health');
 const CASES = join(import.meta.dirname, '../../fixtures/health');

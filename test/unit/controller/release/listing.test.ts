@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { Inventory } from '../../../../apply/inventory.ts';
-import { listBeforeApply } from '../../../../controller/release/listing.ts';
+import { listBeforeApply } from '../../../../controller/release/rendering/listing.ts';
 import { planOf } from '../../../../engine/plan/plan.ts';
 import { sketch } from '../../engine/plan/support.ts';
 

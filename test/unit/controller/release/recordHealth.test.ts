@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { Inventory } from '../../../../apply/inventory.ts';
-import { recordHealth } from '../../../../controller/release/health.ts';
-import { listBeforeApply } from '../../../../controller/release/listing.ts';
+import { recordHealth } from '../../../../controller/release/health/health.ts';
+import { listBeforeApply } from '../../../../controller/release/rendering/listing.ts';
 import { planOf } from '../../../../engine/plan/plan.ts';
 import type { ObjectHealth } from '../../../../engine/waves/gate.ts';
 import { sketch } from '../../engine/plan/support.ts';

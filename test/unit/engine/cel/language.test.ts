@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { parseJson } from '../../../../engine/render/json.ts';
+import { parseJson } from '../../../../engine/yaml/json.ts';
 import { holds } from './support.ts';
 
 const status = parseJson(`{

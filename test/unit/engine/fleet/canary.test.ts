@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { FleetSpec } from '../../../../api/fleet/fleet.ts';
-import { promotionOf } from '../../../../engine/fleet/promotion.ts';
+import { promotionOf } from '../../../../engine/fleet/members/promotion.ts';
 import { type Behaviour, MINUTE, type SimulatedMember, World } from './world.ts';
 
 const QUICK: Partial<FleetSpec> = {

@@ -1,6 +1,6 @@
 // Random steps of an incident around a bad version. The judge knows only what the members do, not what the Fleet has recorded.
 import { expect, test } from 'vitest';
-import { promotionOf } from '../../../../engine/fleet/promotion.ts';
+import { promotionOf } from '../../../../engine/fleet/members/promotion.ts';
 import { randomFrom } from '../../../support/random.ts';
 import { repeats, SEED } from '../../../support/size.ts';
 import { type Behaviour, MINUTE, type SimulatedMember, World } from './world.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { FleetSpec } from '../../../../api/fleet/fleet.ts';
 import type { FleetWindow } from '../../../../api/fleet/window.ts';
-import { planWaves } from '../../../../engine/fleet/waves.ts';
+import { planWaves } from '../../../../engine/fleet/members/waves.ts';
 import { closureAt, windowProblem } from '../../../../engine/time/windows.ts';
 import { HOUR, MINUTE, START, World } from './world.ts';
 

@@ -6,10 +6,10 @@ import type { FleetWave } from '../../../../api/fleet/wave.ts';
 import { API_VERSION, type ConvoyKind } from '../../../../api/group.ts';
 import type { KubeObject } from '../../../../api/object.ts';
 import { compile } from '../../../../api/validation/ajv.ts';
-import type { Member } from '../../../../engine/fleet/member.ts';
-import type { Memory } from '../../../../engine/fleet/memory.ts';
+import type { Member } from '../../../../engine/fleet/members/member.ts';
+import type { Memory } from '../../../../engine/fleet/evidence/memory.ts';
 import type { MemberChange } from '../../../../engine/members/adapter.ts';
-import type { Observation, Write } from '../../../../engine/fleet/situation.ts';
+import type { Observation, Write } from '../../../../engine/fleet/state/situation.ts';
 import { tick } from '../../../../engine/fleet/tick.ts';
 import { sized } from '../../../support/size.ts';
 

@@ -2,7 +2,7 @@ import { FLEET_ATTEMPT, SYNC } from '../../../../api/annotations.ts';
 import type { FleetSpec } from '../../../../api/fleet/fleet.ts';
 import { API_VERSION } from '../../../../api/group.ts';
 import type { Release } from '../../../../api/release.ts';
-import { memberOf, type Member } from '../../../../engine/fleet/member.ts';
+import { memberOf, type Member } from '../../../../engine/fleet/members/member.ts';
 import type { MemberChange } from '../../../../engine/members/adapter.ts';
 import type { Report } from '../../../../engine/reports/combine.ts';
 import { FleetServer, MINUTE, SECOND, START } from './server.ts';

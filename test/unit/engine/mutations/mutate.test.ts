@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { keyOf, keyString, type KubeObject } from '../../../../api/object.ts';
 import type { Mutation } from '../../../../api/release.ts';
-import { parseJson } from '../../../../engine/render/json.ts';
+import { parseJson } from '../../../../engine/yaml/json.ts';
 import { render } from '../../../../engine/render/render.ts';
 import { file, messageOf, OPTIONS } from '../render/support.ts';
 import { deployment, mutated } from './support.ts';

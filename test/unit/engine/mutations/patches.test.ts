@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { KubeObject } from '../../../../api/object.ts';
 import type { Mutation } from '../../../../api/release.ts';
-import { parseJson } from '../../../../engine/render/json.ts';
+import { parseJson } from '../../../../engine/yaml/json.ts';
 import { messageOf } from '../render/support.ts';
 import { mutated } from './support.ts';
 

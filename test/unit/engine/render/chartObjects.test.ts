@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { chartHookOf } from '../../../../engine/hooks/chartHook.ts';
 import type { Occasion } from '../../../../engine/objects/kubeObject.ts';
 import { objectsOfPlan, planOf } from '../../../../engine/plan/plan.ts';
-import { splitByTemplate } from '../../../../engine/render/chart.ts';
+import { splitByTemplate } from '../../../../engine/chart/chart.ts';
 import { builtInScope } from '../../../../engine/objects/builtIn.ts';
 import { renderTexts } from '../../../../engine/render/render.ts';
 import { CHART, hookObject } from '../../../sources/chart.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { addressOf, missingDependencies, remoteFor } from '../../../../engine/render/dependencies.ts';
+import { addressOf, missingDependencies, remoteFor } from '../../../../engine/chart/dependencies.ts';
 
 const listing = (...versions: string[]) =>
   JSON.stringify({

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { KubeObject } from '../../../../api/object.ts';
 import { canonicalJson } from '../../../../engine/objects/canonical.ts';
 import { renderRefOf } from '../../../../engine/render/job.ts';
-import { parseJson } from '../../../../engine/render/json.ts';
+import { parseJson } from '../../../../engine/yaml/json.ts';
 import { render } from '../../../../engine/render/render.ts';
 import { OPTIONS } from './support.ts';
 

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { RENDER_LIMITS } from '../../../../engine/objects/limits.ts';
-import { parseFastYaml } from '../../../../engine/render/fastYaml.ts';
-import { parseLibraryYaml } from '../../../../engine/render/libraryYaml.ts';
+import { parseFastYaml } from '../../../../engine/yaml/fastYaml.ts';
+import { parseLibraryYaml } from '../../../../engine/yaml/libraryYaml.ts';
 
 const ORDINARY = [
   '# Source: a.yaml\na: 1\nb:\n  - x\n  - k: 0644\n    z: [yes, "q", {k: v}]\nc:\nd: 12345678901234567890\n',

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { exactNumber } from '../../../../engine/objects/value.ts';
-import { parseJson, parseJsonStream } from '../../../../engine/render/json.ts';
+import { parseJson, parseJsonStream } from '../../../../engine/yaml/json.ts';
 
 const plainJson = fc
   .jsonValue({ maxDepth: 4 })

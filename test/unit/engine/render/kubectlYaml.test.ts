@@ -6,7 +6,7 @@ import fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { RenderError } from '../../../../engine/objects/errors.ts';
 import { isMap, sameJson } from '../../../../engine/objects/value.ts';
-import { parseYaml } from '../../../../engine/render/yaml.ts';
+import { parseYaml } from '../../../../engine/yaml/yaml.ts';
 import { manifestText } from '../../../../engine/source/encoding.ts';
 import { defaultKubectl } from '../../../controlplane/conda.ts';
 import { asPrinted, readByKubectl } from '../../../support/kubectlYaml.ts';

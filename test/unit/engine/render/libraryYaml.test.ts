@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
-import { parseLibraryYaml } from '../../../../engine/render/libraryYaml.ts';
+import { parseLibraryYaml } from '../../../../engine/yaml/libraryYaml.ts';
 
 const key = fc.stringMatching(/^[a-zA-Z_./$][-a-zA-Z0-9_./@$]{2,12}$/);
 const { value: anyValue } = fc.letrec((tie) => ({

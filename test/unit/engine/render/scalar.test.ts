@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { resolvePlain } from '../../../../engine/render/scalar.ts';
+import { resolvePlain } from '../../../../engine/yaml/scalar.ts';
 
 /** Unquoted YAML scalars with the JSON that Kubernetes converts them to. kubectlYaml.test.ts compares with kubectl. */
 const CASES: readonly (readonly [yaml: string, json: string])[] = [

@@ -2,9 +2,9 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import type { KubeObject } from '../../../../api/object.ts';
-import { withAssignments } from '../../../../engine/render/assignments.ts';
-import type { Recorded } from '../../../../engine/render/helmRecord.ts';
-import { Takeover } from '../../../../engine/render/takeover.ts';
+import { withAssignments } from '../../../../engine/chart/assignments.ts';
+import type { Recorded } from '../../../../engine/chart/helmRecord.ts';
+import { Takeover } from '../../../../engine/chart/takeover.ts';
 import { SEED } from '../../../support/size.ts';
 
 const secret = (value: string, name = 'db') => ({

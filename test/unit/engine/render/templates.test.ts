@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { partOfChart, withCallsPiped } from '../../../../engine/render/templates.ts';
+import { partOfChart, withCallsPiped } from '../../../../engine/chart/templates.ts';
 
 test.each([
   ['shop/templates/a/b.yaml', 'template'],

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { toObjects } from '../../../../engine/render/toObjects.ts';
-import { parseYaml } from '../../../../engine/render/yaml.ts';
+import { parseYaml } from '../../../../engine/yaml/yaml.ts';
 import { messageOf } from './support.ts';
 
 const objects = (text: string) => toObjects(parseYaml(text, 'f.yaml'), 'f.yaml');

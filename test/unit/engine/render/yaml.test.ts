@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { RENDER_LIMITS } from '../../../../engine/objects/limits.ts';
-import { parseYaml } from '../../../../engine/render/yaml.ts';
+import { parseYaml } from '../../../../engine/yaml/yaml.ts';
 import { messageOf } from './support.ts';
 
 const json = (text: string) => parseYaml(text, 'f.yaml').map(({ value }) => JSON.stringify(value));

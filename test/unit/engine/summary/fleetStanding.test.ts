@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import type { Fleet } from '../../../../api/fleet/fleet.ts';
 import type { FleetRollout, FleetRolloutStatus } from '../../../../api/fleet/rollout.ts';
-import { newsOf } from '../../../../engine/fleet/news.ts';
-import { withReady } from '../../../../engine/fleet/running.ts';
+import { newsOf } from '../../../../engine/fleet/state/news.ts';
+import { withReady } from '../../../../engine/fleet/rollout/running.ts';
 import { fleetStandingOf } from '../../../../engine/summary/fleetStanding.ts';
 
 const AT = new Date('2026-05-01T10:00:00Z');

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
-import { answerOf } from '../../../../engine/render/lookups.ts';
+import { answerOf } from '../../../../engine/chart/lookups.ts';
 import { chartIn, inputDigest } from '../../../../source/chart/files.ts';
 import { isRepeatable, ownTypes, template } from '../../../../source/chart/template.ts';
 import type { ChartInput } from '../../../../source/programs/helm.ts';

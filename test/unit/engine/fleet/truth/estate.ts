@@ -1,9 +1,9 @@
 import type { FleetSpec } from '../../../../../api/fleet/fleet.ts';
-import { type Member, memberOf } from '../../../../../engine/fleet/member.ts';
-import { situationOf } from '../../../../../engine/fleet/situation.ts';
-import { Versions } from '../../../../../engine/fleet/versions.ts';
+import { type Member, memberOf } from '../../../../../engine/fleet/members/member.ts';
+import { situationOf } from '../../../../../engine/fleet/state/situation.ts';
+import { Versions } from '../../../../../engine/fleet/state/versions.ts';
 import type { MemberChange } from '../../../../../engine/members/adapter.ts';
-import { wantsPodsReplaced } from '../../../../../engine/fleet/membership.ts';
+import { wantsPodsReplaced } from '../../../../../engine/fleet/members/membership.ts';
 import { FleetServer } from '../server.ts';
 import { Instance, type Physics } from './instance.ts';
 

@@ -1,6 +1,6 @@
 // Knows the pods, and what users have decided. Of the Fleet it reads only what users read: states, messages and results.
 import type { FleetAction } from '../../../../../api/fleet/action.ts';
-import { promotionOf } from '../../../../../engine/fleet/promotion.ts';
+import { promotionOf } from '../../../../../engine/fleet/members/promotion.ts';
 import { START } from '../server.ts';
 import { type Estate, FIRST } from './estate.ts';
 import type { Instance } from './instance.ts';

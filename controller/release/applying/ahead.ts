@@ -1,0 +1,31 @@
+import type { Hook } from '../../../engine/hooks/hook.ts';
+import { neededByHooks } from '../../../engine/hooks/needs.ts';
+import { planFor } from '../../../engine/plan/chartPlan.ts';
+import { objectsOfPlan, planOf } from '../../../engine/plan/plan.ts';
+import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
+import { applyWaves } from '../../waves/applyWaves.ts';
+import { writeInventory } from './apply.ts';
+import { reportChanges } from '../outcome/events.ts';
+import { listObjects } from '../rendering/listing.ts';
+
+/**
+ * Creates what the preSync hooks need of their own render.
+ * Objects that the Release has already stay as they are until the hooks have passed.
+ * @throws Halt
+ */
+export async function applyAhead(
+  run: ReleaseRun,
+  current: CurrentRender,
+  hooks: readonly Hook[],
+): Promise<void> {
+  const missing = neededByHooks(hooks, objectsOfPlan(current.plan)).filter(
+    ({ key }) => current.inventory.get(key)?.uid === undefined,
+  );
+  if (missing.length === 0) return;
+  const part = { ...current, plan: planFor(planOf(missing.map(({ object }) => object)), run.release) };
+  await listObjects(run, part);
+  const applied = await applyWaves(run, part, { healthOf: undefined, before: [], wasRefused: false });
+  reportChanges(run, current.rendered.renderRef, applied);
+  await writeInventory(run, part);
+  if (applied.stop !== undefined) throw applied.stop;
+}

@@ -1,0 +1,152 @@
+import type { JobRecord } from '../../../api/release.ts';
+import { objectsOfPlan } from '../../../engine/plan/plan.ts';
+import { type HealthOf, healthOfRender } from '../../../engine/status/renderHealth.ts';
+import { withHealth } from '../../../engine/status/waveEntries.ts';
+import { hasPods } from '../../../kube/find.ts';
+import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
+import { type ApplyOptions, applyWaves } from '../../waves/applyWaves.ts';
+import { markEndedJobs, recordJobs } from './renderJobs.ts';
+import { reportChanges } from '../outcome/events.ts';
+import { type Found, type Findings, stopped } from '../outcome/found.ts';
+import { healthReader, isAssessed, recordHealth } from '../health/health.ts';
+import { listObjects, redundantEntries } from '../rendering/listing.ts';
+import { prune } from './prune.ts';
+import { keepRender } from '../rendering/render.ts';
+import { describe } from '../../../api/object.ts';
+import { Halt } from '../../base/halt.ts';
+import type { Change } from '../../waves/object.ts';
+import { replaceStuckPods } from './stuckPods.ts';
+import { clearHolders } from './holders.ts';
+
+export interface ApplyInput extends Omit<ApplyOptions, 'healthOf'> {
+  jobs: readonly JobRecord[];
+}
+
+type Waves = Findings<'waves' | 'notRestored' | 'stoppedAt' | 'applied'>;
+/** The state of the objects of a render, whether or not they were applied now. */
+export type Observed = Findings<'health' | 'healthy' | 'jobs' | 'inventory' | 'writeAt'>;
+export type Applied = Waves & Observed;
+
+/**
+ * Applies a render in waves, then prunes what it no longer has. The inventory is written before the first object, and again at the end
+ * however the apply ends.
+ * @returns the findings for the status, with `stop` if not everything is applied and pruned
+ * @throws errors that say nothing about the Release
+ */
+export async function applyRender(
+  run: ReleaseRun,
+  current: CurrentRender,
+  input: ApplyInput,
+): Promise<Applied> {
+  const healthOf = isAssessed(run.release) ? healthReader(run, current) : undefined;
+  markEndedJobs(run, current, input.jobs);
+  await listObjects(run, current);
+  const requeueAt = current.purpose === 'Rollback' ? undefined : await keepRender(run, current.rendered);
+  const [ended] = await Promise.allSettled([applyAndPrune(run, current, { ...input, healthOf })]);
+  const done = ended.status === 'fulfilled' ? ended.value : {};
+  const health = assess(current, healthOf, done.applied !== undefined);
+  const written = run.signal.aborted ? {} : await writeInventory(run, current);
+  if (ended.status === 'rejected') throw ended.reason;
+  return { ...done, ...health, ...written, requeueAt, jobs: recordJobs(run, current, input.jobs) };
+}
+
+async function applyAndPrune(run: ReleaseRun, current: CurrentRender, options: ApplyOptions): Promise<Waves> {
+  const { plan, rendered, revision, purpose } = current;
+  const { renderRef } = rendered;
+  const { healthOf } = options;
+  const isRollback = purpose === 'Rollback';
+  const gates = isRollback ? undefined : healthOf;
+  const done: Waves = {};
+  try {
+    const result = await applyWaves(run, current, { ...options, healthOf: gates });
+    reportChanges(run, renderRef, result);
+    const waves = gates === undefined ? result.waves : withHealth(result.waves, plan, gates);
+    done.waves = isRollback ? undefined : waves;
+    done.notRestored = purpose === 'Sync' ? [] : notRestored(run, result.changes);
+    const stop = result.stop && (await clearHolders(run, current, result.stop));
+    if (!isRollback && result.stoppedAt !== undefined) done.stoppedAt = result.stoppedAt;
+    if (isRollback && stop?.reason === 'ApplyFailed') await finishAround(run, current, stop, healthOf);
+    if (stop !== undefined) return { ...done, stop };
+    done.applied = { render: { renderRef, revision }, by: isRollback ? 'Rollback' : 'Sync', plan };
+    const isByFleet = run.services.fleets.membershipOf(run.release)?.isUpdating === true;
+    if (purpose !== 'Sync' || isByFleet) await replaceStuckPods(run, current, healthOf);
+    return { ...done, stop: await pruneInTime(run, current, gates) };
+  } catch (error) {
+    return { ...done, ...stopped(error, run.signal) };
+  }
+}
+
+/**
+ * Finishes a rollback in which some objects cannot go back. A workload among them still runs the failed version, which may need
+ * anything that came with it, so then nothing is pruned. The status names the rejected objects, not what blocks the prune.
+ */
+async function finishAround(
+  run: ReleaseRun,
+  current: CurrentRender,
+  { refused }: Halt,
+  healthOf: HealthOf | undefined,
+): Promise<void> {
+  await replaceStuckPods(run, current, healthOf);
+  if (refused.length > 0 && !refused.some(hasPods))
+    await prune(run, current, { isRollingOut: areOldPodsRunning(run, current, healthOf) });
+}
+
+/** An object that was not sent again is as it was in the last reconcile. */
+function notRestored({ release }: ReleaseRun, changes: readonly Change[]): string[] {
+  const before = release.status?.notRestored ?? [];
+  return changes.flatMap(({ key, action, notRestored: why }) => {
+    const start = `${describe(key)}: `;
+    if (action === 'unchanged') return before.filter((line) => line.startsWith(start));
+    return why === undefined ? [] : [start + why];
+  });
+}
+
+/** @returns why not everything is pruned; in manual mode, waiting for health keeps the sync request active */
+async function pruneInTime(
+  run: ReleaseRun,
+  current: CurrentRender,
+  healthOf: HealthOf | undefined,
+): Promise<Halt | undefined> {
+  const { prune: policy, mode } = run.release.spec.syncPolicy ?? {};
+  const isHeld = policy?.after === 'Healthy' && redundantEntries(current.inventory, current.plan).length > 0;
+  const health = isHeld && healthOf !== undefined ? healthOfRender(current.plan, healthOf) : undefined;
+  if (health === undefined || health.reason === 'AllHealthy') {
+    const isRollingOut = areOldPodsRunning(run, current, healthOf);
+    const stop = await prune(run, current, { isRollingOut });
+    // The pods may have become ready meanwhile, and then this reconcile reports that all is done.
+    const isOver = stop === undefined && isRollingOut && !areOldPodsRunning(run, current, healthOf);
+    return isOver ? await prune(run, current) : stop;
+  }
+  return mode === 'Manual' ? new Halt(health.message, { reason: health.reason, resume: 'event' }) : undefined;
+}
+
+/** How healthy the render is; without spec.healthAssessment, it counts as healthy at once. */
+export function assess(
+  { plan, rendered, revision, inventory }: CurrentRender,
+  healthOf: HealthOf | undefined,
+  isApplied: boolean,
+): Pick<Found, 'health' | 'healthy'> {
+  const render = { renderRef: rendered.renderRef, revision };
+  if (healthOf === undefined) return { healthy: render, ...(isApplied ? { health: 'NotAssessed' } : {}) };
+  const health = recordHealth(inventory, plan, render.renderRef, healthOf);
+  return { health, ...(health.reason === 'AllHealthy' ? { healthy: render } : {}) };
+}
+
+/** Writes the changes of this reconcile to the inventory. */
+export async function writeInventory(
+  { services }: ReleaseRun,
+  { store, inventory }: Pick<CurrentRender, 'store' | 'inventory'>,
+): Promise<Pick<Found, 'inventory' | 'writeAt'>> {
+  const writeAt = await store.writeInTime(inventory, services.now().getTime());
+  return { writeAt, inventory: { entries: inventory.size, shards: store.shards } };
+}
+
+/** In manual mode, no later reconcile would prune what is left now. */
+function areOldPodsRunning(
+  { release }: ReleaseRun,
+  { plan }: CurrentRender,
+  healthOf: HealthOf | undefined,
+): boolean {
+  if (healthOf === undefined || release.spec.syncPolicy?.mode === 'Manual') return false;
+  return objectsOfPlan(plan).some(({ key }) => hasPods(key) && healthOf(key)?.state !== 'Healthy');
+}

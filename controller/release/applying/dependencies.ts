@@ -1,0 +1,98 @@
+import { RESOURCES } from '../../../api/group.ts';
+import { storeKey } from '../../../api/object.ts';
+import type { JobRecord, Release } from '../../../api/release.ts';
+import type { newRenderOf } from '../../../engine/waves/clusterWave.ts';
+import {
+  dependenciesOf,
+  type Dependency,
+  judgeDependencies,
+  type Known,
+  mayWait,
+} from '../../../engine/waves/dependencies.ts';
+import { waveProgress } from '../../../engine/waves/health.ts';
+import { findLive } from '../../../kube/find.ts';
+import { isForbidden } from '../../../kube/transport/errors.ts';
+import { Halt } from '../../base/halt.ts';
+import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
+import { applyRender, type Applied, type Observed } from './apply.ts';
+import { lastApplied } from '../rendering/render.ts';
+
+/** Releases that are read to explain a wait, besides the own dependencies. */
+const MAX_FURTHER = 32;
+
+/** Why `syncPolicy.dependsOn` keeps a new render from being applied; undefined if it does not. */
+export async function unmetDependencies(
+  run: ReleaseRun,
+  { inputs: versions, since }: ReturnType<typeof newRenderOf>,
+): Promise<Halt | undefined> {
+  const { services, release } = run;
+  services.dependents.forget(storeKey(release));
+  const own = dependenciesOf(release);
+  if (own.length === 0 || versions === undefined || since === undefined) return undefined;
+  const known = await readChains(run, own);
+  const denied = own.find(({ key }) => known.get(key) === 'unreadable');
+  if (denied !== undefined) {
+    const message = `spec.syncPolicy.dependsOn: its ServiceAccount may not get the Release ${denied.name} in ${denied.namespace}: grant it the verb get on releases.core.convoy.kumodo.io there`;
+    return new Halt(message, { reason: 'AccessDenied', stage: 'ClusterWave', resume: 'retry' });
+  }
+  const unmet = judgeDependencies(release, known, { inputs: versions, since }, services.now().getTime());
+  if (unmet === undefined) return undefined;
+  // A controller for one namespace does not watch the others.
+  const { onlyNamespace } = services.home;
+  const resume =
+    onlyNamespace !== undefined && own.some(({ namespace }) => namespace !== onlyNamespace)
+      ? 'retry'
+      : 'event';
+  if (unmet.is === 'failed')
+    return new Halt(unmet.message, { reason: 'DependencyFailed', stage: 'ClusterWave', resume });
+  return new Halt(unmet.message, {
+    reason: 'WaitingForDependency',
+    resume,
+    ...(unmet.until !== undefined && { dueAt: unmet.until }),
+  });
+}
+
+/** Reads as the ServiceAccount, so that a Release learns nothing about another one that its team could not. */
+async function readChains(
+  { services, release, signal }: ReleaseRun,
+  own: readonly Dependency[],
+): Promise<Known> {
+  const known = new Map<string, Release | 'missing' | 'unreadable'>();
+  const wanted = [...own];
+  // The loop also visits what it adds.
+  for (const { key, namespace, name } of wanted) {
+    if (known.has(key) || known.size >= own.length + MAX_FURTHER) continue;
+    services.dependents.follow(storeKey(release), key);
+    try {
+      const other = await findLive<Release>(
+        services.sourceReader,
+        RESOURCES.Release,
+        { namespace, name },
+        { signal },
+      );
+      known.set(key, other ?? 'missing');
+      if (other !== undefined && mayWait(other)) wanted.push(...dependenciesOf(other));
+    } catch (error) {
+      if (!isForbidden(error)) throw error;
+      services.dependents.unfollow(storeKey(release), key);
+      known.set(key, 'unreadable');
+    }
+  }
+  return known;
+}
+
+/** While a new render waits for another team, the drift of the one before it is corrected. */
+export async function keepLastApplied(
+  run: ReleaseRun,
+  current: CurrentRender,
+  jobs: readonly JobRecord[],
+): Promise<Observed & Pick<Applied, 'notRestored'>> {
+  const { spec, status = {} } = run.release;
+  const last = spec.syncPolicy?.mode === 'Manual' ? undefined : await lastApplied(run, current);
+  if (last === undefined) return {};
+  const before = waveProgress(status.waves === undefined ? {} : { waves: status.waves });
+  const kept = await applyRender(run, last, { before, wasRefused: false, jobs });
+  // These are about the new render.
+  for (const field of ['applied', 'waves', 'stoppedAt'] as const) Reflect.deleteProperty(kept, field);
+  return kept.stop?.stage === undefined ? { ...kept, stop: undefined } : kept;
+}

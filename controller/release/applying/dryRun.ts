@@ -1,0 +1,129 @@
+import { labelledOwner, ownerLabels } from '../../../api/ownership.ts';
+import { DryRunRefused } from '../../../apply/applyError.ts';
+import { immutableFields } from '../../../kube/refusal.ts';
+import { dryRun } from '../../../apply/dryRun.ts';
+import { refuseOwned } from '../../../apply/ownership.ts';
+import { objectsOfPlan, type PlannedObject } from '../../../engine/plan/plan.ts';
+import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
+import { followingOf } from '../../run/following.ts';
+import { isNamespace, keyString, storeKey } from '../../../api/object.ts';
+import { blockers } from '../../../apply/gone.ts';
+import { Halt } from '../../base/halt.ts';
+import { holdersOf } from '../../../apply/holders.ts';
+
+export interface DryRunOptions {
+  /** Skips the dry run: it has passed before, or a user has forced the sync. Ownership is always checked. */
+  isSkipped: boolean;
+  /** Objects may exist that the inventory does not know, although the dry run is skipped. */
+  isForced: boolean;
+}
+
+/**
+ * Asks the API server and the other Releases whether the render can be applied, before anything changes (docs/reference/applying.md, "Before
+ * anything is applied").
+ * @throws DryRunRefused, OwnershipConflict
+ */
+export async function testRender(
+  run: ReleaseRun,
+  current: CurrentRender,
+  options: DryRunOptions,
+): Promise<void> {
+  const { home, target, observer } = run.services;
+  const { inventory } = current;
+  const known = inventory.uids();
+  const key = storeKey(run.release);
+  const refuse = async (objects: readonly PlannedObject[]): Promise<void> => {
+    if (objects.length > 0)
+      await refuseOwned({ target, home: home.client, release: run.release, inventory, known }, objects);
+  };
+  if (!options.isSkipped || options.isForced) {
+    const [foreign] = await Promise.all([
+      foreignObjects(run, current, known, options),
+      observer.follow(key, followingOf(run, current, false), run.signal),
+    ]);
+    await refuse(foreign);
+  }
+  await observer.follow(key, followingOf(run, current, true), run.signal);
+  await refuse(labelledForOthers(run, current));
+}
+
+/**
+ * Like testRender, while the hooks of a chart are still to run. One may delete an object whose immutable fields change.
+ * @returns false if only such fields are rejected
+ */
+export async function testBeforeHooks(
+  run: ReleaseRun,
+  current: CurrentRender,
+  options: DryRunOptions,
+): Promise<boolean> {
+  try {
+    await testRender(run, current, options);
+    return true;
+  } catch (error) {
+    if (!(error instanceof DryRunRefused)) throw error;
+    if (error.errors.every(({ cause }) => immutableFields(cause).length > 0)) {
+      await testRender(run, current, { isForced: true, isSkipped: true });
+      return false;
+    }
+    const { name, namespace = '' } = run.release.metadata;
+    if (error.errors.some(({ retryable }) => !retryable))
+      error.message += `; if a hook of the chart makes room for this: kubectl convoy release sync ${name} -n ${namespace} --force`;
+    throw error;
+  }
+}
+
+/** Objects that may exist, and that this Release has not applied as far as its inventory knows. */
+async function foreignObjects(
+  run: ReleaseRun,
+  current: CurrentRender,
+  known: ReadonlySet<string>,
+  { isForced }: DryRunOptions,
+): Promise<PlannedObject[]> {
+  const { services, release, signal } = run;
+  const { plan, rendered, inventory } = current;
+  const isApplied = ({ key }: PlannedObject): boolean => inventory.get(key)?.uid !== undefined;
+  if (isForced) return objectsOfPlan(plan).filter((planned) => !isApplied(planned));
+  const { bodies, unknown } = rendered;
+  const observed = services.observer.of(storeKey(release));
+  const isUnchanged = (planned: PlannedObject): boolean =>
+    isApplied(planned) &&
+    observed.isWatched(planned) &&
+    !observed.isEnding(planned.key) &&
+    observed.isUnchanged(planned.key, bodies.get(keyString(planned.key))?.digest ?? '', planned.allowed);
+  const found = await dryRun({
+    cluster: services.target,
+    plan,
+    bodies,
+    unknown,
+    signal,
+    isUnchanged,
+    isSolvable: async (refusal) =>
+      (await holdersOf({ ...current, target: services.target, signal }, refusal)).length > 0,
+    isGoingBack: current.purpose !== 'Sync',
+  });
+  const foreign = found.existing.filter(({ uid = '' }) => !known.has(uid));
+  // An adoption would remove fields of an object whose controller is cleaning up after it.
+  const ending = foreign.filter(
+    ({ planned, live }) => live.metadata.deletionTimestamp !== undefined && !isNamespace(planned.key),
+  );
+  if (ending.length > 0)
+    throw new Halt(`${blockers(ending.map(({ live }) => live))}\nnothing is applied until it is gone`, {
+      reason: 'Retrying',
+      stage: 'DryRun',
+      resume: 'retry',
+    });
+  return [
+    ...foreign.map(({ planned }) => planned),
+    ...found.untested.filter((planned) => !isApplied(planned)),
+  ];
+}
+
+/** Objects whose labels name another Release: it may have taken them over, or created them at the same time. */
+function labelledForOthers({ services, release }: ReleaseRun, { plan }: CurrentRender): PlannedObject[] {
+  const observer = services.observer.of(storeKey(release));
+  const own = labelledOwner({ metadata: { name: '', labels: ownerLabels(release) } });
+  return objectsOfPlan(plan).filter(({ key, shared }) => {
+    const owner = observer.ownerOf(key);
+    return shared === undefined && owner !== '' && owner !== own;
+  });
+}

@@ -1,0 +1,43 @@
+import type { InventoryEntry } from '../../../api/inventory.ts';
+import { DEFAULTS } from '../../../api/limits.ts';
+import { describe } from '../../../api/object.ts';
+import { firstLines } from '../../../api/text.ts';
+import { entryKey } from '../../../apply/inventory.ts';
+import { Halt } from '../../base/halt.ts';
+import { report } from '../../run/report.ts';
+import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
+import { deleteObjects } from '../../waves/deleteObjects.ts';
+import { redundantEntries } from '../rendering/listing.ts';
+
+/** How long to wait for deletions before the reconcile ends: the next one applies the whole render again (ms). */
+const WAIT_MS = 10_000;
+
+/**
+ * Deletes the objects that the inventory lists and the render no longer has, after all waves are applied (docs/reference/deletion.md, "Prune and
+ * deletion"). With `prune.orphaned: false`, they stay on the cluster and leave the inventory.
+ * @param options `isRollingOut`: keeps ConfigMaps and Secrets that running pods of the previous version may need
+ * @returns Halt `PruneFailed` if an object cannot be deleted; it stays in the inventory
+ */
+export async function prune(
+  run: ReleaseRun,
+  { inventory, plan }: CurrentRender,
+  { isRollingOut = false }: { isRollingOut?: boolean } = {},
+): Promise<Halt | undefined> {
+  const entries = redundantEntries(inventory, plan).filter((entry) => !(isRollingOut && isReadByPods(entry)));
+  if (entries.length === 0) return undefined;
+  if (!(run.release.spec.syncPolicy?.prune?.orphaned ?? DEFAULTS.pruneOrphaned)) {
+    for (const entry of entries) inventory.drop(entryKey(entry));
+    const names = firstLines(entries.map(entryKey).map(describe), 10).join(', ');
+    const message = `no longer in the source, but left: ${names} – delete what is not needed; with spec.syncPolicy.prune.orphaned: true, Convoy does that from then on`;
+    report(run.services, run.release, { type: 'Warning', reason: 'LeftBehind', action: 'Prune', message });
+    return undefined;
+  }
+  const obstacle = await deleteObjects(run, { cause: 'Prune', inventory, entries, waitMs: WAIT_MS });
+  if (obstacle === undefined) return undefined;
+  return new Halt(obstacle.message, { reason: 'PruneFailed', stage: 'Prune', resume: obstacle.resume });
+}
+
+/** True for ConfigMaps and Secrets: a pod of the old version that is rescheduled could not start without them. */
+function isReadByPods({ group, kind }: InventoryEntry): boolean {
+  return group === '' && (kind === 'ConfigMap' || kind === 'Secret');
+}

@@ -1,0 +1,100 @@
+import { MAX_JOBS } from '../../../api/limits.ts';
+import { keyString, storeKey } from '../../../api/object.ts';
+import type { JobRecord } from '../../../api/release.ts';
+import { isJob } from '../../../engine/health/workloads.ts';
+import { objectsOfPlan, type PlannedObject } from '../../../engine/plan/plan.ts';
+import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
+
+// A Job that has ended is not run again for the same render, even if it was removed since (docs/reference/waves.md, "Jobs that have ended").
+// `status.jobs` records that for each render that the Release can go back to.
+
+/** Before an apply: marks the Jobs of the render that have ended and are removed, so that they are not applied again. */
+export function markEndedJobs(run: ReleaseRun, current: CurrentRender, jobs: readonly JobRecord[]): void {
+  const { services, release } = run;
+  const { rendered, inventory } = current;
+  const observer = services.observer.of(storeKey(release));
+  for (const planned of jobsOf(current)) {
+    const { key } = planned;
+    const { exists, wasSent, ended } = observer.jobOf(key, bodyOf(current, planned));
+    // Without a watch, it is not known whether the Job still exists.
+    if (exists || !observer.isWatched(planned)) continue;
+    const { uid, renderRef, purged } = inventory.get(key) ?? {};
+    const recorded = recordOf(jobs, current, planned)?.result;
+    // A UID means that the forced sync has applied it, and that its end was not recorded.
+    const known = recorded === 'Due' && uid !== undefined ? undefined : recorded;
+    if (purged === true && renderRef === rendered.renderRef) continue;
+    const isOfRender = uid !== undefined && renderRef === rendered.renderRef;
+    const wasApplied = isOfRender || (wasSent && planned.purgeOrder === undefined);
+    const result = known ?? (wasApplied ? ((wasSent ? ended : undefined) ?? 'Unknown') : 'Due');
+    if (result === 'Due') inventory.missing(key);
+    else inventory.endedAs(key, result);
+  }
+}
+
+/** After an apply: the records of all renders, with how the Jobs of this one have ended. */
+export function recordJobs(
+  { services, release }: ReleaseRun,
+  current: CurrentRender,
+  before: readonly JobRecord[],
+): JobRecord[] {
+  const { inventory, rendered } = current;
+  const { renderRef } = rendered;
+  const observer = services.observer.of(storeKey(release));
+  const records = jobsOf(current).flatMap((planned): JobRecord[] => {
+    const { namespace, name } = planned.key;
+    const body = bodyOf(current, planned);
+    const { wasSent, ended } = observer.jobOf(planned.key, body);
+    const { uid, purged } = inventory.get(planned.key) ?? {};
+    const isApplied = wasSent && (uid !== undefined || purged === true);
+    const known = recordOf(before, current, planned)?.result;
+    const result = inventory.endOf(planned.key) ?? (isApplied ? ended : known);
+    return result === undefined ? [] : [{ namespace, name, body, renderRef, result }];
+  });
+  return [...records, ...before.filter((job) => job.renderRef !== renderRef)].slice(0, MAX_JOBS);
+}
+
+/** A forced sync runs the removed Jobs of the render again. The inventory is written first, then the status. */
+export async function runJobsAgain(
+  { services }: ReleaseRun,
+  current: CurrentRender,
+  before: readonly JobRecord[],
+): Promise<readonly JobRecord[]> {
+  const { renderRef } = current.rendered;
+  const due = jobsOf(current).map((planned): JobRecord => {
+    const { namespace, name } = planned.key;
+    return { namespace, name, body: bodyOf(current, planned), renderRef, result: 'Due' };
+  });
+  if (due.length === 0) return before;
+  for (const { key } of jobsOf(current)) current.inventory.missing(key);
+  await current.store.write(current.inventory, services.now().getTime());
+  const isDue = ({ namespace, name, body }: JobRecord): boolean =>
+    due.some((job) => job.namespace === namespace && job.name === name && job.body === body);
+  return [...due, ...before.filter((job) => !isDue(job))].slice(0, MAX_JOBS);
+}
+
+function jobsOf({ plan }: CurrentRender): PlannedObject[] {
+  return objectsOfPlan(plan).filter(({ key }) => isJob(key));
+}
+
+/** Equal for renders that do not change the Job: they do not run it again. */
+function bodyOf({ rendered }: CurrentRender, { key }: PlannedObject): string {
+  return rendered.bodies.get(keyString(key))?.digest ?? '';
+}
+
+/** A Job with a purge-order runs for every render, even for one that does not change it. */
+function recordOf(
+  jobs: readonly JobRecord[],
+  current: CurrentRender,
+  planned: PlannedObject,
+): JobRecord | undefined {
+  const { renderRef } = current.rendered;
+  const { namespace, name } = planned.key;
+  const body = bodyOf(current, planned);
+  return jobs.find(
+    (job) =>
+      job.namespace === namespace &&
+      job.name === name &&
+      job.body === body &&
+      (planned.purgeOrder === undefined || job.renderRef === renderRef),
+  );
+}

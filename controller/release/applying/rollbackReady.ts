@@ -1,0 +1,81 @@
+import { describe, keyString } from '../../../api/object.ts';
+import { RenderUnreadable } from '../../../api/storedRender.ts';
+import { firstLines } from '../../../api/text.ts';
+import { testObjects } from '../../../apply/dryRun.ts';
+import { objectsOfPlan, planOf } from '../../../engine/plan/plan.ts';
+import { planFor } from '../../../engine/plan/chartPlan.ts';
+import { rollsBack } from '../../../engine/rollout/rollout.ts';
+import type { Observation } from '../../../engine/status/conditions.ts';
+import { ApiError, ConnectionError } from '../../../kube/transport/errors.ts';
+import { RegistryError } from '../../../source/registry/errors.ts';
+import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
+import type { Found } from '../outcome/found.ts';
+import { planRender } from '../rendering/render.ts';
+
+const NAMED = 10;
+const ONLY_OBJECTS = 'data is not judged';
+
+/** Once a new render is applied, asks the API server whether the last healthy one could replace it (docs/reference/rollout.md, "Will it go back"). */
+export async function testRollback(
+  run: ReleaseRun,
+  current: CurrentRender,
+  { applied }: Pick<Found, 'applied'>,
+): Promise<Pick<Found, 'rollbackReady'>> {
+  const { spec, status = {} } = run.release;
+  const { renderRef } = current.rendered;
+  const to = status.lastHealthy?.renderRef;
+  const isNew = applied?.by === 'Sync' && status.lastSuccessful?.renderRef !== renderRef;
+  if (!isNew || !rollsBack(spec.failurePolicy?.rollback) || to === undefined || to === renderRef) return {};
+  try {
+    return { rollbackReady: await dryRunOf(run, current, to) };
+  } catch (error) {
+    if (error instanceof RenderUnreadable)
+      return {
+        rollbackReady: { status: 'False', reason: 'NotRestorable', message: `render ${to}: ${error.why}` },
+      };
+    if (!(error instanceof ApiError || error instanceof ConnectionError || error instanceof RegistryError))
+      throw error;
+    return {
+      rollbackReady: { status: 'Unknown', reason: 'NotTested', message: run.redaction.apply(error.message) },
+    };
+  }
+}
+
+async function dryRunOf(
+  { services, release, redaction, signal }: ReleaseRun,
+  { rendered }: CurrentRender,
+  to: string,
+): Promise<Observation> {
+  const earlier = await services.renders.load(services.target, release, to);
+  const { bodies, unknown } = earlier;
+  const differing = objectsOfPlan(planRender(earlier, release)).filter(
+    ({ key, purgeOrder }) =>
+      purgeOrder === undefined &&
+      bodies.get(keyString(key))?.digest !== rendered.bodies.get(keyString(key))?.digest,
+  );
+  const plan = planFor(planOf(differing.map(({ object }) => object)), release);
+  const tested = await testObjects({
+    cluster: services.target,
+    plan,
+    bodies,
+    unknown,
+    isGoingBack: true,
+    signal,
+  });
+  const lines = tested.flatMap(({ planned, sent, error }) => {
+    const why = error?.why ?? sent?.notRestored;
+    return why === undefined ? [] : [`${describe(planned.key)}: ${why}`];
+  });
+  if (lines.length === 0)
+    return {
+      status: 'True',
+      reason: 'Restorable',
+      message: `render ${to} can be applied again; ${ONLY_OBJECTS}`,
+    };
+  redaction.hide(await services.renders.hidden(release, new Set([to])));
+  const message = [
+    `these could not go back to render ${to}; ${ONLY_OBJECTS}`,
+    ...firstLines(lines, NAMED),
+  ].join('\n');
+  return { status: 'False', reason: 'NotRestorable', message: redaction.apply(message) };
+}

@@ -1,0 +1,75 @@
+import { keyString, type ObjectKey, storeKey } from '../../../api/object.ts';
+import type { Release } from '../../../api/release.ts';
+import type { Inventory } from '../../../apply/inventory.ts';
+import { objectsOfPlan, type Plan } from '../../../engine/plan/plan.ts';
+import type { RolloutHealth } from '../../../engine/rollout/rollout.ts';
+import { type HealthOf, healthOfRender, type RenderHealth } from '../../../engine/status/renderHealth.ts';
+import type { ObjectHealth } from '../../../engine/waves/gate.ts';
+import { toRecord } from '../../../engine/waves/health.ts';
+import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
+
+export function isAssessed({ spec }: Release): boolean {
+  return spec.healthAssessment !== undefined;
+}
+
+/** Health of Jobs that no longer exist. */
+const REMOVED_JOBS = {
+  Complete: { state: 'Healthy', message: 'complete, and removed since' },
+  Failed: { state: 'Degraded', message: 'failed, and removed since; a forced sync runs it again' },
+  Unknown: {
+    state: 'Unknown',
+    message: 'removed before Convoy saw how it ended; a forced sync runs it again',
+  },
+} as const;
+
+/** Reads the health of objects for the render. A purged object counts as Healthy. */
+export function healthReader(
+  { services, release, redaction }: ReleaseRun,
+  { inventory, rendered, crashing }: CurrentRender,
+): HealthOf {
+  redaction.hide(rendered.secrets);
+  const observer = services.observer.of(storeKey(release));
+  const read = (key: ObjectKey): ObjectHealth | undefined => {
+    const entry = inventory.get(key);
+    const end = inventory.endOf(key);
+    const since = Date.parse(entry?.health?.since ?? '') || 0;
+    if (end !== undefined) return { ...REMOVED_JOBS[end], since };
+    if (entry?.purged === true) return { state: 'Healthy', message: 'purged', since };
+    return crashing?.get(keyString(key)) ?? observer.healthOf(key, rendered.renderRef);
+  };
+  return (key) => {
+    const health = read(key);
+    if (health === undefined) return undefined;
+    // Controllers may quote an object that they cannot create, with values of Secrets.
+    const message = redaction.apply(health.message);
+    return message === health.message ? health : { ...health, message };
+  };
+}
+
+/** Records the health of each object in the inventory, and returns the summary. */
+export function recordHealth(
+  inventory: Inventory,
+  plan: Plan,
+  renderRef: string,
+  healthOf: HealthOf,
+): RenderHealth {
+  for (const { key } of objectsOfPlan(plan)) {
+    const health = healthOf(key);
+    if (health !== undefined) inventory.assessed(key, toRecord(health, renderRef));
+  }
+  return healthOfRender(plan, healthOf);
+}
+
+/** The health that decides the rollout. Without spec.healthAssessment, every render is healthy. */
+export function rolloutHealth(
+  renderRef: string,
+  health: RenderHealth | 'NotAssessed' | undefined,
+): RolloutHealth | undefined {
+  if (health === undefined) return undefined;
+  if (health !== 'NotAssessed') {
+    const { counts, missing, unhealthy, isPaused } = health;
+    return { renderRef, counts, missing, unhealthy, ...(isPaused && { isPaused }) };
+  }
+  const counts = { healthy: 0, progressing: 0, degraded: 0, unknown: 0 };
+  return { renderRef, counts, missing: 0, unhealthy: '' };
+}

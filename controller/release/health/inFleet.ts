@@ -1,0 +1,38 @@
+import { storeKey } from '../../../api/object.ts';
+import { doubtsAbout, isWorkload, names, type RenderedWorkload } from '../../../engine/members/pods.ts';
+import { objectsOfPlan, type PlannedObject } from '../../../engine/plan/plan.ts';
+import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
+import type { Found } from '../outcome/found.ts';
+import { isAssessed } from './health.ts';
+
+/** Tells its Fleet why a Release whose render is applied may not run its version. */
+export function inFleet(
+  { services, release }: ReleaseRun,
+  { plan, rendered }: CurrentRender,
+  { applied }: Pick<Found, 'applied'>,
+): Pick<Found, 'inFleet'> {
+  const membership = services.fleets.membershipOf(release);
+  if (membership === undefined) return services.fleets.hasSynced ? { inFleet: undefined } : {};
+  if (applied === undefined || applied.by === 'Rollback') return {};
+  const observer = services.observer.of(storeKey(release));
+  const workloadOf = ({ key, object, allowed, yielded }: PlannedObject): RenderedWorkload => {
+    const live = observer.podsOf(key);
+    const isKept = allowed !== undefined || observer.differenceOf(key) !== undefined;
+    return {
+      object,
+      // Without an assessment, no reconcile follows when the pods have been updated.
+      live: isAssessed(release) ? live : { wanted: 1, images: [], isEdited: false, ...live, isUpdated: true },
+      edits: isKept
+        ? 'Kept'
+        : yielded?.some((path) => path.startsWith('/spec/template')) === true
+          ? 'Ignored'
+          : undefined,
+    };
+  };
+  const { version, isOfSource } = membership;
+  const workloads = objectsOfPlan(plan).filter(
+    ({ object, purgeOrder }) => purgeOrder === undefined && isWorkload(object),
+  );
+  const isNamed = isOfSource || rendered.bodies.values().some(({ text }) => names(text, version));
+  return { inFleet: doubtsAbout(workloads.map(workloadOf), { version, isNamed }) };
+}

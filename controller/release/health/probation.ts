@@ -1,0 +1,113 @@
+import { isDeepStrictEqual } from 'node:util';
+import pMap from 'p-map';
+import { describe, keyString, type KubeObject } from '../../../api/object.ts';
+import { RenderUnreadable } from '../../../api/storedRender.ts';
+import { podsOf } from '../../../apply/pods.ts';
+import { oneLine } from '../../../engine/health/assessment.ts';
+import { objectsOfPlan, type Plan, type PlannedObject } from '../../../engine/plan/plan.ts';
+import { podGroups, podGroupText } from '../../../engine/pods/podGroups.ts';
+import { keepsPodsRunning, templateOf } from '../../../engine/pods/workload.ts';
+import {
+  afterFailure,
+  afterPass,
+  crashingPods,
+  dueTrial,
+  type Trial,
+} from '../../../engine/rollout/probation.ts';
+import { anyUnhealthy } from '../../../engine/rollout/rollout.ts';
+import { healthOfRender } from '../../../engine/status/renderHealth.ts';
+import type { ObjectHealth } from '../../../engine/waves/gate.ts';
+import { isForbidden, isNotFound } from '../../../kube/transport/errors.ts';
+import { RegistryError } from '../../../source/registry/errors.ts';
+import { report } from '../../run/report.ts';
+import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
+import { healthReader, rolloutHealth } from './health.ts';
+import { planRender } from '../rendering/render.ts';
+
+/** Workloads whose pods are read at the same time. */
+const AT_ONCE = 4;
+
+export function workloadsOf(plan: Plan): PlannedObject[] {
+  return objectsOfPlan(plan).filter(({ object }) => keepsPodsRunning(object));
+}
+
+/**
+ * Looks at the pods of a version if that is due (docs/reference/rollout.md, "Pods that crash later"), and stores what follows for `lastHealthy`.
+ * @returns the run with that status, and the render with its crashing workloads, which are Degraded for the rest of the reconcile
+ */
+export async function judgePods(
+  given: ReleaseRun,
+  current: CurrentRender,
+): Promise<{ run: ReleaseRun; current: CurrentRender }> {
+  const { services, stored, release } = given;
+  const { renderRef } = current.rendered;
+  const mayBeHealthy = (): boolean =>
+    current.inventory.isListedFor(renderRef) &&
+    !anyUnhealthy(
+      rolloutHealth(renderRef, healthOfRender(current.plan, healthReader(given, current))),
+      renderRef,
+    );
+  const trial = dueTrial(release, { renderRef, mayBeHealthy }, services.now().getTime());
+  if (trial === undefined) return { run: given, current };
+  const isWanted = trial.renderRef === renderRef;
+  const plan = isWanted ? current.plan : await storedPlan(given, trial.renderRef);
+  const crashing = await crashingWorkloads(given, plan, trial);
+  const { status = {} } = stored.release;
+  if (crashing.size > 0) await stored.write(afterFailure(status, trial));
+  else if (trial.isLast) await stored.write(afterPass(status));
+  const run = { ...given, release: stored.release };
+  if (crashing.size === 0) return { run, current };
+  if (isWanted) return { run, current: { ...current, crashing } };
+  const message = `pods of render ${trial.renderRef} keep crashing, so no rollback returns to it`;
+  report(services, release, { type: 'Warning', reason: 'PodsCrashing', action: 'RollOut', message });
+  return { run, current };
+}
+
+/** @returns undefined if the store does not have the render or is down, which must not keep a new one from being applied */
+async function storedPlan({ services, release }: ReleaseRun, renderRef: string): Promise<Plan | undefined> {
+  try {
+    return planRender(await services.renders.load(services.target, release, renderRef), release);
+  } catch (error) {
+    if (error instanceof RenderUnreadable || error instanceof RegistryError) return undefined;
+    throw error;
+  }
+}
+
+async function crashingWorkloads(
+  run: ReleaseRun,
+  plan: Plan | undefined,
+  trial: Trial,
+): Promise<Map<string, ObjectHealth>> {
+  const { services, release } = run;
+  const unreadable: string[] = [];
+  let earlier: Promise<Plan | undefined> | undefined;
+  const isChanged = async ({ key, object }: PlannedObject): Promise<boolean> => {
+    const before = trial.previous && (await (earlier ??= storedPlan(run, trial.previous.renderRef)));
+    const old: KubeObject | undefined =
+      before && workloadsOf(before).find((one) => keyString(one.key) === keyString(key))?.object;
+    return old === undefined || !isDeepStrictEqual(templateOf(old), templateOf(object));
+  };
+  const judge = async (workload: PlannedObject): Promise<[string, ObjectHealth][]> => {
+    const { pods = [] } =
+      (await podsOf(services.target.client, workload.key).catch((error: unknown) => {
+        if (isForbidden(error)) unreadable.push(describe(workload.key));
+        else if (!isNotFound(error)) throw error;
+        return undefined;
+      })) ?? {};
+    const now = services.now().getTime();
+    // The earlier render is only read if a pod crashes.
+    if (crashingPods(pods, trial, { isChanged: true, now }).length === 0) return [];
+    const [worst] = podGroups(crashingPods(pods, trial, { isChanged: await isChanged(workload), now }), {
+      now,
+    });
+    if (worst === undefined) return [];
+    const message = oneLine(`its pods keep crashing: ${podGroupText(worst)}`);
+    return [[keyString(workload.key), { state: 'Degraded', message, since: trial.dueAt }]];
+  };
+  const found = await pMap(plan === undefined ? [] : workloadsOf(plan), judge, { concurrency: AT_ONCE });
+  if (unreadable.length > 0 && trial.isLast) {
+    const message = `whether the pods of ${unreadable[0] ?? ''} keep crashing is not known: allow the ServiceAccount of the Release to list pods`;
+    report(services, release, { type: 'Warning', reason: 'PodsNotChecked', action: 'RollOut', message });
+  }
+  return new Map(found.flat());
+}

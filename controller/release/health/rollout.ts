@@ -1,0 +1,206 @@
+import { parseDuration } from '../../../api/duration.ts';
+import { DEFAULTS } from '../../../api/limits.ts';
+import type { Release, Attempt, JobRecord } from '../../../api/release.ts';
+import { RenderUnreadable } from '../../../api/storedRender.ts';
+import type { SyncRequest } from '../../../api/syncRequest.ts';
+import { RECOVERED_AFTER_MS } from '../../../engine/pods/crashes.ts';
+import {
+  asksForTarget,
+  beginApply,
+  decideRollout,
+  type RolloutDecision,
+  type Wanted,
+} from '../../../engine/rollout/decide.ts';
+import {
+  type RollbackTarget,
+  rollbackTarget,
+  type Rollout,
+  type Situation,
+  allHealthy,
+} from '../../../engine/rollout/rollout.ts';
+import { wasHealthyByEdits } from '../../../engine/status/allowances.ts';
+import { isRollingBack, isUnpinned } from '../../../engine/status/attempt.ts';
+import { healthOfRender } from '../../../engine/status/renderHealth.ts';
+import { Halt } from '../../base/halt.ts';
+import type { LifecycleHooks } from '../../hooks/lifecycleHooks.ts';
+import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
+import { type Found, earliest, type Findings } from '../outcome/found.ts';
+import { isAssessed, rolloutHealth, healthReader } from './health.ts';
+import { podReasons } from './podReasons.ts';
+
+/** What the steps of a rollout start from. None of them changes it. */
+export interface Rolling {
+  run: ReleaseRun;
+  current: CurrentRender;
+  request: SyncRequest | undefined;
+  attempt: Attempt | undefined;
+  inputs: Found['inputs'];
+  jobs: readonly JobRecord[];
+  hooks: LifecycleHooks;
+  /** Writes the status in the middle of the reconcile: what was found up to the rollout, and this. */
+  store: (found: Found) => Promise<void>;
+}
+
+export interface Decided extends Findings<'rollout' | 'healthy' | 'pin'> {
+  apply: Wanted['what'];
+}
+
+/** Input of a rollout decision besides the spec. */
+type RolloutInput = Pick<Situation, 'before' | 'health' | 'isAuthorised' | 'lastHealthy'> &
+  Partial<Pick<Situation, 'isForced' | 'wasPinned' | 'waveFailure' | 'applyFailure'>>;
+
+/**
+ * Decides the rollout of the render, before it is applied and again after it (docs/reference/rollout.md, "States"). If the rollout fails now, its
+ * message says why pods fail: a rollback would remove them.
+ */
+async function decide(
+  run: ReleaseRun,
+  current: CurrentRender,
+  input: RolloutInput,
+): Promise<RolloutDecision> {
+  const situation = situationOf(run, current, input);
+  const target = asksForTarget(situation) ? await storedTarget(run, situation) : situation.target;
+  const decision = decideRollout({ ...situation, target });
+  const { rollout } = decision;
+  if (rollout === undefined || !isFailing(input.before, rollout)) return decision;
+  const reasons = await podReasons(run, current);
+  return { ...decision, rollout: { ...rollout, message: [rollout.message, ...reasons].join('\n') } };
+}
+
+/** Decides the rollout before anything is applied, by what is known about the objects of the render. */
+export async function decideFirst({ run, current, attempt, request }: Rolling): Promise<Decided> {
+  const { release } = run;
+  const { plan, rendered, revision, inventory } = current;
+  const { renderRef } = rendered;
+  const isUnproven = isAssessed(release) && wasHealthyByEdits(release, renderRef);
+  const isKnown = isAssessed(release) && plan.waves.length > 0 && !isUnproven;
+  const health = isKnown
+    ? rolloutHealth(renderRef, healthOfRender(plan, healthReader(run, current)))
+    : undefined;
+  const before = storedRollout(release, renderRef);
+  const isAbandoned = before?.renderRef === renderRef && before.state === 'RolledBack';
+  const isHealthy = !isAbandoned && allHealthy(health, renderRef) && current.postSync?.() === undefined;
+  // No event says that a container has stopped crashing.
+  const recoveredAt = current.crashing && run.services.now().getTime() + RECOVERED_AFTER_MS;
+  const { rollout, apply, requeueAt } = await decide(run, current, {
+    before,
+    health,
+    lastHealthy: isHealthy ? renderRef : release.status?.lastHealthy?.renderRef,
+    isForced: request?.force === true || isUnproven,
+    isAuthorised: attempt?.request !== undefined,
+    wasPinned: release.status?.pin !== undefined,
+  });
+  return {
+    apply: apply.what,
+    rollout,
+    healthy: isHealthy ? { renderRef, revision } : undefined,
+    ...(isUnpinned(release) && { pin: undefined }),
+    // Nothing is decided by time about a render that was never applied.
+    requeueAt: inventory.isListedFor(renderRef) ? earliest(requeueAt, recoveredAt) : undefined,
+  };
+}
+
+/** Decides again, by the health that the objects have now and by why the apply has ended early. */
+export async function decideAgain(
+  { run, current }: Rolling,
+  before: Pick<Decided, 'rollout' | 'healthy'>,
+  { health, stop, isAuthorised, ...seen }: Findings<'health' | 'healthy'> & { isAuthorised: boolean },
+): Promise<Decided> {
+  const healthy = current.postSync?.() === undefined ? (seen.healthy ?? before.healthy) : undefined;
+  const { rollout, apply, requeueAt } = await decide(run, current, {
+    before: before.rollout,
+    isAuthorised,
+    health: rolloutHealth(current.rendered.renderRef, isAssessed(run.release) ? health : 'NotAssessed'),
+    lastHealthy: healthy?.renderRef ?? run.release.status?.lastHealthy?.renderRef,
+    waveFailure: stop?.reason === 'WaveFailed' ? stop.failure : undefined,
+    applyFailure:
+      stop?.reason === 'ApplyFailed' || stop?.reason === 'AccessDenied' ? stop.failure : undefined,
+  });
+  return { apply: apply.what, rollout, healthy, requeueAt };
+}
+
+function situationOf(
+  { services, release }: ReleaseRun,
+  { rendered, postSync }: CurrentRender,
+  input: RolloutInput,
+): Situation {
+  const { failurePolicy, syncPolicy, pin } = release.spec;
+  return {
+    rollback: failurePolicy && (failurePolicy.rollback ?? DEFAULTS.rollback),
+    deadlineMs: deadlineOf(release),
+    mode: syncPolicy?.mode ?? DEFAULTS.syncMode,
+    renderRef: rendered.renderRef,
+    isPinned: pin !== undefined,
+    wasPinned: false,
+    isForced: false,
+    waveFailure: undefined,
+    postSync: postSync?.(),
+    target: { none: 'the render store was not read' },
+    now: services.now().getTime(),
+    ...input,
+  };
+}
+
+/** The last healthy render, if the store has it. */
+async function storedTarget(
+  { services, release }: ReleaseRun,
+  { lastHealthy, renderRef }: Situation,
+): Promise<RollbackTarget> {
+  const found = rollbackTarget(lastHealthy, renderRef);
+  if ('none' in found) return found;
+  try {
+    await services.renders.load(services.target, release, found.renderRef);
+    return found;
+  } catch (error) {
+    if (error instanceof RenderUnreadable) return { none: error.message };
+    throw error;
+  }
+}
+
+/** The first object of the render is about to be applied: the deadline counts from now. */
+export function restartDeadline(
+  { services, release }: ReleaseRun,
+  rollout: Rollout | undefined,
+): Rollout | undefined {
+  if (rollout === undefined || release.spec.pin !== undefined) return rollout;
+  return beginApply(rollout, { deadlineMs: deadlineOf(release), now: services.now().getTime() });
+}
+
+/** The rollout as the status has it. One that is rolling back continues to, even if its status does not say so yet. */
+function storedRollout(release: Release, renderRef: string): Rollout | undefined {
+  const { rollout } = release.status ?? {};
+  if (rollout === undefined) return undefined;
+  const { message = '', startedAt, pausedAt } = rollout;
+  const state = isRollingBack(release, renderRef) ? 'RolledBack' : rollout.state;
+  return {
+    state,
+    renderRef: rollout.renderRef,
+    startedAt: Date.parse(startedAt),
+    message,
+    ...(pausedAt !== undefined && { pausedAt: Date.parse(pausedAt) }),
+  };
+}
+
+/** Why the rollout failed; undefined while it progresses, after a success and for a pin. */
+export function failureOf({ spec }: Release, rollout: Rollout | undefined): string | undefined {
+  const hasFailed = rollout?.state === 'Failed' || rollout?.state === 'RolledBack';
+  return hasFailed && spec.pin === undefined ? rollout.message : undefined;
+}
+
+/** With a failurePolicy, a failed wave is reported as the end of the rollout. */
+export function asRolloutFailure(halt: Halt, rollout: Rollout | undefined): Halt {
+  if (halt.reason !== 'WaveFailed' || rollout === undefined) return halt;
+  const { resume, dueAt = Infinity, failure, summary } = halt;
+  return new Halt(halt.message, { reason: 'RolloutFailed', stage: 'Wave', resume, dueAt, failure, summary });
+}
+
+function isFailing(before: Rollout | undefined, { state, renderRef }: Rollout): boolean {
+  if (state !== 'Failed' && state !== 'RolledBack') return false;
+  const wasOpen = before?.state !== 'Failed' && before?.state !== 'RolledBack';
+  return wasOpen || before.renderRef !== renderRef;
+}
+
+function deadlineOf({ spec }: Release): number | undefined {
+  const { deadline } = spec.healthAssessment ?? {};
+  return deadline === undefined ? undefined : parseDuration(deadline);
+}

@@ -1,0 +1,225 @@
+import { detailsIn } from '../../../engine/summary/standing.ts';
+import { SYNC } from '../../../api/annotations.ts';
+import { describe, storeKey } from '../../../api/object.ts';
+import type { Condition, HookStatus, Release, ReleaseStatus, RolloutStatus } from '../../../api/release.ts';
+import { firstLines } from '../../../api/text.ts';
+import { ignoredGates } from '../../../engine/admission/waits.ts';
+import { isSameHook } from '../../../engine/hooks/hook.ts';
+import { invalidText } from '../../../engine/plan/annotations.ts';
+import type { Plan } from '../../../engine/plan/plan.ts';
+import type { ReleaseRender } from '../../../engine/render/releaseRender.ts';
+import { conditionOf } from '../../../engine/status/conditions.ts';
+import type { TrackedObject } from '../../observer/trackedObject.ts';
+import { report } from '../../run/report.ts';
+import type { ReleaseRun } from '../../run/run.ts';
+import type { Services } from '../../run/services.ts';
+import type { AppliedWaves, StoppedAt } from '../../waves/applyWaves.ts';
+import { announceWaves } from './waveEvents.ts';
+import { hookKey } from '../../../engine/hooks/chartHook.ts';
+import { idleDeleteHooks } from '../../../engine/hooks/idleHooks.ts';
+import { runsToEnd } from '../../../engine/objects/helmAnnotations.ts';
+import { hasOwnRevisions } from '../../../engine/source/place.ts';
+
+/** Starts the line of a status message that names objects which differ from the applied render. */
+export const DRIFTED = 'Drifted: ';
+
+/**
+ * Records one event and one log line for each change of the status that a user would want to know about.
+ * @param stoppedAt where the apply ended early; undefined if it did not
+ */
+export function announce(
+  services: Services,
+  release: Release,
+  status: ReleaseStatus,
+  stoppedAt?: StoppedAt,
+): void {
+  announceRevision(services, release, status);
+  announceWaves(services, release, status, stoppedAt);
+  announceRollout(services, release, status);
+  announceHooks(services, release, status);
+  announceDrift(services, release, status);
+  const before = conditionOf(release.status?.conditions, 'Ready');
+  const after = conditionOf(status.conditions, 'Ready');
+  if (after === undefined) return;
+  const { reason, message } = after;
+  const isCalm = needsNobody(after);
+  if (before?.reason === reason && gistOf(before, isCalm) === gistOf(after, isCalm)) return;
+  const fields = { render: status.lastAttempted?.renderRef, wave: stoppedAt?.wave };
+  // The event of the rollout, or of the hook, says the same.
+  if (reason === 'RolledBack' || reason === 'HookFailed')
+    services.log.warn({ release: storeKey(release), reason, ...fields }, message);
+  else
+    report(
+      services,
+      release,
+      { type: isCalm ? 'Normal' : 'Warning', reason, action: 'Reconcile', message },
+      fields,
+    );
+}
+
+/** Reports each new revision of a source outside of the cluster. */
+function announceRevision(services: Services, release: Release, { source }: ReleaseStatus): void {
+  const isInCluster = !hasOwnRevisions(release.spec.source);
+  if (source === undefined || isInCluster || source.revision === release.status?.source?.revision) return;
+  const message = `fetched revision ${source.revision}`;
+  report(services, release, { type: 'Normal', reason: 'NewRevision', action: 'Fetch', message });
+}
+
+type EndState = Exclude<RolloutStatus['state'], 'Progressing'>;
+
+const ROLLOUT_EVENTS: Readonly<Record<EndState, { type: 'Normal' | 'Warning'; reason: string }>> = {
+  Succeeded: { type: 'Normal', reason: 'RolloutSucceeded' },
+  Failed: { type: 'Warning', reason: 'RolloutFailed' },
+  RolledBack: { type: 'Warning', reason: 'RolledBack' },
+};
+
+/** Reports that a rollout has ended, or now ends in another way than before. */
+function announceRollout(services: Services, release: Release, { rollout: after }: ReleaseStatus): void {
+  const before = release.status?.rollout;
+  if (after === undefined || after.state === 'Progressing') return;
+  const { state, renderRef, startedAt, message = '' } = after;
+  const isSame = before?.renderRef === renderRef && before.startedAt === startedAt;
+  if (isSame && before.state === state) return;
+  services.metrics.rollouts.inc({ outcome: state });
+  const event = { ...ROLLOUT_EVENTS[state], action: 'RollOut', message: `${message} (render ${renderRef})` };
+  report(services, release, event, { render: renderRef });
+}
+
+type HookEnd = 'Succeeded' | 'Failed' | 'Skipped';
+
+const HOOK_ENDS: Readonly<Record<HookEnd, string>> = {
+  Succeeded: 'succeeded',
+  Failed: 'failed',
+  Skipped: 'was skipped',
+};
+
+/** Reports each hook that has ended; a hook that was skipped is only in the log. */
+function announceHooks(services: Services, release: Release, after: ReleaseStatus): void {
+  const { hooks: before = [], hookSync } = release.status ?? {};
+  const isSameSync = hookSync?.startedAt === after.hookSync?.startedAt;
+  for (const hook of after.hooks ?? []) {
+    const { phase, name, state, job, message } = hook;
+    const known = isSameSync ? before.find((other) => isSameHook(other, hook)) : undefined;
+    if (!hasEnded(state) || (known?.state === state && known.job === job)) continue;
+    // The ServiceAccount of a hook, and the like, has done nothing by succeeding.
+    if (state === 'Succeeded' && !runsToEnd(hookKey(hook))) continue;
+    services.metrics.hooks.inc({ phase, outcome: state });
+    const text = `${phase} hook ${name} ${HOOK_ENDS[state]}${message === undefined ? '' : `: ${message}`}`;
+    if (state === 'Skipped') {
+      services.log.info({ release: storeKey(release), job }, text);
+      continue;
+    }
+    const type = state === 'Failed' ? 'Warning' : 'Normal';
+    report(services, release, { type, reason: `Hook${state}`, action: 'RunHook', message: text }, { job });
+  }
+}
+
+function hasEnded(state: HookStatus['state']): state is HookEnd {
+  return state !== 'Pending' && state !== 'Running';
+}
+
+/** Reports objects that differ from the applied render, if they are others than before. */
+function announceDrift(services: Services, release: Release, { conditions }: ReleaseStatus): void {
+  const message = driftIn(conditions);
+  if (message === undefined || message === driftIn(release.status?.conditions)) return;
+  report(services, release, { type: 'Warning', reason: 'Drifted', action: 'Compare', message });
+}
+
+function driftIn(conditions: readonly Condition[] | undefined): string | undefined {
+  const { message = '' } = conditionOf(conditions, 'Applied') ?? {};
+  return message.split('\n').find((line) => line.startsWith(DRIFTED));
+}
+
+/** True if the Release needs no action by a user. */
+function needsNobody({ status, reason }: Condition): boolean {
+  return (
+    status === 'True' || reason === 'Suspended' || reason === 'Progressing' || reason.startsWith('WaitingFor')
+  );
+}
+
+/** The part of a message whose change is worth an event: counts and objects change with every pod. */
+function gistOf({ reason, message: text }: Condition, isCalm: boolean): string {
+  if (reason === 'Progressing') return '';
+  const message = detailsIn(text)
+    .split('\n')
+    .filter((line) => !line.startsWith(DRIFTED))
+    .join('\n');
+  return isCalm ? message.split(': ', 1).join('') : message;
+}
+
+/** Counts what an apply has done, and reports what users should know about it. */
+export function reportChanges(
+  { services, release }: ReleaseRun,
+  render: string,
+  applied: AppliedWaves,
+): void {
+  const { name, namespace = '' } = release.metadata;
+  for (const { key, wave, action, reverted, notice } of applied.changes) {
+    services.metrics.applied.inc({ result: action });
+    if (notice !== undefined) {
+      const message = `${describe(key)}: ${notice}`;
+      report(services, release, { type: 'Warning', reason: 'NotUpdated', action: 'Reconcile', message });
+    }
+    if (reverted === undefined) continue;
+    services.metrics.driftCorrected.inc();
+    const message =
+      `${describe(key)}: ${reverted}; Convoy has reverted it to the source. ` +
+      `To keep manual changes: kubectl convoy release allow-drift ${name} ${key.kind.toLowerCase()}/${key.name} -n ${namespace} --for 2h --reason TEXT`;
+    const event = { type: 'Normal', reason: 'DriftCorrected', action: 'Reconcile', message } as const;
+    report(services, release, event, { render, wave });
+  }
+  for (const { key, wave, backends } of applied.withoutBackend) {
+    // From now on, requests that go to this webhook or APIService may fail.
+    const message = `${describe(key)} is applied although no endpoint of ${backends.map(describe).join(', ')} is ready: look at its pods`;
+    const event = { type: 'Warning', reason: 'BackendNotReady', action: 'Reconcile', message } as const;
+    report(services, release, event, { render, wave });
+  }
+}
+
+/** Reports another writer that keeps changing an object of the Release. */
+export function warnOfFight(
+  services: Pick<Services, 'events' | 'log'>,
+  release: Release,
+  { key, editor }: Pick<TrackedObject, 'key' | 'editor'>,
+): void {
+  const who = editor === '' ? 'another writer' : `the field manager ${editor}`;
+  const message =
+    `${describe(key)}: ${who} keeps changing fields that this Release applies; Convoy corrects them at most once a second` +
+    ' – remove the fields from the source, or stop the other writer';
+  report(services, release, { type: 'Warning', reason: 'Contested', action: 'Reconcile', message });
+}
+
+/** Reports the first error of a health rule of a Release on an object. */
+export function reportRuleFault(services: Services, release: Release, fault: string): void {
+  const message = `a health rule failed, so the rules for the kind decide: ${fault} – fix the rule, for example with has()`;
+  report(services, release, { type: 'Warning', reason: 'HealthRuleFailed', action: 'AssessHealth', message });
+}
+
+/** Maximum number of warnings in the event; the log has all of them. */
+const NAMED = 5;
+
+/** Reports the warnings of a render once. */
+export function warnOfRender(
+  { services, release, redaction }: ReleaseRun,
+  rendered: ReleaseRender,
+  plan: Plan,
+): void {
+  const { renderRef: render } = rendered;
+  if (release.status?.lastAttempted?.renderRef === render) return;
+  const warnings = [
+    ...rendered.warnings,
+    ...plan.invalid.map(invalidText),
+    ...ignoredGates(release.spec, plan),
+    ...idleDeleteHooks(plan, release),
+  ].map((text) => redaction.apply(text));
+  if (warnings.length === 0) return;
+  const message = firstLines(warnings, NAMED).join('\n');
+  const event = { type: 'Warning', reason: 'RenderWarning', action: 'Reconcile', message } as const;
+  report(services, release, event, { render, warnings });
+}
+
+/** Reports an invalid sync request as an event, because without an id it cannot have an entry in the status. */
+export function warnOfRequest(services: Services, release: Release, problem: string): void {
+  const message = `annotation ${SYNC}: ${problem}`;
+  report(services, release, { type: 'Warning', reason: 'SyncRequestInvalid', action: 'Reconcile', message });
+}

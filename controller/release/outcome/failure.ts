@@ -1,0 +1,61 @@
+import { SYNC } from '../../../api/annotations.ts';
+import { UNEXPECTED_ERROR } from '../../../api/conditions.ts';
+import type { Release, ReleaseStatus } from '../../../api/release.ts';
+import { type ReleaseNews, withNews } from '../../../engine/notifications/news.ts';
+import { timestamp, withCondition } from '../../../engine/status/conditions.ts';
+import { endRequests, waitingRequest, withRequestTaken } from '../../../engine/status/syncRequests.ts';
+import { detailsIn, summaryOf } from '../../../engine/summary/standing.ts';
+import { ConnectionError } from '../../../kube/transport/errors.ts';
+import type { Failure } from '../../base/unexpected.ts';
+import { type Services, signatureOf } from '../../run/services.ts';
+
+/** Describes an error that has ended the reconcile of a Release, for its report. `news` is what to send once that is stored. */
+export function failureOf(
+  services: Services,
+  release: Release,
+  error: unknown,
+): Pick<Failure<Release>, 'summary' | 'statusOf'> & { news: () => ReleaseNews[] } {
+  const { now } = services;
+  let news: ReleaseNews[] = [];
+  const notifiedOf = (current: Release, message: string): Pick<ReleaseStatus, 'notified'> => {
+    const ready = { status: 'False', reason: UNEXPECTED_ERROR, message } as const;
+    const conditions = withCondition([], 'Ready', ready, { now: timestamp(now()), generation: 0 });
+    const decided = withNews(current, { ...current.status, conditions }, now());
+    ({ news } = decided);
+    const { notified } = decided.status;
+    return notified === undefined ? {} : { notified };
+  };
+  return {
+    news: () => news,
+    summary: summaryOf(release, UNEXPECTED_ERROR),
+    // A sync request outlasts an outage. Any other error is its result, so that `sync --wait` ends.
+    statusOf: (current, message) =>
+      error instanceof ConnectionError
+        ? signatureOf(services, current)
+        : {
+            ...signatureOf(services, current),
+            ...endedRequests(
+              release,
+              current,
+              `${UNEXPECTED_ERROR}: ${detailsIn(message)}`,
+              timestamp(now()),
+            ),
+            ...notifiedOf(current, message),
+          },
+  };
+}
+
+function endedRequests(
+  read: Release,
+  current: Release,
+  result: string,
+  now: string,
+): Pick<ReleaseStatus, 'sync'> {
+  // A request that has come since gets a reconcile of its own.
+  const isSame = read.metadata.annotations?.[SYNC] === current.metadata.annotations?.[SYNC];
+  const request = isSame ? waitingRequest(current) : undefined;
+  const status =
+    request === undefined || 'invalid' in request ? current.status : withRequestTaken(current, request, now);
+  const sync = endRequests(status?.sync, result);
+  return sync === undefined ? {} : { sync };
+}

@@ -1,0 +1,44 @@
+import type { Progress } from '../../../engine/status/progress.ts';
+import type { Halt } from '../../base/halt.ts';
+import { haltOf } from '../../base/haltOf.ts';
+import type { StoppedAt } from '../../waves/applyWaves.ts';
+
+/** What any step can return besides its own findings. Times are in milliseconds since the epoch. */
+export interface Ending {
+  /** Why the reconcile ends early. */
+  stop?: Halt | undefined;
+  /** When to reconcile again even if no watch reports a change. */
+  requeueAt?: number | undefined;
+}
+
+/** The findings of all steps together. Only what writes the status takes this; a step returns the few fields that are its own. */
+export interface Found extends Omit<Progress, 'stop'>, Ending {
+  /** Where the apply ended early. */
+  stoppedAt?: StoppedAt;
+  /** When to write the part of the inventory that is not written yet. */
+  writeAt?: number | undefined;
+  /** Objects that differ from the applied render and stay so until a sync request (manual mode). */
+  drifted?: number;
+  /** The render is small, so that many such Releases can be reconciled at once. */
+  isLight?: boolean;
+}
+
+/** The result of a step: these fields of the status, and how it has ended. */
+export type Findings<Field extends keyof Found> = Pick<Found, Field> & Ending;
+
+/** Joins the results of two steps. The later one wins, but the earliest requeue and the last stop stay. */
+export function merged<A extends Found, B extends Found>(earlier: A, later: B): A & B {
+  const requeueAt = earliest(earlier.requeueAt, later.requeueAt);
+  return { ...earlier, ...later, stop: later.stop ?? earlier.stop, requeueAt };
+}
+
+export function earliest(...times: readonly (number | undefined)[]): number | undefined {
+  const next = Math.min(...times.map((at) => at ?? Infinity));
+  return next === Infinity ? undefined : next;
+}
+
+/** The result of a step that has thrown. @throws the error if it says nothing about the Release */
+export function stopped(error: unknown, signal: AbortSignal): { stop: Halt } {
+  signal.throwIfAborted();
+  return { stop: haltOf(error) };
+}

@@ -1,0 +1,38 @@
+import { parseDuration } from '../../../api/duration.ts';
+import { DEFAULTS } from '../../../api/limits.ts';
+import type { Release } from '../../../api/release.ts';
+import type { Requeue } from '../../base/loop.ts';
+import { type Found, earliest } from './found.ts';
+
+/** When the next reconcile of the Release is due. */
+export interface Result extends Requeue {
+  retry: boolean;
+  /** The render is small, so that many such Releases can be reconciled at once; undefined if this reconcile has not seen it. */
+  isLight?: boolean | undefined;
+  /** The Release as it was last read or written: the watch may lag behind. */
+  release?: Release;
+}
+
+/** Retry interval for an API server that does not answer, in milliseconds. */
+export const UNANSWERED_MS = 5_000;
+
+/** The result of a reconcile. Whatever it waits for, an open rollout is checked in time, and the inventory written. */
+export function resultOf(
+  release: Release,
+  { stop, requeueAt, writeAt, isLight }: Found,
+  now: number,
+): Result {
+  const retry = stop?.resume === 'retry';
+  const at = earliest(
+    requeueAt,
+    writeAt,
+    stop?.isUnanswered === true ? now + UNANSWERED_MS : undefined,
+    ...(retry ? [] : [stop?.dueAt, now + intervalMs(release)]),
+  );
+  const requeueAfterMs = at === undefined ? undefined : Math.max(0, at - now);
+  return { retry, retryAfterMs: stop?.retryAfterMs, requeueAfterMs, isLight };
+}
+
+export function intervalMs({ spec }: Release): number {
+  return parseDuration(spec.interval ?? DEFAULTS.interval) ?? 600_000;
+}

@@ -1,0 +1,85 @@
+import type { PackedRender } from '../../../api/storedRender.ts';
+import type { SyncRequest } from '../../../api/syncRequest.ts';
+import type { Fetched } from '../../../engine/source/fetched.ts';
+import { serverVersion } from '../../../kube/serverVersion.ts';
+import { KubeError } from '../../../kube/transport/errors.ts';
+import type { ChartCluster } from '../../../source/chart/cluster.ts';
+import { Halt } from '../../base/halt.ts';
+import type { RendererInput } from '../../render/renderer.ts';
+import type { ReleaseRun } from '../../run/run.ts';
+import { RenderTooLarge } from '../../store/renderStore.ts';
+import { intervalMs } from '../outcome/result.ts';
+import { contentTypeOf } from '../../../engine/source/contentType.ts';
+import type { ChartRender } from '../../../api/release.ts';
+import type { CurrentChart } from '../../../engine/status/chartStatus.ts';
+import { apiVersionsOf } from '../../../source/pipeline/build.ts';
+import type { WholeSource } from '../../../source/pipeline/fetch.ts';
+import { publicUrl } from '../../../engine/source/urlSecrets.ts';
+
+/** What the chart of a Release is rendered with. Other content costs no request. */
+export async function chartContextOf(
+  run: ReleaseRun,
+  source: Fetched,
+  request: SyncRequest | undefined,
+): Promise<RendererInput['chart']> {
+  const { services, release, redaction, changedMs = performance.now() } = run;
+  const { spec, metadata, status = {} } = release;
+  const isChanged =
+    status.observedGeneration !== metadata.generation || status.source?.revision !== source.revision;
+  // The types are read again after a change. Releases that have waited together share that request.
+  const maxAgeMs = isChanged || request !== undefined ? performance.now() - changedMs : intervalMs(release);
+  return {
+    cluster: contentTypeOf(spec) === 'helm' ? await clusterOf(run, maxAgeMs) : undefined,
+    rerender: request?.rerender === true ? request.id : status.chart?.rerender,
+    hide: (values) => redaction.hide(values),
+    load: (digest) =>
+      services.outputs.get(release, digest, async (output) => ({
+        output,
+        hidden: await services.renderer.hiddenIn(release, output),
+      })),
+  };
+}
+
+/** What the status says about the chart. */
+export function currentChart(
+  render: ChartRender,
+  { dependencies = [] }: WholeSource,
+  { cluster, rerender }: RendererInput['chart'],
+): CurrentChart {
+  const { missingTypes = [] } = render;
+  const served = new Set(missingTypes.length === 0 ? [] : apiVersionsOf(cluster?.served ?? []));
+  return {
+    render,
+    rerender,
+    dependencies: dependencies.map(({ name, repository, range, version }) => ({
+      name,
+      repository: publicUrl(repository),
+      range,
+      version,
+    })),
+    newTypes: missingTypes.filter((name) => served.has(name)),
+  };
+}
+
+async function clusterOf({ services }: ReleaseRun, maxAgeMs: number): Promise<ChartCluster> {
+  const { client, discovery } = services.target;
+  const [served, version] = await Promise.all([
+    discovery.recent(maxAgeMs),
+    serverVersion(services.transport),
+  ]);
+  return { client, discovery, served, version };
+}
+
+/** Stores an output of helm that cannot be made again. @throws Halt `RenderFailed`: without it, a restart would replace passwords */
+export async function keepOutput({ services, release }: ReleaseRun, output: PackedRender): Promise<void> {
+  try {
+    await services.outputs.put(release, output);
+  } catch (error) {
+    if (!(error instanceof KubeError || error instanceof RenderTooLarge)) throw error;
+    const where = `a Secret in ${release.metadata.namespace ?? ''}`;
+    throw new Halt(
+      `nothing is applied: the chart has random values, the time or a lookup, and its output cannot be stored in ${where}: ${error.message}`,
+      { reason: 'RenderFailed', stage: 'Render', resume: 'retry', cause: error },
+    );
+  }
+}

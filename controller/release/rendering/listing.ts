@@ -1,0 +1,102 @@
+import { DEFAULT_DELETE_ORDER, DEFAULT_SYNC_STRATEGY } from '../../../api/annotations.ts';
+import { formatDuration } from '../../../api/duration.ts';
+import type { InventoryEntry } from '../../../api/inventory.ts';
+import { isNamespace, keyString, type ObjectKey, versionOf } from '../../../api/object.ts';
+import { isOwnedBy } from '../../../api/ownership.ts';
+import type { Release } from '../../../api/release.ts';
+import { entryKey, type Inventory } from '../../../apply/inventory.ts';
+import { objectsOfPlan, type Plan } from '../../../engine/plan/plan.ts';
+import { NAMESPACES } from '../../../kube/resource.ts';
+import { isForbidden, isNotFound } from '../../../kube/transport/errors.ts';
+import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
+
+/**
+ * Lists every object of the render in the inventory and writes it. This happens before the first apply, so that a controller that is
+ * killed never loses track of an object. It also restores an inventory that a user has edited or deleted.
+ */
+export async function listObjects(run: ReleaseRun, current: CurrentRender): Promise<void> {
+  const { plan, rendered, inventory, store } = current;
+  listBeforeApply(inventory, plan, rendered.renderRef, await existingNamespaces(run, current));
+  // Objects with a purge-order have done their work for this render before.
+  if (current.purpose === 'Rollback')
+    for (const { key, purgeOrder } of objectsOfPlan(plan))
+      if (purgeOrder !== undefined) inventory.purging(key);
+  run.signal.throwIfAborted();
+  await store.write(inventory, run.services.now().getTime());
+}
+
+/**
+ * Adds the objects of the plan to the inventory, without a UID until they are applied.
+ * @param hasExisted whether a Namespace that was not applied yet existed before the Release
+ */
+export function listBeforeApply(
+  inventory: Inventory,
+  plan: Plan,
+  renderRef: string,
+  hasExisted: (key: ObjectKey) => boolean,
+): void {
+  for (const planned of objectsOfPlan(plan)) {
+    const { group, kind, namespace, name } = planned.key;
+    const known = inventory.get(planned.key);
+    const entry: InventoryEntry = {
+      ...known,
+      ...{ group, kind, namespace, name },
+      version: versionOf(planned.object.apiVersion),
+      wave: planned.wave,
+      stage: planned.stage,
+      strategy: planned.strategy,
+      timeout: formatDuration(planned.timeoutMs),
+      deleteOrder: planned.deleteOrder,
+      renderRef,
+    };
+    // Defaults are left out: nearly all entries have them.
+    if (entry.strategy === DEFAULT_SYNC_STRATEGY) delete entry.strategy;
+    if (entry.strategy !== 'waitForHealthyWithTimeout') delete entry.timeout;
+    if (entry.deleteOrder === DEFAULT_DELETE_ORDER) delete entry.deleteOrder;
+    // An object that was purged for another render is applied again for this one.
+    if (known?.renderRef !== renderRef || planned.purgeOrder === undefined) delete entry.purged;
+    if (known?.uid === undefined && isNamespace(planned.key) && hasExisted(planned.key))
+      entry.existedBefore = true;
+    inventory.set(entry);
+  }
+}
+
+/**
+ * Finds Namespaces of the plan that exist although the Release has not applied them: it must never delete them. If the inventory lists
+ * one already, an interrupted reconcile may have created it, which its labels tell. A Namespace that the Release may not read counts as
+ * existing.
+ */
+export async function existingNamespaces(
+  { services, release, signal }: ReleaseRun,
+  { plan, inventory }: Pick<CurrentRender, 'plan' | 'inventory'>,
+): Promise<(key: ObjectKey) => boolean> {
+  const unapplied = objectsOfPlan(plan).filter(
+    ({ key }) => isNamespace(key) && inventory.get(key)?.uid === undefined,
+  );
+  const existing = new Set<string>();
+  const look = async ({ key }: { key: ObjectKey }): Promise<void> => {
+    try {
+      const live = await services.target.client.get(NAMESPACES, { name: key.name }, { signal });
+      if (inventory.get(key) !== undefined && isOwnedBy(live, release)) return;
+    } catch (error) {
+      if (isNotFound(error)) return;
+      if (!isForbidden(error)) throw error;
+    }
+    existing.add(keyString(key));
+  };
+  await Promise.all(unapplied.map(look));
+  return (key) => existing.has(keyString(key));
+}
+
+/** Entries of objects that the render no longer has. */
+export function redundantEntries(inventory: Inventory, plan: Plan): InventoryEntry[] {
+  const wanted = new Set(objectsOfPlan(plan).map((planned) => keyString(planned.key)));
+  return inventory.entries().filter((entry) => !wanted.has(keyString(entryKey(entry))));
+}
+
+/** Whether all objects of the render were applied, and nothing else since. */
+export function isWhollyApplied({ status }: Release, { plan, rendered, inventory }: CurrentRender): boolean {
+  const { renderRef } = rendered;
+  if (status?.lastSuccessful?.renderRef !== renderRef) return false;
+  return objectsOfPlan(plan).every(({ key }) => (inventory.get(key)?.renderRef ?? renderRef) === renderRef);
+}

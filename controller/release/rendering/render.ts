@@ -1,0 +1,195 @@
+import type { SyncStrategy } from '../../../api/annotations.ts';
+import { type KubeObject, storeKey } from '../../../api/object.ts';
+import type { Pin, Release, ReleaseStatus } from '../../../api/release.ts';
+import { RenderUnreadable } from '../../../api/storedRender.ts';
+import type { SyncRequest } from '../../../api/syncRequest.ts';
+import type { RenderId } from '../../../engine/status/progress.ts';
+import { fetchValues, fetchVariables } from '../../../source/read/read.ts';
+import { RenderError } from '../../../engine/objects/errors.ts';
+import { renderHookProblems } from '../../../engine/hooks/problems.ts';
+import { orderProblems, recordProblem } from '../../../engine/plan/order.ts';
+import { type Plan, planOf } from '../../../engine/plan/plan.ts';
+import { planFor } from '../../../engine/plan/chartPlan.ts';
+import type { ReleaseRender } from '../../../engine/render/releaseRender.ts';
+import { notHeld, rendersToKeep, resolvePin } from '../../../engine/rollout/renders.ts';
+import type { WholeSource } from '../../../source/pipeline/fetch.ts';
+import { secretValues } from '../../../engine/source/variables.ts';
+import type { CurrentChart } from '../../../engine/status/chartStatus.ts';
+import { Halt } from '../../base/halt.ts';
+import type { PreparedRender } from '../../render/rendered.ts';
+import { report } from '../../run/report.ts';
+import type { ReleaseRun, CurrentRender } from '../../run/run.ts';
+import { chartContextOf, currentChart, keepOutput } from './chart.ts';
+import { sourceInputs } from '../../../engine/waves/inputs.ts';
+import { isWhollyApplied } from './listing.ts';
+
+/** The render that the spec of a Release selects. */
+export interface WantedRender {
+  rendered: PreparedRender;
+  /** Revision of the source. */
+  revision: string;
+  chart?: CurrentChart | undefined;
+  /** See `status.inputs`. */
+  inputs?: Record<string, string>;
+}
+
+/** @throws SourceError of the variables, Halt `RenderFailed` */
+export async function renderSource(
+  run: ReleaseRun,
+  source: WholeSource,
+  request: SyncRequest | undefined,
+): Promise<WantedRender> {
+  const { services, release, redaction, signal } = run;
+  const inputs = sourceInputs(release.spec, source);
+  const seen = (object: string, version: string): void => void (inputs[object] = version);
+  const variables = await fetchVariables(services.sourceReader, release, seen);
+  const values = await fetchValues(services.sourceReader, release, seen);
+  redaction.hide([...secretValues(variables), ...values.hidden]);
+  const chart = await chartContextOf(run, source, request);
+  const input = { source, variables, values, chart, keep: keepOutput.bind(undefined, run) };
+  try {
+    const rendered = await services.renderer.render(services.target, release, input, signal);
+    const current = rendered.chart && currentChart(rendered.chart, source, chart);
+    return { rendered, revision: source.revision, chart: current, inputs };
+  } catch (error) {
+    if (!(error instanceof RenderError)) throw error;
+    throw new Halt(error.message, { reason: 'RenderFailed', stage: 'Render', resume: 'change' });
+  }
+}
+
+/**
+ * The stored render that `spec.pin` names, independent of the source.
+ * @throws Halt `RenderFailed` if the store does not have it; what is applied stays as it is
+ */
+export async function loadPinned(
+  { services, release, redaction }: ReleaseRun,
+  pin: Pin,
+): Promise<WantedRender & { pin: NonNullable<ReleaseStatus['pin']> }> {
+  const { status = {} } = release;
+  const found = resolvePin(pin, status);
+  if ('problem' in found) throw cannotPin(found.problem);
+  const { renderRef } = found;
+  try {
+    const rendered = await services.renders.load(services.target, release, renderRef);
+    redaction.hide(rendered.secrets);
+    const taken = { renderRef, ...(pin.history === undefined ? {} : { history: pin.history }) };
+    return { rendered, revision: revisionOf(status, renderRef), pin: taken };
+  } catch (error) {
+    if (!(error instanceof RenderUnreadable)) throw error;
+    const others = await services.renders.held(release);
+    const isHeld = others.includes(renderRef);
+    throw cannotPin(isHeld ? error.message : notHeld(renderRef, others, status.history));
+  }
+}
+
+/** Another stored render of the same Release. @throws RenderUnreadable */
+export async function loadEarlier(
+  { services, release }: ReleaseRun,
+  { store, inventory, purpose }: CurrentRender,
+  { renderRef, revision }: RenderId,
+): Promise<CurrentRender> {
+  const rendered = await services.renders.load(services.target, release, renderRef);
+  return { purpose, plan: planRender(rendered, release), rendered, revision, store, inventory };
+}
+
+/** The render that runs while a new one waits, if all of it is applied and the store still has it. */
+export async function lastApplied(
+  run: ReleaseRun,
+  current: CurrentRender,
+): Promise<CurrentRender | undefined> {
+  const { services, release } = run;
+  const { lastSuccessful } = release.status ?? {};
+  try {
+    const last = lastSuccessful && (await loadEarlier(run, current, lastSuccessful));
+    return last && isWhollyApplied(release, last) ? last : undefined;
+  } catch (error) {
+    if (!(error instanceof RenderUnreadable)) throw error;
+    services.log.warn(
+      { release: storeKey(release) },
+      `drift is not checked while a new render waits: ${error.message}`,
+    );
+    return undefined;
+  }
+}
+
+/** Applied becomes False, since the wanted render is not applied. */
+function cannotPin(message: string): Halt {
+  return new Halt(message, { reason: 'RenderFailed', stage: 'Render', resume: 'change', isNotApplied: true });
+}
+
+function revisionOf(
+  { history = [], lastHealthy, lastSuccessful }: NonNullable<Release['status']>,
+  renderRef: string,
+): string {
+  const known = [...history, lastHealthy, lastSuccessful];
+  return known.find((entry) => entry?.renderRef === renderRef)?.revision ?? '';
+}
+
+/** The plans of renders that are still in memory. */
+const plans = new WeakMap<ReleaseRender, { configured: SyncStrategy | undefined; plan: Plan }>();
+
+/**
+ * Sorts the objects of a render into waves and stages.
+ * @throws Halt `RenderFailed` for objects that only Convoy writes and for hooks that are not Jobs; `OrderInvalid`
+ */
+export function planRender(rendered: ReleaseRender, release: Release): Plan {
+  const configured = release.spec.syncPolicy?.defaultStrategy;
+  const known = plans.get(rendered);
+  if (known !== undefined && known.configured === configured) return planFor(known.plan, release);
+  const plan = planObjects(rendered.objects, configured);
+  plans.set(rendered, { configured, plan });
+  return planFor(plan, release);
+}
+
+function planObjects(objects: readonly KubeObject[], defaultStrategy: SyncStrategy | undefined): Plan {
+  const problem = recordProblem(objects);
+  if (problem !== undefined)
+    throw new Halt(problem, { reason: 'RenderFailed', stage: 'Render', resume: 'change' });
+  const problems = orderProblems(objects);
+  if (problems.length > 0)
+    throw new Halt(problems.join('\n'), { reason: 'OrderInvalid', stage: 'Order', resume: 'change' });
+  const plan = planOf(objects, defaultStrategy);
+  const ofHooks = renderHookProblems(plan);
+  if (ofHooks.length > 0)
+    throw new Halt(ofHooks.join('\n'), { reason: 'RenderFailed', stage: 'Render', resume: 'change' });
+  return plan;
+}
+
+/**
+ * Stores the render before it is applied, so that a rollback to it is possible. If that fails, the render is applied anyway: an outage of
+ * the store must not block changes.
+ * @returns when to try again, in milliseconds since the epoch; undefined if the render is stored
+ */
+export async function keepRender(run: ReleaseRun, rendered: PreparedRender): Promise<number | undefined> {
+  const { services, release, signal } = run;
+  try {
+    await services.renders.keep(release, rendered);
+    return undefined;
+  } catch (error) {
+    signal.throwIfAborted();
+    warnOfStore(run, 'RenderNotStored', `the Release cannot go back to render ${rendered.renderRef}`, error);
+    return services.now().getTime() + services.renders.retryMs(release);
+  }
+}
+
+/** Removes stored renders that the status no longer names. Renders that cannot be removed are tried again later. */
+export async function collectRenders(run: ReleaseRun, status: ReleaseStatus): Promise<void> {
+  const { services, release, signal } = run;
+  const applied = status.conditions?.find(({ type }) => type === 'Applied');
+  try {
+    await services.outputs.collect(release, status);
+    // During a rollback, every render may still be needed.
+    if (applied?.status !== 'True' || applied.reason === 'RolledBack') return;
+    await services.renders.collect(release, rendersToKeep(release, status));
+  } catch (error) {
+    signal.throwIfAborted();
+    const what = 'renders that are no longer needed remain in the store';
+    warnOfStore(run, 'RendersNotCollected', what, error);
+  }
+}
+
+function warnOfStore({ services, release }: ReleaseRun, reason: string, what: string, error: unknown): void {
+  const why = error instanceof Error ? error.message : String(error);
+  const event = { type: 'Warning', reason, action: 'Store', message: `${what}: ${why}` } as const;
+  report(services, release, event, { err: error });
+}

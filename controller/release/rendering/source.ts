@@ -1,0 +1,45 @@
+import { storeKey } from '../../../api/object.ts';
+import type { SyncRequest } from '../../../api/syncRequest.ts';
+import type { SourceError } from '../../../engine/source/fetched.ts';
+import { type Fetcher, fetchWhole, type WholeSource } from '../../../source/pipeline/fetch.ts';
+import type { ReleaseRun } from '../../run/run.ts';
+import { intervalMs } from '../outcome/result.ts';
+import { fetchKeys } from '../../../source/sops/keys.ts';
+
+/** What a Release is rendered from. */
+export interface ReadSource {
+  content: WholeSource;
+  /** Why a newer revision cannot be fetched. */
+  problem: SourceError | undefined;
+}
+
+/** Reads the sources; changes after this call reconcile the Release again. @throws SourceError, Halt */
+export async function readSource(
+  { services, release, signal }: ReleaseRun,
+  request: SyncRequest | undefined,
+): Promise<ReadSource> {
+  const { sources, remoteSources, renderer } = services;
+  const key = storeKey(release);
+  await sources.follow(key, release, signal);
+  const { namespace = '' } = release.metadata;
+  const reader = { release: key, namespace, maxAgeMs: intervalMs(release), request: request?.id };
+  const parts = new Set<string>();
+  let problem: SourceError | undefined;
+  const fetcher: Fetcher = {
+    client: services.sourceReader,
+    download: async (remote, part) => {
+      parts.add(part);
+      const read = await remoteSources.read(remote, { ...reader, part }, signal);
+      problem ??= read.problem;
+      return read.content;
+    },
+    search: (step) => renderer.search(release, step, signal),
+    missingIn: (source) => renderer.missingIn(release, source, signal),
+    missingBases: (source, bases) => renderer.missingBases(release, { source, bases }, signal),
+    keys: () => fetchKeys(services.sourceReader, release),
+  };
+  const recorded = request?.rerender === true ? [] : (release.status?.chart?.dependencies ?? []);
+  const content = await fetchWhole(release, fetcher, { recorded });
+  remoteSources.forget(key, parts);
+  return { content, problem };
+}

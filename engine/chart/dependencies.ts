@@ -1,0 +1,137 @@
+import { posix } from 'node:path';
+import type { ChartDependency } from '../../api/release.ts';
+import { problem, RenderError } from '../objects/errors.ts';
+import { isMap, isRawNumber } from '../objects/value.ts';
+import type { SourceFile } from '../source/files.ts';
+import { textOf } from './chart.ts';
+import { parseYaml } from '../yaml/yaml.ts';
+import { RENDER_LIMITS } from '../objects/limits.ts';
+import { newest } from '../source/semver.ts';
+import { relativePath } from '../source/paths.ts';
+
+/** A chart that another one names. `range` is the version in the lock file if that has one. */
+export type Dependency = Omit<ChartDependency, 'version'>;
+
+/** The dependencies of a chart. What helm would reject is left to helm. */
+export function dependenciesOf(files: readonly SourceFile[], folder: string): Dependency[] {
+  return unique(namedIn(files, folder).map(({ locked }) => locked));
+}
+
+function unique(all: readonly Dependency[]): Dependency[] {
+  return [...new Map(all.map((one) => [JSON.stringify(one), one])).values()];
+}
+
+function namedIn(files: readonly SourceFile[], folder: string): { asked: string; locked: Dependency }[] {
+  const listed = (...names: string[]): Dependency[] =>
+    names.flatMap((name) => {
+      const { dependencies } = fieldsOf(files.find(({ path }) => path === posix.join(folder, name)));
+      return (Array.isArray(dependencies) ? dependencies : []).filter(isMap).map((entry) => ({
+        name: textIn(entry['name']),
+        repository: textIn(entry['repository']),
+        range: textIn(entry['version']) || '*',
+      }));
+    });
+  const locked = listed('Chart.lock', 'requirements.lock');
+  return listed('Chart.yaml', 'requirements.yaml').map((wanted) => {
+    // A chart can be there several times, with aliases. Both files have them in the same order.
+    const at = locked.findIndex(({ name }) => name === wanted.name);
+    const range = (at === -1 ? wanted : locked.splice(at, 1)[0])?.range ?? wanted.range;
+    return { asked: wanted.range, locked: { ...wanted, range } };
+  });
+}
+
+/**
+ * Those dependencies for which no folder of `charts/` has a chart with their name.
+ * @param files with the archives in it unpacked
+ * @throws RenderError if the lock file has a version that the chart does not ask for any more; SourceError
+ */
+export function missingDependencies(files: readonly SourceFile[], folder: string): Dependency[] {
+  const present = files
+    .filter(({ path }) => /^charts\/[^/_.][^/]*\/Chart\.yaml$/.test(relativePath(folder, path)))
+    .map((file) => textIn(fieldsOf(file)['name']));
+  const missing = namedIn(files, folder).filter(({ locked }) => !present.includes(locked.name));
+  for (const { asked, locked } of missing) {
+    const { name, range } = locked;
+    const isFetched = addressOf(locked) !== undefined && /^v?\d+\.\d+\.\d/.test(range);
+    if (isFetched && asked !== range && asked !== '*' && newest(asked, [range]) === undefined)
+      throw problem(
+        `${posix.join(folder, 'Chart.lock')}: dependency ${name}`,
+        `it is locked at ${range}, but the chart asks for ${asked}`,
+        'run `helm dependency update`, and add the new lock file to the source',
+      );
+  }
+  return unique(missing.map(({ locked }) => locked));
+}
+
+/** The folder that a `file://` repository names, relative to the root of the source; undefined for other repositories. */
+export function localFolder({ repository }: Dependency, folder: string): string | undefined {
+  if (!repository.startsWith('file://')) return undefined;
+  const path = repository.slice('file://'.length);
+  return path.startsWith('/') ? path : posix.join(folder, path, '.');
+}
+
+/** The address that an entry of `content.remotes` has to be above; undefined if it cannot be fetched. */
+export function addressOf({ name, repository }: Dependency): URL | undefined {
+  const url = URL.parse(repository);
+  if (url === null || !['http:', 'https:', 'oci:'].includes(url.protocol)) return undefined;
+  if (!/^[A-Za-z0-9][\w.-]{0,252}$/.test(name)) return undefined;
+  if (url.protocol === 'oci:') url.pathname = posix.join('/', url.pathname, name);
+  return url;
+}
+
+/** The most specific entry that permits an address: by whole hosts and whole segments of the path. */
+export function remoteFor<Entry extends { url: string }>(
+  remotes: readonly Entry[],
+  address: URL,
+): Entry | undefined {
+  // A server may decode these, and so leave the folder.
+  if (/%2f|%5c|;/i.test(address.pathname)) return undefined;
+  const folderOf = ({ protocol, host, pathname }: URL): string =>
+    `${protocol}//${host.toLowerCase()}${pathname.replace(/\/*$/, '/')}`;
+  const above = remotes.flatMap((entry) => {
+    const url = URL.parse(entry.url);
+    return url !== null && folderOf(address).startsWith(folderOf(url)) ? [{ entry, at: folderOf(url) }] : [];
+  });
+  return above.sort((a, b) => b.at.length - a.at.length)[0]?.entry;
+}
+
+/** The error for a dependency that is neither in the source nor fetched. */
+export function notAvailable(
+  dependency: Dependency,
+  folder: string,
+  remotes: readonly { url: string }[],
+): RenderError {
+  const where = `${posix.join(folder, 'Chart.yaml')}: dependency ${dependency.name}`;
+  const vendor = 'add it to the source with `helm dependency build`';
+  const local = localFolder(dependency, folder);
+  if (local !== undefined)
+    return problem(where, `the source has no chart in ${local}`, `correct its repository, or ${vendor}`);
+  const address = addressOf(dependency);
+  if (address !== undefined && remoteFor(remotes, address) !== undefined)
+    return problem(where, 'it is not in charts/, and only a cluster fetches it', vendor);
+  const url = address && URL.parse(dependency.repository);
+  if (!url)
+    return problem(
+      where,
+      'it is not in charts/',
+      `set its repository to an http, https or oci URL, or ${vendor}`,
+    );
+  const entry = JSON.stringify(`${url.protocol}//${url.host}${url.pathname}`);
+  return problem(where, 'it is not in charts/', `add {url: ${entry}} to spec.content.remotes, or ${vendor}`);
+}
+
+function fieldsOf(file: SourceFile | undefined): Record<string, unknown> {
+  try {
+    const value = parseYaml(textOf(file), file?.path ?? '', { ...RENDER_LIMITS, isLenient: true })[0]?.value;
+    return isMap(value) ? value : {};
+  } catch (error) {
+    // helm reports it.
+    if (error instanceof RenderError) return {};
+    throw error;
+  }
+}
+
+function textIn(value: unknown): string {
+  if (isRawNumber(value)) return value.rawJSON;
+  return typeof value === 'string' || typeof value === 'number' ? String(value) : '';
+}

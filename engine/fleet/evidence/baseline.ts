@@ -1,0 +1,136 @@
+import { parseDuration } from '../../../api/duration.ts';
+import type { FleetSpec } from '../../../api/fleet/fleet.ts';
+import type { FleetRollout } from '../../../api/fleet/rollout.ts';
+import type { FleetWaveMember } from '../../../api/fleet/wave.ts';
+import { type Baseline, isMeasured, levelsOf } from './judge.ts';
+import type { Member } from '../members/member.ts';
+import type { Memory, Remembered } from './memory.ts';
+import type { Gating, Signal } from './signals.ts';
+import { isLive, type Update } from '../members/updates.ts';
+
+/** Values of a member that are kept for one window. */
+const STEPS = 20;
+/** The median of fewer members says too little. */
+const MIN_CONTROL = 20;
+
+/** The signals that are compared with their level before the update. */
+function levelled(signals: readonly Signal[]): Signal[] {
+  return signals.filter(({ tolerance, isCounter }) => tolerance !== undefined && isCounter !== true);
+}
+
+/** Remembers the levels of each member for `gate.baseline.window`, as long as it runs the same version. */
+export function withHistory(
+  memory: Memory,
+  members: readonly Member[],
+  { spec, gating, upMs }: { spec: FleetSpec; gating: Gating; upMs: number },
+): Memory {
+  const windowMs = parseDuration(spec.gate?.baseline?.window ?? '0s') ?? 0;
+  if (windowMs === 0) return memory;
+  const signals = levelled(gating.signals);
+  const changed = members.flatMap((member): [string, Remembered][] => {
+    const known = memory.get(member.key);
+    const lastMs = known?.history.at(-1)?.atMs ?? -Infinity;
+    if (known === undefined || upMs - lastMs < windowMs / STEPS || !isMeasured(member, gating)) return [];
+    const recent = known.history.filter(({ atMs }) => upMs - atMs <= windowMs);
+    return [
+      [member.key, { ...known, history: [...recent, { atMs: upMs, levels: levelsOf(member, signals) }] }],
+    ];
+  });
+  return changed.length === 0 ? memory : new Map([...memory, ...changed]);
+}
+
+/** The present values of a member, or their medians over the window. */
+export function baselineOf(member: Member, { signals }: Gating, memory: Memory): Baseline {
+  const { history = [] } = memory.get(member.key) ?? {};
+  const baseline = levelsOf(member, signals);
+  for (const { name } of history.length === 0 ? [] : levelled(signals)) {
+    const values = history.flatMap(({ levels }) => levels[name] ?? []);
+    if (values.length > 0) baseline[name] = medianOf(values);
+  }
+  return baseline;
+}
+
+/** What a member keeps from the rollout before: a hotfix has to undo the damage of a version that never completed. */
+export function keptOf(
+  member: Member,
+  before: { rollout: FleetRollout; record: FleetWaveMember | undefined },
+  completed: readonly string[],
+): FleetWaveMember['kept'] {
+  const { rollout, record } = before;
+  const isOnCompleted = [member.version, member.running].every(
+    (one) => one === undefined || completed.includes(one),
+  );
+  // Pods of that version may be left, and one that was created again has lost what it had.
+  const isClear = isOnCompleted && member.pods !== 'Old' && record?.uid === member.uid;
+  if (record === undefined || isClear) return undefined;
+  if (record.state === 'Waiting' || rollout.spec.completedBefore) return record.kept;
+  return beforeUpdate(record);
+}
+
+/** What a member had before its update. */
+export function beforeUpdate(record: FleetWaveMember): NonNullable<FleetWaveMember['kept']> {
+  const { baseline, exempt, failedBefore, mustRecover, render } = record;
+  return {
+    ...(baseline !== undefined && { baseline }),
+    ...(exempt !== undefined && { exempt }),
+    ...(failedBefore === true && mustRecover !== true && { failedBefore }),
+    ...(render !== undefined && { render }),
+  };
+}
+
+function hasControl({ gate }: FleetSpec): boolean {
+  return gate?.baseline?.against === 'BeforeAndControl';
+}
+
+/** Records the levels from which the change of the members that are not updated yet is measured. */
+export function withReferences(
+  updates: readonly Update[],
+  spec: FleetSpec,
+  gating: Gating,
+): readonly Update[] {
+  if (!hasControl(spec)) return updates;
+  const signals = levelled(gating.signals);
+  return updates.map((update) => {
+    const { record } = update;
+    const isNew = record.state === 'Waiting' && record.reference === undefined && record.kept === undefined;
+    if (!isNew || !isLive(update) || !isMeasured(update.member, gating)) return update;
+    return { ...update, record: { ...record, reference: levelsOf(update.member, signals) } };
+  });
+}
+
+/**
+ * The median change of each signal on the members that are not updated yet: since the rollout began, or for a counter since the report
+ * before. A signal that too few of them have is absent.
+ * @returns undefined without `against: BeforeAndControl`
+ */
+export function controlOf(
+  updates: readonly Update[],
+  { spec, gating, memory }: { spec: FleetSpec; gating: Gating; memory: Memory },
+): Baseline | undefined {
+  if (!hasControl(spec)) return undefined;
+  const group = updates
+    .filter(isLive)
+    .filter(
+      ({ record, member }) =>
+        record.state === 'Waiting' && record.kept === undefined && isMeasured(member, gating),
+    );
+  const control: Baseline = {};
+  for (const { name, of, inReport } of gating.signals.filter(({ tolerance }) => tolerance !== undefined)) {
+    const changes = group
+      .map(({ record, member }) => {
+        const { reportBefore } = memory.get(member.key) ?? {};
+        const before =
+          inReport === undefined ? record.reference?.[name] : reportBefore && inReport(reportBefore);
+        return (of(member) ?? NaN) - (before ?? NaN);
+      })
+      .filter((change) => Number.isFinite(change));
+    if (changes.length >= MIN_CONTROL) control[name] = medianOf(changes);
+  }
+  return control;
+}
+
+export function medianOf(values: readonly number[]): number {
+  const sorted = values.toSorted((a, b) => a - b);
+  const middle = (sorted.length - 1) / 2;
+  return ((sorted[Math.floor(middle)] ?? 0) + (sorted[Math.ceil(middle)] ?? 0)) / 2;
+}

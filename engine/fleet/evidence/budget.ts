@@ -1,0 +1,46 @@
+import type { FleetSpec } from '../../../api/fleet/fleet.ts';
+import { FLEET_DEFAULTS } from '../../../api/limits.ts';
+import { isDue, type LiveUpdate } from '../members/updates.ts';
+
+/** A number of members, or a percentage of them such as `5%`. */
+export type Budget = number | string;
+
+/** @param round 'down' for a limit, 'up' so that a percentage of a few members allows at least one */
+export function allowed(budget: Budget, members: number, round: 'up' | 'down'): number {
+  if (typeof budget === 'number') return budget;
+  const share = (parseInt(budget, 10) * members) / 100;
+  return round === 'up' ? Math.ceil(share) : Math.floor(share);
+}
+
+/** Updated members that a rollout may leave behind. */
+export interface Behind {
+  failed: readonly LiveUpdate[];
+  maxFailed: number;
+  unreachable: readonly LiveUpdate[];
+  maxUnreachable: number;
+}
+
+/** @param live all updates of the rollout */
+export function leftBehind(live: readonly LiveUpdate[], { pace = {} }: FleetSpec, attempt: number): Behind {
+  const { maxFailed = FLEET_DEFAULTS.maxFailed, maxUnreachable = FLEET_DEFAULTS.maxUnreachable } = pace;
+  const tried = live.filter(({ record }) => !isDue(record, attempt));
+  return {
+    failed: tried.filter(({ record }) => record.state === 'Failed'),
+    maxFailed: allowed(maxFailed, live.length, 'down'),
+    unreachable: tried.filter(isAway),
+    maxUnreachable: allowed(maxUnreachable, live.length, 'down'),
+  };
+}
+
+/** True if the member was updated, and its Cluster does not answer. */
+export function isAway({ record, member }: LiveUpdate): boolean {
+  return record.state === 'Unreachable' || (record.state === 'Converged' && !member.isReachable);
+}
+
+export function areTooManyUnreachable({ unreachable, maxUnreachable }: Behind): boolean {
+  return unreachable.length > maxUnreachable;
+}
+
+export function haveTooManyFailed({ failed, maxFailed }: Behind): boolean {
+  return failed.length > maxFailed;
+}

@@ -1,0 +1,77 @@
+import type { FleetRollout, FleetRolloutStatus } from '../../../api/fleet/rollout.ts';
+import { MAX_WITNESSES } from '../../../api/limits.ts';
+import type { Gate } from './gate.ts';
+import { runs } from '../members/member.ts';
+import { isLive, type LiveUpdate, type Update } from '../members/updates.ts';
+
+// The rule of the canary (docs/guides/fleet.md, "The canary"): a member that was healthy gets a version that the Fleet never completed only
+// after a member of the first wave with members has run it and held the gate for the whole soak, or if the rollout is expedited, which
+// without that takes `--skip-canary` or `mode: Expedited`.
+
+export type Canary = NonNullable<FleetRolloutStatus['canary']>;
+
+/** Whether the version may go beyond the canary. */
+export function isProven(rollout: FleetRollout): boolean {
+  const { spec, status = {} } = rollout;
+  if (spec.completedBefore || status.mode === 'Expedited' || status.state === 'Completed') return true;
+  // Rollouts of format 2 do not record their canary.
+  if (status.canary === undefined) return (status.wave ?? 0) > canaryOf(rollout).wave;
+  return status.canary.provenBy !== undefined;
+}
+
+export function canaryOf({ spec, status }: FleetRollout): Canary {
+  return status?.canary ?? { wave: spec.waves.find(({ members }) => members > 0)?.number ?? 0 };
+}
+
+/** The own accounts are the canary even if they are left out: the rollout pauses then. Other members that are left out do not count. */
+export function firstCanary(updates: readonly Update[]): Canary {
+  const first = updates.find((update) => update.wave === 0 || isLive(update)) ?? updates[0];
+  return { wave: first?.wave ?? 0 };
+}
+
+/**
+ * The canary after a resume. The next wave takes its place only if its members were deleted, or left out before they got the version:
+ * taking back a member that fails must not send the version on.
+ */
+export function resumedCanary(rollout: FleetRollout, updates: readonly Update[]): Canary | undefined {
+  if (isProven(rollout)) return rollout.status?.canary;
+  const { wave } = canaryOf(rollout);
+  const isOut = (update: Update): boolean =>
+    update.member === undefined || (wave > 0 && !isLive(update) && update.record.attempt === undefined);
+  const isVoid = updates.filter((update) => update.wave === wave).every(isOut);
+  return {
+    wave: (isVoid ? updates.find((update) => update.wave > wave && isLive(update))?.wave : undefined) ?? wave,
+  };
+}
+
+/** The members of the canary that can prove the version. Those that were sick before count only if there are no others. */
+export function candidatesOf(live: readonly LiveUpdate[], rollout: FleetRollout): LiveUpdate[] {
+  const { wave } = canaryOf(rollout);
+  const all = live.filter((update) => update.wave === wave);
+  const gated = all.filter(({ record, member }) => record.exempt === undefined && !member.isEmpty);
+  return gated.length > 0 ? gated : all;
+}
+
+/** The candidates that run the version and pass the gate at this moment. Those with traffic come first. */
+export function witnessesOf(
+  candidates: readonly LiveUpdate[],
+  { rollout, gate }: { rollout: FleetRollout; gate: Gate },
+): LiveUpdate[] {
+  return candidates
+    .filter((update) => gate.passing.has(update.record.uid) && doubtAbout(update, rollout) === undefined)
+    .sort((a, b) => a.member.idle.size - b.member.idle.size);
+}
+
+/** The UIDs that a soak begins with. */
+export function uidsOf(witnesses: readonly LiveUpdate[]): string[] {
+  return witnesses.slice(0, MAX_WITNESSES).map(({ record }) => record.uid);
+}
+
+/** Why a member proves nothing, even if it passes the gate. */
+export function doubtAbout({ record, member }: LiveUpdate, { spec }: FleetRollout): string | undefined {
+  if (!member.isReachable) return 'its Cluster does not answer';
+  if (record.state === 'Failed' || member.failure !== undefined) return 'its update has failed';
+  if (!runs(member, spec.version)) return `it does not run ${spec.version}`;
+  if (member.isEmpty) return 'it has no pods';
+  return member.pods === undefined ? undefined : 'its pods are not those of its render';
+}

@@ -1,0 +1,156 @@
+import type { FleetSpec } from '../../../api/fleet/fleet.ts';
+import type { FleetRollout } from '../../../api/fleet/rollout.ts';
+import { FLEET_DEFAULTS } from '../../../api/limits.ts';
+import { allowed, isAway } from './budget.ts';
+import type { Memory } from './memory.ts';
+import { type Baseline, fixedBreach, judge, type Verdict } from './judge.ts';
+import { lacks } from '../members/member.ts';
+import type { Gating } from './signals.ts';
+import { isLive, type LiveUpdate, type Update } from '../members/updates.ts';
+
+/** What the gate says about the members that were updated so far. */
+export interface Gate {
+  /** All updates; the records say which members have passed, and which fail. */
+  updates: readonly Update[];
+  /** False if too many fail for the soak to go on. */
+  isPassed: boolean;
+  failing: readonly Failing[];
+  /** UIDs of the members of the canary that pass, also exempt ones. Empty once the version is proven. */
+  passing: ReadonlySet<string>;
+  verdicts: Verdicts;
+  /** A member with a signal that has to pause the rollout. */
+  critical: Failing | undefined;
+}
+
+/** Number of updated members by what the gate says about them. */
+export type Verdicts = Readonly<Record<Verdict['is'] | 'exempt', number>>;
+
+export interface Failing {
+  update: LiveUpdate;
+  verdict: Exclude<Verdict, { is: 'passing' }>;
+}
+
+interface Judging {
+  spec: FleetSpec;
+  memory: Memory;
+  gating: Gating;
+  /** See controlOf. */
+  control: Baseline | undefined;
+  /** Undefined once the version is proven. */
+  canaryWave: number | undefined;
+}
+
+/** True if the gate checks the member once it is updated. */
+function isGated({ record }: Update, { spec }: FleetRollout): boolean {
+  const ranItBefore = record.attempt === undefined && spec.completedBefore;
+  return record.exempt === undefined && !ranItBefore;
+}
+
+/** True if nothing is left to do for the member, unless it fails later. */
+export function isFinished(update: Update, rollout: FleetRollout): boolean {
+  const { state, passed } = update.record;
+  return (
+    state === 'Converged' && (passed === true || !isGated(update, rollout) || update.member?.isEmpty === true)
+  );
+}
+
+/**
+ * Judges every updated member. One that has not passed yet is not counted against the budget: it holds its own wave up, so that a bad
+ * version does not get further.
+ */
+export function judgeUpdates(updates: readonly Update[], rollout: FleetRollout, judging: Judging): Gate {
+  const { spec, canaryWave } = judging;
+  const passing = new Set<string>();
+  const verdicts = { passing: 0, failing: 0, unmeasured: 0, exempt: 0 };
+  const failing: Failing[] = [];
+  const marked = new Map<Update, Update['record']>();
+  for (const update of updates) {
+    if (update.record.state === 'Waiting' || !isLive(update) || isAway(update) || update.member.isEmpty)
+      continue;
+    const verdict = update.record.state === 'Converged' ? verdictOf(update, rollout, judging) : undefined;
+    const record = markedBy(verdict, update, rollout, judging.gating);
+    if (record !== update.record) marked.set(update, record);
+    if (verdict === undefined) continue;
+    // The member that has proven the version by recovering is not exempt any more.
+    const isProof = update.member.key === rollout.status?.canary?.provenBy;
+    const counts = isGated(update, rollout) || isProof || lacksVersion(verdict);
+    if (verdict.is === 'passing' && update.wave === canaryWave) passing.add(update.record.uid);
+    verdicts[counts ? verdict.is : 'exempt'] += 1;
+    if (verdict.is !== 'passing' && counts) failing.push({ update, verdict });
+  }
+  const gated = verdicts.passing + verdicts.failing + verdicts.unmeasured;
+  const maxFailing = allowed(spec.gate?.maxFailing ?? FLEET_DEFAULTS.maxFailing, gated, 'down');
+  const counted = failing.filter(({ update }) => isFinished(update, rollout));
+  const critical = failing.filter(
+    ({ verdict }) => verdict.is === 'failing' && verdict.signal.onBreach === 'Pause',
+  );
+  return {
+    updates:
+      marked.size === 0
+        ? updates
+        : updates.map((update) => {
+            const record = marked.get(update);
+            return record === undefined ? update : { ...update, record };
+          }),
+    isPassed: counted.length <= maxFailing,
+    failing,
+    passing,
+    verdicts,
+    critical: critical.length > maxFailing ? critical[0] : undefined,
+  };
+}
+
+function lacksVersion(verdict: Verdict): boolean {
+  return verdict.is === 'unmeasured' && verdict.lacks === 'version';
+}
+
+/** Remembers that a member fails, since it may be gone at the next tick. @param verdict undefined until it runs the version */
+function markedBy(
+  verdict: Verdict | undefined,
+  update: LiveUpdate,
+  rollout: FleetRollout,
+  { signals }: Gating,
+): Update['record'] {
+  const { record, member } = update;
+  const { failedIn, ...clear } = record;
+  if (verdict?.is === 'passing')
+    return record.passed === true && failedIn === undefined ? record : { ...clear, passed: true };
+  const { state, attempt = 1, mode } = rollout.status ?? {};
+  const isJudged = state === 'Running' && mode !== 'Expedited' && !rollout.spec.completedBefore;
+  if (failedIn === attempt || !isJudged || record.exempt !== undefined) return record;
+  const isFailing =
+    verdict !== undefined ||
+    (record.attempt === attempt &&
+      member.version === rollout.spec.version &&
+      (record.state === 'Failed' ||
+        member.failure !== undefined ||
+        fixedBreach(member, signals) !== undefined));
+  return isFailing ? { ...record, failedIn: attempt } : record;
+}
+
+function verdictOf(
+  { record, member }: LiveUpdate,
+  { spec }: FleetRollout,
+  { gating, memory, control }: Judging,
+): Verdict {
+  if (lacks(member, spec.version)) return { is: 'unmeasured', signal: 'version', lacks: 'version' };
+  const { report, reportBefore, grown } = memory.get(member.key) ?? {};
+  const { baseline, passed } = record;
+  const before = reportBefore ?? (passed === true ? report : undefined);
+  const drift = control && driftOf(control, record, gating);
+  return judge(member, { ...gating, baseline, before, counted: grown?.from, drift });
+}
+
+/** What the control group had changed before the member was scheduled is in its baseline already. */
+function driftOf(
+  control: Baseline,
+  { control: before = {} }: LiveUpdate['record'],
+  { signals }: Gating,
+): Baseline {
+  return Object.fromEntries(
+    signals.flatMap(({ name, inReport }) => {
+      const drift = (control[name] ?? NaN) - (inReport === undefined ? (before[name] ?? 0) : 0);
+      return Number.isNaN(drift) ? [] : [[name, drift]];
+    }),
+  );
+}

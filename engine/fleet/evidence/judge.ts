@@ -1,0 +1,120 @@
+import type { FleetWaveMember } from '../../../api/fleet/wave.ts';
+import type { Report } from '../../reports/combine.ts';
+import type { Member } from '../members/member.ts';
+import type { Gating, Signal } from './signals.ts';
+
+/** The values of the signals before the update, by name. */
+export type Baseline = NonNullable<FleetWaveMember['baseline']>;
+
+/** Whether a member passes the gate. Missing data never passes. */
+export type Verdict =
+  | { is: 'passing' }
+  | { is: 'unmeasured'; signal?: string; lacks?: 'baseline' | 'version' }
+  | Breach;
+
+const PASSING: Verdict = { is: 'passing' };
+
+/** A signal that fails. */
+export interface Breach {
+  is: 'failing';
+  signal: Signal;
+  value: number;
+  baseline?: number;
+}
+
+export interface Measured extends Gating {
+  /** The values before the update. */
+  baseline: Baseline | undefined;
+  /** The report before the last one, from which the growth of counters is known. If absent, they start at the baseline. */
+  before: Report | undefined;
+  /** The same for counters in the member itself; one that is absent has not grown. */
+  counted?: Baseline | undefined;
+  /** How much each signal has changed meanwhile on the members that are not updated. */
+  drift?: Baseline | undefined;
+}
+
+/** Judges one member by every signal that it has. */
+export function judge(member: Member, measured: Measured): Verdict {
+  const { signals, baseline = {}, before, counted = {}, drift = {} } = measured;
+  if (!isMeasured(member, measured)) return { is: 'unmeasured' };
+  for (const signal of signals) {
+    const { name } = signal;
+    if (signal.onBreach === 'Observe' || member.idle.has(name)) continue;
+    const value = signal.of(member);
+    if (value === undefined) {
+      // A signal that neither version reports is not checked, unless the Fleet asks for it.
+      if (signal.isOwn === true || baseline[name] !== undefined) return { is: 'unmeasured', signal: name };
+      continue;
+    }
+    const { isCounter = false, inReport, tolerance, isLowerWorse = false } = signal;
+    const last =
+      inReport === undefined
+        ? (counted[name] ?? value)
+        : ((before && inReport(before)) ?? baseline[name] ?? 0);
+    const isBreached = (level: number): boolean =>
+      isCounter ? hasGrown(level - last, signal) : isWorse(level, signal, baseline[name]);
+    const isOut = !Number.isFinite(value) || (!isCounter && isOutside(value, signal));
+    // Compared with 0, nothing would be too low.
+    if (!isOut && !isCounter && isLowerWorse && tolerance !== undefined && baseline[name] === undefined)
+      return { is: 'unmeasured', signal: name, lacks: 'baseline' };
+    if (isOut || (isBreached(value) && isBreached(value - (drift[name] ?? 0))))
+      return breachOf(signal, value, baseline[name]);
+  }
+  return PASSING;
+}
+
+/** True if the state of the member is known. One without Ready pods is measured: it is not ready. */
+export function isMeasured(member: Member, { signals, freshFromMs }: Gating): boolean {
+  const { reports, sample, isHealthy } = member;
+  if (reports && !isFresh(sample, freshFromMs)) return false;
+  const needsHealth = signals.some(({ name, isOwn }) => name === 'healthy' && isOwn !== true);
+  if (needsHealth) return isHealthy !== undefined;
+  return signals.some((signal) => member.idle.has(signal.name) || signal.of(member) !== undefined);
+}
+
+function isFresh(sample: Member['sample'], freshFromMs: number): boolean {
+  if (sample === undefined || sample.report.stale) return false;
+  return sample.report.reporting === 0 ? sample.report.ready === false : sample.seenMs >= freshFromMs;
+}
+
+/** The first signal that is outside its fixed limits, which need no baseline. */
+export function fixedBreach(member: Member, signals: readonly Signal[]): Breach | undefined {
+  for (const signal of signals) {
+    if (signal.onBreach === 'Observe' || signal.isCounter === true) continue;
+    const value = signal.of(member);
+    if (value !== undefined && isOutside(value, signal)) return breachOf(signal, value, undefined);
+  }
+  return undefined;
+}
+
+/** The values that are compared with those after the update. */
+export function levelsOf(member: Member, signals: readonly Signal[]): Baseline {
+  const levels: Baseline = {};
+  for (const signal of signals) {
+    const value = signal.of(member);
+    if (value !== undefined && Number.isFinite(value)) levels[signal.name] = value;
+  }
+  return levels;
+}
+
+function breachOf(signal: Signal, value: number, baseline: number | undefined): Breach {
+  // JSON has no infinity.
+  const finite = Math.min(Math.max(value, -Number.MAX_VALUE), Number.MAX_VALUE);
+  return { is: 'failing', signal, value: finite, ...(baseline !== undefined && { baseline }) };
+}
+
+function isOutside(value: number, { min = -Infinity, max = Infinity }: Signal): boolean {
+  return value < min || value > max;
+}
+
+/** Without a value before the update, it counts from 0. */
+function isWorse(value: number, { tolerance, isLowerWorse = false }: Signal, before = 0): boolean {
+  if (tolerance === undefined) return false;
+  const { percent = 0, floor = 0 } = tolerance;
+  const allowance = Math.max((Math.abs(before) * percent) / 100, floor);
+  return isLowerWorse ? value < before - allowance : value > before + allowance;
+}
+
+function hasGrown(growth: number, { tolerance, max = Infinity }: Signal): boolean {
+  return growth > (tolerance?.floor ?? max);
+}

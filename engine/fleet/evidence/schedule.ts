@@ -1,0 +1,270 @@
+import type { FleetWaveMember } from '../../../api/fleet/wave.ts';
+import { FLEET_DEFAULTS } from '../../../api/limits.ts';
+import type { FleetSpec } from '../../../api/fleet/fleet.ts';
+import type { FleetRollout } from '../../../api/fleet/rollout.ts';
+import { allowed, leftBehind } from './budget.ts';
+import { isFinished } from './gate.ts';
+import { type Baseline, fixedBreach, isMeasured, judge, levelsOf } from './judge.ts';
+import { type Member, runs } from '../members/member.ts';
+import { isLongUnwell, type Memory } from './memory.ts';
+import type { Gating } from './signals.ts';
+import { isDue, isLive, type LiveUpdate, type Update } from '../members/updates.ts';
+import { baselineOf } from './baseline.ts';
+import { isProven } from './canary.ts';
+
+/** Members that an expedited rollout updates at a time. */
+const EXPEDITED_AT_ONCE = 200;
+
+export interface Schedule {
+  rollout: FleetRollout;
+  spec: FleetSpec;
+  gating: Gating;
+  memory: Memory;
+  upMs: number;
+  attempt: number;
+  /** Reading of the clock of the rollout. */
+  clock: number;
+  /** Whether the present levels become the baseline, also of members that already run the version. */
+  acceptsLevels: boolean;
+  /** Members of later waves are not updated. */
+  wave: number;
+  /** The first wave that waits for an approval. */
+  unapproved: number;
+  /** The versions that the Fleet has completed. */
+  completed: readonly string[];
+  /** Whether a rollout of this Fleet has completed. */
+  hasCompleted: boolean;
+  /** See controlOf. */
+  control: Baseline | undefined;
+}
+
+/** Members of the current wave whose health has to be known before anything is updated. */
+export interface Measurement {
+  members: number;
+  unmeasured: readonly LiveUpdate[];
+  isEnough: boolean;
+}
+
+export function measure(updates: readonly Update[], { spec, gating, wave, attempt }: Schedule): Measurement {
+  const live = updates.filter(isLive).filter((update) => update.wave === wave);
+  // Members on clusters that do not answer have a budget of their own.
+  const reachable = live.filter(({ member }) => member.isReachable);
+  const unmeasured = reachable.filter(
+    (update) =>
+      !needsVersion(update) &&
+      (update.record.exempt === 'Unmeasured' ||
+        (isDue(update.record, attempt) && !isMeasured(update.member, gating))),
+  );
+  const budget = allowed(spec.gate?.maxUnmeasured ?? FLEET_DEFAULTS.maxUnmeasured, live.length, 'up');
+  const isEnough =
+    unmeasured.length <= budget && (reachable.length === 0 || unmeasured.length < reachable.length);
+  return { members: live.length, unmeasured, isEnough };
+}
+
+/** True if the current wave includes the member. Those of earlier waves belong to it when they are tried again, join or return. */
+export function isCandidate({ wave, record }: Update, schedule: Schedule): boolean {
+  return (
+    wave === schedule.wave ||
+    (wave < schedule.wave && (record.attempt !== undefined || isProven(schedule.rollout)))
+  );
+}
+
+/** A member without a version, or with one that did not complete, cannot wait until it is well or measured. */
+function needsVersion({ record }: Update): boolean {
+  return record.kept !== undefined || record.from === undefined;
+}
+
+/** Schedules the members that are next, account by account. */
+export function scheduleNext(updates: readonly Update[], schedule: Schedule): readonly Update[] {
+  const mayBeUnmeasured = measure(updates, schedule).isEnough;
+  let placesAway = awayLeft(updates, schedule);
+  return fill(updates, schedule, (update) => {
+    if (!isCandidate(update, schedule)) return undefined;
+    // All of them would be updated at once when their Cluster answers again.
+    if (!update.member.isReachable && (placesAway -= 1) < 0) return undefined;
+    return ranItBefore(update, schedule) ?? begun(update, schedule, mayBeUnmeasured);
+  });
+}
+
+/** Schedules the members of later waves that have been unhealthy for long. */
+export function scheduleSick(updates: readonly Update[], schedule: Schedule): readonly Update[] {
+  const { memory, upMs, unapproved } = schedule;
+  return fill(updates, schedule, (update) => {
+    const { wave, member } = update;
+    if (wave >= unapproved || !member.isReachable || !isLongUnwell(memory, member, upMs)) return undefined;
+    const record = begun(update, schedule, false);
+    return record?.exempt === 'Unhealthy' ? record : undefined;
+  });
+}
+
+/** On the way back to a completed version, the members that the abandoned one has broken do not wait for their wave. */
+export function scheduleBroken(updates: readonly Update[], schedule: Schedule): readonly Update[] {
+  const { unapproved, gating } = schedule;
+  return fill(updates, schedule, (update) => {
+    const { wave, record, member } = update;
+    if (
+      wave >= unapproved ||
+      record.kept === undefined ||
+      record.kept.exempt !== undefined ||
+      !member.isReachable
+    )
+      return undefined;
+    const verdict = judge(member, {
+      ...gating,
+      baseline: record.kept.baseline,
+      before: member.sample?.report,
+    });
+    return verdict.is === 'failing' || member.failure !== undefined
+      ? begun(update, schedule, true)
+      : undefined;
+  });
+}
+
+/** Fills the places that `pace` leaves. @param begin returns the record of a member that may be scheduled */
+function fill(
+  updates: readonly Update[],
+  { rollout, spec: { pace = {} }, attempt }: Schedule,
+  begin: (update: LiveUpdate) => FleetWaveMember | undefined,
+): readonly Update[] {
+  const { maxConcurrent = FLEET_DEFAULTS.maxConcurrent, perGroup } = pace;
+  const groupOf = ({ member }: LiveUpdate): string => (perGroup && member.labels[perGroup.label]) ?? '';
+  const inGroup = new Map<string, number>();
+  let places = maxConcurrent;
+  const take = (update: LiveUpdate): void => {
+    const { state } = update.record;
+    if (isFinished(update, rollout) || state === 'Failed' || state === 'Unreachable') return;
+    places -= 1;
+    inGroup.set(groupOf(update), (inGroup.get(groupOf(update)) ?? 0) + 1);
+  };
+  for (const update of updates) if (isLive(update) && !isDue(update.record, attempt)) take(update);
+  return updates.map((update) => {
+    if (places <= 0 || !isLive(update) || !mayBegin(update, attempt)) return update;
+    if ((inGroup.get(groupOf(update)) ?? 0) >= (perGroup?.maxConcurrent ?? Infinity)) return update;
+    const record = begin(update);
+    if (record === undefined) return update;
+    take({ ...update, record });
+    return { ...update, record };
+  });
+}
+
+function mayBegin({ record }: Update, attempt: number): boolean {
+  return isDue(record, attempt) && record.laterIn !== attempt;
+}
+
+/** How many members may still be updated although their Clusters do not answer. */
+function awayLeft(updates: readonly Update[], { spec, attempt }: Schedule): number {
+  const { unreachable, maxUnreachable } = leftBehind(updates.filter(isLive), spec, attempt);
+  return maxUnreachable - unreachable.length;
+}
+
+/** Schedules members of all waves, whatever their health. */
+export function scheduleAll(updates: readonly Update[], schedule: Schedule): readonly Update[] {
+  const { attempt, unapproved, gating, memory } = schedule;
+  let places = EXPEDITED_AT_ONCE;
+  return updates.map((update) => {
+    if (places <= 0 || !isLive(update) || !mayBegin(update, attempt) || update.wave >= unapproved)
+      return update;
+    places -= 1;
+    const ran = ranItBefore(update, schedule);
+    if (ran !== undefined) return { ...update, record: ran };
+    const { record, member } = update;
+    const kept = keptBy(update, schedule);
+    // What a version that never completed has broken has to recover.
+    const exempt = kept === undefined ? (exemptionOf(member, schedule) ?? record.exempt) : kept.exempt;
+    // A later rollout may need it.
+    const isNew = record.state === 'Waiting' && kept === undefined && isMeasured(member, gating);
+    const baseline = isNew ? baselineOf(member, gating, memory) : (record.baseline ?? record.kept?.baseline);
+    return {
+      ...update,
+      record: { ...scheduled(update, schedule), ...(exempt && { exempt }), ...(baseline && { baseline }) },
+    };
+  });
+}
+
+/** An expedited rollout does not wait for members that were not ready before, with another version. */
+function exemptionOf(member: Member, { rollout, gating }: Schedule): FleetWaveMember['exempt'] {
+  if (member.version === rollout.spec.version) return undefined;
+  if (!isMeasured(member, gating)) return 'Unmeasured';
+  return fixedBreach(member, gating.signals) === undefined ? undefined : 'Unhealthy';
+}
+
+/** A member that already runs the version is not written. */
+export function ranItBefore(
+  { record, member }: LiveUpdate,
+  { rollout }: Schedule,
+): FleetWaveMember | undefined {
+  const { version, completedBefore } = rollout.spec;
+  const isNew = record.state === 'Waiting' && record.attempt === undefined;
+  if (
+    !isNew ||
+    !runs(member, version) ||
+    (member.failure !== undefined && (!completedBefore || record.kept !== undefined))
+  )
+    return undefined;
+  return { ...record, ...(!completedBefore && record.kept), state: 'Converged' };
+}
+
+/** What a member had before a version that never completed. If a former Fleet has written that, nothing is known. */
+function keptBy(
+  { record, member }: LiveUpdate,
+  { hasCompleted, completed }: Schedule,
+): FleetWaveMember['kept'] {
+  if (record.state !== 'Waiting') return undefined;
+  const { attempt, version } = member;
+  const isLeftOver =
+    !hasCompleted && attempt !== undefined && version !== undefined && !completed.includes(version);
+  return record.kept ?? (isLeftOver ? {} : undefined);
+}
+
+function scheduled({ record, member }: LiveUpdate, schedule: Schedule): FleetWaveMember {
+  const {
+    attempt,
+    clock,
+    completed,
+    rollout: { spec },
+  } = schedule;
+  const { passed: _, reference: __, failedBefore, mustRecover, ...known } = record;
+  const isOther = member.version !== spec.version;
+  // Only a failure under a completed version is old.
+  const isOld =
+    (isOther && completed.includes(member.version ?? '')) ||
+    (record.state === 'Waiting'
+      ? record.kept?.failedBefore === true
+      : failedBefore === true && mustRecover !== true);
+  return {
+    ...(isOther && !spec.completedBefore && member.unnamedIn !== undefined && { render: member.unnamedIn }),
+    ...known,
+    ...{ state: 'Scheduled', attempt, clock },
+    ...(member.failure?.mayBeOld === true && { failedBefore: true, ...(!isOld && { mustRecover: true }) }),
+  };
+}
+
+/** @returns undefined if the member has to wait until its health is known */
+function begun(
+  update: LiveUpdate,
+  schedule: Schedule,
+  mayBeUnmeasured: boolean,
+): FleetWaveMember | undefined {
+  const { member } = update;
+  const { rollout, gating, memory, upMs, acceptsLevels, completed, control } = schedule;
+  const { signals } = gating;
+  const kept = rollout.spec.completedBefore ? undefined : keptBy(update, schedule);
+  if (member.version === rollout.spec.version || kept !== undefined) {
+    // What it has got from a version that never completed must not become its baseline, nor an excuse.
+    const renewed = signals.filter(({ isCounter }) => acceptsLevels || isCounter === true);
+    const before = { ...scheduled(update, schedule), ...kept };
+    const baseline = { ...before.baseline, ...levelsOf(member, renewed) };
+    return before.baseline === undefined && Object.keys(baseline).length === 0
+      ? before
+      : { ...before, baseline };
+  }
+  const { exempt: _, baseline: __, ...fresh } = scheduled(update, schedule);
+  if (!member.isReachable) return fresh;
+  if (!isMeasured(member, gating))
+    return mayBeUnmeasured || needsVersion(update) ? { ...fresh, exempt: 'Unmeasured' } : undefined;
+  const measured = { ...fresh, baseline: baselineOf(member, gating, memory), ...(control && { control }) };
+  if (fixedBreach(member, signals) === undefined) return measured;
+  const mustWait =
+    completed.includes(member.version ?? '') && !needsVersion(update) && !isLongUnwell(memory, member, upMs);
+  return mustWait ? undefined : { ...measured, exempt: 'Unhealthy' };
+}

@@ -1,0 +1,17 @@
+import type { Fleet, FleetStatus } from '../../../api/fleet/fleet.ts';
+import type { FleetRollout } from '../../../api/fleet/rollout.ts';
+import { MAX_COMPLETED_VERSIONS } from '../../../api/limits.ts';
+
+/** The versions that a Fleet has completed, with that of its last rollout. */
+export function completedVersions(
+  { status = {} }: Fleet,
+  rollout: FleetRollout | undefined,
+): Pick<FleetStatus, 'currentVersion' | 'completedVersions'> {
+  if (rollout?.status?.state !== 'Completed') return {};
+  const { version } = rollout.spec;
+  const others = (status.completedVersions ?? []).filter((known) => known !== version);
+  return {
+    currentVersion: version,
+    completedVersions: [version, ...others].slice(0, MAX_COMPLETED_VERSIONS),
+  };
+}

@@ -1,0 +1,212 @@
+import { FLEET_ATTEMPT, FLEET_HOLD } from '../../../api/annotations.ts';
+import { type FleetSpec, VERSION_PATTERN } from '../../../api/fleet/fleet.ts';
+import { FLEET_DEFAULTS } from '../../../api/limits.ts';
+import type { KubeObject } from '../../../api/object.ts';
+import type { Assessment } from '../../health/assessment.ts';
+import type { MemberState } from '../../members/adapter.ts';
+import { adapterOf } from '../../members/adapters.ts';
+import type { Report } from '../../reports/combine.ts';
+
+const VERSION = new RegExp(VERSION_PATTERN, 'u');
+
+/** The last combined report of the pods of a member. */
+export interface Sample {
+  report: Report;
+  /** When it was first seen, by a clock that only goes forward. */
+  seenMs: number;
+}
+
+/** A member of a Fleet, as it is now. */
+export interface Member extends Omit<MemberState, 'heldBy' | 'isAskedForVersion'> {
+  /** `namespace/name` */
+  key: string;
+  /** Empty for a cluster-scoped one. */
+  namespace: string;
+  name: string;
+  uid: string;
+  createdMs: number;
+  account: string;
+  region: string | undefined;
+  usage: number;
+  labels: Readonly<Record<string, string>>;
+  /** Why it is left out, such as `suspended`; undefined if it is not. */
+  skippedBy: string | undefined;
+  /** Whether its Cluster answers. */
+  isReachable: boolean;
+  /** `<rollout>/<attempt>` of the last update by a Fleet. */
+  attempt: string | undefined;
+  /** Undefined until the first report. */
+  sample: Sample | undefined;
+  /** Values of signals of the Fleet that are not read from pods, by name. */
+  values: Readonly<Record<string, number>>;
+  /** Names of the signals for which it has too little traffic. */
+  idle: ReadonlySet<string>;
+}
+
+/** What the object itself does not say. */
+export interface Circumstances extends Pick<Member, 'isReachable' | 'sample' | 'values' | 'idle'> {
+  /** Why `skipWhen` or its Cluster leaves it out. */
+  skippedBy: string | undefined;
+  /** Whether `failedWhen` is true. */
+  hasFailed: boolean;
+  /** Its health, if a health rule matches it. */
+  byRule?: Assessment | undefined;
+}
+
+/** Reading thousands of objects at each tick takes long, and few of them change in between. */
+const read = new WeakMap<KubeObject, { spec: FleetSpec; now: Circumstances; member: Member }>();
+
+/** @returns the same object as before if nothing has changed */
+export function memberOf(object: KubeObject, spec: FleetSpec, now: Circumstances): Member {
+  const known = read.get(object);
+  if (known?.spec === spec && isAsBefore(known.now, now)) return known.member;
+  const member = readMember(object, spec, now);
+  read.set(object, { spec, now, member });
+  return member;
+}
+
+function isAsBefore(before: Circumstances, now: Circumstances): boolean {
+  return (
+    before.skippedBy === now.skippedBy &&
+    before.hasFailed === now.hasFailed &&
+    before.byRule === now.byRule &&
+    before.isReachable === now.isReachable &&
+    before.sample?.report === now.sample?.report &&
+    before.sample?.seenMs === now.sample?.seenMs &&
+    before.values === now.values &&
+    before.idle === now.idle
+  );
+}
+
+function readMember(object: KubeObject, spec: FleetSpec, now: Circumstances): Member {
+  const { members } = spec;
+  const {
+    name,
+    namespace = '',
+    uid = '',
+    annotations = {},
+    deletionTimestamp,
+    creationTimestamp = '',
+  } = object.metadata;
+  const state = adapterOf(members).read(object, members, now.byRule);
+  const { key, account, usage, labels } = placeOf(object, spec);
+  const { isTaken, isHealthy, isDegraded, reports, isManual, isEmpty, pods, isStuck, unnamedIn, detail } =
+    state;
+  const { isReachable, sample, values, idle } = now;
+  const version = versionIn(state.version);
+  const isByPods = state.isAskedForVersion && sample?.report.pods !== 0;
+  const running = versionIn(isByPods ? sample?.report.version : state.running);
+  const byHand = FLEET_HOLD in annotations ? 'held by hand' : undefined;
+  const held = byHand ?? now.skippedBy ?? (members.skipWhen === undefined ? state.heldBy : undefined);
+  const failed = now.hasFailed
+    ? {
+        reason: 'FailedWhen',
+        message: detail || 'spec.members.failedWhen is true',
+        mayPass: false,
+        mayBeOld: true,
+      }
+    : undefined;
+  // One literal, so that thousands of members share a compact shape.
+  return {
+    key,
+    namespace,
+    name,
+    uid,
+    createdMs: Date.parse(creationTimestamp),
+    account,
+    usage,
+    labels,
+    region: labels[members.regionLabel ?? FLEET_DEFAULTS.regionLabel]?.slice(0, 63),
+    skippedBy: deletionTimestamp === undefined ? held : 'being deleted',
+    attempt: annotations[FLEET_ATTEMPT],
+    version,
+    running: isSameVersion(running, version) ? version : running,
+    failure: failed ?? state.failure,
+    isTaken,
+    isHealthy,
+    isDegraded,
+    reports,
+    isManual,
+    isEmpty,
+    pods,
+    isStuck,
+    unnamedIn,
+    detail,
+    isReachable,
+    sample,
+    values,
+    idle,
+  };
+}
+
+/** Tags often have a `v` that the program does not report, or the reverse. */
+function isSameVersion(one = '', other = ''): boolean {
+  return one !== '' && (one === other || one === `v${other}` || other === `v${one}`);
+}
+
+/** A member without the label is an account of its own. */
+export function accountOf(
+  { metadata }: KubeObject,
+  { accountLabel }: Pick<FleetSpec, 'accountLabel'>,
+): string {
+  return metadata.labels?.[accountLabel ?? FLEET_DEFAULTS.accountLabel] ?? memberKey(metadata);
+}
+
+/** `namespace/name`, or the name of a cluster-scoped member. */
+export function memberKey({ namespace = '', name }: { namespace?: string; name: string }): string {
+  return namespace === '' ? name : `${namespace}/${name}`;
+}
+
+/** What decides about the wave of a member, read from its metadata. */
+export function placeOf(
+  object: KubeObject,
+  spec: FleetSpec,
+): Pick<Member, 'key' | 'account' | 'usage' | 'labels'> {
+  const { labels = {}, annotations = {} } = object.metadata;
+  return {
+    key: memberKey(object.metadata),
+    account: accountOf(object, spec),
+    usage: usageOf(annotations[spec.usageAnnotation ?? FLEET_DEFAULTS.usageAnnotation]),
+    labels,
+  };
+}
+
+/** Text that cannot be the version of a Fleet counts as none: it could not be stored either. */
+function versionIn(text: string | undefined): string | undefined {
+  return text !== undefined && VERSION.test(text) ? text : undefined;
+}
+
+function usageOf(text: string | undefined): number {
+  const usage = Number(text);
+  return text !== undefined && usage >= 0 && Number.isFinite(usage) ? usage : 0;
+}
+
+/** True if the member has the version, and runs it. */
+export function runs({ version, running }: Member, target: string): boolean {
+  return version === target && running === target;
+}
+
+/** True if the member is known to have or run another version. One that restarts or crashes only does not say which it runs. */
+export function lacks({ version, running = version, pods }: Member, target: string): boolean {
+  return version !== target || running !== target || pods === 'Replaced';
+}
+
+/** Time in which the first pods of a member usually start. */
+const NEW_MS = 60_000;
+
+/** True if the member was just created and runs nothing yet, so that another version restarts nothing. */
+export function isNew({ createdMs, running, isHealthy }: Member, now: Date): boolean {
+  const hasStarted = running !== undefined || isHealthy === true;
+  const isRunning = now.getTime() >= createdMs + (hasStarted ? -NEW_MS : NEW_MS);
+  return !isRunning;
+}
+
+/** Like `isReady`, also for a member whose health is not assessed. */
+export function isWell(member: Member): boolean {
+  return isReady(member.isHealthy === undefined ? { ...member, isHealthy: true } : member);
+}
+
+/** True if the member is known to be healthy, and its pods call themselves ready. */
+export function isReady({ isHealthy, reports, sample }: Member): boolean {
+  return isHealthy === true && (!reports || (sample?.report.ready === true && !sample.report.stale));
+}

@@ -1,0 +1,96 @@
+import type { FleetRollout } from '../../../api/fleet/rollout.ts';
+import type { FleetWave, FleetWaveMember } from '../../../api/fleet/wave.ts';
+import { MAX_REQUEST_ID } from '../../../api/limits.ts';
+import { shortened } from '../../../api/ownership.ts';
+import type { Member } from './member.ts';
+
+/** The update of one member in a rollout. */
+export interface Update {
+  wave: number;
+  /** Name of the FleetWave that contains the record. */
+  part: string;
+  record: FleetWaveMember;
+  /** Undefined if it was deleted. */
+  member: Member | undefined;
+}
+
+/** An update whose member exists and is not left out. */
+export type LiveUpdate = Update & { member: Member };
+
+export function isLive(update: Update): update is LiveUpdate {
+  return update.member !== undefined && update.member.skippedBy === undefined;
+}
+
+/** True if the member is being updated, whether its Cluster answers or not. */
+export function isUnderWay({ record: { state } }: Update): boolean {
+  return state === 'Scheduled' || state === 'Unreachable';
+}
+
+/** `<rollout>-<wave>-<part>` */
+export function partName(rollout: string, wave: number, part: number): string {
+  return `${rollout}-${wave}-${part}`;
+}
+
+/** `kura-2-10-0` comes after `kura-2-9-0`. */
+const IN_ORDER = new Intl.Collator('en', { numeric: true });
+
+/** The FleetWaves of a rollout in order. */
+export function partsOf({ metadata: { uid } }: FleetRollout, waves: readonly FleetWave[]): FleetWave[] {
+  return waves
+    .filter(({ metadata }) => metadata.ownerReferences?.some((owner) => owner.uid === uid))
+    .sort((a, b) => IN_ORDER.compare(a.metadata.name, b.metadata.name));
+}
+
+/** The updates of a rollout in the order in which members are updated. */
+export function updatesOf(
+  rollout: FleetRollout,
+  waves: readonly FleetWave[],
+  members: readonly Member[],
+): Update[] {
+  const byUid = new Map(members.map((member) => [member.uid, member]));
+  return partsOf(rollout, waves).flatMap((part) => {
+    const before = known.get(part) ?? [];
+    const updates = part.spec.members.map((record, index) => {
+      const member = byUid.get(record.uid);
+      const same = before[index];
+      return same !== undefined && same.member === member ? same : updateIn(rollout, part, record, member);
+    });
+    known.set(part, updates);
+    return updates;
+  });
+}
+
+/** Creating thousands of updates at each tick would keep the garbage collector busy. */
+const known = new WeakMap<FleetWave, readonly Update[]>();
+
+function updateIn(
+  rollout: FleetRollout,
+  { metadata: { name: part } }: FleetWave,
+  record: FleetWaveMember,
+  member: Member | undefined,
+): Update {
+  return { wave: parseInt(part.slice(rollout.metadata.name.length + 1), 10), part, record, member };
+}
+
+/** The FleetWaves whose records have changed. */
+export function changedParts(waves: readonly FleetWave[], updates: readonly Update[]): FleetWave[] {
+  const records = Map.groupBy(updates, ({ part }) => part);
+  return waves.flatMap((wave) => {
+    const members = records.get(wave.metadata.name)?.map(({ record }) => record) ?? [];
+    const isSame =
+      members.length === wave.spec.members.length &&
+      members.every((record, index) => record === wave.spec.members[index]);
+    return isSame ? [] : [{ ...wave, spec: { members } }];
+  });
+}
+
+/** Identifies one attempt to update a member. It is the id of the sync request, too. */
+export function attemptId(rollout: string, attempt: number): string {
+  const suffix = `/${attempt}`;
+  return shortened(rollout, MAX_REQUEST_ID - suffix.length) + suffix;
+}
+
+/** True if the member has to be updated in this attempt. */
+export function isDue({ state, attempt = 0 }: FleetWaveMember, current: number): boolean {
+  return state === 'Waiting' || (state !== 'Converged' && attempt < current);
+}

@@ -1,0 +1,64 @@
+import type { FleetRolloutStatus } from '../../../api/fleet/rollout.ts';
+import { isMeasured } from '../evidence/judge.ts';
+import type { Look } from './look.ts';
+import { isCandidate } from '../evidence/schedule.ts';
+import { lacks } from '../members/member.ts';
+import { isUnwell } from '../evidence/memory.ts';
+import { isDue, type LiveUpdate } from '../members/updates.ts';
+
+const MAX_LATE = 5;
+
+/** Why the rollout waits for a member, as the end of a sentence that begins with its name. */
+export function whyLate({ record, member }: LiveUpdate, { rollout, schedule, gate }: Look): string {
+  const { version } = rollout.spec;
+  if (!member.isReachable) return 'is on a Cluster that does not answer';
+  if (isDue(record, schedule.attempt)) {
+    if (!isMeasured(member, schedule.gating)) return 'has no known health';
+    return isUnwell(schedule.memory, member)
+      ? 'is not healthy, and is updated when it recovers or after 5m'
+      : 'waits for its turn';
+  }
+  if (record.state === 'Failed') return `has failed to run ${version}`;
+  if (member.isStuck && record.kept !== undefined)
+    return 'has an old pod that is not ready: delete it, if it stays';
+  if (record.mustRecover === true) return 'still has its failure';
+  if (record.state !== 'Converged') {
+    const isOther = member.running !== undefined && member.running !== version;
+    return `does not run ${version} yet${isOther ? `, but ${member.running ?? ''}` : ''}`;
+  }
+  const { verdict } = gate.failing.find(({ update }) => update.record.uid === record.uid) ?? {};
+  if (verdict === undefined)
+    return lacks(member, version) ? `does not run ${version} any more` : 'is not ready';
+  if (verdict.is === 'unmeasured' && verdict.lacks !== undefined)
+    return verdict.lacks === 'version'
+      ? `does not run ${version} any more`
+      : `had no ${verdict.signal ?? ''} before the update: resume with --accept-levels if it is normal`;
+  return verdict.is === 'failing'
+    ? `fails ${verdict.signal.name}`
+    : `has no data for ${verdict.signal ?? 'the gate'}`;
+}
+
+/** The first members that were updated and do not run the version, and those that cannot be updated yet. */
+export function lateMembers(look: Look): FleetRolloutStatus['late'] {
+  const { live, schedule } = look;
+  const isLate = (update: LiveUpdate): boolean => {
+    const { record, member } = update;
+    if (record.state !== 'Waiting') return record.state !== 'Converged';
+    return (
+      isCandidate(update, schedule) &&
+      (isUnwell(schedule.memory, member) || !isMeasured(member, schedule.gating))
+    );
+  };
+  const late = live.filter(isLate).slice(0, MAX_LATE);
+  if (late.length === 0) return undefined;
+  return late.map((update) => {
+    const { key, region, failure, detail } = update.member;
+    const said = (failure?.message ?? detail).slice(0, 200);
+    return {
+      member: key,
+      ...(region !== undefined && { region }),
+      why: whyLate(update, look),
+      ...(said !== '' && { detail: said }),
+    };
+  });
+}

@@ -1,0 +1,110 @@
+import { parseDuration } from '../../../api/duration.ts';
+import type { FleetSpec } from '../../../api/fleet/fleet.ts';
+import type { FleetRollout, FleetRolloutStatus } from '../../../api/fleet/rollout.ts';
+import { FLEET_DEFAULTS } from '../../../api/limits.ts';
+import { areTooManyUnreachable, type Behind, haveTooManyFailed, leftBehind } from '../evidence/budget.ts';
+import { type Clock, later, stepMs } from '../members/clock.ts';
+import { type Gate, judgeUpdates } from '../evidence/gate.ts';
+import { type Attempt, observeUpdates } from '../evidence/observe.ts';
+import type { Schedule } from '../evidence/schedule.ts';
+import type { Gating } from '../evidence/signals.ts';
+import type { Situation } from '../state/situation.ts';
+import { isMeasured, levelsOf } from '../evidence/judge.ts';
+import { isDue, isLive, type LiveUpdate, type Update } from '../members/updates.ts';
+import { controlOf } from '../evidence/baseline.ts';
+import { type Canary, canaryOf, isProven } from '../evidence/canary.ts';
+import type { Hold } from '../members/hold.ts';
+import { firstUnapproved, holdOf } from '../state/holds.ts';
+
+/** What changes in the status of a rollout; undefined removes a field. */
+export type StatusChange = { [Field in keyof FleetRolloutStatus]?: FleetRolloutStatus[Field] | undefined };
+
+/** What a tick sees of a rollout. */
+export interface Look {
+  situation: Situation;
+  rollout: FleetRollout;
+  status: FleetRolloutStatus;
+  clock: Clock;
+  gate: Gate;
+  /** The updates of members that exist and are not left out. */
+  live: readonly LiveUpdate[];
+  behind: Behind;
+  schedule: Schedule;
+  /** Set while the current wave has to prove the version. */
+  canary: Canary | undefined;
+  /** What keeps the next members from being scheduled. */
+  hold: Hold | undefined;
+}
+
+export function lookAt(situation: Situation, rollout: FleetRollout): Look {
+  const { fleet, updates, gating, memory, upMs, elapsedMs, unstoredMs } = situation;
+  const { spec } = fleet;
+  const { status = {} } = rollout;
+  const { attempt = 1, wave = 0 } = status;
+  const passedMs = status.state === 'Running' ? unstoredMs + stepMs(elapsedMs) : 0;
+  const passed = later(status.clock, passedMs);
+  const observed = observeUpdates(updates, attemptOf(rollout, spec, passed), memory, upMs);
+  const accepted = acceptsLevels(situation, rollout) ? acceptLevels(observed, attempt, gating) : observed;
+  const control = controlOf(accepted, { spec, memory, gating });
+  const canary = isProven(rollout) || canaryOf(rollout).wave !== wave ? undefined : canaryOf(rollout);
+  const gate = judgeUpdates(accepted, rollout, { spec, memory, gating, control, canaryWave: canary?.wave });
+  const live = gate.updates.filter(isLive);
+  const behind = leftBehind(live, spec, attempt);
+  const isGivenUp = observed.some((update, index) => isNewlyBehind(update, updates[index]));
+  const isWithinBudgets = !haveTooManyFailed(behind) && !areTooManyUnreachable(behind);
+  const clock = isGivenUp && isWithinBudgets ? { ...passed, deadlineFrom: passed.now } : passed;
+  const next =
+    status.mode === 'Expedited' ? live.find(({ record }) => isDue(record, attempt))?.wave : undefined;
+  return {
+    ...{ situation, rollout, status, clock, gate, live, behind, canary },
+    hold: status.state === 'Running' ? holdOf(situation, rollout, next ?? wave) : undefined,
+    schedule: {
+      ...{ rollout, spec, gating, memory, upMs, attempt, wave, control, clock: clock.now },
+      completed: fleet.status?.completedVersions ?? [],
+      hasCompleted: situation.rollouts.some((one) => one.status?.state === 'Completed'),
+      unapproved: firstUnapproved(situation, rollout),
+      acceptsLevels: acceptsLevels(situation, rollout),
+    },
+  };
+}
+
+/** True if the last resume made the present levels the normal ones. */
+function acceptsLevels({ actions }: Situation, { status }: FleetRollout): boolean {
+  const last = actions.find(({ metadata }) => metadata.name === status?.lastAction);
+  return last?.spec.acceptLevels === true;
+}
+
+/** Members that run the version get new baselines once in the attempt. */
+function acceptLevels(updates: readonly Update[], attempt: number, gating: Gating): Update[] {
+  return updates.map((update) => {
+    const { record, member } = update;
+    const isDone = record.state !== 'Converged' || (record.attempt ?? 0) >= attempt;
+    if (isDone || member === undefined || !isMeasured(member, gating)) return update;
+    return { ...update, record: { ...record, attempt, baseline: levelsOf(member, gating.signals) } };
+  });
+}
+
+function attemptOf({ metadata, spec, status }: FleetRollout, { pace }: FleetSpec, clock: Clock): Attempt {
+  const { memberDeadline = FLEET_DEFAULTS.memberDeadline } = pace ?? {};
+  return {
+    rollout: metadata.name,
+    number: status?.attempt ?? 1,
+    target: spec.version,
+    isNew: !spec.completedBefore,
+    clock,
+    memberDeadlineMs: parseDuration(memberDeadline) ?? 0,
+  };
+}
+
+/** The deadline of a wave starts again when the rollout gives a member up. */
+function isNewlyBehind({ record }: Update, before: Update | undefined): boolean {
+  const isBehind = record.state === 'Failed' || record.state === 'Unreachable';
+  return isBehind && record.state !== before?.record.state;
+}
+
+/** True if this controller has just started and has not heard from every updated member yet. */
+export function isStarting({ situation: { gating, upMs, maxAgeMs }, live }: Look): boolean {
+  const waitsFor = ({ record, member }: LiveUpdate): boolean =>
+    record.state === 'Converged' && !isMeasured(member, gating);
+  return upMs < maxAgeMs && live.some(waitsFor);
+}

@@ -1,0 +1,149 @@
+import { parseDuration } from '../../../api/duration.ts';
+import type { FleetRolloutStatus } from '../../../api/fleet/rollout.ts';
+import { FLEET_DEFAULTS } from '../../../api/limits.ts';
+import { timestamp } from '../../status/conditions.ts';
+import { allowed, haveTooManyFailed } from '../evidence/budget.ts';
+import { sinceMs } from '../members/clock.ts';
+import type { Failing } from '../evidence/gate.ts';
+import type { Look, StatusChange } from './look.ts';
+import { problemOf } from '../evidence/observe.ts';
+import { memberKey } from '../members/member.ts';
+import { isDue, isLive, type LiveUpdate } from '../members/updates.ts';
+
+type Pause = NonNullable<FleetRolloutStatus['pause']>;
+type Reason = Omit<Pause, 'by' | 'wave' | 'at'>;
+
+/** Why the rollout has to be paused now; undefined if it continues (docs/guides/fleet.md, "What pauses a rollout"). */
+export function reasonToPause(look: Look): Reason | undefined {
+  const { status, live, gate, schedule, behind, clock, hold } = look;
+  const isExpedited = status.mode === 'Expedited';
+  if (hold?.isFinal === true) return { signal: 'Requirement', message: hold.message };
+  const due = live.filter(({ record }) => isDue(record, schedule.attempt));
+  const later = due.filter(({ record }) => record.laterIn === schedule.attempt);
+  // A failure does not keep an expedited rollout from reaching the other members.
+  if (isExpedited && hold === undefined && due.length > later.length) return undefined;
+  const doubt = ofDowngrade(later, look) ?? (isExpedited ? undefined : ofLost(look));
+  if (doubt !== undefined) return doubt;
+  if (clock.healthyFrom === undefined && isPastDeadline(look)) return ofDeadline(look);
+  if (haveTooManyFailed(behind)) return ofFailure(look);
+  return gate.critical !== undefined && !isExpedited ? ofSignal(gate.critical) : undefined;
+}
+
+function ofDowngrade(later: readonly LiveUpdate[], { rollout }: Look): Reason | undefined {
+  const [first] = later;
+  if (first === undefined) return undefined;
+  const { key, version = '' } = first.member;
+  const more = later.length === 1 ? '' : ` (and ${later.length - 1} more)`;
+  const message = `${key} has joined with ${version}${more}, which is later than ${rollout.spec.version}: resume to downgrade it, or take it out of the Fleet first`;
+  return { ...placeOf(first), signal: 'Downgrade', message };
+}
+
+/** Taking a failing member out of the gate is no evidence for the version. The budgets still hold for it. */
+function ofLost({ gate, behind, schedule: { attempt, spec }, rollout }: Look): Reason | undefined {
+  const lost = gate.updates.filter(
+    (update) =>
+      update.record.failedIn === attempt &&
+      (!isLive(update) || update.member.isEmpty || update.record.state === 'Waiting'),
+  );
+  const [first] = lost;
+  if (first === undefined) return undefined;
+  const failed = lost.filter(({ record }) => record.state === 'Failed').length;
+  const { passing, failing, unmeasured } = gate.verdicts;
+  const maxFailing = allowed(
+    spec.gate?.maxFailing ?? FLEET_DEFAULTS.maxFailing,
+    passing + failing + unmeasured + lost.length,
+    'down',
+  );
+  const areTooMany = failed > 0 && failed + behind.failed.length > behind.maxFailed;
+  if (!areTooMany && lost.length - failed <= maxFailing) return undefined;
+  const { record, member } = first;
+  const how =
+    member === undefined ? 'gone' : (member.skippedBy ?? (member.isEmpty ? 'without pods' : 'set back'));
+  const why = `${memberKey(record)} did not pass the gate with ${rollout.spec.version}, and is now ${how}: go back if the version is the cause, or else resume`;
+  return { ...inconclusive(why), member: memberKey(record) };
+}
+
+export function paused({ situation, schedule, clock }: Look, reason: Reason): StatusChange {
+  const now = timestamp(situation.now);
+  return {
+    state: 'Paused',
+    pause: { by: 'Gate', wave: schedule.wave, ...reason, at: now },
+    waiting: { for: 'Decision', since: now, message: reason.message },
+    clock: { now: clock.now },
+    healthySince: undefined,
+  };
+}
+
+function ofFailure({ behind, rollout, situation: { fleet, memory, upMs } }: Look): Reason {
+  const { failed, maxFailed } = behind;
+  const [update] = failed;
+  if (update === undefined) return { message: 'too many updates failed' };
+  const { memberDeadline = FLEET_DEFAULTS.memberDeadline } = fleet.spec.pace ?? {};
+  const { reason, message } = problemOf(update, { memory, upMs, isNew: !rollout.spec.completedBefore }) ?? {
+    reason: 'MemberDeadline',
+    message: `it did not run ${rollout.spec.version} within ${memberDeadline}`,
+  };
+  const firstLine = message.split('\n', 1)[0] ?? '';
+  const { key } = update.member;
+  return {
+    ...placeOf(update),
+    signal: reason,
+    message:
+      maxFailed === 0
+        ? `the update of ${key} failed: ${firstLine}`
+        : `${failed.length} updates failed, and ${maxFailed} may; ${key}: ${firstLine}`,
+  };
+}
+
+function ofSignal(failing: Failing): Reason {
+  const breach = breachOf(failing);
+  const { member, signal, value } = breach;
+  const rule = failing.verdict.is === 'failing' ? `: ${failing.verdict.signal.rule}` : '';
+  return { ...breach, message: `${signal} of ${member} is ${value ?? 'unknown'} since its update${rule}` };
+}
+
+export function waveDeadlineOf({ situation: { fleet } }: Look): string {
+  return fleet.spec.pace?.waveDeadline ?? FLEET_DEFAULTS.waveDeadline;
+}
+
+export function isPastDeadline(look: Look): boolean {
+  return sinceMs(look.clock, look.clock.deadlineFrom) >= (parseDuration(waveDeadlineOf(look)) ?? 0);
+}
+
+export function ofDeadline(look: Look): Reason {
+  const { status, gate, live, schedule, canary } = look;
+  const within = `within ${waveDeadlineOf(look)}`;
+  const waited = status.waiting?.message ?? 'nothing was measured';
+  if (status.step === 'Waiting') return inconclusive(`${within}, ${waited}`);
+  const message = `wave ${schedule.wave} did not complete ${within}`;
+  const [failing] = gate.failing;
+  if (failing !== undefined) return { ...breachOf(failing), message };
+  const late = live.find(({ wave, record }) => wave <= schedule.wave && record.state !== 'Converged');
+  if (late !== undefined)
+    return {
+      ...placeOf(late),
+      signal: late.record.state === 'Waiting' ? 'NotUpdated' : 'NotConverged',
+      message,
+    };
+  if (status.lastFailed !== undefined) return { ...status.lastFailed, message };
+  return canary === undefined ? { message: `${message}: ${waited}` } : inconclusive(`${within}, ${waited}`);
+}
+
+/** The gate could not judge the wave. */
+export function inconclusive(why: string): Reason {
+  return { signal: 'Inconclusive', message: `Inconclusive: ${why}` };
+}
+
+/** A member and the signal that it fails, as both statuses name it. */
+export function breachOf({ update, verdict }: Failing): Pick<Pause, 'region' | 'value' | 'baseline'> & {
+  member: string;
+  signal: string;
+} {
+  if (verdict.is === 'unmeasured') return { ...placeOf(update), signal: verdict.signal ?? 'no data' };
+  const { is: _, signal, ...breach } = verdict;
+  return { ...placeOf(update), ...breach, signal: signal.name };
+}
+
+function placeOf({ member }: LiveUpdate): { member: string; region?: string } {
+  return { member: member.key, ...(member.region !== undefined && { region: member.region }) };
+}

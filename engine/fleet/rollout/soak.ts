@@ -1,0 +1,160 @@
+import { parseDuration } from '../../../api/duration.ts';
+import { counted } from '../../health/assessment.ts';
+import { timestamp } from '../../status/conditions.ts';
+import { areTooManyUnreachable } from '../evidence/budget.ts';
+import { candidatesOf, doubtAbout, uidsOf, witnessesOf } from '../evidence/canary.ts';
+import { sinceMs } from '../members/clock.ts';
+import { whyLate } from './late.ts';
+import type { Look } from './look.ts';
+import { breachOf, inconclusive, isPastDeadline, ofDeadline, paused, waveDeadlineOf } from './pause.ts';
+import { isCandidate, scheduleSick } from '../evidence/schedule.ts';
+import { isDue, type LiveUpdate } from '../members/updates.ts';
+import { completeWave, type Step, waitingFor } from './wave.ts';
+
+/** An older answer counts as missing, which the gate notices by itself. */
+const MAX_ANSWER_AGE_MS = 90_000;
+
+/** One tick of a wave whose members run the version: the gate has to hold for its soak, without a break. */
+export function soak(look: Look): Step {
+  const { gate, clock, behind, canary } = look;
+  if (areTooManyUnreachable(behind)) return tooManyAway(look);
+  if (!gate.isPassed) return gateFails(look);
+  const returned = returnedMember(look);
+  if (returned !== undefined)
+    return startOver(
+      withNewDeadline(look),
+      `${returned.member.key} is back, and is being updated`,
+      'Updating',
+    );
+  const present = canary && witnessesOf(candidatesOf(look.live, look.rollout), look);
+  if (present?.length === 0) return withoutWitness(look);
+  // The same member has to hold from the first moment to the last.
+  const witnesses = present?.filter(({ record }) => canary?.witnesses?.includes(record.uid) === true);
+  if (clock.healthyFrom === undefined) return startSoak(look, present);
+  if (witnesses?.length === 0) return startOver(look, 'the soak starts over with another member');
+  // A query that was answered before says nothing about the new version.
+  const neededMs = Math.max(soakMsOf(look), Math.min(look.situation.answersAgeMs, MAX_ANSWER_AGE_MS));
+  if (sinceMs(clock, clock.healthyFrom) < neededMs)
+    return { status: canary && witnesses ? { canary: { ...canary, witnesses: uidsOf(witnesses) } } : {} };
+  return endSoak(look, witnesses);
+}
+
+function endSoak(look: Look, witnesses: readonly LiveUpdate[] | undefined): Step {
+  const { live, schedule, situation } = look;
+  const { wave } = schedule;
+  const members = witnesses ?? live.filter((update) => update.wave === wave);
+  const checked = situation.gating.signals.filter(({ onBreach }) => onBreach !== 'Observe');
+  const busy = members.find(({ member }) => checked.every(({ name }) => !member.idle.has(name)));
+  if (members.length > 0 && busy === undefined)
+    return { status: paused(look, inconclusive(`no member of wave ${wave} has enough traffic`)) };
+  return completeWave(look, witnesses && busy && { wave, provenBy: busy.member.key });
+}
+
+/** No member of the canary runs the version and passes the gate. */
+function withoutWitness(look: Look): Step {
+  const { live, rollout, gate, clock, schedule } = look;
+  const candidates = candidatesOf(live, rollout);
+  const hopeful = candidates.find(({ record }) => record.state !== 'Failed');
+  if (hopeful === undefined) return noCanary(look);
+  const isAllExempt = candidates.every(({ record }) => record.exempt !== undefined);
+  const why = doubtAbout(hopeful, rollout) ?? `it ${whyLate(hopeful, look)}`;
+  const must = isAllExempt ? 'recover' : 'pass the gate';
+  const step = startOver(
+    look,
+    `a member of wave ${schedule.wave} must ${must} before healthy ones follow; ${hopeful.member.key}: ${why}`,
+  );
+  // Members that are sick themselves have nothing to lose.
+  const mayGo =
+    isAllExempt && step.status.state !== 'Paused' && sinceMs(clock, clock.deadlineFrom) >= soakMsOf(look);
+  return mayGo && look.hold === undefined ? { ...step, updates: scheduleSick(gate.updates, schedule) } : step;
+}
+
+/** Pauses a rollout whose canary has no member left that could prove the version. */
+export function noCanary(look: Look): Step {
+  const { gate, schedule, rollout } = look;
+  const where = schedule.wave === 0 ? 'the own accounts' : `wave ${schedule.wave}`;
+  const members = gate.updates.flatMap(({ wave, member }) =>
+    wave === schedule.wave && member !== undefined ? [member] : [],
+  );
+  const [first] = members;
+  const why =
+    first === undefined
+      ? `all members of ${where} were deleted: resume to make the next wave the canary`
+      : members.every(({ skippedBy }) => skippedBy !== undefined)
+        ? `all members of ${where} are left out, so nothing proves ${rollout.spec.version}: ${first.key} is ${first.skippedBy ?? ''}`
+        : `no member of ${where} runs the version`;
+  return { status: paused(look, { ...inconclusive(why), ...(first && { member: first.key }) }) };
+}
+
+/** A member that the wave did not wait for has to be updated, or is. */
+function returnedMember({ live, schedule }: Look): LiveUpdate | undefined {
+  return live.find((update) => {
+    if (!update.member.isReachable || !isCandidate(update, schedule)) return false;
+    return isDue(update.record, schedule.attempt) || update.record.state === 'Scheduled';
+  });
+}
+
+export function gateFails(look: Look): Step {
+  const { failing } = look.gate;
+  const first = failing.find(({ update }) => update.record.passed === true) ?? failing[0];
+  const who = first === undefined ? '' : `: ${first.update.member.key} ${whyLate(first.update, look)}`;
+  const known = look.status.lastFailed;
+  // One blip in a soak that is longer than the deadline costs that soak, not the rollout.
+  const isBlip =
+    known === undefined &&
+    look.clock.healthyFrom !== undefined &&
+    soakMsOf(look) > (parseDuration(waveDeadlineOf(look)) ?? 0);
+  const step = startOver(
+    isBlip && isPastDeadline(look) ? withNewDeadline(look) : look,
+    `${counted(failing.length, 'updated member')} must pass the gate again${who}`,
+  );
+  const breach = first && breachOf(first);
+  const isKnown =
+    look.status.waiting?.for === 'Gate' &&
+    known?.member === breach?.member &&
+    known?.signal === breach?.signal;
+  return { status: { ...step.status, lastFailed: isKnown ? known : breach } };
+}
+
+function tooManyAway(look: Look): Step {
+  const { unreachable, maxUnreachable } = look.behind;
+  const who = counted(unreachable.length, 'updated member');
+  const first = unreachable[0]?.member.key ?? '';
+  return startOver(look, `the Clusters of ${who} do not answer, and ${maxUnreachable} may: ${first}`);
+}
+
+/** A soak may outlast the deadline of its wave, but after the deadline it does not start again. */
+function startOver(look: Look, message: string, step?: 'Updating'): Step {
+  const { healthyFrom: _, ...clock } = look.clock;
+  const waiting = waitingFor(look, 'Gate', message);
+  if (isPastDeadline(look))
+    return { status: paused(look, ofDeadline({ ...look, status: { ...look.status, ...waiting } })) };
+  return { status: { ...(step !== undefined && { step }), clock, healthySince: undefined, ...waiting } };
+}
+
+function withNewDeadline(look: Look): Look {
+  return { ...look, clock: { ...look.clock, deadlineFrom: look.clock.now } };
+}
+
+function startSoak(look: Look, witnesses: readonly LiveUpdate[] | undefined): Step {
+  const { clock, schedule, situation, canary, status } = look;
+  const { lastFailed } = status;
+  const again =
+    lastFailed === undefined ? '' : `; it has started over for ${lastFailed.signal} of ${lastFailed.member}`;
+  return {
+    status: {
+      clock: { ...clock, healthyFrom: clock.now },
+      healthySince: timestamp(situation.now),
+      ...(canary && witnesses && { canary: { ...canary, witnesses: uidsOf(witnesses) } }),
+      ...waitingFor(look, 'Soak', `the gate must hold for ${soakOf(look)} in wave ${schedule.wave}${again}`),
+    },
+  };
+}
+
+function soakOf({ rollout, schedule }: Look): string {
+  return rollout.spec.waves[schedule.wave]?.soak ?? '0s';
+}
+
+export function soakMsOf(look: Look): number {
+  return parseDuration(soakOf(look)) ?? 0;
+}

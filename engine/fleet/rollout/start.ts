@@ -1,0 +1,174 @@
+import { isDeepStrictEqual } from 'node:util';
+import type { Fleet } from '../../../api/fleet/fleet.ts';
+import type { FleetRollout, FleetRolloutStatus } from '../../../api/fleet/rollout.ts';
+import type { FleetWave, FleetWaveMember } from '../../../api/fleet/wave.ts';
+import { API_VERSION } from '../../../api/group.ts';
+import { ownedBy } from '../../../api/ownership.ts';
+import { timestamp } from '../../status/conditions.ts';
+import { isWell, type Member, runs } from '../members/member.ts';
+import { withReady } from './running.ts';
+import { newsOf } from '../state/news.ts';
+import { isActive, type Situation, type Write } from '../state/situation.ts';
+import { partsOf, updatesOf } from '../members/updates.ts';
+import { type Account, type PlannedWave, planWaves } from '../members/waves.ts';
+import { firstCanary } from '../evidence/canary.ts';
+import { inheritedBy, isJoining, wavesOfLatecomers } from '../state/latecomers.ts';
+import { lastRecorded, partsWith, recorderOf } from '../state/records.ts';
+
+type Planning = Pick<Situation, 'fleet' | 'rollouts' | 'members'>;
+
+/**
+ * Records the rollout of the wanted version: the FleetRollout, its FleetWaves, and then its state, without which nothing is updated. If
+ * the members change meanwhile, it begins again.
+ * @returns undefined if the rollout is recorded, or if there is nothing to roll out
+ */
+export function recordRollout(situation: Situation): Write[] | undefined {
+  const { fleet, rollouts, members } = situation;
+  const { rollout: name, version, currentVersion } = fleet.status ?? {};
+  const recorded = rollouts.find(({ metadata }) => metadata.name === name);
+  if (name === undefined || version === undefined || members.length === 0) return undefined;
+  if (recorded?.status?.state !== undefined) return undefined;
+  const joining = isJoining(situation);
+  const all = planWaves(fleet.spec, members, firstIn(situation));
+  const waves = joining ? wavesOfLatecomers(all, situation) : all;
+  if (recorded === undefined) {
+    const sourceVersion = lastRecorded(rollouts)?.spec.version ?? currentVersion;
+    return [{ do: 'create', object: newRollout(fleet, waves, { name, version, sourceVersion, joining }) }];
+  }
+  const parts = partsOf(recorded, situation.waves);
+  const recordOf = recorderOf(situation);
+  const planned = waves.flatMap(({ number, accounts }) =>
+    partsWith(
+      recorded,
+      number,
+      0,
+      accounts.flatMap((account) => account.members.map(recordOf)),
+    ),
+  );
+  const missing = planned.filter(
+    ({ metadata }) => !parts.some((part) => part.metadata.name === metadata.name),
+  );
+  const isSamePlan =
+    sizesOf(recorded.spec.waves) === sizesOf(countsOf(waves)) &&
+    parts.every((part) => isPlanned(part, planned));
+  if (!isSamePlan) return [...parts, recorded].map((object) => ({ do: 'delete', object }));
+  if (missing.length > 0) return missing.map((object) => ({ do: 'create', object }));
+  const object = started(situation, recorded, joining ? inheritedBy(waves, situation) : {});
+  return [{ do: 'writeStatus', object }, ...newsOf(undefined, object)];
+}
+
+/** The waves of the next rollout. It replaces one that is still active. */
+export function planNext({ fleet, rollouts, members }: Planning): PlannedWave[] {
+  const former = rollouts.map((rollout): FleetRollout => {
+    const { status } = rollout;
+    return isActive(rollout) ? { ...rollout, status: { ...status, state: 'Superseded' } } : rollout;
+  });
+  return planWaves(fleet.spec, members, firstIn({ fleet, rollouts: former, members }));
+}
+
+/**
+ * If the rollout replaces one that has not completed, accounts that still run the oldest version come first. On the way back to a
+ * completed version, those that have left it do.
+ */
+function firstIn({ fleet, rollouts, members }: Planning): (account: Account) => boolean {
+  const { version, completedVersions = [] } = fleet.status ?? {};
+  const last = lastRecorded(rollouts);
+  if (version !== undefined && version !== last?.spec.version && completedVersions.includes(version))
+    return (account) => account.members.some((member) => member.version !== version);
+  if (last?.status?.state !== 'Superseded') return () => false;
+  // The plan must be the same once its own rollout exists.
+  const begun = rollouts.flatMap(({ spec, status }) => (status?.state === undefined ? [] : spec.version));
+  const order = [...new Set([...completedVersions.toReversed(), ...begun])];
+  const ageOf = ({ version: its = '' }: Member): number => order.indexOf(its);
+  const oldest = Math.min(...members.map(ageOf));
+  return (account) => account.members.some((member) => ageOf(member) === oldest);
+}
+
+function newRollout(
+  fleet: Fleet,
+  waves: readonly PlannedWave[],
+  {
+    name,
+    version,
+    sourceVersion,
+    joining,
+  }: { name: string; version: string; sourceVersion: string | undefined; joining: boolean },
+): FleetRollout {
+  const { completedVersions = [] } = fleet.status ?? {};
+  return {
+    apiVersion: API_VERSION,
+    kind: 'FleetRollout',
+    metadata: { name, namespace: fleet.metadata.namespace ?? '', ownerReferences: [ownedBy(fleet)] },
+    spec: {
+      fleet: fleet.metadata.name,
+      number: numberOf(name),
+      version,
+      ...(sourceVersion !== undefined && { sourceVersion }),
+      completedBefore: completedVersions.includes(version),
+      ...(joining && { joining }),
+      waves: countsOf(waves),
+    },
+  };
+}
+
+/** `kura-7` → 7 */
+export function numberOf(rollout: string): number {
+  return parseInt(rollout.slice(rollout.lastIndexOf('-') + 1), 10);
+}
+
+function countsOf(waves: readonly PlannedWave[]): FleetRollout['spec']['waves'] {
+  return waves.map(({ number, name, soak, approval, accounts }) => ({
+    ...{ number, name, soak, ...(approval && { approval }) },
+    accounts: accounts.length,
+    members: accounts.reduce((sum, { members }) => sum + members.length, 0),
+  }));
+}
+
+function sizesOf(waves: FleetRollout['spec']['waves']): string {
+  return waves.map(({ accounts, members }) => `${accounts}/${members}`).join();
+}
+
+function isPlanned({ metadata, spec }: FleetWave, planned: readonly FleetWave[]): boolean {
+  const wanted = planned.find((part) => part.metadata.name === metadata.name);
+  // What a member keeps depends on what it runs, which changes all the time.
+  const stable = (records: readonly FleetWaveMember[] = []): object[] =>
+    records.map((record) => ({ ...record, kept: undefined }));
+  return isDeepStrictEqual(stable(wanted?.spec.members), stable(spec.members));
+}
+
+function started(
+  { fleet, members, now, waves, actions }: Situation,
+  rollout: FleetRollout,
+  inherited: FleetRolloutStatus,
+): FleetRollout {
+  const { name: lastAction, mode = 'Progressive' } = fleet.status?.lastAction ?? {};
+  const { completedBefore, version } = rollout.spec;
+  const at = timestamp(now);
+  const isDone =
+    completedBefore && members.every((member) => runs(member, version) && (member.isEmpty || isWell(member)));
+  const { skipCanary, expedite, mayBypass } =
+    actions.find(({ metadata }) => metadata.name === lastAction)?.spec ?? {};
+  const skipped = skipCanary === true && lastAction !== undefined && { skippedBy: lastAction };
+  const status: FleetRolloutStatus = {
+    state: isDone ? 'Completed' : 'Running',
+    mode,
+    ...inherited,
+    attempt: 1,
+    wave: 0,
+    ...(isDone ? { endedAt: at, waves: rollout.spec.waves.map(converged) } : { step: 'Waiting' }),
+    ...(!completedBefore && { canary: { ...firstCanary(updatesOf(rollout, waves, members)), ...skipped } }),
+    ...(expedite === true && mayBypass === true && { bypassesWindows: true }),
+    startedAt: at,
+    waveStartedAt: at,
+    clock: { now: 0, deadlineFrom: 0 },
+    ...(lastAction !== undefined && { lastAction }),
+  };
+  return { ...rollout, status: withReady(rollout, status, now) };
+}
+
+function converged({
+  number,
+  members,
+}: FleetRollout['spec']['waves'][number]): NonNullable<FleetRolloutStatus['waves']>[number] {
+  return { number, members, converged: members, failed: 0, exempt: 0, failing: 0 };
+}

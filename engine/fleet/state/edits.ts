@@ -1,0 +1,52 @@
+import { EDIT_REASON, EDITED_BY } from '../../../api/annotations.ts';
+import type { Fleet } from '../../../api/fleet/fleet.ts';
+import type { FleetAction } from '../../../api/fleet/action.ts';
+import { API_VERSION } from '../../../api/group.ts';
+import { FLEET_DEFAULTS, MAX_ACTOR, MAX_REASON } from '../../../api/limits.ts';
+import { ownedBy } from '../../../api/ownership.ts';
+import type { Situation, Write } from './situation.ts';
+
+/** The version of the spec when it was last read. */
+export function declaredVersion({ spec, status = {} }: Fleet): string | undefined {
+  return spec.version === undefined ? undefined : (status.hold?.declared ?? status.version);
+}
+
+/** True if the spec names another version than when it was last read. Repeating a version changes nothing. */
+export function declaresAnother(fleet: Fleet): boolean {
+  return fleet.spec.version !== declaredVersion(fleet);
+}
+
+/** Records a new version or mode of the spec as a FleetAction. @returns undefined if there is none, or it is recorded */
+export function recordEdit({ fleet, actions, former = [] }: Situation): Write[] | undefined {
+  const { spec, status = {}, metadata } = fleet;
+  const { mode = FLEET_DEFAULTS.mode } = spec;
+  const hasNewMode = status.mode !== undefined && status.mode !== mode;
+  if (!declaresAnother(fleet) && !hasNewMode) return undefined;
+  const name = `${metadata.name}-edit-${metadata.generation ?? 1}`;
+  const other = `${name}-${(metadata.uid ?? '').slice(-5)}`;
+  if (actions.some((action) => [name, other].includes(action.metadata.name))) return undefined;
+  const isTaken = former.some((record) => record.metadata.name === name);
+  return [{ do: 'create', object: editOf(fleet, isTaken ? other : name) }];
+}
+
+function editOf(fleet: Fleet, name: string): FleetAction {
+  const { metadata, spec } = fleet;
+  const { [EDITED_BY]: actor, [EDIT_REASON]: reason = '' } = metadata.annotations ?? {};
+  return ownAction(fleet, name, {
+    verb: 'Edit',
+    reason: reason.slice(0, MAX_REASON) || 'edited',
+    ...(actor !== undefined && { actor: actor.slice(0, MAX_ACTOR) }),
+    ...(spec.version !== undefined && { version: spec.version }),
+  });
+}
+
+/** An action that the controller creates. */
+export function ownAction(fleet: Fleet, name: string, spec: Omit<FleetAction['spec'], 'fleet'>): FleetAction {
+  const { metadata } = fleet;
+  return {
+    apiVersion: API_VERSION,
+    kind: 'FleetAction',
+    metadata: { name, namespace: metadata.namespace ?? '', ownerReferences: [ownedBy(fleet)] },
+    spec: { fleet: metadata.name, ...spec },
+  };
+}

@@ -1,0 +1,77 @@
+import type { FleetRolloutStatus } from '../../../api/fleet/rollout.ts';
+import { firstLines } from '../../../api/text.ts';
+import { MAX_REASON } from '../../../api/limits.ts';
+import { ownAction } from './edits.ts';
+import { isNew, type Member } from '../members/member.ts';
+import { lastRecorded, updatesByKey } from './records.ts';
+import { currentRollout, type Situation, type Write } from './situation.ts';
+import { accountsOf, type PlannedWave } from '../members/waves.ts';
+
+// Running members that join or return after a rollout get one of their own (docs/guides/fleet-members.md, "Members that join or return").
+
+/** Asks for it with a FleetAction, so that the audit shows it. */
+export function recordJoin(situation: Situation): Write[] | undefined {
+  const { fleet, members, actions, updateOf, now } = situation;
+  const rollout = currentRollout(situation);
+  if (rollout?.status?.state !== 'Completed') return undefined;
+  const { version, number } = rollout.spec;
+  const late = members.filter(
+    (member) =>
+      member.version !== version &&
+      member.skippedBy === undefined &&
+      (updateOf.has(member.uid) || !isNew(member, now)),
+  );
+  const name = `${fleet.metadata.name}-join-${number}`;
+  if (late.length === 0 || actions.some(({ metadata }) => metadata.name === name)) return undefined;
+  const reason = `not on ${version}: ${firstLines(late, 3, ({ key }) => key).join(', ')}`.slice(
+    0,
+    MAX_REASON,
+  );
+  const object = ownAction(fleet, name, { verb: 'Join', reason, version, rollout: rollout.metadata.name });
+  return [{ do: 'create', object }];
+}
+
+/** True if the rollout that is recorded next is for such members. */
+export function isJoining({ fleet, actions }: Situation): boolean {
+  const { name } = fleet.status?.lastAction ?? {};
+  return actions.some(({ metadata, spec }) => metadata.name === name && spec.verb === 'Join');
+}
+
+/** The waves with only the members that lack the version. One that the last rollout has left out keeps its wave. */
+export function wavesOfLatecomers(planned: readonly PlannedWave[], situation: Situation): PlannedWave[] {
+  const { fleet, rollouts, waves } = situation;
+  const last = lastRecorded(rollouts);
+  const before = updatesByKey(last?.spec.waves.length === planned.length ? last : undefined, waves);
+  const late = planned.flatMap(({ number, accounts }) =>
+    accounts
+      .flatMap(({ members }) => members)
+      .filter(({ version }) => version !== fleet.status?.version)
+      .map((member) => ({ member, wave: before.get(member.key)?.wave ?? number })),
+  );
+  return planned.map((wave) => ({
+    ...wave,
+    accounts: accountsOf(late.flatMap(({ member, wave: its }) => (its === wave.number ? [member] : []))),
+  }));
+}
+
+/** What was decided about the last rollout holds for the members that it was decided for. */
+export function inheritedBy(
+  planned: readonly PlannedWave[],
+  { rollouts, waves }: Situation,
+): Pick<FleetRolloutStatus, 'approved' | 'mode'> {
+  const last = lastRecorded(rollouts);
+  const { approved = [], mode, startedAt = '', endedAt = '' } = last?.status ?? {};
+  const before = updatesByKey(last, waves);
+  const membersOf = ({ accounts }: PlannedWave): Member[] =>
+    accounts.flatMap(({ members }) => members).filter(({ skippedBy }) => skippedBy === undefined);
+  const isAbandoned = ({ key }: Member): boolean => before.get(key)?.record.kept !== undefined;
+  if (mode === 'Expedited' && planned.flatMap(membersOf).every(isAbandoned))
+    return { mode, approved: planned.map(({ number }) => number) };
+  const wasIn = ({ key, createdMs }: Member, wave: number): boolean =>
+    before.get(key)?.wave === wave ||
+    (createdMs >= Date.parse(startedAt) && createdMs <= Date.parse(endedAt));
+  const kept = planned.filter(
+    (wave) => approved.includes(wave.number) && membersOf(wave).every((member) => wasIn(member, wave.number)),
+  );
+  return kept.length === 0 ? {} : { approved: kept.map(({ number }) => number) };
+}

@@ -1,0 +1,44 @@
+import type { RolloutEvent } from '../../../api/fleet/fleet.ts';
+import type { FleetRollout, FleetRolloutStatus } from '../../../api/fleet/rollout.ts';
+import type { Write } from './situation.ts';
+
+/** Events for what people want to know at once: a rollout has started, paused, ended or been expedited. */
+export function newsOf(before: FleetRolloutStatus | undefined, rollout: FleetRollout): Write[] {
+  const { metadata, status = {} } = rollout;
+  const reason = reasonOf(before, status);
+  if (reason === undefined) return [];
+  const type = reason === 'RolloutPaused' || reason === 'RolloutAborted' ? 'Warning' : 'Normal';
+  return [{ do: 'event', type, reason, message: `${metadata.name}: ${textOf(reason, rollout)}`, rollout }];
+}
+
+function reasonOf(
+  before: FleetRolloutStatus | undefined,
+  { state, mode, canary }: FleetRolloutStatus,
+): RolloutEvent | undefined {
+  if (state === 'Running') {
+    if (before?.state === undefined) return 'RolloutStarted';
+    const isPlanned = before.mode === 'CanaryFirst' && canary?.skippedBy === undefined;
+    if (before.mode !== mode && !isPlanned) return 'RolloutExpedited';
+    return before.state === 'Paused' ? 'RolloutResumed' : undefined;
+  }
+  return state === undefined || state === before?.state ? undefined : `Rollout${state}`;
+}
+
+function textOf(reason: RolloutEvent, { spec, status = {} }: FleetRollout): string {
+  const { version, sourceVersion, waves } = spec;
+  const members = waves.reduce((sum, wave) => sum + wave.members, 0);
+  if (reason === 'RolloutStarted' && spec.joining === true)
+    return `rolling out ${version} to the members that lack it: ${members}`;
+  if (reason === 'RolloutStarted')
+    return `rolling out ${version}${sourceVersion === undefined ? '' : `, after ${sourceVersion},`} to ${members} members in ${waves.length} waves`;
+  if (reason === 'RolloutExpedited')
+    return `updating ${status.mode === 'CanaryFirst' ? 'all members at once after the canary' : 'all members at once'} to ${version}`;
+  if (reason === 'RolloutResumed') return `attempt ${status.attempt ?? 1} to roll out ${version}`;
+  const said = status.conditions?.[0]?.message ?? version;
+  if (reason !== 'RolloutPaused') return said;
+  const { message = '', wave = 0, member, region, signal } = status.pause ?? {};
+  const place = region === undefined ? member : `${member ?? ''} in ${region}`;
+  const who =
+    member === undefined || message.includes(member) ? '' : ` (${signal ?? 'not updated'}: ${place ?? ''})`;
+  return `${version} is paused in wave ${wave}. ${said}${who}`;
+}

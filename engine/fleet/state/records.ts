@@ -1,0 +1,78 @@
+import type { FleetRollout } from '../../../api/fleet/rollout.ts';
+import type { FleetWave, FleetWaveMember } from '../../../api/fleet/wave.ts';
+import { API_VERSION } from '../../../api/group.ts';
+import { MEMBERS_PER_SHARD } from '../../../api/limits.ts';
+import { ownedBy } from '../../../api/ownership.ts';
+import { keptOf } from '../evidence/baseline.ts';
+import { type Member, memberKey } from '../members/member.ts';
+import type { Situation } from './situation.ts';
+import { partName, type Update, updatesOf } from '../members/updates.ts';
+import { isLater } from './versions.ts';
+
+// The first record of a member in a rollout, and the FleetWaves that hold the records.
+
+export function lastRecorded(rollouts: readonly FleetRollout[]): FleetRollout | undefined {
+  return rollouts.findLast(({ status }) => status?.state !== undefined);
+}
+
+/** The last update of each member in a rollout, by its key: one that was created again takes the place of the one before. */
+export function updatesByKey(
+  rollout: FleetRollout | undefined,
+  waves: readonly FleetWave[],
+): ReadonlyMap<string, Update> {
+  const updates = rollout === undefined ? [] : updatesOf(rollout, waves, []);
+  return new Map(updates.map((update) => [memberKey(update.record), update]));
+}
+
+/**
+ * Returns a function for the first record of a member, with what it, or one of its name, keeps from the last recorded rollout.
+ * @param attempt of the rollout that gets the record
+ */
+export function recorderOf(
+  { fleet, rollouts, waves }: Situation,
+  attempt = 1,
+): (member: Member) => FleetWaveMember {
+  const { completedVersions = [], version: wanted = '' } = fleet.status ?? {};
+  const rollout = lastRecorded(rollouts);
+  const before = updatesByKey(rollout, waves);
+  const known = new Set([...completedVersions, ...rollouts.map(({ spec }) => spec.version)]);
+  return (member) => {
+    const { namespace, name, uid, account, version } = member;
+    const { record } = before.get(member.key) ?? {};
+    const kept = rollout && keptOf(member, { rollout, record }, completedVersions);
+    const isStranger = record === undefined || (record.state === 'Waiting' && record.laterIn !== undefined);
+    const isDowngrade =
+      rollout !== undefined &&
+      isStranger &&
+      version !== undefined &&
+      !known.has(version) &&
+      isLater(version, wanted);
+    return {
+      ...{ namespace, name, uid, account, ...(version !== undefined && { from: version }), state: 'Waiting' },
+      ...(kept && { kept }),
+      ...(isDowngrade && { laterIn: attempt }),
+    };
+  };
+}
+
+/** @param first number of the first new part */
+export function partsWith(
+  rollout: FleetRollout,
+  wave: number,
+  first: number,
+  records: readonly FleetWaveMember[],
+): FleetWave[] {
+  return Array.from({ length: Math.ceil(records.length / MEMBERS_PER_SHARD) }, (_, index) => {
+    const members = records.slice(index * MEMBERS_PER_SHARD, (index + 1) * MEMBERS_PER_SHARD);
+    return newPart(rollout, partName(rollout.metadata.name, wave, first + index), members);
+  });
+}
+
+function newPart(rollout: FleetRollout, name: string, members: FleetWaveMember[]): FleetWave {
+  return {
+    apiVersion: API_VERSION,
+    kind: 'FleetWave',
+    metadata: { name, namespace: rollout.metadata.namespace ?? '', ownerReferences: [ownedBy(rollout)] },
+    spec: { members },
+  };
+}

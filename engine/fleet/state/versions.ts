@@ -1,0 +1,68 @@
+import type { Fleet } from '../../../api/fleet/fleet.ts';
+import type { FleetRollout } from '../../../api/fleet/rollout.ts';
+import type { Member } from '../members/member.ts';
+import { currentRollout, type Situation } from './situation.ts';
+import type { Update } from '../members/updates.ts';
+import { isProven } from '../evidence/canary.ts';
+
+/** Which version a member has to have (docs/guides/fleet-members.md, "Versions of members"). */
+export class Versions {
+  readonly #fleet: Fleet;
+  readonly #rollout: FleetRollout | undefined;
+  readonly #updates: readonly Update[];
+  readonly #byMember: ReadonlyMap<string, Update>;
+
+  constructor({
+    fleet,
+    rollouts,
+    updates,
+    updateOf,
+  }: Pick<Situation, 'fleet' | 'rollouts' | 'updates' | 'updateOf'>) {
+    this.#fleet = fleet;
+    this.#rollout = currentRollout({ fleet, rollouts });
+    this.#updates = updates;
+    this.#byMember = updateOf;
+  }
+
+  /** @returns undefined if the Fleet leaves the version to the member */
+  of({ uid, account }: Pick<Member, 'uid' | 'account'>): string | undefined {
+    const rollout = this.#rollout;
+    if (rollout === undefined) {
+      const { version, members } = this.#fleet.status ?? {};
+      return members?.total === 0 ? version : undefined;
+    }
+    const update = this.#byMember.get(uid);
+    if (update === undefined) return this.#ofNewMember(rollout, account);
+    return update.record.state === 'Waiting' ? update.record.from : rollout.spec.version;
+  }
+
+  /** A new member gets what its account runs. */
+  #ofNewMember(rollout: FleetRollout, account: string): string | undefined {
+    const { currentVersion, completedVersions = [] } = this.#fleet.status ?? {};
+    const others = this.#updates.filter(({ record }) => record.account === account);
+    const wave = others[0]?.wave ?? rollout.spec.waves.length - 1;
+    const { version, joining = false } = rollout.spec;
+    if (joining || this.#hasCompleted(rollout, wave)) return version;
+    // The Fleet was created together with its members.
+    if (currentVersion === undefined && this.#updates.every(({ record }) => record.from === version))
+      return version;
+    const before = mostCommon(others.flatMap(({ record }) => record.from ?? []));
+    return before !== undefined && completedVersions.includes(before) ? before : currentVersion;
+  }
+
+  #hasCompleted(rollout: FleetRollout, wave: number): boolean {
+    const { state, wave: current = 0 } = rollout.status ?? {};
+    return state === 'Completed' || (wave < current && isProven(rollout));
+  }
+}
+
+export function mostCommon(values: readonly string[]): string | undefined {
+  const counts = Map.groupBy(values, (value) => value);
+  return [...counts].sort(([a, ofA], [b, ofB]) => ofB.length - ofA.length || (a < b ? -1 : 1))[0]?.[0];
+}
+
+/** True if both begin with numbers such as 1.27 or v2.0.1, and those of the first are higher. Commits and words have no order. */
+export function isLater(one: string, other: string): boolean {
+  const [a, b] = [one, other].map((version) => /^v?(\d+(?:\.\d+)*)(?![\da-z])/i.exec(version)?.[1]);
+  return a !== undefined && b !== undefined && a.localeCompare(b, 'en', { numeric: true }) > 0;
+}
