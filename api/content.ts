@@ -224,6 +224,11 @@ export const content = object('How the source is rendered into objects.', {
     ),
   ),
   compatibility: tools('Tools whose annotations and rules the manifests were written for.'),
+  deleteHooks: optional(
+    boolean(
+      'Whether delete hooks run when the Release is deleted, in any type of content. Overrides helm.deleteHooks.',
+    ),
+  ),
   leaveOut: tools('The objects for these tools, and those that install them, are not applied.'),
   stableNames: optional(
     list(

@@ -91,6 +91,6 @@ async function runPhase(
 }
 
 function without({ metadata: { name, namespace = '' } }: Release): string {
-  const patch = JSON.stringify({ spec: { content: { helm: { deleteHooks: false } } } });
+  const patch = JSON.stringify({ spec: { content: { deleteHooks: false } } });
   return `to go on without delete hooks: kubectl -n ${namespace} patch release ${name} --type merge -p '${patch}'`;
 }

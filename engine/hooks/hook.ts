@@ -56,7 +56,9 @@ export function hooksOf(release: Release, { hooks: planned }: Pick<Plan, 'hooks'
 
 /** Delete hooks can destroy data, so they need consent. Manifests for Argo CD have it, since they ran there. */
 export function wantsDeleteHooks({ content = {} }: Release['spec']): boolean {
-  return content.helm?.deleteHooks ?? content.compatibility?.includes('ArgoCD') ?? false;
+  return (
+    content.deleteHooks ?? content.helm?.deleteHooks ?? content.compatibility?.includes('ArgoCD') ?? false
+  );
 }
 
 export function isSameHook(a: HookId, b: HookId): boolean {

@@ -1,5 +1,4 @@
 import {
-  CHART_HOOK,
   CHART_PHASES,
   DELETE_ORDER,
   HOOK,
@@ -14,7 +13,7 @@ import { firstLines } from '../../api/text.ts';
 import { helmPhasesOf, runsToEnd } from '../objects/helmAnnotations.ts';
 import type { SourceObject } from '../objects/kubeObject.ts';
 import { isMap } from '../objects/value.ts';
-import { annotate } from './chartObjects.ts';
+import { annotate, markHook } from './markHook.ts';
 
 const ARGO = 'argocd.argoproj.io/';
 /** Those that change what is applied, or when. */
@@ -36,7 +35,6 @@ const OF_HELM: Readonly<Record<string, string>> = {
   },
   ...{ 'pre-delete': 'PreDelete', 'post-delete': 'PostDelete' },
 };
-/** Hooks are run like those of a chart, so they get the annotations of Helm for their order and deletion. */
 const POLICIES: Readonly<Record<string, string>> = {
   BeforeHookCreation: 'before-hook-creation',
   HookSucceeded: 'hook-succeeded',
@@ -117,21 +115,16 @@ function adoptWaves(objects: readonly KubeObject[]): void {
 /** @returns whether it runs in any phase */
 function adoptHook(object: KubeObject, phases: readonly string[], warn: (text: string) => void): boolean {
   if (object.metadata.annotations?.[HOOK] !== undefined) return true;
-  const due = CHART_PHASES.filter((phase) => phases.some((name) => PHASES[name] === phase));
+  const runsAt = (phase: string): boolean => phases.some((name) => PHASES[name] === phase);
   if (phases.includes('SyncFail')) {
-    if (due.length === 0 && object.kind === 'Job') {
+    if (!CHART_PHASES.some(runsAt) && object.kind === 'Job') {
       annotate(object, { [HOOK]: 'syncFailed', [SYNC_WAVE]: String(waveOf(object)) });
       return true;
     }
     warn('it does not run at SyncFail: such a hook must be a Job without other phases');
   }
-  const policies = listIn(object, 'hook-delete-policy').flatMap((policy) => POLICIES[policy] ?? []);
-  annotate(object, {
-    [CHART_HOOK]: due.join(','),
-    ...(waveOf(object) !== 0 && { 'helm.sh/hook-weight': String(waveOf(object)) }),
-    ...(policies.length > 0 && { 'helm.sh/hook-delete-policy': policies.join(',') }),
-  });
-  return due.length > 0;
+  const deletePolicies = listIn(object, 'hook-delete-policy').flatMap((policy) => POLICIES[policy] ?? []);
+  return markHook(object, { runsAt, weight: waveOf(object), deletePolicies });
 }
 
 function adoptOptions(object: KubeObject, warn: (text: string) => void): void {

@@ -1,6 +1,4 @@
 import {
-  CHART_HOOK,
-  CHART_PHASES,
   type ChartPhase,
   HOOK,
   PRUNE,
@@ -14,6 +12,7 @@ import { fieldsOf } from '../drift/definitions.ts';
 import type { Occasion, SourceObject } from '../objects/kubeObject.ts';
 import { isMap } from '../objects/value.ts';
 import { isDefinition } from '../objects/types.ts';
+import { annotate, markHook } from './markHook.ts';
 
 const BEFORE = ['pre-install', 'pre-upgrade'];
 const SYNC = [...BEFORE, 'post-install', 'post-upgrade'];
@@ -114,11 +113,8 @@ function isForOthers(object: KubeObject): boolean {
 
 /** @returns whether it runs in any phase */
 function markPhases(object: KubeObject, due: Due): boolean {
-  if (object.metadata.annotations?.[HOOK] !== undefined) return true;
   const named = helmPhasesOf(object);
-  const phases = CHART_PHASES.filter((phase) => named.some((name) => due[phase]?.includes(name)));
-  annotate(object, { [CHART_HOOK]: phases.join(',') });
-  return phases.length > 0;
+  return markHook(object, { runsAt: (phase) => named.some((name) => due[phase]?.includes(name)) });
 }
 
 /**
@@ -165,11 +161,6 @@ function makeWaves(all: readonly SourceObject[], before: readonly SourceObject[]
 
 function isJob({ apiVersion, kind }: KubeObject): boolean {
   return kind === 'Job' && apiVersion.startsWith('batch/');
-}
-
-/** Annotations that the object has already are kept. */
-export function annotate({ metadata }: KubeObject, annotations: Record<string, string>): void {
-  metadata.annotations = { ...annotations, ...metadata.annotations };
 }
 
 /** Whether Helm would never delete the object, such as a Secret that a chart only makes at its install. */

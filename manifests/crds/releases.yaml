@@ -1101,6 +1101,9 @@ spec:
                       description: Tools whose annotations and rules the manifests were written for.
                       maxItems: 2
                       x-kubernetes-list-type: atomic
+                    deleteHooks:
+                      type: boolean
+                      description: Whether delete hooks run when the Release is deleted, in any type of content. Overrides helm.deleteHooks.
                     leaveOut:
                       type: array
                       items:

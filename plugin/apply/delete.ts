@@ -63,7 +63,7 @@ export const deleteRelease = (call: Driving): Promise<number> =>
     });
   });
 
-async function removalOf({ flags, io }: Invocation, session: Session, release: Release): Promise<Removal> {
+async function removalOf({ io }: Invocation, session: Session, release: Release): Promise<Removal> {
   const entries = await readInventory(session, release);
   if ('unreadable' in entries)
     throw new CliProblem('it is not known what would be deleted', {
