@@ -27,7 +27,9 @@ const entry = object('One object that the Release has applied or is about to app
   ),
   timeout: optional(string('Time limit of the gate as a duration; only with waitForHealthyWithTimeout.', 64)),
   deleteOrder: optional(waveNumber('The delete wave of the object. If absent: 0.')),
-  renderRef: digest('The last render from which the object was applied.'),
+  renderRef: optional(
+    digest('The last render from which the object was applied. If absent: spec.common.renderRef of shard 0.'),
+  ),
   existedBefore: optional(
     boolean(
       'If true, the object is a Namespace that existed before the Release applied it; it is never deleted.',
@@ -40,17 +42,34 @@ const entry = object('One object that the Release has applied or is about to app
       message: optional(string('Details about the health state.', MAX_HEALTH_MESSAGE)),
       since: time('When the object entered this state.'),
       unhealthySince: optional(time('When the object stopped being Healthy, if that was before `since`.')),
-      renderRef: digest('The render for which the health was assessed.'),
+      renderRef: optional(
+        digest(
+          'The render for which the health was assessed. If absent: spec.common.assessedFor of shard 0.',
+        ),
+      ),
     }),
   ),
 });
 
 const spec = object('Objects of the Release.', {
   shard: optional(integer('Number of this shard, starting at 0.', { maximum: 10_000 })),
+  common: optional(
+    object(
+      'Only in shard 0 of several: what most entries of the others leave out, so that a new render need not write them.',
+      {
+        renderRef: digest('Their render.'),
+        assessedFor: optional(digest('The render for which their health was assessed.')),
+      },
+    ),
+  ),
   entries: list('The objects in this shard.', entry, { maxItems: ENTRIES_PER_SHARD }),
 });
 
-export type InventoryEntry = Static<typeof entry>;
+export type StoredEntry = Static<typeof entry>;
+export interface InventoryEntry extends StoredEntry {
+  renderRef: string;
+  health?: NonNullable<StoredEntry['health']> & { renderRef: string };
+}
 export type ReleaseInventorySpec = Static<typeof spec>;
 export interface ReleaseInventory extends KubeObject {
   kind: 'ReleaseInventory';

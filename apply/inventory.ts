@@ -6,7 +6,7 @@ import type { JobRecord } from '../api/release.ts';
 type JobResult = Exclude<JobRecord['result'], 'Due'>;
 
 /** The object that an entry lists. */
-export function entryKey(entry: InventoryEntry): ObjectKey {
+export function entryKey(entry: ObjectKey): ObjectKey {
   return { group: entry.group, kind: entry.kind, namespace: entry.namespace, name: entry.name };
 }
 

@@ -1,7 +1,8 @@
 import { RESOURCES } from '../../api/group.ts';
-import type { InventoryEntry, ReleaseInventory } from '../../api/inventory.ts';
+import type { InventoryEntry, ReleaseInventory, ReleaseInventorySpec } from '../../api/inventory.ts';
 import type { KubeObject } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
+import { entriesOf } from '../../apply/inventoryShards.ts';
 import { isAccessDenied } from '../../kube/refusal.ts';
 import type { ApiResource } from '../../kube/resource.ts';
 import { ApiError, isNotFound } from '../../kube/transport/errors.ts';
@@ -45,7 +46,7 @@ export async function readInventory(session: Session, release: Release): Promise
     const lists = await Promise.all(
       Array.from({ length: shards }, (_, index) => readShard(session, release, index)),
     );
-    return lists.flat();
+    return entriesOf(lists);
   });
 }
 
@@ -67,11 +68,8 @@ export async function listInventories(
 
 /** Groups inventory shards by Release. The name of a shard is `<uid of the Release>-<n>`. */
 export function byRelease(shards: Iterable<ReleaseInventory>): (release: Release) => InventoryEntry[] {
-  const entries = new Map<string, InventoryEntry[]>();
-  for (const { metadata, spec } of shards) {
-    const uid = metadata.name.slice(0, metadata.name.lastIndexOf('-'));
-    entries.set(uid, [...(entries.get(uid) ?? []), ...spec.entries]);
-  }
+  const byUid = Map.groupBy(shards, ({ metadata: { name } }) => name.slice(0, name.lastIndexOf('-')));
+  const entries = new Map([...byUid].map(([uid, own]) => [uid, entriesOf(own.map(({ spec }) => spec))]));
   return (release) => shownInventories.get(release) ?? entries.get(release.metadata.uid ?? '') ?? [];
 }
 
@@ -85,16 +83,20 @@ async function orUnreadable<T>(read: () => Promise<T>): Promise<T | { unreadable
 }
 
 /** Reads one shard. A shard that was deleted in the meantime is treated as empty. */
-async function readShard({ client }: Session, release: Release, index: number): Promise<InventoryEntry[]> {
+async function readShard(
+  { client }: Session,
+  release: Release,
+  index: number,
+): Promise<ReleaseInventorySpec | undefined> {
   const { namespace = '', uid = '' } = release.metadata;
   try {
     const shard = await client.get<ReleaseInventory>(RESOURCES.ReleaseInventory, {
       namespace,
       name: `${uid}-${index}`,
     });
-    return shard.spec.entries;
+    return shard.spec;
   } catch (error) {
-    if (isNotFound(error)) return [];
+    if (isNotFound(error)) return undefined;
     throw error;
   }
 }

@@ -1,12 +1,14 @@
+import { isDeepStrictEqual } from 'node:util';
 import pMap from 'p-map';
 import { FINALIZER } from '../../api/annotations.ts';
 import { API_VERSION, FIELD_MANAGER, RESOURCES } from '../../api/group.ts';
-import type { InventoryEntry, ReleaseInventory } from '../../api/inventory.ts';
+import type { InventoryEntry, ReleaseInventory, ReleaseInventorySpec } from '../../api/inventory.ts';
 import { ENTRIES_PER_SHARD } from '../../api/limits.ts';
 import { keyString, type KubeObject } from '../../api/object.ts';
 import { ownerLabels } from '../../api/ownership.ts';
 import type { Release } from '../../api/release.ts';
 import { entryKey, Inventory, shardName, uidOfShard } from '../../apply/inventory.ts';
+import { entriesOf, shardSpecs } from '../../apply/inventoryShards.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { isNotFound } from '../../kube/transport/errors.ts';
 import type { Reflector } from '../../kube/watch/reflector.ts';
@@ -18,7 +20,7 @@ import { restoredFor } from './inventoryEdits.ts';
 /** One shard as it was last read or written. */
 export interface InventoryShard {
   resourceVersion: string;
-  entries: InventoryEntry[];
+  spec: ReleaseInventorySpec;
 }
 
 /** The shards of one Release by index; undefined for a missing one, which a user has deleted. */
@@ -173,7 +175,12 @@ export class InventoryStore {
     this.#isIncomplete = false;
     if (known === undefined) await this.#updateCache(() => this.#readAll());
     else this.#shards = [...known];
-    return new Inventory(this.#shards.flatMap((shard) => shard?.entries ?? []));
+    return new Inventory(
+      entriesOf(
+        this.#shards.map((shard) => shard?.spec),
+        this.#release.status?.lastSuccessful?.renderRef,
+      ),
+    );
   }
 
   /**
@@ -243,12 +250,14 @@ export class InventoryStore {
 
   async #writeAll(inventory: Inventory): Promise<void> {
     const shards = place(inventory.entries(), this.#shards);
+    const specs = shardSpecs(shards);
     const existing = this.#shards.length;
-    await pMap(shards.slice(0, existing), (entries, index) => this.#put(index, entries), {
+    await pMap(specs.slice(1, existing), (spec, index) => this.#put(index + 1, spec), {
       concurrency: CONCURRENT_WRITES,
     });
-    // In order, so that an interruption leaves no gap.
-    for (const [index, entries] of shards.entries()) if (index >= existing) await this.#put(index, entries);
+    // Shard 0 comes after those, so that their old health never counts for a new render. New ones follow in order, and leave no gap.
+    for (const [index, spec] of specs.entries())
+      if (index === 0 || index >= existing) await this.#put(index, spec);
     await this.#cut(lastUsed(shards) + 1);
     inventory.written();
   }
@@ -267,18 +276,18 @@ export class InventoryStore {
     }
   }
 
-  async #put(index: number, entries: InventoryEntry[]): Promise<void> {
+  async #put(index: number, spec: ReleaseInventorySpec): Promise<void> {
     const current = this.#shards[index];
     if (current === undefined) {
-      const created = await this.#client.create(RESOURCES.ReleaseInventory, this.#newShard(index, entries), {
+      const created = await this.#client.create(RESOURCES.ReleaseInventory, this.#newShard(index, spec), {
         fieldManager: FIELD_MANAGER,
       });
       this.#shards[index] = shardOf(created);
-    } else if (JSON.stringify(current.entries) !== JSON.stringify(entries)) {
+    } else if (!isDeepStrictEqual(current.spec, spec)) {
       // For a merge patch, the API server would also parse each entry of the old list.
       const patch = [
         { op: 'replace', path: '/metadata/resourceVersion', value: current.resourceVersion },
-        { op: 'replace', path: '/spec/entries', value: entries },
+        { op: 'replace', path: '/spec', value: spec },
       ];
       const written = await this.#client.patch<ReleaseInventory>(
         RESOURCES.ReleaseInventory,
@@ -290,7 +299,7 @@ export class InventoryStore {
     }
   }
 
-  #newShard(index: number, entries: InventoryEntry[]): ReleaseInventory {
+  #newShard(index: number, spec: ReleaseInventorySpec): ReleaseInventory {
     const { name, uid = '' } = this.#release.metadata;
     return {
       apiVersion: API_VERSION,
@@ -304,7 +313,7 @@ export class InventoryStore {
           { apiVersion: API_VERSION, kind: 'Release', name, uid, controller: true, blockOwnerDeletion: true },
         ],
       },
-      spec: { entries },
+      spec,
     };
   }
 
@@ -321,7 +330,7 @@ export class InventoryStore {
 function place(entries: InventoryEntry[], shards: Shards): InventoryEntry[][] {
   const shardOfEntry = new Map(
     shards.flatMap((shard, index) =>
-      (shard?.entries ?? []).map((entry) => [keyString(entryKey(entry)), index] as const),
+      (shard?.spec.entries ?? []).map((entry) => [keyString(entryKey(entry)), index] as const),
     ),
   );
   const placed: InventoryEntry[][] = shards.map(() => []);
@@ -343,5 +352,5 @@ function lastUsed(shards: InventoryEntry[][]): number {
 }
 
 function shardOf({ metadata, spec }: ReleaseInventory): InventoryShard {
-  return { resourceVersion: metadata.resourceVersion ?? '', entries: spec.entries };
+  return { resourceVersion: metadata.resourceVersion ?? '', spec };
 }

@@ -54,6 +54,22 @@ spec:
                   format: int32
                   minimum: 0
                   maximum: 10000
+                common:
+                  type: object
+                  required:
+                    - renderRef
+                  properties:
+                    renderRef:
+                      type: string
+                      description: Their render.
+                      pattern: ^sha256:[0-9a-f]{64}$
+                      maxLength: 71
+                    assessedFor:
+                      type: string
+                      description: The render for which their health was assessed.
+                      pattern: ^sha256:[0-9a-f]{64}$
+                      maxLength: 71
+                  description: "Only in shard 0 of several: what most entries of the others leave out, so that a new render need not write them."
                 entries:
                   type: array
                   items:
@@ -66,7 +82,6 @@ spec:
                       - name
                       - wave
                       - stage
-                      - renderRef
                     properties:
                       group:
                         type: string
@@ -127,7 +142,7 @@ spec:
                         maximum: 32767
                       renderRef:
                         type: string
-                        description: The last render from which the object was applied.
+                        description: "The last render from which the object was applied. If absent: spec.common.renderRef of shard 0."
                         pattern: ^sha256:[0-9a-f]{64}$
                         maxLength: 71
                       existedBefore:
@@ -141,7 +156,6 @@ spec:
                         required:
                           - state
                           - since
-                          - renderRef
                         properties:
                           state:
                             type: string
@@ -167,7 +181,7 @@ spec:
                             maxLength: 64
                           renderRef:
                             type: string
-                            description: The render for which the health was assessed.
+                            description: "The render for which the health was assessed. If absent: spec.common.assessedFor of shard 0."
                             pattern: ^sha256:[0-9a-f]{64}$
                             maxLength: 71
                         description: The health of the object.

@@ -10,6 +10,7 @@ import {
   RenderUnreadable,
 } from '../../../api/storedRender.ts';
 import { entryKey } from '../../../apply/inventory.ts';
+import { entriesOf } from '../../../apply/inventoryShards.ts';
 import type { RenderOwner } from '../../../apply/renderSecrets.ts';
 import { findLive } from '../../../kube/find.ts';
 import { removeOwn } from '../../base/own.ts';
@@ -38,14 +39,13 @@ export async function adoptRestored(services: RestoreServices, release: Release)
     await copy(services, old, OUTPUT_SECRET_TYPE, (packed) => services.outputs.put(release, packed));
     const store = new InventoryStore(home.client, release, inventories);
     const inventory = await store.read();
-    for (const shard of shards) {
-      const read = await findLive<ReleaseInventory>(home.client, RESOURCES.ReleaseInventory, {
-        namespace,
-        name: shard.name,
-      });
-      for (const entry of read?.spec.entries ?? [])
-        if (inventory.get(entryKey(entry)) === undefined) inventory.set(entry);
-    }
+    const read = await Promise.all(
+      shards.map((shard) =>
+        findLive<ReleaseInventory>(home.client, RESOURCES.ReleaseInventory, { namespace, name: shard.name }),
+      ),
+    );
+    for (const entry of entriesOf(read.map((shard) => shard?.spec)))
+      if (inventory.get(entryKey(entry)) === undefined) inventory.set(entry);
     await store.write(inventory, services.now().getTime());
     await clearRenders(home.client, old);
     for (const shard of shards)
