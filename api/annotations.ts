@@ -34,6 +34,13 @@ export const ALLOWED_DRIFT = `${PREFIX}allowed-drift`;
 export const FLEET_ATTEMPT = `${PREFIX}fleet-attempt`;
 /** Leaves a member of any kind out of its Fleet, so that a user can set its version. */
 export const FLEET_HOLD = `${PREFIX}fleet-hold`;
+/** A label with the name of the ReleaseSet that has generated a Release. */
+export const SET_LABEL = `${PREFIX}release-set`;
+export const SET_DIGEST = `${PREFIX}set-digest`;
+export const SET_REVISION = `${PREFIX}set-revision`;
+export const SET_ELEMENT = `${PREFIX}set-element`;
+export const SET_KEYS = `${PREFIX}set-keys`;
+export const APPROVE_PRUNE = `${PREFIX}approve-prune`;
 
 // Annotations on a Fleet.
 /** Who last changed its version or mode. */
@@ -258,4 +265,16 @@ export const ANNOTATION_DOCS: readonly AnnotationDoc[] = [
     default: '',
     meaning: 'the last update of a member by its Fleet; set by the controller',
   },
+  ...[
+    [SET_DIGEST, 'identifies what its ReleaseSet has made of the template, and the files that it reads'],
+    [SET_REVISION, 'the revision of its ReleaseSet that it was written from'],
+    [SET_ELEMENT, 'the names of the elements that it was generated for'],
+    [SET_KEYS, 'its labels and annotations that come from the template'],
+  ].map(([name = '', what = '']): AnnotationDoc => ({
+    name,
+    on: 'Release',
+    values: 'text',
+    default: '',
+    meaning: `${what}; set by the controller`,
+  })),
 ];

@@ -182,6 +182,10 @@ export const CLUSTER_REASONS = {
 
 /** Reasons of the Ready condition of a Fleet. */
 export const FLEET_READY_REASONS = {
+  RevisionMissing: {
+    status: 'False',
+    meaning: 'its ReleaseSet does not exist, or has not stored the wanted revision',
+  },
   Recorded: { status: 'True', meaning: 'the rollout of the wanted version is recorded' },
   NoVersion: {
     status: 'False',
@@ -226,6 +230,52 @@ export const FLEET_ROLLOUT_REASONS = {
   Superseded: { status: 'False', meaning: 'another version was wanted before this one was complete' },
 } as const satisfies Record<string, ReasonDoc>;
 
+/** Reasons of the Ready condition of a ReleaseSet. */
+export const SET_REASONS = {
+  ReleasesReady: {
+    status: 'True',
+    isFailure: false,
+    meaning: 'all its Releases exist, are up to date, and are ready',
+  },
+  Progressing: {
+    status: 'False',
+    isFailure: false,
+    meaning: 'a source is being read, or Releases are being created, changed or applied',
+  },
+  Suspended: { status: 'False', isFailure: false, meaning: 'spec.suspend is true' },
+  ExpansionFailed: {
+    status: 'False',
+    isFailure: true,
+    meaning: 'a generator, a source or an expression has failed; nothing is written or deleted',
+  },
+  Conflict: {
+    status: 'False',
+    isFailure: true,
+    meaning: 'a Release or the Fleet exists and is not of this set; nothing is written or deleted',
+  },
+  Rejected: {
+    status: 'False',
+    isFailure: true,
+    meaning: 'the API server rejects a Release or the Fleet, or the ServiceAccount may not write it',
+  },
+  ReleasesFailed: {
+    status: 'False',
+    isFailure: true,
+    meaning: 'Releases have failed, are degraded, or were rolled back',
+  },
+  RolloutStopped: {
+    status: 'False',
+    isFailure: true,
+    meaning: 'the rollout of its Fleet is paused, aborted or held at another revision',
+  },
+  WaitingForApproval: {
+    status: 'False',
+    isFailure: true,
+    meaning: 'more Releases would be deleted than spec.prune.max allows',
+  },
+} as const satisfies Record<string, ReasonDoc & { isFailure: boolean }>;
+
+export type SetReason = keyof typeof SET_REASONS;
 export type AppliedReason = keyof typeof APPLIED_REASONS;
 export type HealthyReason = keyof typeof HEALTHY_REASONS;
 export type RolloutReason = keyof typeof ROLLOUT_REASONS;
@@ -240,6 +290,7 @@ export type ConditionReason =
   | RuleSetReason
   | ClusterReason
   | FleetReadyReason
+  | SetReason
   | keyof typeof CONVERGED_REASONS
   | keyof typeof FLEET_ROLLOUT_REASONS;
 

@@ -15,7 +15,7 @@ import {
 } from './schema.ts';
 import { source } from './source.ts';
 
-const CONTENT_TYPES = ['yaml', 'kustomize', 'helm'] as const;
+const CONTENT_TYPES = ['yaml', 'kustomize', 'helm', 'auto'] as const;
 const REFERENCED = ['ConfigMap', 'Secret'] as const;
 
 const reference = {
@@ -200,7 +200,11 @@ export const content = object('How the source is rendered into objects.', {
     }),
   ),
   type: optional(
-    oneOf('The format of the content.', CONTENT_TYPES, { documentedDefault: DEFAULTS.contentType }),
+    oneOf(
+      'The format of the content. auto: a chart if the folder has a Chart.yaml, a kustomization if it has one, otherwise plain YAML.',
+      CONTENT_TYPES,
+      { documentedDefault: DEFAULTS.contentType },
+    ),
   ),
   include: patterns('In a plain folder, only these files are read.'),
   exclude: patterns('In a plain folder, these files are not read.'),

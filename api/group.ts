@@ -22,6 +22,7 @@ export const RESOURCES = {
   FleetRollout: resource('FleetRollout', 'fleetrollouts'),
   FleetWave: resource('FleetWave', 'fleetwaves'),
   FleetAction: resource('FleetAction', 'fleetactions'),
+  ReleaseSet: resource('ReleaseSet', 'releasesets'),
 } as const;
 
 export type ConvoyKind = keyof typeof RESOURCES;

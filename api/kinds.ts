@@ -8,6 +8,7 @@ import { GLOBAL_HEALTH_RULE_SET } from './healthRules.ts';
 import { RELEASE_INVENTORY } from './inventory.ts';
 import type { KindDefinition } from './kind.ts';
 import { RELEASE } from './release.ts';
+import { RELEASE_SET } from './set.ts';
 
 /** Every kind of the API, in the order of the API reference. */
 export const KINDS: Readonly<Record<ConvoyKind, KindDefinition>> = {
@@ -19,4 +20,5 @@ export const KINDS: Readonly<Record<ConvoyKind, KindDefinition>> = {
   FleetRollout: FLEET_ROLLOUT,
   FleetWave: FLEET_WAVE,
   FleetAction: FLEET_ACTION,
+  ReleaseSet: RELEASE_SET,
 };

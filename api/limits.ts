@@ -5,6 +5,7 @@ import { DEFAULT_SYNC_STRATEGY, DEFAULT_WAVE } from './annotations.ts';
  * that a stored Release contains only what its author wrote.
  */
 export const DEFAULTS = {
+  maxPruned: '10%',
   contentPath: '.',
   contentType: 'yaml',
   includeCRDs: true,
@@ -115,3 +116,8 @@ export const MAX_POINTER = 512;
 export const MAX_UNFINISHED = 3;
 /** Different failures of a Release that are remembered as announced. */
 export const MAX_ANNOUNCED = 8;
+
+/** Releases of one ReleaseSet. */
+export const MAX_ELEMENTS = 10_000;
+/** Releases that a list in the status of a set names. */
+export const MAX_NAMED_BY_SET = 50;

@@ -482,6 +482,9 @@ export const releaseStatus = object('Observed state of the Release; written only
   health: optional(health),
   report: optional(report),
   inFleet: optional(inFleet),
+  contentType: optional(
+    oneOf('What `content.type: auto` has found.', ['yaml', 'kustomize', 'helm'] as const),
+  ),
   inventory: optional(
     object('Size of the inventory.', {
       entries: integer('Objects.'),

@@ -90,7 +90,7 @@ async function decide(
   const heir = awaited?.get(live.metadata.uid ?? '');
   if (heir !== undefined) return { entry, action: 'leave', why: `it is handed over to the Release ${heir}` };
   const isPruned = release.metadata.deletionTimestamp === undefined;
-  if (isPruned && contentTypeOf(release.spec) === 'helm' && isLastingHook(live))
+  if (isPruned && contentTypeOf(release.spec, release.status) === 'helm' && isLastingHook(live))
     return { entry, action: 'leave', why: 'it is a hook of the chart, which Helm would keep' };
   const target = { key: entryKey(entry), resource, live: outlineOf(live) };
   return { entry, action: 'delete', target, rank: deletionRankOf(live) };

@@ -15,6 +15,8 @@ import { isNotFound } from '../kube/transport/errors.ts';
 
 /** The Release that renders belong to; it may be deleted already. */
 export interface RenderOwner {
+  /** Default: Release. */
+  kind?: string;
   metadata: ObjectMeta;
 }
 

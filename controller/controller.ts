@@ -27,6 +27,7 @@ import { RenderTurns } from './render/turns.ts';
 import { Reports } from './reports/reports.ts';
 import { ServiceAccounts } from './run/serviceAccounts.ts';
 import type { Services } from './run/services.ts';
+import { Sets } from './sets/sets.ts';
 import { RemoteSources } from './source/remoteSources.ts';
 import { SourceWatches } from './source/watches.ts';
 import { KnownInventories } from './store/inventory.ts';
@@ -283,8 +284,17 @@ export class Controller {
   }
 
   #addFleets(clusters: Clusters): Fleets {
-    const { prometheus, shard, defaultServiceAccount } = this.#options;
+    const { prometheus, shard, defaultServiceAccount, sourceNetworks } = this.#options;
+    const given = {
+      releases: this.#releases,
+      fleets: this.#catalogue.fleets,
+      clusters,
+      networks: sourceNetworks,
+    };
+    const sets = new Sets(this.#services, { ...given, sender: this.#sender, defaultServiceAccount });
+    this.#manager.add(sets, running);
     const fleets = new Fleets(this.#services, {
+      sets,
       prometheus,
       defaultServiceAccount,
       sender: this.#sender,

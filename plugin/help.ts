@@ -26,7 +26,7 @@ const GROUPS: readonly (readonly [title: string, entries: readonly string[]])[] 
   ['Basic Commands', ['apply', 'rollback', 'delete', 'cluster add']],
   ['Release Commands', ['release', 'waves', 'dashboard']],
   ['Cluster Commands', ['cluster']],
-  ['Fleet Commands', ['fleet']],
+  ['Fleet Commands', ['fleet', 'set']],
   ['Manifest Commands', ['render', 'lint', 'health', 'import']],
   ['Installation Commands (for Convoy itself)', ['install', 'upgrade', 'uninstall', 'doctor', 'version']],
 ];

@@ -1,4 +1,4 @@
-import type { Static } from 'typebox';
+import Type, { type Static } from 'typebox';
 import { commonStatus, leaseStatus, labelSelector, restrictingSelector } from '../fragments.ts';
 import type { KindDefinition } from '../kind.ts';
 import {
@@ -106,6 +106,9 @@ const members = object(
       labelSelector(
         'Selects the namespaces of the members; an empty selector selects all. If absent: the namespace of the Fleet.',
       ),
+    ),
+    releaseSet: optional(
+      objectName('Set by a ReleaseSet in its own Fleet: versions are revisions of that set.'),
     ),
     versionPath: optional(
       fieldPath(
@@ -351,6 +354,11 @@ const spec = object('The members, their version, and how a new one is rolled out
     }),
   ),
   notifications: optional(list('Receivers of messages about rollouts.', notification, { maxItems: 10 })),
+});
+
+/** How versions are rolled out, for a ReleaseSet, which sets the rest itself. */
+export const rolloutSettings = Type.Omit(spec, ['version', 'members', 'serviceAccountName'], {
+  description: 'With this, each change goes through the canary and the waves of a Fleet of the same name.',
 });
 
 const status = object('Observed state of the Fleet; written only by the controller.', {

@@ -2,6 +2,7 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { DEFAULTS } from '../../api/limits.ts';
 import type { Release } from '../../api/release.ts';
+import { asType } from '../../engine/source/contentType.ts';
 import type { Files } from '../../engine/source/fetched.ts';
 import type { SourceFile } from '../../engine/source/files.ts';
 import { temporaryFolder } from '../../runtime/sandbox/temporary.ts';
@@ -22,45 +23,30 @@ const TIMEOUT_MS = 90_000;
  * @throws SourceError, RenderError
  */
 export async function fetchContent(
-  { client, kubectlFlags }: Pick<Session, 'client' | 'kubectlFlags'>,
+  session: Pick<Session, 'client' | 'kubectlFlags'>,
   release: Release,
   local?: SourceFile[],
 ): Promise<Content> {
-  let root: Promise<string> | undefined;
-  const networks = new AllowedNetworks({ local: true });
-  const downloaded = new Map<string, RemoteContent>();
-  const { path = DEFAULTS.contentPath } = release.spec.content ?? {};
-  const fetcher: Fetcher = {
-    client,
-    download: async (remote) => {
-      const known = downloaded.get(remote.id);
-      if (known !== undefined) return known;
-      const folder = await mkdtemp(join(await (root ??= temporaryFolder()), 'fetch-'));
-      const signal = AbortSignal.timeout(TIMEOUT_MS);
-      const content = await remote.fetch({
-        last: undefined,
-        folder,
-        networks,
-        signal,
-        throughCluster: (url, use) => withForwardedPort(url, { kubectlFlags, signal }, use),
-      });
-      downloaded.set(remote.id, content);
-      return content;
-    },
-    search: async (step) => await (await import('../../source/remote/searchIndex.ts')).searchIndex(step),
-    missingIn: async (source) => await (await import('../../source/chart/files.ts')).missingIn(source, path),
-    missingBases: async (source, bases) =>
-      await (
-        await import('../../source/kustomize/build.ts')
-      ).missingBases({ source, bases, content: release.spec.content ?? {} }),
-    keys: async () => {
-      const own = release.spec.content?.decryption && ownKeys(release.spec.content);
-      return own?.identities.length === 0 ? await fetchKeys(client, release) : own;
-    },
-  };
-  try {
+  return await withDownloads(session, async (downloads) => {
+    const { path = DEFAULTS.contentPath } = release.spec.content ?? {};
+    const fetcher: Fetcher = {
+      ...downloads,
+      typeIn: async (source) =>
+        await (await import('../../source/survey/survey.ts')).survey(source, { type: path }),
+      missingIn: async (source) =>
+        await (await import('../../source/chart/files.ts')).missingIn(source, path),
+      missingBases: async (source, bases) =>
+        await (
+          await import('../../source/kustomize/build.ts')
+        ).missingBases({ source, bases, content: release.spec.content ?? {} }),
+      keys: async () => {
+        const own = release.spec.content?.decryption && ownKeys(release.spec.content);
+        return own?.identities.length === 0 ? await fetchKeys(session.client, release) : own;
+      },
+    };
     const {
       own,
+      type,
       values,
       dependencies = [],
       bases = [],
@@ -75,7 +61,42 @@ export async function fetchContent(
       dependencies: await Promise.all(dependencies.map(inMemory)),
       bases: await Promise.all(bases.map(inMemory)),
     };
-    return { release, ...(await inMemory({ files: own.files, archives: own.archives })), parts };
+    return {
+      release: asType(release, type),
+      ...(await inMemory({ files: own.files, archives: own.archives })),
+      parts,
+    };
+  });
+}
+
+/** Runs `use` with a way to download sources, whose files are removed afterwards. */
+export async function withDownloads<T>(
+  { client, kubectlFlags }: Pick<Session, 'client' | 'kubectlFlags'>,
+  use: (downloads: Pick<Fetcher, 'client' | 'download' | 'search'>) => Promise<T>,
+): Promise<T> {
+  let root: Promise<string> | undefined;
+  const networks = new AllowedNetworks({ local: true });
+  const downloaded = new Map<string, RemoteContent>();
+  try {
+    return await use({
+      client,
+      download: async (remote) => {
+        const known = downloaded.get(remote.id);
+        if (known !== undefined) return known;
+        const folder = await mkdtemp(join(await (root ??= temporaryFolder()), 'fetch-'));
+        const signal = AbortSignal.timeout(TIMEOUT_MS);
+        const content = await remote.fetch({
+          last: undefined,
+          folder,
+          networks,
+          signal,
+          throughCluster: (url, use) => withForwardedPort(url, { kubectlFlags, signal }, use),
+        });
+        downloaded.set(remote.id, content);
+        return content;
+      },
+      search: async (step) => await (await import('../../source/remote/searchIndex.ts')).searchIndex(step),
+    });
   } finally {
     if (root !== undefined) await rm(await root, { recursive: true, force: true });
   }

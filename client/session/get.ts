@@ -23,7 +23,7 @@ export async function getNamed<T extends KubeObject>(
     if (error instanceof TypeError) throw usageProblem(error.message, `pass the name of a ${kind}`);
     if (!(error instanceof ApiError && error.status === 404 && error.details?.name !== undefined))
       throw error;
-    const get = `kubectl convoy ${kind.toLowerCase()} get`;
+    const get = `kubectl convoy ${kind === 'ReleaseSet' ? 'set' : kind.toLowerCase()} get`;
     throw new CliProblem(`${kind} ${name} not found in namespace ${namespace}`, {
       why: [error.serverMessage],
       hints: [`to list all ${kind}s: ${get} -n ${namespace}`, `to search all namespaces: ${get} -A`],

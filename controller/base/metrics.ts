@@ -3,6 +3,7 @@ import type { WorkQueueHooks } from '../../runtime/queue/workQueue.ts';
 import type { ExchangeHooks } from '../../kube/transport/httpExchange.ts';
 import { FleetMetrics } from './fleetMetrics.ts';
 import { ReleaseMetrics } from './releaseMetrics.ts';
+import { SetMetrics } from './setMetrics.ts';
 
 const SECONDS = [0.005, 0.02, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30, 60];
 const HOLD_SECONDS = [1, 5, 15, 60, 300, 900, 3600, 14_400, 86_400];
@@ -14,6 +15,7 @@ export type StoreTimer = (operation: StoreOperation, seconds: number) => void;
 export interface Metrics {
   registry: Registry;
   fleets: FleetMetrics;
+  sets: SetMetrics;
   reconciles: Counter<'result'>;
   unexpectedErrors: Counter<'kind'>;
   /** What the statuses of the Releases say. */
@@ -65,6 +67,7 @@ export function createMetrics(options: { fleetMembers: boolean }): Metrics {
   });
   return {
     registry,
+    sets: new SetMetrics(registry),
     fleets: new FleetMetrics(registry, { perMember: options.fleetMembers }),
     reconciles: new Counter({
       name: 'convoy_reconciles_total',

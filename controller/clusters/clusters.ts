@@ -114,6 +114,15 @@ export class Clusters {
     if (this.#users.add(cluster, release)) this.#loop.add(cluster);
   }
 
+  /** Calls `changed` with each Cluster that is created or deleted, or gets other labels or annotations. */
+  onLabels(changed: (cluster: Cluster) => void): void {
+    const marks = ({ metadata }: Cluster): string => JSON.stringify([metadata.labels, metadata.annotations]);
+    const onUpdate = (cluster: Cluster, before: Cluster): void => {
+      if (marks(cluster) !== marks(before)) changed(cluster);
+    };
+    this.#clusters.addHandler({ onAdd: changed, onUpdate, onDelete: changed });
+  }
+
   /** Forgets a deleted Release. */
   forget(release: string): void {
     const cluster = this.#users.remove(release);

@@ -8,6 +8,7 @@ import type { KubeObject } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { hasRights, isSelected, keeperOf, wantsPodsReplaced } from '../../engine/fleet/members/membership.ts';
 import { type PodField, podFieldOf } from '../../engine/reports/podFields.ts';
+import { revisionNameOf } from '../../engine/sets/revision.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { NAMESPACES } from '../../kube/resource.ts';
 import { listWatchOf } from '../../kube/watch/listWatch.ts';
@@ -63,9 +64,10 @@ export class FleetCatalogue {
     // A new Fleet has no verdict on its rights yet.
     const { versionPath = FLEET_DEFAULTS.versionPath } = (keeper ?? fleets[0])?.spec.members ?? {};
     if (fleets.length === 0) return undefined;
-    const { version } = versionAt(release, versionPath);
+    const isOfSet = (keeper ?? fleets[0])?.spec.members.releaseSet !== undefined;
+    const version = isOfSet ? revisionNameOf(release) : versionAt(release, versionPath).version;
     const isUpdating = keeper !== undefined && wantsPodsReplaced(keeper, version);
-    return { version, isOfSource: versionPath.startsWith('/spec/source/'), isUpdating };
+    return { version, isOfSource: isOfSet || versionPath.startsWith('/spec/source/'), isUpdating };
   }
 
   /** Calls `changed` with each Release that joins or leaves a Fleet. */

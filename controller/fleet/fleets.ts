@@ -23,6 +23,7 @@ import { MemberRules } from './memberRules.ts';
 import { type Members, membersOf } from './members.ts';
 import { isWaiting, type Known, learn, refusalOf } from './known.ts';
 import { Notifier } from '../base/notifier.ts';
+import { type SetsOfFleets, setViewOf } from './ofSet.ts';
 import { OwnWrites } from './ownWrites.ts';
 import { Queries } from './queries.ts';
 import { type MemberSource, type ReleaseMembers, releaseSource } from './source.ts';
@@ -43,6 +44,7 @@ const AGAIN_MS = { Running: 5_000, Paused: 30_000, blocked: 10_000, sampling: 30
 
 export interface FleetsOptions extends ReleaseMembers {
   catalogue: FleetCatalogue;
+  sets: SetsOfFleets;
   /** Prometheus servers by name. */
   prometheus: ReadonlyMap<string, PrometheusServer>;
   sender: Sender;
@@ -53,7 +55,10 @@ export interface FleetsOptions extends ReleaseMembers {
 }
 
 /** What a tick knows about the members, and when they were read. */
-type Seen = Pick<Observation, 'members' | 'obstacle' | 'unanswered' | 'isAsking' | 'memberResource'> & {
+type Seen = Pick<
+  Observation,
+  'members' | 'obstacle' | 'unanswered' | 'isAsking' | 'memberResource' | 'storedVersions'
+> & {
   answersAgeMs?: number;
   askedMs?: number;
 };
@@ -241,6 +246,9 @@ export class Fleets {
     signal: AbortSignal,
   ): Promise<Seen | undefined> {
     known.source = source;
+    const ofSet = await setViewOf(fleet, source, this.#options.sets);
+    if (ofSet !== undefined && 'reason' in ofSet) return { members: [], obstacle: ofSet };
+    known.revisions = ofSet?.revisions;
     const byRule = await this.#rules.of(fleet, signal);
     const older = this.#fleets
       .list()
@@ -258,6 +266,7 @@ export class Fleets {
       expressions: this.#conditions,
       valuesOf: values.of,
       byRule,
+      affected: ofSet?.affected,
     });
     if (isIncomplete) return undefined;
     const { members: before } = known.view;
@@ -270,6 +279,7 @@ export class Fleets {
       isAsking: values.isAsking,
       answersAgeMs: this.#queries.ageMs(storeKey(fleet), askedMs),
       memberResource: areReleases(fleet.spec.members) ? undefined : source.resource.plural,
+      storedVersions: ofSet?.stored,
       askedMs,
     };
   }
@@ -312,6 +322,7 @@ export class Fleets {
       known.summarizedMs = known.lastMs;
     const refusals = await makeWrites(writes, {
       ...{ fleet, events, own: home.client, members: this.#clientOf(fleet), written: known.written },
+      revisions: known.revisions,
       source: known.source ?? { resource: RESOURCES.Release, get: () => undefined },
     });
     learn(known, decision, refusals);
@@ -385,14 +396,8 @@ export class Fleets {
     return caches[kind];
   }
 
-  /** A client that acts as the ServiceAccount of the Fleet. */
-  #clientOf({ metadata: { namespace = '', name }, spec }: Fleet): KubeClient {
-    const { client } = this.#services.home;
-    const account = spec.serviceAccountName ?? this.#options.defaultServiceAccount;
-    if (account === undefined) return client;
-    const actor = { namespace, name: account, release: storeKey({ namespace, name }) };
-    const user = `system:serviceaccount:${namespace}:${account}`;
-    return client.as({ user }, () => this.#accounts.require(actor));
+  #clientOf(fleet: Fleet): KubeClient {
+    return this.#accounts.clientFor(fleet, this.#options.defaultServiceAccount);
   }
 
   #warn(key: string, reason: string, message: string): void {

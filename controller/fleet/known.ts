@@ -1,3 +1,4 @@
+import type { Revisions } from '../../engine/sets/members.ts';
 import type { FleetView } from '../base/fleetMetrics.ts';
 import type { Memory } from '../../engine/fleet/evidence/memory.ts';
 import type { Obstacle, Write } from '../../engine/fleet/state/situation.ts';
@@ -11,6 +12,8 @@ const REFUSED_MS = 30_000;
 
 /** What the controller knows about a Fleet between two ticks. */
 export interface Known {
+  /** Those of its ReleaseSet. */
+  revisions?: Revisions | undefined;
   /** For the metrics. */
   view: Pick<FleetView, 'members' | 'verdicts' | 'tickedAt'>;
   uid: string;

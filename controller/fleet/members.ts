@@ -16,6 +16,8 @@ interface MembersOptions {
   /** Reads the signals that pods do not report. */
   valuesOf: (object: KubeObject) => Pick<Member, 'values' | 'idle'>;
   byRule: ByRule;
+  /** For the Fleet of a ReleaseSet: its only members, with their revisions. */
+  affected?: ReadonlyMap<KubeObject, string | undefined> | undefined;
 }
 
 /** The members of a Fleet, and those that an older Fleet keeps. */
@@ -28,7 +30,7 @@ export interface Members {
 
 export function membersOf(
   fleet: Fleet,
-  { source, older, labelsOf, expressions, valuesOf, byRule }: MembersOptions,
+  { source, older, labelsOf, expressions, valuesOf, byRule, affected }: MembersOptions,
 ): Members {
   const { namespace = '' } = fleet.metadata;
   const { skipWhen, failedWhen } = fleet.spec.members;
@@ -40,7 +42,7 @@ export function membersOf(
     members.isIncomplete ||= !expressions.isAnswered(text, object, namespace);
     return answer === true;
   };
-  for (const object of source.list()) {
+  for (const object of affected?.keys() ?? source.list()) {
     if (!isSelected(fleet, object, labelsOf)) continue;
     const keeper = older.length === 0 ? undefined : keeperOf(object, older, labelsOf);
     if (keeper !== undefined) {
@@ -62,6 +64,7 @@ export function membersOf(
         values,
         idle,
         byRule: byRule(object),
+        revision: affected?.get(object),
       }),
     );
   }

@@ -6,6 +6,7 @@ import { keyOf, type KubeObject } from '../../api/object.ts';
 import { deleteStuckPods, notReplacedText } from '../../apply/pods.ts';
 import type { Member } from '../../engine/fleet/members/member.ts';
 import type { Write } from '../../engine/fleet/state/situation.ts';
+import type { Revisions } from '../../engine/sets/members.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import type { EventRecorder } from '../../kube/events.ts';
 import { adviceOnRights } from '../../kube/refusal.ts';
@@ -32,6 +33,7 @@ export interface WriterOptions {
   /** Writes the members, as the ServiceAccount of the Fleet. */
   members: KubeClient;
   source: Pick<MemberSource, 'resource' | 'get'>;
+  revisions?: Revisions | undefined;
   events: EventRecorder;
   written: OwnWrites;
 }
@@ -125,8 +127,9 @@ function unlessGone(error: unknown): undefined {
 async function updateMember(
   { key, name, namespace, uid }: Member,
   change: MemberChange,
-  { own, members, source, fleet, written }: WriterOptions,
+  { own, members, source, fleet, written, revisions }: WriterOptions,
 ): Promise<string | undefined> {
+  const generated = revisions?.get(change.version)?.releases.get(name);
   const at = { name, ...(namespace !== '' && { namespace }) };
   const { resource } = source;
   const adapter = adapterOf(fleet.spec.members);
@@ -138,7 +141,7 @@ async function updateMember(
       const isWritten =
         change.attempt !== undefined && object?.metadata.annotations?.[FLEET_ATTEMPT] === change.attempt.id;
       if (object?.metadata.uid !== uid || isWritten) break;
-      const patch = adapter.patch(object, fleet.spec.members, change);
+      const patch = adapter.patch(object, fleet.spec.members, { ...change, generated });
       if ('refused' in patch) return `${resource.kind} ${key}: ${patch.refused}`;
       const after = await members.patch(resource, at, patch, { fieldManager: FLEET_MANAGER });
       written.wrote({ ...after, kind: MEMBER });

@@ -3,6 +3,7 @@ import type { SyncRequest } from '../../api/syncRequest.ts';
 import { firstLines } from '../../api/text.ts';
 import type { TargetCluster } from '../../apply/cluster.ts';
 import { objectsOfPlan, type Plan } from '../../engine/plan/plan.ts';
+import { asType, type KnownType } from '../../engine/source/contentType.ts';
 import { baseText } from '../../engine/source/remoteBase.ts';
 import { Halt } from '../base/halt.ts';
 import { haltOf } from '../base/haltOf.ts';
@@ -33,8 +34,9 @@ export interface Rendered {
 }
 
 /** Renders the source, or loads the render that `spec.pin` names; sorts it into waves, and checks its pods if that is due. */
-export async function renderRelease(run: ReleaseRun, request: SyncRequest | undefined): Promise<Rendered> {
-  const { services, release, signal } = run;
+export async function renderRelease(given: ReleaseRun, request: SyncRequest | undefined): Promise<Rendered> {
+  const { services, release, signal } = given;
+  let run = given;
   const { pin } = release.spec;
   const found: RenderFindings = {};
   let outage: Halt | undefined;
@@ -46,7 +48,8 @@ export async function renderRelease(run: ReleaseRun, request: SyncRequest | unde
       revision,
     }));
     outage = problem && haltOf(problem);
-    return await renderSource(run, content, request);
+    run = await withFoundType(run, content.type);
+    return await renderSource({ ...run, release: asType(run.release, content.type) }, content, request);
   };
   try {
     const { rendered, revision, ...origin } = await (pin === undefined
@@ -56,7 +59,7 @@ export async function renderRelease(run: ReleaseRun, request: SyncRequest | unde
       render: { renderRef: rendered.renderRef, revision },
       isLight: isLight(rendered),
     });
-    const plan = planRender(rendered, release);
+    const plan = planRender(rendered, run.release);
     refuseOutside(services.target, plan);
     warnOfRender(run, rendered, plan);
 
@@ -74,6 +77,14 @@ export async function renderRelease(run: ReleaseRun, request: SyncRequest | unde
   } catch (error) {
     return { run, found: { ...found, ...stopped(error, signal) } };
   }
+}
+
+/** Stores what `content.type: auto` has found, since charts are planned and pruned by other rules, also when no source is read. */
+async function withFoundType(run: ReleaseRun, contentType: KnownType): Promise<ReleaseRun> {
+  const { spec, status } = run.stored.release;
+  if (spec.content?.type !== 'auto' || status?.contentType === contentType) return run;
+  await run.stored.write({ ...status, contentType });
+  return { ...run, release: run.stored.release };
 }
 
 /**

@@ -221,7 +221,7 @@ function beginning(
 ): Observation | undefined {
   // After a revert, Ready is still about the version that has failed.
   const isRevert = status?.lastAttempted?.renderRef !== rendered.renderRef;
-  if (!isRevert && (attempt === undefined || attempt.renderRef === status?.lastSuccessful?.renderRef))
+  if (!isRevert && (attempt === undefined || attempt.renderRef === status.lastSuccessful?.renderRef))
     return undefined;
   const what = `${count(objectsOfPlan(plan).length, 'object')} of a new version`;
   const [message, summary] =

@@ -22,6 +22,7 @@ import type { Fetched, FetchedBase } from '../../engine/source/fetched.ts';
 import type { SourceFile } from '../../engine/source/files.ts';
 import type { FetchedVariables } from '../../engine/source/variables.ts';
 import type { WorkOf } from '../../runtime/queue/fairTurns.ts';
+import type { AnswerTo, Question } from '../../source/survey/survey.ts';
 import { Halt } from '../base/halt.ts';
 import type { PreparedRender } from './rendered.ts';
 import { RenderSandboxes } from './sandboxes.ts';
@@ -52,6 +53,10 @@ export class Renderer {
   readonly #missing = new LRUCache<string, Dependency[] | RemoteBase[]>({
     maxSize: CACHE_CHARACTERS >> 3,
     sizeCalculation: (missing, key) => key.length + JSON.stringify(missing).length,
+  });
+  readonly #answers = new LRUCache<string, AnswerTo<Question>>({
+    maxSize: CACHE_CHARACTERS >> 1,
+    sizeCalculation: (answer, key) => key.length + JSON.stringify(answer).length,
   });
   readonly #small = new SmallSources();
   readonly #cache = new LRUCache<string, PreparedRender>({
@@ -155,6 +160,22 @@ export class Renderer {
   /** Searches the index of a Helm repository. @throws SourceError, Halt `RenderFailed` */
   async search(release: RenderOwner, step: IndexSearch, signal: AbortSignal): Promise<IndexEntry> {
     return await this.#sandboxes.search(step, workOf(release, signal));
+  }
+
+  /** Answers a question about the files of a source. @throws SourceError, Halt `RenderFailed` */
+  async survey<Q extends Question>(
+    owner: RenderOwner,
+    source: Fetched,
+    question: Q,
+    signal: AbortSignal,
+  ): Promise<AnswerTo<Q>> {
+    const asked = JSON.stringify([owner.metadata.namespace, source.digest ?? source.revision, question]);
+    const key = createHash('sha256').update(asked).digest('hex');
+    const answer =
+      (this.#answers.get(key) as AnswerTo<Q> | undefined) ??
+      (await this.#sandboxes.survey(source, question, workOf(owner, signal)));
+    this.#answers.set(key, answer);
+    return answer;
   }
 
   /** The charts that the chart of a Release depends on and lacks. @throws SourceError, Halt `RenderFailed` */

@@ -8,6 +8,7 @@ import { SandboxEnded } from '../../runtime/sandbox/sandbox.ts';
 import type { WorkOf } from '../../runtime/queue/fairTurns.ts';
 import { Sandboxes } from '../../runtime/sandbox/sandboxes.ts';
 import type { ChartSteps } from '../../source/chart/steps.ts';
+import type { AnswerTo, Question } from '../../source/survey/survey.ts';
 import { Halt, type Resume } from '../base/halt.ts';
 import {
   type ChartStep,
@@ -113,6 +114,11 @@ export class RenderSandboxes {
   /** Throws like `render`. */
   async search(search: IndexSearch, of: WorkOf): Promise<IndexEntry> {
     return await this.#withPrograms({ search }, of);
+  }
+
+  /** Throws like `render`. */
+  async survey<Q extends Question>(source: Files, question: Q, of: WorkOf): Promise<AnswerTo<Q>> {
+    return (await this.#withPrograms<{ answer: AnswerTo<Q> }>({ survey: { source, question } }, of)).answer;
   }
 
   /** Throws like `render`. */

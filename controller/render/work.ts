@@ -27,6 +27,7 @@ import { missingIn } from '../../source/chart/files.ts';
 import { type Budget, DEFAULT_BUDGET, OverBudget, withBudget } from '../../source/programs/budget.ts';
 import { secretValuesOf } from '../../engine/source/secretValues.ts';
 import { ChartRejected } from '../../engine/chart/chart.ts';
+import { type Question, survey } from '../../source/survey/survey.ts';
 
 /** The files of a source, and the archives that contain more of them. */
 export interface SourceWork extends Pick<ChartParts, 'bases' | 'keys'> {
@@ -38,6 +39,7 @@ export interface SourceWork extends Pick<ChartParts, 'bases' | 'keys'> {
 
 export type ChartStep =
   | { search: IndexSearch }
+  | { survey: { source: Files; question: Question } }
   | { missingIn: { source: Files; path: string } }
   | { missingBases: KustomizeStep }
   | { identify: IdentifyStep }
@@ -98,8 +100,17 @@ export async function renderSource(work: SourceWork, signal = NEVER): Promise<Pa
 async function runChartStep(
   step: ChartStep,
   signal: AbortSignal,
-): Promise<IndexEntry | { missing: Dependency[] | RemoteBase[] } | Identified | Templated | Failed> {
+): Promise<
+  | IndexEntry
+  | { answer: unknown }
+  | { missing: Dependency[] | RemoteBase[] }
+  | Identified
+  | Templated
+  | Failed
+> {
   if ('search' in step) return await searchIndex(step.search).catch(failureOf);
+  if ('survey' in step)
+    return await survey(step.survey.source, step.survey.question).then((answer) => ({ answer }), failureOf);
   if ('missingIn' in step) {
     const { source, path } = step.missingIn;
     return await missingIn(source, path).then((missing) => ({ missing }), failureOf);

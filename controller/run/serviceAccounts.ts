@@ -1,4 +1,4 @@
-import type { KubeObject } from '../../api/object.ts';
+import { type KubeObject, storeKey } from '../../api/object.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { UnknownUser } from '../../kube/refusal.ts';
 import { SERVICE_ACCOUNTS } from '../../kube/resource.ts';
@@ -68,6 +68,18 @@ export class ServiceAccounts {
       if (!(error instanceof UnknownUser)) waiting.delete(release);
       throw error;
     }
+  }
+
+  /** A client that acts as the ServiceAccount of a Fleet or a set. @param byDefault undefined for the identity of the controller */
+  clientFor(
+    object: KubeObject & { spec: { serviceAccountName?: string } },
+    byDefault: string | undefined,
+  ): KubeClient {
+    const { namespace = '' } = object.metadata;
+    const name = object.spec.serviceAccountName ?? byDefault;
+    if (name === undefined) return this.#client;
+    const user = `system:serviceaccount:${namespace}:${name}`;
+    return this.#client.as({ user }, () => this.require({ namespace, name, release: storeKey(object) }));
   }
 
   /** The watch may report a new ServiceAccount later than the API server knows it. */

@@ -55,6 +55,9 @@ const TIMEOUT_MS = 90_000;
 /** A reconcile waits this long for a fetch, and is repeated when a longer one ends. So a slow server delays only its own Releases. */
 const PATIENCE_MS = 3_000;
 
+/** Only once in a process: the folders with its id count as those of an earlier one. */
+let cleaned: Promise<void> | undefined;
+
 interface Known {
   remote: Remote;
   /** The Releases that read it, and how old its content may be for each. */
@@ -250,7 +253,7 @@ export class RemoteSources {
   }
 
   async #fetch({ remote, latest }: Known, signal: AbortSignal): Promise<NonNullable<Known['latest']>> {
-    this.#root ??= removeAbandoned().then(temporaryFolder);
+    this.#root ??= (cleaned ??= removeAbandoned()).then(temporaryFolder);
     const folder = await mkdtemp(join(await this.#root, 'fetch-'));
     const last = latest !== undefined && this.#folders.has(latest.folder) ? latest : undefined;
     let isKept = false;

@@ -156,7 +156,7 @@ function split({ renderRef, packed }: PackedRender): Uint8Array[] {
 }
 
 function secretOf(
-  { metadata }: RenderOwner,
+  { metadata, kind = 'Release' }: RenderOwner,
   ref: ObjectName,
   { part, type, isHeld }: { part: Uint8Array; type: string; isHeld: boolean },
 ): KubeObject {
@@ -169,7 +169,7 @@ function secretOf(
       labels: { [MANAGED_BY_LABEL]: MANAGED_BY },
       ...(isHeld && { finalizers: [FINALIZER] }),
       ownerReferences: [
-        { apiVersion: API_VERSION, kind: 'Release', name, uid, controller: true, blockOwnerDeletion: true },
+        { apiVersion: API_VERSION, kind, name, uid, controller: true, blockOwnerDeletion: true },
       ],
     },
     type,

@@ -48,7 +48,7 @@ export function notByOthers(users: readonly string[]): MatchCondition {
 }
 
 const API_VERSION = 'admissionregistration.k8s.io/v1';
-const { Release, Cluster, GlobalHealthRuleSet, Fleet, FleetAction } = RESOURCES;
+const { Release, Cluster, GlobalHealthRuleSet, Fleet, FleetAction, ReleaseSet } = RESOURCES;
 
 /** `object` is null in a DELETE request. */
 const NOT_BEING_DELETED = {
@@ -59,7 +59,9 @@ const NOT_BEING_DELETED = {
 /** Returns the ValidatingWebhookConfiguration. It covers only Convoy's own kinds and fails closed. */
 export function validatingConfiguration(registration: Registration): KubeObject {
   const { name, client, controllerUser, only } = registration;
-  const written = [Release, Cluster, GlobalHealthRuleSet, Fleet, FleetAction].map(({ plural }) => plural);
+  const written = [Release, Cluster, GlobalHealthRuleSet, Fleet, FleetAction, ReleaseSet].map(
+    ({ plural }) => plural,
+  );
   return {
     apiVersion: API_VERSION,
     kind: 'ValidatingWebhookConfiguration',

@@ -56,6 +56,9 @@ function rollbackWarnings({ failurePolicy, syncPolicy }: ReleaseSpec): string[] 
 }
 
 function contentWarnings(spec: ReleaseSpec): string[] {
-  const isIdle = spec.content?.kustomize !== undefined && contentTypeOf(spec) !== 'kustomize';
+  const isIdle =
+    spec.content?.kustomize !== undefined &&
+    spec.content.type !== 'auto' &&
+    contentTypeOf(spec) !== 'kustomize';
   return isIdle ? ['spec.content.kustomize has no effect: set spec.content.type: kustomize'] : [];
 }

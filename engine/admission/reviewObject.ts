@@ -5,6 +5,7 @@ import { reviewFleet, reviewFleetAction } from './fleet.ts';
 import { reviewRuleSet } from './healthRules.ts';
 import { reviewRelease } from './release.ts';
 import { type Review, reviewSchema } from './review.ts';
+import { reviewSet } from './set.ts';
 
 /** The review function of each kind that users write. */
 const REVIEWS: Readonly<
@@ -21,6 +22,7 @@ const REVIEWS: Readonly<
   GlobalHealthRuleSet: reviewRuleSet,
   Fleet: reviewFleet,
   FleetAction: reviewFleetAction,
+  ReleaseSet: reviewSet,
 };
 
 /**

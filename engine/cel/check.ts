@@ -60,8 +60,12 @@ const OPERATORS = new Set(['_&&_', '_||_', '_?_:_', '_[_]', '@not_strictly_false
  * Checks an expression without evaluating it: variables, functions, regular expressions and the estimated cost.
  * @throws ExpressionError with the position of the first error
  */
-export function inspect(parsed: Parsed, functions: readonly CelFunc[]): void {
-  new Inspection(parsed, functions).check(parsed.expr, new Set(VARIABLES));
+export function inspect(
+  parsed: Parsed,
+  functions: readonly CelFunc[],
+  variables: readonly string[] = VARIABLES,
+): void {
+  new Inspection(parsed, functions).check(parsed.expr, new Set(variables));
   const steps = estimateCost(parsed.expr);
   if (steps > COST_LIMIT)
     throw new ExpressionError(
@@ -91,7 +95,10 @@ class Inspection {
   #checkName(expr: Expr, name: string, scope: ReadonlySet<string>): void {
     if (scope.has(name) || TYPES.includes(name)) return;
     const meant = closest(name, [...scope]);
-    const hint = meant === undefined ? `available are ${VARIABLES.join(', ')}` : `did you mean ${meant}?`;
+    const hint =
+      meant === undefined
+        ? `available are ${[...scope].filter((one) => !one.startsWith('@')).join(', ')}`
+        : `did you mean ${meant}?`;
     throw this.#error(expr, `unknown variable ${name}; ${hint}`);
   }
 

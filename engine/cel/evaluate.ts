@@ -2,6 +2,7 @@ import {
   celEnv,
   celError,
   type CelError,
+  type CelFunc,
   type CelInput,
   type CelValue,
   isCelError,
@@ -51,8 +52,19 @@ export function atTime(bindings: Bindings, now: Date): Bindings {
 
 /** Shared by all expressions. Evaluation is synchronous, so only one assessment uses it at a time. */
 export const METER = new Meter();
-const FUNCTIONS = meteredFunctions(METER);
-const ENVIRONMENT = celEnv({ funcs: FUNCTIONS });
+
+/** The functions that expressions can call. */
+export interface Library {
+  functions: readonly CelFunc[];
+  environment: ReturnType<typeof celEnv>;
+}
+
+export function libraryWith(more: readonly CelFunc[]): Library {
+  const functions = meteredFunctions(METER, more);
+  return { functions, environment: celEnv({ funcs: functions }) };
+}
+
+const STANDARD = libraryWith([]);
 
 /** Result of an expression: its value or its error. */
 export type RuleOutcome = { value: CelValue } | { error: string };
@@ -67,12 +79,17 @@ export interface Expression {
 
 /**
  * Parses and checks a CEL expression (docs/reference/health.md, "Rules of your own").
+ * @param variables in place of those for an object
  * @throws ExpressionError with the error and its position
  */
-export function compileExpression(text: string): Expression {
+export function compileExpression(
+  text: string,
+  library = STANDARD,
+  variables?: readonly string[],
+): Expression {
   const parsed = readExpression(text);
-  inspect(parsed, FUNCTIONS);
-  const run = plan(ENVIRONMENT, instrument(parsed.expr));
+  inspect(parsed, library.functions, variables);
+  const run = plan(library.environment, instrument(parsed.expr, variables));
   const steps = countOf(parsed.expr);
   return {
     usesNow: isNamed('now', parsed.expr),
@@ -112,8 +129,8 @@ const STATUS = '@status';
  * Rewrites an expression so that loops are charged for their list and for each iteration, `map` and `filter` append
  * to one list instead of copying it, and a missing status gives the error NO_STATUS.
  */
-function instrument(expr: Expr): Expr {
-  return rewrite(expr, new Set());
+function instrument(expr: Expr, variables: readonly string[] = []): Expr {
+  return rewrite(expr, new Set(variables));
 }
 
 /** @param hidden names that are shadowed by loop variables */

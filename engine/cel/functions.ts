@@ -45,10 +45,10 @@ export const COLLECT = '@collect';
 export const APPEND = '@append';
 
 /** Returns all functions of health rules; each charges the meter when it is called. */
-export function meteredFunctions(meter: Meter): CelFunc[] {
+export function meteredFunctions(meter: Meter, more: readonly CelFunc[] = []): CelFunc[] {
   const standard = [...celEnv().funcs].filter(isOffered);
   const texts = strings.filter(({ name }) => TEXT_FUNCTIONS.has(name));
-  const all = [...standard, timestampOfInt(standard), ...texts, ...QUANTITY_FUNCTIONS];
+  const all = [...standard, timestampOfInt(standard), ...texts, ...QUANTITY_FUNCTIONS, ...more];
   return [...all.map((func) => metered(func, meter)), matches(meter), ...loopFunctions(meter)];
 }
 

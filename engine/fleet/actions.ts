@@ -2,6 +2,7 @@ import type { Fleet, FleetStatus } from '../../api/fleet/fleet.ts';
 import type { FleetAction, FleetActionStatus } from '../../api/fleet/action.ts';
 import type { FleetRollout } from '../../api/fleet/rollout.ts';
 import { FLEET_DEFAULTS } from '../../api/limits.ts';
+import { firstLines } from '../../api/text.ts';
 import { timestamp } from '../status/conditions.ts';
 import type { StatusChange } from './rollout/look.ts';
 import { newsOf } from './state/news.ts';
@@ -140,7 +141,11 @@ const VERBS: Readonly<Record<FleetAction['spec']['verb'], Verb>> = {
 
   SetVersion: (situation, action) => {
     const { version = '' } = action.spec;
-    const { fleet } = situation;
+    const { fleet, storedVersions } = situation;
+    if (storedVersions?.includes(version) === false)
+      return {
+        refused: `${version} is no stored revision of the set: use one of ${firstLines(storedVersions, 10).join(', ')}`,
+      };
     const current = currentRollout(situation);
     if (version === fleet.status?.version && current !== undefined && !needsAgain(situation, current)) {
       if (action.spec.expedite === true && isActive(current)) return VERBS.Expedite(situation, action);

@@ -180,8 +180,7 @@ function ignoredIn(entry: Fields): object[] {
   return paths.length === 0 ? [] : [{ target, paths }];
 }
 
-const RECIPE =
-  'write a small chart whose objects are Releases (docs/guides/fleet-members.md, "Many Releases from a list")';
+const RECIPE = 'add --sets to make a ReleaseSet of it';
 
 /** For all Applications of a set together. */
 const MAX_CHARACTERS = 4 * 1024 * 1024;

@@ -110,7 +110,7 @@ function typeOf(source: Fields, { object }: Foreign, found: ContentType | undefi
   return known ?? 'kustomize';
 }
 
-function sourceOf(source: Fields): Source {
+export function sourceOf(source: Fields): Source {
   const [url = '', chart, revision = 'HEAD'] = [
     source.text('repoURL'),
     source.text('chart'),

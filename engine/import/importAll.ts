@@ -3,26 +3,52 @@ import { isMap } from '../objects/value.ts';
 import { importApplication, importApplicationSet } from './argo.ts';
 import { dropPatchesOfTool, installsTool } from './contained.ts';
 import { relate } from './family.ts';
+import { Fields } from './fields.ts';
 import { withoutSecrets } from './secrets.ts';
 import { importKustomization } from './flux.ts';
 import { importHelmRelease } from './fluxHelm.ts';
 import type { Foreign, Imported, Surroundings } from './imported.ts';
+import { importAsSets, importClusterSecret } from './sets/applicationSet.ts';
 
 const CONVERSIONS: Readonly<Record<string, (from: Foreign, around: Surroundings) => Imported | Imported[]>> =
   {
-    'argoproj.io/Application': importApplication,
-    'argoproj.io/ApplicationSet': importApplicationSet,
+    'argoproj.io/Application': (from, around) =>
+      around.prefersSets === true && around.all.some((set) => isMadeBy(from, set))
+        ? []
+        : importApplication(from, around),
+    'argoproj.io/ApplicationSet': (from, around) =>
+      (becomesSet(from, around) ? importAsSets : importApplicationSet)(from, around),
     'kustomize.toolkit.fluxcd.io/Kustomization': importKustomization,
     'helm.toolkit.fluxcd.io/HelmRelease': importHelmRelease,
   };
+
+/** Lists become plain Releases, and so do the Applications of an ApplicationSet if the input has them. */
+function becomesSet(from: Foreign, { all, prefersSets }: Surroundings): boolean {
+  const isList = Fields.of(from.object['spec'], '', [])
+    .list('generators')
+    .every((one) => one.at('list').has('elements'));
+  return prefersSets === true || !(isList || all.some((one) => isMadeBy(one, from)));
+}
+
+function isMadeBy({ object }: Foreign, { object: { kind, metadata } }: Foreign): boolean {
+  const owners = Fields.of(object.metadata, '', []).list('ownerReferences');
+  return (
+    object.metadata.namespace === metadata.namespace &&
+    owners.some((one) => one.text('kind') === kind && one.text('name') === metadata.name)
+  );
+}
 
 /** Converts the applications of Argo CD and Flux among some objects, which all have a namespace. */
 export function importAll(around: Surroundings): Imported[] {
   const converted = around.all.flatMap(
     (from) => CONVERSIONS[`${groupOf(from.object.apiVersion)}/${from.object.kind}`]?.(from, around) ?? [],
   );
-  const all = converted.map((one) => {
-    if (isTooLarge(one.release)) return withoutRelease(one, TOO_LARGE);
+  const hasSets = converted.some(({ made }) => made !== undefined);
+  const clusters = hasSets
+    ? around.all.filter(({ object }) => object.kind === 'Secret').flatMap(importClusterSecret)
+    : [];
+  const all = [...clusters, ...converted].map((one) => {
+    if (isTooLarge(one.release ?? one.made)) return withoutRelease(one, TOO_LARGE);
     dropPatchesOfTool(one);
     return installsTool(one)
       ? withoutRelease(one, IS_TOOL)
@@ -31,11 +57,14 @@ export function importAll(around: Surroundings): Imported[] {
   relate(all);
   const idOf = ({
     from: { object },
-    release = object,
-  }: Pick<Imported, 'from'> & { release?: Foreign['object'] | undefined }): string =>
-    `${release.metadata.namespace ?? ''}/${release.metadata.name}`;
+    made,
+    release = made ?? object,
+  }: Pick<Imported, 'from' | 'made'> & { release?: Foreign['object'] | undefined }): string =>
+    `${made?.kind ?? ''} ${release.metadata.namespace ?? ''}/${release.metadata.name}`;
   const byId = Map.groupBy(all, idOf);
-  return all.map((one) => (one.release === undefined ? one : withDoubts(one, byId.get(idOf(one)) ?? [])));
+  return all.map((one) =>
+    (one.release ?? one.made) === undefined ? one : withDoubts(one, byId.get(idOf(one)) ?? []),
+  );
 }
 
 /** For one Release. As YAML, each value is a line that is indented by its depth. */

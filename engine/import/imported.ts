@@ -26,6 +26,8 @@ export interface Surroundings {
   typeAt: (from: Foreign, path: string, url: string) => 'helm' | 'kustomize' | 'yaml' | undefined;
   /** Also print values that may be secret. */
   showsSecrets?: boolean;
+  /** Also make a set of an ApplicationSet that could become plain Releases. */
+  prefersSets?: boolean;
 }
 
 /** Keys of maps and indexes of lists. */
@@ -47,6 +49,8 @@ export interface Imported {
   from: Foreign;
   /** Undefined if it cannot be one; then the findings say why. */
   release: Release | undefined;
+  /** A ReleaseSet or a Cluster in place of a Release. */
+  made?: KubeObject;
   findings: Finding[];
   /** The commands of the handover, by phase. */
   steps: Partial<Record<'prepare' | 'stop' | 'remove' | 'finish', Step[]>>;

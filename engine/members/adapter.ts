@@ -1,5 +1,6 @@
 import type { FleetSpec } from '../../api/fleet/fleet.ts';
 import type { KubeObject } from '../../api/object.ts';
+import type { Release } from '../../api/release.ts';
 import type { Assessment } from '../health/assessment.ts';
 
 /** `spec.members` of a Fleet. */
@@ -51,12 +52,13 @@ export interface MemberChange {
   version: string;
   /** The update that the member begins; absent for a correction. */
   attempt?: { id: string; isForced: boolean };
+  /** For a member of a ReleaseSet: what it is in that version. */
+  generated?: Release | undefined;
 }
 
-export interface MemberPatch {
-  type: 'merge' | 'strategic';
-  patch: Record<string, unknown>;
-}
+export type MemberPatch =
+  | { type: 'merge' | 'strategic'; patch: Record<string, unknown> }
+  | { type: 'json'; patch: readonly object[] };
 
 /** Where an object has its version, for a JSON patch. */
 export interface VersionSlot {
@@ -71,8 +73,11 @@ export interface VersionSlot {
 
 /** All that Fleets know about one kind of members. */
 export interface MemberAdapter {
-  /** @param byRule its health, if a health rule matches it */
-  read: (object: KubeObject, members: MembersSpec, byRule?: Assessment) => MemberState;
+  /**
+   * @param byRule its health, if a health rule matches it
+   * @param version the one that it has, if the object alone does not say that
+   */
+  read: (object: KubeObject, members: MembersSpec, byRule?: Assessment, version?: string) => MemberState;
   /** @returns undefined if the object has no place for a version */
   slotOf: (
     object: KubeObject,

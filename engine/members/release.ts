@@ -9,18 +9,26 @@ import { fieldSlotOf, firstLineOf, versionAt } from './field.ts';
 
 /** A Release of Convoy. */
 export const RELEASE_MEMBERS: MemberAdapter = {
-  read: (object, members) => read(object as Release, members),
+  read: (object, members) =>
+    readRelease(
+      object as Release,
+      members,
+      versionAt(object, members.versionPath ?? FLEET_DEFAULTS.versionPath).version,
+    ),
   slotOf: fieldSlotOf,
   patch: (object, members, change) => ({ type: 'merge', patch: patchOf(object as Release, members, change) }),
 };
 
-function read(release: Release, members: MembersSpec): MemberState {
+export function readRelease(
+  release: Release,
+  members: MembersSpec,
+  version: string | undefined,
+): MemberState {
   const { metadata, spec, status = {} } = release;
   const {
     versionPath = FLEET_DEFAULTS.versionPath,
     observedVersionPath = FLEET_DEFAULTS.observedVersionPath,
   } = members;
-  const { version } = versionAt(release, versionPath);
   const id = metadata.annotations?.[FLEET_ATTEMPT];
   const waiting = waitingRequest(release);
   const isTaken = id !== undefined && waiting?.id !== id && waiting?.supersedes.includes(id) !== true;
@@ -113,12 +121,15 @@ function patchOf(
   const { resourceVersion } = release.metadata;
   const change = patchAt(versionPath, versionAt(release, versionPath).prefix + version);
   if (attempt === undefined) return { ...change, metadata: { resourceVersion } };
-  const { id, isForced } = attempt;
+  const annotations = { [FLEET_ATTEMPT]: attempt.id, [SYNC]: requestFor(release, attempt) };
+  return { ...change, metadata: { resourceVersion, annotations } };
+}
+
+export function requestFor(release: Release, { id, isForced }: NonNullable<MemberChange['attempt']>): string {
   const waiting = waitingRequest(release);
-  const request = formatSyncRequest({
+  return formatSyncRequest({
     id,
     force: isForced || waiting?.force === true,
     supersedes: waiting === undefined ? [] : [waiting.id, ...waiting.supersedes].slice(0, MAX_SUPERSEDED),
   });
-  return { ...change, metadata: { resourceVersion, annotations: { [FLEET_ATTEMPT]: id, [SYNC]: request } } };
 }

@@ -2,7 +2,9 @@ import type { Fleet } from '../../api/fleet/fleet.ts';
 import type { FleetRollout } from '../../api/fleet/rollout.ts';
 import type { Message } from '../../api/notifications.ts';
 import type { Release } from '../../api/release.ts';
+import type { ReleaseSet, ReleaseSetStatus } from '../../api/set.ts';
 import { firstLines, withoutControls } from '../../api/text.ts';
+import { conditionOf } from '../status/conditions.ts';
 import type { ReleaseNews } from './news.ts';
 
 const MAX_DETAILS = 10;
@@ -50,4 +52,22 @@ export function fleetMessage({ metadata }: Fleet, { reason, message, rollout }: 
     text: `Fleet ${fleet} in ${namespace}, ${message}\nkubectl convoy fleet why ${fleet} -n ${namespace}`,
     fields: { ...about, state, mode, wave, pause, message },
   };
+}
+
+/** A set announces its first failure, and that it is ready again. */
+export function setNews(
+  before: ReleaseSetStatus | undefined,
+  { hasFailed }: ReleaseSetStatus,
+): ('Failed' | 'Recovered')[] {
+  if (before?.hasFailed === hasFailed) return [];
+  return [hasFailed === true ? 'Failed' : 'Recovered'];
+}
+
+export function setMessage(
+  { metadata: { name, namespace = '' }, status = {} }: ReleaseSet,
+  event: string,
+): Message {
+  const { reason = '', message = '' } = conditionOf(status.conditions, 'Ready') ?? {};
+  const text = `ReleaseSet ${name} in ${namespace}: ${event} (${reason})\n${message}\nkubectl convoy set why ${name} -n ${namespace}`;
+  return { event, text, fields: { namespace, set: name, reason, revision: status.revision, message, text } };
 }

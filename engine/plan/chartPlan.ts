@@ -11,7 +11,7 @@ const ofCharts = new WeakMap<Plan, { settings: string; plan: Plan }>();
 /** The plan with all that the Release leaves to others. */
 export function planFor(plan: Plan, release: Release): Plan {
   const { metadata, spec } = release;
-  if (contentTypeOf(spec) !== 'helm') return withIgnoredFields(plan, release);
+  if (contentTypeOf(spec, release.status) !== 'helm') return withIgnoredFields(plan, release);
   const helmRelease = spec.content?.helm?.releaseName ?? metadata.name;
   // Argo CD has applied `crds/` like the other objects.
   const isOfArgo = spec.content?.compatibility?.includes('ArgoCD') === true;

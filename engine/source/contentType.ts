@@ -1,7 +1,21 @@
 import { DEFAULTS } from '../../api/limits.ts';
-import type { Content, ReleaseSpec } from '../../api/release.ts';
+import type { Release, ReleaseSpec, ReleaseStatus } from '../../api/release.ts';
+
+export type KnownType = NonNullable<ReleaseStatus['contentType']>;
 
 /** The format of the content, which a chart from a Helm repository need not state. */
-export function contentTypeOf({ source, content }: ReleaseSpec): NonNullable<Content['type']> {
-  return content?.type ?? (source.chart === undefined ? DEFAULTS.contentType : 'helm');
+export function contentTypeOf({ source, content }: ReleaseSpec, status: ReleaseStatus = {}): KnownType {
+  const { type } = content ?? {};
+  if (type !== undefined && type !== 'auto') return type;
+  if (source.chart !== undefined) return 'helm';
+  return (type === 'auto' ? status.contentType : undefined) ?? DEFAULTS.contentType;
+}
+
+/** The Release as it is rendered if `content.type: auto` has found this. Charts have no variables. */
+export function asType<R extends Pick<Release, 'spec'>>(release: R, type: KnownType): R {
+  if (release.spec.content?.type !== 'auto') return release;
+  const content = { ...release.spec.content, type };
+  if (type === 'helm')
+    for (const field of ['variables', 'variablesFrom']) Reflect.deleteProperty(content, field);
+  return { ...release, spec: { ...release.spec, content } };
 }

@@ -202,6 +202,12 @@ spec:
                           maxItems: 32
                           x-kubernetes-list-type: atomic
                       description: "Selects the namespaces of the members; an empty selector selects all. If absent: the namespace of the Fleet."
+                    releaseSet:
+                      type: string
+                      description: "Set by a ReleaseSet in its own Fleet: versions are revisions of that set."
+                      minLength: 1
+                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                      maxLength: 253
                     versionPath:
                       type: string
                       description: "The field that Convoy writes the version to. Of an image, only the tag is changed. Default: /spec/content/variables/version."

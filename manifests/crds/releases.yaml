@@ -383,7 +383,8 @@ spec:
                         - yaml
                         - kustomize
                         - helm
-                      description: "The format of the content. Default: yaml."
+                        - auto
+                      description: "The format of the content. auto: a chart if the folder has a Chart.yaml, a kustomization if it has one, otherwise plain YAML. Default: yaml."
                     include:
                       type: array
                       items:
@@ -3436,6 +3437,13 @@ spec:
                       type: boolean
                       description: Nothing in the render names the version.
                   description: "Only for a member of a Fleet: why it may not run its version."
+                contentType:
+                  type: string
+                  enum:
+                    - yaml
+                    - kustomize
+                    - helm
+                  description: "What `content.type: auto` has found."
                 inventory:
                   type: object
                   required:

@@ -83,6 +83,7 @@ export const FLAGS = {
     type: 'boolean',
     description: 'Compare each Release with what runs on the cluster, and change nothing',
   },
+  sets: { type: 'boolean', description: 'Make a ReleaseSet of every ApplicationSet, also of a list' },
   strict: { type: 'boolean', description: 'Fail if a field cannot be carried over' },
   wait: { type: 'boolean', description: 'Wait until the Release is applied and ready, or has failed' },
   timeout: {
@@ -353,6 +354,7 @@ export interface Flags extends SessionOptions {
   repo: string | undefined;
   variables: string | undefined;
   strict: boolean;
+  sets: boolean;
   verify: boolean;
   controllerArgs: string[];
   webhookPort: number | undefined;
@@ -439,6 +441,7 @@ export function readFlags(parsed: Readonly<Record<string, unknown>>): Flags {
     repo: text('repo'),
     variables: text('variables'),
     strict: on('strict'),
+    sets: on('sets'),
     verify: on('verify'),
     dryRun: on('dry-run'),
     port: portOf('port', text('port')),

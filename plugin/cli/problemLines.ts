@@ -2,7 +2,7 @@ import { DEBUG, explain } from '../../client/base/explain.ts';
 import { printable, wrap } from '../../client/text/text.ts';
 import { type Io, textOf } from './io.ts';
 import { type Paint, paintFor } from './paint.ts';
-import { CliProblem } from '../../client/base/problem.ts';
+import type { CliProblem } from '../../client/base/problem.ts';
 
 const LABEL = 7;
 

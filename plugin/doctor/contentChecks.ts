@@ -33,6 +33,17 @@ export const CONTENT_CHECKS: Readonly<Record<string, Check>> = {
       return warning(`Fleet ${name} in ${namespace} cannot update its members`, [fix], why);
     }),
 
+  'ReleaseSets make their Releases': ({ sets }) =>
+    sets.flatMap((set) => {
+      const { name, namespace = '' } = set.metadata;
+      if (!['ExpansionFailed', 'Conflict', 'Rejected'].includes(readyOf(set)?.reason ?? '')) return [];
+      return warning(
+        `ReleaseSet ${name} in ${namespace} writes nothing`,
+        [`kubectl convoy set why ${name} -n ${namespace}`],
+        messageOf(set),
+      );
+    }),
+
   'Clusters answer': ({ clusters }) =>
     clusters.filter(isNotReady).flatMap((cluster) => {
       const { name, namespace = '' } = cluster.metadata;

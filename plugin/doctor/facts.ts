@@ -51,6 +51,7 @@ export interface Facts {
   releases: Release[];
   clusters: Cluster[];
   fleets: KubeObject[];
+  sets: KubeObject[];
   ruleSets: KubeObject[];
   /** What you may not read. */
   unread: string[];
@@ -78,13 +79,14 @@ export async function readFacts({ client, transport }: Session, now: () => Date)
 
   const { headers, body } = await transport.request({ method: 'GET', path: '/version' });
   const serverTime = Date.parse([headers['date']].flat()[0] ?? '');
-  const [deployments, pods, leases, releases, clusters, fleets, ruleSets] = await Promise.all([
+  const [deployments, pods, leases, releases, clusters, fleets, sets, ruleSets] = await Promise.all([
     listed<Program>('Deployments', DEPLOYMENTS, { labelSelector: PART }),
     listed<Pod>('pods', PODS, { labelSelector: PART }),
     listed<Lease>('Leases', LEASES),
     listed<Release>('Releases', RESOURCES.Release),
     listed<Cluster>('Clusters', RESOURCES.Cluster),
     listed('Fleets', RESOURCES.Fleet),
+    listed('ReleaseSets', RESOURCES.ReleaseSet),
     listed('health rules', RESOURCES.GlobalHealthRuleSet),
   ]);
   const foundOf = async (name: string): Promise<Found[]> =>
@@ -147,6 +149,7 @@ export async function readFacts({ client, transport }: Session, now: () => Date)
     releases,
     clusters,
     fleets,
+    sets,
     ruleSets,
     unread: [...new Set(unread)],
   };

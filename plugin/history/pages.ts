@@ -6,7 +6,7 @@ import { diffLines } from '../page/diffLines.ts';
 import { count, headline, joinSections, type Page } from '../page/page.ts';
 import { type Column, table, type TableOptions } from '../page/table.ts';
 import { ago, printable, shortDigest, wrap, type Tone } from '../../client/text/text.ts';
-import { type RenderedDiff, nameOf } from '../../client/history/stored.ts';
+import type { Named, RenderedDiff } from '../../client/history/stored.ts';
 
 const TONES: Readonly<Record<RenderedDiff['action'], Tone>> = {
   added: 'good',
@@ -37,6 +37,12 @@ function closing(objects: readonly RenderedDiff[], { before, after }: Record<'be
   const same = objects.filter(({ action }) => action === 'unchanged').length;
   if (counts.length === 0) return `no difference between ${before} and ${after}: ${count(same, 'object')}`;
   return `${counts.join(', ')} from ${before} to ${after}; ${count(same, 'object')} unchanged`;
+}
+
+/** A name such as `history 3 (sha256:9f2b5c0de1a4)`. */
+function nameOf({ renderRef, number }: Named): string {
+  const digest = shortDigest(renderRef);
+  return number === undefined ? digest : `history ${number} (${digest})`;
 }
 
 /** The output of `release history diff -o json`. */

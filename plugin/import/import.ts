@@ -44,13 +44,17 @@ export const importCommand: Command = async (call) => {
   io.stdout.write(await importText(all, verifyCommand(call)));
   for (const one of all) for (const loss of lossesOf(one)) warn(`${originOf(one)}: ${loss}`);
   const made = all.filter(({ release }) => release !== undefined);
-  const edited = made.filter(needsEdit).length;
+  const sets = all.filter((one) => one.made?.kind === 'ReleaseSet');
+  const tally = (those: readonly Imported[], kind: string): string =>
+    `${count(those.length, kind)}: ${those.filter((one) => !needsEdit(one)).length} ready, ${those.filter(needsEdit).length} to edit; `;
+  const lost = all.filter((one) => (one.release ?? one.made) === undefined).length;
   io.stderr.write(
-    `${count(made.length, 'Release')}: ${made.length - edited} ready, ${edited} to edit; ${all.length - made.length} not imported\n`,
+    `${sets.length === 0 ? '' : tally(sets, 'ReleaseSet')}${tally(made, 'Release')}${lost} not imported\n`,
   );
   const hasFailed =
-    (flags.strict && all.some((one) => lossesOf(one).length > 0)) || (flags.verify && edited > 0);
-  return made.length === 0 || hasFailed ? 1 : 0;
+    (flags.strict && all.some((one) => lossesOf(one).length > 0)) ||
+    (flags.verify && [...made, ...sets].some(needsEdit));
+  return made.length + sets.length === 0 || hasFailed ? 1 : 0;
 };
 
 async function fromFiles({ flags, io }: Invocation, warn: (text: string) => void): Promise<Imported[]> {
@@ -67,7 +71,13 @@ async function fromFiles({ flags, io }: Invocation, warn: (text: string) => void
   const checkouts = new Checkouts(inputs.flatMap(({ written }) => written));
   const { all, unbuilt } = await followed(inputs, { checkouts, given, namespace, warn });
   const checked: Imported[] = [];
-  for (const one of importAll({ all, repository, typeAt: checkouts.typeAt, showsSecrets })) {
+  for (const one of importAll({
+    all,
+    repository,
+    typeAt: checkouts.typeAt,
+    showsSecrets,
+    prefersSets: flags.sets,
+  })) {
     const valid = await validated(one);
     checked.push(valid === one ? await withContent(one, checkouts) : valid);
   }
@@ -120,6 +130,11 @@ async function fromHelm({ flags, io }: Invocation, name: string): Promise<Import
 }
 
 const VERIFIED_AT_ONCE = 4;
+const UNVERIFIED = {
+  field: 'the set',
+  fate: 'edit',
+  why: 'a set is not compared with the cluster: verify its Applications, with kubectl get applications.argoproj.io -A -o yaml | kubectl convoy import -f - --verify',
+} as const;
 
 /** A suspended Release changes nothing, and one that needs an edit is not final. */
 async function verified(all: readonly Imported[], call: Invocation): Promise<Imported[]> {
@@ -129,6 +144,7 @@ async function verified(all: readonly Imported[], call: Invocation): Promise<Imp
     const verifier = new Verifier(session, call);
     const verify = async (one: Imported): Promise<Imported> => {
       const { release } = one;
+      if (one.made?.kind === 'ReleaseSet') return { ...one, findings: [...one.findings, UNVERIFIED] };
       if (release === undefined || release.spec.suspend === true || needsEdit(one)) return one;
       const result = { ...one, findings: [...one.findings, ...(await verifier.findingsOf(one, release))] };
       const { name, namespace = '' } = release.metadata;
@@ -153,14 +169,15 @@ function verifyCommand({ flags, name }: Invocation): Step {
 
 /** @returns the same object if the schema accepts the Release */
 async function validated(one: Imported): Promise<Imported> {
-  const problems = one.release === undefined ? [] : await validate(one.release);
+  const object = one.release ?? one.made;
+  const problems = object === undefined ? [] : await validate(object);
   if (problems.length === 0) return one;
   return {
     ...one,
     findings: [
       ...one.findings,
       ...problems.map(({ path, message }) => ({
-        field: `${path} of the Release`,
+        field: `${path} of the ${object?.kind ?? ''}`,
         fate: 'edit' as const,
         why: message,
       })),

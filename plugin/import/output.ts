@@ -28,22 +28,23 @@ export function needsEdit({ findings }: Imported): boolean {
 export async function importText(all: readonly Imported[], verify: Step): Promise<string> {
   const parts: string[] = [];
   for (const one of all) {
+    const object = one.release ?? one.made;
     const same = [...new Set(one.findings.filter(({ fate }) => fate === 'same').map(({ field }) => field))];
     const notes = comments([
-      `${one.release === undefined ? 'Not imported:' : 'From'} ${originOf(one)}`,
+      `${object === undefined ? 'Not imported:' : 'From'} ${originOf(one)}`,
       ...lossesOf(one),
       ...one.findings.flatMap(({ fate, field, why }) => (fate === 'note' ? `note: ${field}: ${why}` : [])),
-      ...(same.length === 0 || one.release === undefined
+      ...(same.length === 0 || object === undefined
         ? []
         : [`Convoy needs no setting for: ${same.join(', ')}`]),
     ]);
     parts.push(
-      one.release === undefined
+      object === undefined
         ? `\n${notes}`
-        : (await documents([one.release])).replace('---\n', () => `---\n${notes}`),
+        : (await documents([object])).replace('---\n', () => `---\n${notes}`),
     );
   }
-  const ready = all.filter((one) => one.release !== undefined);
+  const ready = all.filter((one) => (one.release ?? one.made) !== undefined);
   return parts.join('') + (ready.length === 0 ? '' : `\n${comments(handover(ready, verify))}`);
 }
 

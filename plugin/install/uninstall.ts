@@ -13,7 +13,7 @@ import { findRecords, type InstallRecord, recordObject } from './record.ts';
 import { Steps } from './steps.ts';
 
 /** The kinds that users create. As long as one exists, the CRDs stay: deleting a CRD deletes its objects. */
-const USED = [RESOURCES.Release, RESOURCES.Cluster, RESOURCES.Fleet];
+const USED = [RESOURCES.ReleaseSet, RESOURCES.Release, RESOURCES.Cluster, RESOURCES.Fleet];
 
 /** The `uninstall` command. It deletes only what `install` has applied, and never an object of a Release. */
 export const uninstall: Command = async (call) => {

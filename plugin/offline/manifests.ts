@@ -192,7 +192,7 @@ export async function placeOf(root: string, spec: Release['spec'] | undefined): 
   const inner = safePath(content.path ?? '') ?? '';
   const path = inner !== '' && existsSync(join(root, inner)) ? inner : DEFAULTS.contentPath;
   const marked = await typeOf(join(root, path));
-  if (spec !== undefined && marked !== 'yaml' && contentTypeOf(spec) === 'yaml') {
+  if (spec !== undefined && marked !== 'yaml' && content.type !== 'auto' && contentTypeOf(spec) === 'yaml') {
     const what = marked === 'helm' ? 'a chart' : 'a kustomization';
     const note = `${join(root, path)} is ${what}, but the Release reads it as plain YAML: set spec.content.type: ${marked}`;
     const isMistake = content.type === undefined && (!isArchive(root) || (await hasChart(root)));

@@ -59,9 +59,13 @@ async function offline({ flags, io }: Invocation): Promise<Rendered> {
   const { result, blind } = await withoutDecrypted(manifests, async (from) =>
     renderOffline(await planInput(from), namespace),
   );
+  const { release } = releaseAmong(texts) ?? {};
+  const hasSets = release === undefined && result.objects.some(({ kind }) => kind === 'ReleaseSet');
   return {
-    release: releaseAmong(texts)?.release,
-    objects: result.objects,
+    release,
+    objects: hasSets
+      ? await (await import('../set/offline.ts')).releasesOfSets(result.objects, namespace)
+      : result.objects,
     secrecy: new Secrecy({ secrets, blind }),
     warnings: [...result.warnings, ...notes],
   };

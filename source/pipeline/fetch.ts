@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { MAX_DEPENDENCIES } from '../../api/limits.ts';
 import type { ChartDependency, Release, Source } from '../../api/release.ts';
 import { addressOf, type Dependency, remoteFor } from '../../engine/chart/dependencies.ts';
-import { contentTypeOf } from '../../engine/source/contentType.ts';
+import { contentTypeOf, type KnownType } from '../../engine/source/contentType.ts';
 import {
   type ChartParts,
   type Fetched,
@@ -28,6 +28,8 @@ export interface Fetcher {
   download: (remote: Remote, part: string) => Promise<RemoteContent>;
   /** @throws SourceError */
   search: (step: IndexSearch) => Promise<IndexEntry>;
+  /** What `content.type: auto` finds in a source. @throws SourceError */
+  typeIn: (source: Fetched) => Promise<KnownType>;
   /** The charts that the chart in a source depends on and lacks. @throws RenderError, SourceError */
   missingIn: (source: Fetched) => Promise<Dependency[]>;
   /** The remote bases that the kustomization in a source names and lacks. @throws SourceError */
@@ -40,6 +42,7 @@ export interface Fetcher {
 export interface WholeSource extends Fetched, ChartParts {
   /** The content of `spec.source` alone, which other Releases may share. */
   own: Fetched;
+  type: KnownType;
 }
 
 type Owner = Pick<Release, 'metadata' | 'spec'>;
@@ -55,16 +58,17 @@ export async function fetchWhole(
   { own: given, recorded }: { own?: Fetched; recorded: readonly ChartDependency[] },
 ): Promise<WholeSource> {
   const own = given ?? (await fetchOne(release, release.spec.source, fetcher, 'source'));
-  const type = contentTypeOf(release.spec);
+  const type =
+    release.spec.content?.type === 'auto' ? await fetcher.typeIn(own) : contentTypeOf(release.spec);
   const { values, dependencies = [] } =
     type === 'helm' ? await chartParts(release, own, fetcher, recorded) : {};
   const bases = type === 'kustomize' ? await basesOf(release, own, fetcher) : [];
   const keys = await fetcher.keys();
   const others = [...(values === undefined ? [] : [values]), ...dependencies, ...bases];
-  if (others.length === 0 && keys === undefined) return { ...own, own };
+  if (others.length === 0 && keys === undefined) return { ...own, own, type };
   const digests = [own, ...others].map(({ digest, revision }) => digest ?? revision);
   return {
-    ...{ ...own, own, dependencies, bases },
+    ...{ ...own, own, type, dependencies, bases },
     ...(keys && { keys }),
     ...(values && { values, revision: `${own.revision}, values ${values.revision}` }),
     digest: createHash('sha256')
@@ -104,10 +108,11 @@ async function fetchOne(release: Owner, source: Source, fetcher: Fetcher, part: 
   );
 }
 
-async function fetchAlone(
-  { metadata }: Owner,
+/** @throws SourceError */
+export async function fetchAlone(
+  { metadata }: Pick<Owner, 'metadata'>,
   source: Source,
-  fetcher: Fetcher,
+  fetcher: Pick<Fetcher, 'client' | 'download' | 'search'>,
   part: string,
 ): Promise<Fetched> {
   const opened = await openSource(source, { client: fetcher.client, namespace: metadata.namespace ?? '' });

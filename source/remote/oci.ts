@@ -16,16 +16,16 @@ export type OciSource = NonNullable<Release['spec']['source']['oci']>;
 const DOCKER_CONFIG = '.dockerconfigjson';
 
 /** An artifact in an OCI registry, as `flux push artifact`, `oras push` and `helm push` write it. */
-export function ociRemote(source: OciSource, secret: SourceSecret | undefined): Remote {
+export function ociRemote(source: OciSource, secret: SourceSecret | undefined, read = pull): Remote {
   const { url, tag, semver, digest, insecure = false } = source;
   const access = accessOf(secret);
   return {
-    id: JSON.stringify(['oci', url, tag, semver, digest, insecure, access]),
+    id: JSON.stringify([read === pull ? 'oci' : 'image', url, tag, semver, digest, insecure, access]),
     label: url,
     fetch: async (options) => {
       const registry = registryOf(source, secret?.name ?? '', access, options);
       try {
-        return await pull(registry, source, options);
+        return await read(registry, source, options);
       } catch (error) {
         if (!(error instanceof RegistryError)) throw error;
         throw new SourceError(error.message, { cause: error, retryAfterMs: error.retryAfterMs });
@@ -34,6 +34,15 @@ export function ociRemote(source: OciSource, secret: SourceSecret | undefined): 
       }
     },
   };
+}
+
+/** An image, whose revision is `TAG@DIGEST`. Its layers are not fetched. */
+export function imageRemote(source: OciSource, secret: SourceSecret | undefined): Remote {
+  return ociRemote(source, secret, async (registry, _, { last }) => {
+    const { name, digest } = await resolve(registry, source);
+    const revision = `${name}@${digest}`;
+    return last?.revision === revision ? last : { revision, files: [], archives: [] };
+  });
 }
 
 interface Access extends SourceCredentials {

@@ -19,6 +19,7 @@ import {
   REASONS,
   type ReleaseConditionType,
   RULE_SET_REASONS,
+  SET_REASONS,
 } from '../../api/conditions.ts';
 import { API_VERSION, RESOURCES } from '../../api/group.ts';
 import type { KindDefinition } from '../../api/kind.ts';
@@ -172,6 +173,10 @@ ${table(REASON_HEAD, reasonRows('Ready', CLUSTER_REASONS))}
 - \`Converged\`: ${FLEET_CONDITION_TYPES.Converged}.
 
 ${table(REASON_HEAD, [...reasonRows('Ready', FLEET_READY_REASONS), ...reasonRows('Converged', CONVERGED_REASONS)])}
+
+## Condition of a ReleaseSet
+
+${table(REASON_HEAD, reasonRows('Ready', SET_REASONS))}
 
 ## Condition of a FleetRollout
 

@@ -95,6 +95,8 @@ function wantedVersion(
     object === undefined || fieldManager === FLEET_MANAGER ? undefined : fleets.keeperOf(object, namespace);
   const slot = fleet && slots[placeKey(fleet.spec.members)];
   if (object === undefined || fleet === undefined || slot === undefined) return undefined;
+  // The set corrects its Releases itself.
+  if (fleet.spec.members.releaseSet !== undefined) return undefined;
   if (oldObject === undefined) {
     const version = fleets.versionOf(fleet, object);
     return version === undefined || version === slot.version

@@ -33,6 +33,6 @@ export function resultOf(
   return { retry, retryAfterMs: stop?.retryAfterMs, requeueAfterMs, isLight };
 }
 
-export function intervalMs({ spec }: Release): number {
+export function intervalMs({ spec }: { spec: { interval?: string } }): number {
   return parseDuration(spec.interval ?? DEFAULTS.interval) ?? 600_000;
 }

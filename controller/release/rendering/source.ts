@@ -34,6 +34,7 @@ export async function readSource(
       return read.content;
     },
     search: (step) => renderer.search(release, step, signal),
+    typeIn: (source) => renderer.survey(release, source, { type: release.spec.content?.path ?? '.' }, signal),
     missingIn: (source) => renderer.missingIn(release, source, signal),
     missingBases: (source, bases) => renderer.missingBases(release, { source, bases }, signal),
     keys: () => fetchKeys(services.sourceReader, release),

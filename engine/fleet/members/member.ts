@@ -51,6 +51,8 @@ export interface Circumstances extends Pick<Member, 'isReachable' | 'sample' | '
   hasFailed: boolean;
   /** Its health, if a health rule matches it. */
   byRule?: Assessment | undefined;
+  /** The revision that a member of a ReleaseSet has. */
+  revision?: string | undefined;
 }
 
 /** Reading thousands of objects at each tick takes long, and few of them change in between. */
@@ -70,6 +72,7 @@ function isAsBefore(before: Circumstances, now: Circumstances): boolean {
     before.skippedBy === now.skippedBy &&
     before.hasFailed === now.hasFailed &&
     before.byRule === now.byRule &&
+    before.revision === now.revision &&
     before.isReachable === now.isReachable &&
     before.sample?.report === now.sample?.report &&
     before.sample?.seenMs === now.sample?.seenMs &&
@@ -88,7 +91,7 @@ function readMember(object: KubeObject, spec: FleetSpec, now: Circumstances): Me
     deletionTimestamp,
     creationTimestamp = '',
   } = object.metadata;
-  const state = adapterOf(members).read(object, members, now.byRule);
+  const state = adapterOf(members).read(object, members, now.byRule, now.revision);
   const { key, account, usage, labels } = placeOf(object, spec);
   const { isTaken, isHealthy, isDegraded, reports, isManual, isEmpty, pods, isStuck, unnamedIn, detail } =
     state;
@@ -112,7 +115,8 @@ function readMember(object: KubeObject, spec: FleetSpec, now: Circumstances): Me
     namespace,
     name,
     uid,
-    createdMs: Date.parse(creationTimestamp),
+    // A set creates its Releases with a proven revision, so none needs one as a new member.
+    createdMs: members.releaseSet === undefined ? Date.parse(creationTimestamp) : 0,
     account,
     usage,
     labels,

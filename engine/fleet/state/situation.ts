@@ -52,6 +52,8 @@ export interface Observation {
   memberResource?: string | undefined;
   /** For `status.serviceAccountName`. */
   serviceAccountName?: string;
+  /** The only versions that exist, for the Fleet of a ReleaseSet. */
+  storedVersions?: readonly string[] | undefined;
   /** What keeps the Fleet from its members. */
   obstacle?: Obstacle | undefined;
 }

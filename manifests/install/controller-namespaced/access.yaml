@@ -8,11 +8,22 @@ rules:
     resources: [releases, clusters, fleets]
     verbs: [get, list, watch, patch]
   - apiGroups: [core.convoy.kumodo.io]
-    resources: [releases/status, clusters/status, fleets/status, fleetrollouts/status, fleetactions/status]
+    resources: [releasesets]
+    verbs: [get, list, watch]
+  - apiGroups: [core.convoy.kumodo.io]
+    resources:
+      [
+        releases/status,
+        releasesets/status,
+        clusters/status,
+        fleets/status,
+        fleetrollouts/status,
+        fleetactions/status,
+      ]
     verbs: [patch]
   # Needed if the cluster uses the admission plugin OwnerReferencesPermissionEnforcement.
   - apiGroups: [core.convoy.kumodo.io]
-    resources: [releases/finalizers]
+    resources: [releases/finalizers, releasesets/finalizers]
     verbs: [update]
   - apiGroups: [core.convoy.kumodo.io]
     resources: [releaseinventories, fleetrollouts, fleetwaves, fleetactions]

@@ -8,17 +8,21 @@ rules:
     resources: [releases, clusters, globalhealthrulesets, fleets]
     verbs: [get, list, watch, patch]
   - apiGroups: [core.convoy.kumodo.io]
+    resources: [releasesets]
+    verbs: [get, list, watch]
+  - apiGroups: [core.convoy.kumodo.io]
     resources:
       - releases/status
       - clusters/status
       - globalhealthrulesets/status
+      - releasesets/status
       - fleets/status
       - fleetrollouts/status
       - fleetactions/status
     verbs: [patch]
   # Needed if the cluster uses the admission plugin OwnerReferencesPermissionEnforcement.
   - apiGroups: [core.convoy.kumodo.io]
-    resources: [releases/finalizers]
+    resources: [releases/finalizers, releasesets/finalizers]
     verbs: [update]
   - apiGroups: [core.convoy.kumodo.io]
     resources: [releaseinventories, fleetrollouts, fleetwaves, fleetactions]

@@ -11,6 +11,7 @@ rules:
   - apiGroups: [core.convoy.kumodo.io]
     resources:
       - releases
+      - releasesets
       - clusters
       - releaseinventories
       - globalhealthrulesets
@@ -32,7 +33,7 @@ metadata:
     rbac.authorization.k8s.io/aggregate-to-admin: 'true'
 rules:
   - apiGroups: [core.convoy.kumodo.io]
-    resources: [releases, clusters, fleets]
+    resources: [releases, releasesets, clusters, fleets]
     verbs: [create, update, patch, delete, deletecollection]
   # An action is a record, so nobody changes or deletes it.
   - apiGroups: [core.convoy.kumodo.io]

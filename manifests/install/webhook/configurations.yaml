@@ -27,6 +27,7 @@ webhooks:
           - globalhealthrulesets
           - fleets
           - fleetactions
+          - releasesets
         operations:
           - CREATE
           - UPDATE

@@ -251,7 +251,7 @@ test.each([{}, { creationTimestamp: null }])(
     const before = await uid();
     await releases.create({ source: { inline: job({ spec }) } });
     const { status } = await releases.until((release) =>
-      ['Applied', 'ApplyFailed'].includes(condition(release, 'Ready')?.reason),
+      ['Applied', 'ApplyFailed'].includes(condition(release, 'Ready')?.reason ?? ''),
     );
     expect(status?.lastSuccessful).toBeDefined();
     expect(await uid()).toBe(before);

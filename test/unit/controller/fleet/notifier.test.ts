@@ -117,7 +117,7 @@ test('A receiver of a Fleet hears only of the events that it names, and by defau
   const send = vi.fn<Sender['send']>();
   const notifier = new Notifier({
     messageOf: fleetMessage,
-    clientOf: () => ({}) as KubeClient,
+    clientOf: () => ({}) as unknown as KubeClient,
     sender: { send } as unknown as Sender,
     onError: () => undefined,
   });

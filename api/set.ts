@@ -1,0 +1,214 @@
+import type { Static } from 'typebox';
+import { fleetVersion, rolloutSettings } from './fleet/fleet.ts';
+import { commonStatus, labelSelector, leaseStatus, secretRef } from './fragments.ts';
+import type { KindDefinition } from './kind.ts';
+import { DEFAULTS, MAX_ELEMENTS, MAX_NAMED_BY_SET } from './limits.ts';
+import { receiverOf } from './notifications.ts';
+import type { KubeObject } from './object.ts';
+import {
+  boolean,
+  countOrPercentage,
+  exactlyOne,
+  freeForm,
+  integer,
+  interval,
+  list,
+  object,
+  objectName,
+  optional,
+  string,
+  time,
+} from './schema.ts';
+
+const expression = (description: string) => string(description, 4096, { minLength: 1, typeName: 'CEL' });
+
+const patterns = (description: string) =>
+  list(`${description} * stops at a slash, and ** does not.`, string('A pattern.', 1024, { minLength: 1 }), {
+    maxItems: 256,
+  });
+
+const paths = (description: string) =>
+  object(description, {
+    source: freeForm('As spec.source of a Release.'),
+    include: patterns('The paths, relative to the root of the source.'),
+    exclude: optional(patterns('Paths that are left out.')),
+  });
+
+const kinds = {
+  list: optional(list('The elements themselves.', freeForm('An element.'), { maxItems: MAX_ELEMENTS })),
+  clusters: optional(
+    object('The Clusters in the namespace of the set, each with name, labels and annotations.', {
+      selector: optional(labelSelector('Selects the Clusters. Default: all.')),
+    }),
+  ),
+  folders: optional(paths('Folders of a source, each with path, name and segments.')),
+  files: optional(
+    paths(
+      'YAML or JSON files of a source, each with path, name, segments and data. A list gives an element for each entry.',
+    ),
+  ),
+  image: optional(
+    object('The highest tag of an image in a range: one element with repository, tag and digest.', {
+      repository: string('Such as ghcr.io/acme/shop.', 2048, { minLength: 1 }),
+      semver: string('The range.', 256, { minLength: 1 }),
+      secretRef: optional(secretRef('As for spec.source.oci of a Release.')),
+      insecure: optional(boolean('If true, plain HTTP is used.', { documentedDefault: false })),
+    }),
+  ),
+};
+
+const generator = object(
+  'A generator. Its texts may use the variables of earlier ones.',
+  {
+    as: string('The variable for its element.', 63, {
+      pattern: '^[a-zA-Z][a-zA-Z0-9_]*$',
+      expected: 'a name such as cluster',
+    }),
+    ...kinds,
+  },
+  { rules: [exactlyOne(Object.keys(kinds), `set exactly one of ${Object.keys(kinds).join(', ')}`)] },
+);
+
+const spec = object('Which Releases there are, and how they change. Texts may contain << CEL >>.', {
+  generators: list('Each multiplies the elements of those before it.', generator, {
+    minItems: 1,
+    maxItems: 8,
+    keys: ['as'],
+  }),
+  where: optional(expression('Only combinations for which this is true get a Release.')),
+  values: optional(freeForm('The variable `values`.')),
+  overrides: optional(
+    list(
+      'Merged into `values` in this order.',
+      object('Other values for some combinations.', {
+        when: expression('Selects them.'),
+        values: freeForm('Maps are merged, and other values are replaced.'),
+      }),
+      { maxItems: 512 },
+    ),
+  ),
+  template: object('The Release of each combination.', {
+    metadata: freeForm('Its name, labels and annotations.'),
+    spec: freeForm('Its spec, without pin and suspend.'),
+  }),
+  fleet: optional(rolloutSettings),
+  prune: optional(
+    object('What happens to Releases that are no longer generated.', {
+      orphaned: optional(boolean('If true, they are deleted.', { documentedDefault: false })),
+      max: optional(
+        countOrPercentage(
+          'More deletions in an hour wait for `set approve-prune`. One is always allowed.',
+          DEFAULTS.maxPruned,
+        ),
+      ),
+    }),
+  ),
+  serviceAccountName: optional(
+    objectName(
+      'The ServiceAccount that reads sources and Clusters, and writes the Releases and the Fleet. Default: as for a Release.',
+    ),
+  ),
+  interval: optional(
+    interval('How often sources outside the cluster are asked for changes.', {
+      documentedDefault: DEFAULTS.interval,
+    }),
+  ),
+  suspend: optional(
+    boolean('If true, the set writes nothing. A rollout of its Fleet continues.', {
+      documentedDefault: false,
+    }),
+  ),
+  notifications: optional(
+    list('Who hears that the set has failed or recovered.', receiverOf(['Failed', 'Recovered'], 'both'), {
+      maxItems: 10,
+    }),
+  ),
+});
+
+const names = (description: string) =>
+  optional(
+    list(`${description} At most ${MAX_NAMED_BY_SET}.`, objectName('A Release.'), {
+      maxItems: MAX_NAMED_BY_SET,
+    }),
+  );
+
+const status = object('Observed state of the set; written only by the controller.', {
+  ...commonStatus,
+  ...leaseStatus,
+  revision: optional(fleetVersion('The revision that the Releases have, or are getting.')),
+  revisions: optional(list('The stored revisions.', fleetVersion('A revision.'), { maxItems: MAX_ELEMENTS })),
+  releases: optional(
+    object('The generated Releases by state.', {
+      total: integer('All of them.'),
+      ready: integer('Up to date and ready.'),
+      failed: integer('Failed, degraded or rolled back.'),
+      outdated: integer('The others that wait for a change.'),
+      missing: integer('Not created yet.'),
+      orphaned: integer('Besides the total: no longer generated.'),
+    }),
+  ),
+  notReady: names('Those that are not ready.'),
+  orphaned: names('Those that are no longer generated.'),
+  pruneApproval: optional(
+    string('Set while their deletion waits for approval: identifies exactly these Releases.', 64),
+  ),
+  prunes: optional(
+    list(
+      'The deletions of the last hour. They are recorded before they are made.',
+      object('Deletions at one time.', {
+        at: time('When.'),
+        uids: list('The Releases.', string('The start of a UID.', 13), { maxItems: MAX_ELEMENTS }),
+      }),
+      { maxItems: MAX_ELEMENTS },
+    ),
+  ),
+  hasFailed: optional(boolean('The set has failed, and has not been ready since.')),
+});
+
+export type ReleaseSetSpec = Static<typeof spec>;
+export type ReleaseSetStatus = Static<typeof status>;
+export type SetGenerator = Static<typeof generator>;
+export interface ReleaseSet extends KubeObject {
+  kind: 'ReleaseSet';
+  spec: ReleaseSetSpec;
+  status?: ReleaseSetStatus;
+}
+
+const ready = (field: string): string => `.status.conditions[?(@.type=="Ready")].${field}`;
+
+export const RELEASE_SET: KindDefinition = {
+  kind: 'ReleaseSet',
+  singular: 'releaseset',
+  shortName: 'rset',
+  description:
+    'Many Releases from one template. With a Fleet, each change of the template or of a source goes through a canary and waves.',
+  spec,
+  status,
+  columns: [
+    {
+      name: 'Ready',
+      type: 'string',
+      jsonPath: ready('status'),
+      description: 'Whether all its Releases are ready',
+    },
+    {
+      name: 'Reason',
+      type: 'string',
+      jsonPath: ready('reason'),
+      description: 'Reason of the Ready condition',
+    },
+    {
+      name: 'Releases',
+      type: 'integer',
+      jsonPath: '.status.releases.total',
+      description: 'Number of generated Releases',
+    },
+    { name: 'Revision', type: 'string', jsonPath: '.status.revision', description: 'The wanted revision' },
+    {
+      name: 'Age',
+      type: 'date',
+      jsonPath: '.metadata.creationTimestamp',
+      description: 'Time since creation',
+    },
+  ],
+};

@@ -1,0 +1,109 @@
+import type { Cluster } from '../../api/cluster.ts';
+import { RESOURCES } from '../../api/group.ts';
+import type { Release } from '../../api/release.ts';
+import type { ReleaseSet } from '../../api/set.ts';
+import { placeOf } from '../../engine/fleet/members/member.ts';
+import { planWaves } from '../../engine/fleet/members/waves.ts';
+import { decideSet, fleetSpecOf } from '../../engine/sets/decide.ts';
+import { digestOf } from '../../engine/sets/revision.ts';
+import { ExpansionError } from '../../engine/sets/template.ts';
+import { KubeClient } from '../../kube/client.ts';
+import type { Transport } from '../../kube/transport/transport.ts';
+import { expandSet, generate, type SetReader } from '../../source/sets/expandSet.ts';
+import { survey } from '../../source/survey/survey.ts';
+import { CliProblem } from '../base/problem.ts';
+import { withDownloads } from '../render/fetchContent.ts';
+import type { Session } from '../session/session.ts';
+
+/** What a set would do now, with the names of the Releases. */
+export interface SetPlan {
+  created: string[];
+  changed: string[];
+  unchanged: number;
+  /** No longer generated: deleted, or left in place. */
+  pruned: string[];
+  left: string[];
+  conflicts: string[];
+  /** The changed ones by wave; empty without a Fleet. */
+  waves: { number: number; name: string; releases: string[] }[];
+}
+
+/** Expands a set with your own rights, and compares it with the cluster. Nothing is changed. @throws CliProblem */
+export async function planSet(session: Session, set: ReleaseSet): Promise<SetPlan> {
+  const { client } = session;
+  const { namespace = '' } = set.metadata;
+  const clusters = async (): Promise<Cluster[]> =>
+    (await client.listAll<Cluster>(RESOURCES.Cluster, { namespace })).items;
+  const latest = await withReader(session, set, clusters, (reader) => expandSet(set, reader));
+  const { items } = await client.listAll<Release>(RESOURCES.Release, { namespace });
+  const releases = new Map(items.map((release) => [release.metadata.name, release]));
+  const { conflicts, orphans } = decideSet({
+    set,
+    latest,
+    releases,
+    fleet: undefined,
+    revisions: new Map(),
+    now: new Date(),
+  });
+  const names = [...latest.releases.keys()].sort();
+  const created = names.filter((name) => !releases.has(name));
+  const changed = names
+    .flatMap((name) => releases.get(name) ?? [])
+    .filter((live) => digestOf(live) !== digestOf(latest.releases.get(live.metadata.name)));
+  const isPruned = ({ spec }: Release): boolean =>
+    set.spec.prune?.orphaned === true && spec.suspend !== true && spec.pin === undefined;
+  const spec = fleetSpecOf(set, undefined);
+  const placed =
+    set.spec.fleet === undefined ? [] : changed.map((release) => ({ ...placeOf(release, spec), release }));
+  return {
+    ...{
+      created,
+      changed: changed.map(nameOf),
+      unchanged: names.length - created.length - changed.length,
+      conflicts,
+    },
+    pruned: orphans.filter(isPruned).map(nameOf),
+    left: orphans.filter((one) => !isPruned(one)).map(nameOf),
+    waves: planWaves(spec, placed, () => false)
+      .filter(({ accounts }) => accounts.length > 0)
+      .map(({ number, name, accounts }) => ({
+        number,
+        name,
+        releases: accounts.flatMap(({ members }) => members.map(({ release }) => nameOf(release))),
+      })),
+  };
+}
+
+const nameOf = ({ metadata }: Release): string => metadata.name;
+
+const refuse = (): Promise<never> =>
+  Promise.reject(new Error('this command uses no cluster: try kubectl convoy set plan -f'));
+
+/** The Releases of a set without a cluster; their sources are not pinned. @throws CliProblem */
+export async function expandOffline(set: ReleaseSet, clusters: readonly Cluster[]): Promise<Release[]> {
+  const offline = { client: new KubeClient({ request: refuse } as unknown as Transport), kubectlFlags: [] };
+  const generated = await withReader(
+    offline,
+    set,
+    () => Promise.resolve(clusters),
+    (reader) => generate(set, reader),
+  );
+  return generated.map(({ release }) => release);
+}
+
+async function withReader<T>(
+  session: Pick<Session, 'client' | 'kubectlFlags'>,
+  { metadata }: ReleaseSet,
+  clusters: SetReader['clusters'],
+  use: (reader: SetReader) => Promise<T>,
+): Promise<T> {
+  try {
+    return await withDownloads(session, (downloads) => use({ ...downloads, clusters, survey }));
+  } catch (error) {
+    if (!(error instanceof ExpansionError)) throw error;
+    throw new CliProblem(`ReleaseSet ${metadata.name} cannot be expanded`, {
+      why: error.message.split('\n'),
+      cause: error,
+    });
+  }
+}

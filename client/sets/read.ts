@@ -1,0 +1,86 @@
+import { APPROVE_PRUNE, SET_ELEMENT, SET_LABEL, SET_REVISION } from '../../api/annotations.ts';
+import { RESOURCES } from '../../api/group.ts';
+import { labelValue } from '../../api/ownership.ts';
+import type { Release } from '../../api/release.ts';
+import type { ReleaseSet } from '../../api/set.ts';
+import { CliProblem, type Warn } from '../base/problem.ts';
+import { asShown } from '../session/controllers.ts';
+import { getNamed } from '../session/get.ts';
+import type { Session } from '../session/session.ts';
+
+export interface SetState {
+  set: ReleaseSet;
+  releases: readonly Release[];
+}
+
+/** A set and its Releases. If no controller runs, none of them is shown as ready. */
+export async function readSet(session: Session, name: string, warn: Warn): Promise<SetState> {
+  const scope = { namespace: session.namespace, labelSelector: `${SET_LABEL}=${labelValue(name)}` };
+  const stored = await getNamed<ReleaseSet>(session, RESOURCES.ReleaseSet, name);
+  const { items } = await session.client.listAll<Release>(RESOURCES.Release, scope);
+  const [set, ...releases] = await asShown(session, [stored, ...items] as const, warn);
+  return { set, releases };
+}
+
+/** The Releases of a set by the elements of its first two generators. */
+export interface Grid {
+  rows: { name: string; cells: Release[][] }[];
+  columns: string[];
+}
+
+export function gridOf(releases: readonly Release[]): Grid {
+  const placed = releases.map((release) => {
+    const [row = release.metadata.name, column = ''] = elementsOf(release);
+    return { release, row, column };
+  });
+  const columns = [...new Set(placed.map(({ column }) => column))].sort();
+  const rows = [...Map.groupBy(placed, ({ row }) => row)].sort(([a], [b]) => (a < b ? -1 : 1));
+  return {
+    columns,
+    rows: rows.map(([name, own]) => {
+      const cells = Map.groupBy(own, ({ column }) => column);
+      return {
+        name,
+        cells: columns.map((column) => (cells.get(column) ?? []).map(({ release }) => release)),
+      };
+    }),
+  };
+}
+
+/** Anybody who may edit the Release can have changed the annotation. */
+function elementsOf({ metadata }: Release): string[] {
+  const names = (metadata.annotations?.[SET_ELEMENT] ?? '').match(/"(?:[^"\\]|\\["\\])*"/g) ?? [];
+  return names.map((name) => name.slice(1, -1).replaceAll(/\\(.)/g, '$1'));
+}
+
+/**
+ * Allows the deletion of exactly the Releases that wait for it.
+ * @param approval what the user has seen in `status.pruneApproval`; default: the present one
+ * @throws CliProblem if none waits, or other ones do
+ */
+export async function approvePrune(session: Session, name: string, approval?: string): Promise<ReleaseSet> {
+  const { namespace, client } = session;
+  const set = await getNamed<ReleaseSet>(session, RESOURCES.ReleaseSet, name);
+  const { pruneApproval } = set.status ?? {};
+  const hints = [`to see its state: kubectl convoy set why ${name} -n ${namespace}`];
+  if (pruneApproval === undefined)
+    throw new CliProblem(`no deletion of ReleaseSet ${name} in ${namespace} waits for approval`, { hints });
+  if (approval !== undefined && approval !== pruneApproval)
+    throw new CliProblem(
+      `the list of Releases to delete has changed since ${approval}; nothing is approved`,
+      { hints },
+    );
+  const patch = { metadata: { annotations: { [APPROVE_PRUNE]: pruneApproval } } };
+  await client.patch(
+    RESOURCES.ReleaseSet,
+    { namespace, name },
+    { type: 'merge', patch },
+    { fieldManager: 'kubectl-convoy' },
+  );
+  return set;
+}
+
+/** What people know the version of a Release by: its revision without the digest. */
+export function originOf({ metadata }: Release): string {
+  return (metadata.annotations?.[SET_REVISION] ?? '').replace(/-[0-9a-f]{12}$/, '');
+}

@@ -1,0 +1,122 @@
+import { ALLOW_EMPTY } from '../../api/annotations.ts';
+import type { Cluster } from '../../api/cluster.ts';
+import { RESOURCES } from '../../api/group.ts';
+import { storeKey } from '../../api/object.ts';
+import type { ReleaseSet } from '../../api/set.ts';
+import type { Latest } from '../../engine/sets/target.ts';
+import { ExpansionError } from '../../engine/sets/template.ts';
+import type { KubeClient } from '../../kube/client.ts';
+import { unreadable } from '../../source/read/unreadable.ts';
+import { expandSet, type SetReader } from '../../source/sets/expandSet.ts';
+import { Halt } from '../base/halt.ts';
+import { intervalMs } from '../release/outcome/result.ts';
+import type { Renderer } from '../render/renderer.ts';
+import type { RemoteSources } from '../source/remoteSources.ts';
+
+/** A failed expansion is tried again after this time, or after the interval of its set (ms). */
+const RETRY_MS = 30_000;
+
+export interface Expansion {
+  result: Latest | ExpansionError;
+  /** When it is made again, by `performance.now()`. */
+  dueMs: number;
+}
+
+interface Known {
+  /** Identifies the spec. */
+  id: string;
+  clusters: Promise<readonly Cluster[]> | undefined;
+  expansion: Expansion | undefined;
+  /** Counts the changes of sources and Clusters. */
+  changes: number;
+}
+
+/** Expands sets, but only after a change of their spec, of a Cluster or of a source, and at their interval. */
+export class Expansions {
+  readonly #sources: RemoteSources;
+  readonly #renderer: Renderer;
+  readonly #known = new Map<string, Known>();
+
+  constructor(sources: RemoteSources, renderer: Renderer) {
+    this.#sources = sources;
+    this.#renderer = renderer;
+  }
+
+  outdate(key: string, { clusters = false } = {}): void {
+    const known = this.#known.get(key);
+    if (known === undefined) return;
+    known.changes += 1;
+    known.expansion = undefined;
+    if (clusters) known.clusters = undefined;
+  }
+
+  forget(key: string): void {
+    this.#known.delete(key);
+    this.#sources.forget(key);
+  }
+
+  /** @param client acts as the set. @throws Halt while a slow source is fetched */
+  async of(set: ReleaseSet, client: KubeClient, signal: AbortSignal): Promise<Expansion> {
+    const key = storeKey(set);
+    const { uid, generation, annotations } = set.metadata;
+    const id = JSON.stringify([uid, generation, annotations?.[ALLOW_EMPTY]]);
+    const before = this.#known.get(key);
+    const known = before?.id === id ? before : { id, clusters: undefined, expansion: undefined, changes: 0 };
+    this.#known.set(key, known);
+    if (known.expansion !== undefined && performance.now() < known.expansion.dueMs) return known.expansion;
+    const { changes } = known;
+    const parts = new Set<string>();
+    const result = await expandSet(set, this.#readerOf(set, { client, signal, known, parts })).catch(
+      (error: unknown) => {
+        if (error instanceof Halt && error.reason === 'RenderFailed')
+          return new ExpansionError(error.message);
+        if (error instanceof ExpansionError) return error;
+        throw error;
+      },
+    );
+    const hasFailed = result instanceof ExpansionError;
+    if (hasFailed) known.clusters = undefined;
+    else this.#sources.forget(key, parts);
+    const expansion = {
+      result,
+      dueMs: performance.now() + Math.min(intervalMs(set), hasFailed ? RETRY_MS : Infinity),
+    };
+    if (known.changes === changes) known.expansion = expansion;
+    return expansion;
+  }
+
+  #readerOf(
+    set: ReleaseSet,
+    {
+      client,
+      signal,
+      known,
+      parts,
+    }: { client: KubeClient; signal: AbortSignal; known: Known; parts: Set<string> },
+  ): SetReader {
+    const { namespace = '' } = set.metadata;
+    const reader = { release: storeKey(set), namespace, maxAgeMs: intervalMs(set), request: undefined };
+    const listClusters = async (): Promise<Cluster[]> => {
+      try {
+        return (await client.listAll<Cluster>(RESOURCES.Cluster, { namespace })).items;
+      } catch (error) {
+        known.clusters = undefined;
+        throw unreadable(error, 'the list of Clusters');
+      }
+    };
+    return {
+      client,
+      signal,
+      clusters: () => (known.clusters ??= listClusters()),
+      download: async (remote, part) => {
+        parts.add(part);
+        const { content, problem } = await this.#sources.read(remote, { ...reader, part }, signal);
+        // An older answer must not decide what is deleted.
+        if (problem !== undefined) throw problem;
+        return content;
+      },
+      search: (step) => this.#renderer.search(set, step, signal),
+      survey: (source, question) => this.#renderer.survey(set, source, question, signal),
+    };
+  }
+}

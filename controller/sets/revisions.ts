@@ -1,0 +1,104 @@
+import type { Release } from '../../api/release.ts';
+import type { ReleaseSet } from '../../api/set.ts';
+import { packRender, RENDER_SECRET_TYPE, RenderUnreadable, unpackRender } from '../../api/storedRender.ts';
+import type { Revisions } from '../../engine/sets/members.ts';
+import { isStoredAs, renderOf, type Revision } from '../../engine/sets/revision.ts';
+import type { KubeClient } from '../../kube/client.ts';
+import { memoryToParse } from '../../kube/transport/jsonSize.ts';
+import type { Log } from '../base/log.ts';
+import { SecretStore } from '../store/secrets.ts';
+
+/** Whoever may write Secrets can replace a revision, and it is parsed in the main process. */
+const MAX_MEMORY = 256 * 1024 * 1024;
+
+interface Stored {
+  /** Digests in the store. */
+  held: Set<string>;
+  loaded: Map<string, Revision>;
+}
+
+/** The revisions of sets, as Secrets that their set owns. Each is read once. */
+export class SetRevisions {
+  readonly #store: SecretStore;
+  readonly #log: Log;
+  /** By UID of the set. */
+  readonly #stored = new Map<string, Promise<Stored>>();
+
+  constructor(client: KubeClient, log: Log) {
+    this.#store = new SecretStore(client, RENDER_SECRET_TYPE, false);
+    this.#log = log;
+  }
+
+  /** Those of the versions that are stored and intact. */
+  async load(set: ReleaseSet, versions: Iterable<string | undefined>): Promise<Revisions> {
+    const stored = await this.#of(set);
+    const found = new Map<string, Revision>();
+    for (const version of new Set(versions)) {
+      const revision =
+        version === undefined
+          ? undefined
+          : (stored.loaded.get(version) ?? (await this.#read(set, stored, version)));
+      if (revision !== undefined) found.set(revision.version, revision);
+    }
+    return found;
+  }
+
+  async put(set: ReleaseSet, revision: Revision): Promise<void> {
+    const { held, loaded } = await this.#of(set);
+    const { renderRef, text } = renderOf(revision.releases);
+    await this.#store.put(set, packRender(renderRef, { text, hidden: [] }));
+    held.add(renderRef);
+    loaded.set(revision.version, revision);
+  }
+
+  /** Deletes all others. Sends no request if there are none. */
+  async keepOnly(set: ReleaseSet, versions: readonly string[]): Promise<void> {
+    const stored = await this.#of(set);
+    const kept = new Set(
+      [...stored.held].filter((ref) => versions.some((version) => isStoredAs(version, ref))),
+    );
+    if (kept.size < stored.held.size) await this.#store.collect(set, kept);
+    stored.held = kept;
+    for (const version of stored.loaded.keys())
+      if (!versions.includes(version)) stored.loaded.delete(version);
+  }
+
+  forget(uid: string): void {
+    this.#stored.delete(uid);
+  }
+
+  #of(set: ReleaseSet): Promise<Stored> {
+    const { uid = '' } = set.metadata;
+    const stored =
+      this.#stored.get(uid) ??
+      this.#store.held(set).then(
+        (held): Stored => ({ held: new Set(held), loaded: new Map() }),
+        (error: unknown) => {
+          this.forget(uid);
+          throw error;
+        },
+      );
+    this.#stored.set(uid, stored);
+    return stored;
+  }
+
+  async #read(set: ReleaseSet, { held, loaded }: Stored, version: string): Promise<Revision | undefined> {
+    const renderRef = [...held].find((ref) => isStoredAs(version, ref));
+    if (renderRef === undefined) return undefined;
+    try {
+      const { text } = await this.#store.get(set, renderRef, (packed) => unpackRender(packed));
+      if (memoryToParse(Buffer.from(text)) > MAX_MEMORY) throw new RenderUnreadable('it is too large');
+      const revision = {
+        version,
+        releases: new Map((JSON.parse(text) as Release[]).map((one) => [one.metadata.name, one])),
+      };
+      loaded.set(version, revision);
+      return revision;
+    } catch (error) {
+      if (!(error instanceof RenderUnreadable)) throw error;
+      this.#log.warn({ releaseset: set.metadata.name, version }, `a revision cannot be read: ${error.why}`);
+      held.delete(renderRef);
+      return undefined;
+    }
+  }
+}

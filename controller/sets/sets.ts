@@ -1,0 +1,247 @@
+import type { Fleet } from '../../api/fleet/fleet.ts';
+import { RESOURCES } from '../../api/group.ts';
+import { type KubeObject, storeKey } from '../../api/object.ts';
+import type { Release } from '../../api/release.ts';
+import type { ReleaseSet, ReleaseSetStatus } from '../../api/set.ts';
+import { setMessage, setNews } from '../../engine/notifications/messages.ts';
+import { decideSet, type SetSituation } from '../../engine/sets/decide.ts';
+import { type Revisions, versionsInUse } from '../../engine/sets/members.ts';
+import { isOfSet } from '../../engine/sets/revision.ts';
+import { setStatusOf, type Verdict, withVerdict } from '../../engine/sets/status.ts';
+import { ExpansionError } from '../../engine/sets/template.ts';
+import type { KubeClient } from '../../kube/client.ts';
+import { listWatchOf } from '../../kube/watch/listWatch.ts';
+import { Reflector } from '../../kube/watch/reflector.ts';
+import type { AllowedNetworks } from '../../runtime/web/allowedNetworks.ts';
+import { Halt } from '../base/halt.ts';
+import { ReconcileLoop, type Reconciler, type Requeue, type Turn } from '../base/loop.ts';
+import { Notifier } from '../base/notifier.ts';
+import { writeStatus } from '../base/own.ts';
+import type { Sender } from '../base/sender.ts';
+import type { Clusters } from '../clusters/clusters.ts';
+import { OwnWrites } from '../fleet/ownWrites.ts';
+import { ServiceAccounts } from '../run/serviceAccounts.ts';
+import type { Services } from '../run/services.ts';
+import { RemoteSources } from '../source/remoteSources.ts';
+import { Expansions } from './expansions.ts';
+import { SetRevisions } from './revisions.ts';
+import { Rejected, SetWriter } from './writes.ts';
+
+const BACKOFF = { baseMs: 200, maxMs: 30_000 };
+/** Changes of Releases that come faster share a reconcile (ms). */
+const APART_MS = 500;
+
+export interface SetsOptions {
+  releases: Reflector<Release>;
+  fleets: Reflector<Fleet>;
+  clusters: Pick<Clusters, 'onLabels'>;
+  /** Where sources may be. */
+  networks: AllowedNetworks;
+  sender: Sender;
+  /** ServiceAccount for sets without `spec.serviceAccountName`; undefined for the identity of the controller. */
+  defaultServiceAccount: string | undefined;
+}
+
+interface Known {
+  uid: string;
+  written: OwnWrites;
+  writer: SetWriter;
+}
+
+/** Keeps the Releases and the Fleet of each ReleaseSet as engine/sets decides. */
+export class Sets {
+  readonly #services: Services;
+  readonly #options: SetsOptions;
+  readonly #loop: ReconcileLoop<ReleaseSet>;
+  readonly #sets: Reflector<ReleaseSet>;
+  readonly #accounts: ServiceAccounts;
+  readonly #sources: RemoteSources;
+  readonly #expansions: Expansions;
+  readonly #revisions: SetRevisions;
+  readonly #notifier: Notifier<ReleaseSet, 'Failed' | 'Recovered'>;
+  readonly #known = new Map<string, Known>();
+
+  constructor(services: Services, options: SetsOptions) {
+    const { home, log, watchFault, metrics, events } = services;
+    this.#services = services;
+    this.#options = options;
+    this.#loop = new ReconcileLoop('ReleaseSet', services, { backoff: BACKOFF });
+    this.#sets = new Reflector(listWatchOf<ReleaseSet>(home.client, RESOURCES.ReleaseSet), {
+      onFault: watchFault,
+    });
+    const wake = (key: string): void => {
+      this.#expansions.outdate(key);
+      this.#loop.add(key);
+    };
+    this.#accounts = new ServiceAccounts(home.client, { wake, fault: watchFault });
+    const onLeftover = (err: unknown): void => log.warn({ err }, 'deleting the files of a source failed');
+    this.#sources = new RemoteSources({ networks: options.networks, wake, onLeftover });
+    this.#expansions = new Expansions(this.#sources, services.renderer);
+    this.#revisions = new SetRevisions(home.client, log);
+    this.#notifier = new Notifier({
+      sender: options.sender,
+      messageOf: setMessage,
+      clientOf: (set) => this.#clientOf(set),
+      onError: (regarding, message) => {
+        metrics.notificationsFailed.inc();
+        events.record({
+          regarding,
+          type: 'Warning',
+          reason: 'NotificationFailed',
+          action: 'Notify',
+          message,
+        });
+      },
+    });
+    this.#wakeOnChanges();
+  }
+
+  async run(signal: AbortSignal): Promise<void> {
+    const { releases, fleets } = this.#options;
+    const watching = this.#sets.run(signal);
+    this.#services.metrics.sets.show(() => this.#sets.list());
+    const reconciler: Reconciler<ReleaseSet> = {
+      concurrency: 4,
+      find: (key) => [this.#sets.get(key)].find((set) => set?.metadata.deletionTimestamp === undefined),
+      forget: (key) => this.#forget(key),
+      reconcile: (set, turn) =>
+        releases.hasSynced && fleets.hasSynced && this.#knownOf(set).written.areSeen
+          ? this.#reconcile(set, turn)
+          : Promise.resolve({ isPostponed: true, requeueAfterMs: APART_MS }),
+      failed: async (_, __, report) => void (await report()),
+    };
+    await this.#loop.run(reconciler, signal);
+    this.#services.metrics.sets.show(() => []);
+    this.#accounts.stop();
+    await Promise.all([this.#sources.stop(), watching]);
+  }
+
+  /** The stored revisions that the Fleet of a set uses. */
+  async revisionsFor(fleet: Fleet): Promise<{ revisions: Revisions; stored: readonly string[] } | undefined> {
+    const set = this.#sets.get(storeKey({ ...fleet.metadata, name: fleet.spec.members.releaseSet ?? '' }));
+    return (
+      set && {
+        revisions: await this.#revisions.load(set, versionsInUse(fleet, [])),
+        stored: set.status?.revisions ?? [],
+      }
+    );
+  }
+
+  #wakeOnChanges(): void {
+    const { releases, fleets, clusters } = this.#options;
+    const inNamespaceOf = ({ metadata }: KubeObject): string[] =>
+      this.#sets
+        .list()
+        .flatMap((set) => (set.metadata.namespace === metadata.namespace ? storeKey(set) : []));
+    const on = <T extends KubeObject>(watch: Reflector<T>, changed: (object: T) => void): void => {
+      watch.addHandler({ onAdd: changed, onUpdate: changed, onDelete: changed });
+    };
+    on(this.#sets, (set) => this.#loop.add(storeKey(set)));
+    on(fleets, (fleet) => this.#loop.add(storeKey(fleet), APART_MS));
+    // Any Release may have a name that a set wants.
+    on(releases, (release) => inNamespaceOf(release).forEach((key) => this.#loop.add(key, APART_MS)));
+    clusters.onLabels((cluster) => {
+      for (const key of inNamespaceOf(cluster)) {
+        this.#expansions.outdate(key, { clusters: true });
+        this.#loop.add(key, APART_MS);
+      }
+    });
+  }
+
+  async #reconcile(set: ReleaseSet, { key, signal }: Turn): Promise<Requeue> {
+    if (set.spec.suspend === true) {
+      this.#expansions.forget(key);
+      return await this.#stop(set, ['Suspended', 'suspended by spec.suspend'], {});
+    }
+    try {
+      const { result, dueMs } = await this.#expansions.of(set, this.#clientOf(set), signal);
+      const requeueAfterMs = dueMs - performance.now();
+      if (result instanceof ExpansionError)
+        return await this.#stop(
+          set,
+          ['ExpansionFailed', `${result.message}\nnothing is written or deleted`],
+          { requeueAfterMs },
+        );
+      return {
+        requeueAfterMs: Math.min(requeueAfterMs, await this.#carryOut(await this.#situationOf(set, result))),
+      };
+    } catch (error) {
+      if (error instanceof Rejected)
+        return await this.#stop(set, ['Rejected', error.message], { retry: true });
+      if (!(error instanceof Halt)) throw error;
+      const reason = error.reason === 'Progressing' ? 'Progressing' : 'Rejected';
+      return await this.#stop(set, [reason, error.message], { retry: error.resume !== 'event' });
+    }
+  }
+
+  async #situationOf(set: ReleaseSet, latest: SetSituation['latest']): Promise<SetSituation> {
+    const { name, namespace } = set.metadata;
+    const near = this.#options.releases.list().filter(({ metadata }) => metadata.namespace === namespace);
+    const fleet = this.#options.fleets.get(storeKey(set));
+    const versions = [
+      set.status?.revision,
+      ...versionsInUse(
+        fleet,
+        near.filter((release) => isOfSet(release, name)),
+      ),
+    ];
+    const revisions = await this.#revisions.load(set, versions);
+    const releases = new Map(near.map((release) => [release.metadata.name, release]));
+    return { set, latest, releases, fleet, revisions, now: this.#services.now() };
+  }
+
+  /** @returns the time until the next reconcile is due (ms) */
+  async #carryOut(situation: SetSituation): Promise<number> {
+    const { set, revisions, now } = situation;
+    const { writer } = this.#knownOf(set);
+    const client = this.#clientOf(set);
+    const decision = decideSet(situation);
+    if (decision.conflicts.length === 0) await writer.test(client, situation, decision);
+    for (const revision of decision.store) await this.#revisions.put(set, revision);
+    await writer.write(client, situation, decision);
+    const stored = [...revisions.keys(), ...decision.store.map(({ version }) => version)].sort();
+    await this.#writeStatus(set, { ...setStatusOf(situation, decision), revisions: stored });
+    await this.#revisions.keepOnly(set, stored);
+    return (decision.pruning.requeueAt ?? Infinity) - now.getTime();
+  }
+
+  async #stop(set: ReleaseSet, verdict: Verdict, next: Requeue): Promise<Requeue> {
+    await this.#writeStatus(set, withVerdict(set, set.status ?? {}, verdict, this.#services.now()));
+    return next;
+  }
+
+  async #writeStatus(set: ReleaseSet, status: ReleaseSetStatus): Promise<void> {
+    const { home, lease } = this.#services;
+    const after = await writeStatus<ReleaseSetStatus, ReleaseSet>(home.client, RESOURCES.ReleaseSet, set, {
+      ...status,
+      lease,
+    });
+    if (after === undefined) return;
+    this.#knownOf(set).written.wrote(after);
+    this.#notifier.send(after, setNews(set.status, status));
+  }
+
+  #knownOf(set: ReleaseSet): Known {
+    const [key, { uid = '' }] = [storeKey(set), set.metadata];
+    const known = this.#known.get(key);
+    if (known?.uid === uid) return known;
+    this.#forget(key);
+    const { releases, fleets } = this.#options;
+    const written = new OwnWrites((kind, name) =>
+      (kind === 'Release' ? releases : kind === 'Fleet' ? fleets : this.#sets).get(name),
+    );
+    const created = { uid, written, writer: new SetWriter(written) };
+    this.#known.set(key, created);
+    return created;
+  }
+
+  #forget(key: string): void {
+    this.#revisions.forget(this.#known.get(key)?.uid ?? '');
+    this.#expansions.forget(key);
+    this.#known.delete(key);
+  }
+
+  #clientOf(set: ReleaseSet): KubeClient {
+    return this.#accounts.clientFor(set, this.#options.defaultServiceAccount);
+  }
+}

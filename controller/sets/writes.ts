@@ -1,0 +1,122 @@
+import pMap from 'p-map';
+import type { Fleet } from '../../api/fleet/fleet.ts';
+import { FIELD_MANAGER, FLEET_MANAGER, RESOURCES } from '../../api/group.ts';
+import type { KubeObject } from '../../api/object.ts';
+import type { Release } from '../../api/release.ts';
+import type { SetDecision, SetSituation } from '../../engine/sets/decide.ts';
+import { digestOf, jsonPatchTo, written } from '../../engine/sets/revision.ts';
+import type { KubeClient } from '../../kube/client.ts';
+import { adviceOnRights, UnknownUser } from '../../kube/refusal.ts';
+import {
+  ApiError,
+  isAlreadyExists,
+  isConflict,
+  isForbidden,
+  isNotFound,
+  isRetryable,
+} from '../../kube/transport/errors.ts';
+import { unlessGone } from '../base/own.ts';
+import type { OwnWrites } from '../fleet/ownWrites.ts';
+
+const concurrency = 16;
+
+/** The API server rejects what the set would write. */
+export class Rejected extends Error {
+  override name = 'Rejected';
+}
+
+/** Writes the Releases and the Fleet of one set, as its ServiceAccount. */
+export class SetWriter {
+  readonly #written: OwnWrites;
+  /** By name, the digest that has passed the dry run. */
+  readonly #tested = new Map<string, string | undefined>();
+
+  constructor(ownWrites: OwnWrites) {
+    this.#written = ownWrites;
+  }
+
+  /** Asks the API server about each Release that would change, also if its turn comes much later. @throws Rejected */
+  async test(
+    client: KubeClient,
+    { latest, releases }: SetSituation,
+    { target, fleet }: SetDecision,
+  ): Promise<void> {
+    const changing = [...latest.releases].filter(
+      ([name, wanted]) => ![digestOf(releases.get(name)), this.#tested.get(name)].includes(digestOf(wanted)),
+    );
+    const testOne = async ([name, wanted]: [string, Release]): Promise<void> => {
+      const release = written(releases.get(name), wanted, target.version);
+      // Its status may change at any moment.
+      await rejecting(release, send(client, release, jsonPatchTo(release).slice(1), true));
+      this.#tested.set(name, digestOf(wanted));
+    };
+    await pMap(changing, testOne, { concurrency });
+    if (typeof fleet === 'object') await rejecting(fleet, send(client, fleet, fleetPatch(fleet), true));
+  }
+
+  /** An object that has changed meanwhile is left to the reconcile that its watch event starts. @throws Rejected */
+  async write(
+    client: KubeClient,
+    { set, fleet: live }: SetSituation,
+    { releases, fleet, pruning }: SetDecision,
+  ): Promise<void> {
+    const put = async (object: Release | Fleet, patch: readonly object[]): Promise<boolean> => {
+      const after = await rejecting(object, send(client, object, patch, false));
+      if (after !== undefined) this.#written.wrote(after);
+      return after !== undefined;
+    };
+    const { namespace = '' } = set.metadata;
+    const remove = async (object: Release | Fleet): Promise<void> => {
+      const { name, uid = '', resourceVersion = '' } = object.metadata;
+      // With the resourceVersion, a Release that was pinned a moment ago stays.
+      const options = { uid, resourceVersion, propagationPolicy: 'Background' } as const;
+      await rejecting(
+        object,
+        client.delete(RESOURCES[object.kind], { namespace, name }, options).catch(unlessGone),
+      );
+    };
+    const results = await pMap(releases, (release) => put(release, jsonPatchTo(release)), { concurrency });
+    if (results.includes(false)) return;
+    if (typeof fleet === 'object') await put(fleet, fleetPatch(fleet));
+    else if (fleet === 'delete' && live !== undefined) await remove(live);
+    await pMap(pruning.deletions, remove, { concurrency });
+  }
+}
+
+function fleetPatch({ metadata, spec }: Fleet): object[] {
+  return [
+    { op: 'test', path: '/metadata/uid', value: metadata.uid },
+    { op: 'replace', path: '/spec', value: spec },
+  ];
+}
+
+async function send(
+  client: KubeClient,
+  object: Release | Fleet,
+  patch: readonly object[],
+  dryRun: boolean,
+): Promise<KubeObject> {
+  const { name, namespace = '', resourceVersion } = object.metadata;
+  const resource = RESOURCES[object.kind];
+  const options = { fieldManager: object.kind === 'Fleet' ? FIELD_MANAGER : FLEET_MANAGER, dryRun };
+  return await (resourceVersion === undefined
+    ? client.create(resource, object, options)
+    : client.patch(resource, { namespace, name }, { type: 'json', patch }, options));
+}
+
+/** @returns undefined if the object is not as it was read */
+async function rejecting<T>({ kind, metadata }: KubeObject, request: Promise<T>): Promise<T | undefined> {
+  try {
+    return await request;
+  } catch (error) {
+    if (isConflict(error) || isAlreadyExists(error) || isNotFound(error)) return undefined;
+    if (error instanceof UnknownUser)
+      throw new Rejected(`${error.message} – ${adviceOnRights(error)}`, { cause: error });
+    if (!(error instanceof ApiError) || isRetryable(error)) throw error;
+    const advice =
+      isForbidden(error) && !error.serverMessage.includes('denied the request')
+        ? adviceOnRights(error)
+        : 'correct the set';
+    throw new Rejected(`${kind} ${metadata.name}: ${error.serverMessage} – ${advice}`, { cause: error });
+  }
+}

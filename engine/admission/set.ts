@@ -1,0 +1,52 @@
+import { API_VERSION } from '../../api/group.ts';
+import type { KubeObject } from '../../api/object.ts';
+import type { Release } from '../../api/release.ts';
+import type { ReleaseSet } from '../../api/set.ts';
+import { fleetSpecOf } from '../sets/decide.ts';
+import { compileSet } from '../sets/expand.ts';
+import { ExpansionError } from '../sets/template.ts';
+import { reviewFleet } from './fleet.ts';
+import { type Review, reviewSchema } from './review.ts';
+
+/** Checks the expressions of a set, and its Fleet. Its Releases are checked when they are generated. */
+export async function reviewSet(object: KubeObject): Promise<Review> {
+  const review = await reviewSchema(object);
+  if (review.problems.length > 0) return review;
+  const set = object as ReleaseSet;
+  try {
+    compileSet(set.spec);
+  } catch (error) {
+    if (!(error instanceof ExpansionError)) throw error;
+    return { problems: [error.message], warnings: [] };
+  }
+  if (set.spec.fleet === undefined) return review;
+  const { name, namespace = '' } = set.metadata;
+  const fleet = {
+    apiVersion: API_VERSION,
+    kind: 'Fleet',
+    metadata: { name, namespace },
+    spec: fleetSpecOf(set, 'first'),
+  };
+  const { problems, warnings } = await reviewFleet(fleet);
+  const inSet = (text: string): string => text.replaceAll(/\bspec\./g, 'spec.fleet.');
+  return { problems: problems.map(inSet), warnings: [...warnings.map(inSet), ...bypassing(set)] };
+}
+
+/** What a Release reads by itself, and not from its revision. */
+function bypassing({ spec: { template } }: ReleaseSet): string[] {
+  const { source, content } = template.spec as Partial<Release['spec']>;
+  const live = {
+    'source.configMap': source?.configMap,
+    'source.secret': source?.secret,
+    'source.flux': source?.flux,
+    'source.http': source?.http?.digest === undefined ? source?.http : undefined,
+    'content.variablesFrom': content?.variablesFrom,
+    'content.helm.valuesFrom': content?.helm?.valuesFrom,
+    'content.remotes': content?.remotes,
+  };
+  return Object.entries(live).flatMap(([field, value]) =>
+    value === undefined
+      ? []
+      : `spec.template.spec.${field}: a change of what this names reaches all Releases at once, without the waves of spec.fleet`,
+  );
+}

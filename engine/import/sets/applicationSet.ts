@@ -1,0 +1,267 @@
+import { ALLOW_EMPTY } from '../../../api/annotations.ts';
+import { API_VERSION } from '../../../api/group.ts';
+import type { KubeObject } from '../../../api/object.ts';
+import type { Release } from '../../../api/release.ts';
+import { isMap } from '../../objects/value.ts';
+import { importApplication } from '../argo.ts';
+import { APPLICATIONS } from '../argoSource.ts';
+import { Fields, type Finding } from '../fields.ts';
+import { deleteStep, type Foreign, type Imported, type Step, type Surroundings } from '../imported.ts';
+import { withoutSecrets } from '../secrets.ts';
+import { type Dialect, NO_GENERATORS, SERVER_ANNOTATION, type Translated, translated } from './generators.ts';
+import { Placeholders } from './placeholders.ts';
+
+/** Each one becomes a set with the whole template. */
+const MAX_GENERATORS = 20;
+
+/** One ReleaseSet for each generator of an ApplicationSet (docs/guides/import.md, "ApplicationSets"). */
+export function importAsSets(from: Foreign, around: Surroundings): Imported[] {
+  const shared: Finding[] = [];
+  const spec = Fields.of(from.object['spec'], 'spec', shared);
+  const [generators, template] = [[spec.take('generators') ?? []].flat(), spec.take('template')];
+  if (generators.length === 0)
+    spec.report('edit', 'generators', 'it has none, so it may be a patch: import the output of kustomize');
+  else if (generators.length > MAX_GENERATORS)
+    spec.report('edit', 'generators', `it has more than ${MAX_GENERATORS}: split it`);
+  else if (!isMap(template)) spec.report('edit', 'template', 'it must be a map');
+  if (shared.length > 0) return [{ from, release: undefined, findings: shared, steps: {} }];
+  const [isGo, isStrict] = [
+    spec.flag('goTemplate') === true,
+    spec.texts('goTemplateOptions').includes('missingkey=error'),
+  ];
+  const keeps = spec.at('syncPolicy').flag('preserveResourcesOnDeletion') === true;
+  const settings = settingsOf(spec);
+  spec.reportRest();
+  return generators.map((one, index) => {
+    const findings = [...shared];
+    const dialect = { placeholders: new Placeholders(isGo), isStrict: isGo && isStrict };
+    const generator = Fields.of(one, `spec.generators[${index}]`, findings);
+    const made = translated(generator, NO_GENERATORS, dialect);
+    if (made.generators.length === 0) return { from, release: undefined, findings, steps: {} };
+    generator.reportRest();
+    const application = applicationOf(from, dialect.placeholders.marked(template, made.parameters), {
+      dialect,
+      keeps,
+    });
+    const imported = withoutSecrets(
+      importApplication(application, { ...around, typeAt: () => 'kustomize' }),
+      around.showsSecrets === true,
+    );
+    findings.push(
+      ...imported.findings.filter(({ field }) => !field.startsWith('spec.destination')).map(inTemplate),
+    );
+    for (const unknown of dialect.placeholders.unknown)
+      findings.push({
+        field: 'spec.template',
+        fate: 'edit',
+        why: `${unknown} cannot be translated: write << CEL >> in its place`,
+      });
+    if ((imported.standIns ?? []).length > 0)
+      findings.push({
+        field: 'spec.template',
+        fate: 'edit',
+        why: 'values that may be secret are left out: create the Secret that valuesFrom names',
+      });
+    if (imported.release === undefined) return { from, release: undefined, findings, steps: {} };
+    const { name, namespace = '' } = from.object.metadata;
+    const metadata = {
+      name: generators.length === 1 ? name : `${name}-${index + 1}`,
+      namespace,
+      // An add-on that no cluster has asked for yet is no mistake.
+      ...(made.generators.some(({ clusters }) => clusters?.selector) && {
+        annotations: { [ALLOW_EMPTY]: 'true' },
+      }),
+    };
+    const set = {
+      apiVersion: API_VERSION,
+      kind: 'ReleaseSet',
+      metadata,
+      spec: { ...specOf(made, templateOf(imported.release, application, dialect), dialect), ...settings },
+    };
+    findings.push({
+      field: 'metadata.namespace',
+      fate: 'note',
+      why: `its Releases are in ${namespace} too: do not delete that namespace with Argo CD`,
+    });
+    return {
+      from,
+      release: undefined,
+      made: set,
+      findings: findings.map((finding) => dialect.placeholders.written(finding)),
+      steps: stepsOf(from),
+    };
+  });
+}
+
+const inTemplate = (finding: Finding): Finding => ({
+  ...finding,
+  field: finding.field.replace(/^(?=spec|metadata)/, 'spec.template.'),
+});
+
+function settingsOf(spec: Fields): object {
+  const policy = spec.at('syncPolicy').text('applicationsSync') ?? 'sync';
+  if (policy === 'create-only' || policy === 'create-delete')
+    spec.report('differs', 'syncPolicy.applicationsSync', 'a set always updates its Releases');
+  spec.note('same', 'applyNestedSelectors', 'selectors always count');
+  spec.note(
+    'differs',
+    ['ignoreApplicationDifferences', 'preservedFields'],
+    'a set corrects edits of its Releases, except pins, suspensions and the annotations of others',
+  );
+  spec.note('edit', 'templatePatch', 'write its conditions as expressions in spec.template');
+  const strategy = spec.at('strategy');
+  strategy.note('differs', 'deletionOrder', 'Releases are deleted together');
+  const waves = strategy
+    .at('rollingSync')
+    .list('steps')
+    .map((step) => {
+      step.note('differs', 'maxUpdate', 'spec.fleet.pace.maxConcurrent holds for all waves');
+      return { selector: { matchExpressions: step.take('matchExpressions') ?? [] } };
+    });
+  const isRolling = strategy.text('type') === 'RollingSync' && waves.length > 0;
+  return {
+    ...(isRolling && { fleet: { waves } }),
+    ...(['sync', 'create-delete'].includes(policy) && { prune: { orphaned: true } }),
+  };
+}
+
+/** The marked template as an Application. */
+function applicationOf(
+  from: Foreign,
+  marked: unknown,
+  { dialect: { placeholders }, keeps }: { dialect: Dialect; keeps: boolean },
+): Foreign {
+  const template = Fields.of(marked, '', []);
+  const spec = { ...(template.take('spec') as Record<string, unknown> | undefined) };
+  for (const source of [spec['source'], spec['sources']].flat())
+    if (isMap(source) && isMap(source['helm']) && typeof source['helm']['values'] === 'string')
+      source['helm']['values'] = placeholders.typed(source['helm']['values']);
+  const { server } = isMap(spec['destination']) ? spec['destination'] : {};
+  const target = typeof server === 'string' ? placeholders.textOf(server) : undefined;
+  if (target !== undefined && 'cel' in target) {
+    const [, cluster] =
+      new RegExp(`^(\\w+)\\.annotations\\['${SERVER_ANNOTATION}'\\]$`).exec(target.cel) ?? [];
+    const ofUrl = `(${target.cel}.contains('//kubernetes.default') ? 'in-cluster' : normalize(${target.cel}.split('/')[2].split(':')[0]))`;
+    spec['destination'] = {
+      namespace: template.at('spec').at('destination').text('namespace'),
+      name: placeholders.word(cluster === undefined ? ofUrl : `${cluster}.name`),
+    };
+  }
+  const metadata = {
+    ...(!keeps && { finalizers: ['resources-finalizer.argocd.argoproj.io'] }),
+    ...(template.take('metadata') as object | undefined),
+    name: template.at('metadata').text('name') ?? from.object.metadata.name,
+    namespace: from.object.metadata.namespace ?? '',
+  };
+  return { ...from, object: { apiVersion: from.object.apiVersion, kind: 'Application', metadata, spec } };
+}
+
+function templateOf({ metadata, spec }: Release, { object }: Foreign, { placeholders }: Dialect): object {
+  const application = Fields.of(object['spec'], '', []);
+  const hasTool = [application.at('source'), ...application.list('sources')].some(
+    (one) => one.has('kustomize') || one.has('directory'),
+  );
+  // Argo CD decides for each folder, and reads no subfolders of a plain one.
+  const content =
+    spec.content?.type === 'kustomize' && !hasTool
+      ? { ...spec.content, type: 'auto', exclude: ['*/*'] }
+      : spec.content;
+  const { chart } = spec.source;
+  const url =
+    chart?.url.startsWith('oci://zq') === true
+      ? placeholders.celOf(chart.url.slice('oci://'.length))
+      : undefined;
+  const source =
+    url === undefined
+      ? spec.source
+      : {
+          chart: { ...chart, url: placeholders.word(`${url}.contains('://') ? ${url} : 'oci://' + ${url}`) },
+        };
+  const { name, namespace, annotations } = metadata;
+  const { suspend: _, ...others } = spec;
+  const { labels } = object.metadata;
+  return {
+    metadata: { name, ...(labels && { labels }), ...(annotations && { annotations }) },
+    spec: { targetNamespace: namespace, ...others, source, content },
+  };
+}
+
+function specOf(
+  { generators, where, values, overrides }: Translated,
+  template: object,
+  { placeholders }: Dialect,
+): object {
+  return {
+    generators: placeholders.written(generators),
+    ...(where.length > 0 && { where: where.join(' && ') }),
+    ...(overrides.length > 0 && {
+      values: placeholders.written(values),
+      overrides: overrides.map((one) => ({ when: one.when, values: placeholders.written(one.values) })),
+    }),
+    template: placeholders.written(template),
+  };
+}
+
+/** Its Applications are labelled first: once it is deleted, nothing else says whose they were. */
+function stepsOf({ object: { metadata } }: Foreign): Imported['steps'] {
+  const { name, namespace = '' } = metadata;
+  const kubectl = ['kubectl', '-n', namespace];
+  const label = `convoy.kumodo.io/imported=${name.slice(0, 63)}`;
+  const owned = `jsonpath={.items[?(@.metadata.ownerReferences[0].name=="${name}")]}`;
+  const patch: Step = [
+    'kubectl',
+    'patch',
+    '-f',
+    '-',
+    '--type',
+    'merge',
+    '-p',
+    '{"metadata":{"finalizers":null}}',
+  ];
+  return {
+    stop: [
+      [...kubectl, 'get', APPLICATIONS, '-o', owned, '|', 'kubectl', 'label', '-f', '-', label],
+      [...deleteStep('applicationsets.argoproj.io', metadata), '--cascade=orphan'],
+      [...kubectl, 'get', APPLICATIONS, '-l', label, '-o', 'json', '|', ...patch],
+    ],
+    remove: [[...kubectl, 'delete', APPLICATIONS, '-l', label]],
+  };
+}
+
+/** A Cluster for a cluster Secret of Argo CD, without its credentials; none for any other Secret. */
+export function importClusterSecret(from: Foreign): Imported[] {
+  const { labels = {}, annotations = {}, namespace = '' } = from.object.metadata;
+  if (labels['argocd.argoproj.io/secret-type'] !== 'cluster') return [];
+  const fields = Fields.of(from.object, '', []);
+  const read = (key: string): string =>
+    fields.at('stringData').text(key) ?? Buffer.from(fields.at('data').text(key) ?? '', 'base64').toString();
+  const server = URL.parse(read('server'))?.origin ?? '';
+  const given = read('name') || from.object.metadata.name;
+  const name = given
+    .toLowerCase()
+    .replaceAll(/[^a-z\d.-]/g, '-')
+    .replaceAll(/^[.-]+|[.-]+$/g, '');
+  // This one repeats the whole Secret.
+  const { 'kubectl.kubernetes.io/last-applied-configuration': _, ...others } = annotations;
+  const isOwn = server.includes('//kubernetes.default');
+  const made: KubeObject = {
+    ...{ apiVersion: API_VERSION, kind: 'Cluster' },
+    metadata: { name, namespace, labels, annotations: { ...others, [SERVER_ANNOTATION]: server } },
+    ...(!isOwn && { spec: { kubeconfig: { secretRef: { name: `${name}-kubeconfig` } } } }),
+  };
+  const findings: Finding[] = [
+    ...(isOwn
+      ? []
+      : [
+          {
+            field: 'data.config',
+            fate: 'differs',
+            why: `credentials are not printed: kubectl convoy cluster add ${name} -n ${namespace} --target-context CONTEXT`,
+          } as const,
+        ]),
+    ...(name === given
+      ? []
+      : [{ field: 'data.name', fate: 'differs', why: `sets see the name ${name}` } as const]),
+  ];
+  return [{ from, release: undefined, made, findings, steps: {} }];
+}

@@ -1,0 +1,300 @@
+import type { SetGenerator } from '../../../api/set.ts';
+import { isMap } from '../../objects/value.ts';
+import { sourceOf } from '../argoSource.ts';
+import { Fields } from '../fields.ts';
+import { celOf, type Parameters, quoted, type Text } from './goTemplate.ts';
+import type { Placeholders } from './placeholders.ts';
+
+export const SERVER_ANNOTATION = 'argocd.argoproj.io/server';
+
+/** What the generators of Argo CD have become so far. Texts are marked by Placeholders. */
+export interface Translated {
+  generators: SetGenerator[];
+  where: string[];
+  values: Record<string, string>;
+  overrides: { when: string; values: Record<string, string> }[];
+  parameters: Parameters;
+}
+
+export interface Dialect {
+  placeholders: Placeholders;
+  /** A missing parameter is an error. */
+  isStrict: boolean;
+}
+
+export const NO_GENERATORS: Translated = {
+  generators: [],
+  where: [],
+  values: {},
+  overrides: [],
+  parameters: () => undefined,
+};
+
+type Translate = (settings: Fields, before: Translated, dialect: Dialect) => Translated;
+
+const KINDS: Readonly<Record<string, Translate>> = {
+  list: (settings, before, dialect) => {
+    settings.note('edit', 'elementsYaml', 'write the elements into the list, or into files');
+    const list = elementsOf(settings).map((element) =>
+      dialect.placeholders.marked(element, before.parameters),
+    );
+    return added(before, 'item', { list }, (as) => (path, isOptional) => {
+      const key = path.join('.');
+      const having = list.filter((element) => key in element).length;
+      return having === 0 && list.length > 0 && isOptional !== true
+        ? undefined
+        : entry(as, key, having === list.length || (dialect.isStrict && isOptional !== true));
+    });
+  },
+
+  clusters: (settings, before, dialect) => {
+    settings.note('edit', 'flatList', 'a set makes one Release for each Cluster');
+    const selector = dialect.placeholders.marked(settings.take('selector'), before.parameters) as NonNullable<
+      SetGenerator['clusters']
+    >['selector'];
+    const clusters = isMap(selector) && Object.keys(selector).length > 0 ? { selector } : {};
+    settings.report(
+      'note',
+      '',
+      'it selects the Clusters in the namespace of the set; for the cluster of Argo CD itself, create one without a kubeconfig',
+    );
+    const next = added(before, 'cluster', { clusters }, (as) => ([first, kind = '', key], isOptional) => {
+      if (first === 'name' || first === 'nameNormalized') return { cel: `${as}.name` };
+      if (first === 'server') return entry(`${as}.annotations`, SERVER_ANNOTATION, true);
+      const isMark = first === 'metadata' && ['labels', 'annotations'].includes(kind) && key !== undefined;
+      return isMark ? entry(`${as}.${kind}`, key, dialect.isStrict && isOptional !== true) : undefined;
+    });
+    return withValues(next, settings, dialect);
+  },
+
+  git: (settings, before, dialect) => {
+    settings.note('same', 'requeueAfterSeconds', 'spec.interval says how often the repository is asked');
+    const mark = (text = ''): string => dialect.placeholders.marked(text, before.parameters);
+    const source = sourceOf(
+      Fields.of(
+        { repoURL: mark(settings.text('repoURL')), targetRevision: mark(settings.text('revision')) },
+        '',
+        [],
+      ),
+    );
+    const isFiles = settings.has('files');
+    const entries = settings.list(isFiles ? 'files' : 'directories');
+    const patterns = (isExcluded: boolean): string[] =>
+      entries
+        .filter((one) => (one.flag('exclude') === true) === isExcluded)
+        .map((one) => (isFiles ? greedy : String)(mark(one.text('path'))));
+    const paths = {
+      source,
+      include: patterns(false),
+      ...(patterns(true).length > 0 && { exclude: patterns(true) }),
+    };
+    const prefix = settings.text('pathParamPrefix');
+    const next = added(
+      before,
+      isFiles ? 'file' : 'folder',
+      isFiles ? { files: paths } : { folders: paths },
+      (as) => (given, isOptional) => {
+        const [first, ...rest] = prefix === undefined ? given : given[0] === prefix ? given.slice(1) : [];
+        const own = first === 'path' ? pathParameter(as, rest, isFiles) : undefined;
+        if (own !== undefined || !isFiles || given[0] === 'values') return own;
+        const isSure = dialect.isStrict && isOptional !== true;
+        const holder = given
+          .slice(0, -1)
+          .reduce(
+            (map, key) => (isSure ? celOf(entry(map, key, true)) : `${map}.get(${quoted(key)}, {})`),
+            `${as}.data`,
+          );
+        return { cel: `string(${celOf(entry(holder, given.at(-1) ?? '', isSure))})` };
+      },
+    );
+    return withValues(next, settings, dialect);
+  },
+
+  matrix: (settings, before, dialect) =>
+    settings.list('generators').reduce((so, one) => translated(one, so, dialect), before),
+
+  merge: (settings, before, dialect) => {
+    const [base, ...others] = settings.list('generators');
+    const keys = settings.texts('mergeKeys');
+    return others.reduce(
+      (so, other) => overridden(so, other, keys, dialect),
+      base === undefined ? before : translated(base, before, dialect),
+    );
+  },
+};
+
+/** Adds one generator of Argo CD to those before it. */
+export function translated(generator: Fields, before: Translated, dialect: Dialect): Translated {
+  const [kind, translate] = Object.entries(KINDS).find(([name]) => generator.has(name)) ?? [];
+  if (kind === undefined || translate === undefined) {
+    generator.report('edit', '', 'a set has generators for lists, Clusters, folders, files and images only');
+    return before;
+  }
+  const next = translate(generator.at(kind), before, dialect);
+  const where = conditionOf(generator.take('selector'), (key) => next.parameters(key.split('.'), true));
+  return where === 'true' ? next : { ...next, where: [...next.where, where] };
+}
+
+function added(
+  before: Translated,
+  name: string,
+  generator: Omit<SetGenerator, 'as'>,
+  parametersOf: (as: string) => Parameters,
+): Translated {
+  const as = before.generators.some((one) => one.as === name)
+    ? `${name}${before.generators.length + 1}`
+    : name;
+  // A file may have any parameter, so it is asked last.
+  const [first, second] = before.generators.some(({ files }) => files !== undefined)
+    ? [parametersOf(as), before.parameters]
+    : [before.parameters, parametersOf(as)];
+  const parameters: Parameters = (path, isOptional) =>
+    [first, second].find((one) => one(path) !== undefined)?.(path, isOptional) ??
+    first(path, isOptional) ??
+    second(path, isOptional);
+  return { ...before, generators: [...before.generators, { as, ...generator }], parameters };
+}
+
+function entry(map: string, key: string, isSure: boolean): Text {
+  if (!isSure) return { cel: `${map}.get(${quoted(key)}, '')` };
+  return { cel: /^[a-z]\w*$/i.test(key) && !RESERVED.has(key) ? `${map}.${key}` : `${map}[${quoted(key)}]` };
+}
+
+const RESERVED: ReadonlySet<string> = new Set(
+  'as break const continue else false for function if import in let loop namespace null package return true var void while'.split(
+    ' ',
+  ),
+);
+
+/** With the names that Argo CD gives nested values: `values.size`. */
+function elementsOf(list: Fields): Record<string, string>[] {
+  const flat = (value: unknown, name: string): [string, string][] =>
+    isMap(value) || Array.isArray(value)
+      ? Object.entries(value).flatMap(([key, inner]) => flat(inner, name === '' ? key : `${name}.${key}`))
+      : [[name, typeof value === 'string' ? value : JSON.stringify(value)]];
+  return [list.take('elements') ?? []].flat().map((element) => Object.fromEntries(flat(element, '')));
+}
+
+/** In the patterns for files, `*` also matches slashes. */
+function greedy(pattern: string): string {
+  return pattern.replaceAll(/(?<=^|\/)\*(?=\/)/g, '*/**').replace(/(?<=^|\/)\*(?=[^*/]*$)/, '**/*');
+}
+
+/** For a file, Argo CD's `path` is its folder. */
+function pathParameter(
+  as: string,
+  [field = 'path', index]: readonly string[],
+  isFile: boolean,
+): Text | undefined {
+  const basename = isFile ? `${as}.segments[size(${as}.segments) - 2]` : `${as}.name`;
+  const cel = new Map([
+    ['path', isFile ? `${as}.path.trimSuffix('/' + ${as}.name)` : `${as}.path`],
+    ['basename', basename],
+    ['basenameNormalized', `normalize(${basename})`],
+    ['filename', `${as}.name`],
+    ['filenameNormalized', `normalize(${as}.name)`],
+    ['segments', /^\d+$/.test(index ?? '') ? `${as}.segments[${index ?? ''}]` : undefined],
+  ]).get(field);
+  return cel === undefined ? undefined : { cel };
+}
+
+function valuesIn(
+  settings: Fields,
+  { parameters }: Translated,
+  { placeholders }: Dialect,
+): [string, string][] {
+  return Object.entries(settings.textMap('values') ?? {}).map(([key, text]) => [
+    `values.${key}`,
+    placeholders.marked(text, parameters),
+  ]);
+}
+
+/** Values that nothing overrides are written where they are used. */
+function withValues(before: Translated, settings: Fields, dialect: Dialect): Translated {
+  const own = new Map(
+    valuesIn(settings, before, dialect).map(([key, text]) => [key, dialect.placeholders.textOf(text)]),
+  );
+  return {
+    ...before,
+    parameters: (path, isOptional) => own.get(path.join('.')) ?? before.parameters(path, isOptional),
+  };
+}
+
+/** Turns a later generator of a merge into overrides. */
+function overridden(
+  before: Translated,
+  other: Fields,
+  keys: readonly string[],
+  dialect: Dialect,
+): Translated {
+  const parameter = (key: string): Text | undefined => before.parameters(key.split('.'), true);
+  const cluster = before.generators.find(({ clusters }) => clusters !== undefined)?.as;
+  let changes: { when: string; values: [string, string][] }[] = [];
+  if (other.has('list') && keys.every((key) => parameter(key) !== undefined))
+    changes = elementsOf(other.at('list')).map((element) => ({
+      when: keys
+        .map((key) => `${celOf(parameter(key) ?? { constant: '' })} == ${quoted(element[key] ?? '')}`)
+        .join(' && '),
+      values: Object.entries(element).filter(([key]) => !keys.includes(key)),
+    }));
+  else if (
+    other.has('clusters') &&
+    cluster !== undefined &&
+    keys.every((key) => /^(?:server|name|nameNormalized)$/.test(key))
+  ) {
+    const when = conditionOf(other.at('clusters').take('selector'), (key) =>
+      entry(`${cluster}.labels`, key, false),
+    );
+    changes = [{ when, values: valuesIn(other.at('clusters'), before, dialect) }];
+  } else
+    other.report(
+      'edit',
+      '',
+      'only a list, or clusters by their name or server, can override values: write spec.overrides',
+    );
+
+  const nameOf = (key: string): string => key.replace(/^values\./, '');
+  const textOf = (text: Text | undefined): string =>
+    text === undefined ? '' : 'constant' in text ? text.constant : dialect.placeholders.word(text.cel);
+  const isChange = ([key, text]: [string, string]): boolean => textOf(parameter(key)) !== text;
+  const changed = new Set(changes.flatMap(({ values }) => values.filter(isChange).map(([key]) => key)));
+  const overrides = changes
+    .map(({ when, values }) => ({
+      when,
+      values: Object.fromEntries(
+        values.flatMap(([key, text]) => (changed.has(key) ? [[nameOf(key), text] as const] : [])),
+      ),
+    }))
+    .filter(({ values }) => Object.keys(values).length > 0);
+  return {
+    ...before,
+    values: {
+      ...Object.fromEntries([...changed].map((key) => [nameOf(key), textOf(parameter(key))])),
+      ...before.values,
+    },
+    overrides: [...before.overrides, ...overrides],
+    parameters: (path, isOptional) =>
+      changed.has(path.join('.'))
+        ? entry('values', nameOf(path.join('.')), true)
+        : before.parameters(path, isOptional),
+  };
+}
+
+/** A label selector as CEL. An empty value counts as none. */
+function conditionOf(selector: unknown, valueOf: (key: string) => Text | undefined): string {
+  const fields = Fields.of(selector, '', []);
+  const of = (key = ''): string => celOf(valueOf(key) ?? { constant: '' });
+  const labels = Object.entries(fields.textMap('matchLabels') ?? {}).map(
+    ([key, value]) => `${of(key)} == ${quoted(value)}`,
+  );
+  const expressions = fields.list('matchExpressions').map((one) => {
+    const [value, operator] = [of(one.text('key')), one.text('operator')];
+    const among = `${value} in [${one.texts('values').map(quoted).join(', ')}]`;
+    return operator === 'In'
+      ? among
+      : operator === 'NotIn'
+        ? `!(${among})`
+        : `${value} ${operator === 'Exists' ? '!=' : '=='} ''`;
+  });
+  return [...labels, ...expressions].join(' && ') || 'true';
+}

@@ -1,0 +1,87 @@
+/** A text of Argo CD that is known now, or the CEL that gives it later. */
+export type Text = { constant: string } | { cel: string };
+
+/**
+ * The parameter at a path such as `metadata.labels.env`; undefined if the generators have none.
+ * @param isOptional a missing one is empty, whatever the options of the template say
+ */
+export type Parameters = (path: readonly string[], isOptional?: boolean) => Text | undefined;
+
+export const quoted = (text: string): string =>
+  `'${JSON.stringify(text).slice(1, -1).replaceAll("'", "\\'")}'`;
+export const celOf = (text: Text): string => ('cel' in text ? text.cel : quoted(text.constant));
+
+/** `{{path[1]}}` or `{{metadata.labels.example.com/env}}`, without goTemplate. */
+export function fromFastTemplate(expression: string, parameters: Parameters): Text | undefined {
+  const name = expression.trim();
+  const [, kind, key] = /^metadata\.(labels|annotations)\.(.+)$/.exec(name) ?? [];
+  if (kind !== undefined && key !== undefined) return parameters(['metadata', kind, key]);
+  return parameters(name.replace(/^(.*path)\[(\d+)\]$/, '$1.segments.$2').split('.'));
+}
+
+type Argument = Text | { path: readonly string[] };
+
+/** Each gets the CEL of its arguments. */
+const FUNCTIONS: Readonly<Record<string, (...args: string[]) => string>> = {
+  default: (fallback, text) => `(${text} == '' ? ${fallback} : ${text})`,
+  lower: (text) => `${text}.lowerAscii()`,
+  upper: (text) => `${text}.upperAscii()`,
+  trim: (text) => `${text}.trim()`,
+  trimPrefix: (prefix, text) => `${text}.trimPrefix(${prefix})`,
+  trimSuffix: (suffix, text) => `${text}.trimSuffix(${suffix})`,
+  replace: (old, next, text) => `${text}.split(${old}).join(${next})`,
+  base: (text) => `[${text}.trimSuffix('/').split('/')].map(parts, parts[size(parts) - 1])[0]`,
+  normalize: (text) => `normalize(${text})`,
+  toString: (text: string) => text,
+};
+
+const WORD = /"(?:[^"\\]|\\["\\nt])*"|`[^`]*`|[()|]|[^\s()|]+/g;
+const MAX_WORDS = 40;
+
+/** Translates one action of a Go template. @returns undefined for conditions, loops, variables and other functions */
+export function fromGoTemplate(expression: string, parameters: Parameters): Text | undefined {
+  const words = [...(expression.match(WORD) ?? [])];
+  const textOf = (argument: Argument | undefined, isOptional = false): Text | undefined =>
+    argument !== undefined && 'path' in argument ? parameters(argument.path, isOptional) : argument;
+
+  const call = (name: string, args: readonly (Argument | undefined)[]): Argument | undefined => {
+    const [first, ...keys] = args;
+    if (name === 'index') {
+      const names = keys.flatMap((key) => (key !== undefined && 'constant' in key ? key.constant : []));
+      if (first === undefined || !('path' in first) || names.length < keys.length) return undefined;
+      return textOf({ path: [...first.path, ...names] }, true);
+    }
+    const texts = args.flatMap((one) => textOf(one, name === 'default') ?? []);
+    const translate = Object.hasOwn(FUNCTIONS, name) ? FUNCTIONS[name] : undefined;
+    return texts.length === args.length && translate?.length === texts.length
+      ? { cel: translate(...texts.map(celOf)) }
+      : undefined;
+  };
+  const argument = (): Argument | undefined => {
+    const word = words.shift() ?? '';
+    if (word === '(') return [pipeline()].find(() => words.shift() === ')');
+    if (/^(?:\.\w+)+$|^\.$/.test(word)) return { path: word.split('.').filter((part) => part !== '') };
+    if (/^"(?:[^"\\]|\\["\\nt])*"$/.test(word))
+      return {
+        constant: word.slice(1, -1).replaceAll(/\\./g, (escape) => JSON.parse(`"${escape}"`) as string),
+      };
+    return /^`.*`$|^\d+$/s.test(word) ? { constant: word.replaceAll('`', '') } : undefined;
+  };
+  const command = (piped: readonly (Argument | undefined)[]): Argument | undefined => {
+    const name = /^[a-z]/i.test(words[0] ?? '') ? words.shift() : undefined;
+    const args: (Argument | undefined)[] = [];
+    while (words.length > 0 && words[0] !== '|' && words[0] !== ')') args.push(argument());
+    if (name !== undefined) return call(name, [...args, ...piped]);
+    return args.length === 1 && piped.length === 0 ? args[0] : undefined;
+  };
+  const pipeline = (): Argument | undefined => {
+    let result = command([]);
+    while (words[0] === '|') {
+      words.shift();
+      result = command([result]);
+    }
+    return result;
+  };
+  const result = words.length > MAX_WORDS ? undefined : textOf(pipeline());
+  return words.length === 0 ? result : undefined;
+}

@@ -1,0 +1,86 @@
+import { isMap } from '../../objects/value.ts';
+import { celOf, fromFastTemplate, fromGoTemplate, type Parameters, quoted, type Text } from './goTemplate.ts';
+
+const PLACEHOLDER = /\{\{(.*?)\}\}/gs;
+const TOKEN = /zq(\d+)qz/g;
+/** A placeholder that is a whole value of YAML, without quotes. */
+const UNQUOTED = /(?<=(?::|^ *-) +)zq(\d+)qz(?= *(?: #.*)?$)/gm;
+
+/**
+ * Stands between the placeholders of Argo CD and the expressions of a set. Each becomes a harmless word first, so that the template can be
+ * imported like any Application.
+ */
+export class Placeholders {
+  /** Those that cannot be translated. */
+  readonly unknown = new Set<string>();
+  readonly #isGo: boolean;
+  readonly #tokens: { cel: string; isTyped: boolean }[] = [];
+
+  constructor(isGo: boolean) {
+    this.#isGo = isGo;
+  }
+
+  /** Replaces the placeholders in all texts and keys by words. */
+  marked<T>(value: T, parameters: Parameters): T {
+    return mapTexts(value, (text) =>
+      (this.#isGo ? text.replaceAll(/\s*\{\{- /g, '{{').replaceAll(/ -\}\}\s*/g, '}}') : text).replaceAll(
+        PLACEHOLDER,
+        (found, expression: string) => {
+          const translated = (this.#isGo ? fromGoTemplate : fromFastTemplate)(expression, parameters);
+          if (translated !== undefined)
+            return 'constant' in translated ? translated.constant : this.word(translated.cel);
+          // Without goTemplate, Argo CD leaves what is no parameter, such as the templates of a chart.
+          if (this.#isGo || /^\s*[\w][\w./[\]-]*\s*$/.test(expression)) this.unknown.add(found);
+          return found;
+        },
+      ),
+    );
+  }
+
+  word(cel: string, isTyped = false): string {
+    const known = this.#tokens.findIndex((one) => one.cel === cel && one.isTyped === isTyped);
+    return `zq${known < 0 ? this.#tokens.push({ cel, isTyped }) - 1 : known}qz`;
+  }
+
+  /** Argo CD fills in a text of YAML before it is parsed, so what has no quotes gets a type. */
+  typed(yaml: string): string {
+    return yaml.replaceAll(UNQUOTED, (_, index: string) =>
+      this.word(this.#tokens[Number(index)]?.cel ?? '', true),
+    );
+  }
+
+  /** A marked text as one value. */
+  textOf(marked: string): Text {
+    const parts = marked
+      .split(TOKEN)
+      .flatMap((part, at) =>
+        at % 2 === 1 ? (this.#tokens[Number(part)]?.cel ?? '') : part === '' ? [] : quoted(part),
+      );
+    if (marked.search(TOKEN) < 0) return { constant: marked };
+    return { cel: parts.length === 1 ? parts.join('') : `(${parts.join(' + ')})` };
+  }
+
+  celOf(marked: string): string {
+    return celOf(this.textOf(marked));
+  }
+
+  /** Replaces the words by expressions. */
+  written<T>(value: T): T {
+    return mapTexts(value, (text) =>
+      text.replaceAll('<<', '\\<<').replaceAll(TOKEN, (word, index: string) => {
+        const token = this.#tokens[Number(index)];
+        if (token === undefined) return word;
+        return token.isTyped && word === text ? `<< yaml(${token.cel}) >>` : `<< ${token.cel} >>`;
+      }),
+    );
+  }
+}
+
+function mapTexts<T>(value: T, change: (text: string) => string): T {
+  if (typeof value === 'string') return change(value) as T;
+  if (Array.isArray(value)) return value.map((item: unknown) => mapTexts(item, change)) as T;
+  if (!isMap(value)) return value;
+  return Object.fromEntries(
+    Object.entries(value).map(([key, entry]) => [change(key), mapTexts(entry, change)]),
+  ) as T;
+}

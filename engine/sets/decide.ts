@@ -1,0 +1,181 @@
+import { ADOPTION_POLICY, SET_LABEL } from '../../api/annotations.ts';
+import type { Fleet, FleetSpec } from '../../api/fleet/fleet.ts';
+import { API_VERSION } from '../../api/group.ts';
+import { labelValue, ownedBy } from '../../api/ownership.ts';
+import type { Release } from '../../api/release.ts';
+import type { ReleaseSet } from '../../api/set.ts';
+import { canonicalJson } from '../objects/canonical.ts';
+import { conditionOf } from '../status/conditions.ts';
+import { provenBy, type Revisions } from './members.ts';
+import { decidePrune, type Pruning } from './prune.ts';
+import { digestOf, isEdited, isOfSet, type Revision, revisionNameOf, written } from './revision.ts';
+import { agrees, type Choice, type Latest, latestRevision, targetOf } from './target.ts';
+
+export interface SetSituation {
+  set: ReleaseSet;
+  latest: Latest;
+  /** The Releases in its namespace, by name. */
+  releases: ReadonlyMap<string, Release>;
+  /** The Fleet of its name. */
+  fleet: Fleet | undefined;
+  revisions: Revisions;
+  now: Date;
+}
+
+/** What is written, in this order. Each write is safe to be the last one. */
+export interface SetDecision {
+  /** If there are any, nothing is written. */
+  conflicts: string[];
+  /** The revision that the Releases have or are getting. */
+  target: Revision;
+  store: Revision[];
+  /** Those without a resourceVersion are created. */
+  releases: Release[];
+  /** Created if it has no resourceVersion. */
+  fleet?: Fleet | 'delete';
+  pruning: Pruning;
+  members: readonly Release[];
+  orphans: readonly Release[];
+}
+
+/** Decides the next writes of a set (docs/reference/sets.md, "Revisions"). */
+export function decideSet(situation: SetSituation): SetDecision {
+  const { set, latest, releases, fleet, revisions, now } = situation;
+  const own = [...releases.values()].filter((release) => isOfSet(release, set.metadata.name));
+  const members = own.filter(({ metadata }) => latest.releases.has(metadata.name));
+  const orphans = own.filter(({ metadata }) => !latest.releases.has(metadata.name));
+  const choice = { latest, members, revisions, proven: provenBy(fleet, revisions) };
+  const conflicts = conflictsOf(situation);
+  const { isSettled, ...next } =
+    set.spec.fleet === undefined ? atOnce(situation, choice) : inWaves(situation, choice);
+  const isQuiet = conflicts.length === 0 && next.releases.length === 0 && next.fleet === undefined;
+  const pruning = decidePrune(set, { members, orphans, isSettled: isSettled && isQuiet, now });
+  const store = [...new Set(next.store)].filter(({ version }) => !revisions.has(version));
+  const all = { target: next.target, conflicts, pruning, members, orphans };
+  return conflicts.length > 0 ? { ...all, store: [], releases: [] } : { ...next, ...all, store };
+}
+
+type Next = Pick<SetDecision, 'target' | 'store' | 'releases' | 'fleet'> & { isSettled: boolean };
+
+function conflictsOf({ set, latest, releases, fleet }: SetSituation): string[] {
+  const conflicts = [...latest.releases].flatMap(([name, wanted]) => {
+    const live = releases.get(name);
+    if (live === undefined || isOfSet(live, set.metadata.name)) return [];
+    const other = live.metadata.labels?.[SET_LABEL];
+    if (other !== undefined)
+      return `Release ${name} belongs to the set ${other}: rename it in one of them, or remove its label ${SET_LABEL}`;
+    if (wanted.metadata.annotations?.[ADOPTION_POLICY] === 'Always') return [];
+    return `Release ${name} exists and is not of this set: to take it over, give the template the annotation ${ADOPTION_POLICY}: Always`;
+  });
+  const isForeign = set.spec.fleet !== undefined && fleet !== undefined && !isOwnFleet(fleet, set);
+  return isForeign
+    ? [...conflicts, `Fleet ${set.metadata.name} exists and is not of this set: delete it, or rename the set`]
+    : conflicts;
+}
+
+export function isOwnFleet({ spec }: Fleet, { metadata }: ReleaseSet): boolean {
+  return spec.members.releaseSet === metadata.name;
+}
+
+function atOnce({ set, releases: live, fleet }: SetSituation, choice: Choice): Next {
+  const target = latestRevision(choice);
+  // It would go on with its own revision.
+  if (fleet !== undefined && isOwnFleet(fleet, set))
+    return { target, store: [], releases: [], fleet: 'delete', isSettled: false };
+  const releases = [...target.releases].flatMap(([name, wanted]) => {
+    const member = live.get(name);
+    const isCurrent =
+      member !== undefined && digestOf(member) === digestOf(wanted) && isOfSet(member, set.metadata.name);
+    return isCurrent ? corrected(member, choice) : written(member, wanted, target.version);
+  });
+  return { target, store: [target], releases, isSettled: true };
+}
+
+/** Undoes an edit by hand with what the member has, whatever the set wants now. */
+function corrected(member: Release, { revisions, latest }: Choice): Release[] {
+  const { name, deletionTimestamp } = member.metadata;
+  const version = revisionNameOf(member) ?? '';
+  const same = [latest.releases.get(name)].find((wanted) => digestOf(wanted) === digestOf(member));
+  const own = revisions.get(version)?.releases.get(name) ?? same;
+  return own !== undefined && deletionTimestamp === undefined && isEdited(member, own)
+    ? [written(member, own, version)]
+    : [];
+}
+
+function inWaves({ set, latest, releases: live, fleet }: SetSituation, choice: Choice): Next {
+  const { name } = set.metadata;
+  const spec = fleetSpecOf(set, fleet?.spec.version);
+  const target = targetOf(spec, choice);
+  const strangers = [...latest.releases.keys()]
+    .flatMap((one) => live.get(one) ?? [])
+    .filter((one) => !isOfSet(one, name));
+  // A Release that is taken over gets its spec from the Fleet, like any other change.
+  if (strangers.length > 0)
+    return { target, store: [], releases: strangers.map((one) => labelled(one, name)), isSettled: false };
+
+  const isSettled = agrees(target, choice) && (fleet === undefined || hasCompleted(fleet, target));
+  const from = isSettled ? () => latestRevision(choice) : () => choice.proven.current;
+  const created = [...latest.releases.keys()].flatMap((one) => {
+    const isProven =
+      fleet !== undefined ||
+      choice.members.every(
+        (member) => digestOf(member) === digestOf(latest.releases.get(member.metadata.name)),
+      );
+    const revision = live.has(one) || !isProven ? undefined : from();
+    const wanted = revision?.releases.get(one);
+    return revision === undefined || wanted === undefined
+      ? []
+      : [{ revision, release: written(undefined, wanted, revision.version) }];
+  });
+  const releases = [
+    ...created.map(({ release }) => release),
+    ...choice.members.flatMap((member) => corrected(member, choice)),
+  ];
+  const store = [target, ...created.map(({ revision }) => revision)];
+  const wanted = { ...spec, version: target.version };
+  if (fleet !== undefined && canonicalJson(fleet.spec) === canonicalJson(wanted))
+    return { target, store, releases, isSettled };
+  const metadata = fleet?.metadata ?? {
+    name,
+    namespace: set.metadata.namespace ?? '',
+    ownerReferences: [ownedBy(set)],
+  };
+  return {
+    target,
+    store,
+    releases,
+    fleet: { apiVersion: API_VERSION, kind: 'Fleet', metadata, spec: wanted },
+    isSettled: false,
+  };
+}
+
+function labelled(release: Release, set: string): Release {
+  return {
+    ...release,
+    metadata: { ...release.metadata, labels: { ...release.metadata.labels, [SET_LABEL]: labelValue(set) } },
+  };
+}
+
+export function fleetSpecOf(
+  { metadata: { name }, spec }: ReleaseSet,
+  version: string | undefined,
+): FleetSpec {
+  const { fleet, serviceAccountName } = spec;
+  const selector = { matchLabels: { [SET_LABEL]: labelValue(name) } };
+  return {
+    ...fleet,
+    ...(serviceAccountName !== undefined && { serviceAccountName }),
+    ...(version !== undefined && { version }),
+    members: { apiVersion: API_VERSION, kind: 'Release', selector, releaseSet: name },
+  };
+}
+
+function hasCompleted({ spec, status = {} }: Fleet, { version }: Revision): boolean {
+  const { reason } = conditionOf(status.conditions, 'Converged') ?? {};
+  const isOver = reason === 'Completed' || reason === 'Diverged' || status.members?.total === 0;
+  const isOnly =
+    status.currentVersion === version || (status.currentVersion === undefined && status.members?.total === 0);
+  return (
+    isOver && isOnly && spec.version === version && status.version === version && status.hold === undefined
+  );
+}

@@ -1,0 +1,208 @@
+import { ALLOW_EMPTY, SET_ELEMENT, SET_LABEL } from '../../api/annotations.ts';
+import { API_VERSION } from '../../api/group.ts';
+import { DEFAULTS, MAX_ELEMENTS } from '../../api/limits.ts';
+import { labelValue } from '../../api/ownership.ts';
+import type { Release } from '../../api/release.ts';
+import type { ReleaseSet, ReleaseSetSpec, SetGenerator } from '../../api/set.ts';
+import { isMap } from '../objects/value.ts';
+import { compileTemplate, compileValue, ExpansionError, type Template, type Variables } from './template.ts';
+
+/** A generator with its expressions replaced. */
+export type Query = Omit<SetGenerator, 'as'>;
+export type Element = Readonly<Record<string, unknown>>;
+
+/** A Release, and what people know its version by, such as the tag of an image. */
+export interface Generated {
+  release: Release;
+  origins: readonly string[];
+}
+
+/** One element of each generator so far. */
+interface Row {
+  variables: Variables;
+  names: readonly string[];
+  origins: readonly string[];
+}
+
+interface Compiled {
+  generators: readonly { as: string; query: Template }[];
+  where: Template | undefined;
+  values: Template;
+  overrides: readonly { when: Template; values: Template }[];
+  template: Template;
+}
+
+/** Combinations before `where` leaves some out. */
+const MAX_ROWS = 10 * MAX_ELEMENTS;
+/** Characters of all Releases together, which one revision has to store. */
+const MAX_SIZE = 32 * 1024 * 1024;
+/** Rows between two pauses. */
+const BREATH = 200;
+
+/** Checks and compiles all expressions. @throws ExpansionError */
+export function compileSet({
+  generators,
+  where,
+  values = {},
+  overrides = [],
+  template,
+}: ReleaseSetSpec): Compiled {
+  const names = generators.map(({ as }) => as);
+  if (names.includes('values'))
+    throw new ExpansionError('spec.generators: the variable values is taken: choose another name for `as`');
+  const all = [...names, 'values'];
+  return {
+    generators: generators.map(({ as, ...query }, index) => ({
+      as,
+      query: compileTemplate(query, `spec.generators[${index}]`, names.slice(0, index)),
+    })),
+    where: where === undefined ? undefined : condition(where, 'spec.where', names),
+    values: compileTemplate(values, 'spec.values', names),
+    overrides: overrides.map((override, index) => ({
+      when: condition(override.when, `spec.overrides[${index}].when`, all),
+      values: compileTemplate(override.values, `spec.overrides[${index}].values`, all),
+    })),
+    template: compileTemplate(template, 'spec.template', all),
+  };
+}
+
+function condition(text: string, field: string, names: readonly string[]): Template {
+  const evaluate = compileValue(text, field, names);
+  return (variables) => {
+    const result = evaluate(variables);
+    if (typeof result !== 'boolean') throw new ExpansionError(`${field}: the result is not true or false`);
+    return result;
+  };
+}
+
+/**
+ * Makes the Releases of a set, all or none (docs/reference/sets.md, "Generators"). It yields each generator whose elements it needs, and
+ * now and then undefined, so that the caller can let other work run.
+ * @throws ExpansionError
+ */
+export function* expand(set: ReleaseSet): Generator<Query | undefined, Generated[], readonly Element[]> {
+  const compiled = compileSet(set.spec);
+  let rows: Row[] = [{ variables: {}, names: [], origins: [] }];
+  for (const generator of compiled.generators) rows = yield* multiplied(rows, generator);
+  const made = new Map<string, Generated & Row>();
+  let size = 0;
+  for (const [index, row] of rows.entries()) {
+    if (index % BREATH === BREATH - 1) yield;
+    const release = about(row, () => releaseOf(set, compiled, row));
+    if (release === undefined) continue;
+    const { name } = release.metadata;
+    const other = made.get(name);
+    if (other !== undefined)
+      throw new ExpansionError(
+        `spec.template.metadata.name: ${nameOf(other)} and ${nameOf(row)} both get the name ${name}: use each generator in the name`,
+      );
+    made.set(name, { ...row, release });
+    size += JSON.stringify(release).length;
+    if (made.size > MAX_ELEMENTS || size > MAX_SIZE)
+      throw new ExpansionError(
+        `spec.generators: more than ${MAX_ELEMENTS} Releases, or more than ${MAX_SIZE >> 20} MiB of them: split the set`,
+      );
+  }
+  if (made.size === 0 && set.metadata.annotations?.[ALLOW_EMPTY] !== 'true')
+    throw new ExpansionError(
+      `spec.generators: they give no element: correct them, or annotate the set with ${ALLOW_EMPTY}=true`,
+    );
+  return Array.from(made.values(), ({ release, origins }) => ({ release, origins }));
+}
+
+function* multiplied(
+  rows: readonly Row[],
+  { as, query: queryOf }: Compiled['generators'][number],
+): Generator<Query | undefined, Row[], readonly Element[]> {
+  const next: Row[] = [];
+  for (const [index, row] of rows.entries()) {
+    if (index % BREATH === BREATH - 1) yield;
+    const query = about(row, () => queryOf(row.variables) as Query);
+    for (const element of query.list ?? (yield query)) {
+      const name =
+        element['name'] ?? element['tag'] ?? Object.values(element).find((one) => typeof one === 'string');
+      next.push({
+        variables: { ...row.variables, [as]: element },
+        names: [...row.names, typeof name === 'string' ? name.slice(0, 253) : `#${next.length}`],
+        origins: query.image === undefined ? row.origins : [...row.origins, String(element['tag'])],
+      });
+    }
+    if (next.length > MAX_ROWS)
+      throw new ExpansionError(`spec.generators: more than ${MAX_ROWS} combinations: split the set`);
+  }
+  return next;
+}
+
+function nameOf({ names }: Row): string {
+  return `element ${names.join(' × ')}`;
+}
+
+function about<T>(row: Row, work: () => T): T {
+  try {
+    return work();
+  } catch (error) {
+    if (!(error instanceof ExpansionError) || row.names.length === 0) throw error;
+    throw new ExpansionError(`${nameOf(row)}: ${error.message}`, { cause: error });
+  }
+}
+
+function releaseOf(
+  { metadata: of }: ReleaseSet,
+  compiled: Compiled,
+  { variables, names }: Row,
+): Release | undefined {
+  if (compiled.where?.(variables) === false) return undefined;
+  const values = compiled.overrides.reduce((before, override) => {
+    const known = { ...variables, values: before };
+    return override.when(known) === true ? mergedValues(before, override.values(known)) : before;
+  }, compiled.values(variables));
+  const { metadata, spec } = compiled.template({ ...variables, values }) as Pick<
+    Release,
+    'metadata' | 'spec'
+  >;
+  const { name, namespace = of.namespace ?? '', labels, annotations, ...others } = metadata;
+  const [other] = [
+    ...Object.keys(others).map((key) => `metadata.${key}`),
+    ...HELD.filter((key) => key in spec).map((key) => `spec.${key}`),
+  ];
+  if (other !== undefined)
+    throw new ExpansionError(`spec.template.${other}: a set does not write this field: remove it`);
+  if (typeof name !== 'string' || !NAME.test(name))
+    throw new ExpansionError(
+      `spec.template.metadata.name: ${JSON.stringify(name)} is no name of an object: normalize(TEXT) makes one`,
+    );
+  if (namespace !== (of.namespace ?? ''))
+    throw new ExpansionError(
+      'spec.template.metadata.namespace: Releases are in the namespace of their set: use spec.targetNamespace',
+    );
+  return {
+    apiVersion: API_VERSION,
+    kind: 'Release',
+    metadata: {
+      name,
+      namespace,
+      labels: { ...labels, [SET_LABEL]: labelValue(of.name) },
+      annotations: { ...annotations, [SET_ELEMENT]: JSON.stringify(names) },
+    },
+    // The API server adds this default, and the result must not look like an edit.
+    spec: {
+      ...spec,
+      ...(isMap(spec.failurePolicy) && {
+        failurePolicy: { rollback: DEFAULTS.rollback, ...spec.failurePolicy },
+      }),
+    },
+  };
+}
+
+/** Fields of a Release that belong to whoever is on call. */
+export const HELD = ['pin', 'suspend', 'suspendReason'] as const;
+const NAME = /^[a-z0-9](?:[-a-z0-9.]{0,251}[a-z0-9])?$/;
+
+function mergedValues(base: unknown, over: unknown): unknown {
+  if (!isMap(base) || !isMap(over)) return over;
+  const merged = Object.entries(over).map(([key, value]) => [
+    key,
+    mergedValues(Object.hasOwn(base, key) ? base[key] : undefined, value),
+  ]);
+  return { ...base, ...Object.fromEntries(merged) };
+}

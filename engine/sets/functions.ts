@@ -1,0 +1,51 @@
+import {
+  celFunc,
+  celMethod,
+  CelScalar,
+  type CelValue,
+  isCelList,
+  isCelMap,
+  isCelUint,
+  mapType,
+} from '@bufbuild/cel';
+import { libraryWith, METER } from '../cel/evaluate.ts';
+import { fromJson, typeName } from '../cel/values.ts';
+import { parseYaml } from '../yaml/yaml.ts';
+
+const { DYN, STRING } = CelScalar;
+
+/** The functions for the expressions of a set (docs/reference/sets.md, "Expressions"). */
+export const SET_LIBRARY = libraryWith([
+  celFunc('normalize', [STRING], STRING, normalize),
+  celFunc('yaml', [STRING], DYN, (text) => fromJson(parseYaml(text, 'the text')[0]?.value ?? null, METER)),
+  celMethod('trimPrefix', STRING, [STRING], STRING, function (prefix) {
+    return this.startsWith(prefix) ? this.slice(prefix.length) : this;
+  }),
+  celMethod('trimSuffix', STRING, [STRING], STRING, function (suffix) {
+    return this.endsWith(suffix) ? this.slice(0, this.length - suffix.length) : this;
+  }),
+  celMethod('get', mapType(DYN, DYN), [STRING, DYN], DYN, function (key, fallback) {
+    return this.get(key) ?? fallback;
+  }),
+]);
+
+/** Makes a name for an object of any text. */
+function normalize(text: string): string {
+  const name = text
+    .toLowerCase()
+    .replaceAll(/[^a-z0-9.-]/g, '-')
+    .slice(0, 253);
+  return name.replace(/^[.-]+/, '').replace(/[.-]+$/, '');
+}
+
+/** @throws Error for a value that JSON does not have; CostError */
+export function toJson(value: CelValue): unknown {
+  METER.spend(1);
+  if (value === null || ['string', 'boolean', 'number'].includes(typeof value)) return value;
+  if (isCelList(value)) return Array.from(value, toJson);
+  if (isCelMap(value))
+    return Object.fromEntries(Array.from(value, ([key, entry]) => [String(toJson(key)), toJson(entry)]));
+  const whole = isCelUint(value) ? value.value : value;
+  if (typeof whole !== 'bigint') throw new Error(`it is a ${typeName(value)}: convert it with string()`);
+  return Number.isSafeInteger(Number(whole)) ? Number(whole) : JSON.rawJSON(String(whole));
+}

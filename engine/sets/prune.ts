@@ -1,0 +1,73 @@
+import { createHash } from 'node:crypto';
+import { APPROVE_PRUNE } from '../../api/annotations.ts';
+import { DEFAULTS } from '../../api/limits.ts';
+import type { Release } from '../../api/release.ts';
+import type { ReleaseSet, ReleaseSetStatus } from '../../api/set.ts';
+import { allowed } from '../fleet/evidence/budget.ts';
+import { conditionOf, timestamp } from '../status/conditions.ts';
+
+const HOUR_MS = 3_600_000;
+
+export interface Pruning {
+  /** Their deletion is recorded in the stored status. */
+  deletions: Release[];
+  status: Pick<ReleaseSetStatus, 'prunes' | 'pruneApproval'>;
+  /** When the oldest deletion stops counting, in milliseconds since the epoch. */
+  requeueAt?: number;
+}
+
+export interface PruneInput {
+  /** The Releases of the set that are still generated, and those that are not. */
+  members: readonly Release[];
+  orphans: readonly Release[];
+  /** No rollout is under way, and no Release is missing. */
+  isSettled: boolean;
+  now: Date;
+}
+
+const idOf = ({ metadata: { uid = '' } }: Release): string => uid.slice(0, 13);
+
+/** The only place that decides to delete a Release of a set (docs/reference/sets.md, "Deleting"). */
+export function decidePrune(
+  { metadata, spec, status = {} }: ReleaseSet,
+  { members, orphans, isSettled, now }: PruneInput,
+): Pruning {
+  const prunes = (status.prunes ?? []).filter(({ at }) => now.getTime() - Date.parse(at) < HOUR_MS);
+  const [oldest] = prunes;
+  const kept: Pruning = {
+    deletions: [],
+    status: oldest ? { prunes } : {},
+    ...(oldest && { requeueAt: Date.parse(oldest.at) + HOUR_MS }),
+  };
+  if (spec.prune?.orphaned !== true || !isSettled || !members.every(hasTried)) return kept;
+  const recorded = new Set(prunes.flatMap(({ uids }) => uids));
+  const going = orphans.filter(
+    (one) =>
+      one.spec.suspend !== true && one.spec.pin === undefined && one.metadata.deletionTimestamp === undefined,
+  );
+  const deletions = going.filter((one) => recorded.has(idOf(one)));
+  const uids = going
+    .map(idOf)
+    .filter((uid) => !recorded.has(uid))
+    .sort();
+  if (uids.length === 0) return { ...kept, deletions };
+  const all = new Set([...members, ...orphans].map(idOf)).union(recorded).size;
+  const most = Math.max(1, allowed(spec.prune.max ?? DEFAULTS.maxPruned, all, 'down'));
+  const pruneApproval = createHash('sha256').update(uids.join()).digest('hex').slice(0, 16);
+  if (recorded.size + uids.length > most && metadata.annotations?.[APPROVE_PRUNE] !== pruneApproval)
+    return { ...kept, deletions, status: { ...kept.status, pruneApproval } };
+  return {
+    deletions,
+    status: { prunes: [...prunes, { at: timestamp(now), uids }] },
+    requeueAt: now.getTime(),
+  };
+}
+
+/** A Release that takes the place of another one has to know its objects before that one deletes them. */
+function hasTried({ status = {} }: Release): boolean {
+  if (status.lastSuccessful !== undefined) return true;
+  return (
+    status.lastAttempted?.renderRef !== undefined &&
+    conditionOf(status.conditions, 'Ready')?.reason !== 'Progressing'
+  );
+}

@@ -1,0 +1,149 @@
+import { createHash } from 'node:crypto';
+import {
+  FLEET_ATTEMPT,
+  SET_DIGEST,
+  SET_ELEMENT,
+  SET_KEYS,
+  SET_LABEL,
+  SET_REVISION,
+} from '../../api/annotations.ts';
+import type { KubeObject } from '../../api/object.ts';
+import { labelValue } from '../../api/ownership.ts';
+import type { Release } from '../../api/release.ts';
+import { canonicalJson } from '../objects/canonical.ts';
+import { isMap } from '../objects/value.ts';
+import { HELD } from './expand.ts';
+
+/** All Releases of a set at one time, with pinned sources (docs/reference/sets.md, "Revisions"). */
+export interface Revision {
+  /** Its origin for people, and the start of the digest of its text: `4e8d206-1a2b3c4d5e6f`. */
+  version: string;
+  releases: ReadonlyMap<string, Release>;
+}
+
+const ID_LENGTH = 12;
+
+const sha256 = (text: string): string => createHash('sha256').update(text).digest('hex');
+
+/**
+ * Marks a Release with its digest.
+ * @param pinned its spec with the commits and versions that its sources have now
+ * @param contents what it reads in those sources
+ */
+export function withDigest(
+  { metadata, spec, ...type }: Release,
+  pinned: Release['spec'],
+  contents: readonly string[],
+): Release {
+  const { [SET_ELEMENT]: _, ...own } = metadata.annotations ?? {};
+  const digest = sha256(canonicalJson([metadata.labels, own, spec, contents])).slice(0, 32);
+  return {
+    ...type,
+    metadata: { ...metadata, annotations: { ...metadata.annotations, [SET_DIGEST]: digest } },
+    spec: pinned,
+  };
+}
+
+export function digestOf(release: KubeObject | undefined): string | undefined {
+  return release?.metadata.annotations?.[SET_DIGEST];
+}
+
+export function revisionNameOf({ metadata }: KubeObject): string | undefined {
+  return metadata.annotations?.[SET_REVISION];
+}
+
+export function isOfSet({ metadata }: KubeObject, set: string): boolean {
+  return metadata.labels?.[SET_LABEL] === labelValue(set);
+}
+
+/** The stored form: a render whose objects are Releases. */
+export function renderOf(releases: Revision['releases']): { renderRef: string; text: string } {
+  const text = canonicalJson([...releases.keys()].sort().map((name) => releases.get(name)));
+  return { renderRef: `sha256:${sha256(text)}`, text };
+}
+
+/** @param origin such as a commit */
+export function revisionOf(releases: Revision['releases'], origin: string): Revision {
+  const id = renderOf(releases).renderRef.slice('sha256:'.length).slice(0, ID_LENGTH);
+  return { version: `${origin.replaceAll(/[^\w.+-]|^[.+-]/g, '_').slice(0, 100)}-${id}`, releases };
+}
+
+export function isStoredAs(version: string, renderRef: string): boolean {
+  return renderRef.startsWith(`sha256:${version.slice(-ID_LENGTH).padEnd(ID_LENGTH, '-')}`);
+}
+
+/** What a Fleet has completed. */
+export interface Proven {
+  versions: readonly string[];
+  /** The last one. */
+  current: Revision | undefined;
+}
+
+/** Whether a rollout has given the member something that no rollout has completed with. */
+export function isUnproven(member: KubeObject, { versions, current }: Proven): boolean {
+  if (member.metadata.annotations?.[FLEET_ATTEMPT] === undefined) return false;
+  const isAsCompleted = digestOf(current?.releases.get(member.metadata.name)) === digestOf(member);
+  return !isAsCompleted && !versions.includes(revisionNameOf(member) ?? '');
+}
+
+/** The Release after its set has written it. Pins, suspensions, and labels and annotations of others stay. */
+export function written(live: Release | undefined, wanted: Release, version: string): Release {
+  const { labels = {}, annotations = {} } = wanted.metadata;
+  const [oldLabels = '', oldAnnotations = ''] = (live?.metadata.annotations?.[SET_KEYS] ?? '').split(';');
+  const without = (map: Record<string, string> = {}, keys: string): Record<string, string> =>
+    Object.fromEntries(Object.entries(map).filter(([key]) => !keys.split(',').includes(key)));
+  const keys = [labels, annotations].map((map) => Object.keys(map).sort().join()).join(';');
+  const held = HELD.flatMap((field) =>
+    live?.spec[field] === undefined ? [] : [[field, live.spec[field]] as const],
+  );
+  return {
+    ...wanted,
+    metadata: {
+      ...wanted.metadata,
+      ...live?.metadata,
+      labels: { ...without(live?.metadata.labels, oldLabels), ...labels },
+      annotations: {
+        ...without(live?.metadata.annotations, oldAnnotations),
+        ...annotations,
+        [SET_KEYS]: keys,
+        [SET_REVISION]: version,
+      },
+    },
+    spec: { ...wanted.spec, ...Object.fromEntries(held) },
+  };
+}
+
+/** One write changes spec, labels and annotations. A merge patch could not carry the nulls of Helm values. */
+export function jsonPatchTo({
+  metadata,
+  spec,
+}: Release): { op: 'add' | 'replace'; path: string; value: unknown }[] {
+  return [
+    { op: 'replace', path: '/metadata/resourceVersion', value: metadata.resourceVersion },
+    { op: 'add', path: '/metadata/labels', value: metadata.labels ?? {} },
+    { op: 'add', path: '/metadata/annotations', value: metadata.annotations ?? {} },
+    { op: 'replace', path: '/spec', value: spec },
+  ];
+}
+
+const compared = new WeakMap<Release, { wanted: Release; isEdited: boolean }>();
+
+/** Whether somebody has changed what the set has written. */
+export function isEdited(live: Release, wanted: Release): boolean {
+  const known = compared.get(live);
+  if (known?.wanted === wanted) return known.isEdited;
+  // The API server drops nulls that its schema has no place for.
+  const textOf = ({ metadata, spec }: Release): string =>
+    canonicalJson(withoutNulls([metadata.labels, metadata.annotations, spec]));
+  const result = textOf(written(live, wanted, revisionNameOf(live) ?? '')) !== textOf(live);
+  compared.set(live, { wanted, isEdited: result });
+  return result;
+}
+
+function withoutNulls(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(withoutNulls);
+  if (!isMap(value)) return value;
+  return Object.fromEntries(
+    Object.entries(value).flatMap(([key, entry]) => (entry === null ? [] : [[key, withoutNulls(entry)]])),
+  );
+}

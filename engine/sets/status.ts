@@ -1,0 +1,144 @@
+import { SET_REASONS, type SetReason, type ReadyReason } from '../../api/conditions.ts';
+import type { Fleet } from '../../api/fleet/fleet.ts';
+import { MAX_NAMED_BY_SET } from '../../api/limits.ts';
+import type { Release } from '../../api/release.ts';
+import type { ReleaseSet, ReleaseSetStatus } from '../../api/set.ts';
+import { firstLines } from '../../api/text.ts';
+import { counted } from '../health/assessment.ts';
+import { conditionOf, timestamp, withCondition } from '../status/conditions.ts';
+import { standingOf } from '../summary/standing.ts';
+import { isOwnFleet, type SetDecision, type SetSituation } from './decide.ts';
+import { digestOf } from './revision.ts';
+import { isLeftOut } from './target.ts';
+
+export type Verdict = readonly [reason: SetReason, message: string];
+type State = 'ready' | 'failed' | 'outdated' | 'missing' | 'progressing';
+
+const NAMED = 5;
+
+/** The status with another Ready condition. */
+export function withVerdict(
+  { metadata }: ReleaseSet,
+  { hasFailed, ...status }: ReleaseSetStatus,
+  [reason, message]: Verdict,
+  now: Date,
+): ReleaseSetStatus {
+  const { generation = 0 } = metadata;
+  const { status: value, isFailure } = SET_REASONS[reason];
+  const conditions = withCondition(
+    status.conditions ?? [],
+    'Ready',
+    { status: value, reason, message },
+    { now: timestamp(now), generation },
+  );
+  const isFailed = isFailure || (hasFailed === true && value !== 'True');
+  return { ...status, observedGeneration: generation, conditions, ...(isFailed && { hasFailed: true }) };
+}
+
+/** A set is ready only if each Release that it generates exists, is up to date, and is ready. */
+export function setStatusOf(situation: SetSituation, decision: SetDecision): ReleaseSetStatus {
+  const { set, latest, now } = situation;
+  const { target, members, orphans, pruning } = decision;
+  const byName = new Map(members.map((member) => [member.metadata.name, member]));
+  const changing = new Set(decision.releases.map(({ metadata }) => metadata.name));
+  const states = Map.groupBy([...latest.releases.keys()].sort(), (name) => {
+    const state = stateOf(byName.get(name), latest.releases.get(name));
+    return state === 'ready' && changing.has(name) ? 'outdated' : state;
+  });
+  const those = (state: State): string[] => states.get(state) ?? [];
+  const notReady = (['failed', 'progressing', 'missing', 'outdated'] as const).flatMap(those);
+  const orphaned = orphans.map(({ metadata }) => metadata.name).sort();
+  const { conditions = [], hasFailed, revisions } = set.status ?? {};
+  const status: ReleaseSetStatus = {
+    conditions,
+    ...(hasFailed !== undefined && { hasFailed }),
+    ...(revisions && { revisions }),
+    revision: target.version,
+    releases: {
+      total: latest.releases.size,
+      ready: those('ready').length,
+      failed: those('failed').length,
+      outdated: those('outdated').length,
+      missing: those('missing').length,
+      orphaned: orphaned.length,
+    },
+    ...(notReady.length > 0 && { notReady: notReady.slice(0, MAX_NAMED_BY_SET) }),
+    ...(orphaned.length > 0 && { orphaned: orphaned.slice(0, MAX_NAMED_BY_SET) }),
+    ...pruning.status,
+  };
+  return withVerdict(set, status, verdictOf(situation, decision, { those, notReady, orphaned }), now);
+}
+
+function stateOf(live: Release | undefined, wanted: Release | undefined): State {
+  if (live === undefined || live.metadata.deletionTimestamp !== undefined) return 'missing';
+  const ready = conditionOf(live.status?.conditions, 'Ready');
+  if (ready === undefined || ready.observedGeneration !== live.metadata.generation) return 'progressing';
+  if (
+    ['Failed', 'RolledBack', 'Degraded'].includes(
+      standingOf(live, { reason: ready.reason as ReadyReason, message: ready.message }).state,
+    )
+  )
+    return 'failed';
+  if (digestOf(live) !== digestOf(wanted) && !isLeftOut(live)) return 'outdated';
+  return ready.status === 'True' ? 'ready' : 'progressing';
+}
+
+function verdictOf(
+  { set, fleet, latest }: SetSituation,
+  decision: SetDecision,
+  {
+    those,
+    notReady,
+    orphaned,
+  }: { those: (state: State) => string[]; notReady: string[]; orphaned: string[] },
+): Verdict {
+  const { conflicts, pruning, target } = decision;
+  const { name, namespace = '' } = set.metadata;
+  const named = (names: readonly string[]): string =>
+    `${counted(names.length, 'Release')} (${firstLines(names, NAMED).join(', ')})`;
+  if (conflicts.length > 0)
+    return ['Conflict', [...firstLines(conflicts, NAMED), 'nothing is written or deleted'].join('\n')];
+  const own = fleet !== undefined && isOwnFleet(fleet, set) ? fleet : undefined;
+  const stopped = own !== undefined && decision.fleet === undefined ? stoppedText(own) : undefined;
+  const waiting =
+    those('missing').length > 0 && own !== undefined
+      ? `\n${named(those('missing'))} will be created when no rollout is under way`
+      : '';
+  if (stopped !== undefined)
+    return ['RolloutStopped', `${stopped}${waiting}\nkubectl convoy fleet why ${name} -n ${namespace}`];
+  if (those('failed').length > 0) return ['ReleasesFailed', `failed: ${named(those('failed'))}`];
+  if (pruning.status.pruneApproval !== undefined)
+    return [
+      'WaitingForApproval',
+      `no longer generated, and more than spec.prune.max allows to delete: ${named(orphaned)}\nkubectl convoy set approve-prune ${name} ${pruning.status.pruneApproval} -n ${namespace}`,
+    ];
+  if (notReady.length > 0)
+    return ['Progressing', `revision ${target.version}: waiting for ${named(notReady)}${waiting}`];
+  const converged = conditionOf(own?.status?.conditions, 'Converged');
+  if (
+    decision.fleet !== undefined ||
+    (own !== undefined && latest.releases.size > 0 && converged?.status !== 'True')
+  )
+    return [
+      'Progressing',
+      `revision ${target.version}: ${converged?.status === 'False' ? converged.message : 'its rollout begins'}`,
+    ];
+  const left = orphaned.length === 0 ? '' : `; no longer generated: ${named(orphaned)}`;
+  return [
+    'ReleasesReady',
+    `${counted(latest.releases.size, 'Release')} ready at revision ${target.version}${left}`,
+  ];
+}
+
+/** Why the Fleet does not get on without a decision. */
+function stoppedText({ spec, status = {} }: Fleet): string | undefined {
+  const ready = conditionOf(status.conditions, 'Ready');
+  const converged = conditionOf(status.conditions, 'Converged');
+  if (status.hold?.declared === spec.version && status.hold !== undefined)
+    return `the Fleet is held at ${status.hold.version} until the next change, or until fleet clear-hold`;
+  if (status.version === spec.version && (converged?.reason === 'Paused' || converged?.reason === 'Aborted'))
+    return converged.message;
+  return ['AccessDenied', 'MemberConflict', 'UnexpectedError'].includes(ready?.reason ?? '')
+    ? ready?.message
+    : undefined;
+}

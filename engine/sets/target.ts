@@ -1,0 +1,123 @@
+import { FLEET_HOLD } from '../../api/annotations.ts';
+import type { FleetSpec } from '../../api/fleet/fleet.ts';
+import type { Release } from '../../api/release.ts';
+import { placeOf } from '../fleet/members/member.ts';
+import { planWaves } from '../fleet/members/waves.ts';
+import type { Revisions } from './members.ts';
+import { digestOf, isUnproven, type Proven, type Revision, revisionNameOf, revisionOf } from './revision.ts';
+
+/** What the generators and the template give now. */
+export interface Latest {
+  releases: Revision['releases'];
+  /** What people know the version of a Release by, by its name. */
+  origins: ReadonlyMap<string, string>;
+}
+
+export interface Choice {
+  latest: Latest;
+  /** The Releases of the set that exist and are still generated. */
+  members: readonly Release[];
+  revisions: Revisions;
+  proven: Proven;
+}
+
+/** Whether a revision gives each existing Release what the set would give it now. It may have more or fewer elements. */
+export function agrees({ releases }: Revision, { latest, members }: Choice): boolean {
+  return members.every((member) => {
+    const { name } = member.metadata;
+    return digestOf(releases.get(name) ?? member) === digestOf(latest.releases.get(name));
+  });
+}
+
+const whole = new WeakMap<Latest, Revision>();
+
+/** The latest expansion as a revision, named after the first Release that it changes. */
+export function latestRevision({ latest, members, revisions }: Choice): Revision {
+  const known =
+    whole.get(latest) ?? [...revisions.values()].find(({ releases }) => isSame(releases, latest.releases));
+  const changed = members.find(
+    (member) => digestOf(member) !== digestOf(latest.releases.get(member.metadata.name)),
+  );
+  const revision = known ?? revisionOf(latest.releases, originOf(latest, changed));
+  whole.set(latest, revision);
+  return revision;
+}
+
+function isSame(a: Revision['releases'], b: Revision['releases']): boolean {
+  return (
+    a.size === b.size && a.entries().every(([name, release]) => digestOf(release) === digestOf(b.get(name)))
+  );
+}
+
+function originOf({ origins }: Latest, release: Release | undefined): string {
+  return origins.get(release?.metadata.name ?? '') ?? origins.values().next().value ?? 'empty';
+}
+
+/**
+ * The revision for the Fleet: the one that it has, or a completed one, if that makes no difference to the members. Otherwise the latest
+ * one, but only for the applications that would be in its canary; the others follow in rollouts of their own.
+ */
+export function targetOf(spec: FleetSpec, choice: Choice): Revision {
+  const { latest, members, revisions, proven } = choice;
+  const known = [spec.version, proven.current?.version, ...proven.versions].flatMap(
+    (version = '') => revisions.get(version) ?? [],
+  );
+  const same = known.find((revision) => agrees(revision, choice));
+  if (same !== undefined) return same;
+  const waiting = withoutCanary(spec, choice);
+  if (waiting.length === 0) return latestRevision(choice);
+  const releases = new Map(latest.releases);
+  for (const member of waiting) {
+    const { name } = member.metadata;
+    // It stays in the revision as it is, so that going back to this revision restores it.
+    const present = revisions.get(revisionNameOf(member) ?? '')?.releases.get(name);
+    if (present === undefined || isUnproven(member, proven)) releases.delete(name);
+    else releases.set(name, present);
+  }
+  const first = members.find((member) => !waiting.includes(member) && isAffected(member, choice));
+  return (
+    known.find((revision) => isSame(revision.releases, releases)) ??
+    revisionOf(releases, originOf(latest, first))
+  );
+}
+
+function isAffected(member: Release, { latest, proven }: Choice): boolean {
+  return (
+    digestOf(member) !== digestOf(latest.releases.get(member.metadata.name)) || isUnproven(member, proven)
+  );
+}
+
+/** The affected members of the applications that have no member in the first wave. */
+function withoutCanary(spec: FleetSpec, choice: Choice): Release[] {
+  const affected = choice.members.filter((member) => isAffected(member, choice));
+  let placed = affected.map((member) => {
+    const wanted = choice.latest.releases.get(member.metadata.name) ?? member;
+    return { ...placeOf(member, spec), member, application: applicationOf(wanted) };
+  });
+  // With fewer accounts, a percentage takes fewer of them.
+  for (let before = Infinity; placed.length < before;) {
+    before = placed.length;
+    const able = placed.filter(({ member }) => !isLeftOut(member));
+    const first = planWaves(spec, able, () => false).find(({ accounts }) => accounts.length > 0);
+    const tried = new Set(
+      first?.accounts.flatMap(({ members }) => members.map(({ application }) => application)),
+    );
+    if (tried.size > 0) placed = placed.filter(({ application }) => tried.has(application));
+  }
+  const taken = new Set(placed.map(({ member }) => member));
+  return affected.filter((member) => !taken.has(member));
+}
+
+export function isLeftOut({ metadata, spec }: Release): boolean {
+  return spec.suspend === true || spec.pin !== undefined || metadata.annotations?.[FLEET_HOLD] !== undefined;
+}
+
+/** Releases are of one application if they read the same folder or chart. */
+function applicationOf({ spec: { source, content } }: Release): string {
+  const { git, oci, http, chart, configMap, flux } = source;
+  return JSON.stringify([
+    (git ?? oci ?? http ?? chart)?.url,
+    (chart ?? configMap ?? flux)?.name,
+    content?.path,
+  ]);
+}

@@ -1,0 +1,150 @@
+import type { Release } from '../../api/release.ts';
+import type { ReleaseSet } from '../../api/set.ts';
+import { firstLines } from '../../api/text.ts';
+import type { SetPlan } from '../../client/sets/plan.ts';
+import { type Grid, gridOf, type SetState, originOf } from '../../client/sets/read.ts';
+import { readinessOf } from '../../client/state/readiness.ts';
+import { ageOf } from '../../client/text/text.ts';
+import { conditionOf } from '../../engine/status/conditions.ts';
+import { count, field, headline, joinSections, type Page, paragraph, section } from '../page/page.ts';
+import { type Column, type ListTable, NAMESPACE, table } from '../page/table.ts';
+
+/** More columns than this do not fit a terminal. */
+const MAX_COLUMNS = 8;
+const NAMED = 20;
+
+function readyOf({ metadata, status }: ReleaseSet): { isReady: boolean; reason: string; message: string } {
+  const ready = conditionOf(status?.conditions, 'Ready');
+  if (ready === undefined || ready.observedGeneration !== metadata.generation)
+    return { isReady: false, reason: 'Progressing', message: 'the controller has not seen this spec yet' };
+  return { isReady: ready.status === 'True', reason: ready.reason, message: ready.message };
+}
+
+export const setTable: ListTable<ReleaseSet> = (sets, { now, wide, allNamespaces, ...options }) => {
+  const columns: Column<ReleaseSet>[] = [
+    { header: 'NAME', cell: ({ metadata }) => metadata.name },
+    {
+      header: 'READY',
+      cell: ({ status }) => `${status?.releases?.ready ?? 0}/${status?.releases?.total ?? 0}`,
+    },
+    {
+      header: 'REASON',
+      cell: (set) => ({ text: readyOf(set).reason, tone: readyOf(set).isReady ? 'good' : 'warn' }),
+    },
+    { header: 'REVISION', cell: ({ status }) => status?.revision ?? '-', shrinkTo: 8, dropAt: 1 },
+    { header: 'AGE', cell: ({ metadata }) => ageOf(metadata.creationTimestamp, now) },
+  ];
+  const message: Column<ReleaseSet> = {
+    header: 'MESSAGE',
+    cell: (set) => readyOf(set).message.split('\n')[0] ?? '',
+    shrinkTo: 20,
+  };
+  return table(
+    [...(allNamespaces ? [NAMESPACE] : []), ...columns, ...(wide ? [message] : [])],
+    sets,
+    options,
+  );
+};
+
+function verdict(set: ReleaseSet, page: Page): string[] {
+  const { name, namespace = '' } = set.metadata;
+  const { isReady, reason, message } = readyOf(set);
+  return [
+    ...headline(
+      page,
+      `ReleaseSet ${name} in ${namespace}`,
+      `: ${isReady ? 'ready' : 'not ready'} (${reason})`,
+      isReady ? 'good' : 'warn',
+    ),
+    ...paragraph(page, message),
+  ];
+}
+
+/** The page of `set status`: its state, and each Release in a grid of the first two generators. */
+export function setPage({ set, releases }: SetState, page: Page): string[] {
+  const { name, namespace = '' } = set.metadata;
+  const { revision = '-', orphaned } = set.status ?? {};
+  const { columns, rows } = gridOf(releases);
+  const cellOf = (own: readonly Release[]): ReturnType<Column<never>['cell']> => {
+    const worst = own.find((one) => readinessOf(one).status !== 'True') ?? own[0];
+    if (worst === undefined) return '-';
+    const { reason, tone } = readinessOf(worst);
+    return { text: `${reason} ${originOf(worst)}${own.length > 1 ? ` (${own.length})` : ''}`, tone };
+  };
+  const cells: Column<Grid['rows'][number]>[] =
+    columns.length > MAX_COLUMNS
+      ? [{ header: `${columns.length} ELEMENTS`, cell: (row) => cellOf(row.cells.flat()) }]
+      : columns.map((header, index) => ({
+          header: header || 'STATE',
+          cell: (row) => cellOf(row.cells[index] ?? []),
+          shrinkTo: 10,
+        }));
+  return joinSections([
+    verdict(set, page),
+    [
+      ...field(page, 'Revision', revision),
+      ...field(
+        page,
+        'Rollout',
+        set.spec.fleet === undefined
+          ? 'all at once'
+          : `in waves: kubectl convoy fleet status ${name} -n ${namespace}`,
+      ),
+      ...(orphaned === undefined ? [] : field(page, 'Orphaned', orphaned.join(', '))),
+      ...field(page, 'Deleting', 'deleting the set leaves its Releases'),
+    ],
+    rows.length === 0
+      ? []
+      : table(
+          [{ header: set.spec.generators[0]?.as.toUpperCase() ?? '', cell: (row) => row.name }, ...cells],
+          rows,
+          page,
+        ),
+  ]);
+}
+
+/** The page of `set why`: what the set waits for, and what each Release that is not ready says. */
+export function setWhyPage({ set, releases }: SetState, page: Page): string[] {
+  const { namespace = '' } = set.metadata;
+  const waiting = releases.filter((one) => readinessOf(one).status !== 'True');
+  const lines = firstLines(
+    waiting,
+    NAMED,
+    (one) => `${one.metadata.name}: ${readinessOf(one).reason}: ${readinessOf(one).summary}`,
+  );
+  const next = waiting
+    .slice(0, 1)
+    .map(({ metadata }) => `kubectl convoy release why ${metadata.name} -n ${namespace}`);
+  return joinSections([
+    verdict(set, page),
+    section(
+      page,
+      'Not ready',
+      [...lines, ...next].flatMap((line) => paragraph(page, line)),
+    ),
+  ]);
+}
+
+export function setPlanPage(
+  { created, changed, unchanged, pruned, left, conflicts, waves }: SetPlan,
+  page: Page,
+): string[] {
+  const names = (heading: string, all: readonly string[]): string[] =>
+    section(
+      page,
+      heading,
+      all.flatMap((name) => paragraph(page, name)),
+    );
+  return joinSections([
+    names('Conflicts, with which nothing is written', conflicts),
+    names('Created', created),
+    ...(waves.length === 0
+      ? [names('Changed', changed)]
+      : waves.map((wave) => names(`Changed in wave ${wave.number} (${wave.name})`, wave.releases))),
+    names('Deleted afterwards, within spec.prune.max', pruned),
+    names('No longer generated, and left', left),
+    [
+      `${created.length} to create, ${changed.length} to change, ${pruned.length} to delete; ${count(unchanged, 'Release')} unchanged`,
+    ],
+  ]);
+}

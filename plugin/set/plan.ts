@@ -1,0 +1,49 @@
+import { RESOURCES } from '../../api/group.ts';
+import type { ReleaseSet } from '../../api/set.ts';
+import { usageProblem } from '../../client/base/problem.ts';
+import { getNamed } from '../../client/session/get.ts';
+import { type Session, withSession } from '../../client/session/session.ts';
+import { planSet } from '../../client/sets/plan.ts';
+import { objectsOfFile } from '../../engine/render/toObjects.ts';
+import type { Command, Invocation } from '../cli/command.ts';
+import { textOf } from '../cli/io.ts';
+import { dataText, outputOf } from '../cli/printObjects.ts';
+import { readFiles } from '../offline/readFiles.ts';
+import { setsAmong } from './files.ts';
+import { setPlanPage } from './pages.ts';
+
+/** `set plan NAME | -f FILE`: what the set would create, change and delete. Exits with 1 after a conflict. */
+export const setPlan: Command = async (call) => {
+  const { flags, name, io, paint, width } = call;
+  const output = outputOf(flags, 'table', 'json', 'yaml');
+  if ((name === undefined) === (flags.filenames.length === 0))
+    throw usageProblem(
+      'set plan needs either a name or -f',
+      'for example: kubectl convoy set plan -f addons.yaml',
+    );
+  const plan = await withSession(flags, io.env, async (session) =>
+    planSet(
+      session,
+      await (name === undefined
+        ? inFiles(call, session)
+        : getNamed<ReleaseSet>(session, RESOURCES.ReleaseSet, name)),
+    ),
+  );
+  io.stdout.write(
+    output === 'table'
+      ? textOf(setPlanPage(plan, { now: io.now(), width, paint }))
+      : await dataText(plan, output),
+  );
+  return plan.conflicts.length > 0 ? 1 : 0;
+};
+
+async function inFiles({ flags, io }: Invocation, { namespace }: Session): Promise<ReleaseSet> {
+  const objects = (await readFiles(flags.filenames, io.stdin)).flatMap((file) =>
+    objectsOfFile(file).map(({ object }) => object),
+  );
+  const { sets } = await setsAmong(objects, namespace);
+  const [set] = sets;
+  if (set === undefined || sets.length > 1)
+    throw usageProblem(`the files have ${sets.length} ReleaseSets`, 'pass a file with one');
+  return set;
+}

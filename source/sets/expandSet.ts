@@ -1,0 +1,131 @@
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import type { Cluster } from '../../api/cluster.ts';
+import { API_VERSION } from '../../api/group.ts';
+import type { Release, Source } from '../../api/release.ts';
+import type { ReleaseSet } from '../../api/set.ts';
+import { reviewSchema } from '../../engine/admission/review.ts';
+import { selects } from '../../engine/mutations/target.ts';
+import { RenderError } from '../../engine/objects/errors.ts';
+import { type Element, expand, type Generated, type Query } from '../../engine/sets/expand.ts';
+import type { Latest } from '../../engine/sets/target.ts';
+import { ExpansionError } from '../../engine/sets/template.ts';
+import { type Fetched, SourceError } from '../../engine/source/fetched.ts';
+import { fetchAlone, type Fetcher } from '../pipeline/fetch.ts';
+import { sourceText } from '../read/kinds.ts';
+import { secretOf } from '../read/secretOf.ts';
+import { imageRemote } from '../remote/oci.ts';
+import type { AnswerTo, Question } from '../survey/survey.ts';
+import { pinned } from './pin.ts';
+
+/** What differs between the controller and the plugin. All of it reads as the set. */
+export interface SetReader extends Pick<Fetcher, 'client' | 'download' | 'search'> {
+  clusters: () => Promise<readonly Cluster[]>;
+  survey: <Q extends Question>(source: Fetched, question: Q) => Promise<AnswerTo<Q>>;
+  signal?: AbortSignal;
+}
+
+/** The Releases of a set, with their sources pinned. @throws ExpansionError, and what the reader throws besides SourceError */
+export async function expandSet(set: ReleaseSet, reader: SetReader): Promise<Latest> {
+  const fetch = fetcherOf(set, reader);
+  return await pinned(await generate(set, reader, fetch), { fetch, survey: reader.survey }).catch(
+    failedIn('spec.template.spec.source'),
+  );
+}
+
+/** The Releases of a set as its template gives them. Throws like expandSet. */
+export async function generate(
+  set: ReleaseSet,
+  reader: SetReader,
+  fetch = fetcherOf(set, reader),
+): Promise<Generated[]> {
+  const answers = new Map<string, readonly Element[]>();
+  const steps = expand(set);
+  let step = steps.next([]);
+  while (step.done !== true) {
+    reader.signal?.throwIfAborted();
+    const { value: query } = step;
+    const key = JSON.stringify(query ?? {});
+    if (query === undefined) await nextTurn();
+    else if (!answers.has(key))
+      answers.set(
+        key,
+        await elementsOf(query, { set, reader, fetch }).catch(
+          failedIn(`spec.generators: ${Object.keys(query).join()}`),
+        ),
+      );
+    step = steps.next(answers.get(key) ?? []);
+  }
+  for (const [index, { release }] of step.value.entries()) {
+    if (index % 200 === 199) await nextTurn();
+    const [problem] = (await reviewSchema(release)).problems;
+    if (problem !== undefined)
+      throw new ExpansionError(`Release ${release.metadata.name}: spec.template.${problem}`);
+  }
+  return step.value;
+}
+
+type Fetch = (source: Source) => Promise<Fetched>;
+
+/** Fetches each source once, so that all Releases get the same commit. */
+function fetcherOf(set: ReleaseSet, reader: SetReader): Fetch {
+  const fetched = new Map<string, Promise<Fetched>>();
+  return async (source) => {
+    const key = JSON.stringify(
+      Object.entries(source).map(([kind, fields]) => [
+        kind,
+        typeof fields === 'string' ? fields : Object.entries(fields).sort(),
+      ]),
+    );
+    const fetching = fetched.get(key) ?? fetchAlone(set, source, reader, `source ${fetched.size}`);
+    fetched.set(key, fetching);
+    return await fetching.catch(failedIn(sourceText(source), SourceError));
+  };
+}
+
+function failedIn(
+  field: string,
+  Kind: new (message: string, options: ErrorOptions) => Error = ExpansionError,
+): (error: unknown) => never {
+  return (error) => {
+    if (!(error instanceof SourceError || error instanceof RenderError)) throw error;
+    throw new Kind(`${field}: ${error.message}`, { cause: error });
+  };
+}
+
+async function elementsOf(
+  { clusters, folders, files, image }: Query,
+  { set, reader, fetch }: { set: ReleaseSet; reader: SetReader; fetch: Fetch },
+): Promise<readonly Element[]> {
+  if (clusters !== undefined)
+    return (await reader.clusters())
+      .map(({ metadata: { name, labels = {}, annotations = {} } }) => ({ name, labels, annotations }))
+      .filter(({ labels }) => selects(clusters.selector ?? {}, labels))
+      .sort((a, b) => (a.name < b.name ? -1 : 1));
+  if (image !== undefined) {
+    const { repository, ...others } = image;
+    const { oci = { url: '' } } = await checked({ oci: { url: `oci://${repository}`, ...others } });
+    const secret = await secretOf(oci, { client: reader.client, namespace: set.metadata.namespace ?? '' });
+    const { revision } = await reader.download(
+      imageRemote(oci, secret),
+      `image ${repository}:${image.semver}`,
+    );
+    const [tag, digest] = revision.split('@');
+    return [{ repository, tag, digest }];
+  }
+  const { source, ...patterns } = folders ?? files ?? { source: {}, include: [] };
+  const content = await fetch(await checked(source));
+  return await reader.survey(content, folders === undefined ? { files: patterns } : { folders: patterns });
+}
+
+/** Its expressions have kept the API server from checking it. */
+async function checked(source: object): Promise<Source> {
+  const release: Release = {
+    apiVersion: API_VERSION,
+    kind: 'Release',
+    metadata: { name: 'generator' },
+    spec: { source },
+  };
+  const [problem] = (await reviewSchema(release)).problems;
+  if (problem !== undefined) throw new SourceError(problem.replace(/^spec\./, ''));
+  return source;
+}

@@ -1,0 +1,121 @@
+import type { Release, Source } from '../../api/release.ts';
+import type { Generated } from '../../engine/sets/expand.ts';
+import { withDigest } from '../../engine/sets/revision.ts';
+import type { Latest } from '../../engine/sets/target.ts';
+import type { Fetched } from '../../engine/source/fetched.ts';
+import type { Reads } from '../survey/reads.ts';
+
+interface Pinning {
+  fetch: (source: Source) => Promise<Fetched>;
+  survey: (source: Fetched, question: { reads: readonly Reads[] }) => Promise<string[]>;
+}
+
+/** A source at one commit, digest or version. */
+interface Pin {
+  source: Source;
+  /** What people know it by. */
+  origin: string;
+  /** Identifies what the Release reads of it; for Git it is known after the survey. */
+  content: { id: string };
+}
+
+/** The different ways in which Releases read one commit. */
+type Asked = Map<string, { reads: Reads; id: string }>;
+
+/** Replaces branches, tags and ranges: otherwise a push would reach all Releases at once. @throws SourceError */
+export async function pinned(generated: readonly Generated[], { fetch, survey }: Pinning): Promise<Latest> {
+  const commits = new Map<Fetched, Asked>();
+  const pin = async (source: Source | undefined, reads: Reads): Promise<Pin | undefined> => {
+    if (source === undefined || !isMoving(source)) return undefined;
+    const fetched = await fetch(source);
+    const found = pinOf(source, fetched.revision);
+    if (source.git === undefined) return found;
+    const asked = commits.get(fetched) ?? (new Map() as Asked);
+    const key = JSON.stringify(reads);
+    const content = asked.get(key) ?? { reads, id: found.content.id };
+    commits.set(fetched, asked.set(key, content));
+    return { ...found, content };
+  };
+  const all = [];
+  for (const one of generated) {
+    const { source, content = {} } = one.release.spec;
+    const { valuesSource, valuesFiles = [] } = content.helm ?? {};
+    const own = await pin(source, {
+      content: placeIn(content),
+      valuesFiles: valuesSource === undefined ? valuesFiles : [],
+    });
+    all.push({ ...one, own, values: await pin(valuesSource, { valuesFiles }) });
+  }
+  for (const [fetched, asked] of commits) {
+    const contents = [...asked.values()];
+    const digests = await survey(fetched, { reads: contents.map(({ reads }) => reads) });
+    // If it is not known which files are read, the commit counts.
+    for (const [index, content] of contents.entries()) content.id = digests[index] || content.id;
+  }
+  const [releases, origins] = [new Map<string, Release>(), new Map<string, string>()];
+  for (const { release, origins: images, own, values } of all) {
+    const pins = [own, values].filter((one) => one !== undefined);
+    releases.set(
+      release.metadata.name,
+      withDigest(
+        release,
+        withSources(release.spec, own, values),
+        pins.map(({ content }) => content.id),
+      ),
+    );
+    origins.set(
+      release.metadata.name,
+      [...images, ...pins.map(({ origin }) => origin)].join('+') || 'template',
+    );
+  }
+  return { releases, origins };
+}
+
+function placeIn(content: NonNullable<Release['spec']['content']>): NonNullable<Reads['content']> {
+  const fields = ['path', 'type', 'include', 'exclude', 'sourceIgnore', 'overrideFiles'];
+  const { components } = content.kustomize ?? {};
+  return {
+    ...Object.fromEntries(Object.entries(content).filter(([field]) => fields.includes(field))),
+    ...(components && { kustomize: { components } }),
+  };
+}
+
+function isMoving({ git, oci, chart }: Source): boolean {
+  return (
+    (git !== undefined && git.commit === undefined) ||
+    (oci !== undefined && oci.digest === undefined) ||
+    chart?.semver !== undefined
+  );
+}
+
+/** @param revision such as `main@sha1:…`, `1.4.2@sha256:…` */
+function pinOf({ git, oci, chart }: Source, revision: string): Pin {
+  const at = revision.lastIndexOf('@');
+  const [name, digest] = [revision.slice(0, Math.max(0, at)), revision.slice(at + 1)];
+  const fixed = <Spec extends object>(spec: Spec): Spec =>
+    Object.fromEntries(
+      Object.entries(spec).filter(([field]) => !['branch', 'tag', 'semver'].includes(field)),
+    ) as Spec;
+  if (git !== undefined) {
+    const commit = digest.slice(digest.indexOf(':') + 1);
+    return {
+      source: { git: { ...fixed(git), commit } },
+      origin: commit.slice(0, 7),
+      content: { id: commit },
+    };
+  }
+  if (oci !== undefined)
+    return { source: { oci: { ...fixed(oci), digest } }, origin: name, content: { id: digest } };
+  // Tags have `_` for the `+` of a version.
+  const version = name.replace('_', '+');
+  return {
+    source: chart === undefined ? {} : { chart: { ...fixed(chart), version } },
+    origin: version,
+    content: { id: version },
+  };
+}
+
+function withSources(spec: Release['spec'], own: Pin | undefined, values: Pin | undefined): Release['spec'] {
+  const content = values && { ...spec.content, helm: { ...spec.content?.helm, valuesSource: values.source } };
+  return { ...spec, ...(own && { source: own.source }), ...(content && { content }) };
+}

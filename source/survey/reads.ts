@@ -1,0 +1,116 @@
+import { createHash } from 'node:crypto';
+import { posix } from 'node:path';
+import type { Content } from '../../api/release.ts';
+import { dependenciesOf, localFolder } from '../../engine/chart/dependencies.ts';
+import { isMap } from '../../engine/objects/value.ts';
+import {
+  entriesOf,
+  isKustomizationFile,
+  KUSTOMIZATION_NAMES,
+  PLUGIN_LISTS,
+  referencesOf,
+} from '../../engine/render/kustomization.ts';
+import type { KnownType } from '../../engine/source/contentType.ts';
+import { manifestText } from '../../engine/source/encoding.ts';
+import { SourceError } from '../../engine/source/fetched.ts';
+import { safePath, type SourceFile } from '../../engine/source/files.ts';
+import { parseYaml } from '../../engine/yaml/yaml.ts';
+import { ignoredInSource } from '../read/ignored.ts';
+import { plainFilesIn } from '../read/plain.ts';
+import { NONE_IS_READ, type SourceTree } from '../read/tree.ts';
+
+/** The settings of a Release that decide which files of one source it reads. */
+export interface Reads {
+  /** Absent for `helm.valuesSource`. */
+  content?: Pick<
+    Content,
+    'path' | 'type' | 'include' | 'exclude' | 'sourceIgnore' | 'overrideFiles' | 'kustomize'
+  >;
+  valuesFiles: readonly { path: string; glob?: boolean }[];
+}
+
+const folderOf = (path: string): string => safePath(path) || '.';
+
+/** Chooses as Argo CD does. `helm package` puts a chart into one folder. */
+export function typeAt(tree: SourceTree, path: string): KnownType {
+  const folder = folderOf(path);
+  const has = (name: string): boolean => tree.kindOf(posix.join(folder, name)) === 'file';
+  if (has('Chart.yaml')) return 'helm';
+  if (KUSTOMIZATION_NAMES.some(has)) return 'kustomize';
+  const tops = new Set(folder === '.' ? tree.below('.', NONE_IS_READ).map((one) => one.split('/')[0]) : []);
+  return tops.size === 1 && has(`${[...tops].join()}/Chart.yaml`) ? 'helm' : 'yaml';
+}
+
+/** Identifies the files that a render reads, so that a commit elsewhere changes nothing. @throws SourceError, RenderError */
+export async function digestOfReads(tree: SourceTree, { content, valuesFiles }: Reads): Promise<string> {
+  const values = valuesFiles.flatMap(({ path, glob }) =>
+    glob === true ? tree.below(folderOf(path.replace(/[^/]*[*?[].*$/s, ''))) : folderOf(path),
+  );
+  const files = [
+    ...(await tree.readWithPointers(values)),
+    ...(content ? await contentFiles(tree, content) : []),
+  ];
+  const hash = createHash('sha256');
+  for (const { path, content: bytes } of files) hash.update(`${path}\0${bytes.length}\0`).update(bytes);
+  return hash.digest('hex');
+}
+
+async function contentFiles(tree: SourceTree, content: NonNullable<Reads['content']>): Promise<SourceFile[]> {
+  const { path = '.', type = 'yaml', overrideFiles = [], sourceIgnore, kustomize = {} } = content;
+  const folder = folderOf(path);
+  if (tree.kindOf(folder) === undefined) return [];
+  const found = type === 'auto' ? typeAt(tree, folder) : type;
+  if (found === 'yaml') return await plainFilesIn(tree, content);
+  const paths = new Set(overrideFiles.map((name) => posix.join(folder, name)));
+  if (found === 'helm') await addChart(tree, folder, paths);
+  else for (const start of [folder, ...referred(kustomize, folder)]) await addKustomized(tree, start, paths);
+  const files = [...paths].filter((one) => tree.kindOf(one) === 'file').sort();
+  return [
+    ...(await tree.readWithPointers(files)),
+    ...(await ignoredInSource(tree, folder, sourceIgnore)).files,
+  ];
+}
+
+/** Values files for other environments often lie in the chart. Only templates that use `.Files` could read them. */
+async function addChart(tree: SourceTree, folder: string, paths: Set<string>): Promise<void> {
+  if (paths.has(folder) || tree.kindOf(folder) === undefined) return;
+  paths.add(folder);
+  const files = (await tree.readWithPointers(tree.below(folder))).map((file) => ({
+    ...file,
+    path: posix.relative(folder, file.path),
+  }));
+  const readsFiles = files.some(
+    ({ path, content }) => path.includes('templates/') && Buffer.from(content).includes('Files'),
+  );
+  const isOfOthers = (path: string): boolean =>
+    path !== 'values.yaml' && /^(?!templates\/|charts\/|crds\/|Chart\.|requirements\.).*\.ya?ml$/.test(path);
+  for (const { path } of files) if (readsFiles || !isOfOthers(path)) paths.add(posix.join(folder, path));
+  for (const dependency of dependenciesOf(files, '.')) {
+    const local = localFolder(dependency, folder);
+    if (local !== undefined) await addChart(tree, folderOf(local), paths);
+  }
+}
+
+async function addKustomized(tree: SourceTree, path: string, paths: Set<string>): Promise<void> {
+  const kind = tree.kindOf(path);
+  if (paths.has(path) || kind === undefined) return;
+  paths.add(path);
+  if (kind === 'file' && !isKustomizationFile(path)) return;
+  if (kind === 'folder') {
+    const own = KUSTOMIZATION_NAMES.map((name) => posix.join(path, name)).filter(
+      (one) => tree.kindOf(one) === 'file',
+    );
+    for (const one of own.length > 0 ? own : tree.below(path)) await addKustomized(tree, one, paths);
+    return;
+  }
+  const [file] = await tree.read([path]);
+  const { value } = parseYaml(manifestText(file?.content ?? ''), path)[0] ?? {};
+  if (!isMap(value)) return;
+  if ([...PLUGIN_LISTS, 'helmcharts'].some((field) => entriesOf(value, field).length > 0))
+    throw new SourceError(`${path} has plugins, which may read any file`);
+  for (const next of referred(value, posix.dirname(path))) await addKustomized(tree, next, paths);
+}
+
+function referred(kustomization: Record<string, unknown>, folder: string): string[] {
+  return referencesOf(kustomization).map(({ text }) => posix.join(folder, text).replace(/\/$/, ''));
+}

@@ -1,0 +1,83 @@
+import { posix } from 'node:path';
+import { RenderError } from '../../engine/objects/errors.ts';
+import { isMap } from '../../engine/objects/value.ts';
+import type { Element } from '../../engine/sets/expand.ts';
+import { pathMatcher } from '../../engine/sets/paths.ts';
+import type { KnownType } from '../../engine/source/contentType.ts';
+import { manifestText } from '../../engine/source/encoding.ts';
+import { type Files, SourceError } from '../../engine/source/fetched.ts';
+import { withFoldersAbove } from '../../engine/source/paths.ts';
+import { parseYaml } from '../../engine/yaml/yaml.ts';
+import { type SourceTree, treeOf } from '../read/tree.ts';
+import { digestOfReads, type Reads, typeAt } from './reads.ts';
+
+interface Patterns {
+  include: readonly string[];
+  exclude?: readonly string[];
+}
+
+/** A question about the files of a source, as plain data that can be sent to another process. */
+export type Question =
+  | { type: string }
+  | { folders: Patterns }
+  | { files: Patterns }
+  | { reads: readonly Reads[] };
+
+/** For `reads`, an empty digest means that it is not known which files are read. */
+export type AnswerTo<Q> = Q extends { type: string }
+  ? KnownType
+  : Q extends { reads: unknown }
+    ? string[]
+    : Element[];
+
+/** Characters of the files of one generator. */
+const MAX_DATA = 8 * 1024 * 1024;
+
+/** @throws SourceError, RenderError */
+export async function survey<Q extends Question>(source: Files, question: Q): Promise<AnswerTo<Q>> {
+  return (await answerTo(await treeOf(source), question)) as AnswerTo<Q>;
+}
+
+async function answerTo(tree: SourceTree, question: Question): Promise<AnswerTo<Question>> {
+  if ('type' in question) return typeAt(tree, question.type);
+  if ('reads' in question) {
+    const digests: string[] = [];
+    for (const reads of question.reads) digests.push(await digestOfReads(tree, reads).catch(unknownReads));
+    return digests;
+  }
+  const { include, exclude = [] } = 'folders' in question ? question.folders : question.files;
+  const [isIncluded, isExcluded] = [pathMatcher(include), pathMatcher(exclude)];
+  const isWanted = (path: string): boolean => isIncluded(path) && !isExcluded(path);
+  // A submodule or a broken link among the elements is an error, not an element less.
+  const files = tree.below('.', ({ path }) => isWanted(path));
+  if ('files' in question) return await withData(tree, files.filter(isWanted));
+  const folders = new Set(files.flatMap((path) => withFoldersAbove(posix.dirname(path))));
+  return [...folders]
+    .filter((path) => !/(?:^|\/)\./.test(path) && isWanted(path))
+    .sort()
+    .map(elementAt);
+}
+
+/** The Release itself reports what is wrong with its files. */
+function unknownReads(error: unknown): string {
+  if (error instanceof SourceError || error instanceof RenderError) return '';
+  throw error;
+}
+
+function elementAt(path: string): Element {
+  return { path, name: posix.basename(path), segments: path.split('/') };
+}
+
+async function withData(tree: SourceTree, paths: readonly string[]): Promise<Element[]> {
+  const files = await tree.read(paths);
+  if (files.reduce((sum, { content }) => sum + content.length, 0) > MAX_DATA)
+    throw new SourceError(`the files have more than ${MAX_DATA >> 20} MiB: include fewer`);
+  return files.flatMap(({ path, content }) => {
+    const [first] = parseYaml(manifestText(content), path);
+    return [first?.value ?? {}].flat().map((data: unknown) => {
+      if (!isMap(data))
+        throw new SourceError(`${path} is neither a map nor a list of maps: correct it, or exclude it`);
+      return { ...elementAt(path), data };
+    });
+  });
+}
