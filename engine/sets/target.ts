@@ -23,9 +23,13 @@ export interface Choice {
 
 /** Whether a revision gives each existing Release what the set would give it now. It may have more or fewer elements. */
 export function agrees({ releases }: Revision, { latest, members }: Choice): boolean {
+  return givesSame(releases, latest.releases, members);
+}
+
+function givesSame(a: Revision['releases'], b: Revision['releases'], members: readonly Release[]): boolean {
   return members.every((member) => {
     const { name } = member.metadata;
-    return digestOf(releases.get(name) ?? member) === digestOf(latest.releases.get(name));
+    return digestOf(a.get(name) ?? member) === digestOf(b.get(name) ?? member);
   });
 }
 
@@ -64,9 +68,11 @@ export function targetOf(spec: FleetSpec, choice: Choice): Revision {
   );
   const same = known.find((revision) => agrees(revision, choice));
   if (same !== undefined) return same;
-  const waiting = withoutCanary(spec, choice);
-  if (waiting.length === 0) return latestRevision(choice);
-  const releases = new Map(latest.releases);
+  const waiting = new Set(withoutCanary(spec, choice));
+  if (waiting.size === 0) return latestRevision(choice);
+  // A new element may belong to an application that waits, and must not count as proven afterwards.
+  const existing = new Set(members.map(({ metadata }) => metadata.name));
+  const releases = new Map([...latest.releases].filter(([name]) => existing.has(name)));
   for (const member of waiting) {
     const { name } = member.metadata;
     // It stays in the revision as it is, so that going back to this revision restores it.
@@ -74,9 +80,9 @@ export function targetOf(spec: FleetSpec, choice: Choice): Revision {
     if (present === undefined || isUnproven(member, proven)) releases.delete(name);
     else releases.set(name, present);
   }
-  const first = members.find((member) => !waiting.includes(member) && isAffected(member, choice));
+  const first = members.find((member) => !waiting.has(member) && isAffected(member, choice));
   return (
-    known.find((revision) => isSame(revision.releases, releases)) ??
+    known.find((revision) => givesSame(revision.releases, releases, members)) ??
     revisionOf(releases, originOf(latest, first))
   );
 }

@@ -118,7 +118,8 @@ function readMember(object: KubeObject, spec: FleetSpec, now: Circumstances): Me
     // A set creates its Releases with a proven revision, so none needs one as a new member.
     createdMs: members.releaseSet === undefined ? Date.parse(creationTimestamp) : 0,
     account,
-    usage,
+    // Few members of a set are affected, so one that is left out would often make all others the canary.
+    usage: members.releaseSet !== undefined && held !== undefined ? Number.MAX_SAFE_INTEGER : usage,
     labels,
     region: labels[members.regionLabel ?? FLEET_DEFAULTS.regionLabel]?.slice(0, 63),
     skippedBy: deletionTimestamp === undefined ? held : 'being deleted',
