@@ -1,3 +1,4 @@
+import { storeKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { type StateName, STATES } from '../../engine/summary/standing.ts';
 import { clusterOf } from '../../engine/waves/clusterWave.ts';
@@ -5,6 +6,7 @@ import { rankReleases } from '../cluster/wavesPage.ts';
 import { RowInventories } from './inventories.ts';
 import type { Overview, Row } from './protocol.ts';
 import { byNeed, fleetRow, keyOf, needsInventory, releaseRow, standingNow } from './rows.ts';
+import { setsOf } from './sets.ts';
 import type { Stream, View } from './tab.ts';
 import type { Watched } from './watched.ts';
 
@@ -23,10 +25,11 @@ export function overviewOf(watched: Watched, { ring }: Stream, { find, more }: C
   const inventories = new RowInventories(watched, ring);
   let sent = new Map<string, string>();
   let before = '';
+  let gridsBefore: string | undefined;
   return () => {
     const releases = watched.releases();
     const fleets = watched.fleets().map(([fleet, rollout]) => fleetRow(fleet, rollout));
-    const found = find === '' ? releases : releases.filter((release) => nameOf(release).includes(find));
+    const found = find === '' ? releases : releases.filter((release) => storeKey(release).includes(find));
     const chosen = firstOfEach(found, SHOWN * (more + 1));
     if (watched.trouble === undefined)
       inventories.follow(chosen.filter((release) => needsInventory(standingNow(release))));
@@ -51,12 +54,15 @@ export function overviewOf(watched: Watched, { ring }: Stream, { find, more }: C
     const shape = JSON.stringify([order, overview.counts, overview.more]);
     const isSame = shape === before && changed.length + dropped.length === 0;
     before = shape;
-    return isSame ? [] : [overview];
+    const sets = setsOf(
+      watched.sets().filter((set) => storeKey(set).includes(find)),
+      releases,
+    );
+    const grids = JSON.stringify(sets);
+    const messages = [...(isSame ? [] : [overview]), ...(grids === gridsBefore ? [] : [sets])];
+    gridsBefore = grids;
+    return messages;
   };
-}
-
-function nameOf({ metadata }: Release): string {
-  return `${metadata.namespace ?? ''}/${metadata.name}`;
 }
 
 function firstOfEach(releases: readonly Release[], limit: number): Release[] {

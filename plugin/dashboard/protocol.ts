@@ -57,6 +57,29 @@ export interface Overview {
   more: number;
 }
 
+/** The ReleaseSets, each as a grid of its first two generators. */
+export interface Sets {
+  type: 'sets';
+  sets: SetGrid[];
+}
+
+export interface SetGrid {
+  namespace: string;
+  name: string;
+  isReady: boolean;
+  summary: string;
+  /** The variable of the first generator. */
+  corner: string;
+  columns: string[];
+  /** A cell shows the Release that needs most attention. */
+  rows: {
+    name: string;
+    cells: ({ name: string; state: StateName; version: string; count: number } | null)[];
+  }[];
+  /** Rows and columns that were not sent. */
+  more: number;
+}
+
 export interface WaveObject extends ObjectKey {
   /** `Applied` if health is not checked; `Pending` if this version has not reached it yet. */
   state: HealthState | 'Applied' | 'Pending';
@@ -285,6 +308,7 @@ export interface Gone {
 export type Message =
   | Hello
   | Overview
+  | Sets
   | ReleasePage
   | FleetPage
   | Trouble

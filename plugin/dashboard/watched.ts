@@ -6,6 +6,7 @@ import type { FleetWave } from '../../api/fleet/wave.ts';
 import { RESOURCES } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
+import type { ReleaseSet } from '../../api/set.ts';
 import type { Warn } from '../../client/base/problem.ts';
 import { ConfigError } from '../../kube/config/kubeconfig.ts';
 import { type Lease, LEASES } from '../../kube/lease/record.ts';
@@ -61,6 +62,7 @@ export class Watched {
   readonly namespace: string | undefined;
   readonly #releases: Reflector<Release>;
   readonly #fleets: Reflector<Fleet>;
+  readonly #sets: Reflector<ReleaseSet>;
   readonly #rollouts: Reflector<FleetRollout>;
   readonly #fleetWaves: Reflector<FleetWave>;
   readonly #actions: Reflector<FleetAction>;
@@ -98,6 +100,7 @@ export class Watched {
       this.#changed();
     });
     this.#fleets = this.#watch<Fleet>(RESOURCES.Fleet, scope);
+    this.#sets = this.#watch<ReleaseSet>(RESOURCES.ReleaseSet, scope);
     this.#rollouts = this.#watch<FleetRollout>(RESOURCES.FleetRollout, scope);
     this.#fleetWaves = this.#watch<FleetWave>(RESOURCES.FleetWave, scope);
     this.#actions = this.#watch<FleetAction>(RESOURCES.FleetAction, scope);
@@ -128,6 +131,10 @@ export class Watched {
   /** The time of the API server. */
   now(): Date {
     return new Date(Date.now() - this.#clockAheadMs);
+  }
+
+  sets(): ReleaseSet[] {
+    return this.#sets.list().map((set) => this.controllers.shown(set));
   }
 
   releases(): Release[] {

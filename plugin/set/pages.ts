@@ -13,7 +13,11 @@ import { type Column, type ListTable, NAMESPACE, table } from '../page/table.ts'
 const MAX_COLUMNS = 8;
 const NAMED = 20;
 
-function readyOf({ metadata, status }: ReleaseSet): { isReady: boolean; reason: string; message: string } {
+export function readyOf({ metadata, status }: ReleaseSet): {
+  isReady: boolean;
+  reason: string;
+  message: string;
+} {
   const ready = conditionOf(status?.conditions, 'Ready');
   if (ready === undefined || ready.observedGeneration !== metadata.generation)
     return { isReady: false, reason: 'Progressing', message: 'the controller has not seen this spec yet' };

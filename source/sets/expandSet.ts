@@ -27,7 +27,8 @@ export interface SetReader extends Pick<Fetcher, 'client' | 'download' | 'search
 /** The Releases of a set, with their sources pinned. @throws ExpansionError, and what the reader throws besides SourceError */
 export async function expandSet(set: ReleaseSet, reader: SetReader): Promise<Latest> {
   const fetch = fetcherOf(set, reader);
-  return await pinned(await generate(set, reader, fetch), { fetch, survey: reader.survey }).catch(
+  const origin = `generation${set.metadata.generation ?? 1}`;
+  return await pinned(await generate(set, reader, fetch), { fetch, survey: reader.survey, origin }).catch(
     failedIn('spec.template.spec.source'),
   );
 }

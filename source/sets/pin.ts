@@ -6,6 +6,8 @@ import type { Fetched } from '../../engine/source/fetched.ts';
 import type { Reads } from '../survey/reads.ts';
 
 interface Pinning {
+  /** What people know a version by that has neither a pinned source nor an image. */
+  origin?: string;
   fetch: (source: Source) => Promise<Fetched>;
   survey: (source: Fetched, question: { reads: readonly Reads[] }) => Promise<string[]>;
 }
@@ -23,7 +25,10 @@ interface Pin {
 type Asked = Map<string, { reads: Reads; id: string }>;
 
 /** Replaces branches, tags and ranges: otherwise a push would reach all Releases at once. @throws SourceError */
-export async function pinned(generated: readonly Generated[], { fetch, survey }: Pinning): Promise<Latest> {
+export async function pinned(
+  generated: readonly Generated[],
+  { fetch, survey, origin: ofSpec = 'template' }: Pinning,
+): Promise<Latest> {
   const commits = new Map<Fetched, Asked>();
   const pin = async (source: Source | undefined, reads: Reads): Promise<Pin | undefined> => {
     if (source === undefined || !isMoving(source)) return undefined;
@@ -63,10 +68,7 @@ export async function pinned(generated: readonly Generated[], { fetch, survey }:
         pins.map(({ content }) => content.id),
       ),
     );
-    origins.set(
-      release.metadata.name,
-      [...images, ...pins.map(({ origin }) => origin)].join('+') || 'template',
-    );
+    origins.set(release.metadata.name, [...images, ...pins.map(({ origin }) => origin)].join('+') || ofSpec);
   }
   return { releases, origins };
 }

@@ -1,11 +1,14 @@
+import { readFile } from 'node:fs/promises';
+import { parse } from 'yaml';
 import colors from 'picocolors';
+import type { Fleet } from '../../api/fleet/fleet.ts';
 import { API_VERSION } from '../../api/group.ts';
 import { ApiAccess } from '../controlplane/apiAccess.ts';
 import { ReportingMembers } from '../support/reportingMembers.ts';
 import type { Kubectl } from './programs.ts';
 import { runDemo, showCommand, type Stage } from './run.ts';
 
-// `make demo-fleet`: 40 Releases of 20 accounts run the same version. A good version goes out in waves. The next one stays
+// `make demo-fleet`: a ReleaseSet makes 40 Releases for 20 accounts. A good version goes out in waves. The next one stays
 // Ready while its outbox grows: it is stopped in wave 0, one command shows why, and another one goes back.
 
 const NAMESPACE = 'fleets';
@@ -18,7 +21,7 @@ async function show(stage: Stage): Promise<void> {
   const { screen, kubectl, info } = stage;
   await kubectl.output('create', 'namespace', NAMESPACE);
   await showCommand(stage, 'convoy', 'install', '--grant', 'edit', '--team', NAMESPACE);
-  screen.line(colors.bold(`\n${MEMBERS} Releases run version 1.0.0, and a Fleet takes them over\n`));
+  screen.line(colors.bold(`\n${MEMBERS} Releases run version 1.0.0, from one ReleaseSet\n`));
   await screen.step('reports of simulated pods', () => allowReports(kubectl));
   const api = await ApiAccess.fromKubeconfig(info.kubeconfig);
   const members = await ReportingMembers.start(api, NAMESPACE);
@@ -31,20 +34,19 @@ async function show(stage: Stage): Promise<void> {
   const command = (...words: string[]): Promise<void> =>
     showCommand(stage, 'convoy', ...words, '-n', NAMESPACE);
   const change = async (version: string): Promise<string> => {
-    const patch = JSON.stringify({ spec: { version } });
-    await kubectl.output('patch', '-n', NAMESPACE, 'fleet', 'kura', '--type=merge', '-p', patch);
-    return `kubectl patch -n ${NAMESPACE} fleet kura --type=merge -p '${patch}'`;
+    const patch = JSON.stringify({ spec: { values: { version } } });
+    await kubectl.output('patch', '-n', NAMESPACE, 'releaseset', 'kura', '--type=merge', '-p', patch);
+    return `kubectl patch -n ${NAMESPACE} releaseset kura --type=merge -p '${patch}'`;
   };
   try {
     await screen.step(`${MEMBERS} Releases of ${ACCOUNTS} accounts`, async () => {
-      await Promise.all(Array.from({ length: MEMBERS }, (_, index) => createMember(api, members, index)));
-      await kubectl.output('wait', '-n', NAMESPACE, '--for=condition=Ready', 'releases', '--all', LIMIT);
+      await api.must(
+        'POST',
+        `/apis/${API_VERSION}/namespaces/${NAMESPACE}/releasesets`,
+        await setOf(members),
+      );
+      await kubectl.output('wait', '-n', NAMESPACE, '--for=condition=Ready', 'releaseset/kura', LIMIT);
       return 'each with a Deployment whose pods report their state';
-    });
-    await screen.step('the Fleet', async () => {
-      await kubectl.output('apply', '-f', FLEET);
-      await until('Completed');
-      return `kubectl apply -f ${FLEET}`;
     });
 
     screen.line(colors.bold('\nVersion 1.1.0 goes out in waves\n'));
@@ -55,6 +57,14 @@ async function show(stage: Stage): Promise<void> {
       return asked;
     });
     await command('fleet', 'status', 'kura');
+    const good = await kubectl.output(
+      'get',
+      '-n',
+      NAMESPACE,
+      'releaseset/kura',
+      '-o',
+      'jsonpath={.status.revision}',
+    );
 
     screen.line(colors.bold('\nVersion 1.2.0 stays Ready, but its outbox grows\n'));
     await screen.step('1.2.0 is stopped', async () => {
@@ -63,11 +73,11 @@ async function show(stage: Stage): Promise<void> {
       return asked;
     });
     await command('fleet', 'why', 'kura');
-    await command('fleet', 'set-version', 'kura', '1.1.0', '--expedite', '--reason', 'the outbox grows');
+    await command('fleet', 'set-version', 'kura', good.trim(), '--expedite', '--reason', 'the outbox grows');
     screen.line();
     await screen.step('back to 1.1.0', async () => {
       await until('Completed');
-      return 'all members at once, because this Fleet has completed 1.1.0 before';
+      return 'all members at once, because this Fleet has completed that revision before';
     });
     await command('fleet', 'status', 'kura');
     screen.line(`\n${colors.green('✔')} ${colors.bold('all members run 1.1.0')} after ${screen.elapsed}`);
@@ -87,21 +97,30 @@ async function allowReports(kubectl: Kubectl): Promise<string> {
   return `they come from this machine: the controller needs ${flag}`;
 }
 
-async function createMember(api: ApiAccess, members: ReportingMembers, index: number): Promise<void> {
-  const name = `kura-${String(index + 1).padStart(2, '0')}`;
-  const account = `account-${String((index % ACCOUNTS) + 1).padStart(2, '0')}`;
-  await api.must('POST', `/apis/${API_VERSION}/namespaces/${NAMESPACE}/releases`, {
-    apiVersion: API_VERSION,
-    kind: 'Release',
-    metadata: { name, labels: { app: 'kura', 'convoy.kumodo.io/account': account } },
-    spec: members.spec(name, '1.0.0'),
-  });
+/** Its waves are those of the example for Fleets. */
+async function setOf(members: ReportingMembers): Promise<object> {
+  const { version, members: _, ...fleet } = (parse(await readFile(FLEET, 'utf8')) as Fleet).spec;
+  const number = (index: number): string => String(index + 1).padStart(2, '0');
+  const list = Array.from({ length: MEMBERS }, (_unused, index) => ({
+    name: `kura-${number(index)}`,
+    account: `account-${number(index % ACCOUNTS)}`,
+    ip: members.nextAddress(),
+  }));
+  const template = {
+    metadata: { name: '<< member.name >>', labels: { 'convoy.kumodo.io/account': '<< member.account >>' } },
+    spec: members.spec('<< member.name >>', '<< values.version >>', '<< member.ip >>'),
+  };
+  const spec = { generators: [{ as: 'member', list }], values: { version }, template, fleet };
+  return { apiVersion: API_VERSION, kind: 'ReleaseSet', metadata: { name: 'kura' }, spec };
 }
 
 process.exit(
   await runDemo({
-    title: `Convoy: ${MEMBERS} Releases that run the same version, on a real Kubernetes`,
+    title: `Convoy: ${MEMBERS} Releases from one template, on a real Kubernetes`,
     show,
-    commands: [`kubectl convoy fleet status kura -n ${NAMESPACE}`, `kubectl get releases -n ${NAMESPACE}`],
+    commands: [
+      `kubectl convoy fleet status kura -n ${NAMESPACE}`,
+      `kubectl convoy set status kura -n ${NAMESPACE}`,
+    ],
   }),
 );

@@ -50,10 +50,14 @@ export class ReportingMembers {
     return members;
   }
 
-  /** The spec of a member. Its only pod runs the version that the Fleet writes. */
-  spec(member: string, version: string): ReleaseSpec {
+  /** For the pod of one member. */
+  nextAddress(): string {
     addresses += 1;
-    const ip = `127.${210 + (process.pid % 40)}.${addresses >> 8}.${addresses & 255}`;
+    return `127.${210 + (process.pid % 40)}.${addresses >> 8}.${addresses & 255}`;
+  }
+
+  /** The spec of a member. Its only pod runs the version that the Fleet writes. */
+  spec(member: string, version: string, ip = this.nextAddress()): ReleaseSpec {
     const { port } = this.#server.address() as AddressInfo;
     const labels = { member };
     const deployment = {

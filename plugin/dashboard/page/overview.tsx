@@ -4,7 +4,8 @@ import { type StateName, STATES } from '../../../engine/summary/standing.ts';
 import type { Row as RowData } from '../protocol.ts';
 import { Lanes } from './lanes.tsx';
 import { Command, Fold, grouped, Left, Link, Since, State } from './parts.tsx';
-import { find, hello, more, overview, rows } from './state.ts';
+import { Sets } from './sets.tsx';
+import { find, hello, more, overview, rows, sets } from './state.ts';
 
 /** States that need nobody, and are folded. */
 const QUIET: ReadonlySet<StateName> = new Set(['Healthy', 'Applied']);
@@ -13,7 +14,7 @@ export function Overview() {
   const isByCluster = useSignal(false);
   const { value } = overview;
   if (value === undefined) return <Reading />;
-  if (value.total === 0) return <Nothing />;
+  if (value.total === 0 && sets.value.length === 0) return <Nothing />;
   return (
     <main>
       <p class="counts">
@@ -27,6 +28,7 @@ export function Overview() {
           By cluster
         </label>
       </p>
+      <Sets />
       {isByCluster.value ? <Lanes /> : <Rows order={value.order} counts={value.counts} />}
       {value.more > 0 && (
         <p class="counts">

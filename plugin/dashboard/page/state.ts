@@ -8,6 +8,7 @@ import type {
   ReleasePage,
   Row,
   Trouble,
+  SetGrid,
 } from '../protocol.ts';
 
 /** What the page shows: the list, or one Release or Fleet. */
@@ -29,6 +30,7 @@ export const fleet = signal<FleetPage | undefined>(undefined);
 /** The page that is open, if it is not the list. */
 export const detail = computed(() => (route.value.page === 'fleet' ? fleet.value : release.value));
 export const gone = signal<string | undefined>(undefined);
+export const sets = signal<SetGrid[]>([]);
 export const overview = signal<Overview | undefined>(undefined);
 export const rows = signal<Readonly<Record<string, Row>>>({});
 export const find = signal('');
@@ -84,6 +86,9 @@ export function receive(message: Message): void {
     case 'overview':
       rows.value = { ...without(rows.value, new Set(message.dropped)), ...message.rows };
       overview.value = message;
+      break;
+    case 'sets':
+      sets.value = message.sets;
       break;
     case 'release':
       gone.value = undefined;

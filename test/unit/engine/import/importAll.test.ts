@@ -108,7 +108,7 @@ spec:
     { name: 'shop-eu', namespace: 'eu' },
     { name: 'shop-us', namespace: 'us' },
   ]);
-  expect(imported(set('clusters: {}')).flatMap(lossesOf).join()).toContain('Many Releases from a list');
+  expect(imported(set('clusters: {}')).flatMap(lossesOf).join()).toContain('{{.zone}}');
 });
 
 test('Text of the input stays in the comments and quoted in the steps', async () => {

@@ -167,6 +167,9 @@ class Incident {
   async #repair(): Promise<void> {
     const world = this.#world;
     this.#isDown = false;
+    // A controller that never lives for five minutes waits for ever for a member that has just broken.
+    world.isKilled = false;
+    if (world.server !== undefined) world.server.maxWrites = Infinity;
     this.#template = 'good-last';
     this.#commit(Object.keys(this.#head), 'good');
     for (const release of world.releases.values()) this.#edit(release, { pin: undefined });
