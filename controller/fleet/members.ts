@@ -1,5 +1,6 @@
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import type { KubeObject } from '../../api/object.ts';
+import type { Affected } from '../../engine/sets/members.ts';
 import { type Member, memberKey, memberOf } from '../../engine/fleet/members/member.ts';
 import { isSelected, keeperOf, type LabelsOf } from '../../engine/fleet/members/membership.ts';
 import type { MemberExpressions } from './expressions.ts';
@@ -17,7 +18,7 @@ interface MembersOptions {
   valuesOf: (object: KubeObject) => Pick<Member, 'values' | 'idle'>;
   byRule: ByRule;
   /** For the Fleet of a ReleaseSet: its only members, with their revisions. */
-  affected?: ReadonlyMap<KubeObject, string | undefined> | undefined;
+  affected?: Affected | undefined;
 }
 
 /** The members of a Fleet, and those that an older Fleet keeps. */
@@ -64,7 +65,7 @@ export function membersOf(
         values,
         idle,
         byRule: byRule(object),
-        revision: affected?.get(object),
+        ...affected?.get(object),
       }),
     );
   }

@@ -1,7 +1,6 @@
 import type { Fleet } from '../../api/fleet/fleet.ts';
-import type { KubeObject } from '../../api/object.ts';
 import type { Obstacle } from '../../engine/fleet/state/situation.ts';
-import { affectedBy, provenBy, type Revisions, wantedBy } from '../../engine/sets/members.ts';
+import { type Affected, affectedBy, provenBy, type Revisions, wantedBy } from '../../engine/sets/members.ts';
 import { isOfSet } from '../../engine/sets/revision.ts';
 import type { MemberSource } from './source.ts';
 
@@ -21,7 +20,7 @@ export async function setViewOf(
   fleet: Fleet,
   source: MemberSource,
   sets: SetsOfFleets,
-): Promise<(Stored & { affected: ReadonlyMap<KubeObject, string | undefined> }) | Obstacle | undefined> {
+): Promise<(Stored & { affected: Affected }) | Obstacle | undefined> {
   const { releaseSet } = fleet.spec.members;
   if (releaseSet === undefined) return undefined;
   const found = await sets.revisionsFor(fleet);

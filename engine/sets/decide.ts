@@ -133,7 +133,9 @@ function inWaves({ set, latest, releases: live, fleet }: SetSituation, choice: C
   ];
   const store = [target, ...created.map(({ revision }) => revision)];
   const wanted = { ...spec, version: target.version };
-  if (fleet !== undefined && canonicalJson(fleet.spec) === canonicalJson(wanted))
+  // A Release that comes back may be the canary, so the next revision is chosen once it is there.
+  const isWaiting = created.length > 0 && !isSettled;
+  if (fleet !== undefined && (isWaiting || canonicalJson(fleet.spec) === canonicalJson(wanted)))
     return { target, store, releases, isSettled };
   const metadata = fleet?.metadata ?? {
     name,

@@ -1,9 +1,21 @@
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import type { KubeObject } from '../../api/object.ts';
-import { digestOf, isUnproven, type Proven, type Revision, revisionNameOf } from './revision.ts';
+import {
+  applicationOf,
+  digestOf,
+  isUnproven,
+  type Proven,
+  type Revision,
+  revisionNameOf,
+} from './revision.ts';
 
 /** The stored revisions of a set, by version. */
 export type Revisions = ReadonlyMap<string, Revision>;
+
+export type Affected = ReadonlyMap<
+  KubeObject,
+  { revision: string | undefined; application: string | undefined }
+>;
 
 export function provenBy(fleet: Fleet | undefined, revisions: Revisions): Proven {
   const { completedVersions = [], currentVersion = '' } = fleet?.status ?? {};
@@ -19,11 +31,7 @@ export function wantedBy({ spec, status }: Fleet): string {
  * The Releases that take part in the rollout of a revision, each with the version that it has (docs/reference/sets.md, "With a Fleet").
  * A Release that the revision does not change proves nothing about it, unless it runs something that is not proven yet.
  */
-export function affectedBy(
-  wanted: Revision,
-  releases: readonly KubeObject[],
-  proven: Proven,
-): Map<KubeObject, string | undefined> {
+export function affectedBy(wanted: Revision, releases: readonly KubeObject[], proven: Proven): Affected {
   const has = (release: KubeObject, revision: Revision | undefined): boolean =>
     digestOf(release) !== undefined &&
     digestOf(revision?.releases.get(release.metadata.name)) === digestOf(release);
@@ -35,7 +43,12 @@ export function affectedBy(
   const versionOf = (release: KubeObject): string | undefined =>
     [wanted, proven.current].find((revision) => has(release, revision))?.version ?? revisionNameOf(release);
   // A Fleet without members would never record that its rollout is over.
-  return new Map((affected.length > 0 ? affected : known).map((release) => [release, versionOf(release)]));
+  return new Map(
+    (affected.length > 0 ? affected : known).map((release) => {
+      const next = wanted.releases.get(release.metadata.name);
+      return [release, { revision: versionOf(release), application: next && applicationOf(next) }];
+    }),
+  );
 }
 
 /** The revisions that a Release has, or that the Fleet goes or can return to. */

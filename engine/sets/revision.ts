@@ -147,3 +147,13 @@ function withoutNulls(value: unknown): unknown {
     Object.entries(value).flatMap(([key, entry]) => (entry === null ? [] : [[key, withoutNulls(entry)]])),
   );
 }
+
+/** Releases are of one application if they read the same folder or chart. */
+export function applicationOf({ spec: { source, content } }: Release): string {
+  const { git, oci, http, chart, configMap, flux } = source;
+  return JSON.stringify([
+    (git ?? oci ?? http ?? chart)?.url,
+    (chart ?? configMap ?? flux)?.name,
+    content?.path,
+  ]);
+}

@@ -4,7 +4,15 @@ import type { Release } from '../../api/release.ts';
 import { placeOf } from '../fleet/members/member.ts';
 import { planWaves } from '../fleet/members/waves.ts';
 import type { Revisions } from './members.ts';
-import { digestOf, isUnproven, type Proven, type Revision, revisionNameOf, revisionOf } from './revision.ts';
+import {
+  applicationOf,
+  digestOf,
+  isUnproven,
+  type Proven,
+  type Revision,
+  revisionNameOf,
+  revisionOf,
+} from './revision.ts';
 
 /** What the generators and the template give now. */
 export interface Latest {
@@ -116,14 +124,4 @@ function withoutCanary(spec: FleetSpec, choice: Choice): Release[] {
 
 export function isLeftOut({ metadata, spec }: Release): boolean {
   return spec.suspend === true || spec.pin !== undefined || metadata.annotations?.[FLEET_HOLD] !== undefined;
-}
-
-/** Releases are of one application if they read the same folder or chart. */
-function applicationOf({ spec: { source, content } }: Release): string {
-  const { git, oci, http, chart, configMap, flux } = source;
-  return JSON.stringify([
-    (git ?? oci ?? http ?? chart)?.url,
-    (chart ?? configMap ?? flux)?.name,
-    content?.path,
-  ]);
 }

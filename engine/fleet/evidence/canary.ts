@@ -48,8 +48,23 @@ export function resumedCanary(rollout: FleetRollout, updates: readonly Update[])
 export function candidatesOf(live: readonly LiveUpdate[], rollout: FleetRollout): LiveUpdate[] {
   const { wave } = canaryOf(rollout);
   const all = live.filter((update) => update.wave === wave);
-  const gated = all.filter(({ record, member }) => record.exempt === undefined && !member.isEmpty);
-  return gated.length > 0 ? gated : all;
+  return [...Map.groupBy(all, ({ member }) => member.application).values()].flatMap((alike) => {
+    const gated = alike.filter(({ record, member }) => record.exempt === undefined && !member.isEmpty);
+    return gated.length > 0 ? gated : alike;
+  });
+}
+
+/** A member of a set that waits for the version, and for whose application none of the witnesses stands. */
+export function firstUnwitnessed(
+  live: readonly LiveUpdate[],
+  witnesses: readonly LiveUpdate[],
+  { spec }: FleetRollout,
+): LiveUpdate | undefined {
+  const proven = new Set(witnesses.map(({ member }) => member.application));
+  return live.find(
+    ({ member: { application, version } }) =>
+      application !== undefined && !proven.has(application) && version !== spec.version,
+  );
 }
 
 /** The candidates that run the version and pass the gate at this moment. Those with traffic come first. */

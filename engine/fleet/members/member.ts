@@ -26,6 +26,8 @@ export interface Member extends Omit<MemberState, 'heldBy' | 'isAskedForVersion'
   uid: string;
   createdMs: number;
   account: string;
+  /** Among the members of a set, only one of the same application proves a change. */
+  application: string | undefined;
   region: string | undefined;
   usage: number;
   labels: Readonly<Record<string, string>>;
@@ -53,6 +55,7 @@ export interface Circumstances extends Pick<Member, 'isReachable' | 'sample' | '
   byRule?: Assessment | undefined;
   /** The revision that a member of a ReleaseSet has. */
   revision?: string | undefined;
+  application?: string | undefined;
 }
 
 /** Reading thousands of objects at each tick takes long, and few of them change in between. */
@@ -73,6 +76,7 @@ function isAsBefore(before: Circumstances, now: Circumstances): boolean {
     before.hasFailed === now.hasFailed &&
     before.byRule === now.byRule &&
     before.revision === now.revision &&
+    before.application === now.application &&
     before.isReachable === now.isReachable &&
     before.sample?.report === now.sample?.report &&
     before.sample?.seenMs === now.sample?.seenMs &&
@@ -118,6 +122,7 @@ function readMember(object: KubeObject, spec: FleetSpec, now: Circumstances): Me
     // A set creates its Releases with a proven revision, so none needs one as a new member.
     createdMs: members.releaseSet === undefined ? Date.parse(creationTimestamp) : 0,
     account,
+    application: now.application,
     // Few members of a set are affected, so one that is left out would often make all others the canary.
     usage: members.releaseSet !== undefined && held !== undefined ? Number.MAX_SAFE_INTEGER : usage,
     labels,

@@ -2,7 +2,7 @@ import { parseDuration } from '../../../api/duration.ts';
 import { counted } from '../../health/assessment.ts';
 import { timestamp } from '../../status/conditions.ts';
 import { areTooManyUnreachable } from '../evidence/budget.ts';
-import { candidatesOf, doubtAbout, uidsOf, witnessesOf } from '../evidence/canary.ts';
+import { candidatesOf, doubtAbout, firstUnwitnessed, uidsOf, witnessesOf } from '../evidence/canary.ts';
 import { sinceMs } from '../members/clock.ts';
 import { whyLate } from './late.ts';
 import type { Look } from './look.ts';
@@ -26,8 +26,16 @@ export function soak(look: Look): Step {
       `${returned.member.key} is back, and is being updated`,
       'Updating',
     );
-  const present = canary && witnessesOf(candidatesOf(look.live, look.rollout), look);
-  if (present?.length === 0) return withoutWitness(look);
+  const candidates = canary ? candidatesOf(look.live, look.rollout) : [];
+  const present = canary && witnessesOf(candidates, look);
+  if (present?.length === 0) return withoutWitness(look, candidates);
+  const waiting = present && firstUnwitnessed(look.live, present, look.rollout)?.member;
+  if (waiting !== undefined) {
+    const alike = candidates.filter(({ member }) => member.application === waiting.application);
+    if (alike.length > 0) return withoutWitness(look, alike);
+    const why = `no member of wave ${look.schedule.wave} has the application of ${waiting.key}, so nothing proves its change`;
+    return { status: paused(look, inconclusive(why)) };
+  }
   // The same member has to hold from the first moment to the last.
   const witnesses = present?.filter(({ record }) => canary?.witnesses?.includes(record.uid) === true);
   if (clock.healthyFrom === undefined) return startSoak(look, present);
@@ -51,9 +59,8 @@ function endSoak(look: Look, witnesses: readonly LiveUpdate[] | undefined): Step
 }
 
 /** No member of the canary runs the version and passes the gate. */
-function withoutWitness(look: Look): Step {
-  const { live, rollout, gate, clock, schedule } = look;
-  const candidates = candidatesOf(live, rollout);
+function withoutWitness(look: Look, candidates: readonly LiveUpdate[]): Step {
+  const { rollout, gate, clock, schedule } = look;
   const hopeful = candidates.find(({ record }) => record.state !== 'Failed');
   if (hopeful === undefined) return noCanary(look);
   const isAllExempt = candidates.every(({ record }) => record.exempt !== undefined);

@@ -54,15 +54,20 @@ class Incident {
   readonly #untried = new Set<string>();
   readonly #approved = new Set<string | undefined>();
   #deletedMs: number[] = [];
+  readonly #hasOutages: boolean;
+  /** A Release in staging that is down for reasons of its own. */
+  #sick: string | undefined;
 
   constructor(seed: number) {
     this.#random = randomFrom(seed);
     this.#world = new SetWorld(SET, {
-      crashes: (release) => this.#partsOf(release).some((part) => part.startsWith('bad')),
+      crashes: (release) =>
+        release.metadata.name === this.#sick || this.#partsOf(release).some((part) => part.startsWith('bad')),
       onWrite: (before, after) => this.#judgeWrite(before, after),
       onDelete: (release) => this.#judgeDeletion(release),
       onStatus: (set) => this.#judgeStatus(set),
     });
+    this.#hasOutages = seed % 4 === 0;
     this.#world.isKilled = this.#random() < 0.5;
   }
 
@@ -70,6 +75,7 @@ class Incident {
     await this.#expand();
     this.#world.run(3 * MINUTE);
     for (let step = 0; step < STEPS; step += 1) {
+      if (this.#hasOutages && this.#random() < 0.3) this.#outage(`${this.#app()}.staging`);
       const [name, act] = this.#pick(Object.entries(this.#acts));
       this.steps.push(`${this.#world.nowMs / 1000}s ${name} ${act() ?? ''}`);
       await this.#expand();
@@ -167,6 +173,7 @@ class Incident {
   async #repair(): Promise<void> {
     const world = this.#world;
     this.#isDown = false;
+    this.#outage(undefined);
     // A controller that never lives for five minutes waits for ever for a member that has just broken.
     world.isKilled = false;
     if (world.server !== undefined) world.server.maxWrites = Infinity;
@@ -233,6 +240,16 @@ class Incident {
     const changes = apps.map((app) => [app, `${kind}-${(this.#count += 1)}`] as const);
     this.#commits.push({ ...this.#head, ...Object.fromEntries(changes) });
     return changes.join(' ');
+  }
+
+  #outage(name: string | undefined): void {
+    const { releases, nowMs } = this.#world;
+    for (const one of [this.#sick, name]) {
+      const release = releases.get(one ?? '');
+      if (release !== undefined) releases.set(release.metadata.name, { ...release, status: {} });
+    }
+    this.#sick = name;
+    this.steps.push(`${nowMs / 1000}s outage of ${name ?? 'nothing'}`);
   }
 
   #approve(): string | undefined {

@@ -159,8 +159,8 @@ class Server extends FleetServer {
     const wanted = store.get(wantedBy(this.fleet));
     if (wanted === undefined) throw new Error(`revision ${wantedBy(this.fleet)} is not stored`);
     const affected = affectedBy(wanted, [...releases.values()], provenBy(this.fleet, store));
-    return Array.from(affected, ([release, revision]) =>
-      memberOf(release, this.fleet.spec, { ...NOTHING, revision }),
+    return Array.from(affected, ([release, place]) =>
+      memberOf(release, this.fleet.spec, { ...NOTHING, ...place }),
     );
   }
 
