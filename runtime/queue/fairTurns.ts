@@ -9,15 +9,18 @@ export interface WorkOf {
   signal?: AbortSignal;
 }
 
-/** Limits how much work runs at the same time. Groups take turns, and each has at most a quarter of the places. */
+/** Limits how much work runs at the same time. Groups take turns, and each is sure of a quarter of the places. */
 export class FairTurns {
   readonly #places: Places;
   /** Ids of the work that waits for a place. */
   readonly #queue = new FairQueue((id) => this.#waiting.get(id)?.group ?? '');
   readonly #waiting = new Map<string, { group: string; enter: () => void }>();
+  readonly #lends: boolean;
   #lastId = 0;
 
-  constructor(places: number) {
+  /** @param lends places that nobody waits for go to any group. Others still get their quarter at once, in addition */
+  constructor(places: number, lends = false) {
+    this.#lends = lends;
     this.#places = new Places(places);
   }
 
@@ -48,7 +51,9 @@ export class FairTurns {
   }
 
   #startWaiting(): void {
-    const next = (): Turn | undefined => this.#queue.next(({ group }) => this.#places.hasOwn(group, 1));
+    const next = (): Turn | undefined =>
+      this.#queue.next(({ group }) => this.#places.hasOwn(group, 1)) ??
+      this.#queue.next(() => this.#lends && this.#places.hasSpare(1));
     for (let turn = next(); turn !== undefined; turn = next()) {
       this.#queue.take(turn.group);
       const work = this.#waiting.get(turn.key);

@@ -23,7 +23,7 @@ const NEVER = new AbortController().signal;
 /**
  * Runs jobs on content that others wrote in processes of their own, since such content can take any amount of
  * memory when it is unpacked or parsed. Then only the process of that job ends. (If a worker thread runs out of
- * memory, V8 ends the whole process.) Groups take turns, and each has at most a quarter of the places.
+ * memory, V8 ends the whole process.) Groups take turns, and each is sure of a quarter of the places.
  */
 export class Sandboxes<Job, Result> {
   readonly #options: SandboxesOptions;
@@ -37,7 +37,7 @@ export class Sandboxes<Job, Result> {
 
   constructor(options: SandboxesOptions) {
     this.#options = options;
-    this.#turns = new FairTurns(options.places);
+    this.#turns = new FairTurns(options.places, true);
   }
 
   /** @throws SandboxEnded; the reason of the signal; an Error with what the job threw */

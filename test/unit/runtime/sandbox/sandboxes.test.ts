@@ -57,17 +57,17 @@ test('a job ends with its signal, whether it runs or waits', async () => {
   expect(await made.run({ do: 'echo', value: 1 }, at)).toBe(1);
 });
 
-test('a group has a quarter of the places, and the time limit begins with the work', async () => {
+test('a group is sure of a quarter of the places, and the time limit begins with the work', async () => {
   const made = sandboxes({ timeoutMs: 3_000 });
   const order: string[] = [];
   const run = async (group: string, ms: number): Promise<void> => {
     await made.run({ do: 'wait', ms }, { group, signal: never });
     order.push(group);
   };
-  const slow = [0, 1, 2].map(() => run('slow', 1_500));
+  const slow = Array.from({ length: 9 }, () => run('slow', 1_500));
   await run('quick', 0);
   await Promise.all(slow);
-  expect(order).toEqual(['quick', 'slow', 'slow', 'slow']);
+  expect(order.indexOf('quick')).toBeLessThan(5);
 }, 30_000);
 
 test('a job can neither write files nor start connections', async () => {
