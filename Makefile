@@ -19,7 +19,7 @@ UNIT_NEEDS = tools $(call if-named,ensureBinaries,kubernetes) $(call if-named,de
   $(call if-named,registryServer,registry) $(call if-named,sshServer|debian\.ts,debian)
 TEST_NEEDS = $(if $(filter-out test/unit test/unit/%,$(or $(TESTS),test)),controlplane,$(UNIT_NEEDS))
 
-.PHONY: help install demo demo-fleet test test-long test-node check $(CHECKS:%=check-%) build controlplane kubernetes kubectl registry debian tools image chart release generate pictures links bench-apply bench-waves bench-cluster-waves bench-cli bench-steady bench-drift bench-large bench-index bench-fleet bench-dashboard bench-limits leader-kills watch-cuts clean
+.PHONY: help install demo demo-fleet test test-long test-node check $(CHECKS:%=check-%) build controlplane kubernetes kubectl registry debian tools image chart release generate pictures links bench-apply bench-waves bench-cluster-waves bench-cli bench-steady bench-drift bench-large bench-index bench-fleet bench-set bench-dashboard bench-limits leader-kills watch-cuts clean
 
 help: ## list the targets
 	@sed -n 's/^\([a-z-]*\):.*## /  make \1\t/p' $(firstword $(MAKEFILE_LIST)) | expand -t 21
@@ -138,6 +138,9 @@ bench-index: build kubernetes tools ## a chart from an index of 50 MB: the time 
 
 bench-fleet: build kubernetes ## a version rolled out to 10,000 members: what a tick costs in which nothing changes, memory and writes (BENCH_KIND=Instance: custom resources)
 	@node test/bench/fleet.ts
+
+bench-set: build kubernetes ## sets of 1,000 and 10,000 Releases: time and memory of an expansion, and requests at rest
+	@node test/bench/set.ts
 
 bench-dashboard: build kubernetes ## the dashboard with 500 Releases and with 10,000 members: times, memory, and CPU at rest
 	@node test/bench/dashboard.ts

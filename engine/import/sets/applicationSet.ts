@@ -54,7 +54,7 @@ export function importAsSets(from: Foreign, around: Surroundings): Imported[] {
       findings.push({
         field: 'spec.template',
         fate: 'edit',
-        why: `${unknown} cannot be translated: write << CEL >> in its place`,
+        why: `${unknown} cannot be translated: write an expression in its place (docs/reference/sets.md, "Expressions")`,
       });
     if ((imported.standIns ?? []).length > 0)
       findings.push({

@@ -48,6 +48,7 @@ describe('The generated files', () => {
       'manifests/crds/fleetrollouts.yaml',
       'manifests/crds/fleetwaves.yaml',
       'manifests/crds/fleetactions.yaml',
+      'manifests/crds/releasesets.yaml',
       'docs/reference/api.md',
       'docs/reference/commands.md',
       'docs/reference/health-rules.md',

@@ -93,7 +93,7 @@ test.each([
   expect(imported(text).flatMap(lossesOf).join('\n')).toContain(`needs an edit: ${field}: `);
 });
 
-test('A list generator is expanded, and another generator points to the recipe', () => {
+test('A list generator is expanded, and a placeholder that no generator fills is reported', () => {
   const set = (generator: string) => `apiVersion: argoproj.io/v1alpha1
 kind: ApplicationSet
 metadata: {name: shops, namespace: argocd}
@@ -108,7 +108,7 @@ spec:
     { name: 'shop-eu', namespace: 'eu' },
     { name: 'shop-us', namespace: 'us' },
   ]);
-  expect(imported(set('clusters: {}')).flatMap(lossesOf).join()).toContain('{{.zone}}');
+  expect(imported(set('clusters: {}')).flatMap(lossesOf).join()).toContain('{{ zone }}');
 });
 
 test('Text of the input stays in the comments and quoted in the steps', async () => {

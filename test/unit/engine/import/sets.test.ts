@@ -1,0 +1,125 @@
+import { expect, test } from 'vitest';
+import { parseAllDocuments } from 'yaml';
+import type { Cluster } from '../../../../api/cluster.ts';
+import type { KubeObject } from '../../../../api/object.ts';
+import type { ReleaseSet } from '../../../../api/set.ts';
+import { expandOffline } from '../../../../client/sets/plan.ts';
+import { importAll } from '../../../../engine/import/importAll.ts';
+import { fromGoTemplate } from '../../../../engine/import/sets/goTemplate.ts';
+import { compileValue } from '../../../../engine/sets/template.ts';
+import { importText, lossesOf } from '../../../../plugin/import/output.ts';
+
+const secret = (name: string, env: string) => `
+apiVersion: v1
+kind: Secret
+metadata:
+  name: cluster-${name}
+  namespace: argocd
+  labels: {argocd.argoproj.io/secret-type: cluster, env: ${env}}
+  annotations: {replicas: "3", kubectl.kubernetes.io/last-applied-configuration: hunter2}
+stringData: {name: ${name}, server: "https://${name}.example", config: '{"bearerToken":"hunter2"}'}
+---`;
+
+function imported(spec: string, prefersSets = false) {
+  const text = `${secret('eu', 'prod')}${secret('test', 'staging')}
+apiVersion: argoproj.io/v1alpha1
+kind: ApplicationSet
+metadata: {name: shop, namespace: argocd}
+spec:${spec}`;
+  const all = parseAllDocuments(text).map((document) => ({
+    object: document.toJS() as KubeObject,
+    file: '',
+  }));
+  return importAll({ all, repository: undefined, typeAt: () => undefined, prefersSets });
+}
+
+async function releasesOf(spec: string) {
+  const all = imported(spec, true);
+  expect(all.flatMap(lossesOf).filter((loss) => loss.startsWith('needs an edit'))).toEqual([]);
+  const made = all.flatMap((one) => one.made ?? []);
+  const clusters = made.filter(({ kind }) => kind === 'Cluster') as Cluster[];
+  const sets = made.filter(({ kind }) => kind === 'ReleaseSet') as ReleaseSet[];
+  return (await Promise.all(sets.map((set) => expandOffline(set, clusters)))).flat();
+}
+
+const template = (name: string, source: string) => `
+  template:
+    metadata: {name: "${name}"}
+    spec:
+      project: default
+      destination: {server: "{{server}}", namespace: shop}
+      source: {repoURL: "https://git.example/a", ${source}}`;
+
+test('A merge becomes overrides, and unquoted values of Helm get their type', async () => {
+  const values = `helm: {values: "a: {{metadata.annotations.replicas}}\\nb: '{{metadata.annotations.replicas}}'\\nc: '{{metadata.labels.none}}'\\nd: '{{ .Release.Name }} <<'"}`;
+  const releases = await releasesOf(`
+  generators:
+    - merge:
+        mergeKeys: [server]
+        generators:
+          - clusters: {values: {folder: base, root: apps}}
+          - clusters: {selector: {matchLabels: {env: prod}}, values: {folder: "prod/{{name}}"}}
+${template('shop-{{name}}', `path: "{{values.root}}/{{values.folder}}", ${values}`)}`);
+  expect(
+    releases.map(({ metadata, spec }) => [
+      metadata.name,
+      spec.clusterRef?.name,
+      spec.targetNamespace,
+      spec.content?.path,
+    ]),
+  ).toEqual([
+    ['shop-eu', 'eu', 'shop', 'apps/prod/eu'],
+    ['shop-test', 'test', 'shop', 'apps/base'],
+  ]);
+  expect(releases[0]?.spec.content?.helm?.values).toEqual({
+    a: 3,
+    b: '3',
+    c: '',
+    d: '{{ .Release.Name }} <<',
+  });
+});
+
+test('A matrix multiplies, a selector filters, and each generator gets a set', async () => {
+  const releases = await releasesOf(`
+  generators:
+    - matrix: {generators: [{clusters: {}}, {list: {elements: [{app: a}, {app: b}]}}]}
+      selector: {matchExpressions: [{key: app, operator: NotIn, values: [b]}]}
+    - list: {elements: [{app: c, name: own, server: "https://kubernetes.default.svc"}]}
+${template('{{app}}-{{name}}', 'path: "{{app}}"')}`);
+  expect(
+    releases.map(
+      ({ metadata, spec }) => `${metadata.name} ${spec.clusterRef?.name ?? ''} ${spec.content?.type ?? ''}`,
+    ),
+  ).toEqual(['a-eu eu auto', 'a-test test auto', 'c-own in-cluster auto']);
+});
+
+test('RollingSync becomes waves, Secrets become Clusters without credentials, and the rest is marked', async () => {
+  const all = imported(`
+  goTemplate: true
+  generators: [{clusters: {}}, {pullRequest: {github: {}}}]
+  strategy: {type: RollingSync, rollingSync: {steps: [{matchExpressions: [{key: env, operator: In, values: [staging]}]}]}}
+${template('{{ if .name }}a{{ end }}', 'path: a')}`);
+  const text = await importText(all, []);
+  expect(text).toMatch(/fleet:\n +waves:\n +- selector:/);
+  expect(text).toContain('needs an edit: spec.template: {{ if .name }} cannot be translated');
+  expect(text).toContain('needs an edit: spec.generators[1]: a set has generators for');
+  expect(text).toContain('kubectl convoy cluster add eu -n argocd');
+  expect(text).not.toContain('hunter2');
+});
+
+test.each([
+  ['.a.b', 'Dir/File'],
+  ['index .a "b" | lower', 'dir/file'],
+  ['default "x" .none', 'x'],
+  ['.a.b | base | trimPrefix "F" | trimSuffix "e"', 'il'],
+  ['upper (replace "/" "-" .a.b)', 'DIR-FILE'],
+  ['range .a', undefined],
+  ['$x', undefined],
+  ['lower (.a.b', undefined],
+  ['constructor .a.b', undefined],
+])('The Go template %s gives %s', (expression, result) => {
+  const text = fromGoTemplate(expression, (path) => ({
+    constant: path.join('.') === 'a.b' ? 'Dir/File' : '',
+  }));
+  expect(text && ('cel' in text ? compileValue(text.cel, '', [])({}) : text.constant)).toBe(result);
+});

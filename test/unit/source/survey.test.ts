@@ -1,0 +1,101 @@
+import { expect, test } from 'vitest';
+import type { Reads } from '../../../source/survey/reads.ts';
+import { survey } from '../../../source/survey/survey.ts';
+
+const FILES: Record<string, string> = {
+  'README.md': 'text',
+  'plain/a.yaml': 'a: 1',
+  'plain/notes.txt': 'text',
+  'app/base/kustomization.yaml':
+    'resources: [a.yaml]\nconfigMapGenerator: [{name: a, files: [key=../../shared.txt]}]',
+  'app/base/a.yaml': 'a: 1',
+  'app/base/unused.yaml': 'a: 1',
+  'app/prod/kustomization.yaml': 'resources: [../base/]',
+  'app/staging/kustomization.yaml': 'resources: [../base]',
+  'shared.txt': 'text',
+  'chart/Chart.yaml': 'name: a\ndependencies: [{name: lib, version: 1.0.0, repository: "file://../lib"}]',
+  'chart/values.yaml': 'a: 1',
+  'chart/values-prod.yaml': 'a: 1',
+  'chart/values-staging.yaml': 'a: 1',
+  'chart/templates/a.yaml': 'a: 1',
+  'lib/Chart.yaml': 'name: lib',
+  '.hidden/a.yaml': '[{size: 1}, {size: 2}]',
+};
+
+const sourceOf = (files: Record<string, string>) => ({
+  files: Object.entries(files).map(([path, content]) => ({ path, content })),
+  archives: [],
+});
+
+/** The files whose change gives another digest. */
+async function readBy(reads: Reads, files = FILES): Promise<string[]> {
+  const digestOf = async (all: Record<string, string>) =>
+    (await survey(sourceOf(all), { reads: [reads] })).join();
+  const before = await digestOf(files);
+  const changed = await Promise.all(
+    Object.entries(files).map(async ([path, text]) =>
+      (await digestOf({ ...files, [path]: `${text}\n# more` })) === before ? [] : [path],
+    ),
+  );
+  return changed.flat().sort();
+}
+
+const at = (path: string, ...values: string[]): Reads => ({
+  content: { path, type: 'auto' },
+  valuesFiles: values.map((one) => ({ path: one })),
+});
+
+test('A digest covers the files that a Release reads, and no others', async () => {
+  expect(await readBy(at('plain'))).toEqual(['plain/a.yaml']);
+  expect(await readBy(at('app/prod'))).toEqual([
+    'app/base/a.yaml',
+    'app/base/kustomization.yaml',
+    'app/prod/kustomization.yaml',
+    'shared.txt',
+  ]);
+  expect(await readBy(at('chart', 'chart/values-prod.yaml'))).toEqual([
+    'chart/Chart.yaml',
+    'chart/templates/a.yaml',
+    'chart/values-prod.yaml',
+    'chart/values.yaml',
+    'lib/Chart.yaml',
+  ]);
+  expect(await readBy({ valuesFiles: [{ path: 'plain/*.yaml', glob: true }] })).toContain('plain/a.yaml');
+});
+
+test('A chart that uses .Files may read any of its files', async () => {
+  const files = { ...FILES, 'chart/templates/a.yaml': '{{ .Files.Get "x" }}' };
+  expect(await readBy(at('chart'), files)).toContain('chart/values-staging.yaml');
+});
+
+test.each(['resources: [', 'generators: [a.yaml]'])(
+  'With the kustomization %j, it is not known what is read',
+  async (text) => {
+    expect(await survey(sourceOf({ 'a/kustomization.yaml': text }), { reads: [at('a')] })).toEqual(['']);
+  },
+);
+
+test('The type is chosen by the content of the folder', async () => {
+  const types = await Promise.all(
+    ['chart', 'app/prod', 'plain', 'app', '.'].map((type) => survey(sourceOf(FILES), { type })),
+  );
+  expect(types).toEqual(['helm', 'kustomize', 'yaml', 'yaml', 'yaml']);
+});
+
+test('Folders and files are elements', async () => {
+  const folders = await survey(sourceOf(FILES), {
+    folders: { include: ['app/*', '*'], exclude: ['app/base', 'l*'] },
+  });
+  expect(folders.map(({ path }) => path)).toEqual(['app', 'app/prod', 'app/staging', 'chart', 'plain']);
+  expect(await survey(sourceOf(FILES), { files: { include: ['.hidden/*'] } })).toEqual(
+    [1, 2].map((size) => ({
+      path: '.hidden/a.yaml',
+      name: 'a.yaml',
+      segments: ['.hidden', 'a.yaml'],
+      data: { size },
+    })),
+  );
+  await expect(survey(sourceOf(FILES), { files: { include: ['README.md'] } })).rejects.toThrow(
+    'README.md is neither a map',
+  );
+});
