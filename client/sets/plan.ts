@@ -77,7 +77,7 @@ export async function planSet(session: Session, set: ReleaseSet): Promise<SetPla
 const nameOf = ({ metadata }: Release): string => metadata.name;
 
 const refuse = (): Promise<never> =>
-  Promise.reject(new Error('this command uses no cluster: try kubectl convoy set plan -f'));
+  Promise.reject(new Error('this command uses no cluster: try kubectl convoy set plan -f FILE'));
 
 /** The Releases of a set without a cluster; their sources are not pinned. @throws CliProblem */
 export async function expandOffline(set: ReleaseSet, clusters: readonly Cluster[]): Promise<Release[]> {

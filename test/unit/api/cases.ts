@@ -49,6 +49,15 @@ const SKIP_CANARY = 'skipCanary needs the verb Expedite, or expedite: true';
 
 export const REFUSED: readonly RefusedCase[] = [
   {
+    name: 'a generator of two kinds',
+    object: convoyObject('ReleaseSet', {
+      generators: [{ as: 'one', list: [], clusters: {} }],
+      template: { metadata: {}, spec: {} },
+    }),
+    path: 'spec.generators[0]',
+    message: 'set exactly one of list, clusters, folders, files, image',
+  },
+  {
     name: 'a Fleet of another kind without the paths of its version',
     object: fleet({ members: { ...MEMBERS, kind: 'Deployment' } }),
     path: 'spec.members',
