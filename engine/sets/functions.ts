@@ -1,3 +1,4 @@
+import { posix } from 'node:path';
 import {
   celFunc,
   celMethod,
@@ -17,6 +18,7 @@ const { DYN, STRING } = CelScalar;
 /** The functions for the expressions of a set (docs/reference/sets.md, "Expressions"). */
 export const SET_LIBRARY = libraryWith([
   celFunc('normalize', [STRING], STRING, normalize),
+  celFunc('cleanPath', [STRING], STRING, (path) => posix.normalize(path)),
   celFunc('yaml', [STRING], DYN, (text) => fromJson(parseYaml(text, 'the text')[0]?.value ?? null, METER)),
   celMethod('trimPrefix', STRING, [STRING], STRING, function (prefix) {
     return this.startsWith(prefix) ? this.slice(prefix.length) : this;

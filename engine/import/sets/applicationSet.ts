@@ -133,9 +133,15 @@ function applicationOf(
 ): Foreign {
   const template = Fields.of(marked, '', []);
   const spec = { ...(template.take('spec') as Record<string, unknown> | undefined) };
-  for (const source of [spec['source'], spec['sources']].flat())
-    if (isMap(source) && isMap(source['helm']) && typeof source['helm']['values'] === 'string')
-      source['helm']['values'] = placeholders.typed(source['helm']['values']);
+  for (const source of [spec['source'], spec['sources']].flat()) {
+    const { helm, path } = isMap(source) ? source : {};
+    if (!isMap(helm)) continue;
+    if (typeof helm['values'] === 'string') helm['values'] = placeholders.typed(helm['values']);
+    if (Array.isArray(helm['valueFiles']) && typeof path === 'string')
+      helm['valueFiles'] = helm['valueFiles'].map((file: unknown) =>
+        typeof file === 'string' ? placeholders.fromRoot(path, file) : file,
+      );
+  }
   const { server } = isMap(spec['destination']) ? spec['destination'] : {};
   const target = typeof server === 'string' ? placeholders.textOf(server) : undefined;
   if (target !== undefined && 'cel' in target) {

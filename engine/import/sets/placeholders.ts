@@ -49,6 +49,13 @@ export class Placeholders {
     );
   }
 
+  /** A placeholder may stand for several folders, so `..` can only be resolved once it is filled in. */
+  fromRoot(folder: string, file: string): string {
+    const text = this.textOf(`${folder}/${file}`);
+    const isClimbing = !/^[$/]|[*?[]/.test(file) && file.split('/').includes('..');
+    return isClimbing && 'cel' in text ? `/${this.word(`cleanPath(${text.cel})`)}` : file;
+  }
+
   /** A marked text as one value. */
   textOf(marked: string): Text {
     const parts = marked

@@ -123,3 +123,13 @@ test.each([
   }));
   expect(text && ('cel' in text ? compileValue(text.cel, '', [])({}) : text.constant)).toBe(result);
 });
+
+test('A values file above a folder with a placeholder is found from the filled-in folder', async () => {
+  const releases = await releasesOf(`
+  generators: [{list: {elements: [{server: "https://kubernetes.default.svc", folder: a/b/c}]}}]
+${template('shop', 'path: "{{folder}}", helm: {valueFiles: [../common.yaml, own.yaml]}')}`);
+  expect(releases[0]?.spec.content?.helm?.valuesFiles).toEqual([
+    { path: 'a/b/common.yaml' },
+    { path: 'a/b/c/own.yaml' },
+  ]);
+});
