@@ -112,7 +112,9 @@ function withoutCanary(spec: FleetSpec, choice: Choice): Release[] {
   for (let before = Infinity; placed.length < before;) {
     before = placed.length;
     const able = placed.filter(({ member }) => !isLeftOut(member));
-    const first = planWaves(spec, able, () => false).find(({ accounts }) => accounts.length > 0);
+    const first = planWaves(spec, able, ({ members }) =>
+      members.some(({ member }) => isUnproven(member, choice.proven)),
+    ).find(({ accounts }) => accounts.length > 0);
     const tried = new Set(
       first?.accounts.flatMap(({ members }) => members.map(({ application }) => application)),
     );

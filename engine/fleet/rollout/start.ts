@@ -75,8 +75,14 @@ function firstIn({ fleet, rollouts, members }: Planning): (account: Account) => 
   const last = lastRecorded(rollouts);
   if (version !== undefined && version !== last?.spec.version && completedVersions.includes(version))
     return (account) => account.members.some((member) => member.version !== version);
-  // A set has chosen its revision for the usual order, in which a failed canary stays the canary.
-  if (last?.status?.state !== 'Superseded' || fleet.spec.members.releaseSet !== undefined) return () => false;
+  // In a set, a failed canary stays the canary. The set has chosen its revision for this order.
+  if (fleet.spec.members.releaseSet !== undefined)
+    return (account) =>
+      account.members.some(
+        ({ attempt, skippedBy, version: its = '' }) =>
+          attempt !== undefined && skippedBy === undefined && !completedVersions.includes(its),
+      );
+  if (last?.status?.state !== 'Superseded') return () => false;
   // The plan must be the same once its own rollout exists.
   const begun = rollouts.flatMap(({ spec, status }) => (status?.state === undefined ? [] : spec.version));
   const order = [...new Set([...completedVersions.toReversed(), ...begun])];
