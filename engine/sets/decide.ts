@@ -7,6 +7,7 @@ import type { ReleaseSet } from '../../api/set.ts';
 import { canonicalJson } from '../objects/canonical.ts';
 import { conditionOf } from '../status/conditions.ts';
 import { provenBy, type Revisions } from './members.ts';
+import { siteOf, type Waiting, waitingForCanary } from './newcomers.ts';
 import { decidePrune, type Pruning } from './prune.ts';
 import { digestOf, isEdited, isOfSet, type Revision, revisionNameOf, written } from './revision.ts';
 import { agrees, type Choice, type Latest, latestRevision, targetOf } from './target.ts';
@@ -34,6 +35,8 @@ export interface SetDecision {
   /** Created if it has no resourceVersion. */
   fleet?: Fleet | 'delete';
   pruning: Pruning;
+  /** When to decide again, in milliseconds since the epoch. */
+  requeueAt: number;
   members: readonly Release[];
   orphans: readonly Release[];
 }
@@ -46,16 +49,24 @@ export function decideSet(situation: SetSituation): SetDecision {
   const orphans = own.filter(({ metadata }) => !latest.releases.has(metadata.name));
   const choice = { latest, members, revisions, proven: provenBy(fleet, revisions) };
   const conflicts = conflictsOf(situation);
-  const { isSettled, ...next } =
+  const { isSettled, waiting, ...next } =
     set.spec.fleet === undefined ? atOnce(situation, choice) : inWaves(situation, choice);
   const isQuiet = conflicts.length === 0 && next.releases.length === 0 && next.fleet === undefined;
-  const pruning = decidePrune(set, { members, orphans, isSettled: isSettled && isQuiet, now });
+  // A Release that waits may have to take over the objects of an orphan.
+  const siteIn = (release: Release): string => siteOf(release, set.spec.fleet ?? {});
+  const sites = new Set(waiting?.releases.values().map(siteIn));
+  const free = orphans.filter((orphan) => !sites.has(siteIn(orphan)));
+  const pruning = decidePrune(set, { members, orphans: free, isSettled: isSettled && isQuiet, now });
+  const requeueAt = Math.min(pruning.requeueAt ?? Infinity, waiting?.requeueAt ?? Infinity);
   const store = [...new Set(next.store)].filter(({ version }) => !revisions.has(version));
-  const all = { target: next.target, conflicts, pruning, members, orphans };
+  const all = { target: next.target, conflicts, pruning, members, orphans, requeueAt };
   return conflicts.length > 0 ? { ...all, store: [], releases: [] } : { ...next, ...all, store };
 }
 
-type Next = Pick<SetDecision, 'target' | 'store' | 'releases' | 'fleet'> & { isSettled: boolean };
+type Next = Pick<SetDecision, 'target' | 'store' | 'releases' | 'fleet'> & {
+  isSettled: boolean;
+  waiting?: Waiting | undefined;
+};
 
 function conflictsOf({ set, latest, releases, fleet }: SetSituation): string[] {
   const conflicts = [...latest.releases].flatMap(([name, wanted]) => {
@@ -102,7 +113,7 @@ function corrected(member: Release, { revisions, latest }: Choice): Release[] {
     : [];
 }
 
-function inWaves({ set, latest, releases: live, fleet }: SetSituation, choice: Choice): Next {
+function inWaves({ set, latest, releases: live, fleet, now }: SetSituation, choice: Choice): Next {
   const { name } = set.metadata;
   const spec = fleetSpecOf(set, fleet?.spec.version);
   const target = targetOf(spec, choice);
@@ -115,13 +126,14 @@ function inWaves({ set, latest, releases: live, fleet }: SetSituation, choice: C
 
   const isSettled = agrees(target, choice) && (fleet === undefined || hasCompleted(fleet, target));
   const from = isSettled ? () => latestRevision(choice) : () => choice.proven.current;
+  const waiting = fleet && waitingForCanary(spec, choice, { now, isSettled });
   const created = [...latest.releases.keys()].flatMap((one) => {
     const isProven =
       fleet !== undefined ||
       choice.members.every(
         (member) => digestOf(member) === digestOf(latest.releases.get(member.metadata.name)),
       );
-    const revision = live.has(one) || !isProven ? undefined : from();
+    const revision = live.has(one) || !isProven || waiting?.releases.has(one) === true ? undefined : from();
     const wanted = revision?.releases.get(one);
     return revision === undefined || wanted === undefined
       ? []
@@ -134,9 +146,9 @@ function inWaves({ set, latest, releases: live, fleet }: SetSituation, choice: C
   const store = [target, ...created.map(({ revision }) => revision)];
   const wanted = { ...spec, version: target.version };
   // A Release that comes back may be the canary, so the next revision is chosen once it is there.
-  const isWaiting = created.length > 0 && !isSettled;
-  if (fleet !== undefined && (isWaiting || canonicalJson(fleet.spec) === canonicalJson(wanted)))
-    return { target, store, releases, isSettled };
+  const isReturning = created.length > 0 && !isSettled;
+  if (fleet !== undefined && (isReturning || canonicalJson(fleet.spec) === canonicalJson(wanted)))
+    return { target, store, releases, isSettled, waiting };
   const metadata = fleet?.metadata ?? {
     name,
     namespace: set.metadata.namespace ?? '',

@@ -61,8 +61,9 @@ function isForeign(value: unknown): value is KubeObject {
     return false;
   const { name, namespace = '', labels } = value['metadata'];
   const isPart = isMap(labels) && ['flux', 'argocd'].includes(labels['app.kubernetes.io/part-of'] as string);
+  const isCluster = isMap(labels) && labels['argocd.argoproj.io/secret-type'] === 'cluster';
   return (
-    (MAY_BE_FOREIGN.test(value['apiVersion']) || value['kind'] === 'ConfigMap' || isPart) &&
+    (MAY_BE_FOREIGN.test(value['apiVersion']) || isCluster || value['kind'] === 'ConfigMap' || isPart) &&
     typeof name === 'string' &&
     typeof namespace === 'string'
   );

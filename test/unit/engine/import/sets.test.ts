@@ -1,12 +1,11 @@
 import { expect, test } from 'vitest';
-import { parseAllDocuments } from 'yaml';
 import type { Cluster } from '../../../../api/cluster.ts';
-import type { KubeObject } from '../../../../api/object.ts';
 import type { ReleaseSet } from '../../../../api/set.ts';
 import { expandOffline } from '../../../../client/sets/plan.ts';
 import { importAll } from '../../../../engine/import/importAll.ts';
 import { fromGoTemplate } from '../../../../engine/import/sets/goTemplate.ts';
 import { compileValue } from '../../../../engine/sets/template.ts';
+import { objectsIn } from '../../../../plugin/import/input.ts';
 import { importText, lossesOf } from '../../../../plugin/import/output.ts';
 
 const secret = (name: string, env: string) => `
@@ -26,10 +25,7 @@ apiVersion: argoproj.io/v1alpha1
 kind: ApplicationSet
 metadata: {name: shop, namespace: argocd}
 spec:${spec}`;
-  const all = parseAllDocuments(text).map((document) => ({
-    object: document.toJS() as KubeObject,
-    file: '',
-  }));
+  const all = objectsIn([{ path: 'a.yaml', text }]).map((object) => ({ object, file: '' }));
   return importAll({ all, repository: undefined, typeAt: () => undefined, prefersSets });
 }
 

@@ -50,8 +50,6 @@ class Incident {
   #isDown = false;
   /** The names that the generators gave when they last worked. */
   #generated = new Set<string>();
-  /** Contents with which an application has begun: no Release could have tried them. */
-  readonly #untried = new Set<string>();
   readonly #approved = new Set<string | undefined>();
   #deletedMs: number[] = [];
   readonly #hasOutages: boolean;
@@ -92,7 +90,8 @@ class Incident {
     'commit elsewhere': () => void this.#commits.push(this.#head),
     revert: () => void this.#commits.push(this.#commits.at(-2) ?? this.#head),
     template: () => (this.#template = `${this.#pick(['good', 'bad'])}-${(this.#count += 1)}`),
-    'new application': () => this.#commit([`app${(this.#count += 1)}`], 'good'),
+    'new application': () =>
+      this.#commit([`app${(this.#count += 1)}`], this.#count % 3 === 0 ? 'bad' : 'good'),
     'removed application': () => {
       const app = this.#app();
       if (app !== 'web')
@@ -121,14 +120,12 @@ class Incident {
     const [app = '', cluster = ''] = after.metadata.name.split('.');
     if (JSON.stringify(before?.spec.pin) !== JSON.stringify(after.spec.pin))
       this.findings.push(`the pin of ${after.metadata.name} was changed`);
-    const isFirst = ![...this.#world.releases.keys()].some((name) => name.startsWith(`${app}.`));
-    if (isFirst) this.#untried.add(this.#partsOf(after)[0] ?? '');
-    for (const part of this.#partsOf(after).filter(
-      (one) => one.startsWith('bad') && !this.#untried.has(one),
-    )) {
+    for (const part of this.#partsOf(after).filter((one) => one.startsWith('bad'))) {
       if (before !== undefined && this.#partsOf(before).includes(part)) continue;
       const isCanary = app === 'gpu' ? this.#isOnlyOne(after, part) : cluster === 'staging';
-      if (before === undefined || !isCanary)
+      // A canary may begin with any content, but not with a template that is not proven.
+      const mayBegin = part !== this.#partsOf(after)[1];
+      if ((before === undefined && !mayBegin) || !isCanary)
         this.findings.push(`${this.#world.nowMs / 1000}s: ${after.metadata.name} has got ${part}`);
     }
   }
