@@ -158,7 +158,10 @@ function rejectOtherMeaning(verb: Verb, rest: readonly string[], argv: Record<st
         exitCode: 2,
       });
   } else if (rest.length > 1 && verb.words === undefined && hints.length > 0)
-    throw new CliProblem(`${command} takes only a NAME`, { hints, exitCode: 2 });
+    throw new CliProblem(`${command} takes ${verb.positional === undefined ? 'no' : 'only a'} NAME`, {
+      hints,
+      exitCode: 2,
+    });
 }
 
 function unknownCommand(path: readonly string[], rest: readonly string[]): CliProblem {

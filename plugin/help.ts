@@ -27,7 +27,7 @@ const GROUPS: readonly (readonly [title: string, entries: readonly string[]])[] 
   ['Release Commands', ['release', 'waves', 'dashboard']],
   ['Cluster Commands', ['cluster']],
   ['Fleet Commands', ['fleet', 'set']],
-  ['Manifest Commands', ['render', 'lint', 'health', 'import']],
+  ['Manifest Commands', ['render', 'diff', 'lint', 'health', 'import']],
   ['Installation Commands (for Convoy itself)', ['install', 'upgrade', 'uninstall', 'doctor', 'version']],
 ];
 /** Longer lines are hard to read. */

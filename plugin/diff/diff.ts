@@ -1,13 +1,14 @@
 import type { Command, Invocation } from '../cli/command.ts';
 import { explain } from '../../client/base/explain.ts';
-import { type Io, textOf } from '../cli/io.ts';
+import { textOf } from '../cli/io.ts';
 import { dataText } from '../cli/printObjects.ts';
 import { asTrouble, CliProblem, usageProblem } from '../../client/base/problem.ts';
 import { count } from '../page/page.ts';
 import { type MissingRight, rightText } from '../../client/session/inventory.ts';
 import { withSession } from '../../client/session/session.ts';
-import { diffRelease, type OnProgress } from '../../client/diff/diffRelease.ts';
+import { diffRelease } from '../../client/diff/diffRelease.ts';
 import { diffInput } from './input.ts';
+import { Progress } from './progress.ts';
 import { diffData, diffPage } from './page.ts';
 import { differs, type DiffReport, isInDoubt } from '../../client/diff/report.ts';
 
@@ -78,32 +79,4 @@ function hintsFor(refused: number, missing: readonly MissingRight[]): string[] {
 function rightsText(missing: readonly MissingRight[]): string[] {
   const texts = [...new Set(missing.map(rightText))].sort();
   return texts.map((text) => `you may not ${text}`);
-}
-
-/** Progress is shown after this time (ms). */
-const PATIENCE_MS = 1000;
-
-/** Shows on a terminal how many objects were checked. */
-class Progress {
-  readonly #io: Io;
-  readonly #since: number;
-  #isShown = false;
-
-  constructor(io: Io) {
-    this.#io = io;
-    this.#since = io.now().getTime();
-  }
-
-  readonly show: OnProgress = (checked, all) => {
-    const { stderr, env } = this.#io;
-    const waitedMs = this.#io.now().getTime() - this.#since;
-    if (!stderr.isTTY || env['TERM'] === 'dumb' || waitedMs < PATIENCE_MS) return;
-    this.#isShown = true;
-    stderr.write(`\r\x1b[Kchecked ${checked} of ${all} objects`);
-  };
-
-  end(): void {
-    if (this.#isShown) this.#io.stderr.write('\r\x1b[K');
-    this.#isShown = false;
-  }
 }

@@ -14,8 +14,7 @@ import {
   type PlannedWave,
   planOf,
 } from '../../engine/plan/plan.ts';
-import { guessingScopes } from '../../engine/render/namespace.ts';
-import { renderTexts, rulesOf } from '../../engine/render/render.ts';
+import { renderWithoutCluster } from '../../engine/render/offline.ts';
 import { type Gate, gateOf } from '../../engine/waves/gate.ts';
 import type { PlanInput } from './input.ts';
 import { idleDeleteHooks } from '../../engine/hooks/idleHooks.ts';
@@ -88,15 +87,10 @@ export function renderOffline(
 ): { objects: KubeObject[]; warnings: string[]; notes: string[] } {
   const guessed = new Set<string>();
   const targetNamespace = release?.spec.targetNamespace ?? release?.metadata.namespace ?? namespace;
-  const { objects, warnings } = renderTexts(texts, {
+  const { objects, warnings } = renderWithoutCluster(texts, release, {
     targetNamespace,
-    scopeOf: guessingScopes(guessed),
-    mutations: release?.spec.mutations ?? [],
     allowEmpty,
-    variables: variablesOf(release),
-    ...rulesOf(release?.spec.content),
-    // Their values are not known offline.
-    ...(release?.spec.content?.variablesFrom !== undefined && { undefinedVariables: 'Empty' }),
+    guessed,
   });
   return { objects, warnings, notes: notes(guessed, objects, targetNamespace) };
 }
@@ -148,13 +142,6 @@ function plannedHooks(plan: Plan, release: Release | undefined): PlanHook[] {
         namespace: metadata.namespace ?? '',
       })),
   );
-}
-
-/** Only the inline variables: those from ConfigMaps and Secrets are not available offline. */
-function variablesOf(release: Release | undefined): Map<string, string> | undefined {
-  const { variables = {}, variablesFrom = [] } = release?.spec.content ?? {};
-  const entries = Object.entries(variables);
-  return entries.length === 0 && variablesFrom.length === 0 ? undefined : new Map(entries);
 }
 
 function planWave({ number, stages }: PlannedWave, before: PlannedWave | undefined): PlanWave {

@@ -68,7 +68,7 @@ export async function generate(
 type Fetch = (source: Source) => Promise<Fetched>;
 
 /** Fetches each source once, so that all Releases get the same commit. */
-function fetcherOf(set: ReleaseSet, reader: SetReader): Fetch {
+export function fetcherOf(set: ReleaseSet, reader: SetReader): Fetch {
   const fetched = new Map<string, Promise<Fetched>>();
   return async (source) => {
     const key = JSON.stringify(

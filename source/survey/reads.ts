@@ -42,17 +42,19 @@ export function typeAt(tree: SourceTree, path: string): KnownType {
 }
 
 /** Identifies the files that a render reads, so that a commit elsewhere changes nothing. @throws SourceError, RenderError */
-export async function digestOfReads(tree: SourceTree, { content, valuesFiles }: Reads): Promise<string> {
+export async function digestOfReads(tree: SourceTree, reads: Reads): Promise<string> {
+  const hash = createHash('sha256');
+  for (const { path, content } of await filesRead(tree, reads))
+    hash.update(`${path}\0${content.length}\0`).update(content);
+  return hash.digest('hex');
+}
+
+/** Some may be there twice. @throws SourceError, RenderError */
+export async function filesRead(tree: SourceTree, { content, valuesFiles }: Reads): Promise<SourceFile[]> {
   const values = valuesFiles.flatMap(({ path, glob }) =>
     glob === true ? tree.below(folderOf(path.replace(/[^/]*[*?[].*$/s, ''))) : folderOf(path),
   );
-  const files = [
-    ...(await tree.readWithPointers(values)),
-    ...(content ? await contentFiles(tree, content) : []),
-  ];
-  const hash = createHash('sha256');
-  for (const { path, content: bytes } of files) hash.update(`${path}\0${bytes.length}\0`).update(bytes);
-  return hash.digest('hex');
+  return [...(await tree.readWithPointers(values)), ...(content ? await contentFiles(tree, content) : [])];
 }
 
 async function contentFiles(tree: SourceTree, content: NonNullable<Reads['content']>): Promise<SourceFile[]> {
@@ -104,11 +106,21 @@ async function addKustomized(tree: SourceTree, path: string, paths: Set<string>)
     return;
   }
   const [file] = await tree.read([path]);
-  const { value } = parseYaml(manifestText(file?.content ?? ''), path)[0] ?? {};
+  const value = parsedOnce(file?.content ?? '', path);
   if (!isMap(value)) return;
   if ([...PLUGIN_LISTS, 'helmcharts'].some((field) => entriesOf(value, field).length > 0))
     throw new SourceError(`${path} has plugins, which may read any file`);
   for (const next of referred(value, posix.dirname(path))) await addKustomized(tree, next, paths);
+}
+
+/** Many Releases share a base. */
+const parsed = new WeakMap<Uint8Array, unknown>();
+
+function parsedOnce(content: SourceFile['content'], path: string): unknown {
+  if (typeof content !== 'string' && parsed.has(content)) return parsed.get(content);
+  const { value } = parseYaml(manifestText(content), path)[0] ?? {};
+  if (typeof content !== 'string') parsed.set(content, value);
+  return value;
 }
 
 function referred(kustomization: Record<string, unknown>, folder: string): string[] {

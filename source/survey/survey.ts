@@ -35,10 +35,14 @@ const MAX_DATA = 8 * 1024 * 1024;
 
 /** @throws SourceError, RenderError */
 export async function survey<Q extends Question>(source: Files, question: Q): Promise<AnswerTo<Q>> {
-  return (await answerTo(await treeOf(source), question)) as AnswerTo<Q>;
+  return await answerTo(await treeOf(source), question);
 }
 
-async function answerTo(tree: SourceTree, question: Question): Promise<AnswerTo<Question>> {
+export async function answerTo<Q extends Question>(tree: SourceTree, question: Q): Promise<AnswerTo<Q>> {
+  return (await anyAnswerTo(tree, question)) as AnswerTo<Q>;
+}
+
+async function anyAnswerTo(tree: SourceTree, question: Question): Promise<AnswerTo<Question>> {
   if ('type' in question) return typeAt(tree, question.type);
   if ('reads' in question) {
     const digests: string[] = [];

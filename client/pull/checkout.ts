@@ -1,0 +1,120 @@
+import { mkdtemp } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { Source } from '../../api/release.ts';
+import { SourceError } from '../../engine/source/fetched.ts';
+import { safePath } from '../../engine/source/files.ts';
+import { parseGitUrl } from '../../engine/source/gitUrl.ts';
+import { hasPath, repositoryPath } from '../../engine/source/pushes.ts';
+import { CliProblem } from '../base/problem.ts';
+import { type Commit, commitOf } from './commit.ts';
+import { Git } from './git.ts';
+
+export type Side = 'base' | 'head';
+
+export interface CheckoutOptions {
+  folder: string;
+  env: NodeJS.ProcessEnv;
+  /** What the pull request is to be merged into. */
+  base: string;
+  /** The address by which Releases name the repository, if it is not that of a remote. */
+  url: string | undefined;
+  /** For other repositories. The caller removes it. */
+  temporary: () => Promise<string>;
+}
+
+/** The two commits of a pull request, and the commits that its Releases name. Nothing is written to the checkout. */
+export interface Checkout extends Record<Side, Commit> {
+  git: Git;
+  /** Whether the two commits differ in this folder. */
+  hasChanged: (path: string) => Promise<boolean>;
+  /** Whether the source is the branch that the pull request changes. */
+  follows: (source: Source | undefined) => boolean;
+  /** @returns undefined if the source is no Git repository, or has a range. @throws SourceError */
+  commitFor: (source: Source | undefined, side: Side) => Promise<Commit | undefined>;
+}
+
+/** The base is where HEAD has left `base`, so that later commits of others are no difference. @throws CliProblem */
+export async function openCheckout(options: CheckoutOptions): Promise<Checkout> {
+  const { folder, env, base: ref, url } = options;
+  const git = new Git(folder, env);
+  const [ids, remotes, name] = await Promise.all([
+    idsOf(git, ref),
+    git.find(['config', '--get-regexp', String.raw`^remote\..*\.url$`]),
+    git.run(['rev-parse', '--symbolic-full-name', '--verify', '--quiet', '--end-of-options', ref]),
+  ]).catch((cause: unknown) => {
+    if (!(cause instanceof SourceError)) throw cause;
+    throw new CliProblem(`HEAD cannot be compared with ${ref}`, {
+      why: [cause.message],
+      hints: [
+        'run the command in a checkout that has both, with their history: git fetch --unshallow origin',
+      ],
+      cause,
+    });
+  });
+  const [base, head] = await Promise.all([commitOf(git, ids.base), commitOf(git, ids.head)]);
+  const urls =
+    url === undefined
+      ? (remotes ?? '')
+          .trim()
+          .split('\n')
+          .map((line) => line.slice(line.indexOf(' ') + 1))
+      : [url];
+  const paths = urls.flatMap((one) => repositoryPath(parseGitUrl(one)?.pathname ?? '') ?? []);
+  if (paths.length === 0)
+    throw new CliProblem('it is not known by which address Releases name this repository', {
+      hints: ['add --repo URL'],
+    });
+  const merged = /^refs\/(?:heads|remotes\/[^/]+)\/(?!HEAD$)(.+)$/.exec(name.trim())?.[1];
+  const others = new Map<string, Promise<Commit>>();
+  const isOwn = (address: string): boolean => paths.some((path) => hasPath(address, path));
+  const follows: Checkout['follows'] = ({ git: named } = {}) =>
+    named !== undefined &&
+    isOwn(named.url) &&
+    (named.commit ?? named.tag ?? named.semver) === undefined &&
+    (merged === undefined || (named.branch ?? merged) === merged);
+  const commitFor: Checkout['commitFor'] = async (source, side) => {
+    if (source?.git === undefined || source.git.semver !== undefined) return undefined;
+    const { url: address, branch, tag, commit } = source.git;
+    if (follows(source)) return { base, head }[side];
+    const wanted =
+      commit ??
+      (tag === undefined ? (branch === undefined ? 'HEAD' : `refs/heads/${branch}`) : `refs/tags/${tag}`);
+    const key = `${address} ${wanted}`;
+    const found = others.get(key) ?? fetched({ address, wanted }, isOwn(address) ? git : undefined, options);
+    others.set(key, found);
+    return await found;
+  };
+  let changed: Promise<string> | undefined;
+  const hasChanged: Checkout['hasChanged'] = async (path) => {
+    changed ??= git.run(['diff-tree', '-r', '-z', '--name-only', base.id, head.id]);
+    const prefix = `${safePath(path) ?? ''}/`;
+    return (await changed)
+      .split('\0')
+      .some((one) => one !== '' && (prefix === '/' || one.startsWith(prefix)));
+  };
+  return { git, base, head, hasChanged, follows, commitFor };
+}
+
+async function idsOf(git: Git, ref: string): Promise<Record<Side, string>> {
+  const [base, head] = await Promise.all([
+    git.find(['merge-base', '--end-of-options', ref, 'HEAD']),
+    git.run(['rev-parse', 'HEAD']),
+  ]);
+  if (base === undefined) throw new SourceError('they have no commit in common');
+  return { base: base.trim(), head: head.trim() };
+}
+
+/** @param own the checkout, if it may have the commit */
+async function fetched(
+  { address, wanted }: { address: string; wanted: string },
+  own: Git | undefined,
+  { env, temporary }: CheckoutOptions,
+): Promise<Commit> {
+  const name = `${wanted.replace('refs/heads/', 'refs/remotes/origin/')}^{commit}`;
+  const local = await own?.find(['rev-parse', '--verify', '--quiet', '--end-of-options', name]);
+  if (own !== undefined && local !== undefined) return await commitOf(own, local.trim());
+  const git = new Git(await mkdtemp(join(await temporary(), 'git-')), env);
+  await git.run(['init', '--quiet', '--bare', '.']);
+  await git.run(['fetch', '--quiet', '--depth=1', '--no-tags', '--', address, wanted]);
+  return await commitOf(git, (await git.run(['rev-parse', 'FETCH_HEAD^{commit}'])).trim());
+}

@@ -1,0 +1,63 @@
+import { existsSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
+import { isMap } from '../../engine/objects/value.ts';
+import { SourceError } from '../../engine/source/fetched.ts';
+import type { KubeClient } from '../../kube/client.ts';
+import { defaultCredentialsFile } from '../../source/registry/credentials.ts';
+import type { Git } from './git.ts';
+
+/** Puts the user's own logins in place of the Secrets that sources name. Each is only sent to the host that it is for. */
+export class Logins {
+  readonly #git: Git;
+  readonly #env: NodeJS.ProcessEnv;
+  readonly #secrets = new Map<string, Promise<Record<string, string> | undefined>>();
+
+  /** Stands in for the cluster: it has these Secrets, and nothing else. */
+  readonly client = {
+    get: async (_: unknown, { name }: { name: string }): Promise<object> => {
+      const values = await this.#secrets.get(name);
+      if (values === undefined) throw new SourceError('its source is in the cluster');
+      const data = Object.entries(values).map(([key, value]) => [key, Buffer.from(value).toString('base64')]);
+      return { metadata: { name }, data: Object.fromEntries(data) as object };
+    },
+  } as unknown as KubeClient;
+
+  constructor(git: Git, env: NodeJS.ProcessEnv) {
+    this.#git = git;
+    this.#env = env;
+  }
+
+  /** Replaces the `secretRef` beside a URL, or removes it if the user has no login. */
+  async in<T>(value: T): Promise<T> {
+    if (Array.isArray(value)) return (await Promise.all(value.map((one: unknown) => this.in(one)))) as T;
+    if (!isMap(value)) return value;
+    const { secretRef, ...others } = value;
+    const url = URL.parse(String(value['url'] ?? `oci://${String(value['repository'] ?? '')}`));
+    if (secretRef === undefined || url === null) {
+      const entries = Object.entries(value).map(async ([key, one]) => [
+        key,
+        key === 'values' ? one : await this.in(one),
+      ]);
+      return Object.fromEntries(await Promise.all(entries)) as T;
+    }
+    const name = `login-${Buffer.from(`${url.protocol}${url.host}`).toString('hex').slice(0, 240)}`;
+    const login = this.#secrets.get(name) ?? this.#loginFor(url);
+    this.#secrets.set(name, login);
+    return ((await login) === undefined ? others : { ...others, secretRef: { name } }) as T;
+  }
+
+  async #loginFor({ protocol, host }: URL): Promise<Record<string, string> | undefined> {
+    const file = defaultCredentialsFile(this.#env);
+    if (protocol === 'oci:')
+      return existsSync(file) ? { '.dockerconfigjson': await readFile(file, 'utf8') } : undefined;
+    if (protocol !== 'https:') return undefined;
+    // git fails if it has none.
+    const answer = await this.#git
+      .run(['credential', 'fill'], `protocol=https\nhost=${host}\n\n`)
+      .catch(() => '');
+    const [username, password] = ['username', 'password'].map(
+      (key) => new RegExp(`^${key}=(.*)$`, 'm').exec(answer)?.[1],
+    );
+    return username === undefined || password === undefined ? undefined : { username, password };
+  }
+}

@@ -1,0 +1,88 @@
+import { firstLines } from '../../api/text.ts';
+import type { CommitsDiff } from '../../client/pull/diffCommits.ts';
+import { printable } from '../../client/text/text.ts';
+import type { Effect } from '../../engine/objects/effects.ts';
+import { unifiedDiff } from '../page/diffLines.ts';
+import { count } from '../page/page.ts';
+
+/** A heading of our own, and lines that may contain the text of manifests. */
+export interface Block {
+  heading: string;
+  lines: string[];
+  isDiff?: boolean;
+}
+
+const HEADINGS: Readonly<Record<Effect, string>> = {
+  delete: 'Deleted',
+  recreate: 'An immutable field changes: the sync fails, unless the update policy is Recreate',
+  restart: 'Pods restart',
+  change: 'Changed',
+  create: 'Created',
+};
+const NAMED = 10;
+
+export function summaryOf({ base, head, counts, releases }: CommitsDiff): string {
+  const range = `from ${base.slice(0, 7)} to ${head.slice(0, 7)}`;
+  const all = count(counts.releases, 'Release');
+  return releases.length === 0
+    ? `No change in ${all} ${range}.`
+    : `Changes in ${releases.length} of ${all} ${range}.`;
+}
+
+/** In the order of importance, since the end may be cut. */
+export function blocksOf({ releases, changes, waves, problems }: CommitsDiff): Block[] {
+  const names = (all: readonly string[]): string => firstLines(all, NAMED).join(', ');
+  const failures = [
+    ...problems,
+    ...releases.flatMap(({ release, error }) =>
+      error === undefined ? [] : { where: `Release ${release}`, error },
+    ),
+  ];
+  const ofEffect = (wanted: Effect): Block[] =>
+    changes
+      .filter(({ effect }) => effect === wanted)
+      .map(({ object, releases: its, pair }) => {
+        const title = `${object}, in ${its.length === 1 ? 'Release' : `${its.length} Releases:`} ${names(its)}`;
+        if (wanted === 'delete') return { heading: HEADINGS[wanted], lines: [title] };
+        const diff = unifiedDiff(pair).map(({ sign, text }) => (sign === '@' ? text : sign + text));
+        return { heading: HEADINGS[wanted], lines: [`# ${title}`, ...diff], isDiff: true };
+      });
+  const notes = Map.groupBy(
+    releases.flatMap(({ release, notes: its }) => its.map((note) => ({ release, note }))),
+    ({ note }) => note,
+  );
+  const blocks: Block[] = [
+    {
+      heading: 'Cannot be rendered',
+      lines: failures.flatMap(({ where, error }) => `${where}: ${error}`.split('\n')),
+    },
+    { heading: HEADINGS.delete, lines: ofEffect('delete').flatMap(({ lines }) => lines) },
+    ...ofEffect('recreate'),
+    ...ofEffect('restart'),
+    {
+      heading: 'Waves',
+      lines: waves.map(
+        ({ set, number, name, releases: its }) => `${set}, wave ${number} (${name}): ${names(its)}`,
+      ),
+    },
+    {
+      heading: 'Releases',
+      lines: releases.flatMap(({ release, action, settings }) =>
+        action === 'changed' && settings.length === 0
+          ? []
+          : `${release}: ${action} ${names(settings)}`.trimEnd(),
+      ),
+    },
+    {
+      heading: 'Notes',
+      lines: [...notes].flatMap(([note, its]) =>
+        `${names(its.map(({ release }) => release))}: ${note}`.split('\n'),
+      ),
+    },
+    ...ofEffect('change'),
+    ...ofEffect('create'),
+  ];
+  return blocks
+    .filter(({ lines }) => lines.length > 0)
+    .map((block) => ({ ...block, lines: block.lines.map(printable) }));
+}

@@ -1,0 +1,237 @@
+import { readFile, rm, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { API_VERSION } from '../../../api/group.ts';
+import { diffCommits } from '../../../client/pull/diffCommits.ts';
+import { markdownOf } from '../../../plugin/pull/markdown.ts';
+import { blocksOf, summaryOf } from '../../../plugin/pull/page.ts';
+import { Repository } from '../../sources/repository.ts';
+import { configMapYaml } from '../../support/releases.ts';
+
+const git = { url: 'https://git.example/Team/shop', branch: 'main' };
+const convoy = (kind: string, name: string, spec: object) =>
+  JSON.stringify({ apiVersion: API_VERSION, kind, metadata: { name }, spec });
+const release = (name: string, content: object = {}, source: object = git) =>
+  convoy('Release', name, { source: { git: source }, content: { path: name, ...content } });
+const web = (image: string, label = 'web') =>
+  JSON.stringify({
+    ...{ apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: label === 'web' ? 'web' : 'other' } },
+    spec: {
+      selector: { matchLabels: { app: label } },
+      template: { spec: { containers: [{ name: 'a', image }] } },
+    },
+  });
+
+type Files = Record<string, string>;
+
+async function pull(before: Files, after: Files, between?: (repository: Repository) => Promise<unknown>) {
+  const repository = await Repository.create('--initial-branch=main');
+  await repository.git('remote', 'add', 'origin', 'git@git.example:team/shop.git');
+  await repository.commit(before);
+  await repository.git('tag', 'v1');
+  await repository.git('switch', '--quiet', '--create', 'topic');
+  await between?.(repository);
+  await repository.commit(after);
+  await writeFile(join(repository.folder, 'untracked.yaml'), release('untracked'));
+  const report = await diffCommits({
+    ...{
+      folder: repository.folder,
+      env: process.env,
+      base: 'main',
+      url: undefined,
+      namespace: 'apps',
+      given: [],
+    },
+    clustersIn: () => Promise.reject(new Error('no cluster is needed')),
+    onProgress: () => undefined,
+  });
+  expect(await repository.git('status', '--short')).toBe('?? untracked.yaml');
+  const changes = report.changes.map(
+    ({ effect, object, releases }) => `${effect} ${object}: ${releases.join()}`,
+  );
+  return {
+    ...report,
+    changes,
+    text: markdownOf(summaryOf(report), blocksOf(report)),
+    json: JSON.stringify(report),
+  };
+}
+
+test('Only Releases that read a changed file are rendered, and the most drastic changes come first', async () => {
+  const { changes, counts } = await pull(
+    {
+      ...{
+        'a.yaml': release('a'),
+        'b.yaml': release('b'),
+        'pinned.yaml': release('pinned', { path: 'a' }, { url: git.url, tag: 'v1' }),
+      },
+      'elsewhere.yaml': release('elsewhere', { path: 'a' }, { ...git, branch: 'stable' }),
+      ...{ 'a/web.json': web('web:1'), 'a/other.json': web('x', 'one'), 'a/old.yaml': configMapYaml('old') },
+      'b/b.yaml': configMapYaml('b'),
+    },
+    { 'a/web.json': web('web:2'), 'a/other.json': web('x', 'two'), 'a/old.yaml': configMapYaml('new') },
+  );
+  expect(counts).toEqual({ releases: 4, rendered: 1 });
+  expect(changes).toEqual([
+    'delete ConfigMap old in apps: apps/a',
+    'recreate apps/Deployment other in apps: apps/a',
+    'restart apps/Deployment web in apps: apps/a',
+    'create ConfigMap new in apps: apps/a',
+  ]);
+});
+
+test('Later commits of the base are no difference, a moved tag is, and links are followed', async () => {
+  const { changes } = await pull(
+    {
+      'a.yaml': release('a', {}, { url: git.url, tag: 'v1' }),
+      'a/a.yaml': configMapYaml('a'),
+      'b.yaml': release('b'),
+      'b/b.yaml': configMapYaml('b'),
+    },
+    { 'a.yaml': release('a', {}, { url: git.url, tag: 'v2' }) },
+    async (repository) => {
+      await repository.git('switch', '--quiet', 'main');
+      await repository.commit({
+        'b/b.yaml': configMapYaml('b', { key: 'of others' }),
+        'shared/c.yaml': configMapYaml('c'),
+      });
+      await repository.link('a/shared', '../shared');
+      await repository.git('tag', 'v2');
+      await repository.git('switch', '--quiet', 'topic');
+    },
+  );
+  expect(changes).toEqual(['create ConfigMap c in apps: apps/a']);
+});
+
+const set = (name = '<< app.name >>-<< cluster.name >>') =>
+  convoy('ReleaseSet', 'addons', {
+    generators: [
+      { as: 'cluster', clusters: {} },
+      { as: 'app', folders: { source: { git }, include: ['apps/*'] } },
+    ],
+    template: {
+      metadata: { name, labels: { 'convoy.kumodo.io/account': '<< cluster.name >>' } },
+      spec: {
+        source: { git },
+        targetNamespace: '<< cluster.name >>',
+        content: { path: '<< app.path >>', type: 'auto' },
+      },
+    },
+    fleet: { ownAccounts: ['staging'], waves: [{}] },
+  });
+const OF_SET = {
+  'set.json': set(),
+  ...Object.fromEntries(['staging', 'eu', 'us'].map((name) => [`${name}.json`, convoy('Cluster', name, {})])),
+  ...{ 'apps/web/web.json': web('web:1'), 'apps/web/kustomization.yaml': 'resources: [web.json]' },
+  'apps/old/a.yaml': configMapYaml('a'),
+};
+
+test('A set shows equal differences once, with its waves', async () => {
+  const { changes, waves, text } = await pull(OF_SET, { 'apps/web/web.json': web('web:2') }, (repository) =>
+    rm(join(repository.folder, 'apps/old'), { recursive: true }),
+  );
+  expect(changes).toEqual([
+    'delete ConfigMap a in eu: apps/old-eu,apps/old-staging,apps/old-us',
+    'restart apps/Deployment web in eu: apps/web-eu,apps/web-staging,apps/web-us',
+  ]);
+  expect(waves.map(({ releases }) => releases)).toEqual([
+    ['apps/web-staging'],
+    ['apps/web-eu', 'apps/web-us'],
+  ]);
+  expect(text).toContain('in 3 Releases');
+});
+
+test('A set or a file that the commit breaks is an error, and deletes nothing', async () => {
+  const { changes, problems, releases } = await pull(
+    { ...OF_SET, 'a.yaml': release('a'), 'a/a.yaml': configMapYaml('a') },
+    { 'set.json': set('<< app.missing >>'), 'a/a.yaml': 'a: [' },
+  );
+  expect(changes).toEqual([]);
+  expect(problems).toMatchObject([
+    { where: 'apps/addons', error: expect.stringContaining('app.missing') as string },
+  ]);
+  expect(releases).toMatchObject([
+    { release: 'apps/a', error: expect.stringContaining('a/a.yaml') as string },
+  ]);
+});
+
+test('Random values are no difference, and what only the cluster knows is named', async () => {
+  const chart = {
+    'a.yaml': release('a', { type: 'helm', helm: { valuesFrom: [{ kind: 'Secret', name: 'own' }] } }),
+    'a/Chart.yaml': 'apiVersion: v2\nname: a\nversion: 1.0.0',
+    'a/values.yaml': 'level: info',
+    'a/templates/all.yaml': [
+      configMapYaml('random', {
+        id: '{{ randAlphaNum 20 }}',
+        found: '{{ lookup `v1` `Secret` `a` `b` | len }}',
+      }),
+      configMapYaml('level', { level: '{{ .Values.level }}' }),
+    ].join('\n---\n'),
+  };
+  const { changes, text } = await pull(chart, { 'a/values.yaml': 'level: debug' });
+  expect(changes).toEqual(['change ConfigMap level in apps: apps/a']);
+  expect(text).toMatch(/calls lookup[^]*valuesFrom is in the cluster/);
+});
+
+test.for(['secret.json', 'secret.yaml'])(
+  'Values of Secrets are hidden, and %s of SOPS needs no key',
+  async (name) => {
+    const sealed = await readFile(join(import.meta.dirname, '../../fixtures/sops', name), 'utf8');
+    const secret = (value: string) =>
+      JSON.stringify({
+        apiVersion: 'v1',
+        kind: 'Secret',
+        metadata: { name: 'plain' },
+        stringData: { a: value },
+      });
+    const decryption = { sops: { secretRef: { name: 'age' } } };
+    const { changes, text, json } = await pull(
+      { 'a.yaml': release('a', { decryption }), [`a/${name}`]: sealed, 'a/plain.json': secret('hunter2') },
+      { [`a/${name}`]: sealed.replace(/data:(\w)/, 'data:x$1'), 'a/plain.json': secret('hunter3') },
+    );
+    expect(changes).toHaveLength(2);
+    expect(text + json).not.toMatch(/hunter|ENC\[/);
+  },
+);
+
+test('Text of manifests stays in its code block, and a long comment says what was cut', async () => {
+  const hostile = '```\n@everyone [a](b)\n````\n';
+  const many = Array.from({ length: 40 }, (_, index) =>
+    configMapYaml(`c${index}`, { a: hostile, b: 'line\n'.repeat(500) }),
+  );
+  const { text } = await pull(
+    { 'a.yaml': release('a'), 'a/a.yaml': configMapYaml('a') },
+    { 'a/b.yaml': many.join('\n---\n') },
+  );
+  expect(text.length).toBeLessThan(60_000);
+  const outside = text.replaceAll(/^(`{3,})\w+\n[^]*?\n\1$/gm, '');
+  expect(outside).not.toMatch(/@everyone|line/);
+  expect(text).toContain('@everyone');
+  expect(outside).toMatch(/Cut:\*\* \d+ parts of "Created"/);
+});
+
+test('A transformer in a file of its own counts as read, and a folder that stays broken is reported if it changes', async () => {
+  const prefix = (text: string) =>
+    `{apiVersion: builtin, kind: PrefixSuffixTransformer, metadata: {name: a}, prefix: ${text}, fieldSpecs: [{path: metadata/name}]}`;
+  const broken = (name: string) => ({
+    [`${name}.yaml`]: release(name, { type: 'kustomize' }),
+    [`${name}/kustomization.yaml`]: 'a: [',
+  });
+  const { changes, releases } = await pull(
+    {
+      ...{
+        'a.yaml': release('a', { type: 'kustomize' }),
+        'a/a.yaml': configMapYaml('a'),
+        ...broken('b'),
+        ...broken('c'),
+      },
+      ...{
+        'a/kustomization.yaml': '{resources: [a.yaml], transformers: [prefix.yaml]}',
+        'a/prefix.yaml': prefix('x'),
+      },
+    },
+    { 'a/prefix.yaml': prefix('z'), 'b/b.yaml': configMapYaml('b') },
+  );
+  expect(changes).toEqual(['delete ConfigMap xa in apps: apps/a', 'create ConfigMap za in apps: apps/a']);
+  expect(releases.filter(({ error }) => error !== undefined).map((one) => one.release)).toEqual(['apps/b']);
+});
