@@ -1,7 +1,9 @@
 import { Gauge, type Registry } from 'prom-client';
+import type { ReadyReason } from '../../api/conditions.ts';
 import type { HealthCounts, Release } from '../../api/release.ts';
 import { conditionOf } from '../../engine/status/conditions.ts';
 import { fieldsText } from '../../engine/status/allowances.ts';
+import { standingOf } from '../../engine/summary/standing.ts';
 
 const HEALTH = {
   healthy: 'Healthy',
@@ -40,12 +42,33 @@ export class ReleaseMetrics {
       }),
     );
     registry.registerMetric(allowedDriftOf(releases));
+    registry.registerMetric(notReadyOf(releases));
   }
 
   /** @param releases returns all Releases that this process takes care of */
   show(releases: () => readonly Release[]): void {
     this.#releases = releases;
   }
+}
+
+/** A Release that is ready has no series. */
+function notReadyOf(releases: () => readonly Release[]): Gauge {
+  return new Gauge({
+    name: 'convoy_release_not_ready',
+    help: '1 for each Release that is not ready, with its state and reason',
+    labelNames: ['namespace', 'release', 'state', 'reason'],
+    registers: [],
+    collect() {
+      this.reset();
+      for (const release of releases()) {
+        const ready = conditionOf(release.status?.conditions, 'Ready');
+        if (ready === undefined || ready.status === 'True') continue;
+        const { state } = standingOf(release, { reason: ready.reason as ReadyReason, message: '' });
+        const { namespace = '', name } = release.metadata;
+        this.set({ namespace, release: name, state, reason: ready.reason }, 1);
+      }
+    },
+  });
 }
 
 /** Few edits are allowed at a time, so each one can have a series. */

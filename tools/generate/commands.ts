@@ -9,6 +9,7 @@ const PAGES: Readonly<Record<string, string>> = {
   apply: '../guides/apply.md',
   'cluster add': '../guides/clusters.md',
   'release sync': '../on-call/README.md#in-a-pipeline',
+  diff: '../guides/git-hosts.md#the-diff-of-a-pull-request',
   'release diff': '../guides/diff.md',
   'release history': 'rollout.md#history-and-pins',
   'release changes': 'rollout.md#what-changed',

@@ -1,67 +1,17 @@
 import type { Builder } from '@grafana/grafana-foundation-sdk/cog';
-import {
-  BigValueColorMode,
-  BigValueGraphMode,
-  BigValueTextMode,
-  ReduceDataOptionsBuilder,
-  StackingConfigBuilder,
-  StackingMode,
-} from '@grafana/grafana-foundation-sdk/common';
+import { StackingConfigBuilder, StackingMode } from '@grafana/grafana-foundation-sdk/common';
 import {
   type Dashboard,
-  DashboardBuilder,
-  DatasourceVariableBuilder,
   type Panel,
   QueryVariableBuilder,
-  RowBuilder,
   VariableRefresh,
 } from '@grafana/grafana-foundation-sdk/dashboard';
-import { DataqueryBuilder, PromQueryFormat } from '@grafana/grafana-foundation-sdk/prometheus';
-import { PanelBuilder as StatBuilder } from '@grafana/grafana-foundation-sdk/stat';
 import { PanelBuilder as TableBuilder } from '@grafana/grafana-foundation-sdk/table';
-import { PanelBuilder as TimeSeriesBuilder } from '@grafana/grafana-foundation-sdk/timeseries';
-
-const SOURCE = { type: 'prometheus', uid: '$datasource' };
-const HEIGHT = 7;
-const COLUMNS = 24;
+import { COLUMNS, dashboardOf, fact, HEIGHT, overTime, row, SOURCE } from './panels.ts';
 
 /** The metric of the chosen Fleet, without the labels of the pod that serves it: another one may have taken over. */
 function ofFleet(metric: string, labels: readonly string[] = [], selector = ''): string {
   return `max by (${labels.join(', ')}) (convoy_fleet_${metric}{namespace="$namespace", fleet="$fleet"${selector}})`;
-}
-
-function now(expr: string, legend = ''): DataqueryBuilder {
-  return new DataqueryBuilder().expr(expr).legendFormat(legend).instant();
-}
-
-function row(expr: string): DataqueryBuilder {
-  return new DataqueryBuilder().expr(expr).instant().format(PromQueryFormat.Table);
-}
-
-/** One large text or number. @param legend shows the labels in place of the value */
-function fact(title: string, expr: string, { legend = '', unit = 'short', width = 6 } = {}): Builder<Panel> {
-  return new StatBuilder()
-    .title(title)
-    .datasource(SOURCE)
-    .withTarget(now(expr, legend))
-    .textMode(legend === '' ? BigValueTextMode.Value : BigValueTextMode.Name)
-    .colorMode(BigValueColorMode.None)
-    .graphMode(BigValueGraphMode.None)
-    .reduceOptions(new ReduceDataOptionsBuilder().calcs(['lastNotNull']))
-    .unit(unit)
-    .noValue('–')
-    .height(4)
-    .span(width);
-}
-
-function overTime(title: string, expr: string, legend: string, width: number): TimeSeriesBuilder {
-  return new TimeSeriesBuilder()
-    .title(title)
-    .datasource(SOURCE)
-    .withTarget(new DataqueryBuilder().expr(expr).legendFormat(legend).range())
-    .min(0)
-    .height(HEIGHT)
-    .span(width);
 }
 
 const hidden = { Time: true };
@@ -181,18 +131,9 @@ export function fleetDashboard(): Dashboard {
       ],
     ],
   ];
-  const builder = new DashboardBuilder('Convoy Fleet')
-    .uid('convoy-fleet')
-    .tags(['convoy'])
-    .refresh('30s')
-    .time({ from: 'now-3h', to: 'now' })
-    .timezone('browser')
-    .withVariable(new DatasourceVariableBuilder('datasource').type('prometheus'))
-    .withVariable(variable('namespace', ''))
-    .withVariable(variable('fleet', '{namespace="$namespace"}'));
-  for (const [title, group] of panels) {
-    builder.withRow(new RowBuilder(title));
-    for (const panel of group) builder.withPanel(panel);
-  }
-  return builder.build();
+  return dashboardOf(
+    'Fleet',
+    [variable('namespace', ''), variable('fleet', '{namespace="$namespace"}')],
+    panels,
+  );
 }

@@ -14,11 +14,11 @@ import { commandsReference } from './commands.ts';
 import { fleetDashboard } from './fleetDashboard.ts';
 import { healthRulesReference } from './healthDocs.ts';
 import { onCallPages } from './onCall.ts';
+import { releaseDashboard } from './releaseDashboard.ts';
 
 const CRDS = 'manifests/crds';
 const WEBHOOKS = 'manifests/install/webhook/configurations.yaml';
 const HEADER = '# Generated from api/ by `node tools/generate/generate.ts`. Do not edit.\n';
-const ALERTS_HEADER = '# Generated from fleet.yaml by `node tools/generate/generate.ts`. Do not edit.\n';
 const WEBHOOKS_HEADER =
   '# Generated from engine/admission by `node tools/generate/generate.ts`. Do not edit.\n';
 
@@ -43,20 +43,22 @@ export async function generatedFiles(): Promise<Map<string, string>> {
     ...onCallPages(),
     [WEBHOOKS, webhookConfigurations()],
     ['manifests/dashboards/fleet.json', `${JSON.stringify(fleetDashboard(), null, 2)}\n`],
-    ['manifests/alerts/prometheusrule.yaml', await prometheusRule()],
+    ['manifests/alerts/prometheusrule.yaml', await prometheusRule('fleet')],
+    ['manifests/dashboards/release.json', `${JSON.stringify(releaseDashboard(), null, 2)}\n`],
+    ['manifests/alerts/prometheusrule-release.yaml', await prometheusRule('release')],
   ]);
 }
 
 /** The alerts as an object of the Prometheus Operator. */
-async function prometheusRule(): Promise<string> {
-  const rules = await readFile(join(import.meta.dirname, '../../manifests/alerts/fleet.yaml'), 'utf8');
+async function prometheusRule(name: string): Promise<string> {
+  const rules = await readFile(join(import.meta.dirname, `../../manifests/alerts/${name}.yaml`), 'utf8');
   const object = {
     apiVersion: 'monitoring.coreos.com/v1',
     kind: 'PrometheusRule',
-    metadata: { name: 'convoy-fleet', namespace: 'convoy-system', labels: { role: 'alert-rules' } },
+    metadata: { name: `convoy-${name}`, namespace: 'convoy-system', labels: { role: 'alert-rules' } },
     spec: parse(rules) as object,
   };
-  return ALERTS_HEADER + yaml(object);
+  return `# Generated from ${name}.yaml by \`node tools/generate/generate.ts\`. Do not edit.\n${yaml(object)}`;
 }
 
 function webhookConfigurations(): string {

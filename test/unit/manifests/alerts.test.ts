@@ -1,14 +1,18 @@
 import { execFile } from 'node:child_process';
+import { existsSync } from 'node:fs';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { stringify } from 'yaml';
+import { READY_MEANINGS } from '../../../api/conditions.ts';
 import { ensurePrometheus } from '../../../tools/programs/debian.ts';
 
 const run = promisify(execFile);
-const RULES = resolve(import.meta.dirname, '../../../manifests/alerts/fleet.yaml');
+const RULES = ['fleet', 'release'].map((name) =>
+  resolve(import.meta.dirname, `../../../manifests/alerts/${name}.yaml`),
+);
 const FLEET = 'namespace="shop", fleet="kura"';
 const ACTIVE = `convoy_fleet_rollout_active{${FLEET}, pod="a"}`;
 const TICK = `convoy_fleet_last_tick_timestamp_seconds{${FLEET}, pod="a"}`;
@@ -28,7 +32,7 @@ async function promtool(series: Record<string, string>, expectations: object): P
   const file = join(folder, `${expect.getState().currentTestName?.replace(/\W/g, '-').slice(0, 100)}.yaml`);
   const input = Object.entries(series).map(([name, values]) => ({ series: name, values }));
   const tests = [{ interval: '1m', input_series: input, ...expectations }];
-  await writeFile(file, stringify({ rule_files: [RULES], evaluation_interval: '30s', tests }));
+  await writeFile(file, stringify({ rule_files: RULES, evaluation_interval: '30s', tests }));
   const program = join(await ensurePrometheus(() => undefined), 'promtool');
   return await run(program, ['test', 'rules', file]).then(
     ({ stdout }) => stdout,
@@ -39,9 +43,49 @@ async function promtool(series: Record<string, string>, expectations: object): P
   );
 }
 
-type Alert = 'ConvoyFleetPaused' | 'ConvoyFleetLong' | 'ConvoyFleetSilent';
+const notReady = (state: string, reason: string): string =>
+  `convoy_release_not_ready{namespace="shop", release="web", state="${state}", reason="${reason}", pod="a"}`;
 
-const CASES: readonly [string, Alert, Record<string, string>, Record<string, 0 | 1>][] = [
+const CASES: readonly [string, string, Record<string, string>, Record<string, 0 | 1>][] = [
+  [
+    'pages when a Release fails for 5 minutes, also with changing reasons',
+    'ConvoyReleaseFailed',
+    {
+      [notReady('Degraded', 'Degraded')]: '_x2 1x2 stale',
+      [notReady('Failed', 'WaveFailed')]: '_x5 1x10 stale',
+    },
+    { '4m': 0, '6m': 0, '8m': 1, '20m': 0 },
+  ],
+  [
+    'is silent about a failure that passes',
+    'ConvoyReleaseFailed',
+    { [notReady('Failed', 'SourceFailed')]: '1x2 stale' },
+    { '2m': 0, '6m': 0 },
+  ],
+  [
+    'warns of a rollback',
+    'ConvoyReleaseRolledBack',
+    { [notReady('RolledBack', 'RolledBack')]: '1x5 stale' },
+    { '1m': 1, '8m': 0 },
+  ],
+  [
+    'warns of a Release that waits for an hour, unless it waits for a person',
+    'ConvoyReleaseStuck',
+    { [notReady('Waiting', 'WaitingForHook')]: '1x70', [notReady('Waiting', 'WaitingForSync')]: '1x70' },
+    { '50m': 0, '65m': 1 },
+  ],
+  [
+    'warns of a set that cannot be expanded',
+    'ConvoySetFailed',
+    { 'convoy_set_ready{namespace="a", set="b", reason="ExpansionFailed"}': '0x20' },
+    { '10m': 0, '18m': 1 },
+  ],
+  [
+    'pages when no controller leads, or none answers',
+    'ConvoyControllerAbsent',
+    { 'convoy_leader{pod="a"}': '1x10 stale', 'convoy_leader{pod="b"}': '0x10 1x10 0x10 stale' },
+    { '20m': 0, '30m': 1, '2h': 1 },
+  ],
   [
     'pages when a rollout is paused for 3 minutes, until it continues',
     'ConvoyFleetPaused',
@@ -118,4 +162,12 @@ test('The page says which Fleet is paused, in which wave, and which command expl
   };
   const alert = { eval_time: '10m', alertname: 'ConvoyFleetPaused', exp_alerts: [expected] };
   expect(await promtool({ [paused(2)]: '1x20' }, { alert_rule_test: [alert] })).toContain('SUCCESS');
+});
+
+test('Each reason that a Release can have while it is not ready has the page that its alert names', () => {
+  const isReady = ['Applied', 'AllHealthy', 'NotAssessed'];
+  const pageOf = (reason: string) => resolve(import.meta.dirname, `../../../docs/on-call/${reason}.md`);
+  expect(
+    Object.keys(READY_MEANINGS).filter((reason) => !isReady.includes(reason) && !existsSync(pageOf(reason))),
+  ).toEqual([]);
 });

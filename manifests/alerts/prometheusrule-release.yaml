@@ -1,0 +1,60 @@
+# Generated from release.yaml by `node tools/generate/generate.ts`. Do not edit.
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  name: convoy-release
+  namespace: convoy-system
+  labels:
+    role: alert-rules
+spec:
+  groups:
+    - name: convoy-release
+      rules:
+        - record: convoy_release:failing:max
+          expr: max by (cluster, namespace, release) (convoy_release_not_ready{state=~"Failed|Degraded"})
+        - alert: ConvoyReleaseFailed
+          expr: max by (cluster, namespace, release, reason) (convoy_release_not_ready{state=~"Failed|Degraded"}) and on (cluster, namespace, release) convoy_release:failing:max offset 5m
+          labels:
+            severity: page
+          annotations:
+            summary: Release {{ $labels.release }} in {{ $labels.namespace }} is not ready ({{ $labels.reason }})
+            description: 'To see why and what to do: kubectl convoy release why {{ $labels.release }} -n {{ $labels.namespace }}'
+            runbook: docs/on-call/{{ $labels.reason }}.md
+            dashboard: /d/convoy-release?var-namespace={{ $labels.namespace }}
+        - alert: ConvoyReleaseRolledBack
+          expr: max by (cluster, namespace, release, reason) (convoy_release_not_ready{state="RolledBack"})
+          labels:
+            severity: warning
+          annotations:
+            summary: Release {{ $labels.release }} in {{ $labels.namespace }} is not ready ({{ $labels.reason }})
+            description: 'To see why and what to do: kubectl convoy release why {{ $labels.release }} -n {{ $labels.namespace }}'
+            runbook: docs/on-call/{{ $labels.reason }}.md
+            dashboard: /d/convoy-release?var-namespace={{ $labels.namespace }}
+        - alert: ConvoyReleaseStuck
+          expr: max by (cluster, namespace, release, reason) (convoy_release_not_ready{state=~"Waiting|Updating|Unknown", reason!="WaitingForSync"})
+          for: 1h
+          labels:
+            severity: warning
+          annotations:
+            summary: Release {{ $labels.release }} in {{ $labels.namespace }} is not ready ({{ $labels.reason }})
+            description: 'To see why and what to do: kubectl convoy release why {{ $labels.release }} -n {{ $labels.namespace }}'
+            runbook: docs/on-call/{{ $labels.reason }}.md
+            dashboard: /d/convoy-release?var-namespace={{ $labels.namespace }}
+        - alert: ConvoySetFailed
+          expr: max by (cluster, namespace, set, reason) (convoy_set_ready{reason=~"ExpansionFailed|Conflict|Rejected|WaitingForApproval|UnexpectedError"}) == 0
+          for: 15m
+          labels:
+            severity: warning
+          annotations:
+            summary: ReleaseSet {{ $labels.set }} in {{ $labels.namespace }} does not get on ({{ $labels.reason }})
+            description: 'To see why and what to do: kubectl convoy set why {{ $labels.set }} -n {{ $labels.namespace }}'
+            runbook: docs/reference/sets.md
+        - alert: ConvoyControllerAbsent
+          expr: max by (cluster) (last_over_time(convoy_leader[1d])) unless on (cluster) max by (cluster) (convoy_leader) == 1
+          for: 5m
+          labels:
+            severity: page
+          annotations:
+            summary: No controller of Convoy is active
+            description: 'Nothing is applied or rolled back, and the other alerts are silent. To find out why: kubectl convoy doctor'
+            runbook: docs/operation/controller.md
