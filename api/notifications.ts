@@ -1,8 +1,8 @@
 import { secretRef } from './fragments.ts';
-import { list, object, oneOf, optional } from './schema.ts';
+import { list, object, oneOf, optional, string } from './schema.ts';
 import { withoutControls } from './text.ts';
 
-/** What has happened to a Release or a Fleet, in every form that a format may need. */
+/** What has happened to a Release, a Fleet or a set, in every form that a format may need. */
 export interface Message {
   event: string;
   /** For people, in several lines. */
@@ -11,16 +11,78 @@ export interface Message {
   fields: object;
 }
 
-/** The request body for each value of `notifications[].format`. The schemas of Release and Fleet take their values from here. */
+export const COMMIT_STATES = ['Pending', 'Succeeded', 'Failed', 'Replaced'] as const;
+
+export interface CommitStatus {
+  commit: string;
+  state: (typeof COMMIT_STATES)[number];
+  description: string;
+}
+
+/** What is posted to a receiver. */
+export interface Post {
+  /** Added to the path of its URL. */
+  path?: string;
+  headers?: Record<string, string>;
+  body: object;
+  /** An HTTP status that only says that the receiver knows this already. */
+  known?: number;
+}
+
+/** A format announces events, or keeps the status of commits. */
+export interface FormatRules {
+  event?: (message: Message) => Post;
+  commit?: (status: CommitStatus, to: { context: string; token: string }) => Post;
+}
+
+const linesOf = (text: string): string[] => text.split('\n').map(withoutControls);
+
+/** Each value of `notifications[].format`. The schemas of all kinds take their values from here. */
 export const FORMATS = {
-  // Without the escapes, a name or a reason could mention a whole channel, hide a link or change the look of the rest.
-  Slack: ({ text }) => {
-    const lines = text.split('\n').map(withoutControls).join('\n');
-    const escaped = lines.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
-    return { text: escaped, mrkdwn: false, unfurl_links: false, unfurl_media: false };
+  Slack: {
+    // Without the escapes, a name or a reason could mention a whole channel, hide a link or change the look of the rest.
+    event: ({ text }) => {
+      const lines = linesOf(text).join('\n');
+      const escaped = lines.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
+      return { body: { text: escaped, mrkdwn: false, unfurl_links: false, unfurl_media: false } };
+    },
   },
-  JSON: ({ event, fields }) => ({ event, ...fields }),
-} satisfies Record<string, (message: Message) => object>;
+  JSON: { event: ({ event, fields }) => ({ body: { event, ...fields } }) },
+  Teams: {
+    // Unlike a TextBlock, a TextRun is not read as Markdown.
+    event: ({ text }) => {
+      const body = linesOf(text).map((line, index) => ({
+        type: 'RichTextBlock',
+        inlines: [{ type: 'TextRun', text: line, ...(index === 0 && { weight: 'Bolder' }) }],
+      }));
+      const content = { type: 'AdaptiveCard', version: '1.4', body };
+      const attachment = { contentType: 'application/vnd.microsoft.card.adaptive', content };
+      return { body: { type: 'message', attachments: [attachment] } };
+    },
+  },
+  GitHub: {
+    commit: ({ commit, state, description }, { context, token }) => {
+      const states = { Pending: 'pending', Succeeded: 'success', Failed: 'failure', Replaced: 'error' };
+      return {
+        path: `/statuses/${commit}`,
+        headers: { authorization: `Bearer ${token}`, 'user-agent': 'convoy' },
+        body: { state: states[state], context, description },
+      };
+    },
+  },
+  GitLab: {
+    commit: ({ commit, state, description }, { context, token }) => {
+      const states = { Pending: 'running', Succeeded: 'success', Failed: 'failed', Replaced: 'canceled' };
+      return {
+        path: `/statuses/${commit}`,
+        headers: { 'private-token': token },
+        body: { state: states[state], name: context, description },
+        // It refuses to go from running to running.
+        ...(state === 'Pending' && { known: 400 }),
+      };
+    },
+  },
+} satisfies Record<string, FormatRules>;
 
 export type Format = keyof typeof FORMATS;
 
@@ -32,7 +94,7 @@ export const receiverOf = <const Events extends readonly [string, ...string[]]>(
   object('A receiver of messages.', {
     format: oneOf('The format of the messages.', Object.keys(FORMATS) as [Format, ...Format[]]),
     secretRef: secretRef(
-      'The Secret with the https URL under the key `url`. The ServiceAccount needs the right to get it.',
+      'The Secret with the https URL under the key `url`, and for GitHub and GitLab a `token`. The ServiceAccount needs the right to get it.',
     ),
     events: optional(
       list(`What it hears of. Default: ${byDefault}.`, oneOf('An event.', events), {
@@ -41,3 +103,23 @@ export const receiverOf = <const Events extends readonly [string, ...string[]]>(
       }),
     ),
   });
+
+export const rulesOf = (format: Format): FormatRules => FORMATS[format];
+
+export const MAX_COMMITS = 3;
+/** GitHub takes no more. */
+export const MAX_DESCRIPTION = 140;
+
+/** The schema of what Git hosts are told. It is stored before it is sent, so that no commit stays pending after a restart. */
+export const commitStatuses = optional(
+  list(
+    'The statuses of commits for receivers of the formats GitHub and GitLab: the current one, and the ones before it.',
+    object('The status of a commit.', {
+      commit: string('Its id.', 64),
+      of: string('Identifies what the commit has rendered.', 128),
+      state: oneOf('Its state.', COMMIT_STATES),
+      description: string('One sentence about it.', MAX_DESCRIPTION),
+    }),
+    { maxItems: MAX_COMMITS },
+  ),
+);

@@ -23,6 +23,7 @@ import {
   MAX_WAVES,
   SYNC_HISTORY,
 } from './limits.ts';
+import { commitStatuses } from './notifications.ts';
 import {
   boolean,
   digest,
@@ -389,6 +390,7 @@ export const releaseStatus = object('Observed state of the Release; written only
       ),
     }),
   ),
+  commits: commitStatuses,
   lastAttempted: optional(
     object('The last render that Convoy tried to apply.', {
       renderRef: optional(renderRef()),

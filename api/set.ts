@@ -3,7 +3,7 @@ import { fleetVersion, rolloutSettings } from './fleet/fleet.ts';
 import { commonStatus, labelSelector, leaseStatus, secretRef } from './fragments.ts';
 import type { KindDefinition } from './kind.ts';
 import { DEFAULTS, MAX_ELEMENTS, MAX_NAMED_BY_SET } from './limits.ts';
-import { receiverOf } from './notifications.ts';
+import { commitStatuses, receiverOf } from './notifications.ts';
 import type { KubeObject } from './object.ts';
 import {
   boolean,
@@ -162,6 +162,7 @@ const status = object('Observed state of the set; written only by the controller
       { maxItems: MAX_ELEMENTS },
     ),
   ),
+  commits: commitStatuses,
   hasFailed: optional(boolean('The set has failed, and has not been ready since.')),
 });
 

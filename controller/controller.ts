@@ -21,6 +21,7 @@ import { ClusterWaves } from './observer/clusterWaves.ts';
 import { Heirs } from './observer/heirs.ts';
 import { HookJobs } from './observer/hookJobs.ts';
 import { Observer } from './observer/observer.ts';
+import { watchPushes } from './push/relay.ts';
 import { reportRuleFault } from './release/outcome/events.ts';
 import { BACKOFF, ReleaseLoop } from './releaseLoop.ts';
 import { RenderTurns } from './render/turns.ts';
@@ -65,6 +66,9 @@ export interface ControllerOptions {
   concurrency: number;
   /** Prometheus servers by the names that Fleets use. */
   prometheus: ReadonlyMap<string, PrometheusServer>;
+  /** Where replicas pass pushes on; undefined if none are received. */
+  pushNamespace: string | undefined;
+  installationName: string | undefined;
 }
 
 type BaseServices = Pick<
@@ -95,6 +99,7 @@ export class Controller {
   readonly #services: Services;
   readonly #loop: ReleaseLoop;
   readonly #fleets: Fleets | undefined;
+  #sets: Sets | undefined;
 
   constructor(base: BaseServices, options: ControllerOptions) {
     const { home, events, renders } = base;
@@ -120,7 +125,7 @@ export class Controller {
       unlessCommand,
     );
     this.#rules = this.#addRules();
-    this.#sender = manager.add(new Sender(options.receiverNetworks), (part) => ({
+    this.#sender = manager.add(new Sender(options.receiverNetworks, options.installationName), (part) => ({
       stop: () => part.stop(base.command === undefined ? 0 : EVENTS_MS),
     }));
     this.#services = this.#addServices();
@@ -145,6 +150,11 @@ export class Controller {
     });
     // One controller sees all members of a Fleet.
     this.#fleets = holdsTheRest(shard) ? this.#addFleets(clusters) : undefined;
+    if (options.pushNamespace !== undefined)
+      manager.add(
+        watchPushes(home.client, options.pushNamespace, { onPush: this.#pushed, onFault: this.#fault }),
+        running,
+      );
   }
 
   /** True if the first list of Releases is complete. */
@@ -158,6 +168,11 @@ export class Controller {
   }
 
   readonly #wake = (key: string): void => this.#queue.add(key);
+
+  readonly #pushed = (path: string): void => {
+    this.#services.remoteSources.pushed(path);
+    this.#sets?.pushed(path);
+  };
 
   readonly #fault = ({ during, error }: ReflectorFault): void => {
     this.#base.metrics.watchFaults.inc({ during });
@@ -292,7 +307,7 @@ export class Controller {
       networks: sourceNetworks,
     };
     const sets = new Sets(this.#services, { ...given, sender: this.#sender, defaultServiceAccount });
-    this.#manager.add(sets, running);
+    this.#sets = this.#manager.add(sets, running);
     const fleets = new Fleets(this.#services, {
       sets,
       prometheus,

@@ -79,6 +79,8 @@ export function createController(unfenced: Transport, fence: Fence, shared: Shar
       fence,
       prometheus: options.prometheus,
       concurrency: options.concurrency,
+      pushNamespace: options.pushes?.namespace,
+      installationName: options.installationName,
     },
   );
 }

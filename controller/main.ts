@@ -7,6 +7,7 @@ import { createLog } from './base/log.ts';
 import { createMetrics } from './base/metrics.ts';
 import { Leadership } from './leadership.ts';
 import { type Options, parseOptions, USAGE, UsageError } from './options.ts';
+import { servePushes } from './push/server.ts';
 import { Renderer } from './render/renderer.ts';
 import { serve } from './server.ts';
 import { SyncEndpoint } from './sync/endpoint.ts';
@@ -59,8 +60,12 @@ async function run(options: Options): Promise<void> {
     sync: new SyncEndpoint({ client: new KubeClient(transport), log, now: () => performance.now() }),
     ...(apart.length === 0 ? { registry } : {}),
   });
+  const pushes =
+    options.pushes &&
+    (await servePushes(options.pushes, { client: new KubeClient(transport), log, signal: stop.signal }));
   log.info({ url: main.url, ...(options.shard.count === 1 ? {} : { shard: options.shard }) }, 'started');
   await leadership.run(stop.signal);
+  await pushes?.ended;
   for (const { server } of [main, ...apart]) {
     server.close();
     server.closeAllConnections();

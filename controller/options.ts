@@ -125,6 +125,10 @@ export interface Options {
   listen: Address;
   /** For `/metrics`; undefined to serve it with the others. */
   metricsListen: Address | undefined;
+  /** Where pushes are received, and the namespace of their Secret; undefined if they are not. */
+  pushes: { listen: Address; namespace: string } | undefined;
+  /** In the statuses of commits. */
+  installationName: string | undefined;
   /** Number of Releases that are reconciled in parallel. */
   concurrency: number;
   renderBudget: Budget;
@@ -164,6 +168,11 @@ export const USAGE = `convoy-controller: applies Releases and keeps them applied
   --listen HOST:PORT   address for /healthz, /readyz, /metrics and /sync (default :8080, all addresses of IPv4 and IPv6)
   --metrics-listen HOST:PORT
                        serve /metrics at this address instead (default: with the others)
+  --push-listen HOST:PORT
+                       receive pushes of Git hosts and registries at this address; give it to all replicas and shards
+  --installation-name NAME
+                       names this installation in the statuses of commits (default: the start of the UID of the
+                       receiver's Secret)
   --concurrency N      Releases to reconcile in parallel (default 8); a small one counts as 1/32
   --render-memory SIZE memory of helm or kustomize for one source (default 512Mi)
   --render-time DURATION
@@ -204,7 +213,14 @@ ${ELECTION_USAGE}${SHARD_USAGE}  --log-level LEVEL    ${LOG_LEVELS.join(', ')} (
 export function parseOptions(args: string[]): Options | undefined {
   const values = parse(args);
   if (values.help === true) return undefined;
-  const { 'metrics-listen': metricsListen } = values;
+  const {
+    'metrics-listen': metricsListen,
+    'push-listen': pushListen,
+    'installation-name': installationName,
+  } = values;
+  if (installationName !== undefined && !NAMESPACE_NAME.test(installationName))
+    throw new UsageError(`--installation-name ${installationName}: it takes a name such as prod-eu`);
+  const ownNamespace = values['leader-elect-namespace'] ?? values.namespace ?? DEFAULT_NAMESPACE;
   const concurrency = Number(values.concurrency ?? '8');
   if (!Number.isInteger(concurrency) || concurrency < 1 || concurrency > 256) {
     throw new UsageError(`--concurrency ${values.concurrency ?? ''}: it takes a whole number from 1 to 256`);
@@ -232,6 +248,11 @@ export function parseOptions(args: string[]): Options | undefined {
     namespace: namespaceOf(values.namespace),
     listen: addressOf('listen', values.listen ?? ':8080'),
     metricsListen: metricsListen === undefined ? undefined : addressOf('metrics-listen', metricsListen),
+    pushes:
+      pushListen === undefined
+        ? undefined
+        : { listen: addressOf('push-listen', pushListen), namespace: ownNamespace },
+    installationName,
     concurrency,
     renderStore,
     election: electionOf({
@@ -312,6 +333,8 @@ function parse(args: string[]) {
         namespace: { type: 'string' },
         listen: { type: 'string' },
         'metrics-listen': { type: 'string' },
+        'push-listen': { type: 'string' },
+        'installation-name': { type: 'string' },
         concurrency: { type: 'string' },
         'render-memory': { type: 'string' },
         'render-time': { type: 'string' },

@@ -17,6 +17,7 @@ import { reconcile } from './release/reconcile.ts';
 import { UNANSWERED_MS } from './release/outcome/result.ts';
 import type { Services } from './run/services.ts';
 import { findAbandoned, type InventoryOwner, removeAbandoned } from './store/abandoned.ts';
+import { replaced } from '../engine/notifications/commits.ts';
 import { deletionNews } from '../engine/notifications/news.ts';
 
 /** Back-off for failed reconciles. */
@@ -153,6 +154,10 @@ export class ReleaseLoop {
     const key = storeKey(release);
     this.#addToCount(-1);
     this.#services.notifier.send(release, deletionNews(release));
+    this.#services.notifier.sendCommits(
+      release,
+      replaced(release.status?.commits ?? [], 'The Release was deleted'),
+    );
     this.#services.rules.forget(key);
     this.#services.clusterWaves.forget(key);
     this.#forget({ ...named(release), uid: release.metadata.uid ?? '' });

@@ -633,6 +633,22 @@ export const VERBS: readonly Verb[] = [
     load: async () => (await import('./print/render.ts')).render,
   },
   {
+    path: ['diff'],
+    summary: 'Show what a pull request changes in all Releases and sets, without a cluster',
+    flags: ['base', 'filename', 'namespace', 'repo', 'output'],
+    flagTexts: {
+      filename: 'Releases, sets and Clusters that are not in the repository; repeatable',
+      namespace: 'Namespace for Releases and sets that have none',
+      repo: 'The address by which Releases name this repository (default: those of its remotes)',
+      output: 'table, markdown, json, yaml',
+    },
+    examples: [
+      ['diff --base origin/main', 'Compare HEAD with main. Exit code 0: no changes, 1: changes, 2: error'],
+      ['diff --base origin/main -o markdown', 'Print a comment for the pull request'],
+    ],
+    load: async () => (await import('./pull/diff.ts')).diffOfCommits,
+  },
+  {
     path: ['import'],
     positional: '[NAME]',
     summary: 'Print Releases for applications of Argo CD, Flux or Helm',
@@ -696,7 +712,17 @@ export const VERBS: readonly Verb[] = [
     flags: [
       ...['namespace', 'namespaced', 'grant', 'team', 'members', 'image', 'push', 'filename'],
       'image-pull-secret',
-      ...['controller-arg', 'webhook-port', 'arch', 'force', 'timeout', 'dry-run', 'output', 'local'],
+      ...[
+        'controller-arg',
+        'receive-pushes',
+        'webhook-port',
+        'arch',
+        'force',
+        'timeout',
+        'dry-run',
+        'output',
+        'local',
+      ],
     ] as const,
     flagTexts: {
       ...INSTALL_TEXTS,
@@ -721,6 +747,7 @@ export const VERBS: readonly Verb[] = [
       'filename',
       'image-pull-secret',
       'controller-arg',
+      'receive-pushes',
       'webhook-port',
       'arch',
       'force',

@@ -1,8 +1,9 @@
-import { type Format, FORMATS, type Message } from '../../api/notifications.ts';
+import { LRUCache } from 'lru-cache';
+import { type CommitStatus, type Format, type Message, rulesOf } from '../../api/notifications.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { isWanted } from '../../engine/notifications/messages.ts';
 import type { KubeClient } from '../../kube/client.ts';
-import type { Sender } from './sender.ts';
+import type { Address, Sender } from './sender.ts';
 
 interface WithReceivers extends KubeObject {
   spec: { notifications?: { format: Format; secretRef: { name: string }; events?: string[] }[] };
@@ -16,23 +17,57 @@ export interface NotifierOptions<T, News> {
   onError: (object: T, message: string) => void;
 }
 
-/** Tells the receivers of a Release or a Fleet what they have asked for. */
+/** Tells the receivers of a Release, a Fleet or a set what they have asked for. All methods return at once. */
 export class Notifier<T extends WithReceivers, News> {
   readonly #options: NotifierOptions<T, News>;
+  /** What a Git host was told of a commit. */
+  readonly #told = new LRUCache<string, string>({ maxSize: 100_000, sizeCalculation: () => 1 });
 
   constructor(options: NotifierOptions<T, News>) {
     this.#options = options;
   }
 
-  /** Returns at once. */
   send(object: T, news: readonly News[]): void {
-    const { sender, messageOf, clientOf, onError } = this.#options;
-    const { namespace = '' } = object.metadata;
-    const receivers = object.spec.notifications ?? [];
+    const { sender, messageOf, onError } = this.#options;
     for (const message of news.map((one) => messageOf(object, one)))
-      for (const { format, secretRef } of receivers.filter((one) => isWanted(one, message))) {
-        const to = { client: clientOf(object), namespace, name: secretRef.name };
-        sender.send(to, FORMATS[format](message), (why) => onError(object, why));
+      for (const receiver of object.spec.notifications ?? []) {
+        const post = isWanted(receiver, message) ? rulesOf(receiver.format).event?.(message) : undefined;
+        if (post !== undefined)
+          sender.send(
+            this.#addressOf(object, receiver.secretRef),
+            () => post,
+            (why) => onError(object, why),
+          );
       }
+  }
+
+  /** Sends the statuses that this process has not delivered yet. So a later call repeats what has failed. */
+  sendCommits(object: T, commits: readonly CommitStatus[] = []): void {
+    const { sender, onError } = this.#options;
+    const { namespace = '', name, uid } = object.metadata;
+    const path = [namespace, ...(object.kind === 'Release' ? [] : [object.kind.toLowerCase()]), name].join(
+      '/',
+    );
+    for (const { format, secretRef } of object.spec.notifications ?? [])
+      for (const status of commits) {
+        const { commit: postOf } = rulesOf(format);
+        const key = [uid, format, secretRef.name, status.commit].join(' ');
+        const said = status.state === 'Pending' ? status.description : status.state;
+        if (postOf === undefined || this.#told.get(key) === said) continue;
+        this.#told.set(key, said);
+        sender.send(
+          this.#addressOf(object, secretRef),
+          ({ installation, token }) =>
+            postOf(status, { context: `convoy/${installation}/${path}`, token: token() }),
+          (why) => {
+            if (this.#told.get(key) === said) this.#told.delete(key);
+            onError(object, why);
+          },
+        );
+      }
+  }
+
+  #addressOf(object: T, { name }: { name: string }): Address {
+    return { client: this.#options.clientOf(object), namespace: object.metadata.namespace ?? '', name };
   }
 }

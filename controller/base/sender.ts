@@ -1,4 +1,5 @@
 import pLimit from 'p-limit';
+import type { Post } from '../../api/notifications.ts';
 import type { KubeObject } from '../../api/object.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { SECRETS } from '../../kube/resource.ts';
@@ -14,6 +15,12 @@ export interface Address {
   name: string;
 }
 
+interface Receiver {
+  installation: string;
+  /** @throws NotDelivered */
+  token: () => string;
+}
+
 /** Sends the notifications of Releases and Fleets. A message may be lost, and none ever delays anything else. */
 export class Sender {
   readonly #outbox: Outbox;
@@ -21,15 +28,28 @@ export class Sender {
   readonly #inOrder = pLimit(1);
   readonly #underWay = new Set<Promise<unknown>>();
 
-  /** @param networks where receivers may be */
-  constructor(networks: AllowedNetworks) {
+  readonly #installation: string | undefined;
+
+  /** @param networks where receivers may be. @param installation names this one in the statuses of commits */
+  constructor(networks: AllowedNetworks, installation?: string) {
+    this.#installation = installation;
     this.#outbox = new Outbox(networks);
   }
 
   /** Returns at once. */
-  send(to: Address, body: object, onError: (message: string) => void): void {
-    const sending = this.#inOrder(() => urlAt(to))
-      .then((url) => this.#outbox.post(url, body))
+  send(to: Address, postOf: (receiver: Receiver) => Post, onError: (message: string) => void): void {
+    const sending = this.#inOrder(() => receiverAt(to))
+      .then(({ url, token, uid }) => {
+        // The Secret is another one in each cluster.
+        const {
+          path = '',
+          body,
+          ...options
+        } = postOf({ token, installation: this.#installation ?? uid.slice(0, 8) });
+        const target = new URL(url);
+        if (path !== '') target.pathname = target.pathname.replace(/\/$/, '') + path;
+        return this.#outbox.post(target.href, body, options);
+      })
       .catch((error: unknown) => {
         // The URL is a secret, and the message of another error may contain it.
         const why = error instanceof NotDelivered ? error.message : 'its receiver does not answer';
@@ -48,16 +68,26 @@ export class Sender {
 }
 
 /** @throws NotDelivered */
-async function urlAt({ client, namespace, name }: Address): Promise<string> {
+async function receiverAt({
+  client,
+  namespace,
+  name,
+}: Address): Promise<Pick<Receiver, 'token'> & { url: string; uid: string }> {
   const secret = await client
     .get<KubeObject & { data?: Record<string, string> }>(SECRETS, { namespace, name })
     .catch((cause: unknown) => {
       throw new NotDelivered('it does not exist, or the ServiceAccount may not get it', { cause });
     });
-  const url = Buffer.from(secret.data?.['url'] ?? '', 'base64')
-    .toString()
-    .trim();
+  const read = (key: string): string =>
+    Buffer.from(secret.data?.[key] ?? '', 'base64')
+      .toString()
+      .trim();
+  const url = read('url');
   if (!url.startsWith('https://') || !URL.canParse(url))
     throw new NotDelivered('it needs an https URL under the key url');
-  return url;
+  const token = (): string => {
+    if (!/^[!-~]+$/.test(read('token'))) throw new NotDelivered('it needs a token under the key token');
+    return read('token');
+  };
+  return { url, token, uid: secret.metadata.uid ?? '' };
 }

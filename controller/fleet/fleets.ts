@@ -8,7 +8,7 @@ import type { Release } from '../../api/release.ts';
 import { byAge } from '../../engine/fleet/members/membership.ts';
 import type { Observation, Obstacle, Write } from '../../engine/fleet/state/situation.ts';
 import { type Decision, tick } from '../../engine/fleet/tick.ts';
-import { fleetMessage, type FleetNews } from '../../engine/notifications/messages.ts';
+import { fleetCommits, fleetMessage, type FleetNews } from '../../engine/notifications/messages.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { ReconcileLoop, type Reconciler, type Requeue, type Turn } from '../base/loop.ts';
 import type { Sender } from '../base/sender.ts';
@@ -332,8 +332,11 @@ export class Fleets {
   #announce(fleet: Fleet, writes: readonly Write[]): void {
     this.#services.metrics.fleets.wrote(writes);
     for (const write of writes)
-      if (write.do === 'event' && write.rollout !== undefined)
-        this.#notifier.send(fleet, [{ ...write, rollout: write.rollout }]);
+      if (write.do === 'event' && write.rollout !== undefined) {
+        const news = { ...write, rollout: write.rollout };
+        this.#notifier.send(fleet, [news]);
+        this.#notifier.sendCommits(fleet, fleetCommits(news));
+      }
   }
 
   #rolloutsOf(fleet: Fleet): FleetRollout[] {

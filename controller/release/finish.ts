@@ -26,6 +26,7 @@ export async function finish(run: ReleaseRun, read: Release, found: Found): Prom
   const { status, news, dueAt } = withNews(stored.release, statusOf(stored.release, progress, now), now);
   await stored.write(status);
   services.notifier.send(stored.release, news);
+  services.notifier.sendCommits(stored.release, status.commits);
   if (stored.release !== read) announce(services, read, status, found.stoppedAt);
   if (status.lastSuccessful?.renderRef !== read.status?.lastSuccessful?.renderRef)
     services.heirs.wakeFor(read);

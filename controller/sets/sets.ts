@@ -3,6 +3,7 @@ import { RESOURCES } from '../../api/group.ts';
 import { type KubeObject, storeKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import type { ReleaseSet, ReleaseSetStatus } from '../../api/set.ts';
+import { replaced } from '../../engine/notifications/commits.ts';
 import { setMessage, setNews } from '../../engine/notifications/messages.ts';
 import { decideSet, type SetSituation } from '../../engine/sets/decide.ts';
 import { type Revisions, versionsInUse } from '../../engine/sets/members.ts';
@@ -116,6 +117,11 @@ export class Sets {
     await Promise.all([this.#sources.stop(), watching]);
   }
 
+  /** Fetches the sources with this path again. */
+  pushed(path: string): void {
+    this.#sources.pushed(path);
+  }
+
   /** The stored revisions that the Fleet of a set uses. */
   async revisionsFor(fleet: Fleet): Promise<{ revisions: Revisions; stored: readonly string[] } | undefined> {
     const set = this.#sets.get(storeKey({ ...fleet.metadata, name: fleet.spec.members.releaseSet ?? '' }));
@@ -137,6 +143,10 @@ export class Sets {
       watch.addHandler({ onAdd: changed, onUpdate: changed, onDelete: changed });
     };
     on(this.#sets, (set) => this.#loop.add(storeKey(set)));
+    this.#sets.addHandler({
+      onDelete: (set) =>
+        this.#notifier.sendCommits(set, replaced(set.status?.commits ?? [], 'The set was deleted')),
+    });
     on(fleets, (fleet) => this.#loop.add(storeKey(fleet), APART_MS));
     // Any Release may have a name that a set wants.
     on(releases, (release) => inNamespaceOf(release).forEach((key) => this.#loop.add(key, APART_MS)));
@@ -202,7 +212,7 @@ export class Sets {
     const stored = [...revisions.keys(), ...decision.store.map(({ version }) => version)].sort();
     await this.#writeStatus(set, { ...setStatusOf(situation, decision), revisions: stored });
     await this.#revisions.keepOnly(set, stored);
-    return (decision.pruning.requeueAt ?? Infinity) - now.getTime();
+    return decision.requeueAt - now.getTime();
   }
 
   async #stop(set: ReleaseSet, verdict: Verdict, next: Requeue): Promise<Requeue> {
@@ -216,6 +226,7 @@ export class Sets {
       ...status,
       lease,
     });
+    this.#notifier.sendCommits(set, status.commits);
     if (after === undefined) return;
     this.#knownOf(set).written.wrote(after);
     this.#notifier.send(after, setNews(set.status, status));

@@ -4,6 +4,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { LRUCache } from 'lru-cache';
 import type { Remote, RemoteContent } from '../../source/remote/remote.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
+import { hasPath } from '../../engine/source/pushes.ts';
 import { FairTurns } from '../../runtime/queue/fairTurns.ts';
 import { removeAbandoned, temporaryFolder } from '../../runtime/sandbox/temporary.ts';
 import { unlessAborted } from '../../runtime/time/clock.ts';
@@ -55,6 +56,9 @@ const TIMEOUT_MS = 90_000;
 /** A reconcile waits this long for a fetch, and is repeated when a longer one ends. So a slow server delays only its own Releases. */
 const PATIENCE_MS = 3_000;
 
+/** However many pushes there are, a source is fetched only so often. */
+const PUSH_MS = 5_000;
+
 /** Only once in a process: the folders with its id count as those of an earlier one. */
 let cleaned: Promise<void> | undefined;
 
@@ -72,6 +76,10 @@ interface Known {
   failure: { problem: SourceError; startedMs: number; endedMs: number } | undefined;
   /** Wakes a Release when the content becomes too old for it. */
   timer: NodeJS.Timeout | undefined;
+  /** Whose turn its fetches take. */
+  namespace: string;
+  /** When the last fetch for a push began, and whether another one is to follow. */
+  push: { atMs: number; isDue: boolean };
 }
 
 /**
@@ -131,6 +139,29 @@ export class RemoteSources {
     throw failure?.problem ?? new SourceError(`${remote.label} has no content`, { retryable: true });
   }
 
+  /** Fetches the sources of a repository again, and wakes their Releases if there is news. */
+  pushed(path: string): void {
+    for (const known of this.#known.values())
+      if (!known.push.isDue && hasPath(known.remote.label, path)) void this.#afterPush(known);
+  }
+
+  async #afterPush(known: Known): Promise<void> {
+    const { push, failure } = known;
+    push.isDue = true;
+    const pausedUntilMs = (failure?.endedMs ?? 0) + (failure?.problem.retryAfterMs ?? 0);
+    const waitMs = Math.max(push.atMs + PUSH_MS, pausedUntilMs) - performance.now();
+    if (waitMs > 0) await delay(waitMs, undefined, { ref: false });
+    // A fetch that has begun before may not see the push.
+    await known.running?.done;
+    known.push = { atMs: performance.now(), isDue: false };
+    if (this.#stopped.signal.aborted || known.releases.size === 0) return;
+    const before = known.latest?.content;
+    await (known.running ?? this.#start(known, known.namespace)).done;
+    // After a failure, the Releases try again by themselves.
+    if (known.latest?.content !== before || known.failure !== undefined || failure !== undefined)
+      for (const release of known.releases.keys()) this.#options.wake(release);
+  }
+
   /** Called for a Release that does not read its sources any more, or not for now. @param kept the parts that it still reads */
   forget(release: string, kept: ReadonlySet<string> = new Set()): void {
     for (const part of this.#parts.get(release) ?? []) if (!kept.has(part)) this.#leave(`${release} ${part}`);
@@ -162,11 +193,12 @@ export class RemoteSources {
     return [...this.#known.values()].flatMap(({ running }) => running?.done ?? []);
   }
 
-  #follow(remote: Remote, { release, maxAgeMs }: Reader): Known {
+  #follow(remote: Remote, { release, maxAgeMs, namespace }: Reader): Known {
     if (this.#ofRelease.get(release) !== remote.id) this.#leave(release);
     const known = this.#known.get(remote.id) ?? {
       ...{ remote, releases: new Map(), asking: new Set(), latest: undefined, askedMs: -Infinity },
       ...{ running: undefined, failure: undefined, timer: undefined },
+      ...{ namespace, push: { atMs: -Infinity, isDue: false } },
     };
     known.releases.set(release, maxAgeMs);
     this.#known.set(remote.id, known);

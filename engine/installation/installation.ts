@@ -1,6 +1,7 @@
 import { GROUP, RESOURCES } from '../../api/group.ts';
 import { groupOf, type KubeObject } from '../../api/object.ts';
 import { mutatingConfiguration, validatingConfiguration } from '../admission/registration.ts';
+import { PUSH_NAME, PUSH_PORT } from '../source/pushes.ts';
 
 /** The files of manifests/ that belong to an installation, parsed, by path, such as `install/roles/roles.yaml`. */
 export type Manifests = Readonly<Record<string, readonly KubeObject[]>>;
@@ -17,6 +18,8 @@ export interface InstallSettings {
   architectures?: readonly string[] | undefined;
   /** Port of the pods of the webhook. */
   webhookPort?: number | undefined;
+  /** The controller receives pushes of Git hosts. */
+  receivesPushes?: boolean | undefined;
 }
 
 /** The objects of an installation, by part, in the order in which they are applied. */
@@ -73,11 +76,21 @@ export function installation(manifests: Manifests, settings: InstallSettings): I
   return {
     namespace: [{ apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace } }],
     crds: below(manifests, 'crds/'),
-    access: objects.filter((object) => !isProgram(object)),
+    access: [...objects.filter((object) => !isProgram(object)), ...pushService(settings)],
     programs: objects.filter(isProgram).map((object) => withSettings(object, settings)),
     webhooks: configurations(settings),
     healthRules: below(manifests, 'health/'),
   };
+}
+
+/** A Service of its own, so that an Ingress cannot expose metrics or sync requests by mistake. */
+function pushService({ namespace, receivesPushes }: InstallSettings): KubeObject[] {
+  const metadata = { name: PUSH_NAME, namespace, labels: { 'app.kubernetes.io/part-of': 'convoy' } };
+  const spec = {
+    selector: { 'app.kubernetes.io/name': 'convoy-controller' },
+    ports: [{ name: 'http', port: 80, targetPort: PUSH_PORT, protocol: 'TCP' }],
+  };
+  return receivesPushes === true ? [{ apiVersion: 'v1', kind: 'Service', metadata, spec }] : [];
 }
 
 /** All objects, in this order. */
@@ -147,7 +160,9 @@ function withSettings(program: KubeObject, settings: InstallSettings): KubeObjec
       args: [...args, `--listen=:${port}`],
       ports: ports.map((one) => ({ ...one, containerPort: port })),
     };
-  const changed = withContainer(JSON.parse(placed) as KubeObject, { image, ...listening });
+  const pushes = name === 'controller' &&
+    settings.receivesPushes === true && { args: [...args, `--push-listen=:${PUSH_PORT}`] };
+  const changed = withContainer(JSON.parse(placed) as KubeObject, { image, ...listening, ...pushes });
   return withPullSecrets(changed, settings.imagePullSecrets ?? []);
 }
 

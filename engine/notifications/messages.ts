@@ -1,6 +1,6 @@
-import type { Fleet } from '../../api/fleet/fleet.ts';
+import type { Fleet, RolloutEvent } from '../../api/fleet/fleet.ts';
 import type { FleetRollout } from '../../api/fleet/rollout.ts';
-import type { Message } from '../../api/notifications.ts';
+import { type CommitStatus, MAX_DESCRIPTION, type Message } from '../../api/notifications.ts';
 import type { Release } from '../../api/release.ts';
 import type { ReleaseSet, ReleaseSetStatus } from '../../api/set.ts';
 import { firstLines, withoutControls } from '../../api/text.ts';
@@ -40,6 +40,26 @@ export interface FleetNews {
   reason: string;
   message: string;
   rollout: FleetRollout;
+}
+
+const STATE_AFTER: Readonly<Record<RolloutEvent, CommitStatus['state']>> = {
+  RolloutStarted: 'Pending',
+  RolloutResumed: 'Pending',
+  RolloutExpedited: 'Pending',
+  RolloutPaused: 'Failed',
+  RolloutAborted: 'Failed',
+  RolloutCompleted: 'Succeeded',
+  RolloutSuperseded: 'Replaced',
+};
+
+/** Only a Fleet whose version is the id of a commit has one. */
+export function fleetCommits({ reason, message, rollout: { spec } }: FleetNews): CommitStatus[] {
+  if (!Object.hasOwn(STATE_AFTER, reason) || !/^(?:[\da-f]{40}|[\da-f]{64})$/.test(spec.version)) return [];
+  const description = withoutControls(message.replaceAll(spec.version, spec.version.slice(0, 7))).slice(
+    0,
+    MAX_DESCRIPTION,
+  );
+  return [{ commit: spec.version, state: STATE_AFTER[reason as RolloutEvent], description }];
 }
 
 export function fleetMessage({ metadata }: Fleet, { reason, message, rollout }: FleetNews): Message {

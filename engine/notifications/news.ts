@@ -4,7 +4,8 @@ import type { AllowedDrift, Notified, Release, ReleaseEvent, ReleaseStatus } fro
 import { excuseText, fieldsText } from '../status/allowances.ts';
 import { conditionOf, timestamp } from '../status/conditions.ts';
 import { patientOf, remedyFor } from '../summary/remedies.ts';
-import { detailsIn, isOver, type Standing, standingOf, STATES } from '../summary/standing.ts';
+import { detailsIn, isFailing, isOver, type Standing, standingOf, STATES } from '../summary/standing.ts';
+import { commitsOfRelease, wantsCommits } from './commits.ts';
 
 // What the receivers of `spec.notifications` hear of (docs/guides/notifications.md, "Events").
 
@@ -29,7 +30,7 @@ const QUIET_MS = 3_600_000;
  */
 export function withNews(
   { metadata, spec }: Pick<Release, 'metadata' | 'spec'>,
-  { notified: before, ...status }: ReleaseStatus,
+  { notified: before, commits: stored = [], ...status }: ReleaseStatus,
   now: Date,
 ): { status: ReleaseStatus; news: ReleaseNews[]; dueAt?: number } {
   const ready = conditionOf(status.conditions, 'Ready');
@@ -44,19 +45,14 @@ export function withNews(
         ? afterFailure(known, status, now)
         : { notified: known, events: [] };
   const news = events.map((event) => ({ event, ...told(release, standing, ready.message) }));
-  return { status: { ...status, notified }, news, ...due };
+  const commits = wantsCommits(spec) ? [...commitsOfRelease(release, stored)] : [];
+  return { status: { ...status, notified, ...(commits.length > 0 && { commits }) }, news, ...due };
 }
 
 interface Decision {
   notified: Notified;
   events: ReleaseEvent[];
   dueAt?: number;
-}
-
-/** While a rollout has time left, its own verdict is still to come. */
-function isFailing({ state }: Standing, { rollout, attempt }: ReleaseStatus): boolean {
-  if (state === 'Failed' || state === 'RolledBack') return true;
-  return state === 'Degraded' && (rollout?.state !== 'Progressing' || attempt?.kind === 'Rollback');
 }
 
 function afterSuccess(known: Notified, { lastSuccessful }: ReleaseStatus): Decision {

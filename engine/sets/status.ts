@@ -5,6 +5,7 @@ import type { Release } from '../../api/release.ts';
 import type { ReleaseSet, ReleaseSetStatus } from '../../api/set.ts';
 import { firstLines } from '../../api/text.ts';
 import { counted } from '../health/assessment.ts';
+import { commitsOfSet, wantsCommits } from '../notifications/commits.ts';
 import { conditionOf, timestamp, withCondition } from '../status/conditions.ts';
 import { standingOf } from '../summary/standing.ts';
 import { isOwnFleet, type SetDecision, type SetSituation } from './decide.ts';
@@ -66,7 +67,9 @@ export function setStatusOf(situation: SetSituation, decision: SetDecision): Rel
     ...(orphaned.length > 0 && { orphaned: orphaned.slice(0, MAX_NAMED_BY_SET) }),
     ...pruning.status,
   };
-  return withVerdict(set, status, verdictOf(situation, decision, { those, notReady, orphaned }), now);
+  const judged = withVerdict(set, status, verdictOf(situation, decision, { those, notReady, orphaned }), now);
+  const commits = wantsCommits(set.spec) ? [...commitsOfSet(situation, judged)] : [];
+  return { ...judged, ...(commits.length > 0 && { commits }) };
 }
 
 function stateOf(live: Release | undefined, wanted: Release | undefined): State {
@@ -102,16 +105,17 @@ function verdictOf(
   const stopped = own !== undefined && decision.fleet === undefined ? stoppedText(own) : undefined;
   const waiting =
     those('missing').length > 0 && own !== undefined
-      ? `\n${named(those('missing'))} will be created when no rollout is under way`
+      ? `\n${named(those('missing'))} will be created when no rollout is under way, and their application is proven in its canary`
       : '';
   if (stopped !== undefined)
     return ['RolloutStopped', `${stopped}${waiting}\nkubectl convoy fleet why ${name} -n ${namespace}`];
-  if (those('failed').length > 0) return ['ReleasesFailed', `failed: ${named(those('failed'))}`];
-  if (pruning.status.pruneApproval !== undefined)
-    return [
-      'WaitingForApproval',
-      `no longer generated, and more than spec.prune.max allows to delete: ${named(orphaned)}\nkubectl convoy set approve-prune ${name} ${pruning.status.pruneApproval} -n ${namespace}`,
-    ];
+  const failed = those('failed').length > 0 ? `failed: ${named(those('failed'))}${waiting}` : undefined;
+  const approval =
+    pruning.status.pruneApproval &&
+    `no longer generated, and more than spec.prune.max allows to delete: ${named(orphaned)}\nkubectl convoy set approve-prune ${name} ${pruning.status.pruneApproval} -n ${namespace}`;
+  // After a rename, the new Releases fail until the old ones are deleted.
+  if (failed !== undefined) return ['ReleasesFailed', [failed, approval ?? []].flat().join('\n')];
+  if (approval !== undefined) return ['WaitingForApproval', approval];
   if (notReady.length > 0)
     return ['Progressing', `revision ${target.version}: waiting for ${named(notReady)}${waiting}`];
   const converged = conditionOf(own?.status?.conditions, 'Converged');

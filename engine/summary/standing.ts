@@ -1,5 +1,5 @@
 import type { ReadyReason } from '../../api/conditions.ts';
-import type { Release } from '../../api/release.ts';
+import type { Release, ReleaseStatus } from '../../api/release.ts';
 
 /** The states of Releases and Fleets, in order of need. */
 export const STATES = {
@@ -92,6 +92,12 @@ const MAY_STILL_PASS: ReadonlySet<ReadyReason> = new Set([
 /** The rollout has failed, although its objects may still become healthy. */
 export function isOver({ status, spec }: Release, reason: ReadyReason): boolean {
   return status?.rollout?.state === 'Failed' && spec.pin === undefined && MAY_STILL_PASS.has(reason);
+}
+
+/** While a rollout has time left, its own verdict is still to come. */
+export function isFailing({ state }: Standing, { rollout, attempt }: ReleaseStatus): boolean {
+  if (state === 'Failed' || state === 'RolledBack') return true;
+  return state === 'Degraded' && (rollout?.state !== 'Progressing' || attempt?.kind === 'Rollback');
 }
 
 function summaryIn(message: string): string {

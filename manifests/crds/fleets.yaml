@@ -772,6 +772,9 @@ spec:
                         enum:
                           - Slack
                           - JSON
+                          - Teams
+                          - GitHub
+                          - GitLab
                         description: The format of the messages.
                       secretRef:
                         type: object
@@ -784,7 +787,7 @@ spec:
                             minLength: 1
                             pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                             maxLength: 253
-                        description: The Secret with the https URL under the key `url`. The ServiceAccount needs the right to get it.
+                        description: The Secret with the https URL under the key `url`, and for GitHub and GitLab a `token`. The ServiceAccount needs the right to get it.
                       events:
                         type: array
                         items:

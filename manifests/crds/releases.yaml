@@ -2162,6 +2162,9 @@ spec:
                         enum:
                           - Slack
                           - JSON
+                          - Teams
+                          - GitHub
+                          - GitLab
                         description: The format of the messages.
                       secretRef:
                         type: object
@@ -2174,7 +2177,7 @@ spec:
                             minLength: 1
                             pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                             maxLength: 253
-                        description: The Secret with the https URL under the key `url`. The ServiceAccount needs the right to get it.
+                        description: The Secret with the https URL under the key `url`, and for GitHub and GitLab a `token`. The ServiceAccount needs the right to get it.
                       events:
                         type: array
                         items:
@@ -2397,6 +2400,40 @@ spec:
                       maxItems: 64
                       x-kubernetes-list-type: atomic
                   description: The last version that was fetched from the source.
+                commits:
+                  type: array
+                  items:
+                    type: object
+                    required:
+                      - commit
+                      - of
+                      - state
+                      - description
+                    properties:
+                      commit:
+                        type: string
+                        description: Its id.
+                        maxLength: 64
+                      of:
+                        type: string
+                        description: Identifies what the commit has rendered.
+                        maxLength: 128
+                      state:
+                        type: string
+                        enum:
+                          - Pending
+                          - Succeeded
+                          - Failed
+                          - Replaced
+                        description: Its state.
+                      description:
+                        type: string
+                        description: One sentence about it.
+                        maxLength: 140
+                    description: The status of a commit.
+                  description: "The statuses of commits for receivers of the formats GitHub and GitLab: the current one, and the ones before it."
+                  maxItems: 3
+                  x-kubernetes-list-type: atomic
                 lastAttempted:
                   type: object
                   required:

@@ -766,6 +766,9 @@ spec:
                             enum:
                               - Slack
                               - JSON
+                              - Teams
+                              - GitHub
+                              - GitLab
                             description: The format of the messages.
                           secretRef:
                             type: object
@@ -778,7 +781,7 @@ spec:
                                 minLength: 1
                                 pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                 maxLength: 253
-                            description: The Secret with the https URL under the key `url`. The ServiceAccount needs the right to get it.
+                            description: The Secret with the https URL under the key `url`, and for GitHub and GitLab a `token`. The ServiceAccount needs the right to get it.
                           events:
                             type: array
                             items:
@@ -843,6 +846,9 @@ spec:
                         enum:
                           - Slack
                           - JSON
+                          - Teams
+                          - GitHub
+                          - GitLab
                         description: The format of the messages.
                       secretRef:
                         type: object
@@ -855,7 +861,7 @@ spec:
                             minLength: 1
                             pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                             maxLength: 253
-                        description: The Secret with the https URL under the key `url`. The ServiceAccount needs the right to get it.
+                        description: The Secret with the https URL under the key `url`, and for GitHub and GitLab a `token`. The ServiceAccount needs the right to get it.
                       events:
                         type: array
                         items:
@@ -1056,6 +1062,40 @@ spec:
                     description: Deletions at one time.
                   description: The deletions of the last hour. They are recorded before they are made.
                   maxItems: 10000
+                  x-kubernetes-list-type: atomic
+                commits:
+                  type: array
+                  items:
+                    type: object
+                    required:
+                      - commit
+                      - of
+                      - state
+                      - description
+                    properties:
+                      commit:
+                        type: string
+                        description: Its id.
+                        maxLength: 64
+                      of:
+                        type: string
+                        description: Identifies what the commit has rendered.
+                        maxLength: 128
+                      state:
+                        type: string
+                        enum:
+                          - Pending
+                          - Succeeded
+                          - Failed
+                          - Replaced
+                        description: Its state.
+                      description:
+                        type: string
+                        description: One sentence about it.
+                        maxLength: 140
+                    description: The status of a commit.
+                  description: "The statuses of commits for receivers of the formats GitHub and GitLab: the current one, and the ones before it."
+                  maxItems: 3
                   x-kubernetes-list-type: atomic
                 hasFailed:
                   type: boolean

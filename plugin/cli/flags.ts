@@ -69,6 +69,7 @@ export const FLAGS = {
     description: 'Render the chart again, with new random values and new answers to lookup',
   },
   'show-secrets': { type: 'boolean', description: 'Also print the values of Secrets' },
+  base: { type: 'string', value: 'REF', description: 'The branch or commit that HEAD is compared with' },
   repo: {
     type: 'string',
     value: 'URL',
@@ -173,6 +174,10 @@ export const FLAGS = {
     value: 'FLAG',
     description:
       'Give the controller a flag, written as --controller-arg=--NAME=VALUE; --NAME- removes it; repeatable',
+  },
+  'receive-pushes': {
+    type: 'boolean',
+    description: 'Let Git hosts and registries announce pushes; =false ends that',
   },
   'webhook-port': {
     type: 'string',
@@ -352,12 +357,16 @@ export interface Flags extends SessionOptions {
   teams: string[];
   members: string[];
   repo: string | undefined;
+  base: string | undefined;
+  /** `-o markdown`, which only `diff --base` takes. */
+  isMarkdown: boolean;
   variables: string | undefined;
   strict: boolean;
   sets: boolean;
   verify: boolean;
   controllerArgs: string[];
   webhookPort: number | undefined;
+  receivePushes: boolean | undefined;
   architectures: string[];
   dryRun: boolean;
   port: number | undefined;
@@ -400,6 +409,7 @@ export function readFlags(parsed: Readonly<Record<string, unknown>>): Flags {
   const on = (name: FlagName): boolean => [parsed[name]].flat().at(-1) === true;
   const onOrOff = (name: FlagName): boolean | undefined =>
     parsed[name] === undefined ? undefined : on(name);
+  const isMarkdown = text('output') === 'markdown' && text('base') !== undefined;
   return {
     namespace: text('namespace'),
     allNamespaces: on('all-namespaces'),
@@ -407,7 +417,9 @@ export function readFlags(parsed: Readonly<Record<string, unknown>>): Flags {
     filenames: listOf(parsed['filename']),
     rules: listOf(parsed['rules']),
     shippedRules: !on('no-shipped-rules'),
-    output: choice('output', text('output'), OUTPUTS, 'table'),
+    output: isMarkdown ? 'table' : choice('output', text('output'), OUTPUTS, 'table'),
+    isMarkdown,
+    base: text('base'),
     headers: !on('no-headers'),
     watch: on('watch'),
     force: on('force'),
@@ -436,6 +448,7 @@ export function readFlags(parsed: Readonly<Record<string, unknown>>): Flags {
     teams: listOf(parsed['team']),
     members: listOf(parsed['members']).map(resourceName),
     controllerArgs: listOf(parsed['controller-arg']).map(programFlag),
+    receivePushes: onOrOff('receive-pushes'),
     webhookPort: portOf('webhook-port', text('webhook-port')),
     architectures: listOf(parsed['arch']).map((name) => choice('arch', name, ['amd64', 'arm64'], 'amd64')),
     repo: text('repo'),

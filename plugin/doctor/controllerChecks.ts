@@ -47,6 +47,17 @@ export const CONTROLLER_CHECKS: Readonly<Record<string, Check>> = {
 
   'pods of the controller': ({ controllers }) => controllers.flatMap((one) => troubleOf(one, 'controller')),
 
+  'pushes can arrive': ({ controllers }) =>
+    controllers.flatMap(({ namespace, lacksForPushes = [] }) =>
+      lacksForPushes.flatMap((what) =>
+        warning(
+          `the controller in ${namespace} receives no pushes`,
+          ['delete it if it exists, and create it again:', `${UPGRADE} --receive-pushes`],
+          `it needs the ${what}`,
+        ),
+      ),
+    ),
+
   'controller is active': ({ controllers, leases, now, unread }) => {
     if (unread.includes('Leases')) return [];
     return controllers

@@ -5,6 +5,7 @@ import type { Release } from '../../api/release.ts';
 import { installation, type Installation } from '../../engine/installation/installation.ts';
 import type { Program } from '../../engine/installation/programState.ts';
 import type { Pod } from '../../engine/pods/podStatus.ts';
+import { MIN_PUSH_SECRET, PUSH_NAME, PUSH_SECRET_KEY } from '../../engine/source/pushes.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { findLive } from '../../kube/find.ts';
 import { type Lease, LEASES } from '../../kube/lease/record.ts';
@@ -27,6 +28,8 @@ export interface Found {
   pods: Pod[];
   /** What the ServiceAccount may do in its namespace; undefined if you may not find out. */
   rights: Rule[] | undefined;
+  /** What it lacks to receive the pushes that its flags ask for. */
+  lacksForPushes?: string[];
 }
 
 /** What `doctor` knows about a cluster. A list is empty, and a value undefined, if you may not read it: see `unread`. */
@@ -95,10 +98,14 @@ export async function readFacts({ client, transport }: Session, now: () => Date)
         .filter(({ metadata }) => metadata.labels?.['app.kubernetes.io/name'] === name)
         .map(async (deployment) => {
           const { namespace = '' } = deployment.metadata;
+          const args = deployment.spec.template.spec.containers[0]?.args ?? [];
           return {
             deployment,
             namespace,
-            args: deployment.spec.template.spec.containers[0]?.args ?? [],
+            args,
+            lacksForPushes: args.some((arg) => arg.startsWith('--push-listen'))
+              ? await tolerant('the secret for pushes', () => lacksForPushes(client, namespace), [])
+              : [],
             pods: pods.filter(
               ({ metadata }) =>
                 metadata.namespace === namespace && metadata.labels?.['app.kubernetes.io/name'] === name,
@@ -167,6 +174,23 @@ function wantedFor([controller]: readonly Found[]): Installation {
     isNamespaced: controller?.args.some((arg) => arg.startsWith('--namespace=')) ?? false,
     image: '',
   });
+}
+
+async function lacksForPushes(client: KubeClient, namespace: string): Promise<string[]> {
+  const at = { namespace, name: PUSH_NAME };
+  const [secret, service] = await Promise.all([
+    findLive<KubeObject & { data?: Record<string, string> }>(client, SECRETS, at),
+    findLive(client, resourceOf({ apiVersion: 'v1', kind: 'Service', metadata: at }), at),
+  ]);
+  const { length } = Buffer.from(secret?.data?.[PUSH_SECRET_KEY] ?? '', 'base64')
+    .toString()
+    .trim();
+  return [
+    ...(length < MIN_PUSH_SECRET
+      ? [`Secret ${PUSH_NAME} with at least ${MIN_PUSH_SECRET} characters under the key ${PUSH_SECRET_KEY}`]
+      : []),
+    ...(service === undefined ? [`Service ${PUSH_NAME}`] : []),
+  ];
 }
 
 type Tolerant = <T>(what: string, read: () => Promise<T>, otherwise: T) => Promise<T>;

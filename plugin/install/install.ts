@@ -33,6 +33,7 @@ import { Steps } from './steps.ts';
 import { checkWebhook, untilTrusted } from './webhookCheck.ts';
 import { findPrograms, upgradePrograms, withGivenFlags, withOwnFlags } from './deployments.ts';
 import { requireNodes } from './nodes.ts';
+import { ensurePushSecret } from './pushSecret.ts';
 import { register } from './registration.ts';
 
 const DEFAULT_TIMEOUT_MS = 300_000;
@@ -141,6 +142,7 @@ function settingsOf(
     imagePullSecrets: pullSecretsOf(flags.imagePullSecrets) ?? before?.settings.imagePullSecrets,
     architectures: flags.architectures.length > 0 ? flags.architectures : before?.settings.architectures,
     webhookPort: flags.webhookPort ?? before?.settings.webhookPort,
+    receivesPushes: flags.receivePushes ?? before?.settings.receivesPushes,
   };
 }
 
@@ -238,6 +240,8 @@ async function bring(
       flags.members.length === 0 ? own : `${own}. Fleets in ${where} may update ${flags.members.join(', ')}`;
     return removed.length === 0 ? rights : `${rights}. The earlier grant is removed: ${removed.join(', ')}`;
   });
+  if (settings.receivesPushes === true)
+    await steps.run('pushes', () => ensurePushSecret(client, settings.namespace));
   await (before === undefined ? applyObjects : upgradePrograms)(client, parts.programs, options);
   const leftOut = await untilWorking(steps, { session, parts, settings, options });
   await steps.run('health rules', async () => {

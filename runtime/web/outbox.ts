@@ -19,6 +19,14 @@ export class NotDelivered extends Error {
   override name = 'NotDelivered';
 }
 
+interface PostOptions {
+  headers?: Record<string, string>;
+  /** An HTTP status that counts as delivered. */
+  known?: number;
+}
+
+type Request = PostOptions & { body: Buffer };
+
 /** Posts JSON messages. Those for one URL are sent one after another, and wait as long as its server asks. */
 export class Outbox {
   readonly #agent: WebAgent;
@@ -32,14 +40,18 @@ export class Outbox {
   }
 
   /** Also resolves if the outbox is stopped. @throws NotDelivered */
-  async post(url: string, message: object): Promise<void> {
+  async post(url: string, message: object, options: PostOptions = {}): Promise<void> {
     const queue = this.#queues.get(url) ?? pLimit(1);
     if (queue.pendingCount >= MAX_WAITING) throw new NotDelivered('too many messages wait for its receiver');
     this.#queues.set(url, queue);
     const untilMs = performance.now() + PATIENCE_MS;
     await queue(async () => {
       try {
-        await this.#deliver(new URL(url), Buffer.from(JSON.stringify(message)), untilMs);
+        await this.#deliver(
+          new URL(url),
+          { ...options, body: Buffer.from(JSON.stringify(message)) },
+          untilMs,
+        );
       } catch (error) {
         if (!this.#end.signal.aborted) throw error;
       } finally {
@@ -53,9 +65,9 @@ export class Outbox {
     await this.#agent.destroy();
   }
 
-  async #deliver(url: URL, body: Buffer, untilMs: number): Promise<void> {
+  async #deliver(url: URL, request: Request, untilMs: number): Promise<void> {
     for (let failures = 0; ;) {
-      const refusal = await this.#limit(() => this.#send(url, body));
+      const refusal = await this.#limit(() => this.#send(url, request));
       if (refusal === undefined) return;
       if (refusal.pauseMs === undefined) failures += 1;
       const pauseMs = Math.max(refusal.pauseMs ?? failures * 1_000, 1_000);
@@ -64,16 +76,19 @@ export class Outbox {
     }
   }
 
-  async #send(url: URL, body: Buffer): Promise<{ why: string; pauseMs?: number | undefined } | undefined> {
+  async #send(
+    url: URL,
+    { body, headers: own, known }: Request,
+  ): Promise<{ why: string; pauseMs?: number | undefined } | undefined> {
     this.#end.signal.throwIfAborted();
     const signal = AbortSignal.any([this.#end.signal, AbortSignal.timeout(TIMEOUT_MS)]);
     const message = { method: 'POST', url, body, signal, maxBytes: 64 * 1024 } as const;
     try {
       const { status, headers } = await exchange(this.#agent, {
         ...message,
-        headers: { 'content-type': 'application/json' },
+        headers: { 'content-type': 'application/json', ...own },
       });
-      if (status < 300) return undefined;
+      if (status < 300 || status === known) return undefined;
       return { why: `its receiver answers ${status}`, pauseMs: retryAfterMs(headers['retry-after']) };
     } catch (error) {
       if (!(error instanceof NoResponse || signal.aborted)) throw error;

@@ -108,6 +108,13 @@ export async function realKubelet(say: Say): Promise<string> {
   return join(folder, 'kubelet');
 }
 
+/** The Git host that judges pushes and the statuses of commits. @throws Error if it cannot be installed */
+export async function giteaProgram(say: Say): Promise<string> {
+  const folder = await condaPrograms(say, process.env, { 'gitea=1.25.5': [] });
+  if (folder === undefined) throw new Error('Gitea comes from conda-forge: install micromamba');
+  return join(folder, 'gitea');
+}
+
 /** Returns the folder with the programs from conda-forge, or says why there is none. */
 async function condaPrograms(
   say: Say,

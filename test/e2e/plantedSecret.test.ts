@@ -36,7 +36,7 @@ async function publish({ files, content }: Version, name: string): Promise<strin
   const spec = {
     ...{ source: { configMap: { name } }, content, syncPolicy: { prune: { orphaned: true } } },
     ...{ healthAssessment: { deadline: '1h' }, failurePolicy: { rollback: 'OnReleaseFailure' } },
-    notifications: [{ format: 'JSON', secretRef: { name: 'chat' } }],
+    notifications: ['JSON', 'Teams'].map((format) => ({ format, secretRef: { name: 'chat' } })),
   };
   const release = {
     apiVersion: API_VERSION,

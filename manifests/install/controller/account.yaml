@@ -16,6 +16,11 @@ rules:
       - convoy-controller-2
       - convoy-controller-3
     verbs: [get, watch, patch]
+  # Replicas pass pushes on to the leaders through this one.
+  - apiGroups: [coordination.k8s.io]
+    resources: [leases]
+    resourceNames: [convoy-pushes]
+    verbs: [list, watch, patch]
   # A create request cannot be restricted by name.
   - apiGroups: [coordination.k8s.io]
     resources: [leases]

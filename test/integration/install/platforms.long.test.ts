@@ -207,3 +207,24 @@ test('Install, upgrade and doctor pass under the rules of OpenShift, Autopilot a
     ),
   ).toMatch(new RegExp(`${USER}.*10250`));
 });
+
+test(
+  'Pushes are turned on and off by a flag, an upgrade keeps their secret, and doctor misses it',
+  LIMIT,
+  async () => {
+    const system = '/api/v1/namespaces/convoy-system';
+    const { api } = cluster.plane;
+    const secret = async () => (await api.must('GET', `${system}/secrets/convoy-push`))['data'];
+    await works('install', '--receive-pushes');
+    const first = await secret();
+    await works('upgrade');
+    expect(await secret()).toEqual(first);
+    expect((await controller()).template.spec.containers[0]?.args).toContain('--push-listen=:8081');
+    await api.must('DELETE', `${system}/secrets/convoy-push`);
+    expect((await cluster.convoy(['doctor'])).stdout).toContain('it needs the Secret convoy-push');
+    await works('upgrade', '--receive-pushes=false');
+    expect((await controller()).template.spec.containers[0]?.args).not.toContain('--push-listen=:8081');
+    expect((await api.request('GET', `${system}/services/convoy-push`)).status).toBe(404);
+    await works('uninstall');
+  },
+);

@@ -63,7 +63,7 @@ function notify(
   format: 'Slack' | 'JSON' = 'Slack',
 ): Promise<string> {
   const failed = Promise.withResolvers<string>();
-  const secret = { data: { url: Buffer.from(url).toString('base64') } };
+  const secret = { metadata: {}, data: { url: Buffer.from(url).toString('base64') } };
   const sender = new Sender(networks);
   const notifier = new Notifier({
     messageOf: fleetMessage,
@@ -129,7 +129,12 @@ test('A receiver of a Fleet hears only of the events that it names, and by defau
     { ...NEWS, reason: 'RolloutStarted' },
     NEWS,
   ]);
-  expect(send.mock.calls.map(([{ name }, body]) => [name, (body as { event: string }).event])).toEqual([
+  expect(
+    send.mock.calls.map(([{ name }, postOf]) => [
+      name,
+      (postOf({ installation: '', token: () => '' }).body as { event: string }).event,
+    ]),
+  ).toEqual([
     ['audit', 'RolloutStarted'],
     ['pager', 'RolloutPaused'],
     ['audit', 'RolloutPaused'],

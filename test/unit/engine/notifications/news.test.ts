@@ -74,8 +74,8 @@ test('Markup and terminal codes in a message stay text, and its length is limite
     'ApplyFailed',
     `a\n<!here> <https://a|b> \u001b[2J\u202e\n${'x'.repeat(9000)}`,
   );
-  const [body] = withNews(release, status, new Date()).news.map((news) =>
-    FORMATS.Slack(releaseMessage(release, news)),
+  const [body] = withNews(release, status, new Date()).news.map(
+    (news) => FORMATS.Slack.event(releaseMessage(release, news)).body,
   );
   const { text, mrkdwn } = body as { text: string; mrkdwn: boolean };
   expect(text).toContain('&lt;!here&gt; &lt;https://a|b&gt; \ufffd[2J\ufffd');

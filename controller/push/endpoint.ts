@@ -1,0 +1,83 @@
+import { createHash, createHmac, timingSafeEqual } from 'node:crypto';
+import type { IncomingMessage } from 'node:http';
+import { pathInPayload, repositoryPath } from '../../engine/source/pushes.ts';
+import { Budget } from '../../runtime/queue/budget.ts';
+
+export interface PushAnswer {
+  status: number;
+  text: string;
+}
+
+export interface PushOptions {
+  /** Undefined while the Secret is missing. */
+  secret: () => string | undefined;
+  relay: (path: string) => Promise<void>;
+  /** Milliseconds of a clock that only goes forward. */
+  now: () => number;
+}
+
+const MAX_BODY = 5 * 1024 * 1024;
+/** Of those who know the secret, together. Others cannot use it up. */
+const RATE = { burst: 200, perMinute: 600 };
+
+const TOO_LARGE = { status: 413, text: 'the body is larger than 5 MiB' };
+const UNAUTHORISED = {
+  status: 401,
+  text: 'send the secret as a bearer token or as X-Gitlab-Token, or sign the body with it in X-Hub-Signature-256',
+};
+
+/** `POST /push[/OWNER/REPOSITORY]`. The answer does not depend on whether anything uses the repository. */
+export class PushEndpoint {
+  readonly #options: PushOptions;
+  readonly #budget = new Budget(RATE, 1);
+
+  constructor(options: PushOptions) {
+    this.#options = options;
+  }
+
+  /** @throws what `relay` throws, or if the sender goes away */
+  async answer(request: IncomingMessage): Promise<PushAnswer> {
+    const { secret: secretOf, relay, now } = this.#options;
+    const [, given] = /^\/push(\/[^?]*)?(?:\?|$)/.exec(request.url ?? '') ?? [undefined, null];
+    if (given === null) return { status: 404, text: 'the path is /push, or /push/OWNER/REPOSITORY' };
+    if (request.method !== 'POST') return { status: 405, text: 'use POST' };
+    const secret = secretOf();
+    if (secret === undefined) return { status: 503, text: 'Convoy has no secret: run kubectl convoy doctor' };
+    const { authorization = '', 'x-gitlab-token': token, 'x-hub-signature-256': signature } = request.headers;
+    const hasToken = [token, /^Bearer +(.+)$/i.exec(authorization)?.[1]].some((one) => isSame(one, secret));
+    if (!hasToken && signature === undefined) return UNAUTHORISED;
+    if (Number(request.headers['content-length']) > MAX_BODY) return TOO_LARGE;
+    const isNamed = given !== undefined && given !== '/';
+    const body = await read(request, secret, !isNamed);
+    if (body === undefined) return TOO_LARGE;
+    if (!hasToken && !isSame(signature, body.signature)) return UNAUTHORISED;
+    const path = isNamed ? repositoryPath(given) : pathInPayload(body.text);
+    if (path === undefined)
+      return { status: 400, text: 'no repository is named: use /push/OWNER/REPOSITORY' };
+    if (!this.#budget.take('', now())) return { status: 429, text: 'too many pushes: try again later' };
+    await relay(path);
+    return { status: 202, text: 'accepted' };
+  }
+}
+
+/** @returns undefined if it is too large */
+async function read(
+  request: IncomingMessage,
+  secret: string,
+  isKept: boolean,
+): Promise<{ signature: string; text: string } | undefined> {
+  const [hash, parts] = [createHmac('sha256', secret), [] as Buffer[]];
+  let size = 0;
+  for await (const part of request.iterator({ destroyOnReturn: false }) as AsyncIterable<Buffer>) {
+    size += part.length;
+    if (size > MAX_BODY) return undefined;
+    hash.update(part);
+    if (isKept) parts.push(part);
+  }
+  return { signature: `sha256=${hash.digest('hex')}`, text: Buffer.concat(parts).toString() };
+}
+
+function isSame(given: unknown, wanted: string): boolean {
+  const digest = (text: string): Buffer => createHash('sha256').update(text).digest();
+  return typeof given === 'string' && timingSafeEqual(digest(given), digest(wanted));
+}

@@ -1,0 +1,109 @@
+import { createHash } from 'node:crypto';
+import type { ReadyReason } from '../../api/conditions.ts';
+import {
+  type CommitStatus,
+  type Format,
+  MAX_COMMITS,
+  MAX_DESCRIPTION,
+  rulesOf,
+} from '../../api/notifications.ts';
+import type { Release } from '../../api/release.ts';
+import type { ReleaseSetStatus } from '../../api/set.ts';
+import { withoutControls } from '../../api/text.ts';
+import type { SetSituation } from '../sets/decide.ts';
+import { digestOf } from '../sets/revision.ts';
+import { conditionOf } from '../status/conditions.ts';
+import { isFailing, standingOf } from '../summary/standing.ts';
+
+// The statuses of commits (docs/guides/git-hosts.md, "Statuses of commits").
+
+export interface StoredCommit extends CommitStatus {
+  of: string;
+}
+
+export function wantsCommits({
+  notifications = [],
+}: {
+  notifications?: readonly { format: Format }[];
+}): boolean {
+  return notifications.some(({ format }) => rulesOf(format).commit !== undefined);
+}
+
+/** Ends what is pending. */
+export function replaced<T extends CommitStatus>(commits: readonly T[], why: string): T[] {
+  const description = `${why} before it was ready.`;
+  return commits.map((one) => (one.state === 'Pending' ? { ...one, state: 'Replaced', description } : one));
+}
+
+/** A commit that renders the same as the current one leaves the status with that one. */
+function withCurrent(before: readonly StoredCommit[], now: StoredCommit): StoredCommit[] {
+  const [current, ...others] = before;
+  const next = { ...now, description: withoutControls(now.description).slice(0, MAX_DESCRIPTION) };
+  if (current?.of === now.of) {
+    // Pods that restart later must not make a commit pending again.
+    const isOver = now.state === 'Pending' && current.state === 'Succeeded';
+    return [isOver ? current : { ...next, commit: current.commit }, ...others];
+  }
+  // The others stay, since the controller may have ended before it has sent them.
+  const ended = replaced(
+    before.filter(({ commit }) => commit !== now.commit),
+    `Replaced by ${now.commit.slice(0, 7)}`,
+  );
+  return [next, ...ended].slice(0, MAX_COMMITS);
+}
+
+/** `status.commits` of a Release with its new status. */
+export function commitsOfRelease(release: Release, before: readonly StoredCommit[]): readonly StoredCommit[] {
+  const { spec, status = {} } = release;
+  const { lastAttempted: { renderRef = '', revision, failure } = {}, lastSuccessful, source } = status;
+  const ready = conditionOf(status.conditions, 'Ready');
+  if (spec.pin !== undefined) return replaced(before, 'The Release was pinned');
+  const [rendered, fetched] = [revision, source?.revision].map((text) => commitIn(text, release));
+  // A server that is down says nothing about the commit that runs.
+  if (ready === undefined || (failure?.stage === 'Source' && fetched === rendered)) return before;
+  const hasNoRender = failure?.stage === 'Source' || failure?.stage === 'Render';
+  const commit = hasNoRender ? fetched : rendered;
+  if (commit === undefined) return replaced(before, 'The source was changed');
+  const standing = standingOf(release, { reason: ready.reason as ReadyReason, message: ready.message });
+  const isReady = ready.status === 'True' && lastSuccessful?.renderRef === renderRef;
+  const state = isReady ? 'Succeeded' : isFailing(standing, status) ? 'Failed' : 'Pending';
+  // The summary changes with each object that becomes healthy.
+  const description = state === 'Pending' ? 'It is being rolled out.' : standing.summary;
+  return withCurrent(before, { commit, of: hasNoRender ? commit : renderRef, state, description });
+}
+
+/** @param revision such as `main@sha1:…`, or `1.2.0@sha256:…, values main@sha1:…` */
+function commitIn(revision: string | undefined, { spec }: Release): string | undefined {
+  const pattern = spec.source.git === undefined ? /\bsha1:([\da-f]{40})/ : /\bsha(?:1|256):([\da-f]{40,64})/;
+  return pattern.exec(revision ?? '')?.[1];
+}
+
+/** `status.commits` of a set with its new status. */
+export function commitsOfSet(
+  { set, latest, fleet }: SetSituation,
+  { conditions, revision, releases }: ReleaseSetStatus,
+): readonly StoredCommit[] {
+  const before = set.status?.commits ?? [];
+  const commit = latest.releases
+    .values()
+    .map(({ spec }) => (spec.source.git ?? spec.content?.helm?.valuesSource?.git)?.commit)
+    .find((one) => one !== undefined);
+  const { reason, message = '' } = conditionOf(conditions, 'Ready') ?? {};
+  if (commit === undefined) return replaced(before, 'The source was changed');
+  const isRolling = conditionOf(fleet?.status?.conditions, 'Converged')?.status === 'False';
+  // The digests of Releases cover the files that they read, and not the commit.
+  const of = createHash('sha256')
+    .update([...latest.releases.values()].map(digestOf).join())
+    .digest('hex');
+  const isNew = before[0]?.of !== of;
+  // Releases that an earlier commit has broken are no failure of the one that repairs them.
+  const hasFailed =
+    reason === 'ReleasesFailed'
+      ? !isNew && !isRolling && releases?.outdated === 0
+      : reason === 'RolloutStopped' || reason === 'Conflict';
+  const state = reason === 'ReleasesReady' ? 'Succeeded' : hasFailed ? 'Failed' : 'Pending';
+  const wave = fleet?.status?.version === revision && isRolling ? fleet?.status?.wave : undefined;
+  const pending = wave === undefined ? 'It is being rolled out.' : `It is being rolled out: wave ${wave}.`;
+  const description = state === 'Pending' ? pending : (message.split('\n')[0] ?? '');
+  return withCurrent(before, { commit, of, state, description });
+}

@@ -1,0 +1,92 @@
+import { afterAll, expect, test, vi } from 'vitest';
+import { Repository } from '../../../sources/repository.ts';
+import { serveRepository } from '../../../sources/servedRepository.ts';
+import { ControllerProcess } from '../../../support/controllerProcess.ts';
+import { PUSH_SECRET, pushUrlOf, usePushSecret } from '../../../support/pushes.ts';
+import { Receiver } from '../../../support/receiver.ts';
+import { configMapYaml } from '../../../support/releases.ts';
+import { useReleases } from '../fixture.ts';
+import { useSet } from '../sets/fixture.ts';
+
+const receiver = await Receiver.start();
+vi.stubEnv('SSL_CERT_DIR', receiver.folder);
+afterAll(async () => {
+  vi.unstubAllEnvs();
+  await receiver.stop();
+});
+const PUSHES = ['--push-listen=127.0.0.1:0', '--leader-elect-namespace=default'];
+const releases = useReleases([
+  '--allow-loopback-sources',
+  '--allow-loopback-clusters',
+  '--installation-name=eu',
+  ...PUSHES,
+]);
+const set = useSet(releases);
+usePushSecret(releases.cluster);
+
+async function push(to: ControllerProcess): Promise<void> {
+  const init = { method: 'POST', headers: { authorization: `Bearer ${PUSH_SECRET}` } };
+  await expect.poll(async () => (await fetch(`${pushUrlOf(to)}/push/SHOP`, init)).status).toBe(202);
+}
+
+const statusesOf = (commit: string) =>
+  receiver
+    .at(`/projects/1/statuses/${commit}`)
+    .map(({ name = '', state = '' }) => `${name.replace(releases.namespace, 'NS')} ${state}`);
+
+test('A push to any process reaches Releases and sets, applies nothing in manual mode, and the commit gets its statuses', async () => {
+  const repository = await Repository.create();
+  await repository.commit({
+    'a/a.yaml': configMapYaml('a', { v: '1' }),
+    'b/b.yaml': configMapYaml('b', { v: '1' }),
+    'c/c.yaml': configMapYaml('c', { v: '1' }),
+  });
+  const { git } = await serveRepository(releases, repository);
+  await releases.createSecret('gitlab', { url: receiver.url('/projects/1'), token: 'glpat' });
+  const notifications = [{ format: 'GitLab' as const, secretRef: { name: 'gitlab' } }];
+  const specOf = (path: string) => ({ source: { git }, content: { path }, interval: '1h' });
+  await releases.create({ ...specOf('a'), notifications });
+  await releases.create(specOf('b'), { name: 'manual' });
+  const template = { metadata: { name: '<< one.name >>' }, spec: specOf('c') };
+  await set.create({
+    generators: [{ as: 'one', list: [{ name: 'c' }] }],
+    template,
+    interval: '1h',
+    notifications,
+  });
+  await Promise.all([
+    releases.ready('Applied'),
+    releases.ready('Applied', 'manual'),
+    set.until('ReleasesReady'),
+  ]);
+  await releases.patch({ spec: { syncPolicy: { mode: 'Manual' } } }, 'manual');
+
+  // This one has no Release, like a replica on standby.
+  const other = await ControllerProcess.start(releases.cluster.kubeconfigPath, [
+    ...PUSHES,
+    '--namespace=default',
+  ]);
+  const second = await repository.commit(
+    Object.fromEntries(
+      ['a', 'b', 'c'].map((name) => [`${name}/${name}.yaml`, configMapYaml(name, { v: '2' })]),
+    ),
+  );
+  await push(other);
+  await other.stop();
+  await expect
+    .poll(() => statusesOf(second))
+    .toEqual(expect.arrayContaining(['convoy/eu/NS/app success', 'convoy/eu/NS/releaseset/addons success']));
+  await releases.ready('WaitingForSync', 'manual');
+  expect(await Promise.all(['a', 'b', 'c'].map((name) => releases.dataOf(name)))).toEqual([
+    { v: '2' },
+    { v: '1' },
+    { v: '2' },
+  ]);
+
+  // It follows the other one so soon that its fetch has to wait.
+  const broken = await repository.commit({ 'a/a.yaml': 'a: [' });
+  await push(releases.controller);
+  await expect.poll(() => statusesOf(broken), { timeout: 30_000 }).toEqual(['convoy/eu/NS/app failed']);
+  await releases.restartController();
+  await expect.poll(() => statusesOf(broken)).toEqual(['convoy/eu/NS/app failed', 'convoy/eu/NS/app failed']);
+}, 60_000);

@@ -1,0 +1,78 @@
+import { createHmac } from 'node:crypto';
+import type { IncomingMessage } from 'node:http';
+import { Readable } from 'node:stream';
+import { expect, test } from 'vitest';
+import { PushEndpoint } from '../../../controller/push/endpoint.ts';
+import { hasPath, repositoryPath } from '../../../engine/source/pushes.ts';
+
+const SECRET = 'a-secret-that-is-long-enough';
+const BEARER = { authorization: `Bearer ${SECRET}` };
+const GITHUB = JSON.stringify({ repository: { full_name: 'Acme/Shop' } });
+const GITLAB = JSON.stringify({
+  project: { path_with_namespace: 'acme/team/shop' },
+  repository: { name: 'shop' },
+});
+const FORM = `payload=${encodeURIComponent(GITHUB)}`;
+const signed = (body: string, key = SECRET) => ({
+  'x-hub-signature-256': `sha256=${createHmac('sha256', key).update(body).digest('hex')}`,
+});
+
+function endpoint(secret: string | undefined) {
+  const relayed: string[] = [];
+  const made = new PushEndpoint({
+    secret: () => secret,
+    relay: (path) => Promise.resolve(void relayed.push(path)),
+    now: () => 0,
+  });
+  const post = async (url: string, headers: object, body = '') => {
+    const request = Object.assign(Readable.from([Buffer.from(body)]), { method: 'POST', url, headers });
+    return (await made.answer(request as unknown as IncomingMessage)).status;
+  };
+  return { relayed, post };
+}
+
+test.for<[string, string, object, string, number, string?]>([
+  ['a signed payload', '/push', signed(GITHUB), GITHUB, 202, 'acme/shop'],
+  ['a signed form', '/push/', signed(FORM), FORM, 202, 'acme/shop'],
+  ['a payload of GitLab', '/push', { 'x-gitlab-token': SECRET }, GITLAB, 202, 'acme/team/shop'],
+  ['a path with any body', '/push/Acme/chart.git?a=b', BEARER, GITHUB, 202, 'acme/chart'],
+  ['no secret', '/push/a/b', {}, '', 401],
+  ['a wrong token', '/push/a/b', { 'x-gitlab-token': 'guess' }, '', 401],
+  ['a wrong key', '/push', signed(GITHUB, 'guess'), GITHUB, 401],
+  ['a changed body', '/push', signed(GITHUB), `${GITHUB} `, 401],
+  ['a large body', '/push/a/b', BEARER, 'x'.repeat(6 * 1024 * 1024), 413],
+  ['an announced large body', '/push/a/b', { ...BEARER, 'content-length': '99999999' }, '', 413],
+  ['a payload without a repository', '/push', BEARER, '{"repository":', 400],
+  ['another route', '/pushes', BEARER, '', 404],
+])('A push with %s', async ([, url, headers, body, status, path]) => {
+  const { relayed, post } = endpoint(SECRET);
+  expect(await post(url, headers, body)).toBe(status);
+  expect(relayed).toEqual(path === undefined ? [] : [path]);
+});
+
+test('Without a secret, nothing is accepted', async () => {
+  expect(await endpoint(undefined).post('/push/a/b', signed('', ''))).toBe(503);
+});
+
+test('A flood is refused, and one of strangers does not keep a real push out', async () => {
+  const { relayed, post } = endpoint(SECRET);
+  const flood = (headers: object) =>
+    Promise.all(Array.from({ length: 300 }, () => post('/push/a/b', headers)));
+  expect(new Set(await flood(signed('', 'guess')))).toEqual(new Set([401]));
+  expect(new Set(await flood(BEARER))).toEqual(new Set([202, 429]));
+  expect(relayed).toHaveLength(200);
+});
+
+test.for<[string, boolean]>([
+  ['https://github.com/Acme/Shop.git', true],
+  ['https://mirror.example:8443/scm/acme/shop/', true],
+  ['git@github.com:acme/shop.git', true],
+  ['ssh://git@github.com:22/acme/shop', true],
+  ['oci://ghcr.io/acme/shop', true],
+  ['https://charts.example/acme/shop/index.yaml', true],
+  ['https://github.com/acme/shop-2', false],
+  ['https://github.com/not-acme/shop', false],
+  ['https://acme/shop', false],
+])('%s has the path acme/shop: %s', ([url, expected]) => {
+  expect(hasPath(url, repositoryPath('acme/shop') ?? '')).toBe(expected);
+});

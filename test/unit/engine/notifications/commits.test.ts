@@ -1,0 +1,66 @@
+import { expect, test } from 'vitest';
+import { FORMATS } from '../../../../api/notifications.ts';
+import type { Release } from '../../../../api/release.ts';
+import { commitsOfRelease, type StoredCommit } from '../../../../engine/notifications/commits.ts';
+import { fleetCommits, type FleetNews } from '../../../../engine/notifications/messages.ts';
+
+const revision = (letter: string) => `main@sha1:${letter.repeat(40)}`;
+
+/** @param step the commit, its render, the reason of Ready, and for a failed source or render the commit that was fetched */
+function releaseAt(step: string): Release {
+  const [commit = '', renderRef, reason = '', fetched = commit] = step.split(' ');
+  const isReady = reason === 'Applied' || reason === 'Pinned';
+  const stage = /^(Source|Render)Failed$/.exec(reason)?.[1];
+  return {
+    metadata: { name: 'a' },
+    spec: { source: { git: { url: '' } }, ...(reason === 'Pinned' && { pin: { history: 1 } }) },
+    status: {
+      conditions: [{ type: 'Ready', status: isReady ? 'True' : 'False', reason, message: reason }],
+      source: { revision: revision(fetched) },
+      lastAttempted: { renderRef, revision: revision(commit), ...(stage && { failure: { stage } }) },
+      ...(isReady && { lastSuccessful: { renderRef } }),
+    },
+  } as unknown as Release;
+}
+
+test.for([
+  ['is pending until it is ready', ['a 1 Progressing'], 'a Pending'],
+  ['is green when it is ready', ['a 1 Progressing', 'a 1 Applied'], 'a Succeeded'],
+  ['is not pending again when a pod restarts', ['a 1 Applied', 'a 1 Progressing'], 'a Succeeded'],
+  ['fails with a rollback', ['a 1 Applied', 'b 2 Progressing', 'b 2 RolledBack'], 'b Failed, a Succeeded'],
+  ['is green after a recovery', ['a 1 WaveFailed', 'a 1 Applied'], 'a Succeeded'],
+  ['that is replaced does not stay pending', ['a 1 Progressing', 'b 2 Progressing'], 'b Pending, a Replaced'],
+  ['that changes no render gets no status', ['a 1 Progressing', 'b 1 Applied'], 'a Succeeded'],
+  [
+    'that cannot be rendered fails, and its revert is green',
+    ['a 1 Applied', 'a 1 RenderFailed b', 'c 1 Applied'],
+    'c Succeeded, b Failed, a Succeeded',
+  ],
+  ['stays green while its server is down', ['a 1 Applied', 'a 1 SourceFailed'], 'a Succeeded'],
+  ['is not green by a pin', ['a 1 Applied', 'b 2 Progressing', 'a 1 Pinned'], 'b Replaced, a Succeeded'],
+] as const)('A commit %s', ([, steps, expected]) => {
+  let commits: readonly StoredCommit[] = [];
+  for (const step of steps) commits = commitsOfRelease(releaseAt(step), commits);
+  expect(commits.map(({ commit, state }) => `${commit.charAt(0)} ${state}`).join(', ')).toBe(expected);
+});
+
+test('A Fleet has a status only if its version is a commit', () => {
+  const of = (version: string) =>
+    fleetCommits({
+      reason: 'RolloutPaused',
+      message: `${version} is paused`,
+      rollout: { spec: { version } },
+    } as FleetNews);
+  expect(of('1.2.3')).toEqual([]);
+  expect(of('a'.repeat(40))).toEqual([
+    { commit: 'a'.repeat(40), state: 'Failed', description: 'aaaaaaa is paused' },
+  ]);
+});
+
+test('Teams gets each line as plain text', () => {
+  const { body } = FORMATS.Teams.event({ event: 'Failed', text: 'title\n[a](b) <at>all</at>', fields: {} });
+  expect(body.attachments[0]?.content.body.map(({ inlines }) => inlines)).toEqual([
+    [{ type: 'TextRun', text: 'title', weight: 'Bolder' }],
+    [{ type: 'TextRun', text: '[a](b) <at>all</at>' }],
+  ]);
+});
