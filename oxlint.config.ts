@@ -110,7 +110,7 @@ export default defineConfig({
     },
     {
       // Dashboards in the newer format need Grafana 12.
-      files: ['tools/generate/fleetDashboard.ts'],
+      files: ['tools/generate/{fleetDashboard,releaseDashboard,panels}.ts'],
       rules: { 'typescript/no-deprecated': 'off' },
     },
     {

@@ -1,5 +1,5 @@
 import { describe, keyOf, keyString, type KubeObject } from '../../api/object.ts';
-import { type Effect, effectOf } from '../../engine/objects/effects.ts';
+import { type Effect, effectOf } from './effects.ts';
 import { isMap, sameJson } from '../../engine/objects/value.ts';
 import { type FieldChange, fieldChanges } from '../compare/compare.ts';
 import type { Pair } from '../compare/mask.ts';

@@ -1,8 +1,8 @@
 import { mkdtemp } from 'node:fs/promises';
 import { join } from 'node:path';
+import { API_VERSION } from '../../api/group.ts';
 import type { Source } from '../../api/release.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
-import { safePath } from '../../engine/source/files.ts';
 import { parseGitUrl } from '../../engine/source/gitUrl.ts';
 import { hasPath, repositoryPath } from '../../engine/source/pushes.ts';
 import { CliProblem } from '../base/problem.ts';
@@ -25,8 +25,10 @@ export interface CheckoutOptions {
 /** The two commits of a pull request, and the commits that its Releases name. Nothing is written to the checkout. */
 export interface Checkout extends Record<Side, Commit> {
   git: Git;
-  /** Whether the two commits differ in this folder. */
-  hasChanged: (path: string) => Promise<boolean>;
+  /** The paths of the files in which the two commits differ. */
+  changed: readonly string[];
+  /** The YAML and JSON files that may have objects of Convoy, in either commit. */
+  declaring: readonly string[];
   /** Whether the source is the branch that the pull request changes. */
   follows: (source: Source | undefined) => boolean;
   /** @returns undefined if the source is no Git repository, or has a range. @throws SourceError */
@@ -51,7 +53,11 @@ export async function openCheckout(options: CheckoutOptions): Promise<Checkout> 
       cause,
     });
   });
-  const [base, head] = await Promise.all([commitOf(git, ids.base), commitOf(git, ids.head)]);
+  const [base, head, files] = await Promise.all([
+    commitOf(git, ids.base),
+    commitOf(git, ids.head),
+    filesOf(git, ids),
+  ]);
   const urls =
     url === undefined
       ? (remotes ?? '')
@@ -84,15 +90,25 @@ export async function openCheckout(options: CheckoutOptions): Promise<Checkout> 
     others.set(key, found);
     return await found;
   };
-  let changed: Promise<string> | undefined;
-  const hasChanged: Checkout['hasChanged'] = async (path) => {
-    changed ??= git.run(['diff-tree', '-r', '-z', '--name-only', base.id, head.id]);
-    const prefix = `${safePath(path) ?? ''}/`;
-    return (await changed)
-      .split('\0')
-      .some((one) => one !== '' && (prefix === '/' || one.startsWith(prefix)));
-  };
-  return { git, base, head, hasChanged, follows, commitFor };
+  return { git, base, head, ...files, follows, commitFor };
+}
+
+async function filesOf(
+  git: Git,
+  { base, head }: Record<Side, string>,
+): Promise<Pick<Checkout, 'changed' | 'declaring'>> {
+  const patterns = ['*.yaml', '*.yml', '*.json'].map((pattern) => `:(top)${pattern}`);
+  const [changed = [], found = []] = (
+    await Promise.all([
+      git.run(['diff-tree', '-r', '-z', '--name-only', base, head]),
+      git.find(['grep', '--full-name', '-lzF', API_VERSION, head, '--', ...patterns]),
+    ])
+  ).map((text = '') => text.split('\0').slice(0, -1));
+  const paths = [
+    ...found.map((line) => line.slice(head.length + 1)),
+    ...changed.filter((path) => /\.(?:ya?ml|json)$/.test(path)),
+  ];
+  return { changed, declaring: [...new Set(paths)] };
 }
 
 async function idsOf(git: Git, ref: string): Promise<Record<Side, string>> {

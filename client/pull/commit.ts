@@ -16,6 +16,8 @@ const NAMES_OTHERS = /(?:^|\/)(?:kustomization\.ya?ml|Kustomization)$/;
 export interface Commit {
   id: string;
   tree: SourceTree;
+  /** Whether it has this file; unlike the tree, it does not mind a broken link. */
+  has: (path: string) => boolean;
 }
 
 export async function commitOf(git: Git, id: string): Promise<Commit> {
@@ -59,7 +61,7 @@ export async function commitOf(git: Git, id: string): Promise<Commit> {
       return found.map((path, index) => ({ path, content: contents[index] ?? '' }));
     },
   });
-  return { id, tree };
+  return { id, tree, has: (path) => files.has(path) };
 }
 
 /** Adds what links lead to under their own paths. @returns those that lead nowhere */

@@ -1,5 +1,5 @@
 import type { Cluster } from '../../api/cluster.ts';
-import { API_VERSION, GROUP } from '../../api/group.ts';
+import { API_VERSION } from '../../api/group.ts';
 import { type KubeObject, storeKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import type { ReleaseSet } from '../../api/set.ts';
@@ -45,13 +45,8 @@ interface Found {
 /** The Releases in the files of a commit, and those of its sets. */
 export async function declaredIn(side: Side, around: Surroundings): Promise<Declarations> {
   const { checkout, namespace, given } = around;
-  const { id, tree } = checkout[side];
-  const patterns = ['*.yaml', '*.yml', '*.json'].map((pattern) => `:(top)${pattern}`);
-  const listed = await checkout.git.find(['grep', '--full-name', '-lzF', `${GROUP}/`, id, '--', ...patterns]);
-  const paths = (listed ?? '')
-    .split('\0')
-    .slice(0, -1)
-    .map((line) => line.slice(id.length + 1));
+  const { tree } = checkout[side];
+  const paths = checkout.declaring.filter((path) => checkout[side].has(path));
   const problems = new Map<string, string>();
   const found = (await tree.readWithPointers(paths))
     .flatMap((file) => objectsIn(file, problems))

@@ -4,9 +4,10 @@ import pLimit from 'p-limit';
 import { storeKey } from '../../api/object.ts';
 import { placeOf } from '../../engine/fleet/members/member.ts';
 import { planWaves } from '../../engine/fleet/members/waves.ts';
-import { EFFECTS } from '../../engine/objects/effects.ts';
+import { EFFECTS } from './effects.ts';
 import { RenderError } from '../../engine/objects/errors.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
+import { safePath } from '../../engine/source/files.ts';
 import { temporaryFolder } from '../../runtime/sandbox/temporary.ts';
 import { fieldChanges } from '../compare/compare.ts';
 import { changesBetween, type ObjectChange } from './changes.ts';
@@ -114,7 +115,9 @@ async function pairOf(
   const [base, head] = await Promise.all([stateOf(was, 'base'), stateOf(would, 'head')]);
   if (!isSame || !isDeepStrictEqual(base?.files, head?.files)) return { key, base, head };
   // If it is not known what it reads, its own folder counts.
-  const isInDoubt = head?.files instanceof Error && (await around.checkout.hasChanged(content?.path ?? '.'));
+  const folder = `/${safePath(content?.path ?? '') ?? ''}/`.replace('//', '/');
+  const isInDoubt =
+    head?.files instanceof Error && around.checkout.changed.some((path) => `/${path}`.startsWith(folder));
   return isInDoubt ? { key, base, head } : undefined;
 }
 

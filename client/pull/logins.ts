@@ -32,7 +32,9 @@ export class Logins {
     if (Array.isArray(value)) return (await Promise.all(value.map((one: unknown) => this.in(one)))) as T;
     if (!isMap(value)) return value;
     const { secretRef, ...others } = value;
-    const url = URL.parse(String(value['url'] ?? `oci://${String(value['repository'] ?? '')}`));
+    const { url: given, repository } = others;
+    const address = typeof repository === 'string' ? `oci://${repository}` : given;
+    const url = typeof address === 'string' ? URL.parse(address) : null;
     if (secretRef === undefined || url === null) {
       const entries = Object.entries(value).map(async ([key, one]) => [
         key,

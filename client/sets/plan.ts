@@ -5,7 +5,7 @@ import type { ReleaseSet } from '../../api/set.ts';
 import { placeOf } from '../../engine/fleet/members/member.ts';
 import { planWaves } from '../../engine/fleet/members/waves.ts';
 import { decideSet, fleetSpecOf } from '../../engine/sets/decide.ts';
-import { digestOf } from '../../engine/sets/revision.ts';
+import { digestOf } from '../../engine/revisions/revision.ts';
 import { ExpansionError } from '../../engine/sets/template.ts';
 import { KubeClient } from '../../kube/client.ts';
 import type { Transport } from '../../kube/transport/transport.ts';

@@ -8,7 +8,7 @@ import type { KubeObject } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { hasRights, isSelected, keeperOf, wantsPodsReplaced } from '../../engine/fleet/members/membership.ts';
 import { type PodField, podFieldOf } from '../../engine/reports/podFields.ts';
-import { revisionNameOf } from '../../engine/sets/revision.ts';
+import { revisionNameOf } from '../../engine/revisions/revision.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { NAMESPACES } from '../../kube/resource.ts';
 import { listWatchOf } from '../../kube/watch/listWatch.ts';

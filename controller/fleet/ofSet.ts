@@ -1,7 +1,7 @@
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import type { Obstacle } from '../../engine/fleet/state/situation.ts';
 import { type Affected, affectedBy, provenBy, type Revisions, wantedBy } from '../../engine/sets/members.ts';
-import { isOfSet } from '../../engine/sets/revision.ts';
+import { isOfSet } from '../../engine/revisions/revision.ts';
 import type { MemberSource } from './source.ts';
 
 interface Stored {

@@ -38,7 +38,7 @@ export class PushEndpoint {
   /** @throws what `relay` throws, or if the sender goes away */
   async answer(request: IncomingMessage): Promise<PushAnswer> {
     const { secret: secretOf, relay, now } = this.#options;
-    const [, given] = /^\/push(\/[^?]*)?(?:\?|$)/.exec(request.url ?? '') ?? [undefined, null];
+    const [, given = '/'] = /^\/push(\/[^?]*)?(?:\?|$)/.exec(request.url ?? '') ?? [undefined, null];
     if (given === null) return { status: 404, text: 'the path is /push, or /push/OWNER/REPOSITORY' };
     if (request.method !== 'POST') return { status: 405, text: 'use POST' };
     const secret = secretOf();
@@ -47,7 +47,7 @@ export class PushEndpoint {
     const hasToken = [token, /^Bearer +(.+)$/i.exec(authorization)?.[1]].some((one) => isSame(one, secret));
     if (!hasToken && signature === undefined) return UNAUTHORISED;
     if (Number(request.headers['content-length']) > MAX_BODY) return TOO_LARGE;
-    const isNamed = given !== undefined && given !== '/';
+    const isNamed = given !== '/';
     const body = await read(request, secret, !isNamed);
     if (body === undefined) return TOO_LARGE;
     if (!hasToken && !isSame(signature, body.signature)) return UNAUTHORISED;

@@ -7,7 +7,7 @@ import { replaced } from '../../engine/notifications/commits.ts';
 import { setMessage, setNews } from '../../engine/notifications/messages.ts';
 import { decideSet, type SetSituation } from '../../engine/sets/decide.ts';
 import { type Revisions, versionsInUse } from '../../engine/sets/members.ts';
-import { isOfSet } from '../../engine/sets/revision.ts';
+import { isOfSet } from '../../engine/revisions/revision.ts';
 import { setStatusOf, type Verdict, withVerdict } from '../../engine/sets/status.ts';
 import { ExpansionError } from '../../engine/sets/template.ts';
 import type { KubeClient } from '../../kube/client.ts';
@@ -109,7 +109,9 @@ export class Sets {
         releases.hasSynced && fleets.hasSynced && this.#knownOf(set).written.areSeen
           ? this.#reconcile(set, turn)
           : Promise.resolve({ isPostponed: true, requeueAfterMs: APART_MS }),
-      failed: async (_, __, report) => void (await report()),
+      failed: async (_, __, report) => {
+        await report();
+      },
     };
     await this.#loop.run(reconciler, signal);
     this.#services.metrics.sets.show(() => []);

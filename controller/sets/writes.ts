@@ -4,7 +4,7 @@ import { FIELD_MANAGER, FLEET_MANAGER, RESOURCES } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import type { SetDecision, SetSituation } from '../../engine/sets/decide.ts';
-import { digestOf, jsonPatchTo, written } from '../../engine/sets/revision.ts';
+import { digestOf, jsonPatchTo, written } from '../../engine/revisions/revision.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { adviceOnRights, UnknownUser } from '../../kube/refusal.ts';
 import {

@@ -9,7 +9,7 @@ import { type InlineOptions, reviewInline } from './inline.ts';
 import { mutationProblems } from './mutations.ts';
 import { type Review, reviewSchema } from './review.ts';
 import { selectorProblems } from './selectors.ts';
-import { waitWarnings } from './waits.ts';
+import { waitWarnings } from '../waves/waits.ts';
 import { contentTypeOf } from '../source/contentType.ts';
 import { validate } from '../../api/validation/validate.ts';
 

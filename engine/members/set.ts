@@ -1,6 +1,6 @@
 import { FLEET_ATTEMPT, SYNC } from '../../api/annotations.ts';
 import type { Release } from '../../api/release.ts';
-import { jsonPatchTo, written } from '../sets/revision.ts';
+import { jsonPatchTo, written } from '../revisions/revision.ts';
 import type { MemberAdapter } from './adapter.ts';
 import { readRelease, requestFor } from './release.ts';
 

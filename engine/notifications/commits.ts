@@ -1,4 +1,3 @@
-import { createHash } from 'node:crypto';
 import type { ReadyReason } from '../../api/conditions.ts';
 import {
   type CommitStatus,
@@ -8,10 +7,7 @@ import {
   rulesOf,
 } from '../../api/notifications.ts';
 import type { Release } from '../../api/release.ts';
-import type { ReleaseSetStatus } from '../../api/set.ts';
 import { withoutControls } from '../../api/text.ts';
-import type { SetSituation } from '../sets/decide.ts';
-import { digestOf } from '../sets/revision.ts';
 import { conditionOf } from '../status/conditions.ts';
 import { isFailing, standingOf } from '../summary/standing.ts';
 
@@ -36,7 +32,7 @@ export function replaced<T extends CommitStatus>(commits: readonly T[], why: str
 }
 
 /** A commit that renders the same as the current one leaves the status with that one. */
-function withCurrent(before: readonly StoredCommit[], now: StoredCommit): StoredCommit[] {
+export function withCurrent(before: readonly StoredCommit[], now: StoredCommit): StoredCommit[] {
   const [current, ...others] = before;
   const next = { ...now, description: withoutControls(now.description).slice(0, MAX_DESCRIPTION) };
   if (current?.of === now.of) {
@@ -76,34 +72,4 @@ export function commitsOfRelease(release: Release, before: readonly StoredCommit
 function commitIn(revision: string | undefined, { spec }: Release): string | undefined {
   const pattern = spec.source.git === undefined ? /\bsha1:([\da-f]{40})/ : /\bsha(?:1|256):([\da-f]{40,64})/;
   return pattern.exec(revision ?? '')?.[1];
-}
-
-/** `status.commits` of a set with its new status. */
-export function commitsOfSet(
-  { set, latest, fleet }: SetSituation,
-  { conditions, revision, releases }: ReleaseSetStatus,
-): readonly StoredCommit[] {
-  const before = set.status?.commits ?? [];
-  const commit = latest.releases
-    .values()
-    .map(({ spec }) => (spec.source.git ?? spec.content?.helm?.valuesSource?.git)?.commit)
-    .find((one) => one !== undefined);
-  const { reason, message = '' } = conditionOf(conditions, 'Ready') ?? {};
-  if (commit === undefined) return replaced(before, 'The source was changed');
-  const isRolling = conditionOf(fleet?.status?.conditions, 'Converged')?.status === 'False';
-  // The digests of Releases cover the files that they read, and not the commit.
-  const of = createHash('sha256')
-    .update([...latest.releases.values()].map(digestOf).join())
-    .digest('hex');
-  const isNew = before[0]?.of !== of;
-  // Releases that an earlier commit has broken are no failure of the one that repairs them.
-  const hasFailed =
-    reason === 'ReleasesFailed'
-      ? !isNew && !isRolling && releases?.outdated === 0
-      : reason === 'RolloutStopped' || reason === 'Conflict';
-  const state = reason === 'ReleasesReady' ? 'Succeeded' : hasFailed ? 'Failed' : 'Pending';
-  const wave = fleet?.status?.version === revision && isRolling ? fleet?.status?.wave : undefined;
-  const pending = wave === undefined ? 'It is being rolled out.' : `It is being rolled out: wave ${wave}.`;
-  const description = state === 'Pending' ? pending : (message.split('\n')[0] ?? '');
-  return withCurrent(before, { commit, of, state, description });
 }

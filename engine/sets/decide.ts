@@ -9,7 +9,14 @@ import { conditionOf } from '../status/conditions.ts';
 import { provenBy, type Revisions } from './members.ts';
 import { siteOf, type Waiting, waitingForCanary } from './newcomers.ts';
 import { decidePrune, type Pruning } from './prune.ts';
-import { digestOf, isEdited, isOfSet, type Revision, revisionNameOf, written } from './revision.ts';
+import {
+  digestOf,
+  isEdited,
+  isOfSet,
+  type Revision,
+  revisionNameOf,
+  written,
+} from '../revisions/revision.ts';
 import { agrees, type Choice, type Latest, latestRevision, targetOf } from './target.ts';
 
 export interface SetSituation {

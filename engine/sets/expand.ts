@@ -5,6 +5,7 @@ import { labelValue } from '../../api/ownership.ts';
 import type { Release } from '../../api/release.ts';
 import type { ReleaseSet, ReleaseSetSpec, SetGenerator } from '../../api/set.ts';
 import { isMap } from '../objects/value.ts';
+import { HELD } from '../revisions/revision.ts';
 import { compileTemplate, compileValue, ExpansionError, type Template, type Variables } from './template.ts';
 
 /** A generator with its expressions replaced. */
@@ -194,8 +195,6 @@ function releaseOf(
   };
 }
 
-/** Fields of a Release that belong to whoever is on call. */
-export const HELD = ['pin', 'suspend', 'suspendReason'] as const;
 const NAME = /^[a-z0-9](?:[-a-z0-9.]{0,251}[a-z0-9])?$/;
 
 function mergedValues(base: unknown, over: unknown): unknown {

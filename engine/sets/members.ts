@@ -7,7 +7,7 @@ import {
   type Proven,
   type Revision,
   revisionNameOf,
-} from './revision.ts';
+} from '../revisions/revision.ts';
 
 /** The stored revisions of a set, by version. */
 export type Revisions = ReadonlyMap<string, Revision>;

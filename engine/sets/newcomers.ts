@@ -5,7 +5,7 @@ import type { Release } from '../../api/release.ts';
 import { placeOf } from '../fleet/members/member.ts';
 import { planWaves } from '../fleet/members/waves.ts';
 import { conditionOf } from '../status/conditions.ts';
-import { applicationOf } from './revision.ts';
+import { applicationOf } from '../revisions/revision.ts';
 import { type Choice, isLeftOut } from './target.ts';
 
 export interface Waiting {

@@ -51,7 +51,7 @@ export function decidePrune(
     .filter((uid) => !recorded.has(uid))
     .sort();
   if (uids.length === 0) return { ...kept, deletions };
-  const all = new Set([...members, ...orphans].map(idOf)).union(recorded).size;
+  const all = new Set([...[...members, ...orphans].map(idOf), ...recorded]).size;
   const most = Math.max(1, allowed(spec.prune.max ?? DEFAULTS.maxPruned, all, 'down'));
   const pruneApproval = createHash('sha256').update(uids.join()).digest('hex').slice(0, 16);
   if (recorded.size + uids.length > most && metadata.annotations?.[APPROVE_PRUNE] !== pruneApproval)

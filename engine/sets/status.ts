@@ -5,11 +5,12 @@ import type { Release } from '../../api/release.ts';
 import type { ReleaseSet, ReleaseSetStatus } from '../../api/set.ts';
 import { firstLines } from '../../api/text.ts';
 import { counted } from '../health/assessment.ts';
-import { commitsOfSet, wantsCommits } from '../notifications/commits.ts';
+import { wantsCommits } from '../notifications/commits.ts';
 import { conditionOf, timestamp, withCondition } from '../status/conditions.ts';
 import { standingOf } from '../summary/standing.ts';
+import { commitsOfSet } from './commits.ts';
 import { isOwnFleet, type SetDecision, type SetSituation } from './decide.ts';
-import { digestOf } from './revision.ts';
+import { digestOf } from '../revisions/revision.ts';
 import { isLeftOut } from './target.ts';
 
 export type Verdict = readonly [reason: SetReason, message: string];

@@ -12,7 +12,7 @@ import {
   type Revision,
   revisionNameOf,
   revisionOf,
-} from './revision.ts';
+} from '../revisions/revision.ts';
 
 /** What the generators and the template give now. */
 export interface Latest {

@@ -6,7 +6,7 @@ import {
   ROLLOUT_REASONS,
 } from '../../api/conditions.ts';
 import type { Condition, Release, ReleaseSpec, ReleaseStatus } from '../../api/release.ts';
-import { ignoredGates } from '../admission/waits.ts';
+import { ignoredGates } from '../waves/waits.ts';
 import { waitsForHealth } from '../hooks/sync.ts';
 import { isOver, summaryOf } from '../summary/standing.ts';
 import { objectsOfPlan, type Plan } from '../plan/plan.ts';

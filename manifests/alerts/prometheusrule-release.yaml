@@ -18,7 +18,7 @@ spec:
             severity: page
           annotations:
             summary: Release {{ $labels.release }} in {{ $labels.namespace }} is not ready ({{ $labels.reason }})
-            description: 'To see why and what to do: kubectl convoy release why {{ $labels.release }} -n {{ $labels.namespace }}'
+            description: "To see why and what to do: kubectl convoy release why {{ $labels.release }} -n {{ $labels.namespace }}"
             runbook: docs/on-call/{{ $labels.reason }}.md
             dashboard: /d/convoy-release?var-namespace={{ $labels.namespace }}
         - alert: ConvoyReleaseRolledBack
@@ -27,7 +27,7 @@ spec:
             severity: warning
           annotations:
             summary: Release {{ $labels.release }} in {{ $labels.namespace }} is not ready ({{ $labels.reason }})
-            description: 'To see why and what to do: kubectl convoy release why {{ $labels.release }} -n {{ $labels.namespace }}'
+            description: "To see why and what to do: kubectl convoy release why {{ $labels.release }} -n {{ $labels.namespace }}"
             runbook: docs/on-call/{{ $labels.reason }}.md
             dashboard: /d/convoy-release?var-namespace={{ $labels.namespace }}
         - alert: ConvoyReleaseStuck
@@ -37,7 +37,7 @@ spec:
             severity: warning
           annotations:
             summary: Release {{ $labels.release }} in {{ $labels.namespace }} is not ready ({{ $labels.reason }})
-            description: 'To see why and what to do: kubectl convoy release why {{ $labels.release }} -n {{ $labels.namespace }}'
+            description: "To see why and what to do: kubectl convoy release why {{ $labels.release }} -n {{ $labels.namespace }}"
             runbook: docs/on-call/{{ $labels.reason }}.md
             dashboard: /d/convoy-release?var-namespace={{ $labels.namespace }}
         - alert: ConvoySetFailed
@@ -47,7 +47,7 @@ spec:
             severity: warning
           annotations:
             summary: ReleaseSet {{ $labels.set }} in {{ $labels.namespace }} does not get on ({{ $labels.reason }})
-            description: 'To see why and what to do: kubectl convoy set why {{ $labels.set }} -n {{ $labels.namespace }}'
+            description: "To see why and what to do: kubectl convoy set why {{ $labels.set }} -n {{ $labels.namespace }}"
             runbook: docs/reference/sets.md
         - alert: ConvoyControllerAbsent
           expr: max by (cluster) (last_over_time(convoy_leader[1d])) unless on (cluster) max by (cluster) (convoy_leader) == 1
@@ -56,5 +56,5 @@ spec:
             severity: page
           annotations:
             summary: No controller of Convoy is active
-            description: 'Nothing is applied or rolled back, and the other alerts are silent. To find out why: kubectl convoy doctor'
+            description: "Nothing is applied or rolled back, and the other alerts are silent. To find out why: kubectl convoy doctor"
             runbook: docs/operation/controller.md

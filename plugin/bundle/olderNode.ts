@@ -39,6 +39,20 @@ interface LaterJson {
   return { promise, ...parts } as PromiseWithResolvers<T>;
 };
 
+// Unlike the real helpers of iterators, these read all items at once.
+const iterators = Object.getPrototypeOf(Object.getPrototypeOf([].values())) as Record<string, unknown>;
+for (const name of ['map', 'filter', 'flatMap', 'every', 'some', 'find', 'reduce', 'forEach'] as const)
+  if (iterators[name] === undefined)
+    Object.defineProperty(iterators, name, {
+      configurable: true,
+      writable: true,
+      value(this: Iterable<unknown>, ...args: unknown[]): unknown {
+        const items = [...this];
+        const result = (items[name] as (...given: unknown[]) => unknown).apply(items, args);
+        return ['map', 'filter', 'flatMap'].includes(name) ? (result as unknown[]).values() : result;
+      },
+    });
+
 const json = JSON as LaterJson;
 if (json.rawJSON === undefined) {
   const raw = new WeakSet();

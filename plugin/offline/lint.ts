@@ -51,9 +51,7 @@ export async function lint(files: readonly TextFile[], namespace: string): Promi
   }
   const objects = valid.map(({ object }) => object);
   for (const { object, where } of valid.filter((one) => one.object.kind === 'ReleaseSet'))
-    for (const message of await (
-      await import('../set/offline.ts')
-    ).expansionProblems(object, objects, namespace))
+    for (const message of await (await import('./sets.ts')).expansionProblems(object, objects, namespace))
       report.findings.push({ severity: 'error', where, object: describe(keyOf(object)), message });
   report.findings.push(...untestedWorkloads(valid, namespace));
   return report;

@@ -64,7 +64,7 @@ async function offline({ flags, io }: Invocation): Promise<Rendered> {
   return {
     release,
     objects: hasSets
-      ? await (await import('../set/offline.ts')).releasesOfSets(result.objects, namespace)
+      ? await (await import('../offline/sets.ts')).releasesOfSets(result.objects, namespace)
       : result.objects,
     secrecy: new Secrecy({ secrets, blind }),
     warnings: [...result.warnings, ...notes],

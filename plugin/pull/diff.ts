@@ -87,7 +87,16 @@ async function clustersIn({ flags, io }: Invocation, namespace: string): Promise
 }
 
 function dataOf({ changes, ...report }: CommitsDiff): object {
-  return { ...report, changes: changes.map(({ pair: _, ...change }) => change) };
+  return {
+    ...report,
+    changes: changes.map(({ effect, object, kind, releases, fields }) => ({
+      effect,
+      object,
+      kind,
+      releases,
+      fields,
+    })),
+  };
 }
 
 function pageOf(report: CommitsDiff, { flags, paint }: Invocation): string {

@@ -1,7 +1,7 @@
 import { firstLines } from '../../api/text.ts';
 import type { CommitsDiff } from '../../client/pull/diffCommits.ts';
 import { printable } from '../../client/text/text.ts';
-import type { Effect } from '../../engine/objects/effects.ts';
+import type { Effect } from '../../client/pull/effects.ts';
 import { unifiedDiff } from '../page/diffLines.ts';
 import { count } from '../page/page.ts';
 

@@ -7,7 +7,7 @@ import { readinessOf } from '../../client/state/readiness.ts';
 import { ageOf } from '../../client/text/text.ts';
 import { conditionOf } from '../../engine/status/conditions.ts';
 import { count, field, headline, joinSections, type Page, paragraph, section } from '../page/page.ts';
-import { type Column, type ListTable, NAMESPACE, table } from '../page/table.ts';
+import { type Cell, type Column, type ListTable, NAMESPACE, table } from '../page/table.ts';
 
 /** More columns than this do not fit a terminal. */
 const MAX_COLUMNS = 8;
@@ -69,7 +69,7 @@ export function setPage({ set, releases }: SetState, page: Page): string[] {
   const { name, namespace = '' } = set.metadata;
   const { revision = '-', orphaned } = set.status ?? {};
   const { columns, rows } = gridOf(releases);
-  const cellOf = (own: readonly Release[]): ReturnType<Column<never>['cell']> => {
+  const cellOf = (own: readonly Release[]): Cell | string => {
     const worst = own.find((one) => readinessOf(one).status !== 'True') ?? own[0];
     if (worst === undefined) return '-';
     const { reason, tone } = readinessOf(worst);

@@ -9,7 +9,7 @@ import type { Command, Invocation } from '../cli/command.ts';
 import { textOf } from '../cli/io.ts';
 import { dataText, outputOf } from '../cli/printObjects.ts';
 import { readFiles } from '../offline/readFiles.ts';
-import { setsAmong } from './files.ts';
+import { setsAmong } from '../offline/setFiles.ts';
 import { setPlanPage } from './pages.ts';
 
 /** `set plan NAME | -f FILE`: what the set would create, change and delete. Exits with 1 after a conflict. */

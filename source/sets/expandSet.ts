@@ -74,7 +74,7 @@ export function fetcherOf(set: ReleaseSet, reader: SetReader): Fetch {
     const key = JSON.stringify(
       Object.entries(source).map(([kind, fields]) => [
         kind,
-        typeof fields === 'string' ? fields : Object.entries(fields).sort(),
+        typeof fields === 'string' ? fields : Object.entries(fields).sort(([a], [b]) => a.localeCompare(b)),
       ]),
     );
     const fetching = fetched.get(key) ?? fetchAlone(set, source, reader, `source ${fetched.size}`);

@@ -1,6 +1,6 @@
 import type { Release, Source } from '../../api/release.ts';
 import type { Generated } from '../../engine/sets/expand.ts';
-import { withDigest } from '../../engine/sets/revision.ts';
+import { withDigest } from '../../engine/revisions/revision.ts';
 import type { Latest } from '../../engine/sets/target.ts';
 import type { Fetched } from '../../engine/source/fetched.ts';
 import type { Reads } from '../survey/reads.ts';

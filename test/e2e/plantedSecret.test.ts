@@ -12,7 +12,7 @@ import { releasesPath } from '../support/releases.ts';
 import { SEED, sized, someOf } from '../support/size.ts';
 import { Marker } from './planted/marker.ts';
 import { type Version, WAYS_IN, withTokenInUrl } from './planted/waysIn.ts';
-import { ofCommands, ofController, ofDashboard, type Outputs } from './planted/waysOut.ts';
+import { ofCommands, ofController, ofDashboard, ofPullRequest, type Outputs } from './planted/waysOut.ts';
 
 const receiver = await Receiver.start();
 vi.stubEnv('SSL_CERT_DIR', receiver.folder);
@@ -97,6 +97,10 @@ test.each(someOf(WAYS_IN, { short: 1, long: WAYS_IN.length }))(
       'json',
     );
     expect(marker.foundIn(planted)).toBeDefined();
+    await expectHidden(
+      'in a pull request',
+      await ofPullRequest(convoy, await way.version(marker.text, 'in a pod', '1')),
+    );
 
     for (const use of ['in a label', 'without quotes'] as const) {
       const folder = await publish(await way.version(marker.text, use, '1'), use.replaceAll(' ', '-'));

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { Agent, fetch } from 'undici';
 import { expect, onTestFinished } from 'vitest';
-import { CertificateAuthority } from '../controlplane/certificates.ts';
+import type { CertificateAuthority } from '../controlplane/certificates.ts';
 import { giteaProgram } from '../controlplane/conda.ts';
 import { freePorts } from '../controlplane/ports.ts';
 import { tied } from '../controlplane/processes.ts';

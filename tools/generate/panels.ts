@@ -10,7 +10,7 @@ import {
   DashboardBuilder,
   DatasourceVariableBuilder,
   type Panel,
-  QueryVariableBuilder,
+  type QueryVariableBuilder,
   RowBuilder,
 } from '@grafana/grafana-foundation-sdk/dashboard';
 import { DataqueryBuilder, PromQueryFormat } from '@grafana/grafana-foundation-sdk/prometheus';

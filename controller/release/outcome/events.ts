@@ -3,7 +3,7 @@ import { SYNC } from '../../../api/annotations.ts';
 import { describe, storeKey } from '../../../api/object.ts';
 import type { Condition, HookStatus, Release, ReleaseStatus, RolloutStatus } from '../../../api/release.ts';
 import { firstLines } from '../../../api/text.ts';
-import { ignoredGates } from '../../../engine/admission/waits.ts';
+import { ignoredGates } from '../../../engine/waves/waits.ts';
 import { isSameHook } from '../../../engine/hooks/hook.ts';
 import { invalidText } from '../../../engine/plan/annotations.ts';
 import type { Plan } from '../../../engine/plan/plan.ts';

@@ -1,10 +1,13 @@
+import { join } from 'node:path';
 import { API_VERSION } from '../../../api/group.ts';
 import { dataRoutes } from '../../../plugin/dashboard/routes.ts';
 import { type Verb, VERBS } from '../../../plugin/verbs.ts';
 import { NAME, type Releases } from '../../integration/controller/fixture.ts';
 import { dashboardOf } from '../../integration/dashboard/address.ts';
 import type { Convoy } from '../../integration/plugin/plugin.ts';
+import { Repository } from '../../sources/repository.ts';
 import type { Receiver } from '../../support/receiver.ts';
+import type { Version } from './waysIn.ts';
 
 /** Texts by where they are from. */
 export type Outputs = Record<string, string>;
@@ -40,8 +43,8 @@ const FORMS: Readonly<Record<string, readonly string[]>> = {
   'release allow-drift': ['deployment/web --for 1m'],
   'fleet set-version': ['2'],
 };
-/** `dashboard` is searched by its routes, and `import` reads no Release. */
-const ELSEWHERE = new Set(['dashboard', 'import']);
+/** `dashboard` is searched by its routes, `diff` by ofPullRequest, and `import` reads no Release. */
+const ELSEWHERE = new Set(['dashboard', 'diff', 'import']);
 
 /** The command lines of a command, made of its entry in the table of commands. */
 function linesOf(
@@ -118,5 +121,23 @@ export async function ofDashboard(convoy: Convoy, releases: Releases): Promise<O
   }
   running.interrupt();
   await running.ended;
+  return outputs;
+}
+
+/** `diff --base` for a commit that adds these files, in each format. */
+export async function ofPullRequest(convoy: Convoy, { files, content }: Version): Promise<Outputs> {
+  const repository = await Repository.create('--initial-branch=main');
+  await repository.commit({});
+  const spec = { source: { git: { url: 'https://git.example/a' } }, content };
+  const release = { apiVersion: API_VERSION, kind: 'Release', metadata: { name: NAME }, spec };
+  await repository.commit(files);
+  const options = { env: { GIT_DIR: join(repository.folder, '.git') }, stdin: JSON.stringify(release) };
+  const outputs: Outputs = {};
+  for (const format of ['table', 'markdown', 'json']) {
+    const line = `diff --base HEAD~1 --repo ${spec.source.git.url} -f - -o ${format}`;
+    const { stdout, stderr } = await convoy(line.split(' '), options);
+    if (!stdout.includes(`default/${NAME}`)) throw new Error(`${line}: ${stdout}${stderr}`);
+    outputs[line] = stdout + stderr;
+  }
   return outputs;
 }

@@ -55,6 +55,8 @@ describe('The generated files', () => {
       'manifests/install/webhook/configurations.yaml',
       'manifests/dashboards/fleet.json',
       'manifests/alerts/prometheusrule.yaml',
+      'manifests/dashboards/release.json',
+      'manifests/alerts/prometheusrule-release.yaml',
     ]);
   });
 });

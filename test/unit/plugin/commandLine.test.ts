@@ -145,6 +145,8 @@ describe('flags', () => {
       rules: [],
       shippedRules: true,
       output: 'table',
+      isMarkdown: false,
+      sets: false,
       headers: true,
       watch: false,
       force: false,

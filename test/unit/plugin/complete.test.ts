@@ -59,6 +59,7 @@ describe('completion', () => {
       'rollback',
       'delete',
       'render',
+      'diff',
       'import',
       'lint',
       'dashboard',

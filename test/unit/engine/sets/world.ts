@@ -7,7 +7,7 @@ import type { MemberChange } from '../../../../engine/members/adapter.ts';
 import { SET_MEMBERS } from '../../../../engine/members/set.ts';
 import { decideSet } from '../../../../engine/sets/decide.ts';
 import { affectedBy, provenBy, versionsInUse, wantedBy } from '../../../../engine/sets/members.ts';
-import type { Revision } from '../../../../engine/sets/revision.ts';
+import type { Revision } from '../../../../engine/revisions/revision.ts';
 import { setStatusOf } from '../../../../engine/sets/status.ts';
 import type { Latest } from '../../../../engine/sets/target.ts';
 import { FleetServer, START } from '../fleet/server.ts';
@@ -99,7 +99,7 @@ export class SetWorld {
 
   put(release: Release, isByUser = false): void {
     const before = this.releases.get(release.metadata.name);
-    const { uid = `${String((this.#ids += 1)).padStart(13, '0')}`, generation = 0 } = before?.metadata ?? {};
+    const { uid = String((this.#ids += 1)).padStart(13, '0'), generation = 0 } = before?.metadata ?? {};
     const isChanged = JSON.stringify(before?.spec) !== JSON.stringify(release.spec);
     const metadata = {
       ...release.metadata,
@@ -139,7 +139,7 @@ export class SetWorld {
     const lastSuccessful = { renderRef: `sha256:${observedGeneration}`, revision: '', at };
     this.releases.set(name, {
       ...release,
-      status: { observedGeneration, conditions, lastSuccessful, ...sync },
+      status: { observedGeneration, conditions, lastSuccessful, ...sync } as NonNullable<Release['status']>,
     });
   }
 }

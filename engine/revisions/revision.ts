@@ -12,7 +12,9 @@ import { labelValue } from '../../api/ownership.ts';
 import type { Release } from '../../api/release.ts';
 import { canonicalJson } from '../objects/canonical.ts';
 import { isMap } from '../objects/value.ts';
-import { HELD } from './expand.ts';
+
+/** Fields of a Release that belong to whoever is on call. */
+export const HELD = ['pin', 'suspend', 'suspendReason'] as const;
 
 /** All Releases of a set at one time, with pinned sources (docs/reference/sets.md, "Revisions"). */
 export interface Revision {

@@ -1,5 +1,5 @@
 import type { KubeObject } from '../../api/object.ts';
-import { keepsPodsRunning } from '../pods/workload.ts';
+import { keepsPodsRunning } from '../../engine/pods/workload.ts';
 
 /** What a change does to an object, the most drastic first. */
 export const EFFECTS = ['delete', 'recreate', 'restart', 'change', 'create'] as const;

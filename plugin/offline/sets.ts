@@ -2,7 +2,7 @@ import type { KubeObject } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { CliProblem } from '../../client/base/problem.ts';
 import { expandOffline } from '../../client/sets/plan.ts';
-import { setsAmong } from './files.ts';
+import { setsAmong } from './setFiles.ts';
 
 /** The Releases of the sets among objects from files, for the Clusters among them. @throws CliProblem */
 export async function releasesOfSets(objects: readonly KubeObject[], namespace: string): Promise<Release[]> {

@@ -4,7 +4,7 @@ import { formatDuration, parseDuration, parsePositiveDuration } from '../../api/
 import { describe } from '../../api/object.ts';
 import type { ReleaseSpec } from '../../api/release.ts';
 import type { Plan, PlannedObject, PlannedWave } from '../plan/plan.ts';
-import { gateOf } from '../waves/gate.ts';
+import { gateOf } from './gate.ts';
 
 /** Number of objects that a message lists by name. */
 const NAMED = 3;

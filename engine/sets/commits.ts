@@ -1,0 +1,36 @@
+import { createHash } from 'node:crypto';
+import type { ReleaseSetStatus } from '../../api/set.ts';
+import { replaced, type StoredCommit, withCurrent } from '../notifications/commits.ts';
+import { conditionOf } from '../status/conditions.ts';
+import type { SetSituation } from './decide.ts';
+import { digestOf } from '../revisions/revision.ts';
+
+/** `status.commits` of a set with its new status. */
+export function commitsOfSet(
+  { set, latest, fleet }: SetSituation,
+  { conditions, revision, releases }: ReleaseSetStatus,
+): readonly StoredCommit[] {
+  const before = set.status?.commits ?? [];
+  const commit = latest.releases
+    .values()
+    .map(({ spec }) => (spec.source.git ?? spec.content?.helm?.valuesSource?.git)?.commit)
+    .find((one) => one !== undefined);
+  const { reason, message = '' } = conditionOf(conditions, 'Ready') ?? {};
+  if (commit === undefined) return replaced(before, 'The source was changed');
+  const isRolling = conditionOf(fleet?.status?.conditions, 'Converged')?.status === 'False';
+  // The digests of Releases cover the files that they read, and not the commit.
+  const of = createHash('sha256')
+    .update([...latest.releases.values()].map(digestOf).join())
+    .digest('hex');
+  const isNew = before[0]?.of !== of;
+  // Releases that an earlier commit has broken are no failure of the one that repairs them.
+  const hasFailed =
+    reason === 'ReleasesFailed'
+      ? !isNew && !isRolling && releases?.outdated === 0
+      : reason === 'RolloutStopped' || reason === 'Conflict';
+  const state = reason === 'ReleasesReady' ? 'Succeeded' : hasFailed ? 'Failed' : 'Pending';
+  const wave = fleet?.status?.version === revision && isRolling ? fleet?.status?.wave : undefined;
+  const pending = wave === undefined ? 'It is being rolled out.' : `It is being rolled out: wave ${wave}.`;
+  const description = state === 'Pending' ? pending : (message.split('\n')[0] ?? '');
+  return withCurrent(before, { commit, of, state, description });
+}
