@@ -139,8 +139,8 @@ bench-index: build kubernetes tools ## a chart from an index of 50 MB: the time 
 bench-fleet: build kubernetes ## a version rolled out to 10,000 members: what a tick costs in which nothing changes, memory and writes (BENCH_KIND=Instance: custom resources)
 	@node test/bench/fleet.ts
 
-bench-set: build kubernetes ## sets of 1,000 and 10,000 Releases: time and memory of an expansion, and requests at rest
-	@node test/bench/set.ts
+bench-set: build kubernetes ## sets of 1,000 and 10,000 Releases: time and memory of an expansion with the controller's flags of Node, and requests at rest
+	@node --max-semi-space-size=8 --heap-growing-percent=25 test/bench/set.ts
 
 bench-dashboard: build kubernetes ## the dashboard with 500 Releases and with 10,000 members: times, memory, and CPU at rest
 	@node test/bench/dashboard.ts

@@ -43,9 +43,9 @@ const metadata: Json = {
 /**
  * Compiles the validator of one kind from its CRD schema: unknown fields are errors, and CEL rules run as TypeScript
  * checks.
- * @param only the only object that it gets: fields that this lacks are not compiled
+ * @param only the only objects that it gets: fields that they lack are not compiled
  */
-export function compile(kind: ConvoyKind, only?: unknown): ValidateFunction {
+export function compile(kind: ConvoyKind, only?: readonly unknown[]): ValidateFunction {
   const ajv = new Ajv({
     allErrors: true,
     verbose: true,
@@ -60,7 +60,7 @@ export function compile(kind: ConvoyKind, only?: unknown): ValidateFunction {
   ajv.addKeyword({ keyword: RULES_KEYWORD, type: ['object', 'array', 'string'], validate: checkRules });
   ajv.addKeyword({ keyword: KEYS_KEYWORD, type: 'array', validate: checkKeys });
   const whole = kindSchema(KINDS[kind]);
-  const schema = closed(only === undefined ? whole : neededFor(whole, [only])) as { properties: Json };
+  const schema = closed(only === undefined ? whole : neededFor(whole, only)) as { properties: Json };
   return ajv.compile({ ...schema, properties: { ...schema.properties, metadata } });
 }
 

@@ -18,7 +18,17 @@ export async function validate(object: unknown): Promise<FieldError[]> {
 
 /** The same if no other objects follow: it is faster to compile only what this one needs. */
 export async function validateOnce(object: unknown): Promise<FieldError[]> {
-  return await errorsOf(object, async (kind) => (await import('./ajv.ts')).compile(kind, object));
+  return await errorsOf(object, async (kind) => (await import('./ajv.ts')).compile(kind, [object]));
+}
+
+/** The same for many objects of one kind. After thousands of calls, V8 would take 120 MiB to optimize the whole validator. */
+export function validatorFor(objects: readonly unknown[]): typeof validate {
+  let compiling: Promise<ValidateFunction> | undefined;
+  return (object) =>
+    errorsOf(
+      object,
+      (kind) => (compiling ??= import('./ajv.ts').then(({ compile }) => compile(kind, objects))),
+    );
 }
 
 async function errorsOf(object: unknown, validatorOf: typeof validator): Promise<FieldError[]> {

@@ -48,7 +48,7 @@ for (const name of ['map', 'filter', 'flatMap', 'every', 'some', 'find', 'reduce
       writable: true,
       value(this: Iterable<unknown>, ...args: unknown[]): unknown {
         const items = [...this];
-        const result = (items[name] as (...given: unknown[]) => unknown).apply(items, args);
+        const result = (items[name] as (...given: unknown[]) => unknown)(...args);
         return ['map', 'filter', 'flatMap'].includes(name) ? (result as unknown[]).values() : result;
       },
     });

@@ -3,6 +3,7 @@ import type { Cluster } from '../../api/cluster.ts';
 import { API_VERSION } from '../../api/group.ts';
 import type { Release, Source } from '../../api/release.ts';
 import type { ReleaseSet } from '../../api/set.ts';
+import { validatorFor } from '../../api/validation/validate.ts';
 import { reviewSchema } from '../../engine/admission/review.ts';
 import { selects } from '../../engine/mutations/target.ts';
 import { RenderError } from '../../engine/objects/errors.ts';
@@ -56,9 +57,10 @@ export async function generate(
       );
     step = steps.next(answers.get(key) ?? []);
   }
+  const validate = validatorFor(step.value.map(({ release }) => release));
   for (const [index, { release }] of step.value.entries()) {
     if (index % 200 === 199) await nextTurn();
-    const [problem] = (await reviewSchema(release)).problems;
+    const [problem] = (await reviewSchema(release, validate)).problems;
     if (problem !== undefined)
       throw new ExpansionError(`Release ${release.metadata.name}: spec.template.${problem}`);
   }
