@@ -8,8 +8,8 @@ import { PAGES, readPage, ROOT, yamlIn } from '../../support/pages.ts';
 
 /** Their blocks are the files in manifests/examples/migration, which other tests apply. */
 const GUIDES = /^docs\/guides\/from-/;
-/** Kustomize reads it, not the API server. */
-const KUSTOMIZATION = /^kind: Kustomization$/m;
+/** Kustomize or GitHub reads it, not the API server. */
+const FOR_OTHERS = /^kind: Kustomization$|^on: pull_request$/m;
 
 interface Example {
   kind: string;
@@ -82,7 +82,7 @@ async function problemsOf(block: string): Promise<string[]> {
 
 const BLOCKS = PAGES.filter((page) => !GUIDES.test(page)).flatMap((page) =>
   yamlIn(readPage(page))
-    .filter(({ text }) => !KUSTOMIZATION.test(text))
+    .filter(({ text }) => !FOR_OTHERS.test(text))
     .map((block, index) => ({ ...block, name: `${index + 1} of ${page}` })),
 );
 
