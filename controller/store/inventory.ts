@@ -44,7 +44,8 @@ export class KnownInventories {
   readonly #writtenAt = new Map<string, number>();
   /** Names of the shards without an owner, by the Release in their labels. */
   readonly #ownerless = new Map<string, Set<string>>();
-  #deletions = 0;
+  /** The reads and writes that are under way, and whether a shard of their Release was deleted meanwhile. */
+  readonly #requests = new Set<{ uid: string; isOvertaken: boolean }>();
 
   constructor(watch: Reflector<KubeObject>, finalizers = [FINALIZER]) {
     this.finalizers = finalizers;
@@ -55,8 +56,9 @@ export class KnownInventories {
       onDelete: (shard) => {
         const { metadata } = shard;
         this.#note(shard, false);
-        this.#deletions += 1;
-        this.#shards.delete(uidOfShard(metadata.name) ?? '');
+        const uid = uidOfShard(metadata.name) ?? '';
+        for (const request of this.#requests) if (request.uid === uid) request.isOvertaken = true;
+        this.#shards.delete(uid);
       },
     });
   }
@@ -76,11 +78,6 @@ export class KnownInventories {
     else this.#ownerless.delete(labelled);
   }
 
-  /** Number of deleted shards so far; pass it to `keep`. */
-  get deletions(): number {
-    return this.#deletions;
-  }
-
   /** The shards of a Release; undefined if they have to be read from the API server. */
   of(owner: Owner): Shards | undefined {
     const shards = this.#shards.get(owner.uid);
@@ -92,24 +89,24 @@ export class KnownInventories {
     return undefined;
   }
 
-  /**
-   * Caches the shards of a Release.
-   * @param deletions the count before they were read or written: if it has changed, one of them may be deleted
-   */
-  keep(uid: string, shards: Shards, deletions: number): void {
-    if (deletions === this.#deletions) this.#shards.set(uid, [...shards]);
-    else this.#shards.delete(uid);
+  /** Caches the shards that `work` reads or writes, unless it fails, returns none, or one of them is deleted meanwhile. */
+  async keep(uid: string, work: () => Promise<Shards | undefined>): Promise<void> {
+    const request = { uid, isOvertaken: false };
+    this.#requests.add(request);
+    let shards: Shards | undefined;
+    try {
+      shards = await work();
+    } finally {
+      this.#requests.delete(request);
+      if (shards === undefined || request.isOvertaken) this.#shards.delete(uid);
+      else this.#shards.set(uid, [...shards]);
+    }
   }
 
   /** Saves the read for a new Release. @returns false if it is known to have an inventory, as after a restore */
   assumeNone({ metadata: { namespace = '', uid = '' } }: Release): boolean {
     if (!this.#shards.has(uid)) this.#shards.set(uid, []);
     return this.of({ namespace, uid })?.length === 0;
-  }
-
-  /** Drops the shards from the cache, so that they are read again. */
-  doubt(uid: string): void {
-    this.#shards.delete(uid);
   }
 
   /** Forgets a deleted Release. */
@@ -220,16 +217,11 @@ export class InventoryStore {
   /** Updates the cache after a request. If the request failed, its effect is unknown, so the shards have to be read again. */
   async #updateCache(work: () => Promise<void>): Promise<void> {
     const { uid = '' } = this.#release.metadata;
-    const { deletions } = this.#known;
-    try {
+    await this.#known.keep(uid, async () => {
       await work();
-    } catch (error) {
-      this.#known.doubt(uid);
-      throw error;
-    }
-    // An incomplete inventory is read again in each reconcile until it is complete.
-    if (this.#isIncomplete) this.#known.doubt(uid);
-    else this.#known.keep(uid, this.#shards, deletions);
+      // An incomplete inventory is read again in each reconcile until it is complete.
+      return this.#isIncomplete ? undefined : this.#shards;
+    });
   }
 
   /**
