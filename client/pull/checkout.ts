@@ -2,6 +2,7 @@ import { mkdtemp } from 'node:fs/promises';
 import { join } from 'node:path';
 import { API_VERSION } from '../../api/group.ts';
 import type { Source } from '../../api/release.ts';
+import { manifestText } from '../../engine/source/encoding.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
 import { parseGitUrl } from '../../engine/source/gitUrl.ts';
 import { hasPath, repositoryPath } from '../../engine/source/pushes.ts';
@@ -10,6 +11,8 @@ import { type Commit, commitOf } from './commit.ts';
 import { Git } from './git.ts';
 
 export type Side = 'base' | 'head';
+
+const MANIFEST = /\.(?:ya?ml|json|tpl)$/;
 
 export interface CheckoutOptions {
   folder: string;
@@ -27,8 +30,8 @@ export interface Checkout extends Record<Side, Commit> {
   git: Git;
   /** The paths of the files in which the two commits differ. */
   changed: readonly string[];
-  /** The YAML and JSON files that may have objects of Convoy, in either commit. */
-  declaring: readonly string[];
+  /** The manifests and templates that may have objects of Convoy. */
+  mentioning: Record<Side, ReadonlySet<string>>;
   /** Whether the source is the branch that the pull request changes. */
   follows: (source: Source | undefined) => boolean;
   /** @returns undefined if the source is no Git repository, or has a range. @throws SourceError */
@@ -90,25 +93,41 @@ export async function openCheckout(options: CheckoutOptions): Promise<Checkout> 
     others.set(key, found);
     return await found;
   };
-  return { git, base, head, ...files, follows, commitFor };
+  const mentioning = await mentioningIn({ base, head }, files);
+  return { git, base, head, changed: files.changed, mentioning, follows, commitFor };
+}
+
+/** Only HEAD is searched, and of the base what differs. */
+async function mentioningIn(
+  { base, head }: Record<Side, Commit>,
+  { found, changed }: Record<'found' | 'changed', readonly string[]>,
+): Promise<Checkout['mentioning']> {
+  const differing = new Set(changed.filter((path) => MANIFEST.test(path)));
+  const among = async (commit: Commit): Promise<Set<string>> => {
+    const files = await commit.tree.readWithPointers([...differing].filter((path) => commit.has(path)));
+    return new Set(
+      [
+        ...found.filter((path) => !differing.has(path) && commit.has(path)),
+        ...files.filter(({ content }) => manifestText(content).includes(API_VERSION)).map(({ path }) => path),
+      ].sort(),
+    );
+  };
+  const [before, after] = await Promise.all([among(base), among(head)]);
+  return { base: before, head: after };
 }
 
 async function filesOf(
   git: Git,
   { base, head }: Record<Side, string>,
-): Promise<Pick<Checkout, 'changed' | 'declaring'>> {
-  const patterns = ['*.yaml', '*.yml', '*.json'].map((pattern) => `:(top)${pattern}`);
+): Promise<Record<'found' | 'changed', string[]>> {
+  const patterns = ['*.yaml', '*.yml', '*.json', '*.tpl'].map((pattern) => `:(top)${pattern}`);
   const [changed = [], found = []] = (
     await Promise.all([
       git.run(['diff-tree', '-r', '-z', '--name-only', base, head]),
       git.find(['grep', '--full-name', '-lzF', API_VERSION, head, '--', ...patterns]),
     ])
   ).map((text = '') => text.split('\0').slice(0, -1));
-  const paths = [
-    ...found.map((line) => line.slice(head.length + 1)),
-    ...changed.filter((path) => /\.(?:ya?ml|json)$/.test(path)),
-  ];
-  return { changed, declaring: [...new Set(paths)] };
+  return { changed, found: found.map((line) => line.slice(head.length + 1)) };
 }
 
 async function idsOf(git: Git, ref: string): Promise<Record<Side, string>> {

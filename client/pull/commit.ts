@@ -12,12 +12,33 @@ const MAX_FILES = 1_000_000;
 /** Reading these in one step is faster than asking git for each. */
 const NAMES_OTHERS = /(?:^|\/)(?:kustomization\.ya?ml|Kustomization)$/;
 
+export interface Entry {
+  path: string;
+  mode: string;
+  /** Of its content, or the commit of a submodule. */
+  blob: string;
+  /** The repository that has the content. */
+  git: Git;
+}
+
 /** The files of a commit. Their content is read when it is needed. */
 export interface Commit {
   id: string;
+  git: Git;
+  entries: readonly Entry[];
   tree: SourceTree;
   /** Whether it has this file; unlike the tree, it does not mind a broken link. */
   has: (path: string) => boolean;
+}
+
+/** A tree throws it if a submodule is read. */
+export class SubmoduleError extends SourceError {
+  readonly entry: Entry;
+
+  constructor(entry: Entry) {
+    super(`${entry.path} is a Git submodule, which is not fetched`);
+    this.entry = entry;
+  }
 }
 
 export async function commitOf(git: Git, id: string): Promise<Commit> {
@@ -26,14 +47,20 @@ export async function commitOf(git: Git, id: string): Promise<Commit> {
     .slice(0, -1)
     .map((line) => {
       const [mode = '', , blob = ''] = line.slice(0, line.indexOf('\t')).split(' ');
-      return { mode, blob, path: line.slice(line.indexOf('\t') + 1) };
+      return { mode, blob, git, path: line.slice(line.indexOf('\t') + 1) };
     });
+  return { id, git, entries, ...(await filesOf(entries)) };
+}
+
+export async function filesOf(entries: readonly Entry[]): Promise<Pick<Commit, 'tree' | 'has'>> {
   const files = new Map(
-    entries.flatMap(({ mode, blob, path }) => (mode === LINK || mode === SUBMODULE ? [] : [[path, blob]])),
+    entries.flatMap((entry) =>
+      entry.mode === LINK || entry.mode === SUBMODULE ? [] : [[entry.path, entry]],
+    ),
   );
   const links = entries.filter(({ mode }) => mode === LINK);
   const first = entries.filter(({ path }) => NAMES_OTHERS.test(path));
-  const targets = await git.blobs([...links, ...first].map(({ blob }) => blob));
+  const targets = await contentsOf([...links, ...first]);
   const broken = follow(
     files,
     links.map(({ path }, index) => ({ path, target: String(targets[index]) })),
@@ -57,15 +84,19 @@ export async function commitOf(git: Git, id: string): Promise<Commit> {
     }),
     load: async (paths) => {
       const found = paths.filter((path) => files.has(path));
-      const contents = await git.blobs(found.map((path) => files.get(path) ?? ''));
+      const contents = await contentsOf(found.flatMap((path) => files.get(path) ?? []));
       return found.map((path, index) => ({ path, content: contents[index] ?? '' }));
     },
   });
-  return { id, tree, has: (path) => files.has(path) };
+  return { tree, has: (path) => files.has(path) };
+}
+
+async function contentsOf(entries: readonly Entry[]): Promise<Buffer[]> {
+  return (await Promise.all(entries.map(({ git, blob }) => git.blobs([blob])))).flat();
 }
 
 /** Adds what links lead to under their own paths. @returns those that lead nowhere */
-function follow(files: Map<string, string>, links: readonly { path: string; target: string }[]): Gap[] {
+function follow(files: Map<string, Entry>, links: readonly { path: string; target: string }[]): Gap[] {
   const working = new Set<string>();
   for (let depth = 0, before = -1; depth < MAX_DEPTH && links.length > 0 && before < files.size; depth += 1) {
     before = files.size;
@@ -74,7 +105,8 @@ function follow(files: Map<string, string>, links: readonly { path: string; targ
       const real = posix.join(posix.dirname(path), target).replace(/\/$/, '');
       if (target.startsWith('/') || real === '.' || path.startsWith(`${real}/`)) continue;
       for (const rest of files.has(real) ? [''] : pathsBelow(sorted, real)) {
-        files.set(path + rest, files.get(real + rest) ?? '');
+        const entry = files.get(real + rest);
+        if (entry !== undefined) files.set(path + rest, entry);
         working.add(path);
       }
       if (files.size > MAX_FILES)
@@ -84,9 +116,6 @@ function follow(files: Map<string, string>, links: readonly { path: string; targ
   return links.filter(({ path }) => !working.has(path)).map(({ path, target }) => brokenLink(path, target));
 }
 
-function submodule({ path }: { path: string }): Gap {
-  return {
-    ...brokenLink(path, ''),
-    error: () => new SourceError(`${path} is a submodule, which a diff of commits does not read`),
-  };
+function submodule(entry: Entry): Gap {
+  return { path: entry.path, mayBeFolder: true, error: () => new SubmoduleError(entry) };
 }

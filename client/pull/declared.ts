@@ -7,34 +7,26 @@ import { RenderError } from '../../engine/objects/errors.ts';
 import { objectsOfFile } from '../../engine/render/toObjects.ts';
 import { ExpansionError } from '../../engine/sets/template.ts';
 import { manifestText } from '../../engine/source/encoding.ts';
-import type { Fetched } from '../../engine/source/fetched.ts';
 import type { SourceFile } from '../../engine/source/files.ts';
-import type { SourceTree } from '../../source/read/tree.ts';
-import { withDownloads } from '../render/fetchContent.ts';
-import type { Checkout, Side } from './checkout.ts';
-import type { Logins } from './logins.ts';
+import type { Side } from './checkout.ts';
+import { madeBy } from './parents.ts';
+import { releasesOf } from './sets.ts';
+import type { Surroundings } from './surroundings.ts';
 
 export interface Declared {
   release: Release;
   set?: ReleaseSet;
+  /** The sets and parents that it comes from, such as `Release apps/all`. */
+  makers: readonly string[];
 }
 
 export interface Declarations {
-  /** By `namespace/name`, with the file if several have that name. */
+  /** By `namespace/name`, with its file or parent if several have that name. */
   releases: Map<string, Declared>;
   /** Why a file or a set gives no Releases, by its path or `namespace/name`. */
   problems: Map<string, string>;
-}
-
-export interface Surroundings {
-  checkout: Checkout;
-  logins: Logins;
-  /** For objects without one. */
-  namespace: string;
-  /** Releases, sets and Clusters that are not in the repository. */
-  given: readonly KubeObject[];
-  /** Only called for a set without Clusters in the files. */
-  clustersIn: (namespace: string) => Promise<readonly Cluster[]>;
+  /** The makers whose Releases are not known. */
+  failed: Set<string>;
 }
 
 interface Found {
@@ -42,48 +34,105 @@ interface Found {
   file: string;
 }
 
-/** The Releases in the files of a commit, and those of its sets. */
+/** What comes of an object. */
+type Outcome =
+  | { declared: Declared; file: string }
+  /** A file whose objects only count as a parent renders them. */
+  | { rendered: string }
+  | { failed: string; problem?: readonly [where: string, why: string] };
+
+interface Walk extends Surroundings {
+  side: Side;
+  clusters: readonly Cluster[];
+}
+
+/** Parents of parents. */
+const MAX_DEPTH = 8;
+
+/** The Releases in the files of a commit, and those that its sets, charts and overlays make. */
 export async function declaredIn(side: Side, around: Surroundings): Promise<Declarations> {
   const { checkout, namespace, given } = around;
-  const { tree } = checkout[side];
-  const paths = checkout.declaring.filter((path) => checkout[side].has(path));
+  const paths = [...checkout.mentioning[side]];
   const problems = new Map<string, string>();
-  const found = (await tree.readWithPointers(paths))
+  const found = (await checkout[side].tree.readWithPointers(paths))
     .flatMap((file) => objectsIn(file, problems))
     .concat(given.map((object) => ({ object, file: '-f' })))
     .filter(({ object }) => object.apiVersion === API_VERSION)
-    .map(({ object, file }) => ({
-      file,
-      object: { ...object, metadata: { namespace, ...object.metadata } },
-    }));
-  const ofKind = (kind: string): Found[] => found.filter(({ object }) => object.kind === kind);
-  const clusters = ofKind('Cluster').map(({ object }) => object as Cluster);
-  // One without a source is a patch.
-  const all: (Declared & { file: string })[] = ofKind('Release')
-    .map(({ object, file }) => ({ release: object as Release, file }))
-    .filter(({ release }) => (release.spec as Partial<Release['spec']> | undefined)?.source !== undefined);
-  for (const { object, file } of ofKind('ReleaseSet')) {
-    const set = object as ReleaseSet;
-    try {
-      for (const release of await releasesOf(set, { side, clusters }, around))
-        all.push({ release, set, file });
-    } catch (error) {
-      if (!(error instanceof ExpansionError)) throw error;
-      problems.set(storeKey(set), error.message);
-    }
-  }
-  const releases = Map.groupBy(all, ({ release }) => storeKey(release))
+    .map(({ object, file }) => ({ file, object: inNamespace(object, namespace) }));
+  const clusters = found.flatMap(({ object }) => (object.kind === 'Cluster' ? (object as Cluster) : []));
+  const outcomes = withoutRendered(
+    await Promise.all(
+      found.map(async (one) => ({
+        ...one,
+        outcomes: await outcomesOf(one, [], { ...around, side, clusters }),
+      })),
+    ),
+  );
+  const failures = outcomes.filter((one) => 'failed' in one);
+  for (const { problem } of failures) if (problem !== undefined) problems.set(...problem);
+  const releases = Map.groupBy(
+    outcomes.filter((one) => 'declared' in one),
+    ({ declared }) => storeKey(declared.release),
+  )
     .entries()
     .flatMap(([key, alike]) =>
-      alike.map((one) => [alike.length === 1 ? key : `${key} of ${one.file}`, one] as const),
+      alike.map(({ declared, file }) => [alike.length === 1 ? key : `${key} of ${file}`, declared] as const),
     );
-  return { releases: new Map(releases), problems };
+  return { releases: new Map(releases), problems, failed: new Set(failures.map(({ failed }) => failed)) };
+}
+
+function inNamespace(object: KubeObject, namespace: string): KubeObject {
+  return { ...object, metadata: { namespace, ...object.metadata } };
+}
+
+/** Leaves out the objects of files that another object renders. Of two that render each other, one stays. */
+function withoutRendered(all: readonly (Found & { outcomes: Outcome[] })[]): Outcome[] {
+  const readers = Map.groupBy(
+    all.flatMap((reader) => reader.outcomes.flatMap((one) => ('rendered' in one ? { ...one, reader } : []))),
+    ({ rendered }) => rendered,
+  );
+  const kept = new Set(all);
+  for (const one of all)
+    if (readers.get(one.file)?.some(({ reader }) => reader !== one && kept.has(reader))) kept.delete(one);
+  return [...kept].flatMap(({ outcomes }) => outcomes);
+}
+
+async function outcomesOf(
+  { object, file, set }: Found & Pick<Declared, 'set'>,
+  makers: readonly string[],
+  walk: Walk,
+): Promise<Outcome[]> {
+  const name = `${object.kind} ${storeKey(object)}`;
+  if (object.apiVersion !== API_VERSION || makers.includes(name) || makers.length > MAX_DEPTH) return [];
+  const below = async (made: readonly Parameters<typeof outcomesOf>[0][]): Promise<Outcome[]> =>
+    (await Promise.all(made.map((one) => outcomesOf(one, [...makers, name], walk)))).flat();
+  if (object.kind === 'ReleaseSet') {
+    try {
+      const releases = await releasesOf(object as ReleaseSet, walk, walk);
+      return await below(releases.map((one) => ({ object: one, file, set: object as ReleaseSet })));
+    } catch (error) {
+      if (!(error instanceof ExpansionError)) throw error;
+      return [{ failed: name, problem: [storeKey(object), error.message] }];
+    }
+  }
+  const release = object as Release;
+  // One without a source is a patch.
+  if (
+    object.kind !== 'Release' ||
+    (release.spec as Partial<Release['spec']> | undefined)?.source === undefined
+  )
+    return [];
+  const own = { declared: { release, makers, ...(set && { set }) }, file };
+  const made = await madeBy(release, walk.side, walk);
+  if (made instanceof Error) return [own, { failed: name }];
+  const children = await below(made.objects.map((one) => ({ object: one, file: name })));
+  return [own, ...made.files.map((rendered) => ({ rendered })), ...children];
 }
 
 function objectsIn({ path, content }: SourceFile, problems: Map<string, string>): Found[] {
   const text = manifestText(content);
   // The templates of a chart are no YAML.
-  if (!text.includes(API_VERSION) || (/(?:^|\/)templates\//.test(path) && text.includes('{{'))) return [];
+  if (path.endsWith('.tpl') || (/(?:^|\/)templates\//.test(path) && text.includes('{{'))) return [];
   try {
     return objectsOfFile({ path, text }).map(({ object }) => ({ object, file: path }));
   } catch (error) {
@@ -91,42 +140,4 @@ function objectsIn({ path, content }: SourceFile, problems: Map<string, string>)
     problems.set(path, error.message);
     return [];
   }
-}
-
-/** @throws ExpansionError */
-async function releasesOf(
-  set: ReleaseSet,
-  { side, clusters }: { side: Side; clusters: readonly Cluster[] },
-  { checkout, logins, clustersIn }: Surroundings,
-): Promise<Release[]> {
-  const [{ generate, fetcherOf }, { answerTo, survey }, { reviewSchema }] = await Promise.all([
-    import('../../source/sets/expandSet.ts'),
-    import('../../source/survey/survey.ts'),
-    import('../../engine/admission/review.ts'),
-  ]);
-  const [problem] = (await reviewSchema(set)).problems;
-  if (problem !== undefined) throw new ExpansionError(problem);
-  const { namespace = '' } = set.metadata;
-  const own = clusters.filter(({ metadata }) => metadata.namespace === namespace);
-  const trees = new Map<Fetched, SourceTree>();
-  const withLogins = { ...set, spec: { ...set.spec, generators: await logins.in(set.spec.generators) } };
-  const generated = await withDownloads({ client: logins.client, kubectlFlags: [] }, (downloads) => {
-    const reader: Parameters<typeof generate>[1] = {
-      ...downloads,
-      clusters: () => (own.length > 0 ? Promise.resolve(own) : clustersIn(namespace)),
-      survey: (source, question) => {
-        const tree = trees.get(source);
-        return tree === undefined ? survey(source, question) : answerTo(tree, question);
-      },
-    };
-    const download = fetcherOf(withLogins, reader);
-    return generate(withLogins, reader, async (source) => {
-      const commit = await checkout.commitFor(source, side);
-      if (commit === undefined) return await download(source);
-      const standIn = { revision: commit.id, files: [], archives: [] };
-      trees.set(standIn, commit.tree);
-      return standIn;
-    });
-  });
-  return generated.map(({ release }) => release);
 }

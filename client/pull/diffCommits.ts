@@ -5,16 +5,15 @@ import { storeKey } from '../../api/object.ts';
 import { placeOf } from '../../engine/fleet/members/member.ts';
 import { planWaves } from '../../engine/fleet/members/waves.ts';
 import { EFFECTS } from './effects.ts';
-import { RenderError } from '../../engine/objects/errors.ts';
-import { SourceError } from '../../engine/source/fetched.ts';
 import { safePath } from '../../engine/source/files.ts';
 import { temporaryFolder } from '../../runtime/sandbox/temporary.ts';
 import { fieldChanges } from '../compare/compare.ts';
 import { changesBetween, type ObjectChange } from './changes.ts';
 import { type CheckoutOptions, openCheckout, type Side } from './checkout.ts';
-import { type Declarations, type Declared, declaredIn, type Surroundings } from './declared.ts';
+import { type Declarations, type Declared, declaredIn } from './declared.ts';
 import { Logins } from './logins.ts';
-import { gitFilesOf, type GitFiles, renderAlone, type Rendered } from './render.ts';
+import { asResult, gitFilesOf, type GitFiles, renderAlone, type Rendered } from './render.ts';
+import type { Surroundings } from './surroundings.ts';
 
 export interface ReleaseChange {
   /** `namespace/name` */
@@ -61,11 +60,10 @@ export async function diffCommits(request: DiffRequest): Promise<CommitsDiff> {
     const checkout = await openCheckout({ ...request, temporary: () => (root ??= temporaryFolder()) });
     const around = { ...request, checkout, logins: new Logins(checkout.git, request.env) };
     const [base, head] = await Promise.all([declaredIn('base', around), declaredIn('head', around)]);
-    // The Releases of a set that fails are not deleted.
-    const keys = [...new Set([...head.releases.keys(), ...base.releases.keys()])].filter((key) => {
-      const set = base.releases.get(key)?.set;
-      return set === undefined || !head.problems.has(storeKey(set));
-    });
+    // The Releases of a set or a parent that fails are not deleted.
+    const keys = [...new Set([...head.releases.keys(), ...base.releases.keys()])].filter(
+      (key) => base.releases.get(key)?.makers.some((maker) => head.failed.has(maker)) !== true,
+    );
     const pairs = await Promise.all(keys.sort().map((key) => pairOf(key, { base, head }, around)));
     const affected = pairs.filter((pair) => pair !== undefined);
     let done = 0;
@@ -94,11 +92,6 @@ export async function diffCommits(request: DiffRequest): Promise<CommitsDiff> {
   }
 }
 
-function asResult(error: unknown): Error {
-  if (error instanceof SourceError || error instanceof RenderError) return error;
-  throw error;
-}
-
 /** @returns undefined if the Release reads the same in both commits */
 async function pairOf(
   key: string,
@@ -111,7 +104,7 @@ async function pairOf(
   if (isSame && ![source, content?.helm?.valuesSource].some((one) => around.checkout.follows(one)))
     return undefined;
   const stateOf = async (declared: Declared | undefined, side: Side): Promise<State | undefined> =>
-    declared && { ...declared, files: await gitFilesOf(declared.release, side, around).catch(asResult) };
+    declared && { ...declared, files: await gitFilesOf(declared.release, side, around) };
   const [base, head] = await Promise.all([stateOf(was, 'base'), stateOf(would, 'head')]);
   if (!isSame || !isDeepStrictEqual(base?.files, head?.files)) return { key, base, head };
   // If it is not known what it reads, its own folder counts.

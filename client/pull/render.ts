@@ -1,6 +1,7 @@
 import { ALLOW_EMPTY } from '../../api/annotations.ts';
 import type { KubeObject } from '../../api/object.ts';
-import type { Content, Release } from '../../api/release.ts';
+import type { Content, Release, Source } from '../../api/release.ts';
+import { RenderError } from '../../engine/objects/errors.ts';
 import { inlineVariablesOf, renderWithoutCluster } from '../../engine/render/offline.ts';
 import { manifestText } from '../../engine/source/encoding.ts';
 import { isEncrypted, withoutCiphertext } from '../../engine/source/encrypted.ts';
@@ -10,7 +11,9 @@ import type { SourceTree } from '../../source/read/tree.ts';
 import { filesRead, type Reads, typeAt } from '../../source/survey/reads.ts';
 import { fetchContent } from '../render/fetchContent.ts';
 import type { Side } from './checkout.ts';
-import type { Surroundings } from './declared.ts';
+import { SubmoduleError } from './commit.ts';
+import type { Surroundings } from './surroundings.ts';
+import { readWithSubmodules } from './submodules.ts';
 
 /** The files that a Release reads from Git; undefined for a source of another kind. */
 export interface GitFiles {
@@ -26,21 +29,40 @@ export interface Rendered {
   notes: string[];
 }
 
-/** @throws SourceError, RenderError */
-export async function gitFilesOf(
-  { spec }: Release,
-  side: Side,
-  { checkout }: Surroundings,
-): Promise<GitFiles> {
+const read = new WeakMap<Release, Partial<Record<Side, Promise<GitFiles | Error>>>>();
+
+export function asResult(error: unknown): Error {
+  if (error instanceof SourceError || error instanceof RenderError) return error;
+  throw error;
+}
+
+/** Reads them once. @returns the files, or why they cannot be read */
+export function gitFilesOf(release: Release, side: Side, around: Surroundings): Promise<GitFiles | Error> {
+  const known = read.get(release) ?? {};
+  read.set(release, known);
+  return (known[side] ??= readGitFiles(release, side, around).catch(asResult));
+}
+
+async function readGitFiles({ spec }: Release, side: Side, { checkout }: Surroundings): Promise<GitFiles> {
   const { source, content = {} } = spec;
   const { valuesSource, valuesFiles = [] } = content.helm ?? {};
-  const [own, values] = await Promise.all([source, valuesSource].map((one) => checkout.commitFor(one, side)));
-  return {
-    own:
-      own &&
-      (await ownFiles(own.tree, { content, valuesFiles: valuesSource === undefined ? valuesFiles : [] })),
-    values: values && (await filesRead(values.tree, { valuesFiles })),
+  const from = async (
+    one: Source | undefined,
+    use: (tree: SourceTree) => Promise<SourceFile[]>,
+  ): Promise<SourceFile[] | undefined> => {
+    const commit = await checkout.commitFor(one, side);
+    return (
+      commit &&
+      (await readWithSubmodules({ commit, url: one?.git?.url ?? '' }, { ...content, checkout }, use))
+    );
   };
+  const [own, values] = await Promise.all([
+    from(source, (tree) =>
+      ownFiles(tree, { content, valuesFiles: valuesSource === undefined ? valuesFiles : [] }),
+    ),
+    from(valuesSource, (tree) => filesRead(tree, { valuesFiles })),
+  ]);
+  return { own, values };
 }
 
 async function ownFiles(tree: SourceTree, reads: Reads & { content: Content }): Promise<SourceFile[]> {
@@ -49,7 +71,8 @@ async function ownFiles(tree: SourceTree, reads: Reads & { content: Content }): 
   } catch (error) {
     const { content } = reads;
     const type = content.type === 'auto' ? typeAt(tree, content.path ?? '.') : content.type;
-    if (!(error instanceof SourceError) || type !== 'kustomize') throw error;
+    if (!(error instanceof SourceError) || error instanceof SubmoduleError || type !== 'kustomize')
+      throw error;
     // Only the slower steps of a render know what transformers and charts of a kustomization read.
     const { Stage } = await import('../../source/kustomize/stage.ts');
     const { ownPaths } = await Stage.of(tree, { content, bases: [], prepare: (file) => file });

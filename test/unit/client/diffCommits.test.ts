@@ -1,11 +1,13 @@
-import { readFile, rm, writeFile } from 'node:fs/promises';
+import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { API_VERSION } from '../../../api/group.ts';
 import { diffCommits } from '../../../client/pull/diffCommits.ts';
 import { markdownOf } from '../../../plugin/pull/markdown.ts';
 import { blocksOf, summaryOf } from '../../../plugin/pull/page.ts';
+import { GitServer } from '../../sources/gitServer.ts';
 import { Repository } from '../../sources/repository.ts';
+import { testAuthority } from '../../sources/standIn.ts';
 import { configMapYaml } from '../../support/releases.ts';
 
 const git = { url: 'https://git.example/Team/shop', branch: 'main' };
@@ -234,4 +236,88 @@ test('A transformer in a file of its own counts as read, and a folder that stays
   );
   expect(changes).toEqual(['delete ConfigMap xa in apps: apps/a', 'create ConfigMap za in apps: apps/a']);
   expect(releases.filter(({ error }) => error !== undefined).map((one) => one.release)).toEqual(['apps/b']);
+});
+
+const OVERLAYS = {
+  'prod.yaml': release('prod', { type: 'kustomize' }),
+  'prod/kustomization.yaml': JSON.stringify({
+    resources: ['../base'],
+    patches: [{ patch: convoy('Release', 'web', { content: { path: 'web/prod' } }) }],
+  }),
+  'base/kustomization.yaml': 'resources: [web.yaml]',
+  'base/web.yaml': release('web', { path: 'web/unused' }),
+  'all.yaml': release('all', { type: 'helm' }),
+  'all/Chart.yaml': 'apiVersion: v2\nname: all\nversion: 1.0.0',
+  'all/values.yaml': 'path: db/one',
+  'all/templates/db.yaml': release('db', { path: '{{ .Values.path }}' }),
+  ...{ 'web/prod/web.json': web('web:1'), 'web/unused/a.yaml': configMapYaml('a') },
+  ...{ 'db/one/a.yaml': configMapYaml('one'), 'db/two/a.yaml': configMapYaml('two') },
+};
+
+test('Releases that an overlay or a chart makes are rendered as it makes them', async () => {
+  const { changes, counts } = await pull(OVERLAYS, {
+    ...{ 'web/prod/web.json': web('web:2'), 'web/unused/a.yaml': configMapYaml('b') },
+    'all/values.yaml': 'path: db/two',
+  });
+  expect(counts).toEqual({ releases: 4, rendered: 3 });
+  expect(changes).toEqual([
+    'delete ConfigMap one in apps: apps/db',
+    'restart apps/Deployment web in apps: apps/web',
+    'change core.convoy.kumodo.io/Release db in apps: apps/all',
+    'create ConfigMap two in apps: apps/db',
+  ]);
+});
+
+test('A parent that the commit breaks deletes none of its Releases, and one that makes itself is there once', async () => {
+  const { changes, releases } = await pull(
+    {
+      ...OVERLAYS,
+      'root/kustomization.yaml': 'resources: [root.yaml]',
+      'root/root.yaml': release('root', { type: 'kustomize' }),
+    },
+    {
+      'all/values.yaml': 'path: [',
+      'root/kustomization.yaml': '{resources: [root.yaml], labels: [{pairs: {a: b}}]}',
+    },
+  );
+  expect(changes).toEqual(['change core.convoy.kumodo.io/Release root in apps: apps/root']);
+  expect(releases.map(({ release: name, error }) => [name, error !== undefined])).toEqual([
+    ['apps/all', true],
+    ['apps/root', false],
+  ]);
+});
+
+test('A submodule that moves shows its objects, or the remote that has to be permitted', async () => {
+  const vendor = await Repository.create();
+  const first = await vendor.commit({
+    'web.json': web('web:1'),
+    'kustomization.yaml': 'resources: [web.json]',
+  });
+  const second = await vendor.commit({ 'web.json': web('web:2') });
+  const ca = await testAuthority();
+  const server = await GitServer.start(vendor.root, { ca });
+  await writeFile(join(vendor.root, 'ca.pem'), ca.pem);
+  vi.stubEnv('GIT_SSL_CAINFO', join(vendor.root, 'ca.pem'));
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const pointTo = async (repository: Repository, commit: string) => {
+    await mkdir(join(repository.folder, 'vendor'), { recursive: true });
+    await repository.git('update-index', '--add', '--cacheinfo', `160000,${commit},vendor`);
+    await repository.commit({});
+  };
+  const { changes, releases } = await pull(
+    {
+      '.gitmodules': `[submodule "v"]\npath = vendor\nurl = ${server.url}/shop.git/.git\n`,
+      'a.yaml': release('a', { type: 'kustomize', remotes: [{ url: `${server.url}/` }] }),
+      'b.yaml': release('b', { type: 'kustomize', path: 'a' }),
+      'a/kustomization.yaml': 'resources: [../vendor]',
+    },
+    {},
+    async (repository) => {
+      await pointTo(repository, first);
+      await repository.git('branch', '--force', 'main');
+      await pointTo(repository, second);
+    },
+  );
+  expect(changes).toEqual(['restart apps/Deployment web in apps: apps/a']);
+  expect(releases[1]?.error).toContain('to spec.content.remotes');
 });

@@ -1,0 +1,47 @@
+import type { Cluster } from '../../api/cluster.ts';
+import type { Release } from '../../api/release.ts';
+import type { ReleaseSet } from '../../api/set.ts';
+import { ExpansionError } from '../../engine/sets/template.ts';
+import type { Fetched } from '../../engine/source/fetched.ts';
+import type { SourceTree } from '../../source/read/tree.ts';
+import { withDownloads } from '../render/fetchContent.ts';
+import type { Side } from './checkout.ts';
+import type { Surroundings } from './surroundings.ts';
+
+/** Expands a set with the files of a commit. @throws ExpansionError */
+export async function releasesOf(
+  set: ReleaseSet,
+  { side, clusters }: { side: Side; clusters: readonly Cluster[] },
+  { checkout, logins, clustersIn }: Surroundings,
+): Promise<Release[]> {
+  const [{ generate, fetcherOf }, { answerTo, survey }, { reviewSchema }] = await Promise.all([
+    import('../../source/sets/expandSet.ts'),
+    import('../../source/survey/survey.ts'),
+    import('../../engine/admission/review.ts'),
+  ]);
+  const [problem] = (await reviewSchema(set)).problems;
+  if (problem !== undefined) throw new ExpansionError(problem);
+  const { namespace = '' } = set.metadata;
+  const own = clusters.filter(({ metadata }) => metadata.namespace === namespace);
+  const trees = new Map<Fetched, SourceTree>();
+  const withLogins = { ...set, spec: { ...set.spec, generators: await logins.in(set.spec.generators) } };
+  const generated = await withDownloads({ client: logins.client, kubectlFlags: [] }, (downloads) => {
+    const reader: Parameters<typeof generate>[1] = {
+      ...downloads,
+      clusters: () => (own.length > 0 ? Promise.resolve(own) : clustersIn(namespace)),
+      survey: (source, question) => {
+        const tree = trees.get(source);
+        return tree === undefined ? survey(source, question) : answerTo(tree, question);
+      },
+    };
+    const download = fetcherOf(withLogins, reader);
+    return generate(withLogins, reader, async (source) => {
+      const commit = await checkout.commitFor(source, side);
+      if (commit === undefined) return await download(source);
+      const standIn = { revision: commit.id, files: [], archives: [] };
+      trees.set(standIn, commit.tree);
+      return standIn;
+    });
+  });
+  return generated.map(({ release }) => release);
+}
