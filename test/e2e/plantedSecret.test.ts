@@ -1,12 +1,13 @@
-import { mkdir, writeFile } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
-import { afterAll, expect, test, vi } from 'vitest';
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { afterAll, beforeEach, expect, test, vi } from 'vitest';
 import { API_VERSION } from '../../api/group.ts';
 import type { Release } from '../../api/release.ts';
 import { condition, NAME, rolloutIs, useReleases } from '../integration/controller/fixture.ts';
 import { useConvoy } from '../integration/plugin/plugin.ts';
+import { Repository } from '../sources/repository.ts';
+import { serveRepository } from '../sources/servedRepository.ts';
 import { testFolder } from '../sources/standIn.ts';
-import { tarGzOf } from '../support/archive.ts';
 import { Receiver } from '../support/receiver.ts';
 import { releasesPath } from '../support/releases.ts';
 import { SEED, sized, someOf } from '../support/size.ts';
@@ -20,23 +21,31 @@ afterAll(async () => {
   vi.unstubAllEnvs();
   await receiver.stop();
 });
-const releases = useReleases(['--allow-loopback-clusters']);
+const releases = useReleases(['--allow-loopback-clusters', '--allow-loopback-sources']);
 const convoy = useConvoy(releases.cluster);
 const marker = new Marker(SEED);
 
+let repository: Repository;
+let git: object;
+beforeEach(async () => {
+  repository = await Repository.create();
+  ({ git } = await serveRepository(releases, repository));
+  receiver.messages.length = 0;
+});
+
 /** Makes a version the source of the Release. @returns a folder with its files */
-async function publish({ files, content }: Version, name: string): Promise<string> {
+async function publish({ files, content }: Version): Promise<string> {
+  await repository.git('rm', '-r', '--quiet', '--ignore-unmatch', '.');
+  const commit = await repository.commit(files);
   const folder = await testFolder();
-  const entries = Object.entries(files).map(([path, text]) => ({ path, content: text }));
-  for (const { path, content: text } of entries) {
-    await mkdir(dirname(join(folder, path)), { recursive: true });
-    await writeFile(join(folder, path), text);
-  }
-  await releases.createConfigMap(name, { binaryData: { 'all.tgz': tarGzOf(entries).toString('base64') } });
+  await repository.git('checkout-index', '--all', `--prefix=${folder}/`);
   const spec = {
-    ...{ source: { configMap: { name } }, content, syncPolicy: { prune: { orphaned: true } } },
+    ...{ source: { git: { ...git, commit } }, content, syncPolicy: { prune: { orphaned: true } } },
     ...{ healthAssessment: { deadline: '1h' }, failurePolicy: { rollback: 'OnReleaseFailure' } },
-    notifications: ['JSON', 'Teams'].map((format) => ({ format, secretRef: { name: 'chat' } })),
+    notifications: ['JSON', 'Teams', 'GitHub', 'GitLab'].map((format) => ({
+      format,
+      secretRef: { name: 'chat' },
+    })),
   };
   const release = {
     apiVersion: API_VERSION,
@@ -84,9 +93,12 @@ async function quoteInPod(): Promise<void> {
 test.each(someOf(WAYS_IN, { short: 1, long: WAYS_IN.length }))(
   `No part of a value that comes by $name is shown, in any state and for any version (CONVOY_TEST_SEED=${SEED})`,
   async (way) => {
-    const secrets = { ...way.secrets(marker.text), chat: { url: receiver.url('/chat') } };
+    const secrets = {
+      ...way.secrets(marker.text),
+      chat: { url: receiver.url('/chat'), token: encodeURIComponent(marker.text) },
+    };
     for (const [name, data] of Object.entries(secrets)) await releases.createSecret(name, data);
-    await publish(await way.version(marker.text, 'in a pod', '1'), 'first');
+    await publish(await way.version(marker.text, 'in a pod', '1'));
     await releases.until(rolloutIs('Succeeded'));
     const planted = await releases.cluster.kubectl(
       'get',
@@ -103,7 +115,7 @@ test.each(someOf(WAYS_IN, { short: 1, long: WAYS_IN.length }))(
     );
 
     for (const use of ['in a label', 'without quotes'] as const) {
-      const folder = await publish(await way.version(marker.text, use, '1'), use.replaceAll(' ', '-'));
+      const folder = await publish(await way.version(marker.text, use, '1'));
       await releases.until(hasFailed);
       await expectHidden(use, await commands(folder, RENDERING));
       // The output of a chart is now read from its store.
@@ -114,7 +126,7 @@ test.each(someOf(WAYS_IN, { short: 1, long: WAYS_IN.length }))(
       await expectHidden(`${use}, with a mutation`);
     }
 
-    const second = await publish(await way.version(marker.text, 'in a pod', '2'), 'second');
+    const second = await publish(await way.version(marker.text, 'in a pod', '2'));
     await quoteInPod();
     await releases.until(rolloutIs('Progressing'));
     const why = await commands(second, /^release why$/);
@@ -124,10 +136,13 @@ test.each(someOf(WAYS_IN, { short: 1, long: WAYS_IN.length }))(
     expect((await releases.until(rolloutIs('RolledBack'))).status?.rollout?.message).toContain(
       'cannot start',
     );
+    const failures = () => receiver.messages.filter(({ body }) => body['state']?.startsWith('fail'));
+    // Three commits have failed, and their statuses say why.
+    await expect.poll(() => new Set(failures().map(({ path }) => path)).size, { timeout: 60_000 }).toBe(3);
     await expectHidden('after the rollback');
 
     await releases.suspend();
-    const third = await publish(await way.version(marker.text, 'not at all', '3'), 'third');
+    const third = await publish(await way.version(marker.text, 'not at all', '3'));
     await expectHidden('before it is removed', await commands(third, /^release diff$/));
     await releases.patch({ spec: { suspend: false } });
     await releases.until(rolloutIs('Succeeded'));
@@ -153,15 +168,15 @@ test.each(someOf(WAYS_IN, { short: 1, long: WAYS_IN.length }))(
 
 test(`No part of a token in a URL is shown (CONVOY_TEST_SEED=${SEED})`, async () => {
   const token = encodeURIComponent(marker.text);
-  await releases.createSecret('chat', { url: `https://localhost:1/hooks/${token}?key=${token}` });
+  await releases.createSecret('chat', { url: `https://localhost:1/hooks/${token}?key=${token}`, token });
   let folder = '';
-  for (const [index, version] of someOf(withTokenInUrl(marker.text), { short: 2, long: 10 }).entries()) {
-    folder = await publish(version, `source-${index}`);
+  for (const version of someOf(withTokenInUrl(marker.text), { short: 2, long: 10 })) {
+    folder = await publish(version);
     await releases.until(hasFailed);
     await expectHidden(JSON.stringify(version.content), await commands(folder, RENDERING));
   }
   await releases.patch({
-    spec: { source: { configMap: null, http: { url: `https://localhost:1/all.tgz?key=${token}` } } },
+    spec: { source: { git: null, http: { url: `https://localhost:1/all.tgz?key=${token}` } } },
   });
   await releases.until(hasFailed);
   const all = await commands(folder, sized({ short: /^release (?:status|why)$/, long: /./ }));

@@ -12,6 +12,7 @@ import { NAME, useReleases } from '../integration/controller/fixture.ts';
 import { startGitea } from '../sources/gitea.ts';
 import { Repository } from '../sources/repository.ts';
 import { PUSH_SECRET, usePushSecret } from '../support/pushes.ts';
+import { expectWithin } from '../support/timeLimits.ts';
 
 const folder = await mkdtemp(join(tmpdir(), 'convoy-ca-'));
 const authority = await CertificateAuthority.create(folder);
@@ -45,9 +46,7 @@ const web = (tag: number, fail?: string) => ({
   }),
 });
 
-test('With Gitea: a pull request gets its diff, its merge starts the rollout, and each commit ends green or red', async ({
-  annotate,
-}) => {
+test('With Gitea: a pull request gets its diff, its merge starts the rollout, and each commit ends green or red', async () => {
   const { url, token, api } = await startGitea(authority);
   await api('POST', '/user/repos', { name: 'shop', private: true, default_branch: 'main' });
   const config = { url: `http://127.0.0.1:${port}/push`, content_type: 'json', secret: PUSH_SECRET };
@@ -106,7 +105,7 @@ test('With Gitea: a pull request gets its diff, its merge starts the rollout, an
   const mergedMs = performance.now();
   const { merge_commit_sha: merged } = (await api('GET', `${REPO}/pulls/1`)) as { merge_commit_sha: string };
   await releases.until(({ status }) => status?.lastAttempted?.revision?.includes(merged) === true);
-  await annotate(`the rollout began ${Math.round(performance.now() - mergedMs)} ms after the merge`);
+  expectWithin('from the merge to the rollout (ms)', performance.now() - mergedMs, 2_000);
   await expect.poll(() => statesOf(merged), SLOW).toBe('pending,success');
 
   await repository.git('pull', '--quiet', '--ff-only', 'origin', 'main');

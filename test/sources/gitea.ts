@@ -35,6 +35,9 @@ OFFLINE_MODE = true
 DB_TYPE = sqlite3
 [security]
 INSTALL_LOCK = true
+; The default queue is polled, which delays a webhook by seconds.
+[queue]
+TYPE = channel
 [webhook]
 ALLOWED_HOST_LIST = loopback
 [cron.update_checker]
