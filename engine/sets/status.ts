@@ -136,11 +136,11 @@ function verdictOf(
 }
 
 /** Why the Fleet does not get on without a decision. */
-function stoppedText({ spec, status = {} }: Fleet): string | undefined {
+function stoppedText({ metadata, spec, status = {} }: Fleet): string | undefined {
   const ready = conditionOf(status.conditions, 'Ready');
   const converged = conditionOf(status.conditions, 'Converged');
   if (status.hold?.declared === spec.version && status.hold !== undefined)
-    return `the Fleet is held at ${status.hold.version} until the next change, or until fleet clear-hold`;
+    return `the Fleet is held at ${status.hold.version}, so revision ${spec.version} is not rolled out: commit a fix or a revert, or try it again with kubectl convoy fleet clear-hold ${metadata.name} -n ${metadata.namespace ?? ''} --reason "…"`;
   if (status.version === spec.version && (converged?.reason === 'Paused' || converged?.reason === 'Aborted'))
     return converged.message;
   return ['AccessDenied', 'MemberConflict', 'UnexpectedError'].includes(ready?.reason ?? '')

@@ -37,7 +37,20 @@ export function whyPage(state: FleetState & { causes: Causes }, page: Page): str
       ...headline(page, subject, ` has completed ${rollout.spec.version}, but ${converged.message}`, 'warn'),
       ...leftOut,
     ];
-  if (phase !== 'Running' && phase !== 'Paused')
+  const isOver = phase !== 'Running' && phase !== 'Paused';
+  const { hold } = fleet.status ?? {};
+  if (isOver && hold !== undefined)
+    return [
+      ...headline(page, subject, ` is held at ${hold.version}: ${hold.declared} is not rolled out`, 'warn'),
+      ...leftOut,
+      ...field(page, 'Then', 'the hold ends when another version is declared'),
+      ...field(
+        { ...page, width: Infinity },
+        'Try again',
+        `kubectl convoy fleet clear-hold ${name} -n ${namespace} --reason "…"`,
+      ),
+    ];
+  if (isOver)
     return [
       ...headline(
         page,

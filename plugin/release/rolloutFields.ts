@@ -31,7 +31,8 @@ export function rolloutLine(release: Release): string | undefined {
   const { rollout } = release.status ?? {};
   if (rollout === undefined) return undefined;
   const { state, renderRef, message = '' } = rollout;
-  const deadline = state === 'Progressing' ? deadlineOf(release, rollout) : undefined;
+  const isTimed = state === 'Progressing' && !HELD.has(readinessOf(release).reason);
+  const deadline = isTimed ? deadlineOf(release, rollout) : undefined;
   const until =
     deadline === undefined ? '' : ` until ${new Date(deadline).toISOString().replace(/\.\d+Z$/, 'Z')}`;
   return `${state} (${shortDigest(renderRef)})${until}${message === '' ? '' : `: ${message}`}`;
@@ -146,6 +147,15 @@ export interface TimeLimit {
   outcome: string;
 }
 
+/** With these reasons, the version waits for its turn. */
+const HELD: ReadonlySet<string> = new Set([
+  'WaitingForSync',
+  'WaitingForDependency',
+  'DependencyFailed',
+  'WaitingForClusterWave',
+  'ClusterWaveFailed',
+]);
+
 /** With these reasons, the version is on the cluster and not healthy, so its deadline counts. */
 const TIMED: ReadonlySet<string> = new Set([
   'Progressing',
@@ -172,8 +182,7 @@ export function rolloutDeadline(release: Release, goesBack = false): TimeLimit |
 /** The remaining time and what happens when it is over. */
 function progress(release: Release, rollout: RolloutStatus, now: Date): string[] {
   if (release.spec.pin !== undefined) return ['The rollout is paused while the Release is pinned.'];
-  if (readinessOf(release).reason === 'WaitingForSync')
-    return ['The deadline starts when the version is applied.'];
+  if (HELD.has(readinessOf(release).reason)) return ['The deadline starts when the version is applied.'];
   const deadline = deadlineOf(release, rollout);
   const limit = limitOf(release);
   if (deadline === undefined || limit === undefined) return ['There is no deadline.'];

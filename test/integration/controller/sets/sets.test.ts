@@ -143,4 +143,6 @@ test('A bad commit stops at the canary, a revert repairs only that, and a commit
   await expect.poll(() => releases.dataOf('web-prod'), { timeout: 30_000 }).toEqual({ color: 'blue' });
   await set.until('RolloutStopped', 'the Fleet is held');
   expect(Object.keys(await set.generations())).toHaveLength(6);
+  const why = async () => (await convoy(['fleet', 'why', SET, '-n', releases.namespace])).stdout;
+  await expect.poll(why, { timeout: 30_000 }).toMatch(/is held at[^]*kubectl convoy fleet clear-hold/);
 });

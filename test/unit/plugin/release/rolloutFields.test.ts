@@ -78,6 +78,16 @@ describe('the rollout field', () => {
         ' The deadline starts when the version is applied.',
       ],
     ],
+    ...(
+      ['WaitingForDependency', 'DependencyFailed', 'WaitingForClusterWave', 'ClusterWaveFailed'] as const
+    ).map((reason): [string, Story, string[]] => [
+      `shows no countdown during ${reason}`,
+      { state: 'Progressing', seconds: 330, status: { conditions: [condition('Ready', 'False', reason)] } },
+      [
+        'Rollout Progressing for 5m30s: waiting for sha256:bbbbbbbbbbbb to become healthy',
+        ' The deadline starts when the version is applied.',
+      ],
+    ]),
     [
       'shows a success',
       { state: 'Succeeded' },
