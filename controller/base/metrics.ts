@@ -77,7 +77,7 @@ export function createMetrics(options: { fleetMembers: boolean }): Metrics {
     }),
     unexpectedErrors: new Counter({
       name: 'convoy_unexpected_errors_total',
-      help: 'Reconciles that ended with the reason UnexpectedError, by kind: Release, Cluster or Fleet',
+      help: 'Reconciles that ended with the reason UnexpectedError, by kind: Release, ReleaseSet, Cluster or Fleet',
       labelNames: ['kind'],
       registers,
     }),
@@ -153,7 +153,7 @@ export function createMetrics(options: { fleetMembers: boolean }): Metrics {
     }),
     notificationsFailed: new Counter({
       name: 'convoy_notifications_failed_total',
-      help: 'Notifications of Releases that could not be sent',
+      help: 'Notifications of Releases and sets that could not be sent',
       registers,
     }),
     drifted: driftOf(registers),

@@ -175,7 +175,7 @@ export function troubleOf({ deployment, namespace, pods }: Found, name: string):
   const fix = state.lacksImage
     ? [
         'kubectl convoy install --image REGISTRY/convoy:VERSION',
-        'kubectl convoy install --push REGISTRY/REPOSITORY',
+        'kubectl convoy install --push REGISTRY/REPOSITORY -f convoy-image.tar',
       ]
     : [look];
   return error(`the ${name} in ${namespace} does not run`, fix, state.text);

@@ -86,7 +86,7 @@ async function failure(
       hints: [
         ...loginHints(spec.template.spec.imagePullSecrets ?? [], namespace),
         'use an image that your nodes can pull: --image REGISTRY/convoy:VERSION',
-        'or upload the image first, and use it: --push REGISTRY/REPOSITORY',
+        'or upload the image first, and use it: --push REGISTRY/REPOSITORY -f convoy-image.tar',
         'on a local cluster, load it: make image && kind load image-archive dist/convoy-image.tar',
       ],
     });
