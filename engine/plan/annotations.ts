@@ -71,30 +71,34 @@ const DEFAULT_TIMEOUT_MS = parsePositiveDuration(DEFAULT_SYNC_TIMEOUT) ?? NaN;
  */
 export function readAnnotations(object: KubeObject, invalid: InvalidAnnotation[] = []): ObjectAnnotations {
   const { annotations = {} } = object.metadata;
-  const read = <T>(annotation: string, allowed: string, parse: (value: string) => T | undefined) => {
+  const read = <T>(annotation: string, allowed: () => string, parse: (value: string) => T | undefined) => {
     if (!Object.hasOwn(annotations, annotation)) return undefined;
     const value = annotations[annotation] ?? '';
     const parsed = parse(value);
-    if (parsed === undefined) invalid.push({ key: keyOf(object), annotation, value, allowed });
+    if (parsed === undefined) invalid.push({ key: keyOf(object), annotation, value, allowed: allowed() });
     return parsed;
   };
   const order = (annotation: string) =>
-    read(annotation, `an integer from ${ORDER_MIN} to ${ORDER_MAX}`, parseOrder);
+    read(annotation, () => `an integer from ${ORDER_MIN} to ${ORDER_MAX}`, parseOrder);
   const choice = <T extends string>(annotation: string, choices: readonly T[]) =>
-    read(annotation, choices.join(', '), (value) => choices.find((one) => one === value));
+    read(
+      annotation,
+      () => choices.join(', '),
+      (value) => choices.find((one) => one === value),
+    );
 
   const applyOrder = order(APPLY_ORDER);
   return {
     wave: order(SYNC_WAVE) ?? applyOrder ?? DEFAULT_WAVE,
     strategy: choice(SYNC_STRATEGY, SYNC_STRATEGIES),
     timeoutMs:
-      read(SYNC_TIMEOUT, 'a duration greater than 0, such as 30s', parsePositiveDuration) ??
+      read(SYNC_TIMEOUT, () => 'a duration greater than 0, such as 30s', parsePositiveDuration) ??
       DEFAULT_TIMEOUT_MS,
     applyOrder,
     deleteOrder: order(DELETE_ORDER) ?? DEFAULT_DELETE_ORDER,
     purgeOrder: order(PURGE_ORDER),
     hook: choice(HOOK, HOOK_PHASES),
-    chartPhases: read(CHART_HOOK, `a list of ${CHART_PHASES.join(', ')}`, parsePhases),
+    chartPhases: read(CHART_HOOK, () => `a list of ${CHART_PHASES.join(', ')}`, parsePhases),
     pruneDisabled: choice(PRUNE, [PRUNE_DISABLED]) !== undefined,
     updatePolicy: choice(UPDATE_POLICY, UPDATE_POLICIES) ?? DEFAULT_UPDATE_POLICY,
     adoptionPolicy: choice(ADOPTION_POLICY, ADOPTION_POLICIES) ?? DEFAULT_ADOPTION_POLICY,

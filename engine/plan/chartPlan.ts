@@ -41,7 +41,13 @@ function ofChart(
 /** The empty strings, which a hook may fill. Those in lists are left out, since a list may have one owner as a whole. */
 function placeholdersIn(value: unknown, path: string): string[] {
   if (!isMap(value)) return value === '' ? [path] : [];
+  if (!hasPlaceholder(value)) return [];
   return Object.entries(value).flatMap(([name, below]) =>
     placeholdersIn(below, `${path}/${name.replaceAll('~', '~0').replaceAll('/', '~1')}`),
   );
+}
+
+/** Few objects have one, and this builds no paths. */
+function hasPlaceholder(value: unknown): boolean {
+  return isMap(value) ? Object.values(value).some(hasPlaceholder) : value === '';
 }
