@@ -1,9 +1,12 @@
 import { describe, keyOf, keyString, type KubeObject } from '../../api/object.ts';
-import { type Effect, effectOf } from './effects.ts';
-import { isMap, sameJson } from '../../engine/objects/value.ts';
+import { LAST_APPLIED } from '../../engine/drift/takeOver.ts';
+import { sameJson } from '../../engine/objects/value.ts';
+import { isSecretObject, withoutSecretValues } from '../../engine/source/secretObject.ts';
+import { secretValuesOf } from '../../engine/source/secretValues.ts';
 import { type FieldChange, fieldChanges } from '../compare/compare.ts';
 import type { Pair } from '../compare/mask.ts';
-import { Secrecy } from '../compare/secrecy.ts';
+import type { Secrecy } from '../compare/secrecy.ts';
+import { type Effect, effectOf } from './effects.ts';
 import type { Rendered } from './render.ts';
 
 /** How an object differs. Values of Secrets are hidden. */
@@ -16,16 +19,17 @@ export interface ObjectChange {
   pair: Pair;
 }
 
-const RANDOM = '(random)';
-
-export function changesBetween(base: Rendered | undefined, head: Rendered | undefined): ObjectChange[] {
-  const [before, after] = [steadyObjects(base), steadyObjects(head)];
-  const secrecy = new Secrecy({ secrets: [], blind: undefined });
+export function changesBetween(
+  base: Rendered | undefined,
+  head: Rendered | undefined,
+  secrecy: Secrecy,
+): ObjectChange[] {
+  const [before, after] = [byId(base), byId(head)];
   return [...new Set([...before.keys(), ...after.keys()])].flatMap((id) => {
     const [was, would] = [before.get(id), after.get(id)];
     const object = would ?? was;
     if (object === undefined || sameJson(was, would)) return [];
-    const pair = secrecy.mask(id, { before: was, after: would }, object);
+    const pair = secrecy.mask(id, { before: was, after: would }, withoutCopies(object));
     const paths = fieldChanges(was, would).map(({ path }) => path);
     const fields = fieldChanges(pair.before, pair.after);
     return {
@@ -38,28 +42,25 @@ export function changesBetween(base: Rendered | undefined, head: Rendered | unde
   });
 }
 
-/** Without what differs between two renders of the same files. */
-function steadyObjects({ objects, again }: Partial<Rendered> = {}): Map<string, KubeObject> {
-  const byId = (all: readonly KubeObject[] = []): Map<string, KubeObject> =>
-    new Map(all.map((object) => [keyString(keyOf(object)), object]));
-  if (again === undefined) return byId(objects);
-  const second = byId(again);
-  const both = byId(objects)
-    .entries()
-    .filter(([id]) => second.has(id));
-  return new Map(both.map(([id, object]) => [id, steady(object, second.get(id)) as KubeObject]));
+function byId(rendered: Rendered | undefined): Map<string, KubeObject> {
+  return new Map(rendered?.objects.map((object) => [keyString(keyOf(object)), object]));
 }
 
-function steady(one: unknown, other: unknown): unknown {
-  if (isMap(one) && isMap(other))
-    return Object.fromEntries(Object.entries(one).map(([key, value]) => [key, steady(value, other[key])]));
-  if (Array.isArray(one) && Array.isArray(other))
-    return one.map((value, index) => steady(value, other[index]));
-  if (typeof one !== 'string' || typeof other !== 'string') return sameJson(one, other) ? one : RANDOM;
-  // The other lines of a file still count.
-  const lines = other.split('\n');
-  return one
-    .split('\n')
-    .map((line, index) => (line === lines[index] ? line : RANDOM))
-    .join('\n');
+/** An exported Secret has its values in annotations too. Those that are left out here are hidden. */
+function withoutCopies(object: KubeObject): KubeObject {
+  if (!isSecretObject(object)) return object;
+  const kept = Object.entries(object.metadata.annotations ?? {}).filter(
+    ([name, text]) => name !== LAST_APPLIED && withoutSecretValues(text, [object]) === text,
+  );
+  return { ...object, metadata: { ...object.metadata, annotations: Object.fromEntries(kept) } };
+}
+
+/** The values of Secrets that no other object may show: those that none has in its own render, and those that the commit changes. */
+export function secretsOf(base: Rendered | undefined, head: Rendered | undefined): string[] {
+  const valuesIn = (objects: readonly KubeObject[] = []): string[] =>
+    secretValuesOf({ text: JSON.stringify(objects), hidden: [] });
+  const [was, would] = [base, head].map((one) => new Set(valuesIn(one?.objects.filter(isSecretObject))));
+  const changed =
+    base && head && was && would ? [...was, ...would].filter((one) => was.has(one) !== would.has(one)) : [];
+  return [...valuesIn(base?.objects), ...valuesIn(head?.objects), ...changed];
 }

@@ -12,6 +12,8 @@ import { Git } from './git.ts';
 
 export type Side = 'base' | 'head';
 
+/** The beginning of the API group, also in UTF-16. */
+const MENTION = 'core.convoy'.replaceAll(/./g, '[$&][^ -~]?');
 const MANIFEST = /\.(?:ya?ml|json|tpl)$/;
 
 export interface CheckoutOptions {
@@ -32,6 +34,8 @@ export interface Checkout extends Record<Side, Commit> {
   changed: readonly string[];
   /** The manifests and templates that may have objects of Convoy. */
   mentioning: Record<Side, ReadonlySet<string>>;
+  /** The branch that the pull request changes, if the base names one. */
+  branch: string | undefined;
   /** Whether the source is the branch that the pull request changes. */
   follows: (source: Source | undefined) => boolean;
   /** @returns undefined if the source is no Git repository, or has a range. @throws SourceError */
@@ -94,7 +98,7 @@ export async function openCheckout(options: CheckoutOptions): Promise<Checkout> 
     return await found;
   };
   const mentioning = await mentioningIn({ base, head }, files);
-  return { git, base, head, changed: files.changed, mentioning, follows, commitFor };
+  return { git, base, head, changed: files.changed, branch: merged, mentioning, follows, commitFor };
 }
 
 /** Only HEAD is searched, and of the base what differs. */
@@ -121,10 +125,13 @@ async function filesOf(
   { base, head }: Record<Side, string>,
 ): Promise<Record<'found' | 'changed', string[]>> {
   const patterns = ['*.yaml', '*.yml', '*.json', '*.tpl'].map((pattern) => `:(top)${pattern}`);
+  const search = (...how: string[]): Promise<string | undefined> =>
+    git.find(['grep', '--full-name', '-lz', ...how, head, '--', ...patterns]);
   const [changed = [], found = []] = (
     await Promise.all([
       git.run(['diff-tree', '-r', '-z', '--name-only', base, head]),
-      git.find(['grep', '--full-name', '-lzF', API_VERSION, head, '--', ...patterns]),
+      // Not each git is built with the first syntax, which is the faster one.
+      search('-P', MENTION).catch(() => search('-E', MENTION)),
     ])
   ).map((text = '') => text.split('\0').slice(0, -1));
   return { changed, found: found.map((line) => line.slice(head.length + 1)) };

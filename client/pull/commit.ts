@@ -72,10 +72,18 @@ export async function filesOf(entries: readonly Entry[]): Promise<Pick<Commit, '
     ]),
   );
   const [sorted, gapPaths] = [[...files.keys()].sort(), [...gaps.keys()].sort()];
+  const folders = new Set(['.']);
+  for (const path of sorted)
+    for (
+      let end = path.lastIndexOf('/');
+      end > 0 && !folders.has(path.slice(0, end));
+      end = path.lastIndexOf('/', end - 1)
+    )
+      folders.add(path.slice(0, end));
   const below = (paths: string[], folder: string): string[] =>
     folder === '.' ? paths : pathsBelow(paths, folder).map((rest) => folder + rest);
   const tree = new SourceTree({
-    kindOf: (path) => (files.has(path) ? 'file' : below(sorted, path).length > 0 ? 'folder' : undefined),
+    kindOf: (path) => (files.has(path) ? 'file' : folders.has(path) ? 'folder' : undefined),
     gapAt: (path) =>
       gaps.size === 0 ? undefined : withFoldersAbove(path).flatMap((one) => gaps.get(one) ?? [])[0],
     list: (folder) => ({
@@ -92,7 +100,15 @@ export async function filesOf(entries: readonly Entry[]): Promise<Pick<Commit, '
 }
 
 async function contentsOf(entries: readonly Entry[]): Promise<Buffer[]> {
-  return (await Promise.all(entries.map(({ git, blob }) => git.blobs([blob])))).flat();
+  const read = new Map(
+    await Promise.all(
+      Array.from(
+        Map.groupBy(entries, ({ git }) => git),
+        async ([git, own]) => [git, await git.blobs(own.map(({ blob }) => blob))] as const,
+      ),
+    ),
+  );
+  return entries.flatMap(({ git }) => read.get(git)?.shift() ?? []);
 }
 
 /** Adds what links lead to under their own paths. @returns those that lead nowhere */

@@ -1,9 +1,13 @@
+import { posix } from 'node:path';
 import type { Cluster } from '../../api/cluster.ts';
-import { API_VERSION } from '../../api/group.ts';
+import { API_VERSION, RESOURCES } from '../../api/group.ts';
 import { type KubeObject, storeKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import type { ReleaseSet } from '../../api/set.ts';
+import { type validate, validateOnce, validatorFor } from '../../api/validation/validate.ts';
+import { reviewSchema } from '../../engine/admission/review.ts';
 import { RenderError } from '../../engine/objects/errors.ts';
+import { KUSTOMIZATION_NAMES } from '../../engine/render/kustomization.ts';
 import { objectsOfFile } from '../../engine/render/toObjects.ts';
 import { ExpansionError } from '../../engine/sets/template.ts';
 import { manifestText } from '../../engine/source/encoding.ts';
@@ -16,14 +20,16 @@ import type { Surroundings } from './surroundings.ts';
 export interface Declared {
   release: Release;
   set?: ReleaseSet;
-  /** The sets and parents that it comes from, such as `Release apps/all`. */
+  /** The file, the sets and the parents that it comes from, such as `Release apps/all`, and its own key. */
   makers: readonly string[];
 }
 
 export interface Declarations {
   /** By `namespace/name`, with its file or parent if several have that name. */
   releases: Map<string, Declared>;
-  /** Why a file or a set gives no Releases, by its path or `namespace/name`. */
+  /** The other objects of Convoy, by kind and key. */
+  others: Map<string, KubeObject>;
+  /** Why a file, a set or a spec gives no Releases, by its path or `namespace/name`. */
   problems: Map<string, string>;
   /** The makers whose Releases are not known. */
   failed: Set<string>;
@@ -34,41 +40,66 @@ interface Found {
   file: string;
 }
 
+interface Files extends Pick<Declarations, 'problems'> {
+  found: Found[];
+}
+
 /** What comes of an object. */
 type Outcome =
   | { declared: Declared; file: string }
   /** A file whose objects only count as a parent renders them. */
   | { rendered: string }
+  | { other: KubeObject }
   | { failed: string; problem?: readonly [where: string, why: string] };
 
 interface Walk extends Surroundings {
   side: Side;
   clusters: readonly Cluster[];
+  /** Checks the Releases that came from the same place. */
+  check: typeof validate;
 }
 
 /** Parents of parents. */
 const MAX_DEPTH = 8;
 
-/** The Releases in the files of a commit, and those that its sets, charts and overlays make. */
-export async function declaredIn(side: Side, around: Surroundings): Promise<Declarations> {
-  const { checkout, namespace, given } = around;
-  const paths = [...checkout.mentioning[side]];
+/** The Releases in the files of each commit, and those that its sets, charts and overlays make. */
+export async function declarationsOf(around: Surroundings): Promise<Record<Side, Declarations>> {
+  const [before, after] = await Promise.all([filesOf('base', around), filesOf('head', around)]);
+  const check = checkOf([...before.found, ...after.found]);
+  const [base, head] = await Promise.all([
+    declaredIn(before, { ...around, side: 'base', check }),
+    declaredIn(after, { ...around, side: 'head', check }),
+  ]);
+  return { base, head };
+}
+
+async function filesOf(side: Side, { checkout, namespace, given }: Surroundings): Promise<Files> {
   const problems = new Map<string, string>();
-  const found = (await checkout[side].tree.readWithPointers(paths))
+  const found = (await checkout[side].tree.readWithPointers([...checkout.mentioning[side]]))
     .flatMap((file) => objectsIn(file, problems))
     .concat(given.map((object) => ({ object, file: '-f' })))
     .filter(({ object }) => object.apiVersion === API_VERSION)
-    .map(({ object, file }) => ({ file, object: inNamespace(object, namespace) }));
+    .map(({ object, file }) => ({
+      file,
+      object: { ...object, metadata: { namespace, ...object.metadata } },
+    }));
+  return { found, problems };
+}
+
+async function declaredIn({ found, problems }: Files, given: Omit<Walk, 'clusters'>): Promise<Declarations> {
   const clusters = found.flatMap(({ object }) => (object.kind === 'Cluster' ? (object as Cluster) : []));
+  const walk = { ...given, clusters };
   const outcomes = withoutRendered(
     await Promise.all(
       found.map(async (one) => ({
         ...one,
-        outcomes: await outcomesOf(one, [], { ...around, side, clusters }),
+        outcomes: await outcomesOf(one, [one.file], walk),
       })),
     ),
   );
   const failures = outcomes.filter((one) => 'failed' in one);
+  const failed = new Set([...problems.keys(), ...failures.map((one) => one.failed)]);
+  const others = outcomes.flatMap((one) => ('other' in one ? [[nameOf(one.other), one.other] as const] : []));
   for (const { problem } of failures) if (problem !== undefined) problems.set(...problem);
   const releases = Map.groupBy(
     outcomes.filter((one) => 'declared' in one),
@@ -78,11 +109,16 @@ export async function declaredIn(side: Side, around: Surroundings): Promise<Decl
     .flatMap(([key, alike]) =>
       alike.map(({ declared, file }) => [alike.length === 1 ? key : `${key} of ${file}`, declared] as const),
     );
-  return { releases: new Map(releases), problems, failed: new Set(failures.map(({ failed }) => failed)) };
+  return { releases: new Map(releases), others: new Map(others), problems, failed };
 }
 
-function inNamespace(object: KubeObject, namespace: string): KubeObject {
-  return { ...object, metadata: { namespace, ...object.metadata } };
+export function nameOf(object: KubeObject): string {
+  return `${object.kind} ${storeKey(object)}`;
+}
+
+function checkOf(all: readonly Found[]): typeof validate {
+  const check = validatorFor(all.flatMap(({ object }) => (object.kind === 'Release' ? object : [])));
+  return (object) => ((object as KubeObject).kind === 'Release' ? check(object) : validateOnce(object));
 }
 
 /** Leaves out the objects of files that another object renders. Of two that render each other, one stays. */
@@ -102,37 +138,55 @@ async function outcomesOf(
   makers: readonly string[],
   walk: Walk,
 ): Promise<Outcome[]> {
-  const name = `${object.kind} ${storeKey(object)}`;
-  if (object.apiVersion !== API_VERSION || makers.includes(name) || makers.length > MAX_DEPTH) return [];
-  const below = async (made: readonly Parameters<typeof outcomesOf>[0][]): Promise<Outcome[]> =>
-    (await Promise.all(made.map((one) => outcomesOf(one, [...makers, name], walk)))).flat();
+  const [name, key] = [nameOf(object), storeKey(object)];
+  if (makers.includes(name) || makers.length > MAX_DEPTH) return [];
+  const below = async (made: readonly Parameters<typeof outcomesOf>[0][]): Promise<Outcome[]> => {
+    const next = { ...walk, check: checkOf(made) };
+    return (await Promise.all(made.map((one) => outcomesOf(one, [...makers, name], next)))).flat();
+  };
   if (object.kind === 'ReleaseSet') {
     try {
       const releases = await releasesOf(object as ReleaseSet, walk, walk);
-      return await below(releases.map((one) => ({ object: one, file, set: object as ReleaseSet })));
+      const own = await below(releases.map((one) => ({ object: one, file, set: object as ReleaseSet })));
+      return [{ other: object }, ...own];
     } catch (error) {
       if (!(error instanceof ExpansionError)) throw error;
-      return [{ failed: name, problem: [storeKey(object), error.message] }];
+      return [{ other: object }, { failed: name, problem: [key, error.message] }];
     }
   }
+  if (object.kind !== 'Release' && Object.hasOwn(RESOURCES, object.kind)) return [{ other: object }];
+  const { problems } = await reviewSchema(object, walk.check);
+  if (problems.length > 0)
+    return (await isPatch(file, walk))
+      ? []
+      : [{ failed: key, problem: [`${name} in ${file}`, problems.join('\n')] }];
   const release = object as Release;
-  // One without a source is a patch.
-  if (
-    object.kind !== 'Release' ||
-    (release.spec as Partial<Release['spec']> | undefined)?.source === undefined
-  )
-    return [];
-  const own = { declared: { release, makers, ...(set && { set }) }, file };
+  const own = { declared: { release, makers: [...makers, key], ...(set && { set }) }, file };
   const made = await madeBy(release, walk.side, walk);
   if (made instanceof Error) return [own, { failed: name }];
-  const children = await below(made.objects.map((one) => ({ object: one, file: name })));
-  return [own, ...made.files.map((rendered) => ({ rendered })), ...children];
+  const children = made.objects.filter(({ apiVersion }) => apiVersion === API_VERSION);
+  const theirs = await below(children.map((one) => ({ object: one, file: name })));
+  return [own, ...made.files.map((rendered) => ({ rendered })), ...theirs];
+}
+
+/** Whether a kustomization beside or above the file may patch with it. */
+async function isPatch(file: string, { checkout, side }: Walk): Promise<boolean> {
+  const { tree, has } = checkout[side];
+  const near = ['..', '../..'].flatMap((up) => KUSTOMIZATION_NAMES.map((name) => posix.join(file, up, name)));
+  return (await tree.readWithPointers(near.filter(has)))
+    .map(({ content }) => manifestText(content))
+    .some((text) => text.slice(`${text}patch`.indexOf('patch')).includes(posix.basename(file)));
 }
 
 function objectsIn({ path, content }: SourceFile, problems: Map<string, string>): Found[] {
   const text = manifestText(content);
   // The templates of a chart are no YAML.
-  if (path.endsWith('.tpl') || (/(?:^|\/)templates\//.test(path) && text.includes('{{'))) return [];
+  if (
+    !text.includes(API_VERSION) ||
+    path.endsWith('.tpl') ||
+    (/(?:^|\/)templates\//.test(path) && text.includes('{{'))
+  )
+    return [];
   try {
     return objectsOfFile({ path, text }).map(({ object }) => ({ object, file: path }));
   } catch (error) {

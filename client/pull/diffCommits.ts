@@ -2,29 +2,28 @@ import { rm } from 'node:fs/promises';
 import { isDeepStrictEqual } from 'node:util';
 import pLimit from 'p-limit';
 import { storeKey } from '../../api/object.ts';
+import { firstLines } from '../../api/text.ts';
 import { placeOf } from '../../engine/fleet/members/member.ts';
 import { planWaves } from '../../engine/fleet/members/waves.ts';
-import { EFFECTS } from './effects.ts';
 import { safePath } from '../../engine/source/files.ts';
 import { temporaryFolder } from '../../runtime/sandbox/temporary.ts';
-import { fieldChanges } from '../compare/compare.ts';
-import { changesBetween, type ObjectChange } from './changes.ts';
-import { type CheckoutOptions, openCheckout, type Side } from './checkout.ts';
-import { type Declarations, type Declared, declaredIn } from './declared.ts';
+import { Secrecy } from '../compare/secrecy.ts';
+import { changesBetween, type ObjectChange, secretsOf } from './changes.ts';
+import { type Checkout, type CheckoutOptions, openCheckout, type Side } from './checkout.ts';
+import {
+  type Compared,
+  compareRelease,
+  type DeclarationChange,
+  declarationChange,
+  type Pair,
+  type ReleaseChange,
+  type State,
+} from './compareRelease.ts';
+import { type Declarations, type Declared, declarationsOf } from './declared.ts';
+import { EFFECTS } from './effects.ts';
 import { Logins } from './logins.ts';
-import { asResult, gitFilesOf, type GitFiles, renderAlone, type Rendered } from './render.ts';
+import { gitFilesOf } from './render.ts';
 import type { Surroundings } from './surroundings.ts';
-
-export interface ReleaseChange {
-  /** `namespace/name` */
-  release: string;
-  action: 'added' | 'removed' | 'changed';
-  /** The fields of its spec that differ, without their values. */
-  settings: string[];
-  notes: string[];
-  /** Why HEAD cannot be rendered. */
-  error?: string;
-}
 
 /** What a pull request changes (docs/guides/git-hosts.md, "The diff of a pull request"). */
 export interface CommitsDiff {
@@ -33,11 +32,15 @@ export interface CommitsDiff {
   /** Number of Releases that were found, and of those that had to be rendered. */
   counts: { releases: number; rendered: number };
   releases: ReleaseChange[];
+  /** Sets, Fleets, Clusters and rules whose declarations differ. */
+  others: (DeclarationChange & { object: string })[];
   /** The most drastic first. One that several Releases have is listed once. */
   changes: (ObjectChange & { releases: string[] })[];
   waves: { set: string; number: number; name: string; releases: string[] }[];
-  /** Files and sets of HEAD that give no Releases. */
+  /** Files, sets and specs that HEAD has broken. */
   problems: { where: string; error: string }[];
+  /** Why there may be changes in what is not listed. */
+  doubts: { where: string; note: string }[];
 }
 
 export type DiffRequest = Omit<CheckoutOptions, 'temporary'> &
@@ -45,13 +48,10 @@ export type DiffRequest = Omit<CheckoutOptions, 'temporary'> &
     onProgress: (done: number, all: number) => void;
   };
 
-interface State extends Declared {
-  files: GitFiles | Error;
-}
-
-type Pair = Record<Side, State | undefined> & { key: string };
+type Sides = Record<Side, Declarations>;
 
 const AT_ONCE = 4;
+const NAMED = 10;
 
 /** Renders only the Releases whose spec or files differ. @throws CliProblem */
 export async function diffCommits(request: DiffRequest): Promise<CommitsDiff> {
@@ -59,47 +59,36 @@ export async function diffCommits(request: DiffRequest): Promise<CommitsDiff> {
   try {
     const checkout = await openCheckout({ ...request, temporary: () => (root ??= temporaryFolder()) });
     const around = { ...request, checkout, logins: new Logins(checkout.git, request.env) };
-    const [base, head] = await Promise.all([declaredIn('base', around), declaredIn('head', around)]);
-    // The Releases of a set or a parent that fails are not deleted.
+    const { base, head } = await declarationsOf(around);
+    // The Releases of a file, a set or a parent that fails are not deleted.
     const keys = [...new Set([...head.releases.keys(), ...base.releases.keys()])].filter(
       (key) => base.releases.get(key)?.makers.some((maker) => head.failed.has(maker)) !== true,
     );
     const pairs = await Promise.all(keys.sort().map((key) => pairOf(key, { base, head }, around)));
     const affected = pairs.filter((pair) => pair !== undefined);
     let done = 0;
-    const results = await pLimit(AT_ONCE).map(affected, (pair) =>
-      compare(pair, around).finally(() => request.onProgress((done += 1), affected.length)),
+    const compared = await pLimit(AT_ONCE).map(affected, (pair) =>
+      compareRelease(pair, head, around).finally(() => request.onProgress((done += 1), affected.length)),
     );
-    const differing = results.filter(
-      ({ change, objects }) =>
-        objects.length + change.settings.length > 0 || change.action !== 'changed' || 'error' in change,
-    );
+    const { doubts, ...objects } = ofRenders(compared);
+    const declarations = ofDeclarations({ base, head }, checkout);
     return {
-      ...{
-        base: checkout.base.id,
-        head: checkout.head.id,
-        counts: { releases: keys.length, rendered: affected.length },
-      },
-      releases: differing.map(({ change }) => change),
-      changes: folded(differing),
+      ...{ base: checkout.base.id, head: checkout.head.id },
+      counts: { releases: keys.length, rendered: affected.length },
+      ...objects,
+      ...declarations,
+      doubts: [...declarations.doubts, ...doubts],
       waves: wavesOf(affected.flatMap((pair) => (pair.base && pair.head) ?? [])),
-      problems: [...head.problems].flatMap(([where, error]) =>
-        base.problems.get(where) === error ? [] : { where, error },
-      ),
     };
   } finally {
     if (root !== undefined) await rm(await root, { recursive: true, force: true });
   }
 }
 
-/** @returns undefined if the Release reads the same in both commits */
-async function pairOf(
-  key: string,
-  sides: Record<Side, Declarations>,
-  around: Surroundings,
-): Promise<Pair | undefined> {
+/** @returns undefined if the Release is and reads the same in both commits */
+async function pairOf(key: string, sides: Sides, around: Surroundings): Promise<Pair | undefined> {
   const [was, would] = [sides.base.releases.get(key), sides.head.releases.get(key)];
-  const isSame = isDeepStrictEqual(was?.release.spec, would?.release.spec);
+  const isSame = !differs(declarationChange(was?.release, would?.release));
   const { source, content } = would?.release.spec ?? {};
   if (isSame && ![source, content?.helm?.valuesSource].some((one) => around.checkout.follows(one)))
     return undefined;
@@ -114,59 +103,80 @@ async function pairOf(
   return isInDoubt ? { key, base, head } : undefined;
 }
 
-interface Compared {
-  change: ReleaseChange;
-  objects: ObjectChange[];
+function differs({ action, settings }: DeclarationChange): boolean {
+  return action !== 'changed' || settings.length > 0;
 }
 
-async function compare({ key, base, head }: Pair, around: Surroundings): Promise<Compared> {
-  const isEdited = !isDeepStrictEqual(base?.release.spec, head?.release.spec);
-  const render = async (state: State | undefined): Promise<Rendered | Error | undefined> => {
-    if (state === undefined || state.files instanceof Error) return state?.files as Error | undefined;
-    const problem = isEdited ? await problemOf(state.release) : undefined;
-    return problem ?? (await renderAlone(state.release, state.files, around).catch(asResult));
+function ofDeclarations(
+  { base, head }: Sides,
+  checkout: Checkout,
+): Pick<CommitsDiff, 'others' | 'problems' | 'doubts'> {
+  const problems = Array.from(head.problems, ([where, error]) => ({ where, error }));
+  const isOld = ({ where, error }: (typeof problems)[number]): boolean => base.problems.get(where) === error;
+  const sources = Array.from(head.releases.values(), ({ release }) => release.spec.source);
+  const isFollowed = sources.some(checkout.follows) || !sources.some(({ git }) => git !== undefined);
+  const names = [...new Set([...head.others.keys(), ...(problems.every(isOld) ? base.others.keys() : [])])];
+  return {
+    others: names
+      .map((object) => ({ object, ...declarationChange(base.others.get(object), head.others.get(object)) }))
+      .filter(differs),
+    problems: problems.filter((one) => !isOld(one)),
+    doubts: [
+      ...problems.filter(isOld).map(({ where, error }) => ({
+        where,
+        note: `not compared, since the base has the same fault: ${error}`,
+      })),
+      ...(isFollowed
+        ? []
+        : [
+            {
+              where: 'all Releases',
+              note: `none follows ${checkout.branch ?? 'a branch'} of this repository: check --base and --repo`,
+            },
+          ]),
+    ],
   };
-  const [before, after] = await Promise.all([render(base), render(head)]);
-  const change: ReleaseChange = {
-    release: key,
-    action: base === undefined ? 'added' : head === undefined ? 'removed' : 'changed',
-    settings:
-      base && head ? fieldChanges(base.release.spec, head.release.spec, '/spec').map(({ path }) => path) : [],
-    notes: [],
+}
+
+function ofRenders(compared: readonly Compared[]): Pick<CommitsDiff, 'releases' | 'changes' | 'doubts'> {
+  // A parent has the values of the Secrets of its Releases.
+  const listed = compared.flatMap(({ before, after }) => secretsOf(before, after));
+  const secrecy = new Secrecy({ secrets: [], listed, blind: undefined });
+  // YAML reads a password that begins with a star as the name of an anchor.
+  const say = (text: string): string => secrecy.say(text.replaceAll(/(?<=unknown anchor) '[^']*'/g, ''));
+  const results = compared.map(({ change: { error, notes, ...change }, before, after }) => ({
+    change: { ...change, notes: notes.map(say), ...(error !== undefined && { error: say(error) }) },
+    objects: changesBetween(before, after, secrecy),
+  }));
+  const isListed = ({ change, objects }: (typeof results)[number]): boolean =>
+    objects.length > 0 || differs(change) || 'error' in change;
+  return {
+    releases: results.filter(isListed).map(({ change }) => change),
+    changes: folded(
+      results.flatMap(({ change, objects }) =>
+        objects.map((one) => ({ ...one, releases: [change.release] })),
+      ),
+    ),
+    doubts: results
+      .filter((one) => !isListed(one))
+      .flatMap(({ change }) => change.notes.map((note) => ({ where: change.release, note }))),
   };
-  if (after instanceof Error) return { change: { ...change, error: after.message }, objects: [] };
-  const objects = changesBetween(before instanceof Error ? undefined : before, after);
-  const deletes = objects.some(({ effect }) => effect === 'delete');
-  const notes = [
-    ...(after?.notes ?? []),
-    ...(before instanceof Error
-      ? [`the base cannot be rendered, so its objects are not known: ${before.message}`]
-      : []),
-    ...(deletes && head !== undefined && head.release.spec.syncPolicy?.prune?.orphaned !== true
-      ? ['without syncPolicy.prune.orphaned, removed objects stay on the cluster']
-      : []),
-  ];
-  return { change: { ...change, notes }, objects };
 }
 
-async function problemOf(release: Declared['release']): Promise<Error | undefined> {
-  const { reviewSchema } = await import('../../engine/admission/review.ts');
-  const { problems } = await reviewSchema(release);
-  return problems.length === 0 ? undefined : new Error(problems.join('\n'));
-}
-
-function folded(results: readonly Compared[]): CommitsDiff['changes'] {
-  const all = results.flatMap(({ change, objects }) =>
-    objects.map((one) => ({ ...one, releases: [change.release] })),
-  );
+function folded(all: CommitsDiff['changes']): CommitsDiff['changes'] {
   // The same object in another namespace, or on another cluster.
   const groups = Map.groupBy(all, ({ effect, object, fields }) =>
     JSON.stringify([effect, object.split(' in ')[0], effect === 'delete' ? [] : fields]),
   );
   return [...groups.values()]
-    .flatMap((alike) =>
-      alike.slice(0, 1).map((first) => ({ ...first, releases: alike.flatMap(({ releases }) => releases) })),
-    )
+    .flatMap((alike) => {
+      const namespaces = [...new Set(alike.flatMap(({ object }) => object.split(' in ').slice(1)))];
+      return alike.slice(0, 1).map((first) => ({
+        ...first,
+        object: first.object.replace(/(?<= in ).*/, () => firstLines(namespaces, NAMED).join(', ')),
+        releases: alike.flatMap(({ releases }) => releases),
+      }));
+    })
     .sort((a, b) => EFFECTS.indexOf(a.effect) - EFFECTS.indexOf(b.effect));
 }
 

@@ -1,5 +1,7 @@
+import { CHART_HOOK, HOOK } from '../../api/annotations.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { keepsPodsRunning } from '../../engine/pods/workload.ts';
+import { RANDOM } from './random.ts';
 
 /** What a change does to an object, the most drastic first. */
 export const EFFECTS = ['delete', 'recreate', 'restart', 'change', 'create'] as const;
@@ -34,6 +36,9 @@ export function effectOf(
   paths: readonly string[],
 ): Effect {
   if (before === undefined || after === undefined) return before === undefined ? 'create' : 'delete';
+  // A hook is made anew for each run.
+  if ([HOOK, CHART_HOOK].some((name) => after.metadata.annotations?.[name] !== undefined)) return 'change';
+  if (after.metadata.name.includes(RANDOM)) return 'change';
   const isBuiltIn = /^(?:v1$|apps\/|batch\/|[\w.]+\.k8s\.io\/)/.test(before.apiVersion);
   const fixed = [
     isBuiltIn ? IMMUTABLE.get(before.kind) : undefined,

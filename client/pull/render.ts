@@ -1,17 +1,21 @@
 import { ALLOW_EMPTY } from '../../api/annotations.ts';
 import type { KubeObject } from '../../api/object.ts';
-import type { Content, Release, Source } from '../../api/release.ts';
+import type { Content, Release, ReleaseStatus, Source } from '../../api/release.ts';
+import { firstLines } from '../../api/text.ts';
+import { isBuiltInGroup } from '../../engine/objects/builtIn.ts';
 import { RenderError } from '../../engine/objects/errors.ts';
+import { sameJson } from '../../engine/objects/value.ts';
 import { inlineVariablesOf, renderWithoutCluster } from '../../engine/render/offline.ts';
 import { manifestText } from '../../engine/source/encoding.ts';
 import { isEncrypted, withoutCiphertext } from '../../engine/source/encrypted.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
-import type { SourceFile } from '../../engine/source/files.ts';
+import type { SourceFile, TextFile } from '../../engine/source/files.ts';
 import type { SourceTree } from '../../source/read/tree.ts';
 import { filesRead, type Reads, typeAt } from '../../source/survey/reads.ts';
 import { fetchContent } from '../render/fetchContent.ts';
 import type { Side } from './checkout.ts';
 import { SubmoduleError } from './commit.ts';
+import { steadyObjects } from './random.ts';
 import type { Surroundings } from './surroundings.ts';
 import { readWithSubmodules } from './submodules.ts';
 
@@ -22,9 +26,8 @@ export interface GitFiles {
 }
 
 export interface Rendered {
+  /** Without their random values. */
   objects: KubeObject[];
-  /** A second render, if a chart has random values. */
-  again: KubeObject[] | undefined;
   /** What is not known without a cluster. */
   notes: string[];
 }
@@ -80,11 +83,17 @@ async function ownFiles(tree: SourceTree, reads: Reads & { content: Content }): 
   }
 }
 
+/** The status of a Release whose chart is installed. */
+const INSTALLED: ReleaseStatus = {
+  lastSuccessful: { renderRef: '', revision: '', at: '' },
+  chart: { revision: 1, renders: [] },
+};
+
 /** Renders without a cluster, and decrypts nothing. @throws SourceError, RenderError */
 export async function renderAlone(
   given: Release,
   files: GitFiles,
-  { logins }: Surroundings,
+  { logins, isUpgrade = false }: Surroundings & { isUpgrade?: boolean },
 ): Promise<Rendered> {
   const { runPipeline } = await import('../render/pipeline.ts');
   const { source, content: { decryption, ...content } = {} } = given.spec;
@@ -97,33 +106,59 @@ export async function renderAlone(
   const session = { client: logins.client, kubectlFlags: [] };
   const fetched = await fetchContent(session, { ...given, spec: { ...given.spec, ...fetching } }, own);
   const { spec } = fetched.release;
-  const release = {
-    ...given,
-    spec: { ...spec, content: { ...spec.content, ...(content.helm && { helm: content.helm }) } },
-  };
+  const release = withStandIns(
+    {
+      ...given,
+      spec: { ...spec, content: { ...spec.content, ...(content.helm && { helm: content.helm }) } },
+      status: isUpgrade ? INSTALLED : {},
+    },
+    (own ?? []).map((file) => manifestText(file.content)),
+  );
   const parts = { ...fetched.parts, ...(values && { values: { files: values, archives: [] } }) };
   const options = {
     targetNamespace: spec.targetNamespace ?? given.metadata.namespace ?? '',
     allowEmpty: given.metadata.annotations?.[ALLOW_EMPTY] === 'true',
     guessed: new Set<string>(),
   };
-  const input = { ...fetched, parts, variables: inlineVariablesOf(release) };
-  const { texts, notes, occasion } = await runPipeline(release, input, {});
-  const second = 'output' in occasion ? await runPipeline(release, input, {}) : undefined;
-  const unknown = Object.entries({ valuesFrom: helm.valuesFrom, variablesFrom: content.variablesFrom });
-  return {
-    objects: renderWithoutCluster(texts, release, options).objects,
-    again: second && renderWithoutCluster(second.texts, release, options).objects,
-    notes: [
-      ...notes,
-      ...unknown.flatMap(([field, value]) =>
-        value === undefined ? [] : `${field} is in the cluster, and counts as empty`,
+  const objectsOf = ({ texts }: { texts: TextFile[] }): KubeObject[] =>
+    renderWithoutCluster(
+      texts,
+      withStandIns(
+        release,
+        texts.map(({ text }) => text),
       ),
-      ...(decryption === undefined
-        ? []
-        : ['values that SOPS has encrypted are compared by their ciphertext']),
-    ],
+      options,
+    ).objects;
+  const input = { ...fetched, parts, variables: inlineVariablesOf(release) };
+  const first = await runPipeline(release, input, {});
+  const second = 'output' in first.occasion ? await runPipeline(release, input, {}) : undefined;
+  const whole = objectsOf(first);
+  const objects = second === undefined ? whole : steadyObjects(whole, objectsOf(second));
+  const missing = first.missingTypes.filter((type) => !isBuiltInGroup(type.split('/')[0] ?? ''));
+  const notes = Object.entries({
+    'valuesFrom is in the cluster, and counts as empty': helm.valuesFrom,
+    'variablesFrom is in the cluster: its variables stand as unknown-NAME': content.variablesFrom,
+    'values that SOPS has encrypted are compared by their ciphertext': decryption,
+    'values that differ with each render of the chart are not compared': sameJson(whole, objects)
+      ? undefined
+      : true,
+    [`the chart asks whether the cluster has ${firstLines(missing, 3).join(', ')}, which counts as no`]:
+      missing[0],
+  });
+  return {
+    objects,
+    notes: [...first.notes, ...notes.flatMap(([note, cause]) => (cause === undefined ? [] : note))],
   };
+}
+
+/** Gives a value to the variables of these texts that only the cluster may have. */
+function withStandIns(release: Release, texts: readonly string[]): Release {
+  const { content = {} } = release.spec;
+  if (content.variablesFrom === undefined) return release;
+  const names = texts.flatMap((text) => Array.from(text.matchAll(/\$\{(\w+)\}/g), ([, name = '']) => name));
+  const standIns = names.map((name) => [name, `unknown-${name.toLowerCase().replaceAll('_', '-')}`] as const);
+  const variables = { ...Object.fromEntries(standIns), ...content.variables };
+  return { ...release, spec: { ...release.spec, content: { ...content, variables } } };
 }
 
 function readable(files: readonly SourceFile[]): SourceFile[] {

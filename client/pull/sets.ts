@@ -1,6 +1,7 @@
 import type { Cluster } from '../../api/cluster.ts';
 import type { Release } from '../../api/release.ts';
 import type { ReleaseSet } from '../../api/set.ts';
+import { reviewSchema } from '../../engine/admission/review.ts';
 import { ExpansionError } from '../../engine/sets/template.ts';
 import type { Fetched } from '../../engine/source/fetched.ts';
 import type { SourceTree } from '../../source/read/tree.ts';
@@ -14,10 +15,9 @@ export async function releasesOf(
   { side, clusters }: { side: Side; clusters: readonly Cluster[] },
   { checkout, logins, clustersIn }: Surroundings,
 ): Promise<Release[]> {
-  const [{ generate, fetcherOf }, { answerTo, survey }, { reviewSchema }] = await Promise.all([
+  const [{ generate, fetcherOf }, { answerTo, survey }] = await Promise.all([
     import('../../source/sets/expandSet.ts'),
     import('../../source/survey/survey.ts'),
-    import('../../engine/admission/review.ts'),
   ]);
   const [problem] = (await reviewSchema(set)).problems;
   if (problem !== undefined) throw new ExpansionError(problem);

@@ -40,7 +40,13 @@ export async function runPipeline(
   release: Pick<Release, 'metadata' | 'spec' | 'status'>,
   { files, archives = [], parts, values = NO_VALUES, variables }: PipelineInput,
   given: Partial<Omit<ChartContext, 'steps'>>,
-): Promise<{ texts: TextFile[]; notes: string[]; occasion: Occasion; decrypted: string[] }> {
+): Promise<{
+  texts: TextFile[];
+  notes: string[];
+  occasion: Occasion;
+  decrypted: string[];
+  missingTypes: string[];
+}> {
   const { signal } = new AbortController();
   const source = { ...parts, files, archives };
   const context = { ...OFFLINE, ...given };
@@ -65,6 +71,7 @@ export async function runPipeline(
       texts,
       decrypted,
       notes: chart?.notes ?? [],
+      missingTypes: chart?.missingTypes ?? [],
       occasion: chart?.render ?? { revision: 1 },
     };
   });

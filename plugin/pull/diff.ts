@@ -55,11 +55,11 @@ async function diff(call: Invocation): Promise<number> {
         hints: ['the reasons are at the start of the output'],
       },
     );
-  if (report.counts.releases === 0)
+  if (report.counts.releases + report.others.length === 0)
     throw new CliProblem('the commits have no Release or ReleaseSet', {
       hints: ['if they are kept elsewhere, add them: -f releases.yaml'],
     });
-  return report.releases.length > 0 ? 1 : 0;
+  return report.releases.length + report.others.length > 0 ? 1 : 0;
 }
 
 async function givenObjects({ flags, io }: Invocation): Promise<KubeObject[]> {

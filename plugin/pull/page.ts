@@ -21,16 +21,18 @@ const HEADINGS: Readonly<Record<Effect, string>> = {
 };
 const NAMED = 10;
 
-export function summaryOf({ base, head, counts, releases }: CommitsDiff): string {
+export function summaryOf({ base, head, counts, releases, others, problems, doubts }: CommitsDiff): string {
   const range = `from ${base.slice(0, 7)} to ${head.slice(0, 7)}`;
   const all = count(counts.releases, 'Release');
-  return releases.length === 0
+  const more = others.length === 0 ? '' : `, and in ${count(others.length, 'other object')} of Convoy`;
+  if (releases.length + others.length > 0) return `Changes in ${releases.length} of ${all} ${range}${more}.`;
+  return problems.length + doubts.length === 0
     ? `No change in ${all} ${range}.`
-    : `Changes in ${releases.length} of ${all} ${range}.`;
+    : `No change was found in ${all} ${range}, but not everything could be compared.`;
 }
 
 /** In the order of importance, since the end may be cut. */
-export function blocksOf({ releases, changes, waves, problems }: CommitsDiff): Block[] {
+export function blocksOf({ releases, others, changes, waves, problems, doubts }: CommitsDiff): Block[] {
   const names = (all: readonly string[]): string => firstLines(all, NAMED).join(', ');
   const failures = [
     ...problems,
@@ -48,7 +50,10 @@ export function blocksOf({ releases, changes, waves, problems }: CommitsDiff): B
         return { heading: HEADINGS[wanted], lines: [`# ${title}`, ...diff], isDiff: true };
       });
   const notes = Map.groupBy(
-    releases.flatMap(({ release, notes: its }) => its.map((note) => ({ release, note }))),
+    [
+      ...releases.flatMap(({ release, notes: its }) => its.map((note) => ({ where: release, note }))),
+      ...doubts,
+    ],
     ({ note }) => note,
   );
   const blocks: Block[] = [
@@ -74,9 +79,15 @@ export function blocksOf({ releases, changes, waves, problems }: CommitsDiff): B
       ),
     },
     {
+      heading: 'Other objects of Convoy',
+      lines: others.map(({ object, action, settings }) =>
+        `${object}: ${action} ${names(settings)}`.trimEnd(),
+      ),
+    },
+    {
       heading: 'Notes',
       lines: [...notes].flatMap(([note, its]) =>
-        `${names(its.map(({ release }) => release))}: ${note}`.split('\n'),
+        `${names(its.map(({ where }) => where))}: ${note}`.split('\n'),
       ),
     },
     ...ofEffect('change'),

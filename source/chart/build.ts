@@ -32,6 +32,8 @@ export interface BuiltChart {
   render: Omit<ChartRender, 'renderRef'>;
   isStored: boolean;
   notes: string[];
+  /** Types that its templates ask for, and that are not served. */
+  missingTypes: string[];
 }
 
 /**
@@ -66,6 +68,7 @@ export async function buildChart(
       render: withOutput(render, known.output, known.missingTypes),
       isStored: true,
       notes,
+      missingTypes,
     };
   }
   const apiVersions = [...work.input.apiVersions, ...types];
@@ -80,6 +83,7 @@ export async function buildChart(
     output,
     render: isRepeatable ? render : withOutput(render, output.renderRef, missingTypes),
     isStored: false,
+    missingTypes,
     notes: [
       ...made.notes,
       ...notes,

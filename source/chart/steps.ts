@@ -94,7 +94,7 @@ async function identify(
   const chart = await chartIn(step.source, step.work, decryption);
   const types = step.hasCluster ? await ownTypes(chart, signal) : [];
   const served = new Set([...chart.input.apiVersions, ...types]);
-  const missingTypes = step.hasCluster ? typesAskedFor(chart).filter((name) => !served.has(name)) : [];
+  const missingTypes = typesAskedFor(chart).filter((name) => !served.has(name));
   const input = inputDigest(chart, step.rerender);
   const isAll = chart.files.length === chart.withIgnored.length;
   return {

@@ -73,7 +73,10 @@ export async function kustomize(
     } catch (error) {
       if (!(error instanceof ProgramFailed)) throw error;
       if (error.limit !== undefined) throw new OverBudget(path, error.message, error.limit);
-      const why = stage.named(reasonOf(error, scratch));
+      // It quotes all literals of a generator, which may be that of a Secret.
+      const why = stage
+        .named(reasonOf(error, scratch))
+        .replace(/literal sources \[.*/s, 'a literal is not KEY=VALUE, or repeats a key');
       const remedy = why.includes('external plugins disabled')
         ? 'Convoy runs no plugins: use content.type: helm, mutations, or content.decryption'
         : 'correct the kustomization';

@@ -73,24 +73,31 @@ async function contentFiles(tree: SourceTree, content: NonNullable<Reads['conten
   ];
 }
 
-/** Values files for other environments often lie in the chart. Only templates that use `.Files` could read them. */
-async function addChart(tree: SourceTree, folder: string, paths: Set<string>): Promise<void> {
-  if (paths.has(folder) || tree.kindOf(folder) === undefined) return;
+/**
+ * Values files for other environments often lie in the chart. Only `.Files` could read them, which a value or a library may use too.
+ * @returns whether the chart or a local dependency names `.Files`
+ */
+async function addChart(tree: SourceTree, folder: string, paths: Set<string>): Promise<boolean> {
+  if (paths.has(folder) || tree.kindOf(folder) === undefined) return false;
   paths.add(folder);
   const files = (await tree.readWithPointers(tree.below(folder))).map((file) => ({
     ...file,
     path: posix.relative(folder, file.path),
   }));
-  const readsFiles = files.some(
-    ({ path, content }) => path.includes('templates/') && Buffer.from(content).includes('Files'),
-  );
+  const names = (word: string): boolean => files.some(({ content }) => Buffer.from(content).includes(word));
+  const dependencies = dependenciesOf(files, '.');
+  let readsFiles = names('Files');
+  for (const local of dependencies.flatMap((one) => localFolder(one, folder) ?? []))
+    if (await addChart(tree, folderOf(local), paths)) readsFiles = true;
+  // What other charts and the values of the Release do is not known here, so then the name must say what the file is.
+  const isKnown =
+    dependencies.length === 0 && !files.some(({ path }) => path.startsWith('charts/')) && !names('tpl ');
   const isOfOthers = (path: string): boolean =>
-    path !== 'values.yaml' && /^(?!templates\/|charts\/|crds\/|Chart\.|requirements\.).*\.ya?ml$/.test(path);
+    path !== 'values.yaml' &&
+    /^(?!templates\/|charts\/|crds\/|Chart\.|requirements\.).*\.ya?ml$/.test(path) &&
+    (isKnown || path.includes('values'));
   for (const { path } of files) if (readsFiles || !isOfOthers(path)) paths.add(posix.join(folder, path));
-  for (const dependency of dependenciesOf(files, '.')) {
-    const local = localFolder(dependency, folder);
-    if (local !== undefined) await addChart(tree, folderOf(local), paths);
-  }
+  return readsFiles;
 }
 
 async function addKustomized(tree: SourceTree, path: string, paths: Set<string>): Promise<void> {

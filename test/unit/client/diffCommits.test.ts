@@ -25,10 +25,12 @@ const web = (image: string, label = 'web') =>
   });
 
 type Files = Record<string, string>;
+type Step = (repository: Repository) => Promise<unknown>;
 
-async function pull(before: Files, after: Files, between?: (repository: Repository) => Promise<unknown>) {
+async function pull(before: Files, after: Files, between?: Step, prepare?: Step) {
   const repository = await Repository.create('--initial-branch=main');
   await repository.git('remote', 'add', 'origin', 'git@git.example:team/shop.git');
+  await prepare?.(repository);
   await repository.commit(before);
   await repository.git('tag', 'v1');
   await repository.git('switch', '--quiet', '--create', 'topic');
@@ -105,7 +107,7 @@ test('Later commits of the base are no difference, a moved tag is, and links are
   expect(changes).toEqual(['create ConfigMap c in apps: apps/a']);
 });
 
-const set = (name = '<< app.name >>-<< cluster.name >>') =>
+const set = (name = '<< app.name >>-<< cluster.name >>', more: object = { prune: { orphaned: true } }) =>
   convoy('ReleaseSet', 'addons', {
     generators: [
       { as: 'cluster', clusters: {} },
@@ -120,6 +122,7 @@ const set = (name = '<< app.name >>-<< cluster.name >>') =>
       },
     },
     fleet: { ownAccounts: ['staging'], waves: [{}] },
+    ...more,
   });
 const OF_SET = {
   'set.json': set(),
@@ -133,8 +136,8 @@ test('A set shows equal differences once, with its waves', async () => {
     rm(join(repository.folder, 'apps/old'), { recursive: true }),
   );
   expect(changes).toEqual([
-    'delete ConfigMap a in eu: apps/old-eu,apps/old-staging,apps/old-us',
-    'restart apps/Deployment web in eu: apps/web-eu,apps/web-staging,apps/web-us',
+    'delete ConfigMap a in eu, staging, us: apps/old-eu,apps/old-staging,apps/old-us',
+    'restart apps/Deployment web in eu, staging, us: apps/web-eu,apps/web-staging,apps/web-us',
   ]);
   expect(waves.map(({ releases }) => releases)).toEqual([
     ['apps/web-staging'],
@@ -320,4 +323,151 @@ test('A submodule that moves shows its objects, or the remote that has to be per
   );
   expect(changes).toEqual(['restart apps/Deployment web in apps: apps/a']);
   expect(releases[1]?.error).toContain('to spec.content.remotes');
+});
+
+const chartWith = (template: string, content: object = {}) => ({
+  'a.yaml': release('a', { type: 'helm', ...content }),
+  'a/Chart.yaml': 'apiVersion: v2\nname: a\nversion: 1.0.0',
+  'a/values.yaml': 'v: first-value',
+  'a/templates/fixed.yaml': configMapYaml('fixed'),
+  'a/templates/all.yaml': template,
+});
+const NEXT = { 'a/values.yaml': 'v: second-value' };
+const VALUE = configMapYaml('b', { v: '{{ .Values.v }}' });
+const job = (metadata: string) =>
+  `{apiVersion: batch/v1, kind: Job, metadata: {${metadata} }, spec: {template: {spec: {containers: [{name: a, image: "{{ .Values.v }}"}]}}}}`;
+
+test.for([
+  ['only in an upgrade', `{{ if .Release.IsUpgrade }}\n${VALUE}\n{{ end }}`, 'ConfigMap b'],
+  ['that refuses an upgrade', `{{ if .Release.IsUpgrade }}{{ fail "no" }}{{ end }}\n${VALUE}`, 'ConfigMap b'],
+  ['in a hook', job('name: b, annotations: {helm.sh/hook: pre-upgrade}'), 'batch/Job b'],
+  ['with a random name', job('name: "b-{{ randAlpha 12 | lower }}"'), 'batch/Job b-(random)'],
+  ['beside a random word', configMapYaml('b', { v: '{{ .Values.v }}-{{ randAlpha 12 }}' }), 'ConfigMap b'],
+] as const)('A change of a chart %s is shown', async ([, template, object]) => {
+  expect((await pull(chartWith(template), NEXT)).changes).toEqual([`change ${object} in apps: apps/a`]);
+});
+
+const PLAIN = { 'a.yaml': release('a'), 'a/a.yaml': configMapYaml('a') };
+const CHANGED = { 'a/a.yaml': configMapYaml('a', { v: '2' }) };
+
+test.for([
+  [
+    chartWith(`{{ if .Values.on }}\n${VALUE}\n{{ end }}`, {
+      helm: { valuesFrom: [{ kind: 'Secret', name: 'a' }] },
+    }),
+    NEXT,
+    'valuesFrom',
+  ],
+  [
+    chartWith(`{{ if .Capabilities.APIVersions.Has "a.example/v1" }}\n${VALUE}\n{{ end }}`),
+    NEXT,
+    'has a.example/v1',
+  ],
+  [
+    chartWith(configMapYaml('b', { v: '{{ cat .Values.v (randAlpha 12) | sha256sum }}' })),
+    NEXT,
+    'differ with each render',
+  ],
+  [{ ...PLAIN, 'a.yaml': `${release('a')}\n: [` }, CHANGED, 'the base has the same fault'],
+  [{ ...PLAIN, 'a.yaml': release('a').replace('"Release"', '"RELEASE"') }, CHANGED, 'kind: must be one of'],
+  [{ ...PLAIN, 'a.yaml': release('a', {}, { ...git, branch: 'stable' }) }, CHANGED, 'none follows main'],
+] as const)('Where a change cannot be seen, the summary says so (%#)', async ([before, after, why]) => {
+  const { text } = await pull(before, after);
+  expect(text).toContain('but not everything could be compared');
+  expect(text).toContain(why);
+});
+
+test('Without such a doubt, a chart that renders the same is no change', async () => {
+  expect((await pull(chartWith(''), NEXT)).text).toMatch(
+    /^### Convoy\n\nNo change in 1 Release from \w+ to \w+\.\n$/,
+  );
+});
+
+test.for([
+  [release('a').replace('"source"', '"sorce"'), 'did you mean source'],
+  [release('a', { helm: { valuesFiles: ['prod.yaml'] } }), 'valuesFiles[0]'],
+  [release('a', { path: 2024 }), 'spec.content.path'],
+  [release('a', {}, { branch: 'main' }), 'spec.source.git.url'],
+  [`${release('a')}\n: [`, 'a.yaml'],
+  [release('a').replace('"source"', '"clusterRef":{"name":"b"},"source"'), 'clusterRef cannot be changed'],
+] as const)(
+  'A Release that the commit makes invalid is an error, and deletes nothing (%#)',
+  async ([broken, why]) => {
+    const { changes, text } = await pull(PLAIN, { 'a.yaml': broken });
+    expect(changes).toEqual([]);
+    expect(text.split('#### Cannot be rendered')[1]).toContain(why);
+  },
+);
+
+test('A patch of a kustomization is no Release, and one in UTF-16 is', async () => {
+  const { changes, text } = await pull(
+    {
+      'a/a.yaml': configMapYaml('a'),
+      'prod/kustomization.yaml': 'patches: [{path: patches/b.yaml}]',
+      'prod/patches/b.yaml': convoy('Release', 'b', { suspend: true }),
+    },
+    CHANGED,
+    undefined,
+    ({ folder }) => writeFile(join(folder, 'a.yaml'), `\ufeff${release('a')}`, 'utf16le'),
+  );
+  expect(changes).toEqual(['change ConfigMap a in apps: apps/a']);
+  expect(text).not.toContain('Notes');
+});
+
+test('Variables of the cluster get a stand-in', async () => {
+  const { text } = await pull(
+    { ...PLAIN, 'a.yaml': release('a', { variablesFrom: [{ kind: 'ConfigMap', name: 'a' }] }) },
+    { 'a/a.yaml': configMapYaml('a', { v: '${THE_STAGE}' }) },
+  );
+  expect(text).toMatch(/variablesFrom is in the cluster[^]*v: unknown-the-stage/);
+});
+
+test('Labels of a Release and settings of a set are changes', async () => {
+  const { releases, others } = await pull(
+    { ...OF_SET, ...PLAIN },
+    { 'set.json': set(undefined, {}), 'a.yaml': release('a').replace('"name"', '"labels":{"a":"b"},"name"') },
+  );
+  expect(releases).toMatchObject([{ release: 'apps/a', settings: ['/metadata/labels/a'] }]);
+  expect(others).toMatchObject([{ object: 'ReleaseSet apps/addons', action: 'changed' }]);
+});
+
+test.for([
+  [OF_SET, 'set.json', 'deleting a set leaves'],
+  [{ ...OF_SET, 'set.json': set(undefined, {}) }, 'us.json', 'without prune.orphaned in its set'],
+  [
+    {
+      ...PLAIN,
+      'a.yaml': release('a').replace('"source"', '"syncPolicy":{"deletionPolicy":"Orphan"},"source"'),
+    },
+    'a.yaml',
+    'Orphan',
+  ],
+  [
+    { ...PLAIN, 'a/b.yaml': configMapYaml('b, annotations: {convoy.kumodo.io/prune: disabled}') },
+    'a/b.yaml',
+    'is removed, and stays',
+  ],
+] as const)('What stays on the cluster is not called deleted (%#)', async ([before, path, why]) => {
+  const { changes, text } = await pull(before, {}, ({ folder }) => rm(join(folder, path)));
+  expect(changes).toEqual([]);
+  expect(text).toContain(why);
+});
+
+test('The value of a Secret is hidden in its annotations, in other objects, in its parent, and in errors', async () => {
+  const child = (v: string) => release('a', { type: 'helm', helm: { values: { v } } });
+  const secret =
+    '{apiVersion: v1, kind: Secret, metadata: {name: s, annotations: {copy: "is {{ .Values.v }}"}}, stringData: {v: "{{ .Values.v }}"}}';
+  const generator = (literals: string) =>
+    `secretGenerator: [{name: s, literals: [v=hunter2-kept${literals}]}]`;
+  const { changes, releases, text, json } = await pull(
+    {
+      ...chartWith(`${secret}\n---\n${configMapYaml('url', { v: 'db://me:{{ .Values.v }}@db' })}`),
+      ...{ 'a.yaml': release('root'), 'root/a.yaml': child('hunter2-old') },
+      ...{ 'k.yaml': release('k', { type: 'kustomize' }), 'k/kustomization.yaml': generator('') },
+    },
+    { 'root/a.yaml': child('hunter2-new'), 'k/kustomization.yaml': generator(', wrong') },
+  );
+  expect(changes).toHaveLength(3);
+  expect(releases.find((one) => one.release === 'apps/k')?.error).toContain('KEY=VALUE');
+  expect(text + json).not.toContain('hunter2');
 });

@@ -68,6 +68,26 @@ test('A chart that uses .Files may read any of its files', async () => {
   expect(await readBy(at('chart'), files)).toContain('chart/values-staging.yaml');
 });
 
+const ALONE = { 'chart/Chart.yaml': 'name: a' };
+test.each([
+  ['a local library', { 'lib/templates/_a.tpl': '{{ .Files.Get "x" }}' }, true],
+  ['a value', { ...ALONE, 'chart/values.yaml': 'a: "{{ .Files.Get `x` }}"' }, true],
+  ['a value of the Release', { ...ALONE, 'chart/templates/a.yaml': '{{ tpl .Values.a . }}' }, true],
+  ['a packed library', { ...ALONE, 'chart/charts/lib.tgz': '' }, true],
+  [
+    'a library of a repository',
+    {
+      'chart/Chart.yaml':
+        'name: a\ndependencies: [{name: lib, version: 1.0.0, repository: "https://a.example"}]',
+    },
+    true,
+  ],
+  ['nothing', ALONE, false],
+])('A YAML file of a chart that %s may read', async (_, more, counts) => {
+  const read = await readBy(at('chart'), { ...FILES, ...more, 'chart/config/app.yaml': 'a: 1' });
+  expect(read.includes('chart/config/app.yaml')).toBe(counts);
+});
+
 test.each(['resources: [', 'generators: [a.yaml]'])(
   'With the kustomization %j, it is not known what is read',
   async (text) => {

@@ -1,0 +1,133 @@
+import { describe, keyOf, keyString, type KubeObject } from '../../api/object.ts';
+import type { Release } from '../../api/release.ts';
+import type { ReleaseSet } from '../../api/set.ts';
+import { ChartRejected } from '../../engine/chart/chart.ts';
+import { keptBy } from '../../engine/objects/helmAnnotations.ts';
+import { fieldChanges } from '../compare/compare.ts';
+import type { Side } from './checkout.ts';
+import { type Declarations, type Declared, nameOf } from './declared.ts';
+import { asResult, type GitFiles, renderAlone, type Rendered } from './render.ts';
+import type { Surroundings } from './surroundings.ts';
+
+/** How the declaration of an object of Convoy differs. */
+export interface DeclarationChange {
+  action: 'added' | 'removed' | 'changed';
+  /** The fields of its spec, labels and annotations that differ, without their values. */
+  settings: string[];
+}
+
+export interface ReleaseChange extends DeclarationChange {
+  /** `namespace/name` */
+  release: string;
+  notes: string[];
+  /** Why HEAD cannot be rendered. */
+  error?: string;
+}
+
+export interface State extends Declared {
+  files: GitFiles | Error;
+}
+
+/** A Release in the two commits. */
+export type Pair = Record<Side, State | undefined> & { key: string };
+
+export interface Compared {
+  change: ReleaseChange;
+  before?: Rendered | undefined;
+  after?: Rendered | undefined;
+}
+
+type Outcome = Rendered | Error | undefined;
+
+export function declarationChange(
+  base: KubeObject | undefined,
+  head: KubeObject | undefined,
+): DeclarationChange {
+  if (base === undefined || head === undefined) return { action: base ? 'removed' : 'added', settings: [] };
+  const [was, would] = [base, head].map(({ metadata: { labels = {}, annotations = {} }, spec }) => ({
+    metadata: { labels, annotations },
+    spec,
+  }));
+  return { action: 'changed', settings: fieldChanges(was, would).map(({ path }) => path) };
+}
+
+/** Renders both sides. @param declared all of HEAD */
+export async function compareRelease(
+  pair: Pair,
+  declared: Declarations,
+  around: Surroundings,
+): Promise<Compared> {
+  const { key, base, head } = pair;
+  const change = { release: key, ...declarationChange(base?.release, head?.release), notes: [] };
+  const stays = base !== undefined && head === undefined ? whyAllStays(base, declared) : undefined;
+  if (stays !== undefined) return { change: { ...change, notes: [stays] } };
+  if (change.settings.some((path) => path.startsWith('/spec/clusterRef')))
+    return {
+      change: { ...change, error: 'spec.clusterRef cannot be changed: give the Release another name' },
+    };
+  const [before, after, ...notes] = await renderBoth(pair, around);
+  if (after instanceof Error) return { change: { ...change, error: after.message } };
+  if (before instanceof Error) {
+    const note = `the base cannot be rendered, so its objects are not known: ${before.message}`;
+    return { change: { ...change, notes: [...(after?.notes ?? []), note] }, after };
+  }
+  const { rest, ...removal } = removed(before, after, head?.release);
+  return {
+    change: { ...change, notes: [...(after?.notes ?? []), ...notes, ...removal.notes] },
+    before: rest,
+    after,
+  };
+}
+
+/** A Release that both commits have is upgraded. */
+async function renderBoth(
+  { base, head }: Pair,
+  around: Surroundings,
+): Promise<[before: Outcome, after: Outcome, ...notes: string[]]> {
+  const render = async (state: State | undefined, isUpgrade: boolean): Promise<Outcome> =>
+    state === undefined || state.files instanceof Error
+      ? (state?.files as Error | undefined)
+      : await renderAlone(state.release, state.files, { ...around, isUpgrade }).catch(asResult);
+  const both = (isUpgrade: boolean): Promise<[Outcome, Outcome]> =>
+    Promise.all([render(base, isUpgrade), render(head, isUpgrade)]);
+  const isUpgrade = base !== undefined && head !== undefined;
+  const first = await both(isUpgrade);
+  if (!isUpgrade || !first.every((one) => one instanceof ChartRejected)) return first;
+  // Some charts refuse an upgrade if they cannot look up their passwords.
+  return [...(await both(false)), 'the chart needs the cluster for an upgrade, so two installs are compared'];
+}
+
+function whyAllStays({ release, set }: Declared, { others }: Declarations): string | undefined {
+  const now = set && (others.get(nameOf(set)) as ReleaseSet | undefined);
+  if (set !== undefined && now === undefined) return 'deleting a set leaves its Releases and their objects';
+  if (now !== undefined && now.spec.prune?.orphaned !== true)
+    return 'without prune.orphaned in its set, the Release stays with its objects';
+  return release.spec.syncPolicy?.deletionPolicy === 'Orphan'
+    ? 'with deletionPolicy: Orphan, its objects stay'
+    : undefined;
+}
+
+/** @returns the base without the removed objects that are never deleted */
+function removed(
+  before: Rendered | undefined,
+  after: Rendered | undefined,
+  release: Release | undefined,
+): { rest: Rendered | undefined; notes: string[] } {
+  const idOf = (object: KubeObject): string => keyString(keyOf(object));
+  const wanted = new Set(after?.objects.map(idOf));
+  const gone = (before?.objects ?? []).filter((one) => !wanted.has(idOf(one)));
+  const kept = new Map(gone.flatMap((one) => (keptBy(one) === undefined ? [] : [[idOf(one), one] as const])));
+  const isPruned = release === undefined || release.spec.syncPolicy?.prune?.orphaned === true;
+  return {
+    rest: before && { ...before, objects: before.objects.filter((one) => !kept.has(idOf(one))) },
+    notes: [
+      ...Array.from(
+        kept.values(),
+        (one) => `${describe(keyOf(one))} is removed, and stays (${keptBy(one) ?? ''})`,
+      ),
+      ...(gone.length > kept.size && !isPruned
+        ? ['without syncPolicy.prune.orphaned, removed objects stay on the cluster']
+        : []),
+    ],
+  };
+}
