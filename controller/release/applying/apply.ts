@@ -40,26 +40,14 @@ export async function applyRender(
 ): Promise<Applied> {
   const healthOf = isAssessed(run.release) ? healthReader(run, current) : undefined;
   markEndedJobs(run, current, input.jobs);
-  const requeueAt = await record(run, current);
+  await listObjects(run, current);
+  const requeueAt = current.purpose === 'Rollback' ? undefined : await keepRender(run, current.rendered);
   const [ended] = await Promise.allSettled([applyAndPrune(run, current, { ...input, healthOf })]);
   const done = ended.status === 'fulfilled' ? ended.value : {};
   const health = assess(current, healthOf, done.applied !== undefined);
   const written = run.signal.aborted ? {} : await writeInventory(run, current);
   if (ended.status === 'rejected') throw ended.reason;
   return { ...done, ...health, ...written, requeueAt, jobs: recordJobs(run, current, input.jobs) };
-}
-
-/** Writes the inventory, and stores the render. @returns when to try to store it again */
-async function record(run: ReleaseRun, current: CurrentRender): Promise<number | undefined> {
-  const keep = async (): Promise<number | undefined> =>
-    current.purpose === 'Rollback' ? undefined : await keepRender(run, current.rendered);
-  // Abandoned finalizers of renders are found by the inventory, so the first render waits for it.
-  const isFirst = current.store.shards === 0;
-  const listing = listObjects(run, current);
-  const keeping = isFirst ? listing.then(keep) : keep();
-  await Promise.allSettled([listing, keeping]);
-  await listing;
-  return await keeping;
 }
 
 async function applyAndPrune(run: ReleaseRun, current: CurrentRender, options: ApplyOptions): Promise<Waves> {
