@@ -18,7 +18,8 @@ const OBJECTS = Number(process.env['BENCH_OBJECTS'] ?? 500);
 const FIXED_ROUNDS = process.env['BENCH_ROUNDS'];
 const ROUNDS = { min: Number(FIXED_ROUNDS ?? 5), max: Number(FIXED_ROUNDS ?? 12), steady: 0.03 };
 const RATIO_BAR = 2.2;
-const LATENCY_BAR_SECONDS = 0.5;
+/** From when a CRD is served. Before that, the API server alone takes over a second for a large one. */
+const LATENCY_BAR_SECONDS = 0.15;
 
 interface Round {
   floor: number;
@@ -51,7 +52,7 @@ function summarise(rounds: Round[], latency: CrdLatency | undefined): void {
     median(rounds.map((r) => r.convoy)),
     median(rounds.map((r) => r.kubectl)),
   ];
-  const latencyOk = latency !== undefined && latency.worst < LATENCY_BAR_SECONDS;
+  const latencyOk = latency !== undefined && latency.ownWorst < LATENCY_BAR_SECONDS;
   report({
     name: 'apply',
     value: rounded(ratio),

@@ -15,7 +15,8 @@ import { bench, median, percentile, report, rounded } from './measure.ts';
 
 /** BENCH_RELEASES reduces the number; `make test` uses it to keep the benchmark short. */
 const RELEASES = Number(process.env['BENCH_RELEASES'] ?? 200);
-const BAR_MS = 1_000;
+/** On two cores, of which the API server and etcd need seven tenths for this work. */
+const BAR_MS = 2_500;
 const AT_ONCE = 16;
 const FIRST = 'first';
 const SWITCH = 'switch';
@@ -58,6 +59,7 @@ async function measure({ cluster, transport, controller }: BenchCluster): Promis
     details: {
       releases: RELEASES,
       toldMs: rounded(times.toldMs, 0),
+      requestsUntilAllHaveBegun: times.requests.filter((ms) => ms >= 0 && ms <= worstMs).length,
       begunMs: { median: rounded(median(times.begun), 0), p95: rounded(percentile(times.begun, 95), 0) },
       appliedMs: {
         median: rounded(median(times.applied), 0),
@@ -116,6 +118,8 @@ interface Times {
   begun: number[];
   /** The same, but to the first apply that is not a dry run. */
   applied: number[];
+  /** Of each request. */
+  requests: number[];
 }
 
 function timesOf(events: readonly AuditEvent[], names: readonly string[]): Times {
@@ -138,6 +142,7 @@ function timesOf(events: readonly AuditEvent[], names: readonly string[]): Times
   const requestsFor = (name: string): AuditEvent[] => ofName.get(name) ?? [];
   return {
     toldMs: Math.min(...told) - healthyAt,
+    requests: received.map((event) => at(event) - healthyAt),
     begun: names.map((name) => first(requestsFor(name))),
     applied: names.map((name) =>
       first(requestsFor(name).filter(({ requestURI }) => !requestURI.includes('dryRun=All'))),

@@ -6,6 +6,7 @@ import { KubeClient } from '../../kube/client.ts';
 import { type ApiResource, CONFIG_MAPS } from '../../kube/resource.ts';
 import { createNamespace } from '../controlplane/fixture.ts';
 import type { ControllerProcess } from '../support/controllerProcess.ts';
+import { ownMiB } from '../support/ownMemory.ts';
 import { processUse } from '../support/processUse.ts';
 import { type BenchCluster, onBenchCluster } from './benchCluster.ts';
 import { createReleases, metricsOf, requestsBetween, until, untilIdle } from './manyReleases.ts';
@@ -17,12 +18,14 @@ const QUIET_SECONDS = Number(process.env['BENCH_SECONDS'] ?? 60);
 const FEW = Math.ceil(RELEASES / 10);
 const OBJECTS = 10;
 const NAMESPACES = 10;
-const BARS = { requests: 0, cpuPercent: 3, residentMiB: 250, fewMiB: 120, readySeconds: 15, rewritten: 0 };
+const BARS = { requests: 0, cpuPercent: 3, residentMiB: 250, fewOwnMiB: 100, readySeconds: 15, rewritten: 0 };
 
 interface Quiet {
   requests: number;
   cpuPercent: number;
   residentMiB: number;
+  /** Without mapped files. The program of Node alone is 56 MiB, which all its processes share. */
+  ownMiB: number;
 }
 
 /** Measures the cost of 1,000 idle Releases with 10 objects each, and of a restart of the controller. */
@@ -53,7 +56,7 @@ async function measure(on: BenchCluster): Promise<void> {
       all.requests <= BARS.requests &&
       all.cpuPercent < BARS.cpuPercent &&
       all.residentMiB < BARS.residentMiB &&
-      few.residentMiB < BARS.fewMiB &&
+      few.ownMiB < BARS.fewOwnMiB &&
       again.readySeconds < BARS.readySeconds &&
       again.rewritten === BARS.rewritten,
     details: {
@@ -88,6 +91,7 @@ async function quietTime(
     requests: requests.length,
     cpuPercent: rounded((100 * (after.cpuSeconds - before.cpuSeconds)) / (to - from)),
     residentMiB: rounded(after.residentMiB, 0),
+    ownMiB: rounded(ownMiB(controller.pid), 0),
   };
 }
 

@@ -2,6 +2,7 @@ import { execFile } from 'node:child_process';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as elapse } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { afterAll, expect, test, vi } from 'vitest';
 import { API_VERSION } from '../../api/group.ts';
@@ -12,7 +13,7 @@ import { NAME, useReleases } from '../integration/controller/fixture.ts';
 import { startGitea } from '../sources/gitea.ts';
 import { Repository } from '../sources/repository.ts';
 import { PUSH_SECRET, usePushSecret } from '../support/pushes.ts';
-import { expectWithin } from '../support/timeLimits.ts';
+import { expectWithin, ARE_TIMES_CHECKED } from '../support/timeLimits.ts';
 
 const folder = await mkdtemp(join(tmpdir(), 'convoy-ca-'));
 const authority = await CertificateAuthority.create(folder);
@@ -101,6 +102,8 @@ test('With Gitea: a pull request gets its diff, its merge starts the rollout, an
     /Pods restart.*-.*web:1.*\+.*web:2/,
   );
 
+  // A review takes longer than the five seconds by which the push of its branch delays the next fetch.
+  if (ARE_TIMES_CHECKED) await elapse(8_000);
   await expect.poll(() => api('POST', `${REPO}/pulls/1/merge`, { Do: 'merge' }), SLOW).toBeDefined();
   const mergedMs = performance.now();
   const { merge_commit_sha: merged } = (await api('GET', `${REPO}/pulls/1`)) as { merge_commit_sha: string };
