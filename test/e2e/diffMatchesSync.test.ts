@@ -211,7 +211,7 @@ describe(`release diff names exactly the objects that the next sync creates, cha
     await holdAgainstAuditLog('here', home);
   });
 
-  describe('on another cluster', () => {
+  describe('on another cluster', LONG_ONLY, () => {
     beforeAll(() => other().api.must('GET', '/version'));
 
     it('that it reaches by the kubeconfig of its Cluster', async () => {
