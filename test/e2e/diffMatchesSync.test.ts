@@ -26,7 +26,8 @@ const NAME = 'random';
 const ELSEWHERE = 'elsewhere';
 
 const home = useAuditedCluster();
-const other = useControlPlane();
+/** Only started for the test that needs it. */
+let other: ReturnType<typeof useControlPlane>;
 useOwnController(home, ['--act-as-controller', '--allow-loopback-clusters']);
 const convoy = useConvoy(home);
 
@@ -212,6 +213,7 @@ describe(`release diff names exactly the objects that the next sync creates, cha
   });
 
   describe('on another cluster', LONG_ONLY, () => {
+    other = useControlPlane();
     beforeAll(() => other().api.must('GET', '/version'));
 
     it('that it reaches by the kubeconfig of its Cluster', async () => {
