@@ -6,7 +6,10 @@ import { plant, runCheck, TOOL_TIMEOUT_MS } from './tree.ts';
 it(
   'finds generated files that were edited, and schemas that changed since',
   async () => {
-    const root = await plant({}, ['api', 'engine', 'manifests', 'tools', 'docs']);
+    const root = await plant({}, [
+      ...['api', 'engine', 'runtime', 'kube', 'source', 'apply', 'client', 'plugin'],
+      ...['manifests', 'tools', 'docs'],
+    ]);
     expect(await runCheck(root, 'generated')).toEqual({ code: 0, output: '' });
 
     await appendFile(join(root, 'manifests/crds/releases.yaml'), '# edited\n');
