@@ -3,11 +3,22 @@ import { type CommitStatus, type Format, type Message, rulesOf } from '../../api
 import type { KubeObject } from '../../api/object.ts';
 import { isWanted } from '../../engine/notifications/messages.ts';
 import type { KubeClient } from '../../kube/client.ts';
+import { backoffDelay } from '../../runtime/time/backoff.ts';
 import type { Address, Sender } from './sender.ts';
 
-interface WithReceivers extends KubeObject {
-  spec: { notifications?: { format: Format; secretRef: { name: string }; events?: string[] }[] };
+interface Receiver {
+  format: Format;
+  secretRef: { name: string };
+  events?: string[];
 }
+
+interface WithReceivers extends KubeObject {
+  spec: { notifications?: Receiver[] };
+}
+
+/** For a status that was not delivered. Together they last several hours. */
+const REPEATS = 20;
+const BACKOFF = { baseMs: 15_000, maxMs: 30 * 60_000 };
 
 export interface NotifierOptions<T, News> {
   sender: Sender;
@@ -20,8 +31,8 @@ export interface NotifierOptions<T, News> {
 /** Tells the receivers of a Release, a Fleet or a set what they have asked for. All methods return at once. */
 export class Notifier<T extends WithReceivers, News> {
   readonly #options: NotifierOptions<T, News>;
-  /** What a Git host was told of a commit. */
-  readonly #told = new LRUCache<string, string>({ maxSize: 100_000, sizeCalculation: () => 1 });
+  /** What a Git host was told of a commit, or the last failure to tell it. */
+  readonly #told = new LRUCache<string, string | symbol>({ maxSize: 100_000, sizeCalculation: () => 1 });
 
   constructor(options: NotifierOptions<T, News>) {
     this.#options = options;
@@ -43,28 +54,37 @@ export class Notifier<T extends WithReceivers, News> {
 
   /** Sends the statuses that this process has not delivered yet. So a later call repeats what has failed. */
   sendCommits(object: T, commits: readonly CommitStatus[] = []): void {
+    for (const receiver of object.spec.notifications ?? [])
+      for (const status of commits) this.#sendCommit(object, receiver, status, 0);
+  }
+
+  #sendCommit(object: T, receiver: Receiver, status: CommitStatus, failures: number): void {
     const { sender, onError } = this.#options;
     const { namespace = '', name, uid } = object.metadata;
     const path = [namespace, ...(object.kind === 'Release' ? [] : [object.kind.toLowerCase()]), name].join(
       '/',
     );
-    for (const { format, secretRef } of object.spec.notifications ?? [])
-      for (const status of commits) {
-        const { commit: postOf } = rulesOf(format);
-        const key = [uid, format, secretRef.name, status.commit].join(' ');
-        const said = status.state === 'Pending' ? status.description : status.state;
-        if (postOf === undefined || this.#told.get(key) === said) continue;
-        this.#told.set(key, said);
-        sender.send(
-          this.#addressOf(object, secretRef),
-          ({ installation, token }) =>
-            postOf(status, { context: `convoy/${installation}/${path}`, token: token() }),
-          (why) => {
-            if (this.#told.get(key) === said) this.#told.delete(key);
-            onError(object, why);
-          },
-        );
-      }
+    const { commit: postOf } = rulesOf(receiver.format);
+    const key = [uid, receiver.format, receiver.secretRef.name, status.commit].join(' ');
+    const said = status.state === 'Pending' ? status.description : status.state;
+    if (postOf === undefined || this.#told.get(key) === said) return;
+    this.#told.set(key, said);
+    sender.send(
+      this.#addressOf(object, receiver.secretRef),
+      ({ installation, token }) =>
+        postOf(status, { context: `convoy/${installation}/${path}`, token: token() }),
+      (why) => {
+        onError(object, why);
+        if (this.#told.get(key) !== said) return;
+        const failure = Symbol('not delivered');
+        this.#told.set(key, failure);
+        // At rest there is no later call, and the commit would stay pending.
+        const again = (): void => {
+          if (this.#told.get(key) === failure) this.#sendCommit(object, receiver, status, failures + 1);
+        };
+        if (failures < REPEATS) setTimeout(again, backoffDelay(failures, BACKOFF, Math.random)).unref();
+      },
+    );
   }
 
   #addressOf(object: T, { name }: { name: string }): Address {

@@ -4,6 +4,7 @@ import { replaced, type StoredCommit, withCurrent } from '../notifications/commi
 import { conditionOf } from '../status/conditions.ts';
 import type { SetSituation } from './decide.ts';
 import { digestOf } from '../revisions/revision.ts';
+import type { Latest } from './target.ts';
 
 /** `status.commits` of a set with its new status. */
 export function commitsOfSet(
@@ -11,10 +12,7 @@ export function commitsOfSet(
   { conditions, revision, releases }: ReleaseSetStatus,
 ): readonly StoredCommit[] {
   const before = set.status?.commits ?? [];
-  const commit = latest.releases
-    .values()
-    .map(({ spec }) => (spec.source.git ?? spec.content?.helm?.valuesSource?.git)?.commit)
-    .find((one) => one !== undefined);
+  const commit = commitOf(latest);
   const { reason, message = '' } = conditionOf(conditions, 'Ready') ?? {};
   if (commit === undefined) return replaced(before, 'The source was changed');
   const isRolling = conditionOf(fleet?.status?.conditions, 'Converged')?.status === 'False';
@@ -33,4 +31,13 @@ export function commitsOfSet(
   const pending = wave === undefined ? 'It is being rolled out.' : `It is being rolled out: wave ${wave}.`;
   const description = state === 'Pending' ? pending : (message.split('\n')[0] ?? '');
   return withCurrent(before, { commit, of, state, description });
+}
+
+/** The commit that all Releases read, or else the one that has made them, as for charts whose versions are listed in Git. */
+export function commitOf({ releases, commit }: Latest): string | undefined {
+  const read = new Set(
+    releases.values().map(({ spec }) => (spec.source.git ?? spec.content?.helm?.valuesSource?.git)?.commit),
+  );
+  const first = read.values().find((one) => one !== undefined);
+  return read.size === 1 ? (first ?? commit) : (commit ?? first);
 }

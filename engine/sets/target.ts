@@ -19,6 +19,8 @@ export interface Latest {
   releases: Revision['releases'];
   /** What people know the version of a Release by, by its name. */
   origins: ReadonlyMap<string, string>;
+  /** That of the first generator with a Git source. */
+  commit?: string | undefined;
 }
 
 export interface Choice {

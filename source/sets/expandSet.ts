@@ -29,9 +29,16 @@ export interface SetReader extends Pick<Fetcher, 'client' | 'download' | 'search
 export async function expandSet(set: ReleaseSet, reader: SetReader): Promise<Latest> {
   const fetch = fetcherOf(set, reader);
   const origin = `generation${set.metadata.generation ?? 1}`;
-  return await pinned(await generate(set, reader, fetch), { fetch, survey: reader.survey, origin }).catch(
+  let commit: string | undefined;
+  const generated = await generate(set, reader, async (source) => {
+    const fetched = await fetch(source);
+    if (source.git !== undefined) commit ??= /[\da-f]{40,64}$/.exec(fetched.revision)?.[0];
+    return fetched;
+  });
+  const latest = await pinned(generated, { fetch, survey: reader.survey, origin }).catch(
     failedIn('spec.template.spec.source'),
   );
+  return { ...latest, commit };
 }
 
 /** The Releases of a set as its template gives them. Throws like expandSet. */

@@ -90,3 +90,18 @@ test('A push to any process reaches Releases and sets, applies nothing in manual
   await releases.restartController();
   await expect.poll(() => statusesOf(broken)).toEqual(['convoy/eu/NS/app failed', 'convoy/eu/NS/app failed']);
 }, 60_000);
+
+test('A set whose Releases read no Git reports on the commit of its generator', async () => {
+  const repository = await Repository.create();
+  const commit = await repository.commit({ 'versions/a.yaml': 'v: one' });
+  const { git } = await serveRepository(releases, repository);
+  await releases.createSecret('gitlab', { url: receiver.url('/projects/1'), token: 'glpat' });
+  await set.create({
+    generators: [{ as: 'one', files: { source: { git }, include: ['versions/*'] } }],
+    template: { metadata: { name: 'a' }, spec: { source: { inline: configMapYaml('<< one.data.v >>') } } },
+    notifications: [{ format: 'GitLab', secretRef: { name: 'gitlab' } }],
+  });
+  await expect
+    .poll(() => statusesOf(commit), { timeout: 30_000 })
+    .toContain('convoy/eu/NS/releaseset/addons success');
+});

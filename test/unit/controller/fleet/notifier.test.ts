@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
+import { afterAll, afterEach, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import type { Fleet } from '../../../../api/fleet/fleet.ts';
 import { Notifier } from '../../../../controller/base/notifier.ts';
 import { fleetMessage, type FleetNews } from '../../../../engine/notifications/messages.ts';
@@ -139,4 +139,33 @@ test('A receiver of a Fleet hears only of the events that it names, and by defau
     ['pager', 'RolloutPaused'],
     ['audit', 'RolloutPaused'],
   ]);
+});
+
+test('A status that was not delivered is sent again by itself, unless a later one has replaced it', () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const send = vi.fn<Sender['send']>();
+  const notifier = new Notifier({
+    messageOf: fleetMessage,
+    clientOf: () => ({}) as unknown as KubeClient,
+    sender: { send } as unknown as Sender,
+    onError: () => undefined,
+  });
+  const notifications: Fleet['spec']['notifications'] = [{ format: 'GitHub', secretRef: { name: 'git' } }];
+  const tell = (state: 'Pending' | 'Succeeded') =>
+    notifier.sendCommits({ ...fleet, kind: 'Fleet', spec: { ...fleet.spec, notifications } }, [
+      { commit: 'a', state, description: '' },
+    ]);
+  const fail = () => send.mock.lastCall?.[2]('its receiver answers 502');
+  tell('Pending');
+  fail();
+  tell('Succeeded');
+  fail();
+  vi.runAllTimers();
+  tell('Succeeded');
+  expect(
+    send.mock.calls.map(
+      ([, postOf]) => (postOf({ installation: '', token: () => '' }).body as { state: string }).state,
+    ),
+  ).toEqual(['pending', 'success', 'success']);
 });

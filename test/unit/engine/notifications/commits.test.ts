@@ -3,6 +3,8 @@ import { FORMATS } from '../../../../api/notifications.ts';
 import type { Release } from '../../../../api/release.ts';
 import { commitsOfRelease, type StoredCommit } from '../../../../engine/notifications/commits.ts';
 import { fleetCommits, type FleetNews } from '../../../../engine/notifications/messages.ts';
+import { commitOf } from '../../../../engine/sets/commits.ts';
+import type { Latest } from '../../../../engine/sets/target.ts';
 
 const revision = (letter: string) => `main@sha1:${letter.repeat(40)}`;
 
@@ -42,6 +44,19 @@ test.for([
   let commits: readonly StoredCommit[] = [];
   for (const step of steps) commits = commitsOfRelease(releaseAt(step), commits);
   expect(commits.map(({ commit, state }) => `${commit.charAt(0)} ${state}`).join(', ')).toBe(expected);
+});
+
+test.for([
+  [['a', 'a'], 'listed', 'a'],
+  [[undefined, undefined], 'listed', 'listed'],
+  [['of others', undefined], 'listed', 'listed'],
+  [[undefined, 'a'], undefined, 'a'],
+  [[undefined], undefined, undefined],
+] as const)('A set of Releases at %j, made from %s, reports on %s', ([read, commit, expected]) => {
+  const releases = read.map(
+    (one, index) => [String(index), { spec: { source: one ? { git: { commit: one } } : {} } }] as const,
+  );
+  expect(commitOf({ releases: new Map(releases), commit } as unknown as Latest)).toBe(expected);
 });
 
 test('A Fleet has a status only if its version is a commit', () => {
