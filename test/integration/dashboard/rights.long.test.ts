@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { RESOURCES } from '../../../api/group.ts';
 import { RELEASE_VERBS } from '../../../plugin/dashboard/wish.ts';
 import { useCluster, useNamespace } from '../../controlplane/fixture.ts';
-import { configMapYaml, createRelease, waitForReady } from '../../support/releases.ts';
+import { configMapYaml, createRelease, waitForReady, releasesPath } from '../../support/releases.ts';
 import { mayDo } from '../../support/mayDo.ts';
 import { useController } from '../../support/useController.ts';
 import { useConvoy } from '../plugin/plugin.ts';
@@ -38,17 +38,29 @@ test("With Kubernetes' role view every page opens, and each action is off and na
     await button.focus();
     expect(await button.getAttribute('aria-disabled')).toBe('true');
   }
-  for (const verb of RELEASE_VERBS) {
-    const wish = { ...at(), verb, reason: 'by hand', to: 1 };
-    const answer = await fetch(`${dashboard.origin}/api/action`, {
-      method: 'POST',
-      body: JSON.stringify({ wish, generation: '1' }),
-      headers: { 'x-convoy-token': dashboard.token },
-    });
-    expect(await answer.json(), verb).toMatchObject({ ok: false });
-  }
+  const expectRefused = async (verbs: readonly string[], generation: string) => {
+    for (const verb of verbs) {
+      const wish = { ...at(), verb, reason: 'by hand', to: 1 };
+      const answer = await fetch(`${dashboard.origin}/api/action`, {
+        method: 'POST',
+        body: JSON.stringify({ wish, generation }),
+        headers: { 'x-convoy-token': dashboard.token },
+      });
+      expect(await answer.text(), verb).toMatch(/^\{"ok":false,.*\bpatch\b/);
+    }
+  };
+  // These two write nothing unless there is something to undo.
+  const undoing = ['release unpin', 'release resume'];
+  await expectRefused(
+    RELEASE_VERBS.filter((verb) => !undoing.includes(verb)),
+    '1',
+  );
   const { spec } = (await waitForReady(cluster.api, at(), 'Applied')) as { spec: object };
   expect(Object.keys(spec)).toEqual(['source']);
+  const held = { spec: { suspend: true, pin: { history: 1 } } };
+  await cluster.api.must('PATCH', `${releasesPath(namespace())}/shop`, held);
+  await expectRefused(undoing, '2');
+  expect(await cluster.api.must('GET', `${releasesPath(namespace())}/shop`)).toMatchObject(held);
 });
 
 test('With rights in one namespace, that namespace is shown, with a line that says so', async () => {
