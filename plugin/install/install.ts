@@ -25,7 +25,14 @@ import { CLIENT_VERSION } from '../../client/base/version.ts';
 import { type Session, withSession } from '../../client/session/session.ts';
 import { askGrant } from './askGrant.ts';
 import { defaultImage, pullSecretsOf } from './image.ts';
-import { applyObjects, deleteInstalled, isEstablished, resourceOf, untilObject } from './objects.ts';
+import {
+  applyObjects,
+  deleteInstalled,
+  isEstablished,
+  resourceOf,
+  untilObject,
+  applyThroughWebhook,
+} from './objects.ts';
 import { untilReady } from './programs.ts';
 import { findRecords, type InstallRecord, writeRecord } from './record.ts';
 import { shippedManifests } from '../../client/base/shipped.ts';
@@ -246,7 +253,7 @@ async function bring(
   const leftOut = await untilWorking(steps, { session, parts, settings, options });
   await steps.run('health rules', async () => {
     // The webhook compiles one set at a time. On a slow node, the last of many would miss its timeout.
-    for (const set of parts.healthRules) await applyObjects(client, [set], options);
+    for (const set of parts.healthRules) await applyThroughWebhook(client, set, options);
     return `for ${parts.healthRules.length} operators`;
   });
   await removeOld(session, before, objects);

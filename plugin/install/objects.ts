@@ -4,6 +4,7 @@ import { findLive } from '../../kube/find.ts';
 import type { ApiResource } from '../../kube/resource.ts';
 import { ApiError, isNotFound } from '../../kube/transport/errors.ts';
 import { CliProblem } from '../../client/base/problem.ts';
+import { pause, systemClock } from '../../runtime/time/clock.ts';
 
 /** Field manager of all objects that `install` applies. It proves that an object may be deleted by `uninstall`. */
 export const INSTALLER = 'kubectl-convoy-install';
@@ -56,6 +57,28 @@ export async function applyObjects(
   options: ApplyOptions,
 ): Promise<void> {
   await Promise.all(objects.map((object) => applyObject(client, object, options)));
+}
+
+const SILENT_WEBHOOK = /failed calling webhook "[^"]*\.convoy\.kumodo\.io"/;
+const PATIENCE = { tries: 60, pauseMs: 2_000 };
+
+/** For an object that Convoy's webhook checks. Just after its start, it may not have reached each API server, or be busy. */
+export async function applyThroughWebhook(
+  client: KubeClient,
+  object: KubeObject,
+  options: ApplyOptions,
+  clock = systemClock,
+): Promise<void> {
+  for (let tries = 1; ; tries++) {
+    try {
+      await applyObject(client, object, options);
+      return;
+    } catch (error) {
+      const isSilent = error instanceof ApiError && SILENT_WEBHOOK.test(error.serverMessage);
+      if (!isSilent || tries === PATIENCE.tries) throw error;
+      await pause(clock, PATIENCE.pauseMs, options.signal);
+    }
+  }
 }
 
 async function applyObject(
