@@ -15,6 +15,8 @@ export function allowed(budget: Budget, members: number, round: 'up' | 'down'): 
 /** Updated members that a rollout may leave behind. */
 export interface Behind {
   failed: readonly LiveUpdate[];
+  /** Those that are tried again, and still have the failure of the attempt before. */
+  unrecovered: readonly LiveUpdate[];
   maxFailed: number;
   unreachable: readonly LiveUpdate[];
   maxUnreachable: number;
@@ -26,6 +28,9 @@ export function leftBehind(live: readonly LiveUpdate[], { pace = {} }: FleetSpec
   const tried = live.filter(({ record }) => !isDue(record, attempt));
   return {
     failed: tried.filter(({ record }) => record.state === 'Failed'),
+    unrecovered: tried.filter(
+      ({ record }) => record.state === 'Scheduled' && record.mustRecover && record.failedIn !== undefined,
+    ),
     maxFailed: allowed(maxFailed, live.length, 'down'),
     unreachable: tried.filter(isAway),
     maxUnreachable: allowed(maxUnreachable, live.length, 'down'),

@@ -77,9 +77,13 @@ function needsVersion({ record }: Update): boolean {
 /** Schedules the members that are next, account by account. */
 export function scheduleNext(updates: readonly Update[], schedule: Schedule): readonly Update[] {
   const mayBeUnmeasured = measure(updates, schedule).isEnough;
-  let placesAway = awayLeft(updates, schedule);
+  const behind = leftBehind(updates.filter(isLive), schedule.spec, schedule.attempt);
+  let placesAway = behind.maxUnreachable - behind.unreachable.length;
+  // A resume tries those that failed again. Their failure has not ended by that.
+  const isFailing = behind.failed.length + behind.unrecovered.length > behind.maxFailed;
   return fill(updates, schedule, (update) => {
     if (!isCandidate(update, schedule)) return undefined;
+    if (isFailing && update.member.version !== schedule.rollout.spec.version) return undefined;
     // All of them would be updated at once when their Cluster answers again.
     if (!update.member.isReachable && (placesAway -= 1) < 0) return undefined;
     return ranItBefore(update, schedule) ?? begun(update, schedule, mayBeUnmeasured);
@@ -149,12 +153,6 @@ function fill(
 
 function mayBegin({ record }: Update, attempt: number): boolean {
   return isDue(record, attempt) && record.laterIn !== attempt;
-}
-
-/** How many members may still be updated although their Clusters do not answer. */
-function awayLeft(updates: readonly Update[], { spec, attempt }: Schedule): number {
-  const { unreachable, maxUnreachable } = leftBehind(updates.filter(isLive), spec, attempt);
-  return maxUnreachable - unreachable.length;
 }
 
 /** Schedules members of all waves, whatever their health. */
