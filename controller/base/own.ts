@@ -3,17 +3,13 @@ import { FIELD_MANAGER } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';
 import type { KubeClient, ObjectName } from '../../kube/client.ts';
 import type { ApiResource } from '../../kube/resource.ts';
-import { isNotFound } from '../../kube/transport/errors.ts';
+import { isNotFound, unlessGone } from '../../kube/transport/errors.ts';
 
 /** Deletes an object that carries Convoy's finalizer, and removes the finalizer. Not found is fine. */
 export async function removeOwn(client: KubeClient, resource: ApiResource, ref: ObjectName): Promise<void> {
   const noFinalizers = { type: 'merge', patch: { metadata: { finalizers: null } } } as const;
   await client.delete(resource, ref, { propagationPolicy: 'Background' }).catch(unlessGone);
   await client.patch(resource, ref, noFinalizers, { fieldManager: FIELD_MANAGER }).catch(unlessGone);
-}
-
-export function unlessGone(error: unknown): void {
-  if (!isNotFound(error)) throw error;
 }
 
 /** Adds Convoy's finalizer, so that the object is not deleted before Convoy has cleaned up. @returns the updated object */

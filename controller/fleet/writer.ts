@@ -10,7 +10,7 @@ import type { Revisions } from '../../engine/sets/members.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import type { EventRecorder } from '../../kube/events.ts';
 import { adviceOnRights } from '../../kube/refusal.ts';
-import { ApiError, isConflict, isForbidden, isNotFound } from '../../kube/transport/errors.ts';
+import { ApiError, isConflict, isForbidden, isNotFound, unlessGone } from '../../kube/transport/errors.ts';
 import { writeStatus } from '../base/own.ts';
 import type { OwnWrites } from './ownWrites.ts';
 import type { MemberChange } from '../../engine/members/adapter.ts';
@@ -117,10 +117,6 @@ async function writeOwn(
       .catch(unlessGone);
     written.deleted(object);
   }
-}
-
-function unlessGone(error: unknown): undefined {
-  if (!isNotFound(error)) throw error;
 }
 
 /** @returns why the member cannot be changed */

@@ -14,8 +14,8 @@ import {
   isForbidden,
   isNotFound,
   isRetryable,
+  unlessGone,
 } from '../../kube/transport/errors.ts';
-import { unlessGone } from '../base/own.ts';
 import type { OwnWrites } from '../fleet/ownWrites.ts';
 
 const concurrency = 16;

@@ -1,5 +1,5 @@
 import { type Clock, pause, type Random, systemClock } from '../../runtime/time/clock.ts';
-import { isAlreadyExists, isConflict, isNotFound } from '../transport/errors.ts';
+import { isAlreadyExists, isConflict, isNotFound, unlessGone } from '../transport/errors.ts';
 import { Watchdog } from '../transport/watchdog.ts';
 import { claimed, heldFor, isHeld, type LeaseObservation, observe, released } from './decide.ts';
 import type { LeaseClient } from './leaseClient.ts';
@@ -142,9 +142,9 @@ export class Election {
     const sentAt = this.#clock.now();
     const before = lease === undefined ? undefined : (lease.spec ?? {});
     const record = claimed(before, this.#candidate, now());
-    const taken =
-      lease === undefined ? await client.create(record, signal) : await client.replace(lease, record, signal);
-    return this.#held(taken, sentAt);
+    // A command deletes the Lease that it has released, possibly between the read and this write.
+    const taken = lease && (await client.replace(lease, record, signal).catch(unlessGone));
+    return this.#held(taken ?? (await client.create(record, signal)), sentAt);
   }
 
   /**

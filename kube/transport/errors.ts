@@ -227,3 +227,8 @@ function withoutStatus(httpStatus: number): string {
 function clip(text: string): string {
   return text.length > MAX_MESSAGE ? `${text.slice(0, MAX_MESSAGE)}…` : text;
 }
+
+/** For `catch`: an object that does not exist is no error. */
+export function unlessGone(error: unknown): undefined {
+  if (!isNotFound(error)) throw error;
+}
