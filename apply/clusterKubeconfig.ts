@@ -6,7 +6,7 @@ import { untrustedConnection } from '../kube/config/contextConnection.ts';
 import { ConfigError } from '../kube/config/kubeconfig.ts';
 import { SECRETS } from '../kube/resource.ts';
 import type { ConnectionConfig } from '../kube/transport/connection.ts';
-import { isNotFound } from '../kube/transport/errors.ts';
+import { unlessGone } from '../kube/transport/errors.ts';
 
 /** In characters. Real kubeconfigs have a few thousand. */
 const MAX_KUBECONFIG_LENGTH = 262_144;
@@ -36,11 +36,8 @@ export async function findKubeconfig(
 ): Promise<ClusterKubeconfig> {
   const { name = '', key = DEFAULTS.kubeconfigKey } = spec?.kubeconfig?.secretRef ?? {};
   const { namespace = '' } = metadata;
-  const options = signal === undefined ? {} : { signal };
-  const secret = await client.get(SECRETS, { namespace, name }, options).catch((error: unknown) => {
-    if (isNotFound(error)) throw missing(`Secret ${name} does not exist in namespace ${namespace}`);
-    throw error;
-  });
+  const secret = await client.get(SECRETS, { namespace, name }, { signal }).catch(unlessGone);
+  if (secret === undefined) throw missing(`Secret ${name} does not exist in namespace ${namespace}`);
   const data = (secret as { data?: Record<string, string> }).data?.[key];
   if (data === undefined) throw missing(`Secret ${name} has no key ${key}`);
   const text = Buffer.from(data, 'base64').toString('utf8');

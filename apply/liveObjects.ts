@@ -1,8 +1,9 @@
 import type { InventoryEntry } from '../api/inventory.ts';
 import type { KubeObject, ObjectKey } from '../api/object.ts';
 import { isDefinition } from '../engine/objects/types.ts';
+import { findLive } from '../kube/find.ts';
 import { type ApiResource, NameError } from '../kube/resource.ts';
-import { isNotFound, isUnserved } from '../kube/transport/errors.ts';
+import { isUnserved, unless } from '../kube/transport/errors.ts';
 import type { TargetCluster } from './cluster.ts';
 import { entryKey } from './inventory.ts';
 
@@ -52,14 +53,9 @@ export class LiveObjects {
     const { namespace, name } = entryKey(entry);
     // The type had another scope before, or a user has edited the entry: such an object cannot exist.
     if (resource.namespaced !== (namespace !== '')) return undefined;
-    try {
-      const live = await this.#cluster.client.get(resource, { namespace, name }, { signal: this.#signal });
-      return { resource, live };
-    } catch (error) {
-      if (error instanceof NameError) return undefined;
-      if (!isNotFound(error) || isUnserved(error)) throw error;
-      return undefined;
-    }
+    const found = findLive(this.#cluster.client, resource, { namespace, name }, { signal: this.#signal });
+    const live = await found.catch(unless((error) => error instanceof NameError));
+    return live && { resource, live };
   }
 
   /** Asks discovery again, once for each group, however many entries have a type that is gone. */

@@ -9,7 +9,7 @@ import { firstLines } from '../api/text.ts';
 import { adoptionObstacle } from '../engine/plan/existence.ts';
 import type { PlannedObject } from '../engine/plan/plan.ts';
 import type { KubeClient } from '../kube/client.ts';
-import { isForbidden, isNotFound } from '../kube/transport/errors.ts';
+import { isForbidden, isNotFound, unless, unlessGone } from '../kube/transport/errors.ts';
 import { CONCURRENCY, type TargetCluster } from './cluster.ts';
 import { OwnershipConflict } from './errors.ts';
 import { entryKey, type Inventory } from './inventory.ts';
@@ -134,13 +134,8 @@ async function readOtherOwners(
 async function mayWrite({ client, discovery }: TargetCluster, key: ObjectKey): Promise<boolean> {
   const resource = await discovery.resourceFor(key.group, key.kind);
   if (resource === undefined) return false;
-  try {
-    await client.patch(resource, key, { type: 'merge', patch: {} }, { dryRun: true });
-    return true;
-  } catch (error) {
-    if (isForbidden(error) || isNotFound(error)) return false;
-    throw error;
-  }
+  const tried = client.patch(resource, key, { type: 'merge', patch: {} }, { dryRun: true });
+  return (await tried.catch(unless(isForbidden, isNotFound))) !== undefined;
 }
 
 async function readLive(
@@ -149,8 +144,5 @@ async function readLive(
 ): Promise<KubeObject | undefined> {
   const resource = await discovery.resourceFor(key.group, key.kind);
   if (resource === undefined) return undefined;
-  return await client.get(resource, key).catch((error: unknown) => {
-    if (isNotFound(error)) return undefined;
-    throw error;
-  });
+  return await client.get(resource, key).catch(unlessGone);
 }

@@ -9,7 +9,7 @@ import { sameJson } from '../engine/objects/value.ts';
 import { objectsOfPlan, type PlannedObject } from '../engine/plan/plan.ts';
 import { planFor } from '../engine/plan/chartPlan.ts';
 import { findLive } from '../kube/find.ts';
-import { ApiError, isUnserved } from '../kube/transport/errors.ts';
+import { ApiError, isUnserved, unless } from '../kube/transport/errors.ts';
 import { applyErrorOf, type ApplyError, DryRunRefused } from './applyError.ts';
 import type { ObjectPreview, PreviewScope } from './objectPreview.ts';
 import { previewDeletions } from './previewDeletions.ts';
@@ -120,10 +120,7 @@ async function readLive({ target }: PreviewScope, planned: PlannedObject): Promi
   const { key, object } = planned;
   const resource = await target.discovery.resourceFor(key.group, key.kind, versionOf(object.apiVersion));
   if (resource === undefined) return undefined;
-  return await findLive(target.client, resource, object.metadata).catch((error: unknown) => {
-    if (isUnserved(error)) return undefined;
-    throw error;
-  });
+  return await findLive(target.client, resource, object.metadata).catch(unless(isUnserved));
 }
 
 /** Purged objects and Jobs that have ended are not created again for the same render. */

@@ -11,7 +11,7 @@ import {
 } from '../api/storedRender.ts';
 import type { KubeClient, ObjectName } from '../kube/client.ts';
 import { SECRETS } from '../kube/resource.ts';
-import { isNotFound } from '../kube/transport/errors.ts';
+import { unlessGone } from '../kube/transport/errors.ts';
 
 /** The Release that renders belong to; it may be deleted already. */
 export interface RenderOwner {
@@ -99,13 +99,9 @@ export async function readDivision(
 
 async function readChunk(client: KubeClient, owner: RenderOwner, chunk: Chunk): Promise<Uint8Array> {
   const ref = chunkRef(owner, chunk);
-  try {
-    const { data = {} } = await client.get<RenderSecret>(SECRETS, ref);
-    return Buffer.from(data['render'] ?? '', 'base64');
-  } catch (error) {
-    if (isNotFound(error)) throw missing(owner, chunk.renderRef, `no Secret ${ref.name}`);
-    throw error;
-  }
+  const secret = await client.get<RenderSecret>(SECRETS, ref).catch(unlessGone);
+  if (secret === undefined) throw missing(owner, chunk.renderRef, `no Secret ${ref.name}`);
+  return Buffer.from(secret.data?.['render'] ?? '', 'base64');
 }
 
 function missing({ metadata }: RenderOwner, renderRef: string, what: string): RenderUnreadable {

@@ -8,7 +8,7 @@ import type { KubeClient } from '../kube/client.ts';
 import { findLive } from '../kube/find.ts';
 import { immutableFields } from '../kube/refusal.ts';
 import type { ApiResource } from '../kube/resource.ts';
-import { isAlreadyExists, isConflict, isInvalid, isNotFound } from '../kube/transport/errors.ts';
+import { isAlreadyExists, isConflict, isInvalid, unless, unlessGone } from '../kube/transport/errors.ts';
 import type { TargetCluster } from './cluster.ts';
 import { BeingRecreated, RecreateRefused } from './errors.ts';
 import { awaitGone, blockers } from './gone.ts';
@@ -119,13 +119,7 @@ async function sendDelete(
   const { uid, deletionTimestamp } = live.metadata;
   if (deletionTimestamp !== undefined) return live;
   const propagationPolicy = isStatefulSet(live) ? 'Orphan' : 'Foreground';
-  try {
-    const options = { ...(uid === undefined ? {} : { uid }), propagationPolicy, signal } as const;
-    return await client.delete(resource, live.metadata, options);
-  } catch (error) {
-    if (isNotFound(error)) return undefined;
-    throw error;
-  }
+  return await client.delete(resource, live.metadata, { uid, propagationPolicy, signal }).catch(unlessGone);
 }
 
 /** Its pods keep running until the new StatefulSet adopts them, and its claims keep their data. */
@@ -178,16 +172,9 @@ async function endSharing(
     { op: 'replace', path: '/metadata/managedFields', value: managedFields },
     { op: 'replace', path: '/metadata/resourceVersion', value: resourceVersion },
   ];
-  try {
-    await client.patch(
-      resource,
-      applied.metadata,
-      { type: 'json', patch },
-      { fieldManager: FIELD_MANAGER, signal },
-    );
-  } catch (error) {
-    if (!isConflict(error)) throw error;
-  }
+  await client
+    .patch(resource, applied.metadata, { type: 'json', patch }, { fieldManager: FIELD_MANAGER, signal })
+    .catch(unless(isConflict));
 }
 
 function handOver({ metadata }: KubeObject, managedFields: object[]): { type: 'json'; patch: object[] } {

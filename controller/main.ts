@@ -1,12 +1,12 @@
 import { KubeClient } from '../kube/client.ts';
 import { connect, loadConfig } from '../kube/config/config.ts';
-import type { ConnectionConfig } from '../kube/transport/connection.ts';
+import { main } from '../runtime/program/main.ts';
 import { containerLimitMiB, containerMemory } from '../runtime/sandbox/memoryGuard.ts';
 import { fitted } from '../source/programs/budget.ts';
 import { createLog } from './base/log.ts';
 import { createMetrics } from './base/metrics.ts';
 import { Leadership } from './leadership.ts';
-import { type Options, parseOptions, USAGE, UsageError } from './options.ts';
+import { type Options, parseOptions, USAGE } from './options.ts';
 import { servePushes } from './push/server.ts';
 import { Renderer } from './render/renderer.ts';
 import { serve } from './server.ts';
@@ -18,7 +18,7 @@ import { RenderSandboxes } from './render/sandboxes.ts';
 const LEASE_CONNECTIONS = 2;
 
 /** Runs the controller until SIGTERM or SIGINT, then shuts down gracefully. */
-async function run(options: Options): Promise<void> {
+async function run(options: Options, signal: AbortSignal): Promise<void> {
   const metrics = createMetrics({ fleetMembers: options.fleetMemberMetrics });
   const budget = fitted(options.renderBudget, containerLimitMiB());
   const shared = {
@@ -33,11 +33,12 @@ async function run(options: Options): Promise<void> {
   const { log, renderer } = shared;
   if (budget.memoryMiB < options.renderBudget.memoryMiB)
     log.warn(budget, '--render-memory is reduced to fit the memory limit of the container');
-  const stop = new AbortController();
-  for (const signal of ['SIGTERM', 'SIGINT'] as const)
-    process.once(signal, () => stop.abort(new Error(signal)));
 
-  const config = await configOf(options);
+  const config = await loadConfig({
+    kubeconfig: options.kubeconfig,
+    context: options.context,
+    allowExec: true,
+  });
   const transport = connect(config, { userAgent: USER_AGENT, hooks: metrics.api });
   const leaseTransport = connect(config, {
     userAgent: USER_AGENT,
@@ -55,18 +56,17 @@ async function run(options: Options): Promise<void> {
   const { registry } = metrics;
   const apart = options.metricsListen === undefined ? [] : [await serve(options.metricsListen, { registry })];
   for (const metricsServer of apart) log.info({ url: metricsServer.url }, 'serving metrics');
-  const main = await serve(options.listen, {
+  const served = await serve(options.listen, {
     notReady: () => leadership.notReady,
     sync: new SyncEndpoint({ client: new KubeClient(transport), log, now: () => performance.now() }),
     ...(apart.length === 0 ? { registry } : {}),
   });
   const pushes =
-    options.pushes &&
-    (await servePushes(options.pushes, { client: new KubeClient(transport), log, signal: stop.signal }));
-  log.info({ url: main.url, ...(options.shard.count === 1 ? {} : { shard: options.shard }) }, 'started');
-  await leadership.run(stop.signal);
+    options.pushes && (await servePushes(options.pushes, { client: new KubeClient(transport), log, signal }));
+  log.info({ url: served.url, ...(options.shard.count === 1 ? {} : { shard: options.shard }) }, 'started');
+  await leadership.run(signal);
   await pushes?.ended;
-  for (const { server } of [main, ...apart]) {
+  for (const { server } of [served, ...apart]) {
     server.close();
     server.closeAllConnections();
   }
@@ -75,22 +75,4 @@ async function run(options: Options): Promise<void> {
   log.info('stopped');
 }
 
-async function configOf({ kubeconfig, context }: Options): Promise<ConnectionConfig> {
-  return await loadConfig({
-    ...(kubeconfig === undefined ? {} : { kubeconfig }),
-    ...(context === undefined ? {} : { context }),
-    allowExec: true,
-  });
-}
-
-try {
-  const options = parseOptions(process.argv.slice(2));
-  if (options === undefined) process.stdout.write(USAGE);
-  else await run(options);
-} catch (error) {
-  process.stderr.write(`convoy-controller: ${error instanceof Error ? error.message : String(error)}\n`);
-  // Not the whole usage text, which would hide the error.
-  if (error instanceof UsageError) process.stderr.write('Run convoy-controller --help to list all flags.\n');
-  // Explicit, because open connections and timers would keep the process alive.
-  process.exit(error instanceof UsageError ? 2 : 1);
-}
+await main('convoy-controller', { usage: USAGE, parse: parseOptions, run });

@@ -1,14 +1,22 @@
-import { parseArgs } from 'node:util';
 import { formatDuration, parsePositiveDuration } from '../api/duration.ts';
 import { DEFAULTS } from '../api/limits.ts';
 import type { ControllerShard } from '../engine/shards/shard.ts';
 import type { ElectionTimes } from '../kube/lease/election.ts';
+import {
+  addressOf,
+  type FlagValues,
+  LOG_LEVELS,
+  parseFlags,
+  programOptions,
+  type ProgramOptions,
+  UsageError,
+} from '../runtime/program/flags.ts';
 import { AllowedNetworks } from '../runtime/web/allowedNetworks.ts';
 import { storeLocation, type StoreLocation } from './store/open.ts';
 import { type Budget, budgetOf } from '../source/programs/budget.ts';
 import type { PrometheusServer } from './fleet/prometheus.ts';
 import { PROMETHEUS_FLAGS, PROMETHEUS_USAGE, prometheusServersOf } from './fleet/prometheusOptions.ts';
-import { type Address, parseAddress } from '../runtime/web/listen.ts';
+import type { Address } from '../runtime/web/listen.ts';
 
 /** Flags of leader election. */
 export interface ElectionFlags {
@@ -116,15 +124,10 @@ function isBelow(value: number, end: number): boolean {
   return Number.isInteger(value) && value >= 0 && value < end;
 }
 
-export interface Options {
-  kubeconfig: string | undefined;
-  context: string | undefined;
+export interface Options extends ProgramOptions {
   /** Only reconciles Releases in this namespace, and only applies objects in it; undefined for all namespaces. */
   namespace: string | undefined;
-  /** For `/healthz`, `/readyz`, `/metrics` and `/sync`. */
-  listen: Address;
-  /** For `/metrics`; undefined to serve it with the others. */
-  metricsListen: Address | undefined;
+
   /** Where pushes are received, and the namespace of their Secret; undefined if they are not. */
   pushes: { listen: Address; namespace: string } | undefined;
   /** In the statuses of commits. */
@@ -138,7 +141,7 @@ export interface Options {
   shard: ControllerShard;
   /** ServiceAccount for Releases without `spec.serviceAccountName`; undefined for the identity of the controller. */
   defaultServiceAccount: string | undefined;
-  logLevel: string;
+
   /** Where the API servers of Clusters may be. */
   clusterNetworks: AllowedNetworks;
   /** Where receivers of notifications may be. */
@@ -153,11 +156,30 @@ export interface Options {
   fleetMemberMetrics: boolean;
 }
 
-const LOG_LEVELS = ['trace', 'debug', 'info', 'warn', 'error', 'fatal', 'silent'];
 /** A DNS label. */
 const NAMESPACE_NAME = /^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/;
 /** Name of a ServiceAccount: a DNS subdomain. */
 const ACCOUNT_NAME = /^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$/;
+
+const FLAGS = {
+  ...ELECTION_FLAGS,
+  ...SHARD_FLAGS,
+  'push-listen': { type: 'string' },
+  'installation-name': { type: 'string' },
+  concurrency: { type: 'string' },
+  'render-memory': { type: 'string' },
+  'render-time': { type: 'string' },
+  'render-store-credentials': { type: 'string' },
+  'render-store-plain-http': { type: 'boolean' },
+  'default-service-account': { type: 'string' },
+  'act-as-controller': { type: 'boolean' },
+  'remote-networks': { type: 'string' },
+  'receiver-networks': { type: 'string' },
+  'allow-loopback-clusters': { type: 'boolean' },
+  'allow-loopback-sources': { type: 'boolean' },
+  ...PROMETHEUS_FLAGS,
+  'fleet-member-metrics': { type: 'boolean' },
+} as const;
 
 export const USAGE = `convoy-controller: applies Releases and keeps them applied
 
@@ -211,13 +233,9 @@ ${ELECTION_USAGE}${SHARD_USAGE}  --log-level LEVEL    ${LOG_LEVELS.join(', ')} (
  * @throws UsageError
  */
 export function parseOptions(args: string[]): Options | undefined {
-  const values = parse(args);
+  const values = parseFlags(withBareFlag(args), FLAGS);
   if (values.help === true) return undefined;
-  const {
-    'metrics-listen': metricsListen,
-    'push-listen': pushListen,
-    'installation-name': installationName,
-  } = values;
+  const { 'push-listen': pushListen, 'installation-name': installationName } = values;
   if (installationName !== undefined && !NAMESPACE_NAME.test(installationName))
     throw new UsageError(`--installation-name ${installationName}: it takes a name such as prod-eu`);
   const ownNamespace = values['leader-elect-namespace'] ?? values.namespace ?? DEFAULT_NAMESPACE;
@@ -225,9 +243,7 @@ export function parseOptions(args: string[]): Options | undefined {
   if (!Number.isInteger(concurrency) || concurrency < 1 || concurrency > 256) {
     throw new UsageError(`--concurrency ${values.concurrency ?? ''}: it takes a whole number from 1 to 256`);
   }
-  const logLevel = values['log-level'] ?? 'info';
-  if (!LOG_LEVELS.includes(logLevel))
-    throw new UsageError(`--log-level ${logLevel}: it takes one of ${LOG_LEVELS.join(', ')}`);
+
   const renderStore = storeLocation({
     store: values['render-store'] ?? 'secrets',
     credentialsFile: values['render-store-credentials'],
@@ -243,11 +259,9 @@ export function parseOptions(args: string[]): Options | undefined {
   if ('problem' in prometheus) throw new UsageError(prometheus.problem);
   return {
     renderBudget,
-    kubeconfig: values.kubeconfig,
-    context: values.context,
+    ...programOptions(values, 8080),
     namespace: namespaceOf(values.namespace),
-    listen: addressOf('listen', values.listen ?? ':8080'),
-    metricsListen: metricsListen === undefined ? undefined : addressOf('metrics-listen', metricsListen),
+
     pushes:
       pushListen === undefined
         ? undefined
@@ -261,7 +275,6 @@ export function parseOptions(args: string[]): Options | undefined {
     }),
     shard: shardOf(values),
     defaultServiceAccount: defaultServiceAccountOf(values),
-    logLevel,
     podNetworks: new AllowedNetworks({ local: values['allow-loopback-clusters'] ?? false }),
     clusterNetworks: networksOf('remote-networks', values),
     receiverNetworks: networksOf(
@@ -272,14 +285,6 @@ export function parseOptions(args: string[]): Options | undefined {
     fleetMemberMetrics: values['fleet-member-metrics'] ?? false,
     prometheus,
   };
-}
-
-/** @throws UsageError */
-function addressOf(flag: string, text: string): Address {
-  const address = parseAddress(text);
-  if (address === undefined)
-    throw new UsageError(`--${flag} ${text}: it takes HOST:PORT, for example 127.0.0.1:8080`);
-  return address;
 }
 
 /** @throws UsageError */
@@ -310,7 +315,7 @@ function defaultServiceAccountOf(values: {
 /** @throws UsageError */
 function networksOf(
   flag: 'remote-networks' | 'receiver-networks',
-  values: ReturnType<typeof parse>,
+  values: FlagValues<typeof FLAGS>,
 ): AllowedNetworks {
   const { [flag]: networks, 'allow-loopback-clusters': local = false } = values;
   try {
@@ -321,47 +326,5 @@ function networksOf(
   }
 }
 
-function parse(args: string[]) {
-  try {
-    return parseArgs({
-      args: withBareFlag(args),
-      options: {
-        ...ELECTION_FLAGS,
-        ...SHARD_FLAGS,
-        kubeconfig: { type: 'string' },
-        context: { type: 'string' },
-        namespace: { type: 'string' },
-        listen: { type: 'string' },
-        'metrics-listen': { type: 'string' },
-        'push-listen': { type: 'string' },
-        'installation-name': { type: 'string' },
-        concurrency: { type: 'string' },
-        'render-memory': { type: 'string' },
-        'render-time': { type: 'string' },
-        'render-store': { type: 'string' },
-        'render-store-credentials': { type: 'string' },
-        'render-store-plain-http': { type: 'boolean' },
-        'default-service-account': { type: 'string' },
-        'act-as-controller': { type: 'boolean' },
-        'log-level': { type: 'string' },
-        'remote-networks': { type: 'string' },
-        'receiver-networks': { type: 'string' },
-        'allow-loopback-clusters': { type: 'boolean' },
-        'allow-loopback-sources': { type: 'boolean' },
-        ...PROMETHEUS_FLAGS,
-        'fleet-member-metrics': { type: 'boolean' },
-        help: { type: 'boolean', short: 'h' },
-      },
-    }).values;
-  } catch (error) {
-    throw new UsageError(error instanceof Error ? error.message : String(error), { cause: error });
-  }
-}
-
 /** Far more than needed, so that a larger number is a typing error. */
 const MAX_SHARDS = 64;
-
-/** The command line is invalid. The message names the flag and the valid values. */
-export class UsageError extends Error {
-  override name = 'UsageError';
-}

@@ -17,7 +17,7 @@ export interface ApplyOptions {
   force?: boolean;
   dryRun?: boolean;
   subresource?: 'status';
-  signal?: AbortSignal;
+  signal?: AbortSignal | undefined;
   /**
    * JSON text to send instead of the object: keeps integers above 2^53 intact and saves serialising the
    * object.
@@ -33,7 +33,7 @@ export interface ApplyOptions {
 interface WriteOptions {
   fieldManager?: string;
   dryRun?: boolean;
-  signal?: AbortSignal;
+  signal?: AbortSignal | undefined;
 }
 
 export interface CreateOptions extends WriteOptions {
@@ -46,19 +46,21 @@ export interface PatchOptions extends WriteOptions {
 }
 
 export interface GetOptions {
-  signal?: AbortSignal;
+  signal?: AbortSignal | undefined;
 }
 
-export interface ListOptions extends PageOptions {
+/** What a list and a watch have in common. */
+interface CollectionOptions {
   namespace?: string;
   labelSelector?: string;
   fieldSelector?: string;
-  resourceVersion?: string;
-  resourceVersionMatch?: 'Exact' | 'NotOlderThan';
+
   /** Return only the metadata of the items (PartialObjectMetadata). */
   metadataOnly?: boolean;
-  signal?: AbortSignal;
+  signal?: AbortSignal | undefined;
 }
+
+export type ListOptions = CollectionOptions & PageOptions;
 
 /** Accept headers for PartialObjectMetadata, which leaves spec and status out of the response. */
 const METADATA_ONLY = {
@@ -66,23 +68,11 @@ const METADATA_ONLY = {
   watch: 'application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1',
 };
 
-export interface WatchOptions {
-  namespace?: string;
-  labelSelector?: string;
-  fieldSelector?: string;
+export interface WatchOptions extends CollectionOptions {
   resourceVersion?: string;
-  resourceVersionMatch?: 'NotOlderThan';
   allowWatchBookmarks?: boolean;
   /** The server ends the watch after this many seconds. */
   timeoutSeconds?: number;
-  /**
-   * Start with the current objects as ADDED events, then a bookmark that marks the end of the list (streaming
-   * list).
-   */
-  sendInitialEvents?: boolean;
-  /** See ListOptions.metadataOnly. */
-  metadataOnly?: boolean;
-  signal?: AbortSignal;
 }
 
 export interface WatchEvent<T> {
@@ -97,12 +87,12 @@ export interface Patch {
 
 export interface DeleteOptions {
   /** Precondition: delete only the object with this UID, not a new one of the same name (otherwise 409). */
-  uid?: string;
+  uid?: string | undefined;
   /** Precondition: delete only if the object has this resourceVersion (otherwise 409). */
   resourceVersion?: string;
   propagationPolicy?: 'Foreground' | 'Background' | 'Orphan';
   dryRun?: boolean;
-  signal?: AbortSignal;
+  signal?: AbortSignal | undefined;
 }
 
 /** A port of a pod, and a path there. */
@@ -230,8 +220,6 @@ export class KubeClient {
         fieldSelector: options.fieldSelector,
         limit: options.limit?.toString(),
         continue: options.continue,
-        resourceVersion: options.resourceVersion,
-        resourceVersionMatch: options.resourceVersionMatch,
       },
       ...(options.metadataOnly === true ? { accept: METADATA_ONLY.list } : {}),
       ...signalOf(options),
@@ -263,10 +251,9 @@ export class KubeClient {
         labelSelector: options.labelSelector,
         fieldSelector: options.fieldSelector,
         resourceVersion: options.resourceVersion,
-        resourceVersionMatch: options.resourceVersionMatch,
+
         allowWatchBookmarks: flag(options.allowWatchBookmarks),
         timeoutSeconds: options.timeoutSeconds?.toString(),
-        sendInitialEvents: flag(options.sendInitialEvents),
       },
       ...(options.metadataOnly === true ? { accept: METADATA_ONLY.watch } : {}),
       ...signalOf(options),
@@ -364,7 +351,7 @@ export class KubeClient {
 const flag = (value: boolean | undefined): string | undefined => (value === true ? 'true' : undefined);
 const dryRun = (value: boolean | undefined): string | undefined => (value === true ? 'All' : undefined);
 
-function signalOf({ signal }: { signal?: AbortSignal }): { signal?: AbortSignal } {
+function signalOf({ signal }: { signal?: AbortSignal | undefined }): { signal?: AbortSignal } {
   return signal === undefined ? {} : { signal };
 }
 

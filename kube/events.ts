@@ -1,18 +1,11 @@
 import { keyOf, keyString, type KubeObject } from '../api/object.ts';
 import type { KubeClient } from './client.ts';
 import { Budget } from '../runtime/queue/budget.ts';
-import type { ApiResource } from './resource.ts';
+import { builtIn } from './resource.ts';
 import { microTime } from '../runtime/time/clock.ts';
-import { isNotFound } from './transport/errors.ts';
+import { unlessGone } from './transport/errors.ts';
 
-const EVENTS: ApiResource = {
-  group: 'events.k8s.io',
-  version: 'v1',
-  kind: 'Event',
-  plural: 'events',
-  namespaced: true,
-  verbs: ['create', 'get', 'list', 'watch', 'patch', 'update', 'delete'],
-};
+const EVENTS = builtIn('events.k8s.io', 'Event', 'events');
 
 /** A Kubernetes Event to record about an object. */
 export interface EventInput {
@@ -263,15 +256,9 @@ export class EventRecorder {
 
   /** Returns false if the Event no longer exists: by default the API server deletes Events after an hour. */
   async #updated(at: { namespace: string; name: string }, series: Series, count: number): Promise<boolean> {
-    try {
-      const patch = seriesPatch(count, new Date(series.last));
-      const { signal } = this.#closed;
-      await this.#options.client.patch(EVENTS, at, { type: 'merge', patch }, { signal });
-      return true;
-    } catch (error) {
-      if (isNotFound(error)) return false;
-      throw error;
-    }
+    const patch = { type: 'merge', patch: seriesPatch(count, new Date(series.last)) } as const;
+    const { signal } = this.#closed;
+    return (await this.#options.client.patch(EVENTS, at, patch, { signal }).catch(unlessGone)) !== undefined;
   }
 
   /**

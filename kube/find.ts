@@ -1,6 +1,6 @@
 import type { KubeObject, ObjectKey } from '../api/object.ts';
 import type { GetOptions, KubeClient, ObjectName } from './client.ts';
-import type { ApiResource } from './resource.ts';
+import { type ApiResource, builtIn } from './resource.ts';
 import { isNotFound, isUnserved } from './transport/errors.ts';
 
 /**
@@ -62,11 +62,11 @@ export async function findObjects<T extends KubeObject>(
  * that come and go.
  */
 const WORKLOADS: Readonly<Record<string, ApiResource>> = {
-  'apps/Deployment': resource('apps', 'Deployment', 'deployments'),
-  'apps/StatefulSet': resource('apps', 'StatefulSet', 'statefulsets'),
-  'apps/DaemonSet': resource('apps', 'DaemonSet', 'daemonsets'),
-  'apps/ReplicaSet': resource('apps', 'ReplicaSet', 'replicasets'),
-  'batch/Job': resource('batch', 'Job', 'jobs'),
+  'apps/Deployment': builtIn('apps', 'Deployment', 'deployments'),
+  'apps/StatefulSet': builtIn('apps', 'StatefulSet', 'statefulsets'),
+  'apps/DaemonSet': builtIn('apps', 'DaemonSet', 'daemonsets'),
+  'apps/ReplicaSet': builtIn('apps', 'ReplicaSet', 'replicasets'),
+  'batch/Job': builtIn('batch', 'Job', 'jobs'),
 };
 
 export function hasPods({ group, kind }: ObjectKey): boolean {
@@ -76,10 +76,6 @@ export function hasPods({ group, kind }: ObjectKey): boolean {
 /** The resource of a kind that has a selector for its pods. */
 export function workloadOf({ group, kind }: ObjectKey): ApiResource | undefined {
   return WORKLOADS[`${group}/${kind}`];
-}
-
-function resource(group: string, kind: string, plural: string): ApiResource {
-  return { group, version: 'v1', kind, plural, namespaced: true, verbs: ['get', 'list'] };
 }
 
 /** metav1.LabelSelector. */

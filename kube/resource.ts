@@ -3,113 +3,26 @@ import { apiVersionOf } from '../api/object.ts';
 const VERBS = ['create', 'delete', 'deletecollection', 'get', 'list', 'patch', 'update', 'watch'];
 
 /** Built-in kinds that the controller uses itself, so that it does not need discovery for them. */
-export const CONFIG_MAPS: ApiResource = {
-  group: '',
-  version: 'v1',
-  kind: 'ConfigMap',
-  plural: 'configmaps',
-  namespaced: true,
-  verbs: VERBS,
-};
+export const CONFIG_MAPS = builtIn('', 'ConfigMap', 'configmaps');
+export const SERVICE_ACCOUNTS = builtIn('', 'ServiceAccount', 'serviceaccounts');
+export const SECRETS = builtIn('', 'Secret', 'secrets');
+export const PODS = builtIn('', 'Pod', 'pods');
+export const JOBS = builtIn('batch', 'Job', 'jobs');
+export const NAMESPACES = builtIn('', 'Namespace', 'namespaces', false);
+export const CUSTOM_RESOURCE_DEFINITIONS = builtIn(
+  'apiextensions.k8s.io',
+  'CustomResourceDefinition',
+  'customresourcedefinitions',
+  false,
+);
+export const STORAGE_CLASSES = builtIn('storage.k8s.io', 'StorageClass', 'storageclasses', false);
+export const ENDPOINT_SLICES = builtIn('discovery.k8s.io', 'EndpointSlice', 'endpointslices');
+export const DEPLOYMENTS = builtIn('apps', 'Deployment', 'deployments');
 
-export const SERVICE_ACCOUNTS: ApiResource = {
-  group: '',
-  version: 'v1',
-  kind: 'ServiceAccount',
-  plural: 'serviceaccounts',
-  namespaced: true,
-  verbs: VERBS,
-};
-
-export const SECRETS: ApiResource = {
-  group: '',
-  version: 'v1',
-  kind: 'Secret',
-  plural: 'secrets',
-  namespaced: true,
-  verbs: VERBS,
-};
-
-export const PODS: ApiResource = {
-  group: '',
-  version: 'v1',
-  kind: 'Pod',
-  plural: 'pods',
-  namespaced: true,
-  verbs: VERBS,
-};
-
-export const JOBS: ApiResource = {
-  group: 'batch',
-  version: 'v1',
-  kind: 'Job',
-  plural: 'jobs',
-  namespaced: true,
-  verbs: VERBS,
-};
-
-export const NAMESPACES: ApiResource = {
-  group: '',
-  version: 'v1',
-  kind: 'Namespace',
-  plural: 'namespaces',
-  namespaced: false,
-  verbs: VERBS,
-};
-
-export const CUSTOM_RESOURCE_DEFINITIONS: ApiResource = {
-  group: 'apiextensions.k8s.io',
-  version: 'v1',
-  kind: 'CustomResourceDefinition',
-  plural: 'customresourcedefinitions',
-  namespaced: false,
-  verbs: VERBS,
-};
-
-export const STORAGE_CLASSES: ApiResource = {
-  group: 'storage.k8s.io',
-  version: 'v1',
-  kind: 'StorageClass',
-  plural: 'storageclasses',
-  namespaced: false,
-  verbs: VERBS,
-};
-
-export const ENDPOINT_SLICES: ApiResource = {
-  group: 'discovery.k8s.io',
-  version: 'v1',
-  kind: 'EndpointSlice',
-  plural: 'endpointslices',
-  namespaced: true,
-  verbs: VERBS,
-};
-
-export const TOKEN_REVIEWS: ApiResource = {
-  group: 'authentication.k8s.io',
-  version: 'v1',
-  kind: 'TokenReview',
-  plural: 'tokenreviews',
-  namespaced: false,
-  verbs: ['create'],
-};
-
-export const SELF_SUBJECT_ACCESS_REVIEWS: ApiResource = {
-  group: 'authorization.k8s.io',
-  version: 'v1',
-  kind: 'SelfSubjectAccessReview',
-  plural: 'selfsubjectaccessreviews',
-  namespaced: false,
-  verbs: ['create'],
-};
-
-export const SUBJECT_ACCESS_REVIEWS: ApiResource = {
-  group: 'authorization.k8s.io',
-  version: 'v1',
-  kind: 'SubjectAccessReview',
-  plural: 'subjectaccessreviews',
-  namespaced: false,
-  verbs: ['create'],
-};
+/** A kind of version v1 that every API server has. */
+export function builtIn(group: string, kind: string, plural: string, namespaced = true): ApiResource {
+  return { group, version: 'v1', kind, plural, namespaced, verbs: VERBS };
+}
 
 /** A resource type that an API server serves. */
 export interface ApiResource {

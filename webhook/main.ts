@@ -2,9 +2,10 @@ import { createServer, type Server } from 'node:http';
 import { KubeClient } from '../kube/client.ts';
 import { connect, loadConfig } from '../kube/config/config.ts';
 import packageJson from '../package.json' with { type: 'json' };
+import { main } from '../runtime/program/main.ts';
 import { createLog, type Log } from './base/log.ts';
 import { createMetrics, type Metrics } from './base/metrics.ts';
-import { type Options, parseOptions, USAGE, UsageError } from './options.ts';
+import { type Options, parseOptions, USAGE } from './options.ts';
 import { createMetricsApp } from './server/app.ts';
 import { type Address, listenAt } from '../runtime/web/listen.ts';
 import { Webhook } from './webhook.ts';
@@ -13,17 +14,11 @@ import { Webhook } from './webhook.ts';
 const DEFAULT_NAMESPACE = 'convoy-system';
 
 /** Runs the webhook until SIGTERM or SIGINT, then finishes the open requests. */
-async function run(options: Options): Promise<void> {
+async function run(options: Options, signal: AbortSignal): Promise<void> {
   const log = createLog(options.logLevel);
-  const stop = new AbortController();
-  for (const signal of ['SIGTERM', 'SIGINT'] as const)
-    process.once(signal, () => stop.abort(new Error(signal)));
+
   const { kubeconfig, context } = options;
-  const config = await loadConfig({
-    ...(kubeconfig === undefined ? {} : { kubeconfig }),
-    ...(context === undefined ? {} : { context }),
-    allowExec: true,
-  });
+  const config = await loadConfig({ kubeconfig, context, allowExec: true });
   const transport = connect(config, { userAgent: `convoy/${packageJson.version} (webhook)` });
   const metrics = createMetrics();
   const metricsServer = options.metricsListen && (await serveMetrics(options.metricsListen, metrics, log));
@@ -35,7 +30,7 @@ async function run(options: Options): Promise<void> {
     log,
     now: () => new Date(),
   });
-  await webhook.run(stop.signal);
+  await webhook.run(signal);
   metricsServer?.close();
   metricsServer?.closeAllConnections();
   await transport.close();
@@ -48,13 +43,4 @@ async function serveMetrics(address: Address, metrics: Metrics, log: Log): Promi
   return server;
 }
 
-try {
-  const options = parseOptions(process.argv.slice(2));
-  if (options === undefined) process.stdout.write(USAGE);
-  else await run(options);
-} catch (error) {
-  process.stderr.write(`convoy-webhook: ${error instanceof Error ? error.message : String(error)}\n`);
-  // Do not print the whole usage, because it would hide the error.
-  if (error instanceof UsageError) process.stderr.write('run convoy-webhook --help for all flags\n');
-  process.exitCode = error instanceof UsageError ? 2 : 1;
-}
+await main('convoy-webhook', { usage: USAGE, parse: parseOptions, run });

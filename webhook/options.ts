@@ -1,14 +1,14 @@
-import { parseArgs } from 'node:util';
 import { parsePositiveDuration } from '../api/duration.ts';
 import { CONTROLLER_USER } from '../engine/admission/registration.ts';
-import { type Address, parseAddress } from '../runtime/web/listen.ts';
+import {
+  LOG_LEVELS,
+  parseFlags,
+  programOptions,
+  type ProgramOptions,
+  UsageError,
+} from '../runtime/program/flags.ts';
 
-export interface Options {
-  kubeconfig: string | undefined;
-  context: string | undefined;
-  listen: Address;
-  /** For `/metrics` by HTTP; undefined to serve it with the others by HTTPS. */
-  metricsListen: Address | undefined;
+export interface Options extends ProgramOptions {
   /** Only knows the Releases and Fleets in this namespace; undefined: all namespaces. */
   releasesNamespace: string | undefined;
   /** Namespace of the Secret and the Service; undefined: the namespace of the pod. */
@@ -26,12 +26,22 @@ export interface Options {
   certificateLifetimeMs: number;
   /** The controller stores renders in a registry. */
   areRendersOutside: boolean;
-  logLevel: string;
 }
 
-const LOG_LEVELS = ['trace', 'debug', 'info', 'warn', 'error', 'fatal', 'silent'];
 /** Certificates store times in whole seconds, so very short lifetimes do not work. */
 const SHORTEST_LIFETIME_MS = 5_000;
+
+const FLAGS = {
+  'releases-namespace': { type: 'string' },
+  'secret-name': { type: 'string', default: 'convoy-webhook-tls' },
+  service: { type: 'string', default: 'convoy-webhook' },
+  hostname: { type: 'string', multiple: true, default: [] as string[] },
+  'configuration-name': { type: 'string', default: 'convoy' },
+  'no-register': { type: 'boolean', default: false },
+  'given-certificates': { type: 'boolean', default: false },
+  'controller-user': { type: 'string', multiple: true, default: [] as string[] },
+  'certificate-lifetime': { type: 'string', default: '2160h' },
+} as const;
 
 export const USAGE = `convoy-webhook: the admission webhook of Convoy
 
@@ -56,25 +66,16 @@ export const USAGE = `convoy-webhook: the admission webhook of Convoy
   --help                       show this help
 `;
 
-/** An invalid command line. The message names the flag and the expected value. */
-export class UsageError extends Error {
-  override name = 'UsageError';
-}
-
 /**
  * Parses the command line.
  * @returns undefined for --help
  * @throws UsageError
  */
 export function parseOptions(args: string[]): Options | undefined {
-  const values = parse(args);
-  if (values.help) return undefined;
-  const { 'metrics-listen': metricsListen } = values;
+  const values = parseFlags(args, FLAGS);
+  if (values.help === true) return undefined;
   return {
-    kubeconfig: values.kubeconfig,
-    context: values.context,
-    listen: addressOf('listen', values.listen),
-    metricsListen: metricsListen === undefined ? undefined : addressOf('metrics-listen', metricsListen),
+    ...programOptions(values, 8443),
     namespace: values.namespace,
     releasesNamespace: values['releases-namespace'],
     secretName: values['secret-name'],
@@ -86,15 +87,7 @@ export function parseOptions(args: string[]): Options | undefined {
     controllerUsers: [CONTROLLER_USER, ...values['controller-user']],
     certificateLifetimeMs: lifetimeOf(values['certificate-lifetime']),
     areRendersOutside: values['render-store']?.startsWith('oci://') ?? false,
-    logLevel: levelOf(values['log-level']),
   };
-}
-
-function addressOf(flag: string, text: string): Address {
-  const address = parseAddress(text);
-  if (address === undefined)
-    throw new UsageError(`--${flag} ${text}: expected HOST:PORT, for example 127.0.0.1:8443`);
-  return address;
 }
 
 function lifetimeOf(lifetime: string): number {
@@ -104,39 +97,4 @@ function lifetimeOf(lifetime: string): number {
       `--certificate-lifetime ${lifetime}: expected a duration of at least 5s, for example 2160h`,
     );
   return ms;
-}
-
-function levelOf(level: string): string {
-  if (!LOG_LEVELS.includes(level))
-    throw new UsageError(`--log-level ${level}: expected one of ${LOG_LEVELS.join(', ')}`);
-  return level;
-}
-
-function parse(args: string[]) {
-  try {
-    return parseArgs({
-      args,
-      options: {
-        kubeconfig: { type: 'string' },
-        context: { type: 'string' },
-        listen: { type: 'string', default: ':8443' },
-        'metrics-listen': { type: 'string' },
-        namespace: { type: 'string' },
-        'releases-namespace': { type: 'string' },
-        'secret-name': { type: 'string', default: 'convoy-webhook-tls' },
-        service: { type: 'string', default: 'convoy-webhook' },
-        hostname: { type: 'string', multiple: true, default: [] },
-        'configuration-name': { type: 'string', default: 'convoy' },
-        'no-register': { type: 'boolean', default: false },
-        'given-certificates': { type: 'boolean', default: false },
-        'controller-user': { type: 'string', multiple: true, default: [] },
-        'render-store': { type: 'string' },
-        'certificate-lifetime': { type: 'string', default: '2160h' },
-        'log-level': { type: 'string', default: 'info' },
-        help: { type: 'boolean', short: 'h', default: false },
-      },
-    }).values;
-  } catch (error) {
-    throw new UsageError(error instanceof Error ? error.message : String(error), { cause: error });
-  }
 }

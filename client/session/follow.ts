@@ -91,7 +91,7 @@ export function startMirror<T extends KubeObject>(
     onFault: ({ error }) => first.reject(error),
   });
   reflector.synced.then(first.resolve, first.reject);
-  reflector.addHandler({ onAdd: changed, onUpdate: changed, onDelete: changed });
+  reflector.onChange(changed);
   // Avoids an unhandled rejection while the caller still waits for the other mirror.
   first.promise.catch(() => undefined);
   return { list: () => reflector.list(), first: first.promise, ended: reflector.run(signal) };

@@ -4,18 +4,9 @@ import type { KubeObject } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { entriesOf } from '../../apply/inventoryShards.ts';
 import { isAccessDenied } from '../../kube/refusal.ts';
-import type { ApiResource } from '../../kube/resource.ts';
+import { DEPLOYMENTS } from '../../kube/resource.ts';
 import { ApiError, isNotFound } from '../../kube/transport/errors.ts';
 import type { Session } from './session.ts';
-
-const DEPLOYMENTS: ApiResource = {
-  group: 'apps',
-  version: 'v1',
-  kind: 'Deployment',
-  plural: 'deployments',
-  namespaced: true,
-  verbs: ['list'],
-};
 
 /** Labels of the controller in the install manifests (manifests/install/controller). */
 const CONTROLLER = 'app.kubernetes.io/name=convoy-controller,app.kubernetes.io/part-of=convoy';

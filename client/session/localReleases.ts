@@ -81,7 +81,7 @@ export class LocalReleases {
     const refresh = (): void => this.#refresh(known);
     // What cannot be watched is read again at each attempt.
     const objects = versionReflector(this.#session.client, type, scope, { onFault: refresh });
-    objects.addHandler({ onAdd: refresh, onUpdate: refresh, onDelete: refresh });
+    objects.onChange(refresh);
     this.#watches.set(id, objects.run(this.#options.signal));
   }
 }

@@ -1,4 +1,5 @@
-import { Counter, Gauge, Histogram, type Registry } from 'prom-client';
+import type { Counter, Histogram } from 'prom-client';
+import type { Meter, Row } from '../../runtime/program/meter.ts';
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import type { FleetAction } from '../../api/fleet/action.ts';
 import type { FleetRollout } from '../../api/fleet/rollout.ts';
@@ -18,8 +19,6 @@ export interface FleetView {
   verdicts: Verdicts | undefined;
   tickedAt: Date;
 }
-
-type Row = readonly [labels: Readonly<Record<string, string>>, value: number];
 
 interface GaugeDefinition {
   name: string;
@@ -163,33 +162,27 @@ export class FleetMetrics {
   readonly #ticks: Histogram;
   #views: () => readonly FleetView[] = () => [];
 
-  constructor(registry: Registry, { perMember }: { perMember: boolean }) {
-    const registers = [registry];
-    for (const definition of perMember ? [...GAUGES, REPORT] : GAUGES)
-      registry.registerMetric(this.#gauge(definition));
-    this.#actions = new Counter({
-      name: `${PREFIX}actions_total`,
-      help: 'Decisions about Fleets by verb and result: Done or Refused',
-      labelNames: ['verb', 'result'],
-      registers,
-    });
-    this.#rollouts = new Counter({
-      name: `${PREFIX}rollouts_total`,
-      help: 'Ended rollouts by outcome: Completed, Aborted or Superseded',
-      labelNames: ['outcome'],
-      registers,
-    });
-    this.notificationsFailed = new Counter({
-      name: `${PREFIX}notifications_failed_total`,
-      help: 'Messages about rollouts that could not be sent',
-      registers,
-    });
-    this.#ticks = new Histogram({
-      name: `${PREFIX}tick_duration_seconds`,
-      help: 'Time to decide what happens next in a Fleet',
-      buckets: SECONDS,
-      registers,
-    });
+  constructor(meter: Meter, { perMember }: { perMember: boolean }) {
+    for (const definition of perMember ? [...GAUGES, REPORT] : GAUGES) this.#addGauge(meter, definition);
+    this.#actions = meter.counter(
+      `${PREFIX}actions_total`,
+      'Decisions about Fleets by verb and result: Done or Refused',
+      ['verb', 'result'],
+    );
+    this.#rollouts = meter.counter(
+      `${PREFIX}rollouts_total`,
+      'Ended rollouts by outcome: Completed, Aborted or Superseded',
+      ['outcome'],
+    );
+    this.notificationsFailed = meter.counter(
+      `${PREFIX}notifications_failed_total`,
+      'Messages about rollouts that could not be sent',
+    );
+    this.#ticks = meter.histogram(
+      `${PREFIX}tick_duration_seconds`,
+      'Time to decide what happens next in a Fleet',
+      SECONDS,
+    );
   }
 
   /** @param views returns all Fleets that this process takes care of */
@@ -221,22 +214,13 @@ export class FleetMetrics {
     if (state !== undefined && !isActive(rollout)) this.#rollouts.inc({ outcome: state });
   }
 
-  #gauge({ name, help, labels = [], rows }: GaugeDefinition): Gauge {
-    const views = (): readonly FleetView[] => this.#views();
-    return new Gauge({
-      name: PREFIX + name,
-      help,
-      labelNames: ['namespace', 'fleet', ...labels],
-      registers: [],
-      collect() {
-        this.reset();
-        const now = new Date();
-        for (const view of views()) {
-          const { namespace = '', name: fleet } = view.fleet.metadata;
-          for (const [own, value] of rows(view, now)) this.set({ namespace, fleet, ...own }, value);
-        }
-      },
-    });
+  #addGauge(meter: Meter, { name, help, labels = [], rows }: GaugeDefinition): void {
+    meter.computed(PREFIX + name, help, ['namespace', 'fleet', ...labels], () =>
+      this.#views().flatMap((view) => {
+        const { namespace = '', name: fleet } = view.fleet.metadata;
+        return rows(view, new Date()).map(([own, value]): Row => [{ namespace, fleet, ...own }, value]);
+      }),
+    );
   }
 }
 

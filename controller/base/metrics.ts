@@ -1,4 +1,5 @@
-import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from 'prom-client';
+import type { Counter, Gauge, Histogram, Registry } from 'prom-client';
+import { Meter } from '../../runtime/program/meter.ts';
 import type { WorkQueueHooks } from '../../runtime/queue/workQueue.ts';
 import type { ExchangeHooks } from '../../kube/transport/httpExchange.ts';
 import { FleetMetrics } from './fleetMetrics.ts';
@@ -44,125 +45,84 @@ export interface Metrics {
 
 /** Creates the metrics of the process: `convoy_*`, in base units. No label has a value per object, which bounds their number. */
 export function createMetrics(options: { fleetMembers: boolean }): Metrics {
-  const registry = new Registry();
-  const registers = [registry];
-  collectDefaultMetrics({ register: registry });
+  const meter = new Meter();
 
-  const depth = new Gauge({
-    name: 'convoy_queue_depth',
-    help: 'Releases waiting to be reconciled',
-    registers,
-  });
-  const latency = new Histogram({
-    name: 'convoy_queue_latency_seconds',
-    help: 'Time between a Release becoming due and its reconcile',
-    buckets: SECONDS,
-    registers,
-  });
-  const duration = new Histogram({
-    name: 'convoy_reconcile_duration_seconds',
-    help: 'Duration of a reconcile',
-    buckets: SECONDS,
-    registers,
-  });
+  const depth = meter.gauge('convoy_queue_depth', 'Releases waiting to be reconciled');
+  const latency = meter.histogram(
+    'convoy_queue_latency_seconds',
+    'Time between a Release becoming due and its reconcile',
+    SECONDS,
+  );
+  const duration = meter.histogram('convoy_reconcile_duration_seconds', 'Duration of a reconcile', SECONDS);
   return {
-    registry,
-    sets: new SetMetrics(registry),
-    fleets: new FleetMetrics(registry, { perMember: options.fleetMembers }),
-    reconciles: new Counter({
-      name: 'convoy_reconciles_total',
-      help: 'Reconciles by result: done, failed or error',
-      labelNames: ['result'],
-      registers,
-    }),
-    unexpectedErrors: new Counter({
-      name: 'convoy_unexpected_errors_total',
-      help: 'Reconciles that ended with the reason UnexpectedError, by kind: Release, ReleaseSet, Cluster or Fleet',
-      labelNames: ['kind'],
-      registers,
-    }),
-    applied: new Counter({
-      name: 'convoy_applied_objects_total',
-      help: 'Server-side applies of objects of Releases by result',
-      labelNames: ['result'],
-      registers,
-    }),
-    driftCorrected: new Counter({
-      name: 'convoy_drift_corrected_total',
-      help: 'Objects that others had changed, and that were changed back',
-      registers,
-    }),
-    states: new ReleaseMetrics(registry),
-    waves: new Counter({
-      name: 'convoy_waves_total',
-      help: 'Waves by outcome: Applied, or Failed if the previous wave did not become healthy in time',
-      labelNames: ['outcome'],
-      registers,
-    }),
-    waveHolds: new Histogram({
-      name: 'convoy_wave_hold_duration_seconds',
-      help: 'Time that waves had to wait for the health of the previous wave',
-      buckets: HOLD_SECONDS,
-      registers,
-    }),
-    renders: new Histogram({
-      name: 'convoy_render_duration_seconds',
-      help: 'Time to render a source that has changed',
-      buckets: SECONDS,
-      registers,
-    }),
-    storeTimer: storeTimerOf(registers),
-    api: apiHooksOf(registers),
-    leftBehind: new Counter({
-      name: 'convoy_left_behind_objects_total',
-      help: 'Objects of deleted Releases that could not be deleted and were left behind',
-      registers,
-    }),
-    deleted: new Counter({
-      name: 'convoy_deleted_objects_total',
-      help: 'Objects of Releases that were deleted',
-      registers,
-    }),
-    rollouts: new Counter({
-      name: 'convoy_rollouts_total',
-      help: 'Rollouts by outcome: Succeeded, Failed or RolledBack',
-      labelNames: ['outcome'],
-      registers,
-    }),
-    hooks: new Counter({
-      name: 'convoy_hooks_total',
-      help: 'Lifecycle hooks by phase and outcome: Succeeded, Failed or Skipped',
-      labelNames: ['phase', 'outcome'],
-      registers,
-    }),
-    watchFaults: new Counter({
-      name: 'convoy_watch_faults_total',
-      help: 'Lists and watches that failed and were restarted',
-      labelNames: ['during'],
-      registers,
-    }),
-    missedEvents: new Counter({
-      name: 'convoy_watch_missed_objects_total',
-      help: 'Objects that changed without a watch event, found by the periodic list',
-      registers,
-    }),
-    droppedEvents: new Counter({
-      name: 'convoy_events_failed_total',
-      help: 'Kubernetes Events that could not be written',
-      registers,
-    }),
-    notificationsFailed: new Counter({
-      name: 'convoy_notifications_failed_total',
-      help: 'Notifications of Releases and sets that could not be sent',
-      registers,
-    }),
-    drifted: driftOf(registers),
-    releases: new Gauge({ name: 'convoy_releases', help: 'Number of Releases', registers }),
-    leader: new Gauge({
-      name: 'convoy_leader',
-      help: '1 if this process is the leader, 0 if it is on standby',
-      registers,
-    }),
+    registry: meter.registry,
+    sets: new SetMetrics(meter),
+    fleets: new FleetMetrics(meter, { perMember: options.fleetMembers }),
+    reconciles: meter.counter('convoy_reconciles_total', 'Reconciles by result: done, failed or error', [
+      'result',
+    ]),
+    unexpectedErrors: meter.counter(
+      'convoy_unexpected_errors_total',
+      'Reconciles that ended with the reason UnexpectedError, by kind: Release, ReleaseSet, Cluster or Fleet',
+      ['kind'],
+    ),
+    applied: meter.counter(
+      'convoy_applied_objects_total',
+      'Server-side applies of objects of Releases by result',
+      ['result'],
+    ),
+    driftCorrected: meter.counter(
+      'convoy_drift_corrected_total',
+      'Objects that others had changed, and that were changed back',
+    ),
+    states: new ReleaseMetrics(meter),
+    waves: meter.counter(
+      'convoy_waves_total',
+      'Waves by outcome: Applied, or Failed if the previous wave did not become healthy in time',
+      ['outcome'],
+    ),
+    waveHolds: meter.histogram(
+      'convoy_wave_hold_duration_seconds',
+      'Time that waves had to wait for the health of the previous wave',
+      HOLD_SECONDS,
+    ),
+    renders: meter.histogram(
+      'convoy_render_duration_seconds',
+      'Time to render a source that has changed',
+      SECONDS,
+    ),
+    storeTimer: storeTimerOf(meter),
+    api: apiHooksOf(meter),
+    leftBehind: meter.counter(
+      'convoy_left_behind_objects_total',
+      'Objects of deleted Releases that could not be deleted and were left behind',
+    ),
+    deleted: meter.counter('convoy_deleted_objects_total', 'Objects of Releases that were deleted'),
+    rollouts: meter.counter('convoy_rollouts_total', 'Rollouts by outcome: Succeeded, Failed or RolledBack', [
+      'outcome',
+    ]),
+    hooks: meter.counter(
+      'convoy_hooks_total',
+      'Lifecycle hooks by phase and outcome: Succeeded, Failed or Skipped',
+      ['phase', 'outcome'],
+    ),
+    watchFaults: meter.counter(
+      'convoy_watch_faults_total',
+      'Lists and watches that failed and were restarted',
+      ['during'],
+    ),
+    missedEvents: meter.counter(
+      'convoy_watch_missed_objects_total',
+      'Objects that changed without a watch event, found by the periodic list',
+    ),
+    droppedEvents: meter.counter('convoy_events_failed_total', 'Kubernetes Events that could not be written'),
+    notificationsFailed: meter.counter(
+      'convoy_notifications_failed_total',
+      'Notifications of Releases and sets that could not be sent',
+    ),
+    drifted: driftOf(meter),
+    releases: meter.gauge('convoy_releases', 'Number of Releases'),
+    leader: meter.gauge('convoy_leader', '1 if this process is the leader, 0 if it is on standby'),
     queue: {
       depth: (keys) => depth.set(keys),
       latency: (ms) => latency.observe(ms / 1000),
@@ -171,32 +131,29 @@ export function createMetrics(options: { fleetMembers: boolean }): Metrics {
   };
 }
 
-function storeTimerOf(registers: Registry[]): StoreTimer {
-  const duration = new Histogram({
-    name: 'convoy_render_store_duration_seconds',
-    help: 'Duration of operations of the render store: put, get, held (list) or collect (delete)',
-    labelNames: ['operation'],
-    buckets: SECONDS,
-    registers,
-  });
+function storeTimerOf(meter: Meter): StoreTimer {
+  const duration = meter.histogram(
+    'convoy_render_store_duration_seconds',
+    'Duration of operations of the render store: put, get, held (list) or collect (delete)',
+    SECONDS,
+    ['operation'],
+  );
   return (operation, seconds) => duration.observe({ operation }, seconds);
 }
 
 /** For the API servers of all clusters. */
-function apiHooksOf(registers: Registry[]): ExchangeHooks {
-  const duration = new Histogram({
-    name: 'convoy_api_request_duration_seconds',
-    help: 'Time until an API server responds, by HTTP method or WATCH',
-    labelNames: ['verb'],
-    buckets: SECONDS,
-    registers,
-  });
-  const requests = new Counter({
-    name: 'convoy_api_requests_total',
-    help: 'Requests to API servers by HTTP method or WATCH, and by status code, or none without a response',
-    labelNames: ['verb', 'code'],
-    registers,
-  });
+function apiHooksOf(meter: Meter): ExchangeHooks {
+  const duration = meter.histogram(
+    'convoy_api_request_duration_seconds',
+    'Time until an API server responds, by HTTP method or WATCH',
+    SECONDS,
+    ['verb'],
+  );
+  const requests = meter.counter(
+    'convoy_api_requests_total',
+    'Requests to API servers by HTTP method or WATCH, and by status code, or none without a response',
+    ['verb', 'code'],
+  );
   return {
     answered: (verb, status, ms) => {
       duration.observe({ verb }, ms / 1000);
@@ -206,12 +163,11 @@ function apiHooksOf(registers: Registry[]): ExchangeHooks {
 }
 
 /** The gauge is the sum over all Releases. */
-function driftOf(registers: Registry[]): Metrics['drifted'] {
-  const gauge = new Gauge({
-    name: 'convoy_drifted_objects',
-    help: 'Objects of Releases in manual mode that differ from what was applied',
-    registers,
-  });
+function driftOf(meter: Meter): Metrics['drifted'] {
+  const gauge = meter.gauge(
+    'convoy_drifted_objects',
+    'Objects of Releases in manual mode that differ from what was applied',
+  );
   const byRelease = new Map<string, number>();
   return (release, objects) => {
     if (objects === 0) byRelease.delete(release);

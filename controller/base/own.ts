@@ -3,7 +3,7 @@ import { FIELD_MANAGER } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';
 import type { KubeClient, ObjectName } from '../../kube/client.ts';
 import type { ApiResource } from '../../kube/resource.ts';
-import { isNotFound, unlessGone } from '../../kube/transport/errors.ts';
+import { unlessGone } from '../../kube/transport/errors.ts';
 
 /** Deletes an object that carries Convoy's finalizer, and removes the finalizer. Not found is fine. */
 export async function removeOwn(client: KubeClient, resource: ApiResource, ref: ObjectName): Promise<void> {
@@ -36,9 +36,7 @@ export async function releaseFinalizer(
     resource,
     object,
     finalizers.filter((finalizer) => finalizer !== FINALIZER),
-  ).catch((error: unknown) => {
-    if (!isNotFound(error)) throw error;
-  });
+  ).catch(unlessGone);
 }
 
 /** Sends the resourceVersion, so that a concurrent change of the finalizers causes a conflict and is not overwritten. */

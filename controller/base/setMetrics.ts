@@ -1,4 +1,4 @@
-import { Gauge, type Registry } from 'prom-client';
+import type { Meter, Row } from '../../runtime/program/meter.ts';
 import type { ReleaseSet } from '../../api/set.ts';
 import { conditionOf } from '../../engine/status/conditions.ts';
 
@@ -6,41 +6,28 @@ import { conditionOf } from '../../engine/status/conditions.ts';
 export class SetMetrics {
   #sets: () => readonly ReleaseSet[] = () => [];
 
-  constructor(registry: Registry) {
-    const gauge = (
-      name: string,
-      help: string,
-      label: string,
-      rows: (set: ReleaseSet) => [string, number][],
-    ): void => {
-      const metric: Gauge = new Gauge({
-        name,
-        help,
-        labelNames: ['namespace', 'set', label],
-        registers: [registry],
-        collect: (): void => {
-          metric.reset();
-          for (const set of this.#sets())
-            for (const [text, value] of rows(set))
-              metric.labels(set.metadata.namespace ?? '', set.metadata.name, text).set(value);
-        },
-      });
-    };
-    gauge(
+  constructor(meter: Meter) {
+    meter.computed(
       'convoy_set_ready',
       '1 if all Releases of a set are up to date and ready',
-      'reason',
-      ({ status }) => {
-        const ready = conditionOf(status?.conditions, 'Ready');
-        return [[ready?.reason ?? '', Number(ready?.status === 'True')]];
-      },
+      ['namespace', 'set', 'reason'],
+      () => this.#sets().map(readyRow),
     );
-    gauge('convoy_set_releases', 'Releases of a set by state', 'state', ({ status }) =>
-      Object.entries(status?.releases ?? {}),
+    meter.computed('convoy_set_releases', 'Releases of a set by state', ['namespace', 'set', 'state'], () =>
+      this.#sets().flatMap(stateRows),
     );
   }
 
   show(sets: () => readonly ReleaseSet[]): void {
     this.#sets = sets;
   }
+}
+
+function readyRow({ metadata: { namespace = '', name: set }, status }: ReleaseSet): Row {
+  const ready = conditionOf(status?.conditions, 'Ready');
+  return [{ namespace, set, reason: ready?.reason ?? '' }, Number(ready?.status === 'True')];
+}
+
+function stateRows({ metadata: { namespace = '', name: set }, status }: ReleaseSet): Row[] {
+  return Object.entries(status?.releases ?? {}).map(([state, count]) => [{ namespace, set, state }, count]);
 }

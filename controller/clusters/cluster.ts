@@ -5,7 +5,7 @@ import type { KubeObject } from '../../api/object.ts';
 import { timestamp, withCondition } from '../../engine/status/conditions.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { SECRETS } from '../../kube/resource.ts';
-import { isNotFound } from '../../kube/transport/errors.ts';
+import { unlessGone } from '../../kube/transport/errors.ts';
 import { holdFinalizer, releaseFinalizer } from '../base/own.ts';
 import type { ProbeResult } from './connection.ts';
 
@@ -32,9 +32,7 @@ export async function releaseCluster(
   secret: KubeObject | undefined,
 ): Promise<void> {
   if (secret !== undefined) await releaseFinalizer(client, SECRETS, secret);
-  await releaseFinalizer(client, RESOURCES.Cluster, cluster).catch((error: unknown) => {
-    if (!isNotFound(error)) throw error;
-  });
+  await releaseFinalizer(client, RESOURCES.Cluster, cluster);
 }
 
 /** Removes our finalizer from a Secret that the Cluster no longer names. */
@@ -42,11 +40,8 @@ export async function releaseFormerSecret(
   client: KubeClient,
   at: { namespace: string; name: string },
 ): Promise<void> {
-  try {
-    await releaseFinalizer(client, SECRETS, await client.get(SECRETS, at));
-  } catch (error) {
-    if (!isNotFound(error)) throw error;
-  }
+  const secret = await client.get(SECRETS, at).catch(unlessGone);
+  if (secret !== undefined) await releaseFinalizer(client, SECRETS, secret);
 }
 
 /** True if the object is being deleted: the API server then rejects new finalizers. */

@@ -161,7 +161,7 @@ export class ClusterConnection {
     this.#secret = { name, stop };
     const scope = { namespace, fieldSelector: `metadata.name=${name}` };
     const reflector = versionReflector(client, SECRETS, scope, { onFault: on.fault, crowd: on.crowd });
-    reflector.addHandler({ onAdd: on.change, onUpdate: on.change, onDelete: on.change });
+    reflector.onChange(on.change);
     void reflector.run(stop.signal);
   }
 

@@ -175,7 +175,7 @@ export class Fleets {
         const name = fleetOf(object);
         if (name !== undefined) this.#wake(storeKey({ ...object.metadata, name }));
       };
-      watch.addHandler({ onAdd: wake, onUpdate: wake, onDelete: wake });
+      watch.onChange(wake);
     };
     const changed = (release: Release): void => this.releaseChanged(release);
     this.#options.releases.addHandler({

@@ -1,15 +1,11 @@
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import { DEFAULTS } from '../../api/limits.ts';
-import type { KubeObject } from '../../api/object.ts';
 import { areReleases } from '../../api/fleet/memberKind.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { adviceOnRights } from '../../kube/refusal.ts';
-import { type ApiResource, SELF_SUBJECT_ACCESS_REVIEWS } from '../../kube/resource.ts';
+import type { ApiResource } from '../../kube/resource.ts';
+import { hasRight } from '../../kube/reviews.ts';
 import { isForbidden } from '../../kube/transport/errors.ts';
-
-interface AccessReview extends KubeObject {
-  status?: { allowed?: boolean };
-}
 
 /** What the ServiceAccount of a Fleet may do with its members. */
 export interface Rights {
@@ -58,15 +54,8 @@ function isWide({ spec }: Fleet, { namespaced }: ApiResource): boolean {
 async function rightsOf(client: KubeClient, fleet: Fleet, resource: ApiResource): Promise<Rights> {
   const { group, plural } = resource;
   const namespace = isWide(fleet, resource) ? {} : { namespace: fleet.metadata.namespace };
-  const may = async (verb: string): Promise<boolean> => {
-    const { status } = await client.create<AccessReview>(SELF_SUBJECT_ACCESS_REVIEWS, {
-      apiVersion: 'authorization.k8s.io/v1',
-      kind: 'SelfSubjectAccessReview',
-      metadata: { name: '' },
-      spec: { resourceAttributes: { verb, group, resource: plural, ...namespace } },
-    });
-    return status?.allowed === true;
-  };
+  const may = (verb: string): Promise<boolean> =>
+    hasRight(client, { verb, group, resource: plural, ...namespace });
   try {
     for (const verb of ['list', 'patch'])
       if (!(await may(verb))) return { missing: missingText(fleet, resource, verb), mayWatch: false };

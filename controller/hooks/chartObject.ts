@@ -9,7 +9,7 @@ import { HOOK_RUN } from '../../engine/hooks/job.ts';
 import { keptBy, runsToEnd } from '../../engine/objects/helmAnnotations.ts';
 import { findLive } from '../../kube/find.ts';
 import type { ApiResource } from '../../kube/resource.ts';
-import { isConflict, isNotFound } from '../../kube/transport/errors.ts';
+import { isConflict, isNotFound, unless } from '../../kube/transport/errors.ts';
 import type { ReleaseRun } from '../run/run.ts';
 import type { Services } from '../run/services.ts';
 
@@ -67,10 +67,7 @@ async function deleteLive(
   { metadata }: Pick<KubeObject, 'metadata'>,
 ): Promise<KubeObject | undefined> {
   const { uid = '' } = metadata;
-  try {
-    return await target.client.delete(resource, metadata, { uid, propagationPolicy: 'Background' });
-  } catch (error) {
-    if (isNotFound(error) || isConflict(error)) return undefined;
-    throw error;
-  }
+  return await target.client
+    .delete(resource, metadata, { uid, propagationPolicy: 'Background' })
+    .catch(unless(isNotFound, isConflict));
 }

@@ -14,7 +14,7 @@ import {
 } from '../../engine/hooks/sync.ts';
 import { withHooks } from '../../engine/status/statusOf.ts';
 import { JOBS } from '../../kube/resource.ts';
-import { isNotFound } from '../../kube/transport/errors.ts';
+import { unlessGone } from '../../kube/transport/errors.ts';
 import { Halt } from '../base/halt.ts';
 import type { ReleaseRun } from '../run/run.ts';
 import { deleteChartObject } from './chartObject.ts';
@@ -141,9 +141,7 @@ export class HookRunner {
     const patch = { spec: { ttlSecondsAfterFinished } };
     await this.#run.services.target.client
       .patch(JOBS, placeOf(status), { type: 'merge', patch })
-      .catch((error: unknown) => {
-        if (!isNotFound(error)) throw error;
-      });
+      .catch(unlessGone);
   }
 
   /** At the end of a phase, since later hooks may need the objects of earlier ones. */

@@ -21,7 +21,7 @@ import { RuleBudget } from './ruleBudget.ts';
 import { DelayQueue } from '../../runtime/queue/delayQueue.ts';
 import type { ApiResource } from '../../kube/resource.ts';
 import { systemClock, unlessAborted } from '../../runtime/time/clock.ts';
-import { isNotFound } from '../../kube/transport/errors.ts';
+import { unlessGone } from '../../kube/transport/errors.ts';
 import type { WatchScope } from '../../kube/watch/listWatch.ts';
 import type { ReflectorFault } from '../../kube/watch/reflector.ts';
 import { ReleaseObjects } from './followed.ts';
@@ -416,12 +416,8 @@ export class Observer {
   async #read(key: ObjectKey, apiVersion: string): Promise<Observed | undefined> {
     const watch = this.#watches.get(typeOf({ apiVersion, kind: key.kind }));
     if (watch === undefined) return undefined;
-    try {
-      return await watch.judge(await this.#options.client.get(watch.resource, key));
-    } catch (error) {
-      if (isNotFound(error)) return undefined;
-      throw error;
-    }
+    const live = await this.#options.client.get(watch.resource, key).catch(unlessGone);
+    return live && (await watch.judge(live));
   }
 
   #now(): number {

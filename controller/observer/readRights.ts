@@ -1,8 +1,9 @@
 import { setImmediate, setTimeout } from 'node:timers/promises';
 import { LRUCache } from 'lru-cache';
-import type { KubeObject, ObjectKey } from '../../api/object.ts';
+import type { ObjectKey } from '../../api/object.ts';
 import type { KubeClient } from '../../kube/client.ts';
-import { type ApiResource, SELF_SUBJECT_ACCESS_REVIEWS } from '../../kube/resource.ts';
+import type { ApiResource } from '../../kube/resource.ts';
+import { hasRight } from '../../kube/reviews.ts';
 import { isForbidden } from '../../kube/transport/errors.ts';
 
 /** The ServiceAccount that a Release acts as on the cluster of the observer. */
@@ -10,10 +11,6 @@ export interface Reader {
   user: string;
   /** Acts as the user. */
   client: KubeClient;
-}
-
-interface AccessReview extends KubeObject {
-  status?: { allowed?: boolean };
 }
 
 /** Minimum time between two questions about the same right, in milliseconds: many changes at once share an answer. */
@@ -71,13 +68,7 @@ async function pause(ms: number): Promise<void> {
 
 async function review(client: KubeClient, resourceAttributes: object): Promise<boolean> {
   try {
-    const { status } = await client.create<AccessReview>(SELF_SUBJECT_ACCESS_REVIEWS, {
-      apiVersion: 'authorization.k8s.io/v1',
-      kind: 'SelfSubjectAccessReview',
-      metadata: { name: '' },
-      spec: { resourceAttributes },
-    });
-    return status?.allowed === true;
+    return await hasRight(client, resourceAttributes);
   } catch (error) {
     // The ServiceAccount does not exist, or Convoy may not act as it any more.
     if (isForbidden(error)) return false;

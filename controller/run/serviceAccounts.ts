@@ -2,7 +2,7 @@ import { type KubeObject, storeKey } from '../../api/object.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { UnknownUser } from '../../kube/refusal.ts';
 import { SERVICE_ACCOUNTS } from '../../kube/resource.ts';
-import { isNotFound } from '../../kube/transport/errors.ts';
+import { unlessGone } from '../../kube/transport/errors.ts';
 import type { Reflector, ReflectorFault } from '../../kube/watch/reflector.ts';
 import { versionReflector } from '../../kube/watch/versionWatch.ts';
 
@@ -84,11 +84,8 @@ export class ServiceAccounts {
 
   /** The watch may report a new ServiceAccount later than the API server knows it. */
   async #read(namespace: string, name: string): Promise<void> {
-    try {
-      await this.#client.get(SERVICE_ACCOUNTS, { namespace, name });
-    } catch (error) {
-      throw isNotFound(error) ? missing(namespace, name) : error;
-    }
+    const found = await this.#client.get(SERVICE_ACCOUNTS, { namespace, name }).catch(unlessGone);
+    if (found === undefined) throw missing(namespace, name);
   }
 
   stop(): void {

@@ -141,17 +141,15 @@ export class Sets {
       this.#sets
         .list()
         .flatMap((set) => (set.metadata.namespace === metadata.namespace ? storeKey(set) : []));
-    const on = <T extends KubeObject>(watch: Reflector<T>, changed: (object: T) => void): void => {
-      watch.addHandler({ onAdd: changed, onUpdate: changed, onDelete: changed });
-    };
-    on(this.#sets, (set) => this.#loop.add(storeKey(set)));
+
+    this.#sets.onChange((set) => this.#loop.add(storeKey(set)));
     this.#sets.addHandler({
       onDelete: (set) =>
         this.#notifier.sendCommits(set, replaced(set.status?.commits ?? [], 'The set was deleted')),
     });
-    on(fleets, (fleet) => this.#loop.add(storeKey(fleet), APART_MS));
+    fleets.onChange((fleet) => this.#loop.add(storeKey(fleet), APART_MS));
     // Any Release may have a name that a set wants.
-    on(releases, (release) => inNamespaceOf(release).forEach((key) => this.#loop.add(key, APART_MS)));
+    releases.onChange((release) => inNamespaceOf(release).forEach((key) => this.#loop.add(key, APART_MS)));
     clusters.onLabels((cluster) => {
       for (const key of inNamespaceOf(cluster)) {
         this.#expansions.outdate(key, { clusters: true });

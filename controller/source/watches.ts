@@ -117,7 +117,7 @@ export class SourceWatches {
       // Objects of the first list need no event: the Release is about to fetch them.
       if (reflector.hasSynced) wakeReaders();
     };
-    reflector.addHandler({ onAdd: changed, onUpdate: changed, onDelete: changed });
+    reflector.onChange(changed);
     this.#watches.set(id, watch);
     const stopped = (): void => undefined;
     // After a fault the Releases do not wait for the first list, so they are woken when it is complete.

@@ -10,7 +10,7 @@ import type { Release } from '../../api/release.ts';
 import { entryKey, Inventory, shardName, uidOfShard } from '../../apply/inventory.ts';
 import { entriesOf, shardSpecs } from '../../apply/inventoryShards.ts';
 import type { KubeClient } from '../../kube/client.ts';
-import { isNotFound } from '../../kube/transport/errors.ts';
+import { unlessGone } from '../../kube/transport/errors.ts';
 import type { Reflector } from '../../kube/watch/reflector.ts';
 import { isOlderVersion } from '../../kube/watch/watchTimes.ts';
 import { removeOwn } from '../base/own.ts';
@@ -260,12 +260,8 @@ export class InventoryStore {
   }
 
   async #get(index: number): Promise<InventoryShard | undefined> {
-    try {
-      return shardOf(await this.#client.get<ReleaseInventory>(RESOURCES.ReleaseInventory, this.#ref(index)));
-    } catch (error) {
-      if (isNotFound(error)) return undefined;
-      throw error;
-    }
+    const read = this.#client.get<ReleaseInventory>(RESOURCES.ReleaseInventory, this.#ref(index));
+    return await read.then(shardOf, unlessGone);
   }
 
   async #put(index: number, spec: ReleaseInventorySpec): Promise<void> {

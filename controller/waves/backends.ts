@@ -59,7 +59,7 @@ export class Backends {
       watched.isReady = reflector.list().some(hasReadyEndpoint);
       if (watched.isReady) watched.becomesReady.resolve(undefined);
     };
-    reflector.addHandler({ onAdd: look, onUpdate: look, onDelete: look });
+    reflector.onChange(look);
     void reflector.run(this.#stop.signal);
     return watched;
   }

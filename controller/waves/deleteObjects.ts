@@ -11,7 +11,7 @@ import type { Deletable } from '../../apply/liveObjects.ts';
 import { instancesText } from '../../apply/takenAlong.ts';
 import { type DeletionStage, planDeletion } from '../../engine/plan/deletion.ts';
 import { ADMISSION, webhooksOf } from '../../engine/plan/existence.ts';
-import { isConflict, isNotFound } from '../../kube/transport/errors.ts';
+import { isConflict, isNotFound, unlessGone } from '../../kube/transport/errors.ts';
 import { report } from '../run/report.ts';
 import type { ReleaseRun } from '../run/run.ts';
 
@@ -208,13 +208,8 @@ class Deletion {
   /** Reads the object again, because a conflict alone is no proof: webhooks and Namespaces answer with it, too. */
   async #isCreatedAgain({ key, resource, live }: Deletable): Promise<boolean> {
     const { services, signal } = this.#run;
-    try {
-      const now = await services.target.client.get(resource, key, { signal });
-      return now.metadata.uid !== live.metadata.uid;
-    } catch (error) {
-      if (isNotFound(error)) return false;
-      throw error;
-    }
+    const now = await services.target.client.get(resource, key, { signal }).catch(unlessGone);
+    return now !== undefined && now.metadata.uid !== live.metadata.uid;
   }
 
   #obstacleOf(

@@ -14,9 +14,9 @@ export interface LoadOptions {
    * Path of a kubeconfig file. Default: $KUBECONFIG, then ~/.kube/config, then the service account of the
    * pod.
    */
-  kubeconfig?: string;
+  kubeconfig?: string | undefined;
   /** Overrides the current context of the kubeconfig. */
-  context?: string;
+  context?: string | undefined;
   /** Use only the service account of the pod. */
   inCluster?: boolean;
   /** Whether the kubeconfig may run credential plugins. */

@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../api/object.ts';
 import type { KubeClient, ObjectName } from '../client.ts';
 import { NAMESPACES } from '../resource.ts';
-import { isAlreadyExists, isNotFound } from '../transport/errors.ts';
+import { isAlreadyExists, isNotFound, unless, unlessGone } from '../transport/errors.ts';
 import { type Lease, type LeaseRecord, LEASES } from './record.ts';
 
 /** Reads and writes one Lease. All methods throw the errors of KubeClient. */
@@ -21,12 +21,7 @@ export class LeaseClient {
 
   /** @returns undefined if the Lease does not exist */
   async get(signal: AbortSignal): Promise<Lease | undefined> {
-    try {
-      return await this.#client.get<Lease>(LEASES, this.#at, { signal });
-    } catch (error) {
-      if (isNotFound(error)) return undefined;
-      throw error;
-    }
+    return await this.#client.get<Lease>(LEASES, this.#at, { signal }).catch(unlessGone);
   }
 
   /**
@@ -67,8 +62,6 @@ export class LeaseClient {
   async #createNamespace(signal: AbortSignal): Promise<void> {
     const { namespace: name } = this.#at;
     const namespace: KubeObject = { apiVersion: 'v1', kind: 'Namespace', metadata: { name } };
-    await this.#client.create(NAMESPACES, namespace, { signal }).catch((error: unknown) => {
-      if (!isAlreadyExists(error)) throw error;
-    });
+    await this.#client.create(NAMESPACES, namespace, { signal }).catch(unless(isAlreadyExists));
   }
 }

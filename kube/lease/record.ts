@@ -1,14 +1,7 @@
 import type { KubeObject } from '../../api/object.ts';
-import type { ApiResource } from '../resource.ts';
+import { builtIn } from '../resource.ts';
 
-export const LEASES: ApiResource = {
-  group: 'coordination.k8s.io',
-  version: 'v1',
-  kind: 'Lease',
-  plural: 'leases',
-  namespaced: true,
-  verbs: ['create', 'delete', 'get', 'list', 'patch', 'update', 'watch'],
-};
+export const LEASES = builtIn('coordination.k8s.io', 'Lease', 'leases');
 
 /** LeaseSpec of coordination.k8s.io/v1, limited to the fields of leader election. */
 export interface LeaseRecord {

@@ -228,7 +228,11 @@ function clip(text: string): string {
   return text.length > MAX_MESSAGE ? `${text.slice(0, MAX_MESSAGE)}…` : text;
 }
 
-/** For `catch`: an object that does not exist is no error. */
-export function unlessGone(error: unknown): undefined {
-  if (!isNotFound(error)) throw error;
+/** For `catch`: the errors that one of the tests recognises become undefined. */
+export function unless(...tests: ((error: unknown) => boolean)[]): (error: unknown) => undefined {
+  return (error) => {
+    if (!tests.some((isExpected) => isExpected(error))) throw error;
+  };
 }
+
+export const unlessGone = unless(isNotFound);

@@ -3,7 +3,7 @@ import type { KubeClient } from '../client.ts';
 import type { ApiResource } from '../resource.ts';
 import { Backoff } from '../../runtime/time/backoff.ts';
 import { pause, systemClock } from '../../runtime/time/clock.ts';
-import { isGone, isNotFound, isRetryable } from '../transport/errors.ts';
+import { isGone, isRetryable, unlessGone } from '../transport/errors.ts';
 import { SilenceError } from '../transport/watchdog.ts';
 import { listWatchOf, watchEvents } from './listWatch.ts';
 import { isOlderVersion, SILENCE_MS, watchSeconds } from './watchTimes.ts';
@@ -82,15 +82,9 @@ async function lookAt(
   name: string,
 ): Promise<string | undefined> {
   const at = namespace === undefined ? { name } : { namespace, name };
-  try {
-    const object = await client.get(resource, at, { signal });
-    seen(name, object);
-    return object.metadata.resourceVersion;
-  } catch (error) {
-    if (!isNotFound(error)) throw error;
-    seen(name, undefined);
-    return undefined;
-  }
+  const object = await client.get(resource, at, { signal }).catch(unlessGone);
+  seen(name, object);
+  return object?.metadata.resourceVersion;
 }
 
 /** @returns the resourceVersion from which the next watch can continue */

@@ -1,19 +1,12 @@
 import { type KubeObject, storeKey } from '../../api/object.ts';
-import type { WatchEvent, WatchOptions } from '../client.ts';
+import type { WatchEvent } from '../client.ts';
 import { Backoff, type BackoffLimits } from '../../runtime/time/backoff.ts';
 import { type Clock, pause, type Random, systemClock, unlessAborted } from '../../runtime/time/clock.ts';
 import { ApiError, ConnectionError, isGone, isRetryable } from '../transport/errors.ts';
 import { type ChangeHandler, ChangeHandlers } from './changeHandlers.ts';
 import { ListCheck } from './listCheck.ts';
 import { type Exchange, listAll, type ListWatch, watchEvents } from './listWatch.ts';
-import {
-  InitialEventsCut,
-  isUnsupportedStreamingList,
-  mayBlameVersion,
-  mustRelist,
-  retryAfterMs,
-  wasConnected,
-} from './resume.ts';
+import { mayBlameVersion, mustRelist, retryAfterMs, wasConnected } from './resume.ts';
 import { ObjectStore } from './store.ts';
 import { isOlderVersion, SILENCE_MS, silenceMs, watchSeconds } from './watchTimes.ts';
 
@@ -33,11 +26,7 @@ export interface ReflectorOptions<T> {
   transform?: (object: T) => T;
   /** Objects per page of a list; default: 500. */
   pageSize?: number;
-  /**
-   * Load the initial objects through the watch (`sendInitialEvents`) if the server supports it; default:
-   * false.
-   */
-  streamingList?: boolean;
+
   /**
    * Maximum time without an event, a bookmark, the end of a watch or a page of a list; default: 28 s
    * (watchTimes.ts).
@@ -56,7 +45,7 @@ export interface ReflectorOptions<T> {
 
 /** Counters for metrics. */
 export interface ReflectorStats {
-  /** Number of lists started, paged or streaming. */
+  /** Number of lists started. */
   lists: number;
   /** Number of watches started. */
   watches: number;
@@ -64,8 +53,7 @@ export interface ReflectorStats {
   restarts: number;
   /** How many times the resourceVersion had expired (410). */
   expired: number;
-  /** Changes passed to handlers. */
-  changes: number;
+
   /** How many times a handler or transform threw. */
   handlerErrors: number;
 }
@@ -85,7 +73,6 @@ const MAX_UNREACHABLE_BACKOFF_MS = 8_000;
  * Some servers always answer 500 for an old resourceVersion, so list again after this many failures in a row.
  */
 const MAX_FAILED_RESUMES = 5;
-const INITIAL_EVENTS_END = 'k8s.io/initial-events-end';
 
 /** Aborts a watch that has missed events. */
 class MissedEvents extends Error {
@@ -104,20 +91,9 @@ export class Reflector<T extends KubeObject> {
   readonly #random: Random;
   readonly #backoff: Backoff;
   readonly #handlers = new ChangeHandlers<T>((error) => this.#handlerFailed('handler', error));
-  readonly #store = new ObjectStore<T>((change) => {
-    this.#stats.changes += 1;
-    this.#handlers.tell(change);
-  });
+  readonly #store = new ObjectStore<T>((change) => this.#handlers.tell(change));
   readonly #synced = Promise.withResolvers<undefined>();
-  readonly #stats: ReflectorStats = {
-    lists: 0,
-    watches: 0,
-    restarts: 0,
-    expired: 0,
-    changes: 0,
-    handlerErrors: 0,
-  };
-  #streamingList: boolean;
+  readonly #stats: ReflectorStats = { lists: 0, watches: 0, restarts: 0, expired: 0, handlerErrors: 0 };
   /** Where the next watch resumes; undefined before the first list and after a 410. */
   #resourceVersion: string | undefined;
   #failedResumes = 0;
@@ -135,7 +111,7 @@ export class Reflector<T extends KubeObject> {
     this.#options = options;
     this.#clock = options.clock ?? systemClock;
     this.#random = options.random ?? Math.random;
-    this.#streamingList = options.streamingList ?? false;
+
     this.#backoff = new Backoff(
       options.backoff ?? DEFAULT_BACKOFF,
       BACKOFF_RESET_MS,
@@ -183,6 +159,11 @@ export class Reflector<T extends KubeObject> {
   /** Adds a handler and immediately calls it for all existing objects. Returns a function that removes it. */
   addHandler(handler: ChangeHandler<T>): () => void {
     return this.#handlers.add(handler, this.#store.list());
+  }
+
+  /** Like `addHandler`, with one function for additions, updates and deletions. */
+  onChange(changed: (object: T) => void): void {
+    this.addHandler({ onAdd: changed, onUpdate: changed, onDelete: changed });
   }
 
   /**
@@ -236,9 +217,9 @@ export class Reflector<T extends KubeObject> {
     if (this.#isOutdated) this.#resourceVersion = undefined;
     this.#isOutdated = false;
     try {
-      if (this.#resourceVersion === undefined && !this.#streamingList) await this.#relist(signal);
+      const from = this.#resourceVersion ?? (await this.#relist(signal));
       began = this.#clock.now();
-      await this.#watch(signal);
+      await this.#watch(from, signal);
       return this.#clock.now() - began < SHORT_WATCH_MS ? this.#backoff.next() : 0;
     } catch (error) {
       if (error instanceof MissedEvents) return 0;
@@ -247,45 +228,33 @@ export class Reflector<T extends KubeObject> {
     }
   }
 
-  async #relist(signal: AbortSignal): Promise<void> {
+  /** @returns the resourceVersion of the list */
+  async #relist(signal: AbortSignal): Promise<string> {
     this.#stats.lists += 1;
     const pages = { pageSize: this.#options.pageSize, keep: (object: T) => this.#trim(object) };
     const { items, resourceVersion } = await listAll(this.#listWatch, pages, this.#exchange(signal));
-    this.#replace(items, resourceVersion);
+    this.#store.replace(items);
+    this.#resourceVersion = resourceVersion;
+    this.#check?.replaced();
+    this.#hasSynced = true;
+    this.#isRejected = false;
+    this.#synced.resolve(undefined);
+    return resourceVersion;
   }
 
-  async #watch(signal: AbortSignal): Promise<void> {
+  async #watch(resourceVersion: string, signal: AbortSignal): Promise<void> {
     this.#stats.watches += 1;
-    const initial = this.#resourceVersion === undefined ? new Map<string, T>() : undefined;
-    if (initial !== undefined) this.#stats.lists += 1;
+
     const seconds = watchSeconds(this.#random, this.#options.crowd?.());
     this.#watching = new AbortController();
     const either = AbortSignal.any([signal, this.#watching.signal]);
     const exchange = this.#exchange(either, Math.max(SILENCE_MS, silenceMs(seconds)));
-    for await (const event of watchEvents(this.#listWatch, this.#watchOptions(seconds), exchange)) {
+    const options = { allowWatchBookmarks: true, timeoutSeconds: seconds, resourceVersion };
+    for await (const event of watchEvents(this.#listWatch, options, exchange)) {
       this.#backoff.reset();
       this.#failedResumes = 0;
       this.#isRejected = false;
-      if (initial !== undefined && this.#resourceVersion === undefined) this.#collect(initial, event);
-      else this.#apply(event);
-    }
-    if (this.#resourceVersion === undefined) throw new InitialEventsCut();
-  }
-
-  #watchOptions(timeoutSeconds: number): WatchOptions {
-    const common: WatchOptions = { allowWatchBookmarks: true, timeoutSeconds };
-    return this.#resourceVersion === undefined
-      ? { ...common, sendInitialEvents: true, resourceVersionMatch: 'NotOlderThan' }
-      : { ...common, resourceVersion: this.#resourceVersion };
-  }
-
-  /** Collects the objects of a streaming list until the bookmark that ends it. */
-  #collect(initial: Map<string, T>, { type, object }: WatchEvent<T>): void {
-    const key = storeKey(object.metadata);
-    if (type === 'DELETED') initial.delete(key);
-    else if (type !== 'BOOKMARK') initial.set(key, this.#trim(object));
-    else if (object.metadata.annotations?.[INITIAL_EVENTS_END] === 'true') {
-      this.#replace(initial.values(), object.metadata.resourceVersion);
+      this.#apply(event);
     }
   }
 
@@ -298,15 +267,6 @@ export class Reflector<T extends KubeObject> {
     this.#check?.note(type === 'BOOKMARK' ? undefined : storeKey(object.metadata), this.#resourceVersion);
   }
 
-  #replace(objects: Iterable<T>, resourceVersion: string | undefined): void {
-    this.#store.replace(objects);
-    this.#resourceVersion = resourceVersion;
-    this.#check?.replaced();
-    this.#hasSynced = true;
-    this.#isRejected = false;
-    this.#synced.resolve(undefined);
-  }
-
   /** Decides after a failure whether to list again, and returns the delay in milliseconds. */
   #recover(error: unknown): number {
     const during = this.#resourceVersion === undefined ? 'list' : 'watch';
@@ -314,7 +274,6 @@ export class Reflector<T extends KubeObject> {
     else this.#options.onFault({ during, error });
     if (!isGone(error) && error instanceof ApiError && !isRetryable(error)) this.#isRejected = true;
 
-    if (during === 'list' && isUnsupportedStreamingList(error)) this.#streamingList = false;
     if (during === 'watch' && mayBlameVersion(error)) this.#failedResumes += 1;
     if (mustRelist(error) || this.#failedResumes >= MAX_FAILED_RESUMES) {
       this.#resourceVersion = undefined;

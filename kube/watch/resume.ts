@@ -1,13 +1,4 @@
-import { ApiError, ConnectionError, KubeError, ProtocolError } from '../transport/errors.ts';
-
-/** The watch of a streaming list ended before the bookmark that completes the list. */
-export class InitialEventsCut extends KubeError {
-  override name = 'InitialEventsCut';
-
-  constructor() {
-    super('the watch ended before all initial events had arrived');
-  }
-}
+import { ApiError, ConnectionError, ProtocolError } from '../transport/errors.ts';
 
 /** Errors that have nothing to do with the resourceVersion, so the watch can resume from it. */
 const RESUMABLE_STATUS: ReadonlySet<number> = new Set([401, 403, 408, 429, 500, 502, 503, 504]);
@@ -34,12 +25,6 @@ export function mayBlameVersion(error: unknown): boolean {
 
 function isVersionTooLarge({ details }: ApiError): boolean {
   return details?.causes?.some(({ reason }) => reason === 'ResourceVersionTooLarge') ?? false;
-}
-
-/** Servers without streaming lists reject the parameters (400, 422) or never send the final bookmark. */
-export function isUnsupportedStreamingList(error: unknown): boolean {
-  if (error instanceof ApiError) return error.status === 400 || error.status === 422;
-  return error instanceof InitialEventsCut;
 }
 
 const NEVER_CONNECTED: ReadonlySet<string> = new Set([

@@ -20,10 +20,6 @@ export class ObjectStore<T extends KubeObject> {
     this.#emit = emit;
   }
 
-  get size(): number {
-    return this.#objects.size;
-  }
-
   /** `key` is a `storeKey`. */
   get(key: string): T | undefined {
     return this.#objects.get(key);

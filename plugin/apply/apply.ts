@@ -5,7 +5,7 @@ import type { Release } from '../../api/release.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
 import { findLive } from '../../kube/find.ts';
 import { NAMESPACES } from '../../kube/resource.ts';
-import { isAlreadyExists, isForbidden } from '../../kube/transport/errors.ts';
+import { isAlreadyExists, isForbidden, unless } from '../../kube/transport/errors.ts';
 import type { Invocation } from '../cli/command.ts';
 import { CliProblem, usageProblem } from '../../client/base/problem.ts';
 import type { SyncView } from '../release/syncPage.ts';
@@ -172,9 +172,7 @@ async function createNamespaces({ session }: Driver, names: readonly string[]): 
   for (const name of names)
     await session.client
       .create(NAMESPACES, { apiVersion: 'v1', kind: 'Namespace', metadata: { name } })
-      .catch((error: unknown) => {
-        if (!isAlreadyExists(error)) throw error;
-      });
+      .catch(unless(isAlreadyExists));
 }
 
 async function rollOut(

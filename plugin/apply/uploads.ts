@@ -10,7 +10,7 @@ import type { Release } from '../../api/release.ts';
 import type { SourceFile } from '../../engine/source/files.ts';
 import { KubeClient } from '../../kube/client.ts';
 import { resourcePath, SECRETS } from '../../kube/resource.ts';
-import { isAlreadyExists, isConflict, isNotFound } from '../../kube/transport/errors.ts';
+import { isAlreadyExists, isConflict, isNotFound, unless } from '../../kube/transport/errors.ts';
 import type { Transport } from '../../kube/transport/transport.ts';
 import type { Session } from '../../client/session/session.ts';
 
@@ -105,9 +105,7 @@ export async function upload(
   const missing = secrets.filter(({ metadata }) => !kept.some((one) => one.metadata.name === metadata.name));
   const create = async (secret: KubeObject): Promise<KubeObject> => {
     const metadata = { ...secret.metadata, ...(owner && { ownerReferences: [ownedBy(owner)] }) };
-    await client.create(SECRETS, { ...secret, metadata }, WRITE).catch((error: unknown) => {
-      if (!isAlreadyExists(error)) throw error;
-    });
+    await client.create(SECRETS, { ...secret, metadata }, WRITE).catch(unless(isAlreadyExists));
     return { ...secret, metadata };
   };
   return [...kept, ...(await pMap(missing, create, { concurrency: CONCURRENCY }))];
@@ -138,10 +136,6 @@ export function uploadNames({ spec }: Pick<Release, 'spec'>): string[] {
 
 export async function removeUploads(client: KubeClient, uploads: readonly KubeObject[]): Promise<void> {
   const remove = ({ metadata }: KubeObject): Promise<unknown> =>
-    client
-      .delete(SECRETS, metadata, metadata.uid === undefined ? {} : { uid: metadata.uid })
-      .catch((error: unknown) => {
-        if (!isNotFound(error) && !isConflict(error)) throw error;
-      });
+    client.delete(SECRETS, metadata, { uid: metadata.uid }).catch(unless(isNotFound, isConflict));
   await pMap(uploads, remove, { concurrency: CONCURRENCY });
 }

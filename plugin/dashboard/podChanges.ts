@@ -50,7 +50,7 @@ export class PodChanges {
       if (isForbidden(error)) stop.abort();
     };
     const pods = versionReflector(this.#client, PODS, { namespace }, { onFault });
-    pods.addHandler({ onAdd: this.#seen, onUpdate: this.#seen, onDelete: this.#seen });
+    pods.onChange(this.#seen);
     void pods.run(AbortSignal.any([stop.signal, this.#stream.signal]));
     return stop;
   }

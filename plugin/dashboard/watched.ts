@@ -234,7 +234,7 @@ export class Watched {
       backoff: BACKOFF,
       transform: withoutManagedFields,
     });
-    reflector.addHandler({ onAdd: changed, onUpdate: changed, onDelete: changed });
+    reflector.onChange(changed);
     this.#running.push(reflector.run(AbortSignal.any([this.#signal, stop.signal])));
     return reflector;
   }

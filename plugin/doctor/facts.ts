@@ -9,12 +9,11 @@ import { MIN_PUSH_SECRET, PUSH_NAME, PUSH_SECRET_KEY } from '../../engine/source
 import type { KubeClient } from '../../kube/client.ts';
 import { findLive } from '../../kube/find.ts';
 import { type Lease, LEASES } from '../../kube/lease/record.ts';
-import { PODS, SECRETS } from '../../kube/resource.ts';
+import { PODS, SECRETS, DEPLOYMENTS } from '../../kube/resource.ts';
 import { serverVersionOf } from '../../kube/serverVersion.ts';
 import { isForbidden, isNotFound } from '../../kube/transport/errors.ts';
 import { CLIENT_VERSION } from '../../client/base/version.ts';
 import { resourceOf } from '../install/objects.ts';
-import { DEPLOYMENTS } from '../install/programs.ts';
 import { shippedManifests } from '../../client/base/shipped.ts';
 import { webhookTrouble } from '../install/webhookCheck.ts';
 import type { Session } from '../../client/session/session.ts';

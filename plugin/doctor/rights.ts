@@ -1,5 +1,6 @@
 import type { KubeObject } from '../../api/object.ts';
 import type { KubeClient } from '../../kube/client.ts';
+import { review } from '../../kube/reviews.ts';
 
 /** A rule of a Role. */
 export interface Rule {
@@ -9,29 +10,14 @@ export interface Rule {
   resourceNames?: string[];
 }
 
-const REVIEWS = {
-  group: 'authorization.k8s.io',
-  version: 'v1',
-  kind: 'SelfSubjectRulesReview',
-  plural: 'selfsubjectrulesreviews',
-  namespaced: false,
-  verbs: ['create'],
-};
-
 /** Asks the API server what a ServiceAccount may do in its namespace. You need the right to impersonate it. */
 export async function rulesOf(client: KubeClient, namespace: string, account: string): Promise<Rule[]> {
-  const review = await client
-    .as({
-      user: `system:serviceaccount:${namespace}:${account}`,
-      groups: ['system:serviceaccounts', `system:serviceaccounts:${namespace}`, 'system:authenticated'],
-    })
-    .create<KubeObject & { status?: { resourceRules: Rule[] } }>(REVIEWS, {
-      apiVersion: 'authorization.k8s.io/v1',
-      kind: 'SelfSubjectRulesReview',
-      metadata: { name: '' },
-      spec: { namespace },
-    });
-  return review.status?.resourceRules ?? [];
+  const its = client.as({
+    user: `system:serviceaccount:${namespace}:${account}`,
+    groups: ['system:serviceaccounts', `system:serviceaccounts:${namespace}`, 'system:authenticated'],
+  });
+  const status = await review<{ resourceRules: Rule[] }>(its, 'SelfSubjectRulesReview', { namespace });
+  return status.resourceRules ?? [];
 }
 
 /** Returns the rights of a ServiceAccount in the manifests that it does not have, such as `list jobs.batch`. */

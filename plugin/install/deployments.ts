@@ -5,8 +5,8 @@ import { type Program, programState } from '../../engine/installation/programSta
 import type { KubeClient } from '../../kube/client.ts';
 import { findLive } from '../../kube/find.ts';
 import { CliProblem } from '../../client/base/problem.ts';
+import { DEPLOYMENTS } from '../../kube/resource.ts';
 import { type ApplyOptions, applyObjects, conflictsOf } from './objects.ts';
-import { DEPLOYMENTS } from './programs.ts';
 import type { InstallRecord } from './record.ts';
 import { shippedManifests } from '../../client/base/shipped.ts';
 

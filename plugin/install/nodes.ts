@@ -1,16 +1,10 @@
 import type { KubeClient } from '../../kube/client.ts';
-import type { ApiResource } from '../../kube/resource.ts';
+import { builtIn } from '../../kube/resource.ts';
 import { isForbidden } from '../../kube/transport/errors.ts';
 import { CliProblem } from '../../client/base/problem.ts';
 
-const NODES: ApiResource = {
-  group: '',
-  version: 'v1',
-  kind: 'Node',
-  plural: 'nodes',
-  namespaced: false,
-  verbs: [],
-};
+const NODES = builtIn('', 'Node', 'nodes', false);
+
 const ARCH = 'kubernetes.io/arch';
 
 /** A cluster without nodes may start them when pods need them. @throws CliProblem if it has only nodes that cannot run the image */

@@ -142,7 +142,7 @@ export async function deleteInstalled(client: KubeClient, object: KubeObject): P
     const isOurs = live?.metadata.managedFields?.some(({ manager }) => manager === INSTALLER) ?? false;
     if (live === undefined || !isOurs) return false;
     const { uid } = live.metadata;
-    await client.delete(resource, at, uid === undefined ? {} : { uid });
+    await client.delete(resource, at, { uid });
     return true;
   } catch (error) {
     // Somebody else has deleted the object, or its CRD.

@@ -6,22 +6,13 @@ import {
   type ProgramState,
 } from '../../engine/installation/programState.ts';
 import type { Pod } from '../../engine/pods/podStatus.ts';
-import { type ApiResource, PODS } from '../../kube/resource.ts';
+import { PODS, DEPLOYMENTS } from '../../kube/resource.ts';
 import { Bell } from '../cli/live.ts';
 import { CliProblem } from '../../client/base/problem.ts';
 import { readLogLines } from '../../client/pods/readPods.ts';
 import { startMirror } from '../../client/session/follow.ts';
 import type { Session } from '../../client/session/session.ts';
 import type { Note } from './steps.ts';
-
-export const DEPLOYMENTS: ApiResource = {
-  group: 'apps',
-  version: 'v1',
-  kind: 'Deployment',
-  plural: 'deployments',
-  namespaced: true,
-  verbs: [],
-};
 
 /**
  * Waits until a program of Convoy has a ready pod.

@@ -3,7 +3,7 @@ import type { KubeObject } from '../../api/object.ts';
 import { isShared } from '../../engine/installation/installation.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { SECRETS } from '../../kube/resource.ts';
-import { isNotFound } from '../../kube/transport/errors.ts';
+import { unlessGone } from '../../kube/transport/errors.ts';
 import type { Command } from '../cli/command.ts';
 import { CliProblem, usageProblem } from '../../client/base/problem.ts';
 import { count } from '../page/page.ts';
@@ -76,24 +76,15 @@ async function removal(
 
 /** The Secret with the certificates, which the webhook has created. */
 async function deleteOwn(client: KubeClient, namespace: string): Promise<void> {
-  try {
-    await client.delete(SECRETS, { namespace, name: 'convoy-webhook-tls' });
-  } catch (error) {
-    if (!isNotFound(error)) throw error;
-  }
+  await client.delete(SECRETS, { namespace, name: 'convoy-webhook-tls' }).catch(unlessGone);
 }
 
 /** @returns such as `3 Releases` for each kind of which objects exist */
 async function inUse(client: KubeClient): Promise<string[]> {
   const found = await Promise.all(
     USED.map(async (resource) => {
-      try {
-        const { items } = await client.listAll(resource, { metadataOnly: true });
-        return items.length === 0 ? [] : [count(items.length, resource.kind)];
-      } catch (error) {
-        if (isNotFound(error)) return [];
-        throw error;
-      }
+      const { items = [] } = (await client.listAll(resource, { metadataOnly: true }).catch(unlessGone)) ?? {};
+      return items.length === 0 ? [] : [count(items.length, resource.kind)];
     }),
   );
   return found.flat();

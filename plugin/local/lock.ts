@@ -7,7 +7,7 @@ import { Election } from '../../kube/lease/election.ts';
 import { LeaseClient } from '../../kube/lease/leaseClient.ts';
 import { type Lease, LEASES } from '../../kube/lease/record.ts';
 import type { Term } from '../../kube/lease/term.ts';
-import { ApiError, isConflict, isNotFound, isRetryable } from '../../kube/transport/errors.ts';
+import { ApiError, isConflict, isNotFound, isRetryable, unless } from '../../kube/transport/errors.ts';
 import { isRunning } from '../../runtime/sandbox/temporary.ts';
 import { type Sink, warnTo } from '../cli/io.ts';
 import { CliProblem } from '../../client/base/problem.ts';
@@ -101,9 +101,7 @@ export async function removeAbandoned(
 /** Unless another command has taken it since. */
 async function remove({ client }: Session, { metadata }: Lease): Promise<void> {
   const { resourceVersion = '' } = metadata;
-  await client.delete(LEASES, metadata, { resourceVersion }).catch((error: unknown) => {
-    if (!isConflict(error) && !isNotFound(error)) throw error;
-  });
+  await client.delete(LEASES, metadata, { resourceVersion }).catch(unless(isConflict, isNotFound));
 }
 
 /** Whether its holder was a process of this machine that has ended, so that nobody has to wait until it expires. */

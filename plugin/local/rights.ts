@@ -1,11 +1,11 @@
 import pMap from 'p-map';
 import { RESOURCES } from '../../api/group.ts';
-import type { KubeObject } from '../../api/object.ts';
 import { firstLines } from '../../api/text.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { LEASES } from '../../kube/lease/record.ts';
-import { type ApiResource, SECRETS, SELF_SUBJECT_ACCESS_REVIEWS } from '../../kube/resource.ts';
+import { type ApiResource, SECRETS } from '../../kube/resource.ts';
 import { CliProblem } from '../../client/base/problem.ts';
+import { ownUser, hasRight } from '../../kube/reviews.ts';
 
 /** Verbs on one type. An empty namespace stands for the whole cluster. */
 export interface Need {
@@ -63,16 +63,7 @@ export class Rights {
     const [resource, subresource] = plural.split('/');
     const resourceAttributes = { verb, group, resource, subresource, namespace };
     const id = JSON.stringify(resourceAttributes);
-    const answer =
-      this.#answers.get(id) ??
-      this.#client
-        .create<KubeObject & { status?: { allowed?: boolean } }>(SELF_SUBJECT_ACCESS_REVIEWS, {
-          apiVersion: 'authorization.k8s.io/v1',
-          kind: 'SelfSubjectAccessReview',
-          metadata: { name: '' },
-          spec: { resourceAttributes },
-        })
-        .then(({ status }) => status?.allowed === true);
+    const answer = this.#answers.get(id) ?? hasRight(this.#client, resourceAttributes);
     this.#answers.set(id, answer);
     return answer;
   }
@@ -87,20 +78,7 @@ export function lacksRights(lines: readonly string[], hints: readonly string[]):
 
 /** What an administrator has to run. */
 export async function commandsForAdministrator(client: KubeClient, namespace: string): Promise<string[]> {
-  const reviews = {
-    ...SELF_SUBJECT_ACCESS_REVIEWS,
-    group: 'authentication.k8s.io',
-    plural: 'selfsubjectreviews',
-  };
-  const { status } = await client.create<KubeObject & { status?: { userInfo?: { username?: string } } }>(
-    reviews,
-    {
-      apiVersion: 'authentication.k8s.io/v1',
-      kind: 'SelfSubjectReview',
-      metadata: { name: '' },
-    },
-  );
-  const user = status?.userInfo?.username ?? 'USER';
+  const user = (await ownUser(client)) ?? 'USER';
   const binding = `convoy-local-${user.toLowerCase().replaceAll(/[^a-z0-9]+/g, '-')}`;
   const quoted = /^[\w.:@-]+$/.test(user) ? user : `'${user.replaceAll("'", String.raw`'\''`)}'`;
   return [

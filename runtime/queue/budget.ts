@@ -1,3 +1,5 @@
+import { LRUCache } from 'lru-cache';
+
 /** Rate limit per key: an initial burst, then a steady rate. */
 export interface BudgetLimits {
   burst: number;
@@ -12,12 +14,11 @@ interface Bucket {
 /** A token bucket per key; the least recently used keys are evicted. */
 export class Budget {
   readonly #limits: BudgetLimits;
-  readonly #maxKeys: number;
-  readonly #buckets = new Map<string, Bucket>();
+  readonly #buckets: LRUCache<string, Bucket>;
 
   constructor(limits: BudgetLimits, maxKeys: number) {
     this.#limits = limits;
-    this.#maxKeys = maxKeys;
+    this.#buckets = new LRUCache({ maxSize: maxKeys, sizeCalculation: () => 1 });
   }
 
   /** Takes one token of the key. Returns false if there is none left. `now` is in milliseconds. */
@@ -39,20 +40,12 @@ export class Budget {
 
   /** Takes the given number of tokens. The balance may become negative, which delays the next token. */
   spend(key: string, now: number, tokens: number): void {
-    const left = this.#tokensOf(key, now) - tokens;
-    this.#buckets.delete(key);
-    this.#buckets.set(key, { tokens: left, at: now });
-    if (this.#buckets.size > this.#maxKeys) this.#forgetOldest();
+    this.#buckets.set(key, { tokens: this.#tokensOf(key, now) - tokens, at: now });
   }
 
   #tokensOf(key: string, now: number): number {
     const { burst, perMinute } = this.#limits;
-    const last = this.#buckets.get(key) ?? { tokens: burst, at: now };
+    const last = this.#buckets.peek(key) ?? { tokens: burst, at: now };
     return Math.min(burst, last.tokens + ((now - last.at) / 60_000) * perMinute);
-  }
-
-  #forgetOldest(): void {
-    const [oldest] = this.#buckets.keys();
-    if (oldest !== undefined) this.#buckets.delete(oldest);
   }
 }

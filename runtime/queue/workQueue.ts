@@ -86,7 +86,6 @@ export class WorkQueue {
   readonly #drained = Promise.withResolvers<undefined>();
   #run: Run | undefined;
   #shuttingDown = false;
-  #handlerErrors = 0;
 
   constructor(options: WorkQueueOptions) {
     this.#onHandlerError = options.onHandlerError;
@@ -101,11 +100,6 @@ export class WorkQueue {
   /** Number of keys that are ready but not started. */
   get depth(): number {
     return this.#ready.length;
-  }
-
-  /** How many times a handler has thrown. */
-  get handlerErrors(): number {
-    return this.#handlerErrors;
   }
 
   /** Queues `key`. Does nothing after `shutDown`. */
@@ -222,7 +216,6 @@ export class WorkQueue {
       await handler(key, signal);
       if (this.retries(key) === retriesBefore) this.forget(key);
     } catch (error) {
-      this.#handlerErrors += 1;
       this.addRateLimited(key);
       this.#onHandlerError(key, error);
     } finally {

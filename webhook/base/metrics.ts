@@ -1,4 +1,5 @@
-import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from 'prom-client';
+import type { Counter, Gauge, Histogram, Registry } from 'prom-client';
+import { Meter } from '../../runtime/program/meter.ts';
 
 /** The API server waits at most 10 s; for the webhook that adds waves to applied objects, 2 s. */
 const SECONDS = [0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2, 5, 10];
@@ -17,34 +18,28 @@ export interface Metrics {
  * series.
  */
 export function createMetrics(): Metrics {
-  const registry = new Registry();
-  const registers = [registry];
-  collectDefaultMetrics({ register: registry });
+  const meter = new Meter();
   return {
-    registry,
-    requests: new Counter({
-      name: 'convoy_webhook_requests_total',
-      help: 'Admission requests by path and result: allowed, patched, warned, rejected, malformed or failed',
-      labelNames: ['path', 'verdict'],
-      registers,
-    }),
-    duration: new Histogram({
-      name: 'convoy_webhook_request_duration_seconds',
-      help: 'Duration of admission requests',
-      labelNames: ['path'],
-      buckets: SECONDS,
-      registers,
-    }),
-    watchFaults: new Counter({
-      name: 'convoy_watch_faults_total',
-      help: 'Lists and watches that failed and were retried',
-      labelNames: ['during'],
-      registers,
-    }),
-    certificateExpiry: new Gauge({
-      name: 'convoy_webhook_certificate_expiry_timestamp_seconds',
-      help: 'Expiry time of the serving certificate',
-      registers,
-    }),
+    registry: meter.registry,
+    requests: meter.counter(
+      'convoy_webhook_requests_total',
+      'Admission requests by path and result: allowed, patched, warned, rejected, malformed or failed',
+      ['path', 'verdict'],
+    ),
+    duration: meter.histogram(
+      'convoy_webhook_request_duration_seconds',
+      'Duration of admission requests',
+      SECONDS,
+      ['path'],
+    ),
+    watchFaults: meter.counter(
+      'convoy_watch_faults_total',
+      'Lists and watches that failed and were retried',
+      ['during'],
+    ),
+    certificateExpiry: meter.gauge(
+      'convoy_webhook_certificate_expiry_timestamp_seconds',
+      'Expiry time of the serving certificate',
+    ),
   };
 }

@@ -1,17 +1,8 @@
 import { type KubeObject, storeKey } from '../../api/object.ts';
 import type { KubeClient, ObjectName } from '../../kube/client.ts';
-import type { ApiResource } from '../../kube/resource.ts';
+import { SECRETS } from '../../kube/resource.ts';
 import { listWatchOf } from '../../kube/watch/listWatch.ts';
 import { Reflector, type ReflectorFault } from '../../kube/watch/reflector.ts';
-
-export const SECRETS: ApiResource = {
-  group: '',
-  version: 'v1',
-  kind: 'Secret',
-  plural: 'secrets',
-  namespaced: true,
-  verbs: ['get', 'list', 'watch', 'create', 'patch'],
-};
 
 export interface Secret extends KubeObject {
   data?: Record<string, string>;
@@ -40,7 +31,7 @@ export class SecretWatch {
       }),
       { onFault },
     );
-    this.#secrets.addHandler({ onAdd: onChange, onUpdate: onChange, onDelete: onChange });
+    this.#secrets.onChange(onChange);
   }
 
   /** Whether the watch has loaded the Secret or found that it does not exist. */

@@ -72,7 +72,7 @@ export class FleetCache {
 
   /** Calls `changed` when the lists are complete, and whenever a Fleet changes. */
   onChange(changed: () => void): void {
-    this.#fleets.addHandler({ onAdd: changed, onUpdate: changed, onDelete: changed });
+    this.#fleets.onChange(changed);
     Promise.all(this.#all.map(({ synced }) => synced)).then(changed, () => undefined);
   }
 

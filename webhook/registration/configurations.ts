@@ -85,7 +85,7 @@ export class Configurations {
     this.#kinds = KINDS.map(([resource, path]) => {
       const listWatch = listWatchOf<WebhookConfiguration>(client, resource, { fieldSelector });
       const found = new Reflector(listWatch, { onFault });
-      found.addHandler({ onAdd: onChange, onUpdate: onChange, onDelete: onChange });
+      found.onChange(onChange);
       return { resource, path, found, confirmation: new Confirmation() };
     });
   }

@@ -2,10 +2,11 @@ import type { Fleet } from '../../api/fleet/fleet.ts';
 import { areReleases } from '../../api/fleet/memberKind.ts';
 import { RESOURCES } from '../../api/group.ts';
 import { DEFAULTS } from '../../api/limits.ts';
-import { groupOf, type KubeObject } from '../../api/object.ts';
+import { groupOf } from '../../api/object.ts';
 import type { KubeClient } from '../../kube/client.ts';
-import { type ApiResource, SERVICE_ACCOUNTS, SUBJECT_ACCESS_REVIEWS } from '../../kube/resource.ts';
-import { isNotFound, KubeError } from '../../kube/transport/errors.ts';
+import { type ApiResource, SERVICE_ACCOUNTS } from '../../kube/resource.ts';
+import { isAllowed } from '../../kube/reviews.ts';
+import { KubeError, unlessGone } from '../../kube/transport/errors.ts';
 import type { AdmissionRequest } from './admissionReview.ts';
 
 type Subject = Pick<AdmissionRequest, 'user' | 'identity'>;
@@ -74,29 +75,16 @@ export class Access {
   /** RoleBindings can still name a ServiceAccount that was deleted. */
   async #exists(namespace: string, name: string): Promise<boolean> {
     const { client, signal } = this.#options;
-    try {
-      await client.get(SERVICE_ACCOUNTS, { namespace, name }, { signal });
-      return true;
-    } catch (error) {
-      if (isNotFound(error)) return false;
-      throw error;
-    }
+    return (
+      (await client.get(SERVICE_ACCOUNTS, { namespace, name }, { signal }).catch(unlessGone)) !== undefined
+    );
   }
 
   async #may({ user, identity }: Subject, verb: string, objects: Objects): Promise<boolean> {
     const { client, signal } = this.#options;
     const { group, plural: resource, namespace, name } = objects;
-    const { status } = await client.create<KubeObject & { status?: { allowed?: boolean } }>(
-      SUBJECT_ACCESS_REVIEWS,
-      {
-        apiVersion: 'authorization.k8s.io/v1',
-        kind: 'SubjectAccessReview',
-        metadata: { name: '' },
-        spec: { user, ...identity, resourceAttributes: { verb, group, resource, namespace, name } },
-      },
-      { signal },
-    );
-    return status?.allowed === true;
+    const resourceAttributes = { verb, group, resource, namespace, name };
+    return await isAllowed(client, { user, ...identity, resourceAttributes }, signal);
   }
 
   async #orFalse(answer: Promise<boolean>): Promise<boolean> {

@@ -1,6 +1,6 @@
 import { RESOURCES } from '../../../api/group.ts';
 import { keyProblem, labelValueProblem } from '../../../engine/admission/labels.ts';
-import { NAMESPACES, SECRETS, SERVICE_ACCOUNTS, SUBJECT_ACCESS_REVIEWS } from '../../../kube/resource.ts';
+import { NAMESPACES, SECRETS, SERVICE_ACCOUNTS } from '../../../kube/resource.ts';
 import { CliProblem, usageProblem } from '../../../client/base/problem.ts';
 import { presenceIn } from '../../local/presence.ts';
 import { type Need, Rights } from '../../local/rights.ts';
@@ -49,7 +49,11 @@ export async function requireTargetRights({ client }: Session, namespace: string
     { type: SERVICE_ACCOUNTS, namespace, verbs: WRITE },
     { type: SERVICE_ACCOUNTS, namespace: ACCOUNT_NAMESPACE, verbs: WRITE },
     { type: SECRETS, namespace: ACCOUNT_NAMESPACE, verbs: [...WRITE, 'list', 'watch', 'delete'] },
-    { type: SUBJECT_ACCESS_REVIEWS, namespace: '', verbs: ['create'] },
+    {
+      type: { group: 'authorization.k8s.io', plural: 'subjectaccessreviews' },
+      namespace: '',
+      verbs: ['create'],
+    },
     rbac('clusterroles', '', ['bind', 'escalate']),
     rbac('clusterrolebindings', '', ['delete']),
     rbac('roles', namespace, ['bind', 'escalate']),

@@ -3,8 +3,9 @@ import { DEFAULTS } from '../../../api/limits.ts';
 import { describe, keyOf, type KubeObject } from '../../../api/object.ts';
 import type { KubeClient, ObjectName } from '../../../kube/client.ts';
 import { findLive } from '../../../kube/find.ts';
-import { NAMESPACES, SECRETS, SUBJECT_ACCESS_REVIEWS } from '../../../kube/resource.ts';
-import { ApiError, isNotFound } from '../../../kube/transport/errors.ts';
+import { NAMESPACES, SECRETS } from '../../../kube/resource.ts';
+import { isAllowed } from '../../../kube/reviews.ts';
+import { ApiError, unlessGone } from '../../../kube/transport/errors.ts';
 import { Refused, resourceOf, untilObject } from '../../install/objects.ts';
 import type { Note } from '../../install/steps.ts';
 import {
@@ -77,7 +78,7 @@ export class Target {
       ...(grant === 'none' ? [] : [{ user: deployer, verb: 'patch', resource: 'configmaps', namespace }]),
     ];
     for (const { user, ...resourceAttributes } of needs)
-      while (!(await this.#isAllowed({ user, resourceAttributes }))) {
+      while (!(await isAllowed(this.#client, { user, resourceAttributes }))) {
         note(`waiting until ${user} may ${resourceAttributes.verb} ${resourceAttributes.resource}`);
         await sleep(POLL_MS);
         this.#signal.throwIfAborted();
@@ -110,17 +111,7 @@ export class Target {
 
   async revoke(tokens: readonly string[]): Promise<void> {
     for (const name of tokens)
-      await this.#client.delete(SECRETS, { namespace: ACCOUNT_NAMESPACE, name }).catch((error: unknown) => {
-        if (!isNotFound(error)) throw error;
-      });
-  }
-
-  async #isAllowed(spec: object): Promise<boolean> {
-    const { status } = await this.#client.create<KubeObject & { status?: { allowed?: boolean } }>(
-      SUBJECT_ACCESS_REVIEWS,
-      { apiVersion: 'authorization.k8s.io/v1', kind: 'SubjectAccessReview', metadata: { name: '' }, spec },
-    );
-    return status?.allowed === true;
+      await this.#client.delete(SECRETS, { namespace: ACCOUNT_NAMESPACE, name }).catch(unlessGone);
   }
 
   /** Not forced: the subjects that somebody has added to a shared binding must not be lost. */

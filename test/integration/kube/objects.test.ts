@@ -1,9 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { KubeObject } from '../../../api/object.ts';
-import type { WatchEvent } from '../../../kube/client.ts';
 import { isAlreadyExists, isConflict, isForbidden, isNotFound } from '../../../kube/transport/errors.ts';
 import { useCluster, useNamespace } from '../../controlplane/fixture.ts';
-import { needsKubernetes } from '../../support/kubernetesVersion.ts';
 import { configMap, errorOf, useClient } from './clientFixture.ts';
 
 const cluster = useCluster();
@@ -125,25 +123,6 @@ describe('KubeClient.watch', () => {
       if (type === 'DELETED') break;
     }
     expect(seen).toEqual(['ADDED a', 'MODIFIED a', 'DELETED a']);
-  });
-
-  test('can start with the current objects, followed by a bookmark', async (context) => {
-    await needsKubernetes(35, 'streaming lists', cluster, context);
-    const { client, resource } = admin();
-    const configMaps = await resource('', 'ConfigMap');
-    await client.create(configMaps, configMap(namespace(), 'a', {}));
-    const events: WatchEvent<KubeObject>[] = [];
-    const options = {
-      allowWatchBookmarks: true,
-      sendInitialEvents: true,
-      resourceVersionMatch: 'NotOlderThan',
-    } as const;
-    for await (const event of client.watch(configMaps, { namespace: namespace(), ...options })) {
-      events.push(event);
-      if (event.type === 'BOOKMARK') break;
-    }
-    expect(namesOf(events.slice(0, -1).map(({ object }) => object))).toEqual(['a']);
-    expect(events.at(-1)?.object.metadata.annotations).toMatchObject({ 'k8s.io/initial-events-end': 'true' });
   });
 
   test('ends without an error after its timeout', async () => {

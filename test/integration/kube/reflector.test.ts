@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { useCluster, useNamespace } from '../../controlplane/fixture.ts';
-import { needsKubernetes } from '../../support/kubernetesVersion.ts';
 import { mirror } from './reflectorFixture.ts';
 
 const cluster = useCluster();
@@ -19,32 +18,28 @@ const mine = (): { namespace: string; labelSelector: string } => ({
   labelSelector: 'mine=yes',
 });
 
-test.for([false, true])(
-  'a reflector reports changes in order (streaming list: %s)',
-  async (streamingList, context) => {
-    if (streamingList) await needsKubernetes(35, 'streaming lists', cluster, context);
-    await create('before');
-    const story = await mirror(cluster, mine(), { streamingList });
-    await create('a');
-    await update('a', 1);
-    await update('before', 1);
-    await update('a', 2);
-    await remove('a');
-    await create('a');
-    await story.until('add a');
-    expect(story.lines).toEqual([
-      'add before',
-      'add a',
-      'update a 1',
-      'update before 1',
-      'update a 2',
-      'delete a',
-      'add a',
-    ]);
-    expect(story.reflector.stats).toMatchObject({ lists: 1, watches: 1, restarts: 0 });
-    expect(story.faults).toEqual([]);
-  },
-);
+test('a reflector reports changes in order', async () => {
+  await create('before');
+  const story = await mirror(cluster, mine());
+  await create('a');
+  await update('a', 1);
+  await update('before', 1);
+  await update('a', 2);
+  await remove('a');
+  await create('a');
+  await story.until('add a');
+  expect(story.lines).toEqual([
+    'add before',
+    'add a',
+    'update a 1',
+    'update before 1',
+    'update a 2',
+    'delete a',
+    'add a',
+  ]);
+  expect(story.reflector.stats).toMatchObject({ lists: 1, watches: 1, restarts: 0 });
+  expect(story.faults).toEqual([]);
+});
 
 test('a reflector reports an object that no longer matches the selector as deleted, and later as new', async () => {
   const story = await mirror(cluster, mine());

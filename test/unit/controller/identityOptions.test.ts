@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { parseOptions, UsageError } from '../../../controller/options.ts';
+import { parseOptions } from '../../../controller/options.ts';
+import { UsageError } from '../../../runtime/program/flags.ts';
 
 const accountOf = (...args: string[]) => parseOptions(args)?.defaultServiceAccount;
 

@@ -119,16 +119,6 @@ describe('a reflector over real connections', () => {
     expect(faults.map(({ during }) => during)).toEqual(['list', 'list', 'list', 'watch', 'watch']);
   });
 
-  it('loads the initial objects through the watch if streamingList is set', async () => {
-    const before = ({ collection }: CollectionOverHttp): void => collection.create('a');
-    const { collection, tale } = await mirror({ streamingList: true }, before);
-    collection.update('a');
-    await tale.until(2);
-    expect(tale.lines).toEqual(['add a@101', 'update a@102']);
-    expect(collection.lists).toEqual([]);
-    expect(collection.watches).toHaveLength(1);
-  });
-
   it('lists 5,000 objects page by page', async () => {
     const before = ({ collection }: CollectionOverHttp): void => {
       for (let i = 0; i < 5000; i += 1) collection.create(`web-${i}`);

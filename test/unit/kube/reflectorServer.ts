@@ -67,8 +67,7 @@ export class CollectionServer implements ListWatch<KubeObject> {
   /** Faults of the next requests, in order. */
   readonly listFaults: Fault[] = [];
   readonly watchFaults: Fault[] = [];
-  /** Whether the server supports `sendInitialEvents`. */
-  streaming = true;
+
   /** Number of watches that have ended. */
   left = 0;
 
@@ -180,17 +179,7 @@ export class CollectionServer implements ListWatch<KubeObject> {
     }
   }
 
-  #begin(connection: Connection, { resourceVersion, sendInitialEvents }: WatchOptions): void {
-    if (sendInitialEvents === true) {
-      if (!this.streaming) throw refusal(422, { reason: 'Invalid' });
-      for (const object of this.#objects.values())
-        connection.push({ type: 'ADDED', object: structuredClone(object) });
-      connection.push({
-        type: 'BOOKMARK',
-        object: bookmarkAt(this.version, { 'k8s.io/initial-events-end': 'true' }),
-      });
-      return;
-    }
+  #begin(connection: Connection, { resourceVersion }: WatchOptions): void {
     const from = Number(resourceVersion);
     if (from < this.#oldest) throw refusal(410, { reason: 'Expired' });
     for (const { version, event } of this.#history)

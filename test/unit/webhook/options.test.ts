@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { parseOptions, UsageError } from '../../../webhook/options.ts';
+import { UsageError } from '../../../runtime/program/flags.ts';
+import { parseOptions } from '../../../webhook/options.ts';
 
 it('the webhook has a default for each flag', () => {
   expect(parseOptions([])).toEqual({
@@ -46,10 +47,10 @@ it('the webhook uses the values of its flags', () => {
 });
 
 it.each([
-  [['--listen', 'nowhere'], '--listen nowhere: expected HOST:PORT'],
-  [['--listen', 'a:70000'], '--listen a:70000: expected HOST:PORT'],
+  [['--listen', 'nowhere'], '--listen nowhere: it takes HOST:PORT'],
+  [['--listen', 'a:70000'], '--listen a:70000: it takes HOST:PORT'],
   [['--certificate-lifetime', '1s'], '--certificate-lifetime 1s: expected a duration of at least 5s'],
-  [['--log-level', 'loud'], '--log-level loud: expected one of'],
+  [['--log-level', 'loud'], '--log-level loud: it takes one of'],
   [['--colour'], "Unknown option '--colour'"],
 ])('%j is rejected with a message that says what is expected', (args, message) => {
   expect(() => parseOptions(args)).toThrow(UsageError);

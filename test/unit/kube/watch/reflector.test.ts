@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import type { KubeObject } from '../../../../api/object.ts';
-import { refusal } from '../reflectorServer.ts';
 import { bench, recorder } from './reflectorFixture.ts';
 
 describe('a reflector', () => {
@@ -194,53 +193,6 @@ describe('a handler', () => {
     server.create('b');
     await clock.settle();
     expect(inner).toEqual(['add a@101', 'add b@102']);
-    await stop();
-  });
-});
-
-describe('a streaming list', () => {
-  it('loads the initial objects and continues as the watch', async () => {
-    const { server, clock, reflector, told, start, stop } = bench({ streamingList: true });
-    server.create('a');
-    await start();
-    server.update('a');
-    await clock.settle();
-    expect(server.watches).toHaveLength(1);
-    expect(server.watches[0]).toMatchObject({
-      sendInitialEvents: true,
-      resourceVersionMatch: 'NotOlderThan',
-    });
-    expect(server.lists).toHaveLength(0);
-    expect(reflector.hasSynced).toBe(true);
-    expect(told).toEqual(['add a@101', 'update a@102']);
-    await stop();
-  });
-
-  it('is replaced by a normal list if the server does not support it', async () => {
-    const { server, clock, reflector, start, stop } = bench({ streamingList: true });
-    server.streaming = false;
-    server.create('a');
-    await start();
-    await clock.advance(1000);
-    expect(server.lists).toHaveLength(1);
-    expect(reflector.list()).toHaveLength(1);
-    await stop();
-  });
-
-  it('that is cut off does not change the store', async () => {
-    const { server, clock, reflector, start, stop } = bench({ streamingList: true });
-    server.create('a');
-    await start();
-    server.compact();
-    server.cut();
-    server.watchFaults.push(refusal(410), 'close');
-    await clock.advance(1000);
-    expect(reflector.list()).toHaveLength(1);
-    await clock.advance(5000);
-    expect(reflector.list()).toHaveLength(1);
-    expect(reflector.hasSynced).toBe(true);
-    expect(server.connections).toBe(1);
-    expect(server.lists).toHaveLength(1);
     await stop();
   });
 });

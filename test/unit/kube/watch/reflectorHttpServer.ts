@@ -40,7 +40,7 @@ export async function serveCollection(): Promise<CollectionOverHttp> {
     });
     const events = collection.watch({
       resourceVersion: query.get('resourceVersion') ?? '',
-      sendInitialEvents: query.get('sendInitialEvents') === 'true',
+
       signal: gone.signal,
     });
     let next = events.next();

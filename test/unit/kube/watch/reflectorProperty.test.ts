@@ -70,28 +70,24 @@ function identify({ metadata }: KubeObject): { uid: string; version: number } {
 }
 
 describe('for any history of changes and faults', () => {
-  it.each([false, true])(
-    'the store matches the server in the end, and no uid is added or deleted twice (streaming list: %s)',
-    async (streamingList) => {
-      await fc.assert(
-        fc.asyncProperty(steps, async (history) => {
-          const it = bench({ streamingList, pageSize: 2 });
-          const lives = new LifeCycles();
-          it.reflector.addHandler(lives);
-          await it.start();
-          for (const { step } of history) await step(it);
-          // Each remaining fault costs at most the silence limit plus the longest back-off.
-          const faults = it.server.listFaults.length + it.server.watchFaults.length + 2;
-          await it.clock.advance(faults * 59_000);
-          expect(lives.broken).toEqual([]);
-          expect(stateOf(it.reflector.list())).toEqual(it.server.state());
-          expect(it.reflector.hasSynced).toBe(true);
-          await it.stop();
-          expect(it.clock.timers).toBe(0);
-        }),
-        { numRuns: 150 },
-      );
-    },
-    30_000,
-  );
+  it('the store matches the server in the end, and no uid is added or deleted twice ', async () => {
+    await fc.assert(
+      fc.asyncProperty(steps, async (history) => {
+        const it = bench({ pageSize: 2 });
+        const lives = new LifeCycles();
+        it.reflector.addHandler(lives);
+        await it.start();
+        for (const { step } of history) await step(it);
+        // Each remaining fault costs at most the silence limit plus the longest back-off.
+        const faults = it.server.listFaults.length + it.server.watchFaults.length + 2;
+        await it.clock.advance(faults * 59_000);
+        expect(lives.broken).toEqual([]);
+        expect(stateOf(it.reflector.list())).toEqual(it.server.state());
+        expect(it.reflector.hasSynced).toBe(true);
+        await it.stop();
+        expect(it.clock.timers).toBe(0);
+      }),
+      { numRuns: 150 },
+    );
+  }, 30_000);
 });
