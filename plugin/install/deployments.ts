@@ -100,14 +100,17 @@ async function withOwnSize(
   program: KubeObject,
   signal: AbortSignal,
 ): Promise<KubeObject> {
-  const changed = await conflictsOf(client, program, signal);
-  const live = changed.length === 0 ? undefined : await findLive(client, DEPLOYMENTS, program.metadata);
+  const [changed, live] = await Promise.all([
+    conflictsOf(client, program, signal),
+    findLive(client, DEPLOYMENTS, program.metadata),
+  ]);
   if (live === undefined) return program;
   const { resources } = containerOf(live, containerOf(program).name);
   const resized = changed.some((field) => field.includes('.resources.'))
     ? withContainer(program, { resources })
     : program;
   const { replicas } = live['spec'] as { replicas: number };
-  if (!changed.includes('.spec.replicas') || replicas === 0) return resized;
+  // A conflict would not show it: after it has been 0, the number has no field manager.
+  if (replicas === 0) return resized;
   return { ...resized, spec: { ...(resized['spec'] as object), replicas } };
 }

@@ -17,6 +17,8 @@ import { CliProblem, usageProblem } from '../../client/base/problem.ts';
 import { CLIENT_VERSION } from '../../client/base/version.ts';
 import type { Note } from './steps.ts';
 
+const LOGIN_HELPS: ReadonlySet<number | undefined> = new Set([401, 403]);
+
 export interface Push {
   /** `HOST/REPOSITORY` */
   to: string;
@@ -70,8 +72,8 @@ export async function pushImage({
   } catch (error) {
     if (!(error instanceof RegistryError)) throw error;
     throw new CliProblem(`the image cannot be uploaded to ${to}`, {
-      why: [error.message],
-      hints: [`log in, for example: docker login ${repository.host}`],
+      why: [error.message.replace(/Convoy retries.*$/, 'repeat the command')],
+      hints: LOGIN_HELPS.has(error.status) ? [`log in, for example: docker login ${repository.host}`] : [],
       cause: error,
     });
   } finally {

@@ -96,7 +96,8 @@ test(
     await plane.kubectl('patch', ...own, '--type=json', '-p', JSON.stringify(add));
     await plane.kubectl('set', 'env', ...own, 'NO_PROXY=.example');
     await plane.kubectl('set', 'resources', ...own, '--limits=memory=2Gi');
-    await plane.kubectl('scale', ...own, '--replicas=1');
+    // After a stop and a start, no field manager owns the number.
+    for (const replicas of [0, 1]) await plane.kubectl('scale', ...own, `--replicas=${replicas}`);
     await editSelectors();
     for (const flags of [['--controller-arg=--concurrency=4'], []]) {
       await works('upgrade', ...flags);

@@ -1,3 +1,5 @@
+import { once } from 'node:events';
+import { type AddressInfo, createServer } from 'node:net';
 import { expect, test } from 'vitest';
 import { pushImage } from '../../../plugin/install/pushImage.ts';
 import { packedImage } from '../../kubelet/image.ts';
@@ -29,6 +31,28 @@ test(
     for (const { digest: part } of [manifest.config, ...manifest.layers])
       expect((await fetch(`${repository}/blobs/${part}`, { method: 'HEAD' })).status).toBe(200);
     expect(notes).toHaveLength(manifest.layers.length + 1);
+  },
+  LIMIT_MS,
+);
+
+test(
+  'A registry that cannot be reached gets no advice to log in, and no promise of a retry',
+  async () => {
+    const { archive } = await packedImage();
+    const server = createServer((socket) => socket.destroy()).listen(0, '127.0.0.1');
+    await once(server, 'listening');
+    const to = `127.0.0.1:${(server.address() as AddressInfo).port}/convoy`;
+    const options = {
+      to,
+      file: archive,
+      env: {},
+      note: () => undefined,
+      signal: AbortSignal.timeout(LIMIT_MS),
+    };
+    await expect(pushImage(options).finally(() => server.close())).rejects.toMatchObject({
+      why: [expect.stringMatching(/check the address and the network; repeat the command$/)],
+      hints: [],
+    });
   },
   LIMIT_MS,
 );
