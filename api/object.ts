@@ -67,9 +67,14 @@ export function isNamespace({ group, kind }: Pick<ObjectKey, 'group' | 'kind'>):
   return group === '' && kind === 'Namespace';
 }
 
+/** A key is often looked up in several maps in a row, and each new string would be hashed again. */
+let last = { group: '', kind: '', namespace: '', name: '', text: '|||' };
+
 /** Serializes a key for use in maps and sets; `|` is not allowed in any part of it. */
 export function keyString({ group, kind, namespace, name }: ObjectKey): string {
-  return `${group}|${kind}|${namespace}|${name}`;
+  if (name !== last.name || kind !== last.kind || namespace !== last.namespace || group !== last.group)
+    last = { group, kind, namespace, name, text: `${group}|${kind}|${namespace}|${name}` };
+  return last.text;
 }
 
 /** Formats a key for messages: `apps/Deployment web in shop`, `Namespace shop`. */

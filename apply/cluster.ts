@@ -6,7 +6,8 @@ export const CONCURRENCY = 32;
 
 /** Splits a list into the items that pass the test and the others, and keeps their order. */
 export function partition<T>(items: readonly T[], test: (item: T) => boolean): [T[], T[]] {
-  const { yes = [], no = [] } = Object.groupBy(items, (item) => (test(item) ? 'yes' : 'no'));
+  const [yes, no]: [T[], T[]] = [[], []];
+  for (const item of items) (test(item) ? yes : no).push(item);
   return [yes, no];
 }
 

@@ -75,6 +75,7 @@ export async function testObjects(input: DryRunInput): Promise<TestedObject[]> {
   const [laterRegular, nowRegular] = partition(regular, needsNewObject(tested));
   tested.push(...(await testAll(input, nowRegular, objects)));
 
+  if (instances.length === 0) return [...tested, ...laterRegular.map((planned) => ({ planned }))];
   const definitions = tested.flatMap(({ sent }) =>
     sent !== undefined && !sent.created && isDefinition(sent.object) ? [sent.object] : [],
   );
@@ -121,6 +122,7 @@ async function testAll(
   all: readonly PlannedObject[],
 ): Promise<TestedObject[]> {
   const { cluster, plan, bodies, signal, onTested, isGoingBack = false } = input;
+  if (objects.length === 0) return [];
   const render = [...all, ...plan.hooks.map(({ object }) => ({ key: keyOf(object), object }))];
   const test = async (planned: PlannedObject): Promise<TestedObject> => {
     try {

@@ -2,7 +2,7 @@ import type { InventoryEntry } from '../api/inventory.ts';
 import { keyString } from '../api/object.ts';
 import { objectsOfPlan, type Plan } from '../engine/plan/plan.ts';
 import type { TargetCluster } from './cluster.ts';
-import { entryKey, type Inventory } from './inventory.ts';
+import type { Inventory } from './inventory.ts';
 import { LiveObjects } from './liveObjects.ts';
 
 const TAKEN =
@@ -26,7 +26,7 @@ export async function holdersOf(
   const objects = new LiveObjects(target, signal);
   const holders: InventoryEntry[] = [];
   for (const entry of inventory?.entries() ?? []) {
-    if (entry.group !== '' || entry.kind !== 'Service' || wanted.has(keyString(entryKey(entry)))) continue;
+    if (entry.group !== '' || entry.kind !== 'Service' || wanted.has(keyString(entry))) continue;
     const spec = ((await objects.find(entry))?.live['spec'] ?? {}) as {
       ports?: { nodePort?: number }[];
       clusterIPs?: string[];

@@ -22,7 +22,7 @@ export class Inventory {
   #hasHealthChanged = false;
 
   constructor(entries: Iterable<InventoryEntry> = []) {
-    for (const entry of entries) this.#entries.set(keyString(entryKey(entry)), entry);
+    for (const entry of entries) this.#entries.set(keyString(entry), entry);
   }
 
   get size(): number {
@@ -61,7 +61,7 @@ export class Inventory {
   /** Records the UID of an object that was applied. If this apply has created it, it did not exist before the Release. */
   applied(key: ObjectKey, uid: string, isCreated = false): void {
     const entry = this.get(key);
-    if (entry === undefined) return;
+    if (entry === undefined || (entry.uid === uid && !isCreated)) return;
     const applied = { ...entry, uid };
     if (isCreated) delete applied.existedBefore;
     this.set(applied);
@@ -131,7 +131,7 @@ export class Inventory {
 
   /** @returns whether the entry has changed */
   #replace(entry: InventoryEntry): boolean {
-    const id = keyString(entryKey(entry));
+    const id = keyString(entry);
     const known = this.#entries.get(id);
     if (known !== undefined && sameEntry(known, entry)) return false;
     this.#entries.set(id, entry);

@@ -38,10 +38,12 @@ export function shardSpecs(shards: readonly InventoryEntry[][]): ReleaseInventor
   ];
 }
 
-function without({ renderRef, assessedFor }: Common, entry: InventoryEntry): StoredEntry {
-  const stored: StoredEntry = { ...entry, ...(entry.health && { health: { ...entry.health } }) };
-  if (stored.renderRef === renderRef) delete stored.renderRef;
-  if (stored.health?.renderRef === assessedFor) delete stored.health?.renderRef;
+function without(common: Common, { renderRef, health, ...entry }: InventoryEntry): StoredEntry {
+  const stored: StoredEntry = entry;
+  if (renderRef !== common.renderRef) stored.renderRef = renderRef;
+  if (health === undefined) return stored;
+  const { renderRef: assessedFor, ...rest } = health;
+  stored.health = assessedFor === common.assessedFor ? rest : health;
   return stored;
 }
 

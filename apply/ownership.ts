@@ -12,7 +12,7 @@ import type { KubeClient } from '../kube/client.ts';
 import { isForbidden, isNotFound, unless, unlessGone } from '../kube/transport/errors.ts';
 import { CONCURRENCY, type TargetCluster } from './cluster.ts';
 import { OwnershipConflict } from './errors.ts';
-import { entryKey, type Inventory } from './inventory.ts';
+import type { Inventory } from './inventory.ts';
 
 /** What decides whose an object is. */
 export interface OwnershipScope {
@@ -123,9 +123,7 @@ async function readOtherOwners(
     items.flatMap(({ metadata, spec }) => {
       const owner = metadata.ownerReferences?.find(isOther);
       if (owner === undefined) return [];
-      return spec.entries.map(
-        (entry) => [keyString(entryKey(entry)), `${owner.name} in ${namespace}`] as const,
-      );
+      return spec.entries.map((entry) => [keyString(entry), `${owner.name} in ${namespace}`] as const);
     }),
   );
 }

@@ -39,7 +39,7 @@ async function preview(
   isPruned: boolean,
 ): Promise<ObjectPreview[]> {
   const wanted = new Set(staying.map(keyString));
-  const isWanted = (entry: InventoryEntry): boolean => wanted.has(keyString(entryKey(entry)));
+  const isWanted = (entry: InventoryEntry): boolean => wanted.has(keyString(entry));
   const { true: kept = [], false: redundant = [] } = Object.groupBy(inventory?.entries() ?? [], (entry) =>
     isWanted(entry) ? 'true' : 'false',
   );

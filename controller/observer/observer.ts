@@ -116,11 +116,12 @@ export class Observer {
     const followed = isTested ? objects : objects.filter(({ key }) => known(key)?.uid !== undefined);
     const wanted = new Set(followed.map(({ key }) => keyString(key)));
     const added = followed.filter((planned) => !this.#keep(release, planned, stableMs));
+    const types = typesAmong(objects);
     if (reader === undefined) this.#readers.delete(release);
     else this.#readers.set(release, { ...reader, isAssessed });
     for (const { key } of added) this.#coming.set(keyString(key), release);
     try {
-      const watches = await this.#watchTypes(release, objects);
+      const watches = await this.#watchTypes(release, types);
       await Promise.all(watches.map((watch) => watch.ready(signal)));
     } finally {
       for (const { key } of added) this.#coming.delete(keyString(key));
@@ -130,7 +131,7 @@ export class Observer {
     await Promise.all(
       added.map((planned) => this.#track({ release, stableMs }, planned, known(planned.key)?.health)),
     );
-    this.#closeUnused(release, objects);
+    this.#closeUnused(release, types);
     await unlessAborted(this.#rejudgement.bring(this.#followedBy(release)), signal);
   }
 
@@ -139,7 +140,7 @@ export class Observer {
     for (const id of this.#byRelease.get(release) ?? []) this.#drop(id, release);
     this.#byRelease.delete(release);
     this.#readers.delete(release);
-    this.#closeUnused(release, []);
+    this.#closeUnused(release, new Set());
   }
 
   /**
@@ -175,9 +176,9 @@ export class Observer {
     this.#single.clear();
   }
 
-  async #watchTypes(release: string, objects: readonly PlannedObject[]): Promise<TypeWatch[]> {
+  async #watchTypes(release: string, types: ReadonlySet<string>): Promise<TypeWatch[]> {
     const { resources } = await this.#options.discovery.all();
-    const types = new Set(objects.map(({ object }) => typeOf(object)));
+
     return [...types].flatMap((type) => {
       const resource = resources.find(
         ({ group, version, kind }) => type.endsWith(kind) && type === `${group}/${version}/${kind}`,
@@ -226,8 +227,7 @@ export class Observer {
     this.#single.delete(id);
   }
 
-  #closeUnused(release: string, objects: readonly PlannedObject[]): void {
-    const used = new Set(objects.map(({ object }) => typeOf(object)));
+  #closeUnused(release: string, used: ReadonlySet<string>): void {
     for (const [type, watch] of this.#watches) {
       if (used.has(type) || !watch.releases.delete(release) || watch.releases.size > 0) continue;
       watch.stop();
@@ -432,4 +432,13 @@ function idOf({ release, key }: TrackedObject): string {
 
 function typeOf({ apiVersion, kind }: { apiVersion: string; kind: string }): string {
   return `${groupOf(apiVersion)}/${versionOf(apiVersion)}/${kind}`;
+}
+
+/** Objects of one type follow each other, so only the first of them is looked at. */
+function typesAmong(objects: readonly PlannedObject[]): Set<string> {
+  const firsts = objects.filter(({ object }, index) => {
+    const before = objects[index - 1]?.object;
+    return before?.kind !== object.kind || before.apiVersion !== object.apiVersion;
+  });
+  return new Set(firsts.map(({ object }) => typeOf(object)));
 }

@@ -7,7 +7,7 @@ import { ENTRIES_PER_SHARD } from '../../api/limits.ts';
 import { keyString, type KubeObject } from '../../api/object.ts';
 import { ownerLabels } from '../../api/ownership.ts';
 import type { Release } from '../../api/release.ts';
-import { entryKey, Inventory, shardName, uidOfShard } from '../../apply/inventory.ts';
+import { Inventory, shardName, uidOfShard } from '../../apply/inventory.ts';
 import { entriesOf, shardSpecs } from '../../apply/inventoryShards.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { unlessGone } from '../../kube/transport/errors.ts';
@@ -134,6 +134,7 @@ export class KnownInventories {
 /** Far more than a Release needs; it ends the search for shards even if something is wrong. */
 const MAX_SHARDS = 100;
 const CONCURRENT_WRITES = 4;
+const LARGE_INVENTORY = 2 * ENTRIES_PER_SHARD;
 /** Minimum time between writes that only change health, so that a flapping object does not overload the API server. */
 const HEALTH_WRITES_APART_MS = 1_000;
 
@@ -318,19 +319,21 @@ export class InventoryStore {
 function place(entries: InventoryEntry[], shards: Shards): InventoryEntry[][] {
   const shardOfEntry = new Map(
     shards.flatMap((shard, index) =>
-      (shard?.spec.entries ?? []).map((entry) => [keyString(entryKey(entry)), index] as const),
+      (shard?.spec.entries ?? []).map((entry) => [keyString(entry), index] as const),
     ),
   );
   const placed: InventoryEntry[][] = shards.map(() => []);
   const unplaced: InventoryEntry[] = [];
   for (const entry of entries) {
-    const known = shardOfEntry.get(keyString(entryKey(entry)));
+    const known = shardOfEntry.get(keyString(entry));
     if (known === undefined) unplaced.push(entry);
     else placed[known]?.push(entry);
   }
   for (let index = 0; unplaced.length > 0; index++) {
     const shard = (placed[index] ??= []);
-    shard.push(...unplaced.splice(0, Math.max(0, ENTRIES_PER_SHARD - shard.length)));
+    // Shard 0 is written for each new render. With one entry it is small, and is still missed if it is deleted.
+    const room = index === 0 && entries.length > LARGE_INVENTORY ? 1 : ENTRIES_PER_SHARD;
+    shard.push(...unplaced.splice(0, Math.max(0, room - shard.length)));
   }
   return placed;
 }

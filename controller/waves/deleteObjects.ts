@@ -83,8 +83,8 @@ class Deletion {
     const { inventory, entries } = options;
     this.#run = run;
     this.#options = options;
-    const leaving = new Set(entries.map((entry) => keyString(entryKey(entry))));
-    this.#kept = inventory.entries().filter((entry) => !leaving.has(keyString(entryKey(entry))));
+    const leaving = new Set(entries.map((entry) => keyString(entry)));
+    this.#kept = inventory.entries().filter((entry) => !leaving.has(keyString(entry)));
   }
 
   async run(): Promise<Obstacle | undefined> {

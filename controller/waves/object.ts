@@ -44,24 +44,37 @@ export class ObjectApplier {
 
   /** Sends an object that differs or may differ; an unchanged one costs no request. */
   async apply(planned: PlannedObject): Promise<void> {
-    const { key, wave, allowed } = planned;
-    const { rendered, inventory } = this.#current;
-    const { text = '', digest = '' } = rendered.bodies.get(keyString(key)) ?? {};
-    const sent = { digest, renderRef: rendered.renderRef, isOnce: planned.updatePolicy === 'Once', allowed };
-    this.#noteEndOfJob(planned, digest);
-    if (inventory.get(key)?.purged === true || inventory.endOf(key) !== undefined) {
-      this.changes.push({ key, wave, action: 'unchanged' });
-    } else if (this.#isAsWanted(planned, digest)) {
+    if (this.keeps(planned)) return;
+    const backoffMs = this.#observer.backoffOf(planned.key);
+    if (backoffMs > 0) this.errors.push(keepsVanishing(planned.key, backoffMs));
+    else await this.#send(planned);
+  }
+
+  /** Records an object as applied if it needs no request. @returns whether that is so */
+  keeps(planned: PlannedObject): boolean {
+    const { key, wave } = planned;
+    const { inventory } = this.#current;
+    const sent = this.#sentFor(planned);
+    this.#noteEndOfJob(planned, sent.digest);
+    if (inventory.get(key)?.purged !== true && inventory.endOf(key) === undefined) {
+      if (!this.#isAsWanted(planned, sent.digest)) return false;
       this.#observer.confirm(key, sent);
       // The reconcile that sent it may have been interrupted before it wrote the inventory.
       inventory.applied(key, this.#observer.uidOf(key));
       this.#prerequisites.assume(key);
-      this.changes.push({ key, wave, action: 'unchanged' });
-    } else {
-      const backoffMs = this.#observer.backoffOf(key);
-      if (backoffMs > 0) this.errors.push(keepsVanishing(key, backoffMs));
-      else await this.#send(planned, text, sent);
     }
+    this.changes.push({ key, wave, action: 'unchanged' });
+    return true;
+  }
+
+  #sentFor({ key, updatePolicy, allowed }: PlannedObject): SentApply {
+    const { bodies, renderRef } = this.#current.rendered;
+    return {
+      digest: bodies.get(keyString(key))?.digest ?? '',
+      renderRef,
+      isOnce: updatePolicy === 'Once',
+      allowed,
+    };
   }
 
   /** Records the end of a Job that was removed by its TTL since the apply started, so that it does not run again. */
@@ -85,10 +98,12 @@ export class ObjectApplier {
     );
   }
 
-  async #send(planned: PlannedObject, body: string, sent: SentApply): Promise<void> {
+  async #send(planned: PlannedObject): Promise<void> {
     const { key, wave } = planned;
     const { services, signal } = this.#run;
-    const { inventory, plan } = this.#current;
+    const { inventory, plan, rendered } = this.#current;
+    const body = rendered.bodies.get(keyString(key))?.text ?? '';
+    const sent = this.#sentFor(planned);
     const isApplied = this.#observer.wasApplied(key, sent.renderRef);
     // A field that is left to others is not reverted.
     const reverted =

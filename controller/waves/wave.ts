@@ -136,7 +136,10 @@ export class WaveApplier {
     await within(served, HEAD_START_MS);
     const [bindings, rest] = partition(others, ({ key }) => isRoleBinding(key));
     for (const group of [rest, bindings])
-      await Promise.all(group.map((planned) => this.#stageLimit(() => this.#applier.apply(planned))));
+      await this.#stageLimit.map(
+        group.filter((planned) => !this.#applier.keeps(planned)),
+        (planned) => this.#applier.apply(planned),
+      );
   }
 
   /** The objects of a stage that do not wait for the health of earlier ones: those that were applied before, if any is unhealthy. */

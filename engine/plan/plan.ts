@@ -176,7 +176,7 @@ export function planOf(objects: readonly KubeObject[], defaultStrategy?: SyncStr
   const sorted = objects
     .map((object) => ({ object, key: keyOf(object) }))
     .sort((a, b) => compareKeys(a.key, b.key))
-    .map((entry) => ({ ...entry, annotations: readAnnotations(entry.object, invalid) }));
+    .map(({ object, key }) => ({ object, key, annotations: readAnnotations(object, invalid) }));
   const resources = sorted.filter(
     ({ annotations }) => (annotations.hook ?? annotations.chartPhases) === undefined,
   );
@@ -249,12 +249,17 @@ function toChartHooks(
 
 /** Returns the objects of a wave in the order of its stages. */
 export function objectsOfWave({ stages }: PlannedWave): PlannedObject[] {
-  return stages.flatMap(({ objects }) => objects);
+  return joined(stages.map(({ objects }) => objects));
 }
 
 /** Returns all objects of a plan in the order of its waves and stages. */
 export function objectsOfPlan({ waves }: Pick<Plan, 'waves'>): PlannedObject[] {
-  return waves.flatMap(objectsOfWave);
+  return joined(waves.map(objectsOfWave));
+}
+
+/** `flat` takes many times as long for thousands of objects. */
+function joined(lists: readonly PlannedObject[][]): PlannedObject[] {
+  return new Array<PlannedObject>().concat(...lists);
 }
 
 function plannedObject(
@@ -266,13 +271,19 @@ function plannedObject(
   const needs = index.of(object);
   const { wave, strategy = defaultStrategy, timeoutMs, deleteOrder, purgeOrder } = annotations;
   const { updatePolicy, adoptionPolicy } = annotations;
-  const stage = needs.type === undefined ? stageOf(key) : 'Instances';
-  const backends = backendsOf(object, wave, waves);
   return {
-    ...{ key, object, wave, stage, strategy, timeoutMs, deleteOrder, purgeOrder },
-    ...{ updatePolicy, adoptionPolicy },
+    key,
+    object,
+    wave,
+    stage: needs.type === undefined ? stageOf(key) : 'Instances',
+    strategy,
+    timeoutMs,
+    deleteOrder,
+    purgeOrder,
+    updatePolicy,
+    adoptionPolicy,
     needs: keysOf(needs),
-    backends,
+    backends: backendsOf(object, wave, waves),
   };
 }
 

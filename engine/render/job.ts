@@ -1,7 +1,7 @@
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { keyOf, type KubeObject, type ObjectKey } from '../../api/object.ts';
 import type { Mutation } from '../../api/release.ts';
-import { canonicalJson, sortObjects } from '../objects/canonical.ts';
+import { canonicalJson } from '../objects/canonical.ts';
 import { RenderError } from '../objects/errors.ts';
 import type { RenderLimits } from '../objects/limits.ts';
 import type { Scope } from '../objects/types.ts';
@@ -18,18 +18,11 @@ import {
 } from './render.ts';
 
 /**
- * Returns the digest of a render: `sha256:<hex>` of the canonical JSON of its objects, after mutations and with their
- * namespaces. It does not depend on the order of files, objects or keys.
+ * Returns the digest of a render, which does not depend on the order of files, objects or keys.
+ * @param canonical the canonical JSON of its sorted objects, after mutations and with their namespaces
  */
-export function renderRefOf(objects: readonly KubeObject[]): string {
-  const hash = createHash('sha256');
-  let separator = '[';
-  for (const object of sortObjects(objects)) {
-    hash.update(separator).update(canonicalJson(object));
-    separator = ',';
-  }
-  if (separator === '[') hash.update('[');
-  return `sha256:${hash.update(']').digest('hex')}`;
+export function renderRefOf(canonical: string): string {
+  return `sha256:${hash('sha256', canonical)}`;
 }
 
 /** The input of a render: either the files of a source, or manifests that replace them. */
@@ -132,10 +125,10 @@ function renderOnce(job: RenderJob): RenderOutcome {
       scopeOf: (group, kind) => job.scopes.get(`${group}/${kind}`),
       ...(job.limits === undefined ? {} : { limits: job.limits }),
     });
-    const renderRef = renderRefOf(written);
+
     const canonical = canonicalJson(written);
     return {
-      renderRef,
+      renderRef: renderRefOf(canonical),
       canonical,
       bodies: bodiesOf(written, job.labels),
       warnings,
@@ -164,5 +157,5 @@ function bodyOf(object: KubeObject): Body {
   const written = canonicalJson(object);
   const sent = withoutNulls(object);
   const text = sent === object ? written : canonicalJson(sent);
-  return { text, digest: createHash('sha256').update(written).digest('base64') };
+  return { text, digest: hash('sha256', written, 'base64') };
 }

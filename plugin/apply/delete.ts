@@ -71,7 +71,7 @@ async function removalOf({ io }: Invocation, session: Session, release: Release)
       hints: ['ask for the right to get releaseinventories'],
     });
   const reasons = await reasonsToStay({ io }, session, release, entries);
-  const reasonOf = (entry: InventoryEntry): string | undefined => reasons.get(keyString(entryKey(entry)));
+  const reasonOf = (entry: InventoryEntry): string | undefined => reasons.get(keyString(entry));
   return {
     going: planDeletion(entries.filter((entry) => reasonOf(entry) === undefined)).map(
       ({ deleteOrder, stages }) => ({
@@ -93,9 +93,7 @@ async function reasonsToStay(
   entries: readonly InventoryEntry[],
 ): Promise<Map<string, string>> {
   if (release.spec.syncPolicy?.deletionPolicy === 'Orphan')
-    return new Map(
-      entries.map((entry) => [keyString(entryKey(entry)), 'spec.syncPolicy.deletionPolicy is Orphan']),
-    );
+    return new Map(entries.map((entry) => [keyString(entry), 'spec.syncPolicy.deletionPolicy is Orphan']));
   const previews = await withTarget(session, release, ({ server, client, transport }) => {
     const target = {
       name: server,
@@ -167,14 +165,12 @@ async function untilGone(
       for (;;) {
         const release = followed.releases().find((one) => one.metadata.uid === metadata.uid);
         const inventory = release === undefined ? [] : followed.inventoryOf(release);
-        const left = new Set(
-          'unreadable' in inventory ? [] : inventory.map((entry) => keyString(entryKey(entry))),
-        );
+        const left = new Set('unreadable' in inventory ? [] : inventory.map((entry) => keyString(entry)));
         const { reason, message } =
           release === undefined ? { reason: '', message: '' } : readinessOf(release);
         if (reason === 'Deleting' || reason === 'UnexpectedError') blocker = message;
         const waves = removal.going.map(({ wave, entries }) => {
-          const gone = entries.filter((entry) => !left.has(keyString(entryKey(entry)))).length;
+          const gone = entries.filter((entry) => !left.has(keyString(entry))).length;
           return [`delete wave ${wave}`, `${gone} of ${count(entries.length, 'object')} deleted`] as const;
         });
         io.stdout.write(

@@ -4,7 +4,7 @@ import type { InventoryEntry } from '../../../api/inventory.ts';
 import { isNamespace, keyString, type ObjectKey, versionOf } from '../../../api/object.ts';
 import { isOwnedBy } from '../../../api/ownership.ts';
 import type { Release } from '../../../api/release.ts';
-import { entryKey, type Inventory } from '../../../apply/inventory.ts';
+import type { Inventory } from '../../../apply/inventory.ts';
 import { objectsOfPlan, type Plan } from '../../../engine/plan/plan.ts';
 import { NAMESPACES } from '../../../kube/resource.ts';
 import { isForbidden, isNotFound } from '../../../kube/transport/errors.ts';
@@ -38,23 +38,19 @@ export function listBeforeApply(
   for (const planned of objectsOfPlan(plan)) {
     const { group, kind, namespace, name } = planned.key;
     const known = inventory.get(planned.key);
-    const entry: InventoryEntry = {
-      ...known,
-      ...{ group, kind, namespace, name },
-      version: versionOf(planned.object.apiVersion),
-      wave: planned.wave,
-      stage: planned.stage,
-      strategy: planned.strategy,
-      timeout: formatDuration(planned.timeoutMs),
-      deleteOrder: planned.deleteOrder,
-      renderRef,
-    };
+    const { wave, stage, strategy, deleteOrder } = planned;
+    const version = versionOf(planned.object.apiVersion);
+    const entry: InventoryEntry = { group, kind, namespace, name, version, wave, stage, renderRef };
     // Defaults are left out: nearly all entries have them.
-    if (entry.strategy === DEFAULT_SYNC_STRATEGY) delete entry.strategy;
-    if (entry.strategy !== 'waitForHealthyWithTimeout') delete entry.timeout;
-    if (entry.deleteOrder === DEFAULT_DELETE_ORDER) delete entry.deleteOrder;
+    if (strategy !== DEFAULT_SYNC_STRATEGY) entry.strategy = strategy;
+    if (strategy === 'waitForHealthyWithTimeout') entry.timeout = formatDuration(planned.timeoutMs);
+    if (deleteOrder !== DEFAULT_DELETE_ORDER) entry.deleteOrder = deleteOrder;
+    if (known?.uid !== undefined) entry.uid = known.uid;
+    if (known?.health !== undefined) entry.health = known.health;
+    if (known?.existedBefore !== undefined) entry.existedBefore = known.existedBefore;
     // An object that was purged for another render is applied again for this one.
-    if (known?.renderRef !== renderRef || planned.purgeOrder === undefined) delete entry.purged;
+    if (known?.purged === true && known.renderRef === renderRef && planned.purgeOrder !== undefined)
+      entry.purged = true;
     if (known?.uid === undefined && isNamespace(planned.key) && hasExisted(planned.key))
       entry.existedBefore = true;
     inventory.set(entry);
@@ -91,7 +87,7 @@ export async function existingNamespaces(
 /** Entries of objects that the render no longer has. */
 export function redundantEntries(inventory: Inventory, plan: Plan): InventoryEntry[] {
   const wanted = new Set(objectsOfPlan(plan).map((planned) => keyString(planned.key)));
-  return inventory.entries().filter((entry) => !wanted.has(keyString(entryKey(entry))));
+  return inventory.entries().filter((entry) => !wanted.has(keyString(entry)));
 }
 
 /** Whether all objects of the render were applied, and nothing else since. */

@@ -1,7 +1,8 @@
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { keyString } from '../../../api/object.ts';
+import { keyString, type KubeObject } from '../../../api/object.ts';
+import { canonicalJson, sortObjects } from '../../../engine/objects/canonical.ts';
 import { orderProblems } from '../../../engine/plan/order.ts';
 import { planOf } from '../../../engine/plan/plan.ts';
 import { renderRefOf } from '../../../engine/render/job.ts';
@@ -10,6 +11,8 @@ import { render } from '../../../engine/render/render.ts';
 import type { SourceFile } from '../../../engine/source/files.ts';
 import { NEEDS_DATA } from '../../support/manifests.ts';
 import { OPTIONS } from './render/support.ts';
+
+const refOf = (objects: readonly KubeObject[]) => renderRefOf(canonicalJson(sortObjects(objects)));
 
 /** Manifests of real projects, which are stored next to the repository. */
 const DATA = join(import.meta.dirname, '../../../../shared/data/manifests');
@@ -56,7 +59,7 @@ describe('kube-prometheus', NEEDS_DATA, () => {
   test('does not change when it is converted to JSON and back', () => {
     const { objects } = render(files, {}, OPTIONS);
     const copies = objects.map((object) => parseJson(JSON.stringify(object)) as typeof object);
-    expect(renderRefOf(copies)).toBe(renderRefOf(objects));
+    expect(refOf(copies)).toBe(refOf(objects));
   });
 });
 

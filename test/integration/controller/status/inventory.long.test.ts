@@ -81,7 +81,8 @@ test('An inventory of 1,001 objects has three shards, and shrinks when objects a
   console.log(`1,001 ConfigMaps are applied after ${(performance.now() - started).toFixed(0)} ms`);
   expect(applied.status?.inventory).toEqual({ entries: 1001, shards: 3 });
   const shards = await releases.inventory();
-  expect(shards.map((shard) => namesIn(shard).length).sort()).toEqual([1, 500, 500]);
+  // The first one is written for each new render.
+  expect(shards.map((shard) => namesIn(shard).length)).toEqual([1, 500, 500]);
   expect(new Set(shards.flatMap(namesIn)).size).toBe(1001);
 
   await releases.inline(configMaps(0, 1));

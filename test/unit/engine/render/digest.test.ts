@@ -1,11 +1,13 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { KubeObject } from '../../../../api/object.ts';
-import { canonicalJson } from '../../../../engine/objects/canonical.ts';
+import { canonicalJson, sortObjects } from '../../../../engine/objects/canonical.ts';
 import { renderRefOf } from '../../../../engine/render/job.ts';
 import { parseJson } from '../../../../engine/yaml/json.ts';
 import { render } from '../../../../engine/render/render.ts';
 import { OPTIONS } from './support.ts';
+
+const refOf = (objects: readonly KubeObject[]) => renderRefOf(canonicalJson(sortObjects(objects)));
 
 const NAMES = ['a', 'b', 'c', 'd'];
 const data = fc.dictionary(fc.stringMatching(/^[a-z]{1,4}$/), fc.jsonValue({ maxDepth: 2 }), {
@@ -39,9 +41,7 @@ function reversed(value: unknown): unknown {
 test('The digest of a render does not depend on the order of keys or objects', () => {
   fc.assert(
     fc.property(objects, (list) => {
-      expect(renderRefOf(list.toReversed().map((object) => reversed(object) as KubeObject))).toBe(
-        renderRefOf(list),
-      );
+      expect(refOf(list.toReversed().map((object) => reversed(object) as KubeObject))).toBe(refOf(list));
     }),
   );
 });
@@ -50,7 +50,7 @@ test('The digest of a render does not depend on the files that contain the objec
   const documents = NAMES.map((name) => `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: ${name}}\n`);
   const oneFile = [{ path: 'x.yaml', content: documents.join('---\n') }];
   const manyFiles = documents.map((content, i) => ({ path: `${9 - i}.yaml`, content }));
-  const ref = (files: typeof oneFile) => renderRefOf(render(files, {}, OPTIONS).objects);
+  const ref = (files: typeof oneFile) => refOf(render(files, {}, OPTIONS).objects);
   expect(ref(manyFiles)).toBe(ref(oneFile));
 });
 
@@ -61,16 +61,14 @@ test('The digest of a render changes with every value', () => {
         i === index % list.length ? { ...object, ...fields } : object,
       );
       const same = canonicalJson(changed) === canonicalJson(list);
-      expect(renderRefOf(changed) === renderRefOf(list)).toBe(same);
+      expect(refOf(changed) === refOf(list)).toBe(same);
     }),
   );
 });
 
 test('The digest of a render distinguishes numbers that are equal as doubles', () => {
   const refOf = (number: string) =>
-    renderRefOf([
-      parseJson(`{"apiVersion":"v1","kind":"A","metadata":{"name":"a"},"n":${number}}`) as KubeObject,
-    ]);
+    refOf([parseJson(`{"apiVersion":"v1","kind":"A","metadata":{"name":"a"},"n":${number}}`) as KubeObject]);
   expect(refOf('9007199254740993')).not.toBe(refOf('9007199254740992'));
 });
 
@@ -86,8 +84,8 @@ test('Canonical JSON represents the same value with sorted keys', () => {
 });
 
 test('The format of a digest never changes', () => {
-  expect(renderRefOf([])).toBe('sha256:4f53cda18c2baa0c0354bb5f9a3ecbe5ed12ab4d8e11ba873c2f11161202b945');
-  expect(renderRefOf([{ kind: 'ConfigMap', apiVersion: 'v1', metadata: { name: 'a' } }])).toMatch(
+  expect(refOf([])).toBe('sha256:4f53cda18c2baa0c0354bb5f9a3ecbe5ed12ab4d8e11ba873c2f11161202b945');
+  expect(refOf([{ kind: 'ConfigMap', apiVersion: 'v1', metadata: { name: 'a' } }])).toMatch(
     /^sha256:[0-9a-f]{64}$/,
   );
 });
