@@ -26,6 +26,7 @@ import { Notifier } from '../base/notifier.ts';
 import { type SetsOfFleets, setViewOf } from './ofSet.ts';
 import { OwnWrites } from './ownWrites.ts';
 import { Queries } from './queries.ts';
+import { ofFleet, ofFormer } from './records.ts';
 import { type MemberSource, type ReleaseMembers, releaseSource } from './source.ts';
 import { MemberSources } from './sources.ts';
 import type { Promoting } from '../../engine/fleet/members/promotion.ts';
@@ -297,9 +298,7 @@ export class Fleets {
       others: this.#requiredBy(fleet),
       waves: this.#waves.list().filter(({ metadata }) => metadata.namespace === fleet.metadata.namespace),
       actions: ofFleet(fleet, this.#actions.list()).sort(byAge),
-      former: [...this.#rollouts.list(), ...this.#actions.list()].filter(
-        (one) => isNamed(fleet, one) && !isOwn(fleet, one),
-      ),
+      former: ofFormer(fleet, [...this.#rollouts.list(), ...this.#actions.list()]),
       memory: known.memory,
       lease: this.#services.lease,
       now: this.#services.now(),
@@ -408,24 +407,6 @@ export class Fleets {
     if (fleet === undefined) return;
     this.#services.events.record({ regarding: fleet, type: 'Warning', reason, action: 'Check', message });
   }
-}
-
-function ofFleet<T extends FleetRollout | FleetAction>(fleet: Fleet, objects: readonly T[]): T[] {
-  return objects.filter((object) => isNamed(fleet, object) && isOwn(fleet, object));
-}
-
-function isNamed(
-  { metadata: { name, namespace } }: Fleet,
-  { metadata, spec }: FleetRollout | FleetAction,
-): boolean {
-  return metadata.namespace === namespace && spec.fleet === name;
-}
-
-/** False for a record of an earlier Fleet with the same name. */
-function isOwn({ metadata: { uid, creationTimestamp = '' } }: Fleet, { metadata }: KubeObject): boolean {
-  const { ownerReferences = [] } = metadata;
-  const isOwned = ownerReferences.length === 0 || ownerReferences.some((owner) => owner.uid === uid);
-  return isOwned && (metadata.creationTimestamp ?? '') >= creationTimestamp;
 }
 
 function conflictOf({ spec }: Fleet, taken: Members['taken']): Obstacle | undefined {

@@ -5,12 +5,12 @@ import { FLEET_DEFAULTS } from '../../api/limits.ts';
 import { firstLines } from '../../api/text.ts';
 import { timestamp } from '../status/conditions.ts';
 import type { StatusChange } from './rollout/look.ts';
+import { nextName } from './rollout/names.ts';
 import { newsOf } from './state/news.ts';
 import { withReady } from './rollout/running.ts';
 import { currentRollout, isActive, type Situation, type Write } from './state/situation.ts';
 import { completedVersions } from './members/completed.ts';
 import { declaredVersion, declaresAnother } from './state/edits.ts';
-import { numberOf } from './rollout/start.ts';
 import { countsOf } from './summary.ts';
 import { canaryOf, isProven, resumedCanary } from './evidence/canary.ts';
 import { beginning, divergedIn } from './converged.ts';
@@ -277,20 +277,6 @@ function fleetStatus(
   const lastAction = { name, ...(mode !== undefined && { mode }) };
   const object: Fleet = { ...fleet, status: defined({ ...fleet.status, ...change, lastAction }) };
   return { do: 'writeStatus', object };
-}
-
-/** Somebody else may have written a number that leaves no room for the next ones. */
-const MAX_FORMER = 1_000_000;
-
-/** Members remember attempts of a deleted Fleet of the same name, so its numbers are not used again. */
-function nextName({ fleet: { metadata }, rollouts, members, former = [] }: Situation): string {
-  const prefix = `${metadata.name}-`;
-  const attempts = members.flatMap(({ attempt = '' }) =>
-    attempt.startsWith(prefix) ? attempt.split('/', 1) : [],
-  );
-  const written = new Set(attempts.map(numberOf).filter((number) => number > 0 && number < MAX_FORMER));
-  const recorded = [...rollouts, ...former].flatMap(({ spec }) => ('number' in spec ? spec.number : []));
-  return `${prefix}${Math.max(0, ...written, ...recorded) + 1}`;
 }
 
 function result(

@@ -4,8 +4,9 @@ import type { FleetRollout, FleetRolloutStatus } from '../../../api/fleet/rollou
 import type { FleetWave, FleetWaveMember } from '../../../api/fleet/wave.ts';
 import { API_VERSION } from '../../../api/group.ts';
 import { ownedBy } from '../../../api/ownership.ts';
-import { timestamp } from '../../status/conditions.ts';
+import { timestamp, conditionOf } from '../../status/conditions.ts';
 import { isWell, type Member, runs } from '../members/member.ts';
+import { nextName, numberOf } from './names.ts';
 import { withReady } from './running.ts';
 import { newsOf } from '../state/news.ts';
 import { isActive, type Situation, type Write } from '../state/situation.ts';
@@ -23,11 +24,15 @@ type Planning = Pick<Situation, 'fleet' | 'rollouts' | 'members'>;
  * @returns undefined if the rollout is recorded, or if there is nothing to roll out
  */
 export function recordRollout(situation: Situation): Write[] | undefined {
-  const { fleet, rollouts, members } = situation;
+  const { fleet, rollouts, members, former = [] } = situation;
   const { rollout: name, version, currentVersion } = fleet.status ?? {};
   const recorded = rollouts.find(({ metadata }) => metadata.name === name);
   if (name === undefined || version === undefined || members.length === 0) return undefined;
   if (recorded?.status?.state !== undefined) return undefined;
+  if (former.some(({ metadata, spec }) => metadata.name === name && 'number' in spec)) {
+    const object: Fleet = { ...fleet, status: { ...fleet.status, rollout: nextName(situation) } };
+    return [{ do: 'writeStatus', object }];
+  }
   const joining = isJoining(situation);
   const all = planWaves(fleet.spec, members, firstIn(situation));
   const waves = joining ? wavesOfLatecomers(all, situation) : all;
@@ -118,11 +123,6 @@ function newRollout(
   };
 }
 
-/** `kura-7` → 7 */
-export function numberOf(rollout: string): number {
-  return parseInt(rollout.slice(rollout.lastIndexOf('-') + 1), 10);
-}
-
 function countsOf(waves: readonly PlannedWave[]): FleetRollout['spec']['waves'] {
   return waves.map(({ number, name, soak, approval, accounts }) => ({
     ...{ number, name, soak, ...(approval && { approval }) },
@@ -170,7 +170,24 @@ function started(
     clock: { now: 0, deadlineFrom: 0 },
     ...(lastAction !== undefined && { lastAction }),
   };
-  return { ...rollout, status: withReady(rollout, status, now) };
+  return { ...rollout, status: withReady(rollout, asStopped(fleet, status), now) };
+}
+
+/** The record of a rollout may be lost, as after a restore. What has stopped it still holds: a new rollout would have reset the condition. */
+function asStopped(fleet: Fleet, status: FleetRolloutStatus): FleetRolloutStatus {
+  const { reason, message = '' } = conditionOf(fleet.status?.conditions, 'Converged') ?? {};
+  const { step: _, ...ended } = status;
+  const { startedAt: at = '' } = status;
+  if (status.state !== 'Running') return status;
+  if (reason === 'Aborted') return { ...ended, state: 'Aborted', endedAt: at };
+  if (reason !== 'Paused') return status;
+  const by = message.startsWith('Paused by') ? 'Operator' : 'Gate';
+  return {
+    ...status,
+    state: 'Paused',
+    pause: { by, wave: 0, message, at },
+    waiting: { for: 'Decision', since: at, message },
+  };
 }
 
 function converged({

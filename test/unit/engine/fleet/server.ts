@@ -80,6 +80,14 @@ export abstract class FleetServer {
     this.#create({ apiVersion: API_VERSION, kind: 'Fleet', metadata, spec });
   }
 
+  /** From a backup with its status. @param withRecords whether they come back too, without an owner */
+  restoreFleet(withRecords: boolean): void {
+    const { spec, status = {} } = this.fleet;
+    this.createFleet(spec, withRecords);
+    const restored: Fleet = { ...this.fleet, status };
+    this.#store(restored);
+  }
+
   get fleet(): Fleet {
     return this.#get('Fleet', 'kura') as Fleet;
   }
