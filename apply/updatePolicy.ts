@@ -8,7 +8,14 @@ import type { KubeClient } from '../kube/client.ts';
 import { findLive } from '../kube/find.ts';
 import { immutableFields } from '../kube/refusal.ts';
 import type { ApiResource } from '../kube/resource.ts';
-import { isAlreadyExists, isConflict, isInvalid, unless, unlessGone } from '../kube/transport/errors.ts';
+import {
+  isAlreadyExists,
+  isConflict,
+  isInvalid,
+  unless,
+  unlessGone,
+  despiteConflicts,
+} from '../kube/transport/errors.ts';
 import type { TargetCluster } from './cluster.ts';
 import { BeingRecreated, RecreateRefused } from './errors.ts';
 import { awaitGone, blockers } from './gone.ts';
@@ -141,21 +148,14 @@ async function takeOverFields(
   { resource, object: applied, isFilled }: Sent,
   signal: AbortSignal,
 ): Promise<boolean> {
-  let live = applied;
-  for (let attempt = 1; ; attempt++) {
+  return await despiteConflicts(async (isFirst) => {
+    const live = isFirst ? applied : await client.get(resource, applied.metadata, { signal });
     const managedFields = takenOver(live, FIELD_MANAGER, isFilled);
-    if (managedFields === undefined) return attempt > 1;
-    try {
-      await client.patch(resource, live.metadata, handOver(live, managedFields), {
-        fieldManager: FIELD_MANAGER,
-        signal,
-      });
-      return true;
-    } catch (error) {
-      if (!isConflict(error) || attempt === ATTEMPTS) throw error;
-      live = await client.get(resource, live.metadata, { signal });
-    }
-  }
+    if (managedFields === undefined) return !isFirst;
+    const options = { fieldManager: FIELD_MANAGER, signal };
+    await client.patch(resource, live.metadata, handOver(live, managedFields), options);
+    return true;
+  }, ATTEMPTS);
 }
 
 /** Removes kubectl's ownership of fields that the render has too. After a conflict, the next apply does it. */

@@ -9,7 +9,7 @@ import { sameJson } from '../engine/objects/value.ts';
 import type { PlannedObject } from '../engine/plan/plan.ts';
 import { parseJson } from '../engine/yaml/json.ts';
 import { findLive } from '../kube/find.ts';
-import { isConflict, isInvalid } from '../kube/transport/errors.ts';
+import { isInvalid, despiteConflicts, unless } from '../kube/transport/errors.ts';
 import type { TargetCluster } from './cluster.ts';
 import { applyObject, resourceOf, type Sendable, type SendOptions, type Sent } from './object.ts';
 
@@ -69,21 +69,13 @@ export async function applyBesideEdits(
   body: string,
   options: YieldOptions,
 ): Promise<Sent | undefined> {
-  for (let attempt = 1; ; attempt++) {
+  return await despiteConflicts(async () => {
     const { readAt, body: text } = await withoutYielded(cluster, planned, body, options);
     if (readAt === undefined) return undefined;
     const { metadata, ...rest } = parseJson(text) as KubeObject;
-    try {
-      return await applyObject(
-        cluster,
-        sendable({ ...rest, metadata: { ...metadata, resourceVersion: readAt } }),
-        options,
-      );
-    } catch (error) {
-      if (isInvalid(error)) return undefined;
-      if (!isConflict(error) || attempt === ATTEMPTS) throw error;
-    }
-  }
+    const object = sendable({ ...rest, metadata: { ...metadata, resourceVersion: readAt } });
+    return await applyObject(cluster, object, options).catch(unless(isInvalid));
+  }, ATTEMPTS);
 }
 
 /** Only the answer of the API server shows which lists are atomic. @throws Error that the caller reports for the object */

@@ -9,7 +9,7 @@ import {
   type SyncRequest,
   type SyncWish,
 } from '../../api/syncRequest.ts';
-import { isConflict } from '../../kube/transport/errors.ts';
+import { despiteConflicts } from '../../kube/transport/errors.ts';
 import { getRelease } from '../session/get.ts';
 import type { Session } from '../session/session.ts';
 import { conditionOf, isFailure, readinessOf } from '../state/readiness.ts';
@@ -25,9 +25,6 @@ export interface Asked {
   release: Release;
 }
 
-/** The controller updates the status often, and each update can cause a conflict. */
-const MAX_TRIES = 20;
-
 /**
  * Requests a sync. Joins an equivalent pending request, or writes a new one. The write includes the resourceVersion that was
  * read, so that it cannot overwrite a request that another user made in the meantime.
@@ -39,21 +36,13 @@ export async function requestSync(
   { force, rerender }: { force: boolean; rerender?: boolean },
 ): Promise<Asked> {
   const wish: SyncWish = { id: randomUUID(), force, ...(rerender === true && { rerender }) };
-  for (let tries = 1; ; tries += 1) {
+  return await despiteConflicts(async () => {
     const release = await getRelease(session, name);
     rejectDeleted(release);
     const decision = joinOrReplace(release.metadata.annotations?.[SYNC], handledIds(release), wish);
     if ('join' in decision) return { request: decision.join, joined: true, release };
-    try {
-      return {
-        request: decision.write,
-        joined: false,
-        release: await write(session, release, decision.write),
-      };
-    } catch (error) {
-      if (!isConflict(error) || tries >= MAX_TRIES) throw error;
-    }
-  }
+    return { request: decision.write, joined: false, release: await write(session, release, decision.write) };
+  });
 }
 
 /** Ids of the requests that the controller has handled. */

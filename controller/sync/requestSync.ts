@@ -4,10 +4,7 @@ import { MAX_ACTOR } from '../../api/limits.ts';
 import type { Release } from '../../api/release.ts';
 import { formatSyncRequest, joinOrReplace, type SyncRequest } from '../../api/syncRequest.ts';
 import type { KubeClient, ObjectName } from '../../kube/client.ts';
-import { isConflict } from '../../kube/transport/errors.ts';
-
-/** Many, because the controller writes the status often, and each write causes a conflict here. */
-const MAX_TRIES = 20;
+import { despiteConflicts } from '../../kube/transport/errors.ts';
 
 /** The Release is being deleted, so it cannot be synced. */
 export class ReleaseGoing extends Error {
@@ -26,7 +23,7 @@ export async function requestSync(
   at: ObjectName,
   { by, ...wish }: Pick<SyncRequest, 'id' | 'force'> & { by: string },
 ): Promise<{ request: SyncRequest; joined: boolean }> {
-  for (let tries = 1; ; tries += 1) {
+  return await despiteConflicts(async () => {
     const { metadata, status } = await client.get<Release>(RESOURCES.Release, at);
     if (metadata.deletionTimestamp !== undefined)
       throw new ReleaseGoing(`Release ${at.name} in namespace ${at.namespace ?? ''} is being deleted`);
@@ -38,11 +35,7 @@ export async function requestSync(
       [SYNC_REQUESTED_BY]: by.slice(0, MAX_ACTOR),
     };
     const patch = { metadata: { resourceVersion: metadata.resourceVersion, annotations } };
-    try {
-      await client.patch(RESOURCES.Release, at, { type: 'merge', patch }, { fieldManager: FIELD_MANAGER });
-      return { request: decision.write, joined: false };
-    } catch (error) {
-      if (!isConflict(error) || tries >= MAX_TRIES) throw error;
-    }
-  }
+    await client.patch(RESOURCES.Release, at, { type: 'merge', patch }, { fieldManager: FIELD_MANAGER });
+    return { request: decision.write, joined: false };
+  });
 }

@@ -236,3 +236,20 @@ export function unless(...tests: ((error: unknown) => boolean)[]): (error: unkno
 }
 
 export const unlessGone = unless(isNotFound);
+
+/** The status of a Release is written often, and each time can cause a conflict. */
+const MAX_TRIES = 20;
+
+/** Repeats a write until nobody else has changed its object meanwhile. */
+export async function despiteConflicts<T>(
+  write: (isFirst: boolean) => Promise<T>,
+  maxTries = MAX_TRIES,
+): Promise<T> {
+  for (let tries = 1; ; tries++) {
+    try {
+      return await write(tries === 1);
+    } catch (error) {
+      if (!isConflict(error) || tries >= maxTries) throw error;
+    }
+  }
+}

@@ -1,21 +1,19 @@
 import type { Release } from '../../api/release.ts';
 import type { Invocation } from '../cli/command.ts';
 import { textOf, warnTo } from '../cli/io.ts';
-import { Live } from '../cli/live.ts';
 import { CliProblem } from '../../client/base/problem.ts';
 import { problemLines, printProblem } from '../cli/problemLines.ts';
 import { noController } from '../local/presence.ts';
 import { joinSections } from '../page/page.ts';
 import type { SyncState } from '../../client/act/sync.ts';
+import { showProgress } from '../page/progress.ts';
 import { doneText, syncLines, syncPage, type SyncView } from '../release/syncPage.ts';
 import { type Followed, followReleases } from '../../client/session/follow.ts';
 import type { Session } from '../../client/session/session.ts';
-import { ChangeLines } from '../page/watch.ts';
 import { readinessOf } from '../../client/state/readiness.ts';
 import type { Run } from './drive.ts';
 import { verdictOn, type Written } from './verdict.ts';
 
-const CLOCK_MS = 1_000;
 /** For a controller that nobody has seen. */
 const PATIENCE_MS = 15_000;
 const WAITS_FOR_OTHERS: ReadonlySet<string> = new Set(['WaitingForDependency', 'WaitingForClusterWave']);
@@ -35,7 +33,7 @@ export async function followRollouts(
   run: Run,
   written: readonly Written[],
 ): Promise<SyncView[]> {
-  const { io, paint } = call;
+  const { io } = call;
   const { bell, signal } = run;
   const sole = <T>(values: T[]): T | undefined => (new Set(values).size === 1 ? values[0] : undefined);
   const scope = {
@@ -45,34 +43,26 @@ export async function followRollouts(
   };
   const since = io.now().getTime();
   const rollouts = written.map((one) => new Rollout(one, run, since));
-  const [live, lines] = [new Live(io), new ChangeLines()];
+  const look = async (followed: Followed, now: number): Promise<SyncView[]> => {
+    const views = await Promise.all(rollouts.map((one) => one.look(followed, now)));
+    if (run.isUnseen && now - since > PATIENCE_MS && views.every(({ state }) => state.phase === 'queued'))
+      throw new Unanswered(scope.namespace ?? session.namespace);
+    return withoutHopeless(views);
+  };
   return await followReleases(
     session,
     scope,
     { changed: () => bell.ring(), signal, warn: warnTo(io) },
-    async (followed) => {
-      try {
-        for (;;) {
-          const now = io.now();
-          const views = withoutHopeless(
-            await Promise.all(rollouts.map((one) => one.look(followed, now.getTime()))),
-          );
-          const page = { now, width: io.stdout.columns ?? Infinity, paint };
-          if (live.isLive) live.draw(joinSections(views.map((view) => syncPage(view, page))));
-          else io.stdout.write(lines.changed(linesOf(views, now), now));
-          if (views.every(({ state }) => isOver(state))) return views;
-          if (
-            run.isUnseen &&
-            now.getTime() - since > PATIENCE_MS &&
-            views.every(({ state }) => state.phase === 'queued')
-          )
-            throw new Unanswered(scope.namespace ?? session.namespace);
-          await bell.heard(signal, CLOCK_MS);
-        }
-      } finally {
-        live.end();
-      }
-    },
+    (followed) =>
+      showProgress(call, {
+        bell,
+        signal,
+        look: (now) => look(followed, now.getTime()),
+        frame: (views, page) => joinSections(views.map((view) => syncPage(view, page))),
+        lines: linesOf,
+        isOver: (views) => views.every(({ state }) => isOver(state)),
+        isTimed: true,
+      }),
   );
 }
 

@@ -4,18 +4,15 @@ import type { FleetWave } from '../../api/fleet/wave.ts';
 import { RESOURCES } from '../../api/group.ts';
 import type { Invocation } from '../cli/command.ts';
 import { warnTo } from '../cli/io.ts';
-import { Bell, interruptible, Live } from '../cli/live.ts';
+import { Bell, interruptible } from '../cli/live.ts';
 import { ControllerWatch, type ControllerWatchOptions } from '../../client/session/controllerWatch.ts';
 import { startMirror } from '../../client/session/follow.ts';
 import { getNamed } from '../../client/session/get.ts';
 import { type Session, withSession } from '../../client/session/session.ts';
-import { ChangeLines } from '../page/watch.ts';
 import { type FleetState, stateOf } from '../../client/fleet/read.ts';
+import { showProgress } from '../page/progress.ts';
 import { fleetPage } from './statusPage.ts';
 import { conditionOf } from './table.ts';
-
-/** How often elapsed times are redrawn. */
-const CLOCK_MS = 1000;
 
 /** `fleet status NAME --watch`: shows the Fleet until the user interrupts it or the Fleet is deleted. */
 export async function watchFleet(invocation: Invocation): Promise<number> {
@@ -24,12 +21,18 @@ export async function watchFleet(invocation: Invocation): Promise<number> {
     withSession(flags, io.env, async (session) => {
       await getNamed(session, RESOURCES.Fleet, name);
       const bell = new Bell();
-      return await followFleet(
-        session,
-        name,
-        { changed: () => bell.ring(), signal, warn: warnTo(io) },
-        (read) => show(read, { ...invocation, bell, signal }),
+      await followFleet(session, name, { changed: () => bell.ring(), signal, warn: warnTo(io) }, (look) =>
+        showProgress(invocation, {
+          bell,
+          signal,
+          look,
+          frame: (state, page) =>
+            state === undefined ? [`Fleet ${name} was deleted.`] : fleetPage(state, page),
+          lines: (state) => new Map(state && [[name, lineOf(state)]]),
+          isOver: (state) => state === undefined,
+        }),
       );
+      return 0;
     }),
   );
 }
@@ -64,33 +67,6 @@ export async function followFleet<T>(
   } finally {
     end.abort();
     await Promise.all([fleets.ended, rollouts.ended, waves.ended, controllers.ended()]);
-  }
-}
-
-interface Showing extends Invocation {
-  bell: Bell;
-  signal: AbortSignal;
-}
-
-async function show(
-  read: () => FleetState | undefined,
-  { io, paint, bell, signal, name = '' }: Showing,
-): Promise<number> {
-  const live = new Live(io);
-  const lines = new ChangeLines();
-  try {
-    for (;;) {
-      const state = read();
-      const now = io.now();
-      const page = { now, width: io.stdout.columns ?? Infinity, paint };
-      if (live.isLive)
-        live.draw(state === undefined ? [`Fleet ${name} was deleted.`] : fleetPage(state, page));
-      else io.stdout.write(lines.changed(new Map(state && [[name, lineOf(state)]]), now));
-      if (state === undefined) return 0;
-      await bell.heard(signal, live.isLive ? CLOCK_MS : undefined);
-    }
-  } finally {
-    live.end();
   }
 }
 

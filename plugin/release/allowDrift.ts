@@ -11,7 +11,7 @@ import { describe, keyString } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { fieldsText } from '../../engine/status/allowances.ts';
 import { timestamp } from '../../engine/status/conditions.ts';
-import { isConflict } from '../../kube/transport/errors.ts';
+import { despiteConflicts } from '../../kube/transport/errors.ts';
 import type { Command, Invocation } from '../cli/command.ts';
 import { CliProblem, usageProblem } from '../../client/base/problem.ts';
 import { startMirror } from '../../client/session/follow.ts';
@@ -27,8 +27,6 @@ import { namedObject } from './namedObject.ts';
 import { checkPaths, pointerOf } from './editedPaths.ts';
 
 const WAIT_MS = 60_000;
-/** The controller updates the status often, and each update can cause a conflict. */
-const MAX_TRIES = 20;
 
 /** `release allow-drift NAME KIND/NAME [PATH…]`: lets edits of an object stay for some time. It ends when they are safe. */
 export const releaseAllowDrift: Command = async (invocation) => {
@@ -105,25 +103,21 @@ function merged(known: readonly Allowance[], wanted: Allowance): Allowance[] {
 }
 
 async function write(session: Session, read: Release, wanted: Allowance): Promise<Release> {
-  for (let [release, tries] = [read, 1]; ; tries += 1) {
-    const { namespace = '', name, resourceVersion, annotations = {} } = release.metadata;
+  return await despiteConflicts(async (isFirst) => {
+    const release = isFirst ? read : await getRelease(session, read.metadata.name);
+    const { resourceVersion, annotations = {} } = release.metadata;
     const known = parseAllowances(annotations[ALLOWED_DRIFT]);
     const entries = merged('invalid' in known ? (release.status?.allowedDrift ?? []) : known, wanted);
     const text = entries.length === 0 ? null : JSON.stringify(entries);
     const patch = { metadata: { resourceVersion, annotations: { [ALLOWED_DRIFT]: text } } };
-    try {
-      const options = { fieldManager: 'kubectl-convoy-drift' };
-      return await session.client.patch<Release>(
-        RESOURCES.Release,
-        { namespace, name },
-        { type: 'merge', patch },
-        options,
-      );
-    } catch (error) {
-      if (!isConflict(error) || tries >= MAX_TRIES) throw error;
-      release = await getRelease(session, name);
-    }
-  }
+    const options = { fieldManager: 'kubectl-convoy-drift' };
+    return await session.client.patch<Release>(
+      RESOURCES.Release,
+      read.metadata,
+      { type: 'merge', patch },
+      options,
+    );
+  });
 }
 
 /** Until the status says so, the controller would still revert an edit. @throws CliProblem with exit code 124 */

@@ -3,21 +3,19 @@ import type { Release } from '../../api/release.ts';
 import { LONGEST_TIMER_MS } from '../../runtime/time/clock.ts';
 import type { Invocation } from '../cli/command.ts';
 import { warnTo } from '../cli/io.ts';
-import { Bell, interruptible, Live } from '../cli/live.ts';
+import { Bell, interruptible } from '../cli/live.ts';
 import { dataText } from '../cli/printObjects.ts';
 import { CliProblem } from '../../client/base/problem.ts';
 import { patientOf, remedyFor } from '../../engine/summary/remedies.ts';
 import { type Followed, followReleases } from '../../client/session/follow.ts';
 import { withSession } from '../../client/session/session.ts';
-import { ChangeLines } from '../page/watch.ts';
 import { readinessOf } from '../../client/state/readiness.ts';
 import { type Asked, requestSync, SyncFollower, type SyncState } from '../../client/act/sync.ts';
+import { showProgress } from '../page/progress.ts';
 import { askedData, askedText } from './asked.ts';
 import { doneText, syncLines, syncPage, type SyncView, waitsFor } from './syncPage.ts';
 
 const DEFAULT_TIMEOUT_MS = 600_000;
-/** How often the elapsed time is redrawn. */
-const CLOCK_MS = 1000;
 
 /**
  * `release sync NAME --wait`: requests a sync and waits for its result.
@@ -38,17 +36,37 @@ export async function followSync(invocation: Invocation): Promise<number> {
       const limitMs = flags.timeoutMs ?? DEFAULT_TIMEOUT_MS;
       const timeout = AbortSignal.timeout(Math.min(limitMs, LONGEST_TIMER_MS));
       const signal = AbortSignal.any([interrupted, timeout]);
-      const following = new Following(invocation, asked, bell);
+      const follower = new SyncFollower(asked.request.id, asked.release);
+      const since = io.now().getTime();
+      let { release } = asked;
+      const look = (followed: Followed): SyncView => {
+        const [found] = followed.releases();
+        const state: SyncState =
+          found === undefined ? { phase: 'failed', why: 'the Release was deleted' } : follower.see(found);
+        release = found ?? release;
+        const request = { ...asked.request, id: follower.id };
+        return { release, inventory: followed.inventoryOf(release), state, request, since };
+      };
       try {
         const scope = { namespace: session.namespace, name };
-        return await followReleases(
+        const view = await followReleases(
           session,
           scope,
           { changed: () => bell.ring(), signal, warn: warnTo(io) },
-          (followed) => following.run(followed, signal),
+          (followed) =>
+            showProgress(isData(invocation) ? silent(invocation) : invocation, {
+              bell,
+              signal,
+              look: () => look(followed),
+              frame: syncPage,
+              lines: syncLines,
+              isOver: ({ state }) => state.phase === 'done' || state.phase === 'failed',
+            }),
         );
+        io.stdout.write(await resultText(view, asked, invocation));
+        return 0;
       } catch (error) {
-        if (error === timeout.reason) throw timeoutProblem(following.release, limitMs);
+        if (error === timeout.reason) throw timeoutProblem(release, limitMs);
         if (interrupted.aborted) io.stderr.write('The sync continues without this command.\n');
         throw error;
       }
@@ -66,77 +84,22 @@ function isData({ flags }: Pick<Invocation, 'flags'>): boolean {
   return flags.output === 'json' || flags.output === 'yaml';
 }
 
-/** Shows the progress of one sync until it ends. */
-class Following {
-  readonly #call: Invocation;
-  readonly #asked: Asked;
-  readonly #bell: Bell;
-  readonly #follower: SyncFollower;
-  readonly #since: number;
-  readonly #lines = new ChangeLines();
-  /** The last state that was received. */
-  release: Release;
+function silent(call: Invocation): Invocation {
+  const stdout = { write: (): void => undefined, isTTY: false, columns: undefined, rows: undefined };
+  return { ...call, io: { ...call.io, stdout } };
+}
 
-  constructor(call: Invocation, asked: Asked, bell: Bell) {
-    this.#call = call;
-    this.#asked = asked;
-    this.#bell = bell;
-    this.#follower = new SyncFollower(asked.request.id, asked.release);
-    this.#since = call.io.now().getTime();
-    this.release = asked.release;
-  }
-
-  async run(followed: Followed, signal: AbortSignal): Promise<number> {
-    const live = new Live(this.#call.io);
-    try {
-      for (;;) {
-        const view = this.#look(followed);
-        this.#show(view, live);
-        if (view.state.phase === 'done') return await this.#done(view, live);
-        if (view.state.phase === 'failed') throw failed(view.release, view.state.why);
-        await this.#bell.heard(signal, live.isLive ? CLOCK_MS : undefined);
-      }
-    } finally {
-      live.end();
-    }
-  }
-
-  #look(followed: Followed): SyncView {
-    const release = followed.releases()[0];
-    const state: SyncState =
-      release === undefined
-        ? { phase: 'failed', why: 'the Release was deleted' }
-        : this.#follower.see(release);
-    this.release = release ?? this.release;
-    return {
-      release: this.release,
-      inventory: followed.inventoryOf(this.release),
-      state,
-      request: { ...this.#asked.request, id: this.#follower.id },
-      since: this.#since,
-    };
-  }
-
-  #show(view: SyncView, live: Live): void {
-    const { io, paint } = this.#call;
-    const now = io.now();
-    if (isData(this.#call)) return;
-    if (live.isLive) live.draw(syncPage(view, { now, width: io.stdout.columns ?? Infinity, paint }));
-    else io.stdout.write(this.#lines.changed(syncLines(view, now), now));
-  }
-
-  async #done(view: SyncView, live: Live): Promise<number> {
-    const { io, flags } = this.#call;
-    const { output } = flags;
-    live.end();
-    if (output === 'json' || output === 'yaml') {
-      const data = askedData({ ...this.#asked, release: view.release });
-      io.stdout.write(await dataText({ ...data, id: this.#follower.id, result: 'Applied' }, output));
-    } else {
-      io.stdout.write(`Release ${this.release.metadata.name} is synced: ${doneText(view, io.now())}\n`);
-    }
-    return 0;
-  }
+/** @throws CliProblem if the sync has failed */
+async function resultText(
+  view: SyncView,
+  asked: Asked,
+  { io, flags: { output } }: Invocation,
+): Promise<string> {
+  const { release, state, request } = view;
+  if (state.phase === 'failed') throw failed(release, state.why);
+  if (output !== 'json' && output !== 'yaml')
+    return `Release ${release.metadata.name} is synced: ${doneText(view, io.now())}\n`;
+  return await dataText({ ...askedData({ ...asked, release }), id: request?.id, result: 'Applied' }, output);
 }
 
 function failed(release: Release, why: string): CliProblem {

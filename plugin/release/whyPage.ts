@@ -5,7 +5,7 @@ import { describe } from '../../api/object.ts';
 import type { HookStatus } from '../../api/release.ts';
 import { type PodGroup, podGroupText } from '../../engine/pods/podGroups.ts';
 import { STATES } from '../../engine/summary/standing.ts';
-import { count, field, headline, joinSections, type Page, paragraph, section } from '../page/page.ts';
+import { count, field, headline, joinSections, type Page, paragraph, whatToDo } from '../page/page.ts';
 import { patientOf, remedyFor, remedyForSilence } from '../../engine/summary/remedies.ts';
 import { reasonOf, standingIn } from '../../client/state/readiness.ts';
 import { span } from '../../client/text/span.ts';
@@ -79,7 +79,7 @@ export function whyPage(report: WhyReport, page: Page): string[] {
     objectsHeading(report),
     ...objects.slice(0, SHOWN_OBJECTS).map((object) => objectSection(object, page)),
     more > 0 ? [`and ${more} more: ${statusCommand(report)}`] : [],
-    whatToDo(report, page),
+    advice(report, page),
   ]);
 }
 
@@ -218,15 +218,9 @@ function logLines({ logs }: WhyObject, page: Page): string[] {
 const NOT_ABOUT_HEALTH: ReadonlySet<string> = new Set(['ApplyFailed', 'Retrying', 'WaitingForStage']);
 
 /** Remedies are shown only if the objects above do not already come with a command. */
-function whatToDo(report: WhyReport, page: Page): string[] {
+function advice(report: WhyReport, page: Page): string[] {
   if (report.objects.length > 0 && !NOT_ABOUT_HEALTH.has(report.readiness.reason)) return [];
-  return section(
-    page,
-    report.readiness.status === 'True' ? 'Note' : 'What to do',
-    remediesOf(report).flatMap((line) =>
-      line.startsWith('kubectl ') ? [`${INDENT}${line}`] : paragraph(page, line),
-    ),
-  );
+  return whatToDo(page, report.readiness.status, remediesOf(report));
 }
 
 /** The remedies of `release status`, without the command `release why` itself. */

@@ -2,9 +2,9 @@ import { formatDuration, limitText } from '../../api/duration.ts';
 import type { Release } from '../../api/release.ts';
 import type { Gate, ObservedObject } from '../../engine/waves/gate.ts';
 import { headline, joinSections, type Page, paragraph } from '../page/page.ts';
+import type { ProgressLines } from '../page/progress.ts';
 import { type Cell, type Column, table, type TableOptions } from '../page/table.ts';
 import type { InventoryView } from '../../client/session/inventory.ts';
-import type { ProgressLines } from '../page/watch.ts';
 import { readinessOf } from '../../client/state/readiness.ts';
 import {
   currentRender,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { plain } from '../../../../plugin/cli/paint.ts';
+import { ChangeLines } from '../../../../plugin/page/progress.ts';
 import { doneText, syncLines, syncPage, type SyncView } from '../../../../plugin/release/syncPage.ts';
-import { ChangeLines } from '../../../../plugin/page/watch.ts';
 import { NOW, waiting } from '../release.ts';
 
 const { release, entries } = waiting();

@@ -1,0 +1,65 @@
+import { timestamp } from '../../engine/status/conditions.ts';
+import { printable } from '../../client/text/text.ts';
+import type { Invocation } from '../cli/command.ts';
+import { type Bell, Live } from '../cli/live.ts';
+import type { Page } from './page.ts';
+
+/** How often times are drawn again. */
+const CLOCK_MS = 1000;
+
+/** Lines by their subject, such as `wave 1`. */
+export type ProgressLines = ReadonlyMap<string, string>;
+
+/** How a state that changes is read and shown. */
+export interface Progress<State> {
+  /** Rings when it may have changed. */
+  bell: Bell;
+  signal: AbortSignal;
+  look: (now: Date) => State | Promise<State>;
+  /** The page that is redrawn on a terminal. */
+  frame: (state: State, page: Page) => string[];
+  /** For other output, where only changed lines are printed. */
+  lines: (state: State, now: Date) => ProgressLines;
+  isOver: (state: State) => boolean;
+  /** Whether it also changes with the time alone. */
+  isTimed?: boolean;
+}
+
+/** Shows a state until it is over. @throws the reason of the signal */
+export async function showProgress<State>(
+  { io, paint }: Pick<Invocation, 'io' | 'paint'>,
+  { bell, signal, look, frame, lines, isOver, isTimed = false }: Progress<State>,
+): Promise<State> {
+  const live = new Live(io);
+  const changes = new ChangeLines();
+  try {
+    for (;;) {
+      const now = io.now();
+      const state = await look(now);
+      if (live.isLive) live.draw(frame(state, { now, width: io.stdout.columns ?? Infinity, paint }));
+      else io.stdout.write(changes.changed(lines(state, now), now));
+      if (isOver(state)) return state;
+      await bell.heard(signal, live.isLive || isTimed ? CLOCK_MS : undefined);
+    }
+  } finally {
+    live.end();
+  }
+}
+
+/** Prints a line each time a state changes, for output that is not a terminal. */
+export class ChangeLines {
+  #before: ProgressLines = new Map();
+
+  /** @returns the lines that have changed since the last call, with a timestamp; subjects that no longer exist are `gone` */
+  changed(now: ProgressLines, at: Date): string {
+    const before = this.#before;
+    this.#before = now;
+    const lines = [...now].filter(([about, text]) => before.get(about) !== text);
+    const gone = [...before.keys()]
+      .filter((about) => !now.has(about))
+      .map((about) => [about, 'gone'] as const);
+    return [...lines, ...gone]
+      .map(([about, text]) => `${timestamp(at)} ${printable(`${about}: ${text}`)}\n`)
+      .join('');
+  }
+}
