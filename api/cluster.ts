@@ -1,6 +1,6 @@
 import type { Static } from 'typebox';
 import { commonStatus, leaseStatus, dataKey } from './fragments.ts';
-import type { KindDefinition } from './kind.ts';
+import { type KindDefinition, AGE, column, ofCondition, wideColumn } from './kind.ts';
 import { DEFAULTS } from './limits.ts';
 import type { KubeObject } from './object.ts';
 import { boolean, integer, object, objectName, optional, string, time } from './schema.ts';
@@ -55,42 +55,11 @@ export const CLUSTER: KindDefinition = {
   specOptional: true,
   status,
   columns: [
-    {
-      name: 'Ready',
-      type: 'string',
-      jsonPath: '.status.conditions[?(@.type=="Ready")].status',
-      description: 'Whether the API server responds',
-    },
-    {
-      name: 'Version',
-      type: 'string',
-      jsonPath: '.status.serverVersion',
-      description: 'Version of the API server',
-    },
-    {
-      name: 'Releases',
-      type: 'integer',
-      jsonPath: '.status.releases',
-      description: 'Number of Releases on this cluster',
-    },
-    {
-      name: 'Paused',
-      type: 'boolean',
-      jsonPath: '.spec.paused',
-      wide: true,
-      description: 'Whether all Releases on this cluster are suspended',
-    },
-    {
-      name: 'Age',
-      type: 'date',
-      jsonPath: '.metadata.creationTimestamp',
-      description: 'Time since creation',
-    },
-    {
-      name: 'Message',
-      type: 'string',
-      jsonPath: '.status.conditions[?(@.type=="Ready")].message',
-      description: 'Details of the Ready condition',
-    },
+    column('Ready', ofCondition('Ready', 'status'), 'Whether the API server responds'),
+    column('Version', '.status.serverVersion', 'Version of the API server'),
+    column('Releases', '.status.releases', 'Number of Releases on this cluster', 'integer'),
+    wideColumn('Paused', '.spec.paused', 'Whether all Releases on this cluster are suspended', 'boolean'),
+    AGE,
+    column('Message', ofCondition('Ready', 'message'), 'Details of the Ready condition'),
   ],
 };

@@ -1,6 +1,6 @@
 import type { Static } from 'typebox';
 import { commonStatus } from './fragments.ts';
-import type { KindDefinition } from './kind.ts';
+import { type KindDefinition, AGE, column, ofCondition, wideColumn } from './kind.ts';
 import type { KubeObject } from './object.ts';
 import { type KeywordRule, list, object, optional, string } from './schema.ts';
 
@@ -79,24 +79,8 @@ export const GLOBAL_HEALTH_RULE_SET: KindDefinition = {
   spec,
   status,
   columns: [
-    {
-      name: 'Ready',
-      type: 'string',
-      jsonPath: '.status.conditions[?(@.type=="Ready")].status',
-      description: 'Whether all expressions are valid',
-    },
-    {
-      name: 'Kinds',
-      type: 'string',
-      jsonPath: '.spec.rules[*].target.kind',
-      wide: true,
-      description: 'The kinds that the rules apply to',
-    },
-    {
-      name: 'Age',
-      type: 'date',
-      jsonPath: '.metadata.creationTimestamp',
-      description: 'Time since creation',
-    },
+    column('Ready', ofCondition('Ready', 'status'), 'Whether all expressions are valid'),
+    wideColumn('Kinds', '.spec.rules[*].target.kind', 'The kinds that the rules apply to'),
+    AGE,
   ],
 };

@@ -2,7 +2,7 @@ import type { Static } from 'typebox';
 import { SYNC_STRATEGIES } from './annotations.ts';
 import { ENTRIES_PER_SHARD, MAX_HEALTH_MESSAGE } from './limits.ts';
 import { HEALTH_STATES } from './healthRules.ts';
-import type { KindDefinition } from './kind.ts';
+import { type KindDefinition, AGE, column } from './kind.ts';
 import type { KubeObject } from './object.ts';
 import { boolean, digest, integer, list, object, oneOf, optional, string, time } from './schema.ts';
 import { waveNumber } from './wave.ts';
@@ -84,17 +84,11 @@ export const RELEASE_INVENTORY: KindDefinition = {
     'The objects that a Release has applied, with the wave and health of each. Owned by the Release and written only by the controller.',
   spec,
   columns: [
-    {
-      name: 'Release',
-      type: 'string',
-      jsonPath: '.metadata.ownerReferences[?(@.kind=="Release")].name',
-      description: 'The Release that owns this inventory',
-    },
-    {
-      name: 'Age',
-      type: 'date',
-      jsonPath: '.metadata.creationTimestamp',
-      description: 'Time since creation',
-    },
+    column(
+      'Release',
+      '.metadata.ownerReferences[?(@.kind=="Release")].name',
+      'The Release that owns this inventory',
+    ),
+    AGE,
   ],
 };

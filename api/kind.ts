@@ -23,3 +23,24 @@ export interface KindDefinition {
   status?: TSchema;
   columns: readonly PrinterColumn[];
 }
+
+export function column(
+  name: string,
+  jsonPath: string,
+  description: string,
+  type: PrinterColumn['type'] = 'string',
+): PrinterColumn {
+  return { name, type, jsonPath, description };
+}
+
+/** A column that is shown only with `-o wide`. */
+export function wideColumn(...parts: Parameters<typeof column>): PrinterColumn {
+  return { ...column(...parts), wide: true };
+}
+
+/** JSON path to a field of one condition. */
+export function ofCondition(type: string, field: 'status' | 'reason' | 'message'): string {
+  return `.status.conditions[?(@.type=="${type}")].${field}`;
+}
+
+export const AGE = column('Age', '.metadata.creationTimestamp', 'Time since creation', 'date');

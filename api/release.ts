@@ -1,5 +1,5 @@
 import type { Static } from 'typebox';
-import type { KindDefinition } from './kind.ts';
+import { type KindDefinition, AGE, column, ofCondition, wideColumn } from './kind.ts';
 import type { KubeObject } from './object.ts';
 import { releaseSpec } from './releaseSpec.ts';
 import { releaseStatus, type SYNC_FAILURES } from './releaseStatus.ts';
@@ -44,9 +44,6 @@ export type ChartRender = NonNullable<ReleaseStatus['chart']>['renders'][number]
 export type HookSync = NonNullable<ReleaseStatus['hookSync']>;
 export type HealthCounts = NonNullable<ReleaseStatus['health']>;
 
-/** JSON path to a field of one condition, for printer columns. */
-const ofCondition = (type: string, part: string) => `.status.conditions[?(@.type=="${type}")].${part}`;
-
 export const RELEASE: KindDefinition = {
   kind: 'Release',
   singular: 'release',
@@ -55,68 +52,21 @@ export const RELEASE: KindDefinition = {
   spec: releaseSpec,
   status: releaseStatus,
   columns: [
-    {
-      name: 'Ready',
-      type: 'string',
-      jsonPath: ofCondition('Ready', 'status'),
-      description: 'Whether the Release is applied and healthy',
-    },
-    { name: 'Reason', type: 'string', jsonPath: ofCondition('Ready', 'reason'), description: 'Why' },
-    {
-      name: 'Applied',
-      type: 'string',
-      jsonPath: ofCondition('Applied', 'status'),
-      wide: true,
-      description: 'Whether the render is applied',
-    },
-    {
-      name: 'Healthy',
-      type: 'string',
-      jsonPath: ofCondition('Healthy', 'status'),
-      wide: true,
-      description: 'Whether all objects are healthy',
-    },
-    {
-      name: 'Rollout',
-      type: 'string',
-      jsonPath: '.status.rollout.state',
-      wide: true,
-      description: 'State of the rollout of the current render',
-    },
-    {
-      name: 'Revision',
-      type: 'string',
-      jsonPath: '.status.lastAttempted.revision',
-      // A digest would take more space than all other columns together.
-      wide: true,
-      description: 'The revision of the source that is applied or pinned',
-    },
-    {
-      name: 'Cluster',
-      type: 'string',
-      jsonPath: '.spec.clusterRef.name',
-      wide: true,
-      description: 'The Cluster that the Release is applied to',
-    },
-    {
-      name: 'Objects',
-      type: 'integer',
-      jsonPath: '.status.inventory.entries',
-      wide: true,
-      description: 'Number of objects in the Release',
-    },
-    {
-      name: 'Age',
-      type: 'date',
-      jsonPath: '.metadata.creationTimestamp',
-      description: 'Time since creation',
-    },
-    {
-      name: 'Message',
-      type: 'string',
-      jsonPath: ofCondition('Ready', 'message'),
-      description: 'Details of the Ready condition',
-    },
+    column('Ready', ofCondition('Ready', 'status'), 'Whether the Release is applied and healthy'),
+    column('Reason', ofCondition('Ready', 'reason'), 'Why'),
+    wideColumn('Applied', ofCondition('Applied', 'status'), 'Whether the render is applied'),
+    wideColumn('Healthy', ofCondition('Healthy', 'status'), 'Whether all objects are healthy'),
+    wideColumn('Rollout', '.status.rollout.state', 'State of the rollout of the current render'),
+    // A digest would take more space than all other columns together.
+    wideColumn(
+      'Revision',
+      '.status.lastAttempted.revision',
+      'The revision of the source that is applied or pinned',
+    ),
+    wideColumn('Cluster', '.spec.clusterRef.name', 'The Cluster that the Release is applied to'),
+    wideColumn('Objects', '.status.inventory.entries', 'Number of objects in the Release', 'integer'),
+    AGE,
+    column('Message', ofCondition('Ready', 'message'), 'Details of the Ready condition'),
   ],
 };
 export type ChartDependency = NonNullable<NonNullable<ReleaseStatus['chart']>['dependencies']>[number];

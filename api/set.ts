@@ -1,7 +1,7 @@
 import type { Static } from 'typebox';
 import { fleetVersion, rolloutSettings } from './fleet/fleet.ts';
 import { commonStatus, labelSelector, leaseStatus, secretRef } from './fragments.ts';
-import type { KindDefinition } from './kind.ts';
+import { type KindDefinition, AGE, column } from './kind.ts';
 import { DEFAULTS, MAX_ELEMENTS, MAX_NAMED_BY_SET } from './limits.ts';
 import { commitStatuses, receiverOf } from './notifications.ts';
 import type { KubeObject } from './object.ts';
@@ -186,30 +186,10 @@ export const RELEASE_SET: KindDefinition = {
   spec,
   status,
   columns: [
-    {
-      name: 'Ready',
-      type: 'string',
-      jsonPath: ready('status'),
-      description: 'Whether all its Releases are ready',
-    },
-    {
-      name: 'Reason',
-      type: 'string',
-      jsonPath: ready('reason'),
-      description: 'Reason of the Ready condition',
-    },
-    {
-      name: 'Releases',
-      type: 'integer',
-      jsonPath: '.status.releases.total',
-      description: 'Number of generated Releases',
-    },
-    { name: 'Revision', type: 'string', jsonPath: '.status.revision', description: 'The wanted revision' },
-    {
-      name: 'Age',
-      type: 'date',
-      jsonPath: '.metadata.creationTimestamp',
-      description: 'Time since creation',
-    },
+    column('Ready', ready('status'), 'Whether all its Releases are ready'),
+    column('Reason', ready('reason'), 'Reason of the Ready condition'),
+    column('Releases', '.status.releases.total', 'Number of generated Releases', 'integer'),
+    column('Revision', '.status.revision', 'The wanted revision'),
+    AGE,
   ],
 };

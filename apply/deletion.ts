@@ -11,7 +11,7 @@ import {
 } from '../engine/plan/deletion.ts';
 import type { KubeClient } from '../kube/client.ts';
 import { NAMESPACES } from '../kube/resource.ts';
-import { isForbidden } from '../kube/transport/errors.ts';
+import { isForbidden, unless } from '../kube/transport/errors.ts';
 import { CONCURRENCY, type TargetCluster } from './cluster.ts';
 import { entryKey } from './inventory.ts';
 import { type Deletable, LiveObjects, outlineOf } from './liveObjects.ts';
@@ -130,13 +130,8 @@ async function homeOf(
 ): Promise<HomeNamespace> {
   const { namespace: name = '' } = release.metadata;
   if (!entries.some((entry) => isNamespace(entryKey(entry)))) return { name, uid: undefined };
-  try {
-    const { metadata } = await home.get(NAMESPACES, { name }, { signal });
-    return { name, uid: metadata.uid };
-  } catch (error) {
-    if (!isForbidden(error)) throw error;
-    return { name, uid: undefined };
-  }
+  const found = await home.get(NAMESPACES, { name }, { signal }).catch(unless(isForbidden));
+  return { name, uid: found?.metadata.uid };
 }
 
 /** Names the first three. */

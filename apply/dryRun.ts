@@ -6,7 +6,7 @@ import { objectsOfPlan, type Plan, type PlannedObject } from '../engine/plan/pla
 import type { Body } from '../engine/render/job.ts';
 import { isOfEndingNamespace } from '../kube/refusal.ts';
 import { CUSTOM_RESOURCE_DEFINITIONS } from '../kube/resource.ts';
-import { ApiError, isNotFound } from '../kube/transport/errors.ts';
+import { ApiError, unlessGone } from '../kube/transport/errors.ts';
 import { type ApplyError, applyErrorOf, DryRunRefused } from './applyError.ts';
 import { CONCURRENCY, partition, type TargetCluster } from './cluster.ts';
 import type { Sent } from './object.ts';
@@ -177,14 +177,11 @@ async function standingTypes(
   const standing = new Set<string>();
   const look = async (future: KubeObject): Promise<void> => {
     const key = keyOf(future);
-    try {
-      const { metadata } = await client.get(CUSTOM_RESOURCE_DEFINITIONS, key, { signal });
-      const isSame =
-        metadata.uid === future.metadata.uid && metadata.generation === future.metadata.generation;
-      if (isSame && metadata.deletionTimestamp === undefined) standing.add(keyString(key));
-    } catch (error) {
-      if (!isNotFound(error)) throw error;
-    }
+    const { metadata } =
+      (await client.get(CUSTOM_RESOURCE_DEFINITIONS, key, { signal }).catch(unlessGone)) ?? {};
+    if (metadata === undefined || metadata.deletionTimestamp !== undefined) return;
+    if (metadata.uid === future.metadata.uid && metadata.generation === future.metadata.generation)
+      standing.add(keyString(key));
   };
   await pMap(tested, look, { concurrency: CONCURRENCY });
   return standing;

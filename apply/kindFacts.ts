@@ -8,7 +8,7 @@ import {
   resourceApiVersion,
   STORAGE_CLASSES,
 } from '../kube/resource.ts';
-import { isForbidden, isNotFound } from '../kube/transport/errors.ts';
+import { isForbidden, isNotFound, unless } from '../kube/transport/errors.ts';
 import { GROUP } from '../api/group.ts';
 import { isBuiltInGroup } from '../engine/objects/builtIn.ts';
 
@@ -49,26 +49,15 @@ export class KindFactsCache {
 
   /** Not cached: StorageClasses change, and there are few claims. */
   async #ofClaims(): Promise<KindFacts> {
-    try {
-      const { items } = await this.#client.listAll(STORAGE_CLASSES);
-      const late = items.filter((item) => item['volumeBindingMode'] === 'WaitForFirstConsumer');
-      return { lateBinding: new Set(late.map(({ metadata }) => metadata.name)) };
-    } catch (error) {
-      if (isForbidden(error)) return {};
-      throw error;
-    }
+    const classes = await this.#client.listAll(STORAGE_CLASSES).catch(unless(isForbidden));
+    const late = classes?.items.filter((item) => item['volumeBindingMode'] === 'WaitForFirstConsumer');
+    return late === undefined ? {} : { lateBinding: new Set(late.map(({ metadata }) => metadata.name)) };
   }
 
   async #ask({ group, plural, version }: ApiResource): Promise<KindFacts> {
-    try {
-      const definition: KubeObject = await this.#client.get(CUSTOM_RESOURCE_DEFINITIONS, {
-        name: `${plural}.${group}`,
-      });
-      return factsOf(definition, version);
-    } catch (error) {
-      if (isNotFound(error) || isForbidden(error)) return {};
-      throw error;
-    }
+    const read = this.#client.get(CUSTOM_RESOURCE_DEFINITIONS, { name: `${plural}.${group}` });
+    const definition = await read.catch(unless(isNotFound, isForbidden));
+    return definition === undefined ? {} : factsOf(definition, version);
   }
 }
 

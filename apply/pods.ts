@@ -6,7 +6,7 @@ import { isPodOf, newRevisionOf } from '../engine/pods/workload.ts';
 import type { KubeClient } from '../kube/client.ts';
 import { type LabelSelector, labelSelectorText, workloadOf } from '../kube/find.ts';
 import { type ApiResource, PODS } from '../kube/resource.ts';
-import { type ApiError, isForbidden } from '../kube/transport/errors.ts';
+import { type ApiError, isForbidden, unless } from '../kube/transport/errors.ts';
 
 /** One page is enough to find out why pods fail. */
 const MAX_PODS = 500;
@@ -95,12 +95,7 @@ export function notReplacedText(key: ObjectKey, { serverMessage }: ApiError): st
 
 /** The oldest first. Without the right to list events, the status of the pod has to do. */
 async function warningsOf(client: KubeClient, namespace: string, uid: string): Promise<Event[]> {
-  try {
-    const fieldSelector = `involvedObject.uid=${uid},type=Warning`;
-    const { items } = await client.list<Event>(EVENTS, { namespace, fieldSelector });
-    return items.sort((a, b) => (a.lastTimestamp ?? '').localeCompare(b.lastTimestamp ?? ''));
-  } catch (error) {
-    if (isForbidden(error)) return [];
-    throw error;
-  }
+  const scope = { namespace, fieldSelector: `involvedObject.uid=${uid},type=Warning` };
+  const { items = [] } = (await client.list<Event>(EVENTS, scope).catch(unless(isForbidden))) ?? {};
+  return items.sort((a, b) => (a.lastTimestamp ?? '').localeCompare(b.lastTimestamp ?? ''));
 }

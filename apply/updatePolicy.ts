@@ -41,13 +41,10 @@ async function createOnce(
   return await whenServed(cluster, { object, resource }, options, async () => {
     const found = await findLive(client, resource, object.metadata, { signal });
     if (found !== undefined) return { object: found, resource, created: false };
-    try {
-      const create = { fieldManager: FIELD_MANAGER, dryRun, body, signal };
-      return { object: await client.create(resource, object, create), resource, created: true };
-    } catch (error) {
-      if (!isAlreadyExists(error)) throw error;
-      return { object: await client.get(resource, object.metadata, { signal }), resource, created: false };
-    }
+    const create = { fieldManager: FIELD_MANAGER, dryRun, body, signal };
+    const created = await client.create(resource, object, create).catch(unless(isAlreadyExists));
+    const live = created ?? (await client.get(resource, object.metadata, { signal }));
+    return { object: live, resource, created: created !== undefined };
   });
 }
 

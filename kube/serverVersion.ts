@@ -23,3 +23,10 @@ export async function serverVersion(transport: Transport): Promise<string | unde
   }
   return found.version === 'unknown' ? undefined : found.version;
 }
+
+/** The minor version of the oldest Kubernetes on which Convoy runs. */
+export const OLDEST = 30;
+
+export function isTooOld(version: string): boolean {
+  return Number(/^v1\.(\d+)/.exec(version)?.[1] ?? OLDEST) < OLDEST;
+}

@@ -2,7 +2,7 @@ import type { Static } from 'typebox';
 import { fleetVersion } from './fleet.ts';
 import { immutable } from './rollout.ts';
 import { message } from '../fragments.ts';
-import type { KindDefinition } from '../kind.ts';
+import { type KindDefinition, AGE, column, wideColumn } from '../kind.ts';
 import { MAX_ACTOR, MAX_REASON } from '../limits.ts';
 import type { KubeObject } from '../object.ts';
 import {
@@ -107,18 +107,13 @@ export const FLEET_ACTION: KindDefinition = {
   spec,
   status,
   columns: [
-    { name: 'Fleet', type: 'string', jsonPath: '.spec.fleet', description: 'The Fleet' },
-    { name: 'Verb', type: 'string', jsonPath: '.spec.verb', description: 'What to do' },
-    { name: 'Version', type: 'string', jsonPath: '.status.targetVersion', description: 'The wanted version' },
-    { name: 'Actor', type: 'string', jsonPath: '.spec.actor', description: 'Who' },
-    { name: 'Result', type: 'string', jsonPath: '.status.result', description: 'The result' },
-    { name: 'Reason', type: 'string', jsonPath: '.spec.reason', description: 'Why' },
-    {
-      name: 'Age',
-      type: 'date',
-      jsonPath: '.metadata.creationTimestamp',
-      description: 'Time since creation',
-    },
-    { name: 'Message', type: 'string', jsonPath: '.status.message', wide: true, description: 'Details' },
+    column('Fleet', '.spec.fleet', 'The Fleet'),
+    column('Verb', '.spec.verb', 'What to do'),
+    column('Version', '.status.targetVersion', 'The wanted version'),
+    column('Actor', '.spec.actor', 'Who'),
+    column('Result', '.status.result', 'The result'),
+    column('Reason', '.spec.reason', 'Why'),
+    AGE,
+    wideColumn('Message', '.status.message', 'Details'),
   ],
 };

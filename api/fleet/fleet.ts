@@ -1,6 +1,6 @@
 import Type, { type Static } from 'typebox';
 import { commonStatus, leaseStatus, labelSelector, restrictingSelector } from '../fragments.ts';
-import type { KindDefinition } from '../kind.ts';
+import { type KindDefinition, AGE, column, ofCondition, wideColumn } from '../kind.ts';
 import {
   FLEET_DEFAULTS,
   MAX_COMPLETED_VERSIONS,
@@ -464,9 +464,6 @@ export interface Fleet extends KubeObject {
   status?: FleetStatus;
 }
 
-/** JSON path to a field of one condition, for printer columns. */
-const ofCondition = (type: string, part: string) => `.status.conditions[?(@.type=="${type}")].${part}`;
-
 export const FLEET: KindDefinition = {
   kind: 'Fleet',
   singular: 'fleet',
@@ -476,55 +473,13 @@ export const FLEET: KindDefinition = {
   spec,
   status,
   columns: [
-    {
-      name: 'Ready',
-      type: 'string',
-      jsonPath: ofCondition('Ready', 'status'),
-      description: 'Whether the rollout of the wanted version is recorded',
-    },
-    {
-      name: 'Version',
-      type: 'string',
-      jsonPath: '.status.version',
-      description: 'The wanted version',
-    },
-    {
-      name: 'State',
-      type: 'string',
-      jsonPath: ofCondition('Converged', 'reason'),
-      description: 'State of the last rollout',
-    },
-    {
-      name: 'Wave',
-      type: 'integer',
-      jsonPath: '.status.wave',
-      description: 'The wave that is being updated',
-    },
-    {
-      name: 'Updated',
-      type: 'integer',
-      jsonPath: '.status.members.updated',
-      description: 'Number of members that run the version',
-    },
-    {
-      name: 'Members',
-      type: 'integer',
-      jsonPath: '.status.members.total',
-      wide: true,
-      description: 'Number of members',
-    },
-    {
-      name: 'Age',
-      type: 'date',
-      jsonPath: '.metadata.creationTimestamp',
-      description: 'Time since creation',
-    },
-    {
-      name: 'Message',
-      type: 'string',
-      jsonPath: ofCondition('Converged', 'message'),
-      wide: true,
-      description: 'Details of the state',
-    },
+    column('Ready', ofCondition('Ready', 'status'), 'Whether the rollout of the wanted version is recorded'),
+    column('Version', '.status.version', 'The wanted version'),
+    column('State', ofCondition('Converged', 'reason'), 'State of the last rollout'),
+    column('Wave', '.status.wave', 'The wave that is being updated', 'integer'),
+    column('Updated', '.status.members.updated', 'Number of members that run the version', 'integer'),
+    wideColumn('Members', '.status.members.total', 'Number of members', 'integer'),
+    AGE,
+    wideColumn('Message', ofCondition('Converged', 'message'), 'Details of the state'),
   ],
 };

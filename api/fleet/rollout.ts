@@ -1,7 +1,7 @@
 import type { Static } from 'typebox';
 import { APPROVALS, fleetVersion, ROLLOUT_MODES } from './fleet.ts';
 import { commonStatus, message } from '../fragments.ts';
-import type { KindDefinition } from '../kind.ts';
+import { type KindDefinition, AGE, column, ofCondition, wideColumn } from '../kind.ts';
 import { MAX_FAILING, MAX_WITNESSES } from '../limits.ts';
 import type { KubeObject } from '../object.ts';
 import {
@@ -205,27 +205,12 @@ export const FLEET_ROLLOUT: KindDefinition = {
   spec,
   status,
   columns: [
-    { name: 'Version', type: 'string', jsonPath: '.spec.version', description: 'The version' },
-    {
-      name: 'From',
-      type: 'string',
-      jsonPath: '.spec.sourceVersion',
-      description: 'The version that was wanted before',
-    },
-    { name: 'State', type: 'string', jsonPath: '.status.state', description: 'State of the rollout' },
-    { name: 'Wave', type: 'integer', jsonPath: '.status.wave', description: 'The current wave' },
-    { name: 'Attempt', type: 'integer', jsonPath: '.status.attempt', wide: true, description: 'The attempt' },
-    {
-      name: 'Age',
-      type: 'date',
-      jsonPath: '.metadata.creationTimestamp',
-      description: 'Time since creation',
-    },
-    {
-      name: 'Message',
-      type: 'string',
-      jsonPath: '.status.conditions[?(@.type=="Ready")].message',
-      description: 'Details of the state',
-    },
+    column('Version', '.spec.version', 'The version'),
+    column('From', '.spec.sourceVersion', 'The version that was wanted before'),
+    column('State', '.status.state', 'State of the rollout'),
+    column('Wave', '.status.wave', 'The current wave', 'integer'),
+    wideColumn('Attempt', '.status.attempt', 'The attempt', 'integer'),
+    AGE,
+    column('Message', ofCondition('Ready', 'message'), 'Details of the state'),
   ],
 };

@@ -1,5 +1,5 @@
 import type { Static } from 'typebox';
-import type { KindDefinition } from '../kind.ts';
+import { type KindDefinition, AGE } from '../kind.ts';
 import { MAX_SIGNALS, MEMBERS_PER_SHARD } from '../limits.ts';
 import type { KubeObject } from '../object.ts';
 import { boolean, integer, list, number, numberMap, object, oneOf, optional, string } from '../schema.ts';
@@ -69,12 +69,5 @@ export const FLEET_WAVE: KindDefinition = {
   description:
     'The members of one wave of a FleetRollout. Written by the controller, `<rollout>-<wave>-<part>`.',
   spec,
-  columns: [
-    {
-      name: 'Age',
-      type: 'date',
-      jsonPath: '.metadata.creationTimestamp',
-      description: 'Time since creation',
-    },
-  ],
+  columns: [AGE],
 };

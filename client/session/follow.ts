@@ -4,12 +4,12 @@ import type { ReleaseInventory } from '../../api/inventory.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { labelValue } from '../../api/ownership.ts';
 import type { Release } from '../../api/release.ts';
+import { compareText } from '../../engine/objects/canonical.ts';
 import type { ApiResource } from '../../kube/resource.ts';
-import { ApiError } from '../../kube/transport/errors.ts';
 import { listWatchOf, type WatchScope } from '../../kube/watch/listWatch.ts';
 import { Reflector } from '../../kube/watch/reflector.ts';
 import { ControllerWatch, type ControllerWatchOptions } from './controllerWatch.ts';
-import { byRelease, type InventoryView } from './inventory.ts';
+import { byRelease, type InventoryView, orUnreadable } from './inventory.ts';
 import type { Session } from './session.ts';
 
 /** The last known state of Releases and their inventories. */
@@ -28,12 +28,6 @@ export interface FollowScope {
   isAsStored?: boolean;
 }
 
-interface FollowOptions {
-  /** Called after each change. */
-  changed: () => void;
-  signal: AbortSignal;
-}
-
 /**
  * Watches Releases and their inventories while `use` runs, and reconnects if a watch is interrupted. `use` starts when the
  * first state is known. If inventories cannot be read, `inventoryOf` returns the reason.
@@ -42,22 +36,18 @@ interface FollowOptions {
 export async function followReleases<T>(
   session: Session,
   { namespace, name, isAsStored = false }: FollowScope,
-  { changed, signal, warn }: ControllerWatchOptions,
+  options: ControllerWatchOptions,
   use: (followed: Followed) => Promise<T>,
 ): Promise<T> {
-  const end = new AbortController();
-  const until = AbortSignal.any([signal, end.signal]);
   const where = namespace === undefined ? {} : { namespace };
   const named = name === undefined ? {} : { fieldSelector: `metadata.name=${name}` };
   const ofNamed = name === undefined ? {} : { labelSelector: `${RELEASE_LABEL}=${labelValue(name)}` };
-  const mirror = { client: session.client, changed, signal: until };
-  const controllers = new ControllerWatch(session, { ...mirror, warn });
-  const releases = startMirror<Release>(RESOURCES.Release, { ...where, ...named }, mirror);
-  const shards = startMirror<ReleaseInventory>(RESOURCES.ReleaseInventory, { ...where, ...ofNamed }, mirror);
-  try {
+  return await withMirrors(session, options, async (mirror, controllers) => {
+    const releases = mirror<Release>(RESOURCES.Release, { ...where, ...named });
+    const shards = mirror<ReleaseInventory>(RESOURCES.ReleaseInventory, { ...where, ...ofNamed });
     await releases.first;
     if (!isAsStored) await controllers.learn(releases.list());
-    const refusal = await refusalOf(shards.first);
+    const refusal = await orUnreadable(async () => void (await shards.first));
     return await use({
       releases: () =>
         releases
@@ -66,51 +56,48 @@ export async function followReleases<T>(
           .sort(byName),
       inventoryOf: (release) => refusal ?? byRelease(shards.list())(release),
     });
-  } finally {
-    end.abort();
-    await Promise.all([releases.ended, shards.ended, controllers.ended()]);
-  }
+  });
 }
 
 /** A local copy of the objects of a kind. */
-export interface Mirror<T> {
+interface Mirror<T> {
   list(): T[];
   /** Resolves when the first state is known; rejects if an error occurs before that. */
   first: Promise<unknown>;
-  ended: Promise<void>;
 }
 
-/** Reports only errors before the first state: the reflector recovers from later ones. */
-export function startMirror<T extends KubeObject>(
-  resource: ApiResource,
-  scope: WatchScope,
-  { client, changed, signal }: Pick<Session, 'client'> & FollowOptions,
-): Mirror<T> {
-  const first = Promise.withResolvers<unknown>();
-  const reflector = new Reflector<T>(listWatchOf<T>(client, resource, scope), {
-    onFault: ({ error }) => first.reject(error),
-  });
-  reflector.synced.then(first.resolve, first.reject);
-  reflector.onChange(changed);
-  // Avoids an unhandled rejection while the caller still waits for the other mirror.
-  first.promise.catch(() => undefined);
-  return { list: () => reflector.list(), first: first.promise, ended: reflector.run(signal) };
-}
+type StartMirror = <T extends KubeObject>(resource: ApiResource, scope: WatchScope) => Mirror<T>;
 
-async function refusalOf(first: Promise<unknown>): Promise<{ unreadable: string } | undefined> {
+/** Keeps the mirrors that `use` starts until it ends. Only errors before the first state are reported: a reflector recovers from later ones. */
+export async function withMirrors<Result>(
+  session: Session,
+  options: ControllerWatchOptions,
+  use: (start: StartMirror, controllers: ControllerWatch) => Promise<Result>,
+): Promise<Result> {
+  const end = new AbortController();
+  const signal = AbortSignal.any([options.signal, end.signal]);
+  const controllers = new ControllerWatch(session, { ...options, signal });
+  const running: Promise<void>[] = [];
+  const start = <T extends KubeObject>(resource: ApiResource, scope: WatchScope): Mirror<T> => {
+    const first = Promise.withResolvers<unknown>();
+    const reflector = new Reflector<T>(listWatchOf<T>(session.client, resource, scope), {
+      onFault: ({ error }) => first.reject(error),
+    });
+    reflector.synced.then(first.resolve, first.reject);
+    reflector.onChange(options.changed);
+    // Avoids an unhandled rejection while the caller still waits for another mirror.
+    first.promise.catch(() => undefined);
+    running.push(reflector.run(signal));
+    return { list: () => reflector.list(), first: first.promise };
+  };
   try {
-    await first;
-    return undefined;
-  } catch (error) {
-    if (!(error instanceof ApiError)) throw error;
-    return { unreadable: error.serverMessage };
+    return await use(start, controllers);
+  } finally {
+    end.abort();
+    await Promise.all([...running, controllers.ended()]);
   }
 }
 
 function byName({ metadata: a }: Release, { metadata: b }: Release): number {
-  return compare(a.namespace ?? '', b.namespace ?? '') || compare(a.name, b.name);
-}
-
-function compare(a: string, b: string): number {
-  return a < b ? -1 : Number(a > b);
+  return compareText(a.namespace ?? '', b.namespace ?? '') || compareText(a.name, b.name);
 }

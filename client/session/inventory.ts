@@ -5,7 +5,7 @@ import type { Release } from '../../api/release.ts';
 import { entriesOf } from '../../apply/inventoryShards.ts';
 import { isAccessDenied } from '../../kube/refusal.ts';
 import { DEPLOYMENTS } from '../../kube/resource.ts';
-import { ApiError, isNotFound } from '../../kube/transport/errors.ts';
+import { ApiError, unlessGone } from '../../kube/transport/errors.ts';
 import type { Session } from './session.ts';
 
 /** Labels of the controller in the install manifests (manifests/install/controller). */
@@ -64,7 +64,7 @@ export function byRelease(shards: Iterable<ReleaseInventory>): (release: Release
   return (release) => shownInventories.get(release) ?? entries.get(release.metadata.uid ?? '') ?? [];
 }
 
-async function orUnreadable<T>(read: () => Promise<T>): Promise<T | { unreadable: string }> {
+export async function orUnreadable<T>(read: () => Promise<T>): Promise<T | { unreadable: string }> {
   try {
     return await read();
   } catch (error) {
@@ -80,16 +80,8 @@ async function readShard(
   index: number,
 ): Promise<ReleaseInventorySpec | undefined> {
   const { namespace = '', uid = '' } = release.metadata;
-  try {
-    const shard = await client.get<ReleaseInventory>(RESOURCES.ReleaseInventory, {
-      namespace,
-      name: `${uid}-${index}`,
-    });
-    return shard.spec;
-  } catch (error) {
-    if (isNotFound(error)) return undefined;
-    throw error;
-  }
+  const at = { namespace, name: `${uid}-${index}` };
+  return (await client.get<ReleaseInventory>(RESOURCES.ReleaseInventory, at).catch(unlessGone))?.spec;
 }
 
 /** A permission that the user lacks. */

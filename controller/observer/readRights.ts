@@ -4,7 +4,7 @@ import type { ObjectKey } from '../../api/object.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import type { ApiResource } from '../../kube/resource.ts';
 import { hasRight } from '../../kube/reviews.ts';
-import { isForbidden } from '../../kube/transport/errors.ts';
+import { isForbidden, unless } from '../../kube/transport/errors.ts';
 
 /** The ServiceAccount that a Release acts as on the cluster of the observer. */
 export interface Reader {
@@ -67,11 +67,6 @@ async function pause(ms: number): Promise<void> {
 }
 
 async function review(client: KubeClient, resourceAttributes: object): Promise<boolean> {
-  try {
-    return await hasRight(client, resourceAttributes);
-  } catch (error) {
-    // The ServiceAccount does not exist, or Convoy may not act as it any more.
-    if (isForbidden(error)) return false;
-    throw error;
-  }
+  // Forbidden: the ServiceAccount does not exist, or Convoy may not act as it any more.
+  return (await hasRight(client, resourceAttributes).catch(unless(isForbidden))) ?? false;
 }

@@ -19,18 +19,15 @@ import {
 } from '../../apply/renderSecrets.ts';
 import type { KubeClient, ObjectName } from '../../kube/client.ts';
 import { SECRETS } from '../../kube/resource.ts';
-import { isAlreadyExists, isForbidden } from '../../kube/transport/errors.ts';
+import { isAlreadyExists, isForbidden, unless } from '../../kube/transport/errors.ts';
 import { removeOwn } from '../base/own.ts';
 import { type RenderStore, RenderTooLarge, type Unpack } from './renderStore.ts';
 
 /** Deletes all Secrets with renders and chart outputs of a Release, even if the controller now uses another render store. */
 export async function clearRenders(client: KubeClient, owner: RenderOwner): Promise<void> {
-  for (const type of [RENDER_SECRET_TYPE, OUTPUT_SECRET_TYPE]) {
-    await new SecretStore(client, type).collect(owner, new Set()).catch((error: unknown) => {
-      // Without the right to list Secrets, the controller has not created any.
-      if (!isForbidden(error)) throw error;
-    });
-  }
+  // Without the right to list Secrets, the controller has not created any.
+  for (const type of [RENDER_SECRET_TYPE, OUTPUT_SECRET_TYPE])
+    await new SecretStore(client, type).collect(owner, new Set()).catch(unless(isForbidden));
 }
 
 /** In bytes. The API server accepts Secrets of up to 1 MiB. */
@@ -96,14 +93,9 @@ export class SecretStore implements RenderStore {
       parts,
       async (part, index): Promise<boolean> => {
         const ref = chunkRef(owner, { renderRef, index, total: parts.length });
-        try {
-          const secret = secretOf(owner, ref, { part, type: this.#type, isHeld: this.#isHeld });
-          await this.#client.create(SECRETS, secret, { fieldManager: FIELD_MANAGER });
-          return false;
-        } catch (error) {
-          if (isAlreadyExists(error)) return true;
-          throw error;
-        }
+        const secret = secretOf(owner, ref, { part, type: this.#type, isHeld: this.#isHeld });
+        const creating = this.#client.create(SECRETS, secret, { fieldManager: FIELD_MANAGER });
+        return (await creating.catch(unless(isAlreadyExists))) === undefined;
       },
       { concurrency: CONCURRENCY },
     );

@@ -2,7 +2,7 @@ import { keyOf, type KubeObject, type ObjectKey } from '../../api/object.ts';
 import { isRawNumber } from './value.ts';
 
 /** Compares by code unit instead of locale, so that digests are the same everywhere. */
-function compareText(a: string, b: string): number {
+export function compareText(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
 

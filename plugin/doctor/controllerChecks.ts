@@ -1,4 +1,5 @@
 import { programState } from '../../engine/installation/programState.ts';
+import { OLDEST, isTooOld } from '../../kube/serverVersion.ts';
 import { count } from '../page/page.ts';
 import { span } from '../../client/text/span.ts';
 import { ageOf } from '../../client/text/text.ts';
@@ -9,13 +10,11 @@ import { missingRights } from './rights.ts';
 /** A leader renews its Lease every two seconds. */
 const SILENT_MS = 60_000;
 const CLOCK_MS = 5_000;
-const OLDEST = 30;
 
 /** Faults of the cluster, the definitions and the controller. */
 export const CONTROLLER_CHECKS: Readonly<Record<string, Check>> = {
   'version of Kubernetes': ({ kubernetes }) => {
-    const minor = Number(/^v1\.(\d+)/.exec(kubernetes)?.[1] ?? OLDEST);
-    if (minor >= OLDEST) return [];
+    if (!isTooOld(kubernetes)) return [];
     return error(`Kubernetes ${kubernetes} is too old`, [`upgrade it to 1.${OLDEST} or later`]);
   },
 

@@ -9,9 +9,9 @@ import { MIN_PUSH_SECRET, PUSH_NAME, PUSH_SECRET_KEY } from '../../engine/source
 import type { KubeClient } from '../../kube/client.ts';
 import { findLive } from '../../kube/find.ts';
 import { type Lease, LEASES } from '../../kube/lease/record.ts';
-import { PODS, SECRETS, DEPLOYMENTS } from '../../kube/resource.ts';
+import { PODS, SECRETS, DEPLOYMENTS, type ApiResource } from '../../kube/resource.ts';
 import { serverVersionOf } from '../../kube/serverVersion.ts';
-import { isForbidden, isNotFound } from '../../kube/transport/errors.ts';
+import { isForbidden, unlessGone } from '../../kube/transport/errors.ts';
 import { CLIENT_VERSION } from '../../client/base/version.ts';
 import { resourceOf } from '../install/objects.ts';
 import { shippedManifests } from '../../client/base/shipped.ts';
@@ -64,20 +64,14 @@ const PART = 'app.kubernetes.io/part-of=convoy';
 /** Reads everything at the same time. */
 export async function readFacts({ client, transport }: Session, now: () => Date): Promise<Facts> {
   const unread: string[] = [];
-  const tolerant = async <T>(what: string, read: () => Promise<T>, otherwise: T): Promise<T> => {
-    try {
-      return await read();
-    } catch (error) {
-      if (isNotFound(error)) return otherwise;
-      if (!isForbidden(error)) throw error;
-      unread.push(what);
-      return otherwise;
-    }
-  };
-  const listed = async <T extends KubeObject>(
-    what: string,
-    ...[resource, options]: Parameters<KubeClient['listAll']>
-  ): Promise<T[]> => tolerant(what, async () => (await client.listAll<T>(resource, options)).items, []);
+  const tolerant: Tolerant = async (what, read) =>
+    await read.catch((error: unknown) => {
+      if (isForbidden(error)) unread.push(what);
+      else unlessGone(error);
+      return undefined;
+    });
+  const listed = async <T extends KubeObject>(what: string, type: ApiResource, scope = {}): Promise<T[]> =>
+    (await tolerant(what, client.listAll<T>(type, scope)))?.items ?? [];
 
   const { headers, body } = await transport.request({ method: 'GET', path: '/version' });
   const serverTime = Date.parse([headers['date']].flat()[0] ?? '');
@@ -103,17 +97,13 @@ export async function readFacts({ client, transport }: Session, now: () => Date)
             namespace,
             args,
             lacksForPushes: args.some((arg) => arg.startsWith('--push-listen'))
-              ? await tolerant('the secret for pushes', () => lacksForPushes(client, namespace), [])
+              ? ((await tolerant('the secret for pushes', lacksForPushes(client, namespace))) ?? [])
               : [],
             pods: pods.filter(
               ({ metadata }) =>
                 metadata.namespace === namespace && metadata.labels?.['app.kubernetes.io/name'] === name,
             ),
-            rights: await tolerant(
-              `the rights of ${name}`,
-              () => rulesOf(client, namespace, name),
-              undefined,
-            ),
+            rights: await tolerant(`the rights of ${name}`, rulesOf(client, namespace, name)),
           };
         }),
     );
@@ -123,12 +113,10 @@ export async function readFacts({ client, transport }: Session, now: () => Date)
   ]);
   const wanted = wantedFor(controllers);
   const find = (object: KubeObject): Promise<KubeObject | undefined> =>
-    tolerant(object.kind, () => findLive(client, resourceOf(object), object.metadata), undefined);
+    tolerant(object.kind, findLive(client, resourceOf(object), object.metadata));
   const live = async (objects: readonly KubeObject[]): Promise<Map<string, KubeObject>> => {
-    const found = await Promise.all(
-      objects.map(async (object) => [keyOf(object), await find(object)] as const),
-    );
-    return new Map(found.flatMap(([key, object]) => (object === undefined ? [] : [[key, object]])));
+    const found = (await Promise.all(objects.map(find))).filter((object) => object !== undefined);
+    return new Map(found.map((object) => [`${object.kind} ${object.metadata.name}`, object]));
   };
   const [crds, configurations, certificate] = await Promise.all([
     live(wanted.crds),
@@ -151,7 +139,7 @@ export async function readFacts({ client, transport }: Session, now: () => Date)
     webhookTrouble:
       namespace === undefined || configurations.size === 0
         ? undefined
-        : await tolerant('admission', () => webhookTrouble(client, namespace), undefined),
+        : await tolerant('admission', webhookTrouble(client, namespace)),
     releases,
     clusters,
     fleets,
@@ -159,11 +147,6 @@ export async function readFacts({ client, transport }: Session, now: () => Date)
     ruleSets,
     unread: [...new Set(unread)],
   };
-}
-
-/** @returns `CustomResourceDefinition releases.core.convoy.kumodo.io` */
-function keyOf({ kind, metadata }: KubeObject): string {
-  return `${kind} ${metadata.name}`;
 }
 
 /** The objects of this version with the settings of the installation. */
@@ -192,7 +175,8 @@ async function lacksForPushes(client: KubeClient, namespace: string): Promise<st
   ];
 }
 
-type Tolerant = <T>(what: string, read: () => Promise<T>, otherwise: T) => Promise<T>;
+/** Notes what you may not read. */
+type Tolerant = <T>(what: string, read: Promise<T>) => Promise<T | undefined>;
 
 async function certificateOf(
   webhook: Found | undefined,
@@ -201,11 +185,8 @@ async function certificateOf(
 ): Promise<string | undefined> {
   if (webhook === undefined) return undefined;
   const at = { namespace: webhook.namespace, name: 'convoy-webhook-tls' };
-  const secret = await tolerant<(KubeObject & { data?: Record<string, string> }) | undefined>(
-    'the certificate of the webhook',
-    () => findLive(client, SECRETS, at),
-    undefined,
-  );
+  const read = findLive<KubeObject & { data?: Record<string, string> }>(client, SECRETS, at);
+  const secret = await tolerant('the certificate of the webhook', read);
   const encoded = secret?.data?.['tls.crt'];
   return encoded === undefined ? undefined : Buffer.from(encoded, 'base64').toString('utf8');
 }

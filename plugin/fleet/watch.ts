@@ -5,8 +5,8 @@ import { RESOURCES } from '../../api/group.ts';
 import type { Invocation } from '../cli/command.ts';
 import { warnTo } from '../cli/io.ts';
 import { Bell, interruptible } from '../cli/live.ts';
-import { ControllerWatch, type ControllerWatchOptions } from '../../client/session/controllerWatch.ts';
-import { startMirror } from '../../client/session/follow.ts';
+import type { ControllerWatchOptions } from '../../client/session/controllerWatch.ts';
+import { withMirrors } from '../../client/session/follow.ts';
 import { getNamed } from '../../client/session/get.ts';
 import { type Session, withSession } from '../../client/session/session.ts';
 import { type FleetState, stateOf } from '../../client/fleet/read.ts';
@@ -44,18 +44,14 @@ export async function watchFleet(invocation: Invocation): Promise<number> {
 export async function followFleet<T>(
   session: Session,
   name: string,
-  { changed, signal, warn }: ControllerWatchOptions,
+  options: ControllerWatchOptions,
   use: (read: () => FleetState | undefined) => Promise<T>,
 ): Promise<T> {
-  const { client, namespace } = session;
-  const end = new AbortController();
-  const mirror = { client, changed, signal: AbortSignal.any([signal, end.signal]) };
-  const controllers = new ControllerWatch(session, { ...mirror, warn });
-  const named = { namespace, fieldSelector: `metadata.name=${name}` };
-  const fleets = startMirror<Fleet>(RESOURCES.Fleet, named, mirror);
-  const rollouts = startMirror<FleetRollout>(RESOURCES.FleetRollout, { namespace }, mirror);
-  const waves = startMirror<FleetWave>(RESOURCES.FleetWave, { namespace }, mirror);
-  try {
+  const { namespace } = session;
+  return await withMirrors(session, options, async (mirror, controllers) => {
+    const fleets = mirror<Fleet>(RESOURCES.Fleet, { namespace, fieldSelector: `metadata.name=${name}` });
+    const rollouts = mirror<FleetRollout>(RESOURCES.FleetRollout, { namespace });
+    const waves = mirror<FleetWave>(RESOURCES.FleetWave, { namespace });
     await Promise.all([fleets.first, rollouts.first, waves.first]);
     await controllers.learn(fleets.list());
     return await use(() => {
@@ -64,10 +60,7 @@ export async function followFleet<T>(
       const state = stateOf(controllers.shown(fleet), rollouts.list(), waves.list());
       return { ...state, silence: controllers.silenceOf(fleet) };
     });
-  } finally {
-    end.abort();
-    await Promise.all([fleets.ended, rollouts.ended, waves.ended, controllers.ended()]);
-  }
+  });
 }
 
 function lineOf({ fleet }: FleetState): string {

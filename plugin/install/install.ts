@@ -16,7 +16,7 @@ import {
   type InstallSettings,
   objectsOf,
 } from '../../engine/installation/installation.ts';
-import { serverVersion } from '../../kube/serverVersion.ts';
+import { serverVersion, OLDEST, isTooOld } from '../../kube/serverVersion.ts';
 import type { Command, Invocation } from '../cli/command.ts';
 import { interruptible } from '../cli/live.ts';
 import { dataText } from '../cli/printObjects.ts';
@@ -34,7 +34,7 @@ import {
   applyThroughWebhook,
 } from './objects.ts';
 import { untilReady } from './programs.ts';
-import { findRecords, type InstallRecord, writeRecord } from './record.ts';
+import { findRecords, type InstallRecord, writeRecord, chosenAmong } from './record.ts';
 import { shippedManifests } from '../../client/base/shipped.ts';
 import { Steps } from './steps.ts';
 import { checkWebhook, untilTrusted } from './webhookCheck.ts';
@@ -51,7 +51,7 @@ export const install: Command = async (call) => {
   if (!flags.dryRun) {
     if (flags.output !== 'table')
       throw usageProblem('--output requires --dry-run', 'add --dry-run to print the manifests');
-    return await change(call, 'install');
+    return await run(call, 'install');
   }
   const namespace = flags.namespace ?? DEFAULT_INSTALL_NAMESPACE;
   const settings = { ...settingsOf(call, undefined, namespace), isNamespaced: flags.namespaced };
@@ -73,9 +73,9 @@ export const install: Command = async (call) => {
 };
 
 /** The `upgrade` command: the same with the settings of the installation, which has to exist. */
-export const upgrade: Command = (call) => change(call, 'upgrade');
+export const upgrade: Command = (call) => run(call, 'upgrade');
 
-async function change(call: Invocation, verb: 'install' | 'upgrade'): Promise<number> {
+async function run(call: Invocation, verb: 'install' | 'upgrade'): Promise<number> {
   const { flags, io } = call;
   const timeout = AbortSignal.timeout(flags.timeoutMs ?? DEFAULT_TIMEOUT_MS);
   return await interruptible(io, (interrupted) =>
@@ -106,15 +106,8 @@ async function earlier(
   { flags }: Invocation,
   verb: 'install' | 'upgrade',
 ): Promise<InstallRecord | undefined> {
-  const records = await findRecords(client);
   const wanted = flags.namespace ?? (flags.namespaced ? namespace : undefined);
-  const found = records.filter(({ settings }) => wanted === undefined || settings.namespace === wanted);
-  if (found.length > 1)
-    throw usageProblem(
-      'there are several installations of Convoy',
-      `choose one with -n: ${found.map(({ settings }) => settings.namespace).join(', ')}`,
-    );
-  const [before] = found;
+  const before = chosenAmong(await findRecords(client), wanted);
   if (before === undefined && verb === 'upgrade')
     throw new CliProblem('no installation of Convoy was found', {
       why: ['only an installation by this command can be upgraded'],
@@ -179,10 +172,8 @@ interface Change {
 }
 
 /** Applies everything in an order in which nothing is blocked if a step fails. */
-async function bring(
-  { call, session, settings, before, grant, signal }: Change,
-  onFirstWrite: () => void,
-): Promise<void> {
+async function bring(change: Change, onFirstWrite: () => void): Promise<void> {
+  const { call, session, settings, before, grant, signal } = change;
   const { client, server, transport } = session;
   const { flags, io } = call;
   const steps = new Steps(call);
@@ -250,7 +241,7 @@ async function bring(
   if (settings.receivesPushes === true)
     await steps.run('pushes', () => ensurePushSecret(client, settings.namespace));
   await (before === undefined ? applyObjects : upgradePrograms)(client, parts.programs, options);
-  const leftOut = await untilWorking(steps, { session, parts, settings, options });
+  const leftOut = await untilWorking(steps, parts, change);
   await steps.run('health rules', async () => {
     // The webhook compiles one set at a time. On a slow node, the last of many would miss its timeout.
     for (const set of parts.healthRules) await applyThroughWebhook(client, set, options);
@@ -260,11 +251,8 @@ async function bring(
   io.stdout.write(`\nConvoy works.\n${leftOut}${before === undefined && grant === 'none' ? NO_RIGHTS : ''}`);
 }
 
-const OLDEST = 30;
-
 function requireVersion(version: string | undefined): void {
-  const minor = Number(/^v1\.(\d+)/.exec(version ?? '')?.[1] ?? OLDEST);
-  if (minor < OLDEST)
+  if (isTooOld(version ?? ''))
     throw new CliProblem(`Convoy needs Kubernetes 1.${OLDEST} or later`, {
       why: [`this cluster has ${version ?? ''}`],
       hints: ['upgrade the cluster, or use another one: --context NAME'],
@@ -274,20 +262,11 @@ function requireVersion(version: string | undefined): void {
 /** @returns what was left out */
 async function untilWorking(
   steps: Steps,
-  {
-    session,
-    parts,
-    settings,
-    options,
-  }: {
-    session: Session;
-    parts: Installation;
-    settings: InstallSettings;
-    options: { force: boolean; signal: AbortSignal };
-  },
+  parts: Installation,
+  { session, settings, signal, call }: Change,
 ): Promise<string> {
+  const options = { force: call.flags.force, signal };
   const { client } = session;
-  const { signal } = options;
   let leftOut = '';
   for (const program of parts.programs) {
     const name = program.metadata.name.replace('convoy-', '');

@@ -1,6 +1,6 @@
 import type { KubeClient } from '../../kube/client.ts';
 import { builtIn } from '../../kube/resource.ts';
-import { isForbidden } from '../../kube/transport/errors.ts';
+import { isForbidden, unless } from '../../kube/transport/errors.ts';
 import { CliProblem } from '../../client/base/problem.ts';
 
 const NODES = builtIn('', 'Node', 'nodes', false);
@@ -13,13 +13,10 @@ export async function requireNodes(client: KubeClient, architectures: readonly s
     const labelSelector = `${ARCH},${ARCH} ${operator} (${architectures.join(',')})`;
     return (await client.list(NODES, { labelSelector, limit: 1 })).items[0]?.metadata.labels?.[ARCH];
   };
+  // An installation for one namespace needs no rights on nodes.
   const other = await first('in')
     .then(async (fitting) => (fitting === undefined ? await first('notin') : undefined))
-    .catch((error: unknown) => {
-      // An installation for one namespace needs no rights on nodes.
-      if (isForbidden(error)) return undefined;
-      throw error;
-    });
+    .catch(unless(isForbidden));
   if (other !== undefined)
     throw new CliProblem(`no node can run the image, which is for ${architectures.join(' and ')}`, {
       why: [`the nodes are ${other}`],

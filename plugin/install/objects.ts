@@ -1,8 +1,7 @@
 import { describe, groupOf, keyOf, type KubeObject, versionOf } from '../../api/object.ts';
 import type { KubeClient, ObjectName } from '../../kube/client.ts';
-import { findLive } from '../../kube/find.ts';
-import type { ApiResource } from '../../kube/resource.ts';
-import { ApiError, isNotFound } from '../../kube/transport/errors.ts';
+import { type ApiResource, builtIn } from '../../kube/resource.ts';
+import { ApiError, unlessGone } from '../../kube/transport/errors.ts';
 import { CliProblem } from '../../client/base/problem.ts';
 import { pause, systemClock } from '../../runtime/time/clock.ts';
 
@@ -11,14 +10,8 @@ export const INSTALLER = 'kubectl-convoy-install';
 
 /** The resource of an object of the installation. The plurals of all its kinds are regular. */
 export function resourceOf({ apiVersion, kind, metadata }: KubeObject): ApiResource {
-  return {
-    group: groupOf(apiVersion),
-    version: versionOf(apiVersion),
-    kind,
-    plural: `${kind.toLowerCase()}s`,
-    namespaced: metadata.namespace !== undefined,
-    verbs: [],
-  };
+  const type = builtIn(groupOf(apiVersion), kind, `${kind.toLowerCase()}s`, metadata.namespace !== undefined);
+  return { ...type, version: versionOf(apiVersion) };
 }
 
 export interface ApplyOptions {
@@ -135,20 +128,12 @@ function conflict(object: KubeObject, error: ApiError): CliProblem {
 /** Deletes an object if `install` has applied it. @returns false if it was kept, or did not exist */
 export async function deleteInstalled(client: KubeClient, object: KubeObject): Promise<boolean> {
   const resource = resourceOf(object);
-  const { name, namespace } = object.metadata;
-  const at: ObjectName = { name, ...(namespace === undefined ? {} : { namespace }) };
-  try {
-    const live = await findLive(client, resource, at);
-    const isOurs = live?.metadata.managedFields?.some(({ manager }) => manager === INSTALLER) ?? false;
-    if (live === undefined || !isOurs) return false;
-    const { uid } = live.metadata;
-    await client.delete(resource, at, { uid });
-    return true;
-  } catch (error) {
-    // Somebody else has deleted the object, or its CRD.
-    if (isNotFound(error)) return false;
-    throw error;
-  }
+
+  // Somebody else may have deleted the object, or its CRD.
+  const live = await client.get(resource, object.metadata).catch(unlessGone);
+  if (live?.metadata.managedFields?.some(({ manager }) => manager === INSTALLER) !== true) return false;
+  const deleting = client.delete(resource, object.metadata, { uid: live.metadata.uid });
+  return (await deleting.then(() => true, unlessGone)) ?? false;
 }
 
 /** Waits until an object satisfies a condition. @throws the reason of the signal when it aborts */

@@ -10,7 +10,7 @@ import { PODS, DEPLOYMENTS } from '../../kube/resource.ts';
 import { Bell } from '../cli/live.ts';
 import { CliProblem } from '../../client/base/problem.ts';
 import { readLogLines } from '../../client/pods/readPods.ts';
-import { startMirror } from '../../client/session/follow.ts';
+import { withMirrors } from '../../client/session/follow.ts';
 import type { Session } from '../../client/session/session.ts';
 import type { Note } from './steps.ts';
 
@@ -25,24 +25,10 @@ export async function untilReady(
   { note, signal }: { note: Note; signal: AbortSignal },
 ): Promise<string> {
   const { name, namespace = '' } = wanted.metadata;
-  const end = new AbortController();
   const bell = new Bell();
-  const options = {
-    client: session.client,
-    changed: () => bell.ring(),
-    signal: AbortSignal.any([signal, end.signal]),
-  };
-  const deployments = startMirror<Program>(
-    DEPLOYMENTS,
-    { namespace, fieldSelector: `metadata.name=${name}` },
-    options,
-  );
-  const pods = startMirror<Pod>(
-    PODS,
-    { namespace, labelSelector: `app.kubernetes.io/name=${name}` },
-    options,
-  );
-  try {
+  return await withMirrors(session, { changed: () => bell.ring(), signal, warn: note }, async (mirror) => {
+    const deployments = mirror<Program>(DEPLOYMENTS, { namespace, fieldSelector: `metadata.name=${name}` });
+    const pods = mirror<Pod>(PODS, { namespace, labelSelector: `app.kubernetes.io/name=${name}` });
     await Promise.all([deployments.first, pods.first]);
     for (;;) {
       const [deployment] = deployments.list();
@@ -54,10 +40,7 @@ export async function untilReady(
       note(state.text);
       await bell.heard(signal);
     }
-  } finally {
-    end.abort();
-    await Promise.all([deployments.ended, pods.ended]);
-  }
+  });
 }
 
 async function failure(

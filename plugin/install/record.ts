@@ -2,7 +2,7 @@ import type { KubeObject } from '../../api/object.ts';
 import type { InstallSettings } from '../../engine/installation/installation.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { CONFIG_MAPS } from '../../kube/resource.ts';
-import { CliProblem } from '../../client/base/problem.ts';
+import { CliProblem, usageProblem } from '../../client/base/problem.ts';
 import { INSTALLER } from './objects.ts';
 
 /** What `install` has applied. It is a ConfigMap next to the controller, so that `upgrade` and `uninstall` know it. */
@@ -65,4 +65,15 @@ export function recordObject(namespace: string, record?: InstallRecord): KubeObj
     metadata: { name: NAME, namespace, labels: { [LABEL]: 'true' } },
     ...(record === undefined ? {} : { data: { record: JSON.stringify(record) } }),
   };
+}
+
+/** The installation in a namespace, or the only one. @throws CliProblem if there are several */
+export function chosenAmong(
+  records: readonly InstallRecord[],
+  namespace: string | undefined,
+): InstallRecord | undefined {
+  const found = records.filter(({ settings }) => namespace === undefined || settings.namespace === namespace);
+  if (found.length <= 1) return found[0];
+  const namespaces = found.map(({ settings }) => settings.namespace).join(', ');
+  throw usageProblem('there are several installations of Convoy', `choose one with -n: ${namespaces}`);
 }

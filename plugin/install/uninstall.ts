@@ -2,14 +2,14 @@ import { RESOURCES } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { isShared } from '../../engine/installation/installation.ts';
 import type { KubeClient } from '../../kube/client.ts';
-import { SECRETS } from '../../kube/resource.ts';
+import { SECRETS, CONFIG_MAPS } from '../../kube/resource.ts';
 import { unlessGone } from '../../kube/transport/errors.ts';
 import type { Command } from '../cli/command.ts';
-import { CliProblem, usageProblem } from '../../client/base/problem.ts';
+import { CliProblem } from '../../client/base/problem.ts';
 import { count } from '../page/page.ts';
 import { withSession } from '../../client/session/session.ts';
 import { deleteInstalled } from './objects.ts';
-import { findRecords, type InstallRecord, recordObject } from './record.ts';
+import { findRecords, type InstallRecord, recordObject, chosenAmong } from './record.ts';
 import { Steps } from './steps.ts';
 
 /** The kinds that users create. As long as one exists, the CRDs stay: deleting a CRD deletes its objects. */
@@ -39,28 +39,19 @@ export const uninstall: Command = async (call) => {
       await deleteOwn(client, namespace);
       return text;
     });
-    await client.delete(
-      { ...SECRETS, kind: 'ConfigMap', plural: 'configmaps' },
-      recordObject(namespace).metadata,
-    );
+    await client.delete(CONFIG_MAPS, recordObject(namespace).metadata);
     io.stdout.write(leftText(namespace, used));
   });
   return 0;
 };
 
 function chosen(records: readonly InstallRecord[], namespace: string | undefined): InstallRecord {
-  const found = records.filter(({ settings }) => namespace === undefined || settings.namespace === namespace);
-  const [record] = found;
+  const record = chosenAmong(records, namespace);
   if (record === undefined)
     throw new CliProblem('no installation of Convoy was found', {
       why: ['only an installation by kubectl convoy install can be removed'],
       hints: ['if Convoy was installed with Helm or Kustomize, remove it with that tool'],
     });
-  if (found.length > 1)
-    throw usageProblem(
-      'there are several installations of Convoy',
-      `choose one with -n: ${found.map(({ settings }) => settings.namespace).join(', ')}`,
-    );
   return record;
 }
 

@@ -6,7 +6,7 @@ import { isMap } from '../../engine/objects/value.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { findLive } from '../../kube/find.ts';
 import { CUSTOM_RESOURCE_DEFINITIONS as CRDS } from '../../kube/resource.ts';
-import { isForbidden } from '../../kube/transport/errors.ts';
+import { isForbidden, unless } from '../../kube/transport/errors.ts';
 import { CLIENT_VERSION } from '../../client/base/version.ts';
 import { applyObjects, conflictsOf, isEstablished, untilObject } from '../install/objects.ts';
 import { shippedManifests } from '../../client/base/shipped.ts';
@@ -30,17 +30,12 @@ export type ApiState = 'absent' | 'outdated' | 'current' | 'unreadable';
 
 /** One small request tells whether anything has to be installed. */
 export async function apiState(client: KubeClient): Promise<ApiState> {
-  try {
-    const scope = { fieldSelector: `metadata.name=${RELEASES}`, metadataOnly: true };
-    const [crd] = (await client.list(CRDS, scope)).items;
-    if (crd === undefined) return 'absent';
-    return crd.metadata.annotations?.[PREPARED_FOR] === markOf(crd) || isOfLaterVersion(crd)
-      ? 'current'
-      : 'outdated';
-  } catch (error) {
-    if (isForbidden(error)) return 'unreadable';
-    throw error;
-  }
+  const scope = { fieldSelector: `metadata.name=${RELEASES}`, metadataOnly: true };
+  const found = await client.list(CRDS, scope).catch(unless(isForbidden));
+  const crd = found?.items[0];
+  if (crd === undefined) return found === undefined ? 'unreadable' : 'absent';
+  const isCurrent = crd.metadata.annotations?.[PREPARED_FOR] === markOf(crd) || isOfLaterVersion(crd);
+  return isCurrent ? 'current' : 'outdated';
 }
 
 /** The generation shows if somebody else has changed the CRD since. */

@@ -1,7 +1,7 @@
 import { RESOURCES } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
-import { ApiError } from '../../kube/transport/errors.ts';
+import { unless, unlessGone, isForbidden } from '../../kube/transport/errors.ts';
 import { CliProblem } from '../../client/base/problem.ts';
 import { readLiveness } from '../../client/session/controllers.ts';
 import { findControllers } from '../../client/session/inventory.ts';
@@ -26,15 +26,9 @@ interface Deployment extends KubeObject {
 const SOME = 20;
 
 export async function presenceIn(session: Session, namespace: string): Promise<Presence> {
-  const [releases, deployments] = await Promise.all([
-    session.client.list<Release>(RESOURCES.Release, { namespace, limit: SOME }).catch((error: unknown) => {
-      if (error instanceof ApiError && error.status === 404) return undefined;
-      throw error;
-    }),
-    findControllers<Deployment>(session).catch((error: unknown) => {
-      if (error instanceof ApiError && error.status === 403) return [];
-      throw error;
-    }),
+  const [releases, deployments = []] = await Promise.all([
+    session.client.list<Release>(RESOURCES.Release, { namespace, limit: SOME }).catch(unlessGone),
+    findControllers<Deployment>(session).catch(unless(isForbidden)),
   ]);
   if (releases === undefined) return { is: 'impossible' };
   const manages = (one: Deployment): boolean => (namespaceOf(one) ?? namespace) === namespace;

@@ -12,9 +12,10 @@ import type { Release } from '../../api/release.ts';
 import { fieldsText } from '../../engine/status/allowances.ts';
 import { timestamp } from '../../engine/status/conditions.ts';
 import { despiteConflicts } from '../../kube/transport/errors.ts';
+import { LONGEST_TIMER_MS } from '../../runtime/time/clock.ts';
 import type { Command, Invocation } from '../cli/command.ts';
 import { CliProblem, usageProblem } from '../../client/base/problem.ts';
-import { startMirror } from '../../client/session/follow.ts';
+import { withMirrors } from '../../client/session/follow.ts';
 import { getRelease } from '../../client/session/get.ts';
 import { readInventory } from '../../client/session/inventory.ts';
 import { serverTime } from '../../client/session/serverTime.ts';
@@ -22,6 +23,7 @@ import { type Session, withSession } from '../../client/session/session.ts';
 import { span } from '../../client/text/span.ts';
 import { printable } from '../../client/text/text.ts';
 import { textOf } from '../cli/io.ts';
+import { Bell } from '../cli/live.ts';
 import { objectText, outputOf } from '../cli/printObjects.ts';
 import { namedObject } from './namedObject.ts';
 import { checkPaths, pointerOf } from './editedPaths.ts';
@@ -122,7 +124,7 @@ async function write(session: Session, read: Release, wanted: Allowance): Promis
 
 /** Until the status says so, the controller would still revert an edit. @throws CliProblem with exit code 124 */
 async function whenTaken(
-  { client }: Session,
+  session: Session,
   written: Release,
   limitMs: number,
   wanted: Allowance,
@@ -136,25 +138,26 @@ async function whenTaken(
           (one) => keyString(one) !== keyString(wanted) || ids.has(allowanceId(one)),
         )
       : (status?.allowedDrift ?? []).some((one) => allowanceId(one) === allowanceId(wanted));
-  const taken = Promise.withResolvers<Release>();
-  const end = new AbortController();
-  const changed = (): void => mirror.list().filter(isTaken).forEach(taken.resolve);
-  const scope = { namespace, fieldSelector: `metadata.name=${name}` };
-  const mirror = startMirror<Release>(RESOURCES.Release, scope, { client, changed, signal: end.signal });
-  mirror.first.catch(taken.reject);
-  const late = new CliProblem(`the controller has not confirmed this within ${span(limitMs)}`, {
-    why: ['it is stored, and counts as soon as the controller reads it'],
-    hints: ['to check the controller: kubectl convoy doctor'],
-    exitCode: 124,
+  const bell = new Bell();
+  const signal = AbortSignal.timeout(Math.min(limitMs, LONGEST_TIMER_MS));
+  const options = { changed: () => bell.ring(), signal, warn: () => undefined };
+  return await withMirrors(session, options, async (mirror) => {
+    const releases = mirror<Release>(RESOURCES.Release, {
+      namespace,
+      fieldSelector: `metadata.name=${name}`,
+    });
+    for (await releases.first; ; await bell.heard(signal)) {
+      const taken = releases.list().find(isTaken);
+      if (taken !== undefined) return taken;
+    }
+  }).catch((error: unknown) => {
+    if (!signal.aborted) throw error;
+    throw new CliProblem(`the controller has not confirmed this within ${span(limitMs)}`, {
+      why: ['it is stored, and counts as soon as the controller reads it'],
+      hints: ['to check the controller: kubectl convoy doctor'],
+      exitCode: 124,
+    });
   });
-  const timer = setTimeout(() => taken.reject(late), limitMs);
-  try {
-    return await taken.promise;
-  } finally {
-    clearTimeout(timer);
-    end.abort();
-    await mirror.ended;
-  }
 }
 
 function linesOf(
