@@ -90,3 +90,10 @@ export function storeKey(object: Named | { metadata: Named }): string {
   const { namespace = '', name } = 'metadata' in object ? object.metadata : object;
   return namespace === '' ? name : `${namespace}/${name}`;
 }
+
+/** Only these fields of the metadata, besides the name, for a cache that has to stay small. */
+export function metadataWith(metadata: ObjectMeta, fields: readonly (keyof ObjectMeta)[]): ObjectMeta {
+  const kept: Partial<Record<keyof ObjectMeta, unknown>> = { name: metadata.name };
+  for (const field of fields) if (metadata[field] !== undefined) kept[field] = metadata[field];
+  return kept as ObjectMeta;
+}

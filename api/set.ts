@@ -1,7 +1,7 @@
 import type { Static } from 'typebox';
 import { fleetVersion, rolloutSettings } from './fleet/fleet.ts';
 import { commonStatus, labelSelector, leaseStatus, secretRef } from './fragments.ts';
-import { type KindDefinition, AGE, column } from './kind.ts';
+import { type KindDefinition, AGE, column, ofCondition } from './kind.ts';
 import { DEFAULTS, MAX_ELEMENTS, MAX_NAMED_BY_SET } from './limits.ts';
 import { commitStatuses, receiverOf } from './notifications.ts';
 import type { KubeObject } from './object.ts';
@@ -175,8 +175,6 @@ export interface ReleaseSet extends KubeObject {
   status?: ReleaseSetStatus;
 }
 
-const ready = (field: string): string => `.status.conditions[?(@.type=="Ready")].${field}`;
-
 export const RELEASE_SET: KindDefinition = {
   kind: 'ReleaseSet',
   singular: 'releaseset',
@@ -186,8 +184,8 @@ export const RELEASE_SET: KindDefinition = {
   spec,
   status,
   columns: [
-    column('Ready', ready('status'), 'Whether all its Releases are ready'),
-    column('Reason', ready('reason'), 'Reason of the Ready condition'),
+    column('Ready', ofCondition('Ready', 'status'), 'Whether all its Releases are ready'),
+    column('Reason', ofCondition('Ready', 'reason'), 'Reason of the Ready condition'),
     column('Releases', '.status.releases.total', 'Number of generated Releases', 'integer'),
     column('Revision', '.status.revision', 'The wanted revision'),
     AGE,

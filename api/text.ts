@@ -51,3 +51,8 @@ const CONTROL = /[\u0000-\u001f\u007f-\u009f\u061c\u200e\u200f\u202a-\u202e\u206
 export function withoutControls(line: string): string {
   return line.replace(CONTROL, '\ufffd');
 }
+
+/** `1 object`, `12 objects`. */
+export function count(number: number, singular: string, plural = `${singular}s`): string {
+  return `${number} ${number === 1 ? singular : plural}`;
+}

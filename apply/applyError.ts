@@ -118,6 +118,9 @@ const REMEDIES: readonly Advice[] = [
   { applies: lacksImpersonation, advice: MAY_IMPERSONATE },
 ];
 
+/** These may end at any time, and no event reports that. */
+const PASSES = /exceeded quota|custom resource definition is terminating/;
+
 interface Circumstances {
   /** The object that the error is about: if it is a Secret, its values are removed from the message. */
   sent?: KubeObject;
@@ -131,8 +134,8 @@ export function applyErrorOf(
   { sent, comes = false }: Circumstances = {},
 ): ApplyError {
   const isEnding = isOfEndingNamespace(error);
-  const passes =
-    comes || isEnding || isOfQuota(error) || isOfEndingType(error) || error instanceof DiscoveryIncomplete;
+  const said = error instanceof ApiError ? error.serverMessage : '';
+  const passes = comes || isEnding || PASSES.test(said) || error instanceof DiscoveryIncomplete;
   const retryable = passes || error instanceof BeingRecreated || isRetryable(error, { conflict: true });
   const words = withoutSecretValues(refusalWords(error), sent === undefined ? [] : [sent]);
   const advice = adviceFor(error, retryable);
@@ -142,7 +145,8 @@ export function applyErrorOf(
     retryable,
     forbidden: isAccessDenied(error),
     retryAfterMs: error instanceof ApiError ? error.retryAfterMs : undefined,
-    namespace: isEnding || isOfMissingNamespace(error, key) ? key.namespace : undefined,
+    namespace:
+      isEnding || said.includes(`namespaces "${key.namespace}" not found`) ? key.namespace : undefined,
     cause: error,
   });
 }
@@ -153,19 +157,6 @@ export function keepsVanishing(key: ObjectKey, retryAfterMs: number): ApplyError
     'it is deleted again and again after it was applied, so it is not applied for a while – ' +
     'find out who deletes it, or take it out of the source';
   return new ApplyError({ key, why, retryable: true, retryAfterMs });
-}
-
-function isOfMissingNamespace(error: unknown, { namespace }: ObjectKey): boolean {
-  return error instanceof ApiError && error.serverMessage.includes(`namespaces "${namespace}" not found`);
-}
-
-function isOfEndingType(error: unknown): boolean {
-  return error instanceof ApiError && says(/custom resource definition is terminating/)(error);
-}
-
-/** Quota may become free at any time, and no event reports that. */
-function isOfQuota(error: unknown): boolean {
-  return error instanceof ApiError && says(/exceeded quota/)(error);
 }
 
 function remedyFor(error: ApiError): string | undefined {

@@ -1,5 +1,5 @@
 import type { InventoryEntry } from '../api/inventory.ts';
-import type { KubeObject, ObjectKey } from '../api/object.ts';
+import { type KubeObject, type ObjectKey, metadataWith } from '../api/object.ts';
 import { isDefinition } from '../engine/objects/types.ts';
 import { findLive } from '../kube/find.ts';
 import { type ApiResource, NameError } from '../kube/resource.ts';
@@ -66,6 +66,8 @@ export class LiveObjects {
   }
 }
 
+const OUTLINE = ['namespace', 'uid', 'resourceVersion', 'deletionTimestamp', 'finalizers'] as const;
+
 /**
  * Reduces an object to what a deletion needs: its identity and what blocks it. Thousands of whole objects would fill the memory. A
  * CustomResourceDefinition stays whole, since it says where its instances are.
@@ -73,19 +75,12 @@ export class LiveObjects {
 export function outlineOf(object: KubeObject): KubeObject {
   if (isDefinition(object)) return object;
   const { apiVersion, kind, metadata } = object;
-  const { name, namespace, uid, resourceVersion, deletionTimestamp, finalizers } = metadata;
+
   const { conditions } = (object['status'] ?? {}) as { conditions?: unknown };
   return {
     apiVersion,
     kind,
-    metadata: {
-      name,
-      ...(namespace === undefined ? {} : { namespace }),
-      ...(uid === undefined ? {} : { uid }),
-      ...(resourceVersion === undefined ? {} : { resourceVersion }),
-      ...(deletionTimestamp === undefined ? {} : { deletionTimestamp }),
-      ...(finalizers === undefined ? {} : { finalizers }),
-    },
+    metadata: metadataWith(metadata, OUTLINE),
     ...(conditions === undefined ? {} : { status: { conditions } }),
   };
 }

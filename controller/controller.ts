@@ -3,12 +3,11 @@ import { storeKey } from '../api/object.ts';
 import type { Release } from '../api/release.ts';
 import type { TargetCluster } from '../apply/cluster.ts';
 import { releaseMessage } from '../engine/notifications/messages.ts';
-import { type ControllerShard, holdsRelease, holdsTheRest } from '../engine/shards/shard.ts';
+import { holdsRelease, holdsTheRest } from '../engine/shards/shard.ts';
 import type { Fence } from '../kube/lease/term.ts';
 import { listWatchOf } from '../kube/watch/listWatch.ts';
 import { Reflector, type ReflectorFault } from '../kube/watch/reflector.ts';
 import type { SteadyTime } from '../runtime/time/steadyTime.ts';
-import type { AllowedNetworks } from '../runtime/web/allowedNetworks.ts';
 import { ReconcileLoop } from './base/loop.ts';
 import { type Loop, Manager, remembering, running } from './base/manager.ts';
 import { Wakeups } from './base/wakeups.ts';
@@ -21,6 +20,7 @@ import { ClusterWaves } from './observer/clusterWaves.ts';
 import { Heirs } from './observer/heirs.ts';
 import { HookJobs } from './observer/hookJobs.ts';
 import { Observer } from './observer/observer.ts';
+import type { Options } from './options.ts';
 import { watchPushes } from './push/relay.ts';
 import { reportRuleFault } from './release/outcome/events.ts';
 import { BACKOFF, ReleaseLoop } from './releaseLoop.ts';
@@ -33,7 +33,6 @@ import { RemoteSources } from './source/remoteSources.ts';
 import { SourceWatches } from './source/watches.ts';
 import { KnownInventories } from './store/inventory.ts';
 import { watchInventoryEdits } from './store/inventoryEdits.ts';
-import type { PrometheusServer } from './fleet/prometheus.ts';
 import { Dependents } from './observer/dependents.ts';
 import { Notifier } from './base/notifier.ts';
 import { Sender } from './base/sender.ts';
@@ -46,29 +45,10 @@ const MAX_SOURCE_VALUES = 20_000;
 /** How long the last Events may delay the end of the controller (ms). */
 const EVENTS_MS = 5_000;
 
-export interface ControllerOptions {
+export interface ControllerOptions extends Options {
   /** The clock behind `now`. */
   time: SteadyTime;
-  /** Where the API servers of Clusters may be. */
-  clusterNetworks: AllowedNetworks;
-  /** Where receivers of notifications may be. */
-  receiverNetworks: AllowedNetworks;
-  /** Where pods of the own cluster may serve their reports. */
-  podNetworks: AllowedNetworks;
-  /** Where git servers, registries and HTTP servers with sources may be. */
-  sourceNetworks: AllowedNetworks;
-  /** ServiceAccount for Releases without `spec.serviceAccountName`; undefined for the identity of the controller. */
-  defaultServiceAccount: string | undefined;
-  /** Only Releases of this shard are reconciled. */
-  shard: ControllerShard;
   fence: Fence;
-  /** Number of Releases that are reconciled at the same time. */
-  concurrency: number;
-  /** Prometheus servers by the names that Fleets use. */
-  prometheus: ReadonlyMap<string, PrometheusServer>;
-  /** Where replicas pass pushes on; undefined if none are received. */
-  pushNamespace: string | undefined;
-  installationName: string | undefined;
 }
 
 type BaseServices = Pick<
@@ -150,9 +130,9 @@ export class Controller {
     });
     // One controller sees all members of a Fleet.
     this.#fleets = holdsTheRest(shard) ? this.#addFleets(clusters) : undefined;
-    if (options.pushNamespace !== undefined)
+    if (options.pushes !== undefined)
       manager.add(
-        watchPushes(home.client, options.pushNamespace, { onPush: this.#pushed, onFault: this.#fault }),
+        watchPushes(home.client, options.pushes.namespace, { onPush: this.#pushed, onFault: this.#fault }),
         running,
       );
   }
@@ -250,10 +230,7 @@ export class Controller {
       sourceReader: home.client.limitedTo(MAX_SOURCE_VALUES),
       remoteSources: manager.add(remoteSources, remembering),
       reports: manager.add(this.#reports(), remembering),
-      sources: manager.add(new SourceWatches(home, { change: wake, fault }), (part) => ({
-        stop: () => part.stop(),
-        forget: (key) => part.unfollow(key),
-      })),
+      sources: manager.add(new SourceWatches(home, { change: wake, fault }), remembering),
       hookJobs: manager.add(new HookJobs(home.client, { change: wake, fault }), (part) => ({
         stop: () => part.stop(),
         forget: (key) => part.forgetRelease(key),

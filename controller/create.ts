@@ -6,7 +6,7 @@ import type { Fence } from '../kube/lease/term.ts';
 import { SteadyTime } from '../runtime/time/steadyTime.ts';
 import type { Transport } from '../kube/transport/transport.ts';
 import packageJson from '../package.json' with { type: 'json' };
-import type { Log } from './base/log.ts';
+import type { Log } from '../runtime/program/log.ts';
 import type { Metrics } from './base/metrics.ts';
 import { Controller } from './controller.ts';
 import { leaseOf } from './leadership.ts';
@@ -68,20 +68,7 @@ export function createController(unfenced: Transport, fence: Fence, shared: Shar
       lease: leaseOf(options),
       ...(command && { command }),
     },
-    {
-      time,
-      clusterNetworks: options.clusterNetworks,
-      receiverNetworks: options.receiverNetworks,
-      sourceNetworks: options.sourceNetworks,
-      podNetworks: options.podNetworks,
-      defaultServiceAccount: options.defaultServiceAccount,
-      shard: options.shard,
-      fence,
-      prometheus: options.prometheus,
-      concurrency: options.concurrency,
-      pushNamespace: options.pushes?.namespace,
-      installationName: options.installationName,
-    },
+    { ...options, time, fence },
   );
 }
 

@@ -5,7 +5,7 @@ import type { KubeClient } from '../kube/client.ts';
 import { Election } from '../kube/lease/election.ts';
 import { LeaseClient } from '../kube/lease/leaseClient.ts';
 import { type Fence, fenceOf, NO_FENCE, type Term } from '../kube/lease/term.ts';
-import type { Log } from './base/log.ts';
+import type { Log } from '../runtime/program/log.ts';
 import type { Metrics } from './base/metrics.ts';
 import type { Controller } from './controller.ts';
 import type { ElectionFlags } from './options.ts';

@@ -11,7 +11,7 @@ import { timestamp } from '../engine/status/conditions.ts';
 import { connect } from '../kube/config/config.ts';
 import { type Fence, LeadershipOver } from '../kube/lease/term.ts';
 import type { Credentials } from '../kube/transport/connection.ts';
-import { createLog } from './base/log.ts';
+import { createLog } from '../runtime/program/log.ts';
 import { createMetrics } from './base/metrics.ts';
 import { createController, USER_AGENT } from './create.ts';
 import { parseOptions } from './options.ts';

@@ -3,7 +3,7 @@ import { connect, loadConfig } from '../kube/config/config.ts';
 import { main } from '../runtime/program/main.ts';
 import { containerLimitMiB, containerMemory } from '../runtime/sandbox/memoryGuard.ts';
 import { fitted } from '../source/programs/budget.ts';
-import { createLog } from './base/log.ts';
+import { createLog } from '../runtime/program/log.ts';
 import { createMetrics } from './base/metrics.ts';
 import { Leadership } from './leadership.ts';
 import { type Options, parseOptions, USAGE } from './options.ts';

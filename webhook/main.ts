@@ -3,7 +3,7 @@ import { KubeClient } from '../kube/client.ts';
 import { connect, loadConfig } from '../kube/config/config.ts';
 import packageJson from '../package.json' with { type: 'json' };
 import { main } from '../runtime/program/main.ts';
-import { createLog, type Log } from './base/log.ts';
+import { createLog, type Log } from '../runtime/program/log.ts';
 import { createMetrics, type Metrics } from './base/metrics.ts';
 import { type Options, parseOptions, USAGE } from './options.ts';
 import { createMetricsApp } from './server/app.ts';
@@ -15,7 +15,7 @@ const DEFAULT_NAMESPACE = 'convoy-system';
 
 /** Runs the webhook until SIGTERM or SIGINT, then finishes the open requests. */
 async function run(options: Options, signal: AbortSignal): Promise<void> {
-  const log = createLog(options.logLevel);
+  const log = createLog(options.logLevel, ['key', 'object', 'oldObject']);
 
   const { kubeconfig, context } = options;
   const config = await loadConfig({ kubeconfig, context, allowExec: true });

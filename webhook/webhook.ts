@@ -2,7 +2,7 @@ import { timingSafeEqual } from 'node:crypto';
 import type { KubeClient } from '../kube/client.ts';
 import { WorkQueue } from '../runtime/queue/workQueue.ts';
 import type { ReflectorFault } from '../kube/watch/reflector.ts';
-import type { Log } from './base/log.ts';
+import type { Log } from '../runtime/program/log.ts';
 import type { Metrics } from './base/metrics.ts';
 import { GivenCertificate } from './certificates/given.ts';
 import { CertificateKeeper } from './certificates/keeper.ts';

@@ -1,3 +1,4 @@
+import { escapedKey } from '../../engine/objects/pointer.ts';
 import { isMap, sameJson } from '../../engine/objects/value.ts';
 
 /** A field that differs. */
@@ -14,7 +15,7 @@ export function fieldChanges(before: unknown, after: unknown, path = ''): FieldC
   if (isMap(before) && isMap(after)) {
     const fields = [...new Set([...Object.keys(before), ...Object.keys(after)])].sort();
     return fields.flatMap((field) =>
-      fieldChanges(before[field], after[field], `${path}/${pointerPart(field)}`),
+      fieldChanges(before[field], after[field], `${path}/${escapedKey(field)}`),
     );
   }
   if (Array.isArray(before) && Array.isArray(after)) {
@@ -25,8 +26,4 @@ export function fieldChanges(before: unknown, after: unknown, path = ''): FieldC
   }
   if (sameJson(before, after)) return [];
   return [{ path, ...(before === undefined ? {} : { before }), ...(after === undefined ? {} : { after }) }];
-}
-
-function pointerPart(field: string): string {
-  return field.replaceAll('~', '~0').replaceAll('/', '~1');
 }

@@ -1,9 +1,7 @@
 import { firstLines } from '../../api/text.ts';
-import { access } from 'node:fs/promises';
-import { homedir } from 'node:os';
-import { delimiter, join } from 'node:path';
 import { KubeClient } from '../../kube/client.ts';
 import { contextConnection } from '../../kube/config/contextConnection.ts';
+import { kubeconfigFiles } from '../../kube/config/files.ts';
 import {
   ConfigError,
   type Kubeconfig,
@@ -14,6 +12,7 @@ import type { ConnectionConfig } from '../../kube/transport/connection.ts';
 import { httpsTransport } from '../../kube/transport/httpsTransport.ts';
 import { withRetry } from '../../kube/transport/retry.ts';
 import type { Transport } from '../../kube/transport/transport.ts';
+import { LONGEST_TIMER_MS } from '../../runtime/time/clock.ts';
 import { CLIENT_VERSION } from '../base/version.ts';
 import { proxyOf } from '../../kube/transport/route.ts';
 
@@ -116,29 +115,6 @@ function impersonated(config: ConnectionConfig, { as, asGroups }: ConnectionOpti
   return { ...config, impersonate: { user: as, ...(asGroups.length === 0 ? {} : { groups: asGroups }) } };
 }
 
-/**
- * Finds the same kubeconfig files as kubectl: the one from the flag, the existing ones of $KUBECONFIG, or ~/.kube/config.
- * @returns an empty list if there is no kubeconfig
- * @throws ConfigError if $KUBECONFIG is set but none of its files exists
- */
-async function kubeconfigFiles(named: string | undefined, env: NodeJS.ProcessEnv): Promise<string[]> {
-  if (named !== undefined) return [named];
-  const listed = (env['KUBECONFIG'] ?? '').split(delimiter).filter((file) => file !== '');
-  const candidates = listed.length > 0 ? listed : [join(env['HOME'] ?? homedir(), '.kube', 'config')];
-  const present = await Promise.all(candidates.map(exists));
-  const found = candidates.filter((_, index) => present[index]);
-  if (found.length === 0 && listed.length > 0)
-    throw new ConfigError(`none of the files in $KUBECONFIG exists: ${listed.join(', ')}`);
-  return found;
-}
-
-async function exists(file: string): Promise<boolean> {
-  return await access(file).then(
-    () => true,
-    () => false,
-  );
-}
-
 /** A connection to the API server for the duration of one command. */
 export interface Session {
   transport: Transport;
@@ -213,11 +189,8 @@ function kubectlFlagsOf({ kubeconfig, context, cluster, user, as, asGroups }: Co
 /** Timeout without --request-timeout. It is long, because the handshake with a busy API server can be slow. */
 const CONNECT_TIMEOUT_MS = 30_000;
 
-/** The longest timer in Node, for `--request-timeout 0`, which means no timeout. */
-const NO_LIMIT_MS = 2_147_483_647;
-
 async function transportFor(config: ConnectionConfig, timeoutMs: number | undefined): Promise<Transport> {
-  const limitMs = timeoutMs === 0 ? NO_LIMIT_MS : timeoutMs;
+  const limitMs = timeoutMs === 0 ? LONGEST_TIMER_MS : timeoutMs;
   const options = {
     userAgent: `kubectl-convoy/${CLIENT_VERSION}`,
     connections: 8,

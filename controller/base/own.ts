@@ -1,6 +1,7 @@
 import { FINALIZER } from '../../api/annotations.ts';
 import { FIELD_MANAGER } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';
+import { canonicalJson } from '../../engine/objects/canonical.ts';
 import type { KubeClient, ObjectName } from '../../kube/client.ts';
 import type { ApiResource } from '../../kube/resource.ts';
 import { unlessGone } from '../../kube/transport/errors.ts';
@@ -31,12 +32,8 @@ export async function releaseFinalizer(
 ): Promise<void> {
   const finalizers = object.metadata.finalizers ?? [];
   if (!finalizers.includes(FINALIZER)) return;
-  await writeFinalizers(
-    client,
-    resource,
-    object,
-    finalizers.filter((finalizer) => finalizer !== FINALIZER),
-  ).catch(unlessGone);
+  const others = finalizers.filter((finalizer) => finalizer !== FINALIZER);
+  await writeFinalizers(client, resource, object, others).catch(unlessGone);
 }
 
 /** Sends the resourceVersion, so that a concurrent change of the finalizers causes a conflict and is not overwritten. */
@@ -46,14 +43,9 @@ async function writeFinalizers<T extends KubeObject>(
   object: T,
   finalizers: string[],
 ): Promise<T> {
-  const { name, namespace = '', resourceVersion } = object.metadata;
-  const patch = { metadata: { resourceVersion, finalizers } };
-  return await client.patch<T>(
-    resource,
-    { namespace, name },
-    { type: 'merge', patch },
-    { fieldManager: FIELD_MANAGER },
-  );
+  const { metadata } = object;
+  const patch = { metadata: { resourceVersion: metadata.resourceVersion, finalizers } };
+  return await client.patch<T>(resource, metadata, { type: 'merge', patch }, { fieldManager: FIELD_MANAGER });
 }
 
 /**
@@ -68,7 +60,7 @@ export async function writeStatus<S extends object, T extends KubeObject & { sta
   object: T,
   status: S,
 ): Promise<T | undefined> {
-  if (equal(object.status ?? {}, status)) return undefined;
+  if (canonicalJson(object.status ?? {}) === canonicalJson(status)) return undefined;
   const { apiVersion, kind } = object;
   const { name, namespace, uid = '', resourceVersion = '' } = object.metadata;
   const metadata = { name, uid, resourceVersion, ...(namespace === undefined ? {} : { namespace }) };
@@ -80,17 +72,4 @@ export async function writeStatus<S extends object, T extends KubeObject & { sta
     strict: false,
   });
   return written.object as KubeObject as T;
-}
-
-function equal(a: unknown, b: unknown): boolean {
-  return canonical(a) === canonical(b);
-}
-
-/** JSON with sorted keys: the API server does not keep the order of keys. */
-function canonical(value: unknown): string {
-  return JSON.stringify(value, (_, part: unknown) =>
-    part !== null && typeof part === 'object' && !Array.isArray(part)
-      ? Object.fromEntries(Object.entries(part).sort(([a], [b]) => (a < b ? -1 : 1)))
-      : part,
-  );
 }

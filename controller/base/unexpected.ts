@@ -7,7 +7,7 @@ import type { KubeClient } from '../../kube/client.ts';
 import type { EventRecorder } from '../../kube/events.ts';
 import { findLive } from '../../kube/find.ts';
 import { isConflict, isRetryable } from '../../kube/transport/errors.ts';
-import type { Log } from './log.ts';
+import type { Log } from '../../runtime/program/log.ts';
 import type { Metrics } from './metrics.ts';
 
 /** Errors in a row that are tolerated, if the next try may succeed. With back-off they take about 3 seconds, and conflicts a minute. */

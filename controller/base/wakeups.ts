@@ -1,4 +1,4 @@
-import type { Log } from './log.ts';
+import type { Log } from '../../runtime/program/log.ts';
 
 /**
  * Waits that outlive a reconcile: when one ends, the Release is reconciled again. Each reconcile first cancels the waits of

@@ -2,6 +2,7 @@ import type { Cluster, ClusterStatus } from '../../api/cluster.ts';
 import { CLUSTER_REASONS } from '../../api/conditions.ts';
 import { RESOURCES } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';
+import { defined } from '../../engine/objects/value.ts';
 import { timestamp, withCondition } from '../../engine/status/conditions.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { SECRETS } from '../../kube/resource.ts';
@@ -59,14 +60,9 @@ export function clusterStatus(
   const { status: before = {}, metadata } = cluster;
   const { generation = 0 } = metadata;
   const at = timestamp(now);
-  const contact =
-    found.reason === 'Connected'
-      ? {
-          serverVersion: found.serverVersion,
-          lastContact: at,
-          latencyMilliseconds: found.latencyMilliseconds,
-        }
-      : contactOf(before);
+  // While the cluster does not answer, the last contact shows since when.
+  const { serverVersion, latencyMilliseconds } = found.reason === 'Connected' ? found : before;
+  const lastContact = found.reason === 'Connected' ? at : before.lastContact;
   const observed = {
     status: CLUSTER_REASONS[found.reason].status,
     reason: found.reason,
@@ -76,21 +72,7 @@ export function clusterStatus(
     observedGeneration: generation,
     conditions: withCondition(before.conditions ?? [], 'Ready', observed, { now: at, generation }),
     releases,
-    ...(secret === undefined ? {} : { secret }),
-    ...contact,
-  };
-}
-
-/** Keeps the last contact while the cluster does not answer: it shows since when. */
-function contactOf({
-  serverVersion,
-  lastContact,
-  latencyMilliseconds,
-}: ClusterStatus): Partial<ClusterStatus> {
-  return {
-    ...(serverVersion === undefined ? {} : { serverVersion }),
-    ...(lastContact === undefined ? {} : { lastContact }),
-    ...(latencyMilliseconds === undefined ? {} : { latencyMilliseconds }),
+    ...defined({ secret, serverVersion, lastContact, latencyMilliseconds }),
   };
 }
 

@@ -132,8 +132,20 @@ export async function lookAtHook(status: HookStatus, context: HookContext): Prom
   return withOutcome(known, outcome, context);
 }
 
-function withOutcome(status: HookStatus, outcome: HookOutcome, context: HookContext): HookStatus {
-  return outcome.state === 'Running' ? running(status, outcome, context) : ended(status, outcome, context);
+function withOutcome(status: HookStatus, { state, message }: HookOutcome, { run }: HookContext): HookStatus {
+  const { services, release, redaction } = run;
+  const { message: _, ...rest } = status;
+  const said = redaction.apply(message);
+  if (state !== 'Running')
+    return {
+      ...rest,
+      state,
+      completedAt: services.now().toISOString(),
+      ...(said !== '' && { message: said }),
+    };
+  const job = { release: storeKey(release), resource: runnerOf(status), ...placeOf(status) };
+  if (status.uid !== undefined) services.hookJobs.follow({ ...job, uid: status.uid });
+  return { ...status, message: said };
 }
 
 /** Creates the Job, or returns the one that an interrupted attempt has created. */
@@ -166,22 +178,6 @@ async function findJob(status: HookStatus, { run }: HookContext): Promise<HookOb
   const { uid = '' } = status;
   const job = await findLive(services.target.client, runnerOf(status), placeOf(status), { signal });
   return { job: job?.metadata.uid === uid ? job : services.hookJobs.lastSeen(uid) };
-}
-
-function running(status: HookStatus, { message }: HookOutcome, { run }: HookContext): HookStatus {
-  const { services, release, redaction } = run;
-  const { uid } = status;
-  const job = { release: storeKey(release), resource: runnerOf(status), ...placeOf(status) };
-  if (uid !== undefined) services.hookJobs.follow({ ...job, uid });
-  return { ...status, message: redaction.apply(message) };
-}
-
-function ended(status: HookStatus, { state, message }: HookOutcome, { run }: HookContext): HookStatus {
-  const { services, redaction } = run;
-  const after: HookStatus = { ...status, state, completedAt: services.now().toISOString() };
-  delete after.message;
-  const said = redaction.apply(message);
-  return said === '' ? after : { ...after, message: said };
 }
 
 /** Namespace and name of the Job of a hook. */

@@ -6,7 +6,7 @@ import { SECRETS } from '../../kube/resource.ts';
 import { listWatchOf } from '../../kube/watch/listWatch.ts';
 import { Reflector } from '../../kube/watch/reflector.ts';
 import { type Address, listenAt } from '../../runtime/web/listen.ts';
-import type { Log } from '../base/log.ts';
+import type { Log } from '../../runtime/program/log.ts';
 import { PushEndpoint } from './endpoint.ts';
 import { relayPush } from './relay.ts';
 

@@ -58,7 +58,7 @@ export async function removeRelease(
   const { startedAt = '' } = home.command ?? {};
   const release = { ...read, metadata: { deletionTimestamp: startedAt, ...read.metadata } };
   const key = storeKey(release);
-  home.sources.unfollow(key);
+  home.sources.forget(key);
   home.metrics.drifted(key, 0);
   const isHeld = (release.metadata.finalizers ?? []).includes(FINALIZER);
   if (!isHeld && read.metadata.deletionTimestamp !== undefined) return { retry: false };

@@ -1,10 +1,10 @@
 import { isDeepStrictEqual } from 'node:util';
 import { storeKey } from '../../api/object.ts';
 import type { Release, Attempt } from '../../api/release.ts';
+import { count } from '../../api/text.ts';
 import { objectsOfPlan } from '../../engine/plan/plan.ts';
 import { startClocks, syncAttempt } from '../../engine/status/attempt.ts';
 import { conditionOf, type Observation, timestamp } from '../../engine/status/conditions.ts';
-import { count } from '../../engine/status/releaseConditions.ts';
 import { clusterWaveMessage, newRenderOf, placeOf } from '../../engine/waves/clusterWave.ts';
 import { waveProgress } from '../../engine/waves/health.ts';
 import { within } from '../../runtime/time/clock.ts';

@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import { LRUCache } from 'lru-cache';
 import { DEFAULTS } from '../../api/limits.ts';
@@ -7,6 +7,7 @@ import type { Release } from '../../api/release.ts';
 import type { PackedRender } from '../../api/storedRender.ts';
 import type { TargetCluster } from '../../apply/cluster.ts';
 import type { ChartContext } from '../../source/chart/build.ts';
+import type { ChartSteps } from '../../source/chart/steps.ts';
 import { apiVersionsOf, build } from '../../source/pipeline/build.ts';
 import type { FetchedValues } from '../../source/read/read.ts';
 import type { RenderOwner } from '../../apply/renderSecrets.ts';
@@ -27,7 +28,7 @@ import { Halt } from '../base/halt.ts';
 import type { PreparedRender } from './rendered.ts';
 import { RenderSandboxes } from './sandboxes.ts';
 import { SmallSources } from './smallSources.ts';
-import type { PackedResult } from './work.ts';
+import type { PackedResult, InputOf, OutputOf, StepName } from './work.ts';
 import { contentTypeOf } from '../../engine/source/contentType.ts';
 import type { IndexEntry } from '../../source/remote/chartIndex.ts';
 import type { IndexSearch } from '../../source/remote/remote.ts';
@@ -50,11 +51,8 @@ export interface RendererInput {
 export class Renderer {
   readonly #onRendered: (ms: number) => void;
   readonly #sandboxes: RenderSandboxes;
-  readonly #missing = new LRUCache<string, Dependency[] | RemoteBase[]>({
-    maxSize: CACHE_CHARACTERS >> 3,
-    sizeCalculation: (missing, key) => key.length + JSON.stringify(missing).length,
-  });
-  readonly #answers = new LRUCache<string, AnswerTo<Question>>({
+  /** What steps have found out about the files of sources. */
+  readonly #answers = new LRUCache<string, { output: unknown }>({
     maxSize: CACHE_CHARACTERS >> 1,
     sizeCalculation: (answer, key) => key.length + JSON.stringify(answer).length,
   });
@@ -105,7 +103,11 @@ export class Renderer {
       hidden = hidden.concat(found);
       chart.hide(found);
     };
-    const context = { ...chart, hide, steps: this.#sandboxes.chartSteps(of) };
+    const steps: ChartSteps = {
+      identify: (step) => this.#sandboxes.step('identify', step, of),
+      template: (step) => this.#sandboxes.step('template', step, of),
+    };
+    const context = { ...chart, hide, steps };
     const { values: elsewhere, dependencies = [], bases = [], keys } = source;
     const parts = { bases, ...(keys && { keys }) };
     const whole = { ...unpacked, ...parts, dependencies, ...(elsewhere && { values: elsewhere }) };
@@ -159,7 +161,7 @@ export class Renderer {
 
   /** Searches the index of a Helm repository. @throws SourceError, Halt `RenderFailed` */
   async search(release: RenderOwner, step: IndexSearch, signal: AbortSignal): Promise<IndexEntry> {
-    return await this.#sandboxes.search(step, workOf(release, signal));
+    return await this.#sandboxes.step('search', step, workOf(release, signal));
   }
 
   /** Answers a question about the files of a source. @throws SourceError, Halt `RenderFailed` */
@@ -169,24 +171,15 @@ export class Renderer {
     question: Q,
     signal: AbortSignal,
   ): Promise<AnswerTo<Q>> {
-    const asked = JSON.stringify([owner.metadata.namespace, source.digest ?? source.revision, question]);
-    const key = createHash('sha256').update(asked).digest('hex');
-    const answer =
-      (this.#answers.get(key) as AnswerTo<Q> | undefined) ??
-      (await this.#sandboxes.survey(source, question, workOf(owner, signal)));
-    this.#answers.set(key, answer);
-    return answer;
+    const id = [source.digest ?? source.revision, question];
+    return (await this.#once('survey', { source, question }, id, workOf(owner, signal))) as AnswerTo<Q>;
   }
 
   /** The charts that the chart of a Release depends on and lacks. @throws SourceError, Halt `RenderFailed` */
   async missingIn(release: Release, source: Fetched, signal: AbortSignal): Promise<Dependency[]> {
     const { path = DEFAULTS.contentPath } = release.spec.content ?? {};
-    const key = `${source.digest ?? source.revision} ${JSON.stringify(release.spec.source)} ${path}`;
-    const missing =
-      (this.#missing.get(key) as Dependency[] | undefined) ??
-      (await this.#sandboxes.missingIn({ source, path }, workOf(release, signal)));
-    this.#missing.set(key, missing);
-    return missing;
+    const id = [source.digest ?? source.revision, release.spec.source, path];
+    return await this.#once('missingIn', { source, path }, id, workOf(release, signal));
   }
 
   /** The remote bases that the kustomization of a Release names and lacks. @throws SourceError, Halt `RenderFailed` */
@@ -197,14 +190,21 @@ export class Renderer {
   ): Promise<RemoteBase[]> {
     const { content = {}, source: from } = release.spec;
     const revisions = [source, ...bases].map(({ digest, revision }) => digest ?? revision);
-    const key = createHash('sha256')
-      .update(JSON.stringify([release.metadata.namespace, from, content, revisions]))
-      .digest('hex');
-    const missing =
-      (this.#missing.get(key) as RemoteBase[] | undefined) ??
-      (await this.#sandboxes.missingBases({ source, content, bases }, workOf(release, signal)));
-    this.#missing.set(key, missing);
-    return missing;
+    const id = [from, content, revisions];
+    return await this.#once('missingBases', { source, content, bases }, id, workOf(release, signal));
+  }
+
+  /** @param id stands for the input, within a namespace */
+  async #once<Name extends StepName>(
+    step: Name,
+    input: InputOf<Name>,
+    id: unknown,
+    of: WorkOf,
+  ): Promise<OutputOf<Name>> {
+    const key = hash('sha256', JSON.stringify([step, of.group, id]));
+    const answer = this.#answers.get(key) ?? { output: await this.#sandboxes.step(step, input, of) };
+    this.#answers.set(key, answer);
+    return answer.output as OutputOf<Name>;
   }
 
   close(): void {
@@ -266,5 +266,5 @@ function digestOf(release: Release, job: RenderJob, { source, values, chart }: R
     chart.cluster?.version,
     apiVersionsOf(chart.cluster?.served ?? []),
   ];
-  return createHash('sha256').update(JSON.stringify(parts)).digest('hex');
+  return hash('sha256', JSON.stringify(parts));
 }

@@ -1,17 +1,15 @@
 import { RenderUnreadable } from '../../api/storedRender.ts';
 import type { RenderJob } from '../../engine/render/job.ts';
 import type { RenderLimits } from '../../engine/objects/limits.ts';
-import { type Files, SourceError } from '../../engine/source/fetched.ts';
+import { SourceError } from '../../engine/source/fetched.ts';
 import type { SourceFile } from '../../engine/source/files.ts';
 import { type ContainerMemory, MemoryGuard } from '../../runtime/sandbox/memoryGuard.ts';
 import { SandboxEnded } from '../../runtime/sandbox/sandbox.ts';
 import type { WorkOf } from '../../runtime/queue/fairTurns.ts';
 import { Sandboxes } from '../../runtime/sandbox/sandboxes.ts';
-import type { ChartSteps } from '../../source/chart/steps.ts';
-import type { AnswerTo, Question } from '../../source/survey/survey.ts';
 import { Halt, type Resume } from '../base/halt.ts';
 import {
-  type ChartStep,
+  type Step,
   doWork,
   type Failed,
   type PackedResult,
@@ -20,13 +18,11 @@ import {
   type SourceWork,
   type StoredResult,
   type StoredWork,
+  type InputOf,
+  type OutputOf,
+  type StepName,
 } from './work.ts';
-import type { IndexEntry } from '../../source/remote/chartIndex.ts';
-import type { IndexSearch } from '../../source/remote/remote.ts';
-import type { Dependency } from '../../engine/chart/dependencies.ts';
 import { type Budget, CLOCK_FACTOR, DEFAULT_BUDGET, raiseAdvice } from '../../source/programs/budget.ts';
-import type { RemoteBase } from '../../engine/source/remoteBase.ts';
-import type { KustomizeStep } from '../../source/kustomize/build.ts';
 import { ChartRejected } from '../../engine/chart/chart.ts';
 
 /** What stays this small (in characters) is done in the main process, which is faster than starting another one. */
@@ -43,7 +39,7 @@ const SMALL_IDLE = { idleMs: 15_000, lingerMs: 105_000 };
 /** Short, so that its memory is free for the apply that follows. */
 const LARGE_IDLE_MS = 1_000;
 
-type ProgramWork = (SourceWork | ChartStep) & { budget: Budget };
+type ProgramWork = (SourceWork | Step) & { budget: Budget };
 
 /**
  * Renders sources and reads stored renders in sandboxes (docs/operation/scaling.md, "Size"): several small ones, and one for what needs more
@@ -103,32 +99,9 @@ export class RenderSandboxes {
     );
   }
 
-  /** Its steps throw like `render`. */
-  chartSteps(of: WorkOf): ChartSteps {
-    return {
-      identify: (identify) => this.#withPrograms({ identify }, of),
-      template: (template) => this.#withPrograms({ template }, of),
-    };
-  }
-
   /** Throws like `render`. */
-  async search(search: IndexSearch, of: WorkOf): Promise<IndexEntry> {
-    return await this.#withPrograms({ search }, of);
-  }
-
-  /** Throws like `render`. */
-  async survey<Q extends Question>(source: Files, question: Q, of: WorkOf): Promise<AnswerTo<Q>> {
-    return (await this.#withPrograms<{ answer: AnswerTo<Q> }>({ survey: { source, question } }, of)).answer;
-  }
-
-  /** Throws like `render`. */
-  async missingIn(missingIn: { source: Files; path: string }, of: WorkOf): Promise<Dependency[]> {
-    return (await this.#withPrograms<{ missing: Dependency[] }>({ missingIn }, of)).missing;
-  }
-
-  /** Throws like `render`. */
-  async missingBases(missingBases: KustomizeStep, of: WorkOf): Promise<RemoteBase[]> {
-    return (await this.#withPrograms<{ missing: RemoteBase[] }>({ missingBases }, of)).missing;
+  async step<Name extends StepName>(step: Name, input: InputOf<Name>, of: WorkOf): Promise<OutputOf<Name>> {
+    return (await this.#withPrograms<{ output: OutputOf<Name> }>({ step, input }, of)).output;
   }
 
   /** @throws RenderUnreadable */
@@ -169,7 +142,7 @@ export class RenderSandboxes {
     throw renderFailed(message, error.limit === 'memory' ? 'change' : 'retry');
   }
 
-  async #withPrograms<Result extends object>(work: SourceWork | ChartStep, of: WorkOf): Promise<Result> {
+  async #withPrograms<Result extends object>(work: SourceWork | Step, of: WorkOf): Promise<Result> {
     const budget = this.#budget;
     if (this.#isTrusted) return resultOf((await doWork({ ...work, budget }, of.signal)) as Result | Failed);
     try {

@@ -1,28 +1,19 @@
 import { type PackedRender, packRender, RenderUnreadable, unpackRender } from '../../api/storedRender.ts';
 import { type Refused, type RenderJob, type RenderResult, runRender } from '../../engine/render/job.ts';
 import { restoredResult } from '../../engine/render/releaseRender.ts';
-import {
-  chartSteps,
-  type Identified,
-  type IdentifyStep,
-  type Templated,
-  type TemplateStep,
-} from '../../source/chart/steps.ts';
+import { chartSteps, type IdentifyStep, type TemplateStep } from '../../source/chart/steps.ts';
 import type { Recipe } from '../../source/pipeline/build.ts';
 import { manifestsOf, plainFilesOf } from '../../source/pipeline/manifests.ts';
 import { type Decryption, withDecryption } from '../../source/sops/decryption.ts';
 import { type KustomizeStep, missingBases } from '../../source/kustomize/build.ts';
-import type { RemoteBase } from '../../engine/source/remoteBase.ts';
 import { RenderError } from '../../engine/objects/errors.ts';
 import { type ChartParts, type Files, SourceError } from '../../engine/source/fetched.ts';
 import type { SourceArchive } from '../../engine/source/files.ts';
 import { valuesIn } from '../../engine/source/redaction.ts';
 import { secretValues } from '../../engine/source/variables.ts';
 import { memoryToParse } from '../../kube/transport/jsonSize.ts';
-import type { IndexEntry } from '../../source/remote/chartIndex.ts';
 import type { IndexSearch } from '../../source/remote/remote.ts';
 import { searchIndex } from '../../source/remote/searchIndex.ts';
-import type { Dependency } from '../../engine/chart/dependencies.ts';
 import { missingIn } from '../../source/chart/files.ts';
 import { type Budget, DEFAULT_BUDGET, OverBudget, withBudget } from '../../source/programs/budget.ts';
 import { secretValuesOf } from '../../engine/source/secretValues.ts';
@@ -37,13 +28,24 @@ export interface SourceWork extends Pick<ChartParts, 'bases' | 'keys'> {
   recipe?: Recipe | undefined;
 }
 
-export type ChartStep =
-  | { search: IndexSearch }
-  | { survey: { source: Files; question: Question } }
-  | { missingIn: { source: Files; path: string } }
-  | { missingBases: KustomizeStep }
-  | { identify: IdentifyStep }
-  | { template: TemplateStep };
+/** What reads the content of others besides a render. Each takes and returns plain data. */
+const STEPS = {
+  search: (step: IndexSearch) => searchIndex(step),
+  survey: ({ source, question }: { source: Files; question: Question }) => survey(source, question),
+  missingIn: ({ source, path }: { source: Files; path: string }) => missingIn(source, path),
+  missingBases: (step: KustomizeStep) => missingBases(step),
+  identify: (step: IdentifyStep, signal: AbortSignal) => chartSteps(signal).identify(step),
+  template: (step: TemplateStep, signal: AbortSignal) => chartSteps(signal).template(step),
+};
+
+export type StepName = keyof typeof STEPS;
+export type InputOf<Name extends StepName> = Parameters<(typeof STEPS)[Name]>[0];
+export type OutputOf<Name extends StepName> = Awaited<ReturnType<(typeof STEPS)[Name]>>;
+
+export interface Step {
+  step: StepName;
+  input: unknown;
+}
 
 /** A stored render, which others may have changed. */
 export interface StoredWork {
@@ -72,13 +74,15 @@ export type Failed =
 
 const NEVER = new AbortController().signal;
 
-export type Work = (SourceWork | StoredWork | ChartStep) & { budget?: Budget };
+export type Work = (SourceWork | StoredWork | Step) & { budget?: Budget };
 
 /** @param signal ends a running program */
 export async function doWork(work: Work, signal = NEVER): Promise<unknown> {
   if ('stored' in work) return await readStored(work);
   return await withBudget(work.budget ?? DEFAULT_BUDGET, async () =>
-    'render' in work ? await renderSource(work, signal) : await runChartStep(work, signal),
+    'render' in work
+      ? await renderSource(work, signal)
+      : await STEPS[work.step](work.input as never, signal).then((output) => ({ output }), failureOf),
   );
 }
 
@@ -94,33 +98,6 @@ export async function renderSource(work: SourceWork, signal = NEVER): Promise<Pa
   } catch (error) {
     return failureOf(error);
   }
-}
-
-/** @param signal ends helm */
-async function runChartStep(
-  step: ChartStep,
-  signal: AbortSignal,
-): Promise<
-  | IndexEntry
-  | { answer: unknown }
-  | { missing: Dependency[] | RemoteBase[] }
-  | Identified
-  | Templated
-  | Failed
-> {
-  if ('search' in step) return await searchIndex(step.search).catch(failureOf);
-  if ('survey' in step)
-    return await survey(step.survey.source, step.survey.question).then((answer) => ({ answer }), failureOf);
-  if ('missingIn' in step) {
-    const { source, path } = step.missingIn;
-    return await missingIn(source, path).then((missing) => ({ missing }), failureOf);
-  }
-  if ('missingBases' in step)
-    return await missingBases(step.missingBases).then((missing) => ({ missing }), failureOf);
-  const steps = chartSteps(signal);
-  return await ('identify' in step ? steps.identify(step.identify) : steps.template(step.template)).catch(
-    failureOf,
-  );
 }
 
 /** The outcome of a render as an error. */

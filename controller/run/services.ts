@@ -5,7 +5,7 @@ import type { KubeClient } from '../../kube/client.ts';
 import type { EventRecorder } from '../../kube/events.ts';
 import type { Transport } from '../../kube/transport/transport.ts';
 import type { ReflectorFault } from '../../kube/watch/reflector.ts';
-import type { Log } from '../base/log.ts';
+import type { Log } from '../../runtime/program/log.ts';
 import type { Metrics } from '../base/metrics.ts';
 import type { Wakeups } from '../base/wakeups.ts';
 import type { RuleCatalogue } from '../health/ruleCatalogue.ts';

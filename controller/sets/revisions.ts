@@ -5,7 +5,7 @@ import type { Revisions } from '../../engine/sets/members.ts';
 import { isStoredAs, renderOf, type Revision } from '../../engine/revisions/revision.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { memoryToParse } from '../../kube/transport/jsonSize.ts';
-import type { Log } from '../base/log.ts';
+import type { Log } from '../../runtime/program/log.ts';
 import { SecretStore } from '../store/secrets.ts';
 
 /** Whoever may write Secrets can replace a revision, and it is parsed in the main process. */

@@ -66,7 +66,7 @@ export class SourceWatches {
     }
   }
 
-  unfollow(key: string): void {
+  forget(key: string): void {
     for (const id of this.#byRelease.get(key) ?? []) this.#leave(key, id);
     this.#byRelease.delete(key);
   }

@@ -1,5 +1,5 @@
 import { FIELD_MANAGER, RESOURCES } from '../../api/group.ts';
-import type { KubeObject } from '../../api/object.ts';
+import { type KubeObject, metadataWith } from '../../api/object.ts';
 import { type ManagedFields, managedFieldsOf } from '../../engine/drift/mark.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { listWatchOf } from '../../kube/watch/listWatch.ts';
@@ -50,25 +50,12 @@ export function watchInventoryEdits(
 
 function seen(shard: KubeObject): SeenShard {
   const { apiVersion, kind, metadata } = shard;
-  const {
-    name,
-    namespace = '',
-    uid = '',
-    resourceVersion = '',
-    deletionTimestamp,
-    ownerReferences = [],
-  } = metadata;
+
   return {
     apiVersion,
     kind,
-    metadata: {
-      name,
-      namespace,
-      uid,
-      resourceVersion,
-      ...(deletionTimestamp !== undefined && { deletionTimestamp }),
-    },
-    isOwnerless: ownerReferences.length === 0,
+    metadata: metadataWith(metadata, ['namespace', 'uid', 'resourceVersion', 'deletionTimestamp']),
+    isOwnerless: (metadata.ownerReferences ?? []).length === 0,
     owner: ownerOf(shard),
     isEdited: !managedFieldsOf(shard).some(wroteEntries),
   };

@@ -4,7 +4,7 @@ import { LRUCache } from 'lru-cache';
 import type { KubeClient, ObjectName } from '../../kube/client.ts';
 import { Budget } from '../../runtime/queue/budget.ts';
 import { isNotFound } from '../../kube/transport/errors.ts';
-import type { Log } from '../base/log.ts';
+import type { Log } from '../../runtime/program/log.ts';
 import { authenticate, mayUpdate } from './caller.ts';
 import { ReleaseGoing, requestSync } from './requestSync.ts';
 

@@ -1,9 +1,10 @@
 import { PREFIX } from '../../api/annotations.ts';
 import { FIELD_MANAGER } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';
+import { keysOf } from '../objects/pointer.ts';
 import { isMap } from '../objects/value.ts';
 import { managedFieldsOf } from './mark.ts';
-import { childrenOf, isKeyOf, type Owners, ownersOf, stepsOf } from './yielded.ts';
+import { childrenOf, isKeyOf, type Owners, ownersOf } from './yielded.ts';
 
 // What Convoy applies to an object while emergency edits are allowed (docs/guides/emergency-edits.md, "What stays").
 
@@ -23,7 +24,7 @@ export function besideEdits(
   const isKnown = managedFieldsOf(live).some(({ manager }) => manager === FIELD_MANAGER);
   const owners = ownersOf(live, FIELD_MANAGER);
   const left = paths.reduce<unknown>(
-    (value, path) => unedited(value, stepsOf(path), owners, isKnown && (isApplied || path !== ALL_FIELDS)),
+    (value, path) => unedited(value, keysOf(path), owners, isKnown && (isApplied || path !== ALL_FIELDS)),
     manifest,
   );
   return withIdentity(left, manifest);

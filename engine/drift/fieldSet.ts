@@ -1,3 +1,5 @@
+import { isMap } from '../objects/value.ts';
+
 /**
  * A set of fields in the format of managedFields (FieldsV1): `f:` is followed by a field name, `k:` by the keys of a
  * list item, `v:` by the value of a list item. An empty object is a member of the set. An object with children is a
@@ -85,7 +87,7 @@ export function without(value: unknown, set: FieldSet, kept: FieldSet): unknown 
 function replaced(value: unknown, element: string, item: unknown, other: unknown): unknown {
   if (Array.isArray(value))
     return value.flatMap((one: unknown) => (one !== item ? [one] : other === undefined ? [] : [other]));
-  if (!isRecord(value)) return value;
+  if (!isMap(value)) return value;
   const field = element.slice(2);
   if (other !== undefined) return { ...value, [field]: other };
   return Object.fromEntries(Object.entries(value).filter(([name]) => name !== field));
@@ -97,19 +99,14 @@ function isLeaf(set: FieldSet): boolean {
 
 function itemOf(value: unknown, element: string): unknown {
   const rest = element.slice(2);
-  if (element.startsWith('f:'))
-    return isRecord(value) && Object.hasOwn(value, rest) ? value[rest] : undefined;
+  if (element.startsWith('f:')) return isMap(value) && Object.hasOwn(value, rest) ? value[rest] : undefined;
   if (!Array.isArray(value)) return undefined;
   const wanted: unknown = JSON.parse(rest);
   if (element.startsWith('v:')) return value.find((item) => JSON.stringify(item) === JSON.stringify(wanted));
-  return value.find((item) => isRecord(item) && isRecord(wanted) && hasKeys(item, wanted));
+  return value.find((item) => isMap(item) && isMap(wanted) && hasKeys(item, wanted));
 }
 
 /** A missing key matches, because it has its default value. */
 function hasKeys(item: Record<string, unknown>, keys: Record<string, unknown>): boolean {
   return Object.entries(keys).every(([key, value]) => item[key] === undefined || item[key] === value);
-}
-
-function isRecord(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

@@ -1,4 +1,5 @@
 import { groupOf, type KubeObject } from '../../api/object.ts';
+import { keysOf } from '../objects/pointer.ts';
 import { isMap } from '../objects/value.ts';
 import type { FieldSet } from './fieldSet.ts';
 import { managedFieldsOf } from './mark.ts';
@@ -30,7 +31,7 @@ export function yieldedManifest(
 ): unknown {
   const owners = ownersOf(live, manager);
   const start = paths.includes(REPLICAS) ? withLiveReplicas(manifest, live) : manifest;
-  return paths.reduce((value, path) => leaveOut(value, stepsOf(path), owners), start);
+  return paths.reduce((value, path) => leaveOut(value, keysOf(path), owners), start);
 }
 
 /** The manifest without the placeholders that others have filled. What the tool before Convoy has applied does not count. */
@@ -41,7 +42,7 @@ export function withoutFilled(
   manager: string,
 ): unknown {
   const valueAt = (path: string): unknown =>
-    stepsOf(path).reduce<unknown>((value, step) => (isMap(value) ? value[step] : undefined), live);
+    keysOf(path).reduce<unknown>((value, step) => (isMap(value) ? value[step] : undefined), live);
   const managedFields = managedFieldsOf(live).filter((entry) => !isOfTool(entry));
   const filled = paths.filter((path) => (valueAt(path) ?? '') !== '');
   return yieldedManifest(
@@ -147,12 +148,5 @@ export function pathIntoAtomic(object: KubeObject, paths: readonly string[]): st
     );
   };
   const all = managedFieldsOf(object).map(({ fieldsV1 = {} }) => fieldsV1);
-  return paths.find((path) => enters(object, stepsOf(path), all));
-}
-
-export function stepsOf(path: string): string[] {
-  return path
-    .split('/')
-    .slice(1)
-    .map((step) => step.replaceAll('~1', '/').replaceAll('~0', '~'));
+  return paths.find((path) => enters(object, keysOf(path), all));
 }

@@ -3,6 +3,7 @@ import type { FleetAction, FleetActionStatus } from '../../api/fleet/action.ts';
 import type { FleetRollout } from '../../api/fleet/rollout.ts';
 import { FLEET_DEFAULTS } from '../../api/limits.ts';
 import { firstLines } from '../../api/text.ts';
+import { defined } from '../objects/value.ts';
 import { timestamp } from '../status/conditions.ts';
 import type { StatusChange } from './rollout/look.ts';
 import { nextName } from './rollout/names.ts';
@@ -295,10 +296,4 @@ function result(
     ...(completedBefore !== undefined && { completedBefore }),
   };
   return { do: 'writeStatus', object: { ...action, status } };
-}
-
-function defined<T extends object>(fields: T): { [Field in keyof T]: Exclude<T[Field], undefined> } {
-  return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined)) as {
-    [Field in keyof T]: Exclude<T[Field], undefined>;
-  };
 }

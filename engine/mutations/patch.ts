@@ -1,4 +1,5 @@
 import type { Mutation } from '../../api/release.ts';
+import { keysOf } from '../objects/pointer.ts';
 import { FORBIDDEN_KEY } from '../objects/syntax.ts';
 import { isMap, sameJson } from '../objects/value.ts';
 import { type Change, Refusal, type Writer } from './change.ts';
@@ -71,7 +72,7 @@ function put(document: Document, pointer: string, value: unknown): void {
 }
 
 function placeOf(document: Document, pointer: string): PointerTarget {
-  const tokens = tokensOf(pointer);
+  const tokens = keysOf(pointer);
   if (tokens.includes(FORBIDDEN_KEY))
     throw new Refusal(`the key ${FORBIDDEN_KEY} is not allowed`, 'rename it');
   const place = placeAt(document, ['object', ...tokens]);
@@ -110,14 +111,6 @@ export interface PointerTarget {
 const INDEX = /^(?:0|[1-9][0-9]*)$/;
 /** Refers to the position after the last item of a list. */
 const END = '-';
-
-/** Splits a JSON Pointer into unescaped tokens: `/metadata/labels/a~1b` → `metadata`, `labels`, `a/b`. */
-function tokensOf(pointer: string): string[] {
-  return pointer
-    .split('/')
-    .slice(1)
-    .map((token) => token.replaceAll('~1', '/').replaceAll('~0', '~'));
-}
 
 /** @returns undefined if a parent does not exist or is not a map or list */
 function placeAt(root: Container, tokens: readonly string[]): PointerTarget | undefined {

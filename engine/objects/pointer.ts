@@ -29,3 +29,8 @@ export function patchAt(pointer: string, text: string): Record<string, unknown> 
     unknown
   >;
 }
+
+/** A key as a part of a JSON Pointer. */
+export function escapedKey(key: string): string {
+  return key.replaceAll('~', '~0').replaceAll('/', '~1');
+}

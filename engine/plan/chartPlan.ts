@@ -1,5 +1,6 @@
 import type { Release } from '../../api/release.ts';
 import { isKeptByHelm, keptBy } from '../objects/helmAnnotations.ts';
+import { escapedKey } from '../objects/pointer.ts';
 import { isDefinition } from '../objects/types.ts';
 import { isMap } from '../objects/value.ts';
 import { contentTypeOf } from '../source/contentType.ts';
@@ -43,7 +44,7 @@ function placeholdersIn(value: unknown, path: string): string[] {
   if (!isMap(value)) return value === '' ? [path] : [];
   if (!hasPlaceholder(value)) return [];
   return Object.entries(value).flatMap(([name, below]) =>
-    placeholdersIn(below, `${path}/${name.replaceAll('~', '~0').replaceAll('/', '~1')}`),
+    placeholdersIn(below, `${path}/${escapedKey(name)}`),
   );
 }
 

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Release, ReleaseStatus } from '../../api/release.ts';
+import { defined } from '../objects/value.ts';
 import { combineField, fieldKey, isCounterKey, type PodField } from './podFields.ts';
 import { type PodReport, PRESSURES } from './podReport.ts';
 
@@ -54,10 +55,6 @@ export function combineReports(
     pods: pods.length,
     reporting: reports.length,
   });
-}
-
-function defined(report: { [Field in keyof Report]: Report[Field] | undefined }): Report {
-  return Object.fromEntries(Object.entries(report).filter(([, value]) => value !== undefined)) as Report;
 }
 
 /** A pod that Kubernetes does not call Ready counts as false: a sick standby is a problem, too. */

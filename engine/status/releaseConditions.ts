@@ -6,6 +6,7 @@ import {
   ROLLOUT_REASONS,
 } from '../../api/conditions.ts';
 import type { Condition, Release, ReleaseSpec, ReleaseStatus } from '../../api/release.ts';
+import { count } from '../../api/text.ts';
 import { ignoredGates } from '../waves/waits.ts';
 import { waitsForHealth } from '../hooks/sync.ts';
 import { isOver, summaryOf } from '../summary/standing.ts';
@@ -146,8 +147,4 @@ function whatIsApplied(plan: Plan, spec: ReleaseSpec): string {
 /** A message after the line that names what differs. */
 export function withDrift(drift: string | undefined, message: string): string {
   return drift === undefined || drift === '' ? message : `${drift}\n${message}`;
-}
-
-export function count(number: number, what: string): string {
-  return `${number} ${what}${number === 1 ? '' : 's'}`;
 }

@@ -10,6 +10,7 @@ import type {
   RolloutStatus,
 } from '../../api/release.ts';
 import type { HookRecord } from '../hooks/sync.ts';
+import { defined } from '../objects/value.ts';
 import { isDiscredited, probationOf } from '../rollout/probation.ts';
 import { rendersToKeep } from '../rollout/renders.ts';
 import type { Rollout } from '../rollout/rollout.ts';
@@ -91,10 +92,6 @@ function someOf(items: readonly string[] = [], most: number): string[] | undefin
 function awaitedOf({ awaited }: ReleaseStatus, { stop, render, ready }: Progress): string[] | undefined {
   const isUnknown = ready !== undefined || (render === undefined && stop?.reason !== 'Deleting');
   return someOf(stop?.awaited ?? (isUnknown ? awaited : []), MAX_AWAITED);
-}
-
-function defined(status: Draft): ReleaseStatus {
-  return Object.fromEntries(Object.entries(status).filter(([, value]) => value !== undefined));
 }
 
 function requestsOf(before: ReleaseStatus, progress: Progress): Requests {

@@ -1,11 +1,10 @@
-import { access } from 'node:fs/promises';
-import { homedir } from 'node:os';
-import { delimiter, join } from 'node:path';
+import { join } from 'node:path';
 import type { ConnectionConfig, Impersonation } from '../transport/connection.ts';
 import { type RetryOptions, withRetry } from '../transport/retry.ts';
 import type { Transport } from '../transport/transport.ts';
 import { UndiciTransport, type UndiciTransportOptions } from '../transport/undiciTransport.ts';
 import { contextConnection } from './contextConnection.ts';
+import { exists, kubeconfigFiles } from './files.ts';
 import { inClusterConnection, SERVICE_ACCOUNT_FOLDER } from './inCluster.ts';
 import { ConfigError, readKubeconfigFiles, selectContext } from './kubeconfig.ts';
 
@@ -31,7 +30,7 @@ export interface LoadOptions {
 export async function loadConfig(options: LoadOptions = {}): Promise<ConnectionConfig> {
   const { env = process.env, context, allowExec = false } = options;
   if (options.inCluster === true) return await inClusterConnection(env);
-  const files = options.kubeconfig === undefined ? await defaultFiles(env) : [options.kubeconfig];
+  const files = await kubeconfigFiles(options.kubeconfig, env);
   if (files.length > 0) {
     const selected = selectContext(await readKubeconfigFiles(files), context);
     return await contextConnection(selected, { allowExec, allowFiles: true });
@@ -55,20 +54,4 @@ export function connect(
 ): Transport {
   const identity = impersonate === undefined ? config : { ...config, impersonate };
   return withRetry(new UndiciTransport(identity, options), retry);
-}
-
-async function defaultFiles(env: NodeJS.ProcessEnv): Promise<string[]> {
-  const listed = (env['KUBECONFIG'] ?? '').split(delimiter).filter((file) => file !== '');
-  const candidates = listed.length > 0 ? listed : [join(env['HOME'] ?? homedir(), '.kube', 'config')];
-  const present = await Promise.all(candidates.map(exists));
-  if (listed.length > 0 && !present.includes(true))
-    throw new ConfigError(`$KUBECONFIG: none of these files exists: ${listed.join(', ')}`);
-  return candidates.filter((_, index) => present[index]);
-}
-
-async function exists(file: string): Promise<boolean> {
-  return await access(file).then(
-    () => true,
-    () => false,
-  );
 }

@@ -13,15 +13,9 @@ import {
 import { withoutStrays } from '../../source/chart/whole.ts';
 import type { Invocation } from '../cli/command.ts';
 import { CliProblem, usageProblem } from '../../client/base/problem.ts';
+import { isA } from '../offline/diskTree.ts';
 import { checkRelease } from '../offline/input.ts';
-import {
-  chartAt,
-  isFolder,
-  kustomizationAt,
-  type Place,
-  placeOf,
-  plainFilesAt,
-} from '../offline/manifests.ts';
+import { chartAt, kustomizationAt, type Place, placeOf, plainFilesAt } from '../offline/manifests.ts';
 import { readFiles } from '../offline/readFiles.ts';
 
 /** What `-f` and `--values` name. Folders are read later, since the Release can say which of their files count. */
@@ -40,9 +34,9 @@ export async function readNamed({ flags, io, name }: Invocation): Promise<Named>
   if (filenames.includes('-') && valuesFiles.includes('-'))
     throw usageProblem('stdin can be read only once', 'put the values into a file');
   const folders: string[] = [];
-  for (const one of filenames) if (isArchive(one) || (await isFolder(one))) folders.push(one);
+  for (const one of filenames) if (isArchive(one) || isA('folder', one)) folders.push(one);
   for (const one of valuesFiles)
-    if (await isFolder(one)) throw usageProblem(`--values ${one} is a folder`, 'name a file in it');
+    if (isA('folder', one)) throw usageProblem(`--values ${one} is a folder`, 'name a file in it');
   const values = await readFiles(valuesFiles, io.stdin);
   const texts = await readFiles(
     filenames.filter((one) => !folders.includes(one)),

@@ -3,8 +3,7 @@ import { RESOURCES } from '../../api/group.ts';
 import type { Release } from '../../api/release.ts';
 import type { Command } from '../cli/command.ts';
 import { textOf, warnTo } from '../cli/io.ts';
-import { dataText, isDataOutput, objectText } from '../cli/printObjects.ts';
-import { usageProblem } from '../../client/base/problem.ts';
+import { dataText, isDataOutput, objectText, outputOf } from '../cli/printObjects.ts';
 import { asShown } from '../../client/session/controllers.ts';
 import { getNamed } from '../../client/session/get.ts';
 import { withSession } from '../../client/session/session.ts';
@@ -35,9 +34,8 @@ export const clusterStatus: Command = async ({ flags, name = '', io, paint, widt
 
 /** `cluster waves [NAME]`: the Releases for a Cluster by wave. Without a name, those for the cluster of the controller. */
 export const clusterWaves: Command = async ({ flags, name, io, paint, width }) => {
-  const { output, headers } = flags;
-  if (output === 'name' || output === 'wide')
-    throw usageProblem(`invalid value "${output}" for --output`, 'use one of: table, json, yaml');
+  const { headers } = flags;
+  const output = outputOf(flags, 'table', 'json', 'yaml');
   const { releases, namespace } = await withSession(flags, io.env, async (session) => {
     const { client, namespace: asked } = session;
     const { items } = await client.listAll<Release>(RESOURCES.Release, { namespace: asked });

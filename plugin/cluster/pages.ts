@@ -1,8 +1,9 @@
 import { type Cluster, CONTACT_EVERY_MS } from '../../api/cluster.ts';
 import type { Release } from '../../api/release.ts';
-import { count, field, joinSections, type Page, paragraph, section, whatToDo } from '../page/page.ts';
+import { count } from '../../api/text.ts';
+import { field, joinSections, type Page, paragraph, section, whatToDo } from '../page/page.ts';
 import { clusterRemedy, secretOf } from '../../engine/summary/clusterRemedies.ts';
-import { type Column, type ListTable, NAMESPACE, table } from '../page/table.ts';
+import { type Column, listTable } from '../page/table.ts';
 import { releaseTable } from '../release/get.ts';
 import { type Readiness, readinessOf } from '../../client/state/readiness.ts';
 import { span } from '../../client/text/span.ts';
@@ -136,10 +137,7 @@ function unknown(message: string): ClusterReadiness {
 }
 
 /** The table of `cluster get`, with the columns of `kubectl get clusters` and the reason. */
-export const clusterTable: ListTable<Cluster> = (clusters, options) => {
-  const { wide, allNamespaces, now } = options;
-  return table([...(allNamespaces ? [NAMESPACE] : []), ...columns(wide, now)], clusters, options);
-};
+export const clusterTable = listTable(columns);
 
 function columns(wide: boolean, now: Date): Column<Cluster>[] {
   return [

@@ -1,6 +1,7 @@
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import type { FleetRollout } from '../../api/fleet/rollout.ts';
 import type { Release } from '../../api/release.ts';
+import { count } from '../../api/text.ts';
 import { signalsOf } from '../../engine/fleet/evidence/signals.ts';
 import { fleetStandingOf } from '../../engine/summary/fleetStanding.ts';
 import { type Standing, STATES, type StateName } from '../../engine/summary/standing.ts';
@@ -13,7 +14,6 @@ import { printable, shortDigest } from '../../client/text/text.ts';
 import { nextLimit } from './limit.ts';
 import type { Row } from './protocol.ts';
 import { sourceText } from '../../source/read/kinds.ts';
-import { count } from '../page/page.ts';
 import { hasOwnRevisions } from '../../engine/source/place.ts';
 
 const ORDER = Object.keys(STATES) as StateName[];

@@ -1,9 +1,9 @@
+import { count } from '../../api/text.ts';
 import type { Command, Invocation } from '../cli/command.ts';
 import { explain } from '../../client/base/explain.ts';
 import { textOf } from '../cli/io.ts';
 import { dataText } from '../cli/printObjects.ts';
 import { asTrouble, CliProblem, usageProblem } from '../../client/base/problem.ts';
-import { count } from '../page/page.ts';
 import { type MissingRight, rightText } from '../../client/session/inventory.ts';
 import { withSession } from '../../client/session/session.ts';
 import { diffRelease } from '../../client/diff/diffRelease.ts';

@@ -1,7 +1,8 @@
 import { describe } from '../../api/object.ts';
+import { count } from '../../api/text.ts';
 import { fieldChanges } from '../../client/compare/compare.ts';
 import { diffLines } from '../page/diffLines.ts';
-import { count, headline, joinSections, type Page } from '../page/page.ts';
+import { headline, joinSections, type Page } from '../page/page.ts';
 import { printable, wrap, type Tone } from '../../client/text/text.ts';
 import { type DiffAction, differs, type DiffReport, type ObjectDiff } from '../../client/diff/report.ts';
 

@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../api/object.ts';
 import type { Condition, Release } from '../../api/release.ts';
+import { count } from '../../api/text.ts';
 import { conditionOf } from '../../engine/status/conditions.ts';
-import { count } from '../page/page.ts';
 import { type Check, error, warning } from './finding.ts';
 
 /** Faults of what users have created. */

@@ -1,6 +1,6 @@
+import { count } from '../../api/text.ts';
 import { programState } from '../../engine/installation/programState.ts';
 import { OLDEST, isTooOld } from '../../kube/serverVersion.ts';
-import { count } from '../page/page.ts';
 import { span } from '../../client/text/span.ts';
 import { ageOf } from '../../client/text/text.ts';
 import type { Facts, Found } from './facts.ts';

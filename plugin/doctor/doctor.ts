@@ -1,7 +1,8 @@
+import { count } from '../../api/text.ts';
 import type { Command, Invocation } from '../cli/command.ts';
 import { textOf } from '../cli/io.ts';
 import { dataText } from '../cli/printObjects.ts';
-import { count, joinSections, paragraph } from '../page/page.ts';
+import { joinSections, paragraph } from '../page/page.ts';
 import { withSession } from '../../client/session/session.ts';
 import { CONTENT_CHECKS } from './contentChecks.ts';
 import { CONTROLLER_CHECKS } from './controllerChecks.ts';

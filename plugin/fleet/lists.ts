@@ -14,6 +14,7 @@ import { withSession } from '../../client/session/session.ts';
 import { span } from '../../client/text/span.ts';
 import { usedSignals } from './statusPage.ts';
 import { ageOf } from '../../client/text/text.ts';
+import { stateCell } from './table.ts';
 
 type Row = KubeObject & { spec: { fleet: string } };
 
@@ -46,8 +47,6 @@ function print<T>(
   io.stdout.write(textOf(table(columns, items, { ...page, headers: flags.headers })));
 }
 
-const TONES = { Completed: 'good', Running: 'plain', Paused: 'bad', Aborted: 'warn' } as const;
-
 /** `fleet rollouts NAME` */
 export const fleetRollouts = listOf<FleetRollout>(RESOURCES.FleetRollout, (now) => [
   { header: 'NAME', cell: ({ metadata }) => metadata.name },
@@ -55,10 +54,7 @@ export const fleetRollouts = listOf<FleetRollout>(RESOURCES.FleetRollout, (now) 
   { header: 'FROM', cell: ({ spec }) => spec.sourceVersion ?? '-', dropAt: 3 },
   {
     header: 'STATE',
-    cell: ({ status }) => {
-      const text = status?.state ?? '-';
-      return { text, tone: text in TONES ? TONES[text as keyof typeof TONES] : 'plain' };
-    },
+    cell: ({ status }) => stateCell(status?.state),
   },
   { header: 'ATTEMPTS', cell: ({ status }) => String(status?.attempt ?? 1), dropAt: 2 },
   { header: 'STARTED', cell: ({ status }) => ageOf(status?.startedAt, now) },

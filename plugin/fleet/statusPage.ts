@@ -1,8 +1,9 @@
 import { limitText } from '../../api/duration.ts';
 import type { FleetRollout, FleetRolloutStatus } from '../../api/fleet/rollout.ts';
 import { storeKey } from '../../api/object.ts';
+import { count } from '../../api/text.ts';
 import { type Signal, signalsOf } from '../../engine/fleet/evidence/signals.ts';
-import { count, field, headline, joinSections, type Page } from '../page/page.ts';
+import { field, headline, joinSections, type Page } from '../page/page.ts';
 import { type Column, table } from '../page/table.ts';
 import { ago } from '../../client/text/text.ts';
 import type { FleetState } from '../../client/fleet/read.ts';

@@ -1,17 +1,18 @@
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import type { Condition } from '../../api/release.ts';
 import { fleetReady } from '../../engine/summary/fleetStanding.ts';
-import { type Column, type ListTable, NAMESPACE, table } from '../page/table.ts';
-import { ageOf } from '../../client/text/text.ts';
+import { type Column, listTable, type Cell } from '../page/table.ts';
+import { ageOf, type Tone } from '../../client/text/text.ts';
 
 /** The table of `fleet get`, with the columns of `kubectl get fleets`. */
-export const fleetTable: ListTable<Fleet> = (fleets, options) => {
-  const { wide, allNamespaces, now } = options;
-  return table([...(allNamespaces ? [NAMESPACE] : []), ...columns(wide, now)], fleets, options);
-};
+export const fleetTable = listTable(columns);
 
 const READY_TONES = { True: 'good', False: 'bad', Unknown: 'warn' } as const;
-const TONES = { Completed: 'good', Running: 'plain', Paused: 'bad', Aborted: 'warn' } as const;
+const TONES: Partial<Record<string, Tone>> = { Completed: 'good', Paused: 'bad', Aborted: 'warn' };
+
+export function stateCell(text = '-'): Cell {
+  return { text, tone: TONES[text] ?? 'plain' };
+}
 
 function columns(wide: boolean, now: Date): Column<Fleet>[] {
   return [
@@ -26,10 +27,7 @@ function columns(wide: boolean, now: Date): Column<Fleet>[] {
     { header: 'VERSION', cell: ({ status }) => status?.version ?? '-' },
     {
       header: 'STATE',
-      cell: (fleet) => {
-        const state = conditionOf(fleet, 'Converged')?.reason ?? '-';
-        return { text: state, tone: state in TONES ? TONES[state as keyof typeof TONES] : 'plain' };
-      },
+      cell: (fleet) => stateCell(conditionOf(fleet, 'Converged')?.reason),
     },
     { header: 'WAVE', cell: ({ status }) => String(status?.wave ?? '-'), dropAt: 2 },
     {

@@ -1,8 +1,9 @@
 import { UNEXPECTED_ERROR } from '../../api/conditions.ts';
 import type { FleetRollout, FleetRolloutStatus } from '../../api/fleet/rollout.ts';
+import { count } from '../../api/text.ts';
 import { type Signal, signalsOf } from '../../engine/fleet/evidence/signals.ts';
 import { remedyForError } from '../../engine/summary/remedies.ts';
-import { count, field, headline, joinSections, type Page, paragraph } from '../page/page.ts';
+import { field, headline, joinSections, type Page, paragraph } from '../page/page.ts';
 import { endText, leftOutText } from './statusPage.ts';
 import { ageOf } from '../../client/text/text.ts';
 import { type FleetState, type Causes, MAX_NAMED } from '../../client/fleet/read.ts';

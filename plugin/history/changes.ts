@@ -6,8 +6,7 @@ import type { Release } from '../../api/release.ts';
 import { firstLines } from '../../api/text.ts';
 import type { Command, Invocation } from '../cli/command.ts';
 import { textOf } from '../cli/io.ts';
-import { dataText } from '../cli/printObjects.ts';
-import { usageProblem } from '../../client/base/problem.ts';
+import { dataText, outputOf } from '../cli/printObjects.ts';
 import { rejectConflictingFlags, scopeOf } from '../page/list.ts';
 import { headline, joinSections, type Page, paragraph } from '../page/page.ts';
 import { getRelease } from '../../client/session/get.ts';
@@ -25,9 +24,8 @@ const SHOWN_CAUSES = 4;
 /** `release changes [NAME]`: lists the versions that were applied lately, with what they changed. */
 export const releaseChanges: Command = async (invocation) => {
   const { flags, io, name, paint, width } = invocation;
-  const { output, sinceMs = name === undefined ? BY_DEFAULT_MS : Infinity } = flags;
-  if (output === 'name')
-    throw usageProblem('invalid value "name" for --output', 'use one of: table, wide, json, yaml');
+  const { sinceMs = name === undefined ? BY_DEFAULT_MS : Infinity } = flags;
+  const output = outputOf(flags, 'table', 'wide', 'json', 'yaml');
   rejectConflictingFlags(invocation, 'Release');
   const { items, now, namespace } = await withSession(flags, io.env, async (session) => {
     const [time, releases] = await Promise.all([

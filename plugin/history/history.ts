@@ -1,7 +1,7 @@
 import type { Command, Invocation } from '../cli/command.ts';
 import { explain } from '../../client/base/explain.ts';
 import { textOf, warnTo } from '../cli/io.ts';
-import { dataText } from '../cli/printObjects.ts';
+import { dataText, outputOf } from '../cli/printObjects.ts';
 import { asTrouble, usageProblem } from '../../client/base/problem.ts';
 import { getRelease } from '../../client/session/get.ts';
 import { withSession } from '../../client/session/session.ts';
@@ -32,9 +32,8 @@ export const releaseHistory: Command = async (invocation) => {
 };
 
 async function list({ flags, io, name = '', paint, width }: Invocation): Promise<number> {
-  const { output, headers } = flags;
-  if (output === 'name')
-    throw usageProblem('invalid value "name" for --output', 'use one of: table, wide, json, yaml');
+  const { headers } = flags;
+  const output = outputOf(flags, 'table', 'wide', 'json', 'yaml');
   const release = await withSession(flags, io.env, (session) => getRelease(session, name));
   if (output === 'json' || output === 'yaml') {
     io.stdout.write(await dataText(historyData(release), output));

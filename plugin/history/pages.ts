@@ -1,9 +1,10 @@
 import { describe } from '../../api/object.ts';
 import type { HistoryEntry, Release } from '../../api/release.ts';
+import { count } from '../../api/text.ts';
 import { fieldChanges } from '../../client/compare/compare.ts';
 import type { HistoryDiff } from '../../client/history/renders.ts';
 import { diffLines } from '../page/diffLines.ts';
-import { count, headline, joinSections, type Page } from '../page/page.ts';
+import { headline, joinSections, type Page } from '../page/page.ts';
 import { type Column, table, type TableOptions } from '../page/table.ts';
 import { ago, printable, shortDigest, wrap, type Tone } from '../../client/text/text.ts';
 import type { Named, RenderedDiff } from '../../client/history/stored.ts';

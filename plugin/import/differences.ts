@@ -1,6 +1,6 @@
 import { describe, keyOf, type KubeObject, type ObjectKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
-import { firstLines } from '../../api/text.ts';
+import { firstLines, count } from '../../api/text.ts';
 import type { ObjectPreview } from '../../apply/objectPreview.ts';
 import type { Finding } from '../../engine/import/fields.ts';
 import { objectFindings } from '../../engine/objects/kubeObject.ts';
@@ -12,7 +12,6 @@ import { isKindOf, withoutHash } from '../../engine/render/otherTools.ts';
 import { parseParts } from '../../engine/yaml/yaml.ts';
 import { fieldChanges } from '../../client/compare/compare.ts';
 import type { ReleasePreview } from '../../client/diff/diffRelease.ts';
-import { count } from '../page/page.ts';
 
 /** What the other tool has applied. */
 export interface Running {

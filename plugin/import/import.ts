@@ -1,4 +1,5 @@
 import pMap from 'p-map';
+import { count } from '../../api/text.ts';
 import { validate } from '../../api/validation/validate.ts';
 import { importHelm } from '../../engine/import/helm.ts';
 import { Fields } from '../../engine/import/fields.ts';
@@ -12,7 +13,6 @@ import { latestRecord } from '../../source/chart/helmRecords.ts';
 import type { Command, Invocation } from '../cli/command.ts';
 import { CliProblem, usageProblem } from '../../client/base/problem.ts';
 import { readFiles } from '../offline/readFiles.ts';
-import { count } from '../page/page.ts';
 import { withSession } from '../../client/session/session.ts';
 import { printable } from '../../client/text/text.ts';
 import { Checkouts } from './checkouts.ts';

@@ -1,12 +1,12 @@
 import { RESOURCES } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';
+import { count } from '../../api/text.ts';
 import { isShared } from '../../engine/installation/installation.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { SECRETS, CONFIG_MAPS } from '../../kube/resource.ts';
 import { unlessGone } from '../../kube/transport/errors.ts';
 import type { Command } from '../cli/command.ts';
 import { CliProblem } from '../../client/base/problem.ts';
-import { count } from '../page/page.ts';
 import { withSession } from '../../client/session/session.ts';
 import { deleteInstalled } from './objects.ts';
 import { findRecords, type InstallRecord, recordObject, chosenAmong } from './record.ts';

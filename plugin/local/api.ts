@@ -2,6 +2,7 @@ import { hash } from 'node:crypto';
 import { PREPARED_FOR } from '../../api/annotations.ts';
 import { GROUP, RESOURCES } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';
+import { count } from '../../api/text.ts';
 import { isMap } from '../../engine/objects/value.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { findLive } from '../../kube/find.ts';
@@ -10,7 +11,6 @@ import { isForbidden, unless } from '../../kube/transport/errors.ts';
 import { CLIENT_VERSION } from '../../client/base/version.ts';
 import { applyObjects, conflictsOf, isEstablished, untilObject } from '../install/objects.ts';
 import { shippedManifests } from '../../client/base/shipped.ts';
-import { count } from '../page/page.ts';
 import { type Need, OWN_RIGHTS } from './rights.ts';
 
 const RELEASES = `${RESOURCES.Release.plural}.${GROUP}`;

@@ -1,11 +1,12 @@
 import type { HealthState } from '../../api/healthRules.ts';
 import { describe } from '../../api/object.ts';
+import { count } from '../../api/text.ts';
 import type { Command } from '../cli/command.ts';
 import { textOf } from '../cli/io.ts';
-import { dataText } from '../cli/printObjects.ts';
+import { dataText, outputOf } from '../cli/printObjects.ts';
 import { usageProblem } from '../../client/base/problem.ts';
 import { shippedManifests } from '../../client/base/shipped.ts';
-import { count, type Page } from '../page/page.ts';
+import type { Page } from '../page/page.ts';
 import { type Column, table, type TableOptions } from '../page/table.ts';
 import { printable, wrap, type Tone } from '../../client/text/text.ts';
 import { checkHealth, type HealthReport, readRules } from './health.ts';
@@ -18,11 +19,10 @@ import { readFiles } from './readFiles.ts';
  * @throws CliProblem with exit code 1 if a file or a rule is invalid
  */
 export const healthCheck: Command = async ({ flags, io, paint, width }) => {
-  const { filenames, rules: ruleFiles, output, headers } = flags;
+  const { filenames, rules: ruleFiles, headers } = flags;
   if (filenames.length === 0)
     throw usageProblem('no objects to check', 'pass files with objects: kubectl convoy health check -f FILE');
-  if (output === 'name')
-    throw usageProblem('invalid value "name" for --output', 'use one of: table, wide, json, yaml');
+  const output = outputOf(flags, 'table', 'wide', 'json', 'yaml');
   if (filenames.includes('-') && ruleFiles.includes('-'))
     throw usageProblem('-f - and --rules - cannot be used together', 'read one of them from a file');
   const rules = await readRules(
@@ -53,11 +53,10 @@ function firstFaults(reports: readonly HealthReport[]): string[] {
  * @returns 1 if the webhook would reject an object, else 0
  */
 export const lint: Command = async ({ flags, io, paint, width }) => {
-  const { filenames, output, namespace = 'default' } = flags;
+  const { filenames, namespace = 'default' } = flags;
   if (filenames.length === 0)
     throw usageProblem('no files to check', 'pass files with objects: kubectl convoy lint -f FILE');
-  if (output === 'name' || output === 'wide')
-    throw usageProblem(`invalid value "${output}" for --output`, 'use one of: table, json, yaml');
+  const output = outputOf(flags, 'table', 'json', 'yaml');
   const report = await lintOffline(await readFiles(filenames, io.stdin), namespace);
   const page = { now: io.now(), paint, width };
   io.stdout.write(output === 'table' ? textOf(lintPage(report, page)) : await dataText(report, output));

@@ -11,13 +11,12 @@ import {
   type SourceFile,
   type TextFile,
 } from '../../engine/source/files.ts';
-import { CliProblem } from '../../client/base/problem.ts';
 import type { Content } from '../../client/render/manifests.ts';
 import type { LocalSource } from '../../client/render/renderRelease.ts';
 import { releaseAmong } from './input.ts';
-import { readFiles } from './readFiles.ts';
+import { readFiles, noManifests } from './readFiles.ts';
 import { isEncrypted } from '../../engine/source/encrypted.ts';
-import { diskTree } from './diskTree.ts';
+import { diskTree, isA } from './diskTree.ts';
 import { NONE_IS_READ, treeOf } from '../../source/read/tree.ts';
 import { filesOf } from '../../source/read/unpack.ts';
 import { ignoredInSource } from '../../source/read/ignored.ts';
@@ -55,12 +54,11 @@ export async function readLocal(
   stdin: AsyncIterable<Uint8Array>,
   { releaseOf, namespace }: LocalOptions,
 ): Promise<LocalSource> {
-  const isFile = await Promise.all(names.map(async (name) => !isArchive(name) && !(await isFolder(name))));
+  const others = names.filter((name) => isArchive(name) || isA('folder', name));
   const texts = await readFiles(
-    names.filter((_, index) => isFile[index]),
+    names.filter((name) => !others.includes(name)),
     stdin,
   );
-  const others = names.filter((_, index) => isFile[index] !== true);
   const spec = others.length === 0 ? undefined : releaseOf(texts)?.spec;
   const places = await Promise.all(others.map((name) => placeOf(name, spec)));
   const plain = places.filter(({ type }) => type === 'yaml');
@@ -82,11 +80,7 @@ async function manifestsAt(place: Place, content: ReleaseContent): Promise<TextF
 export async function plainFilesAt({ root, path }: Place, content: ReleaseContent): Promise<SourceFile[]> {
   const tree = isArchive(root) ? await treeOf(archiveAt(root)) : diskTree(root, ['.git', 'node_modules']);
   const files = manifestsBelow(await plainFilesIn(tree, { ...content, path }), path);
-  if (files.length === 0)
-    throw new CliProblem(`no manifests in ${join(root, path)}`, {
-      why: ['the folder contains no .yaml, .yml or .json files'],
-      hints: ['pass the folder that contains the manifests, or a single file'],
-    });
+  if (files.length === 0) throw noManifests(join(root, path));
   return files;
 }
 
@@ -209,7 +203,7 @@ async function hasChart(archive: string): Promise<boolean> {
 
 async function typeOf(name: string): Promise<ContentType> {
   if (isArchive(name)) return 'helm';
-  const mark = (await isFolder(name))
+  const mark = isA('folder', name)
     ? (await readdir(name)).find((file) => MARKS[file] !== undefined)
     : undefined;
   return MARKS[mark ?? ''] ?? 'yaml';
@@ -283,13 +277,6 @@ export async function kustomizationAt(
     files: files.map((file) => ({ ...file, path: relative(common, file.path) })),
     path: relative(common, start) || DEFAULTS.contentPath,
   };
-}
-
-export async function isFolder(path: string): Promise<boolean> {
-  return await stat(path).then(
-    (found) => found.isDirectory(),
-    () => false,
-  );
 }
 
 /** A chart gets the name of its folder, without a version. */

@@ -2,6 +2,7 @@ import { HOOK_PHASES, type HookPhase, type SyncStrategy } from '../../api/annota
 import type { StageName } from '../../api/inventory.ts';
 import { keyString, type KubeObject, type ObjectKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
+import { entryKey } from '../../apply/inventory.ts';
 import { hooksOf } from '../../engine/hooks/hook.ts';
 import { hookProblems, renderHookProblems } from '../../engine/hooks/problems.ts';
 import { invalidText, readAnnotations } from '../../engine/plan/annotations.ts';
@@ -13,9 +14,10 @@ import {
   type PlannedObject,
   type PlannedWave,
   planOf,
+  objectsOfWave,
 } from '../../engine/plan/plan.ts';
 import { renderWithoutCluster } from '../../engine/render/offline.ts';
-import { type Gate, gateOf } from '../../engine/waves/gate.ts';
+import { gateOf } from '../../engine/waves/gate.ts';
 import type { PlanInput } from './input.ts';
 import { idleDeleteHooks } from '../../engine/hooks/idleHooks.ts';
 
@@ -144,19 +146,6 @@ function plannedHooks(plan: Plan, release: Release | undefined): PlanHook[] {
   );
 }
 
-function planWave({ number, stages }: PlannedWave, before: PlannedWave | undefined): PlanWave {
-  const objects = stages.flatMap((stage) => stage.objects);
-  return {
-    number,
-    gate: before === undefined ? undefined : gateAfter(before.number, gateOf(objects)),
-    stages: stages.map((stage) => ({ name: stage.name, objects: stage.objects.map(({ key }) => key) })),
-  };
-}
-
-function gateAfter(after: number, gate: Gate | undefined): PlanGate | undefined {
-  return gate === undefined ? undefined : { after, limitMs: gate.limitMs };
-}
-
 function deleteWaves(planned: readonly PlannedObject[], kept: readonly PlannedObject[]): PlanDeleteWave[] {
   const stays = new Set(kept.map(({ key }) => keyString(key)));
   const entries = planned
@@ -169,12 +158,7 @@ function deleteWaves(planned: readonly PlannedObject[], kept: readonly PlannedOb
     deleteOrder,
     stages: stages.map(({ name, entries: objects }) => ({
       name,
-      objects: objects.map(({ group, kind, namespace, name: own }) => ({
-        group,
-        kind,
-        namespace,
-        name: own,
-      })),
+      objects: objects.map(entryKey),
     })),
   }));
 }
@@ -190,4 +174,13 @@ function notes(
     : [];
   if (kinds.length === 0) return taken;
   return [...taken, `the scope of ${kinds.join(', ')} is unknown offline: assumed to be namespaced`];
+}
+
+function planWave(wave: PlannedWave, before: PlannedWave | undefined): PlanWave {
+  const gate = gateOf(objectsOfWave(wave));
+  return {
+    number: wave.number,
+    gate: before && gate && { after: before.number, limitMs: gate.limitMs },
+    stages: wave.stages.map(({ name, objects }) => ({ name, objects: objects.map(({ key }) => key) })),
+  };
 }

@@ -40,12 +40,7 @@ async function readPath(name: string, budget: ReadLimits): Promise<TextFile[]> {
   try {
     if (!(await stat(name)).isDirectory()) return [await readOne(name, budget)];
     const paths = (await listFolder(name, 0)).sort();
-    if (paths.length === 0) {
-      throw new CliProblem(`no manifests in ${name}`, {
-        why: ['the folder contains no .yaml, .yml or .json files'],
-        hints: ['pass the folder that contains the manifests, or a single file'],
-      });
-    }
+    if (paths.length === 0) throw noManifests(name);
     const files: TextFile[] = [];
     for (const path of paths) files.push(await readOne(join(name, path), budget));
     return files;
@@ -111,4 +106,11 @@ export class ReadLimits {
       });
     }
   }
+}
+
+export function noManifests(folder: string): CliProblem {
+  return new CliProblem(`no manifests in ${folder}`, {
+    why: ['the folder contains no .yaml, .yml or .json files'],
+    hints: ['pass the folder that contains the manifests, or a single file'],
+  });
 }

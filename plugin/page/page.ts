@@ -67,8 +67,3 @@ export function whatToDo(
     lines.flatMap((line) => (line.startsWith('kubectl ') ? [`${CONTINUED}${line}`] : paragraph(page, line))),
   );
 }
-
-/** `1 object`, `12 objects`. */
-export function count(number: number, singular: string, plural = `${singular}s`): string {
-  return `${number} ${number === 1 ? singular : plural}`;
-}

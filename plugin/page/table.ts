@@ -21,7 +21,6 @@ export interface TableOptions {
   headers?: boolean;
   /** Columns of the terminal; Infinity if the output is not a terminal. */
   width?: number;
-  indent?: string;
 }
 
 /** Options for the table of a `get` command. */
@@ -38,11 +37,14 @@ export interface ListTableOptions {
 /** Formats the table of a `get` command. */
 export type ListTable<T> = (items: readonly T[], options: ListTableOptions) => string[];
 
-/** First column of tables with objects from several namespaces. */
-export const NAMESPACE: Column<KubeObject> = {
-  header: 'NAMESPACE',
-  cell: ({ metadata }) => metadata.namespace ?? '',
-};
+/** A table for `get`, which begins with the namespace if the objects are from several. */
+export function listTable<T extends KubeObject>(
+  columnsOf: (wide: boolean, now: Date) => Column<T>[],
+): ListTable<T> {
+  const namespace: Column<T> = { header: 'NAMESPACE', cell: ({ metadata }) => metadata.namespace ?? '' };
+  return (items, { wide, now, allNamespaces, ...options }) =>
+    table([...(allNamespaces ? [namespace] : []), ...columnsOf(wide, now)], items, options);
+}
 
 const GAP = 3;
 
@@ -52,12 +54,12 @@ export function table<T>(
   items: readonly T[],
   options: TableOptions,
 ): string[] {
-  const { paint, headers = true, width = Infinity, indent = '' } = options;
+  const { paint, headers = true, width = Infinity } = options;
   const all = columns.map((column) => layOut(column, items, headers));
-  const fitted = fit(all, width - indent.length);
-  const lines = items.map((_, row) => indent + line(fitted, (column) => column.cells[row], paint));
+  const fitted = fit(all, width);
+  const lines = items.map((_, row) => line(fitted, (column) => column.cells[row], paint));
   if (!headers) return lines;
-  return [indent + line(fitted, ({ header }) => ({ text: header, tone: 'dim' }), paint), ...lines];
+  return [line(fitted, ({ header }) => ({ text: header, tone: 'dim' }), paint), ...lines];
 }
 
 interface Laid {

@@ -1,6 +1,7 @@
 import type { Cluster } from '../../api/cluster.ts';
 import { RESOURCES } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';
+import { count } from '../../api/text.ts';
 import { asTrouble, CliProblem } from '../../client/base/problem.ts';
 import { type CommitsDiff, diffCommits } from '../../client/pull/diffCommits.ts';
 import { objectsOfFile } from '../../engine/render/toObjects.ts';
@@ -9,7 +10,7 @@ import { textOf } from '../cli/io.ts';
 import { dataText, outputOf } from '../cli/printObjects.ts';
 import { Progress } from '../diff/progress.ts';
 import { readFiles } from '../offline/readFiles.ts';
-import { count, joinSections } from '../page/page.ts';
+import { joinSections } from '../page/page.ts';
 import { markdownOf } from './markdown.ts';
 import { blocksOf, summaryOf } from './page.ts';
 import { explain } from '../../client/base/explain.ts';

@@ -1,4 +1,4 @@
-import { count } from '../page/page.ts';
+import { count } from '../../api/text.ts';
 import type { Block } from './page.ts';
 
 /** Git hosts take 65,536 characters. */

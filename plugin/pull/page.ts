@@ -1,9 +1,8 @@
-import { firstLines } from '../../api/text.ts';
+import { firstLines, count } from '../../api/text.ts';
 import type { CommitsDiff } from '../../client/pull/diffCommits.ts';
 import { printable } from '../../client/text/text.ts';
 import type { Effect } from '../../client/pull/effects.ts';
 import { unifiedDiff } from '../page/diffLines.ts';
-import { count } from '../page/page.ts';
 
 /** A heading of our own, and lines that may contain the text of manifests. */
 export interface Block {

@@ -2,12 +2,12 @@ import { describe, keyOf, keyString, type ObjectKey } from '../../api/object.ts'
 import type { Release } from '../../api/release.ts';
 import { isPointer } from '../../api/allowedDrift.ts';
 import { closest } from '../../api/text.ts';
-import { stepsOf } from '../../engine/drift/yielded.ts';
 import { CliProblem, usageProblem } from '../../client/base/problem.ts';
 import { objectsOf, StoredRenders } from '../../client/history/stored.ts';
 import type { Session } from '../../client/session/session.ts';
 import { currentRender } from '../../client/state/waveStates.ts';
 import type { StoredRender } from '../../api/storedRender.ts';
+import { keysOf, escapedKey } from '../../engine/objects/pointer.ts';
 
 /** Also accepts `spec.replicas` and `.spec.containers[0].image`, as other commands of kubectl write them. */
 export function pointerOf(path: string): string {
@@ -44,7 +44,7 @@ export async function checkPaths(
     throw error;
   }
   const manifest = objectsOf(stored).find((object) => keyString(keyOf(object)) === keyString(key));
-  const wrong = paths.find((path) => !has(manifest, stepsOf(path)));
+  const wrong = paths.find((path) => !has(manifest, keysOf(path)));
   if (manifest === undefined || wrong === undefined) return undefined;
   const known = pointersIn(manifest, '');
   const near = known.find((path) => path.endsWith(wrong)) ?? closest(wrong, known);
@@ -67,7 +67,7 @@ function has(value: unknown, [step, ...rest]: readonly string[]): boolean {
 
 function pointersIn(value: unknown, path: string): string[] {
   return partsOf(value).flatMap(([name, part]) => {
-    const own = `${path}/${name.replaceAll('~', '~0').replaceAll('/', '~1')}`;
+    const own = `${path}/${escapedKey(name)}`;
     return [own, ...pointersIn(part, own)];
   });
 }

@@ -1,17 +1,13 @@
 import { RESOURCES } from '../../api/group.ts';
 import type { Release } from '../../api/release.ts';
 import { getObjects } from '../page/list.ts';
-import { type Cell, type Column, type ListTableOptions, NAMESPACE, table } from '../page/table.ts';
+import { type Cell, type Column, listTable } from '../page/table.ts';
 import { conditionOf, readinessOf, toneOf } from '../../client/state/readiness.ts';
 import { ageOf, shortDigest } from '../../client/text/text.ts';
 
-export const releaseGet = getObjects<Release>(RESOURCES.Release, releaseTable);
-
 /** The table of `release get`, with the same columns as `kubectl get releases`. */
-export function releaseTable(releases: readonly Release[], options: ListTableOptions): string[] {
-  const { wide, allNamespaces, now } = options;
-  return table([...(allNamespaces ? [NAMESPACE] : []), ...columns(wide, now)], releases, options);
-}
+export const releaseTable = listTable(columns);
+export const releaseGet = getObjects<Release>(RESOURCES.Release, releaseTable);
 
 function columns(wide: boolean, now: Date): Column<Release>[] {
   return [

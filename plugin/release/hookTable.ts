@@ -27,7 +27,7 @@ export function hookTable(hooks: readonly HookStatus[], page: Page): string[] {
     { header: 'JOB', cell: ({ job = '-' }) => job, shrinkTo: 12, dropAt: 4 },
     { header: 'MESSAGE', cell: ({ message = '' }) => message, shrinkTo: 16, dropAt: 3 },
   ];
-  return table(columns, hooks, { ...page });
+  return table(columns, hooks, page);
 }
 
 function tookText({ startedAt, completedAt }: HookStatus): string {

@@ -38,15 +38,10 @@ export function rolloutLine(release: Release): string | undefined {
   return `${state} (${shortDigest(renderRef)})${until}${message === '' ? '' : `: ${message}`}`;
 }
 
-interface Written {
-  manager?: string;
-  time?: string;
-  fieldsV1?: unknown;
-}
-
 /** The field manager that last wrote a field of the spec, and when. The API server does not record the user. */
 function writerOf({ metadata }: Release, name: string): { manager: string; time: string } | undefined {
-  const written: readonly Written[] = metadata.managedFields ?? [];
+  const written: readonly { manager?: string; time?: string; fieldsV1?: unknown }[] =
+    metadata.managedFields ?? [];
   const entry = written.find(({ fieldsV1 }) => {
     const spec: unknown = isMap(fieldsV1) ? fieldsV1['f:spec'] : undefined;
     return isMap(spec) && Object.hasOwn(spec, `f:${name}`);

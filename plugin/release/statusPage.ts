@@ -2,7 +2,8 @@ import type { InventoryEntry } from '../../api/inventory.ts';
 import { DEFAULTS } from '../../api/limits.ts';
 import { describe } from '../../api/object.ts';
 import type { HealthCounts, Release, RenderRecord } from '../../api/release.ts';
-import { count, field, joinSections, type Page, paragraph, section, whatToDo } from '../page/page.ts';
+import { count } from '../../api/text.ts';
+import { field, joinSections, type Page, paragraph, section, whatToDo } from '../page/page.ts';
 import { patientOf, remedyFor, remedyForSilence } from '../../engine/summary/remedies.ts';
 import { type Column, table } from '../page/table.ts';
 import type { InventoryView } from '../../client/session/inventory.ts';
@@ -76,7 +77,7 @@ function viewOf(entry: InventoryEntry, renderRef: string | undefined): ObjectVie
 /** One row for each object, with its message below: next to the name there is no room on a terminal of 80 columns. */
 function objectLines(objects: readonly ObjectView[], page: Page): string[] {
   if (objects.length === 0) return [];
-  const [header = '', ...rows] = table(columns(page.now), objects, { ...page });
+  const [header = '', ...rows] = table(columns(page.now), objects, page);
   const lines = rows.flatMap((row, index) => {
     const message = objects[index]?.health?.message ?? '';
     return message === '' ? [row] : [row, ...paragraph(page, message, '    ')];
@@ -278,7 +279,7 @@ function conditions(release: Release, page: Page): string[] {
     },
   ];
   const rows = status.conditions ?? [];
-  return rows.length === 0 ? [] : table(columns, rows, { ...page });
+  return rows.length === 0 ? [] : table(columns, rows, page);
 }
 
 function waves(release: Release, options: ReleasePageOptions): string[] {
@@ -302,5 +303,5 @@ function history({ status = {} }: Release, page: Page): string[] {
   const shown = all.slice(0, HISTORY_SHOWN);
   if (shown.length === 0) return [];
   const more = all.length - shown.length;
-  return [...table(columns, shown, { ...page }), ...(more > 0 ? [`${INDENT}and ${more} older`] : [])];
+  return [...table(columns, shown, page), ...(more > 0 ? [`${INDENT}and ${more} older`] : [])];
 }

@@ -1,6 +1,7 @@
 import type { Release } from '../../api/release.ts';
 import type { SyncRequest } from '../../api/syncRequest.ts';
-import { count, headline, type Page, paragraph } from '../page/page.ts';
+import { count } from '../../api/text.ts';
+import { headline, type Page, paragraph } from '../page/page.ts';
 import type { InventoryView } from '../../client/session/inventory.ts';
 import { readinessOf } from '../../client/state/readiness.ts';
 import { type WaveState, waveStates } from '../../client/state/waveStates.ts';

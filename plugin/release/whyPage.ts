@@ -1,3 +1,4 @@
+import { count } from '../../api/text.ts';
 import { waitsForHealth } from '../../engine/hooks/sync.ts';
 import { limitText } from '../../api/duration.ts';
 import { stripVTControlCharacters } from 'node:util';
@@ -5,7 +6,7 @@ import { describe } from '../../api/object.ts';
 import type { HookStatus } from '../../api/release.ts';
 import { type PodGroup, podGroupText } from '../../engine/pods/podGroups.ts';
 import { STATES } from '../../engine/summary/standing.ts';
-import { count, field, headline, joinSections, type Page, paragraph, whatToDo } from '../page/page.ts';
+import { field, headline, joinSections, type Page, paragraph, whatToDo } from '../page/page.ts';
 import { patientOf, remedyFor, remedyForSilence } from '../../engine/summary/remedies.ts';
 import { reasonOf, standingIn } from '../../client/state/readiness.ts';
 import { span } from '../../client/text/span.ts';

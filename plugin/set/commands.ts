@@ -1,12 +1,13 @@
 import { RESOURCES } from '../../api/group.ts';
 import type { ReleaseSet } from '../../api/set.ts';
+import { count } from '../../api/text.ts';
 import { withSession } from '../../client/session/session.ts';
 import { approvePrune, readSet, type SetState } from '../../client/sets/read.ts';
 import type { Command } from '../cli/command.ts';
 import { textOf, warnTo } from '../cli/io.ts';
 import { objectText, outputOf } from '../cli/printObjects.ts';
 import { getObjects } from '../page/list.ts';
-import { count, type Page } from '../page/page.ts';
+import type { Page } from '../page/page.ts';
 import { setPage, setTable, setWhyPage } from './pages.ts';
 
 export const setGet = getObjects<ReleaseSet>(RESOURCES.ReleaseSet, setTable);

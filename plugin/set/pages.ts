@@ -1,13 +1,13 @@
 import type { Release } from '../../api/release.ts';
 import type { ReleaseSet } from '../../api/set.ts';
-import { firstLines } from '../../api/text.ts';
+import { firstLines, count } from '../../api/text.ts';
 import type { SetPlan } from '../../client/sets/plan.ts';
 import { type Grid, gridOf, type SetState, originOf } from '../../client/sets/read.ts';
 import { readinessOf } from '../../client/state/readiness.ts';
 import { ageOf } from '../../client/text/text.ts';
 import { conditionOf } from '../../engine/status/conditions.ts';
-import { count, field, headline, joinSections, type Page, paragraph, section } from '../page/page.ts';
-import { type Cell, type Column, type ListTable, NAMESPACE, table } from '../page/table.ts';
+import { field, headline, joinSections, type Page, paragraph, section } from '../page/page.ts';
+import { type Cell, type Column, table, listTable } from '../page/table.ts';
 
 /** More columns than this do not fit a terminal. */
 const MAX_COLUMNS = 8;
@@ -24,7 +24,7 @@ export function readyOf({ metadata, status }: ReleaseSet): {
   return { isReady: ready.status === 'True', reason: ready.reason, message: ready.message };
 }
 
-export const setTable: ListTable<ReleaseSet> = (sets, { now, wide, allNamespaces, ...options }) => {
+export const setTable = listTable<ReleaseSet>((wide, now) => {
   const columns: Column<ReleaseSet>[] = [
     { header: 'NAME', cell: ({ metadata }) => metadata.name },
     {
@@ -43,12 +43,8 @@ export const setTable: ListTable<ReleaseSet> = (sets, { now, wide, allNamespaces
     cell: (set) => readyOf(set).message.split('\n')[0] ?? '',
     shrinkTo: 20,
   };
-  return table(
-    [...(allNamespaces ? [NAMESPACE] : []), ...columns, ...(wide ? [message] : [])],
-    sets,
-    options,
-  );
-};
+  return [...columns, ...(wide ? [message] : [])];
+});
 
 function verdict(set: ReleaseSet, page: Page): string[] {
   const { name, namespace = '' } = set.metadata;

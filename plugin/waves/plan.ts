@@ -1,6 +1,7 @@
 import { formatDuration } from '../../api/duration.ts';
 import type { StageName } from '../../api/inventory.ts';
 import { describe, type ObjectKey } from '../../api/object.ts';
+import { count } from '../../api/text.ts';
 import type { Command, Invocation } from '../cli/command.ts';
 import type { Flags } from '../cli/flags.ts';
 import { textOf } from '../cli/io.ts';
@@ -9,7 +10,7 @@ import { CliProblem, usageProblem } from '../../client/base/problem.ts';
 import { planInput } from '../offline/input.ts';
 import { readManifests } from '../offline/manifests.ts';
 import { planOffline, type PlanReport, type PlanStage, type PlanWave } from '../offline/plan.ts';
-import { count, joinSections, type Page, section } from '../page/page.ts';
+import { joinSections, type Page, section } from '../page/page.ts';
 import { cut, printable, wrap } from '../../client/text/text.ts';
 import { withoutDecrypted } from '../offline/decrypted.ts';
 

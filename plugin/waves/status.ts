@@ -2,24 +2,27 @@ import { RESOURCES } from '../../api/group.ts';
 import type { Release } from '../../api/release.ts';
 import type { Command, Invocation } from '../cli/command.ts';
 import { textOf, warnTo } from '../cli/io.ts';
-import { dataText } from '../cli/printObjects.ts';
+import { dataText, outputOf } from '../cli/printObjects.ts';
 import { usageProblem } from '../../client/base/problem.ts';
 import { asShown } from '../../client/session/controllers.ts';
 import { getRelease } from '../../client/session/get.ts';
 import { type InventoryView, listInventories, readInventory } from '../../client/session/inventory.ts';
 import { type Session, withSession } from '../../client/session/session.ts';
+import { rejectConflictingFlags } from '../page/list.ts';
 import { wavesData, wavesPage } from './page.ts';
 
 /** `waves status [NAME]`: the waves of one Release, or of all Releases in one or all namespaces. */
 export const wavesStatus: Command = async (invocation) => {
   const { flags, name, io } = invocation;
-  rejectConflictingFlags(invocation);
+  rejectConflictingFlags(invocation, 'Release');
+  const output = outputOf(flags, 'table', 'wide', 'json', 'yaml');
+  if (flags.watch && output !== 'table' && output !== 'wide')
+    throw usageProblem(`--watch does not support -o ${output}`, 'remove -o or --watch');
   if (flags.watch) return await (await import('./watch.ts')).watchWaves(invocation);
   const { releases, inventoryOf, namespace } = await withSession(flags, io.env, async (session) => {
     const read = await (name === undefined ? readAll(session, flags.allNamespaces) : readOne(session, name));
     return { ...read, releases: await asShown(session, read.releases, warnTo(io)) };
   });
-  const { output } = flags;
   if (output === 'json' || output === 'yaml') {
     const items = releases.map((release) => wavesData(release, inventoryOf(release), io.now()));
     io.stdout.write(await dataText(name === undefined ? { items } : items[0], output));
@@ -35,18 +38,6 @@ interface Read {
   releases: readonly Release[];
   inventoryOf: (release: Release) => InventoryView;
   namespace: string;
-}
-
-function rejectConflictingFlags({ name, flags }: Invocation): void {
-  if (name !== undefined && flags.allNamespaces)
-    throw usageProblem(
-      'the name of a Release and --all-namespaces cannot be used together',
-      'remove the name or -A',
-    );
-  if (flags.output === 'name')
-    throw usageProblem('invalid value "name" for --output', 'use one of: table, wide, json, yaml');
-  if (flags.watch && flags.output !== 'table' && flags.output !== 'wide')
-    throw usageProblem(`--watch does not support -o ${flags.output}`, 'remove -o or --watch');
 }
 
 async function readOne(session: Session, name: string): Promise<Read> {

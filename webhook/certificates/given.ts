@@ -1,4 +1,4 @@
-import type { Log } from '../base/log.ts';
+import type { Log } from '../../runtime/program/log.ts';
 import { type KeyPair, servingOf } from './material.ts';
 import type { SecretWatch } from './secret.ts';
 

@@ -1,7 +1,7 @@
 import type { KubeClient, ObjectName } from '../../kube/client.ts';
 import { SECRETS } from '../../kube/resource.ts';
 import { isAlreadyExists, isConflict } from '../../kube/transport/errors.ts';
-import type { Log } from '../base/log.ts';
+import type { Log } from '../../runtime/program/log.ts';
 import { fromData, type Material, namesOf, toData, validityOf } from './material.ts';
 import { nextStep, type Step } from './schedule.ts';
 import type { Secret, SecretWatch } from './secret.ts';

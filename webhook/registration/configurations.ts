@@ -10,7 +10,7 @@ import type { KubeClient } from '../../kube/client.ts';
 import type { ApiResource } from '../../kube/resource.ts';
 import { listWatchOf } from '../../kube/watch/listWatch.ts';
 import { Reflector, type ReflectorFault } from '../../kube/watch/reflector.ts';
-import type { Log } from '../base/log.ts';
+import type { Log } from '../../runtime/program/log.ts';
 import { MEMBER_WEBHOOKS } from '../fleet/memberWebhooks.ts';
 import { Confirmation } from './confirmation.ts';
 

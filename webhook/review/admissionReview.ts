@@ -1,6 +1,6 @@
 import type { KubeObject } from '../../api/object.ts';
+import { isMap } from '../../engine/objects/value.ts';
 import { withoutNulls } from '../../engine/render/nulls.ts';
-import { isMap } from './json.ts';
 
 export const ADMISSION_API_VERSION = 'admission.k8s.io/v1';
 const OPERATIONS = ['CREATE', 'UPDATE', 'DELETE', 'CONNECT'] as const;

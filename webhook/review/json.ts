@@ -23,8 +23,3 @@ export function isTooDeep(text: Uint8Array): boolean {
   }
   return false;
 }
-
-/** Whether the value is a JSON object. */
-export function isMap(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
-}

@@ -1,3 +1,5 @@
+import { escapedKey } from '../../engine/objects/pointer.ts';
+
 /** A JSON Patch operation (RFC 6902). */
 export type PatchOperation =
   | { op: 'add' | 'replace'; path: string; value: unknown }
@@ -21,16 +23,11 @@ export function annotationPatch(
   // A JSON patch can add a member only to an existing map.
   if (present === undefined) return [{ op: 'add', path: ANNOTATIONS, value: Object.fromEntries(changes) }];
   return changes.map(([name, value]) => {
-    const path = `${ANNOTATIONS}/${escaped(name)}`;
+    const path = `${ANNOTATIONS}/${escapedKey(name)}`;
     return value === undefined ? { op: 'remove', path } : { op: 'add', path, value };
   });
 }
 
 function valueOf(present: Readonly<Record<string, string>> | undefined, name: string): string | undefined {
   return present !== undefined && Object.hasOwn(present, name) ? present[name] : undefined;
-}
-
-/** Escapes a name for a JSON Pointer (RFC 6901). */
-function escaped(name: string): string {
-  return name.replaceAll('~', '~0').replaceAll('/', '~1');
 }

@@ -4,9 +4,10 @@ import type { KubeObject } from '../../api/object.ts';
 import type { Review } from '../../engine/admission/review.ts';
 import { reviewObject } from '../../engine/admission/reviewObject.ts';
 import type { RenderLimits } from '../../engine/objects/limits.ts';
+import { isMap } from '../../engine/objects/value.ts';
 import { isUnchanged } from './unchanged.ts';
 import { type AdmissionRequest, MalformedReview, readReview } from './admissionReview.ts';
-import { isMap, isTooDeep } from './json.ts';
+import { isTooDeep } from './json.ts';
 import type { AdmissionDecision } from './verdict.ts';
 import { type Slots, slotsOf, type VersionPlace } from '../../engine/members/versionPatch.ts';
 

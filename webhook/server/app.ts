@@ -1,6 +1,6 @@
 import { parseDuration } from '../../api/duration.ts';
 import express, { type Express, type NextFunction, type Request, type Response } from 'express';
-import type { Log } from '../base/log.ts';
+import type { Log } from '../../runtime/program/log.ts';
 import type { Metrics } from '../base/metrics.ts';
 import type { AdmissionRequest } from '../review/admissionReview.ts';
 import { type AdmissionDecision, reviewResponse } from '../review/verdict.ts';

@@ -1,5 +1,5 @@
 import type { ErrorRequestHandler } from 'express';
-import type { Log } from '../base/log.ts';
+import type { Log } from '../../runtime/program/log.ts';
 import type { Metrics } from '../base/metrics.ts';
 import { MalformedReview } from '../review/admissionReview.ts';
 import { UnsupportedBody } from './body.ts';

@@ -1,5 +1,5 @@
 import { RESOURCES } from '../../api/group.ts';
-import type { KubeObject } from '../../api/object.ts';
+import { type KubeObject, metadataWith } from '../../api/object.ts';
 import { labelValue } from '../../api/ownership.ts';
 import type { Mutation, Release } from '../../api/release.ts';
 import { serviceAccountUser } from '../../api/ownership.ts';
@@ -69,18 +69,11 @@ export class ReleaseCache {
 
 function trimmed(release: Release): CachedRelease {
   const { apiVersion, kind, metadata, spec } = release;
-  const { name, namespace, uid, resourceVersion, deletionTimestamp, labels } = metadata;
+
   return {
     apiVersion,
     kind,
-    metadata: {
-      name,
-      ...(namespace === undefined ? {} : { namespace }),
-      ...(uid === undefined ? {} : { uid }),
-      ...(resourceVersion === undefined ? {} : { resourceVersion }),
-      ...(deletionTimestamp === undefined ? {} : { deletionTimestamp }),
-      ...(labels === undefined ? {} : { labels }),
-    },
+    metadata: metadataWith(metadata, ['namespace', 'uid', 'resourceVersion', 'deletionTimestamp', 'labels']),
     mutations: (spec.mutations ?? []).filter(({ type }) => type === 'syncWave'),
     user: serviceAccountUser(release),
     cluster: spec.clusterRef?.name,

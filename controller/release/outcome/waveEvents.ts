@@ -1,6 +1,6 @@
 import { storeKey } from '../../../api/object.ts';
 import type { Release, ReleaseStatus, WaveProgress } from '../../../api/release.ts';
-import { count } from '../../../engine/status/releaseConditions.ts';
+import { count } from '../../../api/text.ts';
 import { waveProgress } from '../../../engine/waves/health.ts';
 import type { Services } from '../../run/services.ts';
 import type { StoppedAt } from '../../waves/applyWaves.ts';

@@ -1,5 +1,6 @@
 import type { FleetSpec } from '../../../api/fleet/fleet.ts';
 import { FLEET_DEFAULTS } from '../../../api/limits.ts';
+import { compareText } from '../../objects/canonical.ts';
 import type { Member } from './member.ts';
 import { selects } from '../../mutations/target.ts';
 
@@ -120,11 +121,7 @@ export function accountsOf<M extends Placed>(members: readonly M[]): Account<M>[
 /** The busiest accounts are last. */
 function inOrder<M extends Placed>(isFirst: (account: Account<M>) => boolean) {
   return (a: Account<M>, b: Account<M>): number =>
-    Number(isFirst(b)) - Number(isFirst(a)) || a.usage - b.usage || compare(a.name, b.name);
+    Number(isFirst(b)) - Number(isFirst(a)) || a.usage - b.usage || compareText(a.name, b.name);
 }
 
-const byKey = (a: Placed, b: Placed): number => compare(a.key, b.key);
-
-function compare(a: string, b: string): number {
-  return a < b ? -1 : a > b ? 1 : 0;
-}
+const byKey = (a: Placed, b: Placed): number => compareText(a.key, b.key);

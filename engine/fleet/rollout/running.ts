@@ -3,6 +3,7 @@ import type { FleetRollout, FleetRolloutStatus } from '../../../api/fleet/rollou
 import { FLEET_ROLLOUT_REASONS } from '../../../api/conditions.ts';
 import { sentence } from '../../../api/text.ts';
 import { MAX_FAILING } from '../../../api/limits.ts';
+import { defined } from '../../objects/value.ts';
 import { timestamp, withCondition } from '../../status/conditions.ts';
 import { isAway } from '../evidence/budget.ts';
 import { type Clock, sinceMs } from '../members/clock.ts';
@@ -294,8 +295,4 @@ function lasting({ clock, failing, late, ...status }: FleetRolloutStatus = {}): 
     late: late?.map(({ member, why }) => [member, why]),
     failing: failing?.map(({ member, signal }) => [member, signal]),
   };
-}
-
-function defined(status: StatusChange): FleetRolloutStatus {
-  return Object.fromEntries(Object.entries(status).filter(([, value]) => value !== undefined));
 }

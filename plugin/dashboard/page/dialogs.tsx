@@ -34,7 +34,7 @@ export function Dialog({
   );
 }
 
-function Close({ close }: { close: () => void }) {
+export function Close({ close }: { close: () => void }) {
   return (
     <div class="buttons">
       <button type="button" onClick={close}>

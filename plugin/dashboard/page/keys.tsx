@@ -1,4 +1,4 @@
-import { Dialog } from './dialogs.tsx';
+import { Close, Dialog } from './dialogs.tsx';
 import { open } from './server.ts';
 
 const STORED = 'convoy-keys';
@@ -84,11 +84,7 @@ export function Help({ close }: { close: () => void }) {
         />{' '}
         Single keys
       </label>
-      <div class="buttons">
-        <button type="button" onClick={close}>
-          Close
-        </button>
-      </div>
+      <Close close={close} />
     </Dialog>
   );
 }

@@ -162,7 +162,7 @@ describe('a kubeconfig', () => {
     );
     expect(await errorOf(loadConfig({ env: { KUBECONFIG: '/none/a:/none/b' } }))).toHaveProperty(
       'message',
-      '$KUBECONFIG: none of these files exists: /none/a, /none/b',
+      'none of the files in $KUBECONFIG exists: /none/a, /none/b',
     );
     const home = await folderWith({});
     expect(await errorOf(loadConfig({ env: { HOME: home } }))).toBeInstanceOf(ConfigError);

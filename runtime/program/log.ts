@@ -1,0 +1,20 @@
+import { type Logger, pino } from 'pino';
+
+export type Log = Logger;
+
+/** Fields that could reveal a token or the content of a Secret. */
+const SECRETS = ['token', 'data', 'stringData', 'authorization'];
+
+/** Creates the logger of a program, which writes JSON lines to stdout. @param hidden further fields to redact */
+export function createLog(level: string, hidden: readonly string[] = []): Log {
+  return pino({
+    level,
+    base: null,
+    timestamp: pino.stdTimeFunctions.isoTime,
+    formatters: { level: (label) => ({ level: label }) },
+    redact: {
+      paths: [...SECRETS, ...hidden].flatMap((field) => [field, `*.${field}`]),
+      censor: '(redacted)',
+    },
+  });
+}
