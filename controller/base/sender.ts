@@ -1,6 +1,6 @@
 import pLimit from 'p-limit';
 import type { Post } from '../../api/notifications.ts';
-import type { KubeObject } from '../../api/object.ts';
+import { secretText } from '../../api/object.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { SECRETS } from '../../kube/resource.ts';
 import type { AllowedNetworks } from '../../runtime/web/allowedNetworks.ts';
@@ -70,18 +70,12 @@ export class Sender {
 /** @throws NotDelivered */
 async function receiverAt({
   client,
-  namespace,
-  name,
+  ...at
 }: Address): Promise<Pick<Receiver, 'token'> & { url: string; uid: string }> {
-  const secret = await client
-    .get<KubeObject & { data?: Record<string, string> }>(SECRETS, { namespace, name })
-    .catch((cause: unknown) => {
-      throw new NotDelivered('it does not exist, or the ServiceAccount may not get it', { cause });
-    });
-  const read = (key: string): string =>
-    Buffer.from(secret.data?.[key] ?? '', 'base64')
-      .toString()
-      .trim();
+  const secret = await client.get(SECRETS, at).catch((cause: unknown) => {
+    throw new NotDelivered('it does not exist, or the ServiceAccount may not get it', { cause });
+  });
+  const read = (key: string): string => secretText(secret, key).trim();
   const url = read('url');
   if (!url.startsWith('https://') || !URL.canParse(url))
     throw new NotDelivered('it needs an https URL under the key url');

@@ -1,5 +1,5 @@
 import { createServer } from 'node:http';
-import type { KubeObject } from '../../api/object.ts';
+import { type KubeObject, secretText } from '../../api/object.ts';
 import { MIN_PUSH_SECRET, PUSH_NAME, PUSH_SECRET_KEY } from '../../engine/source/pushes.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { SECRETS } from '../../kube/resource.ts';
@@ -28,9 +28,7 @@ export async function servePushes(
   );
   const endpoint = new PushEndpoint({
     secret: () => {
-      const text = Buffer.from(secrets.list()[0]?.data?.[PUSH_SECRET_KEY] ?? '', 'base64')
-        .toString()
-        .trim();
+      const text = secretText(secrets.list()[0], PUSH_SECRET_KEY).trim();
       return text.length < MIN_PUSH_SECRET ? undefined : text;
     },
     relay: (path) => relayPush(client, namespace, path),

@@ -11,7 +11,7 @@ import type { Deletable } from '../../apply/liveObjects.ts';
 import { instancesText } from '../../apply/takenAlong.ts';
 import { type DeletionStage, planDeletion } from '../../engine/plan/deletion.ts';
 import { ADMISSION, webhooksOf } from '../../engine/plan/existence.ts';
-import { isConflict, isNotFound, unlessGone } from '../../kube/transport/errors.ts';
+import { isConflict, unlessGone } from '../../kube/transport/errors.ts';
 import { report } from '../run/report.ts';
 import type { ReleaseRun } from '../run/run.ts';
 
@@ -182,21 +182,14 @@ class Deletion {
     const { uid, deletionTimestamp } = live.metadata;
     if (deletionTimestamp !== undefined) return { going: target };
     try {
-      const options = { ...(uid === undefined ? {} : { uid }), propagationPolicy: 'Background' as const };
-      const rest = await services.target.client.delete(
-        resource,
-        { namespace: key.namespace, name: key.name },
-        { ...options, signal },
-      );
+      const options = { uid, propagationPolicy: 'Background', signal } as const;
+      const rest = await services.target.client.delete(resource, key, options).catch(unlessGone);
       if (rest !== undefined) return { going: { ...target, live: rest } };
       this.#isGone(key);
       return {};
     } catch (error) {
       signal.throwIfAborted();
-      if (isNotFound(error)) {
-        this.#isGone(key);
-        return {};
-      }
+
       if (isConflict(error) && (await this.#isCreatedAgain(target))) {
         this.#leave(key, 'another user deleted it and created it again');
         return {};

@@ -43,8 +43,7 @@ export class Prerequisites {
     tracked.object = object;
     if (state.usable) {
       this.#learn(object);
-      tracked.usable = true;
-      tracked.becomesUsable.resolve(undefined);
+      this.assume(tracked.key);
     } else {
       tracked.usable = false;
       this.#follow(tracked.key, object.metadata.resourceVersion);

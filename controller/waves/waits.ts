@@ -1,4 +1,4 @@
-import { groupOf, type KubeObject } from '../../api/object.ts';
+import { groupOf, type KubeObject, metadataWith } from '../../api/object.ts';
 import type { TargetCluster } from '../../apply/cluster.ts';
 import { existence } from '../../engine/plan/existence.ts';
 import { crdResources } from '../../kube/discovery/crdResources.ts';
@@ -18,7 +18,11 @@ export async function namespacesReady(
   signal: AbortSignal,
 ): Promise<void> {
   const missing = new Set(names);
-  const watch = new Reflector(listWatchOf(watcher, NAMESPACES), { onFault, transform: withoutLabels });
+  const transform = (one: KubeObject): KubeObject => ({
+    ...one,
+    metadata: metadataWith(one.metadata, ['uid', 'resourceVersion', 'deletionTimestamp']),
+  });
+  const watch = new Reflector(listWatchOf(watcher, NAMESPACES), { onFault, transform });
   await usableUntil(watch, signal, ({ metadata }) => {
     missing.delete(metadata.name);
     return missing.size === 0;
@@ -45,12 +49,6 @@ async function usableUntil(
   }
 }
 
-function withoutLabels({ apiVersion, kind, metadata, status }: KubeObject): KubeObject {
-  const { name, uid = '', resourceVersion = '', deletionTimestamp } = metadata;
-  const going = deletionTimestamp === undefined ? {} : { deletionTimestamp };
-  return { apiVersion, kind, metadata: { name, uid, resourceVersion, ...going }, status };
-}
-
 /**
  * Waits until the types of all these objects are served, and registers them with discovery. Their CRDs need not be in the render: an
  * operator may install them when it starts.
@@ -62,7 +60,7 @@ export async function typesReady(
   onFault: (fault: ReflectorFault) => void,
   signal: AbortSignal,
 ): Promise<void> {
-  const missing = new Set(objects.map((object) => typeOf(groupOf(object.apiVersion), object.kind)));
+  const missing = new Set(objects.map((object) => `${groupOf(object.apiVersion)}/${object.kind}`));
   const watch = new Reflector(listWatchOf(watcher, CUSTOM_RESOURCE_DEFINITIONS), {
     onFault,
     transform: withoutSchemas,
@@ -70,14 +68,10 @@ export async function typesReady(
   await usableUntil(watch, signal, (crd) => {
     for (const resource of crdResources(crd)) {
       discovery.register(resource);
-      missing.delete(typeOf(resource.group, resource.kind));
+      missing.delete(`${resource.group}/${resource.kind}`);
     }
     return missing.size === 0;
   });
-}
-
-function typeOf(group: string, kind: string): string {
-  return `${group}/${kind}`;
 }
 
 /** Drops the schemas, which are most of the size of a CRD. */

@@ -92,20 +92,8 @@ export function importApplication(from: Foreign, around: Surroundings): Imported
 
 /** The namespace of a destination need not exist on the cluster of the Release. */
 function createNamespaceStep(name: string): Step {
-  return [
-    'kubectl',
-    'create',
-    'namespace',
-    name,
-    '--dry-run=client',
-    '-o',
-    'yaml',
-    '|',
-    'kubectl',
-    'apply',
-    '-f',
-    '-',
-  ];
+  const manifest = ['kubectl', 'create', 'namespace', name, '--dry-run=client', '-o', 'yaml'];
+  return [...manifest, '|', 'kubectl', 'apply', '-f', '-'];
 }
 
 /** An ApplicationSet would make a deleted Application again. */

@@ -1,9 +1,8 @@
 import { count } from '../../api/text.ts';
-import type { Command, Invocation } from '../cli/command.ts';
-import { textOf } from '../cli/io.ts';
-import { dataText } from '../cli/printObjects.ts';
-import { joinSections, paragraph } from '../page/page.ts';
+import type { Command } from '../cli/command.ts';
+import { joinSections, paragraph, type Page } from '../page/page.ts';
 import { withSession } from '../../client/session/session.ts';
+import { printResult } from '../page/print.ts';
 import { CONTENT_CHECKS } from './contentChecks.ts';
 import { CONTROLLER_CHECKS } from './controllerChecks.ts';
 import { type Facts, readFacts } from './facts.ts';
@@ -19,20 +18,13 @@ export const doctor: Command = async (call) => {
   const results = Object.entries(CHECKS).map(([check, run]) => ({ check, findings: run(facts) }));
   const findings = results.flatMap((result) => result.findings);
   const passed = results.filter((result) => result.findings.length === 0).length;
-  const { output } = flags;
-  io.stdout.write(
-    output === 'json' || output === 'yaml'
-      ? await dataText({ findings, passed, notChecked: facts.unread }, output)
-      : textOf(page(call, { findings, passed, facts })),
-  );
+  const data = { findings, passed, notChecked: facts.unread };
+  await printResult(call, data, (layout) => page(layout, findings, passed, facts));
   return findings.some(({ severity }) => severity === 'error') ? 1 : 0;
 };
 
-function page(
-  { paint, width, io }: Invocation,
-  { findings, passed, facts }: { findings: Finding[]; passed: number; facts: Facts },
-): string[] {
-  const layout = { now: io.now(), width, paint };
+function page(layout: Page, findings: Finding[], passed: number, facts: Facts): string[] {
+  const { paint } = layout;
   const order = { error: 0, warning: 1 };
   const sorted = findings.toSorted((a, b) => order[a.severity] - order[b.severity]);
   const sections = sorted.map(({ severity, what, why, fix }) => [

@@ -1,6 +1,6 @@
 import type { Cluster } from '../../api/cluster.ts';
 import { RESOURCES } from '../../api/group.ts';
-import type { KubeObject } from '../../api/object.ts';
+import { type KubeObject, secretText } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { installation, type Installation } from '../../engine/installation/installation.ts';
 import type { Program } from '../../engine/installation/programState.ts';
@@ -161,12 +161,10 @@ function wantedFor([controller]: readonly Found[]): Installation {
 async function lacksForPushes(client: KubeClient, namespace: string): Promise<string[]> {
   const at = { namespace, name: PUSH_NAME };
   const [secret, service] = await Promise.all([
-    findLive<KubeObject & { data?: Record<string, string> }>(client, SECRETS, at),
+    findLive(client, SECRETS, at),
     findLive(client, resourceOf({ apiVersion: 'v1', kind: 'Service', metadata: at }), at),
   ]);
-  const { length } = Buffer.from(secret?.data?.[PUSH_SECRET_KEY] ?? '', 'base64')
-    .toString()
-    .trim();
+  const { length } = secretText(secret, PUSH_SECRET_KEY).trim();
   return [
     ...(length < MIN_PUSH_SECRET
       ? [`Secret ${PUSH_NAME} with at least ${MIN_PUSH_SECRET} characters under the key ${PUSH_SECRET_KEY}`]
@@ -185,8 +183,6 @@ async function certificateOf(
 ): Promise<string | undefined> {
   if (webhook === undefined) return undefined;
   const at = { namespace: webhook.namespace, name: 'convoy-webhook-tls' };
-  const read = findLive<KubeObject & { data?: Record<string, string> }>(client, SECRETS, at);
-  const secret = await tolerant('the certificate of the webhook', read);
-  const encoded = secret?.data?.['tls.crt'];
-  return encoded === undefined ? undefined : Buffer.from(encoded, 'base64').toString('utf8');
+  const secret = await tolerant('the certificate of the webhook', findLive(client, SECRETS, at));
+  return secretText(secret, 'tls.crt') || undefined;
 }

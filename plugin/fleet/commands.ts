@@ -2,11 +2,11 @@ import type { Fleet } from '../../api/fleet/fleet.ts';
 import { RESOURCES } from '../../api/group.ts';
 import type { Command } from '../cli/command.ts';
 import { textOf, warnTo } from '../cli/io.ts';
-import { dataText, isDataOutput } from '../cli/printObjects.ts';
 import { asShown } from '../../client/session/controllers.ts';
 import { withSession } from '../../client/session/session.ts';
 import { readFleet } from '../../client/fleet/read.ts';
 import { getObjects } from '../page/list.ts';
+import { printResult } from '../page/print.ts';
 import { fleetPage } from './statusPage.ts';
 import { fleetTable } from './table.ts';
 import { whyPage } from './whyPage.ts';
@@ -15,18 +15,14 @@ export const fleetGet = getObjects<Fleet>(RESOURCES.Fleet, fleetTable);
 
 /** `fleet status NAME`: the rollout with all its waves on one page. */
 export const fleetStatus: Command = async (invocation) => {
-  const { flags, name = '', io, paint, width } = invocation;
+  const { flags, name = '', io } = invocation;
   if (flags.watch) return await (await import('./watch.ts')).watchFleet(invocation);
   const { state, shown } = await withSession(flags, io.env, async (session) => {
     const found = await readFleet(session, name);
     return { state: found, shown: await asShown(session, [found.fleet] as const, warnTo(io)) };
   });
   const { fleet, rollout } = state;
-  io.stdout.write(
-    isDataOutput(flags.output) && flags.output !== 'name'
-      ? await dataText({ fleet, rollout }, flags.output)
-      : textOf(fleetPage({ ...state, fleet: shown[0] }, { now: io.now(), width, paint })),
-  );
+  await printResult(invocation, { fleet, rollout }, (page) => fleetPage({ ...state, fleet: shown[0] }, page));
   return 0;
 };
 

@@ -7,9 +7,8 @@ import { planNext } from '../../engine/fleet/rollout/start.ts';
 import { missingAccounts, type PlannedWave } from '../../engine/fleet/members/waves.ts';
 import { NAMESPACES } from '../../kube/resource.ts';
 import type { Command } from '../cli/command.ts';
-import { textOf } from '../cli/io.ts';
-import { dataText } from '../cli/printObjects.ts';
 import { field, joinSections, type Page, paragraph } from '../page/page.ts';
+import { printResult } from '../page/print.ts';
 import { table } from '../page/table.ts';
 import { getNamed } from '../../client/session/get.ts';
 import { type Session, withSession } from '../../client/session/session.ts';
@@ -32,16 +31,13 @@ const UNKNOWN = {
 };
 
 /** `fleet plan NAME`: the waves of the next rollout, before it starts. */
-export const fleetPlan: Command = async ({ flags, name = '', io, paint, width }) => {
+export const fleetPlan: Command = async (call) => {
+  const { flags, name = '', io } = call;
   const { waves, missing } = await withSession(flags, io.env, (session) => planOf(session, name));
-  if (flags.output === 'json' || flags.output === 'yaml')
-    io.stdout.write(await dataText(waves.map(dataOf), flags.output));
-  else {
-    const page = { now: io.now(), paint, width };
-    io.stdout.write(
-      textOf([...planPage(waves, page, flags.output === 'wide'), ...missingLines(missing, page)]),
-    );
-  }
+  await printResult(call, waves.map(dataOf), (page) => [
+    ...planPage(waves, page, flags.output === 'wide'),
+    ...missingLines(missing, page),
+  ]);
   return 0;
 };
 

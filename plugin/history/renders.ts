@@ -1,9 +1,9 @@
 import { compareRenders, readRender, type ShownRender } from '../../client/history/renders.ts';
 import type { Invocation } from '../cli/command.ts';
-import { textOf } from '../cli/io.ts';
 import { dataText, objectsText, outputOf } from '../cli/printObjects.ts';
 import { withSession } from '../../client/session/session.ts';
 import { printableLines } from '../../client/text/text.ts';
+import { printResult } from '../page/print.ts';
 import { historyDiffData, historyDiffPage } from './pages.ts';
 import { nameOf, parseReference } from '../../client/history/stored.ts';
 
@@ -11,19 +11,12 @@ import { nameOf, parseReference } from '../../client/history/stored.ts';
  * `release history NAME diff N M`: compares two stored renders.
  * @returns 1 if they differ, like `release diff`
  */
-export async function diffRenders(
-  { flags, io, name = '', paint, width }: Invocation,
-  from: string,
-  to: string,
-): Promise<number> {
-  const output = outputOf(flags, 'table', 'json', 'yaml');
+export async function diffRenders(call: Invocation, from: string, to: string): Promise<number> {
+  const { flags, io, name = '' } = call;
+  outputOf(flags, 'table', 'json', 'yaml');
   const references = [parseReference(from, 'diff'), parseReference(to, 'diff')] as const;
   const report = await withSession(flags, io.env, (session) => compareRenders(session, name, references));
-  io.stdout.write(
-    output === 'table'
-      ? textOf(historyDiffPage(report, { now: io.now(), paint, width }))
-      : await dataText(historyDiffData(report), output),
-  );
+  await printResult(call, historyDiffData(report), (page) => historyDiffPage(report, page));
   return report.objects.some(({ action }) => action !== 'unchanged') ? 1 : 0;
 }
 

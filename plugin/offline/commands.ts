@@ -7,6 +7,7 @@ import { dataText, outputOf } from '../cli/printObjects.ts';
 import { usageProblem } from '../../client/base/problem.ts';
 import { shippedManifests } from '../../client/base/shipped.ts';
 import type { Page } from '../page/page.ts';
+import { printResult } from '../page/print.ts';
 import { type Column, table, type TableOptions } from '../page/table.ts';
 import { printable, wrap, type Tone } from '../../client/text/text.ts';
 import { checkHealth, type HealthReport, readRules } from './health.ts';
@@ -52,14 +53,14 @@ function firstFaults(reports: readonly HealthReport[]): string[] {
  * `lint -f FILE…`: checks files with the rules of the admission webhook, offline.
  * @returns 1 if the webhook would reject an object, else 0
  */
-export const lint: Command = async ({ flags, io, paint, width }) => {
+export const lint: Command = async (call) => {
+  const { flags, io } = call;
   const { filenames, namespace = 'default' } = flags;
   if (filenames.length === 0)
     throw usageProblem('no files to check', 'pass files with objects: kubectl convoy lint -f FILE');
-  const output = outputOf(flags, 'table', 'json', 'yaml');
+  outputOf(flags, 'table', 'json', 'yaml');
   const report = await lintOffline(await readFiles(filenames, io.stdin), namespace);
-  const page = { now: io.now(), paint, width };
-  io.stdout.write(output === 'table' ? textOf(lintPage(report, page)) : await dataText(report, output));
+  await printResult(call, report, (page) => lintPage(report, page));
   return report.findings.some(({ severity }) => severity === 'error') ? 1 : 0;
 };
 

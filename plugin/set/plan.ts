@@ -6,16 +6,16 @@ import { type Session, withSession } from '../../client/session/session.ts';
 import { planSet } from '../../client/sets/plan.ts';
 import { objectsOfFile } from '../../engine/render/toObjects.ts';
 import type { Command, Invocation } from '../cli/command.ts';
-import { textOf } from '../cli/io.ts';
-import { dataText, outputOf } from '../cli/printObjects.ts';
+import { outputOf } from '../cli/printObjects.ts';
 import { readFiles } from '../offline/readFiles.ts';
 import { setsAmong } from '../offline/setFiles.ts';
+import { printResult } from '../page/print.ts';
 import { setPlanPage } from './pages.ts';
 
 /** `set plan NAME | -f FILE`: what the set would create, change and delete. Exits with 1 after a conflict. */
 export const setPlan: Command = async (call) => {
-  const { flags, name, io, paint, width } = call;
-  const output = outputOf(flags, 'table', 'json', 'yaml');
+  const { flags, name, io } = call;
+  outputOf(flags, 'table', 'json', 'yaml');
   if ((name === undefined) === (flags.filenames.length === 0))
     throw usageProblem(
       'set plan needs either a name or -f',
@@ -29,11 +29,7 @@ export const setPlan: Command = async (call) => {
         : getNamed<ReleaseSet>(session, RESOURCES.ReleaseSet, name)),
     ),
   );
-  io.stdout.write(
-    output === 'table'
-      ? textOf(setPlanPage(plan, { now: io.now(), width, paint }))
-      : await dataText(plan, output),
-  );
+  await printResult(call, plan, (page) => setPlanPage(plan, page));
   return plan.conflicts.length > 0 ? 1 : 0;
 };
 

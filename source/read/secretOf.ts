@@ -1,5 +1,5 @@
-import type { KubeObject } from '../../api/object.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
+import type { DataObject } from '../../engine/source/variables.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { findLive } from '../../kube/find.ts';
 import { SECRETS } from '../../kube/resource.ts';
@@ -27,13 +27,9 @@ function refuseCredentials(address: string): void {
   );
 }
 
-interface Secret extends KubeObject {
-  data?: Record<string, string>;
-}
-
 async function readSecret(client: KubeClient, namespace: string, name: string): Promise<SourceSecret> {
   const what = `Secret ${name} in ${namespace} (from secretRef)`;
-  const secret = await findLive<Secret>(client, SECRETS, { namespace, name }).catch((error: unknown) => {
+  const secret = await findLive<DataObject>(client, SECRETS, { namespace, name }).catch((error: unknown) => {
     throw unreadable(error, what);
   });
   if (secret === undefined) throw new SourceError(`${what} does not exist: create it, or correct the name`);
