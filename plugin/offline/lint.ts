@@ -2,6 +2,7 @@ import { GROUP } from '../../api/group.ts';
 import { describe, groupOf, keyOf, type KubeObject } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { reviewInline } from '../../engine/admission/inline.ts';
+import { renderHookProblems } from '../../engine/hooks/problems.ts';
 import { isReadyAtStart } from '../../engine/pods/workload.ts';
 import { annotationNameWarnings } from '../../engine/admission/annotationNames.ts';
 import { type Review, reviewSchema } from '../../engine/admission/review.ts';
@@ -118,10 +119,11 @@ async function reviewOurs(object: KubeObject, namespace: string): Promise<Review
 }
 
 function reviewOther(object: KubeObject): Review {
+  const plan = planOf([object], undefined);
   return {
-    problems: [],
+    problems: renderHookProblems(plan),
     warnings: [
-      ...planOf([object], undefined).invalid.map(invalidText),
+      ...plan.invalid.map(invalidText),
       ...annotationNameWarnings(object.metadata, 'rendered object'),
       ...ignoredArgoAnnotations([object]),
     ],

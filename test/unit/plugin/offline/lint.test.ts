@@ -74,3 +74,11 @@ describe('lint', () => {
     expect(Math.max(...page.map((line) => line.length))).toBeLessThanOrEqual(80);
   });
 });
+
+it.each([
+  ['v1', 'ConfigMap', [expect.stringMatching(/^error: .*only a Job/) as unknown]],
+  ['batch/v1', 'Job', []],
+])('lint judges a loose hook as a Release would: %s %s', async (apiVersion, kind, expected) => {
+  const metadata = { name: 'a', annotations: { 'convoy.kumodo.io/hook': 'preSync' } };
+  expect(await messages(JSON.stringify({ apiVersion, kind, metadata }))).toEqual(expected);
+});
