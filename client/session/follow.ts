@@ -47,7 +47,7 @@ export async function followReleases<T>(
     const shards = mirror<ReleaseInventory>(RESOURCES.ReleaseInventory, { ...where, ...ofNamed });
     await releases.first;
     if (!isAsStored) await controllers.learn(releases.list());
-    const refusal = await orUnreadable(async () => void (await shards.first));
+    const refusal = await orUnreadable(() => shards.first.then(() => undefined));
     return await use({
       releases: () =>
         releases

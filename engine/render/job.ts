@@ -1,4 +1,4 @@
-import { hash } from 'node:crypto';
+import { createHash } from 'node:crypto';
 import { keyOf, type KubeObject, type ObjectKey } from '../../api/object.ts';
 import type { Mutation } from '../../api/release.ts';
 import { canonicalJson } from '../objects/canonical.ts';
@@ -22,7 +22,7 @@ import {
  * @param canonical the canonical JSON of its sorted objects, after mutations and with their namespaces
  */
 export function renderRefOf(canonical: string): string {
-  return `sha256:${hash('sha256', canonical)}`;
+  return `sha256:${createHash('sha256').update(canonical).digest('hex')}`;
 }
 
 /** The input of a render: either the files of a source, or manifests that replace them. */
@@ -157,5 +157,5 @@ function bodyOf(object: KubeObject): Body {
   const written = canonicalJson(object);
   const sent = withoutNulls(object);
   const text = sent === object ? written : canonicalJson(sent);
-  return { text, digest: hash('sha256', written, 'base64') };
+  return { text, digest: createHash('sha256').update(written).digest('base64') };
 }

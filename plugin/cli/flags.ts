@@ -335,5 +335,7 @@ function period(flag: string, value: string | undefined): number | undefined {
 /** Accepts the same values as kubectl: a duration, or a whole number of seconds. */
 function timeOf(value: string | undefined): number | undefined {
   if (value === undefined) return undefined;
-  return /^\d{1,9}$/.test(value) ? Number(value) * 1000 : parseDuration(value);
+  const ms = /^\d{1,9}$/.test(value) ? Number(value) * 1000 : parseDuration(value);
+  // Timers take whole milliseconds.
+  return ms === undefined ? undefined : Math.ceil(ms);
 }

@@ -4,6 +4,7 @@ import { type KubeObject, secretText } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { installation, type Installation } from '../../engine/installation/installation.ts';
 import type { Program } from '../../engine/installation/programState.ts';
+import { valueAt } from '../../engine/objects/pointer.ts';
 import type { Pod } from '../../engine/pods/podStatus.ts';
 import { MIN_PUSH_SECRET, PUSH_NAME, PUSH_SECRET_KEY } from '../../engine/source/pushes.ts';
 import type { KubeClient } from '../../kube/client.ts';
@@ -184,5 +185,5 @@ async function certificateOf(
   if (webhook === undefined) return undefined;
   const at = { namespace: webhook.namespace, name: 'convoy-webhook-tls' };
   const secret = await tolerant('the certificate of the webhook', findLive(client, SECRETS, at));
-  return secretText(secret, 'tls.crt') || undefined;
+  return valueAt(secret, '/data/tls.crt') === undefined ? undefined : secretText(secret, 'tls.crt');
 }

@@ -17,8 +17,6 @@ import { CliProblem, usageProblem } from '../../client/base/problem.ts';
 import { CLIENT_VERSION } from '../../client/base/version.ts';
 import type { Note } from './steps.ts';
 
-const LOGIN_HELPS: ReadonlySet<number | undefined> = new Set([401, 403]);
-
 export interface Push {
   /** `HOST/REPOSITORY` */
   to: string;
@@ -73,12 +71,17 @@ export async function pushImage({
     if (!(error instanceof RegistryError)) throw error;
     throw new CliProblem(`the image cannot be uploaded to ${to}`, {
       why: [error.message.replace(/Convoy retries.*$/, 'repeat the command')],
-      hints: LOGIN_HELPS.has(error.status) ? [`log in, for example: docker login ${repository.host}`] : [],
+      hints: mayLackLogin(error) ? [`log in, for example: docker login ${repository.host}`] : [],
       cause: error,
     });
   } finally {
     await registry.close();
   }
+}
+
+/** Without a status, an error with a cause is one of the network. */
+function mayLackLogin({ status, cause }: RegistryError): boolean {
+  return status === undefined ? cause === undefined : status === 401 || status === 403;
 }
 
 /** Reads the files of an archive. The largest has about 80 MiB. */

@@ -146,9 +146,11 @@ async function whenTaken(
       namespace,
       fieldSelector: `metadata.name=${name}`,
     });
-    for (await releases.first; ; await bell.heard(signal)) {
+    await releases.first;
+    for (;;) {
       const taken = releases.list().find(isTaken);
       if (taken !== undefined) return taken;
+      await bell.heard(signal);
     }
   }).catch((error: unknown) => {
     if (!signal.aborted) throw error;

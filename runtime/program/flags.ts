@@ -60,13 +60,13 @@ export function programOptions(
   if (!LOG_LEVELS.includes(logLevel))
     throw new UsageError(`--log-level ${logLevel}: it takes one of ${LOG_LEVELS.join(', ')}`);
   const metricsListen = metrics === undefined ? undefined : addressOf('metrics-listen', metrics);
-  return { kubeconfig, context, listen: addressOf('listen', listen), metricsListen, logLevel };
+  return { kubeconfig, context, listen: addressOf('listen', listen, port), metricsListen, logLevel };
 }
 
 /** @throws UsageError */
-export function addressOf(flag: string, text: string): Address {
+export function addressOf(flag: string, text: string, port = 8080): Address {
   const address = parseAddress(text);
   if (address === undefined)
-    throw new UsageError(`--${flag} ${text}: it takes HOST:PORT, for example 127.0.0.1:8080`);
+    throw new UsageError(`--${flag} ${text}: it takes HOST:PORT, for example 127.0.0.1:${port}`);
   return address;
 }

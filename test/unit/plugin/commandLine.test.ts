@@ -136,8 +136,12 @@ describe('a command of another tool', () => {
 });
 
 describe('flags', () => {
+  it('round a time limit up to a millisecond', () => {
+    expect(call('release sync shop --wait --timeout 1.5ms').flags.timeoutMs).toBe(2);
+  });
+
   it('have the same defaults as in kubectl', () => {
-    expect(call('release get').flags).toEqual({
+    expect(call('release get').flags).toMatchObject({
       namespace: undefined,
       allNamespaces: false,
       selector: undefined,

@@ -67,9 +67,9 @@ test('The digest of a render changes with every value', () => {
 });
 
 test('The digest of a render distinguishes numbers that are equal as doubles', () => {
-  const refOf = (number: string) =>
+  const refWith = (number: string) =>
     refOf([parseJson(`{"apiVersion":"v1","kind":"A","metadata":{"name":"a"},"n":${number}}`) as KubeObject]);
-  expect(refOf('9007199254740993')).not.toBe(refOf('9007199254740992'));
+  expect(refWith('9007199254740993')).not.toBe(refWith('9007199254740992'));
 });
 
 test('Canonical JSON represents the same value with sorted keys', () => {
