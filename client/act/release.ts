@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import { ROLLBACK_PIN } from '../../api/annotations.ts';
 import { RESOURCES } from '../../api/group.ts';
 import type { Pin, Release } from '../../api/release.ts';
 import { CliProblem } from '../base/problem.ts';
@@ -28,7 +29,8 @@ export async function pinRelease(
   const release = await getRelease(session, name);
   const named = await findHeld(session, release, to);
   const pin = pinOf(named, reason);
-  if (isDeepStrictEqual(pin, release.spec.pin)) return { release, named, wasAlready: true };
+  if (isDeepStrictEqual(pin, release.spec.pin) && release.metadata.annotations?.[ROLLBACK_PIN] === undefined)
+    return { release, named, wasAlready: true };
   const change = { pin: { history: null, renderRef: null, ...pin } };
   return { release: await changeRelease(session, release, change), named, wasAlready: false };
 }
@@ -73,10 +75,12 @@ async function changeRelease(
 ): Promise<Release> {
   rejectDeleted(release);
   const { name, namespace = '' } = release.metadata;
+  // Without the mark of `rollback`, the next `apply` does not end the pin.
+  const unmarked = 'pin' in change && { metadata: { annotations: { [ROLLBACK_PIN]: null } } };
   return await client.patch<Release>(
     RESOURCES.Release,
     { namespace, name },
-    { type: 'merge', patch: { spec: change } },
+    { type: 'merge', patch: { ...unmarked, spec: change } },
     { fieldManager: 'kubectl-convoy' },
   );
 }

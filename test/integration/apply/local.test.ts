@@ -98,7 +98,10 @@ describe('With --local', LONG_ONLY, () => {
     await ends(0, apply('-f', await version(4)));
     expect(await names('ConfigMap')).toEqual(['ConfigMap/only-4']);
 
+    // The pin of a user stays, also if it names the version that rollback has chosen.
+    await ends(0, convoy(lineOf('rollback', '--to', '2', '--reason', 'mine')));
     await ends(0, convoy(['release', 'pin', 'app', '--to', '2', '--reason', 'mine', '-n', namespace()]));
+
     expect(await ends(1, apply('-f', await version(5)))).toContain('Pinned (mine)');
   });
 
