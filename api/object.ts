@@ -97,9 +97,3 @@ export function metadataWith(metadata: ObjectMeta, fields: readonly (keyof Objec
   for (const field of fields) if (metadata[field] !== undefined) kept[field] = metadata[field];
   return kept as ObjectMeta;
 }
-
-/** The text under a key of a Secret; empty if there is none. */
-export function secretText(secret: KubeObject | undefined, key: string): string {
-  const data = secret?.['data'] as Record<string, string> | undefined;
-  return Buffer.from(data?.[key] ?? '', 'base64').toString();
-}

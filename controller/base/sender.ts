@@ -1,6 +1,6 @@
 import pLimit from 'p-limit';
 import type { Post } from '../../api/notifications.ts';
-import { secretText } from '../../api/object.ts';
+import { secretText } from '../../kube/secretText.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { SECRETS } from '../../kube/resource.ts';
 import type { AllowedNetworks } from '../../runtime/web/allowedNetworks.ts';

@@ -1,5 +1,6 @@
 import { createServer } from 'node:http';
-import { type KubeObject, secretText } from '../../api/object.ts';
+import type { KubeObject } from '../../api/object.ts';
+import { secretText } from '../../kube/secretText.ts';
 import { MIN_PUSH_SECRET, PUSH_NAME, PUSH_SECRET_KEY } from '../../engine/source/pushes.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { SECRETS } from '../../kube/resource.ts';

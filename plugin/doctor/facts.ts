@@ -1,6 +1,7 @@
 import type { Cluster } from '../../api/cluster.ts';
 import { RESOURCES } from '../../api/group.ts';
-import { type KubeObject, secretText } from '../../api/object.ts';
+import type { KubeObject } from '../../api/object.ts';
+import { secretText } from '../../kube/secretText.ts';
 import type { Release } from '../../api/release.ts';
 import { installation, type Installation } from '../../engine/installation/installation.ts';
 import type { Program } from '../../engine/installation/programState.ts';
