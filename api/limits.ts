@@ -121,3 +121,5 @@ export const MAX_ANNOUNCED = 8;
 export const MAX_ELEMENTS = 10_000;
 /** Releases that a list in the status of a set names. */
 export const MAX_NAMED_BY_SET = 50;
+
+export const VERSION_PATTERN = '^[A-Za-z0-9_][A-Za-z0-9_.+-]{0,127}$';

@@ -1,5 +1,6 @@
 import type { GlobalHealthRuleSet } from '../api/healthRules.ts';
 import type { Release } from '../api/release.ts';
+import type { KnownResults } from '../engine/render/known.ts';
 import type { ConnectionConfig } from '../kube/transport/connection.ts';
 
 // What the plugin and the controller that it starts for `--local` tell each other (docs/development/design.md, "Local runs").
@@ -14,13 +15,14 @@ export interface LocalConnection {
 }
 
 export interface LocalRun {
-  /** `namespace/name` of the only Releases that are reconciled. */
-  releases: string[];
   /** Whether they are deleted instead of applied. */
   deletes: boolean;
   /** Set if the user may only watch this namespace. */
   onlyNamespace: string | undefined;
+  /** Where most objects are. It is watched by itself, so that the rest of the cluster is only listed if that has objects too. */
+  mainNamespace: string | undefined;
   ruleSets: GlobalHealthRuleSet[];
+  known: KnownResults;
 }
 
 export interface Credential {
@@ -32,7 +34,9 @@ export interface Credential {
 
 export type ToController =
   | { connect: LocalConnection }
-  | { run: LocalRun }
+  | { prepare: LocalRun }
+  /** `namespace/name` of the only Releases that are reconciled. The plugin has written them. */
+  | { run: string[] }
   /** The plugin holds the Leases until this time, by `sharedTimeMs`. */
   | { heldUntil: number }
   | { credential: Credential }
@@ -40,7 +44,10 @@ export type ToController =
 
 export type FromController =
   /** A Release after a whole reconcile. Only this shows that its status is not from an earlier command. */
-  { reconciled: Release } | { wantsCredential: 'present' | 'renewed' };
+  | { reconciled: Release }
+  | { wantsCredential: 'present' | 'renewed' }
+  /** It writes nothing more. */
+  | { stopped: true };
 
 /** A monotonic time that is the same in all processes of a machine. */
 export function sharedTimeMs(): number {

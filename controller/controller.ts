@@ -162,6 +162,7 @@ export class Controller {
   readonly #observe = (target: TargetCluster, onFault: (fault: ReflectorFault) => void): Observer =>
     new Observer({
       ...target,
+      mainNamespace: this.#base.command?.mainNamespace,
       now: this.#base.now,
       rulesOf: (release) => this.#rules.rulesOf(release),
       onRuleFault: (rule, release, fault) => this.#rules.failed(rule, release, fault),

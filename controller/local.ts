@@ -25,11 +25,19 @@ import type { Transport } from '../kube/transport/transport.ts';
 
 // The controller as the plugin starts it for `--local`. The plugin holds the Leases, and has the login of the user.
 
+/** Given by plugin/bundle/load.ts. */
+declare function loadAhead(signal: AbortSignal): Promise<void>;
+
 /** A credential plugin decides itself when its token expires, so the plugin is asked again after this time. */
 const CREDENTIAL_MS = 10_000;
 
+const metrics = createMetrics({ fleetMembers: false, isServed: false });
+const log = createLog((process.env['CONVOY_DEBUG'] ?? '') === '' ? 'silent' : 'debug');
 const stop = new AbortController();
+const waiting = new AbortController();
 const connection = Promise.withResolvers<Connected>();
+const written = Promise.withResolvers<string[]>();
+
 let heldUntil = 0;
 let extended = Promise.withResolvers<undefined>();
 const answers: ((credential: Credential) => void)[] = [];
@@ -89,18 +97,21 @@ interface Connected {
 async function connected({ connection: plain, hasCredentials }: LocalConnection): Promise<Connected> {
   const config = { ...plain, ...(hasCredentials && { credentials: await credentialsOfPlugin() }) };
   const options = { userAgent: USER_AGENT };
-  // undici is faster for each request, but slower for the first ones.
+  // undici takes long to load, and has a connection for each watch.
   const transport =
-    proxyOf(config) === undefined ? withRetry(httpsTransport(config, options)) : connect(config, options);
+    proxyOf(config) === undefined
+      ? withRetry(httpsTransport(config, { ...options, multiplex: true }))
+      : connect(config, options);
   const discovery = new Discovery(transport);
   // The reconcile repeats what fails here, and reports it.
-  await Promise.allSettled([discovery.all()]);
+  await Promise.allSettled([discovery.all(), loadAhead(waiting.signal)]);
   return { transport, discovery };
 }
 
-async function run({ releases, deletes, onlyNamespace, ruleSets }: LocalRun): Promise<void> {
+async function run({ onlyNamespace, ...given }: LocalRun): Promise<void> {
+  waiting.abort();
   const { transport, discovery } = await connection.promise;
-  const { CONVOY_RENDER_MEMORY: memory, CONVOY_RENDER_TIME: time, CONVOY_DEBUG: debug = '' } = process.env;
+  const { CONVOY_RENDER_MEMORY: memory, CONVOY_RENDER_TIME: time } = process.env;
   const options = parseOptions([
     // The user can reach this machine anyway.
     ...[
@@ -114,17 +125,20 @@ async function run({ releases, deletes, onlyNamespace, ruleSets }: LocalRun): Pr
     ...(time === undefined ? [] : [`--render-time=${time}`]),
   ]);
   if (options === undefined) return;
+  const only = new Set<string>();
   const controller = createController(transport, fence, {
-    options: { ...options, shard: { index: 0, count: 1, only: new Set(releases) } },
-    renderer: new Renderer(undefined, new RenderSandboxes(options.renderBudget, true)),
-    metrics: createMetrics({ fleetMembers: false }),
-    log: createLog(debug === '' ? 'silent' : 'debug'),
+    options: { ...options, shard: { index: 0, count: 1, only } },
+    renderer: new Renderer(undefined, new RenderSandboxes(options.renderBudget, given.known.renders)),
+    metrics,
+    log,
     discovery,
     command: {
-      ...{ startedAt: timestamp(new Date()), deletes, ruleSets },
+      ...given,
+      startedAt: timestamp(new Date()),
       onReconciled: (reconciled) => send({ reconciled }),
     },
   });
+  for (const key of await written.promise) only.add(key);
   await controller.run(stop.signal);
 }
 
@@ -134,7 +148,9 @@ for (const signal of ['SIGINT', 'SIGHUP', 'SIGTERM'] as const) process.on(signal
 process.on('disconnect', () => process.exit());
 process.on('message', (message: ToController) => {
   if ('connect' in message) connection.resolve(connected(message.connect));
-  else if ('run' in message) void run(message.run).then(() => process.exit());
+  else if ('run' in message) written.resolve(message.run);
+  else if ('prepare' in message)
+    void run(message.prepare).then(() => process.send?.({ stopped: true }, () => process.exit()));
   else if ('credential' in message) answers.shift()?.(message.credential);
   else if ('stop' in message) stop.abort();
   else {

@@ -25,7 +25,7 @@ async function run(options: Options, signal: AbortSignal): Promise<void> {
     options,
     renderer: new Renderer(
       (ms) => metrics.renders.observe(ms / 1000),
-      new RenderSandboxes(budget, false, containerMemory()),
+      new RenderSandboxes(budget, undefined, containerMemory()),
     ),
     metrics,
     log: createLog(options.logLevel),

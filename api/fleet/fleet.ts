@@ -7,6 +7,7 @@ import {
   MAX_NAMED_MEMBERS,
   MAX_SIGNALS,
   MAX_VERSIONS,
+  VERSION_PATTERN,
 } from '../limits.ts';
 import { receiverOf } from '../notifications.ts';
 import type { KubeObject } from '../object.ts';
@@ -35,8 +36,6 @@ export const APPROVALS = ['Required'] as const;
 const PRESETS = ['Default', 'None'] as const;
 const MAX_WAVES = 20;
 const RELEASE = 'Release';
-
-export const VERSION_PATTERN = '^[A-Za-z0-9_][A-Za-z0-9_.+-]{0,127}$';
 
 /** A version as it is written to the members. */
 export const fleetVersion = (description: string) =>

@@ -75,7 +75,7 @@ export async function withDownloads<T>(
   use: (downloads: Pick<Fetcher, 'client' | 'download' | 'search'>) => Promise<T>,
 ): Promise<T> {
   let root: Promise<string> | undefined;
-  const networks = new AllowedNetworks({ local: true });
+
   const downloaded = new Map<string, RemoteContent>();
   try {
     return await use({
@@ -88,7 +88,7 @@ export async function withDownloads<T>(
         const content = await remote.fetch({
           last: undefined,
           folder,
-          networks,
+          networks: new AllowedNetworks({ local: true }),
           signal,
           throughCluster: (url, use) => withForwardedPort(url, { kubectlFlags, signal }, use),
         });

@@ -20,7 +20,7 @@ export interface Content {
   parts?: ChartParts;
 }
 
-export interface ContentInput extends Pick<ChartContext, 'cluster' | 'hide'> {
+export interface ContentInput extends Pick<ChartContext, 'cluster' | 'hide' | 'repeatable'> {
   /** Reads the stored outputs of charts. */
   home: KubeClient;
   variables: FetchedVariables;
@@ -40,8 +40,8 @@ export async function manifestsFor(
   input: ContentInput,
 ): Promise<Manifests> {
   const { runPipeline } = await import('./pipeline.ts');
-  const { home, variables, values, cluster, hide } = input;
-  const context = { cluster, hide, load: loaderOf(home, release), rerender: release.status?.chart?.rerender };
+  const { home, variables, values, ...given } = input;
+  const context = { ...given, load: loaderOf(home, release), rerender: release.status?.chart?.rerender };
   const made = await runPipeline(
     release,
     { files, archives, parts, values, variables: variables.values },

@@ -1,5 +1,6 @@
 import { type KubeObject, versionOf } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
+import type { KnownResults } from '../../engine/render/known.ts';
 import { fetchValues, fetchVariables } from '../../source/read/read.ts';
 import { RenderError } from '../../engine/objects/errors.ts';
 import {
@@ -39,6 +40,7 @@ export interface RenderPlace {
   /** The cluster that its objects are on; undefined if you are not connected to it: then a chart looks up nothing. */
   target: Session | undefined;
   discovery: Discovery;
+  known?: KnownResults;
 }
 
 /** The place for a command that only connects to the cluster of the Release. */
@@ -76,7 +78,7 @@ export interface LiveRender {
  * @throws CliProblem if a sync could not read or render it; the errors of KubeClient
  */
 export async function renderRelease(
-  { session, target, discovery }: RenderPlace,
+  { session, target, discovery, known }: RenderPlace,
   release: Release,
   local?: LocalSource,
 ): Promise<LiveRender> {
@@ -96,7 +98,7 @@ export async function renderRelease(
       : undefined;
   const secrets = [...secretValues(variables), ...values.hidden];
   const hide = (found: readonly string[]): void => found.forEach((value) => secrets.push(value));
-  const input = { home: session.client, variables, values, cluster, hide };
+  const input = { home: session.client, variables, values, cluster, hide, repeatable: known?.charts };
   const keys = local && release.spec.content?.decryption && ownKeys(release.spec.content);
   const jobOf = async (
     parts: readonly { texts: readonly TextFile[] }[],
@@ -115,7 +117,7 @@ export async function renderRelease(
       release,
       Promise.all(contents.map((content) => manifestsFor(content, input))),
     );
-    const outcome = rendered(await jobOf(all.map(({ source }) => source)));
+    const outcome = rendered(await jobOf(all.map(({ source }) => source)), known);
     await refuseUnknown(discovery, outcome);
     return { made: all, result: outcome };
   });
@@ -156,8 +158,8 @@ async function blindRender(jobOf: () => Promise<RenderJob>): Promise<RenderOutco
   }
 }
 
-function rendered(job: RenderJob): RenderResult {
-  const outcome = runRender(job);
+function rendered(job: RenderJob, known: KnownResults | undefined): RenderResult {
+  const outcome = runRender(job, known?.renders);
   if (!('refused' in outcome)) return outcome;
   throw cannotRender(outcome.refused);
 }

@@ -20,7 +20,7 @@ export async function ruleSetsFor(
       if (!isNotFound(error) && (selects || !isForbidden(error))) throw error;
       return { items: [] };
     });
-  const shipped = Object.values(shippedManifests())
+  const shipped = Object.values(shippedManifests('health/'))
     .flat()
     .filter((object): object is GlobalHealthRuleSet => object.kind === 'GlobalHealthRuleSet');
   return [...new Map([...shipped, ...items].map((set) => [set.metadata.name, set])).values()];

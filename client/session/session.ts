@@ -141,6 +141,8 @@ export interface SessionOptions extends ConnectionOptions {
   requestTimeoutMs: number | undefined;
   /** The context that leads to the cluster of a Release, if that is another one. */
   targetContext?: string | undefined;
+  /** Whether the command runs a controller, and so sends many requests at once. */
+  local?: boolean;
 }
 
 /**
@@ -161,7 +163,7 @@ export async function withConnection<T>(
   use: (session: Session) => Promise<T>,
 ): Promise<T> {
   const { options } = opened;
-  const transport = withRetry(await transportFor(config, options.requestTimeoutMs));
+  const transport = withRetry(await transportFor(config, options));
   try {
     return await use({
       transport,
@@ -189,11 +191,15 @@ function kubectlFlagsOf({ kubeconfig, context, cluster, user, as, asGroups }: Co
 /** Timeout without --request-timeout. It is long, because the handshake with a busy API server can be slow. */
 const CONNECT_TIMEOUT_MS = 30_000;
 
-async function transportFor(config: ConnectionConfig, timeoutMs: number | undefined): Promise<Transport> {
+async function transportFor(
+  config: ConnectionConfig,
+  { requestTimeoutMs: timeoutMs, local }: SessionOptions,
+): Promise<Transport> {
   const limitMs = timeoutMs === 0 ? LONGEST_TIMER_MS : timeoutMs;
   const options = {
     userAgent: `kubectl-convoy/${CLIENT_VERSION}`,
     connections: 8,
+    multiplex: local,
     connectTimeoutMs: limitMs ?? CONNECT_TIMEOUT_MS,
     ...(limitMs === undefined ? {} : { timeoutMs: limitMs }),
   };

@@ -44,8 +44,8 @@ export interface Metrics {
 }
 
 /** Creates the metrics of the process: `convoy_*`, in base units. No label has a value per object, which bounds their number. */
-export function createMetrics(options: { fleetMembers: boolean }): Metrics {
-  const meter = new Meter();
+export function createMetrics(options: { fleetMembers: boolean; isServed?: boolean }): Metrics {
+  const meter = new Meter(options.isServed);
 
   const depth = meter.gauge('convoy_queue_depth', 'Releases waiting to be reconciled');
   const latency = meter.histogram(

@@ -1,15 +1,7 @@
 import pLimit from 'p-limit';
 import { RELEASE_LABEL } from '../../api/annotations.ts';
 import type { InventoryEntry } from '../../api/inventory.ts';
-import {
-  describe,
-  groupOf,
-  keyOf,
-  keyString,
-  type KubeObject,
-  type ObjectKey,
-  versionOf,
-} from '../../api/object.ts';
+import { describe, keyOf, keyString, type KubeObject, type ObjectKey } from '../../api/object.ts';
 import type { OwnRule } from '../../engine/health/assess.ts';
 import type { Rule } from '../../engine/health/rule.ts';
 import type { PlannedObject } from '../../engine/plan/plan.ts';
@@ -19,7 +11,7 @@ import type { Discovery } from '../../kube/discovery/discovery.ts';
 import { Budget } from '../../runtime/queue/budget.ts';
 import { RuleBudget } from './ruleBudget.ts';
 import { DelayQueue } from '../../runtime/queue/delayQueue.ts';
-import type { ApiResource } from '../../kube/resource.ts';
+import { type ApiResource, resourceApiVersion } from '../../kube/resource.ts';
 import { systemClock, unlessAborted } from '../../runtime/time/clock.ts';
 import { unlessGone } from '../../kube/transport/errors.ts';
 import type { WatchScope } from '../../kube/watch/listWatch.ts';
@@ -38,6 +30,8 @@ const CONCURRENT_CHECKS = 2;
 export interface ObserverOptions {
   client: KubeClient;
   discovery: Discovery;
+  /** Has watches of its own. */
+  mainNamespace?: string | undefined;
   now: () => Date;
   /** The health rules of a Release. */
   rulesOf: (release: string) => readonly Rule[];
@@ -94,7 +88,7 @@ export class Observer {
   readonly #rejudgement = new Rejudgement({
     all: () => [...this.#objects.values()].flat(),
     isOutdated: (tracked) => tracked.isJudgedByOther(this.#ruleFor(tracked)),
-    watchOf: ({ key, apiVersion }) => this.#watches.get(typeOf({ apiVersion, kind: key.kind })),
+    watchOf: ({ key, apiVersion }) => this.#watchOf(key, apiVersion),
     judged: (observed) => this.#update(observed, 'reassessed'),
     look: (tracked) => this.#refresh(tracked),
   });
@@ -116,7 +110,9 @@ export class Observer {
     const followed = isTested ? objects : objects.filter(({ key }) => known(key)?.uid !== undefined);
     const wanted = new Set(followed.map(({ key }) => keyString(key)));
     const added = followed.filter((planned) => !this.#keep(release, planned, stableMs));
-    const types = typesAmong(objects);
+    const types = new Map(
+      objects.map(({ key, object }) => [this.#watchId(key, object.apiVersion), { key, object }]),
+    );
     if (reader === undefined) this.#readers.delete(release);
     else this.#readers.set(release, { ...reader, isAssessed });
     for (const { key } of added) this.#coming.set(keyString(key), release);
@@ -140,7 +136,7 @@ export class Observer {
     for (const id of this.#byRelease.get(release) ?? []) this.#drop(id, release);
     this.#byRelease.delete(release);
     this.#readers.delete(release);
-    this.#closeUnused(release, new Set());
+    this.#closeUnused(release, new Map());
   }
 
   /**
@@ -165,7 +161,7 @@ export class Observer {
       compared: (tracked, comparison, sent) => this.#compared(tracked, comparison, sent),
       now: () => this.#now(),
       isWatched: ({ key, object }) =>
-        (this.#single.get(keyString(key)) ?? this.#watches.get(typeOf(object)))?.isLive === true,
+        (this.#single.get(keyString(key)) ?? this.#watchOf(key, object.apiVersion))?.isLive === true,
     });
   }
 
@@ -176,26 +172,41 @@ export class Observer {
     this.#single.clear();
   }
 
-  async #watchTypes(release: string, types: ReadonlySet<string>): Promise<TypeWatch[]> {
+  async #watchTypes(
+    release: string,
+    types: ReadonlyMap<string, Pick<PlannedObject, 'key' | 'object'>>,
+  ): Promise<TypeWatch[]> {
     const { resources } = await this.#options.discovery.all();
-
-    return [...types].flatMap((type) => {
+    return [...types.values()].flatMap(({ key, object }) => {
       const resource = resources.find(
-        ({ group, version, kind }) => type.endsWith(kind) && type === `${group}/${version}/${kind}`,
+        (one) => one.kind === key.kind && resourceApiVersion(one) === object.apiVersion,
       );
-      return resource === undefined ? [] : [this.#watch(resource, release)];
+      return resource === undefined ? [] : [this.#watch(resource, { key, release })];
     });
   }
 
-  #watch(resource: ApiResource, release: string): TypeWatch {
-    const type = `${resource.group}/${resource.version}/${resource.kind}`;
-    const watch = this.#watches.get(type) ?? this.#open(resource);
-    this.#watches.set(type, watch);
+  #watchId({ kind, namespace }: ObjectKey, apiVersion: string): string {
+    return `${apiVersion}/${kind}${namespace === this.#options.mainNamespace ? '/main' : ''}`;
+  }
+
+  #watchOf(key: ObjectKey, apiVersion: string): TypeWatch | undefined {
+    return this.#watches.get(this.#watchId(key, apiVersion));
+  }
+
+  #watch(resource: ApiResource, { key, release }: Pick<TrackedObject, 'key' | 'release'>): TypeWatch {
+    const { mainNamespace: namespace } = this.#options;
+    const id = this.#watchId(key, resourceApiVersion(resource));
+    const part =
+      namespace !== undefined &&
+      resource.namespaced &&
+      (key.namespace === namespace ? { namespace } : { fieldSelector: `metadata.namespace!=${namespace}` });
+    const watch = this.#watches.get(id) ?? this.#open(resource, { labelSelector: RELEASE_LABEL, ...part });
+    this.#watches.set(id, watch);
     watch.releases.add(release);
     return watch;
   }
 
-  #open(resource: ApiResource, scope?: WatchScope): TypeWatch {
+  #open(resource: ApiResource, scope: WatchScope): TypeWatch {
     const { client, now, onFault, onMissed } = this.#options;
     const hooks = {
       seen: (observed: Observed) => void this.#update(observed, 'seen'),
@@ -227,7 +238,7 @@ export class Observer {
     this.#single.delete(id);
   }
 
-  #closeUnused(release: string, used: ReadonlySet<string>): void {
+  #closeUnused(release: string, used: ReadonlyMap<string, unknown>): void {
     for (const [type, watch] of this.#watches) {
       if (used.has(type) || !watch.releases.delete(release) || watch.releases.size > 0) continue;
       watch.stop();
@@ -257,7 +268,7 @@ export class Observer {
     const tracked = new TrackedObject({ key, release, apiVersion }, health && ofRecord(health));
     tracked.stableMs = stableMs;
     this.#objects.set(id, [...(this.#objects.get(id) ?? []), tracked]);
-    const live = this.#watches.get(typeOf(object))?.get(key);
+    const live = this.#watchOf(key, apiVersion)?.get(key);
     if (live !== undefined) tracked.seen(await this.#shownTo(tracked, live), this.#now());
     this.#recheckLater(tracked);
   }
@@ -310,13 +321,13 @@ export class Observer {
     sent: SentApply,
   ): Promise<void> {
     if (object.kind === 'CustomResourceDefinition') this.#facts.learn(object);
-    const observed = await this.#watch(resource, tracked.release).judge(object);
+    const observed = await this.#watch(resource, tracked).judge(object);
     this.#watchSingle(keyString(tracked.key), resource, object);
     this.#report(tracked, tracked.applied(seenBy(observed, tracked.release), sent, this.#now()));
   }
 
   async #compared(tracked: TrackedObject, { live, difference }: Comparison, sent: SentApply): Promise<void> {
-    const observed = live && (await this.#watch(live.resource, tracked.release).judge(live.object));
+    const observed = live && (await this.#watch(live.resource, tracked).judge(live.object));
     if (live !== undefined) this.#watchSingle(keyString(tracked.key), live.resource, live.object);
     const own = observed && seenBy(observed, tracked.release);
     this.#report(tracked, tracked.compared(own, sent, difference, this.#now()));
@@ -349,7 +360,7 @@ export class Observer {
     const { release, key, apiVersion } = tracked;
     const own = seenBy(observed, release);
     const reader = this.#readers.get(release);
-    const watch = this.#watches.get(typeOf({ apiVersion, kind: key.kind }));
+    const watch = this.#watchOf(key, apiVersion);
     if (reader === undefined || watch === undefined) return own;
     const isUrgent = reader.isAssessed || !tracked.differsOnlyInHealth(observed);
     const answer = this.#readRights.mayGet(reader, watch.resource, key, isUrgent);
@@ -414,7 +425,7 @@ export class Observer {
 
   /** @returns undefined if the object does not exist */
   async #read(key: ObjectKey, apiVersion: string): Promise<Observed | undefined> {
-    const watch = this.#watches.get(typeOf({ apiVersion, kind: key.kind }));
+    const watch = this.#watchOf(key, apiVersion);
     if (watch === undefined) return undefined;
     const live = await this.#options.client.get(watch.resource, key).catch(unlessGone);
     return live && (await watch.judge(live));
@@ -428,17 +439,4 @@ export class Observer {
 /** A unique string for an object and the Release that tracks it. Neither part can contain a space. */
 function idOf({ release, key }: TrackedObject): string {
   return `${release} ${keyString(key)}`;
-}
-
-function typeOf({ apiVersion, kind }: { apiVersion: string; kind: string }): string {
-  return `${groupOf(apiVersion)}/${versionOf(apiVersion)}/${kind}`;
-}
-
-/** Objects of one type follow each other, so only the first of them is looked at. */
-function typesAmong(objects: readonly PlannedObject[]): Set<string> {
-  const firsts = objects.filter(({ object }, index) => {
-    const before = objects[index - 1]?.object;
-    return before?.kind !== object.kind || before.apiVersion !== object.apiVersion;
-  });
-  return new Set(firsts.map(({ object }) => typeOf(object)));
 }

@@ -107,12 +107,7 @@ export class TypeWatch {
   /** Time of the last check for missed events, in milliseconds since the epoch. */
   #checkedAt: number;
 
-  constructor(
-    client: KubeClient,
-    resource: ApiResource,
-    hooks: TypeWatchHooks,
-    scope: WatchScope = { labelSelector: RELEASE_LABEL },
-  ) {
+  constructor(client: KubeClient, resource: ApiResource, hooks: TypeWatchHooks, scope: WatchScope) {
     this.resource = resource;
     this.#client = client;
     this.#hooks = hooks;

@@ -1,5 +1,5 @@
 import { RenderUnreadable } from '../../api/storedRender.ts';
-import type { RenderJob } from '../../engine/render/job.ts';
+import type { RenderJob, KnownRenders } from '../../engine/render/job.ts';
 import type { RenderLimits } from '../../engine/objects/limits.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
 import type { SourceFile } from '../../engine/source/files.ts';
@@ -53,14 +53,14 @@ export class RenderSandboxes {
   /** For what has failed there, with the whole budget. */
   readonly #largeProgram: Sandboxes<ProgramWork, unknown>;
   readonly #budget: Budget;
-  readonly #isTrusted: boolean;
+  readonly #trusted: KnownRenders | undefined;
 
   /**
-   * @param isTrusted the sources are those of the user who runs this process, so all work is done in it, as in `render`
+   * @param trusted given if the sources are those of the user who runs this process: all work is then done in it, as in `render`
    * @param memory of the container, if all its processes are killed at its limit
    */
-  constructor(budget = DEFAULT_BUDGET, isTrusted = false, memory?: ContainerMemory) {
-    this.#isTrusted = isTrusted;
+  constructor(budget = DEFAULT_BUDGET, trusted?: KnownRenders, memory?: ContainerMemory) {
+    this.#trusted = trusted;
     this.#budget = budget;
     const guard = memory && new MemoryGuard(memory, () => this.#freeMemory());
     const shared = { file: FILE, guard, timeoutMs: 1.5 * budget.cpuMs };
@@ -84,7 +84,8 @@ export class RenderSandboxes {
   }
 
   /** @throws Halt `RenderFailed`; SourceError if an archive is invalid */
-  async render(work: SourceWork, of: WorkOf): Promise<PackedResult> {
+  async render(given: SourceWork, of: WorkOf): Promise<PackedResult> {
+    const work = { ...given, known: this.#trusted };
     if (work.recipe !== undefined) return await this.#withPrograms(work, of);
     const size = sizeOf(work.render);
     // Trying keys takes time.
@@ -144,7 +145,7 @@ export class RenderSandboxes {
 
   async #withPrograms<Result extends object>(work: SourceWork | Step, of: WorkOf): Promise<Result> {
     const budget = this.#budget;
-    if (this.#isTrusted) return resultOf((await doWork({ ...work, budget }, of.signal)) as Result | Failed);
+    if (this.#trusted) return resultOf((await doWork({ ...work, budget }, of.signal)) as Result | Failed);
     try {
       const done = (await this.#programs.run({ ...work, budget: { ...budget, isShared: true } }, of)) as
         | Result
@@ -161,7 +162,7 @@ export class RenderSandboxes {
   }
 
   async #run<Result>(work: SourceWork | StoredWork, isLarge: boolean, of: WorkOf): Promise<Result | Failed> {
-    if (this.#isTrusted) return (await doWork(work, of.signal)) as Result | Failed;
+    if (this.#trusted) return (await doWork(work, of.signal)) as Result | Failed;
     if (isLarge) return (await this.#large.run(work, of)) as Result | Failed;
     try {
       return (await this.#small.run(work, of)) as Result | Failed;

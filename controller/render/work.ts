@@ -1,5 +1,11 @@
 import { type PackedRender, packRender, RenderUnreadable, unpackRender } from '../../api/storedRender.ts';
-import { type Refused, type RenderJob, type RenderResult, runRender } from '../../engine/render/job.ts';
+import {
+  type Refused,
+  type RenderJob,
+  type RenderResult,
+  runRender,
+  type KnownRenders,
+} from '../../engine/render/job.ts';
 import { restoredResult } from '../../engine/render/releaseRender.ts';
 import { chartSteps, type IdentifyStep, type TemplateStep } from '../../source/chart/steps.ts';
 import type { Recipe } from '../../source/pipeline/build.ts';
@@ -26,6 +32,7 @@ export interface SourceWork extends Pick<ChartParts, 'bases' | 'keys'> {
   archives: readonly SourceArchive[];
   /** Undefined for plain YAML. */
   recipe?: Recipe | undefined;
+  known?: KnownRenders | undefined;
 }
 
 /** What reads the content of others besides a render. Each takes and returns plain data. */
@@ -90,7 +97,7 @@ export async function doWork(work: Work, signal = NEVER): Promise<unknown> {
 export async function renderSource(work: SourceWork, signal = NEVER): Promise<PackedResult | Failed> {
   try {
     const { result, secrets } = await withDecryption(work.keys, async (decryption) => {
-      const outcome = runRender(await prepared(work, decryption, signal));
+      const outcome = runRender(await prepared(work, decryption, signal), work.known);
       if ('refused' in outcome) throw new RenderRefused(outcome);
       return outcome;
     });

@@ -48,7 +48,7 @@ export interface PodCluster {
 /** Keeps `status.report` of the Releases with `spec.healthAssessment.report` up to date. */
 export class Reports {
   readonly #options: ReportsOptions;
-  readonly #poller = new PodPoller();
+  #poller: PodPoller | undefined;
   readonly #watches = new PodWatches();
   readonly #turns = new WriteTurns();
   readonly #followed = new Map<string, Followed>();
@@ -90,7 +90,7 @@ export class Reports {
       transport,
       networks: target.isHome ? networks.home : networks.others,
       home,
-      poller: this.#poller,
+      poller: (this.#poller ??= new PodPoller()),
       turns: this.#turns,
       now,
       onReport: () => this.#options.onReport(key),
@@ -117,7 +117,7 @@ export class Reports {
   async stop(): Promise<void> {
     for (const key of [...this.#followed.keys()]) this.forget(key);
     this.#turns.stop();
-    await this.#poller.close();
+    await this.#poller?.close();
   }
 }
 

@@ -1,5 +1,6 @@
 import { type Release, type ReleaseStatus } from '../../api/release.ts';
 import type { TargetCluster } from '../../apply/cluster.ts';
+import type { LocalRun } from '../../apply/localRun.ts';
 import type { ReleaseNews } from '../../engine/notifications/news.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import type { EventRecorder } from '../../kube/events.ts';
@@ -26,7 +27,6 @@ import type { Heirs } from '../observer/heirs.ts';
 import type { Dependents } from '../observer/dependents.ts';
 import type { Notifier } from '../base/notifier.ts';
 import { commandLeaseOf } from '../../api/ownership.ts';
-import type { GlobalHealthRuleSet } from '../../api/healthRules.ts';
 
 /** The dependencies of a reconcile. Everything outside the process is reached through them. */
 export interface Services {
@@ -76,11 +76,10 @@ export interface Services {
 }
 
 /** A command with `--local`. */
-export interface LocalCommand {
+export interface LocalCommand extends Omit<LocalRun, 'onlyNamespace'> {
   /** RFC 3339. */
   startedAt: string;
-  deletes: boolean;
-  ruleSets: readonly GlobalHealthRuleSet[];
+
   /** Called with the Release after each reconcile that has ended with a status. */
   onReconciled: (release: Release) => void;
 }

@@ -18,6 +18,9 @@ const REFUSED_MS = 60 * 60_000;
 const BACKOFF = { baseMs: 4_000, maxMs: 10 * 60_000 };
 const CACHE_CHARACTERS = 32 * 1024 * 1024;
 
+/** With `max`, each cache would allocate all its entries at once. */
+const MANY = { maxSize: 10_000, sizeCalculation: (): number => 1 };
+
 /** The renders of Releases. Caches which ones are stored, so that storing one again costs no request. */
 export class Renders {
   readonly #store: RenderStore;
@@ -26,9 +29,9 @@ export class Renders {
   /** Digests of the stored renders, by UID of the Release. */
   readonly #held = new Map<string, Set<string>>();
   /** The renders that the store did not delete, by UID of the Release. */
-  readonly #refused = new LRUCache<string, string>({ max: 10_000, ttl: REFUSED_MS });
+  readonly #refused = new LRUCache<string, string>({ ...MANY, ttl: REFUSED_MS });
   /** How often in a row no render could be stored, by UID of the Release. */
-  readonly #failures = new LRUCache<string, number>({ max: 10_000 });
+  readonly #failures = new LRUCache<string, number>(MANY);
   readonly #loaded = new LRUCache<string, PreparedRender>({
     maxSize: CACHE_CHARACTERS,
     sizeCalculation: ({ bodies }) =>
@@ -36,7 +39,7 @@ export class Renders {
   });
 
   /** Secret values that messages must not contain, by UID of the Release and digest. Most renders have none. */
-  readonly #hidden = new LRUCache<string, readonly string[]>({ max: 10_000 });
+  readonly #hidden = new LRUCache<string, readonly string[]>(MANY);
 
   constructor(store: RenderStore, client: KubeClient, renderer: Renderer) {
     this.#client = client;

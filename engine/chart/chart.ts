@@ -1,4 +1,5 @@
 import { posix } from 'node:path';
+import type { PackedRender } from '../../api/storedRender.ts';
 import { problem, RenderError } from '../objects/errors.ts';
 import type { SourceFile, TextFile } from '../source/files.ts';
 
@@ -41,4 +42,11 @@ export function splitByTemplate(output: string): TextFile[] {
 export function textOf(file: SourceFile | undefined): string {
   const { content = '' } = file ?? {};
   return typeof content === 'string' ? content : Buffer.from(content).toString();
+}
+
+export interface ChartOutput {
+  /** The JSON of TextFiles, stored like a render. */
+  output: PackedRender;
+  isRepeatable: boolean;
+  notes: string[];
 }

@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import type { KubeObject } from '../../api/object.ts';
 import { fieldPaths, type FieldSet } from './fieldSet.ts';
 
@@ -29,7 +29,7 @@ export function appliedMark(object: KubeObject, manager: string): string {
   );
   if (own === undefined) return '';
   const text = JSON.stringify([own.time, own.fieldsV1]);
-  return createHash('sha256').update(text).digest('base64').slice(0, 24);
+  return hash('sha256', text, 'base64').slice(0, 24);
 }
 
 /**

@@ -72,8 +72,6 @@ const STEPS_PER_CHARACTER = 15;
 /** Time until the next assessment if the cost limit prevents finding the exact time (ms). */
 const RECHECK_MS = 60_000;
 
-const TOO_EXPENSIVE = new CostError().message;
-
 /** A health rule. Its expressions are compiled when they are first needed. */
 export class Rule {
   /** Name of the rule in messages, such as `rules[2] of cert-manager`. */
@@ -149,7 +147,7 @@ export class Rule {
   #failed(field: Field, error: string): Assessment {
     if (error === NO_STATUS) return progressing(NO_STATUS);
     const fault = `${this.where}: ${field}: ${error}`;
-    return error === TOO_EXPENSIVE ? unknown(fault) : { ...unknown(fault), fault };
+    return error === new CostError().message ? unknown(fault) : { ...unknown(fault), fault };
   }
 
   #message({ message }: Expressions, bindings: Bindings): string {
@@ -236,9 +234,9 @@ export function describeTarget({ group, version, kind, name, namespace }: RuleTa
 
 /** Whether the target of a rule matches an object. */
 function isFor(target: RuleTarget, { apiVersion, kind, metadata }: KubeObject): boolean {
+  if (target.kind !== kind) return false;
   const { version = versionOf(apiVersion), name = metadata.name, namespace = metadata.namespace } = target;
   return (
-    target.kind === kind &&
     target.group === groupOf(apiVersion) &&
     version === versionOf(apiVersion) &&
     name === metadata.name &&

@@ -1,28 +1,20 @@
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { keyOf, type KubeObject, type ObjectKey } from '../../api/object.ts';
 import type { Mutation } from '../../api/release.ts';
 import { canonicalJson } from '../objects/canonical.ts';
 import { RenderError } from '../objects/errors.ts';
 import type { RenderLimits } from '../objects/limits.ts';
 import type { Scope } from '../objects/types.ts';
-import type { SourceFile, TextFile } from '../source/files.ts';
+import { type SourceFile, type TextFile, selectFiles } from '../source/files.ts';
 import { withoutNulls } from './nulls.ts';
-import {
-  type ContentRules,
-  render,
-  rulesOf,
-  type RenderContent,
-  type RenderedObjects,
-  type RenderOptions,
-  renderTexts,
-} from './render.ts';
+import { type ContentRules, rulesOf, type RenderContent, renderTexts } from './render.ts';
 
 /**
  * Returns the digest of a render, which does not depend on the order of files, objects or keys.
  * @param canonical the canonical JSON of its sorted objects, after mutations and with their namespaces
  */
 export function renderRefOf(canonical: string): string {
-  return `sha256:${createHash('sha256').update(canonical).digest('hex')}`;
+  return `sha256:${hash('sha256', canonical)}`;
 }
 
 /** The input of a render: either the files of a source, or manifests that replace them. */
@@ -80,9 +72,15 @@ export interface Refused {
 
 export type RenderOutcome = RenderResult | Refused;
 
-/** Renders a source to the JSON texts to apply. The owner labels are added after the digest is computed. */
-export function runRender(job: RenderJob): RenderOutcome {
-  const outcome = renderOnce(job);
+/** Results by the digest of all that they depend on. */
+export type KnownRenders = Map<string, RenderResult>;
+
+/**
+ * Renders a source to the JSON texts to apply. The owner labels are added after the digest is computed.
+ * @param known is asked first, and gets the result
+ */
+export function runRender(job: RenderJob, known?: KnownRenders): RenderOutcome {
+  const outcome = renderOnce(job, known);
   if (!('refused' in outcome) || job.secret.size === 0) return outcome;
   return { ...outcome, refused: errorWithoutSecrets(job) };
 }
@@ -113,27 +111,13 @@ export function masked(value: string): string {
   return value.replaceAll(/[^\n]/g, (letter) => (letter === 'x' ? 'y' : 'x'));
 }
 
-function renderOnce(job: RenderJob): RenderOutcome {
+function renderOnce({ source, ...job }: RenderJob, known?: KnownRenders): RenderOutcome {
   try {
-    const { written, warnings, unknown } = renderSource(job.source, {
-      targetNamespace: job.targetNamespace,
-      mutations: job.mutations,
-      allowEmpty: job.allowEmpty,
-      variables: job.variables,
-      ...rulesOf(job),
-      unknownKinds: 'assume',
-      scopeOf: (group, kind) => job.scopes.get(`${group}/${kind}`),
-      ...(job.limits === undefined ? {} : { limits: job.limits }),
-    });
-
-    const canonical = canonicalJson(written);
-    return {
-      renderRef: renderRefOf(canonical),
-      canonical,
-      bodies: bodiesOf(written, job.labels),
-      warnings,
-      unknown: unknown.map((object) => ({ key: keyOf(object), apiVersion: object.apiVersion })),
-    };
+    const texts = 'texts' in source ? source.texts : selectFiles(source.files, source.content.path ?? '.');
+    const id = known === undefined ? '' : digestOf(job, texts);
+    const result = known?.get(id) ?? resultOf(job, texts);
+    known?.set(id, result);
+    return result;
   } catch (error) {
     if (error instanceof RenderError)
       return { refused: error.message, ...(error.isTooLarge ? { isTooLarge: true } : {}) };
@@ -141,10 +125,36 @@ function renderOnce(job: RenderJob): RenderOutcome {
   }
 }
 
-function renderSource(source: RenderSource, options: RenderOptions): RenderedObjects {
-  return 'texts' in source
-    ? renderTexts(source.texts, options)
-    : render(source.files, source.content, options);
+/** Limits and hidden values do not change a result. */
+function digestOf(job: Omit<RenderJob, 'source'>, texts: readonly TextFile[]): string {
+  const { variables, secret, scopes } = job;
+  const plain = { ...job, limits: undefined, hidden: undefined };
+  return hash(
+    'sha256',
+    JSON.stringify([texts, plain, variables && [...variables], [...secret], [...scopes]]),
+  );
+}
+
+function resultOf(job: Omit<RenderJob, 'source'>, texts: readonly TextFile[]): RenderResult {
+  const { written, warnings, unknown } = renderTexts(texts, {
+    targetNamespace: job.targetNamespace,
+    mutations: job.mutations,
+    allowEmpty: job.allowEmpty,
+    variables: job.variables,
+    ...rulesOf(job),
+    unknownKinds: 'assume',
+    scopeOf: (group, kind) => job.scopes.get(`${group}/${kind}`),
+    ...(job.limits === undefined ? {} : { limits: job.limits }),
+  });
+
+  const canonical = canonicalJson(written);
+  return {
+    renderRef: renderRefOf(canonical),
+    canonical,
+    bodies: bodiesOf(written, job.labels),
+    warnings,
+    unknown: unknown.map((object) => ({ key: keyOf(object), apiVersion: object.apiVersion })),
+  };
 }
 
 /** Adds the owner labels to objects and serializes them. */
@@ -157,5 +167,5 @@ function bodyOf(object: KubeObject): Body {
   const written = canonicalJson(object);
   const sent = withoutNulls(object);
   const text = sent === object ? written : canonicalJson(sent);
-  return { text, digest: createHash('sha256').update(written).digest('base64') };
+  return { text, digest: hash('sha256', written, 'base64') };
 }

@@ -6,7 +6,7 @@ import { sortObjects } from '../objects/canonical.ts';
 import { problem, Problems, tooLarge } from '../objects/errors.ts';
 import { RENDER_LIMITS, type RenderLimits } from '../objects/limits.ts';
 import { chartPhasesOf, readAnnotations } from '../plan/annotations.ts';
-import { selectFiles, type SourceFile, type TextFile } from '../source/files.ts';
+import type { TextFile } from '../source/files.ts';
 import { adoptCharts, isSyncHookOfChart, passHookToItems } from './chartObjects.ts';
 import { type NamespaceOptions, placeInNamespaces } from './namespace.ts';
 import { normalise } from './normalise.ts';
@@ -56,21 +56,8 @@ export interface RenderedObjects {
 }
 
 /**
- * Renders the files of a source to the objects to apply. It has no side effects, so it can run in a worker thread;
- * JSON.stringify and parseJson transfer the objects with exact numbers.
+ * Renders manifests to the objects to apply. It has no side effects, so it can run in a sandbox.
  * @throws RenderError with up to 20 errors, each with its position and solution
- */
-export function render(
-  files: readonly SourceFile[],
-  content: RenderContent,
-  options: RenderOptions,
-): RenderedObjects {
-  return renderTexts(selectFiles(files, content.path ?? '.'), options);
-}
-
-/**
- * Renders texts that are already selected, such as an inline source.
- * @throws RenderError like render
  */
 export function renderTexts(texts: readonly TextFile[], options: RenderOptions): RenderedObjects {
   const limits = { ...RENDER_LIMITS, ...options.limits };

@@ -8,6 +8,7 @@ import { Agent as HttpsAgent, request as httpsRequest } from 'node:https';
 import { TLSSocket } from 'node:tls';
 import { withContext } from '../../runtime/web/trust.ts';
 import type { ConnectionConfig } from './connection.ts';
+import { Http2Wire } from './http2Wire.ts';
 import {
   type ExchangeOptions,
   HttpExchange,
@@ -22,6 +23,8 @@ export interface HttpsTransportOptions extends ExchangeOptions {
   /** Maximum number of connections for requests; each stream has its own connection. */
   connections?: number;
   connectTimeoutMs?: number;
+  /** Use HTTP/2 if the server offers it. That pays if many requests and watches run at once. */
+  multiplex?: boolean | undefined;
 }
 
 /**
@@ -37,7 +40,14 @@ const KEEP_ALIVE_MS = 60_000;
  */
 export function httpsTransport(config: ConnectionConfig, options: HttpsTransportOptions): Transport {
   if (proxyOf(config) !== undefined) throw new RangeError('this transport does not support proxies');
-  return new HttpExchange(new HttpsWire(config, options), config, options);
+  const { connections = 32, connectTimeoutMs = 10_000, multiplex } = options;
+  const plain = new HttpsWire(config, connections, connectTimeoutMs);
+  const mayMultiplex = multiplex === true && new URL(config.server).protocol === 'https:';
+  return new HttpExchange(
+    mayMultiplex ? new Http2Wire(config, { connectTimeoutMs }, plain) : plain,
+    config,
+    options,
+  );
 }
 
 interface Agents {
@@ -56,10 +66,7 @@ class HttpsWire implements Wire {
   readonly #connectTimeoutMs: number;
   #isClosed = false;
 
-  constructor(
-    config: ConnectionConfig,
-    { connections = 32, connectTimeoutMs = 10_000 }: HttpsTransportOptions,
-  ) {
+  constructor(config: ConnectionConfig, connections: number, connectTimeoutMs: number) {
     this.#server = new URL(config.server);
     this.#open = () => agentsOf(config, connections);
     this.#hasNewCertificate = certificateChanges(config);

@@ -31,6 +31,7 @@ export const apply = async (call: Driving): Promise<number> => {
   const code = await Driver.use(call, async (driver) => {
     const wanted = await wantedAll(call, driver, await readNamed(call));
     if (flags.dryRun) return await (await import('./print.ts')).printDifference(call, driver.session, wanted);
+    const releases = wanted.map(({ release }) => release);
     const [, checked, missing] = await inOrder([
       driver.requireController(
         wanted.map(namespaceOf),
@@ -40,9 +41,10 @@ export const apply = async (call: Driving): Promise<number> => {
         wanted.map((one) => check(driver, one, { isLocal: flags.local, hasCompany: wanted.length > 1 })),
       ),
       missingNamespaces(call, driver, wanted),
+      driver.readAhead(releases),
     ]);
     const work = {
-      releases: wanted.map(({ release }) => release),
+      releases,
       written: checked.flatMap(({ written }) => written),
       deleted: checked.flatMap(({ deleted }) => deleted),
       timeoutMs:

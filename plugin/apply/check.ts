@@ -27,10 +27,16 @@ export interface Checked {
   untested?: ObjectKey | undefined;
 }
 
-/** Checks a Release with the rules of the webhook. @returns the warnings @throws CliProblem */
-export async function review({ release }: Pick<Wanted, 'release'>): Promise<string[]> {
+/**
+ * Checks a Release with the rules of the webhook.
+ * @param fitsSchema true if that is known already
+ * @returns the warnings
+ * @throws CliProblem
+ */
+export async function review({ release }: Pick<Wanted, 'release'>, fitsSchema = false): Promise<string[]> {
   const { name, namespace = 'default' } = release.metadata;
-  const { problems, warnings } = await reviewRelease(release, namespace, {}, validateOnce);
+  const validate: typeof validateOnce = fitsSchema ? () => Promise.resolve([]) : validateOnce;
+  const { problems, warnings } = await reviewRelease(release, namespace, {}, validate);
   if (problems.length === 0) return warnings;
   throw new CliProblem(`Release ${name} would be invalid, so nothing was changed`, {
     why: problems,
@@ -51,7 +57,8 @@ export async function check(
   const { release, uploads } = wanted;
   const { spec } = release;
   const [warnings, inventory] = await Promise.all([
-    review(wanted),
+    // The API server is more lenient with what only a file can have, such as null.
+    wanted.isFromFile ? review(wanted) : driver.accepts(release).then((fits) => review(wanted, fits)),
     isLocal ? readInventory(driver.session, release) : [],
   ]);
   const applied = 'unreadable' in inventory ? [] : inventory.map(entryKey);
@@ -59,7 +66,8 @@ export async function check(
   if (spec.clusterRef !== undefined || (!isLocal && !(await hasProgram(contentTypeOf(spec))))) return unknown;
   const session = asIfUploaded(driver.session, uploads);
   try {
-    const made = await renderRelease({ session, target: session, discovery: driver.discovery }, release);
+    const { discovery, known } = driver;
+    const made = await renderRelease({ session, target: session, discovery, known }, release);
     const { objects, renderRef } = made.render;
     checkedPlan(release, objects, new Secrecy(made));
     const written = objects.map(keyOf);

@@ -51,9 +51,9 @@ export const deleteRelease = (call: Driving): Promise<number> =>
     if (flags.dryRun) return 0;
     if (!flags.yes && io.stdout.isTTY) await confirm(call);
     const deleted = removal.going.flatMap(({ entries }) => entries.map(entryKey));
-    return await driver.run({ releases: [release], written: [], deleted }, async (run) => {
+    return await driver.run({ releases: [release], written: [], deleted, deletes: true }, async (run) => {
       const { client } = session;
-      if (flags.local) run.start([release], { deletes: true });
+      if (flags.local) run.start([release]);
       else await askController(session, release);
       await untilGone(call, session, run, { release, removal });
       // Kubernetes would delete them, too, but later.

@@ -1,15 +1,17 @@
+import type { GlobalHealthRuleSet } from '../../api/healthRules.ts';
 import type { Release } from '../../api/release.ts';
 import { formatDuration } from '../../api/duration.ts';
 import type { ObjectMeta } from '../../api/object.ts';
+import type { KnownResults } from '../../engine/render/known.ts';
 import { Discovery } from '../../kube/discovery/discovery.ts';
 import { findLive } from '../../kube/find.ts';
 import { RESOURCES } from '../../api/group.ts';
-import { isForbidden, isUnserved } from '../../kube/transport/errors.ts';
+import { isForbidden, isUnserved, isAlreadyExists } from '../../kube/transport/errors.ts';
 import { LONGEST_TIMER_MS } from '../../runtime/time/clock.ts';
 import type { Invocation } from '../cli/command.ts';
 import { Bell, interruptible } from '../cli/live.ts';
 import { CliProblem } from '../../client/base/problem.ts';
-import { apiState, installApi, TO_INSTALL } from '../local/api.ts';
+import { apiState, installApi, TO_INSTALL, type ApiState } from '../local/api.ts';
 import { checkWork, type Work } from '../local/checkWork.ts';
 import { withLock } from '../local/lock.ts';
 import { type Presence, presenceIn, requireFitting } from '../local/presence.ts';
@@ -30,7 +32,7 @@ export interface Run {
   /** Undefined without `--local`. */
   controller: LocalController | undefined;
   /** Lets the local controller begin, after the command has written the Releases. */
-  start: (releases: readonly Release[], options?: { deletes: boolean }) => void;
+  start: (releases: readonly Release[]) => void;
   /** Nothing has shown yet that a controller runs. */
   isUnseen: boolean;
 }
@@ -39,10 +41,13 @@ export interface Run {
 export class Driver {
   readonly session: Session;
   readonly discovery: Discovery;
+  readonly known: KnownResults = { charts: new Map(), renders: new Map() };
   readonly #call: Invocation;
   readonly #controller: LocalController | undefined;
   readonly #rights: Rights;
   #presences: Presence[] = [];
+  #apiState: Promise<ApiState> | undefined;
+  #ruleSets: Promise<GlobalHealthRuleSet[]> | undefined;
 
   private constructor(call: Invocation, session: Session, controller: LocalController | undefined) {
     this.#call = call;
@@ -77,6 +82,38 @@ export class Driver {
         throw error;
       },
     );
+  }
+
+  /** Reads what `run` needs with `--local`, while the command still renders. `run` reports what fails. */
+  async readAhead(releases: readonly Release[]): Promise<void> {
+    if (this.#controller === undefined) return;
+
+    this.#ruleSets = ruleSetsFor(this.session.client, releases);
+    await Promise.allSettled([
+      this.#readApiState(),
+      this.#ruleSets,
+      this.#rights.mayWatchAll(),
+      this.discovery.all(),
+    ]);
+  }
+
+  /**
+   * With `--local`, whether a dry run shows that a Release fits the schema of this version. That takes a tenth of the time to compile the
+   * schema. False proves nothing.
+   */
+  async accepts({
+    metadata: { name, namespace = '', labels = {}, annotations = {} },
+    ...release
+  }: Release): Promise<boolean> {
+    if (this.#controller === undefined) return false;
+    const sent = { ...release, metadata: { name, namespace, labels, annotations }, status: undefined };
+    const created = this.session.client.create(RESOURCES.Release, sent, { dryRun: true });
+    const fits = created.then(() => true, isAlreadyExists);
+    return (await this.#readApiState().catch(() => undefined)) === 'current' && (await fits);
+  }
+
+  #readApiState(): Promise<ApiState> {
+    return (this.#apiState ??= apiState(this.session.client));
   }
 
   /** @throws CliProblem if `--local` is given where a controller runs, or missing where none does */
@@ -142,23 +179,24 @@ export class Driver {
     { signal, before, ...work }: Work & { signal: AbortSignal; before?: () => Promise<void> },
     change: (run: Run) => Promise<number>,
   ): Promise<number> {
-    const { session, discovery } = this;
+    const { session, discovery, known } = this;
     const { client } = session;
     const { stdout, stderr } = this.#call.io;
-    const [onlyNamespace, isDue, known] = await inOrder([
+    const [scope, isDue, earlier] = await inOrder([
       checkWork(session, { rights: this.#rights, discovery }, work),
       this.#isApiDue(),
-      ruleSetsFor(client, work.releases),
+      this.#ruleSets ?? ruleSetsFor(client, work.releases),
     ]);
     await before?.();
     return await withLock(work.releases, { session, stderr, signal }, async (lock) => {
       const installed = isDue ? await installApi(client, lock.signal) : undefined;
       if (installed !== undefined) stdout.write(`${installed}\n`);
-      const ruleSets = isDue ? await ruleSetsFor(client, work.releases) : known;
+      const ruleSets = isDue ? await ruleSetsFor(client, work.releases) : earlier;
+      controller.prepare({ deletes: work.deletes ?? false, ...scope, ruleSets, known });
       const bell = new Bell();
-      const start: Run['start'] = (releases, { deletes } = { deletes: false }) => {
+      const start: Run['start'] = (releases) => {
         const keys = releases.map(({ metadata: { namespace = '', name } }) => `${namespace}/${name}`);
-        controller.run({ releases: keys, deletes, onlyNamespace, ruleSets }, lock, () => bell.ring());
+        controller.run(keys, lock, () => bell.ring());
       };
       try {
         return await change({
@@ -177,8 +215,8 @@ export class Driver {
   /** Whether the command installs the CRDs. @throws CliProblem if it would have to, and may not */
   async #isApiDue(): Promise<boolean> {
     const { client, namespace } = this.session;
-    const state = await apiState(client);
-    if (state === 'current') return false;
+    const state = await this.#readApiState();
+    if (state === 'current' || state === 'later') return false;
     const lacking = await this.#rights.lacking(TO_INSTALL);
     if (lacking.length === 0) return true;
     if (!this.#presences.some(({ is }) => is === 'impossible')) return false;

@@ -24,6 +24,7 @@ export interface Wanted {
   notes: string[];
   /** The command makes it, so it gets what a careful user would set. */
   isNew: boolean;
+  isFromFile: boolean;
   /** The same wish on top of another state of the Release. */
   again: (live: Release | undefined) => Promise<Wanted>;
 }
@@ -69,6 +70,7 @@ export async function wantedOf(wish: Wish): Promise<Wanted> {
     live,
     again,
     isNew,
+    isFromFile: written !== undefined,
     uploads: [...uploads, ...ofValues],
     notes: contentTypeOf(spec) === 'helm' ? notes : [],
   };

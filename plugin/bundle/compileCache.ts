@@ -30,6 +30,12 @@ export class CompileCache {
     return script;
   }
 
+  /** The names of all that earlier runs have compiled. */
+  names(): string[] {
+    const folder = this.#folder;
+    return folder === undefined ? [] : (unlessFileError(() => readdirSync(folder)) ?? []);
+  }
+
   /** Call this at the end, when the functions that have run are compiled, too. */
   store(): void {
     for (const [file, script] of this.#compiled)

@@ -3,13 +3,14 @@ import { createRequire } from 'node:module';
 import type * as sea from 'node:sea';
 import { pathToFileURL } from 'node:url';
 import { CompileCache } from './compileCache.ts';
+import { CHUNK_MARK, LINE_BREAK } from './format.ts';
+import './olderNode.ts';
 
 /** Set by tools/plugin/chunks.ts. */
 declare const BUILD: string;
 
-const MARK = '//chunk:';
-
 const ofNode = createRequire(__filename);
+const bundleUrl = pathToFileURL(__filename).href;
 const loaded = new Map<string, { exports: object }>();
 const chunks = chunksIn(embedded());
 const cache = new CompileCache(BUILD, process.env);
@@ -25,9 +26,9 @@ export function load(name: string): unknown {
     throw new Error(`this copy of kubectl-convoy is incomplete: ${name} is missing. Install it again`);
   const module = { exports: {} };
   loaded.set(name, module);
-  const given = { module, exports: module.exports, require: load, bundleUrl: pathToFileURL(__filename).href };
+  const given = { module, exports: module.exports, require: deferred, bundleUrl, loadAhead };
   // Strict, as every module is: otherwise the functions of CEL get their strings as objects.
-  const code = `(function(${Object.keys(given).join()}){"use strict";${JSON.parse(text.toString('latin1')) as string}\n})`;
+  const code = `(function(${Object.keys(given).join()}){"use strict";${text.toString('latin1').replaceAll(LINE_BREAK, '\n')}\n})`;
   // Each program runs other functions of a shared chunk.
   const [entry = name] = loaded.keys();
   const script = cache.compile(name === entry ? name : `${entry}-${name.slice(2)}`, code);
@@ -35,12 +36,33 @@ export function load(name: string): unknown {
   return module.exports;
 }
 
+/** A shared chunk runs when one of its exports is first read, as with `import defer`. So no module may be imported for its side effects. */
+function deferred(name: string): unknown {
+  if (!name.startsWith('./chunk-') || loaded.has(name)) return load(name);
+  const get = (_: object, key: string, exports: object): unknown =>
+    Reflect.get(Object.setPrototypeOf(exports, load(name) as object) as object, key);
+  return Object.create(new Proxy({}, { get }));
+}
+
+/** For a program that waits for its work: loads the shared chunks that it has needed in earlier runs, until the signal aborts. */
+async function loadAhead(signal: AbortSignal): Promise<void> {
+  const [entry = ''] = loaded.keys();
+  const prefix = `${entry.slice(2)}-`;
+  for (const file of cache.names()) {
+    const name = `./${file.slice(prefix.length)}`;
+    if (signal.aborted) return;
+    if (!file.startsWith(`${prefix}chunk-`) || !chunks.has(name) || loaded.has(name)) continue;
+    load(name);
+    await new Promise(setImmediate);
+  }
+}
+
 function chunksIn(file: Buffer): Map<string, Buffer> {
   const found = new Map<string, Buffer>();
   for (let start = 0, end = file.indexOf(0x0a); end >= 0; start = end + 1, end = file.indexOf(0x0a, start)) {
-    if (file.toString('latin1', start, start + MARK.length) !== MARK) continue;
-    const colon = file.indexOf(':', start + MARK.length);
-    found.set(file.toString('latin1', start + MARK.length, colon), file.subarray(colon + 1, end));
+    if (file.toString('latin1', start, start + CHUNK_MARK.length) !== CHUNK_MARK) continue;
+    const colon = file.indexOf(':', start + CHUNK_MARK.length);
+    found.set(file.toString('latin1', start + CHUNK_MARK.length, colon), file.subarray(colon + 1, end));
   }
   return found;
 }

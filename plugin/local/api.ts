@@ -1,4 +1,3 @@
-import { hash } from 'node:crypto';
 import { PREPARED_FOR } from '../../api/annotations.ts';
 import { GROUP, RESOURCES } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';
@@ -10,7 +9,7 @@ import { CUSTOM_RESOURCE_DEFINITIONS as CRDS } from '../../kube/resource.ts';
 import { isForbidden, unless } from '../../kube/transport/errors.ts';
 import { CLIENT_VERSION } from '../../client/base/version.ts';
 import { applyObjects, conflictsOf, isEstablished, untilObject } from '../install/objects.ts';
-import { shippedManifests } from '../../client/base/shipped.ts';
+import { shippedManifests, SHIPPED_DIGEST } from '../../client/base/shipped.ts';
 import { type Need, OWN_RIGHTS } from './rights.ts';
 
 const RELEASES = `${RESOURCES.Release.plural}.${GROUP}`;
@@ -20,13 +19,11 @@ export const TO_INSTALL: readonly Need[] = [CRDS, RESOURCES.GlobalHealthRuleSet]
 }));
 
 function shipped(folder: string): KubeObject[] {
-  return Object.entries(shippedManifests()).flatMap(([path, objects]) =>
-    path.startsWith(folder) ? objects : [],
-  );
+  return Object.values(shippedManifests(folder)).flat();
 }
 
 /** `outdated` also if it is unknown who has installed the CRDs. */
-export type ApiState = 'absent' | 'outdated' | 'current' | 'unreadable';
+export type ApiState = 'absent' | 'outdated' | 'current' | 'later' | 'unreadable';
 
 /** One small request tells whether anything has to be installed. */
 export async function apiState(client: KubeClient): Promise<ApiState> {
@@ -34,14 +31,13 @@ export async function apiState(client: KubeClient): Promise<ApiState> {
   const found = await client.list(CRDS, scope).catch(unless(isForbidden));
   const crd = found?.items[0];
   if (crd === undefined) return found === undefined ? 'unreadable' : 'absent';
-  const isCurrent = crd.metadata.annotations?.[PREPARED_FOR] === markOf(crd) || isOfLaterVersion(crd);
-  return isCurrent ? 'current' : 'outdated';
+  if (crd.metadata.annotations?.[PREPARED_FOR] === markOf(crd)) return 'current';
+  return isOfLaterVersion(crd) ? 'later' : 'outdated';
 }
 
 /** The generation shows if somebody else has changed the CRD since. */
 function markOf({ metadata }: KubeObject): string {
-  const digest = hash('sha256', JSON.stringify(shippedManifests())).slice(0, 16);
-  return `${CLIENT_VERSION} ${digest} ${metadata.generation ?? 0}`;
+  return `${CLIENT_VERSION} ${SHIPPED_DIGEST} ${metadata.generation ?? 0}`;
 }
 
 function isOfLaterVersion({ metadata }: KubeObject): boolean {

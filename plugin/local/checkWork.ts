@@ -1,6 +1,7 @@
 import { RESOURCES } from '../../api/group.ts';
 import type { ObjectKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
+import type { LocalRun } from '../../apply/localRun.ts';
 import type { Discovery } from '../../kube/discovery/discovery.ts';
 import { CliProblem } from '../../client/base/problem.ts';
 import type { Session } from '../../client/session/session.ts';
@@ -20,18 +21,20 @@ export interface Work {
   written: readonly ObjectKey[];
   /** Those that it deletes. */
   deleted: readonly ObjectKey[];
+  /** Whether it deletes the Releases. */
+  deletes?: boolean;
 }
 
 /**
  * Checks that the user can do what the controller would, before anything is written.
- * @returns the namespace to which the controller has to limit its watches, if any
+ * @returns where the controller watches
  * @throws CliProblem
  */
 export async function checkWork(
   { client }: Session,
   { rights, discovery }: { rights: Rights; discovery: Discovery },
   { releases, written, deleted }: Work,
-): Promise<string | undefined> {
+): Promise<Pick<LocalRun, 'onlyNamespace' | 'mainNamespace'>> {
   refuseUnsupported(releases, written);
   const homes = [...new Set(releases.map(({ metadata }) => metadata.namespace ?? ''))];
   for (const namespace of homes) {
@@ -65,7 +68,7 @@ export async function checkWork(
     ...needsOf(deleted, ['get', 'delete']),
     ...own,
   ]);
-  if (lacking.length === 0) return only;
+  if (lacking.length === 0) return { onlyNamespace: only, mainNamespace: targets[0] ?? homes[0] };
   throw lacksRights(lacking, [
     'ask for these rights: the controller acts as you',
     ...(only === undefined && all.size > 1

@@ -26,6 +26,7 @@ export class LocalController {
   readonly #ended = Promise.withResolvers<undefined>();
   readonly #failed = new AbortController();
   readonly #reconciled = new Map<string, Release>();
+
   #timer: NodeJS.Timeout | undefined;
   #isStopping = false;
   #changed = (): void => undefined;
@@ -35,7 +36,11 @@ export class LocalController {
     // A single executable is its own program.
     const args = [...(file === process.execPath ? [] : [file]), CONTROLLER_ARGUMENT];
     const log = (env[DEBUG] ?? '') === '' ? 'ignore' : process.stderr;
-    this.#process = spawn(process.execPath, args, { env, stdio: ['ignore', log, 'pipe', 'ipc'] });
+    this.#process = spawn(process.execPath, args, {
+      env,
+      serialization: 'advanced',
+      stdio: ['ignore', log, 'pipe', 'ipc'],
+    });
     let said = '';
     this.#process.stderr?.on('data', (part: Buffer) => (said = (said + part.toString()).slice(-MAX_STDERR)));
     const end = (how: unknown): void => {
@@ -67,7 +72,8 @@ export class LocalController {
         const { namespace = '', name } = message.reconciled.metadata;
         this.#reconciled.set(`${namespace}/${name}`, message.reconciled);
         this.#changed();
-      } else if (credentials !== undefined)
+      } else if ('stopped' in message) this.#release();
+      else if (credentials !== undefined)
         answering = answering
           .then(() => this.#answer(credentials, message.wantsCredential))
           .catch((error: unknown) => this.#failed.abort(error));
@@ -75,12 +81,18 @@ export class LocalController {
     this.#send({ connect: { connection, hasCredentials: credentials !== undefined } });
   }
 
-  run(work: LocalRun, lock: Lock, changed: () => void): void {
+  /** Lets it set itself up while the command writes. */
+  prepare(work: LocalRun): void {
+    this.#send({ prepare: work });
+  }
+
+  /** @param releases `namespace/name` */
+  run(releases: string[], lock: Lock, changed: () => void): void {
     this.#changed = changed;
     const tell = (): void => this.#send({ heldUntil: sharedTimeMs() + lock.remainingMs() });
     tell();
     this.#timer = setInterval(tell, TELL_EVERY_MS);
-    this.#send({ run: work });
+    this.#send({ run: releases });
   }
 
   /** Resolves when the process has ended, and so writes nothing more. */
@@ -90,6 +102,14 @@ export class LocalController {
     if (isRunning) this.#send({ stop: true });
     if (!isRunning || !(await within(this.#ended.promise, STOP_MS))) this.#process.kill('SIGKILL');
     await this.#ended.promise;
+  }
+
+  /** It has done its last write, and the command need not wait until its memory is freed. */
+  #release(): void {
+    this.#process.stderr?.destroy();
+    this.#process.channel?.unref();
+    this.#process.unref();
+    this.#ended.resolve(undefined);
   }
 
   async #answer(credentials: Credentials, which: 'present' | 'renewed'): Promise<void> {

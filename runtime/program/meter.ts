@@ -7,8 +7,9 @@ export type Row = readonly [labels: Readonly<Record<string, string>>, value: num
 export class Meter {
   readonly registry = new Registry();
 
-  constructor() {
-    collectDefaultMetrics({ register: this.registry });
+  /** @param isServed false if nobody reads the metrics: those of Node cost time all along */
+  constructor(isServed = true) {
+    if (isServed) collectDefaultMetrics({ register: this.registry });
   }
 
   counter<Label extends string>(name: string, help: string, labelNames: Label[] = []): Counter<Label> {

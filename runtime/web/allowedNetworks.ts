@@ -89,11 +89,11 @@ export class AllowedNetworks {
 
   #refusedOf(host: string, addresses: readonly { address: string }[]): RefusedAddressError | undefined {
     const refused = addresses.find(({ address }) => !this.#allows(address));
-    return refused && new RefusedAddressError(host, refused.address, LOCAL_NETWORKS.has(refused.address));
+    return refused && new RefusedAddressError(host, refused.address, isLocalAddress(refused.address));
   }
 
   #allows(address: string): boolean {
-    return LOCAL_NETWORKS.has(address) ? this.#local : (this.#only?.has(address) ?? true);
+    return isLocalAddress(address) ? this.#local : (this.#only?.has(address) ?? true);
   }
 }
 
@@ -137,4 +137,10 @@ class NetworkSet {
 
 const MAPPED = new BlockList();
 MAPPED.addSubnet('::ffff:0:0', 96, 'ipv6');
-const LOCAL_NETWORKS = new NetworkSet(LOCAL);
+
+/** Made when it is needed: the first check of an IPv6 address takes 7 ms. */
+let localNetworks: NetworkSet | undefined;
+
+function isLocalAddress(address: string): boolean {
+  return (localNetworks ??= new NetworkSet(LOCAL)).has(address);
+}

@@ -29,14 +29,15 @@ type Request = PostOptions & { body: Buffer };
 
 /** Posts JSON messages. Those for one URL are sent one after another, and wait as long as its server asks. */
 export class Outbox {
-  readonly #agent: WebAgent;
+  readonly #networks: AllowedNetworks;
+  #agent: WebAgent | undefined;
   readonly #limit = pLimit(AT_ONCE);
   readonly #end = new AbortController();
   readonly #queues = new Map<string, ReturnType<typeof pLimit>>();
 
   /** @param networks where receivers may be */
   constructor(networks: AllowedNetworks) {
-    this.#agent = new WebAgent({ networks });
+    this.#networks = networks;
   }
 
   /** Also resolves if the outbox is stopped. @throws NotDelivered */
@@ -62,7 +63,7 @@ export class Outbox {
 
   async stop(): Promise<void> {
     this.#end.abort();
-    await this.#agent.destroy();
+    await this.#agent?.destroy();
   }
 
   async #deliver(url: URL, request: Request, untilMs: number): Promise<void> {
@@ -84,6 +85,7 @@ export class Outbox {
     const signal = AbortSignal.any([this.#end.signal, AbortSignal.timeout(TIMEOUT_MS)]);
     const message = { method: 'POST', url, body, signal, maxBytes: 64 * 1024 } as const;
     try {
+      this.#agent ??= new WebAgent({ networks: this.#networks });
       const { status, headers } = await exchange(this.#agent, {
         ...message,
         headers: { 'content-type': 'application/json', ...own },

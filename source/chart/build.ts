@@ -1,5 +1,6 @@
 import type { ChartRender, Release } from '../../api/release.ts';
 import { type PackedRender, RenderUnreadable } from '../../api/storedRender.ts';
+import type { ChartOutput } from '../../engine/chart/chart.ts';
 import { problem } from '../../engine/objects/errors.ts';
 import type { ChartParts, Files } from '../../engine/source/fetched.ts';
 import type { Occasion } from '../../engine/objects/kubeObject.ts';
@@ -7,7 +8,7 @@ import { nextOccasion } from '../../engine/status/chartStatus.ts';
 import { answer, asIfOfHelm, type ChartCluster, MAX_ANSWERS, objectsOn } from './cluster.ts';
 import { helmRecordOf } from './helmRecords.ts';
 import type { ChartWork } from './files.ts';
-import type { ChartSteps, Templated, TemplateStep } from './steps.ts';
+import type { ChartSteps, TemplateStep } from './steps.ts';
 
 /** What differs between the controller, `release diff` and the offline commands. */
 export interface ChartContext {
@@ -24,6 +25,8 @@ export interface ChartContext {
   blind?: Occasion;
   /** The same for any input, to get an error that quotes none of them. */
   isBlind?: boolean;
+  /** Gets the outputs that helm would give again, and is asked before helm. */
+  repeatable?: Map<string, ChartOutput> | undefined;
 }
 
 export interface BuiltChart {
@@ -73,12 +76,13 @@ export async function buildChart(
   }
   const apiVersions = [...work.input.apiVersions, ...types];
   const step = { source, work: { ...work, input: { ...work.input, apiVersions } }, revision };
-  const made = await answered(
-    release,
-    { ...step, record: rerender === undefined ? helm : undefined },
-    context,
-  );
+  const repeatable = helm === undefined && blind === undefined ? context.repeatable : undefined;
+  const id = JSON.stringify([input, revision, cluster?.version, apiVersions]);
+  const made =
+    repeatable?.get(id) ??
+    (await answered(release, { ...step, record: rerender === undefined ? helm : undefined }, context));
   const { output, isRepeatable } = made;
+  if (isRepeatable) repeatable?.set(id, made);
   return {
     output,
     render: isRepeatable ? render : withOutput(render, output.renderRef, missingTypes),
@@ -123,7 +127,7 @@ async function answered(
   release: Pick<Release, 'metadata'>,
   step: Omit<TemplateStep, 'answers' | 'secrets' | 'running'>,
   { steps, cluster, hide, blind, isBlind = blind !== undefined }: ChartContext,
-): Promise<Extract<Templated, { output: unknown }>> {
+): Promise<ChartOutput> {
   const answers = new Map<string, string>();
   const startedMs = performance.now();
   let secrets: string[] = [];

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { posix } from 'node:path';
 import { valueAt } from '../../engine/objects/pointer.ts';
-import { textOf } from '../../engine/chart/chart.ts';
+import { textOf, type ChartOutput } from '../../engine/chart/chart.ts';
 import { type PackedRender, packRender } from '../../api/storedRender.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { type HelmRecord, isRecorded, readRecord, type Recorded } from '../../engine/chart/helmRecord.ts';
@@ -63,11 +63,7 @@ export interface TemplateStep extends Step, ChartState {
   running: readonly KubeObject[] | undefined;
 }
 
-/** The output is the JSON of TextFiles, stored like a render. */
-export type Templated =
-  | { question: Question }
-  | { withRandomValues: Lookup[] }
-  | { output: PackedRender; isRepeatable: boolean; notes: string[] };
+export type Templated = { question: Question } | { withRandomValues: Lookup[] } | ChartOutput;
 
 export interface ChartSteps {
   /** @throws RenderError, SourceError */

@@ -14,6 +14,25 @@ export const PLUGIN_FILE = join(FOLDER, '..', 'dist', 'kubectl-convoy');
 /** The executable that kubectl runs for shell completion if it is on the PATH. */
 const COMPLETION = 'kubectl_complete-convoy';
 
+/** Modules that take long to load, and that many commands import without calling them. */
+const COSTLY = [
+  'api/kinds.ts',
+  'client/base/shipped.ts',
+  'controller/fleet/fleets.ts',
+  'controller/sets/sets.ts',
+  'controller/reports/poller.ts',
+
+  'engine/cel/evaluate.ts',
+  'engine/health/rule.ts',
+  'engine/sets/functions.ts',
+  'engine/source/semver.ts',
+  'engine/time/windows.ts',
+  'kube/transport/http2Wire.ts',
+  'kube/transport/undiciTransport.ts',
+  'runtime/web/agent.ts',
+  'runtime/web/allowedNetworks.ts',
+];
+
 /**
  * Bundles the plugin into one executable file.
  *
@@ -23,7 +42,7 @@ export async function buildPlugin(outfile = PLUGIN_FILE): Promise<void> {
   const program = await programOf(
     join(FOLDER, 'main.ts'),
     {
-      inject: [join(FOLDER, 'bundle', 'olderNode.ts')],
+      apart: COSTLY.map((file) => join(FOLDER, '..', file)),
       plugins: [shippedManifests, dashboardPage],
     },
     { [CONTROLLER_ARGUMENT]: join(FOLDER, '..', 'controller', 'local.ts') },

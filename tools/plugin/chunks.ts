@@ -1,6 +1,7 @@
 import { hash } from 'node:crypto';
 import { basename, join, parse } from 'node:path';
-import { build, type BuildOptions, type Plugin, transform } from 'esbuild';
+import { build, type Plugin, transform } from 'esbuild';
+import { CHUNK_MARK, LINE_BREAK } from '../../plugin/bundle/format.ts';
 import { ALIASES } from '../bundle/aliases.ts';
 
 const BUNDLE = join(import.meta.dirname, '..', '..', 'plugin', 'bundle');
@@ -27,7 +28,11 @@ function withPolyfills(module: string, file: string): Plugin {
 
 const POLYFILLS = [withPolyfills('zlib', 'olderZlib.ts'), withPolyfills('worker_threads', 'olderThreads.ts')];
 
-type Additions = Pick<BuildOptions, 'inject' | 'plugins'>;
+interface Additions {
+  plugins?: Plugin[];
+  /** Modules that share no chunk with their importers, so that they only run when they are used. */
+  apart?: string[];
+}
 
 /**
  * The text of a program in one file: a small loader, and after it the chunks.
@@ -58,11 +63,12 @@ export async function programOf(
  * Splits a program where it imports lazily. Each chunk is CommonJS, which Node starts faster than an ES module.
  * @returns a comment for each chunk, which plugin/bundle/load.ts reads
  */
-async function chunksOf(entryPoints: string[], { inject = [], plugins = [] }: Additions): Promise<string> {
+async function chunksOf(programs: string[], { apart = [], plugins = [] }: Additions): Promise<string> {
+  const entryPoints = [...programs, ...apart];
   const { outputFiles, metafile } = await build({
     metafile: true,
     alias: ALIASES,
-    ...{ ...TARGET, entryPoints, entryNames: '[name]', inject, plugins: [...plugins, ...POLYFILLS] },
+    ...{ ...TARGET, entryPoints, entryNames: '[name]', plugins: [...plugins, ...POLYFILLS] },
     ...{ bundle: true, splitting: true, format: 'esm', outdir: '/', write: false, logLevel: 'warning' },
     define: { 'import.meta.url': 'bundleUrl' },
   });
@@ -77,7 +83,8 @@ async function chunksOf(entryPoints: string[], { inject = [], plugins = [] }: Ad
     });
     // esbuild gives a lazily imported CommonJS package only a default export, while Node also has the named ones.
     const named = commonJs.includes(basename(path)) ? 'module.exports=module.exports.default;' : '';
-    return `//chunk:./${basename(path)}:${JSON.stringify(code + named)}\n`;
+    if (code.includes(LINE_BREAK)) throw new Error(`${path} contains the mark for a line break`);
+    return `${CHUNK_MARK}./${basename(path)}:${(code + named).replaceAll('\n', LINE_BREAK)}\n`;
   });
   return (await Promise.all(comments)).join('');
 }

@@ -32,6 +32,7 @@ export async function chartContextOf(
     cluster: contentTypeOf(spec) === 'helm' ? await clusterOf(run, maxAgeMs) : undefined,
     rerender: request?.rerender === true ? request.id : status.chart?.rerender,
     hide: (values) => redaction.hide(values),
+    repeatable: services.command?.known.charts,
     load: (digest) =>
       services.outputs.get(release, digest, async (output) => ({
         output,

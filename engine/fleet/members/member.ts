@@ -1,6 +1,6 @@
 import { FLEET_ATTEMPT, FLEET_HOLD } from '../../../api/annotations.ts';
-import { type FleetSpec, VERSION_PATTERN } from '../../../api/fleet/fleet.ts';
-import { FLEET_DEFAULTS } from '../../../api/limits.ts';
+import type { FleetSpec } from '../../../api/fleet/fleet.ts';
+import { FLEET_DEFAULTS, VERSION_PATTERN } from '../../../api/limits.ts';
 import type { KubeObject } from '../../../api/object.ts';
 import type { Assessment } from '../../health/assessment.ts';
 import type { MemberState } from '../../members/adapter.ts';

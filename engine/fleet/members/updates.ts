@@ -31,14 +31,16 @@ export function partName(rollout: string, wave: number, part: number): string {
   return `${rollout}-${wave}-${part}`;
 }
 
-/** `kura-2-10-0` comes after `kura-2-9-0`. */
-const IN_ORDER = new Intl.Collator('en', { numeric: true });
+/** Created when it is needed, since the first collator of a process takes 10 ms. */
+let inOrder: Intl.Collator['compare'] | undefined;
 
-/** The FleetWaves of a rollout in order. */
+/** The FleetWaves of a rollout in order: `kura-2-10-0` comes after `kura-2-9-0`. */
 export function partsOf({ metadata: { uid } }: FleetRollout, waves: readonly FleetWave[]): FleetWave[] {
+  inOrder ??= new Intl.Collator('en', { numeric: true }).compare;
+  const compare = inOrder;
   return waves
     .filter(({ metadata }) => metadata.ownerReferences?.some((owner) => owner.uid === uid))
-    .sort((a, b) => IN_ORDER.compare(a.metadata.name, b.metadata.name));
+    .sort((a, b) => compare(a.metadata.name, b.metadata.name));
 }
 
 /** The updates of a rollout in the order in which members are updated. */

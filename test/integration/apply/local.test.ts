@@ -1,8 +1,8 @@
 import { randomBytes } from 'node:crypto';
-import { readFile, symlink } from 'node:fs/promises';
+import { readFile, symlink, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { useControlPlane, useNamespace } from '../../controlplane/fixture.ts';
+import { useControlPlane, useNamespace, createNamespace } from '../../controlplane/fixture.ts';
 import { WriteCutter } from '../../faults/writeCutter.ts';
 import { hookJob, ROUND, WITH_PASSWORD } from '../../sources/chart.ts';
 import { ControllerProcess } from '../../support/controllerProcess.ts';
@@ -10,7 +10,8 @@ import { configMapYaml, releasesPath } from '../../support/releases.ts';
 import { LONG_ONLY, someOf } from '../../support/size.ts';
 import { useConvoy } from '../plugin/plugin.ts';
 import { chartWith, ends, folderWith, objectsIn, version, versionsOf } from './fixture.ts';
-import { deploymentIn, sourceOf } from '../../support/wavedObjects.ts';
+import { deploymentIn, sourceOf, type Fate } from '../../support/wavedObjects.ts';
+import { execFileSync } from 'node:child_process';
 
 // A cluster without Convoy: the first test installs its CRDs.
 const plane = useControlPlane();
@@ -81,7 +82,43 @@ test('Between commands, the health is that of now', async () => {
   expect(await ends(0, convoy(['release', 'why', 'app', '-n', namespace()]))).toContain('ConfigMap only-1');
 });
 
+test('Helm runs once, and only the namespace of the Release is listed', async () => {
+  const helm = execFileSync('sh', ['-c', 'command -v helm'], { env: convoy.environment() }).toString().trim();
+  const tools = await folderWith({});
+  const runs = join(tools, 'runs');
+  await writeFile(join(tools, 'helm'), `#!/bin/sh\necho "$1" >> ${runs}\nexec ${helm} "$@"\n`, {
+    mode: 0o755,
+  });
+  const env = { PATH: `${tools}:${convoy.environment()['PATH']}` };
+  await ends(0, convoy(lineOf('apply', '-f', await chartWith(configMapYaml('web'))), { env }));
+  expect((await readFile(runs, 'utf8')).match(/^template$/gm)).toHaveLength(1);
+  const lists = (await plane().audit.events()).filter(
+    ({ verb, objectRef, userAgent }) =>
+      verb === 'list' && objectRef?.resource === 'configmaps' && userAgent?.startsWith('convoy/'),
+  );
+  expect(new Set(lists.map(({ objectRef }) => objectRef?.namespace !== undefined))).toEqual(new Set([true]));
+  // The API server rejects the dry run, and the message is that of Convoy.
+  const invalid = ['apply', 'Not_A_Name', '--local', '-n', namespace(), '-f', await version(1)];
+  expect(await ends(1, convoy(invalid))).toMatch(/nothing was changed/);
+});
+
 describe('With --local', LONG_ONLY, () => {
+  test('objects in other namespaces are watched, too', async () => {
+    const other = await createNamespace(cluster.api, 'other');
+    const folder = (fate: Fate) => {
+      const there = deploymentIn({ wave: 0 }, 'there', { hasProbe: true, ...fate });
+      const here = deploymentIn({ wave: 0 }, 'here', { hasProbe: true });
+      return folderWith({
+        'app.yaml': sourceOf(here, { ...there, metadata: { ...there.metadata, namespace: other } }),
+      });
+    };
+    await ends(0, apply('-f', await folder({ delay: '1s' })));
+    const said = await ends(1, apply('-f', await folder({ fail: 'crash' }), '--deadline', '3s'));
+    expect(said).toMatch(/was rolled back[^]*there[^]*CrashLoopBackOff/);
+    await ends(0, convoy(lineOf('delete')));
+    expect(await objectsIn(cluster, other)).toEqual({});
+  });
+
   test('rollback goes further back each time, and only a changed input ends its pin', async () => {
     const [, , third] = [
       await ends(0, apply('-f', await version(1))),

@@ -7,9 +7,9 @@ import { orderProblems } from '../../../engine/plan/order.ts';
 import { planOf } from '../../../engine/plan/plan.ts';
 import { renderRefOf } from '../../../engine/render/job.ts';
 import { parseJson } from '../../../engine/yaml/json.ts';
-import { render } from '../../../engine/render/render.ts';
 import type { SourceFile } from '../../../engine/source/files.ts';
 import { NEEDS_DATA } from '../../support/manifests.ts';
+import { render } from './render/renderFiles.ts';
 import { OPTIONS } from './render/support.ts';
 
 const refOf = (objects: readonly KubeObject[]) => renderRefOf(canonicalJson(sortObjects(objects)));

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { keyOf, keyString, type KubeObject } from '../../../../api/object.ts';
 import type { Mutation } from '../../../../api/release.ts';
 import { parseJson } from '../../../../engine/yaml/json.ts';
-import { render } from '../../../../engine/render/render.ts';
+import { render } from '../render/renderFiles.ts';
 import { file, messageOf, OPTIONS } from '../render/support.ts';
 import { deployment, mutated } from './support.ts';
 

@@ -8,7 +8,8 @@ import {
   SYNC_WAVE,
   UPDATE_POLICY,
 } from '../../../../api/annotations.ts';
-import { render, type RenderedObjects } from '../../../../engine/render/render.ts';
+import type { RenderedObjects } from '../../../../engine/render/render.ts';
+import { render } from './renderFiles.ts';
 import { file, OPTIONS } from './support.ts';
 
 const ARGO = 'argocd.argoproj.io/';

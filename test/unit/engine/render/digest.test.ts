@@ -4,7 +4,7 @@ import type { KubeObject } from '../../../../api/object.ts';
 import { canonicalJson, sortObjects } from '../../../../engine/objects/canonical.ts';
 import { renderRefOf } from '../../../../engine/render/job.ts';
 import { parseJson } from '../../../../engine/yaml/json.ts';
-import { render } from '../../../../engine/render/render.ts';
+import { render } from './renderFiles.ts';
 import { OPTIONS } from './support.ts';
 
 const refOf = (objects: readonly KubeObject[]) => renderRefOf(canonicalJson(sortObjects(objects)));

@@ -6,7 +6,7 @@ import type { KubeObject } from '../../../../api/object.ts';
 import type { Mutation } from '../../../../api/release.ts';
 import { type RenderResult, runRender } from '../../../../engine/render/job.ts';
 import { withoutNulls, withoutNullsAt } from '../../../../engine/render/nulls.ts';
-import { render } from '../../../../engine/render/render.ts';
+import { render } from './renderFiles.ts';
 import { file, OPTIONS } from './support.ts';
 
 const objectOf = (apiVersion: string, fields: string) =>

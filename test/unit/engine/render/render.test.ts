@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { render } from '../../../../engine/render/render.ts';
+import { render } from './renderFiles.ts';
 import { file, messageOf, OPTIONS } from './support.ts';
 
 const rendered = (text: string, options = OPTIONS) => render(file(text), {}, options);

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Problems, RenderError } from '../../../../engine/objects/errors.ts';
-import { render } from '../../../../engine/render/render.ts';
 import { substitute } from '../../../../engine/render/variables.ts';
+import { render } from './renderFiles.ts';
 
 const VALUES = new Map([
   ['name', 'web'],

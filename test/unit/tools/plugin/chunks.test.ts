@@ -21,3 +21,18 @@ test('A lazy import has the named exports of an ES module and of a CommonJS pack
   for (const home of [folder, folder, program]) expect(run(home)).toBe('common,module\n');
   expect(globSync('.cache/convoy/plugin/*/main.js', { cwd: folder })).toHaveLength(1);
 });
+
+test('A module that is apart runs when it is first used, and texts keep their line breaks', async () => {
+  const folder = await outsideFolder();
+  const [costly, program] = [join(folder, 'costly.mjs'), join(folder, 'program.cjs')];
+  writeFileSync(costly, 'console.log("loaded"); export const text = () => `two\nlines`;');
+  writeFileSync(
+    join(folder, 'main.mjs'),
+    'import { text } from "./costly.mjs"; console.log("started"); if (process.argv[2]) console.log(text(), text().length);',
+  );
+  writeFileSync(program, await programOf(join(folder, 'main.mjs'), { apart: [costly] }));
+  const run = (...args: string[]) =>
+    execFileSync(process.execPath, [program, ...args], { encoding: 'utf8', env: { HOME: folder } });
+  expect(run()).toBe('started\n');
+  expect(run('use')).toBe('started\nloaded\ntwo\nlines 9\n');
+});
