@@ -30,8 +30,8 @@ patches:
   - target: { kind: Deployment, name: convoy-controller }
     patch: |
       - op: add
-        path: /spec/template/spec/containers/0/env
-        value: [{name: POD_NAMESPACE, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}]
+        path: /spec/template/spec/containers/0/env/-
+        value: {name: POD_NAMESPACE, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}
       - op: replace
         path: /spec/template/spec/containers/0/args
         value: [--namespace=$(POD_NAMESPACE), --default-service-account=deployer]

@@ -162,3 +162,9 @@ test.each([
     await expect(asAdmin(...ask)).rejects.toThrow();
   },
 );
+
+test('The namespaced controller trusts the authorities of the ConfigMap convoy-ca, too', async () => {
+  const path = 'jsonpath={.spec.template.spec.containers[0].env[*].name}';
+  const names = await asAdmin('get', 'deployment', 'convoy-controller', '-n', OWN, '-o', path);
+  expect(names.trim()).toBe('SSL_CERT_DIR POD_NAMESPACE');
+});
