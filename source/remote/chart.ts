@@ -25,7 +25,7 @@ export function chartRemote(source: ChartSource, secret: SourceSecret | undefine
   base.pathname = base.pathname.replace(/\/*$/, '/');
   if (base.protocol === 'oci:') {
     const which = version === undefined ? { semver: semver ?? '*' } : { tag: version.replace('+', '_') };
-    return ociRemote({ url: `${base.href}${name}`, ...which }, secret);
+    return ociRemote({ url: `${base.href}${name}`, ...which, chartDigest: source.digest }, secret);
   }
   const credentials = credentialsOf(secret, ['username', 'password', 'token', 'ca']);
   const { href: url } = new URL(`index.yaml${base.search}`, base);
@@ -40,20 +40,22 @@ export function chartRemote(source: ChartSource, secret: SourceSecret | undefine
       const file = String(index.archives[0]?.content);
       const entry = known.get(key) ?? (await search({ file, label, chart: { name, version, semver } }));
       found.set(index, known.set(key, entry));
-      return archiveRemote({ ...entry, digest: source.digest ?? entry.digest }, base, credentials);
+      return archiveRemote(entry, source.digest, base, credentials);
     },
   };
 }
 
 function archiveRemote(
-  { version, digest, url: given }: IndexEntry,
+  { version, digest: listed, url: given }: IndexEntry,
+  chartDigest: string | undefined,
   base: URL,
   own: SourceCredentials,
 ): Remote {
+  const digest = chartDigest ?? listed;
   const url = URL.parse(given, base.href);
   const [, repository, tag] = /^(oci:\/\/[^/]+\/[^:@]+):([^:/]+)$/.exec(given) ?? [];
   if (repository !== undefined && tag !== undefined)
-    return ociRemote({ url: repository, tag: tag.replace('+', '_') }, undefined);
+    return ociRemote({ url: repository, tag: tag.replace('+', '_'), chartDigest }, undefined);
   if (url === null || !['http:', 'https:'].includes(url.protocol))
     throw new SourceError(
       `${publicUrl(base.href)} has no http, https or oci URL for version ${version}: use another one`,

@@ -11,16 +11,28 @@ import { credentialsIfAny, type SourceCredentials, type SourceSecret } from './c
 import { type FetchOptions, MAX_DOWNLOAD, type Remote, type RemoteContent } from './remote.ts';
 import { asManifest } from '../../engine/source/files.ts';
 
-export type OciSource = NonNullable<Release['spec']['source']['oci']>;
+export type OciSource = NonNullable<Release['spec']['source']['oci']> & {
+  /** `spec.source.chart.digest`: that of the artifact, or of the archive in it. */
+  chartDigest?: string | undefined;
+};
 
 const DOCKER_CONFIG = '.dockerconfigjson';
 
 /** An artifact in an OCI registry, as `flux push artifact`, `oras push` and `helm push` write it. */
 export function ociRemote(source: OciSource, secret: SourceSecret | undefined, read = pull): Remote {
-  const { url, tag, semver, digest, insecure = false } = source;
+  const { url, tag, semver, digest, chartDigest, insecure = false } = source;
   const access = accessOf(secret);
   return {
-    id: JSON.stringify([read === pull ? 'oci' : 'image', url, tag, semver, digest, insecure, access]),
+    id: JSON.stringify([
+      read === pull ? 'oci' : 'image',
+      url,
+      tag,
+      semver,
+      digest,
+      chartDigest,
+      insecure,
+      access,
+    ]),
     label: url,
     fetch: async (options) => {
       const registry = registryOf(source, secret?.name ?? '', access, options);
@@ -94,6 +106,11 @@ async function pull(registry: Registry, source: OciSource, options: FetchOptions
   if (layers.length === 0)
     throw new SourceError(
       `${source.url} has no files (its layers: ${manifest.layers.map(({ mediaType }) => mediaType).join(', ') || 'none'}): push manifests or a chart, for example with oras push`,
+    );
+  const { chartDigest = digest } = source;
+  if (![digest, ...layers.map(({ layer }) => layer.digest)].includes(chartDigest))
+    throw new SourceError(
+      `${source.url}:${name} has the digest ${digest}, not ${chartDigest}: if you trust it, correct spec.source.chart.digest`,
     );
   const sizes = layers.map(({ layer }) => layer.size);
   const size = sizes.reduce((sum, one) => sum + one, 0);

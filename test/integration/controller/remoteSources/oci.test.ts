@@ -6,6 +6,7 @@ import { tarGzOf } from '../../../support/archive.ts';
 import { configMapYaml, readyMessage } from '../../../support/releases.ts';
 import { useReleases } from '../fixture.ts';
 import { chartArchive } from '../../../sources/chart.ts';
+import { hash } from 'node:crypto';
 
 const releases = useReleases(['--allow-loopback-sources']);
 const registry = useRegistry();
@@ -39,12 +40,28 @@ describe('An OCI source', () => {
   test('can be a repository of charts', async () => {
     const url = `oci://${registry().host}/charts`;
     const mediaType = 'application/vnd.cncf.helm.chart.content.v1.tar+gzip';
-    await pushArtifact(`${url}/shop`, '1.0.0_build', [
-      { mediaType, content: chartArchive(configMapYaml('chart')) },
-    ]);
+    const content = chartArchive(configMapYaml('chart'));
+    const artifact = await pushArtifact(`${url}/shop`, '1.0.0_build', [{ mediaType, content }]);
     await releases.create({ source: { chart: { url, name: 'shop', semver: '^1' } } });
     await releases.ready('Applied');
     expect(await releases.listed()).toEqual(['chart']);
+
+    const withDigest = (name: string, digest: string) =>
+      releases.create(
+        {
+          source: { chart: { url, name: 'shop', version: '1.0.0+build', digest } },
+          syncPolicy: { mode: 'Manual' },
+        },
+        { name },
+      );
+    await withDigest('other', `sha256:${'0'.repeat(64)}`);
+    expect(readyMessage(await releases.ready('SourceFailed', 'other'))).toMatch(
+      /has the digest sha256:.*spec\.source\.chart\.digest/,
+    );
+    for (const [name, digest] of Object.entries({ artifact, archive: `sha256:${hash('sha256', content)}` })) {
+      await withDigest(name, digest);
+      await releases.ready('WaitingForSync', name);
+    }
   });
 
   test('reads single files, as oras pushes them', async () => {
