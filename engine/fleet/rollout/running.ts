@@ -271,11 +271,17 @@ function worst(
   { failing: known = [] }: FleetRolloutStatus,
   now: string,
 ): FleetRolloutStatus['failing'] {
-  const entries = failing.slice(0, MAX_FAILING).map((one) => {
-    const breach = breachOf(one);
-    const same = known.find(({ member, signal }) => member === breach.member && signal === breach.signal);
-    return { ...breach, since: same?.since ?? now };
-  });
+  // Not by value: each change of the order would be a write.
+  const rank = ({ verdict }: Failing): number =>
+    verdict.is === 'unmeasured' ? 2 : Number(verdict.signal.onBreach !== 'Pause');
+  const entries = failing
+    .toSorted((a, b) => rank(a) - rank(b))
+    .slice(0, MAX_FAILING)
+    .map((one) => {
+      const breach = breachOf(one);
+      const same = known.find(({ member, signal }) => member === breach.member && signal === breach.signal);
+      return { ...breach, since: same?.since ?? now };
+    });
   return entries.length === 0 ? undefined : entries;
 }
 

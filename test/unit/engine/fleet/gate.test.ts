@@ -126,3 +126,18 @@ test('a wave that neither fails nor passes pauses after 60m. A paused rollout sc
   expect(world.updated('1.1.0')).toEqual(['own-0']);
   expect(world.writes - writes).toBeLessThan(5);
 });
+
+test('the status names a member with a failing signal before those that only report nothing', () => {
+  const world = World.running('1.0.0', { others: 60 });
+  world.edit({ version: '1.1.0' });
+  world.run(12 * HOUR, () => world.updated('1.1.0').length > 30);
+  const last = world.updated('1.1.0').at(25);
+  world.behaviour = ({ name }) =>
+    name === last ? { report: { outboxDepth: 5000 } } : { report: { outboxDepth: undefined } };
+  world.run(HOUR, () => (world.rollout.status?.failing?.length ?? 0) === 20);
+  expect(world.rollout.status?.failing).toHaveLength(20);
+  expect(world.rollout.status?.failing?.[0]).toMatchObject({
+    member: expect.stringContaining(last ?? '') as unknown,
+    value: 5000,
+  });
+});
