@@ -123,3 +123,6 @@ export const MAX_ELEMENTS = 10_000;
 export const MAX_NAMED_BY_SET = 50;
 
 export const VERSION_PATTERN = '^[A-Za-z0-9_][A-Za-z0-9_.+-]{0,127}$';
+
+/** The name of an object: a DNS subdomain. */
+export const NAME_PATTERN = '^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$';

@@ -10,6 +10,7 @@ import Type, {
   type TUnsafe,
 } from 'typebox';
 import { parseDuration } from './duration.ts';
+import { NAME_PATTERN } from './limits.ts';
 
 /** Our own schema keywords, which are removed from the CRDs. */
 export const OWN_KEYWORDS = {
@@ -253,7 +254,7 @@ export function digest(description: string): TString {
 export function objectName(description: string): TString {
   return string(description, 253, {
     minLength: 1,
-    pattern: '^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$',
+    pattern: NAME_PATTERN,
     typeName: 'name of an object',
     expected: 'the name of an object: lower case letters, digits, - and .',
   });

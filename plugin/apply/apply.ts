@@ -1,5 +1,6 @@
 import { parseDuration } from '../../api/duration.ts';
 import { RESOURCES } from '../../api/group.ts';
+import { NAME_PATTERN } from '../../api/limits.ts';
 import type { ObjectKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
@@ -68,6 +69,8 @@ function refuseConflictingFlags({ flags, name }: Invocation): void {
     throw usageProblem(`invalid value "${output}" for --output`, 'use one of: yaml, json');
   if (name === undefined && filenames.length === 0)
     throw usageProblem('nothing to apply', 'kubectl convoy apply NAME -f FOLDER');
+  if (name !== undefined && !new RegExp(NAME_PATTERN).test(name))
+    throw usageProblem(`invalid name "${name}" for a Release`, 'use lower case letters, digits, - and .');
   if (chart !== undefined && git !== undefined)
     throw usageProblem('--chart and --git cannot be used together', 'remove one of them');
 }

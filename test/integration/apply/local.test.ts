@@ -46,6 +46,9 @@ test('Bad input changes nothing, not even the CRDs, and the message says what to
   expect(await ends(1, convoy(lineOf('apply', '-f', good), { kubeconfig: stranger }))).toContain(
     'kubectl convoy install --local',
   );
+  expect(await ends(2, convoy(['apply', 'My_App', '--local', '-f', good]))).toContain(
+    'invalid name "My_App"',
+  );
   expect(await crds()).toBe('');
 });
 
@@ -98,8 +101,9 @@ test('Helm runs once, and only the namespace of the Release is listed', async ()
   );
   expect(new Set(lists.map(({ objectRef }) => objectRef?.namespace !== undefined))).toEqual(new Set([true]));
   // The API server rejects the dry run, and the message is that of Convoy.
-  const invalid = ['apply', 'Not_A_Name', '--local', '-n', namespace(), '-f', await version(1)];
-  expect(await ends(1, convoy(invalid))).toMatch(/nothing was changed/);
+  expect(await ends(1, apply('-f', await version(1), '--deadline', '0s'))).toMatch(
+    /nothing was changed\n.*deadline: must be longer than 0s/,
+  );
 });
 
 describe('With --local', LONG_ONLY, () => {
@@ -109,7 +113,7 @@ describe('With --local', LONG_ONLY, () => {
       const there = deploymentIn({ wave: 0 }, 'there', { hasProbe: true, ...fate });
       const here = deploymentIn({ wave: 0 }, 'here', { hasProbe: true });
       return folderWith({
-        'app.yaml': sourceOf(here, { ...there, metadata: { ...there.metadata, namespace: other } }),
+        'app.yaml': sourceOf(here, { ...there, metadata: { name: 'there', namespace: other } }),
       });
     };
     await ends(0, apply('-f', await folder({ delay: '1s' })));

@@ -133,7 +133,7 @@ test('the status names a member with a failing signal before those that only rep
   world.run(12 * HOUR, () => world.updated('1.1.0').length > 30);
   const last = world.updated('1.1.0').at(25);
   world.behaviour = ({ name }) =>
-    name === last ? { report: { outboxDepth: 5000 } } : { report: { outboxDepth: undefined } };
+    name === last ? { report: { outboxDepth: 5000 } } : { report: { outboxDepth: undefined as never } };
   world.run(HOUR, () => (world.rollout.status?.failing?.length ?? 0) === 20);
   expect(world.rollout.status?.failing).toHaveLength(20);
   expect(world.rollout.status?.failing?.[0]).toMatchObject({
