@@ -64,11 +64,13 @@ function underWay({ attempt, lastAttempted }: ReleaseStatus, last: Version | und
 }
 
 /**
- * The version to go back to from one of the list: the newest one before it that is another render, and never failed.
+ * The version to go back to from one of the list: the newest one before it that is another render, and did not fail at its last try.
  * @param versions newest first
  */
 export function goodVersionBefore(versions: readonly Version[], index: number): Version | undefined {
-  const failed = versions.filter(({ message }) => message !== undefined).map(({ renderRef }) => renderRef);
+  const ended = versions.filter(({ outcome }) => outcome !== 'InProgress').toReversed();
+  const last = new Map(ended.map(({ renderRef, message }) => [renderRef, message]));
+  const failed = [...last.keys()].filter((renderRef) => last.get(renderRef) !== undefined);
   const others = new Set([...failed, versions[index]?.renderRef]);
   return versions
     .slice(index + 1)

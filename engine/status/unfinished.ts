@@ -25,7 +25,12 @@ export function unfinishedOf(
   const [newest, ...older] = ended.reduce(withEntry, before.unfinished ?? []);
   if (newest === undefined) return undefined;
   const isOpen = newest.next === undefined;
-  const hasSucceeded = isOpen && failed === undefined && after.lastHealthy?.renderRef === newest.renderRef;
+  // A second try of the newest version gets no number of its own.
+  const [last] = after.history ?? [];
+  const isRetried =
+    last?.number === newest.after && [last, applied].every((one) => one?.renderRef === newest.renderRef);
+  const hasSucceeded =
+    (isOpen || isRetried) && failed === undefined && after.lastHealthy?.renderRef === newest.renderRef;
   const isFollowed = isOpen && applied !== undefined && applied.renderRef !== newest.renderRef;
   // A rollback from before this list existed is not news.
   const at =

@@ -10,7 +10,7 @@ import { configMapYaml, releasesPath } from '../../support/releases.ts';
 import { LONG_ONLY, someOf } from '../../support/size.ts';
 import { useConvoy } from '../plugin/plugin.ts';
 import { chartWith, ends, folderWith, objectsIn, version, versionsOf } from './fixture.ts';
-import { deploymentIn, sourceOf, type Fate } from '../../support/wavedObjects.ts';
+import { deploymentIn, sourceOf, type Fate, configMapIn } from '../../support/wavedObjects.ts';
 import { execFileSync } from 'node:child_process';
 
 // A cluster without Convoy: the first test installs its CRDs.
@@ -145,6 +145,21 @@ describe('With --local', LONG_ONLY, () => {
 
     expect(await ends(1, apply('-f', await version(5)))).toContain('Pinned (mine)');
   });
+
+  test.for([0, 1])(
+    'rollback goes to a version that became healthy at its second try, in wave %i',
+    async (wave) => {
+      const slow = deploymentIn({ wave }, 'store', { hasProbe: true, delay: '7s' });
+      const own = configMapIn({ wave: 1 - wave, strategy: 'waitForHealthy' }, 'only-2');
+      const second = await folderWith({ 'app.yaml': sourceOf(slow, own) });
+      await ends(0, apply('-f', await version(1)));
+      await ends(1, apply('-f', second, '--deadline', '2s'));
+      await ends(0, apply('-f', second, '--deadline', '2m', '--retry'));
+      await ends(0, apply('-f', await version(3)));
+      await ends(0, convoy(lineOf('rollback')));
+      expect(await names('ConfigMap')).toEqual(['ConfigMap/only-2']);
+    },
+  );
 
   test('files above the size of a Secret are split, and a kustomization only needs kubectl', async () => {
     const blobs = ['a', 'b', 'c'].map(
