@@ -105,7 +105,10 @@ function whyNot(
   if (standing === undefined) return 'it is being deleted';
   if (!standing.isApplied || (strategy !== 'waitForApplied' && !standing.isHealthy))
     return standing.why || 'not ready';
-  return lagsBehind(standing.inputs, inputs) ? 'it does not run the same revision' : undefined;
+  if (!lagsBehind(standing.inputs, inputs)) return undefined;
+  return other.status?.rollout?.state === 'RolledBack'
+    ? 'it was rolled back'
+    : 'it does not run the same revision';
 }
 
 /** In another namespace, an object with the same name is another input. */
