@@ -116,7 +116,7 @@ export class Webhook {
     await ended(signal);
     log.info('draining');
     await server?.drain(DRAIN_MS);
-    await this.#upkeep.shutDown();
+
     await Promise.all(running);
     this.#reviewer.close();
   }

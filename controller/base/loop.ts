@@ -86,7 +86,6 @@ export class ReconcileLoop<T extends Reconciled> {
   async run(reconciler: Reconciler<T>, signal: AbortSignal): Promise<void> {
     const { concurrency, weightOf = () => 1 } = reconciler;
     await this.#queue.run((key) => this.#process(reconciler, key, signal), { concurrency, weightOf, signal });
-    await this.#queue.shutDown();
   }
 
   async #process(reconciler: Reconciler<T>, key: string, stopped: AbortSignal): Promise<void> {

@@ -13,8 +13,6 @@ export interface WorkQueueHooks {
   latency?(ms: number, key: string): void;
   /** How long the handler ran, in milliseconds, whether it succeeded or failed. */
   workDuration?(ms: number, key: string): void;
-  /** `key` was requeued with a back-off of `delayMs` milliseconds. */
-  retry?(key: string, delayMs: number): void;
 }
 
 export interface WorkQueueOptions {
@@ -83,9 +81,9 @@ export class WorkQueue {
   readonly #dirty = new Map<string, number>();
   readonly #processing = new Set<string>();
   readonly #retries = new Map<string, number>();
-  readonly #drained = Promise.withResolvers<undefined>();
+
   #run: Run | undefined;
-  #shuttingDown = false;
+  #hasEnded = false;
 
   constructor(options: WorkQueueOptions) {
     this.#onHandlerError = options.onHandlerError;
@@ -102,28 +100,25 @@ export class WorkQueue {
     return this.#ready.length;
   }
 
-  /** Queues `key`. Does nothing after `shutDown`. */
+  /** Queues `key`. Does nothing after `run` has ended. */
   add(key: string): void {
-    if (this.#shuttingDown || this.#dirty.has(key)) return;
+    if (this.#hasEnded || this.#dirty.has(key)) return;
     this.#dirty.set(key, this.#clock.now());
     if (!this.#processing.has(key)) this.#enqueue(key);
   }
 
   /** Queues `key` in `ms` milliseconds; if it is added several times, the earliest time wins. */
   addAfter(key: string, ms: number): void {
-    if (this.#shuttingDown) return;
+    if (this.#hasEnded) return;
     if (ms > 0) this.#delayed.add(key, ms);
     else this.add(key);
   }
 
   /** Queues `key` after a back-off that doubles with each call until `forget` resets it. */
   addRateLimited(key: string): void {
-    if (this.#shuttingDown) return;
     const attempt = this.retries(key);
     this.#retries.set(key, attempt + 1);
-    const delay = backoffDelay(attempt, this.#backoff, this.#random);
-    this.#hooks.retry?.(key, delay);
-    this.addAfter(key, delay);
+    this.addAfter(key, backoffDelay(attempt, this.#backoff, this.#random));
   }
 
   /** Resets the back-off of `key`. A delay that has already started is not cancelled. */
@@ -137,9 +132,9 @@ export class WorkQueue {
   }
 
   /**
-   * Handles keys until the queue is drained after `shutDown`, or until `signal` aborts. The back-off of a key
+   * Handles keys until `signal` aborts, and then drops the delayed ones. The back-off of a key
    * is reset when its handler succeeds, unless the handler itself called `addRateLimited`.
-   * @throws if the queue is already running
+   * @throws if it was called before
    */
   async run(handler: KeyHandler, { concurrency, weightOf = () => 1, signal }: RunOptions): Promise<void> {
     if (!Number.isInteger(concurrency) || concurrency < 1)
@@ -148,29 +143,13 @@ export class WorkQueue {
     const ended = Promise.withResolvers<undefined>();
     const places = new Places(concurrency);
     const run: Run = { handler, concurrency, weightOf, signal, places, atWork: 0, taking: false, ended };
-    const settle = (): void => this.#settle();
-    signal.addEventListener('abort', settle);
+    signal.addEventListener('abort', () => this.#settle(run), { once: true });
     this.#run = run;
-    try {
-      void this.#take(run);
-      this.#settle();
-      await ended.promise;
-    } finally {
-      signal.removeEventListener('abort', settle);
-      this.#run = undefined;
-      this.#settle();
-    }
-  }
-
-  /**
-   * Stops accepting keys, drops delayed ones, and resolves when all ready keys have been handled. Resolves
-   * immediately if the queue is not running.
-   */
-  shutDown(): Promise<void> {
-    this.#shuttingDown = true;
+    void this.#take(run);
+    this.#settle(run);
+    await ended.promise;
+    this.#hasEnded = true;
     this.#delayed.clear();
-    this.#settle();
-    return this.#drained.promise;
   }
 
   /**
@@ -206,7 +185,7 @@ export class WorkQueue {
     await nextTurn();
     run.atWork -= 1;
     void this.#take(run);
-    this.#settle();
+    this.#settle(run);
   }
 
   async #process(key: string, handler: KeyHandler, signal: AbortSignal): Promise<void> {
@@ -220,7 +199,8 @@ export class WorkQueue {
       this.#onHandlerError(key, error);
     } finally {
       this.#hooks.workDuration?.(this.#clock.now() - started, key);
-      this.#done(key);
+      this.#processing.delete(key);
+      if (this.#dirty.has(key)) this.#enqueue(key);
     }
   }
 
@@ -240,24 +220,8 @@ export class WorkQueue {
     this.#hooks.latency?.(this.#clock.now() - added, key);
   }
 
-  #done(key: string): void {
-    this.#processing.delete(key);
-    if (this.#dirty.has(key)) this.#enqueue(key);
-    this.#settle();
-  }
-
-  #isFinished(): boolean {
-    return this.#shuttingDown && this.depth === 0 && this.#processing.size === 0;
-  }
-
-  /**
-   * Resolves `run` after its last handler has finished, and the promise of `shutDown` when the queue is
-   * drained.
-   */
-  #settle(): void {
-    const run = this.#run;
-    const isOver = this.#isFinished() || run?.signal.aborted === true;
-    if (run !== undefined && isOver && run.atWork === 0) run.ended.resolve(undefined);
-    if (this.#isFinished() || (this.#shuttingDown && run === undefined)) this.#drained.resolve(undefined);
+  /** Ends `run` after its last handler has finished. */
+  #settle({ signal, atWork, ended }: Run): void {
+    if (signal.aborted && atWork === 0) ended.resolve(undefined);
   }
 }

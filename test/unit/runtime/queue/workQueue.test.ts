@@ -1,4 +1,5 @@
-import { describe, expect, it } from 'vitest';
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { WorkQueue, type WorkQueueOptions } from '../../../../runtime/queue/workQueue.ts';
 import { ManualClock } from '../time/manualClock.ts';
 
@@ -10,14 +11,24 @@ function manual(options: Partial<WorkQueueOptions> = {}): { queue: WorkQueue; cl
   return { queue: new WorkQueue({ ...quiet, clock, random: () => 0, ...options }), clock };
 }
 
+let stop: AbortController;
+beforeEach(() => void (stop = new AbortController()));
+
+/** Ends the queue when no key is ready any more. */
+async function finish(queue: WorkQueue): Promise<void> {
+  do await nextTurn();
+  while (queue.depth > 0);
+  stop.abort();
+}
+
 /** Handles the keys one by one until the queue is empty, and returns them. */
 async function drain(queue: WorkQueue): Promise<string[]> {
   const taken: string[] = [];
   const running = queue.run((key) => void taken.push(key), {
     concurrency: 1,
-    signal: new AbortController().signal,
+    signal: stop.signal,
   });
-  await queue.shutDown();
+  await finish(queue);
   await running;
   return taken;
 }
@@ -60,7 +71,7 @@ describe('a key', () => {
   it('that is added while its handler runs is handled again afterwards, not concurrently', async () => {
     const { queue } = manual();
     const gate = new Gate();
-    const running = queue.run(gate.handler, { concurrency: 4, signal: new AbortController().signal });
+    const running = queue.run(gate.handler, { concurrency: 4, signal: stop.signal });
     queue.add('a');
     await gate.until(1);
     queue.add('a');
@@ -74,7 +85,7 @@ describe('a key', () => {
     expect(gate.begun).toEqual(['a', 'b', 'a']);
     gate.open('a');
     gate.open('b');
-    await queue.shutDown();
+    await finish(queue);
     await running;
     expect(gate.begun).toHaveLength(3);
   });
@@ -133,19 +144,22 @@ describe('a delayed key', () => {
 });
 
 describe('a rate limited key', () => {
-  it('waits twice as long each time, up to the maximum, until `forget`', () => {
+  /** The delays of so many failures in a row. */
+  async function waitsOf({ queue, clock }: ReturnType<typeof manual>, failures: number): Promise<number[]> {
     const waits: number[] = [];
-    const { queue } = manual({
-      backoff: { baseMs: 10, maxMs: 100 },
-      hooks: { retry: (_, delayMs) => waits.push(delayMs) },
-    });
-    for (let i = 0; i < 6; i += 1) queue.addRateLimited('a');
-    expect(waits).toEqual([10, 20, 40, 80, 100, 100]);
-    expect(queue.retries('a')).toBe(6);
-    queue.forget('a');
-    queue.addRateLimited('a');
-    expect(waits.at(-1)).toBe(10);
-    expect(queue.retries('a')).toBe(1);
+    for (let i = 0; i < failures; i += 1) {
+      queue.addRateLimited('a');
+      waits.push(Math.round(clock.nextIn ?? 0));
+      await clock.advance(300_000);
+    }
+    return waits;
+  }
+
+  it('waits twice as long each time, up to the maximum, until `forget`', async () => {
+    const made = manual({ backoff: { baseMs: 10, maxMs: 100 } });
+    expect(await waitsOf(made, 6)).toEqual([10, 20, 40, 80, 100, 100]);
+    made.queue.forget('a');
+    expect(await waitsOf(made, 1)).toEqual([10]);
   });
 
   it('has its own back-off', () => {
@@ -156,23 +170,14 @@ describe('a rate limited key', () => {
     expect([queue.retries('a'), queue.retries('b'), queue.retries('c')]).toEqual([2, 1, 0]);
   });
 
-  it('waits up to one half less because of jitter, even at the maximum', () => {
-    const waits: number[] = [];
-    const draws = [0, 0.5, 0.999];
-    const { queue } = manual({
-      backoff: { baseMs: 100, maxMs: 100 },
-      random: () => draws.shift() ?? 0,
-      hooks: { retry: (_, delayMs) => waits.push(Math.round(delayMs)) },
-    });
-    for (let i = 0; i < 3; i += 1) queue.addRateLimited('a');
-    expect(waits).toEqual([100, 75, 50]);
+  it('waits up to one half less because of jitter, even at the maximum', async () => {
+    const draws = [0, 0.5, 1];
+    const made = manual({ backoff: { baseMs: 100, maxMs: 100 }, random: () => draws.shift() ?? 0 });
+    expect(await waitsOf(made, 3)).toEqual([100, 75, 50]);
   });
 
-  it('has a finite delay after thousands of failures', () => {
-    const waits: number[] = [];
-    const { queue } = manual({ hooks: { retry: (_, delayMs) => waits.push(delayMs) } });
-    for (let i = 0; i < 3000; i += 1) queue.addRateLimited('a');
-    expect(waits.at(-1)).toBe(300_000);
+  it('has a finite delay after a thousand failures', async () => {
+    expect((await waitsOf(manual(), 1100)).at(-1)).toBe(300_000);
   });
 });
 
@@ -191,7 +196,7 @@ describe('a handler', () => {
       done.resolve(undefined);
       return Promise.resolve();
     };
-    const running = queue.run(handler, { concurrency: 1, signal: new AbortController().signal });
+    const running = queue.run(handler, { concurrency: 1, signal: stop.signal });
     queue.add('a');
     await clock.advance(1000);
     expect([calls, queue.retries('a')]).toEqual([2, 2]);
@@ -202,7 +207,7 @@ describe('a handler', () => {
     await clock.settle();
     expect(errors).toEqual(['a: Error: not yet', 'a: Error: not yet']);
     expect(queue.retries('a')).toBe(0);
-    await queue.shutDown();
+    await finish(queue);
     await running;
   });
 
@@ -215,8 +220,8 @@ describe('a handler', () => {
     };
     queue.add('a');
     queue.add('b');
-    const running = queue.run(handler, { concurrency: 1, signal: new AbortController().signal });
-    await queue.shutDown();
+    const running = queue.run(handler, { concurrency: 1, signal: stop.signal });
+    await finish(queue);
     await running;
     expect(taken).toEqual(['a', 'b']);
   });
@@ -224,11 +229,11 @@ describe('a handler', () => {
   it('that calls addRateLimited for its own key keeps the retry count', async () => {
     const { queue, clock } = manual({ backoff: { baseMs: 1000, maxMs: 60_000 } });
     const handler = (key: string): void => queue.addRateLimited(key);
-    const running = queue.run(handler, { concurrency: 1, signal: new AbortController().signal });
+    const running = queue.run(handler, { concurrency: 1, signal: stop.signal });
     queue.add('a');
     await clock.advance(3000);
     expect(queue.retries('a')).toBe(3);
-    await queue.shutDown();
+    await finish(queue);
     await running;
   });
 
@@ -241,8 +246,8 @@ describe('a handler', () => {
       const end = performance.now() + 1;
       while (performance.now() < end);
     };
-    const running = queue.run(busy, { concurrency: 2, signal: new AbortController().signal });
-    await queue.shutDown();
+    const running = queue.run(busy, { concurrency: 2, signal: stop.signal });
+    await finish(queue);
     await running;
     clearInterval(watch);
     expect(depths.some((depth) => depth > 0 && depth < 98)).toBe(true);
@@ -252,7 +257,7 @@ describe('a handler', () => {
     const { queue } = manual();
     const gate = new Gate();
     for (const key of ['a', 'b', 'c', 'd']) queue.add(key);
-    const running = queue.run(gate.handler, { concurrency: 2, signal: new AbortController().signal });
+    const running = queue.run(gate.handler, { concurrency: 2, signal: stop.signal });
     await gate.until(2);
     expect(queue.depth).toBe(2);
     gate.open('a');
@@ -261,7 +266,7 @@ describe('a handler', () => {
     for (const key of ['b', 'c']) gate.open(key);
     await gate.until(4);
     gate.open('d');
-    await queue.shutDown();
+    await finish(queue);
     await running;
   });
 });
@@ -273,7 +278,7 @@ describe('the weight of a key', () => {
     const { queue } = manual();
     const gate = new Gate();
     for (const key of ['light-1', 'light-2', 'light-3', 'heavy', 'light-4']) queue.add(key);
-    const signal = new AbortController().signal;
+    const signal = stop.signal;
     const running = queue.run(gate.handler, { concurrency: 1, weightOf, signal });
     await gate.until(2);
     gate.open('light-1');
@@ -285,7 +290,7 @@ describe('the weight of a key', () => {
     gate.open('heavy');
     await gate.until(5);
     gate.open('light-4');
-    await queue.shutDown();
+    await finish(queue);
     await running;
     expect(gate.begun).toEqual(['light-1', 'light-2', 'light-3', 'heavy', 'light-4']);
   });
@@ -293,7 +298,7 @@ describe('the weight of a key', () => {
   it('does not let light keys overtake a heavy one, which would never start', async () => {
     const { queue } = manual();
     const gate = new Gate();
-    const signal = new AbortController().signal;
+    const signal = stop.signal;
     const running = queue.run(gate.handler, { concurrency: 1, weightOf, signal });
     queue.add('light-1');
     await gate.until(1);
@@ -305,7 +310,7 @@ describe('the weight of a key', () => {
     gate.open('heavy');
     await gate.until(3);
     gate.open('light-2');
-    await queue.shutDown();
+    await finish(queue);
     await running;
   });
 });
@@ -336,7 +341,6 @@ describe('a group', () => {
     const { queue } = manual({ groupOf });
     const gate = new Gate();
     for (let i = 0; i < 20; i += 1) queue.add(`slow/${i}`);
-    const stop = new AbortController();
     const running = queue.run(gate.handler, { concurrency: 8, signal: stop.signal });
     await gate.until(8);
     for (const key of ['one/0', 'one/1', 'one/2', 'two/0', 'two/1', 'three/0', 'three/1']) queue.add(key);
@@ -356,51 +360,26 @@ describe('a group', () => {
       taken.push(key);
       const next = again.shift();
       if (next !== undefined) queue.add(next);
-      if (taken.length === 5) void queue.shutDown();
+      if (taken.length === 5) stop.abort();
     };
-    await queue.run(handler, { concurrency: 1, signal: new AbortController().signal });
+    await queue.run(handler, { concurrency: 1, signal: stop.signal });
     expect(taken).toEqual(['one/0', 'two/0', 'three/0', 'one/1', 'one/2']);
   });
 });
 
 describe('a work queue', () => {
-  it('finishes ready keys after shutDown, but ignores new and delayed ones', async () => {
+  it('drops delayed keys at its end, and ignores new ones', async () => {
     const { queue, clock } = manual();
-    const gate = new Gate();
-    const running = queue.run(gate.handler, { concurrency: 1, signal: new AbortController().signal });
-    for (const key of ['a', 'b']) queue.add(key);
     queue.addAfter('later', 1000);
-    await gate.until(1);
-    queue.add('a');
-    let drained = false;
-    const end = queue.shutDown().then(() => (drained = true));
+    await drain(queue);
     queue.add('new');
     queue.addRateLimited('new');
-    queue.addAfter('new', 10);
-    expect(clock.timers).toBe(0);
-    gate.open('a');
-    await gate.until(2);
-    gate.open('b');
-    await gate.until(3);
-    await clock.settle();
-    expect(drained).toBe(false);
-    gate.open('a');
-    await end;
-    await running;
-    expect(gate.begun).toEqual(['a', 'b', 'a']);
-  });
-
-  it('stops after shutDown if it is idle', async () => {
-    const { queue } = manual();
-    const running = queue.run(() => undefined, { concurrency: 3, signal: new AbortController().signal });
-    await queue.shutDown();
-    await expect(running).resolves.toBeUndefined();
+    expect([clock.timers, queue.depth]).toEqual([0, 0]);
   });
 
   it('waits for running handlers if its signal aborts, and keeps the other keys', async () => {
     const { queue } = manual();
     const gate = new Gate();
-    const stop = new AbortController();
     for (const key of ['a', 'b', 'c']) queue.add(key);
     let ended = false;
     const running = queue
@@ -415,13 +394,10 @@ describe('a work queue', () => {
     await running;
     expect(gate.begun).toEqual(['a', 'b']);
     expect(queue.depth).toBe(1);
-    // shutDown resolves although a key is left, because no worker is running.
-    await queue.shutDown();
   });
 
-  it('passes its signal to handlers, stops if idle when it aborts, and can run again', async () => {
+  it('passes its signal to handlers, and stops if idle when it aborts', async () => {
     const { queue, clock } = manual();
-    const stop = new AbortController();
     const signals: AbortSignal[] = [];
     const running = queue.run((_, signal) => void signals.push(signal), {
       concurrency: 2,
@@ -432,22 +408,20 @@ describe('a work queue', () => {
     stop.abort();
     await running;
     expect(signals).toEqual([stop.signal]);
-    queue.add('b');
-    expect(await drain(queue)).toEqual(['b']);
   });
 
   it.each([0, -1, 1.5, NaN])('rejects a concurrency of %s', async (concurrency) => {
     const { queue } = manual();
-    const { signal } = new AbortController();
+    const { signal } = stop;
     await expect(queue.run(() => undefined, { concurrency, signal })).rejects.toThrow(RangeError);
   });
 
   it('cannot run twice at the same time', async () => {
     const { queue } = manual();
-    const { signal } = new AbortController();
+    const { signal } = stop;
     const running = queue.run(() => undefined, { concurrency: 1, signal });
     await expect(queue.run(() => undefined, { concurrency: 1, signal })).rejects.toThrow('already');
-    await queue.shutDown();
+    await finish(queue);
     await running;
   });
 });
@@ -466,12 +440,12 @@ describe('the hooks of a work queue', () => {
     queue.add('a');
     queue.add('b');
     await clock.advance(30);
-    const running = queue.run(gate.handler, { concurrency: 1, signal: new AbortController().signal });
+    const running = queue.run(gate.handler, { concurrency: 1, signal: stop.signal });
     await clock.advance(7);
     gate.open('a');
     await gate.until(2);
     gate.open('b');
-    await queue.shutDown();
+    await finish(queue);
     await running;
     expect(told).toEqual([
       'depth 1',

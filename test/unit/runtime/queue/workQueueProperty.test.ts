@@ -50,7 +50,8 @@ describe('for any sequence of adds, delays and failures', () => {
               throw new Error('unlucky');
             }
           };
-          const running = queue.run(handler, { concurrency, signal: new AbortController().signal });
+          const stop = new AbortController();
+          const running = queue.run(handler, { concurrency, signal: stop.signal });
           const add = queue.add.bind(queue);
           queue.add = (k) => {
             pending.add(k);
@@ -63,9 +64,10 @@ describe('for any sequence of adds, delays and failures', () => {
             await clock.advance(501);
           expect(twice).toBe(false);
           expect([...pending]).toEqual([]);
-          await queue.shutDown();
-          await running;
+          await clock.settle();
           expect(queue.depth).toBe(0);
+          stop.abort();
+          await running;
         },
       ),
       { numRuns: 100 },
