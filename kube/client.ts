@@ -168,7 +168,7 @@ export class KubeClient {
       },
       body: options.body ?? object,
       contentType: 'application/apply-patch+yaml',
-      ...signalOf(options),
+      signal: options.signal,
     });
     return { object: response.body as T, created: response.status === 201 };
   }
@@ -188,7 +188,7 @@ export class KubeClient {
         dryRun: dryRun(options.dryRun),
       },
       body: options.body ?? object,
-      ...signalOf(options),
+      signal: options.signal,
     });
     return response.body as T;
   }
@@ -200,7 +200,7 @@ export class KubeClient {
     options: GetOptions = {},
   ): Promise<T> {
     const path = resourcePath(resource, at.namespace, at.name);
-    const response = await this.#send({ method: 'GET', path, ...signalOf(options) });
+    const response = await this.#send({ method: 'GET', path, signal: options.signal });
     return response.body as T;
   }
 
@@ -222,7 +222,7 @@ export class KubeClient {
         continue: options.continue,
       },
       ...(options.metadataOnly === true ? { accept: METADATA_ONLY.list } : {}),
-      ...signalOf(options),
+      signal: options.signal,
     };
     return listResult<T>(await this.#send(request), resource, describeRequest(request));
   }
@@ -256,7 +256,7 @@ export class KubeClient {
         timeoutSeconds: options.timeoutSeconds?.toString(),
       },
       ...(options.metadataOnly === true ? { accept: METADATA_ONLY.watch } : {}),
-      ...signalOf(options),
+      signal: options.signal,
     };
     await this.#options.check?.();
     for await (const line of await this.#transport.stream({ ...request, as: this.#options.as })) {
@@ -280,7 +280,7 @@ export class KubeClient {
       },
       body: patch,
       contentType: PATCH_TYPES[type],
-      ...signalOf(options),
+      signal: options.signal,
     });
     return response.body as T;
   }
@@ -309,7 +309,7 @@ export class KubeClient {
           ? {}
           : { preconditions: { uid, resourceVersion } }),
       },
-      ...signalOf(options),
+      signal: options.signal,
     });
     const body = response.body as KubeObject;
     return body.kind === 'Status' && body.apiVersion === 'v1' ? undefined : body;
@@ -350,10 +350,6 @@ export class KubeClient {
 
 const flag = (value: boolean | undefined): string | undefined => (value === true ? 'true' : undefined);
 const dryRun = (value: boolean | undefined): string | undefined => (value === true ? 'All' : undefined);
-
-function signalOf({ signal }: { signal?: AbortSignal | undefined }): { signal?: AbortSignal } {
-  return signal === undefined ? {} : { signal };
-}
 
 function listResult<T extends KubeObject>(
   { body }: ApiResponse,

@@ -1,3 +1,4 @@
+import { LRUCache } from 'lru-cache';
 import { keyOf, keyString, type KubeObject } from '../api/object.ts';
 import type { KubeClient } from './client.ts';
 import { Budget } from '../runtime/queue/budget.ts';
@@ -65,15 +66,9 @@ function seriesPatch(count: number, last: Date): { series: { count: number; last
   return { series: { count, lastObservedTime: microTime(last) } };
 }
 
-function reference({
-  apiVersion,
-  kind,
-  metadata: { name, namespace, uid, resourceVersion },
-}: KubeObject): Record<string, string> {
-  const fields = { apiVersion, kind, name, namespace, uid, resourceVersion };
-  return Object.fromEntries(
-    Object.entries(fields).filter((field): field is [string, string] => field[1] !== undefined),
-  );
+function reference({ apiVersion, kind, metadata }: KubeObject): object {
+  const { name, namespace, uid, resourceVersion } = metadata;
+  return { apiVersion, kind, name, namespace, uid, resourceVersion };
 }
 
 /** Some kinds allow names (RBAC: colons, upper case) that are invalid for an Event. */
@@ -101,19 +96,11 @@ export interface EventRecorderOptions {
   now?: () => number;
   /** Called if an event could not be written; the write is not retried. */
   onError?: (error: unknown, event: EventInput) => void;
-  /** Maximum length of the queue; further events are dropped and counted. */
+  /** Maximum length of the queue; further events are dropped. */
   maxQueued?: number;
   /** Number of events per object before `perMinute` applies. */
   burst?: number;
   perMinute?: number;
-}
-
-/** Statistics for metrics. */
-export interface EventCounts {
-  sent: number;
-  failed: number;
-  /** Dropped because the queue was full or the rate limit of the object was reached. */
-  dropped: number;
 }
 
 interface Series {
@@ -144,9 +131,9 @@ const MAX_SERIES = 4096;
 export class EventRecorder {
   readonly #options: Required<EventRecorderOptions>;
   readonly #budget: Budget;
-  readonly #series = new Map<string, Series>();
+  readonly #series = new LRUCache<string, Series>({ maxSize: MAX_SERIES, sizeCalculation: () => 1 });
   readonly #queue: Series[] = [];
-  readonly #counts: EventCounts = { sent: 0, failed: 0, dropped: 0 };
+
   readonly #closed = new AbortController();
   #working: Promise<void> | undefined;
   #names = 0;
@@ -157,24 +144,20 @@ export class EventRecorder {
     this.#budget = new Budget(this.#options, MAX_SERIES);
   }
 
-  get counts(): Readonly<EventCounts> {
-    return this.#counts;
-  }
-
   /** Queues an event and returns immediately. */
   record(input: EventInput): void {
     const now = this.#options.now();
     const key = seriesKey(input);
     const known = this.#series.get(key);
-    if (known !== undefined && now - known.last < SERIES_ENDS_MS) this.#increaseCount(key, known, now);
+    if (known !== undefined && now - known.last < SERIES_ENDS_MS) this.#increaseCount(known, now);
     else this.#startSeries(key, input, now);
   }
 
   /** Resolves when all recorded events, including counts, have been written or have failed. */
   async flush(): Promise<void> {
-    for (const series of this.#series.values()) {
+    this.#series.rforEach((series) => {
       if (series.count > series.sentCount) this.#enqueue(series);
-    }
+    });
     while (this.#working !== undefined) await this.#working;
   }
 
@@ -186,13 +169,8 @@ export class EventRecorder {
   }
 
   #startSeries(key: string, input: EventInput, now: number): void {
-    if (
-      this.#queue.length >= this.#options.maxQueued ||
-      !this.#budget.take(objectKey(input.regarding), now)
-    ) {
-      this.#counts.dropped++;
-      return;
-    }
+    if (this.#queue.length >= this.#options.maxQueued) return;
+    if (!this.#budget.take(objectKey(input.regarding), now)) return;
     const series = {
       input,
       count: 1,
@@ -203,23 +181,14 @@ export class EventRecorder {
       queued: false,
       written: undefined,
     };
-    this.#remember(key, series);
+    this.#series.set(key, series);
     this.#enqueue(series);
   }
 
-  #increaseCount(key: string, series: Series, now: number): void {
+  #increaseCount(series: Series, now: number): void {
     series.count++;
     series.last = now;
-    this.#remember(key, series);
     if (now - series.sentAt >= SERIES_UPDATE_MS) this.#enqueue(series);
-  }
-
-  /** Keeps the map in order of last use, so that the least recently used series is evicted first. */
-  #remember(key: string, series: Series): void {
-    this.#series.delete(key);
-    this.#series.set(key, series);
-    const [oldest] = this.#series.keys();
-    if (this.#series.size > MAX_SERIES && oldest !== undefined) this.#series.delete(oldest);
   }
 
   #enqueue(series: Series): void {
@@ -237,9 +206,7 @@ export class EventRecorder {
       series.sentAt = this.#options.now();
       try {
         await this.#write(series, count);
-        this.#counts.sent++;
       } catch (error) {
-        this.#counts.failed++;
         this.#options.onError(error, series.input);
       }
     }

@@ -47,7 +47,7 @@ export async function followReleases<T>(
     const shards = mirror<ReleaseInventory>(RESOURCES.ReleaseInventory, { ...where, ...ofNamed });
     await releases.first;
     if (!isAsStored) await controllers.learn(releases.list());
-    const refusal = await orUnreadable(() => shards.first.then(() => undefined));
+    const refusal = await orUnreadable(() => shards.first);
     return await use({
       releases: () =>
         releases
@@ -59,16 +59,9 @@ export async function followReleases<T>(
   });
 }
 
-/** A local copy of the objects of a kind. */
-interface Mirror<T> {
-  list(): T[];
-  /** Resolves when the first state is known; rejects if an error occurs before that. */
-  first: Promise<unknown>;
-}
+type StartMirror = <T extends KubeObject>(resource: ApiResource, scope: WatchScope) => Reflector<T>;
 
-type StartMirror = <T extends KubeObject>(resource: ApiResource, scope: WatchScope) => Mirror<T>;
-
-/** Keeps the mirrors that `use` starts until it ends. Only errors before the first state are reported: a reflector recovers from later ones. */
+/** Keeps the mirrors that `use` starts until it ends. Only errors before the first state are reported, by `first`: a reflector recovers from later ones. */
 export async function withMirrors<Result>(
   session: Session,
   options: ControllerWatchOptions,
@@ -78,17 +71,14 @@ export async function withMirrors<Result>(
   const signal = AbortSignal.any([options.signal, end.signal]);
   const controllers = new ControllerWatch(session, { ...options, signal });
   const running: Promise<void>[] = [];
-  const start = <T extends KubeObject>(resource: ApiResource, scope: WatchScope): Mirror<T> => {
-    const first = Promise.withResolvers<unknown>();
+  const start = <T extends KubeObject>(resource: ApiResource, scope: WatchScope): Reflector<T> => {
     const reflector = new Reflector<T>(listWatchOf<T>(session.client, resource, scope), {
-      onFault: ({ error }) => first.reject(error),
+      onFault: () => undefined,
     });
-    reflector.synced.then(first.resolve, first.reject);
     reflector.onChange(options.changed);
-    // Avoids an unhandled rejection while the caller still waits for another mirror.
-    first.promise.catch(() => undefined);
+
     running.push(reflector.run(signal));
-    return { list: () => reflector.list(), first: first.promise };
+    return reflector;
   };
   try {
     return await use(start, controllers);

@@ -9,7 +9,7 @@ import { RegistryError } from '../../source/registry/errors.ts';
 import { Halt, type HaltOptions } from './halt.ts';
 
 /**
- * Translates an error into the Halt that sets the status of the Release. All errors are translated here.
+ * Translates an error into the Halt that sets the status of the Release. Most errors are translated here.
  * @throws the error itself if no step expects it: it ends the reconcile, and is reported as `UnexpectedError`
  */
 export function haltOf(error: unknown): Halt {

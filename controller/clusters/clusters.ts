@@ -50,8 +50,6 @@ export class Clusters {
   readonly #users = new ReleasesByCluster();
   readonly #links = new Map<string, ClusterConnection>();
   readonly #loop: ReconcileLoop<Cluster>;
-  /** Why the first list of Clusters is not complete. */
-  #listFault: ReflectorFault | undefined;
 
   constructor(
     home: Services,
@@ -67,7 +65,6 @@ export class Clusters {
       onFault: (fault) => {
         home.watchFault(fault);
         if (this.#clusters.hasSynced) return;
-        this.#listFault = fault;
         for (const release of this.#users.all()) this.#wakeRelease(release);
       },
     });
@@ -141,7 +138,7 @@ export class Clusters {
   isKnown(release: Release): boolean {
     if (release.spec.clusterRef === undefined) return true;
     if (!this.#clusters.hasSynced) {
-      if (this.#listFault !== undefined) throw this.#listFault.error;
+      if (this.#clusters.fault !== undefined) throw this.#clusters.fault.error;
       return false;
     }
     const cluster = this.#clusterOf(release);

@@ -19,8 +19,7 @@ import type { Membership } from '../run/services.ts';
 export class FleetCatalogue {
   readonly fleets: Reflector<Fleet>;
   readonly #namespaces: Reflector<KubeObject> | undefined;
-  /** The last fault of the list of Namespaces. */
-  #fault: ReflectorFault | undefined;
+
   readonly #fields = new WeakMap<Fleet, readonly PodField[]>();
 
   /** @param isNamespaced a controller for one namespace may not read Namespaces */
@@ -28,9 +27,7 @@ export class FleetCatalogue {
     this.fleets = new Reflector<Fleet>(listWatchOf<Fleet>(client, RESOURCES.Fleet), { onFault });
     this.#namespaces = isNamespaced
       ? undefined
-      : new Reflector(listWatchOf(client, NAMESPACES, { metadataOnly: true }), {
-          onFault: (fault) => onFault((this.#fault = fault)),
-        });
+      : new Reflector(listWatchOf(client, NAMESPACES, { metadataOnly: true }), { onFault });
   }
 
   async run(signal: AbortSignal): Promise<void> {
@@ -43,7 +40,7 @@ export class FleetCatalogue {
 
   /** Why the first list of Namespaces is not complete. */
   get listFault(): ReflectorFault | undefined {
-    return this.#namespaces?.hasSynced === false ? this.#fault : undefined;
+    return this.#namespaces?.hasSynced === false ? this.#namespaces.fault : undefined;
   }
 
   /** The Fleets that select a Release, whoever keeps it. */

@@ -13,7 +13,7 @@ import type { KubeClient } from '../../kube/client.ts';
 import { ReconcileLoop, type Reconciler, type Requeue, type Turn } from '../base/loop.ts';
 import type { Sender } from '../base/sender.ts';
 import { listWatchOf } from '../../kube/watch/listWatch.ts';
-import { Reflector, type ReflectorFault } from '../../kube/watch/reflector.ts';
+import { Reflector } from '../../kube/watch/reflector.ts';
 import type { FleetView } from '../base/fleetMetrics.ts';
 import { ServiceAccounts } from '../run/serviceAccounts.ts';
 import type { Services } from '../run/services.ts';
@@ -83,9 +83,6 @@ export class Fleets {
   readonly #queries: Queries;
   readonly #rules: MemberRules;
   readonly #notifier: Notifier<Fleet, FleetNews>;
-  readonly #listFailed = Promise.withResolvers<undefined>();
-  /** The last fault of a watch of the records. */
-  #listFault: ReflectorFault | undefined;
   readonly #known = new Map<string, Known>();
 
   constructor(services: Services, options: FleetsOptions) {
@@ -125,13 +122,7 @@ export class Fleets {
       fault: onFault,
     });
     const reflect = <T extends KubeObject>(kind: ConvoyKind): Reflector<T> =>
-      new Reflector<T>(listWatchOf<T>(home.client, RESOURCES[kind]), {
-        onFault: (fault) => {
-          onFault(fault);
-          this.#listFault = fault;
-          this.#listFailed.resolve(undefined);
-        },
-      });
+      new Reflector<T>(listWatchOf<T>(home.client, RESOURCES[kind]), { onFault });
     this.#rollouts = reflect<FleetRollout>('FleetRollout');
     this.#waves = reflect<FleetWave>('FleetWave');
     this.#actions = reflect<FleetAction>('FleetAction');
@@ -141,8 +132,12 @@ export class Fleets {
   async run(signal: AbortSignal): Promise<void> {
     const watching = this.#records.map((watch) => watch.run(signal));
     // If a list fails, the Fleets say so. Otherwise they would keep their last status.
-    const lists = [this.#options.releases, this.#fleets, ...this.#records].map(({ synced }) => synced);
-    await Promise.race([Promise.allSettled(lists), this.#listFailed.promise]);
+    const lists = [
+      this.#options.releases.synced,
+      this.#fleets.synced,
+      ...this.#records.map(({ first }) => first),
+    ];
+    await Promise.allSettled([Promise.all(lists)]);
     await this.#loop.run(this.#reconciler, signal);
     this.#accounts.stop();
     await Promise.all([this.#queries.stop(), this.#sources.stop()]);
@@ -155,14 +150,15 @@ export class Fleets {
     for (const fleet of this.#catalogue.selecting(release)) this.#wake(storeKey(fleet));
   }
 
-  get #records(): Pick<Reflector<KubeObject>, 'run' | 'synced' | 'hasSynced'>[] {
+  get #records(): Pick<Reflector<KubeObject>, 'run' | 'first' | 'fault' | 'hasSynced'>[] {
     return [this.#rollouts, this.#waves, this.#actions];
   }
 
   /** Whether the first lists are complete. @throws the error with which one of them fails */
   #hasLists(): boolean {
     const hasRecords = this.#records.every(({ hasSynced }) => hasSynced);
-    const fault = (hasRecords ? undefined : this.#listFault) ?? this.#catalogue.listFault;
+    const fault =
+      this.#records.find((one) => !one.hasSynced && one.fault)?.fault ?? this.#catalogue.listFault;
     if (fault !== undefined) throw fault.error;
     return hasRecords && this.#catalogue.hasSynced && this.#options.releases.hasSynced;
   }

@@ -28,7 +28,6 @@ export class WatchedMembers implements MemberSource {
   readonly #samples = new WeakMap<KubeObject, { path: string | undefined; sample: Sample | undefined }>();
   /** When the last report of a member was first seen, by its key. */
   readonly #seen = new Map<string, { sampledAt: string | undefined; atMs: number }>();
-  #fault: ReflectorFault | undefined;
 
   constructor(fleet: Fleet, { client, resource, now, onChange, onFault }: WatchedOptions) {
     this.resource = resource;
@@ -37,7 +36,6 @@ export class WatchedMembers implements MemberSource {
     this.#watch = new Reflector(listWatchOf(client, resource, scopeOf(fleet, resource)), {
       transform: (object) => ({ ...object, apiVersion, kind, metadata: trimmed(object) }),
       onFault: (fault) => {
-        this.#fault = fault;
         onFault(fault);
         onChange();
       },
@@ -52,8 +50,8 @@ export class WatchedMembers implements MemberSource {
 
   /** Whether the members are known. @throws the error with which the API server rejects the watch */
   get isFollowing(): boolean {
-    const { isFollowing } = this.#watch;
-    if (!isFollowing && this.#fault !== undefined) throw this.#fault.error;
+    const { isFollowing, fault } = this.#watch;
+    if (fault !== undefined) throw fault.error;
     return isFollowing;
   }
 

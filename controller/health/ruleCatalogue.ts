@@ -46,20 +46,14 @@ export class RuleCatalogue {
   readonly #rules = new Map<string, KnownRules>();
   /** By `namespace/name`. */
   readonly #releases = new Map<string, KnownRelease>();
-  readonly #faulty = Promise.withResolvers<never>();
+
   /** Incremented at each change of a rule set. */
   #version = 0;
 
   constructor(options: RuleCatalogueOptions) {
     this.#options = options;
-    const resource = RESOURCES.GlobalHealthRuleSet;
-    this.#sets = new Reflector<GlobalHealthRuleSet>(listWatchOf(options.client, resource), {
-      onFault: (fault) => {
-        this.#faulty.reject(fault.error);
-        options.onFault(fault);
-      },
-    });
-    this.#faulty.promise.catch(() => undefined);
+    const { client, onFault } = options;
+    this.#sets = new Reflector(listWatchOf(client, RESOURCES.GlobalHealthRuleSet), { onFault });
     for (const set of options.given ?? []) this.#changed(set);
     this.#sets.addHandler({
       onAdd: (set) => this.#changed(set),
@@ -83,7 +77,7 @@ export class RuleCatalogue {
   /** Waits until the rule sets are known. @throws ApiError, ConnectionError if they cannot be read */
   async loaded(signal: AbortSignal): Promise<void> {
     if (this.#options.given !== undefined || this.#sets.hasSynced) return;
-    await unlessAborted(Promise.race([this.#sets.synced, this.#faulty.promise]), signal);
+    await unlessAborted(this.#sets.first, signal);
   }
 
   /** Updates the rules of a Release. @param key `namespace/name` */

@@ -101,9 +101,9 @@ export class TypeWatch {
   readonly #hooks: TypeWatchHooks;
   readonly #reflector: Reflector<KubeObject>;
   readonly #stop = new AbortController();
-  readonly #faulty = Promise.withResolvers<never>();
+
   #facts: KindFacts = {};
-  #isFaulty = false;
+  readonly #started: Promise<void>;
   /** Time of the last check for missed events, in milliseconds since the epoch. */
   #checkedAt: number;
 
@@ -113,7 +113,7 @@ export class TypeWatch {
     this.#hooks = hooks;
     this.#checkedAt = hooks.now().getTime();
     this.#reflector = new Reflector<KubeObject>(listWatchOf(client, resource, scope), {
-      onFault: (fault) => this.#fault(fault),
+      onFault: hooks.fault,
       transform: (object) => this.#observe(object),
     });
     this.#reflector.addHandler({
@@ -121,8 +121,8 @@ export class TypeWatch {
       onUpdate: (object) => hooks.seen(object as Observed),
       onDelete: (object, wasSeen) => hooks.gone(object as Observed, wasSeen),
     });
-    this.#faulty.promise.catch(() => undefined);
-    void this.#run();
+
+    this.#started = this.#start();
   }
 
   /** True if the watch is established. */
@@ -132,9 +132,7 @@ export class TypeWatch {
 
   /** Waits for the first list. Resolves also if that fails, since the controller may not be allowed to watch the type. */
   async ready(signal: AbortSignal): Promise<void> {
-    if (this.#isFaulty || this.isLive) return;
-    const first = Promise.race([this.#reflector.synced, this.#faulty.promise]);
-    await unlessAborted(first, signal).catch(() => signal.throwIfAborted());
+    if (!this.isLive) await unlessAborted(this.#started, signal);
   }
 
   /**
@@ -180,23 +178,19 @@ export class TypeWatch {
     return observe(object, { now: now(), facts: this.#facts, judges: judges(object) });
   }
 
-  async #run(): Promise<void> {
+  async #start(): Promise<void> {
     try {
       await this.#learn();
     } catch (error) {
-      this.#fault({ during: 'list', error });
+      this.#hooks.fault({ during: 'list', error });
+      return;
+    } finally {
+      void this.#reflector.run(this.#stop.signal);
     }
-    await this.#reflector.run(this.#stop.signal);
+    await Promise.allSettled([this.#reflector.first]);
   }
 
-  async #learn(): Promise<KindFacts> {
+  async #learn(): Promise<void> {
     this.#facts = await this.#hooks.facts();
-    return this.#facts;
-  }
-
-  #fault(fault: ReflectorFault): void {
-    this.#isFaulty = true;
-    this.#faulty.reject(fault.error);
-    this.#hooks.fault(fault);
   }
 }

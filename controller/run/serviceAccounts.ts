@@ -21,23 +21,20 @@ export interface Actor {
 export class ServiceAccounts {
   readonly #client: KubeClient;
   readonly #known: Reflector<KubeObject>;
-  /** Resolves when the first list is complete or has failed. */
-  readonly #started = Promise.withResolvers<undefined>();
+
   readonly #stop = new AbortController();
   /** The Releases that need a ServiceAccount which the watch has not reported, by its `namespace/name`, each with its own request. */
   readonly #waiting = new Map<string, Map<string, Promise<void>>>();
-  #isRunning = false;
+  /** Resolves when the first list is complete or has failed. */
+  #started: Promise<unknown> | undefined;
 
   constructor(
     client: KubeClient,
     on: { wake: (release: string) => void; fault: (fault: ReflectorFault) => void },
   ) {
     this.#client = client;
-    const onFault = (fault: ReflectorFault): void => {
-      this.#started.resolve(undefined);
-      on.fault(fault);
-    };
-    this.#known = versionReflector(client, SERVICE_ACCOUNTS, {}, { onFault });
+
+    this.#known = versionReflector(client, SERVICE_ACCOUNTS, {}, { onFault: on.fault });
     this.#known.addHandler({
       onAdd: ({ metadata: { namespace = '', name } }) => {
         const id = `${namespace}/${name}`;
@@ -52,7 +49,7 @@ export class ServiceAccounts {
    * @throws UnknownUser; ApiError if Convoy may not read ServiceAccounts
    */
   async require({ namespace, name, release }: Actor): Promise<void> {
-    await this.#start();
+    await (this.#started ??= this.#start());
     const id = `${namespace}/${name}`;
     if (this.#known.isFollowing && this.#known.get(id) !== undefined) return;
     const waiting = this.#waiting.get(id) ?? new Map<string, Promise<void>>();
@@ -92,13 +89,9 @@ export class ServiceAccounts {
     this.#stop.abort();
   }
 
-  async #start(): Promise<void> {
-    if (!this.#isRunning) {
-      this.#isRunning = true;
-      void this.#known.run(this.#stop.signal);
-      void this.#known.synced.then(this.#started.resolve, this.#started.resolve);
-    }
-    await this.#started.promise;
+  #start(): Promise<unknown> {
+    void this.#known.run(this.#stop.signal);
+    return Promise.allSettled([this.#known.first]);
   }
 }
 

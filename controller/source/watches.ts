@@ -21,8 +21,6 @@ interface Watch {
   readers: Set<string>;
   reflector: Reflector<KubeObject>;
   stop: AbortController;
-  /** Rejects with the first fault, so that no Release waits for a list that is not allowed. */
-  faulty: PromiseWithResolvers<never>;
 }
 
 /**
@@ -58,8 +56,7 @@ export class SourceWatches {
     this.#byRelease.set(key, new Set(wanted.keys()));
     const watches = [...wanted].map(([id, place]) => this.#join(key, id, place));
     try {
-      const ready = watches.map((watch) => Promise.race([watch.reflector.synced, watch.faulty.promise]));
-      await unlessAborted(Promise.all(ready), signal);
+      await unlessAborted(Promise.all(watches.map(({ reflector }) => reflector.first)), signal);
     } catch (error) {
       signal.throwIfAborted();
       throw watchFailed(error);
@@ -101,15 +98,11 @@ export class SourceWatches {
   }
 
   #open(id: string, { type, ...scope }: WatchedSource): Watch {
-    const faulty = Promise.withResolvers<never>();
     const reflector = versionReflector(this.#client, type, scope, {
-      onFault: (fault) => {
-        this.#onFault(fault);
-        faulty.reject(fault.error);
-      },
+      onFault: this.#onFault,
       crowd: () => this.#watches.size,
     });
-    const watch: Watch = { readers: new Set(), reflector, stop: new AbortController(), faulty };
+    const watch: Watch = { readers: new Set(), reflector, stop: new AbortController() };
     const wakeReaders = (): void => {
       for (const key of watch.readers) this.#onChange(key);
     };
@@ -121,7 +114,7 @@ export class SourceWatches {
     this.#watches.set(id, watch);
     const stopped = (): void => undefined;
     // After a fault the Releases do not wait for the first list, so they are woken when it is complete.
-    faulty.promise.catch(() => reflector.synced.then(wakeReaders, stopped));
+    reflector.first.catch(() => reflector.synced.then(wakeReaders, stopped));
     void reflector.run(watch.stop.signal);
     return watch;
   }

@@ -14,7 +14,7 @@ export interface ApiRequest {
   headers?: Record<string, string | string[]>;
   /** User to impersonate; replaces the impersonation of the configuration completely. */
   as?: Impersonation | undefined;
-  signal?: AbortSignal;
+  signal?: AbortSignal | undefined;
   /**
    * Time limit for the start of the response, and again for the rest of it; for a stream, only for the start.
    */

@@ -3,12 +3,11 @@ import type { WatchEvent } from '../client.ts';
 import { Backoff, type BackoffLimits } from '../../runtime/time/backoff.ts';
 import { type Clock, pause, type Random, systemClock, unlessAborted } from '../../runtime/time/clock.ts';
 import { ApiError, ConnectionError, isGone, isRetryable } from '../transport/errors.ts';
-import { type ChangeHandler, ChangeHandlers } from './changeHandlers.ts';
 import { ListCheck } from './listCheck.ts';
 import { type Exchange, listAll, type ListWatch, watchEvents } from './listWatch.ts';
 import { mayBlameVersion, mustRelist, retryAfterMs, wasConnected } from './resume.ts';
-import { ObjectStore } from './store.ts';
 import { isOlderVersion, SILENCE_MS, silenceMs, watchSeconds } from './watchTimes.ts';
+import { ObjectStore, type ChangeHandler } from './store.ts';
 
 /** A failure that the reflector has already handled. */
 export interface ReflectorFault {
@@ -43,21 +42,6 @@ export interface ReflectorOptions<T> {
   random?: Random;
 }
 
-/** Counters for metrics. */
-export interface ReflectorStats {
-  /** Number of lists started. */
-  lists: number;
-  /** Number of watches started. */
-  watches: number;
-  /** Number of restarts for any reason, including watches that ended normally. */
-  restarts: number;
-  /** How many times the resourceVersion had expired (410). */
-  expired: number;
-
-  /** How many times a handler or transform threw. */
-  handlerErrors: number;
-}
-
 const DEFAULT_BACKOFF: BackoffLimits = { baseMs: 800, maxMs: 30_000 };
 const BACKOFF_RESET_MS = 120_000;
 /** A watch that ends earlier counts as a failure ("very short watch" in client-go). */
@@ -90,10 +74,10 @@ export class Reflector<T extends KubeObject> {
   readonly #clock: Clock;
   readonly #random: Random;
   readonly #backoff: Backoff;
-  readonly #handlers = new ChangeHandlers<T>((error) => this.#handlerFailed('handler', error));
-  readonly #store = new ObjectStore<T>((change) => this.#handlers.tell(change));
+  readonly #store = new ObjectStore<T>((error) => this.#failed('handler', error));
   readonly #synced = Promise.withResolvers<undefined>();
-  readonly #stats: ReflectorStats = { lists: 0, watches: 0, restarts: 0, expired: 0, handlerErrors: 0 };
+  readonly #first = Promise.withResolvers<undefined>();
+  #fault: ReflectorFault | undefined;
   /** Where the next watch resumes; undefined before the first list and after a 410. */
   #resourceVersion: string | undefined;
   #failedResumes = 0;
@@ -118,8 +102,9 @@ export class Reflector<T extends KubeObject> {
       this.#clock,
       this.#random,
     );
-    // Prevents an unhandled rejection if no caller waits for `synced`.
-    this.#synced.promise.catch(() => undefined);
+    this.synced.then(this.#first.resolve, this.#first.reject);
+    // Prevents an unhandled rejection if no caller waits for it.
+    this.first.catch(() => undefined);
   }
 
   /**
@@ -142,8 +127,14 @@ export class Reflector<T extends KubeObject> {
     return this.#hasSynced && !this.#isRejected;
   }
 
-  get stats(): Readonly<ReflectorStats> {
-    return { ...this.#stats };
+  /** Like `synced`, but also rejects with the error of the first fault, so that nobody waits for a list that is not allowed. */
+  get first(): Promise<undefined> {
+    return this.#first.promise;
+  }
+
+  /** The last fault, unless the mirror is up to date. */
+  get fault(): ReflectorFault | undefined {
+    return this.isFollowing ? undefined : this.#fault;
   }
 
   /** Returns the last known state of an object by `storeKey` (`shop/web`). Do not modify it. */
@@ -156,9 +147,9 @@ export class Reflector<T extends KubeObject> {
     return this.#store.list();
   }
 
-  /** Adds a handler and immediately calls it for all existing objects. Returns a function that removes it. */
-  addHandler(handler: ChangeHandler<T>): () => void {
-    return this.#handlers.add(handler, this.#store.list());
+  /** Adds a handler and immediately calls it for all existing objects. */
+  addHandler(handler: ChangeHandler<T>): void {
+    this.#store.addHandler(handler);
   }
 
   /** Like `addHandler`, with one function for additions, updates and deletions. */
@@ -200,8 +191,7 @@ export class Reflector<T extends KubeObject> {
   async run(signal: AbortSignal): Promise<void> {
     if (this.#started) throw new Error('the reflector is already running');
     this.#started = true;
-    for (let round = 0; !signal.aborted; round += 1) {
-      this.#stats.restarts = round;
+    while (!signal.aborted) {
       const waitMs = await this.#attempt(signal);
       if (waitMs > 0) await pause(this.#clock, waitMs, signal);
     }
@@ -230,7 +220,6 @@ export class Reflector<T extends KubeObject> {
 
   /** @returns the resourceVersion of the list */
   async #relist(signal: AbortSignal): Promise<string> {
-    this.#stats.lists += 1;
     const pages = { pageSize: this.#options.pageSize, keep: (object: T) => this.#trim(object) };
     const { items, resourceVersion } = await listAll(this.#listWatch, pages, this.#exchange(signal));
     this.#store.replace(items);
@@ -243,8 +232,6 @@ export class Reflector<T extends KubeObject> {
   }
 
   async #watch(resourceVersion: string, signal: AbortSignal): Promise<void> {
-    this.#stats.watches += 1;
-
     const seconds = watchSeconds(this.#random, this.#options.crowd?.());
     this.#watching = new AbortController();
     const either = AbortSignal.any([signal, this.#watching.signal]);
@@ -270,8 +257,7 @@ export class Reflector<T extends KubeObject> {
   /** Decides after a failure whether to list again, and returns the delay in milliseconds. */
   #recover(error: unknown): number {
     const during = this.#resourceVersion === undefined ? 'list' : 'watch';
-    if (isGone(error)) this.#stats.expired += 1;
-    else this.#options.onFault({ during, error });
+    if (!isGone(error)) this.#failed(during, error);
     if (!isGone(error) && error instanceof ApiError && !isRetryable(error)) this.#isRejected = true;
 
     if (during === 'watch' && mayBlameVersion(error)) this.#failedResumes += 1;
@@ -298,14 +284,15 @@ export class Reflector<T extends KubeObject> {
     try {
       return transform(object);
     } catch (error) {
-      this.#handlerFailed('transform', error);
+      this.#failed('transform', error);
       return object;
     }
   }
 
-  #handlerFailed(during: 'handler' | 'transform', error: unknown): void {
-    this.#stats.handlerErrors += 1;
-    this.#options.onFault({ during, error });
+  #failed(during: ReflectorFault['during'], error: unknown): void {
+    this.#fault = { during, error };
+    this.#first.reject(error);
+    this.#options.onFault(this.#fault);
   }
 
   #exchange(signal: AbortSignal, limitMs = SILENCE_MS): Exchange {

@@ -1,23 +1,35 @@
 import { type KubeObject, storeKey } from '../../api/object.ts';
 
-/** A change of one object in a store. */
-export type StoreChange<T> =
-  | { type: 'add'; object: T }
-  | { type: 'update'; object: T; previous: T }
+/**
+ * Callbacks for changes, called in order after the store was updated. They block the watch, so they should
+ * only put a key into a queue. A returned promise is not awaited, but its error is reported.
+ */
+export interface ChangeHandler<T> {
+  onAdd?(object: T): void;
+  onUpdate?(object: T, previous: T): void;
   /** `finalStateKnown` is false if the deletion event was missed; `object` is then the last known state. */
-  | { type: 'delete'; object: T; finalStateKnown: boolean };
+  onDelete?(object: T, finalStateKnown: boolean): void;
+}
 
 /**
  * Stores objects of one kind and derives the changes from new states: each uid is added once, updated any
- * number of times, and deleted once. A change is emitted after the store was updated.
+ * number of times, and deleted once. An error in one handler affects neither the others nor the store.
  */
 export class ObjectStore<T extends KubeObject> {
   readonly #objects = new Map<string, T>();
-  readonly #emit: (change: StoreChange<T>) => void;
+  readonly #onError: (error: unknown) => void;
+  /** Copied on each change, so that a handler can add another one. */
+  #handlers: readonly ChangeHandler<T>[] = [];
 
-  /** `emit` must not throw. */
-  constructor(emit: (change: StoreChange<T>) => void) {
-    this.#emit = emit;
+  /** `onError` receives the errors of handlers; it must not throw. */
+  constructor(onError: (error: unknown) => void) {
+    this.#onError = onError;
+  }
+
+  /** Adds a handler and calls it for the existing objects. */
+  addHandler(handler: ChangeHandler<T>): void {
+    for (const object of this.list()) this.#emit((one) => one.onAdd?.(object), [handler]);
+    this.#handlers = [...this.#handlers, handler];
   }
 
   /** `key` is a `storeKey`. */
@@ -59,17 +71,28 @@ export class ObjectStore<T extends KubeObject> {
     if (known !== undefined && isSame(object, known)) {
       if (hasSameVersion(object, known)) return;
       this.#objects.set(key, object);
-      this.#emit({ type: 'update', object, previous: known });
+      this.#emit((handler) => handler.onUpdate?.(object, known));
       return;
     }
     if (known !== undefined) this.#drop(key, known, false);
     this.#objects.set(key, object);
-    this.#emit({ type: 'add', object });
+    this.#emit((handler) => handler.onAdd?.(object));
   }
 
   #drop(key: string, object: T, finalStateKnown: boolean): void {
     this.#objects.delete(key);
-    this.#emit({ type: 'delete', object, finalStateKnown });
+    this.#emit((handler) => handler.onDelete?.(object, finalStateKnown));
+  }
+
+  #emit(call: (handler: ChangeHandler<T>) => unknown, handlers = this.#handlers): void {
+    for (const handler of handlers) {
+      try {
+        const outcome = call(handler);
+        if (outcome instanceof Promise) outcome.catch(this.#onError);
+      } catch (error) {
+        this.#onError(error);
+      }
+    }
   }
 }
 

@@ -34,7 +34,7 @@ test('Reflector.verify finds a change that the watch of a real API server has mi
   await update('seen');
   expect(await check).toBe(1);
   await story.until('update unseen 1');
-  expect(story.reflector.stats.lists).toBe(2);
+  expect(story.requests.lists).toBe(2);
   expect(story.faults).toEqual([]);
   expect(await story.reflector.verify(never)).toBe(0);
 });

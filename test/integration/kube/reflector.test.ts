@@ -37,7 +37,7 @@ test('a reflector reports changes in order', async () => {
     'delete a',
     'add a',
   ]);
-  expect(story.reflector.stats).toMatchObject({ lists: 1, watches: 1, restarts: 0 });
+  expect(story.requests).toMatchObject({ lists: 1, watches: 1 });
   expect(story.faults).toEqual([]);
 });
 

@@ -25,8 +25,8 @@ describe('a reflector behind a proxy', () => {
     for (let n = 1; n <= 100; n += 1) await update('cut', n);
     await story.until('update cut 100');
     expect(story.lines).toEqual(['add cut', ...Array.from({ length: 100 }, (_, i) => `update cut ${i + 1}`)]);
-    expect(story.reflector.stats.watches).toBeGreaterThan(4);
-    expect(story.reflector.stats.lists).toBe(1);
+    expect(story.requests.watches).toBeGreaterThan(4);
+    expect(story.requests.lists).toBe(1);
     await remove('cut');
     await story.until('delete cut');
   });
@@ -42,7 +42,7 @@ describe('a reflector behind a proxy', () => {
     await story.until('update frozen 1');
     expect(story.lines).toEqual(['add frozen', 'update frozen 1']);
     expect(story.faults.map(({ error }) => (error as Error).name)).toContain('SilenceError');
-    expect(story.reflector.stats.lists).toBe(1);
+    expect(story.requests.lists).toBe(1);
     await remove('frozen');
     await story.until('delete frozen');
   });
@@ -90,7 +90,7 @@ describe('a reflector whose API server restarts', () => {
     await create('new');
     await story.until('add new');
 
-    expect(story.reflector.stats).toMatchObject({ lists: 2, expired: 1 });
+    expect(story.requests).toMatchObject({ lists: 2 });
     expect(story.lines.slice(4).sort()).toEqual([
       'add again',
       'add new',

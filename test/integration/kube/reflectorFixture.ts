@@ -25,6 +25,8 @@ export interface Story {
   until: (line: string) => Promise<void>;
   /** Waits for the next fault of the reflector. */
   untilFault: () => Promise<void>;
+  /** How many whole lists and watches it has begun. */
+  requests: { lists: number; watches: number };
 }
 
 export interface Target {
@@ -50,7 +52,18 @@ export async function mirror(
     told = Promise.withResolvers<undefined>();
   };
   const listWatch = spoil(listWatchOf(new KubeClient(transport), CONFIG_MAPS, scope));
-  const reflector = new Reflector(listWatch, {
+  const requests = { lists: 0, watches: 0 };
+  const counted: ListWatch<KubeObject> = {
+    list: (options) => {
+      if (options.continue === undefined && options.metadataOnly !== true) requests.lists += 1;
+      return listWatch.list(options);
+    },
+    watch: (options) => {
+      requests.watches += 1;
+      return listWatch.watch(options);
+    },
+  };
+  const reflector = new Reflector(counted, {
     onFault: (fault) => {
       faults.push(fault);
       wake();
@@ -79,6 +92,7 @@ export async function mirror(
   });
   await reflector.synced;
   return {
+    requests,
     reflector,
     lines,
     faults,

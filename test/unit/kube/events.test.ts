@@ -99,7 +99,6 @@ describe('a repeated event', () => {
     await recorder.flush();
     expect(sentBy(server).map(({ method }) => method)).toEqual(['POST', 'PATCH', 'POST']);
     expect(sentBy(server).at(-1)?.body.series).toMatchObject({ count: 2 });
-    expect(recorder.counts).toEqual({ sent: 2, failed: 0, dropped: 0 });
   });
 
   it.each([
@@ -117,7 +116,7 @@ describe('a repeated event', () => {
 });
 
 describe('an event above the limit', () => {
-  it('of one object is dropped and counted, until the limit has recovered', async () => {
+  it('of one object is dropped, until the limit has recovered', async () => {
     const { server, recorder, pass } = await setUp({ burst: 3, perMinute: 1 });
     for (let i = 0; i < 10; i++) recorder.record(event({ message: `try ${i}` }));
     recorder.record(event({}, 'other'));
@@ -128,24 +127,23 @@ describe('an event above the limit', () => {
       'try 2',
       'wave 0 is ready',
     ]);
-    expect(recorder.counts.dropped).toBe(7);
+
     pass(60_000);
     recorder.record(event({ message: 'later' }));
     await recorder.flush();
     expect(sentBy(server).at(-1)?.body.note).toBe('later');
   });
 
-  it('of the queue is dropped and counted', async () => {
+  it('of the queue is dropped', async () => {
     const { server, recorder } = await setUp({ maxQueued: 5 });
     for (let i = 0; i < 20; i++) recorder.record(event({}, `web-${i}`));
     await recorder.flush();
-    expect(server.received.length + recorder.counts.dropped).toBe(20);
-    expect(recorder.counts.dropped).toBe(14);
+    expect(server.received).toHaveLength(6);
   });
 });
 
 describe('an event that cannot be written', () => {
-  it('is reported and counted, and affects neither the caller nor the next event', async () => {
+  it('is reported, and affects neither the caller nor the next event', async () => {
     const told: unknown[] = [];
     const { server, recorder } = await setUp(
       { onError: (error, { regarding }) => told.push([isForbidden(error), regarding.metadata.name]) },
@@ -155,35 +153,38 @@ describe('an event that cannot be written', () => {
     recorder.record(event({}, 'api'));
     await recorder.flush();
     expect(told).toEqual([[true, 'web']]);
-    expect(recorder.counts).toEqual({ sent: 1, failed: 1, dropped: 0 });
+
     expect(server.received).toHaveLength(2);
   });
 
   it('does not block flush', async () => {
-    const { recorder } = await setUp({}, () => 500);
+    const failed: unknown[] = [];
+    const { recorder } = await setUp({ onError: (error) => failed.push(error) }, () => 500);
     recorder.record(event());
     recorder.record(event());
     await recorder.flush();
-    expect(recorder.counts).toEqual({ sent: 0, failed: 2, dropped: 0 });
+    expect(failed).toHaveLength(2);
   });
 });
 
 describe('close', () => {
   it('writes what is recorded', async () => {
-    const { recorder } = await setUp();
+    const { server, recorder } = await setUp();
     recorder.record(event());
     await recorder.close(60_000);
-    expect(recorder.counts).toEqual({ sent: 1, failed: 0, dropped: 0 });
+    expect(server.received).toHaveLength(1);
   });
 
   it('gives up at its limit if the API server does not answer', async () => {
     const server = await HttpServer.start(() => undefined);
     const client = new KubeClient(transportTo(server.url));
-    const recorder = new EventRecorder({ client, reporter: { controller: 'convoy', instance: 'pod-1' } });
+    const failed: unknown[] = [];
+    const reporter = { controller: 'convoy', instance: 'pod-1' };
+    const recorder = new EventRecorder({ client, reporter, onError: (error) => failed.push(error) });
     recorder.record(event());
     recorder.record(event({}, 'api'));
     await recorder.close(10);
-    expect(recorder.counts).toEqual({ sent: 0, failed: 2, dropped: 0 });
+    expect(failed).toHaveLength(2);
   });
 });
 

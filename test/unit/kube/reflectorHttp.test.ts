@@ -87,7 +87,7 @@ describe('a reflector over real connections', () => {
   });
 
   it('lists again after a 410, both as response and as ERROR event', async () => {
-    const { collection, tale, reflector } = await mirror();
+    const { collection, tale } = await mirror();
     collection.create('a');
     await tale.until(1);
     const status = { kind: 'Status', apiVersion: 'v1', code: 410, reason: 'Expired', message: 'too old' };
@@ -95,7 +95,7 @@ describe('a reflector over real connections', () => {
     collection.goHalfOpen();
     collection.create('b');
     await tale.until(2);
-    expect(reflector.stats).toMatchObject({ lists: 2, expired: 1 });
+    expect(collection.lists).toHaveLength(2);
 
     await tale.settled(() => collection.connections === 1);
     collection.watchFaults.push(refusal(410, { reason: 'Expired' }));
@@ -103,7 +103,7 @@ describe('a reflector over real connections', () => {
     collection.remove('a');
     await tale.until(3);
     expect(tale.lines).toEqual(['add a@101', 'add b@102', 'delete? a@101']);
-    expect(reflector.stats).toMatchObject({ lists: 3, expired: 2 });
+    expect(collection.lists).toHaveLength(3);
   });
 
   it('recovers from 500, 503 and closed connections', async () => {

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { KubeObject } from '../../../../api/object.ts';
 import { bench, recorder } from './reflectorFixture.ts';
+import { refusal } from '../reflectorServer.ts';
 
 describe('a reflector', () => {
   it('lists, then watches from the resourceVersion of the list', async () => {
@@ -53,13 +54,22 @@ describe('a reflector', () => {
     server.create('a');
     await start();
     const late: string[] = [];
-    const remove = reflector.addHandler(recorder(late));
-    server.update('a');
-    await clock.settle();
-    remove();
+    reflector.addHandler(recorder(late));
     server.update('a');
     await clock.settle();
     expect(late).toEqual(['add a@101', 'update a@102']);
+    await stop();
+  });
+
+  it('names the fault that keeps it from its first list, until it has that list', async () => {
+    const { server, clock, reflector, start, stop } = bench();
+    const error = refusal(403);
+    server.listFaults.push(error);
+    await start();
+    await expect(reflector.first).rejects.toBe(error);
+    expect(reflector.fault).toEqual({ during: 'list', error });
+    await clock.advance(1000);
+    expect([reflector.hasSynced, reflector.fault]).toEqual([true, undefined]);
     await stop();
   });
 
@@ -144,7 +154,7 @@ describe('a handler', () => {
     server.create('b');
     await clock.settle();
     expect(after).toEqual(['add a@101', 'add b@102']);
-    expect(reflector.stats).toMatchObject({ handlerErrors: 2, lists: 1, watches: 1, restarts: 0 });
+    expect([server.lists.length, server.watches.length]).toEqual([1, 1]);
     expect(faults.map(({ during }) => during)).toEqual(['handler', 'handler']);
     await stop();
   });
@@ -167,14 +177,14 @@ describe('a handler', () => {
     await stop();
   });
 
-  it('that rejects later is also counted', async () => {
-    const { server, clock, reflector, start, stop } = bench();
+  it('that rejects later is also reported', async () => {
+    const { faults, server, clock, reflector, start, stop } = bench();
     const failing: () => unknown = () => Promise.reject(new Error('later'));
     reflector.addHandler({ onAdd: failing });
     server.create('a');
     await start();
     await clock.settle();
-    expect(reflector.stats.handlerErrors).toBe(1);
+    expect(faults.map(({ during }) => during)).toEqual(['handler']);
     await stop();
   });
 

@@ -28,7 +28,7 @@ describe('a watch that ends', () => {
   });
 
   it('is resumed from the last bookmark, even if there was no event', async () => {
-    const { server, clock, reflector, start, stop } = bench();
+    const { server, clock, start, stop } = bench();
     await start();
     server.bookmark();
     server.bookmark();
@@ -38,7 +38,7 @@ describe('a watch that ends', () => {
     server.cut();
     await clock.advance(1000);
     expect(server.watches.map(({ resourceVersion }) => resourceVersion)).toEqual(['100', '102']);
-    expect(reflector.stats).toMatchObject({ lists: 1, watches: 2, restarts: 1, expired: 0 });
+    expect(server.lists).toHaveLength(1);
     await stop();
   });
 
@@ -165,7 +165,7 @@ describe('a half-open connection', () => {
 
 describe('an expired resourceVersion', () => {
   it('at the start of a watch leads to one new list, from which handlers get the missed changes', async () => {
-    const { server, clock, reflector, told, faults, start, stop } = bench();
+    const { server, clock, told, faults, start, stop } = bench();
     server.create('kept');
     server.create('changed');
     server.create('gone');
@@ -177,13 +177,13 @@ describe('an expired resourceVersion', () => {
     server.compact();
     await clock.advance(5000);
     expect(told.slice(3)).toEqual(['delete? gone@103', 'update changed@104', 'add new@106']);
-    expect(reflector.stats).toMatchObject({ lists: 2, expired: 1 });
+    expect(server.lists).toHaveLength(2);
     expect(faults).toEqual([]);
     await stop();
   });
 
   it('in the middle of a watch (ERROR event) also leads to a new list', async () => {
-    const { server, clock, reflector, told, start, stop } = bench();
+    const { server, clock, told, start, stop } = bench();
     await start();
     const status = { kind: 'Status', apiVersion: 'v1', code: 410, reason: 'Expired', message: 'too old' };
     server.sendRaw({ type: 'ERROR', object: status as never });
@@ -191,7 +191,7 @@ describe('an expired resourceVersion', () => {
     server.create('a');
     await clock.advance(1000);
     expect(told).toEqual(['add a@101']);
-    expect(reflector.stats).toMatchObject({ lists: 2, expired: 1 });
+    expect(server.lists).toHaveLength(2);
     await stop();
   });
 
