@@ -22,6 +22,7 @@ import { httpsTransport } from '../kube/transport/httpsTransport.ts';
 import { withRetry } from '../kube/transport/retry.ts';
 import { proxyOf } from '../kube/transport/route.ts';
 import type { Transport } from '../kube/transport/transport.ts';
+import { UNREAD } from '../runtime/program/instruments.ts';
 
 // The controller as the plugin starts it for `--local`. The plugin holds the Leases, and has the login of the user.
 
@@ -31,8 +32,12 @@ declare function loadAhead(signal: AbortSignal): Promise<void>;
 /** A credential plugin decides itself when its token expires, so the plugin is asked again after this time. */
 const CREDENTIAL_MS = 10_000;
 
-const metrics = createMetrics({ fleetMembers: false, isServed: false });
-const log = createLog((process.env['CONVOY_DEBUG'] ?? '') === '' ? 'silent' : 'debug');
+const metrics = createMetrics(UNREAD, { fleetMembers: false });
+const silent = (): void => undefined;
+const log =
+  (process.env['CONVOY_DEBUG'] ?? '') === ''
+    ? { debug: silent, info: silent, warn: silent, error: silent }
+    : createLog('debug');
 const stop = new AbortController();
 const waiting = new AbortController();
 const connection = Promise.withResolvers<Connected>();

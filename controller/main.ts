@@ -13,13 +13,15 @@ import { serve } from './server.ts';
 import { SyncEndpoint } from './sync/endpoint.ts';
 import { createController, USER_AGENT } from './create.ts';
 import { RenderSandboxes } from './render/sandboxes.ts';
+import { Meter } from '../runtime/program/meter.ts';
 
 /** The Lease is renewed over its own connections, so that slow requests of Releases cannot delay it. */
 const LEASE_CONNECTIONS = 2;
 
 /** Runs the controller until SIGTERM or SIGINT, then shuts down gracefully. */
 async function run(options: Options, signal: AbortSignal): Promise<void> {
-  const metrics = createMetrics({ fleetMembers: options.fleetMemberMetrics });
+  const meter = new Meter();
+  const metrics = createMetrics(meter, { fleetMembers: options.fleetMemberMetrics });
   const budget = fitted(options.renderBudget, containerLimitMiB());
   const shared = {
     options,
@@ -53,7 +55,7 @@ async function run(options: Options, signal: AbortSignal): Promise<void> {
     metrics,
     log,
   });
-  const { registry } = metrics;
+  const { registry } = meter;
   const apart = options.metricsListen === undefined ? [] : [await serve(options.metricsListen, { registry })];
   for (const metricsServer of apart) log.info({ url: metricsServer.url }, 'serving metrics');
   const served = await serve(options.listen, {

@@ -1,11 +1,10 @@
-import type { Counter, Histogram } from 'prom-client';
-import type { Meter, Row } from '../../runtime/program/meter.ts';
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import type { FleetAction } from '../../api/fleet/action.ts';
 import type { FleetRollout } from '../../api/fleet/rollout.ts';
 import type { Verdicts } from '../../engine/fleet/evidence/gate.ts';
 import type { Member } from '../../engine/fleet/members/member.ts';
 import type { Write } from '../../engine/fleet/state/situation.ts';
+import type { Counter, Histogram, Instruments, Row } from '../../runtime/program/instruments.ts';
 
 const SECONDS = [0.005, 0.02, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10];
 const PREFIX = 'convoy_fleet_';
@@ -162,7 +161,7 @@ export class FleetMetrics {
   readonly #ticks: Histogram;
   #views: () => readonly FleetView[] = () => [];
 
-  constructor(meter: Meter, { perMember }: { perMember: boolean }) {
+  constructor(meter: Instruments, { perMember }: { perMember: boolean }) {
     for (const definition of perMember ? [...GAUGES, REPORT] : GAUGES) this.#addGauge(meter, definition);
     this.#actions = meter.counter(
       `${PREFIX}actions_total`,
@@ -214,7 +213,7 @@ export class FleetMetrics {
     if (state !== undefined && !isActive(rollout)) this.#rollouts.inc({ outcome: state });
   }
 
-  #addGauge(meter: Meter, { name, help, labels = [], rows }: GaugeDefinition): void {
+  #addGauge(meter: Instruments, { name, help, labels = [], rows }: GaugeDefinition): void {
     meter.computed(PREFIX + name, help, ['namespace', 'fleet', ...labels], () =>
       this.#views().flatMap((view) => {
         const { namespace = '', name: fleet } = view.fleet.metadata;

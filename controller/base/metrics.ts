@@ -1,10 +1,9 @@
-import type { Counter, Gauge, Histogram, Registry } from 'prom-client';
-import { Meter } from '../../runtime/program/meter.ts';
 import type { WorkQueueHooks } from '../../runtime/queue/workQueue.ts';
 import type { ExchangeHooks } from '../../kube/transport/httpExchange.ts';
 import { FleetMetrics } from './fleetMetrics.ts';
 import { ReleaseMetrics } from './releaseMetrics.ts';
 import { SetMetrics } from './setMetrics.ts';
+import type { Counter, Gauge, Histogram, Instruments } from '../../runtime/program/instruments.ts';
 
 const SECONDS = [0.005, 0.02, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30, 60];
 const HOLD_SECONDS = [1, 5, 15, 60, 300, 900, 3600, 14_400, 86_400];
@@ -14,7 +13,6 @@ export type StoreOperation = 'put' | 'get' | 'held' | 'collect';
 export type StoreTimer = (operation: StoreOperation, seconds: number) => void;
 
 export interface Metrics {
-  registry: Registry;
   fleets: FleetMetrics;
   sets: SetMetrics;
   reconciles: Counter<'result'>;
@@ -44,9 +42,7 @@ export interface Metrics {
 }
 
 /** Creates the metrics of the process: `convoy_*`, in base units. No label has a value per object, which bounds their number. */
-export function createMetrics(options: { fleetMembers: boolean; isServed?: boolean }): Metrics {
-  const meter = new Meter(options.isServed);
-
+export function createMetrics(meter: Instruments, options: { fleetMembers: boolean }): Metrics {
   const depth = meter.gauge('convoy_queue_depth', 'Releases waiting to be reconciled');
   const latency = meter.histogram(
     'convoy_queue_latency_seconds',
@@ -55,7 +51,6 @@ export function createMetrics(options: { fleetMembers: boolean; isServed?: boole
   );
   const duration = meter.histogram('convoy_reconcile_duration_seconds', 'Duration of a reconcile', SECONDS);
   return {
-    registry: meter.registry,
     sets: new SetMetrics(meter),
     fleets: new FleetMetrics(meter, { perMember: options.fleetMembers }),
     reconciles: meter.counter('convoy_reconciles_total', 'Reconciles by result: done, failed or error', [
@@ -131,7 +126,7 @@ export function createMetrics(options: { fleetMembers: boolean; isServed?: boole
   };
 }
 
-function storeTimerOf(meter: Meter): StoreTimer {
+function storeTimerOf(meter: Instruments): StoreTimer {
   const duration = meter.histogram(
     'convoy_render_store_duration_seconds',
     'Duration of operations of the render store: put, get, held (list) or collect (delete)',
@@ -142,7 +137,7 @@ function storeTimerOf(meter: Meter): StoreTimer {
 }
 
 /** For the API servers of all clusters. */
-function apiHooksOf(meter: Meter): ExchangeHooks {
+function apiHooksOf(meter: Instruments): ExchangeHooks {
   const duration = meter.histogram(
     'convoy_api_request_duration_seconds',
     'Time until an API server responds, by HTTP method or WATCH',
@@ -163,7 +158,7 @@ function apiHooksOf(meter: Meter): ExchangeHooks {
 }
 
 /** The gauge is the sum over all Releases. */
-function driftOf(meter: Meter): Metrics['drifted'] {
+function driftOf(meter: Instruments): Metrics['drifted'] {
   const gauge = meter.gauge(
     'convoy_drifted_objects',
     'Objects of Releases in manual mode that differ from what was applied',

@@ -1,9 +1,9 @@
-import type { Meter, Row } from '../../runtime/program/meter.ts';
 import type { ReadyReason } from '../../api/conditions.ts';
 import type { HealthCounts, Release } from '../../api/release.ts';
 import { conditionOf } from '../../engine/status/conditions.ts';
 import { fieldsText } from '../../engine/status/allowances.ts';
 import { standingOf } from '../../engine/summary/standing.ts';
+import type { Instruments, Row } from '../../runtime/program/instruments.ts';
 
 const HEALTH = {
   healthy: 'Healthy',
@@ -16,7 +16,7 @@ const HEALTH = {
 export class ReleaseMetrics {
   #releases: () => readonly Release[] = () => [];
 
-  constructor(meter: Meter) {
+  constructor(meter: Instruments) {
     meter.computed(
       'convoy_objects',
       'Objects of Releases with spec.healthAssessment by health',

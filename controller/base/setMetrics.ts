@@ -1,12 +1,12 @@
-import type { Meter, Row } from '../../runtime/program/meter.ts';
 import type { ReleaseSet } from '../../api/set.ts';
 import { conditionOf } from '../../engine/status/conditions.ts';
+import type { Instruments, Row } from '../../runtime/program/instruments.ts';
 
 /** What the statuses of the ReleaseSets say. */
 export class SetMetrics {
   #sets: () => readonly ReleaseSet[] = () => [];
 
-  constructor(meter: Meter) {
+  constructor(meter: Instruments) {
     meter.computed(
       'convoy_set_ready',
       '1 if all Releases of a set are up to date and ready',

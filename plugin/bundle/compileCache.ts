@@ -5,13 +5,16 @@ import { Script } from 'node:vm';
 /** Folders of other builds, or other versions of Node, that are kept. */
 const OTHERS_KEPT = 2;
 
+/** A file starts with the lengths of the code and of what V8 has made of it, which follow. */
+const HEAD = 8;
+
 /**
- * Keeps what V8 has compiled, as the compile cache of Node does for files: compiling is a quarter of a short command. Without a folder
+ * Keeps code and what V8 has compiled, as the compile cache of Node does for files: compiling is a quarter of a short command. Without a folder
  * that only this user can write, everything is compiled each time.
  */
 export class CompileCache {
   readonly #folder: string | undefined;
-  readonly #compiled = new Map<string, Script>();
+  readonly #compiled = new Map<string, { code: string; script: Script }>();
 
   /** @param build differs for each text of the program */
   constructor(build: string, env: NodeJS.ProcessEnv) {
@@ -21,12 +24,14 @@ export class CompileCache {
     this.#folder = isUsable ? folder : undefined;
   }
 
-  compile(name: string, code: string): Script {
+  /** @param codeOf gives ASCII, and is not called for a known name */
+  compile(name: string, codeOf: () => string): Script {
     const file = this.#folder && join(this.#folder, name);
-    const cachedData = file === undefined ? undefined : unlessFileError(() => readFileSync(file));
+    const known = file === undefined ? undefined : unlessFileError(() => partsOf(readFileSync(file)));
+    const { code, cachedData } = known ?? { code: codeOf() };
     const script = new Script(code, { filename: name, cachedData });
-    if (file !== undefined && (cachedData === undefined || script.cachedDataRejected === true))
-      this.#compiled.set(file, script);
+    if (file !== undefined && (known === undefined || script.cachedDataRejected === true))
+      this.#compiled.set(file, { code, script });
     return script;
   }
 
@@ -38,13 +43,23 @@ export class CompileCache {
 
   /** Call this at the end, when the functions that have run are compiled, too. */
   store(): void {
-    for (const [file, script] of this.#compiled)
+    for (const [file, { code, script }] of this.#compiled)
       unlessFileError(() => {
-        // V8 does not notice a file that is incomplete.
-        writeFileSync(`${file}.${process.pid}`, script.createCachedData());
+        const [head, data] = [Buffer.alloc(HEAD), script.createCachedData()];
+        head.writeUInt32LE(code.length);
+        head.writeUInt32LE(data.length, 4);
+        writeFileSync(`${file}.${process.pid}`, Buffer.concat([head, Buffer.from(code, 'latin1'), data]));
         renameSync(`${file}.${process.pid}`, file);
       });
   }
+}
+
+/** Undefined if the file is incomplete, which V8 would not notice. */
+function partsOf(file: Buffer): { code: string; cachedData?: Buffer } | undefined {
+  if (file.length < HEAD) return undefined;
+  const end = HEAD + file.readUInt32LE();
+  if (file.length !== end + file.readUInt32LE(4)) return undefined;
+  return { code: file.toString('latin1', HEAD, end), cachedData: file.subarray(end) };
 }
 
 /** Creates the folder if it is missing. Whoever can write there can run code as this user. */

@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import type * as sea from 'node:sea';
 import { pathToFileURL } from 'node:url';
+import type * as zlib from 'node:zlib';
 import { CompileCache } from './compileCache.ts';
-import { CHUNK_MARK, LINE_BREAK } from './format.ts';
 import './olderNode.ts';
 
 /** Set by tools/plugin/chunks.ts. */
@@ -12,7 +12,8 @@ declare const BUILD: string;
 const ofNode = createRequire(__filename);
 const bundleUrl = pathToFileURL(__filename).href;
 const loaded = new Map<string, { exports: object }>();
-const chunks = chunksIn(embedded());
+/** Read at once: the file may be replaced while a command runs. */
+const chunks = embedded();
 const cache = new CompileCache(BUILD, process.env);
 process.once('exit', () => cache.store());
 
@@ -21,14 +22,12 @@ export function load(name: string): unknown {
   if (!name.startsWith('./')) return ofNode(name);
   const known = loaded.get(name);
   if (known !== undefined) return known.exports;
-  const text = chunks.get(name);
-  if (text === undefined)
-    throw new Error(`this copy of kubectl-convoy is incomplete: ${name} is missing. Install it again`);
+
   const module = { exports: {} };
   loaded.set(name, module);
   const given = { module, exports: module.exports, require: deferred, bundleUrl, loadAhead };
   // Strict, as every module is: otherwise the functions of CEL get their strings as objects.
-  const code = `(function(${Object.keys(given).join()}){"use strict";${text.toString('latin1').replaceAll(LINE_BREAK, '\n')}\n})`;
+  const code = (): string => `(function(${Object.keys(given).join()}){"use strict";${unpacked(name)}\n})`;
   // Each program runs other functions of a shared chunk.
   const [entry = name] = loaded.keys();
   const script = cache.compile(name === entry ? name : `${entry}-${name.slice(2)}`, code);
@@ -51,20 +50,21 @@ async function loadAhead(signal: AbortSignal): Promise<void> {
   for (const file of cache.names()) {
     const name = `./${file.slice(prefix.length)}`;
     if (signal.aborted) return;
-    if (!file.startsWith(`${prefix}chunk-`) || !chunks.has(name) || loaded.has(name)) continue;
+    if (!file.startsWith(`${prefix}chunk-`) || loaded.has(name)) continue;
     load(name);
     await new Promise(setImmediate);
   }
 }
 
-function chunksIn(file: Buffer): Map<string, Buffer> {
-  const found = new Map<string, Buffer>();
-  for (let start = 0, end = file.indexOf(0x0a); end >= 0; start = end + 1, end = file.indexOf(0x0a, start)) {
-    if (file.toString('latin1', start, start + CHUNK_MARK.length) !== CHUNK_MARK) continue;
-    const colon = file.indexOf(':', start + CHUNK_MARK.length);
-    found.set(file.toString('latin1', start + CHUNK_MARK.length, colon), file.subarray(colon + 1, end));
-  }
-  return found;
+/** Each chunk is a comment of one line: `//chunk:`, its name, a colon and its compressed code. */
+function unpacked(name: string): string {
+  const mark = `\n//chunk:${name}:`;
+  const start = chunks.indexOf(mark);
+  const end = chunks.indexOf('\n', start + 1);
+  if (start < 0 || end < 0)
+    throw new Error(`this copy of kubectl-convoy is incomplete: ${name} is missing. Install it again`);
+  const packed = Buffer.from(chunks.toString('latin1', start + mark.length, end), 'base64');
+  return (ofNode('node:zlib') as typeof zlib).brotliDecompressSync(packed).toString('latin1');
 }
 
 /** A single executable has the chunks as an asset: to read its whole file would take a second. */

@@ -1,6 +1,6 @@
 import { type Logger, pino } from 'pino';
 
-export type Log = Logger;
+export type Log = Pick<Logger, 'debug' | 'info' | 'warn' | 'error'>;
 
 /** Fields that could reveal a token or the content of a Secret. */
 const SECRETS = ['token', 'data', 'stringData', 'authorization'];

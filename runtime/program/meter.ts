@@ -1,15 +1,12 @@
 import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from 'prom-client';
-
-/** One series of a gauge. */
-export type Row = readonly [labels: Readonly<Record<string, string>>, value: number];
+import { type Instruments, type Row } from './instruments.ts';
 
 /** Creates the metrics of a process, and registers them beside those of Node. */
-export class Meter {
+export class Meter implements Instruments {
   readonly registry = new Registry();
 
-  /** @param isServed false if nobody reads the metrics: those of Node cost time all along */
-  constructor(isServed = true) {
-    if (isServed) collectDefaultMetrics({ register: this.registry });
+  constructor() {
+    collectDefaultMetrics({ register: this.registry });
   }
 
   counter<Label extends string>(name: string, help: string, labelNames: Label[] = []): Counter<Label> {

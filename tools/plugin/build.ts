@@ -3,7 +3,6 @@ import { dirname, join } from 'node:path';
 import { programOf } from './chunks.ts';
 import { dashboardPage } from './dashboardPage.ts';
 import { shippedManifests } from './shippedManifests.ts';
-import { inAscii } from '../bundle/ascii.ts';
 import { CONTROLLER_ARGUMENT } from '../../apply/localRun.ts';
 
 const FOLDER = join(import.meta.dirname, '..', '..', 'plugin');
@@ -21,7 +20,6 @@ const COSTLY = [
   'controller/fleet/fleets.ts',
   'controller/sets/sets.ts',
   'controller/reports/poller.ts',
-
   'engine/cel/evaluate.ts',
   'engine/health/rule.ts',
   'engine/sets/functions.ts',
@@ -29,6 +27,7 @@ const COSTLY = [
   'engine/time/windows.ts',
   'kube/transport/http2Wire.ts',
   'kube/transport/undiciTransport.ts',
+  'runtime/program/log.ts',
   'runtime/web/agent.ts',
   'runtime/web/allowedNetworks.ts',
 ];
@@ -48,7 +47,7 @@ export async function buildPlugin(outfile = PLUGIN_FILE): Promise<void> {
     { [CONTROLLER_ARGUMENT]: join(FOLDER, '..', 'controller', 'local.ts') },
   );
   await mkdir(dirname(outfile), { recursive: true });
-  await writeFile(outfile, `#!/usr/bin/env node\n${inAscii(program)}`);
+  await writeFile(outfile, `#!/usr/bin/env node\n${program}`);
   await chmod(outfile, 0o755);
   const completion = join(dirname(outfile), COMPLETION);
   await writeFile(completion, '#!/bin/sh\nexec kubectl-convoy __complete "$@"\n');

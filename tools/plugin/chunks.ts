@@ -1,11 +1,14 @@
 import { hash } from 'node:crypto';
 import { basename, join, parse } from 'node:path';
+import { brotliCompressSync, constants } from 'node:zlib';
 import { build, type Plugin, transform } from 'esbuild';
-import { CHUNK_MARK, LINE_BREAK } from '../../plugin/bundle/format.ts';
 import { ALIASES } from '../bundle/aliases.ts';
+import { inAscii } from '../bundle/ascii.ts';
 
 const BUNDLE = join(import.meta.dirname, '..', '..', 'plugin', 'bundle');
 const TARGET = { platform: 'node', target: 'node20', minify: true } as const;
+
+const QUICKLY = { params: { [constants.BROTLI_PARAM_QUALITY]: 5 } };
 
 /** Whatever uses a module of Node gets its polyfills, and other commands load neither. */
 function withPolyfills(module: string, file: string): Plugin {
@@ -61,7 +64,7 @@ export async function programOf(
 
 /**
  * Splits a program where it imports lazily. Each chunk is CommonJS, which Node starts faster than an ES module.
- * @returns a comment for each chunk, which plugin/bundle/load.ts reads
+ * @returns a comment for each chunk, which plugin/bundle/load.ts reads. They are compressed, since Node scans them at each start
  */
 async function chunksOf(programs: string[], { apart = [], plugins = [] }: Additions): Promise<string> {
   const entryPoints = [...programs, ...apart];
@@ -83,8 +86,7 @@ async function chunksOf(programs: string[], { apart = [], plugins = [] }: Additi
     });
     // esbuild gives a lazily imported CommonJS package only a default export, while Node also has the named ones.
     const named = commonJs.includes(basename(path)) ? 'module.exports=module.exports.default;' : '';
-    if (code.includes(LINE_BREAK)) throw new Error(`${path} contains the mark for a line break`);
-    return `${CHUNK_MARK}./${basename(path)}:${(code + named).replaceAll('\n', LINE_BREAK)}\n`;
+    return `//chunk:./${basename(path)}:${brotliCompressSync(inAscii(code + named), QUICKLY).toString('base64')}\n`;
   });
   return (await Promise.all(comments)).join('');
 }

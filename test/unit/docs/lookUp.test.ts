@@ -4,6 +4,7 @@ import { USAGE as CONTROLLER } from '../../../controller/options.ts';
 import { createMetrics as createWebhookMetrics } from '../../../webhook/base/metrics.ts';
 import { USAGE as WEBHOOK } from '../../../webhook/options.ts';
 import { PAGES, readPage } from '../../support/pages.ts';
+import { Meter } from '../../../runtime/program/meter.ts';
 
 /** What stands as code in the rows of all tables. */
 const LISTED = new Set(
@@ -21,8 +22,11 @@ it.each([
   expect(flags.filter((flag) => !LISTED.has(flag))).toEqual([]);
 });
 
+const meter = new Meter();
+createMetrics(meter, { fleetMembers: true });
+
 it.each([
-  ['controller', createMetrics({ fleetMembers: true }).registry],
+  ['controller', meter.registry],
   ['webhook', createWebhookMetrics().registry],
 ])('Each metric of the %s has its line in the docs', (_, registry) => {
   const names = registry.getMetricsAsArray().map(({ name }) => name);

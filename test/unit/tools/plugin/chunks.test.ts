@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { globSync, writeFileSync } from 'node:fs';
+import { globSync, statSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { programOf } from '../../../../tools/plugin/chunks.ts';
@@ -19,7 +19,14 @@ test('A lazy import has the named exports of an ES module and of a CommonJS pack
     execFileSync(process.execPath, [program], { encoding: 'utf8', env: { HOME } });
   // With an empty compile cache, with a full one, and with one that cannot be written.
   for (const home of [folder, folder, program]) expect(run(home)).toBe('common,module\n');
-  expect(globSync('.cache/convoy/plugin/*/main.js', { cwd: folder })).toHaveLength(1);
+  const [cached = ''] = globSync(join(folder, '.cache/convoy/plugin/*/main.js'));
+  const { size } = statSync(cached);
+  // A file that was cut off is replaced.
+  for (const length of [size - 1, 20, 0]) {
+    truncateSync(cached, length);
+    expect(run(folder)).toBe('common,module\n');
+    expect(statSync(cached).size).toBe(size);
+  }
 });
 
 test('A module that is apart runs when it is first used, and texts keep their line breaks', async () => {
