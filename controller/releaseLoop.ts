@@ -54,7 +54,7 @@ export interface ReleaseLoopOptions {
 
 /**
  * Reconciles Releases. Every event that concerns a Release adds its key to the work queue, and each key is processed by one worker
- * at a time. Nothing is polled.
+ * at a time.
  */
 export class ReleaseLoop {
   readonly #services: Services;

@@ -1,5 +1,5 @@
 import { isRecord, textOf } from './transport/errors.ts';
-import type { Transport } from './transport/transport.ts';
+import type { Transport, ApiResponse } from './transport/transport.ts';
 
 /** With the suffixes of distributions, such as `v1.30.0+k3s1`. */
 const VERSION = /^v\d{1,4}\.\d{1,4}\.\d{1,4}[\w.+-]{0,100}$/;
@@ -11,17 +11,18 @@ export function serverVersionOf(body: unknown): string {
 }
 
 const KNOWN_MS = 10 * 60_000;
-const known = new WeakMap<Transport, { version: string; atMs: number }>();
+const known = new WeakMap<Transport, { answer: Promise<ApiResponse>; atMs: number }>();
 
 /** The version of an API server, which is asked at most every ten minutes; undefined if it does not say. @throws ApiError, ConnectionError */
 export async function serverVersion(transport: Transport): Promise<string | undefined> {
   let found = known.get(transport);
   if (found === undefined || performance.now() - found.atMs > KNOWN_MS) {
-    const { body } = await transport.request({ method: 'GET', path: '/version' });
-    found = { version: serverVersionOf(body), atMs: performance.now() };
+    found = { answer: transport.request({ method: 'GET', path: '/version' }), atMs: performance.now() };
     known.set(transport, found);
+    found.answer.catch(() => known.delete(transport));
   }
-  return found.version === 'unknown' ? undefined : found.version;
+  const version = serverVersionOf((await found.answer).body);
+  return version === 'unknown' ? undefined : version;
 }
 
 /** The minor version of the oldest Kubernetes on which Convoy runs. */

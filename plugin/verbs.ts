@@ -89,8 +89,7 @@ export const VERBS: readonly Verb[] = [
       ],
       ['apply -f shop.yaml', 'Apply the Releases in a file. Exit code 0: ready, 1: failed, 124: timed out'],
     ],
-    load: async () =>
-      (await import('./local/process.ts')).driving(async () => (await import('./apply/apply.ts')).apply),
+    load: async () => (await import('./apply/apply.ts')).apply,
   },
   {
     path: ['rollback'],
@@ -105,10 +104,7 @@ export const VERBS: readonly Verb[] = [
       ['rollback shop --reason INC-7', 'Go back one healthy version'],
       ['rollback shop --to 3', 'Go back to version 3 of the history'],
     ],
-    load: async () =>
-      (await import('./local/process.ts')).driving(
-        async () => (await import('./apply/rollback.ts')).rollback,
-      ),
+    load: async () => (await import('./apply/rollback.ts')).rollback,
   },
   {
     path: ['delete'],
@@ -124,10 +120,7 @@ export const VERBS: readonly Verb[] = [
       ['delete shop', 'List what goes and what stays, ask, and delete'],
       ['delete shop --local --yes', 'The same on a cluster without Convoy, without a question'],
     ],
-    load: async () =>
-      (await import('./local/process.ts')).driving(
-        async () => (await import('./apply/delete.ts')).deleteRelease,
-      ),
+    load: async () => (await import('./apply/delete.ts')).deleteRelease,
   },
   {
     path: ['release', 'get'],

@@ -198,7 +198,7 @@ async function transportFor(
   const limitMs = timeoutMs === 0 ? LONGEST_TIMER_MS : timeoutMs;
   const options = {
     userAgent: `kubectl-convoy/${CLIENT_VERSION}`,
-    connections: 8,
+    connections: local === true ? 32 : 8,
     multiplex: local,
     connectTimeoutMs: limitMs ?? CONNECT_TIMEOUT_MS,
     ...(limitMs === undefined ? {} : { timeoutMs: limitMs }),

@@ -41,7 +41,7 @@ import { takeOver } from './start/takeOver.ts';
  *
  * Each step returns what it has found, and the status follows from that alone (engine/status). A step that cannot continue throws or
  * returns a Halt: it has the reason for the status, and says what continues the Release. That is an event that is watched for, a retry
- * with back-off, or a change by a user. Nothing is polled.
+ * with back-off, or a change by a user.
  *
  * Every step can run twice, and a controller that is killed at any line leaves a Release that the next one continues: the inventory
  * lists an object before it is first applied, and `status.attempt` stores what was decided before the first hook or object.

@@ -76,12 +76,9 @@ export interface Services {
 }
 
 /** A command with `--local`. */
-export interface LocalCommand extends Omit<LocalRun, 'onlyNamespace'> {
+export interface LocalCommand extends Omit<LocalRun, 'transport' | 'discovery' | 'check'> {
   /** RFC 3339. */
   startedAt: string;
-
-  /** Called with the Release after each reconcile that has ended with a status. */
-  onReconciled: (release: Release) => void;
 }
 
 /** The fields of a status that say who has written it. */

@@ -10,10 +10,14 @@ export function ignoredBy(text: string): (path: string, isFolder: boolean) => bo
   const rules = lines.filter((line) => line !== '' && !line.startsWith('#'));
   // For helm, a negated pattern leaves out all that it does not match. Such a chart is left to helm.
   const patterns = rules.some((line) => line.startsWith('!')) ? [] : rules.map(patternOf);
+  const isMatched = (path: string, counts: (pattern: Pattern) => boolean): boolean => {
+    const names = path.split('/').map((name) => Array.from(name));
+    return patterns.some((pattern) => counts(pattern) && matches(pattern, names));
+  };
   return (path, isFolder) =>
-    (isFolder && patterns.some((pattern) => pattern.isAllInside && matches(pattern, `${path}/`))) ||
+    (isFolder && isMatched(`${path}/`, ({ isAllInside }) => isAllInside)) ||
     withFoldersAbove(path).some((one) =>
-      patterns.some((pattern) => (isFolder || one !== path || !pattern.isFolder) && matches(pattern, one)),
+      isMatched(one, (pattern) => isFolder || one !== path || !pattern.isFolder),
     );
 }
 
@@ -36,10 +40,7 @@ function patternOf(line: string): Pattern {
   };
 }
 
-function matches({ parts, isName }: Pattern, path: string): boolean {
-  const names = isName ? path.split('/').slice(-1) : path.split('/');
-  return (
-    parts.length === names.length &&
-    parts.every((tests, at) => matchesName(tests, Array.from(names[at] ?? '')))
-  );
+function matches({ parts, isName }: Pattern, path: readonly string[][]): boolean {
+  const names = isName ? path.slice(-1) : path;
+  return parts.length === names.length && parts.every((tests, at) => matchesName(tests, names[at] ?? []));
 }

@@ -10,7 +10,8 @@ export function namePatternOf(text: string): NamePattern {
 function testOf(token: string): NamePattern[number] {
   if (token === '*') return token;
   if (token === '?') return () => true;
-  if (!/^\[.+\]$/s.test(token)) return (sign) => sign === token.replace(/^\\(?=.)/s, '');
+  const literal = token.replace(/^\\(?=.)/s, '');
+  if (!/^\[.+\]$/s.test(token)) return (sign) => sign === literal;
   const isNegated = token.startsWith('[^');
   const ranges = [...token.slice(isNegated ? 2 : 1, -1).matchAll(/\\?(.)(?:-\\?(.))?/gsu)];
   return (sign) => ranges.some(([, from = '', to = from]) => from <= sign && sign <= to) !== isNegated;
@@ -18,6 +19,9 @@ function testOf(token: string): NamePattern[number] {
 
 /** Follows all ways at once, so that many stars take no more time than few. */
 export function matchesName(tests: NamePattern, signs: readonly string[]): boolean {
+  // Most names differ at their first or last character.
+  const [head = '*', tail = '*'] = [tests[0], tests.at(-1)];
+  if ((head !== '*' && !head(signs[0] ?? '')) || (tail !== '*' && !tail(signs.at(-1) ?? ''))) return false;
   let ends = [0];
   for (const test of tests) {
     const [first] = ends;

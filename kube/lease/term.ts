@@ -40,11 +40,6 @@ export class Term {
     return this.#over.signal.aborted;
   }
 
-  /** How long it lasts unless it is extended (ms). */
-  get remainingMs(): number {
-    return this.isOver ? 0 : this.#until - this.#clock.now();
-  }
-
   /** @throws LeadershipOver */
   check(): void {
     if (this.isOver) throw this.#over.signal.reason;
@@ -85,7 +80,7 @@ export interface Fence {
 /** For processes without leader election. */
 export const NO_FENCE: Fence = { around: (transport) => transport, check: () => undefined };
 
-export function fenceOf(term: Term): Fence {
+export function fenceOf(term: Pick<Term, 'check'>): Fence {
   return { around: (transport) => duringTerm(transport, term), check: () => term.check() };
 }
 
@@ -94,7 +89,7 @@ export function fenceOf(term: Term): Fence {
  * allowed. No client can stop the one write that was between its check and the sending when the operating
  * system suspended the process.
  */
-export function duringTerm(transport: Transport, term: Term): Transport {
+export function duringTerm(transport: Transport, term: Pick<Term, 'check'>): Transport {
   return {
     request: (request) =>
       transport.request(

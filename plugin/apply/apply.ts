@@ -7,7 +7,6 @@ import { SourceError } from '../../engine/source/fetched.ts';
 import { findLive } from '../../kube/find.ts';
 import { NAMESPACES } from '../../kube/resource.ts';
 import { isAlreadyExists, isForbidden, unless } from '../../kube/transport/errors.ts';
-import type { Invocation } from '../cli/command.ts';
 import { CliProblem, usageProblem } from '../../client/base/problem.ts';
 import type { SyncView } from '../release/syncPage.ts';
 import { printable } from '../../client/text/text.ts';
@@ -21,15 +20,16 @@ import type { Written } from './verdict.ts';
 import { isRollbackPin, type Wanted, wantedOf } from './wanted.ts';
 import { isSameSpec, requestIfNeeded, store } from './write.ts';
 import { typeInGit } from './remote.ts';
-import type { Driving } from '../local/process.ts';
+import type { Invocation } from '../cli/command.ts';
 
 /** `apply`: creates or updates Releases, and follows their rollouts (docs/guides/apply.md, "Apply, roll back and delete"). */
-export const apply = async (call: Driving): Promise<number> => {
+export const apply = async (call: Invocation): Promise<number> => {
   const { flags } = call;
   refuseConflictingFlags(call);
   if (flags.output !== 'table') return await (await import('./print.ts')).printRelease(call);
   let ended: SyncView[] = [];
   const code = await Driver.use(call, async (driver) => {
+    void driver.readAhead();
     const wanted = await wantedAll(call, driver, await readNamed(call));
     if (flags.dryRun) return await (await import('./print.ts')).printDifference(call, driver.session, wanted);
     const releases = wanted.map(({ release }) => release);
@@ -42,7 +42,7 @@ export const apply = async (call: Driving): Promise<number> => {
         wanted.map((one) => check(driver, one, { isLocal: flags.local, hasCompany: wanted.length > 1 })),
       ),
       missingNamespaces(call, driver, wanted),
-      driver.readAhead(releases),
+      driver.readAheadFor(releases),
     ]);
     const work = {
       releases,

@@ -67,7 +67,7 @@ export async function check(
   const session = asIfUploaded(driver.session, uploads);
   try {
     const { discovery, known } = driver;
-    const made = await renderRelease({ session, target: session, discovery, known }, release);
+    const made = await renderRelease({ session, target: driver.session, discovery, known }, release);
     const { objects, renderRef } = made.render;
     checkedPlan(release, objects, new Secrecy(made));
     const written = objects.map(keyOf);

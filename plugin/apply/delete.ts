@@ -8,7 +8,6 @@ import { entryKey, Inventory } from '../../apply/inventory.ts';
 import { previewRemoval } from '../../apply/previewDeletions.ts';
 import { planDeletion } from '../../engine/plan/deletion.ts';
 import { Discovery } from '../../kube/discovery/discovery.ts';
-import type { Invocation } from '../cli/command.ts';
 import { firstLine, textOf, warnTo } from '../cli/io.ts';
 import { CliProblem } from '../../client/base/problem.ts';
 import { removeAbandoned } from '../local/lock.ts';
@@ -23,7 +22,7 @@ import { ChangeLines } from '../page/progress.ts';
 import { Driver, type Run } from './drive.ts';
 import { refuseManaged } from './manager.ts';
 import { findUploads, removeUploads, uploadNames } from './uploads.ts';
-import type { Driving } from '../local/process.ts';
+import type { Invocation } from '../cli/command.ts';
 
 /** What a deletion does. */
 interface Removal {
@@ -33,7 +32,7 @@ interface Removal {
 }
 
 /** `delete NAME`: lists what goes and what stays, asks, and follows the delete waves. */
-export const deleteRelease = (call: Driving): Promise<number> =>
+export const deleteRelease = (call: Invocation): Promise<number> =>
   Driver.use(call, async (driver) => {
     const { flags, io, name = '' } = call;
     const { session } = driver;

@@ -1,7 +1,6 @@
 import type { GlobalHealthRuleSet } from '../../api/healthRules.ts';
 import type { Release } from '../../api/release.ts';
 import { formatDuration } from '../../api/duration.ts';
-import type { ObjectMeta } from '../../api/object.ts';
 import type { KnownResults } from '../../engine/render/known.ts';
 import { Discovery } from '../../kube/discovery/discovery.ts';
 import { findLive } from '../../kube/find.ts';
@@ -15,11 +14,13 @@ import { apiState, installApi, TO_INSTALL, type ApiState } from '../local/api.ts
 import { checkWork, type Work } from '../local/checkWork.ts';
 import { withLock } from '../local/lock.ts';
 import { type Presence, presenceIn, requireFitting } from '../local/presence.ts';
-import { type Driving, type LocalController } from '../local/process.ts';
+import { LocalController } from '../local/controller.ts';
 import { commandsForAdministrator, lacksRights, Rights } from '../local/rights.ts';
 import { ruleSetsFor } from '../../client/session/ruleSets.ts';
 import { type Session, withSession } from '../../client/session/session.ts';
 import { waitsFor } from '../release/syncPage.ts';
+import { serverVersion } from '../../kube/serverVersion.ts';
+import { type ObjectMeta, storeKey } from '../../api/object.ts';
 
 const DEFAULT_TIMEOUT_MS = 600_000;
 
@@ -58,12 +59,14 @@ export class Driver {
   }
 
   /** @returns the exit code of `work`, or of an interrupt */
-  static async use(call: Driving, work: (driver: Driver) => Promise<number>): Promise<number> {
-    const { flags, io, controller } = call;
-    return await withSession(flags, io.env, (session) => {
-      controller?.connect(session.config);
-      return work(new Driver(call, session, controller));
-    });
+  static async use(call: Invocation, work: (driver: Driver) => Promise<number>): Promise<number> {
+    const { flags, io } = call;
+    const controller = flags.local && !flags.dryRun ? new LocalController() : undefined;
+    try {
+      return await withSession(flags, io.env, (session) => work(new Driver(call, session, controller)));
+    } finally {
+      await controller?.stop();
+    }
   }
 
   /** @returns undefined also if the cluster does not know Releases */
@@ -84,17 +87,18 @@ export class Driver {
     );
   }
 
-  /** Reads what `run` needs with `--local`, while the command still renders. `run` reports what fails. */
-  async readAhead(releases: readonly Release[]): Promise<void> {
-    if (this.#controller === undefined) return;
+  /** Reads what a render needs, and `run` with `--local`, while the command still reads its files. They report what fails. */
+  async readAhead(): Promise<void> {
+    const local = this.#controller === undefined ? [] : [this.#readApiState(), this.#rights.mayWatchAll()];
+    await Promise.allSettled([this.discovery.all(), serverVersion(this.session.transport), ...local]);
+  }
 
+  /** The same for what depends on the Releases, while the command renders. */
+  async readAheadFor(releases: readonly Release[]): Promise<void> {
+    if (this.#controller === undefined) return;
     this.#ruleSets = ruleSetsFor(this.session.client, releases);
-    await Promise.allSettled([
-      this.#readApiState(),
-      this.#ruleSets,
-      this.#rights.mayWatchAll(),
-      this.discovery.all(),
-    ]);
+    await Promise.allSettled([this.#ruleSets]);
+    void this.#controller.loadAhead();
   }
 
   /**
@@ -180,7 +184,7 @@ export class Driver {
     change: (run: Run) => Promise<number>,
   ): Promise<number> {
     const { session, discovery, known } = this;
-    const { client } = session;
+    const { client, transport } = session;
     const { stdout, stderr } = this.#call.io;
     const [scope, isDue, earlier] = await inOrder([
       checkWork(session, { rights: this.#rights, discovery }, work),
@@ -192,12 +196,11 @@ export class Driver {
       const installed = isDue ? await installApi(client, lock.signal) : undefined;
       if (installed !== undefined) stdout.write(`${installed}\n`);
       const ruleSets = isDue ? await ruleSetsFor(client, work.releases) : earlier;
-      controller.prepare({ deletes: work.deletes ?? false, ...scope, ruleSets, known });
+
+      const given = { transport, discovery, deletes: work.deletes ?? false, ...scope, ruleSets, known };
       const bell = new Bell();
-      const start: Run['start'] = (releases) => {
-        const keys = releases.map(({ metadata: { namespace = '', name } }) => `${namespace}/${name}`);
-        controller.run(keys, lock, () => bell.ring());
-      };
+      const start: Run['start'] = (releases) =>
+        controller.run({ ...given, releases: releases.map(storeKey), check: lock.check }, () => bell.ring());
       try {
         return await change({
           bell,

@@ -7,7 +7,6 @@ import { releaseInput } from '../../client/diff/input.ts';
 import { isInDoubt } from '../../client/diff/report.ts';
 import type { Session } from '../../client/session/session.ts';
 import { goodVersionBefore, versionsOf } from '../../engine/rollout/versions.ts';
-import type { Invocation } from '../cli/command.ts';
 import { CliProblem } from '../../client/base/problem.ts';
 import { parseReference, type Reference } from '../../client/history/stored.ts';
 import { textOf } from '../cli/io.ts';
@@ -22,10 +21,10 @@ import { Driver } from './drive.ts';
 import { followRollouts, reportRollouts } from './follow.ts';
 import { isRollbackPin } from './wanted.ts';
 import { writeRelease } from './write.ts';
-import type { Driving } from '../local/process.ts';
+import type { Invocation } from '../cli/command.ts';
 
 /** `rollback NAME`: pins a Release to an earlier version, shows what changes, and waits. */
-export const rollback = async (call: Driving): Promise<number> => {
+export const rollback = async (call: Invocation): Promise<number> => {
   const { flags, io, name = '' } = call;
   const asked = flags.to === undefined ? undefined : parseReference(flags.to, '--to');
   let ended: SyncView[] = [];
@@ -106,7 +105,7 @@ function wayBack({ metadata: { name, namespace = '' } }: Release, { flags }: Inv
 
 /** An error is only printed: going back is urgent. */
 async function showChanges(
-  { io, name = '', paint, width }: Driving,
+  { io, name = '', paint, width }: Invocation,
   session: Session,
   to: Reference,
 ): Promise<void> {

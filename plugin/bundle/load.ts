@@ -14,6 +14,8 @@ const bundleUrl = pathToFileURL(__filename).href;
 const loaded = new Map<string, { exports: object }>();
 /** Read at once: the file may be replaced while a command runs. */
 const chunks = embedded();
+/** With the controller, other functions of a shared chunk run. */
+const variant = process.argv.includes('--local') ? 'local-' : '';
 const cache = new CompileCache(BUILD, process.env);
 process.once('exit', () => cache.store());
 
@@ -25,12 +27,17 @@ export function load(name: string): unknown {
 
   const module = { exports: {} };
   loaded.set(name, module);
-  const given = { module, exports: module.exports, require: deferred, bundleUrl, loadAhead };
+  const given = {
+    module,
+    exports: module.exports,
+    require: deferred,
+    bundleUrl,
+    loadProgram: load,
+    loadKnown,
+  };
   // Strict, as every module is: otherwise the functions of CEL get their strings as objects.
   const code = (): string => `(function(${Object.keys(given).join()}){"use strict";${unpacked(name)}\n})`;
-  // Each program runs other functions of a shared chunk.
-  const [entry = name] = loaded.keys();
-  const script = cache.compile(name === entry ? name : `${entry}-${name.slice(2)}`, code);
+  const script = cache.compile(variant + name.slice(2), code);
   Reflect.apply(script.runInThisContext() as () => void, undefined, Object.values(given));
   return module.exports;
 }
@@ -43,16 +50,13 @@ function deferred(name: string): unknown {
   return Object.create(new Proxy({}, { get }));
 }
 
-/** For a program that waits for its work: loads the shared chunks that it has needed in earlier runs, until the signal aborts. */
-async function loadAhead(signal: AbortSignal): Promise<void> {
-  const [entry = ''] = loaded.keys();
-  const prefix = `${entry.slice(2)}-`;
+/** For a command that waits: loads the shared chunks that it has needed in earlier runs, while `mayGoOn`. */
+async function loadKnown(mayGoOn: () => boolean): Promise<void> {
   for (const file of cache.names()) {
-    const name = `./${file.slice(prefix.length)}`;
-    if (signal.aborted) return;
-    if (!file.startsWith(`${prefix}chunk-`) || loaded.has(name)) continue;
-    load(name);
+    const name = `./${file.slice(variant.length)}`;
+    if (!file.startsWith(`${variant}chunk-`) || !file.endsWith('.js') || loaded.has(name)) continue;
     await new Promise(setImmediate);
+    if (mayGoOn()) load(name);
   }
 }
 

@@ -3,7 +3,6 @@ import { existsSync, readFileSync, readlinkSync } from 'node:fs';
 import { hostname } from 'node:os';
 import type { ObjectMeta } from '../../api/object.ts';
 import { commandLeaseOf } from '../../api/ownership.ts';
-import { Election } from '../../kube/lease/election.ts';
 import { LeaseClient } from '../../kube/lease/leaseClient.ts';
 import { type Lease, LEASES } from '../../kube/lease/record.ts';
 import type { Term } from '../../kube/lease/term.ts';
@@ -14,12 +13,22 @@ import { CliProblem } from '../../client/base/problem.ts';
 import { readLiveness } from '../../client/session/controllers.ts';
 import type { Session } from '../../client/session/session.ts';
 import { printable } from '../../client/text/text.ts';
+import { Election, type ElectionTimes } from '../../kube/lease/election.ts';
 
-const TIMES = { leaseDurationMs: 20_000, renewDeadlineMs: 15_000, retryPeriodMs: 3_000 };
+/**
+ * No Lease is renewed during a render, and the controller may repeat that of the command. So a command that has computed for long holds its
+ * Leases for longer.
+ * @param cpuMs the CPU time that the command has used
+ */
+export function leaseTimes(cpuMs: number): ElectionTimes {
+  const moreMs = Math.floor(cpuMs / 2_000) * 6_000;
+  return { leaseDurationMs: 20_000 + moreMs, renewDeadlineMs: 15_000 + moreMs, retryPeriodMs: 3_000 };
+}
 
 /** The Leases that a command holds. */
 export interface Lock {
-  remainingMs: () => number;
+  /** @throws LeadershipOver if one of them is not held any more */
+  check: () => void;
   /** Aborts if one of them is lost, or if the signal of the command does. */
   signal: AbortSignal;
 }
@@ -38,10 +47,10 @@ export async function withLock<T>(
 ): Promise<T> {
   // All commands take them in the same order, so that no two wait for each other.
   const [first, ...rest] = releases.toSorted((a, b) => (idOf(a) < idOf(b) ? -1 : 1));
-  if (first === undefined) return await use({ remainingMs: () => Infinity, signal: locking.signal });
+  if (first === undefined) return await use({ check: () => undefined, signal: locking.signal });
   return await withLease(first, locking, (term, signal) =>
     withLock(rest, { ...locking, signal }, (lock) =>
-      use({ ...lock, remainingMs: () => Math.min(term.remainingMs, lock.remainingMs()) }),
+      use({ ...lock, check: () => [term, lock].forEach((one) => one.check()) }),
     ),
   );
 }
@@ -51,18 +60,31 @@ function idOf(release: { metadata: ObjectMeta }): string {
   return `${namespace}/${name}`;
 }
 
+class CommandLease extends LeaseClient {
+  /** Called if the first read finds a Lease. Mostly there is none. */
+  clear: (() => Promise<void>) | undefined;
+
+  override async get(signal: AbortSignal): Promise<Lease | undefined> {
+    const [lease, clear] = [await super.get(signal), this.clear];
+    this.clear = undefined;
+    if (lease === undefined || clear === undefined) return lease;
+    await clear();
+    return await super.get(signal);
+  }
+}
+
 async function withLease<T>(
   release: { metadata: ObjectMeta },
   { session, stderr, signal }: Locking,
   use: (term: Term, signal: AbortSignal) => Promise<T>,
 ): Promise<T> {
   const { name } = release.metadata;
-  await removeAbandoned(release, { session, stderr });
   const identity = `${hostname()}_${process.pid}_${machine()}_${randomUUID()}`;
   const over = new AbortController();
-  const client = new LeaseClient(session.client, commandLeaseOf(release));
+  const client = new CommandLease(session.client, commandLeaseOf(release));
+  client.clear = () => removeAbandoned(release, { session, stderr });
   const election = new Election({
-    ...{ lease: client, identity, times: TIMES, now: () => new Date() },
+    ...{ lease: client, identity, times: leaseTimes(process.cpuUsage().user / 1000), now: () => new Date() },
     onFault: (error) => {
       if (error instanceof ApiError && !isRetryable(error)) over.abort(error);
     },

@@ -1,13 +1,13 @@
-import { type Logger, pino } from 'pino';
+import { type DestinationStream, type Logger, type LoggerOptions, pino } from 'pino';
 
 export type Log = Pick<Logger, 'debug' | 'info' | 'warn' | 'error'>;
 
 /** Fields that could reveal a token or the content of a Secret. */
 const SECRETS = ['token', 'data', 'stringData', 'authorization'];
 
-/** Creates the logger of a program, which writes JSON lines to stdout. @param hidden further fields to redact */
-export function createLog(level: string, hidden: readonly string[] = []): Log {
-  return pino({
+/** Creates the logger of a program, which writes JSON lines to stdout by default. @param hidden further fields to redact */
+export function createLog(level: string, hidden: readonly string[] = [], to?: DestinationStream): Log {
+  const options: LoggerOptions = {
     level,
     base: null,
     timestamp: pino.stdTimeFunctions.isoTime,
@@ -16,5 +16,6 @@ export function createLog(level: string, hidden: readonly string[] = []): Log {
       paths: [...SECRETS, ...hidden].flatMap((field) => [field, `*.${field}`]),
       censor: '(redacted)',
     },
-  });
+  };
+  return pino(options, to);
 }

@@ -3,7 +3,6 @@ import { dirname, join } from 'node:path';
 import { programOf } from './chunks.ts';
 import { dashboardPage } from './dashboardPage.ts';
 import { shippedManifests } from './shippedManifests.ts';
-import { CONTROLLER_ARGUMENT } from '../../apply/localRun.ts';
 
 const FOLDER = join(import.meta.dirname, '..', '..', 'plugin');
 
@@ -12,6 +11,9 @@ export const PLUGIN_FILE = join(FOLDER, '..', 'dist', 'kubectl-convoy');
 
 /** The executable that kubectl runs for shell completion if it is on the PATH. */
 const COMPLETION = 'kubectl_complete-convoy';
+
+/** The program that `--local` starts. The plugin does not import it. */
+const CONTROLLER = 'controller/local.ts';
 
 /** Modules that take long to load, and that many commands import without calling them. */
 const COSTLY = [
@@ -38,14 +40,11 @@ const COSTLY = [
  * It has a small loader, and after it the chunks of esbuild as comments: Node only compiles those that a command imports.
  */
 export async function buildPlugin(outfile = PLUGIN_FILE): Promise<void> {
-  const program = await programOf(
-    join(FOLDER, 'main.ts'),
-    {
-      apart: COSTLY.map((file) => join(FOLDER, '..', file)),
-      plugins: [shippedManifests, dashboardPage],
-    },
-    { [CONTROLLER_ARGUMENT]: join(FOLDER, '..', 'controller', 'local.ts') },
-  );
+  const apart = [...COSTLY, CONTROLLER].map((file) => join(FOLDER, '..', file));
+  const program = await programOf(join(FOLDER, 'main.ts'), {
+    apart,
+    plugins: [shippedManifests, dashboardPage],
+  });
   await mkdir(dirname(outfile), { recursive: true });
   await writeFile(outfile, `#!/usr/bin/env node\n${program}`);
   await chmod(outfile, 0o755);

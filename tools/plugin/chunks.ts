@@ -37,24 +37,13 @@ interface Additions {
   apart?: string[];
 }
 
-/**
- * The text of a program in one file: a small loader, and after it the chunks.
- * @param others programs that run instead of `entry` if the first argument is their key
- */
-export async function programOf(
-  entry: string,
-  additions: Additions,
-  others: Readonly<Record<string, string>> = {},
-): Promise<string> {
-  const chunks = await chunksOf([entry, ...Object.values(others)], additions);
-  const chunkOf = (file: string): string => JSON.stringify(`./${parse(file).name}.js`);
-  const chosen = Object.entries(others).map(
-    ([word, file]) => `process.argv[2] === ${JSON.stringify(word)} ? ${chunkOf(file)} : `,
-  );
+/** The text of a program in one file: a small loader, and after it the chunks. */
+export async function programOf(entry: string, additions: Additions): Promise<string> {
+  const chunks = await chunksOf(entry, additions);
   const { outputFiles } = await build({
     define: { BUILD: JSON.stringify(hash('sha256', chunks).slice(0, 16)) },
     stdin: {
-      contents: `require('./load.ts').load(${chosen.join('')}${chunkOf(entry)});`,
+      contents: `require('./load.ts').load('./${parse(entry).name}.js');`,
       resolveDir: BUNDLE,
     },
     ...{ ...TARGET, bundle: true, write: false },
@@ -66,8 +55,8 @@ export async function programOf(
  * Splits a program where it imports lazily. Each chunk is CommonJS, which Node starts faster than an ES module.
  * @returns a comment for each chunk, which plugin/bundle/load.ts reads. They are compressed, since Node scans them at each start
  */
-async function chunksOf(programs: string[], { apart = [], plugins = [] }: Additions): Promise<string> {
-  const entryPoints = [...programs, ...apart];
+async function chunksOf(entry: string, { apart = [], plugins = [] }: Additions): Promise<string> {
+  const entryPoints = [entry, ...apart];
   const { outputFiles, metafile } = await build({
     metafile: true,
     alias: ALIASES,
