@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../../api/object.ts';
 import type { KubeClient } from '../../../kube/client.ts';
 import type { ApiResource } from '../../../kube/resource.ts';
-import type { ChangeHandler } from '../../../kube/watch/changeHandlers.ts';
+import type { ChangeHandler } from '../../../kube/watch/store.ts';
 import { isTrue } from '../../controlplane/conditions.ts';
 import type { Agenda } from './agenda.ts';
 
