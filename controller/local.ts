@@ -1,5 +1,4 @@
 import type { RunLocally } from '../apply/localRun.ts';
-import { timestamp } from '../engine/status/conditions.ts';
 import { fenceOf } from '../kube/lease/term.ts';
 import type { ApiRequest, Transport } from '../kube/transport/transport.ts';
 import { UNREAD } from '../runtime/program/instruments.ts';
@@ -33,7 +32,8 @@ export const runLocally: RunLocally = async ({ transport, discovery, check, ...c
     metrics: createMetrics(UNREAD, { fleetMembers: false }),
     log: logOf(process.env['CONVOY_DEBUG'] ?? ''),
     discovery,
-    command: { ...command, startedAt: timestamp(new Date()) },
+    // With milliseconds: this time tells commands apart, and two can start within a second.
+    command: { ...command, startedAt: new Date().toISOString() },
   }).run(signal);
 };
 

@@ -9,7 +9,8 @@ import { conditionOf } from './readiness.ts';
 
 /** Says that nothing keeps the status of a Release current. */
 export function lastRunText({ status }: Release): string {
-  return `a command with --local last ran at ${status?.local?.at ?? ''}, and no controller runs between commands`;
+  const at = (status?.local?.at ?? '').replace(/\.\d+Z$/, 'Z');
+  return `a command with --local last ran at ${at}, and no controller runs between commands`;
 }
 
 /**
