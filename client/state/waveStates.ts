@@ -55,7 +55,7 @@ export function waveStates(release: Release, entries: readonly InventoryEntry[],
   const renderRef = currentRender(release);
   const current = entries.filter((entry) => entry.renderRef === renderRef);
   const waves = wavesOf(isAllHealthy(release) ? current.map(asHealthy) : current);
-  if (waves.length === 0) return waveProgress(release.status ?? {}).map(withoutObjects);
+  if (waves.length === 0) return withoutObjects(release);
   const context: GateContext = {
     renderRef,
     isAssessed: release.spec.healthAssessment !== undefined,
@@ -77,17 +77,22 @@ function asHealthy(entry: InventoryEntry): InventoryEntry {
   return { ...entry, health: { state: 'Healthy', message: '', since, renderRef: entry.renderRef } };
 }
 
-/** The state of a wave from the status alone, if the user may not read the inventory. */
-function withoutObjects(status: WaveProgress, index: number, all: readonly WaveProgress[]): WaveState {
-  const { number, resources, applied, healthy, startedAt, completedAt } = status;
-  return {
-    ...{ number, objects: resources, applied, startedAt, completedAt },
-    healthy: healthy === true ? resources : undefined,
-    health: healthy,
-    gate: undefined,
-    after: all[index - 1]?.number,
-    standing: { phase: healthy === false ? 'applied' : 'done' },
-  };
+/** The states from the status alone, if the inventory is not written yet or the user may not read it. */
+function withoutObjects(release: Release): WaveState[] {
+  const isAssessed = release.spec.healthAssessment !== undefined;
+  return waveProgress(release.status ?? {}).map(
+    ({ number, resources, applied, healthy, startedAt, completedAt }, index, all) => ({
+      ...{ number, objects: resources, applied, startedAt, completedAt },
+      healthy: healthy === true ? resources : undefined,
+      health: healthy,
+      gate: undefined,
+      after: all[index - 1]?.number,
+      standing:
+        completedAt === undefined
+          ? { phase: 'due', reason: stopOf(release) }
+          : { phase: isAssessed && healthy !== true ? 'applied' : 'done' },
+    }),
+  );
 }
 
 /** The render that is applied or being applied. */

@@ -37,10 +37,10 @@ function linesOf(release: Release, inventory: InventoryView, now: Date): [string
  * The state on one line, such as `1 of 2 healthy`, `2 of 2 healthy, done` or `waiting for wave 0 until 2026-03-01T12:00:20Z`.
  */
 export function waveLine(wave: WaveState): string {
-  const { objects, healthy, startedAt, standing } = wave;
+  const { objects, applied, healthy, startedAt, standing } = wave;
   const state = `${stateText(wave)}${untilText(wave)}`;
   if (startedAt === undefined) return state;
-  const counts = healthy === undefined ? `${objects} applied` : `${healthy} of ${objects} healthy`;
+  const counts = healthy === undefined ? `${applied} applied` : `${healthy} of ${objects} healthy`;
   return standing.phase === 'applied' ? counts : `${counts}, ${state}`;
 }
 

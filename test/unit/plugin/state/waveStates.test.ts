@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import type { InventoryEntry } from '../../../../api/inventory.ts';
 import type { Release, ReleaseStatus } from '../../../../api/release.ts';
 import { currentRender, waveStates } from '../../../../client/state/waveStates.ts';
-import { stateText } from '../../../../plugin/waves/page.ts';
 import { applied, before, condition, digest, entry, health, NOW, release } from '../release.ts';
+import { stateText, waveLine } from '../../../../plugin/waves/page.ts';
 
 const ATTEMPT = { renderRef: digest('a'), at: before(200) };
 
@@ -150,6 +150,13 @@ describe('waveStates', () => {
       { number: 0, objects: 4, applied: 4, healthy: 4, after: undefined, standing: { phase: 'done' } },
       { number: 5, objects: 1, healthy: undefined, after: 0, standing: { phase: 'applied' } },
     ]);
+  });
+
+  it('is not done by the status alone before it is applied and judged', () => {
+    const begun = { number: 5, resources: 3, applied: 0, startedAt: before(1) };
+    const attempt = { kind: 'Sync' as const, renderRef: digest('a'), startedAt: before(1), waves: [begun] };
+    const waves = waveStates(assessed({ waves: [applied(0)], attempt }), [], NOW);
+    expect(waves.map(waveLine)).toEqual(['1 applied', '0 applied, being applied']);
   });
 
   it('is empty without status', () => {
