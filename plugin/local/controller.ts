@@ -40,7 +40,8 @@ export class LocalController {
       await setTimeout(IDLE_MS, undefined, { ref: false });
       if (performance.eventLoopUtilization(before).utilization > 0.1) continue;
       loadProgram('./local.js');
-      return await loadKnown(isAhead);
+      await loadKnown(isAhead);
+      break;
     }
   }
 

@@ -154,7 +154,13 @@ describe('waveStates', () => {
 
   it('is not done by the status alone before it is applied and judged', () => {
     const begun = { number: 5, resources: 3, applied: 0, startedAt: before(1) };
-    const attempt = { kind: 'Sync' as const, renderRef: digest('a'), startedAt: before(1), waves: [begun] };
+    const attempt = {
+      kind: 'Sync' as const,
+      renderRef: digest('a'),
+      startedAt: before(1),
+      dryRunPassed: true,
+      waves: [begun],
+    };
     const waves = waveStates(assessed({ waves: [applied(0)], attempt }), [], NOW);
     expect(waves.map(waveLine)).toEqual(['1 applied', '0 applied, being applied']);
   });
