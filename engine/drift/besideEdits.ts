@@ -4,7 +4,7 @@ import type { KubeObject } from '../../api/object.ts';
 import { keysOf } from '../objects/pointer.ts';
 import { isMap } from '../objects/value.ts';
 import { managedFieldsOf } from './mark.ts';
-import { childrenOf, isKeyOf, type Owners, ownersOf } from './yielded.ts';
+import { type Owners, ownersOf, withParts } from './yielded.ts';
 
 // What Convoy applies to an object while emergency edits are allowed (docs/guides/emergency-edits.md, "What stays").
 
@@ -37,22 +37,10 @@ function unedited(value: unknown, steps: readonly string[], owners: Owners, keep
   // A list or a map that has one owner as a whole is edited as a whole, whichever part of it is named.
   if (own.some(isWhole) || (others.length === 0 && !keepsRemoved)) return value;
   if (own.length === 0 && (others.some(isWhole) || (steps.length === 0 && keepsRemoved))) return undefined;
-  const [step = '*', ...rest] = steps;
-  const below = (part: unknown, isIt: (element: string) => boolean): unknown =>
-    unedited(part, rest, { own: childrenOf(own, isIt), others: childrenOf(others, isIt) }, keepsRemoved);
-  if (Array.isArray(value))
-    return value.flatMap((item: unknown, index) => {
-      if (step !== '*' && step !== String(index)) return [item];
-      const isIt = (element: string): boolean => isKeyOf(item, element);
-      const left = below(item, isIt);
-      return left === undefined ? [] : [withKeys(left, item, [...own, ...others])];
-    });
-  if (!isMap(value)) return value;
-  const fields = Object.entries(value).map(([name, field]): [string, unknown] => [
-    name,
-    step === '*' || step === name ? below(field, (element) => element === `f:${name}`) : field,
-  ]);
-  return Object.fromEntries(fields.filter(([, field]) => field !== undefined));
+  return withParts(value, { steps, owners }, (part, rest, ofPart, isItem) => {
+    const left = unedited(part, rest, ofPart, keepsRemoved);
+    return isItem && left !== undefined ? withKeys(left, part, [...own, ...others]) : left;
+  });
 }
 
 /** An item of a list cannot be sent without the fields that identify it. */

@@ -80,31 +80,28 @@ function leaveOut(value: unknown, steps: readonly string[], owners: Owners): unk
   if (owners.others.length === 0) return value;
   if (steps.length === 0 && owners.own.length === 0) return undefined;
   // Below a named field, each one is given up by itself.
-  const [step = '*', ...rest] = steps;
-  const below = (isIt: (element: string) => boolean): Owners => ({
-    own: childrenOf(owners.own, isIt),
-    others: childrenOf(owners.others, isIt),
-  });
+  return withParts(value, { steps, owners }, leaveOut);
+}
+
+/** Replaces the items or fields that the first step names, and drops those of which nothing is left. */
+export function withParts(
+  value: unknown,
+  { steps: [step = '*', ...rest], owners }: { steps: readonly string[]; owners: Owners },
+  leftOf: (part: unknown, steps: readonly string[], owners: Owners, isItem: boolean) => unknown,
+): unknown {
+  const below = (part: unknown, name: string, isIt: (element: string) => boolean): unknown => {
+    if (step !== '*' && step !== name) return part;
+    const ofPart = { own: childrenOf(owners.own, isIt), others: childrenOf(owners.others, isIt) };
+    return leftOf(part, rest, ofPart, Array.isArray(value));
+  };
   if (Array.isArray(value))
-    return value.flatMap((item: unknown, index) => {
-      if (step !== '*' && step !== String(index)) return [item];
-      const left = leaveOut(
-        item,
-        rest,
-        below((element) => isKeyOf(item, element)),
-      );
-      return left === undefined ? [] : [left];
-    });
+    return value
+      .map((item: unknown, index) => below(item, String(index), (element) => isKeyOf(item, element)))
+      .filter((item) => item !== undefined);
   if (!isMap(value)) return value;
   const fields = Object.entries(value).map(([name, field]): [string, unknown] => [
     name,
-    step === '*' || step === name
-      ? leaveOut(
-          field,
-          rest,
-          below((element) => element === `f:${name}`),
-        )
-      : field,
+    below(field, name, (element) => element === `f:${name}`),
   ]);
   return Object.fromEntries(fields.filter(([, field]) => field !== undefined));
 }
@@ -115,7 +112,7 @@ export function childrenOf(sets: readonly FieldSet[], isIt: (element: string) =>
   );
 }
 
-export function isKeyOf(item: unknown, element: string): boolean {
+function isKeyOf(item: unknown, element: string): boolean {
   if (element.startsWith('v:')) return element.slice(2) === JSON.stringify(item);
   if (!element.startsWith('k:') || !isMap(item)) return false;
   const keys = Object.entries(JSON.parse(element.slice(2)) as Record<string, unknown>);
