@@ -33,7 +33,7 @@ import { RemoteSources } from './source/remoteSources.ts';
 import { SourceWatches } from './source/watches.ts';
 import { KnownInventories } from './store/inventory.ts';
 import { watchInventoryEdits } from './store/inventoryEdits.ts';
-import { Dependents } from './observer/dependents.ts';
+import { watchDependencies } from './observer/dependents.ts';
 import { Notifier } from './base/notifier.ts';
 import { Sender } from './base/sender.ts';
 import { actingFor } from './run/actingFor.ts';
@@ -223,7 +223,7 @@ export class Controller {
       fleets: this.#catalogue,
       notifier: this.#notifier(),
       clusterWaves: new ClusterWaves((key, delayMs) => this.#queue.add(key, delayMs)),
-      dependents: manager.add(new Dependents(this.#releases, wake), (part) => ({
+      dependents: manager.add(watchDependencies(this.#releases, wake), (part) => ({
         forget: (key) => part.forget(key),
       })),
       heirs: new Heirs(this.#releases, wake),

@@ -14,13 +14,7 @@ import { ReconcileLoop, type Reconciler, type ReportError, type Requeue } from '
 import { writeStatus } from '../base/own.ts';
 import { actingFor } from '../run/actingFor.ts';
 import type { Services } from '../run/services.ts';
-import {
-  clusterStatus,
-  holdCluster,
-  releaseCluster,
-  releaseFormerSecret,
-  ReleasesByCluster,
-} from './cluster.ts';
+import { clusterStatus, holdCluster, releaseCluster, releaseFormerSecret } from './cluster.ts';
 import { type ClusterKubeconfig, findKubeconfig, KubeconfigError } from '../../apply/clusterKubeconfig.ts';
 import {
   ClusterConnection,
@@ -29,6 +23,7 @@ import {
   type ProbeResult,
   type NotConnected,
 } from './connection.ts';
+import { Uses } from '../base/uses.ts';
 
 /** Back-off between probes of a cluster that does not answer. Short, so that its Releases resume soon after it is back. */
 const BACKOFF = { baseMs: 1_000, maxMs: 30_000 };
@@ -47,7 +42,7 @@ export class Clusters {
   readonly #wakeRelease: (release: string) => void;
   readonly #clusters: Reflector<Cluster>;
   readonly #shard: ControllerShard;
-  readonly #users = new ReleasesByCluster();
+  readonly #users = new Uses();
   readonly #links = new Map<string, ClusterConnection>();
   readonly #loop: ReconcileLoop<Cluster>;
 
@@ -65,7 +60,7 @@ export class Clusters {
       onFault: (fault) => {
         home.watchFault(fault);
         if (this.#clusters.hasSynced) return;
-        for (const release of this.#users.all()) this.#wakeRelease(release);
+        for (const release of this.#users.releases()) this.#wakeRelease(release);
       },
     });
     const changed = (cluster: Cluster): void => this.#loop.add(storeKey(cluster));
@@ -84,7 +79,7 @@ export class Clusters {
     // No event of a Cluster wakes the Releases whose Cluster does not exist.
     void this.#clusters.synced.then(
       () => {
-        for (const release of this.#users.all()) this.#wakeRelease(release);
+        for (const release of this.#users.releases()) this.#wakeRelease(release);
       },
       // The signal has aborted before the first list was complete.
       () => undefined,
@@ -108,7 +103,10 @@ export class Clusters {
   learn(release: string, { metadata, spec }: Release): void {
     if (spec.clusterRef === undefined) return;
     const cluster = storeKey({ ...metadata, name: spec.clusterRef.name });
-    if (this.#users.add(cluster, release)) this.#loop.add(cluster);
+    if (this.#users.usersOf(cluster).has(release)) return;
+    this.#users.forget(release);
+    this.#users.add(release, cluster);
+    this.#loop.add(cluster);
   }
 
   /** Calls `changed` with each Cluster that is created or deleted, or gets other labels or annotations. */
@@ -122,7 +120,7 @@ export class Clusters {
 
   /** Forgets a deleted Release. */
   forget(release: string): void {
-    const cluster = this.#users.remove(release);
+    const [cluster] = this.#users.forget(release);
     if (cluster === undefined) return;
     const { observer, hookJobs } = this.#links.get(cluster)?.connection?.services ?? {};
     observer?.forget(release);
@@ -208,7 +206,7 @@ export class Clusters {
     const { client } = this.#home.home;
     const key = storeKey(cluster);
     const link = this.#linkOf(key);
-    const releases = this.#users.count(key);
+    const releases = this.#users.usersOf(key).size;
     let found: ProbeResult;
     let isHeld = false;
     try {
@@ -299,7 +297,7 @@ export class Clusters {
   }
 
   #wake(cluster: string): void {
-    for (const release of this.#users.of(cluster)) this.#wakeRelease(release);
+    for (const release of this.#users.usersOf(cluster)) this.#wakeRelease(release);
   }
 
   async #drop(key: string): Promise<void> {
@@ -325,7 +323,7 @@ export class Clusters {
       .some(
         (other) =>
           storeKey(other) !== storeKey(cluster) &&
-          this.#users.count(storeKey(other)) > 0 &&
+          this.#users.usersOf(storeKey(other)).size > 0 &&
           other.metadata.namespace === cluster.metadata.namespace &&
           other.spec?.kubeconfig?.secretRef.name === secret,
       );

@@ -24,9 +24,9 @@ import type { ChartOutputs } from '../store/outputs.ts';
 import type { Renders } from '../store/renders.ts';
 import type { ServiceAccounts } from './serviceAccounts.ts';
 import type { Heirs } from '../observer/heirs.ts';
-import type { Dependents } from '../observer/dependents.ts';
 import type { Notifier } from '../base/notifier.ts';
 import { commandLeaseOf } from '../../api/ownership.ts';
+import { type Uses } from '../base/uses.ts';
 
 /** The dependencies of a reconcile. Everything outside the process is reached through them. */
 export interface Services {
@@ -50,7 +50,8 @@ export interface Services {
   rules: RuleCatalogue;
   fleets: { membershipOf(release: Release): Membership | undefined; readonly hasSynced: boolean };
   clusterWaves: ClusterWaves;
-  dependents: Dependents;
+  /** The Releases that wait for others. */
+  dependents: Uses;
   heirs: Heirs;
   renderer: Renderer;
   renderTurns: RenderTurns;

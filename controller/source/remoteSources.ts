@@ -10,6 +10,7 @@ import { removeAbandoned, temporaryFolder } from '../../runtime/sandbox/temporar
 import { unlessAborted } from '../../runtime/time/clock.ts';
 import type { AllowedNetworks } from '../../runtime/web/allowedNetworks.ts';
 import { Halt } from '../base/halt.ts';
+import { Uses } from '../base/uses.ts';
 
 export interface RemoteSourcesOptions {
   /** Where the servers may be. */
@@ -90,7 +91,7 @@ export class RemoteSources {
   readonly #options: RemoteSourcesOptions;
   readonly #known = new Map<string, Known>();
   readonly #ofRelease = new Map<string, string>();
-  readonly #parts = new Map<string, Set<string>>();
+  readonly #parts = new Uses();
   /** The last request of each Release, and when it was first seen. */
   readonly #requests = new Map<string, { id: string; seenMs: number }>();
   readonly #turns = new FairTurns(PLACES);
@@ -115,7 +116,7 @@ export class RemoteSources {
    * @throws Halt if the fetch takes long
    */
   async read(remote: Remote, { part = '', ...given }: Reader, signal: AbortSignal): Promise<RemoteResult> {
-    this.#parts.set(given.release, (this.#parts.get(given.release) ?? new Set<string>()).add(part));
+    this.#parts.add(given.release, part);
     const reader = { ...given, release: `${given.release} ${part}` };
     const known = this.#follow(remote, reader);
     const requestedMs = this.#requestedAt(reader);
@@ -164,9 +165,8 @@ export class RemoteSources {
 
   /** Called for a Release that does not read its sources any more, or not for now. @param kept the parts that it still reads */
   forget(release: string, kept: ReadonlySet<string> = new Set()): void {
-    for (const part of this.#parts.get(release) ?? []) if (!kept.has(part)) this.#leave(`${release} ${part}`);
-    if (kept.size === 0) this.#parts.delete(release);
-    else this.#parts.set(release, new Set(kept));
+    for (const part of this.#parts.forget(release)) if (!kept.has(part)) this.#leave(`${release} ${part}`);
+    for (const part of kept) this.#parts.add(release, part);
   }
 
   #leave(release: string): void {

@@ -9,6 +9,7 @@ import type { Reflector, ReflectorFault } from '../../kube/watch/reflector.ts';
 import { versionReflector } from '../../kube/watch/versionWatch.ts';
 import { Halt } from '../base/halt.ts';
 import type { Discovery } from '../../kube/discovery/discovery.ts';
+import { Uses } from '../base/uses.ts';
 
 const RESOURCES = { ConfigMap: CONFIG_MAPS, Secret: SECRETS } as const;
 
@@ -18,7 +19,6 @@ interface WatchedSource extends WatchScope {
 }
 
 interface Watch {
-  readers: Set<string>;
   reflector: Reflector<KubeObject>;
   stop: AbortController;
 }
@@ -33,7 +33,7 @@ export class SourceWatches {
   readonly #onChange: (release: string) => void;
   readonly #onFault: (fault: ReflectorFault) => void;
   readonly #watches = new Map<string, Watch>();
-  readonly #byRelease = new Map<string, Set<string>>();
+  readonly #readers = new Uses();
 
   constructor(
     { client, discovery }: { client: KubeClient; discovery: Discovery },
@@ -52,8 +52,7 @@ export class SourceWatches {
   async follow(key: string, release: Release, signal: AbortSignal): Promise<void> {
     const places = await Promise.all(placesOf(release).map((place) => this.#served(place)));
     const wanted = new Map(places.map((place) => [JSON.stringify(place), place]));
-    for (const id of this.#byRelease.get(key) ?? []) if (!wanted.has(id)) this.#leave(key, id);
-    this.#byRelease.set(key, new Set(wanted.keys()));
+    for (const id of this.#readers.usedBy(key)) if (!wanted.has(id)) this.#leave(key, id);
     const watches = [...wanted].map(([id, place]) => this.#join(key, id, place));
     try {
       await unlessAborted(Promise.all(watches.map(({ reflector }) => reflector.first)), signal);
@@ -64,8 +63,7 @@ export class SourceWatches {
   }
 
   forget(key: string): void {
-    for (const id of this.#byRelease.get(key) ?? []) this.#leave(key, id);
-    this.#byRelease.delete(key);
+    for (const id of this.#readers.usedBy(key)) this.#leave(key, id);
   }
 
   /** The version of a custom resource depends on that of its operator. */
@@ -77,24 +75,19 @@ export class SourceWatches {
   }
 
   #join(key: string, id: string, place: WatchedSource): Watch {
-    const watch = this.#watches.get(id) ?? this.#open(id, place);
-    watch.readers.add(key);
-    return watch;
+    this.#readers.add(key, id);
+    return this.#watches.get(id) ?? this.#open(id, place);
   }
 
   #leave(key: string, id: string): void {
-    const watch = this.#watches.get(id);
-    if (watch === undefined) return;
-    watch.readers.delete(key);
-    if (watch.readers.size > 0) return;
-    watch.stop.abort();
+    this.#readers.remove(key, id);
+    if (this.#readers.usersOf(id).size > 0) return;
+    this.#watches.get(id)?.stop.abort();
     this.#watches.delete(id);
   }
 
   stop(): void {
-    for (const watch of this.#watches.values()) watch.stop.abort();
-    this.#watches.clear();
-    this.#byRelease.clear();
+    for (const key of this.#readers.releases()) this.forget(key);
   }
 
   #open(id: string, { type, ...scope }: WatchedSource): Watch {
@@ -102,9 +95,9 @@ export class SourceWatches {
       onFault: this.#onFault,
       crowd: () => this.#watches.size,
     });
-    const watch: Watch = { readers: new Set(), reflector, stop: new AbortController() };
+    const watch: Watch = { reflector, stop: new AbortController() };
     const wakeReaders = (): void => {
-      for (const key of watch.readers) this.#onChange(key);
+      for (const key of this.#readers.usersOf(id)) this.#onChange(key);
     };
     const changed = (): void => {
       // Objects of the first list need no event: the Release is about to fetch them.

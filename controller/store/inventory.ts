@@ -16,6 +16,7 @@ import { isOlderVersion } from '../../kube/watch/watchTimes.ts';
 import { removeOwn } from '../base/own.ts';
 import { findLive } from '../../kube/find.ts';
 import { restoredFor } from './inventoryEdits.ts';
+import { Uses } from '../base/uses.ts';
 
 /** One shard as it was last read or written. */
 export interface InventoryShard {
@@ -43,7 +44,7 @@ export class KnownInventories {
   readonly #shards = new Map<string, Shards>();
   readonly #writtenAt = new Map<string, number>();
   /** Names of the shards without an owner, by the Release in their labels. */
-  readonly #ownerless = new Map<string, Set<string>>();
+  readonly #ownerless = new Uses();
   /** The reads and writes that are under way, and whether a shard of their Release was deleted meanwhile. */
   readonly #requests = new Set<{ uid: string; isOvertaken: boolean }>();
 
@@ -65,17 +66,15 @@ export class KnownInventories {
 
   /** The shards without an owner whose labels name a Release, as after a restore, with the UIDs that they were made for. */
   ownerless(labelled: string): { name: string; uid: string }[] {
-    return Array.from(this.#ownerless.get(labelled) ?? [], (name) => ({ name, uid: uidOfShard(name) ?? '' }));
+    return Array.from(this.#ownerless.usedBy(labelled), (name) => ({ name, uid: uidOfShard(name) ?? '' }));
   }
 
   #note(shard: KubeObject, exists: boolean): void {
     const labelled = restoredFor(shard);
     if (labelled === undefined) return;
-    const names = this.#ownerless.get(labelled) ?? new Set<string>();
-    if (exists && shard.metadata.deletionTimestamp === undefined) names.add(shard.metadata.name);
-    else names.delete(shard.metadata.name);
-    if (names.size > 0) this.#ownerless.set(labelled, names);
-    else this.#ownerless.delete(labelled);
+    const { name, deletionTimestamp } = shard.metadata;
+    if (exists && deletionTimestamp === undefined) this.#ownerless.add(labelled, name);
+    else this.#ownerless.remove(labelled, name);
   }
 
   /** The shards of a Release; undefined if they have to be read from the API server. */

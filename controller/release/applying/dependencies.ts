@@ -62,7 +62,7 @@ async function readChains(
   // The loop also visits what it adds.
   for (const { key, namespace, name } of wanted) {
     if (known.has(key) || known.size >= own.length + MAX_FURTHER) continue;
-    services.dependents.follow(storeKey(release), key);
+    services.dependents.add(storeKey(release), key);
     try {
       const other = await findLive<Release>(
         services.sourceReader,
@@ -74,7 +74,7 @@ async function readChains(
       if (other !== undefined && mayWait(other)) wanted.push(...dependenciesOf(other));
     } catch (error) {
       if (!isForbidden(error)) throw error;
-      services.dependents.unfollow(storeKey(release), key);
+      services.dependents.remove(storeKey(release), key);
       known.set(key, 'unreadable');
     }
   }
