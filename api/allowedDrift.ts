@@ -1,5 +1,6 @@
 import { MAX_ACTOR, MAX_ALLOWANCES, MAX_ALLOWED_PATHS, MAX_POINTER, MAX_REASON } from './limits.ts';
 import type { ObjectKey } from './object.ts';
+import { jsonIn } from './json.ts';
 
 /** An emergency edit: an entry of the annotation `convoy.kumodo.io/allowed-drift`. Times are RFC 3339. */
 export interface Allowance extends ObjectKey {
@@ -19,12 +20,8 @@ export function isPointer(path: unknown): path is string {
 
 /** @returns the entries of the annotation, or why it is invalid */
 export function parseAllowances(text = '[]'): Allowance[] | { invalid: string } {
-  let parsed: unknown;
-  try {
-    parsed = JSON.parse(text);
-  } catch {
-    return { invalid: 'it is not JSON' };
-  }
+  const parsed = jsonIn(text);
+  if (parsed === undefined) return { invalid: 'it is not JSON' };
   if (!Array.isArray(parsed) || parsed.length > MAX_ALLOWANCES)
     return { invalid: `it is not a list of at most ${MAX_ALLOWANCES} entries` };
   const entries = parsed.map((entry: unknown) => allowanceOf({ ...(entry as object) }));

@@ -270,21 +270,15 @@ export function namespaceName(description: string): TString {
   });
 }
 
-/** A rule that requires exactly one of the fields. */
-export function exactlyOne(fields: readonly string[], message: string): KeywordRule {
-  return {
-    rule: `[${fields.map((field) => `has(self.${field})`).join(', ')}].filter(set, set).size() == 1`,
+/** Makes rules for how many of some fields are set. */
+function setFields(test: string, counts: readonly number[]) {
+  return (fields: readonly string[], message: string): KeywordRule => ({
+    rule: `[${fields.map((field) => `has(self.${field})`).join(', ')}].filter(set, set).size() ${test}`,
     message,
     check: (self: Record<string, unknown>) =>
-      fields.filter((field) => self[field] !== undefined).length === 1,
-  };
+      counts.includes(fields.filter((field) => self[field] !== undefined).length),
+  });
 }
 
-/** At most one of these fields is set. */
-export function atMostOne(fields: readonly string[], message: string): KeywordRule {
-  return {
-    rule: `[${fields.map((field) => `has(self.${field})`).join(', ')}].filter(set, set).size() <= 1`,
-    message,
-    check: (self: Record<string, unknown>) => fields.filter((field) => self[field] !== undefined).length <= 1,
-  };
-}
+export const exactlyOne = setFields('== 1', [1]);
+export const atMostOne = setFields('<= 1', [0, 1]);

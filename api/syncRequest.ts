@@ -1,4 +1,5 @@
 import { MAX_REQUEST_ID, MAX_SUPERSEDED } from './limits.ts';
+import { jsonObjectIn } from './json.ts';
 
 /** The content of the annotation `convoy.kumodo.io/sync`. */
 export interface SyncRequest {
@@ -23,7 +24,7 @@ export type SyncDecision = { join: SyncRequest } | { write: SyncRequest };
  * @returns the request, or the reason why the text is invalid
  */
 export function parseSyncRequest(text: string): SyncRequest | { invalid: string } {
-  const parsed = parseObject(text);
+  const parsed = jsonObjectIn(text);
   if (parsed === undefined) return { invalid: 'it is not a JSON object: write {"id": "…", "force": false}' };
   const { id, force = false, rerender = false, supersedes = [] } = parsed;
   if (!isRequestId(id)) return { invalid: `id is not a string of 1 to ${MAX_REQUEST_ID} characters` };
@@ -73,16 +74,6 @@ export function unhandledRequest(
   if (annotation === undefined) return undefined;
   const request = parseSyncRequest(annotation);
   return 'invalid' in request || handled.includes(request.id) ? undefined : request;
-}
-
-function parseObject(text: string): Record<string, unknown> | undefined {
-  try {
-    const parsed: unknown = JSON.parse(text);
-    if (typeof parsed !== 'object' || parsed === null || Array.isArray(parsed)) return undefined;
-    return parsed as Record<string, unknown>;
-  } catch {
-    return undefined;
-  }
 }
 
 function isRequestId(value: unknown): value is string {

@@ -1,13 +1,13 @@
+import { once } from 'node:events';
 import { timingSafeEqual } from 'node:crypto';
 import type { KubeClient } from '../kube/client.ts';
 import { WorkQueue } from '../runtime/queue/workQueue.ts';
-import type { ReflectorFault } from '../kube/watch/reflector.ts';
 import type { Log } from '../runtime/program/log.ts';
 import type { Metrics } from './base/metrics.ts';
 import { GivenCertificate } from './certificates/given.ts';
 import { CertificateKeeper } from './certificates/keeper.ts';
 import { bundleOf, type KeyPair, type Material, validityOf } from './certificates/material.ts';
-import { SecretWatch } from './certificates/secret.ts';
+import type { Secret, SecretWatch } from './certificates/secret.ts';
 import { FleetCache } from './fleet/fleetCache.ts';
 import { mutate } from './mutate/mutate.ts';
 import type { Options } from './options.ts';
@@ -22,6 +22,9 @@ import { NotReady } from './server/notReady.ts';
 import { ReleaseCache } from './validate/releaseCache.ts';
 import { validate } from './validate/validate.ts';
 import { memberWebhooks } from './fleet/memberWebhooks.ts';
+import { type ReflectorFault, Reflector } from '../kube/watch/reflector.ts';
+import { listWatchOf } from '../kube/watch/listWatch.ts';
+import { SECRETS } from '../kube/resource.ts';
 
 export interface WebhookServices {
   client: KubeClient;
@@ -71,7 +74,10 @@ export class Webhook {
     this.#fleets = new FleetCache(client, onFault);
     const at = { namespace, name: options.secretName };
     const onChange = (): void => this.#upkeep.add(CERTIFICATES);
-    const secret = new SecretWatch({ client, secret: at, onFault, onChange });
+    const named = { namespace, fieldSelector: `metadata.name=${at.name}` };
+    const secret = new Reflector<Secret>(listWatchOf(client, SECRETS, named), { onFault });
+    secret.onChange(onChange);
+    void secret.synced.then(onChange, () => undefined);
     this.#secret = secret;
     this.#certificates = options.givenCertificates
       ? new GivenCertificate(secret, log, (serving) => this.#serve(serving))
@@ -113,7 +119,7 @@ export class Webhook {
     signal.addEventListener('abort', () => this.#certified.reject(signal.reason));
     await this.#reviewer.load();
     const server = await this.#listen(signal);
-    await ended(signal);
+    if (!signal.aborted) await once(signal, 'abort');
     log.info('draining');
     await server?.drain(DRAIN_MS);
 
@@ -247,9 +253,4 @@ export class Webhook {
 function isSame(given: string, known = ''): boolean {
   const [one, other] = [Buffer.from(given), Buffer.from(known)];
   return other.length > 0 && one.length === other.length && timingSafeEqual(one, other);
-}
-
-async function ended(signal: AbortSignal): Promise<void> {
-  if (signal.aborted) return;
-  await new Promise((resolve) => signal.addEventListener('abort', resolve, { once: true }));
 }

@@ -131,12 +131,7 @@ interface GateContext {
 }
 
 function wavesOf(entries: readonly InventoryEntry[]): Wave[] {
-  const byNumber = new Map<number, InventoryEntry[]>();
-  for (const entry of entries) {
-    const wave = byNumber.get(entry.wave);
-    if (wave === undefined) byNumber.set(entry.wave, [entry]);
-    else wave.push(entry);
-  }
+  const byNumber = Map.groupBy(entries, ({ wave }) => wave);
   return [...byNumber].sort(([a], [b]) => a - b).map(([number, own]) => ({ number, entries: own }));
 }
 

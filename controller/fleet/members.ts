@@ -1,11 +1,11 @@
 import type { Fleet } from '../../api/fleet/fleet.ts';
-import type { KubeObject } from '../../api/object.ts';
 import type { Affected } from '../../engine/sets/members.ts';
-import { type Member, memberKey, memberOf } from '../../engine/fleet/members/member.ts';
+import { type Member, memberOf } from '../../engine/fleet/members/member.ts';
 import { isSelected, keeperOf, type LabelsOf } from '../../engine/fleet/members/membership.ts';
 import type { MemberExpressions } from './expressions.ts';
 import type { ByRule } from './memberRules.ts';
 import type { MemberSource } from './source.ts';
+import { type KubeObject, storeKey } from '../../api/object.ts';
 
 interface MembersOptions {
   source: MemberSource;
@@ -47,7 +47,7 @@ export function membersOf(
     if (!isSelected(fleet, object, labelsOf)) continue;
     const keeper = older.length === 0 ? undefined : keeperOf(object, older, labelsOf);
     if (keeper !== undefined) {
-      members.taken.push({ member: memberKey(object.metadata), by: memberKey(keeper.metadata) });
+      members.taken.push({ member: storeKey(object.metadata), by: storeKey(keeper.metadata) });
       continue;
     }
     const isPaused = skipWhen === undefined && source.isOnPausedCluster(object);

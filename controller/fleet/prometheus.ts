@@ -3,6 +3,7 @@ import { WebAgent } from '../../runtime/web/agent.ts';
 import { exchange } from '../../runtime/web/exchange.ts';
 import { basicLoginOf } from '../../runtime/web/proxy.ts';
 import { retryAfterMs } from '../../runtime/web/retryAfter.ts';
+import { jsonObjectIn } from '../../api/json.ts';
 
 const TIMEOUT_MS = 10_000;
 const MAX_BYTES = 32 * 1024 * 1024;
@@ -48,7 +49,7 @@ export class PrometheusClient {
     const pauseMs = retryAfterMs(headers['retry-after']);
     if (pauseMs !== undefined) this.#quietUntilMs.set(server.url, performance.now() + pauseMs);
     if (isCut) throw new Error(`the answer is larger than ${MAX_BYTES >> 20} MiB: aggregate the query`);
-    return dataIn(status, answerIn(body));
+    return dataIn(status, jsonObjectIn<QueryAnswer>(body.toString()) ?? {});
   }
 
   async stop(): Promise<void> {
@@ -77,13 +78,4 @@ function dataIn(status: number, answer: QueryAnswer): unknown {
   const warning = answer.warnings?.find((text) => !text.startsWith('PromQL info:'));
   if (warning !== undefined) throw new Error(`the result may be incomplete: ${warning}`);
   return answer.data;
-}
-
-function answerIn(body: Buffer): QueryAnswer {
-  try {
-    return (JSON.parse(body.toString()) as QueryAnswer | null) ?? {};
-  } catch (error) {
-    if (!(error instanceof SyntaxError)) throw error;
-    return {};
-  }
 }

@@ -1,7 +1,6 @@
 import type { Fleet } from '../../api/fleet/fleet.ts';
-import type { KubeObject } from '../../api/object.ts';
 import { LAST_APPLIED } from '../../engine/drift/takeOver.ts';
-import { memberKey, type Sample } from '../../engine/fleet/members/member.ts';
+import type { Sample } from '../../engine/fleet/members/member.ts';
 import { reportIn } from '../../engine/members/resource.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { labelSelectorText } from '../../kube/find.ts';
@@ -9,6 +8,7 @@ import type { ApiResource } from '../../kube/resource.ts';
 import { listWatchOf, type WatchScope } from '../../kube/watch/listWatch.ts';
 import { Reflector, type ReflectorFault } from '../../kube/watch/reflector.ts';
 import type { MemberSource } from './source.ts';
+import { type KubeObject, storeKey } from '../../api/object.ts';
 
 export interface WatchedOptions {
   client: KubeClient;
@@ -41,7 +41,7 @@ export class WatchedMembers implements MemberSource {
       },
     });
     const onDelete = ({ metadata }: KubeObject): void => {
-      this.#seen.delete(memberKey(metadata));
+      this.#seen.delete(storeKey(metadata));
       onChange();
     };
     this.#watch.addHandler({ onAdd: onChange, onUpdate: onChange, onDelete });
@@ -80,7 +80,7 @@ export class WatchedMembers implements MemberSource {
     const known = this.#samples.get(object);
     if (known !== undefined && known.path === members.reportPath) return known.sample;
     const report = reportIn(object, members);
-    const sample = report && { report, seenMs: this.#seenMs(memberKey(object.metadata), report.sampledAt) };
+    const sample = report && { report, seenMs: this.#seenMs(storeKey(object.metadata), report.sampledAt) };
     this.#samples.set(object, { path: members.reportPath, sample });
     return sample;
   }

@@ -25,6 +25,7 @@ import { type Budget, DEFAULT_BUDGET, OverBudget, withBudget } from '../../sourc
 import { secretValuesOf } from '../../engine/source/secretValues.ts';
 import { ChartRejected } from '../../engine/chart/chart.ts';
 import { type Question, survey } from '../../source/survey/survey.ts';
+import { NEVER } from '../../runtime/time/clock.ts';
 
 /** The files of a source, and the archives that contain more of them. */
 export interface SourceWork extends Pick<ChartParts, 'bases' | 'keys'> {
@@ -78,8 +79,6 @@ export type Failed =
   | { chartRejected: string }
   | { unreadableSource: string; retryable: boolean }
   | { unreadableRender: string; why: string; isTooLarge: boolean };
-
-const NEVER = new AbortController().signal;
 
 export type Work = (SourceWork | StoredWork | Step) & { budget?: Budget };
 

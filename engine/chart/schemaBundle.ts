@@ -2,6 +2,7 @@ import { posix } from 'node:path';
 import { isMap } from '../objects/value.ts';
 import type { SourceFile } from '../source/files.ts';
 import { textOf } from './chart.ts';
+import { jsonIn } from '../../api/json.ts';
 
 type Schema = Record<string, unknown>;
 
@@ -27,12 +28,7 @@ export function* namesIn(document: unknown): Generator<{ keyword: string; target
 
 /** @returns undefined if the text is not JSON */
 export function parsedSchema(text: string): unknown {
-  try {
-    return JSON.parse(text.replace(/^\uFEFF/, ''));
-  } catch (error) {
-    if (error instanceof SyntaxError) return undefined;
-    throw error;
-  }
+  return jsonIn(text.replace(/^\uFEFF/, ''));
 }
 
 /** Keywords whose value is a map of schemas by name. */

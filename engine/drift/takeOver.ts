@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { KubeObject } from '../../api/object.ts';
 import { type FieldSet, minus, union, within, without } from './fieldSet.ts';
 import { type ManagedFields, managedFieldsOf } from './mark.ts';
+import { jsonIn } from '../../api/json.ts';
 
 /** Annotation in which `kubectl apply` stores the last applied manifest. */
 export const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
@@ -163,13 +164,6 @@ function handedOver(entry: ManagedFields, { fields }: Predecessor, object: KubeO
 }
 
 function lastApplied({ metadata }: KubeObject): unknown {
-  const text = metadata.annotations?.[LAST_APPLIED];
-  if (text === undefined) return undefined;
-  try {
-    return JSON.parse(text);
-  } catch (error) {
-    // Any user can write invalid JSON to the annotation.
-    if (error instanceof SyntaxError) return undefined;
-    throw error;
-  }
+  // Any user can write invalid JSON to the annotation.
+  return jsonIn(metadata.annotations?.[LAST_APPLIED] ?? '');
 }

@@ -34,7 +34,7 @@ export function runsToEnd({ group, kind }: Pick<ObjectKey, 'group' | 'kind'>): b
   return (group === 'batch' && kind === 'Job') || (group === '' && kind === 'Pod');
 }
 
-function listIn({ metadata }: KubeObject, name: string): string[] {
+export function listIn({ metadata }: KubeObject, name: string): string[] {
   const words = (metadata.annotations?.[name] ?? '').split(',');
   return words.map((word) => word.trim()).filter((word) => word !== '');
 }

@@ -10,10 +10,10 @@ import {
 } from '../../api/annotations.ts';
 import { describe, keyOf, type KubeObject } from '../../api/object.ts';
 import { firstLines } from '../../api/text.ts';
-import { helmPhasesOf, runsToEnd } from '../objects/helmAnnotations.ts';
 import type { SourceObject } from '../objects/kubeObject.ts';
 import { isMap } from '../objects/value.ts';
 import { annotate, markHook } from './markHook.ts';
+import { helmPhasesOf, runsToEnd, listIn } from '../objects/helmAnnotations.ts';
 
 const ARGO = 'argocd.argoproj.io/';
 /** Those that change what is applied, or when. */
@@ -46,7 +46,7 @@ export function ignoredArgoAnnotations(objects: readonly KubeObject[]): string[]
   // Many charts mark their hooks for both.
   const marked = objects.filter(
     (object) =>
-      helmPhasesOf(object).length === 0 && MEANINGFUL.some((name) => listIn(object, name).length > 0),
+      helmPhasesOf(object).length === 0 && MEANINGFUL.some((name) => listIn(object, ARGO + name).length > 0),
   );
   if (marked.length === 0) return [];
   const names = firstLines(marked, 3, (object) => describe(keyOf(object))).join(', ');
@@ -78,7 +78,7 @@ export function adoptArgo(sources: readonly SourceObject[], warnings: string[]):
   const resources: KubeObject[] = [];
   const kept = sources.filter(({ object, where, madeBy }) => {
     const warn = (text: string): void => void warnings.push(`${where}: ${describe(keyOf(object))}: ${text}`);
-    const own = listIn(object, 'hook');
+    const own = listIn(object, `${ARGO}hook`);
     const ofHelm = madeBy === 'helm' ? [] : helmPhasesOf(object).map((phase) => OF_HELM[phase] ?? 'Skip');
     const phases =
       own.length > 0
@@ -94,7 +94,7 @@ export function adoptArgo(sources: readonly SourceObject[], warnings: string[]):
     if (phases.length > 0 && !phases.includes('Sync')) return adoptHook(object, phases, warn);
     if (phases.length > 1) warn('it is applied once, as an ordinary object, and not in its other phases');
     if (phases.length > 0 && runsToEnd(keyOf(object))) annotate(object, { [UPDATE_POLICY]: 'Recreate' });
-    if (listIn(object, 'sync-wave').length > 0 && !isWave(listIn(object, 'sync-wave').join()))
+    if (listIn(object, `${ARGO}sync-wave`).length > 0 && !isWave(listIn(object, `${ARGO}sync-wave`).join()))
       warn(`${ARGO}sync-wave is not a number from -${ORDER_MAX} to ${ORDER_MAX}, and is ignored`);
     if (helmPhasesOf(object).length === 0) resources.push(object);
     return true;
@@ -123,12 +123,14 @@ function adoptHook(object: KubeObject, phases: readonly string[], warn: (text: s
     }
     warn('it does not run at SyncFail: such a hook must be a Job without other phases');
   }
-  const deletePolicies = listIn(object, 'hook-delete-policy').flatMap((policy) => POLICIES[policy] ?? []);
+  const deletePolicies = listIn(object, `${ARGO}hook-delete-policy`).flatMap(
+    (policy) => POLICIES[policy] ?? [],
+  );
   return markHook(object, { runsAt, weight: waveOf(object), deletePolicies });
 }
 
 function adoptOptions(object: KubeObject, warn: (text: string) => void): void {
-  const options = listIn(object, 'sync-options');
+  const options = listIn(object, `${ARGO}sync-options`);
   const keeps = (option: string): boolean => /^(?:Prune|Delete)=(?:false|confirm)$/.test(option);
   const recreating = ['Force=true', 'Replace=true'];
   const recreates = recreating.every((option) => options.includes(option));
@@ -136,7 +138,7 @@ function adoptOptions(object: KubeObject, warn: (text: string) => void): void {
   if (recreates) annotate(object, { [UPDATE_POLICY]: 'Recreate' });
   const others = [
     ...options.filter((option) => !keeps(option) && !(recreates && recreating.includes(option))),
-    ...listIn(object, 'compare-options'),
+    ...listIn(object, `${ARGO}compare-options`),
   ];
   if (others.length > 0) warn(`these options of Argo CD have no effect: ${others.join(', ').slice(0, 200)}`);
 }
@@ -146,11 +148,6 @@ function isWave(text: string): boolean {
 }
 
 function waveOf(object: KubeObject): number {
-  const text = listIn(object, 'sync-wave').join();
+  const text = listIn(object, `${ARGO}sync-wave`).join();
   return isWave(text) ? Number(text) || 0 : 0;
-}
-
-function listIn({ metadata }: KubeObject, name: string): string[] {
-  const words = (metadata.annotations?.[ARGO + name] ?? '').split(',');
-  return words.map((word) => word.trim()).filter((word) => word !== '');
 }

@@ -1,5 +1,6 @@
-import type { FailurePolicy, RolloutStatus, SyncPolicy } from '../../api/release.ts';
 import type { StateCounts } from '../health/assessment.ts';
+import { parseDuration } from '../../api/duration.ts';
+import type { FailurePolicy, RolloutStatus, SyncPolicy, Release } from '../../api/release.ts';
 
 /**
  * Whether every object of the render is Healthy, according to an assessment for this render. True if there are no
@@ -97,4 +98,9 @@ export function rollbackTarget(lastHealthy: string | undefined, failed: string):
   if (lastHealthy === undefined) return { none: 'no render of this Release has been healthy before' };
   if (lastHealthy === failed) return { none: 'it is itself the last healthy render' };
   return { renderRef: lastHealthy };
+}
+
+/** How long a rollout may take. */
+export function deadlineMsOf({ spec }: Release): number | undefined {
+  return parseDuration(spec.healthAssessment?.deadline ?? '');
 }

@@ -1,4 +1,5 @@
 import { isMap } from '../objects/value.ts';
+import { jsonObjectIn } from '../../api/json.ts';
 
 // Which sources a push concerns (docs/guides/git-hosts.md, "Pushes").
 
@@ -31,16 +32,8 @@ export function hasPath(url: string, path: string): boolean {
 
 /** The repository in a payload of GitHub, Gitea or GitLab, as JSON or as a form. */
 export function pathInPayload(body: string): string | undefined {
-  let payload: unknown;
-  try {
-    payload = JSON.parse(
-      body.startsWith('payload=') ? (new URLSearchParams(body).get('payload') ?? '') : body,
-    );
-  } catch (error) {
-    if (error instanceof SyntaxError) return undefined;
-    throw error;
-  }
-  const { project, repository } = isMap(payload) ? payload : {};
+  const text = body.startsWith('payload=') ? (new URLSearchParams(body).get('payload') ?? '') : body;
+  const { project, repository } = jsonObjectIn(text) ?? {};
   const name = [
     isMap(project) && project['path_with_namespace'],
     isMap(repository) && repository['full_name'],

@@ -16,8 +16,7 @@ export interface LoadOptions {
   kubeconfig?: string | undefined;
   /** Overrides the current context of the kubeconfig. */
   context?: string | undefined;
-  /** Use only the service account of the pod. */
-  inCluster?: boolean;
+
   /** Whether the kubeconfig may run credential plugins. */
   allowExec?: boolean;
   env?: NodeJS.ProcessEnv;
@@ -29,7 +28,7 @@ export interface LoadOptions {
  */
 export async function loadConfig(options: LoadOptions = {}): Promise<ConnectionConfig> {
   const { env = process.env, context, allowExec = false } = options;
-  if (options.inCluster === true) return await inClusterConnection(env);
+
   const files = await kubeconfigFiles(options.kubeconfig, env);
   if (files.length > 0) {
     const selected = selectContext(await readKubeconfigFiles(files), context);

@@ -1,10 +1,10 @@
-import { type Clock, pause, type Random, systemClock } from '../../runtime/time/clock.ts';
 import { isAlreadyExists, isConflict, isNotFound, unlessGone } from '../transport/errors.ts';
 import { Watchdog } from '../transport/watchdog.ts';
 import { claimed, heldFor, isHeld, type LeaseObservation, observe, released } from './decide.ts';
 import type { LeaseClient } from './leaseClient.ts';
 import type { Lease } from './record.ts';
 import { Term } from './term.ts';
+import { type Clock, pause, type Random, systemClock, NEVER } from '../../runtime/time/clock.ts';
 
 /** Same meaning as in the leader election of client-go; in milliseconds. */
 export interface ElectionTimes {
@@ -44,7 +44,6 @@ const STOP_TIMEOUT_MS = 30_000;
 
 /** Same jitter factor as in client-go. */
 const RETRY_JITTER = 1.2;
-const NEVER = new AbortController().signal;
 
 /** A Lease and the time (monotonic, ms) until which this process may act as leader. */
 interface HeldLease {

@@ -1,7 +1,7 @@
 import { Budget } from '../../runtime/queue/budget.ts';
-import { pause, systemClock, within } from '../../runtime/time/clock.ts';
 import { TooLargeError } from './errors.ts';
 import { Parts } from './parts.ts';
+import { pause, systemClock, within, NEVER } from '../../runtime/time/clock.ts';
 
 /** Half a second at once, then a fifth of the time, in milliseconds. */
 const BUSY_TIME = { burst: 500, perMinute: 12_000 };
@@ -12,7 +12,6 @@ const MIB = 1024 * 1024;
 const MAX_UNFINISHED = 64 * MIB;
 /** How long an answer waits for others to end. */
 const PATIENCE_MS = 5_000;
-const NEVER = new AbortController().signal;
 
 /**
  * Limits what the answers of some servers take of this process. They can send events without end, each of which has to be parsed and

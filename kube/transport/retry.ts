@@ -1,7 +1,7 @@
 import { backoffDelay } from '../../runtime/time/backoff.ts';
-import { type Clock, pause, type Random, systemClock } from '../../runtime/time/clock.ts';
 import { ApiError, ConnectionError } from './errors.ts';
 import type { ApiRequest, Transport } from './transport.ts';
+import { type Clock, pause, type Random, systemClock, NEVER } from '../../runtime/time/clock.ts';
 
 export interface RetryOptions {
   clock?: Clock;
@@ -48,8 +48,6 @@ export function withRetry(transport: Transport, options: RetryOptions = {}): Tra
     close: () => transport.close(),
   };
 }
-
-const NEVER = new AbortController().signal;
 
 function pauseBefore(error: unknown, request: ApiRequest, sent: number, random: Random): number | undefined {
   if (error instanceof ConnectionError) {

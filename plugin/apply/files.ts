@@ -1,8 +1,6 @@
 import { basename, dirname, relative, resolve, sep } from 'node:path';
-import { API_VERSION } from '../../api/group.ts';
 import type { Content, Release } from '../../api/release.ts';
 import { chartFolder } from '../../engine/chart/chart.ts';
-import { objectsOfFile } from '../../engine/render/toObjects.ts';
 import {
   asManifest,
   isArchive,
@@ -14,9 +12,9 @@ import { withoutStrays } from '../../source/chart/whole.ts';
 import type { Invocation } from '../cli/command.ts';
 import { CliProblem, usageProblem } from '../../client/base/problem.ts';
 import { isA } from '../offline/diskTree.ts';
-import { checkRelease } from '../offline/input.ts';
 import { chartAt, kustomizationAt, type Place, placeOf, plainFilesAt } from '../offline/manifests.ts';
 import { readFiles } from '../offline/readFiles.ts';
+import { checkRelease, releasesIn } from '../offline/input.ts';
 
 /** What `-f` and `--values` name. Folders are read later, since the Release can say which of their files count. */
 export interface Named {
@@ -65,15 +63,6 @@ export async function readNamed({ flags, io, name }: Invocation): Promise<Named>
       'kubectl convoy apply NAME -f FOLDER',
     );
   return { releases, texts: others, folders: isOfReleases ? [] : folders, values };
-}
-
-/** Empty if the file has other objects. */
-function releasesIn(file: TextFile): Release[] {
-  if (!file.text.includes(API_VERSION)) return [];
-  const objects = objectsOfFile(file).map(({ object }) => object);
-  return objects.every(({ apiVersion, kind }) => apiVersion === API_VERSION && kind === 'Release')
-    ? (objects as Release[])
-    : [];
 }
 
 /** Files to upload, and what they are. */

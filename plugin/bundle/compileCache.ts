@@ -1,6 +1,7 @@
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, isAbsolute, join } from 'node:path';
 import { Script } from 'node:vm';
+import { unlessFileError } from '../../runtime/files/errors.ts';
 
 /** Folders of other builds, or other versions of Node, that are kept. */
 const OTHERS_KEPT = 2;
@@ -76,14 +77,4 @@ function removeOld(parent: string): void {
   }));
   for (const { path } of folders.sort((a, b) => b.at - a.at).slice(OTHERS_KEPT + 1))
     rmSync(path, { recursive: true, force: true });
-}
-
-/** A cache that is missing, full or read-only only costs time. */
-function unlessFileError<T>(work: () => T): T | undefined {
-  try {
-    return work();
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).syscall === undefined) throw error;
-    return undefined;
-  }
 }

@@ -16,6 +16,7 @@ import { dataRoutes } from './routes.ts';
 import { portOf, serve } from './server.ts';
 import { Watched } from './watched.ts';
 import { userOf } from './identity.ts';
+import { unlessAborted } from '../../runtime/time/clock.ts';
 
 /** The `dashboard` command: serves a page on this machine, with your kubeconfig and your rights, until Ctrl-C. */
 export const dashboard: Command = async (call) => {
@@ -56,7 +57,7 @@ export const dashboard: Command = async (call) => {
         if (key === ' ') openBrowser(`${origin}${path}#code=${access.code()}`);
       });
       try {
-        await stopped(signal);
+        await unlessAborted(new Promise(() => undefined), signal);
         return 0;
       } finally {
         forget();
@@ -101,11 +102,4 @@ function openBrowser(url: string): void {
   // Without a browser, the printed address has to be enough.
   child.on('error', () => undefined);
   child.unref();
-}
-
-async function stopped(signal: AbortSignal): Promise<never> {
-  const { promise, reject } = Promise.withResolvers<never>();
-  if (signal.aborted) signal.throwIfAborted();
-  signal.addEventListener('abort', () => reject(signal.reason as Error), { once: true });
-  return await promise;
 }

@@ -12,6 +12,7 @@ import type { FleetActionLine, FleetPage, FleetWaveLine, RolloutLine } from './p
 import { fleetRow } from './rows.ts';
 import { type Mark, versionMark } from './marks.ts';
 import { isOfReleases } from './membership.ts';
+import { storeKey } from '../../api/object.ts';
 
 /** Members and actions that are sent at first. */
 const SHOWN = 50;
@@ -39,7 +40,7 @@ export function fleetView(
   const versions = sharesOf(fleet.status ?? {});
   const culprits = new Set(isActive ? rollout.status?.failing?.map(({ member }) => member) : []);
   const isFailing = (one: Member): boolean =>
-    one.state === 'Failed' || (culprits.size > 0 && culprits.has(nameOf(one))) || ailing.has(one.uid);
+    one.state === 'Failed' || (culprits.size > 0 && culprits.has(storeKey(one))) || ailing.has(one.uid);
   const versionOf = (one: Member): string =>
     (one.state === 'Waiting' ? one.from : rollout?.spec.version) ?? '';
   const markOf = (one: Member): Mark =>
@@ -64,9 +65,9 @@ export function fleetView(
         ? []
         : rollout.spec.waves.map((wave) => ({ ...waveLine(wave, rollout), marks: marksOf(wave.number) })),
     members: firstMembers(found, isFailing).map((one) => ({
-      name: nameOf(one),
+      name: storeKey(one),
       wave: one.wave,
-      state: culprits.has(nameOf(one))
+      state: culprits.has(storeKey(one))
         ? 'Fails the gate'
         : ailing.has(one.uid) && one.state !== 'Failed'
           ? 'Not healthy'
@@ -92,10 +93,6 @@ export function generationOf({ fleet, rollout }: Pick<FleetState, 'fleet' | 'rol
 
 function changeText(from: string | undefined, to = ''): string {
   return from === undefined || from === to ? to : `${from} → ${to}`;
-}
-
-function nameOf({ namespace, name }: Member): string {
-  return namespace === '' ? name : `${namespace}/${name}`;
 }
 
 /** The version of the Fleet comes first, even if no member runs it yet. */

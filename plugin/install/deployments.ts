@@ -36,34 +36,22 @@ export async function findPrograms(
 
 /**
  * The Deployments with the flags of their users.
+ * @param before absent for a new installation
  * @param given flags for the controller from the command line
  */
 export function withOwnFlags(
   programs: readonly KubeObject[],
-  { before, found, given }: { before: InstallRecord; found: LivePrograms; given: readonly string[] },
+  { before, found = [], given }: { before?: InstallRecord; found?: LivePrograms; given: readonly string[] },
 ): KubeObject[] {
-  const earlier = installation(shippedManifests(), before.settings).programs;
+  const earlier = before === undefined ? [] : installation(shippedManifests(), before.settings).programs;
   return withRenderStore(
     programs.map((program, index) => {
       const { name, args: shipped } = containerOf(program);
       const base = containerOf(earlier[index] ?? program).args;
       const now = found[index];
-      const live = now === undefined ? (before.flags?.[name] ?? base) : containerOf(now, name).args;
+      const live = now === undefined ? (before?.flags?.[name] ?? base) : containerOf(now, name).args;
       const args = mergedFlags({ before: base, live, shipped, given: name === 'controller' ? given : [] });
       return withContainer(program, { args });
-    }),
-  );
-}
-
-/** The same for a new installation. */
-export function withGivenFlags(programs: readonly KubeObject[], given: readonly string[]): KubeObject[] {
-  return withRenderStore(
-    programs.map((program) => {
-      const { name, args } = containerOf(program);
-      if (name !== 'controller') return program;
-      return withContainer(program, {
-        args: mergedFlags({ before: args, live: args, shipped: args, given }),
-      });
     }),
   );
 }

@@ -38,7 +38,7 @@ import { findRecords, type InstallRecord, writeRecord, chosenAmong } from './rec
 import { shippedManifests } from '../../client/base/shipped.ts';
 import { Steps } from './steps.ts';
 import { checkWebhook, untilTrusted } from './webhookCheck.ts';
-import { findPrograms, upgradePrograms, withGivenFlags, withOwnFlags } from './deployments.ts';
+import { findPrograms, upgradePrograms, withOwnFlags } from './deployments.ts';
 import { requireNodes } from './nodes.ts';
 import { ensurePushSecret } from './pushSecret.ts';
 import { register } from './registration.ts';
@@ -62,7 +62,7 @@ export const install: Command = async (call) => {
   );
   const parts = installation(shippedManifests(), settings);
   const objects = [
-    ...objectsOf({ ...parts, programs: withGivenFlags(parts.programs, flags.controllerArgs) }),
+    ...objectsOf({ ...parts, programs: withOwnFlags(parts.programs, { given: flags.controllerArgs }) }),
     ...grants,
   ];
   const texts = await Promise.all(
@@ -194,14 +194,8 @@ async function bring(change: Change, onFirstWrite: () => void): Promise<void> {
   await requireNodes(client, settings.architectures ?? ARCHITECTURES);
   const shipped = installation(shippedManifests(), settings);
   const given = flags.controllerArgs;
-  const programs =
-    before === undefined
-      ? withGivenFlags(shipped.programs, given)
-      : withOwnFlags(shipped.programs, {
-          before,
-          given,
-          found: await findPrograms(client, shipped.programs, options),
-        });
+  const running = before && { before, found: await findPrograms(client, shipped.programs, options) };
+  const programs = withOwnFlags(shipped.programs, { ...running, given });
   const parts = { ...shipped, programs };
   const teams = teamsOf(call, session.namespace, settings);
   const grants = merged(grantObjects(grant, teams, settings), memberGrants(flags.members, teams));

@@ -1,7 +1,6 @@
 import { hash, randomUUID } from 'node:crypto';
 import { existsSync, readFileSync, readlinkSync } from 'node:fs';
 import { hostname } from 'node:os';
-import type { ObjectMeta } from '../../api/object.ts';
 import { commandLeaseOf } from '../../api/ownership.ts';
 import { LeaseClient } from '../../kube/lease/leaseClient.ts';
 import { type Lease, LEASES } from '../../kube/lease/record.ts';
@@ -14,6 +13,7 @@ import { readLiveness } from '../../client/session/controllers.ts';
 import type { Session } from '../../client/session/session.ts';
 import { printable } from '../../client/text/text.ts';
 import { Election, type ElectionTimes } from '../../kube/lease/election.ts';
+import { type ObjectMeta, storeKey } from '../../api/object.ts';
 
 /**
  * No Lease is renewed during a render, and the controller may repeat that of the command. So a command that has computed for long holds its
@@ -56,8 +56,7 @@ export async function withLock<T>(
 }
 
 function idOf(release: { metadata: ObjectMeta }): string {
-  const { namespace, name } = commandLeaseOf(release);
-  return `${namespace}/${name}`;
+  return storeKey(commandLeaseOf(release));
 }
 
 class CommandLease extends LeaseClient {

@@ -5,13 +5,14 @@ import { brokenLink, emptySubmodule, type Gap, submodulePathsIn } from '../../en
 import { withFoldersAbove } from '../../engine/source/paths.ts';
 import { SourceTree, type Storage } from '../../source/read/tree.ts';
 import { ReadLimits } from './readFiles.ts';
+import { unlessFileError } from '../../runtime/files/errors.ts';
 
 /** The files below a folder of this machine, as a source. @param skipped names of folders that are not listed */
 export function diskTree(root: string, skipped: readonly string[] = ['.git']): SourceTree {
   const kindOf: Storage['kindOf'] = (path) => kindAt(join(root, path));
   const gapOf = (path: string, kind: ReturnType<typeof kindOf>): Gap | undefined => {
     if (kind === 'folder') return isEmptySubmodule(resolve(root, path)) ? emptySubmodule(path) : undefined;
-    const target = kind === undefined ? unlessMissing(() => readlinkSync(join(root, path))) : undefined;
+    const target = kind === undefined ? unlessFileError(() => readlinkSync(join(root, path))) : undefined;
     return target === undefined ? undefined : brokenLink(path, target);
   };
   /** @param open the real paths of the folders above, which a link may lead back to */
@@ -56,22 +57,12 @@ export function isA(kind: 'file' | 'folder', path: string): boolean {
 }
 
 function kindAt(path: string): 'file' | 'folder' | undefined {
-  const found = unlessMissing(() => statSync(path));
+  const found = unlessFileError(() => statSync(path));
   return found?.isDirectory() === true ? 'folder' : found?.isFile() === true ? 'file' : undefined;
 }
 
-/** A reference can be any text, such as a URL that is too long for a path. */
-function unlessMissing<Result>(read: () => Result): Result | undefined {
-  try {
-    return read();
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === undefined) throw error;
-    return undefined;
-  }
-}
-
 function isEmptySubmodule(folder: string): boolean {
-  if (unlessMissing(() => readdirSync(folder))?.length !== 0) return false;
+  if (unlessFileError(() => readdirSync(folder))?.length !== 0) return false;
   const real = realpathSync(folder);
   for (let above = dirname(real); ; above = dirname(above)) {
     const file = join(above, '.gitmodules');

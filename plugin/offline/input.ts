@@ -79,8 +79,13 @@ function soleRelease(texts: readonly TextFile[]): Release | undefined {
 /** Empty if there are other objects or files. */
 function onlyReleases(texts: readonly TextFile[]): Release[] {
   const [only] = texts;
-  if (only === undefined || texts.length > 1 || !MAY_BE_RELEASE.test(only.text)) return [];
-  const objects = objectsOfFile(only).map(({ object }) => object);
+  return only === undefined || texts.length > 1 ? [] : releasesIn(only);
+}
+
+/** Empty if the file has other objects. */
+export function releasesIn(file: TextFile): Release[] {
+  if (!MAY_BE_RELEASE.test(file.text)) return [];
+  const objects = objectsOfFile(file).map(({ object }) => object);
   return objects.every(({ apiVersion, kind }) => apiVersion === API_VERSION && kind === 'Release')
     ? (objects as Release[])
     : [];

@@ -1,14 +1,14 @@
-import { parseDuration, limitText } from '../../api/duration.ts';
+import { limitText } from '../../api/duration.ts';
 import { DEFAULTS } from '../../api/limits.ts';
 import type { AllowedDrift, Release, RolloutStatus } from '../../api/release.ts';
 import { isMap } from '../../engine/objects/value.ts';
 import { probationEnd } from '../../engine/rollout/probation.ts';
-import { rollbackTarget, rollsBack } from '../../engine/rollout/rollout.ts';
 import { field, type Page } from '../page/page.ts';
 import { readinessOf } from '../../client/state/readiness.ts';
 import { span } from '../../client/text/span.ts';
 import { ageOf, ago, shortDigest } from '../../client/text/text.ts';
 import { excuseText, fieldsText } from '../../engine/status/allowances.ts';
+import { rollbackTarget, rollsBack, deadlineMsOf } from '../../engine/rollout/rollout.ts';
 
 /** Page fields for the suspension, the pin, the emergency edits and the rollout of a Release, as far as it has them. */
 export function rolloutFields(release: Release, page: Page): string[] {
@@ -179,7 +179,7 @@ function progress(release: Release, rollout: RolloutStatus, now: Date): string[]
   if (release.spec.pin !== undefined) return ['The rollout is paused while the Release is pinned.'];
   if (HELD.has(readinessOf(release).reason)) return ['The deadline starts when the version is applied.'];
   const deadline = deadlineOf(release, rollout);
-  const limit = limitOf(release);
+  const limit = deadlineMsOf(release);
   if (deadline === undefined || limit === undefined) return ['There is no deadline.'];
   const left = deadline - now.getTime();
   if (left > 0) return [`${span(left)} left of ${limitText(limit)}, then ${thenText(release, rollout)}`];
@@ -198,11 +198,6 @@ function thenText({ spec, status = {} }: Release, { renderRef }: RolloutStatus):
 }
 
 function deadlineOf(release: Release, { startedAt }: RolloutStatus): number | undefined {
-  const limit = limitOf(release);
+  const limit = deadlineMsOf(release);
   return limit === undefined ? undefined : Date.parse(startedAt) + limit;
-}
-
-function limitOf({ spec }: Release): number | undefined {
-  const { deadline } = spec.healthAssessment ?? {};
-  return deadline === undefined ? undefined : parseDuration(deadline);
 }

@@ -3,6 +3,7 @@ import { watchReleases } from '../page/watch.ts';
 import { waveLines } from '../waves/page.ts';
 import { releasePage } from './statusPage.ts';
 import { rolloutTold, waitsFor } from './syncPage.ts';
+import { storeKey } from '../../api/object.ts';
 
 /** `release status NAME --watch`: redraws the page on each change. */
 export async function watchStatus(invocation: Invocation): Promise<number> {
@@ -19,16 +20,10 @@ export async function watchStatus(invocation: Invocation): Promise<number> {
       new Map([
         ...waveLines(releases, (release) => followed.inventoryOf(release), now),
         ...releases.flatMap((release) =>
-          rolloutTold(release).map(
-            ([about, text]) =>
-              [`${release.metadata.namespace ?? ''}/${release.metadata.name} ${about}`, text] as const,
-          ),
+          rolloutTold(release).map(([about, text]) => [`${storeKey(release)} ${about}`, text] as const),
         ),
         // Must come after the waves: it replaces their line for a Release without waves, which has the same key.
-        ...releases.map(
-          (release) =>
-            [`${release.metadata.namespace ?? ''}/${release.metadata.name}`, waitsFor(release)] as const,
-        ),
+        ...releases.map((release) => [storeKey(release), waitsFor(release)] as const),
       ]),
   });
 }

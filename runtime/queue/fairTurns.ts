@@ -1,7 +1,6 @@
 import { FairQueue, type Turn } from './fairQueue.ts';
 import { Places } from './places.ts';
-
-const NEVER = new AbortController().signal;
+import { NEVER } from '../time/clock.ts';
 
 /** Whose work it is, such as a namespace, and what ends it early. */
 export interface WorkOf {

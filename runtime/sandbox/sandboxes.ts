@@ -1,7 +1,7 @@
 import { FairTurns, type WorkOf } from '../queue/fairTurns.ts';
 import type { MemoryGuard } from './memoryGuard.ts';
 import { Sandbox, type SandboxLimits } from './sandbox.ts';
-import { within } from '../time/clock.ts';
+import { within, NEVER } from '../time/clock.ts';
 
 export interface SandboxesOptions extends SandboxLimits {
   /** The program of the processes; it calls serveJobs. */
@@ -17,8 +17,6 @@ export interface SandboxesOptions extends SandboxLimits {
 
 /** About what a new process costs until it is as fast as one that has worked before (ms). */
 const START_MS = 400;
-
-const NEVER = new AbortController().signal;
 
 /**
  * Runs jobs on content that others wrote in processes of their own, since such content can take any amount of

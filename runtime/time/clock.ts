@@ -71,3 +71,6 @@ export async function unlessAborted<T>(work: Promise<T>, signal: AbortSignal): P
     signal.removeEventListener('abort', abort);
   }
 }
+
+/** For work that nothing ends early. */
+export const NEVER = new AbortController().signal;

@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import tls, { type ConnectionOptions, type SecureContext } from 'node:tls';
+import { unlessFileError } from '../files/errors.ts';
 
 export type TlsOptions = Pick<
   ConnectionOptions,
@@ -39,7 +40,7 @@ function usual(): NonNullable<typeof known> {
   // On macOS and Windows, Node ignores these variables.
   const files = folders
     .split(delimiter)
-    .flatMap((folder) => ifReadable(() => readdirSync(folder).map((name) => join(folder, name))));
+    .flatMap((folder) => unlessFileError(() => readdirSync(folder).map((name) => join(folder, name))) ?? []);
   const all = [...ofNode(), ...[file, ...files].flatMap(inFile)];
   known = { places, certificates: [...new Set(all.map((pem) => pem.trim()))] };
   return known;
@@ -53,19 +54,8 @@ function ofNode(): string[] {
     : [...tls.rootCertificates, ...inFile(process.env['NODE_EXTRA_CA_CERTS'])];
 }
 
+/** Other programs also go on without a file that is missing. */
 function inFile(file = ''): string[] {
-  return ifReadable(
-    () =>
-      readFileSync(file, 'utf8').match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? [],
-  );
-}
-
-/** Other programs also go on without a file or folder that is missing. */
-function ifReadable(read: () => string[]): string[] {
-  try {
-    return read();
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === undefined) throw error;
-    return [];
-  }
+  const text = unlessFileError(() => readFileSync(file, 'utf8')) ?? '';
+  return text.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? [];
 }

@@ -5,6 +5,7 @@ import { RegistryError, remedyFor } from './errors.ts';
 import { isLoopback } from './reference.ts';
 import type { Answer } from '../../runtime/web/exchange.ts';
 import { retryAfterMs } from '../../runtime/web/retryAfter.ts';
+import { jsonObjectIn } from '../../api/json.ts';
 
 type Login = Extract<RegistryCredentials, { username: string }>;
 
@@ -130,12 +131,7 @@ function basic({ username, password }: Login): string {
 }
 
 function tokenIn(body: Buffer): string | undefined {
-  try {
-    const answer = JSON.parse(body.toString('utf8')) as { token?: unknown; access_token?: unknown };
-    const token = answer.token ?? answer.access_token;
-    return typeof token === 'string' && token !== '' ? token : undefined;
-  } catch (error) {
-    if (!(error instanceof SyntaxError)) throw error;
-    return undefined;
-  }
+  const answer = jsonObjectIn(body.toString());
+  const token = answer?.['token'] ?? answer?.['access_token'];
+  return typeof token === 'string' && token !== '' ? token : undefined;
 }

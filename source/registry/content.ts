@@ -1,6 +1,7 @@
 import { RegistryError } from './errors.ts';
 import { digestOf, type Registry } from './registry.ts';
 import { headerOf } from '../../runtime/web/exchange.ts';
+import { jsonObjectIn } from '../../api/json.ts';
 
 /** A reference to a blob in a manifest. */
 export interface Descriptor {
@@ -62,7 +63,10 @@ export async function getManifest(
   );
   if (status === 404) return undefined;
   if (reference.startsWith('sha256:') && digestOf(body) !== reference) throw corrupt(registry, reference);
-  const listed = depth < MAX_DEPTH ? contentIn(parse<{ manifests: Listed[] }>(body)?.manifests) : undefined;
+  const listed =
+    depth < MAX_DEPTH
+      ? contentIn(jsonObjectIn<{ manifests: Listed[] }>(body.toString())?.manifests)
+      : undefined;
   if (listed !== undefined) return await getManifest(registry, listed, depth + 1);
   const manifest = manifestIn(body);
   if (manifest === undefined)
@@ -202,7 +206,7 @@ function nextPage(
 }
 
 function tagsIn({ repository }: Registry, body: Buffer): string[] {
-  const list = parse<{ tags: string[] | null }>(body);
+  const list = jsonObjectIn<{ tags: string[] | null }>(body.toString());
   if (list === undefined)
     throw new RegistryError(
       `registry ${repository.host} returned a list of tags that is not JSON: see the log of the registry`,
@@ -211,19 +215,8 @@ function tagsIn({ repository }: Registry, body: Buffer): string[] {
 }
 
 function manifestIn(body: Buffer): Manifest | undefined {
-  const manifest = parse<Manifest>(body);
+  const manifest = jsonObjectIn<Manifest>(body.toString());
   return Array.isArray(manifest?.layers) ? (manifest as Manifest) : undefined;
-}
-
-/** @returns undefined for anything but a JSON object */
-function parse<T>(body: Buffer): Partial<T> | undefined {
-  try {
-    const value = JSON.parse(body.toString('utf8')) as Partial<T> | null;
-    return typeof value === 'object' && value !== null ? value : undefined;
-  } catch (error) {
-    if (!(error instanceof SyntaxError)) throw error;
-    return undefined;
-  }
 }
 
 function corrupt({ repository }: Registry, digest: string): ContentCorrupt {

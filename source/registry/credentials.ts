@@ -3,6 +3,7 @@ import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { RegistryError } from './errors.ts';
 import type { Repository } from './reference.ts';
+import { jsonObjectIn } from '../../api/json.ts';
 
 /** An identity token, such as `az acr login` stores, is exchanged for access tokens. */
 export type RegistryCredentials = { username: string; password: string } | { identityToken: string };
@@ -83,13 +84,8 @@ export function credentialsIn(
 
 /** @throws RegistryError */
 export function configIn(text: string, from: string): DockerConfig {
-  try {
-    const value: unknown = JSON.parse(text);
-    if (typeof value === 'object' && value !== null) return value;
-  } catch (error) {
-    // Do not pass on the SyntaxError: its message quotes the text.
-    if (!(error instanceof SyntaxError)) throw error;
-  }
+  const config = jsonObjectIn<DockerConfig>(text);
+  if (config !== undefined) return config;
   throw new RegistryError(
     `${from} is not a JSON object: it must have the format of a Docker configuration file, with "auths"`,
   );

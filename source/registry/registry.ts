@@ -9,6 +9,7 @@ import type { Repository } from './reference.ts';
 import { WebAgent, type WebAgentOptions } from '../../runtime/web/agent.ts';
 import { type Answer, exchange, follow, headerOf, type Message } from '../../runtime/web/exchange.ts';
 import { retryAfterMs } from '../../runtime/web/retryAfter.ts';
+import { jsonObjectIn } from '../../api/json.ts';
 
 export interface RegistryOptions {
   repository: Repository;
@@ -223,13 +224,7 @@ function reasonOf(error: unknown): string {
 
 /** The `errors` of a response in the format of the distribution specification. Other texts are dropped, such as HTML pages. */
 function errorTextIn(body: Buffer): string {
-  try {
-    const { errors = [] } = JSON.parse(body.toString('utf8')) as {
-      errors?: { code?: string; message?: string }[];
-    };
-    return errors.map(({ code = '', message = '' }) => `${code} ${message}`.trim()).join('; ');
-  } catch (error) {
-    if (!(error instanceof SyntaxError)) throw error;
-    return '';
-  }
+  const { errors = [] } =
+    jsonObjectIn<{ errors: { code?: string; message?: string }[] }>(body.toString()) ?? {};
+  return errors.map(({ code = '', message = '' }) => `${code} ${message}`.trim()).join('; ');
 }

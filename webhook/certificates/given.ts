@@ -16,8 +16,8 @@ export class GivenCertificate {
 
   /** Uses the certificate from the Secret. If it is invalid, logs a warning and keeps the previous one. */
   keep(): undefined {
-    if (!this.#secret.isKnown) return;
-    const serving = servingOf(this.#secret.current?.data ?? {});
+    if (!this.#secret.hasSynced) return;
+    const serving = servingOf(this.#secret.list()[0]?.data ?? {});
     if (serving !== undefined) this.#onServing(serving);
     else
       this.#log.warn(

@@ -44,8 +44,8 @@ export class CertificateKeeper {
    */
   async keep(): Promise<number | undefined> {
     const { names, lifetimeMs, isTrusted, now, onMaterial, secret: watch } = this.#options;
-    if (!watch.isKnown) return undefined;
-    const secret = watch.current;
+    if (!watch.hasSynced) return undefined;
+    const [secret] = watch.list();
     const material = secret === undefined ? undefined : fromData(secret.data ?? {});
     const nowMs = now().getTime();
     const at = { names, lifetimeMs, isAnnounced: isTrusted(material?.next?.cert ?? '') };

@@ -1,14 +1,13 @@
 import { EDITED_BY, FLEET_HOLD } from '../../api/annotations.ts';
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import { ownedBy } from '../../api/ownership.ts';
-import type { KubeObject } from '../../api/object.ts';
 import type { FleetCache } from '../fleet/fleetCache.ts';
 import type { Access } from '../review/access.ts';
 import type { PatchOperation, WantedAnnotations } from '../review/jsonPatch.ts';
 import type { ReviewedRequest } from '../review/reviewRequest.ts';
 import { FLEET_MANAGER, RESOURCES } from '../../api/group.ts';
-import { memberKey } from '../../engine/fleet/members/member.ts';
 import { placeKey, slotPatch } from '../../engine/members/versionPatch.ts';
+import { type KubeObject, storeKey } from '../../api/object.ts';
 
 /** A request whose object is not necessarily reviewed. */
 export type MutableRequest = Omit<ReviewedRequest, 'review'>;
@@ -73,7 +72,7 @@ async function isLeftOut({ spec, status }: Fleet, member: KubeObject): Promise<b
   if (member.metadata.annotations?.[FLEET_HOLD] !== undefined) return true;
   if (skipWhen === undefined) return false;
   if (/\b(?:spec|status)\b/.test(skipWhen))
-    return status?.leftOut?.some((one) => one.member === memberKey(member.metadata)) === true;
+    return status?.leftOut?.some((one) => one.member === storeKey(member.metadata)) === true;
   const { bindingsOf, compileExpression, METER } = await import('../../engine/cel/evaluate.ts');
   METER.start();
   const outcome = compileExpression(skipWhen).evaluate(bindingsOf(member, new Date(), METER));

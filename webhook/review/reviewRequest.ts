@@ -10,6 +10,7 @@ import { type AdmissionRequest, MalformedReview, readReview } from './admissionR
 import { isTooDeep } from './json.ts';
 import type { AdmissionDecision } from './verdict.ts';
 import { type Slots, slotsOf, type VersionPlace } from '../../engine/members/versionPatch.ts';
+import { jsonObjectIn } from '../../api/json.ts';
 
 /** The body of a request. */
 export interface ReviewJob {
@@ -79,12 +80,8 @@ function fleetOf(object: KubeObject | undefined): Pick<ReviewedRequest, 'fleet' 
 function parsed(body: Uint8Array): unknown {
   if (isTooDeep(body)) throw new MalformedReview('the body is nested too deeply');
   const text = Buffer.from(body.buffer, body.byteOffset, body.byteLength).toString('utf8');
-  try {
-    const value: unknown = JSON.parse(text);
-    if (isMap(value)) return value;
-  } catch (error) {
-    if (!(error instanceof SyntaxError)) throw error;
-  }
+  const value = jsonObjectIn(text);
+  if (value !== undefined) return value;
   throw new MalformedReview('the body is not a JSON object');
 }
 

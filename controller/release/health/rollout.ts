@@ -1,4 +1,3 @@
-import { parseDuration } from '../../../api/duration.ts';
 import { DEFAULTS } from '../../../api/limits.ts';
 import type { Release, Attempt, JobRecord } from '../../../api/release.ts';
 import { RenderUnreadable } from '../../../api/storedRender.ts';
@@ -11,13 +10,6 @@ import {
   type RolloutDecision,
   type Wanted,
 } from '../../../engine/rollout/decide.ts';
-import {
-  type RollbackTarget,
-  rollbackTarget,
-  type Rollout,
-  type Situation,
-  allHealthy,
-} from '../../../engine/rollout/rollout.ts';
 import { wasHealthyByEdits } from '../../../engine/status/allowances.ts';
 import { isRollingBack, isUnpinned } from '../../../engine/status/attempt.ts';
 import { healthOfRender } from '../../../engine/status/renderHealth.ts';
@@ -27,6 +19,14 @@ import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
 import { type Found, earliest, type Findings } from '../outcome/found.ts';
 import { isAssessed, rolloutHealth, healthReader } from './health.ts';
 import { podReasons } from './podReasons.ts';
+import {
+  type RollbackTarget,
+  rollbackTarget,
+  type Rollout,
+  type Situation,
+  allHealthy,
+  deadlineMsOf,
+} from '../../../engine/rollout/rollout.ts';
 
 /** What the steps of a rollout start from. None of them changes it. */
 export interface Rolling {
@@ -127,7 +127,7 @@ function situationOf(
   const { failurePolicy, syncPolicy, pin } = release.spec;
   return {
     rollback: failurePolicy && (failurePolicy.rollback ?? DEFAULTS.rollback),
-    deadlineMs: deadlineOf(release),
+    deadlineMs: deadlineMsOf(release),
     mode: syncPolicy?.mode ?? DEFAULTS.syncMode,
     renderRef: rendered.renderRef,
     isPinned: pin !== undefined,
@@ -163,7 +163,7 @@ export function restartDeadline(
   rollout: Rollout | undefined,
 ): Rollout | undefined {
   if (rollout === undefined || release.spec.pin !== undefined) return rollout;
-  return beginApply(rollout, { deadlineMs: deadlineOf(release), now: services.now().getTime() });
+  return beginApply(rollout, { deadlineMs: deadlineMsOf(release), now: services.now().getTime() });
 }
 
 /** The rollout as the status has it. One that is rolling back continues to, even if its status does not say so yet. */
@@ -198,9 +198,4 @@ function isFailing(before: Rollout | undefined, { state, renderRef }: Rollout): 
   if (state !== 'Failed' && state !== 'RolledBack') return false;
   const wasOpen = before?.state !== 'Failed' && before?.state !== 'RolledBack';
   return wasOpen || before.renderRef !== renderRef;
-}
-
-function deadlineOf({ spec }: Release): number | undefined {
-  const { deadline } = spec.healthAssessment ?? {};
-  return deadline === undefined ? undefined : parseDuration(deadline);
 }

@@ -1,11 +1,11 @@
 import { FLEET_ATTEMPT, FLEET_HOLD } from '../../../api/annotations.ts';
 import type { FleetSpec } from '../../../api/fleet/fleet.ts';
 import { FLEET_DEFAULTS, VERSION_PATTERN } from '../../../api/limits.ts';
-import type { KubeObject } from '../../../api/object.ts';
 import type { Assessment } from '../../health/assessment.ts';
 import type { MemberState } from '../../members/adapter.ts';
 import { adapterOf } from '../../members/adapters.ts';
 import type { Report } from '../../reports/combine.ts';
+import { type KubeObject, storeKey } from '../../../api/object.ts';
 
 const VERSION = new RegExp(VERSION_PATTERN, 'u');
 
@@ -159,12 +159,7 @@ export function accountOf(
   { metadata }: KubeObject,
   { accountLabel }: Pick<FleetSpec, 'accountLabel'>,
 ): string {
-  return metadata.labels?.[accountLabel ?? FLEET_DEFAULTS.accountLabel] ?? memberKey(metadata);
-}
-
-/** `namespace/name`, or the name of a cluster-scoped member. */
-export function memberKey({ namespace = '', name }: { namespace?: string; name: string }): string {
-  return namespace === '' ? name : `${namespace}/${name}`;
+  return metadata.labels?.[accountLabel ?? FLEET_DEFAULTS.accountLabel] ?? storeKey(metadata);
 }
 
 /** What decides about the wave of a member, read from its metadata. */
@@ -174,7 +169,7 @@ export function placeOf(
 ): Pick<Member, 'key' | 'account' | 'usage' | 'labels'> {
   const { labels = {}, annotations = {} } = object.metadata;
   return {
-    key: memberKey(object.metadata),
+    key: storeKey(object.metadata),
     account: accountOf(object, spec),
     usage: usageOf(annotations[spec.usageAnnotation ?? FLEET_DEFAULTS.usageAnnotation]),
     labels,

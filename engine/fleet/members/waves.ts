@@ -105,12 +105,7 @@ function withRest(waves: readonly WantedWave[]): readonly WantedWave[] {
 }
 
 export function accountsOf<M extends Placed>(members: readonly M[]): Account<M>[] {
-  const accounts = new Map<string, M[]>();
-  for (const member of members.toSorted(byKey)) {
-    const known = accounts.get(member.account);
-    if (known === undefined) accounts.set(member.account, [member]);
-    else known.push(member);
-  }
+  const accounts = Map.groupBy(members.toSorted(byKey), ({ account }) => account);
   return [...accounts].map(([name, its]) => ({
     name,
     usage: its.reduce((sum, { usage }) => sum + usage, 0),

@@ -7,8 +7,8 @@ import { sinceMs } from '../members/clock.ts';
 import type { Failing } from '../evidence/gate.ts';
 import type { Look, StatusChange } from './look.ts';
 import { problemOf } from '../evidence/observe.ts';
-import { memberKey } from '../members/member.ts';
 import { isDue, isLive, type LiveUpdate } from '../members/updates.ts';
+import { storeKey } from '../../../api/object.ts';
 
 type Pause = NonNullable<FleetRolloutStatus['pause']>;
 type Reason = Omit<Pause, 'by' | 'wave' | 'at'>;
@@ -59,8 +59,8 @@ function ofLost({ gate, behind, schedule: { attempt, spec }, rollout }: Look): R
   const { record, member } = first;
   const how =
     member === undefined ? 'gone' : (member.skippedBy ?? (member.isEmpty ? 'without pods' : 'set back'));
-  const why = `${memberKey(record)} did not pass the gate with ${rollout.spec.version}, and is now ${how}: go back if the version is the cause, or else resume`;
-  return { ...inconclusive(why), member: memberKey(record) };
+  const why = `${storeKey(record)} did not pass the gate with ${rollout.spec.version}, and is now ${how}: go back if the version is the cause, or else resume`;
+  return { ...inconclusive(why), member: storeKey(record) };
 }
 
 export function paused({ situation, schedule, clock }: Look, reason: Reason): StatusChange {

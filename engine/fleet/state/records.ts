@@ -4,10 +4,11 @@ import { API_VERSION } from '../../../api/group.ts';
 import { MEMBERS_PER_SHARD } from '../../../api/limits.ts';
 import { ownedBy } from '../../../api/ownership.ts';
 import { keptOf } from '../evidence/baseline.ts';
-import { type Member, memberKey } from '../members/member.ts';
+import type { Member } from '../members/member.ts';
 import type { Situation } from './situation.ts';
 import { partName, type Update, updatesOf } from '../members/updates.ts';
 import { isLater } from './versions.ts';
+import { storeKey } from '../../../api/object.ts';
 
 // The first record of a member in a rollout, and the FleetWaves that hold the records.
 
@@ -21,7 +22,7 @@ export function updatesByKey(
   waves: readonly FleetWave[],
 ): ReadonlyMap<string, Update> {
   const updates = rollout === undefined ? [] : updatesOf(rollout, waves, []);
-  return new Map(updates.map((update) => [memberKey(update.record), update]));
+  return new Map(updates.map((update) => [storeKey(update.record), update]));
 }
 
 /**

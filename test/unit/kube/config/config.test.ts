@@ -256,7 +256,7 @@ describe('the configuration in a pod', () => {
   });
 
   it('says what is missing', async () => {
-    expect(await errorOf(loadConfig({ inCluster: true, env: {} }))).toHaveProperty(
+    expect(await errorOf(inClusterConnection({}))).toHaveProperty(
       'message',
       expect.stringContaining('not in a pod'),
     );
