@@ -115,6 +115,10 @@ function withFieldsOf(live: KubeObject, wanted: KubeObject): KubeObject {
 function widened(own: unknown, before: unknown): unknown {
   if (!isMap(own) || !isMap(before) || own['type'] !== before['type']) return own;
   const result = { ...own, ...(before[UNKNOWN_FIELDS] === true && { [UNKNOWN_FIELDS]: true }) } as Schema;
+  if (Array.isArray(own['enum'])) {
+    const choices = [own, before].flatMap((schema) => listAt(schema, ['enum']));
+    result['enum'] = [...new Map(choices.map((choice) => [JSON.stringify(choice), choice])).values()];
+  }
   for (const field of ['items', 'additionalProperties'])
     if (isMap(own[field])) result[field] = widened(own[field], before[field]);
   const { properties: old } = before;

@@ -49,3 +49,14 @@ test.each([
       : `stays${decision.notice === undefined ? '' : ', with a notice'}`;
   expect(result).toBe(expected);
 });
+
+test('A CRD that gains a choice keeps those that its objects may have', () => {
+  const withChoices = (choices: string[]) => {
+    const made = crd('a', OWN);
+    Object.assign(made.spec.versions[0]?.schema.openAPIV3Schema.properties['a'] ?? {}, { enum: choices });
+    return made;
+  };
+  const sharing = { isGoingBack: false, helmRelease: 'own', takesAny: false };
+  const decision = decideDefinition(withChoices(['x', 'new']), withChoices(['old', 'x']), sharing);
+  expect('apply' in decision && fieldsOf(decision.apply)).toEqual(fieldsOf(withChoices(['x', 'new', 'old'])));
+});
