@@ -15,7 +15,7 @@ export function allowed(budget: Budget, members: number, round: 'up' | 'down'): 
 /** Updated members that a rollout may leave behind. */
 export interface Behind {
   failed: readonly LiveUpdate[];
-  /** Those that are tried again, and still have the failure of the attempt before. */
+  /** Those that are tried again, or are about to be, and have not passed since their failure. */
   unrecovered: readonly LiveUpdate[];
   maxFailed: number;
   unreachable: readonly LiveUpdate[];
@@ -28,13 +28,18 @@ export function leftBehind(live: readonly LiveUpdate[], { pace = {} }: FleetSpec
   const tried = live.filter(({ record }) => !isDue(record, attempt));
   return {
     failed: tried.filter(({ record }) => record.state === 'Failed'),
-    unrecovered: tried.filter(
-      ({ record }) => record.state === 'Scheduled' && record.mustRecover && record.failedIn !== undefined,
-    ),
+    unrecovered: live.filter(({ record }) => isUnrecovered(record, attempt)),
     maxFailed: allowed(maxFailed, live.length, 'down'),
     unreachable: tried.filter(isAway),
     maxUnreachable: allowed(maxUnreachable, live.length, 'down'),
   };
+}
+
+function isUnrecovered(record: LiveUpdate['record'], attempt: number): boolean {
+  const { state, failedIn, mustRecover } = record;
+  if (failedIn === undefined) return false;
+  if (state === 'Failed') return isDue(record, attempt);
+  return state === 'Scheduled' && (mustRecover === true || attempt > 1);
 }
 
 /** True if the member was updated, and its Cluster does not answer. */

@@ -77,17 +77,30 @@ function needsVersion({ record }: Update): boolean {
 /** Schedules the members that are next, account by account. */
 export function scheduleNext(updates: readonly Update[], schedule: Schedule): readonly Update[] {
   const mayBeUnmeasured = measure(updates, schedule).isEnough;
-  const behind = leftBehind(updates.filter(isLive), schedule.spec, schedule.attempt);
+  const live = updates.filter(isLive);
+  const behind = leftBehind(live, schedule.spec, schedule.attempt);
+  const ailing = live.filter((update) => failsInEarlierWave(update, schedule));
   let placesAway = behind.maxUnreachable - behind.unreachable.length;
   // A resume tries those that failed again. Their failure has not ended by that.
-  const isFailing = behind.failed.length + behind.unrecovered.length > behind.maxFailed;
+  const isFailing = behind.failed.length + behind.unrecovered.length + ailing.length > behind.maxFailed;
   return fill(updates, schedule, (update) => {
     if (!isCandidate(update, schedule)) return undefined;
-    if (isFailing && update.member.version !== schedule.rollout.spec.version) return undefined;
+    const isFurther =
+      update.member.version !== schedule.rollout.spec.version && update.record.failedIn === undefined;
+    if (isFailing && isFurther) return undefined;
     // All of them would be updated at once when their Cluster answers again.
     if (!update.member.isReachable && (placesAway -= 1) < 0) return undefined;
     return ranItBefore(update, schedule) ?? begun(update, schedule, mayBeUnmeasured);
   });
+}
+
+/** A member that was created with the version after its wave has not passed the gate yet, so that the gate does not count it. */
+function failsInEarlierWave(update: LiveUpdate, { wave, rollout, gating }: Schedule): boolean {
+  const { record, member } = update;
+  if (update.wave >= wave || record.attempt !== undefined || rollout.spec.completedBefore) return false;
+  const isJudged = member.isReachable && !member.isEmpty && (record.kept ?? record).exempt === undefined;
+  const hasIt = member.version === rollout.spec.version && !isFinished(update, rollout);
+  return isJudged && hasIt && fixedBreach(member, gating.signals) !== undefined;
 }
 
 /** Schedules the members of later waves that have been unhealthy for long. */

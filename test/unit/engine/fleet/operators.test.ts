@@ -226,3 +226,24 @@ test('accept-levels waits for the report of a member', () => {
     outboxDepth: 900,
   });
 });
+
+test('`resume` gives the free places of a wave to no further member until the failed one has recovered', () => {
+  let isBroken = true;
+  const world = World.running('1.0.0', {
+    spec: { canary: { soak: '1m' }, waves: [{ soak: '1m' }], pace: { maxConcurrent: 2 } },
+    behaviour: ({ name }, version) =>
+      isBroken && name === 'a0001-0' && version === '1.1.0' ? { fails: 'WaveFailed' } : {},
+  });
+  world.edit({ version: '1.1.0' });
+  world.run(HOUR, () => world.state === 'Paused');
+  world.run(10 * MINUTE);
+  const updated = world.updated('1.1.0');
+  expect(updated.length).toBeLessThan(11);
+  world.act('Resume');
+  world.run(2 * HOUR);
+  expect([world.state, world.updated('1.1.0')]).toEqual(['Paused', updated]);
+  isBroken = false;
+  world.act('Resume');
+  world.run(3 * HOUR, () => world.state === 'Completed');
+  expect(world.updated('1.1.0')).toHaveLength(11);
+});

@@ -55,6 +55,8 @@ class Incident {
   readonly #hasOutages: boolean;
   /** A Release in staging that is down for reasons of its own. */
   #sick: string | undefined;
+  /** Contents whose canary was deleted before a user resumed their rollout, which makes the next wave the canary. */
+  readonly #resumed = new Set<string>();
 
   constructor(seed: number) {
     this.#random = randomFrom(seed);
@@ -107,7 +109,7 @@ class Incident {
     pin: () => this.#withRelease((release) => this.#edit(release, { pin: { history: 1 } })),
     'edit by hand': () => this.#withRelease((release) => this.#edit(release, { interval: '1h' })),
     'deletion by hand': () => this.#withRelease(({ metadata }) => this.#world.releases.delete(metadata.name)),
-    resume: () => this.#world.server?.act('Resume'),
+    resume: () => this.#resume(),
     abort: () => this.#world.server?.act('Abort'),
     'go back': () => {
       const version = this.#pick(this.#world.server?.fleet.status?.completedVersions ?? []);
@@ -122,7 +124,8 @@ class Incident {
       this.findings.push(`the pin of ${after.metadata.name} was changed`);
     for (const part of this.#partsOf(after).filter((one) => one.startsWith('bad'))) {
       if (before !== undefined && this.#partsOf(before).includes(part)) continue;
-      const isCanary = app === 'gpu' ? this.#isOnlyOne(after, part) : cluster === 'staging';
+      const isMoved = app === 'gpu' || (this.#resumed.has(part) && cluster !== 'staging');
+      const isCanary = isMoved ? this.#isOnlyOne(after, part) : cluster === 'staging';
       // A canary may begin with any content, but not with a template that is not proven.
       const mayBegin = part !== this.#partsOf(after)[1];
       if ((before === undefined && !mayBegin) || !isCanary)
@@ -135,7 +138,7 @@ class Incident {
     return ![...this.#world.releases.values()].some(
       (other) =>
         other.metadata.name !== metadata.name &&
-        other.metadata.name.startsWith('gpu.') &&
+        other.metadata.name.startsWith(`${metadata.name.split('.')[0]}.`) &&
         this.#generated.has(other.metadata.name) &&
         other.spec.pin === undefined &&
         this.#partsOf(other).includes(part),
@@ -247,6 +250,14 @@ class Incident {
     }
     this.#sick = name;
     this.steps.push(`${nowMs / 1000}s outage of ${name ?? 'nothing'}`);
+  }
+
+  #resume(): string | undefined {
+    const { server, releases } = this.#world;
+    if (server?.state === 'Paused')
+      for (const [app, content] of Object.entries(this.#head))
+        if (!releases.has(`${app}.staging`)) this.#resumed.add(content);
+    return server?.act('Resume');
   }
 
   #approve(): string | undefined {

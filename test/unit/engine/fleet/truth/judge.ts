@@ -120,7 +120,12 @@ export class Judge {
     const isBack = mode === 'Expedited' && this.#free.has(version) && isLeaving;
     if (instance.name.startsWith('bank') && waves.at(-1)?.approval !== undefined && !isBack)
       this.expect(this.#approved.has(version), `approval: ${what} without one`);
-    if (instance.replicas > 0) this.#updating.add(instance);
+    // An old pod that still serves beside a crashing one is not taken down, and its operator reports the version at once.
+    const isServed =
+      instance.symptoms.includes('crash') &&
+      instance.pods.some((pod) => pod.version === version) &&
+      instance.version !== version;
+    if (instance.replicas > 0 && !(isServed && this.#free.has(version))) this.#updating.add(instance);
     if (!atOnce && mode !== 'Expedited')
       this.expect(this.#updating.size <= (pace?.maxConcurrent ?? 0), `limit: ${what}, beside others`);
   }
