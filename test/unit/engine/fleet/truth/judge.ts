@@ -122,9 +122,7 @@ export class Judge {
       this.expect(this.#approved.has(version), `approval: ${what} without one`);
     // An old pod that still serves beside a crashing one is not taken down, and its operator reports the version at once.
     const isServed =
-      instance.symptoms.includes('crash') &&
-      instance.pods.some((pod) => pod.version === version) &&
-      instance.version !== version;
+      instance.symptoms.includes('crash') && instance.pods.some((pod) => pod.version === version);
     if (instance.replicas > 0 && !(isServed && this.#free.has(version))) this.#updating.add(instance);
     if (!atOnce && mode !== 'Expedited')
       this.expect(this.#updating.size <= (pace?.maxConcurrent ?? 0), `limit: ${what}, beside others`);
