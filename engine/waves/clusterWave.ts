@@ -6,7 +6,7 @@ import { DEFAULTS } from '../../api/limits.ts';
 import type { Condition, Release } from '../../api/release.ts';
 import { timeText } from './gate.ts';
 import { labelledOwner, labelValue } from '../../api/ownership.ts';
-import { type Inputs, type InputStanding, inputStandingOf, lagsBehind } from './inputs.ts';
+import { type Inputs, type InputStanding, inputStandingOf, lagsBehind, followsInputs } from './inputs.ts';
 
 /** Maximum number of Releases listed in a message. */
 const NAMED = 5;
@@ -127,7 +127,7 @@ export interface Standing {
 export function standingOf(release: Release): Standing | undefined {
   const { name, creationTimestamp = '', deletionTimestamp } = release.metadata;
   if (deletionTimestamp !== undefined) return undefined;
-  const inputs = inputStandingOf(release);
+  const inputs = followsInputs(release.spec) ? inputStandingOf(release) : undefined;
   const changedAt = conditionOf(release, 'Applied')?.lastTransitionTime ?? creationTimestamp;
   return {
     name,

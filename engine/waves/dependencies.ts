@@ -3,8 +3,8 @@ import { formatDuration, parseDuration } from '../../api/duration.ts';
 import type { Release } from '../../api/release.ts';
 import { firstLines } from '../../api/text.ts';
 import { standingOf } from './clusterWave.ts';
-import { type Inputs, lagsBehind } from './inputs.ts';
 import { hasAddress } from '../source/place.ts';
+import { type Inputs, lagsBehind, inputStandingOf } from './inputs.ts';
 
 /** An entry of `syncPolicy.dependsOn`, with its defaults. */
 export interface Dependency {
@@ -105,7 +105,8 @@ function whyNot(
   if (standing === undefined) return 'it is being deleted';
   if (!standing.isApplied || (strategy !== 'waitForApplied' && !standing.isHealthy))
     return standing.why || 'not ready';
-  if (!lagsBehind(standing.inputs, inputs)) return undefined;
+  if (!lagsBehind(inputStandingOf(other), inputs)) return undefined;
+  if (other.spec.pin !== undefined) return 'it is pinned to another revision';
   return other.status?.rollout?.state === 'RolledBack'
     ? 'it was rolled back'
     : 'it does not run the same revision';

@@ -33,12 +33,19 @@ export interface InputStanding {
   isRunning: boolean;
 }
 
-/** @returns undefined if the Release does not follow its inputs by itself, so that none can be waited for */
+/** Whether a Release takes new versions of its inputs by itself. */
+export function followsInputs({ pin, suspend, syncPolicy }: ReleaseSpec): boolean {
+  return pin === undefined && suspend !== true && syncPolicy?.mode !== 'Manual';
+}
+
+/** A pinned Release reads no input, so only the revision of its source is known: that of the pinned render. */
 export function inputStandingOf({ spec, status = {} }: Release): InputStanding | undefined {
-  const { inputs: versions, lastAttempted, lastSuccessful } = status;
-  const follows = spec.pin === undefined && spec.suspend !== true && spec.syncPolicy?.mode !== 'Manual';
-  if (!follows || versions === undefined) return undefined;
-  return { versions, isRunning: lastAttempted?.renderRef === lastSuccessful?.renderRef };
+  const { inputs, lastAttempted, lastSuccessful } = status;
+  const versions =
+    spec.pin === undefined
+      ? inputs
+      : sourceInputs(spec, { own: { revision: lastSuccessful?.revision ?? '' } });
+  return versions && { versions, isRunning: lastAttempted?.renderRef === lastSuccessful?.renderRef };
 }
 
 /** Whether a Release has one of these inputs, and does not run its version. */

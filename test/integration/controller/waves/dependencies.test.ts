@@ -57,3 +57,31 @@ test('A cycle is named, nothing is applied, and it ends with the dependency that
   await releases.patch({ spec: { syncPolicy: { dependsOn: null } } }, 'c');
   await releases.ready('Applied', 'a');
 });
+
+test.each([
+  ['pinned', { pin: { history: 1 } }, { pin: null }, 'it is pinned to another revision'],
+  ['in manual mode', { syncPolicy: { mode: 'Manual' } }, { syncPolicy: null }, 'WaitingForSync'],
+])(
+  'Production does not take a revision that staging does not run since it is %s',
+  async (_, held, free, why) => {
+    const files = (round: string) => ({ data: { 'a.yaml': configMapYaml('web-${stage}', { round }) } });
+    const stage = (name: string) => ({
+      source: { configMap: { name: 'files' } },
+      content: { variables: { stage: name } },
+      healthAssessment: {},
+    });
+    await releases.createConfigMap('files', files('one'));
+    await releases.create(stage('staging'), { name: 'staging' });
+    await releases.create({ ...stage('production'), syncPolicy: { dependsOn: [{ name: 'staging' }] } });
+    await releases.ready('Applied');
+
+    const { metadata } = await releases.patch({ spec: held }, 'staging');
+    await releases.until(({ status }) => status?.observedGeneration === metadata.generation, 'staging');
+    await releases.patchConfigMap('files', files('two'));
+    await releases.until((release) => readyMessage(release).includes(`/staging (${why})`));
+    expect(await releases.dataOf('web-production')).toEqual({ round: 'one' });
+
+    await releases.patch({ spec: free }, 'staging');
+    await expect.poll(() => releases.dataOf('web-production')).toEqual({ round: 'two' });
+  },
+);

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Release } from '../../../../api/release.ts';
 import { judgeDependencies } from '../../../../engine/waves/dependencies.ts';
+import { sourceInputs } from '../../../../engine/waves/inputs.ts';
 
 const release = (name: string, rest: object) =>
   ({ metadata: { name, namespace: 'shop', generation: 1 }, spec: { source: {} }, ...rest }) as Release;
@@ -21,3 +22,41 @@ test.each([
     why,
   );
 });
+
+const source = { git: { url: 'https://git.example/shop.git' } };
+const inputsAt = (revision: string) => sourceInputs({ source }, { own: { revision } });
+const [pinned, manual] = [{ pin: { history: 1 } }, { syncPolicy: { mode: 'Manual' } }];
+
+test.each([
+  ['pinned, after it has fetched the commit', pinned, { runs: 'old', fetched: 'new' }, 'pinned to another'],
+  ['pinned before the commit', pinned, { runs: 'old', fetched: 'old' }, 'pinned to another'],
+  ['pinned to the commit', pinned, { runs: 'new', fetched: 'newer' }, undefined],
+  [
+    'pinned, with another source',
+    { ...pinned, source: { git: { url: 'other' } } },
+    { runs: 'old' },
+    undefined,
+  ],
+  ['manual, and has not seen the commit', manual, { runs: 'old', fetched: 'old' }, 'the same revision'],
+  ['manual, and was synced', manual, { runs: 'new', fetched: 'new' }, undefined],
+])(
+  'A commit waits, or not, for a healthy dependency that is %s',
+  (_, spec, { runs, fetched = runs }, why) => {
+    const conditions = ['Applied', 'Healthy'].map((type) => ({
+      type,
+      status: 'True',
+      observedGeneration: 1,
+    }));
+    const applied = { renderRef: runs, revision: runs };
+    const staging = release('staging', {
+      spec: { source, ...spec },
+      status: { conditions, inputs: inputsAt(fetched), lastAttempted: applied, lastSuccessful: applied },
+    });
+    const production = release('production', {
+      spec: { source, syncPolicy: { dependsOn: [{ name: 'staging' }] } },
+    });
+    const known = new Map([['shop/staging', staging]]);
+    const unmet = judgeDependencies(production, known, { inputs: inputsAt('new'), since: 0 }, 0);
+    expect(unmet?.message).toEqual(why && expect.stringContaining(why));
+  },
+);
