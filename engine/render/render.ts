@@ -13,7 +13,6 @@ import { normalise } from './normalise.ts';
 import { withoutNulls } from './nulls.ts';
 import { toObjects, tooMany } from './toObjects.ts';
 import { type SourceObject } from '../objects/kubeObject.ts';
-import { substitute } from './variables.ts';
 import type { Variables } from './expansion.ts';
 import { adoptArgo, ignoredArgoAnnotations, nameHook } from './argoObjects.ts';
 import { adoptFlux } from './fluxObjects.ts';
@@ -21,6 +20,7 @@ import { CIPHERTEXT, isEncrypted, withoutKey } from '../source/encrypted.ts';
 import { parseYaml } from '../yaml/yaml.ts';
 import { withoutTools, withStableNames } from './otherTools.ts';
 import { refuseCiphertext } from './ciphertext.ts';
+import { substitute, variablesInUse } from './variables.ts';
 
 /** The fields of `spec.content` that a plain YAML render uses. */
 export type RenderContent = Pick<Content, 'path' | 'include' | 'exclude'>;
@@ -95,8 +95,8 @@ function substituteAll(
   problems: Problems,
   warnings: string[],
 ): readonly TextFile[] {
-  const { variables = when === 'Always' ? new Map<string, string>() : undefined } = options;
-  if (variables === undefined || (when === 'WithVariables' && variables.size === 0)) return texts;
+  const variables = variablesInUse(options.variables, when);
+  if (variables === undefined) return texts;
   const isFlux = compatibility.includes('Flux');
   const emptied = new Set<string>();
   const mayBeEmpty = (name: string): boolean =>

@@ -1,5 +1,6 @@
 import { Lexer } from 'yaml';
 import type { KubeObject } from '../../api/object.ts';
+import type { Content } from '../../api/release.ts';
 import { objectFindings } from '../objects/kubeObject.ts';
 import { type Problems, RenderError, tooLarge } from '../objects/errors.ts';
 import { countLines, quote } from '../objects/syntax.ts';
@@ -22,6 +23,15 @@ export interface Substitution {
 
 /** With the value `disabled` as an annotation or label, an object keeps its text. */
 const SUBSTITUTE = 'kustomize.toolkit.fluxcd.io/substitute';
+
+/** The variables to replace, by `content.substitute`. @returns undefined if the text stays as it is */
+export function variablesInUse(
+  given: Variables | undefined,
+  when: Content['substitute'],
+): Variables | undefined {
+  if (when === 'Always') return given ?? new Map();
+  return when === 'WithVariables' && given?.size === 0 ? undefined : given;
+}
 
 /**
  * Replaces the variables in a file, and `$$` with a dollar sign (docs/reference/variables.md, "Variables"). References in values and in comments

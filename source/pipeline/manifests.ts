@@ -2,7 +2,6 @@ import type { Content } from '../../api/release.ts';
 import { unpackRender } from '../../api/storedRender.ts';
 import { Problems } from '../../engine/objects/errors.ts';
 import { RENDER_LIMITS } from '../../engine/objects/limits.ts';
-import { substitute } from '../../engine/render/variables.ts';
 import type { ChartParts, Files } from '../../engine/source/fetched.ts';
 import type { SourceFile, TextFile } from '../../engine/source/files.ts';
 import { treeOf } from '../read/tree.ts';
@@ -10,6 +9,7 @@ import type { Decryption } from '../sops/decryption.ts';
 import type { Recipe } from './build.ts';
 import { plainFilesIn } from '../read/plain.ts';
 import { manifestText } from '../../engine/source/encoding.ts';
+import { substitute, variablesInUse } from '../../engine/render/variables.ts';
 
 export interface ManifestsInput {
   source: Files & Pick<ChartParts, 'bases'>;
@@ -21,7 +21,7 @@ export interface ManifestsInput {
 /** Makes the manifests of a source with a program. @throws RenderError, SourceError */
 export async function manifestsOf(
   recipe: Recipe,
-  { source, variables, decryption }: ManifestsInput,
+  { source, variables: given, decryption }: ManifestsInput,
   signal: AbortSignal,
 ): Promise<TextFile[]> {
   if ('output' in recipe) {
@@ -34,6 +34,7 @@ export async function manifestsOf(
     return texts.map((text) => ({ ...text, occasion: recipe.occasion }));
   }
   const { program, content } = recipe.kustomize;
+  const variables = variablesInUse(given, content.substitute);
   const room = { characters: RENDER_LIMITS.text };
   const isBefore = content.compatibility?.includes('Flux') !== true;
   const prepare = (file: SourceFile): SourceFile => {

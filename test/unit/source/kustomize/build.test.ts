@@ -100,3 +100,18 @@ test.each<[string, () => ArchiveEntry, string]>([
     await expect(build({ type: 'yaml', path: 'bad' })).rejects.toThrow(message);
   },
 );
+
+test.each([
+  ['Always', undefined, 'size: small'],
+  ['WithVariables', new Map(), 'size: ${size:=small}'],
+  ['WithVariables', new Map([['size', 'large']]), 'size: large'],
+] as const)(
+  'content.substitute: %s counts in a kustomization, with %o',
+  async (substitute, variables, line) => {
+    const files = {
+      'kustomization.yaml': { resources: ['a.yaml'] },
+      'a.yaml': configMap('a', { size: '${size:=small}' }),
+    };
+    expect(await built(files, { substitute }, { variables })).toContain(line);
+  },
+);
