@@ -183,8 +183,7 @@ export function importApplicationSet(from: Foreign, around: Surroundings): Impor
   const spec = Fields.of(from.object['spec'], 'spec', findings);
   const generators = spec.list('generators');
   const elements = generators.flatMap((one) => one.at('list').take('elements') ?? []).filter(isMap);
-  for (const one of generators.filter((generator) => !generator.at('list').has('elements')))
-    one.report('edit', '', `only list generators are expanded: ${RECIPE}`);
+
   if (generators.length === 0)
     spec.report('edit', 'generators', 'it has none, so it may be a patch: import the output of kustomize');
   const template = spec.take('template');

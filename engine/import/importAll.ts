@@ -16,18 +16,25 @@ const CONVERSIONS: Readonly<Record<string, (from: Foreign, around: Surroundings)
       around.prefersSets === true && around.all.some((set) => isMadeBy(from, set))
         ? []
         : importApplication(from, around),
-    'argoproj.io/ApplicationSet': (from, around) =>
-      (becomesSet(from, around) ? importAsSets : importApplicationSet)(from, around),
+    'argoproj.io/ApplicationSet': importSet,
     'kustomize.toolkit.fluxcd.io/Kustomization': importKustomization,
     'helm.toolkit.fluxcd.io/HelmRelease': importHelmRelease,
   };
 
 /** Lists become plain Releases, and so do the Applications of an ApplicationSet if the input has them. */
-function becomesSet(from: Foreign, { all, prefersSets }: Surroundings): boolean {
+function importSet(from: Foreign, around: Surroundings): Imported[] {
   const isList = Fields.of(from.object['spec'], '', [])
     .list('generators')
     .every((one) => one.at('list').has('elements'));
-  return prefersSets === true || !(isList || all.some((one) => isMadeBy(one, from)));
+  const given = new Set(
+    around.all.filter((one) => isMadeBy(one, from)).map(({ object }) => object.metadata.name),
+  );
+  if (around.prefersSets === true || (!isList && given.size === 0)) return importAsSets(from, around);
+  const expanded = isList ? importApplicationSet(from, around) : [];
+  if (given.size === 0) return expanded;
+  return expanded.filter(
+    ({ from: { object } }) => object !== from.object && !given.has(object.metadata.name),
+  );
 }
 
 function isMadeBy({ object }: Foreign, { object: { kind, metadata } }: Foreign): boolean {

@@ -1,4 +1,4 @@
-import type { Release } from '../../api/release.ts';
+import type { KubeObject } from '../../api/object.ts';
 import { firstLines } from '../../api/text.ts';
 import { isMap } from '../objects/value.ts';
 import { parseParts } from '../yaml/yaml.ts';
@@ -56,45 +56,67 @@ export function secretsIn(value: unknown, showsSecrets: boolean, key = ''): Path
   });
 }
 
-/** Replaces the secret values that are left in a Release, which then needs an edit. */
-export function withoutSecrets(one: Imported, showsSecrets: boolean): Imported {
+/** Maps whose keys say what their values are. */
+const BY_NAME =
+  /^(?:spec\.(?:content\.variables|generators\[\d+\]\.list\[\d+\]|values|overrides\[\d+\]\.values)|metadata\.annotations)\./;
+
+/**
+ * Replaces the secret values that are left in a Release, a set or a Cluster, which then needs an edit.
+ * @param fillsSecret whether the template of a set has this parameter in a secret place
+ */
+export function withoutSecrets(
+  one: Imported,
+  showsSecrets: boolean,
+  fillsSecret: (parameter: string) => boolean = () => false,
+): Imported {
+  const { release, made } = one;
+  const kind = made?.kind ?? 'Release';
   const hidden: string[] = [];
   const findings: Finding[] = [];
   const visit = (value: unknown, path: string, key: string): unknown => {
+    // It was a Release before.
+    if (path === 'spec.template') return value;
     if (Array.isArray(value)) return value.map((item, index) => visit(item, `${path}[${index}]`, key));
     if (isMap(value))
       return Object.fromEntries(
         Object.entries(value).map(([name, below]) => [name, visit(below, `${path}.${name}`, name)]),
       );
-    if (typeof value !== 'string') return value;
+    if (typeof value !== 'string' || (made !== undefined && /^<< [^>]* >>$/.test(value))) return value;
     if (key === 'url' && !path.includes('.values.') && hasCredentials(value)) {
       const why = 'its credentials are left out: put them into a Secret, and name it in secretRef';
-      findings.push({ field: `${path} of the Release`, fate: 'edit', why });
+      findings.push({ field: `${path} of the ${kind}`, fate: 'edit', why });
       return publicUrl(value);
     }
-    const text = shown(value, { key, isVariable: path.startsWith('spec.content.variables.'), showsSecrets });
+    const name = fillsSecret(key) ? 'password' : key.replace(/.*[./]/, '');
+    const text = shown(value, { key, name: BY_NAME.test(path) ? name : '', showsSecrets });
     if (text !== value) hidden.push(path);
     return text;
   };
-  const release = one.release && ({ ...one.release, spec: visit(one.release.spec, 'spec', '') } as Release);
+  const clean = <T extends KubeObject>(object: T, field: 'spec' | 'metadata'): T => ({
+    ...object,
+    [field]: visit(object[field], field, ''),
+  });
+  const cleaned = made
+    ? { made: clean(made, kind === 'Cluster' ? 'metadata' : 'spec') }
+    : { release: release && clean(release, 'spec') };
   if (hidden.length > 0)
     findings.push({
-      field: `${firstLines(hidden, 5).join(', ')} of the Release`,
+      field: `${firstLines(hidden, 5).join(', ')} of the ${kind}`,
       fate: 'edit',
       why: `${HIDDEN} stands for a value that is secret or encrypted with SOPS: put it into a Secret, and name that in valuesFrom or variablesFrom`,
     });
-  return { ...one, release, findings: [...one.findings, ...findings] };
+  return { ...one, ...cleaned, findings: [...one.findings, ...findings] };
 }
 
 function shown(
   text: string,
-  { key, isVariable, showsSecrets }: { key: string; isVariable: boolean; showsSecrets: boolean },
+  { key, name: called, showsSecrets }: { key: string; name: string; showsSecrets: boolean },
 ): string {
   if (key === 'set' || key === 'setString') {
     const [name = '', value] = text.split(/=(.*)/s);
     return isSecret(name.split('.').at(-1) ?? '', value, showsSecrets) ? `${name}=${HIDDEN}` : text;
   }
-  if (key !== 'patch') return isSecret(isVariable ? key : '', text, showsSecrets) ? HIDDEN : text;
+  if (key !== 'patch') return isSecret(called, text, showsSecrets) ? HIDDEN : text;
   const patches = [...parseParts(text, 'patch')]
     .flatMap((part) => ('documents' in part ? part.documents : []))
     .map(({ value }) => value);

@@ -43,10 +43,13 @@ export function importAsSets(from: Foreign, around: Surroundings): Imported[] {
       dialect,
       keeps,
     });
-    const imported = withoutSecrets(
-      importApplication(application, { ...around, typeAt: () => 'kustomize' }),
-      around.showsSecrets === true,
-    );
+    const convert = (showsSecrets: boolean): Imported =>
+      withoutSecrets(
+        importApplication(application, { ...around, showsSecrets, typeAt: () => 'kustomize' }),
+        showsSecrets,
+      );
+    const { showsSecrets = false } = around;
+    const imported = convert(showsSecrets);
     findings.push(
       ...imported.findings.filter(({ field }) => !field.startsWith('spec.destination')).map(inTemplate),
     );
@@ -83,14 +86,23 @@ export function importAsSets(from: Foreign, around: Surroundings): Imported[] {
       fate: 'note',
       why: `its Releases are in ${namespace} too: do not delete that namespace with Argo CD`,
     });
-    return {
-      from,
-      release: undefined,
-      made: set,
-      findings: findings.map((finding) => dialect.placeholders.written(finding)),
-      steps: stepsOf(from),
-    };
+    const written = findings.map((finding) => dialect.placeholders.written(finding));
+    // What the template has lost with its secret values is secret, whatever the generator calls it.
+    const [whole, left] = [parametersIn(convert(true), dialect), parametersIn(imported, dialect)];
+    return withoutSecrets(
+      { from, release: undefined, made: set, findings: written, steps: stepsOf(from) },
+      showsSecrets,
+      (name) => whole.has(name) && !left.has(name),
+    );
   });
+}
+
+/** The keys of list elements and of values that a marked Release uses. */
+function parametersIn({ release }: Imported, { placeholders }: Dialect): Set<string | undefined> {
+  const uses = JSON.stringify(placeholders.written(release ?? {})).matchAll(
+    /\b(?:item\d*|values)(?:(?:\[|\.get\()'([^']*)'|\.(\w+))/g,
+  );
+  return new Set(uses.map(([, quoted, plain]) => quoted ?? plain));
 }
 
 const inTemplate = (finding: Finding): Finding => ({

@@ -129,3 +129,65 @@ ${template('shop', 'path: "{{folder}}", helm: {valueFiles: [../common.yaml, own.
     { path: 'a/b/c/own.yaml' },
   ]);
 });
+
+const listed = (element: string, source = 'path: a') => `
+  generators: [{list: {elements: [{server: "https://eu.example", ${element}}]}}]${template('shop', source)}`;
+
+test.for([
+  ['a password in a list', listed('db: {password: hunter2}')],
+  ['ciphertext in a list', listed('host: "ENC[AES256_GCM,data:hunter2,iv:a,tag:a,type:str]"')],
+  ['an address in a list', listed('db: "postgres://shop:hunter2@db/shop"')],
+  [
+    'an element that fills a password',
+    listed('pw: hunter2', 'path: a, helm: {valuesObject: {password: "{{pw}}"}}'),
+  ],
+  ['one that fills it in a text', listed('pw: hunter2', 'path: a, helm: {values: "password: {{pw}}"}')],
+  [
+    'one that fills a parameter',
+    listed('db: {pw: hunter2}', 'path: a, helm: {parameters: [{name: db.password, value: "{{db.pw}}"}]}'),
+  ],
+  [
+    'the address of a generator',
+    `
+  generators: [{git: {repoURL: "https://hunter2@git.example/a", directories: [{path: "*"}]}}]${template('shop', 'path: a').replace('{{server}}', 'https://eu.example')}`,
+  ],
+  [
+    'an override',
+    `
+  generators:
+    - merge:
+        mergeKeys: [server]
+        generators: [{clusters: {}}, {list: {elements: [{server: "https://eu.example", token: hunter2}]}}]${template('shop', 'path: a')}`,
+  ],
+] as const)('A set does not print %s', async ([, spec]) => {
+  const all = imported(spec, true);
+  expect(await importText(all, [])).not.toContain('hunter2');
+  expect(all.flatMap(lossesOf).join('\n')).toMatch(/needs an edit.*(HIDDEN|credentials are left out)/);
+});
+
+test('A Cluster does not get a token among the annotations of its Secret', async () => {
+  const text = secret('us', 'prod').replace('replicas: "3"', 'github_token: hunter2, repo_secret: git-login');
+  const printed = await importText(imported(`${listed('a: b')}\n---${text}`, true), []);
+  expect(printed).not.toContain('hunter2');
+  expect(printed).toContain('repo_secret: git-login');
+});
+
+test.for([
+  ['a list', '{list: {elements: [{name: eu}, {name: us}]}}', ['shop-eu', 'shop-us']],
+  ['clusters', '{clusters: {}}', ['shop-eu']],
+] as const)(
+  'An Application that is in the input with its set of %s is imported once',
+  ([, generator, names]) => {
+    const spec = `{project: default, destination: {name: in-cluster, namespace: shop}, source: {repoURL: "https://git.example/a", path: a, directory: {}}}`;
+    const all = imported(`
+  generators: [${generator}]
+  template: {metadata: {name: "shop-{{name}}"}, spec: ${spec}}
+---
+apiVersion: argoproj.io/v1alpha1
+kind: Application
+metadata: {name: shop-eu, namespace: argocd, ownerReferences: [{kind: ApplicationSet, name: shop}]}
+spec: ${spec}`);
+    expect(all.map(({ release }) => release?.metadata.name).toSorted()).toEqual(names);
+    expect(all.flatMap(lossesOf).join('\n')).not.toContain('has it again');
+  },
+);
