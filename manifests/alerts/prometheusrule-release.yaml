@@ -30,9 +30,12 @@ spec:
             description: "To see why and what to do: kubectl convoy release why {{ $labels.release }} -n {{ $labels.namespace }}"
             runbook: docs/on-call/{{ $labels.reason }}.md
             dashboard: /d/convoy-release?var-namespace={{ $labels.namespace }}
-        - alert: ConvoyReleaseStuck
+        - record: convoy_release:waiting:max
           expr: max by (cluster, namespace, release, reason) (convoy_release_not_ready{state=~"Waiting|Updating|Unknown", reason!="WaitingForSync"})
-          for: 1h
+        - record: convoy_release:waiting:since
+          expr: (convoy_release:waiting:since and ignoring (reason) convoy_release:waiting:max) or time() * group without (reason) (convoy_release:waiting:max)
+        - alert: ConvoyReleaseStuck
+          expr: convoy_release:waiting:max and ignoring (reason) time() - convoy_release:waiting:since >= 3600
           labels:
             severity: warning
           annotations:
@@ -40,9 +43,12 @@ spec:
             description: "To see why and what to do: kubectl convoy release why {{ $labels.release }} -n {{ $labels.namespace }}"
             runbook: docs/on-call/{{ $labels.reason }}.md
             dashboard: /d/convoy-release?var-namespace={{ $labels.namespace }}
-        - alert: ConvoySetFailed
+        - record: convoy_set:failing:max
           expr: max by (cluster, namespace, set, reason) (convoy_set_ready{reason=~"ExpansionFailed|Conflict|Rejected|WaitingForApproval|UnexpectedError"}) == 0
-          for: 15m
+        - record: convoy_set:failing:since
+          expr: (convoy_set:failing:since and ignoring (reason) convoy_set:failing:max) or time() * group without (reason) (convoy_set:failing:max)
+        - alert: ConvoySetFailed
+          expr: convoy_set:failing:max and ignoring (reason) time() - convoy_set:failing:since >= 900
           labels:
             severity: warning
           annotations:

@@ -75,6 +75,30 @@ const CASES: readonly [string, string, Record<string, string>, Record<string, 0 
     { '50m': 0, '65m': 1 },
   ],
   [
+    'warns of a Release that is not ready for an hour, also with changing reasons',
+    'ConvoyReleaseStuck',
+    {
+      [notReady('Waiting', 'Retrying')]: '1x30 stale',
+      [notReady('Updating', 'Progressing')]: '_x31 1x40 stale',
+    },
+    { '50m': 0, '65m': 1, '75m': 0 },
+  ],
+  [
+    'is silent about a Release that was ready in between',
+    'ConvoyReleaseStuck',
+    { [notReady('Updating', 'Progressing')]: '1x40 stale 1x40' },
+    { '65m': 0, '80m': 0 },
+  ],
+  [
+    'warns of a set that does not get on, also with changing reasons',
+    'ConvoySetFailed',
+    {
+      'convoy_set_ready{namespace="a", set="b", reason="Rejected"}': '0x8 stale',
+      'convoy_set_ready{namespace="a", set="b", reason="Conflict"}': '_x9 0x10 stale',
+    },
+    { '10m': 0, '18m': 1, '23m': 0 },
+  ],
+  [
     'warns of a set that cannot be expanded',
     'ConvoySetFailed',
     { 'convoy_set_ready{namespace="a", set="b", reason="ExpansionFailed"}': '0x20' },
