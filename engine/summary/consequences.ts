@@ -23,22 +23,22 @@ export const CONSEQUENCES: Readonly<Record<TroubleReason, string>> = {
   WaitingForHook:
     'The sync continues when the Job ends. If it takes longer than its time limit, the hook fails.',
   WaitingForDependency:
-    'The new version is applied as soon as the other Release is ready. Until then, the last one is kept applied.',
+    'The new version is applied as soon as the other Release is ready. Until then, the last one continues to run.',
   DependencyFailed:
-    'The last version is kept applied. The new one is applied if the other Release becomes ready.',
+    'The last version continues to run. The new one is applied if the other Release becomes ready.',
   ClusterWaveFailed: 'The Release waits, and starts as soon as the Releases with a lower wave are ready.',
   WaveFailed: 'Later waves are not applied. If the objects become healthy after all, the Release continues.',
   RolloutFailed:
-    'The objects that are applied stay, and later waves are not applied. Nothing is rolled back.',
+    'The applied objects stay, and later waves wait until they are healthy. After a failed wave, `OnReleaseFailure` still rolls back at the deadline.',
   DryRunFailed: 'The present version continues to run. Convoy tries again when the source changes.',
   Retrying: 'Convoy tries again, with pauses of at most two minutes.',
   ApplyFailed: 'Some objects have the new version, and some the one before. Convoy tries again.',
   HookFailed: 'A failed `preSync` hook stops the sync: the present version continues to run.',
   OwnershipConflict: 'Nothing of this Release is applied. The other Release keeps its objects.',
-  AccessDenied: 'Nothing is applied until the rights are there.',
+  AccessDenied: 'The sync does not continue until the rights are there.',
   Deleting: 'The Release stays until its objects are gone.',
   SourceFailed:
-    'The present version continues to run, and drift is corrected. Convoy tries to read the source again.',
+    'The present version continues to run. Drift is only corrected if the controller still has the files of a remote source. Convoy tries to read the source again.',
   RenderFailed: 'The present version continues to run. Convoy tries again when the source changes.',
   OrderInvalid: 'The present version continues to run. Convoy tries again when the source changes.',
   ClusterUnavailable: 'What runs there continues to run. Convoy continues as soon as the cluster answers.',
@@ -47,9 +47,9 @@ export const CONSEQUENCES: Readonly<Record<TroubleReason, string>> = {
     'What is applied continues to run, but new versions, corrections of drift and rollbacks may not be applied. Convoy tries again, with pauses of at most two minutes.',
   Suspended: 'Nothing is applied, and drift is not corrected, until you resume the Release.',
   Progressing:
-    'The Release becomes ready when its objects are. With a deadline, the rollout fails when it ends.',
+    'The Release becomes ready when its objects are. With a `failurePolicy`, the rollout fails at its deadline.',
   Degraded:
-    'The objects stay degraded until their cause is fixed. With a deadline, the rollout fails when it ends.',
+    'The objects stay degraded until their cause is fixed. With a `failurePolicy`, the rollout fails at its deadline.',
   AssessmentUnknown: 'Nothing is undone. A gate does not open while the health of an object is unknown.',
 };
 

@@ -13,6 +13,8 @@ export interface Patient {
   goesBackBy?: 'Pin' | 'Rollback' | undefined;
   /** Only commands with `--local` reconcile it. */
   isLocal?: boolean;
+  /** Its Cluster, unless the Release is suspended itself. */
+  cluster?: string | undefined;
 }
 
 export function patientOf({ metadata, spec, status }: Release): Patient {
@@ -23,6 +25,7 @@ export function patientOf({ metadata, spec, status }: Release): Patient {
     name: metadata.name,
     hooks: status?.hooks,
     goesBackBy,
+    cluster: spec.suspend === true ? undefined : spec.clusterRef?.name,
     ...(status?.local && { isLocal: true }),
   };
 }
@@ -89,8 +92,8 @@ const REMEDIES: Readonly<Record<ReadyReason, Remedy>> = {
     CONTINUES,
   ],
   WaitingForDependency: () => [
-    'Check the last Release of each chain listed above, with `release why`.',
-    CONTINUES,
+    'Check the last Release of each chain listed above, with `release why`. If it is pinned or suspended, somebody has to end that.',
+    'Convoy then continues automatically.',
   ],
   DependencyFailed: () => [
     'Fix the last Release of each chain listed above. If they wait for each other, remove one from spec.syncPolicy.dependsOn.',
@@ -164,10 +167,16 @@ const REMEDIES: Readonly<Record<ReadyReason, Remedy>> = {
   ],
   PruneFailed: () => ['Fix the cause above. Convoy retries the deletion automatically.'],
   UnexpectedError: remedyForError,
-  Suspended: ({ namespace, name }) => [
-    'Nothing is applied until you resume the Release:',
-    `kubectl convoy release resume ${name} -n ${namespace}`,
-  ],
+  Suspended: ({ namespace, name, cluster }) =>
+    cluster === undefined
+      ? [
+          'Nothing is applied until you resume the Release:',
+          `kubectl convoy release resume ${name} -n ${namespace}`,
+        ]
+      : [
+          'Nothing is applied while its Cluster is paused. To end the pause:',
+          `kubectl -n ${namespace} patch ${RESOURCES.Cluster.plural}.${RESOURCES.Cluster.group} ${cluster} --type merge -p '{"spec":{"paused":false}}'`,
+        ],
   Progressing: (release) => [
     'The objects are still starting. Check the state of their pods:',
     ...why(release),

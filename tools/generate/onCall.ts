@@ -14,7 +14,7 @@ import { recordedOutput } from './output.ts';
 
 const FOLDER = 'docs/on-call';
 const HEADER = '<!-- Generated from engine/summary by `node tools/generate/generate.ts`. Do not edit. -->\n';
-const hook = { name: 'migrate', phase: 'preSync', namespace: 'apps', job: 'shop-migrate', uid: '1' } as const;
+const hook = { name: 'migrate', phase: 'preSync', namespace: 'apps', job: 'JOB', uid: '1' } as const;
 const EXAMPLE = {
   namespace: 'apps',
   name: 'shop',

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { type ReasonDoc, REASONS } from '../../../../api/conditions.ts';
-import { remedyFor } from '../../../../engine/summary/remedies.ts';
+import { patientOf, remedyFor } from '../../../../engine/summary/remedies.ts';
 
 const RELEASE = { namespace: 'apps', name: 'podinfo' };
 const reasons = Object.entries<ReasonDoc>({ ...REASONS.Applied, ...REASONS.Healthy, ...REASONS.Ready });
@@ -18,4 +18,12 @@ describe('remedyFor', () => {
     expect(remedyFor('SomethingNew', RELEASE)).toEqual([]);
     expect(remedyFor('constructor', RELEASE)).toEqual([]);
   });
+});
+
+it('A Release on a paused Cluster is not told to resume, which would do nothing', () => {
+  const remedy = (spec: object) =>
+    remedyFor('Suspended', patientOf({ metadata: RELEASE, spec } as never)).at(-1);
+  const clusterRef = { name: 'prod' };
+  expect(remedy({ clusterRef })).toMatch(/^kubectl -n apps patch clusters\S+ prod .*"paused":false/);
+  expect(remedy({ clusterRef, suspend: true })).toBe('kubectl convoy release resume podinfo -n apps');
 });
