@@ -83,6 +83,7 @@ export function scheduleNext(updates: readonly Update[], schedule: Schedule): re
   let placesAway = behind.maxUnreachable - behind.unreachable.length;
   // A resume tries those that failed again. Their failure has not ended by that.
   const isFailing = behind.failed.length + behind.unrecovered.length + ailing.length > behind.maxFailed;
+  const inTurn = turnsOfCanary(updates, schedule);
   return fill(updates, schedule, (update) => {
     if (!isCandidate(update, schedule)) return undefined;
     const isFurther =
@@ -90,8 +91,38 @@ export function scheduleNext(updates: readonly Update[], schedule: Schedule): re
     if (isFailing && isFurther) return undefined;
     // All of them would be updated at once when their Cluster answers again.
     if (!update.member.isReachable && (placesAway -= 1) < 0) return undefined;
-    return ranItBefore(update, schedule) ?? begun(update, schedule, mayBeUnmeasured);
+    return ranItBefore(update, schedule) ?? inTurn(update, begun(update, schedule, mayBeUnmeasured));
   });
+}
+
+/**
+ * A wave that replaces a deleted canary was not sized for that, and may be all the rest. So it tries one member of each application at a
+ * time, until one has passed the gate.
+ * @returns a function that gives the record back if it is the turn of the member
+ */
+function turnsOfCanary(
+  updates: readonly Update[],
+  { rollout, wave, attempt }: Schedule,
+): (update: LiveUpdate, record: FleetWaveMember | undefined) => FleetWaveMember | undefined {
+  const isReplacing =
+    !isProven(rollout) && updates.some((one) => one.wave < wave && one.member === undefined);
+  if (!isReplacing) return (_, record) => record;
+  const live = updates.filter(isLive).filter((one) => one.wave === wave && !isDue(one.record, attempt));
+  const applicationsOf = (some: readonly LiveUpdate[]): Set<string | undefined> =>
+    new Set(some.map(({ member }) => member.application));
+  const passed = applicationsOf(live.filter(({ record }) => record.passed === true));
+  const busy = applicationsOf(live.filter((one) => takesPlace(one, rollout)));
+  return ({ member: { application, version } }, record) => {
+    if (record === undefined || version === rollout.spec.version || passed.has(application)) return record;
+    if (busy.has(application)) return undefined;
+    busy.add(application);
+    return record;
+  };
+}
+
+function takesPlace(update: LiveUpdate, rollout: FleetRollout): boolean {
+  const { state } = update.record;
+  return !isFinished(update, rollout) && state !== 'Failed' && state !== 'Unreachable';
 }
 
 /** A member that was created with the version after its wave has not passed the gate yet, so that the gate does not count it. */
@@ -148,8 +179,7 @@ function fill(
   const inGroup = new Map<string, number>();
   let places = maxConcurrent;
   const take = (update: LiveUpdate): void => {
-    const { state } = update.record;
-    if (isFinished(update, rollout) || state === 'Failed' || state === 'Unreachable') return;
+    if (!takesPlace(update, rollout)) return;
     places -= 1;
     inGroup.set(groupOf(update), (inGroup.get(groupOf(update)) ?? 0) + 1);
   };

@@ -56,6 +56,23 @@ test('A resume sends the version on only if the canary was deleted, and then the
   }
 });
 
+test.for([
+  ['bad', { report: { serving: false } }, 'Paused', 1],
+  ['good', {}, 'Completed', 3],
+] as const)(
+  'A large wave that replaces a deleted canary tries a %s version on one member first',
+  ([, after, state, count]) => {
+    const world = fleetWith(after, { spec: { waves: [{ soak: '1m' }] } });
+    world.edit({ version: '1.1.0' });
+    world.run(30_000);
+    world.members.delete('own-0');
+    end(world);
+    world.act('Resume');
+    world.run(20 * MINUTE);
+    expect([world.state, world.updated('1.1.0').length]).toEqual([state, count]);
+  },
+);
+
 test('Two members that take turns do not add up to one soak', () => {
   const world = fleetWith({}, { own: 2, spec: { gate: { maxFailing: 1 } } });
   world.edit({ version: '1.1.0' });
