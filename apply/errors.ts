@@ -26,5 +26,7 @@ export class BeingRecreated extends Error {
 export class OwnershipConflict extends Error {
   /** UIDs of the objects that the Release would take if their owner gave them up. */
   awaited: readonly string[] = [];
+  /** A line for each object, by its key. */
+  obstacles: ReadonlyMap<string, string> = new Map();
   override name = 'OwnershipConflict';
 }

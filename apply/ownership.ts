@@ -43,7 +43,7 @@ const NAMED = 10;
  */
 export async function refuseOwned(scope: OwnershipScope, objects: readonly PlannedObject[]): Promise<void> {
   const awaited: string[] = [];
-  const obstacleTo = async (planned: PlannedObject): Promise<string | undefined> => {
+  const obstacleTo = async (planned: PlannedObject): Promise<[key: string, line: string] | undefined> => {
     const live = await readLive(scope.target, planned.key);
     if (live === undefined) return undefined;
     const { obstacle } = await ownershipOf(scope, planned, live);
@@ -53,14 +53,15 @@ export async function refuseOwned(scope: OwnershipScope, objects: readonly Plann
       (await mayWrite(scope.target, planned.key))
     )
       awaited.push(live.metadata.uid ?? '');
-    return obstacle === undefined ? undefined : `${describe(planned.key)} ${obstacle}`;
+    return obstacle === undefined
+      ? undefined
+      : [keyString(planned.key), `${describe(planned.key)} ${obstacle}`];
   };
-  const obstacles = await pMap(objects, obstacleTo, { concurrency: CONCURRENCY });
-  const lines = obstacles.filter((line) => line !== undefined);
-  if (lines.length === 0) return;
-  const conflict = new OwnershipConflict(`${firstLines(lines, NAMED).join('\n')}\nnothing was applied`);
-  conflict.awaited = awaited.sort();
-  throw conflict;
+  const found = await pMap(objects, obstacleTo, { concurrency: CONCURRENCY });
+  const obstacles = new Map(found.filter((one) => one !== undefined));
+  if (obstacles.size === 0) return;
+  const message = `${firstLines([...obstacles.values()], NAMED).join('\n')}\nnothing was applied`;
+  throw Object.assign(new OwnershipConflict(message), { awaited: awaited.sort(), obstacles });
 }
 
 /**

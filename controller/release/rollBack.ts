@@ -1,16 +1,21 @@
 import type { Attempt, JobRecord } from '../../api/release.ts';
 import { RenderUnreadable } from '../../api/storedRender.ts';
-import { inOneStep } from '../../engine/rollout/renders.ts';
 import { timestamp } from '../../engine/status/conditions.ts';
 import type { RenderId } from '../../engine/status/progress.ts';
 import { Halt } from '../base/halt.ts';
 import { haltOf, stopOf } from '../base/haltOf.ts';
-import type { CurrentRender } from '../run/run.ts';
 import { applyRender, type Applied } from './applying/apply.ts';
 import { testRender } from './applying/dryRun.ts';
 import { type Found, type Findings } from './outcome/found.ts';
 import { loadEarlier } from './rendering/render.ts';
 import { failureOf, type Rolling } from './health/rollout.ts';
+import { OwnershipConflict } from '../../apply/errors.ts';
+import { firstLines } from '../../api/text.ts';
+import { inOneStep, withoutObjects } from '../../engine/rollout/renders.ts';
+import type { CurrentRender, ReleaseRun } from '../run/run.ts';
+
+/** Maximum number of objects that a message names. */
+const NAMED = 10;
 
 type RolledBack = Applied & Findings<'attempt' | 'rollout' | 'requestResult' | 'rolloutFailure'>;
 
@@ -80,16 +85,39 @@ async function applyLastHealthy(
 ): Promise<Applied> {
   if (to === undefined) throw new RenderUnreadable('status.lastHealthy does not exist any more');
   const earlier = await loadEarlier(run, failed, to);
-  const current: CurrentRender = { ...earlier, purpose: 'Rollback', plan: inOneStep(earlier.plan) };
-  await testRender(run, current, { isForced: true, isSkipped: true });
+  const { current, obstacles } = await withoutForeign(run, { ...earlier, purpose: 'Rollback' });
   await hooks.rollBackTo(current, 'preRollback');
   const applied = await applyRender(run, current, { before: [], wasRefused: false, jobs });
   if (applied.stop !== undefined) return applied;
+  if (obstacles.length > 0) {
+    const { applied: _, ...partly } = applied;
+    const message = [...firstLines(obstacles, NAMED), 'the other objects have gone back'].join('\n');
+    return { ...partly, stop: haltOf(new OwnershipConflict(message)) };
+  }
   const isHealthy = typeof applied.health !== 'object' || applied.health.reason === 'AllHealthy';
   return {
     ...applied,
     stop: await stopOf(hooks.rollBackTo(current, 'postRollback', { isHealthy }), run.signal),
   };
+}
+
+/** Leaves out the objects that belong to somebody else by now: one of them must not keep the failed version running. */
+async function withoutForeign(
+  run: ReleaseRun,
+  earlier: CurrentRender,
+): Promise<{ current: CurrentRender; obstacles: string[] }> {
+  const current = { ...earlier, plan: inOneStep(earlier.plan) };
+  try {
+    await testRender(run, current, { isForced: true, isSkipped: true });
+    return { current, obstacles: [] };
+  } catch (error) {
+    if (!(error instanceof OwnershipConflict)) throw error;
+    const rest = await withoutForeign(run, {
+      ...earlier,
+      plan: withoutObjects(earlier.plan, error.obstacles),
+    });
+    return { ...rest, obstacles: [...error.obstacles.values(), ...rest.obstacles] };
+  }
 }
 
 function asHalt(error: unknown): Halt {

@@ -1,5 +1,6 @@
 import type { HistoryEntry, Pin, Release, ReleaseStatus } from '../../api/release.ts';
-import { type Plan, STAGE_ORDER } from '../plan/plan.ts';
+import { type Plan, STAGE_ORDER, objectsOfPlan, toWaves } from '../plan/plan.ts';
+import { keyString, type ObjectKey } from '../../api/object.ts';
 
 /** Returns the digests of all renders that must remain in the render store (docs/operation/controller.md, "Renders"). */
 export function rendersToKeep({ spec }: Pick<Release, 'spec'>, status: ReleaseStatus): Set<string> {
@@ -32,6 +33,13 @@ export function inOneStep(plan: Plan): Plan {
   });
   const [lowest] = plan.waves;
   return { ...plan, waves: lowest === undefined ? [] : [{ number: lowest.number, stages }] };
+}
+
+/** The plan without some objects that exist already, so that nothing waits for them. @param keys as keyString makes them */
+export function withoutObjects(plan: Plan, keys: Pick<ReadonlySet<string>, 'has'>): Plan {
+  const stays = (key: ObjectKey): boolean => !keys.has(keyString(key));
+  const rest = objectsOfPlan(plan).filter(({ key }) => stays(key));
+  return { ...plan, waves: toWaves(rest.map((one) => ({ ...one, needs: one.needs.filter(stays) }))) };
 }
 
 /**

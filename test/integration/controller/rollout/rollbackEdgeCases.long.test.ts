@@ -142,4 +142,23 @@ test('A rollback does not take back an object that another Release took over, an
   const event = await releases.event('Warning', 'ApplyFailed', 'rollback to');
   expect(event['note']).toContain('release did not become healthy');
   expect(failed.metadata.name).toBe(NAME);
+  expect((await deployed()).fate).toBe('well');
+});
+
+test('A rollback goes on without an object that has moved to another Release, and does not prune it', async () => {
+  const moved = { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'moved' } };
+  await applyFirstVersion(moved);
+  await releases.create({ source: { inline: sourceOf(moved) } }, { name: 'heir' });
+  await releases.ready('OwnershipConflict', 'heir');
+  await releases.inline(version({ fail: 'crash' }, configMapIn({ wave: 0 }, 'extra')));
+  await releases.ready('Applied', 'heir');
+  const { metadata } = (await releases.find('serviceaccounts/moved')) ?? {};
+
+  const failed = await releases.ready('ApplyFailed');
+  expect(readyMessage(failed)).toMatch(
+    /ServiceAccount moved.* belongs to the Release heir.*\nthe other objects have gone back/,
+  );
+  expect((await deployed()).fate).toBe('well');
+  await releases.untilGone('configmaps', 'extra');
+  expect((await releases.find('serviceaccounts/moved'))?.metadata).toEqual(metadata);
 });
