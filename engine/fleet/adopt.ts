@@ -47,13 +47,15 @@ function passes(version: string, situation: Situation): boolean {
   const own = withPods.filter((member) => versionOn(member) === version && member.skippedBy === undefined);
   const others = withPods.filter((member) => versionOn(member) !== version);
   const baseline: Baseline = {};
-  for (const { name, of } of gating.signals)
-    baseline[name] = medianOf(others.flatMap((one) => of(one) ?? []));
+  for (const { name, of } of gating.signals) {
+    const values = others.flatMap((one) => of(one) ?? []);
+    if (values.length > 0) baseline[name] = medianOf(values);
+  }
   // The levels from before a former Fleet wrote the version are lost, but the other members still have theirs.
   const isWorse = (member: Member): boolean =>
     member.attempt !== undefined &&
     others.length > 0 &&
-    judge(member, { ...gating, baseline, before: member.sample?.report }).is === 'failing';
+    judge(member, { ...gating, baseline, before: member.sample?.report }).is !== 'passing';
   const isPassing = (member: Member): boolean =>
     member.running === version &&
     member.failure === undefined &&

@@ -4,7 +4,9 @@ import { play } from './truth/incident.ts';
 
 const RUNS = repeats({ short: 30, long: 1000 });
 /** Each has a rare order of steps. */
-const RARE = [647, 692, 1253, 1379, 1424, 1775, 2001, 4375, 8176, 1211174910846, 1121712909645, 537101842355];
+const RARE = [
+  647, 692, 1253, 1379, 1424, 1775, 2001, 4375, 8176, 703625, 1211174910846, 1121712909645, 537101842355,
+];
 
 test.each([...RARE, ...Array.from({ length: RUNS }, (_, run) => SEED * RUNS + run)])(
   'the pods agree with what the Fleet says, and no bad version passes the canary: incident %i',
