@@ -59,6 +59,8 @@ test("With Kubernetes' role view every page opens, and each action is off and na
   expect(Object.keys(spec)).toEqual(['source']);
   const held = { spec: { suspend: true, pin: { history: 1 } } };
   await cluster.api.must('PATCH', `${releasesPath(namespace())}/shop`, held);
+  // Until the dashboard has seen this generation, it answers that the Release has changed.
+  await page.getByRole('button', { name: /^Resume/ }).waitFor();
   await expectRefused(undoing, '2');
   expect(await cluster.api.must('GET', `${releasesPath(namespace())}/shop`)).toMatchObject(held);
 });
