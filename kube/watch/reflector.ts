@@ -127,9 +127,9 @@ export class Reflector<T extends KubeObject> {
     return this.#hasSynced && !this.#isRejected;
   }
 
-  /** Like `synced`, but also rejects with the error of the first fault, so that nobody waits for a list that is not allowed. */
+  /** Like `synced`, but until then it rejects with the error of the first fault, so that nobody waits for a list that is not allowed. */
   get first(): Promise<undefined> {
-    return this.#first.promise;
+    return this.#hasSynced ? this.synced : this.#first.promise;
   }
 
   /** The last fault, unless the mirror is up to date. */

@@ -70,6 +70,7 @@ describe('a reflector', () => {
     expect(reflector.fault).toEqual({ during: 'list', error });
     await clock.advance(1000);
     expect([reflector.hasSynced, reflector.fault]).toEqual([true, undefined]);
+    await expect(reflector.first).resolves.toBeUndefined();
     await stop();
   });
 
