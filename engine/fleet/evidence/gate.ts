@@ -65,8 +65,8 @@ export function judgeUpdates(updates: readonly Update[], rollout: FleetRollout, 
   const failing: Failing[] = [];
   const marked = new Map<Update, Update['record']>();
   for (const update of updates) {
-    if (update.record.state === 'Waiting' || !isLive(update) || isAway(update) || update.member.isEmpty)
-      continue;
+    if (!isLive(update) || isAway(update) || update.member.isEmpty) continue;
+    if (update.record.state === 'Waiting' && !hasBegunWithIt(update, rollout)) continue;
     const verdict = update.record.state === 'Converged' ? verdictOf(update, rollout, judging) : undefined;
     const record = markedBy(verdict, update, rollout, judging.gating);
     if (record !== update.record) marked.set(update, record);
@@ -100,6 +100,11 @@ export function judgeUpdates(updates: readonly Update[], rollout: FleetRollout, 
   };
 }
 
+/** It was created with the version in a wave that is over. It is not gated before its turn, but its failure is remembered. */
+function hasBegunWithIt({ wave, record, member }: LiveUpdate, { spec, status }: FleetRollout): boolean {
+  return wave < (status?.wave ?? 0) && record.attempt === undefined && member.version === spec.version;
+}
+
 function lacksVersion(verdict: Verdict): boolean {
   return verdict.is === 'unmeasured' && verdict.lacks === 'version';
 }
@@ -115,10 +120,14 @@ function markedBy(
   const { failedIn, ...clear } = record;
   if (verdict?.is === 'passing')
     return record.passed === true && failedIn === undefined ? record : { ...clear, passed: true };
+  const isWaiting = record.state === 'Waiting';
+  if (isWaiting && fixedBreach(member, signals) === undefined) return failedIn === undefined ? record : clear;
   const { state, attempt = 1, mode } = rollout.status ?? {};
   const isJudged = state === 'Running' && mode !== 'Expedited' && !rollout.spec.completedBefore;
-  if (failedIn === attempt || !isJudged || record.exempt !== undefined) return record;
+  if (failedIn === attempt || !isJudged || (isWaiting ? record.kept : record)?.exempt !== undefined)
+    return record;
   const isFailing =
+    isWaiting ||
     verdict !== undefined ||
     (record.attempt === attempt &&
       member.version === rollout.spec.version &&

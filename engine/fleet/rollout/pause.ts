@@ -1,5 +1,4 @@
 import { parseDuration } from '../../../api/duration.ts';
-import type { FleetRolloutStatus } from '../../../api/fleet/rollout.ts';
 import { FLEET_DEFAULTS } from '../../../api/limits.ts';
 import { timestamp } from '../../status/conditions.ts';
 import { allowed, haveTooManyFailed } from '../evidence/budget.ts';
@@ -9,6 +8,7 @@ import type { Look, StatusChange } from './look.ts';
 import { problemOf } from '../evidence/observe.ts';
 import { isDue, isLive, type LiveUpdate } from '../members/updates.ts';
 import { storeKey } from '../../../api/object.ts';
+import type { FleetRolloutStatus, FleetRollout } from '../../../api/fleet/rollout.ts';
 
 type Pause = NonNullable<FleetRolloutStatus['pause']>;
 type Reason = Omit<Pause, 'by' | 'wave' | 'at'>;
@@ -43,7 +43,7 @@ function ofLost({ gate, behind, schedule: { attempt, spec }, rollout }: Look): R
   const lost = gate.updates.filter(
     (update) =>
       update.record.failedIn === attempt &&
-      (!isLive(update) || update.member.isEmpty || update.record.state === 'Waiting'),
+      (!isLive(update) || update.member.isEmpty || isSetBack(update, rollout)),
   );
   const [first] = lost;
   if (first === undefined) return undefined;
@@ -61,6 +61,10 @@ function ofLost({ gate, behind, schedule: { attempt, spec }, rollout }: Look): R
     member === undefined ? 'gone' : (member.skippedBy ?? (member.isEmpty ? 'without pods' : 'set back'));
   const why = `${storeKey(record)} did not pass the gate with ${rollout.spec.version}, and is now ${how}: go back if the version is the cause, or else resume`;
   return { ...inconclusive(why), member: storeKey(record) };
+}
+
+function isSetBack({ record, member }: LiveUpdate, { spec }: FleetRollout): boolean {
+  return record.state === 'Waiting' && (record.attempt !== undefined || member.version !== spec.version);
 }
 
 export function paused({ situation, schedule, clock }: Look, reason: Reason): StatusChange {
