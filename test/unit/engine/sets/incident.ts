@@ -255,7 +255,7 @@ class Incident {
   #resume(): string | undefined {
     const { server, releases } = this.#world;
     if (server?.state === 'Paused')
-      for (const [app, content] of Object.entries(this.#head))
+      for (const [app, content] of this.#commits.flatMap((commit) => Object.entries(commit)))
         if (!releases.has(`${app}.staging`)) this.#resumed.add(content);
     return server?.act('Resume');
   }
