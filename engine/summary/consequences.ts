@@ -71,5 +71,5 @@ export const RULE_SET_CONSEQUENCES: Readonly<Record<Exclude<RuleSetReason, 'Rule
   RulesInvalid:
     'Objects that an invalid rule matches stay Unknown. Waves that wait for their health do not start.',
   RuleFailed:
-    'The rules for the kind of the object decide about its health. They may not know what your rule knows.',
+    'The rules for the kind of the object decide about its health. If they know nothing about it, it is Unknown, and gates stay closed.',
 };

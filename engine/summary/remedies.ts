@@ -92,8 +92,8 @@ const REMEDIES: Readonly<Record<ReadyReason, Remedy>> = {
     CONTINUES,
   ],
   WaitingForDependency: () => [
-    'Check the last Release of each chain listed above, with `release why`. If it is pinned or suspended, somebody has to end that.',
-    'Convoy then continues automatically.',
+    'Check the last Release of each chain listed above. If it was rolled back, or is pinned or suspended, somebody has to act there.',
+    'This Release continues by itself when that one is ready with the same version.',
   ],
   DependencyFailed: () => [
     'Fix the last Release of each chain listed above. If they wait for each other, remove one from spec.syncPolicy.dependsOn.',

@@ -44,7 +44,8 @@ function firstFaults(reports: readonly HealthReport[]): string[] {
   for (const { fault = '', kind, name } of reports) {
     const [rule = ''] = fault.split(': ', 1);
     const set = rule.replace(/^.*\[\d+\]/, '');
-    if (fault !== '' && !first.has(set)) first.set(set, `${fault}, on ${kind} ${name}; another rule decided`);
+    if (fault !== '' && !first.has(set))
+      first.set(set, `${fault}, on ${kind} ${name}; the rules for its kind apply instead`);
   }
   return [...first.values()];
 }

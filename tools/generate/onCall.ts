@@ -27,7 +27,7 @@ const REASONS = Object.keys(CONSEQUENCES) as TroubleReason[];
 
 /** What does not fit into a terminal. */
 const MORE: Readonly<Partial<Record<TroubleReason, string>>> = {
-  Retrying: `The API server is busy, a webhook does not answer, a quota is used up, or a Namespace is being deleted or does not exist yet.
+  Retrying: `The API server is busy, a webhook does not answer, a quota is used up, or a Namespace is being deleted.
 No \`syncFailed\` hook starts.`,
   OwnershipConflict: `The annotation \`convoy.kumodo.io/adoption-policy: Always\` takes the object from the other Release, which then stops. With
 \`Never\`, Convoy also rejects objects that exist and belong to nobody.`,

@@ -27,3 +27,11 @@ it('A Release on a paused Cluster is not told to resume, which would do nothing'
   expect(remedy({ clusterRef })).toMatch(/^kubectl -n apps patch clusters\S+ prod .*"paused":false/);
   expect(remedy({ clusterRef, suspend: true })).toBe('kubectl convoy release resume podinfo -n apps');
 });
+
+it.each(reasons)(
+  'Only a command names `release why` for %s, since that page leaves such lines out',
+  (reason) => {
+    const naming = remedyFor(reason, RELEASE).filter((line) => line.includes('release why'));
+    expect(naming.filter((line) => !line.startsWith('kubectl '))).toEqual([]);
+  },
+);

@@ -34,29 +34,26 @@ test.each([
   [
     'pinned, with another source',
     { ...pinned, source: { git: { url: 'other' } } },
-    { runs: 'old' },
+    { runs: 'old', fetched: 'old' },
     undefined,
   ],
   ['manual, and has not seen the commit', manual, { runs: 'old', fetched: 'old' }, 'the same revision'],
   ['manual, and was synced', manual, { runs: 'new', fetched: 'new' }, undefined],
-])(
-  'A commit waits, or not, for a healthy dependency that is %s',
-  (_, spec, { runs, fetched = runs }, why) => {
-    const conditions = ['Applied', 'Healthy'].map((type) => ({
-      type,
-      status: 'True',
-      observedGeneration: 1,
-    }));
-    const applied = { renderRef: runs, revision: runs };
-    const staging = release('staging', {
-      spec: { source, ...spec },
-      status: { conditions, inputs: inputsAt(fetched), lastAttempted: applied, lastSuccessful: applied },
-    });
-    const production = release('production', {
-      spec: { source, syncPolicy: { dependsOn: [{ name: 'staging' }] } },
-    });
-    const known = new Map([['shop/staging', staging]]);
-    const unmet = judgeDependencies(production, known, { inputs: inputsAt('new'), since: 0 }, 0);
-    expect(unmet?.message).toEqual(why && expect.stringContaining(why));
-  },
-);
+])('A commit waits, or not, for a healthy dependency that is %s', (_, spec, { runs, fetched }, why) => {
+  const conditions = ['Applied', 'Healthy'].map((type) => ({
+    type,
+    status: 'True',
+    observedGeneration: 1,
+  }));
+  const applied = { renderRef: runs, revision: runs };
+  const staging = release('staging', {
+    spec: { source, ...spec },
+    status: { conditions, inputs: inputsAt(fetched), lastAttempted: applied, lastSuccessful: applied },
+  });
+  const production = release('production', {
+    spec: { source, syncPolicy: { dependsOn: [{ name: 'staging' }] } },
+  });
+  const known = new Map([['shop/staging', staging]]);
+  const unmet = judgeDependencies(production, known, { inputs: inputsAt('new'), since: 0 }, 0);
+  expect(unmet?.message).toEqual(why && expect.stringContaining(why));
+});
