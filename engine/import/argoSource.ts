@@ -206,6 +206,7 @@ function helmOf(
       field: helm.has('valuesObject') ? 'valuesObject' : 'values',
     },
     ...{ name: from.object.metadata.name, namespace, showsSecrets: around.showsSecrets === true },
+    isTemplate: around.isTemplate === true,
   });
   const parameters = helm.list('parameters').map((one) => ({
     isText: one.flag('forceString') === true,

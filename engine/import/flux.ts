@@ -71,7 +71,7 @@ export function importKustomization(from: Foreign, around: Surroundings): Import
           ? [{ type: 'annotations', annotations: { [UPDATE_POLICY]: 'Recreate' } }]
           : []),
       ],
-      healthAssessment: healthOf(spec),
+      ...healthOf(spec),
       syncPolicy: {
         ...common.syncPolicy,
         prune: { orphaned: prunes || undefined },
@@ -217,8 +217,16 @@ function healthOf(spec: Fields): object | undefined {
   return undefined;
 }
 
-export function assessmentOf(rules: object[] | undefined, deadline: string | undefined): object {
-  return { ...(deadline !== undefined && { deadline }), ...(rules && { rules }) };
+/** A deadline has no effect without a failure policy. */
+export function assessmentOf(
+  rules: object[] | undefined,
+  deadline: string | undefined,
+  rollback: 'Never' | 'OnReleaseFailure' = 'Never',
+): object {
+  return {
+    healthAssessment: { ...(deadline !== undefined && { deadline }), ...(rules && { rules }) },
+    ...(deadline !== undefined && { failurePolicy: { rollback } }),
+  };
 }
 
 export function healthRulesIn(spec: Fields): object[] | undefined {

@@ -193,12 +193,8 @@ function rolloutOf(spec: Fields): object {
     );
   remediation.note('same', 'ignoreTestFailures', 'the tests of a chart are not run');
   if (!waits) return {};
-  if (onlyRetries || !(atLast ?? retries !== 0))
-    return { healthAssessment: assessmentOf(rules, timeoutOf(spec)) };
-  return {
-    healthAssessment: assessmentOf(rules, timeoutOf(spec) ?? '5m'),
-    failurePolicy: { rollback: 'OnReleaseFailure' },
-  };
+  if (onlyRetries || !(atLast ?? retries !== 0)) return assessmentOf(rules, timeoutOf(spec));
+  return assessmentOf(rules, timeoutOf(spec) ?? '5m', 'OnReleaseFailure');
 }
 
 function noteTheRest(spec: Fields): void {

@@ -12,20 +12,34 @@ import { importAsSets, importClusterSecret } from './sets/applicationSet.ts';
 
 const CONVERSIONS: Readonly<Record<string, (from: Foreign, around: Surroundings) => Imported | Imported[]>> =
   {
-    'argoproj.io/Application': (from, around) =>
-      around.prefersSets === true && around.all.some((set) => isMadeBy(from, set))
-        ? []
-        : importApplication(from, around),
+    'argoproj.io/Application': importMember,
     'argoproj.io/ApplicationSet': importSet,
     'kustomize.toolkit.fluxcd.io/Kustomization': importKustomization,
     'helm.toolkit.fluxcd.io/HelmRelease': importHelmRelease,
   };
 
-/** Lists become plain Releases, and so do the Applications of an ApplicationSet if the input has them. */
-function importSet(from: Foreign, around: Surroundings): Imported[] {
-  const isList = Fields.of(from.object['spec'], '', [])
+function importMember(from: Foreign, around: Surroundings): Imported[] {
+  const set = around.all.find((one) => isMadeBy(from, one));
+  if (set !== undefined && around.prefersSets === true) return [];
+  const imported = importApplication(from, around);
+  if (set !== undefined && !hasOnlyLists(set))
+    imported.findings.push({
+      field: 'metadata.ownerReferences',
+      fate: 'differs',
+      why: `the handover deletes the ApplicationSet ${set.object.metadata.name}, and takes only those of its Applications that are in the input: add --sets to keep generating them`,
+    });
+  return [imported];
+}
+
+function hasOnlyLists({ object }: Foreign): boolean {
+  return Fields.of(object['spec'], '', [])
     .list('generators')
     .every((one) => one.at('list').has('elements'));
+}
+
+/** Lists become plain Releases, and so do the Applications of an ApplicationSet if the input has them. */
+function importSet(from: Foreign, around: Surroundings): Imported[] {
+  const isList = hasOnlyLists(from);
   const given = new Set(
     around.all.filter((one) => isMadeBy(one, from)).map(({ object }) => object.metadata.name),
   );

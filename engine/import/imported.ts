@@ -28,6 +28,8 @@ export interface Surroundings {
   showsSecrets?: boolean;
   /** Also make a set of an ApplicationSet that could become plain Releases. */
   prefersSets?: boolean;
+  /** The application is the template of a set, so the cluster has no object with its values. */
+  isTemplate?: boolean;
 }
 
 /** Keys of maps and indexes of lists. */

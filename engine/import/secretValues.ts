@@ -23,12 +23,13 @@ interface Origin {
   name: string;
   namespace: string;
   showsSecrets: boolean;
+  isTemplate?: boolean;
 }
 
 /** Moves the secret values of a chart to a Secret, which a step of the handover fills from the object on the cluster. */
 export function splitValues(
   all: unknown,
-  { from, resource, holder, field, showsSecrets, ...release }: Origin,
+  { from, resource, holder, field, showsSecrets, isTemplate = false, ...release }: Origin,
 ): SplitValues {
   const secret = isMap(all) ? secretsIn(all, showsSecrets) : [];
   const split = {
@@ -53,7 +54,7 @@ export function splitValues(
     values: withValuesAt(all, moved, () => undefined),
     valuesFrom: [{ kind: 'Secret', name }],
   };
-  if (!isStructured) {
+  if (!isStructured || isTemplate) {
     holder.report(
       'edit',
       field,

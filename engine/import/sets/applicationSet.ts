@@ -45,7 +45,12 @@ export function importAsSets(from: Foreign, around: Surroundings): Imported[] {
     });
     const convert = (showsSecrets: boolean): Imported =>
       withoutSecrets(
-        importApplication(application, { ...around, showsSecrets, typeAt: () => 'kustomize' }),
+        importApplication(application, {
+          ...around,
+          showsSecrets,
+          isTemplate: true,
+          typeAt: () => 'kustomize',
+        }),
         showsSecrets,
       );
     const { showsSecrets = false } = around;
@@ -59,12 +64,7 @@ export function importAsSets(from: Foreign, around: Surroundings): Imported[] {
         fate: 'edit',
         why: `${unknown} cannot be translated: write an expression in its place (docs/reference/sets.md, "Expressions")`,
       });
-    if ((imported.standIns ?? []).length > 0)
-      findings.push({
-        field: 'spec.template',
-        fate: 'edit',
-        why: 'values that may be secret are left out: create the Secret that valuesFrom names',
-      });
+
     if (imported.release === undefined) return { from, release: undefined, findings, steps: {} };
     const { name, namespace = '' } = from.object.metadata;
     const metadata = {

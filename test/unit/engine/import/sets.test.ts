@@ -165,6 +165,15 @@ test.for([
   expect(all.flatMap(lossesOf).join('\n')).toMatch(/needs an edit.*(HIDDEN|credentials are left out)/);
 });
 
+test('A set does not promise that the handover creates its Secret of values', async () => {
+  const printed = await importText(
+    imported(listed('a: b', 'path: a, helm: {valuesObject: {password: hunter2}}'), true),
+    [],
+  );
+  expect(printed).toMatch(/needs an edit.*valuesObject: password may be secret: put these values into/);
+  expect(printed).not.toContain('handover creates');
+});
+
 test('A Cluster does not get a token among the annotations of its Secret', async () => {
   const text = secret('us', 'prod').replace('replicas: "3"', 'github_token: hunter2, repo_secret: git-login');
   const printed = await importText(imported(`${listed('a: b')}\n---${text}`, true), []);
@@ -189,5 +198,8 @@ metadata: {name: shop-eu, namespace: argocd, ownerReferences: [{kind: Applicatio
 spec: ${spec}`);
     expect(all.map(({ release }) => release?.metadata.name).toSorted()).toEqual(names);
     expect(all.flatMap(lossesOf).join('\n')).not.toContain('has it again');
+    expect(all.flatMap(lossesOf).join('\n').includes('only those of its Applications')).toBe(
+      names.length === 1,
+    );
   },
 );
