@@ -129,7 +129,7 @@ function markedBy(
   const isFailing =
     isWaiting ||
     verdict !== undefined ||
-    (record.attempt === attempt &&
+    (record.attempt !== undefined &&
       member.version === rollout.spec.version &&
       (record.state === 'Failed' ||
         member.failure !== undefined ||

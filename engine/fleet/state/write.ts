@@ -74,14 +74,19 @@ function beginOf(member: Member, update: Update, rollout: FleetRollout): Write |
   };
 }
 
-/** Pods are looked at only if the member was broken before, so that other updates need no right to them. */
-function isStuck({ record, member }: Update, rollout: FleetRollout, { status }: Fleet): boolean {
+/** Pods are looked at only if the member was broken before, or a user has expedited, so that other updates need no right to them. */
+function isStuck(
+  { record, member }: Update,
+  rollout: FleetRollout,
+  { spec: { mode }, status }: Fleet,
+): boolean {
   const { spec } = rollout;
   if (member?.isStuck !== true || member.version !== spec.version || !isActive(rollout)) return false;
   const isFromUnproven = status?.completedVersions?.includes(record.from ?? '') !== true;
   const wasBroken =
     spec.completedBefore || isFromUnproven || record.kept !== undefined || record.exempt === 'Unhealthy';
-  return wasBroken && record.state !== 'Waiting';
+  const isUrgent = mode !== 'Expedited' && (rollout.status?.mode ?? 'Progressive') !== 'Progressive';
+  return (wasBroken || isUrgent) && record.state !== 'Waiting';
 }
 
 function correct(

@@ -4,12 +4,12 @@ import { randomFrom } from '../../../../support/random.ts';
 import { MINUTE, START } from '../server.ts';
 import { Estate, FIRST } from './estate.ts';
 import { type Instance, KINDS, type Symptom } from './instance.ts';
-import { Judge } from './judge.ts';
+import { Judge, SOAK_MS } from './judge.ts';
 
 const BAD = ['1.1.0', '1.1.1'];
 const GOOD = '1.2.0';
 const LAST = '2.0.0';
-const SOAK = '30s';
+const SOAK = `${SOAK_MS / 1000}s`;
 /** After the soak of the canary. */
 const LATE_MS = 50_000;
 const STEPS = 7;

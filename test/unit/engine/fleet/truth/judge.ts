@@ -7,6 +7,7 @@ import type { Instance } from './instance.ts';
 
 /** A controller needs a tick to see something, and one that is killed writes in the next what it has decided. */
 const REACTION_MS = 20_000;
+export const SOAK_MS = 30_000;
 
 export class Judge {
   /** What went wrong, each with its rule before a colon. */
@@ -15,7 +16,7 @@ export class Judge {
   /** Versions that are bad from their first moment, on every member. */
   readonly #bad: readonly string[];
   /** Since when a version has shown a fault in the canary, and no user has answered. */
-  readonly #shown = new Map<string, number>();
+  readonly #shown = new Map<string, { sinceMs: number; by: Instance }>();
   /** Versions that may go anywhere: they have completed, or a user has said so. */
   readonly #free = new Set([FIRST]);
   readonly #withErrors = new Set<string>();
@@ -52,6 +53,8 @@ export class Judge {
     const estate = this.#estate;
     for (const action of estate.list<FleetAction>('FleetAction'))
       if (action.status?.result === 'Done' && !this.#heard.has(action.metadata.uid)) this.#hear(action);
+    for (const [version, { by }] of this.#shown)
+      if (this.#hasRecovered(by, version)) this.#shown.delete(version);
     for (const instance of estate.members) {
       for (const pod of instance.pods) {
         const symptom = estate.physics.symptomOf(pod, instance);
@@ -64,7 +67,7 @@ export class Judge {
           !this.#shown.has(pod.version) &&
           pod.version === instance.template
         )
-          this.#shown.set(pod.version, estate.nowMs);
+          this.#shown.set(pod.version, { sinceMs: estate.nowMs, by: instance });
       }
       const isDone = instance.isLeftOut || instance.replicas === 0 || instance.runsOnly(instance.version);
       if (isDone) this.#updating.delete(instance);
@@ -76,6 +79,18 @@ export class Judge {
     const hasEnded = estate.state === 'Completed';
     if (hasEnded && (!this.#hasEnded || rollout !== this.#rollout)) this.#judgeCompletion(version);
     [this.#rollout, this.#hasEnded] = [rollout, hasEnded];
+  }
+
+  /** A fault that stays away for a whole soak, from the same member with the same version, cannot be told from a blip. */
+  #hasRecovered(instance: Instance, version: string): boolean {
+    const { members, nowMs } = this.#estate;
+    const { pods, isLeftOut, symptoms } = instance;
+    const isInGate = members.includes(instance) && !isLeftOut && pods.length > 0;
+    return (
+      isInGate &&
+      symptoms.length === 0 &&
+      pods.every((pod) => pod.version === version && nowMs - pod.startedMs >= SOAK_MS)
+    );
   }
 
   #hear({ metadata, spec, status }: FleetAction): void {
@@ -105,7 +120,7 @@ export class Judge {
     const { atOnce, bypasses, aborted } = this.#decided;
     const what = `${instance.name} gets ${version}`;
     // A fault that shows only after the soak does not stop a rollout that a user has expedited.
-    const isKnown = !atOnce && nowMs - (this.#shown.get(version) ?? Infinity) >= REACTION_MS;
+    const isKnown = !atOnce && nowMs - (this.#shown.get(version)?.sinceMs ?? Infinity) >= REACTION_MS;
     const isGuarded = mode !== 'Expedited' && instance.account !== 'own' && instance.symptoms.length === 0;
     if (isGuarded && !this.#free.has(version) && !this.#isNoWorse())
       this.expect(!this.#bad.includes(version) && !isKnown, `canary: ${what}, which is bad`);
