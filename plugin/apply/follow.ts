@@ -60,6 +60,7 @@ export async function followRollouts(
         look: (now) => look(followed, now.getTime()),
         frame: (views, page) => joinSections(views.map((view) => syncPage(view, page))),
         lines: linesOf,
+        tellsGone: false,
         isOver: (views) => views.every(({ state }) => isOver(state)),
         isTimed: true,
       }),

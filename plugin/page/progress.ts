@@ -23,15 +23,17 @@ export interface Progress<State> {
   isOver: (state: State) => boolean;
   /** Whether it also changes with the time alone. */
   isTimed?: boolean;
+  /** Whether a subject that has left the lines is reported as `gone`. The waves of a new render are only missing until they are listed. */
+  tellsGone?: boolean;
 }
 
 /** Shows a state until it is over. @throws the reason of the signal */
 export async function showProgress<State>(
   { io, paint }: Pick<Invocation, 'io' | 'paint'>,
-  { bell, signal, look, frame, lines, isOver, isTimed = false }: Progress<State>,
+  { bell, signal, look, frame, lines, isOver, isTimed = false, tellsGone = true }: Progress<State>,
 ): Promise<State> {
   const live = new Live(io);
-  const changes = new ChangeLines();
+  const changes = new ChangeLines({ tellsGone });
   try {
     for (;;) {
       const now = io.now();
@@ -48,7 +50,12 @@ export async function showProgress<State>(
 
 /** Prints a line each time a state changes, for output that is not a terminal. */
 export class ChangeLines {
+  readonly #tellsGone: boolean;
   #before: ProgressLines = new Map();
+
+  constructor({ tellsGone = true }: Pick<Progress<unknown>, 'tellsGone'> = {}) {
+    this.#tellsGone = tellsGone;
+  }
 
   /** @returns the lines that have changed since the last call, with a timestamp; subjects that no longer exist are `gone` */
   changed(now: ProgressLines, at: Date): string {
@@ -56,7 +63,7 @@ export class ChangeLines {
     this.#before = now;
     const lines = [...now].filter(([about, text]) => before.get(about) !== text);
     const gone = [...before.keys()]
-      .filter((about) => !now.has(about))
+      .filter((about) => this.#tellsGone && !now.has(about))
       .map((about) => [about, 'gone'] as const);
     return [...lines, ...gone]
       .map(([about, text]) => `${timestamp(at)} ${printable(`${about}: ${text}`)}\n`)

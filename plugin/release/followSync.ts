@@ -60,6 +60,7 @@ export async function followSync(invocation: Invocation): Promise<number> {
               look: () => look(followed),
               frame: syncPage,
               lines: syncLines,
+              tellsGone: false,
               isOver: ({ state }) => state.phase === 'done' || state.phase === 'failed',
             }),
         );

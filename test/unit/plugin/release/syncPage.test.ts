@@ -41,6 +41,18 @@ describe('release sync --wait', () => {
     );
   });
 
+  it('calls no wave gone that a new render has not listed yet', () => {
+    const lines = new ChangeLines({ tellsGone: false });
+    lines.changed(syncLines(view, NOW), NOW);
+    expect(lines.changed(syncLines({ ...view, inventory: [] }, NOW), NOW)).not.toContain('gone');
+  });
+
+  it('does not show the waves of the version before', () => {
+    const conditions = release.status?.conditions?.map((one) => ({ ...one, reason: 'WaitingForSync' })) ?? [];
+    const before = { ...release, status: { ...release.status, conditions } };
+    expect([...syncLines({ ...view, release: before }, NOW).keys()]).toEqual(['sync', 'release']);
+  });
+
   it('ends with the number of objects and waves', () => {
     expect(doneText(view, NOW)).toBe('4 objects in 3 waves, after 12s');
   });
