@@ -122,7 +122,9 @@ const VERBS: Readonly<Record<FleetAction['spec']['verb'], Verb>> = {
       };
     const change: StatusChange = {
       mode: wasProven || skipCanary ? 'Expedited' : 'CanaryFirst',
-      ...(!wasProven && skipCanary && { canary: { wave: canary.wave, skippedBy: action.metadata.name } }),
+      ...(skipCanary &&
+        !spec.completedBefore &&
+        canary.provenBy === undefined && { canary: { wave: canary.wave, skippedBy: action.metadata.name } }),
       ...(mayBypass && { bypassesWindows: true }),
     };
     if (status.state === 'Paused') return { ...resumed(rollout, situation), ...change };

@@ -133,6 +133,19 @@ test('`requires` holds wave 0 until the other Fleet has completed the version fo
   expect(world.state).toBe('Completed');
 });
 
+test.for(['Progressive', 'Expedited'] as const)(
+  'With mode %s, `--skip-canary` releases a rollout that `requires` holds',
+  (mode) => {
+    const world = fleetWith({ mode, requires: [{ fleet: 'staging' }] });
+    world.edit({ version: '1.1.0' });
+    world.run(MINUTE);
+    expect(world.updated('1.1.0')).toEqual([]);
+    world.act('Expedite', { skipCanary: true });
+    world.run(5 * MINUTE);
+    expect(world.state).toBe('Completed');
+  },
+);
+
 /** Staging has just completed 1.1.0, and production wants it after 20 minutes there. */
 function promoted(): { staging: World; world: World; run: (ms: number) => void } {
   const staging = fleetWith({ mode: 'Expedited' });
