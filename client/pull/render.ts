@@ -151,11 +151,13 @@ export async function renderAlone(
   };
 }
 
+const WITHOUT_DEFAULT = /\$\{#?(\w+)(?![\w=-]|:[=-])/g;
+
 /** Gives a value to the variables of these texts that only the cluster may have. */
 function withStandIns(release: Release, texts: readonly string[]): Release {
   const { content = {} } = release.spec;
   if (content.variablesFrom === undefined) return release;
-  const names = texts.flatMap((text) => Array.from(text.matchAll(/\$\{(\w+)\}/g), ([, name = '']) => name));
+  const names = texts.flatMap((text) => Array.from(text.matchAll(WITHOUT_DEFAULT), ([, name = '']) => name));
   const standIns = names.map((name) => [name, `unknown-${name.toLowerCase().replaceAll('_', '-')}`] as const);
   const variables = { ...Object.fromEntries(standIns), ...content.variables };
   return { ...release, spec: { ...release.spec, content: { ...content, variables } } };

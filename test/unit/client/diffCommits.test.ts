@@ -422,6 +422,21 @@ test('Variables of the cluster get a stand-in', async () => {
   expect(text).toMatch(/variablesFrom is in the cluster[^]*v: unknown-the-stage/);
 });
 
+test.for([
+  ['${STAGE^^}', 'UNKNOWN-STAGE'],
+  ['${STAGE:0:7}', 'unknown'],
+  ['${STAGE/stage/zone}', 'unknown-zone'],
+  ['a${#STAGE}', 'a13'],
+  ['${STAGE:=test}', 'test'],
+  ['${STAGE:-${ZONE,,}}', 'unknown-zone'],
+] as const)('Without a cluster, %s is %s', async ([v, value]) => {
+  const { text } = await pull(
+    { ...PLAIN, 'a.yaml': release('a', { variablesFrom: [{ kind: 'ConfigMap', name: 'a' }] }) },
+    { 'a/a.yaml': configMapYaml('a', { v }) },
+  );
+  expect(text).toContain(`v: ${value}\n`);
+});
+
 test('Labels of a Release and settings of a set are changes', async () => {
   const { releases, others } = await pull(
     { ...OF_SET, ...PLAIN },
