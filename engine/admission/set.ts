@@ -8,6 +8,9 @@ import { ExpansionError } from '../sets/template.ts';
 import { reviewFleet } from './fleet.ts';
 import { type Review, reviewSchema } from './review.ts';
 
+const IDLE_CANARY = 'spec.canary has no effect: it';
+const FOR_NEWCOMERS = 'spec.canary only holds back new applications: in a rollout, it';
+
 /** Checks the expressions of a set, and its Fleet. Its Releases are checked when they are generated. */
 export async function reviewSet(object: KubeObject): Promise<Review> {
   const review = await reviewSchema(object);
@@ -28,7 +31,11 @@ export async function reviewSet(object: KubeObject): Promise<Review> {
     spec: fleetSpecOf(set, 'first'),
   };
   const { problems, warnings } = await reviewFleet(fleet);
-  const inSet = (text: string): string => text.replaceAll(/\bspec\./g, 'spec.fleet.');
+  const inSet = (text: string): string =>
+    (set.spec.fleet?.canary?.soak === undefined ? text : text.replace(IDLE_CANARY, FOR_NEWCOMERS)).replaceAll(
+      /\bspec\./g,
+      'spec.fleet.',
+    );
   return { problems: problems.map(inSet), warnings: [...warnings.map(inSet), ...bypassing(set)] };
 }
 

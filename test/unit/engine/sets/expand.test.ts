@@ -125,6 +125,12 @@ test('More than 10,000 Releases are refused', () => {
   expect(() => expanded(setOf({}), clusters)).toThrow('more than 10000 Releases');
 });
 
+test('Admission says what the soak of a canary does in a set without own accounts', async () => {
+  const { warnings } = await reviewSet(setOf({ fleet: { canary: { soak: '1m' } } }));
+  expect(warnings.join('\n')).toMatch(/spec.fleet.canary only holds back new applications/);
+  expect(warnings.join('\n')).not.toContain('has no effect');
+});
+
 test('Admission checks the expressions, and warns of what passes the waves by', async () => {
   expect((await reviewSet(setOf({ where: "clster.name == 'a'" }))).problems).toEqual([
     expect.stringContaining('did you mean cluster?'),
