@@ -7,7 +7,7 @@ import { chartHookObject, hookJob, hookJobName, type HookOccasion } from '../../
 import { hasEnded, heldBy, type HookOutcome, outcomeOf } from '../../engine/hooks/outcome.ts';
 import { findLive } from '../../kube/find.ts';
 import { type ApiResource, JOBS, PODS } from '../../kube/resource.ts';
-import { isAlreadyExists, isConflict } from '../../kube/transport/errors.ts';
+import { isAlreadyExists, isConflict, isForbidden, unless } from '../../kube/transport/errors.ts';
 import type { ReleaseRun } from '../run/run.ts';
 import type { Services } from '../run/services.ts';
 import { isOwnedBy } from '../../api/ownership.ts';
@@ -43,7 +43,9 @@ async function isGone(services: Services, release: Release, hook: HookStatus, wh
   const resource = runnerOf(hook);
   const { client } = services.target;
   const at = placeOf(hook);
-  const job = await findLive(client, resource, at);
+  // A hook that was refused has no Job, and may be in a place that the Release cannot even read.
+  const wasRefused = hook.uid === undefined && hook.state !== 'Running';
+  const job = await findLive(client, resource, at).catch(unless((error) => wasRefused && isForbidden(error)));
   const { uid = '', deletionTimestamp } = job?.metadata ?? {};
   if (job === undefined || uid !== (hook.uid ?? uid)) return true;
   // It has the name of a hook that was not created yet.

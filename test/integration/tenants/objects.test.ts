@@ -1,6 +1,6 @@
 import { afterEach, beforeAll, expect, test } from 'vitest';
 import { API_VERSION } from '../../../api/group.ts';
-import { createRelease, waitForReady } from '../../support/releases.ts';
+import { createRelease, releasesPath, waitForReady } from '../../support/releases.ts';
 import { configMap, inline, usePlatform } from './platform.ts';
 
 const platform = usePlatform();
@@ -106,6 +106,21 @@ const attacks: [string, (neighbour: string) => object, RegExp][] = [
 
 test.each(attacks)('a Release cannot %s', async (_, specFor, why) => {
   await platform.refuses(specFor(platform.neighbour), why);
+});
+
+test('a hook that was refused blocks neither the next version nor the deletion', async () => {
+  const hookIn = (namespace: string) => {
+    const metadata = { name: 'hook', namespace, annotations: { 'convoy.kumodo.io/hook': 'postSync' } };
+    const job = { apiVersion: 'batch/v1', kind: 'Job', metadata, spec: { template: podOf({}) } };
+    return inline(configMap('refused'), job);
+  };
+  const path = releasesPath(platform.home);
+  await platform.create('refused', hookIn(platform.neighbour));
+  await platform.says('refused', /^HookFailed/);
+  await platform.mallory.must('PATCH', `${path}/refused`, { spec: hookIn('default') });
+  await platform.says('refused', /^HookFailed: .* in the namespace "default"/);
+  await platform.mallory.must('DELETE', `${path}/refused`);
+  await platform.admin.waitForGone(path, 'refused');
 });
 
 test('a Release cannot apply a render of another Release', async () => {
