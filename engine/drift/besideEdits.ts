@@ -34,13 +34,21 @@ export function besideEdits(
 function unedited(value: unknown, steps: readonly string[], owners: Owners, keepsRemoved: boolean): unknown {
   const { own, others } = owners;
   const isWhole = (set: object): boolean => Object.keys(set).length === 0;
-  // A list or a map that has one owner as a whole is edited as a whole, whichever part of it is named.
-  if (own.some(isWhole) || (others.length === 0 && !keepsRemoved)) return value;
+  // A list or a map that has one owner as a whole is edited as a whole, whichever part of it is named. A map that Convoy has sent
+  // empty looks the same, but others own its parts.
+  const isAtomic = own.some(isWhole) && others.every(isWhole);
+  if (isAtomic || (others.length === 0 && !keepsRemoved)) return value;
   if (own.length === 0 && (others.some(isWhole) || (steps.length === 0 && keepsRemoved))) return undefined;
   return withParts(value, { steps, owners }, (part, rest, ofPart, isItem) => {
     const left = unedited(part, rest, ofPart, keepsRemoved);
-    return isItem && left !== undefined ? withKeys(left, part, [...own, ...others]) : left;
+    if (isItem) return left === undefined ? left : withKeys(left, part, [...own, ...others]);
+    // Convoy would come to own a map that it sends empty.
+    return isEmptyMap(left) && !isEmptyMap(part) ? undefined : left;
   });
+}
+
+function isEmptyMap(value: unknown): boolean {
+  return isMap(value) && Object.keys(value).length === 0;
 }
 
 /** An item of a list cannot be sent without the fields that identify it. */
