@@ -150,6 +150,7 @@ function sameEntry(a: InventoryEntry, b: InventoryEntry): boolean {
     a.deleteOrder === b.deleteOrder &&
     a.renderRef === b.renderRef &&
     a.existedBefore === b.existedBefore &&
+    a.kept === b.kept &&
     a.purged === b.purged &&
     sameHealth(a.health, b.health)
   );

@@ -14,6 +14,8 @@ export interface Sendable {
   object: KubeObject;
   /** Its JSON text, which keeps numbers that a double cannot hold. */
   body: string;
+  /** The manifest with the fields that are left to others. A new object needs them. */
+  whole?: Sendable;
 }
 
 export interface Sent {

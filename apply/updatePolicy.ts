@@ -66,22 +66,26 @@ async function applyOrRecreate(
   } catch (error) {
     if (immutableFields(error).length === 0) throw error;
   }
-  const { object } = sendable;
+  const { object, whole = sendable } = sendable;
   const resource = await resourceOf(cluster, object);
   const live = await findLive(cluster.client, resource, object.metadata, {
     signal: options.signal,
   });
   if (live !== undefined) {
-    await refuseDeletion(cluster, live, options.signal);
-    await proveCreatable(cluster, resource, sendable, options.signal);
+    await refuseDeletion(cluster, { live, wanted: whole.object }, options.signal);
+    await proveCreatable(cluster, resource, whole, options.signal);
     if (options.dryRun === true) return { object: live, resource, created: false, isRecreated: true };
     await remove(cluster, resource, live, options.signal);
   }
-  return await applyObject(cluster, sendable, options);
+  return await applyObject(cluster, whole, options);
 }
 
-async function refuseDeletion(cluster: TargetCluster, live: KubeObject, signal: AbortSignal): Promise<void> {
-  const annotation = keptBy(live);
+async function refuseDeletion(
+  cluster: TargetCluster,
+  { live, wanted }: Record<'live' | 'wanted', KubeObject>,
+  signal: AbortSignal,
+): Promise<void> {
+  const annotation = keptBy(live) ?? keptBy(wanted);
   if (annotation !== undefined) {
     throw new RecreateRefused(
       `an immutable field differs, and it is annotated ${annotation}, so it is not recreated – take that annotation off it, or keep the old value`,
@@ -235,7 +239,8 @@ async function sendBody(
     const beside = await applyBesideEdits(cluster, planned, body, options);
     if (beside !== undefined) return beside;
   }
-  const sendable = await withoutYielded(cluster, planned, body, options);
+  const whole = { object: planned.object, body };
+  const sendable = { ...(await withoutYielded(cluster, planned, body, options)), whole };
   const send = POLICIES[updatePolicy];
   const { isFilled = false } = sendable;
   const answer = await send(cluster, sendable, options).catch(async (error: unknown) => {

@@ -126,7 +126,7 @@ function raise(orders: Map<string, number>, key: string, order: number): void {
 export function reasonToLeave(
   live: KubeObject,
   release: Release,
-  { uid = '', existedBefore = false }: Pick<InventoryEntry, 'uid' | 'existedBefore'>,
+  { uid = '', existedBefore = false, kept = false }: Pick<InventoryEntry, 'uid' | 'existedBefore' | 'kept'>,
   home: HomeNamespace,
 ): string | undefined {
   if (live.metadata.uid === release.metadata.uid) return 'it is this Release itself';
@@ -137,7 +137,8 @@ export function reasonToLeave(
   const isKnown = live.metadata.uid === uid;
   if (!isApplied(live) || !(isKnown || isOwnedBy(live, release))) return reasonNotOurs(isKnown, uid);
   const annotation = keptBy(live);
-  return annotation && `it has the annotation ${annotation}`;
+  if (annotation !== undefined) return `it has the annotation ${annotation}`;
+  return kept ? 'its manifest says that it is kept' : undefined;
 }
 
 function reasonNotOurs(isKnown: boolean, uid: string): string {

@@ -148,6 +148,9 @@ spec:
                       existedBefore:
                         type: boolean
                         description: If true, the object is a Namespace that existed before the Release applied it; it is never deleted.
+                      kept:
+                        type: boolean
+                        description: If true, the object is never updated, and its manifest says that it is never deleted.
                       purged:
                         type: boolean
                         description: If true, the object was deleted because of its purge-order.

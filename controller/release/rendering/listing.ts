@@ -9,6 +9,7 @@ import { objectsOfPlan, type Plan } from '../../../engine/plan/plan.ts';
 import { NAMESPACES } from '../../../kube/resource.ts';
 import { isForbidden, isNotFound } from '../../../kube/transport/errors.ts';
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
+import { keptBy } from '../../../engine/objects/helmAnnotations.ts';
 
 /**
  * Lists every object of the render in the inventory and writes it. This happens before the first apply, so that a controller that is
@@ -45,6 +46,8 @@ export function listBeforeApply(
     if (strategy !== DEFAULT_SYNC_STRATEGY) entry.strategy = strategy;
     if (strategy === 'waitForHealthyWithTimeout') entry.timeout = formatDuration(planned.timeoutMs);
     if (deleteOrder !== DEFAULT_DELETE_ORDER) entry.deleteOrder = deleteOrder;
+    // The live object may never get the annotation.
+    if (planned.updatePolicy === 'Once' && keptBy(planned.object) !== undefined) entry.kept = true;
     if (known?.uid !== undefined) entry.uid = known.uid;
     if (known?.health !== undefined) entry.health = known.health;
     if (known?.existedBefore !== undefined) entry.existedBefore = known.existedBefore;

@@ -87,6 +87,38 @@ test('Only the named fields stay, and their time ends by itself', async () => {
   await expect.poll(() => web(`${MAIN}.args`)).toBe('["a","b"]');
 });
 
+test.for([
+  ['with its path', ['spec.template.spec.containers[0].resources.limits.memory'], 'limits: {memory: 1Gi}'],
+  ['in a map that the source had left empty', [], ''],
+] as const)('An edit of the only key of a map stays %s', async ([, paths, limits]) => {
+  await releases.create({ source: { inline: source('web:1', `resources: {${limits}}`) } });
+  await releases.ready('Applied');
+  await allow('deployment/web', ...paths, '--for', '1h');
+  await kubectl('set', 'resources', 'deployment/web', '--limits=memory=2Gi');
+  await untilSeen();
+  await releases.inline(source('web:2', 'resources: {limits: {memory: 3Gi}}'));
+  await releases.ready('Applied');
+  await releases.sync('one');
+  await releases.sync('two');
+  expect(await web(`${MAIN}.image} {${MAIN}.resources.limits.memory`)).toBe('web:2 2Gi');
+});
+
+test('An edited object that has to be recreated gets all values of the source', async () => {
+  const recreated = (label: string) =>
+    source('web:1')
+      .replace('{name: web}', '{name: web, annotations: {convoy.kumodo.io/update-policy: Recreate}}')
+      .replace('replicas: 1', 'replicas: 2')
+      .replaceAll('{a: b}', `{a: ${label}}`);
+  await releases.create({ source: { inline: recreated('b') } });
+  await releases.ready('Applied');
+  await allow('deployment/web', '--for', '1h');
+  await kubectl('scale', 'deployment/web', '--replicas=0');
+  await kubectl('set', 'image', 'deployment/web', 'main=web:9');
+  await releases.inline(recreated('c'));
+  await releases.ready('Applied');
+  expect(await web(`.spec.replicas} {${MAIN}.image} {.spec.selector.matchLabels.a`)).toBe('2 web:1 c');
+});
+
 test('A wrong object, path or time is rejected with what to write, and a suspension keeps its reason', async () => {
   await releases.create({ source: { inline: source('web:1') } });
   await releases.ready('Applied');

@@ -10,6 +10,7 @@ const releases = useReleases();
 type Annotations = Record<string, string>;
 const RECREATE = { 'convoy.kumodo.io/update-policy': 'Recreate' };
 const ONCE = { 'convoy.kumodo.io/update-policy': 'Once' };
+const KEEP = { 'convoy.kumodo.io/prune': 'disabled' };
 
 function configMap(name: string, data: object, annotations: Annotations = {}, more: object = {}): object {
   return { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name, annotations }, data, ...more };
@@ -62,6 +63,12 @@ describe('A change of an immutable field', () => {
     expect(status?.inventory).toEqual({ entries: 2, shards: 1 });
     const [shard] = await releases.inventory();
     expect(JSON.stringify(shard)).toContain(uidOf(second));
+  });
+
+  test('does not recreate an object that the same version protects', async () => {
+    await create(sealed('one'));
+    await change(sealed('two', { ...RECREATE, ...KEEP }));
+    expect(readyMessage(await releases.ready('DryRunFailed'))).toContain('so it is not recreated');
   });
 
   test('does not recreate an object that would be rejected as a new object, too', async () => {
@@ -207,4 +214,15 @@ describe('An object with the update policy Once', () => {
     const live = await releases.find('deployments/db', '/apis/apps/v1');
     expect(live?.metadata['labels']).toBeUndefined();
   });
+});
+
+test('An object that is never updated stays if a later version protects it', async () => {
+  await create(configMap('seed', { a: '1' }, ONCE), configMap('other', { a: '1' }, ONCE));
+  await change(configMap('seed', { a: '1' }, { ...ONCE, ...KEEP }), configMap('other', { a: '1' }, ONCE));
+  await releases.ready('Applied');
+  await releases.deleteAndWait();
+  expect([await releases.dataOf('seed'), await releases.find('configmaps/other')]).toEqual([
+    { a: '1' },
+    undefined,
+  ]);
 });
