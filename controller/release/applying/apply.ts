@@ -5,7 +5,7 @@ import { withHealth } from '../../../engine/status/waveEntries.ts';
 import { hasPods } from '../../../kube/find.ts';
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
 import { type ApplyOptions, applyWaves } from '../../waves/applyWaves.ts';
-import { markEndedJobs, recordJobs } from './renderJobs.ts';
+import { markEndedJobs, recordJobs, stopReplacedJobs } from './renderJobs.ts';
 import { reportChanges } from '../outcome/events.ts';
 import { type Found, type Findings, stopped } from '../outcome/found.ts';
 import { healthReader, isAssessed, recordHealth } from '../health/health.ts';
@@ -40,6 +40,7 @@ export async function applyRender(
 ): Promise<Applied> {
   const healthOf = isAssessed(run.release) ? healthReader(run, current) : undefined;
   markEndedJobs(run, current, input.jobs);
+  await stopReplacedJobs(run, current);
   await listObjects(run, current);
   const requeueAt = current.purpose === 'Rollback' ? undefined : await keepRender(run, current.rendered);
   const [ended] = await Promise.allSettled([applyAndPrune(run, current, { ...input, healthOf })]);
@@ -70,7 +71,7 @@ async function applyAndPrune(run: ReleaseRun, current: CurrentRender, options: A
     done.applied = { render: { renderRef, revision }, by: isRollback ? 'Rollback' : 'Sync', plan };
     const isByFleet = run.services.fleets.membershipOf(run.release)?.isUpdating === true;
     if (purpose !== 'Sync' || isByFleet) await replaceStuckPods(run, current, healthOf);
-    return { ...done, stop: await pruneInTime(run, current, gates) };
+    return { ...done, stop: await pruneInTime(run, current, healthOf) };
   } catch (error) {
     return { ...done, ...stopped(error, run.signal) };
   }
@@ -108,7 +109,11 @@ async function pruneInTime(
   healthOf: HealthOf | undefined,
 ): Promise<Halt | undefined> {
   const { prune: policy, mode } = run.release.spec.syncPolicy ?? {};
-  const isHeld = policy?.after === 'Healthy' && redundantEntries(current.inventory, current.plan).length > 0;
+  // What the failed version has added may be what keeps the one before from becoming healthy.
+  const isHeld =
+    policy?.after === 'Healthy' &&
+    current.purpose !== 'Rollback' &&
+    redundantEntries(current.inventory, current.plan).length > 0;
   const health = isHeld && healthOf !== undefined ? healthOfRender(current.plan, healthOf) : undefined;
   if (health === undefined || health.reason === 'AllHealthy') {
     const isRollingOut = areOldPodsRunning(run, current, healthOf);

@@ -4,11 +4,12 @@ import type { JobRecord } from '../../../api/release.ts';
 import { isJob } from '../../../engine/health/workloads.ts';
 import { objectsOfPlan, type PlannedObject } from '../../../engine/plan/plan.ts';
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
+import { deleteObjects } from '../../waves/deleteObjects.ts';
 
 // A Job that has ended is not run again for the same render, even if it was removed since (docs/reference/waves.md, "Jobs that have ended").
 // `status.jobs` records that for each render that the Release can go back to.
 
-/** Before an apply: marks the Jobs of the render that have ended and are removed, so that they are not applied again. */
+/** Before an apply: marks the Jobs of the render that have ended and are removed or replaced, so that they are not applied again. */
 export function markEndedJobs(run: ReleaseRun, current: CurrentRender, jobs: readonly JobRecord[]): void {
   const { services, release } = run;
   const { rendered, inventory } = current;
@@ -17,9 +18,13 @@ export function markEndedJobs(run: ReleaseRun, current: CurrentRender, jobs: rea
     const { key } = planned;
     const { exists, wasSent, ended } = observer.jobOf(key, bodyOf(current, planned));
     // Without a watch, it is not known whether the Job still exists.
-    if (exists || !observer.isWatched(planned)) continue;
-    const { uid, renderRef, purged } = inventory.get(key) ?? {};
+    if (!observer.isWatched(planned)) continue;
     const recorded = recordOf(jobs, current, planned)?.result;
+    // The Job of a later render may be in its place.
+    const isGoingBack = current.purpose !== 'Sync' && !wasSent && planned.purgeOrder === undefined;
+    if (exists && isGoingBack && recorded === 'Complete') inventory.endedAs(key, recorded);
+    if (exists) continue;
+    const { uid, renderRef, purged } = inventory.get(key) ?? {};
     // A UID means that the forced sync has applied it, and that its end was not recorded.
     const known = recorded === 'Due' && uid !== undefined ? undefined : recorded;
     if (purged === true && renderRef === rendered.renderRef) continue;
@@ -29,6 +34,21 @@ export function markEndedJobs(run: ReleaseRun, current: CurrentRender, jobs: rea
     if (result === 'Due') inventory.missing(key);
     else inventory.endedAs(key, result);
   }
+}
+
+/** Deletes the Jobs of an abandoned render that still run in the place of completed ones. One that has ended stays, with its logs. */
+export async function stopReplacedJobs(run: ReleaseRun, current: CurrentRender): Promise<void> {
+  const { inventory } = current;
+  const observer = run.services.observer.of(storeKey(run.release));
+  const entries = jobsOf(current).flatMap((planned) => {
+    const { exists, ended } = observer.jobOf(planned.key, bodyOf(current, planned));
+    const isRunning = exists && ended === undefined && inventory.endOf(planned.key) !== undefined;
+    return (isRunning ? inventory.get(planned.key) : undefined) ?? [];
+  });
+  if (entries.length === 0) return;
+  // The rollback does not wait for it, and the next reconcile tries again.
+  const obstacle = await deleteObjects(run, { cause: 'Prune', inventory, entries, waitMs: 0 });
+  if (obstacle !== undefined) run.services.log.info({ release: storeKey(run.release) }, obstacle.message);
 }
 
 /** After an apply: the records of all renders, with how the Jobs of this one have ended. */

@@ -14,7 +14,7 @@ export function isAssessed({ spec }: Release): boolean {
 
 /** Health of Jobs that no longer exist. */
 const REMOVED_JOBS = {
-  Complete: { state: 'Healthy', message: 'complete, and removed since' },
+  Complete: { state: 'Healthy', message: 'it has completed before' },
   Failed: { state: 'Degraded', message: 'failed, and removed since; a forced sync runs it again' },
   Unknown: {
     state: 'Unknown',

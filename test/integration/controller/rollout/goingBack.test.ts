@@ -50,6 +50,29 @@ test('With prune.after: Healthy, a renamed Deployment stays until the new one is
   expect(await releases.listed()).toEqual(['new']);
 });
 
+test('A rollback keeps the ConfigMaps of the failed version until the pods are back', async () => {
+  const web = (fate = {}) => sourceOf(deploymentIn({ wave: 0 }, 'web', fate));
+  const { cluster, namespace } = releases;
+  const pause = (paused: boolean) =>
+    cluster.api.must('PATCH', `/apis/apps/v1/namespaces/${namespace}/deployments/web`, { spec: { paused } });
+  await releases.create({
+    source: { inline: web() },
+    healthAssessment: { deadline: '5m' },
+    failurePolicy: { rollback: 'OnReleaseFailure' },
+    syncPolicy: { prune: { orphaned: true } },
+  });
+  await releases.until(rolloutIs('Succeeded'));
+  const broken = sourceOf(deploymentIn({ wave: 0 }, 'broken', { fail: 'unready' }));
+  await releases.inline(documents(web({ delay: '0s' }), broken, configMapYaml('new')));
+  await releases.until(({ status }) => status?.history?.length === 2);
+  await pause(true);
+  await releases.patch({ spec: { healthAssessment: { deadline: '1s' } } });
+  await releases.until(rolloutIs('RolledBack'));
+  await expect.poll(async () => (await releases.listed()).sort()).toEqual(['new', 'web']);
+  await pause(false);
+  await expect.poll(() => releases.listed()).toEqual(['web']);
+});
+
 test('With postSync: FailRollout, a version whose smoke test fails is rolled back and never counts as healthy', async () => {
   await releases.create({
     source: { inline: configMapYaml('old') },

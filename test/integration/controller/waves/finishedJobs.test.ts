@@ -106,6 +106,33 @@ test('A rollback does not run Jobs again that were complete in the previous rend
   expect(await runs()).toBe(2);
 });
 
+test.for([
+  ['has failed', { fail: 'exit' }, true],
+  ['still runs', { delay: '1h' }, false],
+] as const)('A rollback does not repeat a Job in the place of one that %s', async ([, fate, stays]) => {
+  const lasting = (job: Job) =>
+    jobYaml(job)
+      .replace('"ttlSecondsAfterFinished":0,', '')
+      .replace('"migrate"', '"migrate","annotations":{"convoy.kumodo.io/update-policy":"Recreate"}');
+  await releases.create({
+    source: { inline: lasting({}) },
+    healthAssessment: { deadline: '5m' },
+    failurePolicy: { rollback: 'OnReleaseFailure' },
+  });
+  await releases.until(({ status }) => status?.rollout?.state === 'Succeeded');
+  await releases.inline(lasting({ image: 'two', ...fate }));
+  await expect.poll(runs).toBe(2);
+  await healthIs(stays ? 'Degraded' : 'Progressing');
+  await releases.patch({ spec: { healthAssessment: { deadline: '1s' } } });
+  await releases.ready('RolledBack');
+  await releases.restartController();
+  await releases.patch({ spec: { pin: { history: 1 } } });
+  await releases.ready('Pinned');
+  if (stays) expect(await releases.find('jobs/migrate', JOBS)).toBeDefined();
+  else await releases.untilGone('jobs', 'migrate');
+  expect(await runs()).toBe(2);
+});
+
 test('A Job that is deleted while it runs has an unknown result, and runs again in a forced sync', async () => {
   await create(jobYaml({ delay: '1h' }), configMapYaml('web'));
   await healthIs('Progressing');
