@@ -12,7 +12,13 @@ import {
   MAY_IMPERSONATE,
   refusalWords,
 } from '../kube/refusal.ts';
-import { ApiError, isNotFound, isRetryable, isTypedPatchError } from '../kube/transport/errors.ts';
+import {
+  ApiError,
+  isNotFound,
+  isUnserved,
+  isRetryable,
+  isTypedPatchError,
+} from '../kube/transport/errors.ts';
 import { BeingRecreated } from './errors.ts';
 
 interface ApplyErrorInit {
@@ -94,10 +100,11 @@ const REMEDIES: readonly Advice[] = [
   },
   { applies: says(/namespaces ".*" not found/), advice: 'create the Namespace, or add it to the source' },
   {
-    applies: isNotFound,
+    applies: isUnserved,
     advice:
       'the cluster does not serve this kind in this version: correct apiVersion, or install its CustomResourceDefinition',
   },
+  { applies: isNotFound, advice: 'create that object, or add it to the source' },
   {
     applies: says(/failed calling webhook/),
     advice: 'that webhook does not answer: look at the pods behind its Service',

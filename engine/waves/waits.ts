@@ -109,6 +109,11 @@ function idleDeadline({ healthAssessment, failurePolicy }: ReleaseSpec): string[
 function idleTimeouts({ syncPolicy, mutations = [] }: ReleaseSpec): string[] {
   const places = [
     { path: 'spec.syncPolicy.waveStrategy', ...syncPolicy?.waveStrategy },
+    ...(syncPolicy?.dependsOn ?? []).map(({ strategy = 'waitForHealthy', timeout }, index) => ({
+      path: `spec.syncPolicy.dependsOn[${index}]`,
+      strategy,
+      timeout,
+    })),
     ...mutations.map(({ waveStrategy }, index) => ({
       path: `spec.mutations[${index}].waveStrategy`,
       ...waveStrategy,

@@ -16,6 +16,21 @@ test.each([
   );
 });
 
+test('a binding whose role is missing gets advice about the role', () => {
+  const serverMessage = 'roles.rbac.authorization.k8s.io "web" not found';
+  const details = { name: 'web', kind: 'roles' };
+  const error = new ApiError({
+    status: 404,
+    reason: 'NotFound',
+    serverMessage,
+    details,
+    request: 'PATCH /x',
+  });
+  expect(applyErrorOf(KEY, error).message).toMatch(
+    /not found – create that object, or add it to the source$/,
+  );
+});
+
 describe('a refusal with 403', () => {
   test.each([
     'configmaps "web" is forbidden: User "jo" cannot patch resource "configmaps" in API group "" in the namespace "shop"',

@@ -87,6 +87,11 @@ describe('A Release causes a warning', () => {
       'spec.syncPolicy.waveStrategy.timeout: 1m has no effect with waitForApplied: use waitForHealthyWithTimeout, or remove the timeout',
     ],
     [
+      'a timeout of a dependency without its strategy',
+      { syncPolicy: { dependsOn: [{ name: 'db', timeout: '1m' }] } },
+      'spec.syncPolicy.dependsOn[0].timeout: 1m has no effect with waitForHealthy',
+    ],
+    [
       'a cluster wave timeout without a strategy',
       ofRelease({ timeout: '1m' }),
       'spec.syncPolicy.waveStrategy.timeout: 1m has no effect with waitForApplied',
