@@ -77,7 +77,7 @@ export const APPLIED_REASONS = {
   Retrying: {
     status: 'False',
     meaning:
-      'objects are rejected temporarily (status 429 or 5xx, a quota, a missing role or Namespace); Convoy retries, and starts no hook until then',
+      'objects are rejected temporarily (status 429 or 5xx, a quota, a Namespace that is being deleted, a missing object of the render); Convoy retries, and starts no hook until then',
   },
   ApplyFailed: {
     status: 'False',

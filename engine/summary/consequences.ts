@@ -14,7 +14,7 @@ export const CONSEQUENCES: Readonly<Record<TroubleReason, string>> = {
   Pinned: 'The Release stays at the pinned version. Changes of its source are not applied.',
   RolledBack: 'The last healthy version continues to run. The failed version is not applied again.',
   WaitingForWaveHealth:
-    'The wave is applied as soon as the previous one is healthy. If its gate has a time limit, it fails then (`WaveFailed`).',
+    'The wave is applied as soon as the previous one is healthy. If its gate has a time limit, the wave fails when that has passed.',
   WaitingForStage:
     'The other objects are applied as soon as these are ready. The time limit of the next gate counts.',
   WaitingForClusterWave: 'The Release starts as soon as the Releases with a lower wave are ready.',
@@ -30,7 +30,7 @@ export const CONSEQUENCES: Readonly<Record<TroubleReason, string>> = {
   WaveFailed: 'Later waves are not applied. If the objects become healthy after all, the Release continues.',
   RolloutFailed:
     'The applied objects stay, and later waves wait until they are healthy. After a failed wave, `OnReleaseFailure` still rolls back at the deadline.',
-  DryRunFailed: 'The present version continues to run. Convoy tries again when the source changes.',
+  DryRunFailed: 'The present version continues to run. Convoy tries again at the next change or interval.',
   Retrying: 'Convoy tries again, with pauses of at most two minutes.',
   ApplyFailed: 'Some objects have the new version, and some the one before. Convoy tries again.',
   HookFailed: 'A failed `preSync` hook stops the sync: the present version continues to run.',
@@ -47,9 +47,9 @@ export const CONSEQUENCES: Readonly<Record<TroubleReason, string>> = {
     'What is applied continues to run, but new versions, corrections of drift and rollbacks may not be applied. Convoy tries again, with pauses of at most two minutes.',
   Suspended: 'Nothing is applied, and drift is not corrected, until you resume the Release.',
   Progressing:
-    'The Release becomes ready when its objects are. With a `failurePolicy`, the rollout fails at its deadline.',
+    'The Release becomes ready when its objects are. With a `failurePolicy`, an open rollout fails at its deadline, if it has one.',
   Degraded:
-    'The objects stay degraded until their cause is fixed. With a `failurePolicy`, the rollout fails at its deadline.',
+    'The objects stay degraded until their cause is fixed. With a `failurePolicy`, an open rollout fails at its deadline, if it has one.',
   AssessmentUnknown: 'Nothing is undone. A gate does not open while the health of an object is unknown.',
 };
 

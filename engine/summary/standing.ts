@@ -127,7 +127,7 @@ const SENTENCES: Readonly<Record<ReadyReason, string | ((release: Release) => st
   AllHealthy: 'All objects are healthy.',
   NotAssessed: 'All objects are applied. Health is not checked.',
   Pinned: 'It stays at a stored version until it is unpinned.',
-  RolledBack: 'The last version was not healthy in time. The one before it runs again.',
+  RolledBack: 'The last version has failed. The last healthy one runs again.',
   Suspended: 'Nothing is applied until it is resumed.',
   Progressing: (release) => `Everything is applied. ${notHealthy(release)}`,
   Degraded: (release) => {

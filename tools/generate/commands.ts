@@ -37,7 +37,7 @@ const NOTES = `## Exit codes
 | code | meaning |
 |---|---|
 | 0 | success |
-| 1 | the command, or what it waited for, has failed. \`lint\` and \`doctor\` have found errors; a diff has found differences |
+| 1 | the command, or what it waited for, has failed. \`lint\` and \`doctor\` have found errors; a \`diff\` command has found differences |
 | 2 | the command line is invalid, or a diff has failed |
 | 124 | the time of \`--timeout\` has passed |
 | 130 | you pressed Ctrl-C |

@@ -31,7 +31,7 @@ const MORE: Readonly<Partial<Record<TroubleReason, string>>> = {
 No \`syncFailed\` hook starts.`,
   OwnershipConflict: `The annotation \`convoy.kumodo.io/adoption-policy: Always\` takes the object from the other Release, which then stops. With
 \`Never\`, Convoy also rejects objects that exist and belong to nobody.`,
-  Deleting: `To delete a Release without waiting for its objects, which then stay:
+  Deleting: `To end the wait, force the deletion. Convoy deletes what it can, and the rest stays:
 
     kubectl annotate release shop -n apps convoy.kumodo.io/force-finalize=true`,
   RolledBack: 'See also [rollout and rollback](../reference/rollout.md).',
