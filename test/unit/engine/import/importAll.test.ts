@@ -76,14 +76,16 @@ test.each([
       failurePolicy: { rollback: 'OnReleaseFailure' },
     },
   ],
-  ...(['Kustomization', 'HelmRelease'] as const).map(
-    (kind) =>
-      [
-        `a ${kind} that fails at its timeout`,
-        flux(kind, `timeout: 9m${kind === 'Kustomization' ? ', wait: true' : ''}`),
-        { healthAssessment: { deadline: '9m' }, failurePolicy: { rollback: 'Never' } },
-      ] as const,
-  ),
+  [
+    'a Kustomization that fails at its timeout',
+    flux('Kustomization', 'timeout: 9m, wait: true'),
+    { healthAssessment: { deadline: '9m' }, failurePolicy: { rollback: 'Never' } },
+  ],
+  [
+    'a HelmRelease that fails at its timeout',
+    flux('HelmRelease', 'timeout: 9m'),
+    { healthAssessment: { deadline: '9m' }, failurePolicy: { rollback: 'Never' } },
+  ],
 ])('%s becomes a valid Release', async (_, text, spec) => {
   const [one] = imported(text);
   expect(one?.release).toMatchObject({ metadata: { name: 'shop', namespace: 'apps' }, spec });

@@ -48,7 +48,8 @@ describe('release sync --wait', () => {
   });
 
   it('does not show the waves of the version before', () => {
-    const conditions = release.status?.conditions?.map((one) => ({ ...one, reason: 'WaitingForSync' })) ?? [];
+    const conditions =
+      release.status?.conditions?.map((one) => ({ ...one, reason: 'WaitingForSync' as const })) ?? [];
     const before = { ...release, status: { ...release.status, conditions } };
     expect([...syncLines({ ...view, release: before }, NOW).keys()]).toEqual(['sync', 'release']);
   });
