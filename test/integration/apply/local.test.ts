@@ -62,7 +62,7 @@ test('A folder is rolled out, a broken version is taken back, and delete leaves 
 
   const said = await ends(1, apply('-f', await version(2, { fail: 'crash' }), '--deadline', '3s'));
   expect(said).toMatch(/CrashLoopBackOff/);
-  expect(said).toContain('The one before it runs again.');
+  expect(said).toContain('The last healthy one runs again.');
   expect(await names('ConfigMap')).toEqual(['ConfigMap/only-1']);
   expect(JSON.stringify((await objects())['Deployment/store']?.['spec'])).not.toContain('test-fail');
   expect((await names('Secret')).filter((name) => name.includes('-source-'))).toHaveLength(1);

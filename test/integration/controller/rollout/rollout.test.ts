@@ -128,6 +128,7 @@ describe('A deadline that expires', () => {
       await releases.inline(version(2, { fail: 'crash' }));
       const back = await releases.until(rolloutIs('RolledBack'));
       expect(await deployed()).toBe('well');
+      await releases.ready('RolledBack');
       expect(await releases.find('configmaps/only-1')).toBeDefined();
       expect(await releases.find('configmaps/only-2')).toBeUndefined();
       expect(back.status).toMatchObject({
@@ -158,7 +159,7 @@ describe('A deadline that expires', () => {
   test('rolls back without prune, and removes the objects of the failed render from the inventory', async () => {
     await healthy(specOf('OnReleaseFailure'));
     await releases.inline(version(2, { fail: 'crash' }));
-    await releases.until(rolloutIs('RolledBack'));
+    await releases.ready('RolledBack');
     expect(await releases.find('configmaps/only-2')).toBeDefined();
     expect(await releases.listed()).not.toContain('only-2');
   });
