@@ -43,7 +43,13 @@ export const releaseAllowDrift: Command = async (invocation) => {
         why: [entries.unreadable],
         hints: [`ask for permission to get ReleaseInventories in ${session.namespace}`],
       });
-    const key = namedObject(object, entries, release.metadata);
+    // The object of an edit may have left the Release since.
+    const known = [...entries, ...(forMs === 0 ? (release.status?.allowedDrift ?? []) : [])];
+    const key = namedObject(
+      object,
+      [...new Map(known.map((one) => [keyString(one), one])).values()],
+      release.metadata,
+    );
     const unchecked = forMs === 0 ? undefined : await checkPaths(session, release, key, paths);
     if (unchecked !== undefined)
       io.stderr.write(`warning: the paths are not checked: ${printable(unchecked)}\n`);

@@ -1,4 +1,3 @@
-import type { InventoryEntry } from '../../api/inventory.ts';
 import { describe, type ObjectKey, type ObjectMeta } from '../../api/object.ts';
 import { closest, firstLines } from '../../api/text.ts';
 import { CliProblem, usageProblem } from '../../client/base/problem.ts';
@@ -28,7 +27,7 @@ const NAMED = 5;
  */
 export function namedObject(
   text: string,
-  entries: readonly InventoryEntry[],
+  entries: readonly ObjectKey[],
   { name: release, namespace: home = '' }: ObjectMeta,
 ): ObjectKey {
   const [name = '', type = '', namespace, ...more] = text.split('/').reverse();

@@ -119,6 +119,16 @@ test('An edited object that has to be recreated gets all values of the source', 
   expect(await web(`.spec.replicas} {${MAIN}.image} {.spec.selector.matchLabels.a`)).toBe('2 web:1 c');
 });
 
+test('An edit can be ended after its object has left the source', async () => {
+  await releases.create({ source: { inline: source('web:1') } });
+  await releases.ready('Applied');
+  await allow('cm/flags', '--for', '1h');
+  await releases.inline(source('web:1').replace('name: flags', 'name: others'));
+  await releases.ready('Applied');
+  await allow('cm/flags', '--for', '0');
+  expect((await releases.get()).status?.allowedDrift ?? []).toEqual([]);
+});
+
 test('A wrong object, path or time is rejected with what to write, and a suspension keeps its reason', async () => {
   await releases.create({ source: { inline: source('web:1') } });
   await releases.ready('Applied');
