@@ -28,6 +28,8 @@ export interface ObjectPreview {
 export interface PreviewScope extends OwnershipScope {
   render: ReleaseRender;
   plan: Plan;
+  /** The render is a stored one, for a pin. */
+  isGoingBack: boolean;
   signal: AbortSignal;
   /** Called for each object that was tested. */
   onTested?: () => void;

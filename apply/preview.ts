@@ -18,6 +18,7 @@ import { testObjects, type TestedObject } from './dryRun.ts';
 import { ownershipOf } from './ownership.ts';
 import { createNamespace } from './targetNamespace.ts';
 import { holdersOf } from './holders.ts';
+import type { JobRecord } from '../api/release.ts';
 
 /**
  * Finds out what a sync would do, without changing anything. It takes the same steps as the controller: the dry run, the ownership of
@@ -34,7 +35,7 @@ export async function previewSync(scope: PreviewScope): Promise<ObjectPreview[]>
     plan: planFor(plan, scope.release),
     isSolvable: async (refusal) =>
       orphaned === true && after !== 'Healthy' && (await holdersOf(scope, refusal)).length > 0,
-    isGoingBack: scope.release.spec.pin !== undefined,
+    isGoingBack: scope.isGoingBack,
     bodies,
     unknown,
     signal,
@@ -94,11 +95,17 @@ async function previewObject(scope: PreviewScope, tested: TestedObject): Promise
     if (live === undefined) return creation(planned);
     const { isOurs, obstacle } = await ownershipOf(scope, planned, live);
     if (obstacle !== undefined) return { ...about(planned), action: 'refused', remarks: [`it ${obstacle}`] };
-    if (sent?.left !== undefined)
+    if (sent?.isRecreated === true && hasCompletedForPin(scope, planned))
       return {
         ...about(planned),
         action: 'unchanged',
-        remarks: [sent.notRestored ?? sent.left.notice ?? []].flat(),
+        remarks: ['it has completed for this version, and does not run again'],
+      };
+    if (sent?.left !== undefined || sent?.notRestored !== undefined)
+      return {
+        ...about(planned),
+        action: 'unchanged',
+        remarks: [sent.notRestored ?? sent.left?.notice ?? []].flat(),
       };
     const preview =
       sent === undefined ? asRendered(planned, live) : await compare(scope, planned, { live, sent, isOurs });
@@ -124,19 +131,27 @@ async function readLive({ target }: PreviewScope, planned: PlannedObject): Promi
 }
 
 /** Purged objects and Jobs that have ended are not created again for the same render. */
-function isNotAppliedAgain({ release, render, inventory }: PreviewScope, planned: PlannedObject): boolean {
-  const { key, purgeOrder } = planned;
-  const entry = inventory?.get(key);
-  if (entry?.purged === true && entry.renderRef === render.renderRef) return true;
+function isNotAppliedAgain(scope: PreviewScope, planned: PlannedObject): boolean {
+  const entry = scope.inventory?.get(planned.key);
+  if (entry?.purged === true && entry.renderRef === scope.render.renderRef) return true;
+  return recordsOf(scope, planned).some(({ result }) => result !== 'Due');
+}
+
+/** It does not replace the Job of a later render. */
+function hasCompletedForPin(scope: PreviewScope, planned: PlannedObject): boolean {
+  const isGoingBack = scope.isGoingBack && planned.purgeOrder === undefined;
+  return isGoingBack && recordsOf(scope, planned)[0]?.result === 'Complete';
+}
+
+function recordsOf({ release, render }: PreviewScope, { key, purgeOrder }: PlannedObject): JobRecord[] {
   const body = render.bodies.get(keyString(key))?.digest;
-  return (release.status?.jobs ?? []).some(
+  return (release.status?.jobs ?? []).filter(
     (job) =>
       isJob(key) &&
       job.namespace === key.namespace &&
       job.name === key.name &&
       job.body === body &&
-      (purgeOrder === undefined || job.renderRef === render.renderRef) &&
-      job.result !== 'Due',
+      (purgeOrder === undefined || job.renderRef === render.renderRef),
   );
 }
 

@@ -86,6 +86,7 @@ export async function previewRelease(
     },
     home: session.client,
     ...{ release, render, plan, inventory },
+    isGoingBack: stored !== undefined,
     known: inventory?.uids() ?? new Set(),
     signal: new AbortController().signal,
     onTested: () => onProgress(++tested, all),

@@ -73,22 +73,23 @@ export function recordJobs(
   return [...records, ...before.filter((job) => job.renderRef !== renderRef)].slice(0, MAX_JOBS);
 }
 
-/** A forced sync runs the removed Jobs of the render again. The inventory is written first, then the status. */
+/** A forced sync runs the removed Jobs of the render again, unless they were purged. The inventory is written first, then the status. */
 export async function runJobsAgain(
   { services }: ReleaseRun,
   current: CurrentRender,
   before: readonly JobRecord[],
 ): Promise<readonly JobRecord[]> {
   const { renderRef } = current.rendered;
-  const due = jobsOf(current).map((planned): JobRecord => {
+  const jobs = jobsOf(current).filter(({ key }) => current.inventory.get(key)?.purged !== true);
+  const due = jobs.map((planned): JobRecord => {
     const { namespace, name } = planned.key;
     return { namespace, name, body: bodyOf(current, planned), renderRef, result: 'Due' };
   });
   if (due.length === 0) return before;
-  for (const { key } of jobsOf(current)) current.inventory.missing(key);
+  for (const { key } of jobs) current.inventory.missing(key);
   await current.store.write(current.inventory, services.now().getTime());
-  const isDue = ({ namespace, name, body }: JobRecord): boolean =>
-    due.some((job) => job.namespace === namespace && job.name === name && job.body === body);
+  const isDue = (job: JobRecord): boolean =>
+    jobs.some((planned) => recordOf([job], current, planned) !== undefined);
   return [...due, ...before.filter((job) => !isDue(job))].slice(0, MAX_JOBS);
 }
 

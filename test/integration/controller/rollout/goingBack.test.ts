@@ -5,8 +5,10 @@ import { condition, documents, rolloutIs, useReleases } from '../fixture.ts';
 import { hook } from '../hookObjects.ts';
 import { API_VERSION } from '../../../../api/group.ts';
 import type { KubeObject } from '../../../../api/object.ts';
+import { useConvoy } from '../../plugin/plugin.ts';
 
 const releases = useReleases();
+const convoy = useConvoy(releases.cluster);
 
 test('A pin keeps a CRD that has stored a new version, names it, and restores and prunes the rest', async () => {
   const group = `${releases.namespace}.example.com`;
@@ -28,6 +30,8 @@ test('A pin keeps a CRD that has stored a new version, names it, and restores an
   await releases.ready('Applied');
   await releases.inline(documents(crd('v1', 'v2'), configMapYaml('new')));
   await releases.ready('Applied');
+  const diff = await convoy(['release', 'diff', 'app', '--to', '1', '-n', releases.namespace]);
+  expect([diff.code, diff.stdout]).toEqual([1, expect.stringContaining('it stays as it is')]);
   await releases.patch({ spec: { pin: { history: 1 } } });
   expect(readyMessage(await releases.ready('Pinned'))).toContain(`things.${group}: it stays as it is`);
   expect((await releases.listed()).sort()).toEqual(['old', `things.${group}`]);

@@ -86,7 +86,7 @@ test('A rollback restores objects that the failed version deleted, and their Nam
   const place = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: own } };
   await applyFirstVersion(place, namespaced('inner'));
   await releases.inline(version({ fail: 'crash' }, configMapIn({ wave: 0 }, 'fresh')));
-  await releases.until(rolloutIs('RolledBack'));
+  await releases.ready('RolledBack');
   expect(await releases.findAt(`/api/v1/namespaces/${own}/configmaps/inner`)).toBeDefined();
   expect(await releases.find('configmaps/fresh')).toBeUndefined();
   expect((await releases.listed()).sort()).toEqual(['inner', own, 'store'].sort());

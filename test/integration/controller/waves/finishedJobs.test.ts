@@ -3,8 +3,10 @@ import type { Release } from '../../../../api/release.ts';
 import { JudgingWebhook } from '../../../support/admissionWebhook.ts';
 import { configMapYaml } from '../../../support/releases.ts';
 import { condition, documents, useAuditedReleases } from '../fixture.ts';
+import { useConvoy } from '../../plugin/plugin.ts';
 
 const { releases, audit } = useAuditedReleases();
+const convoy = useConvoy(releases.cluster);
 const JOBS = '/apis/batch/v1';
 
 interface Job {
@@ -126,10 +128,28 @@ test.for([
   await releases.patch({ spec: { healthAssessment: { deadline: '1s' } } });
   await releases.ready('RolledBack');
   await releases.restartController();
+  const diff = await convoy(['release', 'diff', 'app', '--to', '1', '-n', releases.namespace]);
+  expect(diff).toMatchObject({ code: 0 });
   await releases.patch({ spec: { pin: { history: 1 } } });
   await releases.ready('Pinned');
   if (stays) expect(await releases.find('jobs/migrate', JOBS)).toBeDefined();
   else await releases.untilGone('jobs', 'migrate');
+  expect(await runs()).toBe(2);
+});
+
+test('A forced sync does not make a pin repeat a purged Job', async () => {
+  const purged = jobYaml().replace(
+    '"migrate"',
+    '"migrate","annotations":{"convoy.kumodo.io/purge-order":"0"}',
+  );
+  await create(purged, configMapYaml('one'));
+  await healthIs('AllHealthy');
+  await releases.inline(documents(purged, configMapYaml('two')));
+  await healthIs('AllHealthy');
+  await releases.requestSync('forced', { force: true });
+  await releases.until(({ status }) => status?.sync?.recent?.[0]?.id === 'forced');
+  await releases.patch({ spec: { pin: { history: 1 } } });
+  await releases.ready('Pinned');
   expect(await runs()).toBe(2);
 });
 
