@@ -104,6 +104,11 @@ const REMEDIES: readonly Advice[] = [
     advice:
       'the cluster does not serve this kind in this version: correct apiVersion, or install its CustomResourceDefinition',
   },
+  {
+    // The API server names the role with the resource of the binding.
+    applies: says(/rolebindings\.rbac\.authorization\.k8s\.io ".*" not found/),
+    advice: 'its role does not exist: create it, or add it to the source',
+  },
   { applies: isNotFound, advice: 'create that object, or add it to the source' },
   {
     applies: says(/failed calling webhook/),

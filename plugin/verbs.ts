@@ -540,7 +540,7 @@ export const VERBS: readonly Verb[] = [
   {
     path: ['fleet', 'expedite'],
     positional: '<NAME>',
-    summary: 'Update all remaining members at once',
+    summary: 'Update all remaining members at once, after the canary',
     flags: [...ACTION_FLAGS, 'skip-canary'],
     flagTexts: ACTION_TEXTS,
     examples: [

@@ -50,7 +50,7 @@ test('The page draws waves, gates and pods, and after a rollback shows the cause
 
   await releases.patch({ spec: { healthAssessment: { deadline: '1s' } } });
   await releases.ready('RolledBack');
-  await page.getByRole('heading', { name: 'The one before it runs again.' }).waitFor();
+  await page.getByRole('heading', { name: 'The last healthy one runs again.' }).waitFor();
   await page.getByRole('region', { name: 'State' }).getByText('ImagePullBackOff').waitFor();
   expect(await page.locator('#actions > button').allTextContents()).toEqual(['What changed', 'Stay at #1…']);
   await expectChange(page);

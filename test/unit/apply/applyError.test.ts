@@ -17,7 +17,7 @@ test.each([
 });
 
 test('a binding whose role is missing gets advice about the role', () => {
-  const serverMessage = 'roles.rbac.authorization.k8s.io "web" not found';
+  const serverMessage = 'rolebindings.rbac.authorization.k8s.io "web" not found';
   const details = { name: 'web', kind: 'roles' };
   const error = new ApiError({
     status: 404,
@@ -27,7 +27,7 @@ test('a binding whose role is missing gets advice about the role', () => {
     request: 'PATCH /x',
   });
   expect(applyErrorOf(KEY, error).message).toMatch(
-    /not found – create that object, or add it to the source$/,
+    /not found – its role does not exist: create it, or add it to the source$/,
   );
 });
 
