@@ -35,9 +35,7 @@ const entry = object('One object that the Release has applied or is about to app
       'If true, the object is a Namespace that existed before the Release applied it; it is never deleted.',
     ),
   ),
-  kept: optional(
-    boolean('If true, the object is never updated, and its manifest says that it is never deleted.'),
-  ),
+  kept: optional(boolean('If true, its manifest says that the object is never deleted.')),
   purged: optional(boolean('If true, the object was deleted because of its purge-order.')),
   health: optional(
     object('The health of the object.', {

@@ -95,7 +95,7 @@ async function previewObject(scope: PreviewScope, tested: TestedObject): Promise
     if (live === undefined) return creation(planned);
     const { isOurs, obstacle } = await ownershipOf(scope, planned, live);
     if (obstacle !== undefined) return { ...about(planned), action: 'refused', remarks: [`it ${obstacle}`] };
-    if (sent?.isRecreated === true && hasCompletedForPin(scope, planned))
+    if (hasCompletedForPin(scope, planned))
       return {
         ...about(planned),
         action: 'unchanged',
@@ -137,7 +137,7 @@ function isNotAppliedAgain(scope: PreviewScope, planned: PlannedObject): boolean
   return recordsOf(scope, planned).some(({ result }) => result !== 'Due');
 }
 
-/** It does not replace the Job of a later render. */
+/** Such a Job is not applied, even if that of a later render is in its place. */
 function hasCompletedForPin(scope: PreviewScope, planned: PlannedObject): boolean {
   const isGoingBack = scope.isGoingBack && planned.purgeOrder === undefined;
   return isGoingBack && recordsOf(scope, planned)[0]?.result === 'Complete';

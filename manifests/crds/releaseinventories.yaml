@@ -150,7 +150,7 @@ spec:
                         description: If true, the object is a Namespace that existed before the Release applied it; it is never deleted.
                       kept:
                         type: boolean
-                        description: If true, the object is never updated, and its manifest says that it is never deleted.
+                        description: If true, its manifest says that the object is never deleted.
                       purged:
                         type: boolean
                         description: If true, the object was deleted because of its purge-order.

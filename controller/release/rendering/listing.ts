@@ -46,8 +46,8 @@ export function listBeforeApply(
     if (strategy !== DEFAULT_SYNC_STRATEGY) entry.strategy = strategy;
     if (strategy === 'waitForHealthyWithTimeout') entry.timeout = formatDuration(planned.timeoutMs);
     if (deleteOrder !== DEFAULT_DELETE_ORDER) entry.deleteOrder = deleteOrder;
-    // The live object may never get the annotation.
-    if (planned.updatePolicy === 'Once' && keptBy(planned.object) !== undefined) entry.kept = true;
+    // The live object may not get the annotation, as behind a gate or with update-policy Once.
+    if (keptBy(planned.object) !== undefined) entry.kept = true;
     if (known?.uid !== undefined) entry.uid = known.uid;
     if (known?.health !== undefined) entry.health = known.health;
     if (known?.existedBefore !== undefined) entry.existedBefore = known.existedBefore;

@@ -216,6 +216,20 @@ describe('An object with the update policy Once', () => {
   });
 });
 
+test('An object stays if the version that protects it waits at a gate', async () => {
+  const gated = { 'convoy.kumodo.io/sync-wave': '1', 'convoy.kumodo.io/sync-strategy': 'waitForHealthy' };
+  const inline = sourceOf(deploymentIn({ wave: 0 }, 'web'), configMap('seed', { a: '1' }, gated));
+  await releases.create({ source: { inline }, healthAssessment: {} });
+  await releases.ready('Applied');
+  await change(
+    deploymentIn({ wave: 0 }, 'web', { fail: 'unready' }),
+    configMap('seed', { a: '1' }, { ...gated, ...KEEP }),
+  );
+  await releases.ready('WaitingForWaveHealth');
+  await releases.deleteAndWait();
+  expect(await releases.dataOf('seed')).toEqual({ a: '1' });
+});
+
 test('An object that is never updated stays if a later version protects it', async () => {
   await create(configMap('seed', { a: '1' }, ONCE), configMap('other', { a: '1' }, ONCE));
   await change(configMap('seed', { a: '1' }, { ...ONCE, ...KEEP }), configMap('other', { a: '1' }, ONCE));
