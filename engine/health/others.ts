@@ -138,7 +138,6 @@ export const podDisruptionBudget: HealthCheck = ({ status, now }) => {
   if (failed !== undefined) return degradedAfter(explain(failed), failed.since, now);
   const wanted = status.count('desiredHealthy');
   const well = status.count('currentHealthy');
-  return healthy(
-    well < wanted ? `no disruption allowed: ${share(well, wanted, 'pod', 'healthy')}` : 'active',
-  );
+  const blocks = wanted > 0 && well <= wanted;
+  return healthy(blocks ? `no disruption allowed: ${share(well, wanted, 'pod', 'healthy')}` : 'active');
 };

@@ -182,6 +182,12 @@ describe('PodDisruptionBudget', () => {
   decides('policy/v1', 'PodDisruptionBudget', [
     ['computed', of({ currentHealthy: 2, desiredHealthy: 1 }), 'Healthy', 'active'],
     [
+      'every pod is needed',
+      of({ currentHealthy: 1, desiredHealthy: 1, disruptionsAllowed: 0 }),
+      'Healthy',
+      'no disruption allowed: 1 of 1 pod',
+    ],
+    [
       'computed, no disruption allowed',
       of({ currentHealthy: 0, desiredHealthy: 1 }),
       'Healthy',
