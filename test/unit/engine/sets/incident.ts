@@ -125,7 +125,9 @@ class Incident {
     for (const part of this.#partsOf(after).filter((one) => one.startsWith('bad'))) {
       if (before !== undefined && this.#partsOf(before).includes(part)) continue;
       const isMoved = app === 'gpu' || (this.#resumed.has(part) && cluster !== 'staging');
-      const isCanary = isMoved ? this.#isOnlyOne(after, part) : cluster === 'staging';
+      // A former canary that comes back broken is a canary again.
+      const wasCanary = before !== undefined && this.#partsOf(before)[0]?.startsWith('bad') === true;
+      const isCanary = isMoved ? wasCanary || this.#isOnlyOne(after, part) : cluster === 'staging';
       // A canary may begin with any content, but not with a template that is not proven.
       const mayBegin = part !== this.#partsOf(after)[1];
       if ((before === undefined && !mayBegin) || !isCanary)
