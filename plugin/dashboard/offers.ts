@@ -5,6 +5,7 @@ import { goodVersionBefore, type Version, versionsOf } from '../../engine/rollou
 import type { Offer } from './protocol.ts';
 import { standingNow } from './rows.ts';
 import type { Wish } from './wish.ts';
+import { isProven } from '../../engine/fleet/evidence/canary.ts';
 
 type Draft = Omit<Offer, 'wish'> & { wish: Omit<Wish, 'namespace' | 'name'> };
 
@@ -111,7 +112,8 @@ export function fleetOffers(
   }));
 }
 
-function whileActive({ spec, status = {} }: FleetRollout): Draft[] {
+function whileActive(rollout: FleetRollout): Draft[] {
+  const { spec, status = {} } = rollout;
   const { wave = 0, state, mode } = status;
   const first: Draft =
     state === 'Paused'
@@ -126,16 +128,16 @@ function whileActive({ spec, status = {} }: FleetRollout): Draft[] {
           next: 'No other member is updated until you resume.',
         };
   if (mode === 'Expedited') return [first];
-  const isProven = spec.completedBefore || wave > 0;
+  const isFree = isProven(rollout);
   return [
     first,
     {
       wish: { verb: 'fleet expedite' },
       label: 'Update all now',
-      next: isProven
+      next: isFree
         ? 'All other members are updated at once.'
         : `This Fleet has never completed ${spec.version}, so the canary has to pass first. Then all other members are updated at once.`,
-      ...(isProven ? {} : { asks: ['skipCanary'], typed: spec.version }),
+      ...(isFree ? {} : { asks: ['skipCanary'], typed: spec.version }),
     },
   ];
 }

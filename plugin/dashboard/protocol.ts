@@ -175,7 +175,7 @@ export interface Offer {
   /** What happens next. */
   next: string;
   asks?: ('reason' | 'optionalReason' | 'version' | 'skipCanary')[];
-  /** The version that must be typed to skip wave 0. */
+  /** The version that must be typed to skip the canary. */
   typed?: string;
   /** The action changes objects: which ones, says a diff with this version. */
   preview?: { to?: string };

@@ -83,7 +83,7 @@ export function ActionDialog({ offer: asked, close }: { offer: Offer; close: () 
         <p>{next}</p>
         {asks.includes('version') && <Field label="Version" value={version} isRequired />}
         {asks.includes('skipCanary') && (
-          <Field label={`To skip wave 0, type the version ${typed ?? ''}`} value={version} />
+          <Field label={`To skip the canary, type the version ${typed ?? ''}`} value={version} />
         )}
         {asks.includes('reason') && <Field label="Reason" value={reason} isRequired />}
         {asks.includes('optionalReason') && <Field label="Reason (optional)" value={reason} />}

@@ -109,6 +109,6 @@ test('"Update all now" skips wave 0 only if the version is typed', async () => {
   await fleet.edit({ canary: { soak: '10m' }, version: '1.1.0' });
   const page = await open();
   await shown(page, '1.1.0', 'Running');
-  await act(page, 'Update all now', { 'To skip wave 0': '1.1.0', Reason: 'an outage' });
+  await act(page, 'Update all now', { 'To skip the canary': '1.1.0', Reason: 'an outage' });
   expect((await fleet.rollout('1.1.0', 'Completed')).status?.mode).toBe('Expedited');
 });
