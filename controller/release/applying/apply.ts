@@ -40,7 +40,7 @@ export async function applyRender(
 ): Promise<Applied> {
   const healthOf = isAssessed(run.release) ? healthReader(run, current) : undefined;
   markEndedJobs(run, current, input.jobs);
-  await stopReplacedJobs(run, current);
+  const unstopped = await stopReplacedJobs(run, current);
   await listObjects(run, current);
   const requeueAt = current.purpose === 'Rollback' ? undefined : await keepRender(run, current.rendered);
   const [ended] = await Promise.allSettled([applyAndPrune(run, current, { ...input, healthOf })]);
@@ -48,7 +48,8 @@ export async function applyRender(
   const health = assess(current, healthOf, done.applied !== undefined);
   const written = run.signal.aborted ? {} : await writeInventory(run, current);
   if (ended.status === 'rejected') throw ended.reason;
-  return { ...done, ...health, ...written, requeueAt, jobs: recordJobs(run, current, input.jobs) };
+  const stop = done.stop ?? unstopped;
+  return { ...done, stop, ...health, ...written, requeueAt, jobs: recordJobs(run, current, input.jobs) };
 }
 
 async function applyAndPrune(run: ReleaseRun, current: CurrentRender, options: ApplyOptions): Promise<Waves> {

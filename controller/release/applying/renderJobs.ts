@@ -5,6 +5,7 @@ import { isJob } from '../../../engine/health/workloads.ts';
 import { objectsOfPlan, type PlannedObject } from '../../../engine/plan/plan.ts';
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
 import { deleteObjects } from '../../waves/deleteObjects.ts';
+import { Halt } from '../../base/halt.ts';
 
 // A Job that has ended is not run again for the same render, even if it was removed since (docs/reference/waves.md, "Jobs that have ended").
 // `status.jobs` records that for each render that the Release can go back to.
@@ -36,8 +37,12 @@ export function markEndedJobs(run: ReleaseRun, current: CurrentRender, jobs: rea
   }
 }
 
-/** Deletes the Jobs of an abandoned render that still run in the place of completed ones. One that has ended stays, with its logs. */
-export async function stopReplacedJobs(run: ReleaseRun, current: CurrentRender): Promise<void> {
+/**
+ * Deletes the Jobs of an abandoned render that still run in the place of completed ones, without waiting. One that has ended stays, with
+ * its logs.
+ * @returns Halt `PruneFailed` if a deletion is refused
+ */
+export async function stopReplacedJobs(run: ReleaseRun, current: CurrentRender): Promise<Halt | undefined> {
   const { inventory } = current;
   const observer = run.services.observer.of(storeKey(run.release));
   const entries = jobsOf(current).flatMap((planned) => {
@@ -45,10 +50,10 @@ export async function stopReplacedJobs(run: ReleaseRun, current: CurrentRender):
     const isRunning = exists && ended === undefined && inventory.endOf(planned.key) !== undefined;
     return (isRunning ? inventory.get(planned.key) : undefined) ?? [];
   });
-  if (entries.length === 0) return;
-  // The rollback does not wait for it, and the next reconcile tries again.
+  if (entries.length === 0) return undefined;
   const obstacle = await deleteObjects(run, { cause: 'Prune', inventory, entries, waitMs: 0 });
-  if (obstacle !== undefined) run.services.log.info({ release: storeKey(run.release) }, obstacle.message);
+  if (obstacle?.resume !== 'retry') return undefined;
+  return new Halt(obstacle.message, { reason: 'PruneFailed', stage: 'Prune', resume: 'retry' });
 }
 
 /** After an apply: the records of all renders, with how the Jobs of this one have ended. */

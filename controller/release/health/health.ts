@@ -12,7 +12,7 @@ export function isAssessed({ spec }: Release): boolean {
   return spec.healthAssessment !== undefined;
 }
 
-/** Health of Jobs that no longer exist. */
+/** Health of Jobs that were removed or replaced. */
 const REMOVED_JOBS = {
   Complete: { state: 'Healthy', message: 'it has completed before' },
   Failed: { state: 'Degraded', message: 'failed, and removed since; a forced sync runs it again' },

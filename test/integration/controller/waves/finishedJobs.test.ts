@@ -137,6 +137,40 @@ test.for([
   expect(await runs()).toBe(2);
 });
 
+test('A pin is not ready while the running Job of the later version cannot be deleted', async () => {
+  const { api } = releases.cluster;
+  const recreated = (job: Job) =>
+    jobYaml(job).replace(
+      '"migrate"',
+      '"migrate","annotations":{"convoy.kumodo.io/update-policy":"Recreate"}',
+    );
+  await create(recreated({}));
+  await healthIs('AllHealthy');
+  await releases.untilGone('jobs', 'migrate');
+  await releases.inline(recreated({ image: 'two', delay: '1h' }));
+  await healthIs('Progressing');
+  let refusal: { code: number; reason: string; message: string } | undefined;
+  const watched = { group: 'batch', resource: 'jobs', operation: 'DELETE' };
+  const webhook = await JudgingWebhook.start(api, releases.namespace, watched, ({ dryRun }) =>
+    dryRun ? undefined : refusal,
+  );
+  try {
+    await webhook.inUse(() =>
+      api.must('DELETE', `${JOBS}/namespaces/${releases.namespace}/jobs/migrate?dryRun=All`),
+    );
+    refusal = { code: 400, reason: 'BadRequest', message: 'it has to stay' };
+    await releases.patch({ spec: { pin: { history: 1 } } });
+    const isOver = (release: Release) =>
+      ['Pinned', 'PruneFailed'].includes(condition(release, 'Ready')?.reason ?? '');
+    expect(condition(await releases.until(isOver), 'Ready')?.message).toContain('it has to stay');
+    refusal = undefined;
+    await releases.ready('Pinned');
+    await releases.untilGone('jobs', 'migrate');
+  } finally {
+    await webhook.end();
+  }
+});
+
 test('A forced sync does not make a pin repeat a purged Job', async () => {
   const purged = jobYaml().replace(
     '"migrate"',
