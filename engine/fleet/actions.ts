@@ -216,7 +216,7 @@ function closedWindow({ fleet, now }: Situation, { spec }: FleetAction): { refus
   );
 }
 
-/** A new attempt: whoever has not converged is updated again. */
+/** A new attempt: members that have not converged are updated again. */
 function resumed(rollout: FleetRollout, { updates }: Situation): StatusChange {
   const { attempt = 1, step, clock } = rollout.status ?? {};
   const now = clock?.now ?? 0;

@@ -52,6 +52,7 @@ function importSet(from: Foreign, around: Surroundings): Imported[] {
 }
 
 function isMadeBy({ object }: Foreign, { object: { kind, metadata } }: Foreign): boolean {
+  if (kind !== 'ApplicationSet') return false;
   const owners = Fields.of(object.metadata, '', []).list('ownerReferences');
   return (
     object.metadata.namespace === metadata.namespace &&
