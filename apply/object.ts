@@ -16,6 +16,8 @@ export interface Sendable {
   body: string;
   /** The manifest with the fields that are left to others. A new object needs them. */
   whole?: Sendable;
+  /** Its `replicas` are left to an autoscaler. */
+  isScaled?: boolean;
 }
 
 export interface Sent {

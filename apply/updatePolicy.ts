@@ -24,6 +24,8 @@ import { asShared } from './sharedDefinition.ts';
 import { instancesLeft, instancesText } from './takenAlong.ts';
 import { applyOrRepair, proveCreatable } from './repair.ts';
 import { applyBesideEdits, refuseAtomic, withoutYielded, type YieldOptions } from './yielded.ts';
+import { applyInPlaceOf } from './yielded.ts';
+import { REPLICAS } from '../engine/drift/yielded.ts';
 
 /**
  * `update-policy: Once`: creates an object, or leaves it as it is if it exists. An apply would change an object that another client
@@ -71,13 +73,12 @@ async function applyOrRecreate(
   const live = await findLive(cluster.client, resource, object.metadata, {
     signal: options.signal,
   });
-  if (live !== undefined) {
-    await refuseDeletion(cluster, { live, wanted: whole.object }, options.signal);
-    await proveCreatable(cluster, resource, whole, options.signal);
-    if (options.dryRun === true) return { object: live, resource, created: false, isRecreated: true };
-    await remove(cluster, resource, live, options.signal);
-  }
-  return await applyObject(cluster, whole, options);
+  if (live === undefined) return await applyObject(cluster, whole, options);
+  await refuseDeletion(cluster, { live, wanted: whole.object }, options.signal);
+  await proveCreatable(cluster, resource, whole, options.signal);
+  if (options.dryRun === true) return { object: live, resource, created: false, isRecreated: true };
+  await remove(cluster, resource, live, options.signal);
+  return await applyInPlaceOf(cluster, live, sendable, options);
 }
 
 async function refuseDeletion(
@@ -240,7 +241,8 @@ async function sendBody(
     if (beside !== undefined) return beside;
   }
   const whole = { object: planned.object, body };
-  const sendable = { ...(await withoutYielded(cluster, planned, body, options)), whole };
+  const isScaled = planned.yielded?.includes(REPLICAS) === true;
+  const sendable = { ...(await withoutYielded(cluster, planned, body, options)), whole, isScaled };
   const send = POLICIES[updatePolicy];
   const { isFilled = false } = sendable;
   const answer = await send(cluster, sendable, options).catch(async (error: unknown) => {

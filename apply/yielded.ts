@@ -12,6 +12,10 @@ import { findLive } from '../kube/find.ts';
 import { isInvalid, despiteConflicts, unless } from '../kube/transport/errors.ts';
 import type { TargetCluster } from './cluster.ts';
 import { applyObject, resourceOf, type Sendable, type SendOptions, type Sent } from './object.ts';
+import { REPAIR_MANAGER } from '../engine/drift/takeOver.ts';
+import { isConflict } from '../kube/transport/errors.ts';
+import { valueAt } from '../engine/objects/pointer.ts';
+import { REPLICAS } from '../engine/drift/yielded.ts';
 
 /**
  * What is sent for an object. Only one with fields that others may take costs a request.
@@ -53,6 +57,38 @@ export interface YieldOptions extends SendOptions {
 function sendable(manifest: unknown): Sendable {
   const body = canonicalJson(manifest);
   return { object: JSON.parse(body) as KubeObject, body };
+}
+
+/**
+ * Creates an object in the place of a deleted one, with the replicas that an autoscaler had given that one. The number of the source
+ * would remove the pods that a StatefulSet adopts.
+ * @throws as applyObject
+ */
+export async function applyInPlaceOf(
+  cluster: TargetCluster,
+  deleted: KubeObject,
+  sent: Sendable,
+  options: SendOptions,
+): Promise<Sent> {
+  const { object, whole = sent, isScaled = false } = sent;
+  const replicas = valueAt(deleted, REPLICAS);
+  const isOfSource = [whole.object, object].every((one) => valueAt(one, REPLICAS) !== undefined);
+  if (!isScaled || isOfSource || replicas === undefined) return await applyObject(cluster, whole, options);
+  const { spec, ...rest } = parseJson(whole.body) as KubeObject & { spec?: Record<string, unknown> };
+  const created = await applyObject(cluster, sendable({ ...rest, spec: { ...spec, replicas } }), options);
+  // As long as Convoy owns the field, the next apply would send the number of the source.
+  const { apiVersion, kind, metadata } = object;
+  const share = {
+    apiVersion,
+    kind,
+    metadata: { name: metadata.name, namespace: metadata.namespace },
+    spec: { replicas },
+  };
+  await cluster.client
+    .apply(created.resource, share as KubeObject, { fieldManager: REPAIR_MANAGER, signal: options.signal })
+    .catch(unless(isConflict));
+  const { replicas: _ofSource, ...others } = spec ?? {};
+  return { ...(await applyObject(cluster, sendable({ ...rest, spec: others }), options)), created: true };
 }
 
 /** The controller of an object may write its status several times in a row. */

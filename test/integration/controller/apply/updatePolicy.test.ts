@@ -123,6 +123,41 @@ describe('A change of an immutable field', () => {
   });
 });
 
+test.for([
+  ['has a number too', { replicas: 1 }],
+  ['has none', {}],
+] as const)(
+  'A recreated StatefulSet keeps the pods of its autoscaler if the source %s',
+  async ([, replicas]) => {
+    const metadata = { labels: { app: 'db' } };
+    const statefulSet = (serviceName: string, image: string) => ({
+      apiVersion: 'apps/v1',
+      kind: 'StatefulSet',
+      metadata: { name: 'db', annotations: RECREATE },
+      spec: {
+        ...replicas,
+        serviceName,
+        updateStrategy: { type: 'OnDelete' },
+        selector: { matchLabels: metadata.labels },
+        template: { metadata, spec: { containers: [{ name: 'main', image }] } },
+      },
+    });
+    const syncPolicy = { ignoreFields: [{ target: { kind: 'StatefulSet' }, paths: ['/spec/replicas'] }] };
+    await releases.create({ source: { inline: sourceOf(statefulSet('a', 'db:1')) }, syncPolicy });
+    await releases.ready('Applied');
+    const scale = `/apis/apps/v1/namespaces/${releases.namespace}/statefulsets/db/scale`;
+    await patch(scale, { spec: { replicas: 3 } });
+    const last = await releases.cluster.api.waitForNamed(path('pods'), 'db-2', () => true);
+    for (const image of ['db:1', 'db:2']) {
+      await change(statefulSet('b', image));
+      await releases.ready('Applied');
+      const live = await releases.find('statefulsets/db', '/apis/apps/v1');
+      expect(live?.['spec']).toMatchObject({ serviceName: 'b', replicas: 3 });
+    }
+    expect(uidOf(await releases.find('pods/db-2'))).toBe(uidOf(last));
+  },
+);
+
 test('A StatefulSet is recreated without its pods, and keeps its claims', async () => {
   const labels = { app: 'db' };
   const statefulSet = (storage: string): object => ({
