@@ -4,7 +4,6 @@ import { keyOf, keyString, type KubeObject, versionOf } from '../api/object.ts';
 import { comparable, cutTo } from '../engine/drift/comparable.ts';
 import { FIELD_MANAGER } from '../api/group.ts';
 import { afterTakeOver, LAST_APPLIED, takenOver } from '../engine/drift/takeOver.ts';
-import { isJob } from '../engine/health/workloads.ts';
 import { sameJson } from '../engine/objects/value.ts';
 import { objectsOfPlan, type PlannedObject } from '../engine/plan/plan.ts';
 import { planFor } from '../engine/plan/chartPlan.ts';
@@ -18,7 +17,7 @@ import { testObjects, type TestedObject } from './dryRun.ts';
 import { ownershipOf } from './ownership.ts';
 import { createNamespace } from './targetNamespace.ts';
 import { holdersOf } from './holders.ts';
-import type { JobRecord } from '../api/release.ts';
+import { recordsOf } from '../engine/plan/jobRecord.ts';
 
 /**
  * Finds out what a sync would do, without changing anything. It takes the same steps as the controller: the dry run, the ownership of
@@ -134,24 +133,17 @@ async function readLive({ target }: PreviewScope, planned: PlannedObject): Promi
 function isNotAppliedAgain(scope: PreviewScope, planned: PlannedObject): boolean {
   const entry = scope.inventory?.get(planned.key);
   if (entry?.purged === true && entry.renderRef === scope.render.renderRef) return true;
-  return recordsOf(scope, planned).some(({ result }) => result !== 'Due');
+  return recordsOf(scope.release.status?.jobs ?? [], scope.render, planned).some(
+    ({ result }) => result !== 'Due',
+  );
 }
 
 /** Such a Job is not applied, even if that of a later render is in its place. */
 function hasCompletedForPin(scope: PreviewScope, planned: PlannedObject): boolean {
   const isGoingBack = scope.isGoingBack && planned.purgeOrder === undefined;
-  return isGoingBack && recordsOf(scope, planned)[0]?.result === 'Complete';
-}
-
-function recordsOf({ release, render }: PreviewScope, { key, purgeOrder }: PlannedObject): JobRecord[] {
-  const body = render.bodies.get(keyString(key))?.digest;
-  return (release.status?.jobs ?? []).filter(
-    (job) =>
-      isJob(key) &&
-      job.namespace === key.namespace &&
-      job.name === key.name &&
-      job.body === body &&
-      (purgeOrder === undefined || job.renderRef === render.renderRef),
+  return (
+    isGoingBack &&
+    recordsOf(scope.release.status?.jobs ?? [], scope.render, planned)[0]?.result === 'Complete'
   );
 }
 

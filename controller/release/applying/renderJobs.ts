@@ -6,6 +6,7 @@ import { objectsOfPlan, type PlannedObject } from '../../../engine/plan/plan.ts'
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
 import { deleteObjects } from '../../waves/deleteObjects.ts';
 import { Halt } from '../../base/halt.ts';
+import { recordsOf } from '../../../engine/plan/jobRecord.ts';
 
 // A Job that has ended is not run again for the same render, even if it was removed since (docs/reference/waves.md, "Jobs that have ended").
 // `status.jobs` records that for each render that the Release can go back to.
@@ -20,7 +21,7 @@ export function markEndedJobs(run: ReleaseRun, current: CurrentRender, jobs: rea
     const { exists, wasSent, ended } = observer.jobOf(key, bodyOf(current, planned));
     // Without a watch, it is not known whether the Job still exists.
     if (!observer.isWatched(planned)) continue;
-    const recorded = recordOf(jobs, current, planned)?.result;
+    const recorded = recordsOf(jobs, rendered, planned)[0]?.result;
     // The Job of a later render may be in its place.
     const isGoingBack = current.purpose !== 'Sync' && !wasSent && planned.purgeOrder === undefined;
     if (exists && isGoingBack && recorded === 'Complete') inventory.endedAs(key, recorded);
@@ -71,7 +72,7 @@ export function recordJobs(
     const { wasSent, ended } = observer.jobOf(planned.key, body);
     const { uid, purged } = inventory.get(planned.key) ?? {};
     const isApplied = wasSent && (uid !== undefined || purged === true);
-    const known = recordOf(before, current, planned)?.result;
+    const known = recordsOf(before, rendered, planned)[0]?.result;
     const result = inventory.endOf(planned.key) ?? (isApplied ? ended : known);
     return result === undefined ? [] : [{ namespace, name, body, renderRef, result }];
   });
@@ -94,7 +95,7 @@ export async function runJobsAgain(
   for (const { key } of jobs) current.inventory.missing(key);
   await current.store.write(current.inventory, services.now().getTime());
   const isDue = (job: JobRecord): boolean =>
-    jobs.some((planned) => recordOf([job], current, planned) !== undefined);
+    jobs.some((planned) => recordsOf([job], current.rendered, planned).length > 0);
   return [...due, ...before.filter((job) => !isDue(job))].slice(0, MAX_JOBS);
 }
 
@@ -105,22 +106,4 @@ function jobsOf({ plan }: CurrentRender): PlannedObject[] {
 /** Equal for renders that do not change the Job: they do not run it again. */
 function bodyOf({ rendered }: CurrentRender, { key }: PlannedObject): string {
   return rendered.bodies.get(keyString(key))?.digest ?? '';
-}
-
-/** A Job with a purge-order runs for every render, even for one that does not change it. */
-function recordOf(
-  jobs: readonly JobRecord[],
-  current: CurrentRender,
-  planned: PlannedObject,
-): JobRecord | undefined {
-  const { renderRef } = current.rendered;
-  const { namespace, name } = planned.key;
-  const body = bodyOf(current, planned);
-  return jobs.find(
-    (job) =>
-      job.namespace === namespace &&
-      job.name === name &&
-      job.body === body &&
-      (planned.purgeOrder === undefined || job.renderRef === renderRef),
-  );
 }
