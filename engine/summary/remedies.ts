@@ -48,15 +48,17 @@ const retryCommand: Remedy = ({ namespace, name }) => [
   'If the cause is not in the source, fix it and retry the same version:',
   `kubectl convoy release sync ${name} -n ${namespace} --force`,
 ];
-/** Commands that inspect the Jobs of the hooks in this state. */
-const jobCommands = (hooks: Patient['hooks'] = [], state: HookStatus['state']) =>
-  hooks
+/** Commands that inspect the Jobs and Pods of the hooks in this state, below `heading`; nothing if none of them exists. */
+function inspectHooks({ hooks = [] }: Patient, state: HookStatus['state'], heading: string): string[] {
+  const commands = hooks
     .filter((hook) => hook.state === state && hook.uid !== undefined && hook.object?.deleted !== true)
     .map(hookKey)
     .flatMap(({ namespace, kind, name }) => [
       `kubectl -n ${namespace} describe ${kind.toLowerCase()} ${name}`,
       `kubectl -n ${namespace} logs ${kind.toLowerCase()}/${name} --all-containers`,
     ]);
+  return commands.length === 0 ? [] : [heading, ...commands];
+}
 const CONTINUES = 'No action is needed in Convoy. It continues automatically.';
 
 /**
@@ -102,9 +104,8 @@ const REMEDIES: Readonly<Record<ReadyReason, Remedy>> = {
     'A new version is ready. Convoy applies it when you request a sync (syncPolicy.mode: Manual):',
     `kubectl convoy release sync ${name} -n ${namespace} --wait`,
   ],
-  WaitingForHook: ({ hooks }) => [
-    'To see the progress of the hook:',
-    ...jobCommands(hooks, 'Running'),
+  WaitingForHook: (release) => [
+    ...inspectHooks(release, 'Running', 'To see the progress of the hook:'),
     CONTINUES,
   ],
   ClusterWaveFailed: ({ namespace }) => [
@@ -132,11 +133,10 @@ const REMEDIES: Readonly<Record<ReadyReason, Remedy>> = {
     'Fix the cause above in the source or on the cluster. To retry now:',
     `kubectl convoy release sync ${release.name} -n ${release.namespace}`,
   ],
-  HookFailed: ({ hooks, namespace, name }) => [
-    'To see why the Job failed:',
-    ...jobCommands(hooks, 'Failed'),
+  HookFailed: (release) => [
+    ...inspectHooks(release, 'Failed', 'To see why the hook failed:'),
     'Fix the cause. The hook runs again for a new version, or when you request a sync:',
-    `kubectl convoy release sync ${name} -n ${namespace}`,
+    `kubectl convoy release sync ${release.name} -n ${release.namespace}`,
   ],
   OwnershipConflict: () => [
     'Remove the objects from one of the two sources. Convoy retries automatically.',

@@ -35,3 +35,11 @@ it.each(reasons)(
     expect(naming.filter((line) => !line.startsWith('kubectl '))).toEqual([]);
   },
 );
+
+it.each([
+  ['was refused', { object: { apiVersion: 'v1', kind: 'ConfigMap' } }],
+  ['is deleted', { uid: '1', object: { apiVersion: 'batch/v1', kind: 'Job', deleted: true } }],
+])('No commands are announced for a hook that %s', (_, hook) => {
+  const hooks = [{ ...RELEASE, state: 'Failed', ...hook }] as never;
+  expect(remedyFor('HookFailed', { ...RELEASE, hooks })[0]).toMatch(/^Fix the cause/);
+});
