@@ -1,9 +1,11 @@
 import { hash } from 'node:crypto';
+import { posix } from 'node:path';
 import { LRUCache } from 'lru-cache';
 import { filesOf } from '../../source/read/unpack.ts';
 import { type Fetched, SourceError } from '../../engine/source/fetched.ts';
 import { manifestsBelow, type SourceFile } from '../../engine/source/files.ts';
 import { RenderError } from '../../engine/objects/errors.ts';
+import { SOURCE_IGNORE } from '../../engine/source/sourceIgnore.ts';
 
 /** Unpacking more would take the main process too long. */
 const SMALL = { bytes: 256 * 1024, files: 1_000 };
@@ -17,14 +19,16 @@ export class SmallSources {
   });
   readonly #large = new WeakSet<Fetched>();
 
-  /** The source without archives if it is small. @param path if given, only the manifests below it are needed */
+  /** The source without archives if it is small. @param path if given, only the manifests below it are needed, and the files that ignore some */
   async unpack(source: Fetched, path: string | undefined): Promise<Pick<Fetched, 'files' | 'archives'>> {
     if (source.archives.length === 0 || this.#large.has(source)) return source;
     const id = contentOf(source) ?? source;
     const files = this.#files.get(id) ?? (await this.#read(source, id));
     if (files === undefined) return source;
-    const wanted = path === undefined ? [] : manifestsBelow(files, path);
-    return { files: wanted.length === 0 ? [...files] : wanted, archives: [] };
+    const manifests = path === undefined ? [] : manifestsBelow(files, path);
+    if (manifests.length === 0) return { files: [...files], archives: [] };
+    const rules = files.filter((file) => posix.basename(file.path) === SOURCE_IGNORE);
+    return { files: [...manifests, ...rules], archives: [] };
   }
 
   async #read(source: Fetched, id: Fetched | string): Promise<readonly SourceFile[] | undefined> {

@@ -7,7 +7,8 @@ import type { RenderLimits } from '../objects/limits.ts';
 import type { Scope } from '../objects/types.ts';
 import { type SourceFile, type TextFile, selectFiles } from '../source/files.ts';
 import { withoutNulls } from './nulls.ts';
-import { type ContentRules, rulesOf, type RenderContent, renderTexts } from './render.ts';
+import { type ContentRules, rulesOf, renderTexts } from './render.ts';
+import { type Content } from '../../api/release.ts';
 
 /**
  * Returns the digest of a render, which does not depend on the order of files, objects or keys.
@@ -18,7 +19,7 @@ export function renderRefOf(canonical: string): string {
 }
 
 /** The input of a render: either the files of a source, or manifests that replace them. */
-export type RenderSource = { files: SourceFile[]; content: RenderContent } | { texts: readonly TextFile[] };
+export type RenderSource = { files: SourceFile[]; content: Content } | { texts: readonly TextFile[] };
 
 /** Input of one render as plain data, which can be sent to another process. */
 export interface RenderJob extends ContentRules {

@@ -56,9 +56,9 @@ export function labelsFor(release: Release): OwnerLabels {
 }
 
 function sourceOf({ spec }: Release, source: RenderInput['source']): RenderSource {
-  if ('texts' in source) return source;
-  const { path = DEFAULTS.contentPath, include, exclude } = spec.content ?? {};
-  return { files: source.files, content: { path, ...(include && { include }), ...(exclude && { exclude }) } };
+  return 'texts' in source
+    ? source
+    : { files: source.files, content: { path: DEFAULTS.contentPath, ...spec.content } };
 }
 
 /** Returns the scope of each served type by `group/kind`. */

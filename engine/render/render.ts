@@ -22,9 +22,6 @@ import { withoutTools, withStableNames } from './otherTools.ts';
 import { refuseCiphertext } from './ciphertext.ts';
 import { substitute, variablesInUse } from './variables.ts';
 
-/** The fields of `spec.content` that a plain YAML render uses. */
-export type RenderContent = Pick<Content, 'path' | 'include' | 'exclude'>;
-
 type Rule = 'compatibility' | 'leaveOut' | 'stableNames' | 'undefinedVariables' | 'substitute';
 /** The fields of `spec.content` that every render follows. */
 export type ContentRules = { [Name in Rule]?: Content[Name] | undefined };

@@ -2,8 +2,10 @@ import { describe, expect, test } from 'vitest';
 import { tarGzOf } from '../../../support/archive.ts';
 import { configMapYaml } from '../../../support/releases.ts';
 import { documents, useReleases } from '../fixture.ts';
+import { useConvoy } from '../../plugin/plugin.ts';
 
 const releases = useReleases();
+const convoy = useConvoy(releases.cluster);
 
 /** Names of the ConfigMaps that the Release has applied. */
 async function applied(): Promise<string[]> {
@@ -31,6 +33,30 @@ describe('A Release applies', () => {
     expect(await applied()).toEqual(['a', 'b']);
     expect(status?.source?.revision).toMatch(/^sha256:[0-9a-f]{64}$/);
     expect(status?.lastSuccessful?.revision).toBe(status?.source?.revision);
+  });
+
+  test.for([
+    ['small', 0],
+    ['large', 300_000],
+  ] as const)('the files of a %s archive that its diff shows', async ([, size]) => {
+    const archive = tarGzOf([
+      ...['a', 'by-root/b', 'c', 'd', 'e'].map((path) => ({
+        path: `deploy/${path}.yaml`,
+        content: YAML(path.slice(-1)),
+      })),
+      { path: '.sourceignore', content: 'by-root/' },
+      { path: 'deploy/.sourceignore', content: 'c.yaml' },
+      { path: 'other.txt', content: 'x'.repeat(size) },
+    ]);
+    await releases.createConfigMap('source', { binaryData: { 'app.tar.gz': archive.toString('base64') } });
+    await releases.create({
+      source: { configMap: { name: 'source' } },
+      content: { path: 'deploy', exclude: ['e.*'], sourceIgnore: { patterns: ['d.yaml'] } },
+      syncPolicy: { prune: { orphaned: true } },
+    });
+    await releases.ready('Applied');
+    expect(await applied()).toEqual(['a']);
+    expect(await convoy(['release', 'diff', 'app', '-n', releases.namespace])).toMatchObject({ code: 0 });
   });
 
   test('only the YAML keys of a ConfigMap', async () => {

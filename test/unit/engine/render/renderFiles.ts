@@ -1,5 +1,6 @@
-import { type RenderContent, type RenderOptions, renderTexts } from '../../../../engine/render/render.ts';
+import type { Content } from '../../../../api/release.ts';
+import { type RenderOptions, renderTexts } from '../../../../engine/render/render.ts';
 import { selectFiles, type SourceFile } from '../../../../engine/source/files.ts';
 
-export const render = (files: readonly SourceFile[], content: RenderContent, options: RenderOptions) =>
+export const render = (files: readonly SourceFile[], content: Content, options: RenderOptions) =>
   renderTexts(selectFiles(files, content.path ?? '.'), options);
