@@ -28,7 +28,16 @@ export function versionsOf({ status = {} }: Release): Version[] {
         history,
       ),
     );
+  versions.push(...triedAgain(status, versions.at(-1)));
   return [...versions, ...underWay(status, versions.at(-1))].reverse();
+}
+
+/** A second try of the newest entry of the history gets no entry of its own. */
+function triedAgain({ history = [], lastSuccessful }: ReleaseStatus, last: Version | undefined): Version[] {
+  const [newest] = history;
+  if (last?.outcome !== 'Restored' || newest === undefined || last.renderRef === newest.renderRef) return [];
+  if (lastSuccessful?.renderRef !== newest.renderRef) return [];
+  return [{ ...lastSuccessful, number: newest.number, outcome: 'Restored' }];
 }
 
 /** An entry of the history, and what happened until the next one; oldest first. */

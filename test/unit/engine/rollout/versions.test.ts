@@ -1,0 +1,37 @@
+import { expect, test } from 'vitest';
+import { goodVersionBefore, versionsOf } from '../../../../engine/rollout/versions.ts';
+
+const [good, bad] = ['good', 'bad'].map((name) => ({ renderRef: name, revision: name }));
+const minute = (number: number) => `2026-01-01T00:0${number}:00Z`;
+const rolledBack = {
+  history: [
+    { ...bad, number: 2, appliedAt: minute(2) },
+    { ...good, number: 1, appliedAt: minute(1) },
+  ],
+  unfinished: [
+    {
+      ...bad,
+      outcome: 'RolledBack',
+      message: 'late',
+      startedAt: minute(2),
+      after: 2,
+      next: { ...good, at: minute(3) },
+    },
+  ],
+};
+const listOf = (lastSuccessful: object) => versionsOf({ status: { ...rolledBack, lastSuccessful } } as never);
+
+test('A version that was rolled back and is tried again is the newest, and the way back is the one before', () => {
+  const versions = listOf({ ...bad, at: minute(4) });
+  expect(versions.map(({ number, outcome }) => `${number} ${outcome}`)).toEqual([
+    '2 Restored',
+    '1 Restored',
+    '2 RolledBack',
+    '1 Applied',
+  ]);
+  expect(goodVersionBefore(versions, 0)?.number).toBe(1);
+});
+
+test('Until then, the restored version is the newest', () => {
+  expect(listOf({ ...good, at: minute(3) })[0]).toMatchObject({ number: 1, outcome: 'Restored' });
+});
