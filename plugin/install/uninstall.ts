@@ -13,7 +13,13 @@ import { findRecords, type InstallRecord, recordObject, chosenAmong } from './re
 import { Steps } from './steps.ts';
 
 /** The kinds that users create. As long as one exists, the CRDs stay: deleting a CRD deletes its objects. */
-const USED = [RESOURCES.ReleaseSet, RESOURCES.Release, RESOURCES.Cluster, RESOURCES.Fleet];
+const USED = [
+  RESOURCES.ReleaseSet,
+  RESOURCES.Release,
+  RESOURCES.Cluster,
+  RESOURCES.Fleet,
+  RESOURCES.GlobalHealthRuleSet,
+];
 
 /** The `uninstall` command. It deletes only what `install` has applied, and never an object of a Release. */
 export const uninstall: Command = async (call) => {
@@ -22,7 +28,7 @@ export const uninstall: Command = async (call) => {
     const records = await findRecords(client);
     const record = chosen(records, flags.namespace);
     const others = records.filter((one) => one !== record);
-    const used = await inUse(client);
+    const used = await inUse(client, records);
     const steps = new Steps(call);
     const { namespace } = record.settings;
     const gone = (kinds: readonly string[]) => removal(client, record, kinds);
@@ -70,12 +76,16 @@ async function deleteOwn(client: KubeClient, namespace: string): Promise<void> {
   await client.delete(SECRETS, { namespace, name: 'convoy-webhook-tls' }).catch(unlessGone);
 }
 
-/** @returns such as `3 Releases` for each kind of which objects exist */
-async function inUse(client: KubeClient): Promise<string[]> {
+/** @returns such as `3 Releases` for each kind of which objects exist that no installation has brought */
+async function inUse(client: KubeClient, records: readonly InstallRecord[]): Promise<string[]> {
+  const installed = new Set(
+    records.flatMap(({ objects }) => objects.map(({ kind, metadata }) => `${kind}/${metadata.name}`)),
+  );
   const found = await Promise.all(
     USED.map(async (resource) => {
       const { items = [] } = (await client.listAll(resource, { metadataOnly: true }).catch(unlessGone)) ?? {};
-      return items.length === 0 ? [] : [count(items.length, resource.kind)];
+      const { length } = items.filter(({ metadata }) => !installed.has(`${resource.kind}/${metadata.name}`));
+      return length === 0 ? [] : [count(length, resource.kind)];
     }),
   );
   return found.flat();

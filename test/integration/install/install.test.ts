@@ -178,3 +178,29 @@ test('Installed for one namespace, Convoy works there without rights in others',
   expect(await mayDo(plane.api, controller, { ...right, namespace })).toBe(true);
   expect(await mayDo(plane.api, controller, { ...right, namespace: 'default' })).toBe(false);
 });
+
+test('Uninstall keeps the rule sets of users, also without any Release', LONG_ONLY, async () => {
+  const { plane, convoy } = cluster;
+  const path = '/apis/core.convoy.kumodo.io/v1alpha1/globalhealthrulesets';
+  await plane.kubectl('delete', 'release', 'own', '-n', 'convoy-system');
+  await plane.kubectl(
+    'patch',
+    'release',
+    'hello',
+    '-n',
+    'default',
+    '--type=merge',
+    '-p',
+    '{"metadata":{"finalizers":null}}',
+  );
+  await plane.kubectl('delete', 'releases', '--all', '-A');
+  await plane.api.must('POST', path, {
+    apiVersion: 'core.convoy.kumodo.io/v1alpha1',
+    kind: 'GlobalHealthRuleSet',
+    metadata: { name: 'mine' },
+    spec: { rules: [{ target: { group: 'a.example', kind: 'Boat' }, healthy: 'true' }] },
+  });
+  const { stdout, stderr } = await convoy(['uninstall', '-n', 'convoy-system']);
+  expect(stdout, stderr).toMatch(/^1 GlobalHealthRuleSet /m);
+  expect(await plane.api.must('GET', `${path}/mine`)).toMatchObject({ metadata: { name: 'mine' } });
+});
