@@ -10,18 +10,20 @@ export interface FlagLists {
   given: readonly string[];
 }
 
+/** The controller does not start with both. */
+const EXCLUSIVE = ['--act-as-controller', '--default-service-account'];
+
 /** Keeps the flags that users have added, changed or removed. */
 export function mergedFlags({ before, live, shipped, given }: FlagLists): string[] {
   const dropped = before.filter((flag) => !shipped.includes(flag));
   const added = shipped.filter((flag) => !before.includes(flag));
-  const replaced = new Set([...added, ...given].map(nameOf));
+  const set = given.filter((flag) => flag !== `${nameOf(flag)}-`);
+  const chooses = set.some((flag) => EXCLUSIVE.includes(nameOf(flag)));
+  const own = new Set([...given.map(nameOf), ...(chooses ? EXCLUSIVE : [])]);
+  const replaced = new Set([...added.map(nameOf), ...own]);
   const kept = grouped(live).filter(([flag = '']) => !dropped.includes(flag) && !replaced.has(nameOf(flag)));
-  const own = new Set(given.map(nameOf));
-  return [
-    ...kept.flat(),
-    ...added.filter((flag) => !own.has(nameOf(flag))),
-    ...given.filter((flag) => flag !== `${nameOf(flag)}-`),
-  ];
+
+  return [...kept.flat(), ...added.filter((flag) => !own.has(nameOf(flag))), ...set];
 }
 
 function nameOf(flag: string): string {

@@ -45,6 +45,9 @@ import { register } from './registration.ts';
 
 const DEFAULT_TIMEOUT_MS = 300_000;
 
+const ACTS_AS_CONTROLLER =
+  'Warning: with --act-as-controller, everyone with the role edit in any namespace has the rights of the controller. To end that: kubectl convoy upgrade --controller-arg=--act-as-controller-\n';
+
 /** The `install` command: applies Convoy, and waits until it works. */
 export const install: Command = async (call) => {
   const { flags, io } = call;
@@ -77,6 +80,7 @@ export const upgrade: Command = (call) => run(call, 'upgrade');
 
 async function run(call: Invocation, verb: 'install' | 'upgrade'): Promise<number> {
   const { flags, io } = call;
+  if (flags.controllerArgs.includes('--act-as-controller')) io.stderr.write(ACTS_AS_CONTROLLER);
   const timeout = AbortSignal.timeout(flags.timeoutMs ?? DEFAULT_TIMEOUT_MS);
   return await interruptible(io, (interrupted) =>
     withSession(flags, io.env, async (session) => {
