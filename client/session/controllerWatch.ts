@@ -78,6 +78,21 @@ export class ControllerWatch {
     return liveness === undefined ? NOT_READ : silenceFor(object, liveness);
   }
 
+  /** The last report, if all controllers that are known have stopped. */
+  silentSince(): string | undefined {
+    const known = [...this.#known.values()].filter(({ lease }) => lease !== undefined);
+    if (known.some(({ silence }) => silence === undefined)) return undefined;
+    return known
+      .flatMap(({ lease }) => lease?.spec?.renewTime ?? [])
+      .sort()
+      .at(-1);
+  }
+
+  /** Whether the user may not read the Lease of a controller. */
+  get isForbidden(): boolean {
+    return [...this.#known.values()].some(({ isForbidden: is }) => is === true);
+  }
+
   /** Resolves after the signal has aborted. */
   async ended(): Promise<void> {
     await Promise.all(this.#reads.values());

@@ -49,7 +49,7 @@ export function framed(
     return [
       ...first,
       ...fresh({ type: 'trouble', message: undefined, ...(watched.trouble ?? failure) }),
-      ...fresh({ type: 'controller', silentSince: watched.silentSince() }),
+      ...fresh({ type: 'controller', silentSince: watched.controllers.silentSince() }),
       ...fresh({ type: 'hidden', kinds: watched.hidden() }),
       ...messages,
     ];

@@ -9,7 +9,6 @@ import type { Release } from '../../api/release.ts';
 import type { ReleaseSet } from '../../api/set.ts';
 import type { Warn } from '../../client/base/problem.ts';
 import { ConfigError } from '../../kube/config/kubeconfig.ts';
-import { type Lease, LEASES } from '../../kube/lease/record.ts';
 import type { ApiResource } from '../../kube/resource.ts';
 import { backoffDelay } from '../../runtime/time/backoff.ts';
 import { ApiError, isForbidden, isNotFound } from '../../kube/transport/errors.ts';
@@ -26,18 +25,9 @@ import { conditionOf } from '../../client/state/readiness.ts';
 import { standingNow } from './rows.ts';
 
 const BACKOFF = { baseMs: 500, maxMs: 3_000 };
-/** A leader renews its Lease every two seconds. */
-const SILENT_MS = 25_000;
-const LOOK_MS = 5_000;
 const AILING: ReadonlySet<StateName> = new Set(['Failed', 'Degraded', 'RolledBack']);
 /** Kinds that the page misses if the user may not list them. Whoever may list Fleets may list their parts. */
-const NAMED: ReadonlySet<string> = new Set(['releases', 'fleets', 'leases']);
-
-/** Without those of Kubernetes itself: each node renews one every ten seconds. */
-const OTHER_LEASES = {
-  fieldSelector:
-    'metadata.namespace!=kube-node-lease,metadata.name!=kube-scheduler,metadata.name!=kube-controller-manager',
-};
+const NAMED: ReadonlySet<string> = new Set(['releases', 'fleets']);
 
 /** Why the data is old, and since when. */
 export interface Outage {
@@ -67,7 +57,7 @@ export class Watched {
   readonly #fleetWaves: Reflector<FleetWave>;
   readonly #actions: Reflector<FleetAction>;
   readonly #shards: Reflector<KubeObject>;
-  readonly #leases: Reflector<Lease>;
+
   readonly controllers: ControllerWatch;
   readonly #listeners = new Set<() => void>();
   readonly #signal: AbortSignal;
@@ -105,9 +95,6 @@ export class Watched {
     this.#fleetWaves = this.#watch<FleetWave>(RESOURCES.FleetWave, scope);
     this.#actions = this.#watch<FleetAction>(RESOURCES.FleetAction, scope);
     this.#shards = this.#watch(RESOURCES.ReleaseInventory, { ...scope, metadataOnly: true });
-    // A Lease is renewed every two seconds, which changes nothing on a page.
-    this.#leases = this.#watch<Lease>(LEASES, OTHER_LEASES, () => this.#lookAtBars());
-    this.#running.push(this.#look());
   }
 
   /**
@@ -192,19 +179,8 @@ export class Watched {
 
   /** Kinds that the user may not list. */
   hidden(): string[] {
-    return [...NAMED].filter((kind) => this.#rejected.get(kind)?.isFollowing === false).sort();
-  }
-
-  /** Since when no controller has reported; undefined if one does, or if you may not know. */
-  silentSince(): string | undefined {
-    const times = this.#leases
-      .list()
-      .filter(({ metadata }) => metadata.name.startsWith('convoy-controller'))
-      .map(({ spec }) => Date.parse(spec?.renewTime ?? ''));
-    const last = Math.max(...times);
-    return times.length > 0 && this.now().getTime() - last > SILENT_MS
-      ? new Date(last).toISOString()
-      : undefined;
+    const kinds = [...NAMED].filter((kind) => this.#rejected.get(kind)?.isFollowing === false);
+    return [...kinds, ...(this.controllers.isForbidden ? ['leases'] : [])].sort();
   }
 
   /** Calls `changed` after each change. @returns a function that ends this */
@@ -271,16 +247,8 @@ export class Watched {
     }
   }
 
-  /** No event reports that a controller is silent. */
-  async #look(): Promise<void> {
-    while (!this.#signal.aborted) {
-      await delay(LOOK_MS, undefined, { signal: this.#signal }).catch(() => undefined);
-      this.#lookAtBars();
-    }
-  }
-
   #lookAtBars(): void {
-    const bars = [this.silentSince(), ...this.hidden()].join();
+    const bars = this.hidden().join();
     if (bars === this.#barsBefore) return;
     this.#barsBefore = bars;
     this.#changed();

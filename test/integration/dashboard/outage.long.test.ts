@@ -16,7 +16,15 @@ const at = { namespace: 'default', name: 'app' };
 test('If the API server or the controller stops, the page says so, and is live again without a reload', async () => {
   await createRelease(cluster.api, { ...at, spec: { source: { inline: configMapYaml('web') } } });
   await waitForReady(cluster.api, at, 'Applied');
-  const page = await pages.open((await pages.start()).url);
+  // As an installation allows it to everybody: the Lease only by its name.
+  const grant = async (name: string, ...rule: string[]) => {
+    await cluster.kubectl('create', 'clusterrole', name, '--verb=get,list,watch', ...rule);
+    await cluster.kubectl('create', 'clusterrolebinding', name, `--clusterrole=${name}`, '--user=viewer');
+  };
+  await grant('lease', '--resource=leases', '--resource-name=convoy-controller');
+  await grant('releases', '--resource=releases.core.convoy.kumodo.io');
+  const kubeconfig = await cluster.kubeconfigFor('viewer');
+  const page = await pages.open((await pages.start([], { kubeconfig })).url);
   await page.getByText('● live').waitFor();
 
   const shows = async (text: string, limitMs: number): Promise<void> => {
