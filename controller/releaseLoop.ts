@@ -89,7 +89,7 @@ export class ReleaseLoop {
 
   /** Runs until the signal aborts, which also aborts the running reconciles. */
   async run(signal: AbortSignal): Promise<void> {
-    const { states } = this.#services.metrics;
+    const { states, drifted } = this.#services.metrics;
     states.show(() => this.#releases.list().filter((release) => holdsRelease(this.#shard, release)));
     const searching = holdsTheRest(this.#shard) ? this.#findAbandoned(signal) : undefined;
     const reconciler: Reconciler<Release> = {
@@ -107,6 +107,7 @@ export class ReleaseLoop {
     };
     await this.#queue.run(reconciler, signal);
     states.show(() => []);
+    for (const release of this.#releases.list()) drifted(storeKey(release), 0);
     await searching;
   }
 

@@ -79,8 +79,15 @@ test('A leader that loses its Lease stops acting, and acts again when it gets th
   const times = ['--leader-elect-lease-duration', '3s', '--leader-elect-renew-deadline', '2s'];
   const controller = await start(...times, '--leader-elect-retry-period', '200ms');
   await controller.logged('this process leads');
+  await releaseIsApplied('manual');
+  const own = (...words: string[]) => cluster.kubectl(...words, '-n', namespace());
+  await own('patch', 'release/manual', '--type=merge', '-p', '{"spec":{"syncPolicy":{"mode":"Manual"}}}');
+  await own('wait', 'release/manual', '--for=jsonpath={.status.observedGeneration}=2');
+  await own('delete', 'configmap/manual-web');
+  await expect.poll(() => controller.metrics()).toMatch(/^convoy_drifted_objects 1$/m);
   await giveTo('somebody');
   await controller.logged('this process leads no longer');
+  await expect.poll(() => controller.metrics()).toMatch(/^convoy_drifted_objects 0$/m);
   await controller.logged('leader changed', 2);
 
   await giveTo('');
