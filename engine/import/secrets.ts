@@ -13,6 +13,8 @@ import type { Imported, Path } from './imported.ts';
 const HIDDEN = 'HIDDEN';
 const PASSWORD_KEY =
   /(?:passw(?:or)?d|passphrase|[_-]pass|pwd|token|(?:api|access|secret|private|license|encryption|master|signing|auth|app)[_-]?key|(?:client|app|jwt|cookie|session|shared|webhook)[_-]?secret|dsn|connection[_-]?string)$/i;
+/** Not `bypass` or `compass`. */
+const PASS_KEY = /^(?:pass|PASS)$|[a-z\d]Pass$/;
 /** These keys have a password or the name of a Secret. */
 const AMBIGUOUS_KEY = /(?:secret|credentials?)$/i;
 const NAMING_KEY = /^(?:existing|automount|use|create|enable)|(?:Secret|Password|Token)Key$/;
@@ -31,7 +33,11 @@ function isSecret(key: string, value: unknown, showsSecrets: boolean): boolean {
   if (showsSecrets || text === '') return false;
   if (looksSecret(text)) return true;
   if (REFERENCE.test(text) || NAMING_KEY.test(key)) return false;
-  return PASSWORD_KEY.test(key) || (AMBIGUOUS_KEY.test(key) && !/^[a-z][a-z\d.-]*$/.test(text));
+  return (
+    PASSWORD_KEY.test(key) ||
+    PASS_KEY.test(key) ||
+    (AMBIGUOUS_KEY.test(key) && !/^[a-z][a-z\d.-]*$/.test(text))
+  );
 }
 
 /** The places of the secret values below one. @param key what the value is called */

@@ -45,7 +45,9 @@ export async function importText(all: readonly Imported[], verify: Step): Promis
     );
   }
   const ready = all.filter((one) => (one.release ?? one.made) !== undefined);
-  return parts.join('') + (ready.length === 0 ? '' : `\n${comments(handover(ready, verify))}`);
+  // The elements of an ApplicationSet may all fail alike.
+  const said = parts.filter((part, index) => part !== parts[index - 1]);
+  return said.join('') + (ready.length === 0 ? '' : `\n${comments(handover(ready, verify))}`);
 }
 
 /** Findings and steps quote the input. */

@@ -37,6 +37,7 @@ async function imported(object: ReturnType<typeof flux>, showsSecrets = false) {
 
 test.for([
   ['a password of a chart', chart({ auth: { password: 'canary' } }), true],
+  ['a short key', chart({ db: { pass: 'canary' }, redisPass: 'canary' }), true],
   ['an encrypted value', chart({ host: CIPHER }), true],
   ['a variable of a container', chart({ env: [{ name: 'API_TOKEN', value: 'canary' }] }), true],
   ['an address with a password', chart({ db: 'postgres://shop:canary@db/shop' }), true],
@@ -76,6 +77,7 @@ test.for([
   { envFrom: [{ secret: 'canary-env' }] },
   { auth: { secretKeys: { userPasswordKey: 'canary' } } },
   { password: '{{ .Values.canary }}' },
+  { bypass: 'canary' },
   { tolerations: [{ key: 'canary' }] },
 ])('%j only names a secret, and stays', async (values) => {
   expect((await imported(chart(values))).release?.spec.content?.helm?.values).toEqual(values);
@@ -87,4 +89,16 @@ test('--show-secrets prints a password, but no ciphertext', async () => {
     valuesFrom: [{ kind: 'Secret', name: 'a-secret-values' }],
   });
   expect(release?.spec.content?.helm?.values).toEqual({ password: 'plain' });
+});
+
+test('A failure of all elements of an ApplicationSet is printed once', async () => {
+  const { text } = await imported({
+    ...application({}),
+    kind: 'ApplicationSet',
+    spec: {
+      generators: [{ list: { elements: [{ e: 'A' }, { e: 'B' }] } }],
+      template: { metadata: { name: '{{.e | lower}}' }, spec: application({}).spec },
+    },
+  });
+  expect(text.match(/Not imported/g)).toHaveLength(1);
 });
