@@ -24,6 +24,11 @@ export function ownKeys(content: Release['spec']['content'], env: NodeJS.Process
   });
 }
 
+/** Whether an error is that these keys are missing or wrong, which says nothing about the source. */
+export function isAboutOwnKeys(message: string): boolean {
+  return message.includes('SOPS_AGE_KEY_FILE');
+}
+
 /** A file of keys is no error until an encrypted file needs one. */
 function textIfReadable(file: string): string {
   try {

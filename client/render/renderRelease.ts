@@ -32,6 +32,7 @@ import { fetchContent } from './fetchContent.ts';
 import { Decryption } from '../../source/sops/decryption.ts';
 import { decryptedTexts, ownKeys } from './ownKeys.ts';
 import { secretValuesOf } from '../../engine/source/secretValues.ts';
+import { isAboutOwnKeys } from './ownKeys.ts';
 
 /** Where a Release is read and rendered. */
 export interface RenderPlace {
@@ -167,7 +168,9 @@ function rendered(job: RenderJob, known: KnownResults | undefined): RenderResult
 function cannotRender(message: string): CliProblem {
   return new CliProblem('the source cannot be rendered', {
     why: message.split('\n'),
-    hints: ['correct the source: a sync would fail with RenderFailed and leave everything as it is'],
+    hints: isAboutOwnKeys(message)
+      ? ['this is about your key: the controller uses the one in the Secret of the Release']
+      : ['correct the source: a sync would fail with RenderFailed and leave everything as it is'],
   });
 }
 

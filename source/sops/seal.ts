@@ -65,7 +65,7 @@ export class Seal {
         .catch(() => undefined);
       if (key?.length === 32) return new Seal(key, metadata, file, ignoresMac);
     }
-    if (metadata.age.length === 0)
+    if (metadata.age.every(({ recipient }) => recipient.startsWith('ssh-')))
       throw problem(
         file,
         'it is encrypted with SOPS, but not for an age key',

@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { generateX25519Identity } from 'age-encryption';
 import { expect, test } from 'vitest';
 import { tarGzOf } from '../../../support/archive.ts';
 import { readyMessage } from '../../../support/releases.ts';
@@ -58,6 +59,10 @@ secretGenerator: [{name: from-env, envs: [app.env]}, {name: from-binary, files: 
   await releases.ready('Applied');
   for (const name of ['from-yaml', 'from-json', 'from-env', 'from-binary'])
     expect((await valuesOf(name)).join(), name).toContain(PLAIN);
+
+  const env = { SOPS_AGE_KEY: await generateX25519Identity() };
+  const { stderr } = await convoy(['release', 'diff', NAME, '-n', releases.namespace], { env });
+  expect(stderr).toContain('this is about your key');
 
   const changed = fixture('secret.yaml').replace('name: from-yaml', 'name: stolen');
   await releases.patchConfigMap('source', archive({ ...files, 'secret.yaml': changed }));

@@ -163,6 +163,12 @@ describe('Decryption fails', () => {
     ['a wrong key', secret, keysOf(OTHER), /for age1\w+, and no key of Secret age opens it: add the key/],
     ['an invalid key', secret, keysOf(KEY.slice(0, -1)), /Secret age has an invalid age key: use the output/],
     ['only PGP', secret.replace(' age:', ' pgp:'), KEYS, /not for an age key: add a key: sops rotate/],
+    [
+      'only an SSH key',
+      secret.replaceAll('recipient: age1', 'recipient: ssh-ed25519 '),
+      keysOf(OTHER),
+      /not for an age key/,
+    ],
     ['groups of keys in YAML', read('groups.yaml'), KEYS, /several groups of keys.*sops updatekeys/],
     ['groups of keys in dotenv', read('groups.env'), KEYS, /several groups of keys.*sops updatekeys/],
     ['invalid YAML', `a: [\n${secret}`, KEYS, /not valid YAML or JSON: restore it/],
