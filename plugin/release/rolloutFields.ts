@@ -142,14 +142,23 @@ export interface TimeLimit {
   outcome: string;
 }
 
-/** With these reasons, the version waits for its turn. */
+/** With these reasons, the version waits for its turn, or is rejected. */
 const HELD: ReadonlySet<string> = new Set([
   'WaitingForSync',
   'WaitingForDependency',
   'DependencyFailed',
   'WaitingForClusterWave',
   'ClusterWaveFailed',
+  'DryRunFailed',
 ]);
+
+/** Whether nothing of the version is applied yet. */
+function isHeld(release: Release): boolean {
+  const { reason } = readinessOf(release);
+  if (reason !== 'WaitingForHook' && reason !== 'HookFailed') return HELD.has(reason);
+  const begun = release.status?.hooks?.filter(({ state }) => state === 'Running' || state === 'Failed') ?? [];
+  return begun.length > 0 && begun.every(({ phase }) => phase === 'preSync' || phase === 'syncFailed');
+}
 
 /** With these reasons, the version is on the cluster and not healthy, so its deadline counts. */
 const TIMED: ReadonlySet<string> = new Set([
@@ -177,7 +186,7 @@ export function rolloutDeadline(release: Release, goesBack = false): TimeLimit |
 /** The remaining time and what happens when it is over. */
 function progress(release: Release, rollout: RolloutStatus, now: Date): string[] {
   if (release.spec.pin !== undefined) return ['The rollout is paused while the Release is pinned.'];
-  if (HELD.has(readinessOf(release).reason)) return ['The deadline starts when the version is applied.'];
+  if (isHeld(release)) return ['The deadline starts when the version is applied.'];
   const deadline = deadlineOf(release, rollout);
   const limit = deadlineMsOf(release);
   if (deadline === undefined || limit === undefined) return ['There is no deadline.'];

@@ -79,7 +79,13 @@ describe('the rollout field', () => {
       ],
     ],
     ...(
-      ['WaitingForDependency', 'DependencyFailed', 'WaitingForClusterWave', 'ClusterWaveFailed'] as const
+      [
+        'WaitingForDependency',
+        'DependencyFailed',
+        'WaitingForClusterWave',
+        'ClusterWaveFailed',
+        'DryRunFailed',
+      ] as const
     ).map((reason): [string, Story, string[]] => [
       `shows no countdown during ${reason}`,
       { state: 'Progressing', seconds: 330, status: { conditions: [condition('Ready', 'False', reason)] } },
@@ -88,6 +94,24 @@ describe('the rollout field', () => {
         ' The deadline starts when the version is applied.',
       ],
     ]),
+    ...(['WaitingForHook', 'HookFailed'] as const).flatMap((reason) =>
+      (['preSync', 'postSync'] as const).map((phase): [string, Story, string[]] => [
+        `counts down during ${reason} only after the apply: ${phase}`,
+        {
+          state: 'Progressing',
+          status: {
+            conditions: [condition('Ready', 'False', reason)],
+            hooks: [{ phase, state: reason === 'HookFailed' ? 'Failed' : 'Running' }] as never,
+          },
+        },
+        [
+          'Rollout Progressing for 60s: waiting for sha256:bbbbbbbbbbbb to become healthy',
+          phase === 'preSync'
+            ? ' The deadline starts when the version is applied.'
+            : ' 4m left of 5m, then the Release is rolled back to sha256:aaaaaaaaaaaa',
+        ],
+      ]),
+    ),
     [
       'shows a success',
       { state: 'Succeeded' },
