@@ -56,7 +56,9 @@ export const releaseAllowDrift: Command = async (invocation) => {
     const until = timestamp(new Date(now.getTime() + forMs));
     const wanted: Allowance = { ...key, paths, since: timestamp(now), until, reason };
     const written = await write(session, release, wanted);
-    const taken = await whenTaken(session, written, flags.timeoutMs ?? WAIT_MS, wanted);
+    // A command with --local reads it before it applies anything.
+    const isLocal = written.status?.local !== undefined;
+    const taken = isLocal ? written : await whenTaken(session, written, flags.timeoutMs ?? WAIT_MS, wanted);
     const lines = linesOf(taken, wanted, forMs).map(printable);
     io.stdout.write(output === 'table' ? textOf(lines) : await objectText(taken, output));
   });

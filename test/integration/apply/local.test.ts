@@ -85,6 +85,31 @@ test('Between commands, the health is that of now', async () => {
   expect(await ends(0, convoy(['release', 'why', 'app', '-n', namespace()]))).toContain('ConfigMap only-1');
 });
 
+test(
+  'An emergency edit is allowed without a controller, and the next command keeps it',
+  LONG_ONLY,
+  async () => {
+    const at = ['-n', namespace()];
+    const folder = (value: string) => folderWith({ 'a.yaml': configMapYaml('web', { a: value, b: value }) });
+    await ends(0, apply('-f', await folder('one')));
+    const allow = [
+      'release',
+      'allow-drift',
+      'app',
+      'configmap/web',
+      '--for=1h',
+      '--reason=x',
+      '--timeout=2s',
+    ];
+    await ends(0, convoy([...allow, ...at]));
+    await cluster.kubectl('patch', 'configmap/web', ...at, '-p', '{"data":{"a":"edited"}}');
+    await ends(0, apply('-f', await folder('two')));
+    expect(await cluster.kubectl('get', 'configmap/web', ...at, '-o=jsonpath={.data.*}')).toMatch(
+      /^(edited two|two edited)/,
+    );
+  },
+);
+
 test('Helm runs once, and only the namespace of the Release is listed', async () => {
   const helm = execFileSync('sh', ['-c', 'command -v helm'], { env: convoy.environment() }).toString().trim();
   const tools = await folderWith({});
