@@ -170,7 +170,8 @@ export class EventRecorder {
 
   #startSeries(key: string, input: EventInput, now: number): void {
     if (this.#queue.length >= this.#options.maxQueued) return;
-    if (!this.#budget.take(objectKey(input.regarding), now)) return;
+    // Many normal events must not use up what a warning needs.
+    if (!this.#budget.take(`${input.type} ${objectKey(input.regarding)}`, now)) return;
     const series = {
       input,
       count: 1,

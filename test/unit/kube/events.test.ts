@@ -134,6 +134,14 @@ describe('an event above the limit', () => {
     expect(sentBy(server).at(-1)?.body.note).toBe('later');
   });
 
+  it('of normal events does not crowd out a warning', async () => {
+    const { server, recorder } = await setUp({ burst: 3, perMinute: 1 });
+    for (let i = 0; i < 10; i++) recorder.record(event({ type: 'Normal', message: `try ${i}` }));
+    recorder.record(event({ type: 'Warning', message: 'failed' }));
+    await recorder.flush();
+    expect(sentBy(server).at(-1)?.body.note).toBe('failed');
+  });
+
   it('of the queue is dropped', async () => {
     const { server, recorder } = await setUp({ maxQueued: 5 });
     for (let i = 0; i < 20; i++) recorder.record(event({}, `web-${i}`));
