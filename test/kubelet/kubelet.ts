@@ -105,7 +105,8 @@ export class Kubelet {
 
   #end(uid: string): void {
     const running = this.#pods.get(uid);
-    if (running === undefined) return;
+    // A second SIGTERM would kill the program before it has stopped.
+    if (running === undefined || running.isEnding) return;
     running.isEnding = true;
     running.process?.stop();
   }
