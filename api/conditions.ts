@@ -84,7 +84,7 @@ export const APPLIED_REASONS = {
     meaning: 'objects could not be applied and need a manual change; the message lists them',
   },
   HookFailed: { status: 'False', meaning: 'a lifecycle hook failed or timed out' },
-  OwnershipConflict: { status: 'False', meaning: 'objects belong to another Release' },
+  OwnershipConflict: { status: 'False', meaning: 'objects belong to another Release, or may not be adopted' },
   AccessDenied: { status: 'False', meaning: 'the ServiceAccount that applies the objects lacks permissions' },
   Deleting: {
     status: 'False',

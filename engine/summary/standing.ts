@@ -154,7 +154,7 @@ const SENTENCES: Readonly<Record<ReadyReason, string | ((release: Release) => st
   DryRunFailed: 'The API server rejects objects of the new version. Nothing was changed.',
   ApplyFailed: 'Some objects could not be applied.',
   HookFailed: 'A hook has failed.',
-  OwnershipConflict: 'Some objects belong to another Release. Nothing is applied.',
+  OwnershipConflict: 'Some objects belong to another Release, or may not be adopted. Nothing is applied.',
   AccessDenied: 'Its ServiceAccount lacks rights.',
   SourceFailed: 'The source cannot be read.',
   RenderFailed: 'The source cannot be rendered.',
