@@ -134,7 +134,8 @@ export class SyncFollower {
     const { status, reason, message } = readinessOf(release);
     const isOld = result === undefined && readyText(release) === this.#readyBefore;
     if (isFailure(reason) && !isOld) return { phase: 'failed', why: `${reason}: ${message}` };
-    if (!isOld && hasFailedJob(release)) return { phase: 'failed', why: `${reason}: ${message}` };
+    if (!isOld && hasFailedJob(release))
+      return { phase: 'failed', why: `Degraded: ${conditionOf(release, 'Healthy')?.message ?? ''}` };
     if (result === undefined) return { phase: 'running' };
     const why = pinned(release) ?? this.#newRender(release) ?? failedRollout(release);
     if (why !== undefined) return { phase: 'failed', why };

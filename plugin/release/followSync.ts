@@ -14,6 +14,7 @@ import { type Asked, requestSync, SyncFollower, type SyncState } from '../../cli
 import { showProgress } from '../page/progress.ts';
 import { askedData, askedText } from './asked.ts';
 import { doneText, syncLines, syncPage, type SyncView, waitsFor } from './syncPage.ts';
+import { hasFailedJob } from '../../client/act/sync.ts';
 
 const DEFAULT_TIMEOUT_MS = 600_000;
 
@@ -105,13 +106,22 @@ async function resultText(
 
 function failed(release: Release, why: string): CliProblem {
   const { name, namespace = '' } = release.metadata;
-  const remedies = why.startsWith('Superseded by')
-    ? [`to wait for the new version: kubectl convoy release sync ${name} -n ${namespace} --wait`]
-    : remedyFor(reasonOf(why) ?? readinessOf(release).reason, { ...patientOf(release), hooks: [] });
+  const remedies = remediesOf(release, why);
   return new CliProblem(`the sync of ${name} in ${namespace} failed`, {
     why: [why],
     hints: remedies.some((line) => line.includes('release why')) ? remedies : [...remedies, whyHint(release)],
   });
+}
+
+function remediesOf(release: Release, why: string): string[] {
+  const { name, namespace = '' } = release.metadata;
+  const sync = `kubectl convoy release sync ${name} -n ${namespace}`;
+  if (why.startsWith('Superseded by')) return [`to wait for the new version: ${sync} --wait`];
+  if (why.startsWith('Degraded:') && hasFailedJob(release))
+    return [
+      `a failed Job does not run again by itself: fix the source, or delete the Job and run: ${sync} --force`,
+    ];
+  return remedyFor(reasonOf(why) ?? readinessOf(release).reason, { ...patientOf(release), hooks: [] });
 }
 
 /** The outcome of a sync may differ from the Ready condition, for example if the rollout failed but is still progressing. */

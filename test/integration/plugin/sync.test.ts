@@ -160,3 +160,23 @@ describe('kubectl convoy release sync', () => {
     },
   );
 });
+
+it('A failed Job ends the wait with its cause and the way to run it again, whatever Ready says', async () => {
+  const release = await create();
+  const waiting = convoy.start(sync('--wait'));
+  await waiting.says('requested');
+  const cause = `batch/Job migrate in ${namespace()} (Degraded: BackoffLimitExceeded)`;
+  const status: ReleaseStatus = {
+    ...READY,
+    conditions: [
+      condition('Ready', 'False', 'Progressing', 'applying 2 objects of a new version'),
+      condition('Healthy', 'False', 'Degraded', cause),
+    ],
+    jobs: [{ namespace: namespace(), name: 'migrate', body: 'a', renderRef: digest('a'), result: 'Failed' }],
+  };
+  await writeStatus(cluster.api, release, took((await request()).id, undefined, status));
+  const { code, stderr } = await waiting.ended;
+  expect(code).toBe(1);
+  expect(stderr).toContain(`why: Degraded: ${cause}`);
+  expect(stderr).toContain(`release sync shop -n ${namespace()} --force`);
+});
