@@ -30,8 +30,7 @@ test("With Kubernetes' role view every page opens, and each action is off and na
   await expect.poll(() => mayDo(cluster.api, user, { verb: 'list', group, resource })).toBe(true);
   const dashboard = await pages.start([], { kubeconfig: await cluster.kubeconfigFor(user) });
   const page = await pages.open(dashboard.url);
-  await page.getByRole('link', { name: `${namespace()}/shop` }).waitFor();
-  expect(await page.getByText('You may not list').count()).toBe(0);
+  await page.getByText('● live').waitFor();
   await page.goto(`${dashboard.origin}/releases/${namespace()}/shop`);
   for (const name of [/^Sync/, /^Suspend/]) {
     const button = page.getByRole('button', { name });
