@@ -41,6 +41,12 @@ const member = object('One member.', {
   failedBefore: optional(boolean('It has had a failure since before its update, which does not count.')),
   mustRecover: optional(boolean('That failure is not from a completed version, so it has to go.')),
   failedIn: optional(integer('The attempt in which it was last seen failing, if it has not passed since.')),
+  lapse: optional(
+    object('In the canary: when it last passed again after it had got worse.', {
+      attempt: integer('The attempt in which it failed.'),
+      wave: integer('The current wave when it passed again.'),
+    }),
+  ),
   laterIn: optional(
     integer('The attempt in which it has joined with a later version. That one does not update it.'),
   ),

@@ -143,6 +143,25 @@ spec:
                         format: int64
                         minimum: 0
                         maximum: 9007199254740991
+                      lapse:
+                        type: object
+                        required:
+                          - attempt
+                          - wave
+                        properties:
+                          attempt:
+                            type: integer
+                            description: The attempt in which it failed.
+                            format: int64
+                            minimum: 0
+                            maximum: 9007199254740991
+                          wave:
+                            type: integer
+                            description: The current wave when it passed again.
+                            format: int64
+                            minimum: 0
+                            maximum: 9007199254740991
+                        description: "In the canary: when it last passed again after it had got worse."
                       laterIn:
                         type: integer
                         description: The attempt in which it has joined with a later version. That one does not update it.

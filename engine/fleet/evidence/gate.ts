@@ -7,6 +7,7 @@ import { type Baseline, fixedBreach, judge, type Verdict } from './judge.ts';
 import { lacks } from '../members/member.ts';
 import type { Gating } from './signals.ts';
 import { isLive, type LiveUpdate, type Update } from '../members/updates.ts';
+import { canaryOf } from './canary.ts';
 
 /** What the gate says about the members that were updated so far. */
 export interface Gate {
@@ -118,8 +119,13 @@ function markedBy(
 ): Update['record'] {
   const { record, member } = update;
   const { failedIn, ...clear } = record;
-  if (verdict?.is === 'passing')
-    return record.passed === true && failedIn === undefined ? record : { ...clear, passed: true };
+  if (verdict?.is === 'passing') {
+    if (record.passed !== true) return { ...clear, passed: true };
+    if (failedIn === undefined) return record;
+    // A member that keeps crashing passes between its crashes.
+    const lapse = { attempt: failedIn, wave: rollout.status?.wave ?? 0 };
+    return update.wave === canaryOf(rollout).wave ? { ...clear, lapse } : clear;
+  }
   const isWaiting = record.state === 'Waiting';
   if (isWaiting && fixedBreach(member, signals) === undefined) return failedIn === undefined ? record : clear;
   const { state, attempt = 1, mode } = rollout.status ?? {};

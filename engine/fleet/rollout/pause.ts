@@ -39,11 +39,13 @@ function ofDowngrade(later: readonly LiveUpdate[], { rollout }: Look): Reason | 
 }
 
 /** Taking a failing member out of the gate is no evidence for the version. The budgets still hold for it. */
-function ofLost({ gate, behind, schedule: { attempt, spec }, rollout }: Look): Reason | undefined {
+function ofLost({ gate, behind, schedule: { attempt, wave, spec }, rollout }: Look): Reason | undefined {
+  // A canary has only recovered when a wave has held the gate with it.
+  const hasFailed = ({ failedIn, lapse }: LiveUpdate['record']): boolean =>
+    failedIn === attempt || (lapse?.attempt === attempt && lapse.wave === wave);
   const lost = gate.updates.filter(
     (update) =>
-      update.record.failedIn === attempt &&
-      (!isLive(update) || update.member.isEmpty || isSetBack(update, rollout)),
+      hasFailed(update.record) && (!isLive(update) || update.member.isEmpty || isSetBack(update, rollout)),
   );
   const [first] = lost;
   if (first === undefined) return undefined;

@@ -6,7 +6,7 @@ const RUNS = repeats({ short: 30, long: 1000 });
 /** Each has a rare order of steps. */
 const RARE = [
   647, 692, 1253, 1379, 1424, 1775, 2001, 4375, 8176, 703625, 805758, 809217, 811283, 812148, 1211174910846,
-  1121712909645, 537101842355,
+  1121712909645, 537101842355, 1810035672357,
 ];
 
 test.each([...RARE, ...Array.from({ length: RUNS }, (_, run) => SEED * RUNS + run)])(
