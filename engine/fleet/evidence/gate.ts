@@ -101,9 +101,9 @@ export function judgeUpdates(updates: readonly Update[], rollout: FleetRollout, 
   };
 }
 
-/** It was created with the version in a wave that is over. It is not gated before its turn, but its failure is remembered. */
+/** It had the version without an update, in a wave that has begun. It is not gated before its turn, but its failure is remembered. */
 function hasBegunWithIt({ wave, record, member }: LiveUpdate, { spec, status }: FleetRollout): boolean {
-  return wave < (status?.wave ?? 0) && record.attempt === undefined && member.version === spec.version;
+  return wave <= (status?.wave ?? 0) && record.attempt === undefined && member.version === spec.version;
 }
 
 function lacksVersion(verdict: Verdict): boolean {
