@@ -7,7 +7,6 @@ import { type Baseline, fixedBreach, judge, type Verdict } from './judge.ts';
 import { lacks } from '../members/member.ts';
 import type { Gating } from './signals.ts';
 import { isLive, type LiveUpdate, type Update } from '../members/updates.ts';
-import { canaryOf } from './canary.ts';
 
 /** What the gate says about the members that were updated so far. */
 export interface Gate {
@@ -39,6 +38,8 @@ interface Judging {
   control: Baseline | undefined;
   /** Undefined once the version is proven. */
   canaryWave: number | undefined;
+  /** The wave of the canary, also after that. */
+  firstWave: number;
 }
 
 /** True if the gate checks the member once it is updated. */
@@ -69,7 +70,7 @@ export function judgeUpdates(updates: readonly Update[], rollout: FleetRollout, 
     if (!isLive(update) || isAway(update) || update.member.isEmpty) continue;
     if (update.record.state === 'Waiting' && !hasBegunWithIt(update, rollout)) continue;
     const verdict = update.record.state === 'Converged' ? verdictOf(update, rollout, judging) : undefined;
-    const record = markedBy(verdict, update, rollout, judging.gating);
+    const record = markedBy(verdict, update, rollout, judging);
     if (record !== update.record) marked.set(update, record);
     if (verdict === undefined) continue;
     // The member that has proven the version by recovering is not exempt any more.
@@ -115,7 +116,7 @@ function markedBy(
   verdict: Verdict | undefined,
   update: LiveUpdate,
   rollout: FleetRollout,
-  { signals }: Gating,
+  { gating: { signals }, firstWave }: Judging,
 ): Update['record'] {
   const { record, member } = update;
   const { failedIn, ...clear } = record;
@@ -124,7 +125,7 @@ function markedBy(
     if (failedIn === undefined) return record;
     // A member that keeps crashing passes between its crashes.
     const lapse = { attempt: failedIn, wave: rollout.status?.wave ?? 0 };
-    return update.wave === canaryOf(rollout).wave ? { ...clear, lapse } : clear;
+    return update.wave === firstWave ? { ...clear, lapse } : clear;
   }
   const isWaiting = record.state === 'Waiting';
   if (isWaiting && fixedBreach(member, signals) === undefined) return failedIn === undefined ? record : clear;

@@ -47,7 +47,8 @@ export function lookAt(situation: Situation, rollout: FleetRollout): Look {
   const accepted = acceptsLevels(situation, rollout) ? acceptLevels(observed, attempt, gating) : observed;
   const control = controlOf(accepted, { spec, memory, gating });
   const canary = isProven(rollout) || canaryOf(rollout).wave !== wave ? undefined : canaryOf(rollout);
-  const gate = judgeUpdates(accepted, rollout, { spec, memory, gating, control, canaryWave: canary?.wave });
+  const waves = { canaryWave: canary?.wave, firstWave: canaryOf(rollout).wave };
+  const gate = judgeUpdates(accepted, rollout, { spec, memory, gating, control, ...waves });
   const live = gate.updates.filter(isLive);
   const behind = leftBehind(live, spec, attempt);
   const isGivenUp = observed.some((update, index) => isNewlyBehind(update, updates[index]));
