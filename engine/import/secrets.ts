@@ -13,8 +13,8 @@ import type { Imported, Path } from './imported.ts';
 const HIDDEN = 'HIDDEN';
 const PASSWORD_KEY =
   /(?:passw(?:or)?d|passphrase|[_-]pass|pwd|token|(?:api|access|secret|private|license|encryption|master|signing|auth|app)[_-]?key|(?:client|app|jwt|cookie|session|shared|webhook)[_-]?secret|dsn|connection[_-]?string)$/i;
-/** Not `bypass` or `compass`. */
-const PASS_KEY = /^(?:pass|PASS)$|[a-z\d]Pass$/;
+/** Not `bypass`, or the `proxyPass` of a web server. */
+const PASS_KEY = /^(?:pass|PASS)$|[a-z\d](?<![pP]roxy|[bB]y)Pass$/;
 /** These keys have a password or the name of a Secret. */
 const AMBIGUOUS_KEY = /(?:secret|credentials?)$/i;
 const NAMING_KEY = /^(?:existing|automount|use|create|enable)|(?:Secret|Password|Token)Key$/;

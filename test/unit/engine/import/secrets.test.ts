@@ -77,7 +77,7 @@ test.for([
   { envFrom: [{ secret: 'canary-env' }] },
   { auth: { secretKeys: { userPasswordKey: 'canary' } } },
   { password: '{{ .Values.canary }}' },
-  { bypass: 'canary' },
+  { bypass: 'canary', proxyPass: 'http://canary' },
   { tolerations: [{ key: 'canary' }] },
 ])('%j only names a secret, and stays', async (values) => {
   expect((await imported(chart(values))).release?.spec.content?.helm?.values).toEqual(values);
