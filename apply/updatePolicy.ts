@@ -23,8 +23,13 @@ import { applyObject, resourceOf, type Sendable, type SendOptions, type Sent, wh
 import { asShared } from './sharedDefinition.ts';
 import { instancesLeft, instancesText } from './takenAlong.ts';
 import { applyOrRepair, proveCreatable } from './repair.ts';
-import { applyBesideEdits, refuseAtomic, withoutYielded, type YieldOptions } from './yielded.ts';
-import { applyInPlaceOf } from './yielded.ts';
+import {
+  applyBesideEdits,
+  refuseAtomic,
+  withoutYielded,
+  type YieldOptions,
+  applyInPlaceOf,
+} from './yielded.ts';
 import { REPLICAS } from '../engine/drift/yielded.ts';
 
 /**

@@ -3,19 +3,17 @@ import { ALLOWED_DRIFT } from '../api/annotations.ts';
 import { FIELD_MANAGER } from '../api/group.ts';
 import type { KubeObject } from '../api/object.ts';
 import { besideEdits } from '../engine/drift/besideEdits.ts';
-import { pathIntoAtomic, withoutFilled, yieldedManifest } from '../engine/drift/yielded.ts';
+import { pathIntoAtomic, withoutFilled, yieldedManifest, REPLICAS } from '../engine/drift/yielded.ts';
 import { canonicalJson } from '../engine/objects/canonical.ts';
 import { sameJson } from '../engine/objects/value.ts';
 import type { PlannedObject } from '../engine/plan/plan.ts';
 import { parseJson } from '../engine/yaml/json.ts';
 import { findLive } from '../kube/find.ts';
-import { isInvalid, despiteConflicts, unless } from '../kube/transport/errors.ts';
+import { isInvalid, despiteConflicts, unless, isConflict } from '../kube/transport/errors.ts';
 import type { TargetCluster } from './cluster.ts';
 import { applyObject, resourceOf, type Sendable, type SendOptions, type Sent } from './object.ts';
 import { REPAIR_MANAGER } from '../engine/drift/takeOver.ts';
-import { isConflict } from '../kube/transport/errors.ts';
 import { valueAt } from '../engine/objects/pointer.ts';
-import { REPLICAS } from '../engine/drift/yielded.ts';
 
 /**
  * What is sent for an object. Only one with fields that others may take costs a request.

@@ -30,9 +30,8 @@ import { type Content, manifestsFor } from './manifests.ts';
 import { contentTypeOf } from '../../engine/source/contentType.ts';
 import { fetchContent } from './fetchContent.ts';
 import { Decryption } from '../../source/sops/decryption.ts';
-import { decryptedTexts, ownKeys } from './ownKeys.ts';
+import { decryptedTexts, ownKeys, isAboutOwnKeys } from './ownKeys.ts';
 import { secretValuesOf } from '../../engine/source/secretValues.ts';
-import { isAboutOwnKeys } from './ownKeys.ts';
 
 /** Where a Release is read and rendered. */
 export interface RenderPlace {

@@ -8,7 +8,7 @@ import type { Scope } from '../objects/types.ts';
 import { type SourceFile, type TextFile, selectFiles } from '../source/files.ts';
 import { withoutNulls } from './nulls.ts';
 import { type ContentRules, rulesOf, renderTexts } from './render.ts';
-import { type Content } from '../../api/release.ts';
+import type { Content } from '../../api/release.ts';
 
 /**
  * Returns the digest of a render, which does not depend on the order of files, objects or keys.

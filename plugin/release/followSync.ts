@@ -10,11 +10,16 @@ import { patientOf, remedyFor } from '../../engine/summary/remedies.ts';
 import { type Followed, followReleases } from '../../client/session/follow.ts';
 import { withSession } from '../../client/session/session.ts';
 import { readinessOf } from '../../client/state/readiness.ts';
-import { type Asked, requestSync, SyncFollower, type SyncState } from '../../client/act/sync.ts';
+import {
+  type Asked,
+  requestSync,
+  SyncFollower,
+  type SyncState,
+  hasFailedJob,
+} from '../../client/act/sync.ts';
 import { showProgress } from '../page/progress.ts';
 import { askedData, askedText } from './asked.ts';
 import { doneText, syncLines, syncPage, type SyncView, waitsFor } from './syncPage.ts';
-import { hasFailedJob } from '../../client/act/sync.ts';
 
 const DEFAULT_TIMEOUT_MS = 600_000;
 

@@ -38,7 +38,7 @@ interface Judging {
   control: Baseline | undefined;
   /** Undefined once the version is proven. */
   canaryWave: number | undefined;
-  /** The wave of the canary, also after that. */
+  /** The wave of the canary, even if the version is proven. */
   firstWave: number;
 }
 
