@@ -78,6 +78,10 @@ function template({ access, programs, webhooks }: ReturnType<typeof installation
         /^( *)- RENDER-STORE$/gm,
         '{{- range .Values.controller.args }}{{ if hasPrefix "--render-store=" . }}\n$1- {{ . | quote }}\n{{- end }}{{ end }}',
       )
+      .replace(
+        /^ *- --default-service-account=.*$/m,
+        '{{- if not (regexMatch "(^| )--(act-as-controller|default-service-account)" (join " " .Values.controller.args)) }}\n$&\n{{- end }}',
+      )
       .replace(`containerPort: ${DEFAULT_WEBHOOK_PORT}`, 'containerPort: {{ .Values.webhook.port }}')
       .replaceAll('replicas: REPLICAS', 'replicas: {{ .Values.replicas }}')
       // It is the last webhook of the last object.

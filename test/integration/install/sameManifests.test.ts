@@ -108,6 +108,15 @@ test('The Helm chart has the settings of the flags, and takes variables, volumes
   expect(text).not.toContain('sync-wave.convoy');
 });
 
+test.each(['--act-as-controller', '--default-service-account=robot'])(
+  'In the Helm chart as in install, %s replaces the default ServiceAccount',
+  async (flag) => {
+    expect(await charted('convoy-system', `--set=controller.args={${flag}}`)).toEqual(
+      without(await installed(`--controller-arg=${flag}`), new Set(['Namespace'])),
+    );
+  },
+);
+
 test('A pull secret that cannot be the name of a Secret is refused', async () => {
   await expect(installed('--image-pull-secret=a,b')).rejects.toThrow(
     'invalid value "a,b" for --image-pull-secret',
