@@ -108,9 +108,9 @@ export class Expansions {
       client,
       signal,
       clusters: () => (known.clusters ??= listClusters()),
-      download: async (remote, part) => {
+      download: async (remote, part, lacks) => {
         parts.add(part);
-        const { content, problem } = await this.#sources.read(remote, { ...reader, part }, signal);
+        const { content, problem } = await this.#sources.read(remote, { ...reader, part, lacks }, signal);
         // An older answer must not decide what is deleted.
         if (problem !== undefined) throw problem;
         return content;

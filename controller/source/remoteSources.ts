@@ -32,6 +32,8 @@ export interface Reader {
   maxAgeMs: number;
   /** Id of a sync request: the server is asked again, since the request may follow a push. */
   request: string | undefined;
+  /** What the last content did not have. The server is asked again, once for all that lack the same. */
+  lacks?: string | undefined;
 }
 
 /** The content of a source, and why a newer one could not be fetched. */
@@ -56,6 +58,9 @@ const PLACES = 16;
 const TIMEOUT_MS = 90_000;
 /** A reconcile waits this long for a fetch, and is repeated when a longer one ends. So a slow server delays only its own Releases. */
 const PATIENCE_MS = 3_000;
+
+/** While a Release lacks something in a source, the server is asked so often. Longer than a fetch can take. */
+const LACKING_MS = 120_000;
 
 /** However many pushes there are, a source is fetched only so often. */
 const PUSH_MS = 5_000;
@@ -94,6 +99,8 @@ export class RemoteSources {
   readonly #parts = new Uses();
   /** The last request of each Release, and when it was first seen. */
   readonly #requests = new Map<string, { id: string; seenMs: number }>();
+  /** When something was first found to be missing. */
+  readonly #lacked = new LRUCache<string, number>({ max: 1_000 });
   readonly #turns = new FairTurns(PLACES);
   readonly #stopped = new AbortController();
   /** The folder of each fetch with its size. Those that were not used for the longest time are deleted first. */
@@ -117,13 +124,15 @@ export class RemoteSources {
    */
   async read(remote: Remote, { part = '', ...given }: Reader, signal: AbortSignal): Promise<RemoteResult> {
     this.#parts.add(given.release, part);
-    const reader = { ...given, release: `${given.release} ${part}` };
+    const maxAgeMs = Math.min(given.maxAgeMs, given.lacks === undefined ? Infinity : LACKING_MS);
+    const reader = { ...given, maxAgeMs, release: `${given.release} ${part}` };
     const known = this.#follow(remote, reader);
     const requestedMs = this.#requestedAt(reader);
+    const needsAnswer = (reader.request ?? reader.lacks) !== undefined;
     while (!this.#isAnswered(known, reader, requestedMs)) {
       const running = known.running ?? this.#start(known, reader.namespace);
       const isLate = await this.#isLate(known, running.done, reader, signal);
-      if (isLate && (known.latest === undefined || reader.request !== undefined))
+      if (isLate && (known.latest === undefined || needsAnswer))
         throw new Halt(`fetching ${remote.label}`, {
           reason: 'Progressing',
           resume: 'event',
@@ -134,7 +143,7 @@ export class RemoteSources {
     }
     const { latest, failure } = known;
     // Whoever requests a sync after a push must not be told that it was applied.
-    const isUsable = reader.request === undefined || failure === undefined;
+    const isUsable = !needsAnswer || failure === undefined;
     if (latest !== undefined && isUsable && this.#folders.has(latest.folder))
       return { content: latest.content, ...(failure === undefined ? {} : { problem: failure.problem }) };
     throw failure?.problem ?? new SourceError(`${remote.label} has no content`, { retryable: true });
@@ -206,8 +215,12 @@ export class RemoteSources {
     return known;
   }
 
-  /** When the last sync request of the Release was seen first: an older answer may not contain what was pushed before it. */
-  #requestedAt({ release, request }: Reader): number {
+  /** When its last sync request, or what it lacks, was seen first: an older answer may not contain what was pushed before it. */
+  #requestedAt({ release, request, lacks }: Reader): number {
+    if (lacks !== undefined) {
+      if (!this.#lacked.has(lacks)) this.#lacked.set(lacks, performance.now());
+      return this.#lacked.get(lacks) ?? -Infinity;
+    }
     const isNew = request !== undefined && this.#requests.get(release)?.id !== request;
     if (isNew) this.#requests.set(release, { id: request, seenMs: performance.now() });
     return this.#requests.get(release)?.seenMs ?? -Infinity;

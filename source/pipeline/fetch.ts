@@ -24,8 +24,8 @@ import { publicUrl } from '../../engine/source/urlSecrets.ts';
 export interface Fetcher {
   /** Reads ConfigMaps and credentials, with the identity that the Release acts as. */
   client: KubeClient;
-  /** @param part names what the Release needs it for. @throws SourceError */
-  download: (remote: Remote, part: string) => Promise<RemoteContent>;
+  /** @param part names what the Release needs it for. @param lacks what the last content did not have. @throws SourceError */
+  download: (remote: Remote, part: string, lacks?: string) => Promise<RemoteContent>;
   /** @throws SourceError */
   search: (step: IndexSearch) => Promise<IndexEntry>;
   /** What `content.type: auto` finds in a source. @throws SourceError */
@@ -118,7 +118,13 @@ export async function fetchAlone(
   const opened = await openSource(source, { client: fetcher.client, namespace: metadata.namespace ?? '' });
   if (!('fetch' in opened)) return opened;
   const first = await fetcher.download(opened, part);
-  const next = await opened.leadsTo?.(first, fetcher.search);
+  const next = await opened.leadsTo?.(first, fetcher.search).catch(async (error: unknown) => {
+    if (!(error instanceof SourceError)) throw error;
+    // An index is shared, so it may be older than the version that this Release names.
+    const newer = await fetcher.download(opened, `${part} again`, error.message);
+    if (newer === first) throw error;
+    return await opened.leadsTo?.(newer, fetcher.search);
+  });
   return next === undefined ? first : await fetcher.download(next, `${part} archive`);
 }
 

@@ -27,9 +27,9 @@ export async function readSource(
   let problem: SourceError | undefined;
   const fetcher: Fetcher = {
     client: services.sourceReader,
-    download: async (remote, part) => {
+    download: async (remote, part, lacks) => {
       parts.add(part);
-      const read = await remoteSources.read(remote, { ...reader, part }, signal);
+      const read = await remoteSources.read(remote, { ...reader, part, lacks }, signal);
       problem ??= read.problem;
       return read.content;
     },

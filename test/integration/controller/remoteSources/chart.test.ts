@@ -70,6 +70,27 @@ test('Charts of a repository share its index, follow their range, and get their 
   expect(metadata).not.toHaveProperty('deletionTimestamp');
 });
 
+test('A version that was published after the index was fetched is found at once', async () => {
+  const server = await FileServer.start();
+  publish(server, ['1.0.0']);
+  const chart = (version: string) => ({ chart: { url: `${server.url}/charts`, name: 'web', version } });
+  await releases.create({ source: chart('1.0.0') });
+  await releases.ready('Applied');
+  publish(server, ['1.0.0', '2.0.0']);
+  await releases.patch({ spec: { source: chart('2.0.0') } });
+  const { status } = await releases.until(
+    ({ status }) => status?.conditions?.every(({ observedGeneration }) => observedGeneration === 2) === true,
+  );
+  expect(status?.source?.revision).toMatch(/^2\.0\.0@/);
+
+  // However many Releases lack the same version, the server is asked once.
+  for (const name of ['a', 'b', 'c']) {
+    await releases.create({ source: chart('3.0.0') }, { name });
+    expect(readyMessage(await releases.ready('SourceFailed', name))).toContain('has no version 3.0.0');
+  }
+  expect(server.answered.filter((line) => line.includes('index.yaml'))).toHaveLength(3);
+});
+
 test('An archive on another host gets no credentials, and is not applied if it differs from the index', async () => {
   const [server, other] = [await FileServer.start(), await FileServer.start()];
   publish(server, ['1.0.0'], `${other.url}/`);
