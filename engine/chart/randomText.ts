@@ -72,9 +72,11 @@ function isLong(token: string): boolean {
 
 /** What an earlier render has in the places of the random parts, which are found by the word before them and the sign after them. */
 export function partsIn(earlier: string, { fixed, random }: RandomText): (string | undefined)[] {
-  let from = 0;
+  let [from, foundAt] = [0, -1];
   return random.map((own, index) => {
     const [before = '', after = ''] = [fixed[index], fixed[index + 1]];
+    // A sign alone marks the place only directly after the part before it.
+    if (foundAt < index - 1 && !WORD.test(before)) return undefined;
     const left = /[A-Za-z0-9]*[^A-Za-z0-9]*$/.exec(before.slice(-200))?.[0] ?? '';
     const whole = earlier.indexOf(before, from);
     const at = whole >= 0 ? whole + before.length : earlier.indexOf(left, from) + left.length;
@@ -88,7 +90,7 @@ export function partsIn(earlier: string, { fixed, random }: RandomText): (string
     ];
     const end = ends.find((one) => one > at);
     if (end === undefined) return undefined;
-    from = end;
+    [from, foundAt] = [end, index];
     return earlier.slice(at, end);
   });
 }

@@ -118,6 +118,12 @@ test('A value that cannot be kept stops the takeover, and the error does not hav
   expect(run).not.toThrow(/old1|Aq7/);
 });
 
+test('After a value that is not found, the next one is not taken from a wrong place', () => {
+  const map = (a: string) => ({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' }, data: { a } });
+  const { objects } = takeOver((random) => [map(`two ${random} x${random}`)], [map('one old1 old2')]);
+  expect(objects).toEqual([map('two Aq7wEr1tY5 xAq7wEr1tY5')]);
+});
+
 test('A number from --set stays, and objects that the chart has dropped are named', () => {
   const ofHelm = [pods({ args: ['10485760'] }), secret('a', 'debug')];
   const { objects, notes } = takeOver(() => [pods({ args: ['1.048576e+07'] })], ofHelm, { isSame: true });
