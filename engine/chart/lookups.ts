@@ -29,7 +29,7 @@ const ASKED = /convoy-lookup:([\w+/=]+):/;
 /** A call that is left in a value, a file or a string, which the chart may run with `tpl`. */
 const IN_DATA = /(?<![\w.$])lookup\s+\\*["`$.(]/;
 
-/** The files of a chart in which `lookup` returns the answers. @param values texts of values files */
+/** The files of a chart in which `lookup` returns the answers. @param values texts of values files and assignments */
 export function withAnswers(
   chart: readonly SourceFile[],
   folder: string,

@@ -6,7 +6,7 @@ import { listAt } from '../objects/podSpec.ts';
 import { isMap } from '../objects/value.ts';
 import { managedFieldsOf } from './mark.ts';
 
-// The CRDs that a chart never deletes are shared, and never lose a field (docs/reference/content-helm.md, "CRDs").
+// The CRDs that a chart never deletes are shared, and keep their fields (docs/reference/content-helm.md, "CRDs").
 
 export interface Sharing {
   /** The Helm release whose CRDs are taken over. */

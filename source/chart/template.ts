@@ -98,7 +98,7 @@ async function crdsOf(chart: Chart, signal: AbortSignal): Promise<TextFile[]> {
 export async function ownTypes(chart: Chart, signal: AbortSignal): Promise<string[]> {
   // CRDs are large, so they are only parsed if the chart can ask for a group that is not served yet.
   const served = new Set(chart.input.apiVersions.map((name) => name.split('/')[0]));
-  const others = [...chart.files.filter((file) => !isCrd(file)).map(textOf), ...chart.input.values];
+  const others = [...chart.files.filter((file) => !isCrd(file)).map(textOf), ...givenIn(chart.input)];
   const groupsIn = (text: string): string[] =>
     Array.from(text.matchAll(/\bgroup"?:\s*["']?([\w.-]+)/g), ([, group = '']) => group);
   const groups = new Set(chart.files.filter(isCrd).flatMap((file) => groupsIn(textOf(file))));
@@ -137,6 +137,11 @@ function typesOf(spec: unknown): string[] {
     );
 }
 
+/** The texts of all values that do not come with the chart. */
+function givenIn({ values, assignments = [] }: Chart['input']): string[] {
+  return [...values, ...assignments];
+}
+
 function isCrd({ path }: SourceFile): boolean {
   return /(^|\/)crds\/.*\.(ya?ml|json)$/.test(path) && !/(^|\/)templates\//.test(path);
 }
@@ -147,7 +152,7 @@ async function run(
   signal: AbortSignal,
 ): Promise<HelmOutcome> {
   const answered =
-    answers === undefined ? files : withAnswers(files, folder, { answers, values: input.values });
+    answers === undefined ? files : withAnswers(files, folder, { answers, values: givenIn(input) });
   const isUpgrade = revision > 1;
   const all = isUpgrade ? [...answered, revisionTemplate(files, folder, revision)] : answered;
   return await helmTemplate(all, { program, path: folder, signal }, { ...input, isUpgrade });

@@ -70,6 +70,7 @@ test.each([
   ],
   ['a pipeline', only('{{ "db" | lookup "v1" "Secret" "apps" | dig "data" "password" "" }}'), {}],
   ['a value that `tpl` runs', only('{{ tpl .Values.a . }}'), { values: [JSON.stringify({ a: LOOKUP })] }],
+  ['a value of --set', only('{{ tpl .Values.a . | trim }}'), { assignments: [`--set=a= ${LOOKUP}`] }],
   ['a file that `tpl` runs', { ...only('{{ tpl (.Files.Get "f") . }}'), f: LOOKUP }, {}],
   [
     'a packed subchart',
