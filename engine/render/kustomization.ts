@@ -11,10 +11,23 @@ export function isKustomizationFile(path: string): boolean {
   return (KUSTOMIZATION_NAMES as readonly string[]).includes(posix.basename(path));
 }
 
+/** Lists whose entries configure plugins, which name further files. */
+export const PLUGIN_LISTS: ReadonlySet<string> = new Set(['generators', 'transformers', 'validators']);
+
+/** All other fields name only files. */
+export const FOLDER_LISTS: ReadonlySet<string> = new Set([
+  'resources',
+  'bases',
+  'components',
+  ...PLUGIN_LISTS,
+]);
+
 /** Lists of files and folders. Some can also contain the text of an object. Kustomize reads the names of fields in any case. */
 const LISTS: ReadonlySet<string> = new Set([
-  ...['resources', 'bases', 'components', 'generators', 'transformers', 'validators'],
-  ...['configurations', 'crds', 'patchesstrategicmerge'],
+  ...FOLDER_LISTS,
+  'configurations',
+  'crds',
+  'patchesstrategicmerge',
 ]);
 
 /** Fields with maps, and the fields of those that name files. */
@@ -26,9 +39,6 @@ const HOLDERS: Readonly<Record<string, readonly string[]>> = {
   configmapgenerator: ['files', 'envs', 'env'],
   secretgenerator: ['files', 'envs', 'env'],
 };
-
-/** Lists whose entries configure plugins, which name further files. */
-export const PLUGIN_LISTS: ReadonlySet<string> = new Set(['generators', 'transformers', 'validators']);
 
 /** A file or folder that a kustomization names. */
 export interface Reference {

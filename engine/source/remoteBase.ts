@@ -11,25 +11,32 @@ export interface RemoteBase {
 
 const SCHEME = /^[a-z][a-z0-9+.-]*:\/\//i;
 const SCP = /^[\w.-]+@[a-z\d][a-z\d.-]*:/i;
+const GIT_PARAMETERS = ['ref', 'version', 'timeout', 'submodules'];
 const FILE = /\.(?:ya?ml|json|env|txt|properties)$|\/releases\/(?:latest\/)?download\/|^https?:\/\/raw\./i;
 
 /**
  * Reads a reference as kustomize does: `https://host/team/shop.git/base?ref=v1`, `github.com/team/shop//base`, or the URL of a file.
+ * @param mayBeFolder false in a field that can only name a file
  * @returns undefined for a path; `folder` is the one in the repository
  */
-export function remoteBaseOf(reference: string): { base: RemoteBase; folder: string } | undefined {
+export function remoteBaseOf(
+  reference: string,
+  mayBeFolder = true,
+): { base: RemoteBase; folder: string } | undefined {
   const plain = reference.replace(/^git::/i, '').replace(/^github\.com[/:]/i, 'https://github.com/');
   if (!SCHEME.test(plain) && !SCP.test(plain)) return undefined;
   const [address = '', query = ''] = plain.split(/\?(.*)/s);
   const parameters = new URLSearchParams(query);
   const ref = parameters.get('ref') ?? parameters.get('version') ?? '';
   const [, server = '', path = ''] = /^([a-z+]+:\/\/[^/]*\/|[^:]*:)(.*)$/is.exec(address) ?? [];
-  const split =
+  const marked =
     /^(.*?_git\/[^/]+)(.*)$/s.exec(path) ??
     /^(.+?)\/\/(.*)$/s.exec(path) ??
-    /^(.*?\.git)(\/.*|)$/s.exec(path) ??
-    /^([^/]+\/[^/]+)(.*)$/s.exec(path);
-  if (split === null || (/^https?:/i.test(address) && FILE.test(address)) || /^http:/i.test(address))
+    /^(.*?\.git)(\/.*|)$/s.exec(path);
+  const split = marked ?? /^([^/]+\/[^/]+)(.*)$/s.exec(path);
+  const isGit = marked !== null || plain !== reference || GIT_PARAMETERS.some((name) => parameters.has(name));
+  const isFile = FILE.test(address) || (!isGit && (!mayBeFolder || query !== ''));
+  if (split === null || (/^https:/i.test(address) && isFile) || /^http:/i.test(address))
     return { base: { kind: 'http', url: plain }, folder: '' };
   const [, repository = '', folder = ''] = split;
   return {

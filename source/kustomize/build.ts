@@ -79,7 +79,9 @@ export async function kustomize(
         .replace(/literal sources \[.*/s, 'a literal is not KEY=VALUE, or repeats a key');
       const remedy = why.includes('external plugins disabled')
         ? 'Convoy runs no plugins: use content.type: helm, mutations, or content.decryption'
-        : 'correct the kustomization';
+        : stage.isGenerated
+          ? 'the folder has no kustomization, so all its YAML files are read: correct the file, or leave it out with spec.content.exclude'
+          : 'correct the kustomization';
       throw problem(path, `kustomize failed: ${why}`, remedy);
     }
   });

@@ -6,6 +6,7 @@ import { isMap } from '../../engine/objects/value.ts';
 import { textOf } from '../../engine/chart/chart.ts';
 import {
   entriesOf,
+  FOLDER_LISTS,
   isInline,
   type Kustomization,
   KUSTOMIZATION_NAMES,
@@ -74,6 +75,8 @@ export class Stage {
   readonly kustomizations: SourceFile[] = [];
   /** The staged folders that make configurations of plugins, with their names in messages; each after those that it uses. */
   readonly pluginFolders = new Map<string, string>();
+  /** The folder has no kustomization, so one is made of its files. */
+  isGenerated = false;
   readonly #pluginFiles = new Set<string>();
   readonly #input: StageInput;
   readonly #own: Origin;
@@ -191,6 +194,7 @@ export class Stage {
     if (read === undefined) {
       const resources = isTop ? await this.#resourcesIn(folder) : [];
       const file = { path: posix.join(folder, KUSTOMIZATION_NAMES[0]), content: '' };
+      this.isGenerated ||= isTop;
       if (resources.length > 0)
         return { file, kustomization: withSettings({ resources }, settings), isChanged: true };
       const isChart = origin.tree.kindOf(posix.join(folder, 'Chart.yaml')) === 'file';
@@ -275,7 +279,8 @@ export class Stage {
     }: { origin: Origin; folder: string; where: string; above: readonly string[] },
   ): Promise<string> {
     const local = posix.join(folder, text, '.');
-    const remote = origin.tree.kindOf(local) === undefined ? remoteBaseOf(text) : undefined;
+    const remote =
+      origin.tree.kindOf(local) === undefined ? remoteBaseOf(text, FOLDER_LISTS.has(field)) : undefined;
     const from = remote === undefined ? origin : await this.#fetched(remote.base, where);
     if (from === undefined) return text;
     const path =

@@ -118,7 +118,9 @@ class GitFetch {
     if ((branch ?? tag ?? semver ?? 'HEAD') === 'HEAD') return await this.#defaultBranch(env);
     // Kustomize and Argo CD have one field for both, so a tag can stand for a branch.
     const tags = `refs/tags/${branch ?? tag ?? '*'}`;
-    const patterns = [tags, `${tags}^{}`, ...(branch === undefined ? [] : [`refs/heads/${branch}`])];
+    const heads =
+      branch === undefined ? [] : [`refs/heads/${branch}`, ...(branch.startsWith('refs/') ? [branch] : [])];
+    const patterns = [tags, ...heads].flatMap((pattern) => [pattern, `${pattern}^{}`]);
     const listed = await this.#git(['ls-remote', '--', url, ...patterns], env);
     const refs = new Map(
       listed
@@ -130,7 +132,7 @@ class GitFetch {
         }),
     );
     const name = semver === undefined ? (branch ?? tag ?? '') : newest(semver, tagsIn(refs));
-    const ref = `${refs.has(`refs/heads/${branch ?? ''}`) ? 'refs/heads/' : 'refs/tags/'}${name ?? ''}`;
+    const ref = heads.find((head) => refs.has(head)) ?? `refs/tags/${name ?? ''}`;
     // An annotated tag is an object of its own, and its commit is listed separately.
     const id = refs.get(`${ref}^{}`) ?? refs.get(ref);
     if (name !== undefined && id !== undefined) return { name, ref, commit: id };

@@ -12,7 +12,7 @@ import { type FetchOptions, MAX_DOWNLOAD, type Remote, type RemoteContent } from
 import { asManifest } from '../../engine/source/files.ts';
 
 export type OciSource = NonNullable<Release['spec']['source']['oci']> & {
-  /** `spec.source.chart.digest`: that of the artifact, or of the archive in it. */
+  /** `spec.source.chart.digest`: that of the artifact, or of the archive in it. Only charts have this key. */
   chartDigest?: string | undefined;
 };
 
@@ -144,8 +144,9 @@ async function resolve(registry: Registry, source: OciSource): Promise<{ name: s
   return { name, digest };
 }
 
-function missing({ url }: OciSource, what: string): SourceError {
-  return new SourceError(`${url} has no ${what}: correct spec.source.oci, or push it`);
+function missing(source: OciSource, what: string): SourceError {
+  const field = 'chartDigest' in source ? 'chart' : 'oci';
+  return new SourceError(`${source.url} has no ${what}: correct spec.source.${field}, or push it`);
 }
 
 const TITLE = 'org.opencontainers.image.title';

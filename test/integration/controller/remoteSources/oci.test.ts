@@ -46,6 +46,11 @@ describe('An OCI source', () => {
     await releases.ready('Applied');
     expect(await releases.listed()).toEqual(['chart']);
 
+    await releases.create({ source: { chart: { url, name: 'shop', version: '2.0.0' } } }, { name: 'late' });
+    expect(readyMessage(await releases.ready('SourceFailed', 'late'))).toContain(
+      'correct spec.source.chart,',
+    );
+
     const withDigest = (name: string, digest: string) =>
       releases.create(
         {

@@ -37,6 +37,7 @@ test.each([
   'https://raw.example/acme/shop/main/all',
   'https://files.example/install',
   'http://files.example/acme/shop',
+  'https://files.example/k8s/net?token=1',
 ])('%s is a file, whose query is not shown', (url) => {
   expect(remoteBaseOf(url)).toEqual({ base: { kind: 'http', url }, folder: '' });
   expect(baseText({ kind: 'http', url })).toBe(url.replace('?token=1', ''));

@@ -48,6 +48,9 @@ test('A remote base is fetched at its ref, and only below an entry of remotes', 
   await expect(build(['base'], `${server.url}/sho`)).rejects.toThrow('to spec.content.remotes');
   expect(server.received).toEqual([]);
   expect(namesIn(await build(['base?ref=v1', 'base']))).toEqual(['new', 'old']);
+  await repository.git('update-ref', 'refs/pull/1/head', 'v1');
+  for (const ref of ['refs/tags/v1', 'refs/pull/1/head'])
+    expect(namesIn(await build([`base?ref=${ref}`]))).toEqual(['old']);
   await expect(build(['loop?ref=v1', 'out?ref=v1', 'none?ref=v1'])).rejects.toThrow(
     /it refers to itself.*but outside of it.*none\?ref=v1" is not in the source/s,
   );
@@ -85,12 +88,12 @@ test('A remote base needs an entry for what it names, too', async () => {
 });
 
 test('A remote file is fetched with the Secret of its entry, and keeps its name as a key', async () => {
-  const url = 'https://git.example/acme/shop/raw/app.properties';
+  const url = 'https://git.example/acme/shop/raw/app.conf';
   const fetch: BaseFetcher['fetch'] = (source) => {
     expect(source).toEqual({ http: { url, secretRef: { name: 'acme' } } });
     return answer({ download: 'text' });
   };
   expect(await builtWith(fetch, { configMapGenerator: [{ name: 'a', files: [url] }] }, REMOTES)).toContain(
-    'app.properties: text',
+    'app.conf: text',
   );
 });

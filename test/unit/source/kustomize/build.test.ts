@@ -47,6 +47,11 @@ const PLAIN = {
   'other/c.yaml': configMap('c'),
 };
 
+test('A folder without a kustomization is not told to correct it', async () => {
+  const files = { ...PLAIN, 'live/more/values.yaml': 'replicas: 1' };
+  await expect(built(files, { path: 'live' })).rejects.toThrow('leave it out with spec.content.exclude');
+});
+
 test('Below a plain folder, a folder with a kustomization is built, and other files are read', async () => {
   const files = {
     ...PLAIN,
