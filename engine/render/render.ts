@@ -115,6 +115,15 @@ function substituteAll(
   return result;
 }
 
+/** Argo CD skips a file that lacks one of the three fields. One that has two at its top is a damaged manifest, whose objects would be pruned. */
+function isOtherFile(text: string): boolean {
+  const count = (before: string): number =>
+    ['apiVersion', 'kind', 'metadata'].filter((name) =>
+      new RegExp(`${before}${name}["']? *:`, 'm').test(text),
+    ).length;
+  return count('') < 3 && count(`^["']?`) < 2 && /^[ \t]*(?!---)[^#\s]/m.test(text);
+}
+
 /** Reads the objects, and translates the annotations of the tools that they were written for. */
 function adopted(
   texts: readonly TextFile[],
@@ -123,14 +132,9 @@ function adopted(
   warnings: string[],
 ): SourceObject[] {
   const isArgo = compatibility.includes('ArgoCD');
-  // Argo CD skips files that are not manifests.
-  const skipped = isArgo
-    ? texts.filter(
-        ({ text, madeBy }) =>
-          madeBy === undefined && !/apiVersion|kind"?:/.test(text) && /^\s*[^#\s-]/m.test(text),
-      )
-    : [];
-  for (const { path } of skipped) warnings.push(`${path}: skipped: it has no apiVersion and no kind`);
+  const skipped = isArgo ? texts.filter(({ text, madeBy }) => madeBy === undefined && isOtherFile(text)) : [];
+  for (const { path } of skipped)
+    warnings.push(`${path}: skipped: it is not a manifest with apiVersion, kind and metadata`);
   const read = readObjects(
     texts.filter((text) => !skipped.includes(text)),
     { limits, isArgo },

@@ -98,3 +98,30 @@ test.each([{ hook: 'Skip' }, { 'sync-wave': '5' }, { 'sync-options': 'Prune=fals
     expect(result.warnings).toEqual([expect.stringMatching(/Job job.*compatibility: \[ArgoCD\]/)]);
   },
 );
+
+const beside = (text: string): RenderedObjects =>
+  render(
+    [...file('{apiVersion: v1, kind: ConfigMap, metadata: {name: web}}'), ...file(text, 'other.yaml')],
+    {},
+    { ...OPTIONS, compatibility: ['ArgoCD'] },
+  );
+
+test.each([
+  'replicas: 1',
+  'controller: {kind: DaemonSet}\npod:\n  metadata: {}',
+  '---\n- a\n- b',
+  'apiVersion: 1\ndatasources: []',
+  'kind: pipeline\nsteps: []',
+  '{"name": "dashboard"}',
+])('A file with %j is skipped', (text) => {
+  expect(beside(text).warnings).toEqual([expect.stringContaining('other.yaml: skipped')]);
+});
+
+test.each([
+  'apiVersion: v1\nmetadata: {name: a}',
+  'kind: Secret\nmetadata: {name: a}',
+  'apiVersion: v1\nkind: Secret',
+  '{"apiVersion": "v1", "kind": "Secret", "metadata": {',
+])('A damaged manifest with %j is not skipped, since a prune would follow', (text) => {
+  expect(() => beside(text)).toThrow('other.yaml');
+});
