@@ -18,6 +18,7 @@ import {
   isUnserved,
   isRetryable,
   isTypedPatchError,
+  isUnauthorized,
 } from '../kube/transport/errors.ts';
 import { BeingRecreated } from './errors.ts';
 
@@ -147,7 +148,8 @@ export function applyErrorOf(
 ): ApplyError {
   const isEnding = isOfEndingNamespace(error);
   const said = error instanceof ApiError ? error.serverMessage : '';
-  const passes = comes || isEnding || PASSES.test(said) || error instanceof DiscoveryIncomplete;
+  const passes =
+    comes || isEnding || PASSES.test(said) || isUnauthorized(error) || error instanceof DiscoveryIncomplete;
   const retryable = passes || error instanceof BeingRecreated || isRetryable(error, { conflict: true });
   const words = withoutSecretValues(refusalWords(error), sent === undefined ? [] : [sent]);
   const advice = adviceFor(error, retryable);

@@ -4,7 +4,13 @@ import { BeingRecreated, NotServed, OwnershipConflict, RecreateRefused } from '.
 import { SourceError } from '../../engine/source/fetched.ts';
 import { DiscoveryIncomplete } from '../../kube/discovery/discovery.ts';
 import { adviceOnRights } from '../../kube/refusal.ts';
-import { ApiError, ConnectionError, isForbidden, ProtocolError } from '../../kube/transport/errors.ts';
+import {
+  ApiError,
+  ConnectionError,
+  isForbidden,
+  isUnauthorized,
+  ProtocolError,
+} from '../../kube/transport/errors.ts';
 import { RegistryError } from '../../source/registry/errors.ts';
 import { Halt, type HaltOptions } from './halt.ts';
 
@@ -33,9 +39,18 @@ export async function stopOf(work: Promise<void>, signal: AbortSignal): Promise<
   }
 }
 
+/** That says nothing about the objects. */
+const REJECTED = {
+  message: 'the API server rejects the credentials',
+  reason: 'ClusterUnavailable',
+  stage: 'Cluster',
+  resume: 'retry',
+} as const;
+
 function optionsOf(error: unknown): (HaltOptions & { message?: string }) | undefined {
   if (error instanceof SourceError)
     return { reason: 'SourceFailed', stage: 'Source', resume: error.retryable ? 'retry' : 'change' };
+  if (isUnauthorized(error)) return REJECTED;
   if (error instanceof DryRunRefused) return dryRunOptions(error.errors);
   if (error instanceof OwnershipConflict)
     return { reason: 'OwnershipConflict', stage: 'DryRun', resume: 'retry', awaited: error.awaited };
@@ -65,6 +80,7 @@ export function applyFailure(errors: readonly ApplyError[]): Halt {
 }
 
 function dryRunOptions(errors: readonly ApplyError[]): HaltOptions & { message?: string } {
+  if (errors.some(({ cause }) => isUnauthorized(cause))) return REJECTED;
   const isSilent = errors.every(({ retryable, cause }) => retryable && !(cause instanceof ApiError));
   if (!isSilent) return { ...outcomeOf(errors, 'DryRunFailed'), stage: 'DryRun' };
   // No answer from the API server says nothing about the objects.

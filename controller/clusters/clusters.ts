@@ -6,9 +6,9 @@ import type { Release } from '../../api/release.ts';
 import { type ControllerShard, holdsCluster } from '../../engine/shards/shard.ts';
 import { conditionOf } from '../../engine/status/conditions.ts';
 import { adviceOnRights } from '../../kube/refusal.ts';
-import { ConnectionError, isForbidden, isNotFound } from '../../kube/transport/errors.ts';
+import { isForbidden, isNotFound } from '../../kube/transport/errors.ts';
 import { listWatchOf } from '../../kube/watch/listWatch.ts';
-import { Reflector, type ReflectorFault } from '../../kube/watch/reflector.ts';
+import { Reflector } from '../../kube/watch/reflector.ts';
 import { Halt } from '../base/halt.ts';
 import { ReconcileLoop, type Reconciler, type ReportError, type Requeue } from '../base/loop.ts';
 import { writeStatus } from '../base/own.ts';
@@ -33,7 +33,7 @@ const CONCURRENCY = 16;
 /**
  * The clusters that Releases are applied to. Each Cluster with a kubeconfig has its own connection, discovery and watches. A
  * cluster that cannot be reached is reported in the status of its Cluster and does not affect the others. A reachable cluster is
- * probed every five minutes, and at once if one of its watches loses the connection.
+ * probed every five minutes, and at once if one of its watches loses the connection, or its credentials are rejected.
  */
 export class Clusters {
   readonly #home: Services;
@@ -55,7 +55,7 @@ export class Clusters {
     this.#wakeRelease = options.wake;
     this.#shard = options.shard;
     this.#loop = new ReconcileLoop('Cluster', home, { backoff: BACKOFF });
-    this.#connector = new Connector(home, options, (link, fault) => this.#faulty(link, fault));
+    this.#connector = new Connector(home, options, (link) => this.#probeNow(link));
     this.#clusters = new Reflector<Cluster>(listWatchOf<Cluster>(home.home.client, RESOURCES.Cluster), {
       onFault: (fault) => {
         home.watchFault(fault);
@@ -273,10 +273,8 @@ export class Clusters {
     }
   }
 
-  /** A failed watch may be the first sign that a cluster is down, so it is probed at once. */
-  #faulty(link: ClusterConnection, fault: ReflectorFault): void {
-    this.#home.watchFault(fault);
-    if (!(fault.error instanceof ConnectionError) || link.lastProbe?.reason !== 'Connected') return;
+  #probeNow(link: ClusterConnection): void {
+    if (link.lastProbe?.reason !== 'Connected') return;
     for (const [key, known] of this.#links) if (known === link) this.#loop.add(key);
   }
 

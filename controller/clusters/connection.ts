@@ -39,19 +39,16 @@ export interface ConnectorOptions {
 export class Connector {
   readonly #home: Services;
   readonly #options: ConnectorOptions;
-  readonly #onFault: (link: ClusterConnection, fault: ReflectorFault) => void;
+  readonly #onDoubt: (link: ClusterConnection) => void;
   readonly #room = new ObjectRoom();
   /** By namespace. */
   readonly #shares = new Map<string, AnswerShare>();
 
-  constructor(
-    home: Services,
-    options: ConnectorOptions,
-    onFault: (link: ClusterConnection, fault: ReflectorFault) => void,
-  ) {
+  /** @param onDoubt called at a sign that a cluster is down, or no longer accepts its credentials */
+  constructor(home: Services, options: ConnectorOptions, onDoubt: (link: ClusterConnection) => void) {
     this.#home = home;
     this.#options = options;
-    this.#onFault = onFault;
+    this.#onDoubt = onDoubt;
   }
 
   /**
@@ -89,7 +86,12 @@ export class Connector {
         userAgent: `convoy/${packageJson.version} (controller)`,
         networks: this.#options.networks,
         share: this.#shareOf(namespace),
-        hooks: this.#home.metrics.api,
+        hooks: {
+          answered: (verb, status, ms) => {
+            this.#home.metrics.api.answered?.(verb, status, ms);
+            if (status === 401) this.#onDoubt(link);
+          },
+        },
       });
       const transport = this.#options.fence.around(this.#room.around(connected, namespace));
       const client = new KubeClient(transport);
@@ -100,7 +102,10 @@ export class Connector {
         discovery: new Discovery(transport),
         isHome: false,
       };
-      const onFault = (fault: ReflectorFault): void => this.#onFault(link, fault);
+      const onFault = (fault: ReflectorFault): void => {
+        this.#home.watchFault(fault);
+        if (fault.error instanceof ConnectionError) this.#onDoubt(link);
+      };
       const hookJobs = new HookJobs(client, { change: this.#options.wake, fault: onFault });
       const accounts = new ServiceAccounts(client, { wake: this.#options.wake, fault: onFault });
       const observer = this.#options.observe(target, onFault);

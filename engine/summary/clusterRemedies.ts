@@ -20,6 +20,7 @@ const REMEDIES: Readonly<Record<ClusterReason, ClusterRemedy>> = {
     return [
       'Create the Secret, or add the missing key. Convoy uses it immediately:',
       `kubectl -n ${namespace} create secret generic ${name} --from-file=${key}=KUBECONFIG`,
+      'If `cluster add` has created the Cluster, run that again with `--force` instead.',
     ];
   },
   KubeconfigRefused: (cluster) => [
@@ -32,6 +33,7 @@ const REMEDIES: Readonly<Record<ClusterReason, ClusterRemedy>> = {
   AccessDenied: (cluster) => [
     'Renew the credentials in the Secret. Convoy uses them immediately:',
     ...editSecret(cluster),
+    'If `cluster add` has created the Cluster, run that again instead.',
   ],
   UnexpectedError: remedyForError,
 };

@@ -114,6 +114,11 @@ export function isConflict(error: unknown): error is ApiError {
   return error instanceof ApiError && error.status === 409 && error.reason !== 'AlreadyExists';
 }
 
+/** Whether the credentials are rejected. An admission webhook can answer with this code too, but with another message. */
+export function isUnauthorized(error: unknown): boolean {
+  return error instanceof ApiError && error.status === 401 && error.serverMessage === 'Unauthorized';
+}
+
 export function isAlreadyExists(error: unknown): error is ApiError {
   return error instanceof ApiError && error.status === 409 && error.reason === 'AlreadyExists';
 }

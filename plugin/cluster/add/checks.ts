@@ -99,11 +99,12 @@ export function requireUsable(
       why: [`Secret ${secretAt.name} exists, and this command has not created it`],
       hints: ['rename or delete the Secret, or choose another NAME'],
     });
-  const isOurs = cluster?.spec?.kubeconfig?.secretRef.name === secretAt.name && noted !== undefined;
+  const isOurs = cluster?.spec?.kubeconfig?.secretRef.name === secretAt.name;
+  const moves = noted === undefined ? 'its Secret is gone, so it may have led' : 'it exists and leads';
   const doubts = [
     !isManaged && `no controller was found for ${at.namespace}; to install one: kubectl convoy install`,
     cluster !== undefined && !isOurs && 'it exists, and this command has not created it',
-    isOurs && noted !== target && 'it exists and leads to another cluster; its Releases would move',
+    isOurs && noted !== target && `${moves} to another cluster; its Releases would move`,
   ].filter((doubt) => doubt !== false);
   if (doubts.length > 0 && !force)
     throw new CliProblem(what, {

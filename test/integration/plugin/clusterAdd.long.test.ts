@@ -11,7 +11,7 @@ import { untrustedConnection } from '../../../kube/config/contextConnection.ts';
 import { resourcePath, SERVICE_ACCOUNTS } from '../../../kube/resource.ts';
 import { ApiError } from '../../../kube/transport/errors.ts';
 import { createNamespace, useControlPlane, useOwnCluster } from '../../controlplane/fixture.ts';
-import { configMapYaml, createRelease, waitForReady } from '../../support/releases.ts';
+import { configMapYaml, createRelease, patchRelease, waitForReady } from '../../support/releases.ts';
 import { useOwnController } from '../../support/useController.ts';
 import { type Answer, useConvoy } from './plugin.ts';
 
@@ -124,6 +124,36 @@ test('A Release is applied to an added cluster, also after its token is replaced
   // The API server remembers a valid token for ten seconds.
   await expect.poll(() => works(first), { timeout: 20_000, interval: 500 }).toBe(false);
   await ships(namespace, 'shop');
+});
+
+test('A revoked token is reported as that of the Cluster, and its advice helps', async () => {
+  const namespace = await createNamespace(home.api);
+  await added(namespace, 'prod --grant edit');
+  await ships(namespace, 'web');
+  const token = await stored(namespace);
+  for (const name of await tokensOf(namespace))
+    await target().api.must('DELETE', `/api/v1/namespaces/kube-system/secrets/${name}`);
+  await expect.poll(() => works(token), { timeout: 20_000, interval: 500 }).toBe(false);
+  const web = { namespace, name: 'web' };
+  await patchRelease(home.api, web, { spec: { source: { inline: configMapYaml('web', { a: 'b' }) } } });
+  await waitForReady(home.api, web, 'ClusterUnavailable', 20_000);
+  await expect
+    .poll(async () => (await convoy(['cluster', 'status', 'prod', '-n', namespace])).stdout, {
+      timeout: 20_000,
+    })
+    .toMatch(/AccessDenied.*cluster\s+add/s);
+
+  await added(namespace, 'prod');
+  await waitForReady(home.api, web, 'Applied', 20_000);
+});
+
+test('A Cluster whose Secret is gone is added again with --force', async () => {
+  const namespace = await createNamespace(home.api);
+  await added(namespace, 'prod --grant edit');
+  await home.api.must('DELETE', `/api/v1/namespaces/${namespace}/secrets/prod-kubeconfig`);
+  expect((await add(namespace, 'prod')).stderr).toContain('its Secret is gone');
+  await added(namespace, 'prod --force');
+  await ships(namespace, 'web');
 });
 
 test('An address that the controller cannot reach is reported, and a working Cluster keeps its token', async () => {
