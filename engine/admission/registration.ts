@@ -73,9 +73,24 @@ export function validatingConfiguration(registration: Registration): KubeObject 
         timeoutSeconds: 10,
         rules: [rule(written, ['CREATE', 'UPDATE']), rule([Cluster.plural], ['DELETE'])],
         ...(only === undefined ? {} : { namespaceSelector: inNamespaces('In', [only]) }),
-        matchConditions: [NOT_BEING_DELETED, notByController(controllerUser)],
+        matchConditions: [
+          NOT_BEING_DELETED,
+          notByController(controllerUser),
+          ...('service' in client ? [notOfChart(client.service.namespace)] : []),
+        ],
       },
     ],
+  };
+}
+
+/** helm creates the rule sets of Convoy's chart right after this configuration, when no pod of the webhook runs yet. */
+function notOfChart(namespace: string): MatchCondition {
+  const key = "'meta.helm.sh/release-namespace'";
+  return {
+    name: 'not-a-rule-set-of-the-chart',
+    expression:
+      `request.kind.kind != '${GlobalHealthRuleSet.kind}' || !has(object.metadata.annotations) || ` +
+      `!(${key} in object.metadata.annotations) || object.metadata.annotations[${key}] != ${JSON.stringify(namespace)}`,
   };
 }
 

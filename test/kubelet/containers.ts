@@ -6,6 +6,9 @@ import type { UnpackedImage } from './image.ts';
 import { startProgram } from './program.ts';
 import type { PodToRun, RunningPod, Runtime } from './runtime.ts';
 
+/** The default of `terminationGracePeriodSeconds`. */
+const GRACE_MS = 30_000;
+
 /** The Service `kubernetes`, through which pods reach the API server. */
 const API = { host: '10.96.0.1', port: '443' };
 
@@ -89,8 +92,11 @@ export class Containers implements Runtime {
         socket.write(`${port}\n`);
         return socket;
       },
-      // `unshare` itself ignores the signal.
-      stop: () => childrenOf(child.pid ?? -1).forEach((pid) => process.kill(pid, 'SIGTERM')),
+      stop: () => {
+        // `unshare` itself ignores the signal, and so does a container that is still being set up.
+        childrenOf(child.pid ?? -1).forEach((pid) => process.kill(pid, 'SIGTERM'));
+        setTimeout(() => child.kill('SIGKILL'), GRACE_MS).unref();
+      },
     };
   }
 }

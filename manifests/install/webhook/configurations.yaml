@@ -44,6 +44,8 @@ webhooks:
         expression: object == null || !has(object.metadata.deletionTimestamp)
       - name: not-by-the-controller
         expression: request.userInfo.username != "system:serviceaccount:convoy-system:convoy-controller"
+      - name: not-a-rule-set-of-the-chart
+        expression: request.kind.kind != 'GlobalHealthRuleSet' || !has(object.metadata.annotations) || !('meta.helm.sh/release-namespace' in object.metadata.annotations) || object.metadata.annotations['meta.helm.sh/release-namespace'] != "convoy-system"
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingWebhookConfiguration
