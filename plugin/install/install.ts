@@ -39,6 +39,7 @@ import { shippedManifests } from '../../client/base/shipped.ts';
 import { Steps } from './steps.ts';
 import { checkWebhook, untilTrusted } from './webhookCheck.ts';
 import { findPrograms, upgradePrograms, withOwnFlags } from './deployments.ts';
+import { requireNamespaces } from './namespaces.ts';
 import { requireNodes } from './nodes.ts';
 import { ensurePushSecret } from './pushSecret.ts';
 import { register } from './registration.ts';
@@ -184,6 +185,10 @@ async function bring(change: Change, onFirstWrite: () => void): Promise<void> {
   const options = { force: flags.force, signal };
   io.stdout.write(`Convoy ${CLIENT_VERSION} on ${server}, in namespace ${settings.namespace}\n`);
   requireVersion(await serverVersion(transport));
+  const teams = teamsOf(call, session.namespace, settings);
+  const grants = merged(grantObjects(grant, teams, settings), memberGrants(flags.members, teams));
+  await requireNamespaces(client, grants, settings.namespace);
+
   if (flags.push !== undefined) {
     const { push } = flags;
     await steps.run('image', async (note) => {
@@ -201,8 +206,6 @@ async function bring(change: Change, onFirstWrite: () => void): Promise<void> {
   const running = before && { before, found: await findPrograms(client, shipped.programs, options) };
   const programs = withOwnFlags(shipped.programs, { ...running, given });
   const parts = { ...shipped, programs };
-  const teams = teamsOf(call, session.namespace, settings);
-  const grants = merged(grantObjects(grant, teams, settings), memberGrants(flags.members, teams));
   await applyObjects(client, parts.namespace, options);
   onFirstWrite();
   const objects = objectsOf(parts);

@@ -1,6 +1,7 @@
 apiVersion: v1
 kind: ServiceAccount
-metadata: { name: convoy-controller, namespace: convoy-system }
+# Without a field that `install` manages, `uninstall` cannot tell that the object is its own.
+metadata: { name: convoy-controller, namespace: convoy-system, labels: { app.kubernetes.io/part-of: convoy } }
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role

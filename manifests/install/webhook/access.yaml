@@ -1,9 +1,10 @@
 apiVersion: v1
 kind: ServiceAccount
-metadata: { name: convoy-webhook, namespace: convoy-system }
+metadata: { name: convoy-webhook, namespace: convoy-system, labels: { app.kubernetes.io/part-of: convoy } }
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
+
 metadata: { name: convoy-webhook }
 rules:
   - apiGroups: [core.convoy.kumodo.io]

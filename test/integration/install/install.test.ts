@@ -105,6 +105,13 @@ test('An upgrade keeps the settings and the rights of Releases', async () => {
   });
 });
 
+test('A team without a namespace is refused before anything is changed', async () => {
+  const { code, stdout, stderr } = await cluster.convoy(['install', '--grant', 'edit', '--team', 'shopp']);
+  expect(code).toBe(1);
+  expect(stderr).toContain('kubectl create namespace shopp');
+  expect(stdout + stderr).not.toMatch(/kinds of objects|uninstall/);
+});
+
 test('Install says if it removes an earlier grant', LONG_ONLY, async () => {
   const removed = 'The earlier grant is removed: ClusterRoleBinding convoy-deployer';
   expect((await cluster.convoy(['install', '--grant', 'cluster-admin'])).stdout).not.toContain(removed);
@@ -151,14 +158,16 @@ test('Uninstall removes Convoy, and keeps Releases and their objects', async () 
   expect(await api.must('GET', '/apis/apps/v1/namespaces/default/deployments/database')).toBeDefined();
   const left = await plane.kubectl(
     'get',
-    'all,configmaps,secrets,roles',
+    'all,configmaps,secrets,roles,serviceaccounts',
     '-n',
     'convoy-system',
     '-o',
     'name',
   );
   // Pods end a moment later.
-  expect(left.split('\n').filter((name) => !/^$|^pod\/|kube-root-ca|^replicaset/.test(name))).toEqual([]);
+  expect(
+    left.split('\n').filter((name) => !/^$|^pod\/|kube-root-ca|^replicaset|default$/.test(name)),
+  ).toEqual([]);
   const wide = await plane.kubectl('get', 'clusterroles,validatingwebhookconfigurations', '-o', 'name');
   expect(wide).not.toContain('convoy-controller');
   // Nothing blocks changes of Releases afterwards.
