@@ -16,7 +16,7 @@ export const CONSEQUENCES: Readonly<Record<TroubleReason, string>> = {
   WaitingForWaveHealth:
     'The wave is applied as soon as the previous one is healthy. If its gate has a time limit, the wave fails when that has passed.',
   WaitingForStage:
-    'The other objects are applied as soon as these are ready. The time limit of the next gate counts.',
+    'The other objects are applied as soon as these are ready. The time limit of the next gate counts, and a kind that stays missing ends in `ApplyFailed`.',
   WaitingForClusterWave: 'The Release starts as soon as the Releases with a lower wave are ready.',
   WaitingForSync:
     'The present version continues to run. The new one waits for as long as nobody requests a sync.',

@@ -87,14 +87,17 @@ const REMEDIES: Readonly<Record<ReadyReason, Remedy>> = {
     ...why(release),
     CONTINUES,
   ],
-  WaitingForStage: () => ['Check why the objects listed above do not exist or are not ready.', CONTINUES],
+  WaitingForStage: () => [
+    'Check why the objects listed above do not exist or are not ready. If nothing installs a missing kind, install its CRD.',
+    CONTINUES,
+  ],
   WaitingForClusterWave: ({ namespace }) => [
     'To see what the Releases listed above are waiting for:',
     `kubectl convoy cluster waves -n ${namespace}`,
     CONTINUES,
   ],
   WaitingForDependency: () => [
-    'Check the last Release of each chain listed above. If it was rolled back, or is pinned or suspended, somebody has to act there.',
+    'Check the last Release of each chain listed above. If it is missing, rolled back, pinned or suspended, somebody has to act there.',
     'This Release continues by itself when that one is ready with the same version.',
   ],
   DependencyFailed: () => [
@@ -147,7 +150,7 @@ const REMEDIES: Readonly<Record<ReadyReason, Remedy>> = {
     'Grant the missing rights to the user named above, or remove the objects from the source.',
     'To create the ServiceAccount `deployer` of this namespace with the usual rights:',
     `kubectl convoy install --grant edit --team ${namespace}`,
-    'Objects outside of this namespace, such as Namespaces and CRDs, need `--grant cluster-admin` instead.',
+    'Roles, quotas, and objects outside of this namespace need more rights, such as `--grant cluster-admin`.',
     'Convoy retries at the next change or interval. To retry now:',
     `kubectl convoy release sync ${name} -n ${namespace}`,
   ],
@@ -161,10 +164,16 @@ const REMEDIES: Readonly<Record<ReadyReason, Remedy>> = {
   ],
   RenderFailed: () => ['Nothing was changed. Fix the source.', ...plan],
   OrderInvalid: () => ['Nothing was changed. Fix the annotations of one of the two objects.', ...plan],
-  ClusterUnavailable: (release) => [
-    'Applied objects are not changed. Convoy retries automatically. To see the events:',
-    ...events(release),
-  ],
+  ClusterUnavailable: (release) =>
+    release.cluster === undefined
+      ? [
+          'Applied objects are not changed. Convoy retries automatically. To see the events:',
+          ...events(release),
+        ]
+      : [
+          'Applied objects are not changed. If the Cluster does not exist, create it. Otherwise see what it needs:',
+          `kubectl convoy cluster status ${release.cluster} -n ${release.namespace}`,
+        ],
   PruneFailed: () => ['Fix the cause above. Convoy retries the deletion automatically.'],
   UnexpectedError: remedyForError,
   Suspended: ({ namespace, name, cluster }) =>
@@ -197,6 +206,11 @@ const unhealthyAgain: Remedy = (release) => [
 /** Remedies that differ while an earlier version is applied. */
 const GOING_BACK: Readonly<Record<'Pin' | 'Rollback', Partial<Record<string, Remedy>>>> = {
   Pin: {
+    RenderFailed: ({ namespace, name }) => [
+      'Nothing was changed. Pin another version, or check what unpinning would apply:',
+      `kubectl convoy release history ${name} -n ${namespace}`,
+      `kubectl convoy release diff ${name} -n ${namespace}`,
+    ],
     DryRunFailed: ({ namespace, name }) => [
       'Nothing was changed: the API server rejects objects of the pinned version. To apply all that it accepts:',
       `kubectl convoy release sync ${name} -n ${namespace} --force`,

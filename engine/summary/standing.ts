@@ -138,7 +138,7 @@ const SENTENCES: Readonly<Record<ReadyReason, string | ((release: Release) => st
   ClusterUnavailable: ({ spec }) =>
     spec.clusterRef === undefined
       ? 'The cluster does not answer.'
-      : `Cluster ${spec.clusterRef.name} does not answer.`,
+      : `Cluster ${spec.clusterRef.name} is not connected.`,
   WaitingForWaveHealth: 'The next wave starts when the previous one is healthy.',
   WaitingForStage: 'Some objects wait for others that they need.',
   WaitingForClusterWave: 'Releases with a lower wave are not ready yet.',
@@ -157,7 +157,8 @@ const SENTENCES: Readonly<Record<ReadyReason, string | ((release: Release) => st
   OwnershipConflict: 'Some objects belong to another Release, or may not be adopted. Nothing is applied.',
   AccessDenied: 'Its ServiceAccount lacks rights.',
   SourceFailed: 'The source cannot be read.',
-  RenderFailed: 'The source cannot be rendered.',
+  RenderFailed: ({ spec }) =>
+    spec.pin === undefined ? 'The source cannot be rendered.' : 'The pinned version cannot be loaded.',
   OrderInvalid: 'The order of its waves contradicts what its objects need.',
   PruneFailed: 'Old objects could not be deleted.',
   UnexpectedError: 'The controller has failed on it. Changes may not be applied.',

@@ -34,6 +34,9 @@ No \`syncFailed\` hook starts.`,
   Deleting: `To end the wait, force the deletion. Convoy deletes what it can, and the rest stays:
 
     kubectl annotate release shop -n apps convoy.kumodo.io/force-finalize=true`,
+  Progressing:
+    'If the state is Failed, the rollout has missed its deadline: see [RolloutFailed](RolloutFailed.md).',
+  Degraded: 'A failed Job runs again if you delete it and sync with `--force`.',
   RolledBack: 'See also [rollout and rollback](../reference/rollout.md).',
   AccessDenied: 'See also [teams and rights](../operation/tenancy.md).',
   WaitingForStage: `Objects wait for a CRD, an APIService or a Namespace that is not ready, for a Service without an endpoint, or for the health of
@@ -88,7 +91,7 @@ const OF_RELEASES = REASONS.map((reason): Reason => ({
   reason,
   meaning: READY_MEANINGS[reason].meaning,
   check: 'kubectl convoy release why shop -n apps',
-  fix: remedyFor(reason, EXAMPLE),
+  fix: remedyFor(reason, reason === 'ClusterUnavailable' ? { ...EXAMPLE, cluster: 'prod' } : EXAMPLE),
   more: MORE[reason],
   otherwise: CONSEQUENCES[reason],
 }));

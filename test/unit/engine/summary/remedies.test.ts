@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { type ReasonDoc, REASONS } from '../../../../api/conditions.ts';
 import { patientOf, remedyFor } from '../../../../engine/summary/remedies.ts';
+import { summaryOf } from '../../../../engine/summary/standing.ts';
 
 const RELEASE = { namespace: 'apps', name: 'podinfo' };
 const reasons = Object.entries<ReasonDoc>({ ...REASONS.Applied, ...REASONS.Healthy, ...REASONS.Ready });
@@ -42,4 +43,19 @@ it.each([
 ])('No commands are announced for a hook that %s', (_, hook) => {
   const hooks = [{ ...RELEASE, state: 'Failed', ...hook }] as never;
   expect(remedyFor('HookFailed', { ...RELEASE, hooks })[0]).toMatch(/^Fix the cause/);
+});
+
+it('A pin that cannot be loaded is not blamed on the source', () => {
+  const release = { metadata: RELEASE, spec: { pin: { history: 1 } } } as never;
+  expect(summaryOf(release, 'RenderFailed')).toBe('The pinned version cannot be loaded.');
+  const remedy = remedyFor('RenderFailed', patientOf(release));
+  expect(remedy).toContain('kubectl convoy release history podinfo -n apps');
+  expect(remedy.join()).not.toContain('Fix the source');
+});
+
+it('A Release whose Cluster is unavailable is led to that Cluster', () => {
+  const release = { metadata: RELEASE, spec: { clusterRef: { name: 'prod' } } } as never;
+  expect(remedyFor('ClusterUnavailable', patientOf(release))).toContain(
+    'kubectl convoy cluster status prod -n apps',
+  );
 });
