@@ -128,7 +128,8 @@ export class RemoteSources {
     const reader = { ...given, maxAgeMs, release: `${given.release} ${part}` };
     const known = this.#follow(remote, reader);
     const requestedMs = this.#requestedAt(reader);
-    const needsAnswer = (reader.request ?? reader.lacks) !== undefined;
+    const needsAnswer =
+      reader.request !== undefined || (reader.lacks !== undefined && known.askedMs < requestedMs);
     while (!this.#isAnswered(known, reader, requestedMs)) {
       const running = known.running ?? this.#start(known, reader.namespace);
       const isLate = await this.#isLate(known, running.done, reader, signal);
