@@ -58,7 +58,7 @@ export function splitValues(
     holder.report(
       'edit',
       field,
-      `${names} may be secret: put these values into the key values.yaml of the Secret ${name}, or pass --show-secrets`,
+      `${names} may be secret: put these values into the key values.yaml of the Secret ${name}${showsSecrets ? '' : ', or pass --show-secrets'}`,
     );
     return common;
   }

@@ -2,7 +2,7 @@ import type { KubeObject } from '../../api/object.ts';
 import { firstLines } from '../../api/text.ts';
 import { isMap } from '../objects/value.ts';
 import { parseParts } from '../yaml/yaml.ts';
-import { CIPHERTEXT } from '../source/encrypted.ts';
+
 import { hasCredentials } from '../source/gitUrl.ts';
 import { publicUrl } from '../source/urlSecrets.ts';
 import type { Finding } from './fields.ts';
@@ -11,6 +11,8 @@ import type { Imported, Path } from './imported.ts';
 // The output of `import` is meant for Git, so it has no password, token or ciphertext (docs/guides/import.md, "Secret values").
 
 const HIDDEN = 'HIDDEN';
+/** Without its comma, which is escaped in an assignment. */
+const CIPHERTEXT = /ENC\[AES256_GCM/;
 const PASSWORD_KEY =
   /(?:passw(?:or)?d|passphrase|[_-]pass|pwd|token|(?:api|access|secret|private|license|encryption|master|signing|auth|app)[_-]?key|(?:client|app|jwt|cookie|session|shared|webhook)[_-]?secret|dsn|connection[_-]?string)$/i;
 /** Not `bypass`, or the `proxyPass` of a web server. */
@@ -29,7 +31,8 @@ export function looksSecret(text: string): boolean {
 
 function isSecret(key: string, value: unknown, showsSecrets: boolean): boolean {
   const text = typeof value === 'string' || typeof value === 'number' ? String(value) : '';
-  if (text.includes(CIPHERTEXT)) return true;
+  // SOPS has the encrypted data key in `enc`.
+  if (CIPHERTEXT.test(text) || (key === 'enc' && text.length > 40)) return true;
   if (showsSecrets || text === '') return false;
   if (looksSecret(text)) return true;
   if (REFERENCE.test(text) || NAMING_KEY.test(key)) return false;

@@ -91,6 +91,26 @@ test('--show-secrets prints a password, but no ciphertext', async () => {
   expect(release?.spec.content?.helm?.values).toEqual({ password: 'plain' });
 });
 
+test.for([
+  ['a parameter', application({ helm: { parameters: [{ name: 'host', value: CIPHER }] } })],
+  [
+    'a text parameter',
+    application({ helm: { parameters: [{ name: 'a', value: CIPHER, forceString: true }] } }),
+  ],
+  ['values in a text', application({ helm: { values: `host: ${CIPHER}` } })],
+  ['all values', application({ helm: { values: CIPHER } })],
+  ['an image', application({ kustomize: { images: [CIPHER] } })],
+  ['an annotation', application({ kustomize: { commonAnnotations: { a: CIPHER } } })],
+  ['a values file', application({ helm: { valueFiles: [CIPHER] } })],
+  ['a revision', application({ targetRevision: CIPHER })],
+  ['a variable', kustomization({ postBuild: { substitute: { HOST: CIPHER } } })],
+  ['a patch', kustomization({ patches: [{ patch: `kind: A\nspec: {a: "${CIPHER}"}` }] })],
+  ['the data key', chart({ sops: { kms: [{ enc: `canary${'A'.repeat(60)}` }] } })],
+] as const)('Ciphertext in %s is not printed, whatever the flags', async ([, object]) => {
+  expect((await imported(object)).text).not.toContain('canary');
+  expect((await imported(object, true)).text).not.toMatch(/canary|--show-secrets/);
+});
+
 test('A failure of all elements of an ApplicationSet is printed once', async () => {
   const { text } = await imported({
     ...application({}),
