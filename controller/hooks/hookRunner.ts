@@ -68,7 +68,7 @@ export class HookRunner {
         await this.start(due.status, due.hook);
         continue;
       }
-      await this.#deleteSpent();
+      await this.deleteSpent(phase);
       if (due.next === 'passed') this.record = pass(this.record, phase);
       return due;
     }
@@ -145,8 +145,10 @@ export class HookRunner {
   }
 
   /** At the end of a phase, since later hooks may need the objects of earlier ones. */
-  async #deleteSpent(): Promise<void> {
-    for (const status of this.record.hooks.filter(isSpent).toReversed()) {
+  async deleteSpent(phase: HookStatus['phase']): Promise<void> {
+    const own = this.record.hooks.filter((status) => status.phase === phase);
+    if (own.some(({ state }) => state === 'Running')) return;
+    for (const status of own.filter(isSpent).toReversed()) {
       await deleteChartObject(this.#run.services, status);
       const { object } = status;
       if (object !== undefined)

@@ -235,6 +235,8 @@ export class LifecycleHooks {
         this.#requeueAt = Math.min(this.#requeueAt, this.#awaitEnd(status).dueAt ?? Infinity);
       else if (!isRollbackPhase(status.phase)) await this.#stop(status, why);
     }
+    for (const phase of ['preSync', 'postSync'] as const)
+      await this.#besideRollback(`deleting the ${phase} hooks`, () => this.#runner.deleteSpent(phase));
     await this.continueFailed();
     if (!isFailing(this.#runner.record))
       this.#runner.record = skipPending(this.#runner.record, ['syncFailed'], `${why}, without hooks`);
@@ -275,18 +277,24 @@ export class LifecycleHooks {
     return halt;
   }
 
-  /** Stops a hook. An error must not block the rollback, so the hook is then stopped later. */
   async #stop(status: HookStatus, why: string): Promise<void> {
+    const { services, release } = this.#run;
+    await this.#besideRollback(`stopping the ${textOf(status)}`, async () => {
+      await endHooks(services, release, [status], why);
+      const skipped = { ...status, state: 'Skipped', completedAt: this.#runner.now, message: why } as const;
+      this.#runner.record = withHook(this.#runner.record, skipped);
+    });
+  }
+
+  /** An error must not block the rollback, so the step is then taken by a later reconcile. */
+  async #besideRollback(what: string, step: () => Promise<void>): Promise<void> {
     const { services, release, signal } = this.#run;
     try {
-      await endHooks(services, release, [status], why);
+      await step();
     } catch (error) {
       signal.throwIfAborted();
-      services.log.warn({ release: storeKey(release), err: error }, `stopping the ${textOf(status)} failed`);
-      return;
+      services.log.warn({ release: storeKey(release), err: error }, `${what} failed`);
     }
-    const skipped = { ...status, state: 'Skipped', completedAt: this.#runner.now, message: why } as const;
-    this.#runner.record = withHook(this.#runner.record, skipped);
   }
 
   /** @returns false if a hook is held back. @throws Halt `WaitingForHook`, `HookFailed` */

@@ -70,10 +70,14 @@ export function hookObject(kind: string, name: string, phases: string, annotatio
 }
 
 /** @param options `failsIn`: the round in which it fails */
-export function hookJob(name: string, phases: string, { account = 'default', failsIn = -1 } = {}): string {
+export function hookJob(
+  name: string,
+  phases: string,
+  { account = 'default', failsIn = -1, annotations = '' } = {},
+): string {
   const fate = `{{ if eq (int .Values.round) ${failsIn} }}convoy.kumodo.io/test-fail: exit{{ end }}`;
   const pod = `{serviceAccountName: ${account}, restartPolicy: Never, containers: [{name: a, image: a}]}`;
-  return `${hookObject('Job', name, phases)}spec: {backoffLimit: 0, template: {metadata: {annotations: { ${fate} }}, spec: ${pod}}}\n`;
+  return `${hookObject('Job', name, phases, annotations)}spec: {backoffLimit: 0, template: {metadata: {annotations: { ${fate} }}, spec: ${pod}}}\n`;
 }
 
 /** The archive of a chart with one template. */

@@ -63,6 +63,25 @@ test('Hooks run once for each install or upgrade, with their objects, and a fail
   expect([await job('cleanup'), await releases.find('secrets/db')]).toEqual([undefined, secret]);
 });
 
+test('The delete policies of hooks hold when the version is rolled back', async () => {
+  const policy = (name: string) => `helm.sh/hook-delete-policy: hook-${name}`;
+  await create(
+    [
+      ROUND,
+      hookObject('ServiceAccount', 'check', 'post-upgrade', policy('succeeded')),
+      hookJob('smoke', 'post-upgrade', { account: 'check', failsIn: 2, annotations: policy('failed') }),
+    ],
+    { healthAssessment: { deadline: '1h' }, failurePolicy: { rollback: 'OnReleaseFailure' } },
+  );
+  await releases.ready('Applied');
+  await setRound(releases, 2);
+  expect(hooksIn(await releases.ready('RolledBack'))).toEqual([
+    'ServiceAccount check Succeeded',
+    'Job smoke Failed',
+  ]);
+  expect([await job('smoke'), await releases.find('serviceaccounts/check')]).toEqual([undefined, undefined]);
+});
+
 test('Hooks after the install wait until the application is healthy', async () => {
   await create(
     [sourceOf(deploymentIn({ wave: 0 }, 'web', { fail: 'unready' })), hookJob('smoke', 'post-install')],
