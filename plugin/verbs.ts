@@ -53,7 +53,7 @@ const ACTION_TEXTS = {
 const INSTALL_TEXTS = {
   namespace: 'Namespace of the controller and the webhook (default convoy-system)',
   filename: 'With --push: the archive with the image (default: convoy-image.tar next to this program)',
-  force: 'Also replace values that another tool has set, and allow an older version',
+  force: 'Also replace values that another tool has set, and allow an older version or a second controller',
   timeout: 'Give up after this time (default 5m)',
 };
 

@@ -75,14 +75,13 @@ export const CONTROLLER_CHECKS: Readonly<Record<string, Check>> = {
   },
 
   'one controller for each Release': ({ controllers, leases, now }) => {
-    const wide = controllers
-      .filter(({ args }) => !args.some((arg) => arg.startsWith('--namespace=')))
-      .map(({ namespace }) => namespace);
+    const isAnyWide = controllers.some(({ args }) => !args.some((arg) => arg.startsWith('--namespace=')));
+    const known = isAnyWide ? controllers.map(({ namespace }) => namespace) : [];
     const active = leases
       .filter((lease) => silenceOf(lease, now) < SILENT_MS)
       .map(({ metadata }) => metadata.namespace ?? '')
       .filter((namespace) => !controllers.some((one) => one.namespace === namespace));
-    const places = [...new Set([...wide, ...active])];
+    const places = [...new Set([...known, ...active])];
     if (places.length < 2) return [];
     return error(
       `${count(places.length, 'controller')} manage the same Releases, and undo each other's changes`,

@@ -34,7 +34,7 @@ import {
   applyThroughWebhook,
 } from './objects.ts';
 import { untilReady } from './programs.ts';
-import { findRecords, type InstallRecord, writeRecord, chosenAmong } from './record.ts';
+import { findRecords, type InstallRecord, writeRecord, chosenAmong, requireAlone } from './record.ts';
 import { shippedManifests } from '../../client/base/shipped.ts';
 import { Steps } from './steps.ts';
 import { checkWebhook, untilTrusted } from './webhookCheck.ts';
@@ -90,8 +90,10 @@ async function run(call: Invocation, verb: 'install' | 'upgrade'): Promise<numbe
       setMaxListeners(0, signal);
       let isBegun = false;
       try {
-        const before = await earlier(session, call, verb);
+        const records = await findRecords(session.client);
+        const before = earlier(records, session, call, verb);
         const settings = settingsOf(call, before, session.namespace);
+        if (before === undefined && !flags.force) requireAlone(settings, records);
         const grant =
           flags.grant ?? (before === undefined ? await askGrant(call, session.namespace) : 'none');
         await bring({ call, session, settings, before, grant, signal }, () => (isBegun = true));
@@ -106,13 +108,14 @@ async function run(call: Invocation, verb: 'install' | 'upgrade'): Promise<numbe
 }
 
 /** Finds the installation to change. @throws CliProblem if it is not possible to tell which, or if it is newer */
-async function earlier(
-  { client, namespace }: Session,
+function earlier(
+  records: readonly InstallRecord[],
+  { namespace }: Session,
   { flags }: Invocation,
   verb: 'install' | 'upgrade',
-): Promise<InstallRecord | undefined> {
+): InstallRecord | undefined {
   const wanted = flags.namespace ?? (flags.namespaced ? namespace : undefined);
-  const before = chosenAmong(await findRecords(client), wanted);
+  const before = chosenAmong(records, wanted);
   if (before === undefined && verb === 'upgrade')
     throw new CliProblem('no installation of Convoy was found', {
       why: ['only an installation by this command can be upgraded'],

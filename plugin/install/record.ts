@@ -77,3 +77,23 @@ export function chosenAmong(
   const namespaces = found.map(({ settings }) => settings.namespace).join(', ');
   throw usageProblem('there are several installations of Convoy', `choose one with -n: ${namespaces}`);
 }
+
+/** @throws CliProblem if a new installation would manage Releases that another one manages */
+export function requireAlone({ isNamespaced }: InstallSettings, records: readonly InstallRecord[]): void {
+  const others = records.map(({ settings }) => settings).filter((one) => !isNamespaced || !one.isNamespaced);
+  if (others.length === 0) return;
+  throw new CliProblem(
+    `Convoy is already installed in ${others.map(({ namespace }) => namespace).join(', ')}`,
+    {
+      why: [
+        "two controllers would manage the same Releases and undo each other's changes, so the cluster was not changed",
+      ],
+      hints: [
+        ...others.map(
+          ({ namespace }) => `to remove it, and keep its Releases: kubectl convoy uninstall -n ${namespace}`,
+        ),
+        'to install nevertheless: add --force',
+      ],
+    },
+  );
+}

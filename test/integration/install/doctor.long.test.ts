@@ -10,6 +10,7 @@ const RBAC = '/apis/rbac.authorization.k8s.io/v1';
 const ADMISSION = '/apis/admissionregistration.k8s.io/v1';
 const SYSTEM = '/api/v1/namespaces/convoy-system';
 const DEPLOYMENTS = '/apis/apps/v1/namespaces/convoy-system/deployments';
+const BESIDE = '/apis/apps/v1/namespaces/default/deployments';
 const LEASES = '/apis/coordination.k8s.io/v1/namespaces';
 const GROUP = '/apis/core.convoy.kumodo.io/v1alpha1';
 
@@ -190,6 +191,24 @@ const FAULTS: Fault[] = [
     fix: 'kubectl convoy uninstall -n another',
   },
   {
+    name: 'a controller for one namespace beside that for all',
+    plant: async () => {
+      const { apiVersion, kind, metadata, spec } = await api().must(
+        'GET',
+        `${DEPLOYMENTS}/convoy-controller`,
+      );
+      const text = JSON.stringify(spec).replace('"args":[', '"args":["--namespace=default",');
+      await api().must('POST', BESIDE, {
+        apiVersion,
+        kind,
+        metadata: { name: metadata.name, labels: metadata.labels },
+        spec: JSON.parse(text),
+      });
+    },
+    says: /2 controllers manage the same Releases.*\n.*convoy-system and default/,
+    fix: 'kubectl convoy uninstall -n default',
+  },
+  {
     name: 'a controller whose clock is ahead',
     plant: () => leaseIn('ahead', 300_000),
     says: /clock of the controller is (5m|4m59s) ahead/,
@@ -283,6 +302,7 @@ const WITHOUT_FLAGS = ['no-such-flag', 'shard-count', 'shard-index', 'act-as-con
 afterEach(async () => {
   for (const namespace of ['another', 'ahead'])
     await api().request('DELETE', `${LEASES}/${namespace}/leases/convoy-controller`);
+  await api().request('DELETE', `${BESIDE}/convoy-controller`);
   await api().request('DELETE', `${SYSTEM}/secrets/convoy-webhook-tls`);
   const { code, stderr } = await cluster.convoy(['install', '--force', ...WITHOUT_FLAGS]);
   expect(code, stderr).toBe(0);

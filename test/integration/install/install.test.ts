@@ -53,6 +53,16 @@ test(
   BLOCK_MS,
 );
 
+test.each([[['--namespaced']], [[]]])(
+  'A second controller for the same Releases is refused: %j',
+  async (flags) => {
+    const { code, stderr } = await cluster.convoy(['install', '-n', 'second', '--timeout', '5s', ...flags]);
+    expect(stderr).toContain('kubectl convoy uninstall -n convoy-system');
+    expect(code).toBe(1);
+    expect((await cluster.plane.api.request('GET', '/api/v1/namespaces/second')).status).toBe(404);
+  },
+);
+
 test('The installed webhook rejects an invalid Release, and gives an object of a Release its wave', async () => {
   const { api } = cluster.plane;
   const invalid = {
