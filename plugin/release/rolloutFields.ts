@@ -89,7 +89,7 @@ function rolloutText(release: Release, rollout: RolloutStatus, now: Date): strin
   switch (rollout.state) {
     case 'Progressing':
       return [
-        `Progressing ${since}: waiting for ${digest} to become healthy`,
+        `Progressing ${since}: waiting for ${digest} to ${isHeld(release) ? 'be applied' : 'become healthy'}`,
         ...progress(release, rollout, now),
       ].join('\n');
     case 'Succeeded':

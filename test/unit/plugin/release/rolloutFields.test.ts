@@ -74,7 +74,7 @@ describe('the rollout field', () => {
         status: { conditions: [condition('Ready', 'False', 'WaitingForSync')] },
       },
       [
-        'Rollout Progressing for 60s: waiting for sha256:bbbbbbbbbbbb to become healthy',
+        'Rollout Progressing for 60s: waiting for sha256:bbbbbbbbbbbb to be applied',
         ' The deadline starts when the version is applied.',
       ],
     ],
@@ -90,7 +90,7 @@ describe('the rollout field', () => {
       `shows no countdown during ${reason}`,
       { state: 'Progressing', seconds: 330, status: { conditions: [condition('Ready', 'False', reason)] } },
       [
-        'Rollout Progressing for 5m30s: waiting for sha256:bbbbbbbbbbbb to become healthy',
+        'Rollout Progressing for 5m30s: waiting for sha256:bbbbbbbbbbbb to be applied',
         ' The deadline starts when the version is applied.',
       ],
     ]),
@@ -105,7 +105,7 @@ describe('the rollout field', () => {
           },
         },
         [
-          'Rollout Progressing for 60s: waiting for sha256:bbbbbbbbbbbb to become healthy',
+          `Rollout Progressing for 60s: waiting for sha256:bbbbbbbbbbbb to ${phase === 'preSync' ? 'be applied' : 'become healthy'}`,
           phase === 'preSync'
             ? ' The deadline starts when the version is applied.'
             : ' 4m left of 5m, then the Release is rolled back to sha256:aaaaaaaaaaaa',
