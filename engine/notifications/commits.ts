@@ -54,6 +54,7 @@ export function commitsOfRelease(release: Release, before: readonly StoredCommit
   const { lastAttempted: { renderRef = '', revision, failure } = {}, lastSuccessful, source } = status;
   const ready = conditionOf(status.conditions, 'Ready');
   if (spec.pin !== undefined) return replaced(before, 'The Release was pinned');
+  if (ready?.reason === 'Suspended') return before;
   const [rendered, fetched] = [revision, source?.revision].map((text) => commitIn(text, release));
   // A server that is down says nothing about the commit that runs.
   if (ready === undefined || (failure?.stage === 'Source' && fetched === rendered)) return before;

@@ -39,6 +39,7 @@ test.for([
     'c Succeeded, b Failed, a Succeeded',
   ],
   ['stays green while its server is down', ['a 1 Applied', 'a 1 SourceFailed'], 'a Succeeded'],
+  ['stays failed while the Release is suspended', ['a 1 WaveFailed', 'a 1 Suspended'], 'a Failed'],
   ['is not green by a pin', ['a 1 Applied', 'b 2 Progressing', 'a 1 Pinned'], 'b Replaced, a Succeeded'],
 ] as const)('A commit %s', ([, steps, expected]) => {
   let commits: readonly StoredCommit[] = [];
