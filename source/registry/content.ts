@@ -49,6 +49,11 @@ interface Listed extends Descriptor {
 
 /** Indexes in indexes. */
 const MAX_DEPTH = 3;
+/** Entries of one index. */
+const MAX_TRIED = 4;
+const PROOF_TYPE =
+  /\b(?:sig|signatures?|sigstore|(?:co|simple)sign(?:ing)?|attest\w*|spdx|cyclonedx|in-toto)\b/;
+const IMAGE_CONFIG = /\.(?:oci\.image\.config|docker\.container\.image)\./;
 
 /** Returns a manifest by tag or digest, also through an index; undefined if it does not exist. @throws RegistryError */
 export async function getManifest(
@@ -63,11 +68,9 @@ export async function getManifest(
   );
   if (status === 404) return undefined;
   if (reference.startsWith('sha256:') && digestOf(body) !== reference) throw corrupt(registry, reference);
-  const listed =
-    depth < MAX_DEPTH
-      ? contentIn(jsonObjectIn<{ manifests: Listed[] }>(body.toString())?.manifests)
-      : undefined;
-  if (listed !== undefined) return await getManifest(registry, listed, depth + 1);
+  const listed = jsonObjectIn<{ manifests: Listed[] }>(body.toString())?.manifests;
+  const entries = depth < MAX_DEPTH ? contentIn(listed) : [];
+  if (entries.length > 0) return await firstArtifact(registry, entries, depth + 1);
   const manifest = manifestIn(body);
   if (manifest === undefined)
     throw new RegistryError(
@@ -76,19 +79,33 @@ export async function getManifest(
   return manifest;
 }
 
-/** The digest of the entry with a chart or manifests. An index may also list images, signatures and attestations. */
-function contentIn(entries: readonly Listed[] | undefined): string | undefined {
-  if (!Array.isArray(entries)) return undefined;
+/** The digests of the entries that may have a chart or manifests. An index may also list images, signatures and attestations. */
+function contentIn(entries: readonly Listed[] | undefined): string[] {
+  if (!Array.isArray(entries)) return [];
   const valid = (entries as Listed[]).filter(({ digest }) => /^sha256:[\da-f]{64}$/.test(digest));
   const content = valid.filter(
-    ({ artifactType = '', platform }) =>
-      platform?.os !== 'unknown' && !/sig|attest|spdx|cyclonedx|in-toto/.test(artifactType),
+    ({ artifactType = '', platform }) => platform?.os !== 'unknown' && !PROOF_TYPE.test(artifactType),
   );
-  const best =
-    content.find(({ artifactType = '' }) => /cncf\.(?:helm|flux)/.test(artifactType)) ??
-    content.find(({ platform }) => platform === undefined) ??
-    content[0];
-  return best?.digest;
+  const typed = content.filter(({ artifactType = '' }) => /cncf\.(?:helm|flux)/.test(artifactType));
+  const portable = content.filter(({ platform }) => platform === undefined);
+  const best = [typed, portable].find(({ length }) => length > 0) ?? content.slice(0, 1);
+  return best.slice(0, MAX_TRIED).map(({ digest }) => digest);
+}
+
+/** Only its manifest tells an image without a platform from files. An image is read if there is nothing else. */
+async function firstArtifact(
+  registry: Registry,
+  digests: readonly string[],
+  depth: number,
+): Promise<Manifest | undefined> {
+  let image: Manifest | undefined;
+  for (const digest of digests) {
+    const manifest = await getManifest(registry, digest, depth);
+    if (!IMAGE_CONFIG.test((manifest as Partial<Manifest> | undefined)?.config?.mediaType ?? ''))
+      return manifest;
+    image ??= manifest;
+  }
+  return image;
 }
 
 /** Returns the digest of the manifest that a tag points to; undefined if the tag does not exist. @throws RegistryError */

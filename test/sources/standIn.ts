@@ -64,12 +64,17 @@ export class Artifacts {
     tag: string,
     files: Record<string, string | Buffer>,
     type = 'application/vnd.oci.image.layer.v1.tar',
+    config?: string,
   ): object {
     const layers = Object.entries(files).map(([title, content]) => ({
       ...this.#add('blobs', Buffer.from(content), type),
       ...(title !== '' && { annotations: { 'org.opencontainers.image.title': title } }),
     }));
-    return this.#tag(tag, { layers }, 'application/vnd.oci.image.manifest.v1+json');
+    return this.#tag(
+      tag,
+      { layers, config: { mediaType: config } },
+      'application/vnd.oci.image.manifest.v1+json',
+    );
   }
 
   index(tag: string, manifests: readonly object[]): void {

@@ -82,6 +82,19 @@ test('An index leads to its chart, past an image and an attestation', async () =
   expect((await fetched(await remoteOf(artifacts.serve, { tag: '1' }))).files).toEqual(FILES);
 });
 
+test('An index leads to its files, past a signature and an image without a platform', async () => {
+  const artifacts = new Artifacts();
+  artifacts.index('1', [
+    {
+      ...artifacts.push('a', { proof: 'x' }),
+      artifactType: 'application/vnd.dev.cosign.artifact.sig.v1+json',
+    },
+    artifacts.push('b', { image: 'x' }, undefined, 'application/vnd.oci.image.config.v1+json'),
+    { ...artifacts.push('c', FILES), artifactType: 'application/vnd.insights.design.v1' },
+  ]);
+  expect((await fetched(await remoteOf(artifacts.serve, { tag: '1' }))).files).toEqual(FILES);
+});
+
 test('The layer type of charts that old versions of Helm have pushed is read', async () => {
   const artifacts = new Artifacts();
   const archive = tarGzOf([{ path: 'app.yaml', content: FILES['app.yaml'] }]);
