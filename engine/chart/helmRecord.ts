@@ -4,7 +4,7 @@ import { isMap, sameJson } from '../objects/value.ts';
 import type { SourceFile } from '../source/files.ts';
 import { withAssignments } from './assignments.ts';
 import { textOf } from './chart.ts';
-import { parseYaml } from '../yaml/yaml.ts';
+import { parseValues } from '../yaml/yaml.ts';
 import { relativePath } from '../source/paths.ts';
 
 /** The latest revision of a Helm release. */
@@ -119,8 +119,7 @@ function isWithin(part: unknown, whole: unknown): boolean {
 
 /** Merges values files as helm does: maps field by field, and everything else is replaced. */
 export function merged(texts: readonly string[]): Record<string, unknown> {
-  const documents = texts.flatMap((text) => parseYaml(text, 'values').map(({ value }) => value));
-  return documents.filter(isMap).reduce(merge, {});
+  return texts.flatMap(parseValues).filter(isMap).reduce(merge, {});
 }
 
 export function merge(

@@ -3,7 +3,7 @@ import { RenderError } from '../objects/errors.ts';
 import { isMap } from '../objects/value.ts';
 import { assignmentOf, imageOf, valuesFileOf } from '../render/argoSettings.ts';
 import { merge } from '../chart/helmRecord.ts';
-import { parseYaml } from '../yaml/yaml.ts';
+import { parseValues } from '../yaml/yaml.ts';
 import { type Expand, variablesOf } from './argoVariables.ts';
 import { Fields } from './fields.ts';
 import { chartSource, type Foreign, pathOf, type Surroundings } from './imported.ts';
@@ -263,7 +263,7 @@ function valuesOf(helm: Fields): Record<string, unknown> {
   try {
     if (isMap(object)) return object;
     if (object !== undefined) helm.report('edit', 'valuesObject', 'it must be a map');
-    const documents = parseYaml(text, 'values').map(({ value }) => value);
+    const documents = parseValues(text);
     if (documents.length <= MAX_VALUES_DOCUMENTS && documents.every(isMap))
       return documents.reduce(merge, {});
     helm.report('edit', 'values', `it must be a map, in at most ${MAX_VALUES_DOCUMENTS} documents`);

@@ -4,7 +4,7 @@ import { canonicalJson } from '../objects/canonical.ts';
 import { isMap, isRawNumber } from '../objects/value.ts';
 import { withAssignments } from '../chart/assignments.ts';
 import { masked } from './job.ts';
-import { parseYaml } from '../yaml/yaml.ts';
+import { parseValues } from '../yaml/yaml.ts';
 import { SourceError } from '../source/fetched.ts';
 import { type DataObject, decoded } from '../source/variables.ts';
 
@@ -45,7 +45,7 @@ function flagFor(path: string, value: string, isLiteral: boolean): string {
 /** All texts and numbers in a values file. @throws SourceError if it is not valid YAML */
 export function scalarsIn(text: string, { kind, name }: ValuesReference): string[] {
   try {
-    return parseYaml(text, 'values').flatMap(({ value }) => leaves(value));
+    return parseValues(text).flatMap(leaves);
   } catch (error) {
     if (!(error instanceof RenderError)) throw error;
     // The error quotes the text.
@@ -64,8 +64,8 @@ function leaves(value: unknown): string[] {
 
 /** A values file in which each text and number is another one, however it was written. */
 export function maskedValues(text: string): string {
-  return parseYaml(text, 'values')
-    .map(({ value }) => canonicalJson(maskedLeaves(value)))
+  return parseValues(text)
+    .map((value) => canonicalJson(maskedLeaves(value)))
     .join('\n---\n');
 }
 

@@ -36,6 +36,11 @@ export function parseYaml(
   return documents;
 }
 
+/** Parses a values file like helm. @throws RenderError */
+export function parseValues(text: string): unknown[] {
+  return parseYaml(text, 'values', { ...RENDER_LIMITS, isLenient: true }).map(({ value }) => value);
+}
+
 /** A part of a file between two `---`: its documents, of which there is usually one, or its first error. */
 export type ParsedPart =
   | { documents: YamlDocument[] }
