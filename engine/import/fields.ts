@@ -98,9 +98,11 @@ export class Fields {
   textMap(name: string): Record<string, string> | undefined {
     const map = this.take(name);
     if (map !== undefined && !isMap(map)) this.report('edit', name, 'it must be a map');
-    const entries = Object.entries(isMap(map) ? map : {}).map(
-      ([key, value]) => [key, scalarText(value) ?? ''] as const,
-    );
+    const entries = Object.entries(isMap(map) ? map : {}).map(([key, value]) => {
+      const text = scalarText(value ?? '');
+      if (text === undefined) this.report('edit', `${name}.${key}`, 'it must be a string');
+      return [key, text ?? ''] as const;
+    });
     return entries.length === 0 ? undefined : Object.fromEntries(entries);
   }
 

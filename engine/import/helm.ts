@@ -2,7 +2,7 @@ import { isMap } from '../objects/value.ts';
 import { assignment } from '../chart/assignments.ts';
 import type { HelmRecord, Recorded } from '../chart/helmRecord.ts';
 import { CIPHERTEXT } from '../source/encrypted.ts';
-import { looksSecret } from './secrets.ts';
+import { isPasswordKey, looksSecret } from './secrets.ts';
 import type { Finding } from './fields.ts';
 import { chartSource, forgetHelmStep, type Imported, releaseWith } from './imported.ts';
 
@@ -138,5 +138,6 @@ function hasSecret(value: unknown, key: string, secrets: string): boolean {
   if (text === '') return false;
   const isInSecret =
     text.length >= 4 && [text, Buffer.from(text).toString('base64')].some((form) => secrets.includes(form));
-  return isInSecret || SECRET_KEY.test(key) || looksSecret(text) || text.includes(CIPHERTEXT);
+  const isNamed = SECRET_KEY.test(key) || key.split(' ').some(isPasswordKey);
+  return isInSecret || isNamed || looksSecret(text) || text.includes(CIPHERTEXT);
 }

@@ -19,14 +19,20 @@ const PASSWORD_KEY =
 const PASS_KEY = /^(?:pass|PASS)$|[a-z\d](?<![pP]roxy|[bB]y)Pass$/;
 /** These keys have a password or the name of a Secret. */
 const AMBIGUOUS_KEY = /(?:secret|credentials?)$/i;
-const NAMING_KEY = /^(?:existing|automount|use|create|enable)|(?:Secret|Password|Token)Key$/;
+const NAMING_KEY = /^(?:existing|automount|(?:use|create|enable)(?![a-z]))|(?:Secret|Password|Token)Key$/;
 const SECRET_TEXT =
-  /:\/\/[^/\s:@]*:[^/\s@${]+@|PRIVATE KEY-----|\b(?:gh[pousr]_|github_pat_|glpat-|xox[abp]-|AKIA|AGE-SECRET-KEY-)[\w-]{12}|hooks\.slack\.com\/services\/\w|\/api\/webhooks\/\d+\/\w/;
+  /:\/\/[^/\s:@]*:(?!\$\w+@)(?:(?!\$[{(]|\{\{)[^/\s@])+@|PRIVATE KEY-----|\b(?:gh[pousr]_|github_pat_|glpat-|xox[abp]-|AKIA|AGE-SECRET-KEY-)[\w-]{12}|hooks\.slack\.com\/services\/\w|\/api\/webhooks\/\d+\/\w/;
+const TOKEN_IN_QUERY = /[?&][\w-]*(?:token|sig|signature|key|password|secret)=[^&\s${]{8}/i;
 /** A template, a variable or a file stands for the value. */
-const REFERENCE = /\{\{|\$[{(]|^\$\w+$|^\/[\w./-]+$|^(?:true|false|null)$/i;
+const REFERENCE =
+  /\{\{[^{}]*\}\}|\$\{[^{}]+\}|\$\([^()]+\)|^\$\w+$|^(?:\/[\w.-]+){2,}\/?$|^(?:true|false|null)$/i;
 
 export function looksSecret(text: string): boolean {
-  return SECRET_TEXT.test(text);
+  return SECRET_TEXT.test(text) || TOKEN_IN_QUERY.test(text);
+}
+
+export function isPasswordKey(key: string): boolean {
+  return PASSWORD_KEY.test(key) || PASS_KEY.test(key);
 }
 
 function isSecret(key: string, value: unknown, showsSecrets: boolean): boolean {
@@ -36,11 +42,7 @@ function isSecret(key: string, value: unknown, showsSecrets: boolean): boolean {
   if (showsSecrets || text === '') return false;
   if (looksSecret(text)) return true;
   if (REFERENCE.test(text) || NAMING_KEY.test(key)) return false;
-  return (
-    PASSWORD_KEY.test(key) ||
-    PASS_KEY.test(key) ||
-    (AMBIGUOUS_KEY.test(key) && !/^[a-z][a-z\d.-]*$/.test(text))
-  );
+  return isPasswordKey(key) || (AMBIGUOUS_KEY.test(key) && !/^[a-z][a-z\d.-]*$/.test(text));
 }
 
 /** The places of the secret values below one. @param key what the value is called */
@@ -67,7 +69,7 @@ export function secretsIn(value: unknown, showsSecrets: boolean, key = ''): Path
 
 /** Maps whose keys say what their values are. */
 const BY_NAME =
-  /^(?:spec\.(?:content\.variables|generators\[\d+\]\.list\[\d+\]|values|overrides\[\d+\]\.values)|metadata\.annotations)\./;
+  /^(?:spec\.(?:content\.variables|generators\[\d+\]\.list\[\d+\]|values|overrides\[\d+\]\.values|mutations\[\d+\]\.annotations|content\.kustomize\.commonAnnotations)|metadata\.annotations)\./;
 
 /**
  * Replaces the secret values that are left in a Release, a set or a Cluster, which then needs an edit.
@@ -91,7 +93,11 @@ export function withoutSecrets(
         Object.entries(value).map(([name, below]) => [name, visit(below, `${path}.${name}`, name)]),
       );
     if (typeof value !== 'string' || (made !== undefined && /^<< [^>]* >>$/.test(value))) return value;
-    if (key === 'url' && !path.includes('.values.') && hasCredentials(value)) {
+    if (
+      key === 'url' &&
+      !path.includes('.values.') &&
+      (hasCredentials(value) || TOKEN_IN_QUERY.test(value))
+    ) {
       const why = 'its credentials are left out: put them into a Secret, and name it in secretRef';
       findings.push({ field: `${path} of the ${kind}`, fate: 'edit', why });
       return publicUrl(value);

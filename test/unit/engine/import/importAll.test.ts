@@ -155,6 +155,15 @@ test('Nulls, and numbers that Helm has not read as floats, become arguments of -
   expect(release?.spec.content?.helm?.set).toEqual(['a\\.b.user=null', 'sizes[0]=10485760']);
 });
 
+test.for([{ db: { pass: 'x' } }, { DB_PWD: 'x' }])('The values %j of Helm go into a Secret', (config) => {
+  expect(ofHelm(config, '').release?.spec.content?.helm?.values).toBeUndefined();
+});
+
+test('Values in a text are read as helm reads them', () => {
+  const [one] = imported(application(`source: {${CHART}, helm: {values: "{on: 1, a: 1, a: 2}"}}`));
+  expect(one?.release?.spec.content?.helm?.values).toEqual({ true: 1, a: 2 });
+});
+
 test('A last revision that has failed needs a look', () => {
   expect(lossesOf(ofHelm({}, '', 'failed'))).toEqual([
     expect.stringMatching(/^needs an edit: revision 2: its state is failed/),

@@ -38,6 +38,24 @@ async function imported(object: ReturnType<typeof flux>, showsSecrets = false) {
 test.for([
   ['a password of a chart', chart({ auth: { password: 'canary' } }), true],
   ['a short key', chart({ db: { pass: 'canary' }, redisPass: 'canary' }), true],
+  ['the password of a user', chart({ userPassword: 'canary', user_token: 'canary' }), true],
+  ['a password with a dollar sign', chart({ db: 'postgres://u:canary$x@h/d', password: 'canary$(x' }), true],
+  [
+    'a password that begins like a path or a template',
+    chart({ password: '/canary', token: 'canary{{' }),
+    true,
+  ],
+  ['an address with a token', chart({ feed: 'https://a.example/?a=b&X-Signature=canary1234' }), true],
+  [
+    'a token in the query of a source',
+    application({ repoURL: 'https://a.example/a?token=canary1234' }),
+    false,
+  ],
+  [
+    'an annotation of all objects',
+    kustomization({ commonMetadata: { annotations: { password: 'canary' } } }),
+    false,
+  ],
   ['an encrypted value', chart({ host: CIPHER }), true],
   ['a variable of a container', chart({ env: [{ name: 'API_TOKEN', value: 'canary' }] }), true],
   ['an address with a password', chart({ db: 'postgres://shop:canary@db/shop' }), true],
@@ -77,6 +95,8 @@ test.for([
   { envFrom: [{ secret: 'canary-env' }] },
   { auth: { secretKeys: { userPasswordKey: 'canary' } } },
   { password: '{{ .Values.canary }}' },
+  { usePassword: 'canary', password: '/run/canary', token: '$(CANARY)', dsn: 'pg://u:${CANARY}@h' },
+  { db: 'pg://u:$CANARY@h', feed: 'https://a.example/?token=${CANARY_TOKEN}&page=canary1234' },
   { bypass: 'canary', proxyPass: 'http://canary' },
   { tolerations: [{ key: 'canary' }] },
 ])('%j only names a secret, and stays', async (values) => {
@@ -121,4 +141,10 @@ test('A failure of all elements of an ApplicationSet is printed once', async () 
     },
   });
   expect(text.match(/Not imported/g)).toHaveLength(1);
+});
+
+test('A variable that is no text needs an edit', async () => {
+  const found = await imported(kustomization({ postBuild: { substitute: { a: { b: 'c' } } } }));
+  expect(found.text).toContain('postBuild.substitute');
+  expect(found.isReady).toBe(false);
 });
