@@ -62,7 +62,7 @@ export class Connector {
   ): Promise<ProbeResult> {
     if (kubeconfig === undefined) {
       await link.disconnect();
-      return await probe(this.#home.transport, signal);
+      return await probe({ transport: this.#home.transport, isAnonymous: false }, signal);
     }
     if ('reason' in kubeconfig) {
       await link.disconnect();
@@ -75,7 +75,7 @@ export class Connector {
     }
     return link.connection === undefined
       ? { reason: 'Unreachable', message: 'the connection was closed' }
-      : await probe(link.connection.transport, signal, kubeconfig.secret.metadata.name);
+      : await probe(link.connection, signal, kubeconfig.secret.metadata.name);
   }
 
   async #connect(link: ClusterConnection, kubeconfig: ClusterKubeconfig): Promise<NotConnected | undefined> {
@@ -111,6 +111,7 @@ export class Connector {
       const observer = this.#options.observe(target, onFault);
       link.connection = {
         text: kubeconfig.text,
+        isAnonymous: (config.token ?? config.certPem) === undefined,
         transport,
         services: { ...this.#home, transport, target, observer, hookJobs, accounts },
       };
@@ -138,6 +139,8 @@ function notAllowed(secret: string, { message, isLocal }: RefusedAddressError): 
 export interface Connection {
   /** The kubeconfig that it was made from: if that changes, the controller reconnects. */
   text: string;
+  /** It has no token or certificate, which only a proxy in front of the API server can make up for. */
+  isAnonymous: boolean;
   transport: Transport;
   /** The services for reconciles of Releases on this cluster. */
   services: Services;
@@ -206,15 +209,17 @@ export type ProbeResult = Connected | NotConnected;
 const TIMEOUT_MS = 10_000;
 
 /** Requests the version, which shows whether the API server answers and accepts the credentials. */
-async function probe(transport: Transport, signal: AbortSignal, secret = ''): Promise<ProbeResult> {
+async function probe(
+  { transport, isAnonymous }: Pick<Connection, 'transport' | 'isAnonymous'>,
+  signal: AbortSignal,
+  secret = '',
+): Promise<ProbeResult> {
   const startedAt = performance.now();
   try {
-    const { body } = await transport.request({
-      method: 'GET',
-      path: '/version',
-      timeoutMs: TIMEOUT_MS,
-      signal,
-    });
+    const request = { method: 'GET', timeoutMs: TIMEOUT_MS, signal } as const;
+    // Everybody may read the version.
+    if (isAnonymous) await transport.request({ ...request, path: '/api' });
+    const { body } = await transport.request({ ...request, path: '/version' });
     return {
       reason: 'Connected',
       serverVersion: serverVersionOf(body),
@@ -222,17 +227,19 @@ async function probe(transport: Transport, signal: AbortSignal, secret = ''): Pr
     };
   } catch (error) {
     signal.throwIfAborted();
-    return notConnected(error, secret);
+    return notConnected(error, secret, isAnonymous);
   }
 }
 
-function notConnected(error: unknown, secret: string): NotConnected {
+function notConnected(error: unknown, secret: string, isAnonymous: boolean): NotConnected {
   if (error instanceof ConnectionError && error.cause instanceof RefusedAddressError) {
     const { reason, message } = notAllowed(secret, error.cause);
     return { reason, message };
   }
   if (error instanceof ApiError && (error.status === 401 || error.status === 403)) {
-    const message = `the API server rejects the credentials of the kubeconfig (${error.serverMessage}) – renew them in its Secret`;
+    const message = isAnonymous
+      ? `the kubeconfig has no token or client certificate (${error.serverMessage}) – add one in its Secret`
+      : `the API server rejects the credentials of the kubeconfig (${error.serverMessage}) – renew them in its Secret`;
     return { reason: 'AccessDenied', message };
   }
   const why = error instanceof Error ? error.message : String(error);

@@ -119,7 +119,8 @@ function requireFileAccess(field: string, { allowFiles }: Trust): void {
 function serverUrl(given: string): string {
   const server = given.includes('://') ? given : `http://${given}`;
   if (!URL.canParse(server) || !/^https?:$/.test(new URL(server).protocol)) {
-    throw new ConfigError(`server ${JSON.stringify(given)} is not an http or https URL`);
+    const withoutLogin = given.replace(/^.*@/s, '…@');
+    throw new ConfigError(`server ${JSON.stringify(withoutLogin)} is not an http or https URL`);
   }
   return server;
 }

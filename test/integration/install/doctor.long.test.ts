@@ -202,7 +202,7 @@ const FAULTS: Fault[] = [
         apiVersion,
         kind,
         metadata: { name: metadata.name, labels: metadata.labels },
-        spec: JSON.parse(text),
+        spec: JSON.parse(text) as object,
       });
     },
     says: /2 controllers manage the same Releases.*\n.*convoy-system and default/,

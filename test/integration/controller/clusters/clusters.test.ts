@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { expect, test } from 'vitest';
+import { parse } from 'yaml';
 import { FINALIZER } from '../../../../api/annotations.ts';
 import type { Cluster } from '../../../../api/cluster.ts';
 import { API_VERSION } from '../../../../api/group.ts';
@@ -307,4 +308,13 @@ test.each([
   const { message = '' } = readyOf(status) ?? {};
   expect(message).toContain('the kubeconfig in Secret prod cannot be used');
   expect(message).toContain(word);
+});
+
+test('A kubeconfig without credentials is not connected, although everybody may read the version', async () => {
+  const { clusters } = parse(await readFile(target().kubeconfigPath, 'utf8')) as {
+    clusters: [{ cluster: object }];
+  };
+  await createSecret(kubeconfig({ cluster: clusters[0].cluster, user: { tokn: 'a' } }));
+  await createCluster();
+  expect(readyOf((await clusterIs('AccessDenied')).status)?.message).toContain('the kubeconfig has no token');
 });

@@ -133,6 +133,11 @@ describe('a kubeconfig', () => {
       'server "file:///etc" is not an http or https URL',
     ],
     [
+      'an invalid server URL with a password',
+      kubeconfig({ cluster: { server: 'https://admin:a/b@c' } }),
+      'server "…@c" is not an http or https URL',
+    ],
+    [
       'a key without a certificate',
       kubeconfig({ user: { 'client-key-data': base64('K') } }),
       'the user needs both client-certificate and client-key, but has only one of them',
