@@ -44,7 +44,7 @@ const kinds = {
   folders: optional(paths('Folders of a source, each with path, name and segments.')),
   files: optional(
     paths(
-      'YAML or JSON files of a source, each with path, name, segments and data. A list gives an element for each entry.',
+      'YAML or JSON files of a source, each with path, name, segments and data. Each document, or each entry of a list, gives an element.',
     ),
   ),
   image: optional(

@@ -36,6 +36,7 @@ function normalize(text: string): string {
   const name = text
     .toLowerCase()
     .replaceAll(/[^a-z0-9.-]/g, '-')
+    .replaceAll(/(?<=[.-])\.|\.(?=[.-])/g, '-')
     .slice(0, 253);
   return name.replace(/^[.-]+/, '').replace(/[.-]+$/, '');
 }

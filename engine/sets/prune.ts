@@ -14,6 +14,8 @@ export interface Pruning {
   status: Pick<ReleaseSetStatus, 'prunes' | 'pruneApproval'>;
   /** When the oldest deletion stops counting, in milliseconds since the epoch. */
   requeueAt?: number;
+  /** The Releases that hold all deletions back, because they have not tried to apply yet. */
+  heldBy?: string[];
 }
 
 export interface PruneInput {
@@ -39,7 +41,9 @@ export function decidePrune(
     status: oldest ? { prunes } : {},
     ...(oldest && { requeueAt: Date.parse(oldest.at) + HOUR_MS }),
   };
-  if (spec.prune?.orphaned !== true || !isSettled || !members.every(hasTried)) return kept;
+  if (spec.prune?.orphaned !== true || !isSettled) return kept;
+  const heldBy = members.filter((one) => !hasTried(one)).map((one) => one.metadata.name);
+  if (heldBy.length > 0) return { ...kept, heldBy };
   const recorded = new Set(prunes.flatMap(({ uids }) => uids));
   const going = orphans.filter(
     (one) =>

@@ -110,7 +110,12 @@ function verdictOf(
       : '';
   if (stopped !== undefined)
     return ['RolloutStopped', `${stopped}${waiting}\nkubectl convoy fleet why ${name} -n ${namespace}`];
-  const failed = those('failed').length > 0 ? `failed: ${named(those('failed'))}${waiting}` : undefined;
+  const held =
+    pruning.heldBy === undefined || orphaned.length === 0
+      ? ''
+      : `\nno longer generated: ${named(orphaned)}, not deleted before the first attempt to apply ${named(pruning.heldBy.toSorted())}`;
+  const failed =
+    those('failed').length > 0 ? `failed: ${named(those('failed'))}${waiting}${held}` : undefined;
   const approval =
     pruning.status.pruneApproval &&
     `no longer generated, and more than spec.prune.max allows to delete: ${named(orphaned)}\nkubectl convoy set approve-prune ${name} ${pruning.status.pruneApproval} -n ${namespace}`;
@@ -118,7 +123,7 @@ function verdictOf(
   if (failed !== undefined) return ['ReleasesFailed', [failed, approval ?? []].flat().join('\n')];
   if (approval !== undefined) return ['WaitingForApproval', approval];
   if (notReady.length > 0)
-    return ['Progressing', `revision ${target.version}: waiting for ${named(notReady)}${waiting}`];
+    return ['Progressing', `revision ${target.version}: waiting for ${named(notReady)}${waiting}${held}`];
   const converged = conditionOf(own?.status?.conditions, 'Converged');
   if (
     decision.fleet !== undefined ||

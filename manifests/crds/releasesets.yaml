@@ -194,7 +194,7 @@ spec:
                             description: Paths that are left out. * stops at a slash, and ** does not.
                             maxItems: 256
                             x-kubernetes-list-type: atomic
-                        description: YAML or JSON files of a source, each with path, name, segments and data. A list gives an element for each entry.
+                        description: YAML or JSON files of a source, each with path, name, segments and data. Each document, or each entry of a list, gives an element.
                       image:
                         type: object
                         required:

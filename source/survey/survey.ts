@@ -77,8 +77,8 @@ async function withData(tree: SourceTree, paths: readonly string[]): Promise<Ele
   if (files.reduce((sum, { content }) => sum + content.length, 0) > MAX_DATA)
     throw new SourceError(`the files have more than ${MAX_DATA >> 20} MiB: include fewer`);
   return files.flatMap(({ path, content }) => {
-    const [first] = parseYaml(manifestText(content), path);
-    return [first?.value ?? {}].flat().map((data: unknown) => {
+    const documents = parseYaml(manifestText(content), path).map(({ value }) => value);
+    return (documents.length === 0 ? [{}] : documents).flat().map((data: unknown) => {
       if (!isMap(data))
         throw new SourceError(`${path} is neither a map nor a list of maps: correct it, or exclude it`);
       return { ...elementAt(path), data };

@@ -119,3 +119,12 @@ test('Folders and files are elements', async () => {
     'README.md is neither a map',
   );
 });
+
+test('Each document of a file gives elements', async () => {
+  const files = sourceOf({
+    'a.yaml': 'size: 1\n---\n[{size: 2}, {size: 3}]\n---\n',
+    'b.yaml': '# nothing\n',
+  });
+  const elements = await survey(files, { files: { include: ['*.yaml'] } });
+  expect(elements.map(({ data }) => data)).toEqual([{ size: 1 }, { size: 2 }, { size: 3 }, {}]);
+});

@@ -23,6 +23,7 @@ describe('An expression', () => {
     ['cat \\<<EOF >> << app.size >>', 'cat <<EOF >> 3'],
     ["<< 'a >> b' >>", 'a >> b'],
     ['<< normalize(app.name) >>', 'web-1'],
+    ["<< normalize('Acme Inc. (EU) a..b v1.2') >>", 'acme-inc---eu--a--b-v1.2'],
     ["<< app.name.trimPrefix('Web').trimSuffix('1') >>", '_'],
     ["<< app.labels.get('zone', 'eu') >>", 'eu'],
     ["<< yaml('[1, true]') >>", [1, true]],
