@@ -134,7 +134,7 @@ export const READY_REASONS = {
   },
   OrderInvalid: {
     status: 'False',
-    meaning: 'waves or delete orders contradict dependencies between objects; nothing was applied',
+    meaning: 'waves, delete orders or purge orders contradict what objects need; nothing was applied',
   },
   ClusterUnavailable: { status: 'False', meaning: 'the cluster cannot be reached' },
   PruneFailed: {

@@ -29,7 +29,7 @@ export const CONSEQUENCES: Readonly<Record<TroubleReason, string>> = {
   ClusterWaveFailed: 'The Release waits, and starts as soon as the Releases with a lower wave are ready.',
   WaveFailed: 'Later waves are not applied. If the objects become healthy after all, the Release continues.',
   RolloutFailed:
-    'The applied objects stay, and later waves wait until they are healthy. After a failed wave, `OnReleaseFailure` still rolls back at the deadline.',
+    'The applied objects stay, and later waves wait until they are healthy. After a failed wave, `OnReleaseFailure` still rolls back at the deadline, if a version was healthy before.',
   DryRunFailed: 'The present version continues to run. Convoy tries again at the next change or interval.',
   Retrying: 'Convoy tries again, with pauses of at most two minutes.',
   ApplyFailed: 'Some objects have the new version, and some the one before. Convoy tries again.',
@@ -71,5 +71,5 @@ export const RULE_SET_CONSEQUENCES: Readonly<Record<Exclude<RuleSetReason, 'Rule
   RulesInvalid:
     'Objects that an invalid rule matches stay Unknown. Waves that wait for their health do not start.',
   RuleFailed:
-    'The rules for the kind of the object decide about its health. If they know nothing about it, it is Unknown, and gates stay closed.',
+    'The rules for the kind of the object decide about its health. If they find nothing to judge in it, it is Unknown, and gates stay closed.',
 };

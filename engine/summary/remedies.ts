@@ -94,7 +94,7 @@ const REMEDIES: Readonly<Record<ReadyReason, Remedy>> = {
   WaitingForClusterWave: ({ namespace }) => [
     'To see what the Releases listed above are waiting for:',
     `kubectl convoy cluster waves -n ${namespace}`,
-    CONTINUES,
+    'This Release continues by itself when they pass. Resume one that is suspended.',
   ],
   WaitingForDependency: () => [
     'Check the last Release of each chain listed above. If it is missing, rolled back, pinned or suspended, somebody has to act there.',
@@ -163,7 +163,7 @@ const REMEDIES: Readonly<Record<ReadyReason, Remedy>> = {
     ...edit(release),
   ],
   RenderFailed: () => ['Nothing was changed. Fix the source.', ...plan],
-  OrderInvalid: () => ['Nothing was changed. Fix the annotations of one of the two objects.', ...plan],
+  OrderInvalid: () => ['Nothing was changed. Fix the annotations as the message says.', ...plan],
   ClusterUnavailable: (release) =>
     release.cluster === undefined
       ? [
