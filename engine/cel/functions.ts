@@ -11,9 +11,10 @@ import {
   isCelError,
   isCelList,
   listType,
+  objectType,
 } from '@bufbuild/cel';
 import { strings } from '@bufbuild/cel/ext';
-import { timestampFromMs } from '@bufbuild/protobuf/wkt';
+import { timestampDate, timestampFromMs, TimestampSchema } from '@bufbuild/protobuf/wkt';
 import { RE2JS } from '@bufbuild/re2';
 import { LRUCache } from 'lru-cache';
 import { type Meter, payForCall } from './cost.ts';
@@ -48,7 +49,7 @@ export const APPEND = '@append';
 export function meteredFunctions(meter: Meter, more: readonly CelFunc[] = []): CelFunc[] {
   const standard = [...celEnv().funcs].filter(isOffered);
   const texts = strings.filter(({ name }) => TEXT_FUNCTIONS.has(name));
-  const all = [...standard, timestampOfInt(standard), ...texts, ...QUANTITY_FUNCTIONS, ...more];
+  const all = [...standard.map(inUtc), timestampOfInt(standard), ...texts, ...QUANTITY_FUNCTIONS, ...more];
   return [...all.map((func) => metered(func, meter)), matches(meter), ...loopFunctions(meter)];
 }
 
@@ -62,6 +63,28 @@ function isOffered({ name, target, arguments: parameters }: CelFunc): boolean {
 function timestampOfInt(standard: readonly CelFunc[]): CelFunc {
   const { result = DYN } = standard.find(({ id }) => id === 'timestamp(int)') ?? {};
   return celFunc('timestamp', [INT], result, (seconds) => timestampFromMs(Number(seconds) * 1000));
+}
+
+const DAY_MS = 86_400_000;
+
+const UTC_PARTS: Readonly<Record<string, (date: Date) => number>> = {
+  getFullYear: (date) => date.getUTCFullYear(),
+  getMonth: (date) => date.getUTCMonth(),
+  getDate: (date) => date.getUTCDate(),
+  getDayOfMonth: (date) => date.getUTCDate() - 1,
+  getDayOfWeek: (date) => date.getUTCDay(),
+  getDayOfYear: (date) => (date.getTime() - new Date(date).setUTCMonth(0, 1)) / DAY_MS,
+  getHours: (date) => date.getUTCHours(),
+  getMinutes: (date) => date.getUTCMinutes(),
+};
+
+/** The library takes a timestamp apart in local time, where daylight saving shifts it. */
+function inUtc(func: CelFunc): CelFunc {
+  const part = UTC_PARTS[func.name];
+  if (part === undefined || func.target?.name !== TimestampSchema.typeName) return func;
+  return celMethod(func.name, objectType(TimestampSchema), [], INT, function () {
+    return BigInt(part(timestampDate(this.message)));
+  });
 }
 
 function matches(meter: Meter): CelFunc {

@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { parseJson } from '../../../../engine/yaml/json.ts';
 import { holds } from './support.ts';
 
@@ -112,4 +112,13 @@ describe('This expression is rejected with an error:', () => {
     expect(state).toBe('Unknown');
     expect(message).toContain(why);
   });
+});
+
+it.each([
+  "timestamp('2026-07-01T00:30:00Z').getDayOfYear() == 181",
+  "timestamp('2026-03-29T02:30:00Z').getHours() == 2",
+])('The time zone of the machine does not matter: %s', (expression) => {
+  vi.stubEnv('TZ', 'Europe/Berlin');
+  onTestFinished(() => void vi.unstubAllEnvs());
+  expect(holds(expression).state).toBe('Healthy');
 });
