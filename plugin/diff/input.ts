@@ -7,7 +7,8 @@ import type { Flags } from '../cli/flags.ts';
 import type { Io } from '../cli/io.ts';
 import { usageProblem } from '../../client/base/problem.ts';
 import { parseReference } from '../../client/history/stored.ts';
-import { releaseIn } from '../offline/input.ts';
+import type { TextFile } from '../../engine/source/files.ts';
+import { checkRelease, type FoundFile, releaseAmong, releaseIn } from '../offline/input.ts';
 import { readLocal } from '../offline/manifests.ts';
 import { getRelease } from '../../client/session/get.ts';
 import type { Session } from '../../client/session/session.ts';
@@ -29,11 +30,26 @@ export async function diffInput(
     namespace: session.namespace,
     name,
   });
-  const local = await readLocal(filenames, stdin, { releaseOf: () => live, namespace: session.namespace });
+  const { namespace } = session;
+  // In a folder, it is a manifest of a Release that applies itself.
+  const ownIn = (texts: readonly TextFile[]): FoundFile | undefined =>
+    [releaseAmong(texts.filter(({ path }) => filenames.includes(path)))].find(
+      (found) => found?.release.metadata.name === name,
+    );
+  const releaseOf = (texts: readonly TextFile[]): Release | undefined => {
+    const own = ownIn(texts);
+    return own === undefined ? live : inPlaceOfSpec(session, own.release, live).release;
+  };
+  const local = await readLocal(filenames, stdin, { releaseOf, namespace });
+  const own = filenames.length > 1 ? ownIn(local.texts) : undefined;
+  if (own !== undefined) {
+    await checkRelease(own.release);
+    refuseAnother(own.release, name, namespace);
+    const texts = local.texts.filter((text) => own.others.includes(text) || !filenames.includes(text.path));
+    return { ...inPlaceOfSpec(session, own.release, live), local: { ...local, texts } };
+  }
   const proposed =
-    local.contents.length === 0
-      ? await releaseIn(local.texts, { name, namespace: session.namespace })
-      : undefined;
+    local.contents.length === 0 ? await releaseIn(local.texts, { name, namespace }) : undefined;
   if (proposed === undefined) {
     const release = live ?? (await getRelease(session, name));
     return { release, local, notes: stateNotes(release) };

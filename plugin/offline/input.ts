@@ -36,7 +36,7 @@ export async function planInput(texts: readonly TextFile[]): Promise<PlanInput> 
   };
 }
 
-interface FoundFile {
+export interface FoundFile {
   release: Release;
   /** The manifests in the other files. */
   others: readonly TextFile[];

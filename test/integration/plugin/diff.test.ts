@@ -1,7 +1,8 @@
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { API_VERSION } from '../../../api/group.ts';
 import type { ReleaseSpec } from '../../../api/release.ts';
 import type { Cluster } from '../../controlplane/cluster.ts';
 import { useCluster, useNamespace } from '../../controlplane/fixture.ts';
@@ -434,3 +435,23 @@ describe('kubectl convoy waves plan NAME', () => {
     expect(both).toMatchObject({ code: 2, stdout: '' });
   });
 });
+
+it.each(['manifests', 'a kustomization'])(
+  'A Release beside %s replaces the spec, and is no object',
+  async (input) => {
+    await applied(configMapYaml('web'));
+    const spec = {
+      source: { configMap: { name: 'none' } },
+      content: { type: 'auto' },
+      mutations: [{ type: 'labels', labels: { a: 'b' } }],
+    };
+    const release = await file(
+      JSON.stringify({ apiVersion: API_VERSION, kind: 'Release', metadata: { name: NAME }, spec }),
+    );
+    const web = await file(configMapYaml('web'));
+    await writeFile(join(dirname(web), 'kustomization.yaml'), `resources: [${basename(web)}]`);
+    const { stdout, code } = await diff('-f', release, '-f', input === 'manifests' ? web : dirname(web));
+    expect(stdout).toMatch(/^\+ +a: b$[^]*^1 would change$/m);
+    expect(code).toBe(1);
+  },
+);
