@@ -99,7 +99,7 @@ function historyCommand({ metadata: { name, namespace = '' } }: Release): string
 
 function wayBack({ metadata: { name, namespace = '' } }: Release, { flags }: Invocation): string {
   const then = flags.local ? `  kubectl convoy apply ${name} -n ${namespace} --local\n` : '';
-  return `It is pinned, and ignores its source until \`apply\` gets a changed input. To return to the source as it is:
+  return `It is pinned, and ignores its source, also new commits. \`apply\` with a changed input ends that. To return to the source as it is:
   kubectl convoy release unpin ${name} -n ${namespace}\n${then}`;
 }
 
