@@ -540,7 +540,7 @@ export const VERBS: readonly Verb[] = [
   {
     path: ['fleet', 'expedite'],
     positional: '<NAME>',
-    summary: 'Update all remaining members at once, after the canary',
+    summary: 'Update all remaining members at once, after the canary and any approvals',
     flags: [...ACTION_FLAGS, 'skip-canary'],
     flagTexts: ACTION_TEXTS,
     examples: [

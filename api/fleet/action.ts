@@ -65,7 +65,7 @@ const spec = object(
     wave: optional(integer('The wave, for Approve.')),
     expedite: optional(
       boolean(
-        'For SetVersion: update all members at once, after the canary if the version is new to the Fleet.',
+        'For SetVersion: update all members at once, after the canary and any approvals if the version is new to the Fleet.',
       ),
     ),
     skipCanary: optional(boolean('With expedite: do not wait for the canary.')),

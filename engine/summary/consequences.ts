@@ -45,7 +45,7 @@ export const CONSEQUENCES: Readonly<Record<TroubleReason, string>> = {
   PruneFailed: 'The new version runs, and old objects are left beside it. Convoy tries to delete them again.',
   UnexpectedError:
     'What is applied continues to run, but new versions, corrections of drift and rollbacks may not be applied. Convoy tries again, with pauses of at most two minutes.',
-  Suspended: 'Nothing is applied, and drift is not corrected, until you resume the Release.',
+  Suspended: 'Nothing is applied, and drift is not corrected, until the Release or its Cluster is resumed.',
   Progressing:
     'The Release becomes ready when its objects are. With a `failurePolicy`, an open rollout fails at its deadline, if it has one.',
   Degraded:

@@ -125,7 +125,7 @@ spec:
                   maximum: 9007199254740991
                 expedite:
                   type: boolean
-                  description: "For SetVersion: update all members at once, after the canary if the version is new to the Fleet."
+                  description: "For SetVersion: update all members at once, after the canary and any approvals if the version is new to the Fleet."
                 skipCanary:
                   type: boolean
                   description: "With expedite: do not wait for the canary."
