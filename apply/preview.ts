@@ -67,7 +67,7 @@ async function previewNamespace({ target, release, plan, signal }: PreviewScope)
   const wave = plan.waves[0]?.number ?? 0;
   try {
     const made = await createNamespace(target, release, { dryRun: true, signal });
-    return made === undefined
+    return typeof made !== 'object'
       ? []
       : [{ key: keyOf(made), wave, action: 'create', remarks: [], after: made, rendered: made }];
   } catch (caught) {

@@ -16,14 +16,14 @@ export function wantedNamespace({ metadata, spec }: Release): KubeObject | undef
 
 /**
  * Creates the target namespace if the Release asks for it. One that exists needs no right.
- * @returns the Namespace if it did not exist
+ * @returns the Namespace if it did not exist; `unknown` if it may be neither read nor created
  * @throws DryRunRefused, ConnectionError
  */
 export async function createNamespace(
   { client }: TargetCluster,
   release: Release,
   options: { dryRun: boolean; signal: AbortSignal },
-): Promise<KubeObject | undefined> {
+): Promise<KubeObject | 'unknown' | undefined> {
   const wanted = wantedNamespace(release);
   if (wanted === undefined) return undefined;
   const found = await findLive(client, NAMESPACES, wanted.metadata, options).catch((error: unknown) => {
@@ -35,8 +35,9 @@ export async function createNamespace(
     await client.create(NAMESPACES, wanted, { ...options, fieldManager: FIELD_MANAGER });
     return wanted;
   } catch (error) {
-    // If it is missing after all, the dry run of its objects says so.
-    if (isAlreadyExists(error) || (found === 'unknown' && isForbidden(error))) return undefined;
+    if (isAlreadyExists(error)) return undefined;
+    // If it is missing after all, the dry run of its objects fails.
+    if (found === 'unknown' && isForbidden(error)) return found;
     throw error instanceof ApiError ? new DryRunRefused([applyErrorOf(keyOf(wanted), error, {})]) : error;
   }
 }

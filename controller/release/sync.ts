@@ -9,7 +9,7 @@ import { clusterWaveMessage, newRenderOf, placeOf } from '../../engine/waves/clu
 import { waveProgress } from '../../engine/waves/health.ts';
 import { within } from '../../runtime/time/clock.ts';
 import { Halt } from '../base/halt.ts';
-import { stopOf } from '../base/haltOf.ts';
+import { haltOf, stopOf } from '../base/haltOf.ts';
 import type { LifecycleHooks } from '../hooks/lifecycleHooks.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
 import { followingOf } from '../run/following.ts';
@@ -26,7 +26,7 @@ import {
   type Decided,
   type Rolling,
 } from './health/rollout.ts';
-import { createNamespace } from '../../apply/targetNamespace.ts';
+import { createNamespace, wantedNamespace } from '../../apply/targetNamespace.ts';
 import { applyAhead } from './applying/ahead.ts';
 import { keepLastApplied, unmetDependencies } from './applying/dependencies.ts';
 
@@ -71,8 +71,11 @@ async function prepare(rolling: Rolling, decided: Decided): Promise<Prepared> {
 
     const isSettled =
       attempt === undefined && conditionOf(release.status?.conditions, 'Ready')?.status === 'True';
-    if (!isSettled) await createNamespace(services.target, release, { dryRun: false, signal });
-    if (await dryRun(rolling, attempt, store)) prepared.attempt = asTested(attempt);
+    const made = !isSettled && (await createNamespace(services.target, release, { dryRun: false, signal }));
+    const isTested = await dryRun(rolling, attempt, store).catch((error: unknown) => {
+      throw made === 'unknown' ? withUnknownNamespace(haltOf(error), release) : error;
+    });
+    if (isTested) prepared.attempt = asTested(attempt);
     if (hooks.isDue) {
       await store();
       await applyAhead(run, current, hooks.pendingBefore());
@@ -84,6 +87,14 @@ async function prepare(rolling: Rolling, decided: Decided): Promise<Prepared> {
   } catch (error) {
     return { ...prepared, ...stopped(error, signal) };
   }
+}
+
+/** Without a right in a namespace, the API server gives the same answer whether it exists or not. */
+function withUnknownNamespace(halt: Halt, release: Release): Halt {
+  const name = wantedNamespace(release)?.metadata.name ?? '';
+  const advice = `if the Namespace ${name} does not exist, create it: the ServiceAccount may neither read nor create it`;
+  if (halt.reason === 'AccessDenied') halt.reword((text) => `${text}\n${advice}`);
+  return halt;
 }
 
 /** @returns undefined if neither a dependency nor a lower cluster wave keeps the render from being applied */

@@ -53,6 +53,14 @@ test('A render is recorded as applied even if an object that it no longer has ma
   expect(failed.status?.history).toHaveLength(2);
 });
 
+test('If its objects are refused, a Release says that it may not create their Namespace either', async () => {
+  const spec = { targetNamespace: 'none', syncPolicy: { createNamespace: {} } };
+  await releases.create({ ...inlined(configMapYaml('web')), ...spec });
+  expect(readyMessage(await releases.ready('AccessDenied'))).toContain(
+    'if the Namespace none does not exist, create it: the ServiceAccount may neither read nor create it',
+  );
+});
+
 const role = (rules: string): string =>
   `apiVersion: rbac.authorization.k8s.io/v1\nkind: Role\nmetadata: {name: more}\nrules: ${rules}\n`;
 const binding = (ref: string): string =>
