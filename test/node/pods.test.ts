@@ -52,7 +52,11 @@ async function start(name: BehaviorName): Promise<Recording> {
   return recording;
 }
 
-const lastOf = (recording: Recording | undefined): string => markOf(recording?.statuses.at(-1)?.status ?? {});
+/** After an eviction, the state of the container depends on whether the kubelet has removed it before its last report. */
+function lastOf(recording: Recording | undefined): string {
+  const { status = {} } = recording?.statuses.at(-1) ?? {};
+  return status.reason === 'Evicted' ? `${status.phase} ${status.reason}` : markOf(status);
+}
 
 test.for(CASES)(
   'A real pod ends as recorded, and why and the dashboard show cause and log: %s',
