@@ -10,6 +10,7 @@ import { parseReference } from '../../client/history/stored.ts';
 import type { TextFile } from '../../engine/source/files.ts';
 import { checkRelease, type FoundFile, releaseAmong, releaseIn } from '../offline/input.ts';
 import { readLocal } from '../offline/manifests.ts';
+import { STDIN } from '../offline/readFiles.ts';
 import { getRelease } from '../../client/session/get.ts';
 import type { Session } from '../../client/session/session.ts';
 
@@ -31,11 +32,12 @@ export async function diffInput(
     name,
   });
   const { namespace } = session;
-  // In a folder, it is a manifest of a Release that applies itself.
-  const ownIn = (texts: readonly TextFile[]): FoundFile | undefined =>
-    [releaseAmong(texts.filter(({ path }) => filenames.includes(path)))].find(
-      (found) => found?.release.metadata.name === name,
-    );
+  // In a folder, the Release is a manifest that it applies itself.
+  const isNamed = ({ path }: TextFile): boolean => filenames.includes(path === STDIN ? '-' : path);
+  const ownIn = (texts: readonly TextFile[]): FoundFile | undefined => {
+    const found = releaseAmong(texts.filter(isNamed));
+    return found !== undefined && isRelease(found.release, name, namespace) ? found : undefined;
+  };
   const releaseOf = (texts: readonly TextFile[]): Release | undefined => {
     const own = ownIn(texts);
     return own === undefined ? live : inPlaceOfSpec(session, own.release, live).release;
@@ -44,8 +46,7 @@ export async function diffInput(
   const own = filenames.length > 1 ? ownIn(local.texts) : undefined;
   if (own !== undefined) {
     await checkRelease(own.release);
-    refuseAnother(own.release, name, namespace);
-    const texts = local.texts.filter((text) => own.others.includes(text) || !filenames.includes(text.path));
+    const texts = local.texts.filter((text) => own.others.includes(text) || !isNamed(text));
     return { ...inPlaceOfSpec(session, own.release, live), local: { ...local, texts } };
   }
   const proposed =
@@ -58,8 +59,13 @@ export async function diffInput(
   return inPlaceOfSpec(session, proposed, live);
 }
 
-function refuseAnother({ metadata }: Release, name: string, namespace: string): void {
-  if (metadata.name === name && (metadata.namespace ?? namespace) === namespace) return;
+function isRelease({ metadata }: Release, name: string, namespace: string): boolean {
+  return metadata.name === name && (metadata.namespace ?? namespace) === namespace;
+}
+
+function refuseAnother(release: Release, name: string, namespace: string): void {
+  if (isRelease(release, name, namespace)) return;
+  const { metadata } = release;
   const where = metadata.namespace === undefined ? '' : ` in ${metadata.namespace}`;
   throw usageProblem(
     `the file contains the Release ${metadata.name}${where}, not ${name} in ${namespace}`,

@@ -4,6 +4,9 @@ import { manifestText } from '../../engine/source/encoding.ts';
 import type { TextFile } from '../../engine/source/files.ts';
 import { CliProblem } from '../../client/base/problem.ts';
 
+/** The path of what `-f -` reads. */
+export const STDIN = 'stdin';
+
 const YAML_FILE = /\.(?:ya?ml|json)$/i;
 /** The same limit as for the source of a Release. */
 const MAX_BYTES = 64 * 1024 * 1024;
@@ -30,7 +33,7 @@ export async function readFiles(
     });
   }
   for (const name of names) {
-    if (name === '-') files.push({ path: 'stdin', text: await readAll(stdin, budget) });
+    if (name === '-') files.push({ path: STDIN, text: await readAll(stdin, budget) });
     else files.push(...(await readPath(name, budget)));
   }
   return files;
@@ -81,7 +84,7 @@ async function readOne(path: string, budget: ReadLimits): Promise<TextFile> {
 async function readAll(stdin: AsyncIterable<Uint8Array>, budget: ReadLimits): Promise<string> {
   const parts: Uint8Array[] = [];
   for await (const part of stdin) {
-    budget.grow(part.length, 'stdin');
+    budget.grow(part.length, STDIN);
     parts.push(part);
   }
   return manifestText(Buffer.concat(parts));

@@ -436,22 +436,41 @@ describe('kubectl convoy waves plan NAME', () => {
   });
 });
 
-it.each(['manifests', 'a kustomization'])(
-  'A Release beside %s replaces the spec, and is no object',
-  async (input) => {
-    await applied(configMapYaml('web'));
-    const spec = {
-      source: { configMap: { name: 'none' } },
-      content: { type: 'auto' },
-      mutations: [{ type: 'labels', labels: { a: 'b' } }],
-    };
-    const release = await file(
-      JSON.stringify({ apiVersion: API_VERSION, kind: 'Release', metadata: { name: NAME }, spec }),
-    );
-    const web = await file(configMapYaml('web'));
-    await writeFile(join(dirname(web), 'kustomization.yaml'), `resources: [${basename(web)}]`);
-    const { stdout, code } = await diff('-f', release, '-f', input === 'manifests' ? web : dirname(web));
-    expect(stdout).toMatch(/^\+ +a: b$[^]*^1 would change$/m);
-    expect(code).toBe(1);
-  },
-);
+it.each([
+  ['a file', 'manifests'],
+  ['a file', 'a kustomization'],
+  ['stdin', 'a kustomization'],
+])('A Release in %s beside %s replaces the spec, and is no object', async (from, input) => {
+  await applied(configMapYaml('web'));
+  const spec = {
+    source: { configMap: { name: 'none' } },
+    content: { type: 'auto' },
+    mutations: [{ type: 'labels', labels: { a: 'b' } }],
+  };
+  const stdin = JSON.stringify({ apiVersion: API_VERSION, kind: 'Release', metadata: { name: NAME }, spec });
+  const release = from === 'stdin' ? '-' : await file(stdin);
+  const web = await file(configMapYaml('web'));
+  await writeFile(join(dirname(web), 'kustomization.yaml'), `resources: [${basename(web)}]`);
+  const files = ['-f', release, '-f', input === 'manifests' ? web : dirname(web)];
+  const { stdout, code } = await convoy(['release', 'diff', NAME, '-n', namespace(), ...files], { stdin });
+  expect(stdout).toMatch(/^\+ +a: b$[^]*^1 would change$/m);
+  expect(code).toBe(1);
+});
+
+it('A Release of the same name in another namespace is one of the manifests', async () => {
+  await applied(configMapYaml('web'));
+  const metadata = { name: NAME, namespace: 'default' };
+  const child = {
+    apiVersion: API_VERSION,
+    kind: 'Release',
+    metadata,
+    spec: { source: { configMap: { name: 'none' } } },
+  };
+  const { stdout } = await diff(
+    '-f',
+    await file(JSON.stringify(child)),
+    '-f',
+    await file(configMapYaml('web')),
+  );
+  expect(stdout).toContain(`Release ${NAME} in default (wave 0): would be created`);
+});
