@@ -4,6 +4,7 @@ import { medianOf } from './evidence/baseline.ts';
 import { allowed } from './evidence/budget.ts';
 import { type Baseline, fixedBreach, isMeasured, judge } from './evidence/judge.ts';
 import { isWell, type Member } from './members/member.ts';
+import { numberOf } from './rollout/names.ts';
 import { currentRollout, type Situation, type Write } from './state/situation.ts';
 import { mostCommon } from './state/versions.ts';
 
@@ -17,10 +18,11 @@ export function adoptVersion(situation: Situation): Write[] | undefined {
   if (wanted === undefined || currentVersion !== undefined || isAsking || !isUntouched(situation))
     return undefined;
   const found = members.map(versionOn);
+  const others = [...new Set(found)].filter((one) => one !== wanted && !hasStopped(one, members));
   // Otherwise, creating a Fleet again would send a version that was stopped to the remaining members.
   const version = found.every((one) => one === wanted)
     ? wanted
-    : mostCommon(found.flatMap((one) => (one === wanted ? [] : (one ?? []))));
+    : mostCommon(found.flatMap((one) => (one !== undefined && others.includes(one) ? one : [])));
   if (version === undefined || !passes(version, situation)) return undefined;
   const status: FleetStatus = { ...fleet.status, currentVersion: version, completedVersions: [version] };
   return [{ do: 'writeStatus', object: { ...fleet, status } }];
@@ -28,6 +30,16 @@ export function adoptVersion(situation: Situation): Write[] | undefined {
 
 function versionOn({ running, version }: Member): string | undefined {
   return running ?? version;
+}
+
+/** True if a former Fleet has written the version, and its rollout has not reached some account. */
+function hasStopped(version: string | undefined, members: readonly Member[]): boolean {
+  const rolloutOf = ({ attempt = '' }: Member): number => numberOf(attempt.split('/', 1).join()) || 0;
+  const last = Math.max(0, ...new Set(members.filter((one) => one.version === version).map(rolloutOf)));
+  const inReach = members.filter(({ skippedBy, isReachable }) => skippedBy === undefined && isReachable);
+  return [...Map.groupBy(inReach, ({ account }) => account).values()].some((account) =>
+    account.every((one) => one.version !== version && rolloutOf(one) < last),
+  );
 }
 
 /** What a rollout has written without completing proves nothing. */

@@ -64,3 +64,40 @@ describe.each([false, true])('A Fleet that is restored (with its records: %s)', 
     expect(world.state).toBe('Completed');
   });
 });
+
+describe('A Fleet that is created again', () => {
+  /** 1.1.0 has completed, and 1.2.0 has reached all but the last accounts. */
+  function inLastWave(): World {
+    const waves = [{ percent: 70 }, { approval: 'Required' as const }];
+    const world = World.running('1.0.0', { spec: { waves } });
+    const waits = () => world.rollout.status?.waiting?.for === 'Approval';
+    world.edit({ version: '1.1.0' });
+    world.run(12 * HOUR, waits);
+    world.act('Approve', { version: '1.1.0' });
+    world.run(12 * HOUR, () => world.state === 'Completed');
+    world.edit({ version: '1.2.0' });
+    world.run(12 * HOUR, waits);
+    expect(world.updated('1.2.0')).toHaveLength(8);
+    return world;
+  }
+
+  test.each([
+    ['1.1.0', undefined],
+    ['1.2.0', ['1.1.0']],
+    ['1.3.0', ['1.1.0']],
+  ])('with %s does not count a version as completed that has stopped half-way', (version, completed) => {
+    const world = inLastWave();
+    world.createFleet({ ...world.fleet.spec, version });
+    world.run(MINUTE);
+    expect(world.fleet.status?.completedVersions).toEqual(completed);
+  });
+
+  test('is not misled by a member that was created during the rollout, or one that is left out', () => {
+    const world = inLastWave();
+    world.add('own', { name: 'own-new', version: '1.2.0' });
+    world.add('suspended', { version: '1.0.0' }).isSuspended = true;
+    world.createFleet(world.fleet.spec);
+    world.run(MINUTE);
+    expect(world.fleet.status?.completedVersions).toEqual(['1.1.0']);
+  });
+});
