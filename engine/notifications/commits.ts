@@ -63,9 +63,10 @@ export function commitsOfRelease(release: Release, before: readonly StoredCommit
   if (commit === undefined) return replaced(before, 'The source was changed');
   const standing = standingOf(release, { reason: ready.reason as ReadyReason, message: ready.message });
   const isReady = ready.status === 'True' && lastSuccessful?.renderRef === renderRef;
-  const state = isReady ? 'Succeeded' : isFailing(standing, status) ? 'Failed' : 'Pending';
+  const isWaiting = ready.reason === 'WaitingForSync';
+  const state = isReady ? 'Succeeded' : !isWaiting && isFailing(standing, status) ? 'Failed' : 'Pending';
   // The summary changes with each object that becomes healthy.
-  const isUnderWay = state === 'Pending' && ready.reason !== 'WaitingForSync';
+  const isUnderWay = state === 'Pending' && !isWaiting;
   const description = isUnderWay ? 'It is being rolled out.' : standing.summary;
   return withCurrent(before, { commit, of: hasNoRender ? commit : renderRef, state, description });
 }

@@ -42,7 +42,7 @@ export function withNews(
     ready.status === 'True'
       ? afterSuccess(known, status)
       : isFailing(standing, status)
-        ? afterFailure(known, status, now)
+        ? afterFailure(known, failureId(status, standing), now)
         : { notified: known, events: [] };
   const news = events.map((event) => ({ event, ...told(release, standing, ready.message) }));
   const commits = wantsCommits(spec) ? [...commitsOfRelease(release, stored)] : [];
@@ -64,8 +64,7 @@ function afterSuccess(known: Notified, { lastSuccessful }: ReleaseStatus): Decis
   return { notified: { ...known, failing: false, failures, succeeded: renderRef }, events };
 }
 
-function afterFailure(known: Notified, status: ReleaseStatus, now: Date): Decision {
-  const failure = failureId(status);
+function afterFailure(known: Notified, failure: string, now: Date): Decision {
   const dueAt = Date.parse(known.failedAt ?? '') + QUIET_MS;
   if (known.failures.includes(failure)) {
     if (known.failing) return { notified: known, events: [] };
@@ -76,7 +75,8 @@ function afterFailure(known: Notified, status: ReleaseStatus, now: Date): Decisi
 }
 
 /** A source that gives no render leaves the last one in the status. */
-function failureId({ lastAttempted, source }: ReleaseStatus): string {
+function failureId({ lastAttempted, lastSuccessful, source }: ReleaseStatus, { reason }: Standing): string {
+  if (reason === 'WaitingForSync') return lastSuccessful?.renderRef ?? '';
   const { renderRef = '', failure } = lastAttempted ?? {};
   const hasNoRender = failure?.stage === 'Source' || failure?.stage === 'Render';
   return hasNoRender ? `${renderRef} ${failure.stage} ${source?.revision ?? ''}` : renderRef;

@@ -78,8 +78,14 @@ const LONGEST = 120;
 
 export function standingOf(release: Release, { reason, message }: Reported): Standing {
   const isUnchecked = reason === 'Applied' && release.spec.healthAssessment === undefined;
-  const state = isUnchecked ? 'Applied' : isOver(release, reason) ? 'Failed' : STATE_OF[reason];
+  // Waiting for a sync is normal and raises no alert, so it must not hide that the running version is broken.
+  const usual = reason === 'WaitingForSync' && isDegraded(release) ? 'Degraded' : STATE_OF[reason];
+  const state = isUnchecked ? 'Applied' : isOver(release, reason) ? 'Failed' : usual;
   return { state, summary: summaryIn(message), reason };
+}
+
+function isDegraded({ status }: Release): boolean {
+  return (status?.health?.degraded ?? 0) > 0;
 }
 
 const MAY_STILL_PASS: ReadonlySet<ReadyReason> = new Set([
@@ -95,9 +101,11 @@ export function isOver({ status, spec }: Release, reason: ReadyReason): boolean 
 }
 
 /** While a rollout has time left, its own verdict is still to come. */
-export function isFailing({ state }: Standing, { rollout, attempt }: ReleaseStatus): boolean {
+export function isFailing({ state, reason }: Standing, { rollout, attempt }: ReleaseStatus): boolean {
   if (state === 'Failed' || state === 'RolledBack') return true;
-  return state === 'Degraded' && (rollout?.state !== 'Progressing' || attempt?.kind === 'Rollback');
+  const hasTime =
+    rollout?.state === 'Progressing' && attempt?.kind !== 'Rollback' && reason !== 'WaitingForSync';
+  return state === 'Degraded' && !hasTime;
 }
 
 function summaryIn(message: string): string {
@@ -130,10 +138,7 @@ const SENTENCES: Readonly<Record<ReadyReason, string | ((release: Release) => st
   RolledBack: 'The last version has failed. The last healthy one runs again.',
   Suspended: 'Nothing is applied until it is resumed.',
   Progressing: (release) => `Everything is applied. ${notHealthy(release)}`,
-  Degraded: (release) => {
-    const { degraded = 0 } = release.status?.health ?? {};
-    return `${degraded} of ${objectsIn(release)} objects ${degraded === 1 ? 'is' : 'are'} degraded.`;
-  },
+  Degraded: degradedText,
   AssessmentUnknown: 'The health of some objects is not known.',
   ClusterUnavailable: ({ spec }) =>
     spec.clusterRef === undefined
@@ -142,7 +147,8 @@ const SENTENCES: Readonly<Record<ReadyReason, string | ((release: Release) => st
   WaitingForWaveHealth: 'The next wave starts when the previous one is healthy.',
   WaitingForStage: 'Some objects wait for others that they need.',
   WaitingForClusterWave: 'Releases with a lower wave are not ready yet.',
-  WaitingForSync: 'A new version waits for a sync request.',
+  WaitingForSync: (release) =>
+    `${isDegraded(release) ? `${degradedText(release)} ` : ''}A new version waits for a sync request.`,
   WaitingForHook: 'A hook is running.',
   Retrying: 'Some objects were rejected for now. Convoy tries again.',
   Deleting: 'It is being deleted.',
@@ -163,6 +169,11 @@ const SENTENCES: Readonly<Record<ReadyReason, string | ((release: Release) => st
   PruneFailed: 'Old objects could not be deleted.',
   UnexpectedError: 'The controller has failed on it. Changes may not be applied.',
 };
+
+function degradedText(release: Release): string {
+  const { degraded = 0 } = release.status?.health ?? {};
+  return `${degraded} of ${objectsIn(release)} objects ${degraded === 1 ? 'is' : 'are'} degraded.`;
+}
 
 function notHealthy(release: Release): string {
   const { healthy = 0 } = release.status?.health ?? {};

@@ -47,6 +47,14 @@ test.for([
   expect(commits.map(({ commit, state }) => `${commit.charAt(0)} ${state}`).join(', ')).toBe(expected);
 });
 
+test('A commit that waits for a sync does not fail with the version that runs', () => {
+  const release = releaseAt('b 2 WaitingForSync');
+  const health = { healthy: 0, progressing: 0, degraded: 1, unknown: 0 };
+  expect(commitsOfRelease({ ...release, status: { ...release.status, health } }, [])).toMatchObject([
+    { state: 'Pending' },
+  ]);
+});
+
 test.for([
   [['a', 'a'], 'listed', 'a'],
   [[undefined, undefined], 'listed', 'listed'],

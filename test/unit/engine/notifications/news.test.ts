@@ -81,3 +81,16 @@ test('Markup and terminal codes in a message stay text, and its length is limite
   expect(text).toContain('&lt;!here&gt; &lt;https://a|b&gt; \ufffd[2J\ufffd');
   expect([mrkdwn, text.length < 2000]).toEqual([false, true]);
 });
+
+test('A running version that degrades while the next one waits for a sync is announced, and so is a failure of that one', () => {
+  const waiting = {
+    ...statusOf('b', 'WaitingForSync'),
+    lastSuccessful: { renderRef: digest('a'), revision: 'a', at: '' },
+    rollout: { state: 'Progressing', renderRef: digest('b'), startedAt: '' },
+    health: { healthy: 0, progressing: 0, degraded: 1, unknown: 0 },
+  } as const;
+  const { news, status } = withNews(release, waiting, new Date(0));
+  expect(news).toMatchObject([{ event: 'Failed', title: 'Degraded (WaitingForSync)' }]);
+  const synced = { ...status, ...statusOf('b', 'DryRunFailed') };
+  expect(withNews(release, synced, new Date(0)).news).toMatchObject([{ event: 'Failed' }]);
+});
