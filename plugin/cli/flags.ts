@@ -282,8 +282,12 @@ function choice<T extends string>(
   return chosen;
 }
 
+/** The switches of the controller take no value, unlike those of kubectl. */
 function programFlag(value: string): string {
-  if (/^--[a-z][-a-z0-9]*(=|$)/.test(value)) return value;
+  if (/^--[a-z][-a-z0-9]*(=|$)/.test(value))
+    return value.replace(/^([^=]*)=(true|false)$/, (_, name: string, is) =>
+      is === 'true' ? name : `${name}-`,
+    );
   throw usageProblem(
     'invalid value for --controller-arg',
     'write it as in --controller-arg=--concurrency=16',

@@ -22,6 +22,14 @@ function problem(line: string): CliProblem {
 
 describe('a command line', () => {
   it.each([
+    ['--act-as-controller=true', '--act-as-controller'],
+    ['--act-as-controller=false', '--act-as-controller-'],
+    ['--prometheus=main=http://prometheus?dedup=true', '--prometheus=main=http://prometheus?dedup=true'],
+  ])('gives the controller %s as %s', (given, flag) => {
+    expect(call(`upgrade --controller-arg=${given}`).flags.controllerArgs).toEqual([flag]);
+  });
+
+  it.each([
     ['release get', 'release get', undefined],
     ['releases get', 'release get', undefined],
     ['rel get web', 'release get', 'web'],
