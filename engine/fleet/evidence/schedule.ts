@@ -289,8 +289,10 @@ function begun(
   const { member } = update;
   const { rollout, gating, memory, upMs, acceptsLevels, completed, control } = schedule;
   const { signals } = gating;
-  const kept = rollout.spec.completedBefore ? undefined : keptBy(update, schedule);
-  if (member.version === rollout.spec.version || kept !== undefined) {
+  const { version, completedBefore } = rollout.spec;
+  const kept = completedBefore ? undefined : keptBy(update, schedule);
+  const hasIt = member.version === version || (member.running === version && !completedBefore);
+  if (hasIt || kept !== undefined) {
     // What it has got from a version that never completed must not become its baseline, nor an excuse.
     const renewed = signals.filter(({ isCounter }) => acceptsLevels || isCounter === true);
     const before = { ...scheduled(update, schedule), ...kept };
