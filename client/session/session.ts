@@ -8,6 +8,7 @@ import {
   readKubeconfigFiles,
   type SelectedContext,
 } from '../../kube/config/kubeconfig.ts';
+import { unless } from '../../kube/transport/errors.ts';
 import type { ConnectionConfig } from '../../kube/transport/connection.ts';
 import { httpsTransport } from '../../kube/transport/httpsTransport.ts';
 import { withRetry } from '../../kube/transport/retry.ts';
@@ -50,6 +51,19 @@ export async function currentContext(
 ): Promise<string | undefined> {
   const files = await kubeconfigFiles(options.kubeconfig, env);
   return files.length === 0 ? undefined : (await readKubeconfigFiles(files)).currentContext;
+}
+
+/** The namespace of the context, for commands that need no cluster; undefined without a usable kubeconfig. */
+export async function namespaceOfContext(
+  options: ConnectionOptions,
+  env: NodeJS.ProcessEnv,
+): Promise<string | undefined> {
+  const config = await kubeconfigFiles(options.kubeconfig, env)
+    .then(readKubeconfigFiles)
+    .catch(unless((error) => error instanceof ConfigError));
+  const context = config?.contexts.get(options.context ?? config.currentContext);
+  const { namespace } = context ?? {};
+  return typeof namespace === 'string' && namespace !== '' ? namespace : context && 'default';
 }
 
 async function fromFiles(config: Kubeconfig, options: ConnectionOptions): Promise<ConnectionConfig> {

@@ -22,7 +22,7 @@ import { interruptible } from '../cli/live.ts';
 import { dataText } from '../cli/printObjects.ts';
 import { CliProblem, usageProblem } from '../../client/base/problem.ts';
 import { CLIENT_VERSION } from '../../client/base/version.ts';
-import { type Session, withSession } from '../../client/session/session.ts';
+import { namespaceOfContext, type Session, withSession } from '../../client/session/session.ts';
 import { askGrant } from './askGrant.ts';
 import { defaultImage, pullSecretsOf } from './image.ts';
 import {
@@ -57,9 +57,9 @@ export const install: Command = async (call) => {
       throw usageProblem('--output requires --dry-run', 'add --dry-run to print the manifests');
     return await run(call, 'install');
   }
-  const namespace = flags.namespace ?? DEFAULT_INSTALL_NAMESPACE;
-  const settings = { ...settingsOf(call, undefined, namespace), isNamespaced: flags.namespaced };
-  const teams = teamsOf(call, namespace, settings);
+  const namespace = flags.namespace ?? (await namespaceOfContext(flags, io.env));
+  const settings = settingsOf(call, undefined, namespace ?? DEFAULT_INSTALL_NAMESPACE);
+  const teams = teamsOf(call, namespace ?? 'default', settings);
   const grants = merged(
     grantObjects(flags.grant ?? 'none', teams, settings),
     memberGrants(flags.members, teams),

@@ -1,5 +1,5 @@
 import { execFile } from 'node:child_process';
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
@@ -63,6 +63,25 @@ test('The Helm chart has the same objects as kubectl convoy install', async () =
   const flags = ['--namespaced', '-n', 'team-a', '--image', 'example.org/convoy:1'];
   expect(inTeam).toEqual(without(await installed(...flags), namespaces));
 });
+
+test.each([
+  [['--grant', 'edit'], 'team-a', 'convoy-system'],
+  [['--grant', 'edit', '--context', 'plain'], 'default', 'convoy-system'],
+  [['--grant', 'edit', '--namespaced'], 'team-a', 'team-a'],
+])(
+  'install --dry-run %j uses the namespace of the context, as the real command does',
+  async (flags, team, own) => {
+    const kubeconfig = join(folder, 'kubeconfig');
+    const contexts = [
+      { name: 'a', context: { namespace: 'team-a' } },
+      { name: 'plain', context: {} },
+    ];
+    await writeFile(kubeconfig, JSON.stringify({ 'current-context': 'a', contexts }));
+    const keys = [...(await installed('--kubeconfig', kubeconfig, ...flags)).keys()];
+    expect(keys.filter((key) => key.endsWith('|deployer'))).toEqual([`|ServiceAccount|${team}|deployer`]);
+    expect(keys).toContain(`apps|Deployment|${own}|convoy-controller`);
+  },
+);
 
 test('The values of the Helm chart change the Deployments', async () => {
   const values = 'replicas=1,controller.args[0]=--render-store=none,imagePullSecrets[0].name=registry';
