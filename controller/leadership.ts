@@ -40,6 +40,7 @@ export class Leadership {
   constructor(options: LeadershipOptions) {
     const { client, election, shard, log } = options;
     this.#options = options;
+    options.metrics.shards.set(shard.count);
     if (election === undefined) return;
     const { namespace, times } = election;
     const name = leaseName(shard);

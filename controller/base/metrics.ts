@@ -118,6 +118,7 @@ export function createMetrics(meter: Instruments, options: { fleetMembers: boole
     drifted: driftOf(meter),
     releases: meter.gauge('convoy_releases', 'Number of Releases'),
     leader: meter.gauge('convoy_leader', '1 if this process is the leader, 0 if it is on standby'),
+    shards: meter.gauge('convoy_shards', 'Number of shards, each of which needs a leader'),
     queue: {
       depth: (keys) => depth.set(keys),
       latency: (ms) => latency.observe(ms / 1000),

@@ -56,11 +56,11 @@ spec:
             description: "To see why and what to do: kubectl convoy set why {{ $labels.set }} -n {{ $labels.namespace }}"
             runbook: docs/reference/sets.md
         - alert: ConvoyControllerAbsent
-          expr: max by (cluster) (last_over_time(convoy_leader[1d])) unless on (cluster) max by (cluster) (convoy_leader) == 1
+          expr: max by (cluster) (last_over_time(convoy_leader[1d])) unless on (cluster) max by (cluster) (convoy_leader) == 1 or sum by (cluster) (convoy_leader) < max by (cluster) (convoy_shards)
           for: 5m
           labels:
             severity: page
           annotations:
-            summary: No controller of Convoy is active
+            summary: No controller of Convoy, or of one of its shards, is active
             description: "Nothing is applied or rolled back, and the other alerts are silent. To find out why: kubectl convoy doctor"
             runbook: docs/operation/controller.md

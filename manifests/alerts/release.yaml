@@ -65,11 +65,12 @@ groups:
       - alert: ConvoyControllerAbsent
         expr: >-
           max by (cluster) (last_over_time(convoy_leader[1d])) unless on (cluster) max by (cluster) (convoy_leader) == 1
+          or sum by (cluster) (convoy_leader) < max by (cluster) (convoy_shards)
         for: 5m
         labels:
           severity: page
         annotations:
-          summary: No controller of Convoy is active
+          summary: No controller of Convoy, or of one of its shards, is active
           description: >-
             Nothing is applied or rolled back, and the other alerts are silent. To find out why: kubectl convoy doctor
           runbook: docs/operation/controller.md

@@ -111,6 +111,16 @@ const CASES: readonly [string, string, Record<string, string>, Record<string, 0 
     { '20m': 0, '30m': 1, '2h': 1 },
   ],
   [
+    'pages while one shard has no leader',
+    'ConvoyControllerAbsent',
+    {
+      'convoy_shards{pod="a"}': '2x40',
+      'convoy_leader{pod="a"}': '1x40',
+      'convoy_leader{pod="b"}': '1x10 stale _x10 1x18',
+    },
+    { '10m': 0, '20m': 1, '30m': 0 },
+  ],
+  [
     'pages when a rollout is paused for 3 minutes, until it continues',
     'ConvoyFleetPaused',
     { [paused(2)]: '0x5 1x10 0x5' },
