@@ -14,8 +14,8 @@ export function isWanted({ events }: { events?: readonly string[] }, { event }: 
   return events?.includes(event) ?? event !== 'Succeeded';
 }
 
-export function releaseMessage({ metadata, status = {} }: Release, news: ReleaseNews): Message {
-  const { name, namespace = '' } = metadata;
+export function releaseMessage(release: Release, news: ReleaseNews): Message {
+  const { name, namespace = '' } = release.metadata;
   const { event, title, summary, details, remedies, standing } = news;
   const why = `kubectl convoy release why ${name} -n ${namespace}`;
   const lines = [
@@ -26,13 +26,25 @@ export function releaseMessage({ metadata, status = {} }: Release, news: Release
     ...(event === 'Failed' && !remedies.includes(why) ? ['For the state now:', why] : []),
   ];
   const text = lines.map(withoutControls).join('\n');
-  const { renderRef, revision } = status.lastAttempted ?? {};
   const { state, reason } = standing ?? {};
+  const { renderRef, revision } = versionIn(release, reason) ?? {};
   return {
     event,
     text,
     fields: { namespace, release: name, state, reason, summary, renderRef, revision, text },
   };
+}
+
+/** The version that a message is about. A source that gives no render leaves the last one in the status. */
+function versionIn(
+  { spec, status = {} }: Release,
+  reason: string | undefined,
+): { renderRef?: string; revision?: string } | undefined {
+  if (reason === 'WaitingForSync') return status.lastSuccessful;
+  const hasNoRender = (reason === 'RenderFailed' || reason === 'SourceFailed') && spec.pin === undefined;
+  return hasNoRender && status.source?.revision !== status.lastAttempted?.revision
+    ? status.source
+    : status.lastAttempted;
 }
 
 /** What has happened to a rollout. */

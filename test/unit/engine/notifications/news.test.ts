@@ -94,3 +94,16 @@ test('A running version that degrades while the next one waits for a sync is ann
   const synced = { ...status, ...statusOf('b', 'DryRunFailed') };
   expect(withNews(release, synced, new Date(0)).news).toMatchObject([{ event: 'Failed' }]);
 });
+
+test('A message about a commit that cannot be rendered names that commit', () => {
+  const { lastAttempted } = statusOf('a', 'Applied');
+  const status = {
+    ...statusOf('a', 'RenderFailed'),
+    lastAttempted: { ...lastAttempted, at: '', failure: { stage: 'Render', message: '' } },
+    source: { revision: 'b', fetchedAt: '' },
+  } satisfies ReleaseStatus;
+  const messages = withNews(release, status, new Date(0)).news.map((news) =>
+    releaseMessage({ ...release, status }, news),
+  );
+  expect(messages).toMatchObject([{ fields: { revision: 'b', renderRef: undefined } }]);
+});
