@@ -2,13 +2,24 @@ import { globMatches } from '../mutations/target.ts';
 
 /** Whether a path matches one of the patterns. `*` stops at a slash, and a segment `**` stands for any number of segments. */
 export function pathMatcher(patterns: readonly string[]): (path: string) => boolean {
-  const all = patterns.map((pattern) =>
-    pattern
-      .split('/')
-      .filter((part) => part !== '' && part !== '.')
-      .flatMap((part) => (part !== '**' && part.startsWith('**') ? ['**', part.slice(1)] : part)),
-  );
+  const all = patterns.map(partsOf);
   return (path) => all.some((parts) => matches(parts, path.split('/')));
+}
+
+/** What the patterns look for inside a folder that they name without a wildcard, as paths that still have their wildcards. */
+export function soughtIn(folder: string, patterns: readonly string[]): string[] {
+  const segments = folder.split('/');
+  return patterns
+    .map(partsOf)
+    .filter((parts) => parts[segments.length - 1] === segments.at(-1))
+    .map((parts) => [folder, ...parts.slice(segments.length)].join('/'));
+}
+
+function partsOf(pattern: string): string[] {
+  return pattern
+    .split('/')
+    .filter((part) => part !== '' && part !== '.')
+    .flatMap((part) => (part !== '**' && part.startsWith('**') ? ['**', part.slice(1)] : part));
 }
 
 /** Keeps the positions in the path that the pattern can have reached, so that no pattern takes long. */

@@ -9,6 +9,7 @@ export interface Gap {
   path: string;
   /** Whether it may stand for a folder with any files. */
   mayBeFolder: boolean;
+  isSubmodule?: true;
   error: () => Error;
 }
 
@@ -40,13 +41,18 @@ export function unfetchedSubmodule({ path, url, failure }: Submodule): Gap {
         : `add {url: ${JSON.stringify(address.href)}} to spec.content.remotes`;
     return problem(path, 'it is a Git submodule, which is not fetched', `${fetch}, ${OR_LEAVE_OUT}`);
   };
-  return { path, mayBeFolder: true, error };
+  return { path, mayBeFolder: true, isSubmodule: true, error };
 }
 
 /** A submodule in an archive or a checkout that others have made. */
 export function emptySubmodule(path: string): Gap {
   const remedy = `run \`git submodule update --init --recursive\` in the checkout that the files come from, ${OR_LEAVE_OUT}`;
-  return { path, mayBeFolder: true, error: () => problem(path, 'it is an empty Git submodule', remedy) };
+  return {
+    path,
+    mayBeFolder: true,
+    isSubmodule: true,
+    error: () => problem(path, 'it is an empty Git submodule', remedy),
+  };
 }
 
 const OR_LEAVE_OUT = 'or, if it is not needed, leave out FOLDER/* with spec.content.exclude or .helmignore';

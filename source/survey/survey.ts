@@ -2,7 +2,7 @@ import { posix } from 'node:path';
 import { RenderError } from '../../engine/objects/errors.ts';
 import { isMap } from '../../engine/objects/value.ts';
 import type { Element } from '../../engine/sets/expand.ts';
-import { pathMatcher } from '../../engine/sets/paths.ts';
+import { pathMatcher, soughtIn } from '../../engine/sets/paths.ts';
 import type { KnownType } from '../../engine/source/contentType.ts';
 import { manifestText } from '../../engine/source/encoding.ts';
 import { type Files, SourceError } from '../../engine/source/fetched.ts';
@@ -53,7 +53,13 @@ async function anyAnswerTo(tree: SourceTree, question: Question): Promise<Answer
   const [isIncluded, isExcluded] = [pathMatcher(include), pathMatcher(exclude)];
   const isWanted = (path: string): boolean => isIncluded(path) && !isExcluded(path);
   // A submodule or a broken link among the elements is an error, not an element less.
-  const files = tree.below('.', ({ path }) => isWanted(path));
+  const files = tree.below('.', ({ path, isSubmodule }) => {
+    if (isSubmodule !== true) return isWanted(path);
+    if (isExcluded(path) || ![path, ...soughtIn(path, include)].some(isWanted)) return false;
+    throw new SourceError(
+      `${path}: a generator cannot read it, since it is a Git submodule – add ${path} to exclude, and give its repository a generator of its own`,
+    );
+  });
   if ('files' in question) return await withData(tree, files.filter(isWanted));
   const folders = new Set(files.flatMap((path) => withFoldersAbove(posix.dirname(path))));
   return [...folders]

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Reads } from '../../../source/survey/reads.ts';
 import { survey } from '../../../source/survey/survey.ts';
+import { tarGzOf } from '../../support/archive.ts';
 
 const FILES: Record<string, string> = {
   'README.md': 'text',
@@ -127,4 +128,23 @@ test('Each document of a file gives elements', async () => {
   });
   const elements = await survey(files, { files: { include: ['*.yaml'] } });
   expect(elements.map(({ data }) => data)).toEqual([{ size: 1 }, { size: 2 }, { size: 3 }, {}]);
+});
+
+test.each([
+  [['apps/*', 'vendor/*'], [], 'vendor: a generator cannot read it'],
+  [['apps/*', 'vendor/**/prod'], [], 'vendor: a generator cannot read it'],
+  [['*'], [], 'vendor: a generator cannot read it'],
+  [['apps/*', 'vendor/*'], ['vendor/*'], 'apps/a'],
+  [['apps/*', 'vendor/*'], ['vendor'], 'apps/a'],
+  [['*/a'], [], 'apps/a'],
+  [['**/a'], [], 'apps/a'],
+])('The folders %j without %j, beside the submodule vendor: %s', async (include, exclude, expected) => {
+  const content = tarGzOf([{ path: 'apps/a/a.yaml', content: 'a: 1' }]);
+  const submodules = [{ path: 'vendor', url: 'https://git.example/a.git', commit: 'a'.repeat(40) }];
+  const source = { files: [], archives: [{ folder: '', label: 'the repository', content, submodules }] };
+  const found = await survey(source, { folders: { include, exclude } }).then(
+    (elements) => elements.map(({ path }) => path).join(),
+    String,
+  );
+  expect(found).toContain(expected);
 });
