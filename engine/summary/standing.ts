@@ -79,13 +79,16 @@ const LONGEST = 120;
 export function standingOf(release: Release, { reason, message }: Reported): Standing {
   const isUnchecked = reason === 'Applied' && release.spec.healthAssessment === undefined;
   // Waiting for a sync is normal and raises no alert, so it must not hide that the running version is broken.
-  const usual = reason === 'WaitingForSync' && isDegraded(release) ? 'Degraded' : STATE_OF[reason];
+  const usual = STATE_OF[(reason === 'WaitingForSync' ? illnessOf(release) : undefined) ?? reason];
   const state = isUnchecked ? 'Applied' : isOver(release, reason) ? 'Failed' : usual;
   return { state, summary: summaryIn(message), reason };
 }
 
-function isDegraded({ status }: Release): boolean {
-  return (status?.health?.degraded ?? 0) > 0;
+/** The worst health of the applied objects; undefined if all are healthy. */
+function illnessOf({ status }: Release): 'Degraded' | 'Progressing' | 'AssessmentUnknown' | undefined {
+  const { degraded = 0, progressing = 0, unknown = 0 } = status?.health ?? {};
+  if (degraded > 0) return 'Degraded';
+  return progressing > 0 ? 'Progressing' : unknown > 0 ? 'AssessmentUnknown' : undefined;
 }
 
 const MAY_STILL_PASS: ReadonlySet<ReadyReason> = new Set([
@@ -138,7 +141,10 @@ const SENTENCES: Readonly<Record<ReadyReason, string | ((release: Release) => st
   RolledBack: 'The last version has failed. The last healthy one runs again.',
   Suspended: 'Nothing is applied until it is resumed.',
   Progressing: (release) => `Everything is applied. ${notHealthy(release)}`,
-  Degraded: degradedText,
+  Degraded: (release) => {
+    const { degraded = 0 } = release.status?.health ?? {};
+    return `${degraded} of ${objectsIn(release)} objects ${degraded === 1 ? 'is' : 'are'} degraded.`;
+  },
   AssessmentUnknown: 'The health of some objects is not known.',
   ClusterUnavailable: ({ spec }) =>
     spec.clusterRef === undefined
@@ -148,7 +154,7 @@ const SENTENCES: Readonly<Record<ReadyReason, string | ((release: Release) => st
   WaitingForStage: 'Some objects wait for others that they need.',
   WaitingForClusterWave: 'Releases with a lower wave are not ready yet.',
   WaitingForSync: (release) =>
-    `${isDegraded(release) ? `${degradedText(release)} ` : ''}A new version waits for a sync request.`,
+    `A new version waits for a sync request.${illnessOf(release) === undefined ? '' : ' The running one is not healthy.'}`,
   WaitingForHook: 'A hook is running.',
   Retrying: 'Some objects were rejected for now. Convoy tries again.',
   Deleting: 'It is being deleted.',
@@ -169,11 +175,6 @@ const SENTENCES: Readonly<Record<ReadyReason, string | ((release: Release) => st
   PruneFailed: 'Old objects could not be deleted.',
   UnexpectedError: 'The controller has failed on it. Changes may not be applied.',
 };
-
-function degradedText(release: Release): string {
-  const { degraded = 0 } = release.status?.health ?? {};
-  return `${degraded} of ${objectsIn(release)} objects ${degraded === 1 ? 'is' : 'are'} degraded.`;
-}
 
 function notHealthy(release: Release): string {
   const { healthy = 0 } = release.status?.health ?? {};

@@ -31,7 +31,7 @@ spec:
             runbook: docs/on-call/{{ $labels.reason }}.md
             dashboard: /d/convoy-release?var-namespace={{ $labels.namespace }}
         - record: convoy_release:waiting:max
-          expr: max by (cluster, namespace, release, reason) (convoy_release_not_ready{state=~"Waiting|Updating|Unknown", reason!="WaitingForSync"})
+          expr: max by (cluster, namespace, release, reason) (convoy_release_not_ready{state=~"Updating|Unknown"} or convoy_release_not_ready{state="Waiting", reason!="WaitingForSync"})
         - record: convoy_release:waiting:since
           expr: (convoy_release:waiting:since and ignoring (reason) convoy_release:waiting:max) or time() * group without (reason) (convoy_release:waiting:max)
         - alert: ConvoyReleaseStuck

@@ -31,7 +31,7 @@ groups:
       - record: convoy_release:waiting:max
         expr: >-
           max by (cluster, namespace, release, reason)
-          (convoy_release_not_ready{state=~"Waiting|Updating|Unknown", reason!="WaitingForSync"})
+          (convoy_release_not_ready{state=~"Updating|Unknown"} or convoy_release_not_ready{state="Waiting", reason!="WaitingForSync"})
       - record: convoy_release:waiting:since
         expr: >-
           (convoy_release:waiting:since and ignoring (reason) convoy_release:waiting:max)

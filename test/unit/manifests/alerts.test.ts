@@ -75,6 +75,12 @@ const CASES: readonly [string, string, Record<string, string>, Record<string, 0 
     { '50m': 0, '65m': 1 },
   ],
   [
+    'warns of a running version that is not healthy for an hour while the next one waits for a person',
+    'ConvoyReleaseStuck',
+    { [notReady('Updating', 'WaitingForSync')]: '1x70' },
+    { '50m': 0, '65m': 1 },
+  ],
+  [
     'warns of a Release that is not ready for an hour, also with changing reasons',
     'ConvoyReleaseStuck',
     {

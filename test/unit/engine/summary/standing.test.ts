@@ -20,7 +20,7 @@ describe('The sentence about a Release', () => {
     ['Degraded', 'Degraded', '1 of 35 objects is degraded.'],
     ['Progressing', 'Updating', 'Everything is applied. 2 of 35 objects are not healthy yet.'],
     ['Applied', 'Healthy', 'All 35 objects are healthy.'],
-    ['WaitingForSync', 'Degraded', '1 of 35 objects is degraded. A new version waits for a sync request.'],
+    ['WaitingForSync', 'Degraded', 'A new version waits for a sync request. The running one is not healthy.'],
     ['Suspended', 'Suspended', 'Nothing is applied until it is resumed.'],
     ['SourceFailed', 'Failed', 'The source cannot be read.'],
   ])('for %s is as people say it', (reason, state, summary) => {

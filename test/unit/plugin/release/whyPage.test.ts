@@ -26,6 +26,20 @@ const withPolicy = (rollback: 'Never' | 'OnWaveFailure'): Release => ({
 });
 
 describe('release why', () => {
+  it('shows the objects of the running version that are not healthy while the next one waits for a sync', () => {
+    const { lastAttempted } = held.status ?? {};
+    const status = {
+      ...held.status,
+      conditions: [condition('Ready', 'False', 'WaitingForSync')],
+      health: { healthy: 1, progressing: 1, degraded: 0, unknown: 0 },
+      lastSuccessful: { renderRef: lastAttempted?.renderRef ?? '', revision: 'r', at: before(900) },
+      lastAttempted: { renderRef: digest('c'), revision: 's', at: before(60) },
+    };
+    const page = why({ ...held, status }, entries);
+    expect(page[0]).toContain('Updating (WaitingForSync');
+    expect(page).toContain('apps/Deployment web in apps: Progressing for 90s');
+  });
+
   it('shows the gate, the time limit and its consequence, the objects, their pods, and the next command', () => {
     const pods = [
       CRASH,
