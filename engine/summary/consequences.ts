@@ -23,9 +23,9 @@ export const CONSEQUENCES: Readonly<Record<TroubleReason, string>> = {
   WaitingForHook:
     'The sync continues when the hook succeeds. If it takes longer than its time limit, the hook fails.',
   WaitingForDependency:
-    'The new version is applied as soon as the other Release is ready. Until then, the last one continues to run.',
+    'The sync continues when all dependencies pass. Until then, the present version continues to run.',
   DependencyFailed:
-    'The last version continues to run. The new one is applied if the other Release becomes ready.',
+    'The present version continues to run. The sync continues if all dependencies pass after all.',
   ClusterWaveFailed: 'The Release waits, and starts as soon as the Releases with a lower wave are ready.',
   WaveFailed: 'Later waves are not applied. If the objects become healthy after all, the Release continues.',
   RolloutFailed:
@@ -41,11 +41,11 @@ export const CONSEQUENCES: Readonly<Record<TroubleReason, string>> = {
   SourceFailed:
     'The present version continues to run. Drift is only corrected, and a failed version only rolled back, if the controller still has the files of a remote source. Convoy tries to read the source again.',
   RenderFailed:
-    'The present version continues to run, and is not rolled back automatically. Convoy tries again when the source changes.',
+    'The present version continues to run, and is not rolled back automatically. Convoy tries again at the next change or interval.',
   OrderInvalid:
-    'The present version continues to run, and is not rolled back automatically. Convoy tries again when the source changes.',
+    'The present version continues to run, and is not rolled back automatically. Convoy tries again at the next change or interval.',
   ClusterUnavailable: 'What runs there continues to run. Convoy continues as soon as the cluster answers.',
-  PruneFailed: 'The new version runs, and old objects are left beside it. Convoy tries to delete them again.',
+  PruneFailed: 'What is applied runs, and old objects are left beside it. Convoy tries to delete them again.',
   UnexpectedError:
     'What is applied continues to run, but new versions, corrections of drift and rollbacks may not be applied. Convoy tries again, with pauses of at most two minutes.',
   Suspended: 'Nothing is applied, and drift is not corrected, until the Release or its Cluster is resumed.',
@@ -53,7 +53,8 @@ export const CONSEQUENCES: Readonly<Record<TroubleReason, string>> = {
     'The Release becomes ready when its objects are, or reports `RolledBack` if they are those of a rollback. With a `failurePolicy`, an open rollout fails at its deadline, if it has one.',
   Degraded:
     'The objects stay degraded until their cause is fixed. With a `failurePolicy`, an open rollout fails at its deadline, if it has one.',
-  AssessmentUnknown: 'Nothing is undone. A gate does not open while the health of an object is unknown.',
+  AssessmentUnknown:
+    'Nothing is undone. A gate does not open while the health of an object that it waits for is unknown.',
 };
 
 const CLUSTER_WAITS =

@@ -162,7 +162,7 @@ const REMEDIES: Readonly<Record<ReadyReason, Remedy>> = {
   ],
   OwnershipConflict: () => [
     'Remove the objects from one of the two sources. Convoy retries automatically.',
-    'They are handed over, unless the Releases use different Clusters: then a prune deletes them, with their data.',
+    'They are handed over if the other Release uses the same Cluster and may write them. Otherwise a prune deletes them, with their data.',
     'Do not delete the other Release to resolve this: that deletes everything else it has applied.',
   ],
   AccessDenied: (release) => [
@@ -177,7 +177,7 @@ const REMEDIES: Readonly<Record<ReadyReason, Remedy>> = {
     'A finalizer is removed by the controller that owns it. Check that this controller is running.',
   ],
   SourceFailed: (release) => [
-    'Applied objects are not changed. Fix the source, or spec.source of the Release:',
+    'Applied objects stay. Fix the source, or spec.source of the Release:',
     ...edit(release),
   ],
   RenderFailed: () => ['Nothing was changed. Fix the source.', ...plan],
