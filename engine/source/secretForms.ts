@@ -36,6 +36,9 @@ export function formsOf(value: string): string[] {
     for (const text of [...once, ...quoted(once), ...lines, ...lines.map(json)]) plain.push(text);
     for (const piece of piecesOf(value)) if (piece.length >= FRAGMENT) plain.push(piece);
   }
+  // Templates change the case of a password, but not of a file.
+  if (value.length >= FRAGMENT && !value.trim().includes('\n'))
+    plain.push(value.trim().toUpperCase(), value.trim().toLowerCase());
   const escaped = encodeURIComponent(value.toWellFormed());
   const all = [...plain, escaped, escaped.replaceAll('%20', '+'), ...inBase64(value)];
   return [...new Set(all)].filter((text) => text.length >= SHORTEST);

@@ -59,3 +59,10 @@ test.each([
 ])('%s is shown without tokens', (message, redacted) => {
   expect(new Redaction().apply(message)).toBe(redacted);
 });
+
+test('A value is found after a template has changed its case', () => {
+  const redaction = new Redaction(['correcthorse', 'BATTERY-STAPLE']);
+  expect(redaction.apply('Invalid value: "CORRECTHORSE battery-staple"')).toBe(
+    'Invalid value: "(a value from a Secret) (a value from a Secret)"',
+  );
+});
