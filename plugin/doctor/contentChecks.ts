@@ -17,7 +17,10 @@ export const CONTENT_CHECKS: Readonly<Record<string, Check>> = {
       `${count(denied.length, 'Release')} ${denied.length === 1 ? 'lacks' : 'lack'} rights`,
       [
         `kubectl convoy release why ${name} -n ${namespace}`,
-        `kubectl convoy install --grant edit --team ${namespace}`,
+        // The usual rights may be there already, and not be enough.
+        ...(messageOf(first).includes('does not exist in namespace')
+          ? [`kubectl convoy install --grant edit --team ${namespace}`]
+          : []),
       ],
       `${namespace}/${name}: ${messageOf(first)}`,
     );
