@@ -38,6 +38,7 @@ export interface Metrics {
   drifted: (release: string, objects: number) => void;
   releases: Gauge;
   leader: Gauge;
+  shards: Gauge;
   queue: WorkQueueHooks;
 }
 
