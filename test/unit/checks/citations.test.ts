@@ -4,7 +4,8 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { ROOT } from './tree.ts';
 
-const COMMENT = /\/\*[^]*?\*\/|(?:^|[ \t])\/\/ .*(?:\n[ \t]*\/\/ .*)*/gm;
+/** A pattern such as `apps/*` begins no comment. */
+const COMMENT = /(?<![\w*])\/\*[^]*?\*\/|(?:^|[ \t])\/\/ .*(?:\n[ \t]*\/\/ .*)*/gm;
 const CITATION = /(?:docs\/)?((?:[\w-]+\/)?[\w-]+\.md)\b(?:, "([^"]+)")?/g;
 /** Names of parts of the specification, which is not in this repository. */
 const PRIVATE = /\bedge case \d+|\baxis [AB]\b/g;
