@@ -97,3 +97,13 @@ export function metadataWith(metadata: ObjectMeta, fields: readonly (keyof Objec
   for (const field of fields) if (metadata[field] !== undefined) kept[field] = metadata[field];
   return kept as ObjectMeta;
 }
+
+export function withoutManagedFields<T extends KubeObject>(object: T): T {
+  const { managedFields: _, ...metadata } = object.metadata;
+  return { ...object, metadata };
+}
+
+/** The objects by the `keyString` of their keys. */
+export function byKey<T extends KubeObject>(objects: readonly T[] = []): Map<string, T> {
+  return new Map(objects.map((object) => [keyString(keyOf(object)), object]));
+}

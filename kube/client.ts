@@ -11,18 +11,10 @@ export interface ObjectName {
   name: string;
 }
 
-export interface ApplyOptions {
+export interface ApplyOptions extends CreateOptions, PatchOptions {
   fieldManager: string;
   /** Take ownership of conflicting fields from other field managers. */
   force?: boolean;
-  dryRun?: boolean;
-  subresource?: 'status';
-  signal?: AbortSignal | undefined;
-  /**
-   * JSON text to send instead of the object: keeps integers above 2^53 intact and saves serialising the
-   * object.
-   */
-  body?: string;
   /**
    * Reject duplicate fields (default: true). Unknown fields are always rejected. The strict check costs the
    * API server about 50 ms per 500 kB, because it parses the text a second time.
@@ -37,7 +29,7 @@ interface WriteOptions {
 }
 
 export interface CreateOptions extends WriteOptions {
-  /** See ApplyOptions.body. */
+  /** JSON text to send instead of the object: keeps integers above 2^53 intact and saves serialising the object. */
   body?: string;
 }
 
@@ -49,18 +41,16 @@ export interface GetOptions {
   signal?: AbortSignal | undefined;
 }
 
-/** What a list and a watch have in common. */
-interface CollectionOptions {
+/** Restricts a list or a watch; default: all objects of the kind. */
+export interface WatchScope {
   namespace?: string;
   labelSelector?: string;
   fieldSelector?: string;
-
-  /** Return only the metadata of the items (PartialObjectMetadata). */
+  /** Only the metadata of the objects (PartialObjectMetadata). */
   metadataOnly?: boolean;
-  signal?: AbortSignal | undefined;
 }
 
-export type ListOptions = CollectionOptions & PageOptions;
+export type ListOptions = WatchScope & PageOptions & GetOptions;
 
 /** Accept headers for PartialObjectMetadata, which leaves spec and status out of the response. */
 const METADATA_ONLY = {
@@ -68,7 +58,7 @@ const METADATA_ONLY = {
   watch: 'application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1',
 };
 
-export interface WatchOptions extends CollectionOptions {
+export interface WatchOptions extends WatchScope, GetOptions {
   resourceVersion?: string;
   allowWatchBookmarks?: boolean;
   /** The server ends the watch after this many seconds. */

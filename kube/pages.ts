@@ -39,62 +39,33 @@ type ReadPage<T> = (options: PageOptions) => Promise<ListResult<T>>;
  */
 export async function readPages<T extends KubeObject>(
   readPage: ReadPage<T>,
-  options: PagesOptions<T> = {},
+  { pageSize: limit = PAGE_SIZE, keep = (object) => object }: PagesOptions<T> = {},
 ): Promise<ListResult<T>> {
-  const pages = new Pages(readPage, options);
-  for (let attempt = 1; ; attempt += 1) {
+  const readInto = async (
+    items: T[],
+    from: Pick<PageOptions, 'continue'>,
+  ): Promise<Omit<ListResult<T>, 'items'>> => {
     try {
-      return await pages.read();
+      const { items: objects, ...rest } = await readPage({ limit, ...from });
+      for (const object of objects) items.push(keep(object));
+      return rest;
     } catch (error) {
-      if (!pages.hasBegun || !isGone(error) || attempt === MAX_ATTEMPTS) throw error;
+      if (!(error instanceof TooLargeError) || limit <= 1) throw error;
+      limit = Math.max(1, Math.floor(limit / 4));
+      return await readInto(items, from);
     }
-  }
-}
-
-class Pages<T extends KubeObject> {
-  /** The first page has arrived. */
-  hasBegun = false;
-  readonly #readPage: ReadPage<T>;
-  readonly #keep: (object: T) => T;
-  #limit: number;
-
-  constructor(readPage: ReadPage<T>, { pageSize = PAGE_SIZE, keep = (object) => object }: PagesOptions<T>) {
-    this.#readPage = readPage;
-    this.#keep = keep;
-    this.#limit = pageSize;
-  }
-
-  async read(): Promise<ListResult<T>> {
-    this.hasBegun = false;
+  };
+  for (let attempt = 1; ; attempt += 1) {
     const items: T[] = [];
-    let page = await this.#next(items, undefined);
-    const { resourceVersion } = page;
-    this.hasBegun = true;
-    for (let asked = this.#limit; page.continue !== undefined; asked += this.#limit) {
-      if (asked >= MAX_OBJECTS) throw new ProtocolError(`the list has more than ${MAX_OBJECTS} objects`);
-      page = await this.#next(items, page.continue);
-    }
-    return { items, resourceVersion };
-  }
-
-  /** Adds the objects of a page to `items`. */
-  async #next(items: T[], token: string | undefined): Promise<Omit<ListResult<T>, 'items'>> {
-    const { items: objects, ...rest } = await this.#page(token);
-    for (const object of objects) items.push(this.#keep(object));
-    return rest;
-  }
-
-  async #page(token: string | undefined): Promise<ListResult<T>> {
-    for (;;) {
-      try {
-        return await this.#readPage({
-          limit: this.#limit,
-          ...(token === undefined ? {} : { continue: token }),
-        });
-      } catch (error) {
-        if (!(error instanceof TooLargeError) || this.#limit <= 1) throw error;
-        this.#limit = Math.max(1, Math.floor(this.#limit / 4));
+    const first = await readInto(items, {});
+    try {
+      for (let page = first, asked = limit; page.continue !== undefined; asked += limit) {
+        if (asked >= MAX_OBJECTS) throw new ProtocolError(`the list has more than ${MAX_OBJECTS} objects`);
+        page = await readInto(items, { continue: page.continue });
       }
+      return { items, resourceVersion: first.resourceVersion };
+    } catch (error) {
+      if (!isGone(error) || attempt === MAX_ATTEMPTS) throw error;
     }
   }
 }

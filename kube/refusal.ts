@@ -1,3 +1,4 @@
+import { messageOf } from '../runtime/web/errors.ts';
 import { ApiError, isForbidden, isInvalid, type StatusCause } from './transport/errors.ts';
 
 /**
@@ -113,7 +114,7 @@ const TYPED_PATCH = /^failed to create typed patch object \([^)]*\): (?:errors:)
 
 /** Describes an error with one object for users, in one line even if the server lists several fields. */
 export function refusalWords(error: unknown): string {
-  if (!(error instanceof ApiError)) return error instanceof Error ? error.message : String(error);
+  if (!(error instanceof ApiError)) return messageOf(error);
   if (isOnlyImmutable(error)) return immutableWords(error);
   if (!TYPED_PATCH.test(error.serverMessage)) return error.serverMessage;
   const fields = error.serverMessage.replace(TYPED_PATCH, '').split('\n');

@@ -97,7 +97,7 @@ interface Resolved {
 }
 
 /** Finds the command at the beginning of the words: a noun and a verb, a single verb, or only a noun. */
-function resolve(words: readonly string[]): Resolved {
+export function resolve(words: readonly string[]): Resolved {
   const [first = '', second] = words;
   const lone = VERBS.find(({ path }) => path.length === 1 && path[0] === first);
   if (lone !== undefined) return { path: [...lone.path], verb: lone, rest: words.slice(1) };
@@ -174,8 +174,7 @@ function unknownCommand(path: readonly string[], rest: readonly string[]): CliPr
 
 /** @returns the commands that misspelled words after `path`, or those of another tool, probably mean */
 function suggestionsFor(path: readonly string[], [word = '', ...more]: readonly string[]): string[] {
-  const own =
-    path.length === 0 ? [...Object.keys(NOUNS), ...VERBS.map((verb) => verb.path[0])] : verbsOf(path[0]);
+  const own = wordsAfter(path);
   const meant = equivalentsOf([...path, word, ...more]);
   const near = closest(word, own);
   if (meant.length > 0 && near !== word) return meant;
@@ -191,12 +190,17 @@ function suggestionsFor(path: readonly string[], [word = '', ...more]: readonly 
 
 /** Suggests `release status` for `status`. */
 function verbWithoutNoun(word: string): string | undefined {
-  const near = closest(word, Object.keys(NOUNS).flatMap(verbsOf));
+  const near = closest(
+    word,
+    Object.keys(NOUNS).flatMap((noun) => wordsAfter([noun])),
+  );
   const verb = VERBS.find(({ path }) => near !== undefined && path[1] === near);
   return verb === undefined ? undefined : ['kubectl convoy', ...verb.path].join(' ');
 }
 
-function verbsOf(noun: string | undefined): string[] {
+/** The words that can follow a noun, or begin a command. */
+export function wordsAfter([noun]: readonly string[]): string[] {
+  if (noun === undefined) return [...new Set([...Object.keys(NOUNS), ...VERBS.map(({ path }) => path[0])])];
   return VERBS.flatMap(({ path }) => (path[0] === noun && path[1] !== undefined ? [path[1]] : []));
 }
 

@@ -3,8 +3,8 @@ import { KubeError } from '../kube/transport/errors.ts';
 import { CONNECTION_FLAGS, type FlagName, FLAGS, type FlagSpec, readFlags } from './cli/flags.ts';
 import type { Io } from './cli/io.ts';
 import { CliProblem } from '../client/base/problem.ts';
-import { commandLine } from './commandLine.ts';
-import { NOUNS, type Verb, VERBS } from './verbs.ts';
+import { commandLine, resolve, wordsAfter } from './commandLine.ts';
+import type { Verb } from './verbs.ts';
 
 /** How long completion waits for the cluster (ms). */
 const PATIENCE_MS = 3000;
@@ -42,31 +42,12 @@ async function wordsFor(before: readonly string[], word: string, io: Io): Promis
   const typed = before.filter(
     (one, index) => !one.startsWith('-') && openFlag(before[index - 1]) === undefined,
   );
-  const verb = verbOf(typed);
+  const { path, verb } = resolve(typed);
   if (word.startsWith('-')) return offer(flagsOf(verb));
-  if (verb === undefined) return offer(typed.length === 0 ? firstWords() : verbsOf(typed[0] ?? ''));
+  if (verb === undefined) return offer(path.length === 0 && typed.length > 0 ? [] : wordsAfter(path));
   const call = callOf(before);
   if (verb.positional === undefined || call.name !== undefined) return offer([]);
   return offer(await namesFor(verb, call, io));
-}
-
-function firstWords(): string[] {
-  return [...Object.keys(NOUNS), ...VERBS.flatMap(({ path }) => (path.length === 1 ? [path[0]] : []))];
-}
-
-function nounOf(word: string): string | undefined {
-  return Object.entries(NOUNS).find(([noun, { aliases }]) => noun === word || aliases.includes(word))?.[0];
-}
-
-function verbsOf(word: string): string[] {
-  const noun = nounOf(word);
-  return VERBS.flatMap(({ path }) => (path[0] === noun && path[1] !== undefined ? [path[1]] : []));
-}
-
-function verbOf([first = '', second]: readonly string[]): Verb | undefined {
-  return VERBS.find(({ path }) =>
-    path.length === 1 ? path[0] === first : path[0] === nounOf(first) && path[1] === second,
-  );
 }
 
 function flagsOf(verb: Verb | undefined): string[] {

@@ -1,4 +1,4 @@
-import { CONNECTION_FLAGS, FLAGS, type FlagSpec } from './cli/flags.ts';
+import { CONNECTION_FLAGS, FLAGS, type FlagSpec, type FlagName } from './cli/flags.ts';
 import { textOf } from './cli/io.ts';
 import { joinSections } from './page/page.ts';
 import { pad, wrap } from '../client/text/text.ts';
@@ -6,17 +6,9 @@ import { NOUNS, type Verb, VERBS } from './verbs.ts';
 
 /** The `--help` text of a command, of a noun such as `release`, or of the whole program if there are no words. */
 export function helpText(words: readonly string[], width: number): string {
-  const options = { words, verbs: VERBS, nouns: NOUNS, flags: FLAGS, connectionFlags: CONNECTION_FLAGS };
-  return textOf(helpPage(options, width));
-}
-
-export interface HelpOptions {
-  /** A noun, a noun and a verb, a single verb, or nothing. */
-  words: readonly string[];
-  verbs: readonly Verb[];
-  nouns: Readonly<Record<string, { summary: string }>>;
-  flags: Readonly<Record<string, FlagSpec>>;
-  connectionFlags: readonly string[];
+  const room = Math.min(width, MAX_WIDTH);
+  const verb = VERBS.find(({ path }) => path.join(' ') === words.join(' '));
+  return textOf(verb === undefined ? overview(words, room) : verbHelp(verb, room));
 }
 
 const PROGRAM = 'kubectl convoy';
@@ -33,17 +25,10 @@ const GROUPS: readonly (readonly [title: string, entries: readonly string[]])[] 
 /** Longer lines are hard to read. */
 const MAX_WIDTH = 100;
 
-function helpPage(options: HelpOptions, width: number): string[] {
-  const room = Math.min(width, MAX_WIDTH);
-  const { words, verbs } = options;
-  const verb = verbs.find(({ path }) => path.join(' ') === words.join(' '));
-  return verb === undefined ? overview(options, room) : verbHelp(verb, options, room);
-}
-
-function overview({ words, verbs, nouns }: HelpOptions, width: number): string[] {
+function overview(words: readonly string[], width: number): string[] {
   const [noun] = words;
-  const own = verbs.filter(({ path }) => noun === undefined || path[0] === noun);
-  const summary = noun === undefined ? ABOUT : `${nouns[noun]?.summary ?? ''}.`;
+  const own = VERBS.filter(({ path }) => noun === undefined || path[0] === noun);
+  const summary = noun === undefined ? ABOUT : `${NOUNS[noun]?.summary ?? ''}.`;
   const groups = noun === undefined ? grouped(own) : [{ title: 'Commands', members: own }];
   return joinSections([
     wrap(summary, width),
@@ -67,16 +52,14 @@ function commandRow({ path, positional, words, summary }: Verb): readonly [strin
   return [[...path, positional, words && '…'].filter((part) => part !== undefined).join(' '), summary];
 }
 
-function verbHelp(verb: Verb, { flags, connectionFlags }: HelpOptions, width: number): string[] {
+function verbHelp(verb: Verb, width: number): string[] {
   const usage = [PROGRAM, ...verb.path, verb.positional, verb.words, '[flags]'].filter(
     (part) => part !== undefined,
   );
-  const flagRows = (names: readonly string[]) =>
-    names.flatMap((name) => {
-      const spec = flags[name];
-      if (spec === undefined) return [];
-      return [[flagText(name, spec), verb.flagTexts?.[name] ?? spec.description] as const];
-    });
+  const flagRows = (names: readonly FlagName[]) =>
+    names.map(
+      (name) => [flagText(name, FLAGS[name]), verb.flagTexts?.[name] ?? FLAGS[name].description] as const,
+    );
   return joinSections([
     [`${verb.summary}.`],
     ['Usage:', `  ${usage.join(' ')}`],
@@ -91,7 +74,7 @@ function verbHelp(verb: Verb, { flags, connectionFlags }: HelpOptions, width: nu
     ['Flags:', ...twoColumns(flagRows([...verb.flags, 'color']), width)],
     verb.isOffline === true
       ? []
-      : ['Cluster flags (same as kubectl):', ...twoColumns(flagRows(connectionFlags), width)],
+      : ['Cluster flags (same as kubectl):', ...twoColumns(flagRows(CONNECTION_FLAGS), width)],
   ]);
 }
 

@@ -1,9 +1,8 @@
-import type { Invocation } from './cli/command.ts';
 import { readFlags } from './cli/flags.ts';
 import type { Io } from './cli/io.ts';
 import { paintFor } from './cli/paint.ts';
 import { printProblem } from './cli/problemLines.ts';
-import { commandLine, type ParsedCommand } from './commandLine.ts';
+import { commandLine } from './commandLine.ts';
 
 /** The first argument that kubectl_complete-convoy passes, named like the hidden command of cobra. */
 const COMPLETE = '__complete';
@@ -17,28 +16,17 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   try {
     if (args[0] === COMPLETE) return await (await import('./complete.ts')).complete(args.slice(1), io);
     const found = commandLine(args);
+    const width = io.stdout.columns ?? Infinity;
     if ('help' in found) {
       const { helpText } = await import('./help.ts');
-      io.stdout.write(helpText(found.help, io.stdout.columns ?? Infinity));
+      io.stdout.write(helpText(found.help, width));
       return 0;
     }
-    const call = invocation(args, found, io);
+    const { name, words } = found;
+    const flags = readFlags(found.parsed);
     const command = await found.verb.load();
-    return await command(call);
+    return await command({ io, flags, name, words, paint: paintFor(io, flags.color), width });
   } catch (error) {
     return printProblem(error, io);
   }
-}
-
-function invocation(args: readonly string[], { name, words, parsed }: ParsedCommand, io: Io): Invocation {
-  const flags = readFlags(parsed);
-  return {
-    args,
-    io,
-    flags,
-    name,
-    words,
-    paint: paintFor(io, flags.color),
-    width: io.stdout.columns ?? Infinity,
-  };
 }

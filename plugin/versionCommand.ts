@@ -1,19 +1,19 @@
 import type { KubeObject } from '../api/object.ts';
-import { serverVersionOf } from '../kube/serverVersion.ts';
+import { serverVersion } from '../kube/serverVersion.ts';
 import { ApiError } from '../kube/transport/errors.ts';
 import type { Command } from './cli/command.ts';
 import { explain } from '../client/base/explain.ts';
-import { textOf } from './cli/io.ts';
-import { dataText } from './cli/printObjects.ts';
 import type { CliProblem } from '../client/base/problem.ts';
 import { CLIENT_VERSION } from '../client/base/version.ts';
 import type { Session } from '../client/session/session.ts';
 import { printable } from '../client/text/text.ts';
+import { printResult } from './page/print.ts';
 
 /**
  * The `version` command. If the server cannot be reached, it still prints the version of the plugin, and the exit code is 1.
  */
-export const version: Command = async ({ flags, io }) => {
+export const version: Command = async (call) => {
+  const { flags, io } = call;
   const versions: Versions = { client: CLIENT_VERSION };
   let problem: CliProblem | undefined;
   if (!flags.client) {
@@ -21,27 +21,17 @@ export const version: Command = async ({ flags, io }) => {
       // Loaded only here, because `version --client` needs no connection and the code for it is slow to load.
       const { withSession } = await import('../client/session/session.ts');
       await withSession(flags, io.env, async (session) => {
-        versions.server = await serverVersion(session);
+        versions.server = (await serverVersion(session.transport)) ?? 'unknown';
         versions.controllers = await controllerVersions(session);
       });
     } catch (error) {
       problem = explain(error);
     }
   }
-  const { output } = flags;
-  io.stdout.write(
-    output === 'json' || output === 'yaml'
-      ? await dataText(versions, output)
-      : textOf(versionLines(versions)),
-  );
+  await printResult(call, versions, () => versionLines(versions));
   if (problem !== undefined) throw problem;
   return 0;
 };
-
-async function serverVersion({ transport }: Session): Promise<string> {
-  const { body } = await transport.request({ method: 'GET', path: '/version' });
-  return serverVersionOf(body);
-}
 
 const VERSION_LABEL = 'app.kubernetes.io/version';
 

@@ -95,3 +95,10 @@ function renderProblem(error: RenderError): CliProblem {
     cause: error,
   });
 }
+
+/** For `catch` in commands whose exit code 1 means "there are differences": errors get exit code 2, so that scripts can distinguish them. */
+export function asTrouble(error: unknown): never {
+  const problem = explain(error);
+  const { message, why, hints, cause, exitCode } = problem;
+  throw exitCode === 1 ? new CliProblem(message, { why, hints, exitCode: 2, cause }) : problem;
+}

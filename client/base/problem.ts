@@ -31,14 +31,5 @@ export function usageProblem(what: string, hint: string): CliProblem {
   return new CliProblem(what, { hints: [hint], exitCode: 2 });
 }
 
-/**
- * For commands whose exit code 1 means "there are differences": errors get exit code 2, so that scripts can distinguish them.
- */
-export function asTrouble(problem: CliProblem): CliProblem {
-  if (problem.exitCode !== 1) return problem;
-  const { message, why, hints, cause } = problem;
-  return new CliProblem(message, { why, hints, exitCode: 2, cause });
-}
-
 /** Takes one line for the user that is no part of the result. */
 export type Warn = (line: string) => void;

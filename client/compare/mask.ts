@@ -40,7 +40,10 @@ function mask(pair: Pair, taint: Taint | undefined, rendered: unknown, context: 
   if (taint === 'all') return hidePair(pair);
   const { before, after } = pair;
   if (before === undefined && after === undefined) return pair;
-  if (isMapOrNone(before) && isMapOrNone(after)) return maskMaps(before, after, taint, rendered, context);
+  if (isMapOrNone(before) && isMapOrNone(after))
+    return byField(before, after, (part, field) =>
+      mask(part, fieldTaint(taint, field), fieldOf(rendered, field), context),
+    );
   if (isListOrNone(before) && isListOrNone(after)) return maskLists(before, after, taint, rendered, context);
   if (isScalar(before) && isScalar(after)) return maskScalars(pair, rendered, context);
   // The types differ (for example a map and a list), so each side is masked on its own.
@@ -50,31 +53,20 @@ function mask(pair: Pair, taint: Taint | undefined, rendered: unknown, context: 
   };
 }
 
-function maskMaps(
-  before: Record<string, unknown> | undefined,
-  after: Record<string, unknown> | undefined,
-  taint: Taint | undefined,
-  rendered: unknown,
-  context: MaskContext,
-): Pair {
-  const source = isMap(rendered) ? rendered : {};
-  const fields = new Set([...Object.keys(before ?? {}), ...Object.keys(after ?? {})]);
-  const masked = [...fields].map((field) => {
-    const pair = { before: before?.[field], after: after?.[field] };
-    return [field, mask(pair, fieldTaint(taint, field), source[field], context)] as const;
-  });
-  return {
-    before:
-      before &&
-      Object.fromEntries(
-        masked.filter(([field]) => Object.hasOwn(before, field)).map(([field, pair]) => [field, pair.before]),
-      ),
-    after:
-      after &&
-      Object.fromEntries(
-        masked.filter(([field]) => Object.hasOwn(after, field)).map(([field, pair]) => [field, pair.after]),
-      ),
-  };
+type Fields = Record<string, unknown> | undefined;
+
+/** Masks two maps field by field. Each keeps its keys. */
+function byField(before: Fields, after: Fields, masked: (pair: Pair, field: string) => Pair): Pair {
+  const fields = [...new Set([...Object.keys(before ?? {}), ...Object.keys(after ?? {})])];
+  const pairs = fields.map(
+    (field) => [field, masked({ before: before?.[field], after: after?.[field] }, field)] as const,
+  );
+  const side = (of: keyof Pair, map: Fields): unknown =>
+    map &&
+    Object.fromEntries(
+      pairs.filter(([field]) => Object.hasOwn(map, field)).map(([field, pair]) => [field, pair[of]]),
+    );
+  return { before: side('before', before), after: side('after', after) };
 }
 
 function maskLists(
@@ -84,29 +76,18 @@ function maskLists(
   rendered: unknown,
   context: MaskContext,
 ): Pair {
-  const others = { before: partners(before, after), after: partners(after, before) };
-  const sources = Array.isArray(rendered) ? rendered : [];
-  const inSource = { before: partners(before, sources), after: partners(after, sources) };
-  return {
-    before: before?.map(
-      (item, index) =>
-        mask(
-          { before: item, after: others.before[index] },
-          itemTaint(taint, item),
-          inSource.before[index],
-          context,
-        ).before,
-    ),
-    after: after?.map(
-      (item, index) =>
-        mask(
-          { before: others.after[index], after: item },
-          itemTaint(taint, item),
-          inSource.after[index],
-          context,
-        ).after,
-    ),
+  const side = (
+    of: keyof Pair,
+    own: readonly unknown[] | undefined,
+    other: readonly unknown[] | undefined,
+  ): unknown => {
+    const [others, sources] = [partners(own, other), partners(own, Array.isArray(rendered) ? rendered : [])];
+    return own?.map((item, index) => {
+      const pair = { before: others[index], after: others[index], [of]: item };
+      return mask(pair, itemTaint(taint, item), sources[index], context)[of];
+    });
   };
+  return { before: side('before', before, after), after: side('after', after, before) };
 }
 
 /** Matches the items of a list with those of another one: by name if all items have a unique one, else by position. */
@@ -146,7 +127,7 @@ function hidePair({ before, after }: Pair): Pair {
   };
 }
 
-function isMapOrNone(value: unknown): value is Record<string, unknown> | undefined {
+function isMapOrNone(value: unknown): value is Fields {
   return value === undefined || isMap(value);
 }
 
@@ -160,40 +141,23 @@ function isScalar(value: unknown): boolean {
 
 /** For a Secret, shows the keys but never the values, and only those annotations that are in the source in plain text. */
 export function maskSecretObject(masked: Pair, { before, after }: Pair, rendered: KubeObject): Pair {
-  const annotations = rendered.metadata.annotations ?? {};
-  return {
-    before: withSecretFields(masked.before, before, after, 'before'),
-    after: withSecretFields(masked.after, before, after, 'after'),
-  };
-
-  function withSecretFields(shown: unknown, was: unknown, would: unknown, side: keyof Pair): unknown {
+  const annotations = hideEach(annotationsOf(before), annotationsOf(after));
+  const hidden = (side: keyof Pair): unknown => {
+    const shown = masked[side];
     if (!isMap(shown)) return shown;
-    const fields = SECRET_FIELDS.flatMap((field): (readonly [string, unknown])[] =>
-      shown[field] === undefined ? [] : [[field, hideEach(fieldOf(was, field), fieldOf(would, field))[side]]],
-    );
-    const { metadata } = shown;
-    return {
-      ...shown,
-      ...Object.fromEntries(fields),
-      ...(isMap(metadata) ? { metadata: tidied(metadata, was, would, side) } : {}),
-    };
-  }
-
-  function tidied(
-    metadata: Record<string, unknown>,
-    was: unknown,
-    would: unknown,
-    side: keyof Pair,
-  ): unknown {
-    if (!isMap(metadata['annotations'])) return metadata;
-    const shown = metadata['annotations'];
-    const all = hideEach(annotationsOf(was), annotationsOf(would))[side];
-    const kept = Object.entries(shown).map(([name, value]: [string, unknown]): readonly [string, unknown] => [
+    const object = { ...shown };
+    for (const field of SECRET_FIELDS)
+      if (shown[field] !== undefined)
+        object[field] = hideEach(fieldOf(before, field), fieldOf(after, field))[side];
+    const [metadata, own] = [shown['metadata'], annotationsOf(shown)];
+    if (!isMap(metadata) || !isMap(own)) return object;
+    const kept = Object.entries(own).map(([name, value]) => [
       name,
-      value === annotations[name] ? value : fieldOf(all, name),
+      value === rendered.metadata.annotations?.[name] ? value : fieldOf(annotations[side], name),
     ]);
-    return { ...metadata, annotations: Object.fromEntries(kept) };
-  }
+    return { ...object, metadata: { ...metadata, annotations: Object.fromEntries(kept) as object } };
+  };
+  return { before: hidden('before'), after: hidden('after') };
 }
 
 function fieldOf(object: unknown, field: string): unknown {
@@ -206,18 +170,9 @@ function annotationsOf(object: unknown): unknown {
 
 /** Hides each value of a map, but keeps the keys. Anything else is hidden completely. */
 function hideEach(before: unknown, after: unknown): Pair {
-  if (!(before === undefined || isMap(before)) || !(after === undefined || isMap(after)))
-    return hidePair({ before, after });
-  const keys = new Set([...Object.keys(before ?? {}), ...Object.keys(after ?? {})]);
-  const hidden = [...keys].map(
-    (key) => [key, hidePair({ before: before?.[key], after: after?.[key] })] as const,
-  );
-  const side = (of: keyof Pair, map: object | undefined): unknown =>
-    map &&
-    Object.fromEntries(
-      hidden.filter(([key]) => Object.hasOwn(map, key)).map(([key, pair]) => [key, pair[of]]),
-    );
-  return { before: side('before', before), after: side('after', after) };
+  return isMapOrNone(before) && isMapOrNone(after)
+    ? byField(before, after, hidePair)
+    : hidePair({ before, after });
 }
 
 /**

@@ -1,4 +1,4 @@
-import { keyOf, keyString, type KubeObject } from '../../api/object.ts';
+import { byKey, type KubeObject, type ObjectKey } from '../../api/object.ts';
 import { isSecretObject, withoutSecretValues } from '../../engine/source/secretObject.ts';
 import { maskPair, maskSecretObject, type Pair, type Taint, taintOf } from './mask.ts';
 import { Redaction } from '../../engine/source/redaction.ts';
@@ -32,8 +32,8 @@ export class Secrecy {
     this.#values = new Set(all.filter((value) => value !== ''));
     this.#redaction = new Redaction(all);
     this.#inObjects = new Redaction([...all, ...secrets.flatMap(piecesOf)]);
-    this.#blind = byKey(blind?.objects);
-    this.#source = byKey(source);
+    this.#blind = blind && byKey(blind.objects);
+    this.#source = source && byKey(source);
   }
 
   /** Whether the name or namespace of the object comes from a Secret. */
@@ -58,6 +58,10 @@ export class Secrecy {
     return this.#redaction.apply(quoted.length === 0 ? text : withoutSecretValues(text, quoted));
   }
 
+  sayKey({ group, kind, namespace, name }: ObjectKey): ObjectKey {
+    return { group, kind, namespace: this.say(namespace), name: this.say(name) };
+  }
+
   #taintOf(id: string, rendered: KubeObject): Taint | undefined {
     if (!this.#hasSecrets) return undefined;
     const blind = this.#blind?.get(id);
@@ -68,8 +72,4 @@ export class Secrecy {
 /** The status and the inventory name it anyway. */
 function identityOf({ apiVersion, kind, metadata: { name, namespace } }: KubeObject): object {
   return { apiVersion, kind, metadata: { name, namespace } };
-}
-
-function byKey(objects: readonly KubeObject[] | undefined): Map<string, KubeObject> | undefined {
-  return objects && new Map(objects.map((object) => [keyString(keyOf(object)), object]));
 }

@@ -11,7 +11,7 @@ import { renderRelease } from '../render/renderRelease.ts';
 import { restoreRelease } from '../render/restoreRelease.ts';
 import { missingRight, readInventory, rightText } from '../session/inventory.ts';
 import type { Session } from '../session/session.ts';
-import { withTarget } from '../session/target.ts';
+import { withTarget, asTarget } from '../session/target.ts';
 import type { DiffInput } from './input.ts';
 import type { DiffReport, ObjectDiff } from './report.ts';
 import { storedValues } from '../../apply/storedValues.ts';
@@ -77,13 +77,7 @@ export async function previewRelease(
   const all = objectsOfPlan(plan).length;
   let tested = 0;
   const previews = await previewSync({
-    target: {
-      name: target.server,
-      client: target.client,
-      watcher: target.client,
-      discovery,
-      isHome: target === session,
-    },
+    target: asTarget(target, session, discovery),
     home: session.client,
     ...{ release, render, plan, inventory },
     isGoingBack: stored !== undefined,
@@ -115,16 +109,11 @@ function asDiff(preview: ObjectPreview, secrecy: Secrecy): ObjectDiff {
       ? { before: undefined, after: undefined }
       : secrecy.mask(id, { before, after }, rendered);
   return {
-    key: isSecretName ? withoutSecrets(preview.key, secrecy) : preview.key,
+    key: isSecretName ? secrecy.sayKey(preview.key) : preview.key,
     ...{ wave, action },
     remarks: remarks.map((remark) => secrecy.say(remark, [rendered, before, after])),
     ...pair,
   };
-}
-
-function withoutSecrets(key: ObjectDiff['key'], secrecy: Secrecy): ObjectDiff['key'] {
-  const { group, kind, namespace, name } = key;
-  return { group, kind, namespace: secrecy.say(namespace), name: secrecy.say(name) };
 }
 
 function byWave(a: ObjectDiff, b: ObjectDiff): number {

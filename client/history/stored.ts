@@ -1,4 +1,4 @@
-import { keyOf, keyString, type KubeObject, type ObjectKey } from '../../api/object.ts';
+import { keyOf, keyString, byKey, type KubeObject, type ObjectKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import {
   completeRenders,
@@ -9,43 +9,26 @@ import {
 import { type FoundChunk, listChunks, readRender } from '../../apply/renderSecrets.ts';
 import { compareKeys } from '../../engine/objects/canonical.ts';
 import { isMap, sameJson } from '../../engine/objects/value.ts';
-import { ApiError, isForbidden } from '../../kube/transport/errors.ts';
+import { isForbidden } from '../../kube/transport/errors.ts';
 import { CliProblem, usageProblem } from '../base/problem.ts';
 import type { Pair } from '../compare/mask.ts';
 import { Secrecy } from '../compare/secrecy.ts';
 import { homeOf } from '../render/renderRelease.ts';
 import { secretsOfSource } from '../render/restoreRelease.ts';
-import { findControllers } from '../session/inventory.ts';
+import { findControllers, orUnreadable, flagOf } from '../session/inventory.ts';
 import type { Session } from '../session/session.ts';
 import { secretValuesOf } from '../../engine/source/secretValues.ts';
-
-const FLAG = '--render-store';
-
-interface Deployment extends KubeObject {
-  spec?: { template?: { spec?: { containers?: { command?: string[]; args?: string[] }[] } } };
-}
 
 /**
  * Reads from the Deployment of the controller where renders are stored: `secrets`, `none` or `oci://…`.
  * @returns undefined if there is not exactly one controller in the cluster, or the user may not read it
  */
 export async function controllerStore(session: Session): Promise<string | undefined> {
-  try {
-    const [controller, ...others] = await findControllers<Deployment>(session);
-    return controller === undefined || others.length > 0 ? undefined : storeOf(controller);
-  } catch (error) {
-    if (error instanceof ApiError) return undefined;
-    throw error;
-  }
-}
-
-function storeOf({ spec }: Deployment): string {
-  const containers = spec?.template?.spec?.containers ?? [];
-  const words = containers.flatMap(({ command = [], args = [] }) => [...command, ...args]);
-  const at = words.findLastIndex((word) => word === FLAG || word.startsWith(`${FLAG}=`));
-  const word = words[at];
-  if (word === undefined) return 'secrets';
-  return word === FLAG ? (words[at + 1] ?? 'secrets') : word.slice(FLAG.length + 1);
+  const found = await orUnreadable(() => findControllers(session));
+  const [controller, ...others] = 'unreadable' in found ? [] : found;
+  return controller === undefined || others.length > 0
+    ? undefined
+    : (flagOf(controller, '--render-store') ?? 'secrets');
 }
 
 /** How a user names a render: by its number in the history, or by the beginning of its digest. */
@@ -268,24 +251,15 @@ export function diffOfRenders(
   after: readonly KubeObject[],
   secrecy: Secrecy,
 ): RenderedDiff[] {
-  const was = new Map(before.map((object) => [keyString(keyOf(object)), object]));
-  const is = new Map(after.map((object) => [keyString(keyOf(object)), object]));
-  return [...new Set([...was.keys(), ...is.keys()])]
-    .map((id) => compared({ before: was.get(id), after: is.get(id) }, secrecy))
-    .filter((diff) => diff !== undefined)
-    .sort((a, b) => compareKeys(a.key, b.key));
-}
-
-function compared(
-  pair: { before: KubeObject | undefined; after: KubeObject | undefined },
-  secrecy: Secrecy,
-): RenderedDiff | undefined {
-  const { before, after } = pair;
-  const one = after ?? before;
-  if (one === undefined) return undefined;
-  const { group, kind, namespace, name } = keyOf(one);
-  const key = { group, kind, namespace: secrecy.say(namespace), name: secrecy.say(name) };
-  return { key, action: actionOf(before, after), ...secrecy.mask(keyString(keyOf(one)), pair, one) };
+  const [was, is] = [byKey(before), byKey(after)];
+  return Array.from(new Map([...was, ...is]), ([id, one]): RenderedDiff => {
+    const pair = { before: was.get(id), after: is.get(id) };
+    return {
+      key: secrecy.sayKey(keyOf(one)),
+      action: actionOf(pair.before, pair.after),
+      ...secrecy.mask(id, pair, one),
+    };
+  }).sort((a, b) => compareKeys(a.key, b.key));
 }
 
 function actionOf(before: KubeObject | undefined, after: KubeObject | undefined): RenderedDiff['action'] {

@@ -1,4 +1,4 @@
-import { describe, keyOf, keyString, type KubeObject } from '../../api/object.ts';
+import { describe, keyOf, byKey, type KubeObject } from '../../api/object.ts';
 import { LAST_APPLIED } from '../../engine/drift/takeOver.ts';
 import { sameJson } from '../../engine/objects/value.ts';
 import { isSecretObject, withoutSecretValues } from '../../engine/source/secretObject.ts';
@@ -24,7 +24,7 @@ export function changesBetween(
   head: Rendered | undefined,
   secrecy: Secrecy,
 ): ObjectChange[] {
-  const [before, after] = [byId(base), byId(head)];
+  const [before, after] = [byKey(base?.objects), byKey(head?.objects)];
   return [...new Set([...before.keys(), ...after.keys()])].flatMap((id) => {
     const [was, would] = [before.get(id), after.get(id)];
     const object = would ?? was;
@@ -40,10 +40,6 @@ export function changesBetween(
       pair,
     };
   });
-}
-
-function byId(rendered: Rendered | undefined): Map<string, KubeObject> {
-  return new Map(rendered?.objects.map((object) => [keyString(keyOf(object)), object]));
 }
 
 /** An exported Secret has its values in annotations too. Those that are left out here are hidden. */

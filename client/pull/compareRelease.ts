@@ -1,4 +1,4 @@
-import { describe, keyOf, keyString, type KubeObject } from '../../api/object.ts';
+import { describe, keyOf, keyString, byKey, type KubeObject } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import type { ReleaseSet } from '../../api/set.ts';
 import { ChartRejected } from '../../engine/chart/chart.ts';
@@ -113,18 +113,14 @@ function removed(
   after: Rendered | undefined,
   release: Release | undefined,
 ): { rest: Rendered | undefined; notes: string[] } {
-  const idOf = (object: KubeObject): string => keyString(keyOf(object));
-  const wanted = new Set(after?.objects.map(idOf));
-  const gone = (before?.objects ?? []).filter((one) => !wanted.has(idOf(one)));
-  const kept = new Map(gone.flatMap((one) => (keptBy(one) === undefined ? [] : [[idOf(one), one] as const])));
+  const wanted = byKey(after?.objects);
+  const gone = (before?.objects ?? []).filter((one) => !wanted.has(keyString(keyOf(one))));
+  const kept = new Set(gone.filter((one) => keptBy(one) !== undefined));
   const isPruned = release === undefined || release.spec.syncPolicy?.prune?.orphaned === true;
   return {
-    rest: before && { ...before, objects: before.objects.filter((one) => !kept.has(idOf(one))) },
+    rest: before && { ...before, objects: before.objects.filter((one) => !kept.has(one)) },
     notes: [
-      ...Array.from(
-        kept.values(),
-        (one) => `${describe(keyOf(one))} is removed, and stays (${keptBy(one) ?? ''})`,
-      ),
+      ...Array.from(kept, (one) => `${describe(keyOf(one))} is removed, and stays (${keptBy(one) ?? ''})`),
       ...(gone.length > kept.size && !isPruned
         ? ['without syncPolicy.prune.orphaned, removed objects stay on the cluster']
         : []),

@@ -3,11 +3,10 @@ import { isDeepStrictEqual } from 'node:util';
 import pLimit from 'p-limit';
 import { storeKey } from '../../api/object.ts';
 import { firstLines } from '../../api/text.ts';
-import { placeOf } from '../../engine/fleet/members/member.ts';
-import { planWaves } from '../../engine/fleet/members/waves.ts';
 import { safePath } from '../../engine/source/files.ts';
 import { temporaryFolder } from '../../runtime/sandbox/temporary.ts';
 import { Secrecy } from '../compare/secrecy.ts';
+import { wavesOfSet } from '../sets/waves.ts';
 import { changesBetween, type ObjectChange, secretsOf } from './changes.ts';
 import { type Checkout, type CheckoutOptions, openCheckout, type Side } from './checkout.ts';
 import {
@@ -182,17 +181,9 @@ function folded(all: CommitsDiff['changes']): CommitsDiff['changes'] {
 
 function wavesOf(changed: readonly Declared[]): CommitsDiff['waves'] {
   return [...Map.groupBy(changed, ({ set }) => set)].flatMap(([set, members]) => {
-    if (set?.spec.fleet === undefined) return [];
-    const spec = { ...set.spec.fleet, members: { apiVersion: '', kind: '', selector: {} } };
-    return planWaves(
-      spec,
-      members.map(({ release }) => placeOf(release, spec)),
-      () => false,
-    )
-      .filter(({ accounts }) => accounts.length > 0)
-      .map(({ number, name, accounts }) => ({
-        ...{ set: storeKey(set), number, name },
-        releases: accounts.flatMap((account) => account.members.map(({ key }) => key)),
-      }));
+    const releases = members.map(({ release }) => release);
+    return set === undefined
+      ? []
+      : wavesOfSet(set, releases, storeKey).map((wave) => ({ set: storeKey(set), ...wave }));
   });
 }

@@ -1,4 +1,4 @@
-import { keyOf, keyString, type KubeObject } from '../../api/object.ts';
+import { keyOf, keyString, byKey, type KubeObject } from '../../api/object.ts';
 import { isMap, sameJson } from '../../engine/objects/value.ts';
 
 export const RANDOM = '(random)';
@@ -8,7 +8,7 @@ const WORDS = /(?<=[\s"',;@-])/;
 /** The objects without what differs between two renders of the same files. */
 export function steadyObjects(objects: readonly KubeObject[], again: readonly KubeObject[]): KubeObject[] {
   const idOf = (object: KubeObject): string => keyString(keyOf(object));
-  const [first, second] = [new Set(objects.map(idOf)), new Map(again.map((one) => [idOf(one), one]))];
+  const [first, second] = [byKey(objects), byKey(again)];
   // Those with a random name are paired in their order.
   const renamed = Map.groupBy(
     again.filter((one) => !first.has(idOf(one))),

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import type { Keys } from '../../engine/source/fetched.ts';
 import type { TextFile } from '../../engine/source/files.ts';
 import { textOf } from '../../engine/chart/chart.ts';
+import { unlessFileError } from '../../runtime/files/errors.ts';
 import type { Decryption } from '../../source/sops/decryption.ts';
 import { identitiesIn, keysFor } from '../../source/sops/keys.ts';
 import type { Release } from '../../api/release.ts';
@@ -14,8 +15,10 @@ export function ownKeys(content: Release['spec']['content'], env: NodeJS.Process
   const { XDG_CONFIG_HOME: chosen = '', SOPS_AGE_KEY: given = '', SOPS_AGE_KEY_FILE: file = '' } = env;
   const usual = join(home, process.platform === 'darwin' ? 'Library/Application Support' : '.config');
   const files = [file, join(chosen === '' ? usual : chosen, 'sops', 'age', 'keys.txt')];
+  // A file of keys is no error until an encrypted file needs one.
+  const texts = files.map((one) => unlessFileError(() => readFileSync(one, 'utf8')) ?? '');
   return keysFor(content, {
-    identities: [given, ...files.map(textIfReadable)].flatMap(identitiesIn),
+    identities: [given, ...texts].flatMap(identitiesIn),
     from: 'SOPS_AGE_KEY, SOPS_AGE_KEY_FILE or sops/age/keys.txt',
     whyNone:
       file === ''
@@ -27,15 +30,6 @@ export function ownKeys(content: Release['spec']['content'], env: NodeJS.Process
 /** Whether an error is that these keys are missing or wrong, which says nothing about the source. */
 export function isAboutOwnKeys(message: string): boolean {
   return message.includes('SOPS_AGE_KEY_FILE');
-}
-
-/** A file of keys is no error until an encrypted file needs one. */
-function textIfReadable(file: string): string {
-  try {
-    return readFileSync(file, 'utf8');
-  } catch {
-    return '';
-  }
 }
 
 /** Decrypts manifests from `-f`. @throws RenderError */

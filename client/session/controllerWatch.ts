@@ -16,7 +16,7 @@ import type { Session } from './session.ts';
 import { LocalReleases } from './localReleases.ts';
 import type { Release } from '../../api/release.ts';
 
-export interface ControllerWatchOptions {
+interface ControllerWatchOptions {
   /** Called when a controller stops or starts, but not for each renewal of its Lease. */
   changed: () => void;
   signal: AbortSignal;

@@ -28,10 +28,8 @@ export function placeOf(lease: string): { namespace: string; name: string } {
 export async function readLiveness({ transport }: Session, id: string, warn: Warn): Promise<Liveness> {
   const { namespace, name } = placeOf(id);
   try {
-    const { body, headers } = await transport.request({
-      method: 'GET',
-      path: resourcePath(LEASES, namespace, name),
-    });
+    const path = resourcePath(LEASES, namespace, name);
+    const { body, headers } = await transport.request({ method: 'GET', path });
     const lease = body as Lease;
     const validMs = remainingMs(lease, Date.parse([headers['date']].flat()[0] ?? '') || Date.now());
     return { lease, validMs, silence: validMs > 0 ? undefined : silenceOf(id, lease) };
@@ -71,13 +69,8 @@ export async function asShown<T extends readonly Reconciled[]>(
       import('../state/betweenCommands.ts'),
     ]);
     const health = new HealthNow(session);
-    const others = [
-      ...(await asShown(
-        session,
-        objects.filter((object) => !isLocal(object)),
-        warn,
-      )),
-    ];
+    const managed = objects.filter((object) => !isLocal(object));
+    const others = await asShown(session, managed, warn);
     const shown: (Reconciled | undefined)[] = [];
     for (const object of objects) {
       if (isLocal(object))

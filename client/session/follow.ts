@@ -5,10 +5,13 @@ import type { KubeObject } from '../../api/object.ts';
 import { labelValue } from '../../api/ownership.ts';
 import type { Release } from '../../api/release.ts';
 import { compareText } from '../../engine/objects/canonical.ts';
+import type { WatchScope } from '../../kube/client.ts';
 import type { ApiResource } from '../../kube/resource.ts';
-import { listWatchOf, type WatchScope } from '../../kube/watch/listWatch.ts';
+import { listWatchOf } from '../../kube/watch/listWatch.ts';
 import { Reflector } from '../../kube/watch/reflector.ts';
-import { ControllerWatch, type ControllerWatchOptions } from './controllerWatch.ts';
+import { Bell } from '../../runtime/time/bell.ts';
+import type { Warn } from '../base/problem.ts';
+import { ControllerWatch } from './controllerWatch.ts';
 import { byRelease, type InventoryView, orUnreadable } from './inventory.ts';
 import type { Session } from './session.ts';
 
@@ -16,7 +19,18 @@ import type { Session } from './session.ts';
 export interface Followed {
   /** Sorted by namespace and name. */
   releases(): Release[];
-  inventoryOf(release: Release): InventoryView;
+  inventoryOf: (release: Release) => InventoryView;
+  changed: NextChange;
+}
+
+/** Resolves at the next change, or after this time. @throws the reason of the signal */
+export type NextChange = (withinMs?: number) => Promise<void>;
+
+export interface Following {
+  signal: AbortSignal;
+  warn: Warn;
+  /** For news from elsewhere. */
+  bell?: Bell;
 }
 
 export interface FollowScope {
@@ -36,13 +50,13 @@ export interface FollowScope {
 export async function followReleases<T>(
   session: Session,
   { namespace, name, isAsStored = false }: FollowScope,
-  options: ControllerWatchOptions,
+  options: Following,
   use: (followed: Followed) => Promise<T>,
 ): Promise<T> {
   const where = namespace === undefined ? {} : { namespace };
   const named = name === undefined ? {} : { fieldSelector: `metadata.name=${name}` };
   const ofNamed = name === undefined ? {} : { labelSelector: `${RELEASE_LABEL}=${labelValue(name)}` };
-  return await withMirrors(session, options, async (mirror, controllers) => {
+  return await withMirrors(session, options, async (mirror, changed, controllers) => {
     const releases = mirror<Release>(RESOURCES.Release, { ...where, ...named });
     const shards = mirror<ReleaseInventory>(RESOURCES.ReleaseInventory, { ...where, ...ofNamed });
     await releases.first;
@@ -55,6 +69,7 @@ export async function followReleases<T>(
           .map((release) => (isAsStored ? release : controllers.shown(release)))
           .sort(byName),
       inventoryOf: (release) => refusal ?? byRelease(shards.list())(release),
+      changed,
     });
   });
 }
@@ -64,24 +79,24 @@ type StartMirror = <T extends KubeObject>(resource: ApiResource, scope: WatchSco
 /** Keeps the mirrors that `use` starts until it ends. Only errors before the first state are reported, by `first`: a reflector recovers from later ones. */
 export async function withMirrors<Result>(
   session: Session,
-  options: ControllerWatchOptions,
-  use: (start: StartMirror, controllers: ControllerWatch) => Promise<Result>,
+  { signal: given, warn, bell = new Bell() }: Following,
+  use: (start: StartMirror, changed: NextChange, controllers: ControllerWatch) => Promise<Result>,
 ): Promise<Result> {
   const end = new AbortController();
-  const signal = AbortSignal.any([options.signal, end.signal]);
-  const controllers = new ControllerWatch(session, { ...options, signal });
+  const signal = AbortSignal.any([given, end.signal]);
+  const controllers = new ControllerWatch(session, { changed: () => bell.ring(), signal, warn });
   const running: Promise<void>[] = [];
   const start = <T extends KubeObject>(resource: ApiResource, scope: WatchScope): Reflector<T> => {
     const reflector = new Reflector<T>(listWatchOf<T>(session.client, resource, scope), {
       onFault: () => undefined,
     });
-    reflector.onChange(options.changed);
+    reflector.onChange(() => bell.ring());
 
     running.push(reflector.run(signal));
     return reflector;
   };
   try {
-    return await use(start, controllers);
+    return await use(start, (withinMs) => bell.heard(given, withinMs), controllers);
   } finally {
     end.abort();
     await Promise.all([...running, controllers.ended()]);

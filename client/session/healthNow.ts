@@ -1,6 +1,6 @@
 import pMap from 'p-map';
 import type { InventoryEntry } from '../../api/inventory.ts';
-import { keyOf, keyString, type KubeObject } from '../../api/object.ts';
+import { keyString, byKey, type KubeObject } from '../../api/object.ts';
 import { ownerLabels } from '../../api/ownership.ts';
 import type { Release } from '../../api/release.ts';
 import { entryKey } from '../../apply/inventory.ts';
@@ -124,7 +124,7 @@ export class HealthNow {
     };
     try {
       const [{ items }, facts] = await Promise.all([client.listAll(type, scope), this.#facts.of(type)]);
-      const listed = new Map(items.map((object) => [keyString(keyOf(object)), object]));
+      const listed = byKey(items);
       let hide: Promise<Hide> | undefined;
       const hiding = (): Promise<Hide> => (hide ??= this.#hidingFor(release));
       const healthOf = async (entry: InventoryEntry): Promise<[InventoryEntry, Health]> => {

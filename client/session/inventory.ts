@@ -1,8 +1,8 @@
 import { RESOURCES } from '../../api/group.ts';
-import type { InventoryEntry, ReleaseInventory, ReleaseInventorySpec } from '../../api/inventory.ts';
-import type { KubeObject } from '../../api/object.ts';
+import type { InventoryEntry, ReleaseInventory } from '../../api/inventory.ts';
 import type { Release } from '../../api/release.ts';
 import { entriesOf } from '../../apply/inventoryShards.ts';
+import type { Program } from '../../engine/installation/programState.ts';
 import { isAccessDenied } from '../../kube/refusal.ts';
 import { DEPLOYMENTS } from '../../kube/resource.ts';
 import { ApiError, unlessGone } from '../../kube/transport/errors.ts';
@@ -15,8 +15,8 @@ const CONTROLLER = 'app.kubernetes.io/name=convoy-controller,app.kubernetes.io/p
  * Finds the Deployments of the controller in all namespaces.
  * @throws ApiError if the user may not list Deployments
  */
-export async function findControllers<T extends KubeObject = KubeObject>({ client }: Session): Promise<T[]> {
-  return (await client.list<T>(DEPLOYMENTS, { labelSelector: CONTROLLER })).items;
+export async function findControllers({ client }: Session): Promise<Program[]> {
+  return (await client.list<Program>(DEPLOYMENTS, { labelSelector: CONTROLLER })).items;
 }
 
 /** The objects of a Release, or the reason why the inventory cannot be read. */
@@ -34,10 +34,14 @@ export async function readInventory(session: Session, release: Release): Promise
   if (shown !== undefined) return shown;
   return await orUnreadable(async () => {
     const shards = Math.min(release.status?.inventory?.shards ?? 0, MAX_SHARDS);
-    const lists = await Promise.all(
-      Array.from({ length: shards }, (_, index) => readShard(session, release, index)),
-    );
-    return entriesOf(lists);
+    const { namespace = '', uid = '' } = release.metadata;
+    // A shard that was deleted in the meantime is treated as empty.
+    const read = (index: number): Promise<ReleaseInventory | undefined> =>
+      session.client
+        .get<ReleaseInventory>(RESOURCES.ReleaseInventory, { namespace, name: `${uid}-${index}` })
+        .catch(unlessGone);
+    const found = await Promise.all(Array.from({ length: shards }, (_, index) => read(index)));
+    return entriesOf(found.map((shard) => shard?.spec));
   });
 }
 
@@ -73,17 +77,6 @@ export async function orUnreadable<T>(read: () => Promise<T>): Promise<T | { unr
   }
 }
 
-/** Reads one shard. A shard that was deleted in the meantime is treated as empty. */
-async function readShard(
-  { client }: Session,
-  release: Release,
-  index: number,
-): Promise<ReleaseInventorySpec | undefined> {
-  const { namespace = '', uid = '' } = release.metadata;
-  const at = { namespace, name: `${uid}-${index}` };
-  return (await client.get<ReleaseInventory>(RESOURCES.ReleaseInventory, at).catch(unlessGone))?.spec;
-}
-
 /** A permission that the user lacks. */
 export interface MissingRight {
   verb: string;
@@ -115,4 +108,11 @@ export function missingRight(error: unknown): MissingRight | undefined {
 /** Such as `patch configmaps in shop`. */
 export function rightText({ verb, resource, namespace }: MissingRight): string {
   return `${verb} ${resource}${namespace === '' ? '' : ` in ${namespace}`}`;
+}
+
+/** The last value of a flag, such as `--namespace`, among the words that start a program. */
+export function flagOf({ spec }: Program, flag: string): string | undefined {
+  const words = spec.template.spec.containers.flatMap(({ command = [], args = [] }) => [...command, ...args]);
+  const at = words.findLastIndex((word) => word === flag || word.startsWith(`${flag}=`));
+  return words[at] === flag ? words[at + 1] : words[at]?.slice(flag.length + 1);
 }

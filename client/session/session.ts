@@ -35,21 +35,20 @@ export async function connectionOf(
   options: ConnectionOptions,
   env: NodeJS.ProcessEnv,
 ): Promise<ConnectionConfig> {
-  const files = await kubeconfigFiles(options.kubeconfig, env);
+  const files = kubeconfigFiles(options.kubeconfig, env);
   const config = await readKubeconfigFiles(files);
   const isInPod = config.clusters.size === 0 && (env['KUBERNETES_SERVICE_HOST'] ?? '') !== '';
-  return impersonated(
-    files.length === 0 || isInPod ? await withoutFiles(env) : await fromFiles(config, options),
-    options,
-  );
+  if (files.length === 0 || isInPod) return impersonated(await withoutFiles(env), options);
+  const trust = { allowExec: true, allowFiles: true };
+  return impersonated(await contextConnection(select(config, options), trust), options);
 }
 
 /** The current context; undefined without a kubeconfig. */
 export async function currentContext(
-  options: Pick<ConnectionOptions, 'kubeconfig'>,
+  options: ConnectionOptions,
   env: NodeJS.ProcessEnv,
 ): Promise<string | undefined> {
-  const files = await kubeconfigFiles(options.kubeconfig, env);
+  const files = kubeconfigFiles(options.kubeconfig, env);
   return files.length === 0 ? undefined : (await readKubeconfigFiles(files)).currentContext;
 }
 
@@ -58,17 +57,12 @@ export async function namespaceOfContext(
   options: ConnectionOptions,
   env: NodeJS.ProcessEnv,
 ): Promise<string | undefined> {
-  const config = await kubeconfigFiles(options.kubeconfig, env)
-    .then(readKubeconfigFiles)
-    .catch(unless((error) => error instanceof ConfigError));
+  const read = async (): Promise<Kubeconfig> =>
+    await readKubeconfigFiles(kubeconfigFiles(options.kubeconfig, env));
+  const config = await read().catch(unless((error) => error instanceof ConfigError));
   const context = config?.contexts.get(options.context ?? config.currentContext);
   const { namespace } = context ?? {};
   return typeof namespace === 'string' && namespace !== '' ? namespace : context && 'default';
-}
-
-async function fromFiles(config: Kubeconfig, options: ConnectionOptions): Promise<ConnectionConfig> {
-  const selected = select(config, options);
-  return await contextConnection(selected, { allowExec: true, allowFiles: true });
 }
 
 /** Without a kubeconfig, a pod uses its own service account, like kubectl. */

@@ -1,4 +1,6 @@
+import type { TargetCluster } from '../../apply/cluster.ts';
 import { findKubeconfig, KubeconfigError, readKubeconfig } from '../../apply/clusterKubeconfig.ts';
+import { Discovery } from '../../kube/discovery/discovery.ts';
 import { missingRight, rightText } from './inventory.ts';
 import type { Cluster } from '../../api/cluster.ts';
 import { RESOURCES } from '../../api/group.ts';
@@ -67,4 +69,9 @@ async function connectionTo(
       },
     );
   }
+}
+
+/** The cluster of a session as the target of a Release that is on `home`. */
+export function asTarget({ server, client }: Session, home: Session, discovery: Discovery): TargetCluster {
+  return { name: server, client, watcher: client, discovery, isHome: client === home.client };
 }

@@ -2,9 +2,7 @@ import type { Cluster } from '../../api/cluster.ts';
 import { RESOURCES } from '../../api/group.ts';
 import type { Release } from '../../api/release.ts';
 import type { ReleaseSet } from '../../api/set.ts';
-import { placeOf } from '../../engine/fleet/members/member.ts';
-import { planWaves } from '../../engine/fleet/members/waves.ts';
-import { decideSet, fleetSpecOf } from '../../engine/sets/decide.ts';
+import { decideSet } from '../../engine/sets/decide.ts';
 import { digestOf } from '../../engine/revisions/revision.ts';
 import { ExpansionError } from '../../engine/sets/template.ts';
 import { KubeClient } from '../../kube/client.ts';
@@ -14,6 +12,7 @@ import { survey } from '../../source/survey/survey.ts';
 import { CliProblem } from '../base/problem.ts';
 import { withDownloads } from '../render/fetchContent.ts';
 import type { Session } from '../session/session.ts';
+import { wavesOfSet } from './waves.ts';
 
 /** What a set would do now, with the names of the Releases. */
 export interface SetPlan {
@@ -52,25 +51,15 @@ export async function planSet(session: Session, set: ReleaseSet): Promise<SetPla
     .filter((live) => digestOf(live) !== digestOf(latest.releases.get(live.metadata.name)));
   const isPruned = ({ spec }: Release): boolean =>
     set.spec.prune?.orphaned === true && spec.suspend !== true && spec.pin === undefined;
-  const spec = fleetSpecOf(set, undefined);
-  const placed =
-    set.spec.fleet === undefined ? [] : changed.map((release) => ({ ...placeOf(release, spec), release }));
+
   return {
-    ...{
-      created,
-      changed: changed.map(nameOf),
-      unchanged: names.length - created.length - changed.length,
-      conflicts,
-    },
+    created,
+    changed: changed.map(nameOf),
+    unchanged: names.length - created.length - changed.length,
+    conflicts,
     pruned: orphans.filter(isPruned).map(nameOf),
     left: orphans.filter((one) => !isPruned(one)).map(nameOf),
-    waves: planWaves(spec, placed, () => false)
-      .filter(({ accounts }) => accounts.length > 0)
-      .map(({ number, name, accounts }) => ({
-        number,
-        name,
-        releases: accounts.flatMap(({ members }) => members.map(({ release }) => nameOf(release))),
-      })),
+    waves: wavesOfSet(set, changed, nameOf),
   };
 }
 

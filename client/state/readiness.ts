@@ -1,3 +1,4 @@
+import type { Cluster } from '../../api/cluster.ts';
 import {
   APPLIED_REASONS,
   type ConditionStatus,
@@ -30,7 +31,11 @@ export function conditionOf(release: Release, type: ConditionType): Condition | 
   return release.status?.conditions?.find((condition) => condition.type === type);
 }
 
-const TONES: Readonly<Record<Readiness['status'], Tone>> = { True: 'good', False: 'bad', Unknown: 'warn' };
+export const READY_TONES: Readonly<Record<Readiness['status'], Tone>> = {
+  True: 'good',
+  False: 'bad',
+  Unknown: 'warn',
+};
 
 /** Reasons for which False does not mean an error: the Release is still in progress, or a user wants this state. */
 const NOT_AN_ERROR: ReadonlySet<string> = new Set([
@@ -74,7 +79,7 @@ export function reasonOf(release: Release): string {
 
 /** The color of a condition. Waiting is not shown as an error. */
 export function toneOf({ status, reason }: Pick<Condition, 'status' | 'reason'>): Tone {
-  return status === 'False' && NOT_AN_ERROR.has(reason) ? 'warn' : TONES[status];
+  return status === 'False' && NOT_AN_ERROR.has(reason) ? 'warn' : READY_TONES[status];
 }
 
 /**
@@ -82,18 +87,8 @@ export function toneOf({ status, reason }: Pick<Condition, 'status' | 'reason'>)
  * kstatus.
  */
 export function readinessOf(release: Release): Readiness {
-  const ready = conditionOf(release, 'Ready');
-  if (ready === undefined) return unknown('no status yet: the controller has not reconciled this Release');
-  if (hasNoController(ready)) return unknown(ready.message);
-  const { generation = 0 } = release.metadata;
-  const { observedGeneration = 0 } = release.status ?? {};
-  if (observedGeneration < generation) {
-    if (release.metadata.deletionTimestamp !== undefined)
-      return unknown('the controller has not reported yet which objects remain to be deleted');
-    return unknown(
-      `the controller has not reconciled the last change of the spec yet (generation ${generation}, last reconciled ${observedGeneration})`,
-    );
-  }
+  const ready = currentReady(release, 'Release');
+  if (typeof ready === 'string') return unknownReadiness(ready);
   const { status, reason, message: text } = ready;
   const { summary } = standingOf(release, { reason: reason as ReadyReason, message: text });
   const message = detailsIn(text) || text;
@@ -125,6 +120,21 @@ export function standingIn(release: Release, { reason, summary }: Readiness): St
   return { state: 'Unknown', summary: sentence(summary) };
 }
 
-function unknown(message: string): Readiness {
+/** The Ready condition, or why there is none that is current. */
+export function currentReady(
+  { metadata, status = {} }: Release | Cluster,
+  kind: 'Release' | 'Cluster',
+): Condition | string {
+  const ready = status.conditions?.find(({ type }) => type === 'Ready');
+  if (ready === undefined) return `no status yet: the controller has not reconciled this ${kind}`;
+  if (hasNoController(ready)) return ready.message;
+  const [{ generation = 0 }, { observedGeneration = 0 }] = [metadata, status];
+  if (observedGeneration >= generation) return ready;
+  return kind === 'Release' && metadata.deletionTimestamp !== undefined
+    ? 'the controller has not reported yet which objects remain to be deleted'
+    : `the controller has not reconciled the last change of the spec yet (generation ${generation}, last reconciled ${observedGeneration})`;
+}
+
+export function unknownReadiness(message: string): Readiness {
   return { status: 'Unknown', reason: '-', summary: message, message, since: undefined, tone: 'warn' };
 }

@@ -1,6 +1,6 @@
 import type { InventoryEntry } from '../../api/inventory.ts';
 import { DEFAULTS } from '../../api/limits.ts';
-import { keyString, type ObjectKey } from '../../api/object.ts';
+import { keyString } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { NOT_THERE } from '../../engine/health/assessment.ts';
 import type { PodGroup } from '../../engine/pods/podGroups.ts';
@@ -154,14 +154,10 @@ function unhealthyOf(
 const ORDER = ['Degraded', 'Progressing', 'Unknown'];
 
 function withWaves(objects: readonly ObservedObject[], entries: readonly InventoryEntry[]): WhyObject[] {
-  const waves = new Map(entries.map((entry) => [keyString(keyOfEntry(entry)), entry.wave]));
+  const waves = new Map(entries.map((entry) => [keyString(entry), entry.wave]));
   return objects
     .map((object) => ({ ...object, wave: waves.get(keyString(object.key)) ?? 0 }))
     .sort((a, b) => a.wave - b.wave || rank(a) - rank(b));
-}
-
-function keyOfEntry({ group, kind, namespace, name }: InventoryEntry): ObjectKey {
-  return { group, kind, namespace, name };
 }
 
 function rank({ health }: ObservedObject): number {

@@ -2,11 +2,11 @@ import { RELEASE_LABEL, RELEASE_NAMESPACE_LABEL } from '../../api/annotations.ts
 import { type KubeObject, storeKey } from '../../api/object.ts';
 import { labelsOf } from '../../api/ownership.ts';
 import type { KindFacts } from '../../engine/health/subject.ts';
-import type { KubeClient } from '../../kube/client.ts';
+import type { KubeClient, WatchScope } from '../../kube/client.ts';
 import type { ApiResource } from '../../kube/resource.ts';
 import { unlessAborted } from '../../runtime/time/clock.ts';
 import { isForbidden } from '../../kube/transport/errors.ts';
-import { listWatchOf, type WatchScope } from '../../kube/watch/listWatch.ts';
+import { listWatchOf } from '../../kube/watch/listWatch.ts';
 import { Reflector, type ReflectorFault } from '../../kube/watch/reflector.ts';
 import { type Judge, observe, type Observed } from './observed.ts';
 import type { TrackedObject } from './trackedObject.ts';

@@ -1,10 +1,9 @@
 import type { KubeObject } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { watchedFor } from '../../source/read/kinds.ts';
-import type { KubeClient } from '../../kube/client.ts';
+import type { KubeClient, WatchScope } from '../../kube/client.ts';
 import { type ApiResource, CONFIG_MAPS, SECRETS } from '../../kube/resource.ts';
 import { unlessAborted } from '../../runtime/time/clock.ts';
-import type { WatchScope } from '../../kube/watch/listWatch.ts';
 import type { Reflector, ReflectorFault } from '../../kube/watch/reflector.ts';
 import { versionReflector } from '../../kube/watch/versionWatch.ts';
 import { Halt } from '../base/halt.ts';

@@ -4,7 +4,7 @@ import type { Pod } from '../pods/podStatus.ts';
 
 /** What `install` and `upgrade` change in the pods of a program. */
 interface PodSpec {
-  containers: { image: string; args?: string[] }[];
+  containers: { image: string; command?: string[]; args?: string[] }[];
   imagePullSecrets?: { name: string }[];
 }
 

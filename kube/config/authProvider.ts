@@ -1,3 +1,4 @@
+import { messageOf } from '../../runtime/web/errors.ts';
 import type { ConnectionConfig, Credentials } from '../transport/connection.ts';
 import { textOf } from '../transport/errors.ts';
 import { ConfigError } from './kubeconfig.ts';
@@ -57,10 +58,7 @@ async function pluginRunner(
     try {
       await kubeConfig.applyToHTTPSOptions(answer);
     } catch (cause) {
-      throw new ConfigError(
-        `the credential plugin failed: ${cause instanceof Error ? cause.message.trim() : String(cause)}`,
-        { cause },
-      );
+      throw new ConfigError(`the credential plugin failed: ${messageOf(cause).trim()}`, { cause });
     }
     return answer;
   };

@@ -1,10 +1,11 @@
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ConnectionConfig, Impersonation } from '../transport/connection.ts';
 import { type RetryOptions, withRetry } from '../transport/retry.ts';
 import type { Transport } from '../transport/transport.ts';
 import { UndiciTransport, type UndiciTransportOptions } from '../transport/undiciTransport.ts';
 import { contextConnection } from './contextConnection.ts';
-import { exists, kubeconfigFiles } from './files.ts';
+import { kubeconfigFiles } from './files.ts';
 import { inClusterConnection, SERVICE_ACCOUNT_FOLDER } from './inCluster.ts';
 import { ConfigError, readKubeconfigFiles, selectContext } from './kubeconfig.ts';
 
@@ -29,12 +30,12 @@ export interface LoadOptions {
 export async function loadConfig(options: LoadOptions = {}): Promise<ConnectionConfig> {
   const { env = process.env, context, allowExec = false } = options;
 
-  const files = await kubeconfigFiles(options.kubeconfig, env);
+  const files = kubeconfigFiles(options.kubeconfig, env);
   if (files.length > 0) {
     const selected = selectContext(await readKubeconfigFiles(files), context);
     return await contextConnection(selected, { allowExec, allowFiles: true });
   }
-  if (await exists(join(SERVICE_ACCOUNT_FOLDER, 'token'))) return await inClusterConnection(env);
+  if (existsSync(join(SERVICE_ACCOUNT_FOLDER, 'token'))) return await inClusterConnection(env);
   throw new ConfigError(
     'no kubeconfig found: set $KUBECONFIG, create ~/.kube/config, or run in a pod with a service account',
   );

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
+import { messageOf } from '../../runtime/web/errors.ts';
 import type { ConnectionConfig, Impersonation } from '../transport/connection.ts';
 import { isRecord, listOf, textOf } from '../transport/errors.ts';
 import { ConfigError, parseKubeconfig, type SelectedContext, selectContext } from './kubeconfig.ts';
@@ -105,7 +106,7 @@ async function pem(entry: Record<string, unknown>, field: string, trust: Trust):
   try {
     return await readFile(file, 'utf8');
   } catch (cause) {
-    throw new ConfigError(`${field}: ${cause instanceof Error ? cause.message : String(cause)}`, { cause });
+    throw new ConfigError(`${field}: ${messageOf(cause)}`, { cause });
   }
 }
 

@@ -1,4 +1,4 @@
-import { access } from 'node:fs/promises';
+import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { ConfigError } from './kubeconfig.ts';
@@ -8,20 +8,12 @@ import { ConfigError } from './kubeconfig.ts';
  * @returns an empty list if there is no kubeconfig
  * @throws ConfigError if $KUBECONFIG is set but none of its files exists
  */
-export async function kubeconfigFiles(named: string | undefined, env: NodeJS.ProcessEnv): Promise<string[]> {
+export function kubeconfigFiles(named: string | undefined, env: NodeJS.ProcessEnv): string[] {
   if (named !== undefined) return [named];
   const listed = (env['KUBECONFIG'] ?? '').split(delimiter).filter((file) => file !== '');
   const candidates = listed.length > 0 ? listed : [join(env['HOME'] ?? homedir(), '.kube', 'config')];
-  const present = await Promise.all(candidates.map(exists));
-  const found = candidates.filter((_, index) => present[index]);
+  const found = candidates.filter((file) => existsSync(file));
   if (found.length === 0 && listed.length > 0)
     throw new ConfigError(`none of the files in $KUBECONFIG exists: ${listed.join(', ')}`);
   return found;
-}
-
-export async function exists(file: string): Promise<boolean> {
-  return await access(file).then(
-    () => true,
-    () => false,
-  );
 }

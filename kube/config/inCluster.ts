@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { isIPv6 } from 'node:net';
 import { join } from 'node:path';
+import { messageOf } from '../../runtime/web/errors.ts';
 import type { ConnectionConfig } from '../transport/connection.ts';
 import { ConfigError } from './kubeconfig.ts';
 
@@ -33,9 +34,6 @@ export async function inClusterConnection(
       namespace: namespace.trim(),
     };
   } catch (cause) {
-    throw new ConfigError(
-      `the pod's service account cannot be read: ${cause instanceof Error ? cause.message : String(cause)}`,
-      { cause },
-    );
+    throw new ConfigError(`the pod's service account cannot be read: ${messageOf(cause)}`, { cause });
   }
 }

@@ -1,5 +1,7 @@
+import type { YAMLError } from 'yaml';
 import { readFile, stat } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
+import { messageOf } from '../../runtime/web/errors.ts';
 import { isRecord, KubeError, listOf, textOf } from '../transport/errors.ts';
 import { parsePlainYaml } from './plainYaml.ts';
 
@@ -64,9 +66,7 @@ async function readKubeconfigFile(file: string): Promise<Kubeconfig> {
       resolveFiles(entry, dirname(file));
     return config;
   } catch (cause) {
-    throw new ConfigError(`kubeconfig ${file}: ${cause instanceof Error ? cause.message : String(cause)}`, {
-      cause,
-    });
+    throw new ConfigError(`kubeconfig ${file}: ${messageOf(cause)}`, { cause });
   }
 }
 
@@ -120,14 +120,10 @@ async function parseKubeconfigYaml(text: string): Promise<unknown> {
     return first?.toJS({ maxAliasCount: 100 }) as unknown;
   } catch (cause) {
     // Do not include the message of the parser: it quotes the text, which may contain a secret.
-    const place = cause instanceof Error && 'linePos' in cause ? lineOf(cause.linePos) : '';
+    const line = (cause as YAMLError).linePos?.[0].line;
+    const place = line === undefined ? '' : ` (line ${line})`;
     throw new ConfigError(`not a kubeconfig: invalid YAML${place}`);
   }
-}
-
-function lineOf(linePos: unknown): string {
-  const [first] = listOf(linePos);
-  return isRecord(first) ? ` (line ${textOf(String(first['line']))})` : '';
 }
 
 function entries(list: unknown, field: string): Map<string, NamedEntry> {

@@ -1,8 +1,6 @@
 import type { KubeObject } from '../../api/object.ts';
-import type { ApiResource } from '../resource.ts';
+import { builtIn, type ApiResource } from '../resource.ts';
 import { isRecord, listOf, textOf } from '../transport/errors.ts';
-
-const VERBS = ['delete', 'deletecollection', 'get', 'list', 'patch', 'create', 'update', 'watch'];
 
 /**
  * Returns the resources that a CustomResourceDefinition (apiextensions.k8s.io/v1) serves, preferred version
@@ -17,14 +15,9 @@ export function crdResources(crd: KubeObject): ApiResource[] {
     .filter((version) => isRecord(version) && version['served'] === true)
     .map((version) => (isRecord(version) ? textOf(version['name']) : ''))
     .filter((version) => version !== '');
-  return versions.sort(compareVersions).map((version) => ({
-    group,
-    version,
-    kind,
-    plural,
-    namespaced: spec['scope'] === 'Namespaced',
-    verbs: [...VERBS],
-  }));
+  return versions
+    .sort(compareVersions)
+    .map((version) => ({ ...builtIn(group, kind, plural, spec['scope'] === 'Namespaced'), version }));
 }
 
 interface Version {

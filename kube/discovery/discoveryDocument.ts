@@ -71,10 +71,7 @@ function readGroupVersions(body: unknown): Map<string, string[]> {
 function orderedVersions(group: Record<string, unknown>): string[] {
   const preferred = isRecord(group['preferredVersion']) ? textOf(group['preferredVersion']['version']) : '';
   const all = recordsIn(group, 'versions').map((version) => textOf(version['version']));
-  return [
-    ...all.filter((version) => version === preferred),
-    ...all.filter((version) => version !== preferred),
-  ];
+  return all.sort((a, b) => Number(b === preferred) - Number(a === preferred));
 }
 
 /** Excludes subresources and entries without a kind, which can be neither applied nor watched. */
@@ -124,10 +121,8 @@ async function fetchUnder(
     if (known !== undefined && error instanceof ApiError && error.status === 304) return known.groups;
     throw error;
   }
-  const {
-    body,
-    headers: { etag },
-  } = answer;
+  const { body } = answer;
+  const { etag } = answer.headers;
   if (isAggregated(body)) {
     const groups = readAggregated(body);
     if (typeof etag === 'string') tagged.set(root, { etag, groups });

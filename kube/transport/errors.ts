@@ -195,24 +195,16 @@ export function statusError(
 
 function detailsOf(value: unknown): StatusDetails | undefined {
   if (!isRecord(value)) return undefined;
-  const details: StatusDetails = {};
-  for (const field of ['name', 'group', 'kind', 'uid'] as const) {
-    const text = value[field];
-    if (typeof text === 'string') details[field] = clip(text);
-  }
+  const details: StatusDetails = textsIn(value, ['name', 'group', 'kind', 'uid']);
   if (typeof value['retryAfterSeconds'] === 'number') details.retryAfterSeconds = value['retryAfterSeconds'];
-  const causes = listOf(value['causes']).filter(isRecord).map(causeOf);
-  if (causes.length > 0) details.causes = causes;
+  const causes = listOf(value['causes']).filter(isRecord);
+  if (causes.length > 0) details.causes = causes.map((one) => textsIn(one, ['reason', 'message', 'field']));
   return details;
 }
 
-function causeOf(value: Record<string, unknown>): StatusCause {
-  const cause: StatusCause = {};
-  for (const field of ['reason', 'message', 'field'] as const) {
-    const text = value[field];
-    if (typeof text === 'string') cause[field] = clip(text);
-  }
-  return cause;
+function textsIn(value: Record<string, unknown>, fields: readonly string[]): Record<string, string> {
+  const texts = fields.filter((field) => typeof value[field] === 'string');
+  return Object.fromEntries(texts.map((field) => [field, clip(textOf(value[field]))]));
 }
 
 /** Parses `Retry-After` in seconds; the API server never sends a date. */

@@ -1,5 +1,5 @@
 import type { KubeObject } from '../../api/object.ts';
-import type { KubeClient, ListOptions, WatchEvent, WatchOptions } from '../client.ts';
+import type { KubeClient, ListOptions, WatchEvent, WatchOptions, WatchScope } from '../client.ts';
 import { type ListResult, type PagesOptions, readPages } from '../pages.ts';
 import type { ApiResource } from '../resource.ts';
 import type { Clock } from '../../runtime/time/clock.ts';
@@ -13,15 +13,6 @@ import { Watchdog } from '../transport/watchdog.ts';
 export interface ListWatch<T> {
   list(options: ListOptions): Promise<ListResult<T>>;
   watch(options: WatchOptions): AsyncIterable<WatchEvent<T>>;
-}
-
-/** Restricts the mirrored objects; default: all objects of the kind. */
-export interface WatchScope {
-  namespace?: string;
-  labelSelector?: string;
-  fieldSelector?: string;
-  /** Mirror only the metadata. */
-  metadataOnly?: boolean;
 }
 
 /** Creates a ListWatch for a kind. */

@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../api/object.ts';
-import type { KubeClient } from '../client.ts';
+import type { KubeClient, WatchScope } from '../client.ts';
 import type { ApiResource } from '../resource.ts';
-import { listWatchOf, type WatchScope } from './listWatch.ts';
+import { listWatchOf } from './listWatch.ts';
 import { Reflector, type ReflectorOptions } from './reflector.ts';
 
 /** Mirrors only the resourceVersions of objects, to notice changes without loading the content. */

@@ -15,7 +15,7 @@ import { followReleases } from '../../client/session/follow.ts';
 import { getRelease } from '../../client/session/get.ts';
 import { readInventory } from '../../client/session/inventory.ts';
 import type { Session } from '../../client/session/session.ts';
-import { TargetUnreachable, withTarget } from '../../client/session/target.ts';
+import { TargetUnreachable, withTarget, asTarget } from '../../client/session/target.ts';
 import { readinessOf } from '../../client/state/readiness.ts';
 import { printable } from '../../client/text/text.ts';
 import { ChangeLines } from '../page/progress.ts';
@@ -93,14 +93,8 @@ async function reasonsToStay(
 ): Promise<Map<string, string>> {
   if (release.spec.syncPolicy?.deletionPolicy === 'Orphan')
     return new Map(entries.map((entry) => [keyString(entry), 'spec.syncPolicy.deletionPolicy is Orphan']));
-  const previews = await withTarget(session, release, ({ server, client, transport }) => {
-    const target = {
-      name: server,
-      client,
-      watcher: client,
-      discovery: new Discovery(transport),
-      isHome: client === session.client,
-    };
+  const previews = await withTarget(session, release, (there) => {
+    const target = asTarget(there, session, new Discovery(there.transport));
     return previewRemoval(
       { target, home: session.client, release, inventory: new Inventory(entries) },
       io.now(),
@@ -155,32 +149,26 @@ async function untilGone(
 ): Promise<void> {
   const scope = { namespace: session.namespace, name: metadata.name, isAsStored: controller !== undefined };
   const lines = new ChangeLines();
-  await followReleases(
-    session,
-    scope,
-    { changed: () => bell.ring(), signal, warn: warnTo(io) },
-    async (followed) => {
-      let blocker: string | undefined;
-      for (;;) {
-        const release = followed.releases().find((one) => one.metadata.uid === metadata.uid);
-        const inventory = release === undefined ? [] : followed.inventoryOf(release);
-        const left = new Set('unreadable' in inventory ? [] : inventory.map((entry) => keyString(entry)));
-        const { reason, message } =
-          release === undefined ? { reason: '', message: '' } : readinessOf(release);
-        if (reason === 'Deleting' || reason === 'UnexpectedError') blocker = message;
-        const waves = removal.going.map(({ wave, entries }) => {
-          const gone = entries.filter((entry) => !left.has(keyString(entry))).length;
-          return [`delete wave ${wave}`, `${gone} of ${count(entries.length, 'object')} deleted`] as const;
-        });
-        io.stdout.write(
-          lines.changed(
-            new Map([...waves, ...(blocker === undefined ? [] : [['waiting', blocker] as const])]),
-            io.now(),
-          ),
-        );
-        if (release === undefined) return;
-        await bell.heard(signal);
-      }
-    },
-  );
+  await followReleases(session, scope, { bell, signal, warn: warnTo(io) }, async (followed) => {
+    let blocker: string | undefined;
+    for (;;) {
+      const release = followed.releases().find((one) => one.metadata.uid === metadata.uid);
+      const inventory = release === undefined ? [] : followed.inventoryOf(release);
+      const left = new Set('unreadable' in inventory ? [] : inventory.map((entry) => keyString(entry)));
+      const { reason, message } = release === undefined ? { reason: '', message: '' } : readinessOf(release);
+      if (reason === 'Deleting' || reason === 'UnexpectedError') blocker = message;
+      const waves = removal.going.map(({ wave, entries }) => {
+        const gone = entries.filter((entry) => !left.has(keyString(entry))).length;
+        return [`delete wave ${wave}`, `${gone} of ${count(entries.length, 'object')} deleted`] as const;
+      });
+      io.stdout.write(
+        lines.changed(
+          new Map([...waves, ...(blocker === undefined ? [] : [['waiting', blocker] as const])]),
+          io.now(),
+        ),
+      );
+      if (release === undefined) return;
+      await followed.changed();
+    }
+  });
 }

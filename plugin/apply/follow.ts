@@ -49,21 +49,16 @@ export async function followRollouts(
       throw new Unanswered(scope.namespace ?? session.namespace);
     return withoutHopeless(views);
   };
-  return await followReleases(
-    session,
-    scope,
-    { changed: () => bell.ring(), signal, warn: warnTo(io) },
-    (followed) =>
-      showProgress(call, {
-        bell,
-        signal,
-        look: (now) => look(followed, now.getTime()),
-        frame: (views, page) => joinSections(views.map((view) => syncPage(view, page))),
-        lines: linesOf,
-        tellsGone: false,
-        isOver: (views) => views.every(({ state }) => isOver(state)),
-        isTimed: true,
-      }),
+  return await followReleases(session, scope, { bell, signal, warn: warnTo(io) }, (followed) =>
+    showProgress(call, {
+      changed: followed.changed,
+      look: (now) => look(followed, now.getTime()),
+      frame: (views, page) => joinSections(views.map((view) => syncPage(view, page))),
+      lines: linesOf,
+      tellsGone: false,
+      isOver: (views) => views.every(({ state }) => isOver(state)),
+      isTimed: true,
+    }),
   );
 }
 

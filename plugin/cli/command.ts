@@ -4,8 +4,6 @@ import type { Paint } from './paint.ts';
 
 /** One call of a command. */
 export interface Invocation {
-  /** The whole command line after `kubectl convoy`. */
-  args: readonly string[];
   io: Io;
   flags: Flags;
   /** The NAME argument, if the command takes one. */

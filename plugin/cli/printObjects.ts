@@ -1,4 +1,4 @@
-import { groupOf, type KubeObject } from '../../api/object.ts';
+import { withoutManagedFields, keyOf, type KubeObject, type ObjectKey } from '../../api/object.ts';
 import { usageProblem } from '../../client/base/problem.ts';
 import type { Output } from './flags.ts';
 
@@ -19,25 +19,21 @@ export async function dataText(data: unknown, output: 'json' | 'yaml'): Promise<
 
 /** One object, without managedFields, like kubectl prints it. */
 export async function objectText(object: KubeObject, output: DataOutput): Promise<string> {
-  return output === 'name' ? `${nameText(object)}\n` : await dataText(withoutManagedFields(object), output);
+  return output === 'name'
+    ? `${nameText(keyOf(object))}\n`
+    : await dataText(withoutManagedFields(object), output);
 }
 
 /** Several objects as a List, or one name per line. */
 export async function objectsText(objects: readonly KubeObject[], output: DataOutput): Promise<string> {
-  if (output === 'name') return objects.map((object) => `${nameText(object)}\n`).join('');
+  if (output === 'name') return objects.map((object) => `${nameText(keyOf(object))}\n`).join('');
   const list = { apiVersion: 'v1', items: objects.map(withoutManagedFields), kind: 'List', metadata: {} };
   return await dataText(list, output);
 }
 
 /** `release.core.convoy.kumodo.io/podinfo`, as kubectl prints it. */
-function nameText({ apiVersion, kind, metadata }: KubeObject): string {
-  const group = groupOf(apiVersion);
-  return `${kind.toLowerCase()}${group === '' ? '' : `.${group}`}/${metadata.name}`;
-}
-
-function withoutManagedFields(object: KubeObject): KubeObject {
-  const metadata = Object.entries(object.metadata).filter(([field]) => field !== 'managedFields');
-  return { ...object, metadata: Object.fromEntries(metadata) as unknown as KubeObject['metadata'] };
+export function nameText({ group, kind, name }: ObjectKey): string {
+  return `${kind.toLowerCase()}${group === '' ? '' : `.${group}`}/${name}`;
 }
 
 /** @throws CliProblem if the command does not have the format of `--output` */

@@ -3,12 +3,18 @@ import type { Release } from '../../api/release.ts';
 import { count } from '../../api/text.ts';
 import { field, joinSections, type Page, paragraph, section, whatToDo } from '../page/page.ts';
 import { clusterRemedy, secretOf } from '../../engine/summary/clusterRemedies.ts';
+import { statusLine, READY_WORDS, readyCell } from '../page/readiness.ts';
 import { type Column, listTable } from '../page/table.ts';
 import { releaseTable } from '../release/get.ts';
-import { type Readiness, readinessOf } from '../../client/state/readiness.ts';
+import {
+  readinessOf,
+  currentReady,
+  unknownReadiness,
+  READY_TONES,
+  type Readiness,
+} from '../../client/state/readiness.ts';
 import { span } from '../../client/text/span.ts';
 import { ageOf, ago } from '../../client/text/text.ts';
-import { hasNoController } from '../../client/state/liveness.ts';
 
 export interface ClusterPageOptions extends Page {
   /** Show every Release, not only those that are not ready. */
@@ -24,31 +30,15 @@ export function clusterPage(
   releases: readonly Release[],
   page: ClusterPageOptions,
 ): string[] {
+  const standing = clusterStanding(cluster, page.now);
+  const word = { True: 'connected', False: 'not connected', Unknown: 'unknown' }[standing.status];
+  const remark = cluster.spec?.paused === true ? `, ${page.paint('paused', 'warn')}` : '';
   return joinSections([
-    verdict(cluster, page),
-    whatToDo(
-      page,
-      clusterStanding(cluster, page.now).status,
-      clusterRemedy(cluster, clusterStanding(cluster, page.now).reason),
-    ),
+    [statusLine(cluster, standing, { word, remark }, page), ...paragraph(page, standing.message)],
+    whatToDo(page, standing.status, clusterRemedy(cluster, standing.reason)),
     facts(cluster, releases, page),
     releaseLines(cluster, releases, page),
   ]);
-}
-
-function verdict(cluster: Cluster, page: Page): string[] {
-  const { name, namespace = '', deletionTimestamp } = cluster.metadata;
-  const { status, reason, message, since, tone } = clusterStanding(cluster, page.now);
-  const word = { True: 'connected', False: 'not connected', Unknown: 'unknown' }[status];
-  const detail =
-    reason === '-' ? '' : ` (${reason}${since === undefined ? '' : `, for ${ageOf(since, page.now)}`})`;
-  const paused = cluster.spec?.paused === true ? `, ${page.paint('paused', 'warn')}` : '';
-  const deleting =
-    deletionTimestamp === undefined ? '' : `, being deleted for ${ageOf(deletionTimestamp, page.now)}`;
-  return [
-    `${page.paint(`Cluster ${name} in ${namespace}`, 'strong')}: ${page.paint(word, tone)}${detail}${paused}${deleting}`,
-    ...paragraph(page, message),
-  ];
 }
 
 function facts(cluster: Cluster, releases: readonly Release[], page: Page): string[] {
@@ -73,9 +63,9 @@ function serverText({ status = {} }: Cluster, { now }: Page): string {
 
 function releasesText(releases: readonly Release[]): string {
   if (releases.length === 0) return 'none';
-  const words = { True: 'ready', False: 'not ready', Unknown: 'unknown' };
-  const counts = Map.groupBy(releases, (release) => words[readinessOf(release).status]);
-  const parts = Object.values(words).flatMap((word) => {
+
+  const counts = Map.groupBy(releases, (release) => READY_WORDS[readinessOf(release).status]);
+  const parts = Object.values(READY_WORDS).flatMap((word) => {
     const of = counts.get(word)?.length ?? 0;
     return of === 0 ? [] : [`${of} ${word}`];
   });
@@ -109,31 +99,17 @@ const MISSED_CHECKS = 3;
  * Reads whether a Cluster is reachable. An old status counts as Unknown, because a controller that is down leaves its last
  * status behind.
  */
-function clusterStanding({ metadata, status = {} }: Cluster, now: Date): ClusterReadiness {
-  const ready = status.conditions?.find(({ type }) => type === 'Ready');
-  if (ready === undefined) return unknown('no status yet: the controller has not reconciled this Cluster');
-  if (hasNoController(ready)) return unknown(ready.message);
-  const { generation = 0 } = metadata;
-  const { observedGeneration = 0, lastContact } = status;
-  if (observedGeneration < generation)
-    return unknown(
-      `the controller has not reconciled the last change of the spec yet (generation ${generation}, last reconciled ${observedGeneration})`,
-    );
+function clusterStanding(cluster: Cluster, now: Date): Omit<Readiness, 'summary'> {
+  const ready = currentReady(cluster, 'Cluster');
+  if (typeof ready === 'string') return unknownReadiness(ready);
+  const { lastContact } = cluster.status ?? {};
   const { reason, message, lastTransitionTime: since } = ready;
   const silentMs = lastContact === undefined ? 0 : now.getTime() - Date.parse(lastContact);
   if (ready.status === 'True' && silentMs > MISSED_CHECKS * CONTACT_EVERY_MS)
-    return unknown(
+    return unknownReadiness(
       `the controller has not contacted this cluster for ${span(silentMs)} (expected every ${span(CONTACT_EVERY_MS)}): check that it is running`,
     );
-  return { status: ready.status, reason, message, since, tone: TONES[ready.status] };
-}
-
-type ClusterReadiness = Omit<Readiness, 'summary'>;
-
-const TONES = { True: 'good', False: 'bad', Unknown: 'warn' } as const;
-
-function unknown(message: string): ClusterReadiness {
-  return { status: 'Unknown', reason: '-', message, since: undefined, tone: 'warn' };
+  return { status: ready.status, reason, message, since, tone: READY_TONES[ready.status] };
 }
 
 /** The table of `cluster get`, with the columns of `kubectl get clusters` and the reason. */
@@ -142,13 +118,7 @@ export const clusterTable = listTable(columns);
 function columns(wide: boolean, now: Date): Column<Cluster>[] {
   return [
     { header: 'NAME', cell: ({ metadata }) => metadata.name },
-    {
-      header: 'READY',
-      cell: (cluster) => {
-        const { status, tone } = clusterStanding(cluster, now);
-        return { text: status, tone };
-      },
-    },
+    { header: 'READY', cell: (cluster) => readyCell(clusterStanding(cluster, now)) },
     { header: 'REASON', cell: (cluster) => clusterStanding(cluster, now).reason },
     { header: 'VERSION', cell: ({ status }) => status?.serverVersion ?? '-', dropAt: 1 },
     { header: 'RELEASES', cell: ({ status }) => String(status?.releases ?? '-'), dropAt: 3 },
@@ -156,7 +126,8 @@ function columns(wide: boolean, now: Date): Column<Cluster>[] {
     { header: 'AGE', cell: ({ metadata }) => ageOf(metadata.creationTimestamp, now) },
     {
       header: 'MESSAGE',
-      cell: (cluster) => messageOf(cluster, now),
+      cell: (cluster) =>
+        `${cluster.spec?.paused === true ? 'paused; ' : ''}${clusterStanding(cluster, now).message}`,
       shrinkTo: 14,
       dropAt: 2,
     },
@@ -173,11 +144,6 @@ function wideColumns(now: Date): Column<Cluster>[] {
     { header: 'ANSWERED', cell: ({ status }) => ago(status?.lastContact, now), dropAt: 6 },
     { header: 'IN', cell: ({ status }) => latencyText(status?.latencyMilliseconds), dropAt: 4 },
   ];
-}
-
-function messageOf(cluster: Cluster, now: Date): string {
-  const { message } = clusterStanding(cluster, now);
-  return cluster.spec?.paused === true ? `paused; ${message}` : message;
 }
 
 function latencyText(milliseconds: number | undefined): string {

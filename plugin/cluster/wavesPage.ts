@@ -8,6 +8,7 @@ import {
   placeOf,
   standingOf,
 } from '../../engine/waves/clusterWave.ts';
+import { readyCell } from '../page/readiness.ts';
 import { type Cell, type Column, table, type TableOptions } from '../page/table.ts';
 import { readinessOf } from '../../client/state/readiness.ts';
 import { span } from '../../client/text/span.ts';
@@ -55,7 +56,7 @@ export function clusterWavesTable(
   const columns: Column<RankedRelease>[] = [
     { header: 'WAVE', cell: ({ place }) => String(place.wave) },
     { header: 'RELEASE', cell: nameOf },
-    { header: 'READY', cell: ready },
+    { header: 'READY', cell: ({ release }) => readyCell(readinessOf(release)) },
     { header: 'REASON', cell: ({ release }) => readinessOf(release).reason, dropAt: 2 },
     { header: 'NEEDS', cell: ({ place }) => needsText(place), dropAt: 1 },
     { header: 'WAITS FOR', cell: (row) => waitsCell(row, options.now), shrinkTo: 14 },
@@ -65,11 +66,6 @@ export function clusterWavesTable(
 
 function nameOf({ release }: RankedRelease): string {
   return release.metadata.name;
-}
-
-function ready({ release }: RankedRelease): Cell {
-  const { status, tone } = readinessOf(release);
-  return { text: status, tone };
 }
 
 /** What a Release requires of lower waves, such as `healthy within 5m`. */

@@ -9,7 +9,7 @@ import { problemLines } from '../cli/problemLines.ts';
 import { doneText } from '../fleet/act.ts';
 import { askedText, pinnedLines, resumedLines, suspendedLines, unpinnedLines } from '../release/asked.ts';
 import type { ActionResult } from './protocol.ts';
-import { isVerb, type Verb, type Wish } from './wish.ts';
+import type { Verb, Wish } from './wish.ts';
 
 /** How the page shows what the terminal would. */
 export const PLAIN = { width: Infinity, paint: (text: string): string => text };
@@ -74,7 +74,7 @@ export function readWish(sent: unknown): Wish {
   for (const [field, value] of Object.entries(wish))
     if (typeof value !== TYPES[field as keyof Wish])
       throw new CliProblem(`invalid field ${JSON.stringify(field)}`);
-  if (!isVerb(wish.verb)) throw new CliProblem('this action does not exist');
+  if (!Object.hasOwn(ACTIONS, wish.verb)) throw new CliProblem('this action does not exist');
   return { ...wish, namespace: required(wish, 'namespace'), name: required(wish, 'name') };
 }
 

@@ -4,12 +4,12 @@ import { setFlagsFromString } from 'node:v8';
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import { RESOURCES } from '../../api/group.ts';
 import type { Command, Invocation } from '../cli/command.ts';
+import { whileConnected } from '../cli/connected.ts';
 import { warnTo } from '../cli/io.ts';
-import { interruptible } from '../cli/live.ts';
 import { usageProblem } from '../../client/base/problem.ts';
 import { CLIENT_VERSION } from '../../client/base/version.ts';
 import { getNamed, getRelease } from '../../client/session/get.ts';
-import { type Session, withSession } from '../../client/session/session.ts';
+import type { Session } from '../../client/session/session.ts';
 import { Access } from './access.ts';
 import { pageFiles } from './assets.ts';
 import { dataRoutes } from './routes.ts';
@@ -24,49 +24,47 @@ export const dashboard: Command = async (call) => {
   // V8 would answer a burst of events with 70 MiB more heap, and this command runs for hours.
   setFlagsFromString('--semi-space-growth-factor=1');
   setFlagsFromString('--heap-growing-percent=30');
-  return await interruptible(io, (signal) =>
-    withSession(flags, io.env, async (session) => {
-      const path = await pathOf(session, name);
-      const watched = await Watched.open(session, flags.allNamespaces ? undefined : flags.namespace, {
-        signal,
-        warn: warnTo(io),
-      });
-      const access = new Access();
-      const hello = {
-        type: 'hello',
-        cluster: await clusterName(call, session),
-        server: session.server,
-        user: await userOf(session.client),
-        namespace: watched.namespace,
-        isReadOnly: flags.readOnly,
-        version: CLIENT_VERSION,
-      } as const;
-      const routes = { files: pageFiles(), data: dataRoutes(watched, hello) };
-      const server = await serve(routes, access, flags.port);
-      const origin = `http://127.0.0.1:${portOf(server)}`;
-      io.stdout.write(
-        [
-          `Cluster ${hello.cluster}, as ${hello.user}${flags.readOnly ? ', read-only' : ''}`,
-          `${origin}${path}#token=${access.token}`,
-          ...sshHint(call, portOf(server)),
-          io.stdout.isTTY ? '(space) open the browser · (ctrl-c) stop' : '',
-          '',
-        ].join('\n'),
-      );
-      const forget = io.onKey((key) => {
-        if (key === ' ') openBrowser(`${origin}${path}#code=${access.code()}`);
-      });
-      try {
-        await unlessAborted(new Promise(() => undefined), signal);
-        return 0;
-      } finally {
-        forget();
-        server.close();
-        server.closeAllConnections();
-        await watched.ended();
-      }
-    }),
-  );
+  return await whileConnected(call, async (session, signal) => {
+    const path = await pathOf(session, name);
+    const watched = await Watched.open(session, flags.allNamespaces ? undefined : flags.namespace, {
+      signal,
+      warn: warnTo(io),
+    });
+    const access = new Access();
+    const hello = {
+      type: 'hello',
+      cluster: await clusterName(call, session),
+      server: session.server,
+      user: await userOf(session.client),
+      namespace: watched.namespace,
+      isReadOnly: flags.readOnly,
+      version: CLIENT_VERSION,
+    } as const;
+    const routes = { files: pageFiles(), data: dataRoutes(watched, hello) };
+    const server = await serve(routes, access, flags.port);
+    const origin = `http://127.0.0.1:${portOf(server)}`;
+    io.stdout.write(
+      [
+        `Cluster ${hello.cluster}, as ${hello.user}${flags.readOnly ? ', read-only' : ''}`,
+        `${origin}${path}#token=${access.token}`,
+        ...sshHint(call, portOf(server)),
+        io.stdout.isTTY ? '(space) open the browser · (ctrl-c) stop' : '',
+        '',
+      ].join('\n'),
+    );
+    const forget = io.onKey((key) => {
+      if (key === ' ') openBrowser(`${origin}${path}#code=${access.code()}`);
+    });
+    try {
+      await unlessAborted(new Promise(() => undefined), signal);
+      return 0;
+    } finally {
+      forget();
+      server.close();
+      server.closeAllConnections();
+      await watched.ended();
+    }
+  });
 };
 
 /** `release/shop` becomes `/releases/apps/shop`. @throws CliProblem if it does not exist */

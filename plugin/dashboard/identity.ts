@@ -1,16 +1,11 @@
 import { RESOURCES } from '../../api/group.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { ownUser, hasRight } from '../../kube/reviews.ts';
-import { ApiError } from '../../kube/transport/errors.ts';
+import { ApiError, unless } from '../../kube/transport/errors.ts';
 
 /** The user name, as the API server knows it. */
 export async function userOf(client: KubeClient): Promise<string> {
-  try {
-    return (await ownUser(client)) ?? 'not known';
-  } catch (error) {
-    if (error instanceof ApiError) return 'not known';
-    throw error;
-  }
+  return (await ownUser(client).catch(unless((error) => error instanceof ApiError))) ?? 'not known';
 }
 
 /** @returns the right that the user lacks, such as `patch releases in apps`; undefined if there is none */

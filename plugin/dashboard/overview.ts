@@ -1,5 +1,6 @@
 import { storeKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
+import { defined } from '../../engine/objects/value.ts';
 import { type StateName, STATES } from '../../engine/summary/standing.ts';
 import { clusterOf } from '../../engine/waves/clusterWave.ts';
 import { rankReleases } from '../cluster/wavesPage.ts';
@@ -106,8 +107,6 @@ function folded(rows: readonly Row[], holders: ReadonlyMap<string, string>): str
 }
 
 function countOf(states: readonly StateName[]): Overview['counts'] {
-  const counts: Overview['counts'] = {};
-  for (const state of states) counts[state] = (counts[state] ?? 0) + 1;
-  const order = Object.keys(STATES) as StateName[];
-  return Object.fromEntries(order.flatMap((state) => (state in counts ? [[state, counts[state]]] : [])));
+  const byState = Map.groupBy(states, (state): string => state);
+  return defined(Object.fromEntries(Object.keys(STATES).map((state) => [state, byState.get(state)?.length])));
 }

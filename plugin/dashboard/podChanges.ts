@@ -1,5 +1,5 @@
 import type { KubeObject } from '../../api/object.ts';
-import type { KubeClient } from '../../kube/client.ts';
+import type { KubeClient, ObjectName } from '../../kube/client.ts';
 import { PODS } from '../../kube/resource.ts';
 import { isForbidden } from '../../kube/transport/errors.ts';
 import { versionReflector } from '../../kube/watch/versionWatch.ts';
@@ -10,18 +10,13 @@ const PAUSE_MS = 1_000;
 /** Kubernetes keeps this many characters of the name of a workload in the names of its pods. */
 const NAME_PREFIX = 50;
 
-interface Workload {
-  namespace: string;
-  name: string;
-}
-
 /** Notices changes of the pods on a page. A pod that starts to crash often changes nothing in its Release. */
 export class PodChanges {
   readonly #client: KubeClient;
   readonly #stream: Stream;
   /** By namespace. */
   readonly #watches = new Map<string, AbortController>();
-  #workloads: readonly Workload[] = [];
+  #workloads: readonly Required<ObjectName>[] = [];
   #isDue = false;
   count = 0;
 
@@ -31,7 +26,7 @@ export class PodChanges {
   }
 
   /** Replaces the workloads whose pods are watched. */
-  follow(workloads: readonly Workload[]): void {
+  follow(workloads: readonly Required<ObjectName>[]): void {
     this.#workloads = workloads;
     const namespaces = new Set(workloads.map(({ namespace }) => namespace));
     for (const [namespace, watch] of this.#watches) {
@@ -56,7 +51,7 @@ export class PodChanges {
   }
 
   readonly #seen = ({ metadata: pod }: KubeObject): void => {
-    const owns = ({ namespace, name }: Workload): boolean =>
+    const owns = ({ namespace, name }: Required<ObjectName>): boolean =>
       pod.namespace === namespace && pod.name.startsWith(name.slice(0, NAME_PREFIX));
     if (this.#isDue || !this.#workloads.some(owns)) return;
     this.#isDue = true;

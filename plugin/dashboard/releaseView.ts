@@ -1,12 +1,14 @@
 import { limitText } from '../../api/duration.ts';
 import type { AllowedDrift, Release } from '../../api/release.ts';
 import { withPods } from '../../client/why/readWhy.ts';
+import { defined } from '../../engine/objects/value.ts';
 import { type PodGroup, podGroupText } from '../../engine/pods/podGroups.ts';
 import { hasPods } from '../../kube/find.ts';
 import { type WhyObject, nextStep, type WhyReport, whyReport } from '../../client/why/whyReport.ts';
 import { readInventory } from '../../client/session/inventory.ts';
 import type { WaveState } from '../../client/state/waveStates.ts';
 import { printable, shortDigest } from '../../client/text/text.ts';
+import { timeOf } from '../waves/page.ts';
 import { nextLimit } from './limit.ts';
 import { releaseOffers, versionBefore } from './offers.ts';
 import type {
@@ -79,6 +81,7 @@ function elsewhere(report: WhyReport, cluster: string): WhyReport {
 function waveLine(wave: WaveState, shown: WaveObject[]): WaveLine {
   const { number, applied, healthy, standing, gate, startedAt, completedAt } = wave;
   const until = 'verdict' in standing ? standing.verdict.until : undefined;
+  const limit = gate?.limitMs === undefined ? undefined : limitText(gate.limitMs);
   return {
     number,
     objects: wave.objects,
@@ -86,16 +89,8 @@ function waveLine(wave: WaveState, shown: WaveObject[]): WaveLine {
     healthy: healthy ?? null,
     state: standing.phase,
     shown,
-    ...(startedAt === undefined ? {} : { startedAt }),
-    ...(completedAt === undefined ? {} : { completedAt }),
-    ...(gate === undefined
-      ? {}
-      : {
-          gate: {
-            ...(gate.limitMs === undefined ? {} : { limit: limitText(gate.limitMs) }),
-            ...(until === undefined ? {} : { until: new Date(until).toISOString() }),
-          },
-        }),
+    ...defined({ startedAt, completedAt }),
+    ...(gate && { gate: defined({ limit, until: timeOf(until) }) }),
   };
 }
 

@@ -2,6 +2,7 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { usageProblem } from '../../client/base/problem.ts';
+import { listenAt } from '../../runtime/web/listen.ts';
 import type { Access } from './access.ts';
 
 /** Answers one request. */
@@ -36,7 +37,7 @@ export async function serve(routes: Routes, access: Access, wanted: number | und
   });
   for (let port = wanted ?? FIRST_PORT; ; port++) {
     try {
-      await listen(server, port);
+      await listenAt(server, { host: '127.0.0.1', port });
       return server;
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code !== 'EADDRINUSE') throw error;
@@ -48,13 +49,6 @@ export async function serve(routes: Routes, access: Access, wanted: number | und
 
 export function portOf(server: Server): number {
   return (server.address() as AddressInfo).port;
-}
-
-async function listen(server: Server, port: number): Promise<void> {
-  const { promise, resolve, reject } = Promise.withResolvers<undefined>();
-  server.once('error', reject);
-  server.listen(port, '127.0.0.1', () => resolve(undefined));
-  await promise.finally(() => server.off('error', reject));
 }
 
 interface Context {

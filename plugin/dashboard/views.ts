@@ -1,3 +1,4 @@
+import type { ObjectName } from '../../kube/client.ts';
 import { fleetView } from './fleetView.ts';
 import { lackedRight } from './identity.ts';
 import { PodChanges } from './podChanges.ts';
@@ -56,13 +57,8 @@ export function framed(
   };
 }
 
-interface Place {
-  namespace: string;
-  name: string;
-}
-
 /** One Release. It is read again only if it, its inventory or its pods have changed. */
-export function releaseOf(watched: Watched, stream: Stream, at: Place): View {
+export function releaseOf(watched: Watched, stream: Stream, at: Required<ObjectName>): View {
   const { client } = watched.session;
   const lacks = askedOnce(() => lackedRight(client, 'patch', 'Release', at.namespace));
   const pods = new PodChanges(client, stream);
@@ -92,7 +88,7 @@ export function releaseOf(watched: Watched, stream: Stream, at: Place): View {
 }
 
 /** One Fleet with its rollout. @param find text in the names of its members */
-export function fleetOf(watched: Watched, at: Place, find: string): View {
+export function fleetOf(watched: Watched, at: Required<ObjectName>, find: string): View {
   const lacks = askedOnce(() => lackedRight(watched.session.client, 'create', 'FleetAction', at.namespace));
   const fresh = onlyNew();
   return async () => {
@@ -108,6 +104,6 @@ function askedOnce<T>(ask: () => Promise<T>): () => Promise<T> {
   return async () => (known ??= { answer: await ask() }).answer;
 }
 
-function gone({ namespace, name }: Place): Message {
+function gone({ namespace, name }: Required<ObjectName>): Message {
   return { type: 'gone', name: `${namespace}/${name}` };
 }

@@ -4,15 +4,16 @@ import type { Fleet } from '../../api/fleet/fleet.ts';
 import type { FleetRollout } from '../../api/fleet/rollout.ts';
 import type { FleetWave } from '../../api/fleet/wave.ts';
 import { RESOURCES } from '../../api/group.ts';
-import type { KubeObject } from '../../api/object.ts';
+import { withoutManagedFields, type KubeObject } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import type { ReleaseSet } from '../../api/set.ts';
 import type { Warn } from '../../client/base/problem.ts';
+import type { WatchScope } from '../../kube/client.ts';
 import { ConfigError } from '../../kube/config/kubeconfig.ts';
 import type { ApiResource } from '../../kube/resource.ts';
 import { backoffDelay } from '../../runtime/time/backoff.ts';
 import { ApiError, isForbidden, isNotFound } from '../../kube/transport/errors.ts';
-import { listWatchOf, type WatchScope } from '../../kube/watch/listWatch.ts';
+import { listWatchOf } from '../../kube/watch/listWatch.ts';
 import { Reflector } from '../../kube/watch/reflector.ts';
 import { newestFirst } from '../fleet/lists.ts';
 import { type FleetState, stateOf } from '../../client/fleet/read.ts';
@@ -208,6 +209,7 @@ export class Watched {
         void this.#lost(error);
       },
       backoff: BACKOFF,
+      // They are more than half of a Release in memory, and no page shows them.
       transform: withoutManagedFields,
     });
     reflector.onChange(changed);
@@ -258,12 +260,6 @@ export class Watched {
 /** A right is missing, or a kind: an older Convoy has no Fleets. */
 function isMissing(error: unknown): boolean {
   return isForbidden(error) || isNotFound(error);
-}
-
-/** They are more than half of a Release in memory, and no page shows them. */
-function withoutManagedFields<T extends KubeObject>(object: T): T {
-  const { managedFields: _, ...metadata } = object.metadata;
-  return { ...object, metadata };
 }
 
 /** A watch would not say that Releases cannot be listed at all, for example because Convoy is not installed. */

@@ -2,11 +2,12 @@ import type { InventoryEntry } from '../../api/inventory.ts';
 import { keyString, type ObjectKey } from '../../api/object.ts';
 import { ownerLabels } from '../../api/ownership.ts';
 import type { Release } from '../../api/release.ts';
+import { count } from '../../api/text.ts';
 import { imagesIn } from '../../engine/objects/images.ts';
 import { podsOf } from '../../apply/pods.ts';
 import { podState } from '../../engine/pods/podState.ts';
 import { hasPods, labelSelectorText, workloadOf } from '../../kube/find.ts';
-import { ApiError, isForbidden } from '../../kube/transport/errors.ts';
+import { ApiError, isForbidden, unless } from '../../kube/transport/errors.ts';
 import pMap from 'p-map';
 import type { Session } from '../../client/session/session.ts';
 import { currentRender, observedOf, type WaveState } from '../../client/state/waveStates.ts';
@@ -68,19 +69,11 @@ async function readImages(
     async (entry) => {
       const resource = workloadOf(entry);
       if (resource === undefined) return [];
-      try {
-        const { items } = await client.list(resource, {
-          namespace: entry.namespace,
-          labelSelector,
-          limit: MAX_LISTED,
-        });
-        return items.map(
-          (item) => [keyString({ ...entry, name: item.metadata.name }), imagesOf(item)] as const,
-        );
-      } catch (error) {
-        if (!isForbidden(error)) throw error;
-        return [];
-      }
+      const scope = { namespace: entry.namespace, labelSelector, limit: MAX_LISTED };
+      const { items = [] } = (await client.list(resource, scope).catch(unless(isForbidden))) ?? {};
+      return items.map(
+        (item) => [keyString({ ...entry, name: item.metadata.name }), imagesOf(item)] as const,
+      );
     },
     { concurrency: AT_ONCE },
   );
@@ -107,9 +100,7 @@ export async function podLines(
     const hide = await hidingFor(session, release);
     const pods = ((await podsOf(session.client, key))?.pods ?? []).map((pod) => {
       const { severity, reason, restarts } = podState(pod, Date.now());
-      const state = printable(
-        restarts === 0 ? reason : `${reason}, ${restarts} restart${restarts === 1 ? '' : 's'}`,
-      );
+      const state = printable(restarts === 0 ? reason : `${reason}, ${count(restarts, 'restart')}`);
       return { name: pod.metadata.name, severity, state, images: imagesOf(pod).map(hide) };
     });
     pods.sort((a, b) => SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity));

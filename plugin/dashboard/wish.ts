@@ -30,10 +30,6 @@ export const FLEET_VERBS = [
 ] as const;
 export type Verb = (typeof RELEASE_VERBS)[number] | (typeof FLEET_VERBS)[number];
 
-export function isVerb(verb: string): verb is Verb {
-  return ([...RELEASE_VERBS, ...FLEET_VERBS] as string[]).includes(verb);
-}
-
 /** The arguments after `kubectl convoy`. The page shows them as the command that does the same. */
 export function argumentsOf(wish: Wish): string[] {
   const { verb, namespace, name, reason, force, to, version, expedite, skipCanary } = wish;

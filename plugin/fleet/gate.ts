@@ -2,11 +2,10 @@ import { limitText } from '../../api/duration.ts';
 import { RESOURCES } from '../../api/group.ts';
 import { LONGEST_TIMER_MS } from '../../runtime/time/clock.ts';
 import type { Command } from '../cli/command.ts';
+import { whileConnected } from '../cli/connected.ts';
 import { warnTo } from '../cli/io.ts';
-import { Bell, interruptible } from '../cli/live.ts';
 import { CliProblem, usageProblem } from '../../client/base/problem.ts';
 import { getNamed } from '../../client/session/get.ts';
-import { withSession } from '../../client/session/session.ts';
 import type { FleetState } from '../../client/fleet/read.ts';
 import { followFleet } from './watch.ts';
 import { promotionOf } from '../../engine/fleet/members/promotion.ts';
@@ -19,47 +18,40 @@ const DEFAULT_TIMEOUT_MS = 600_000;
  * @returns 0 when the rollout has completed and all members are ready
  * @throws CliProblem with exit code 1 if the rollout was paused, aborted or replaced, 124 if it took too long
  */
-export const fleetGate: Command = async ({ flags, name = '', io }) => {
+export const fleetGate: Command = async (call) => {
+  const { flags, name = '', io } = call;
   const { version, allowUnready, timeoutMs = DEFAULT_TIMEOUT_MS } = flags;
   if (version === undefined)
     throw usageProblem('--version is required', 'add --version and the version to wait for');
-  return await interruptible(io, (interrupted) =>
-    withSession(flags, io.env, async (session) => {
-      await getNamed(session, RESOURCES.Fleet, name);
-      const bell = new Bell();
-      const timeout = AbortSignal.timeout(Math.min(timeoutMs, LONGEST_TIMER_MS));
-      const signal = AbortSignal.any([interrupted, timeout]);
-      let last = 'its state is not known';
-      try {
-        return await followFleet(
-          session,
-          name,
-          { changed: () => bell.ring(), signal, warn: warnTo(io) },
-          async (read) => {
-            for (;;) {
-              const outcome = judge(name, read(), version, allowUnready);
-              if ('passed' in outcome) {
-                io.stdout.write(`${outcome.passed}\n`);
-                return 0;
-              }
-              if (outcome.waits !== last) io.stderr.write(`Waiting: ${outcome.waits}\n`);
-              last = outcome.waits;
-              await bell.heard(signal);
-            }
-          },
-        );
-      } catch (error) {
-        if (error !== timeout.reason) throw error;
-        throw new CliProblem(
-          `Fleet ${name} has not completed ${version} within ${limitText(timeoutMs)}: ${last}`,
-          {
-            hints: [`to see what it waits for: kubectl convoy fleet why ${name} -n ${session.namespace}`],
-            exitCode: 124,
-          },
-        );
-      }
-    }),
-  );
+  return await whileConnected(call, async (session, interrupted) => {
+    await getNamed(session, RESOURCES.Fleet, name);
+    const timeout = AbortSignal.timeout(Math.min(timeoutMs, LONGEST_TIMER_MS));
+    const signal = AbortSignal.any([interrupted, timeout]);
+    let last = 'its state is not known';
+    try {
+      return await followFleet(session, name, { signal, warn: warnTo(io) }, async (read, changed) => {
+        for (;;) {
+          const outcome = judge(name, read(), version, allowUnready);
+          if ('passed' in outcome) {
+            io.stdout.write(`${outcome.passed}\n`);
+            return 0;
+          }
+          if (outcome.waits !== last) io.stderr.write(`Waiting: ${outcome.waits}\n`);
+          last = outcome.waits;
+          await changed();
+        }
+      });
+    } catch (error) {
+      if (error !== timeout.reason) throw error;
+      throw new CliProblem(
+        `Fleet ${name} has not completed ${version} within ${limitText(timeoutMs)}: ${last}`,
+        {
+          hints: [`to see what it waits for: kubectl convoy fleet why ${name} -n ${session.namespace}`],
+          exitCode: 124,
+        },
+      );
+    }
+  });
 };
 
 /** @throws CliProblem if the version did not make it */

@@ -3,12 +3,11 @@ import type { FleetRollout } from '../../api/fleet/rollout.ts';
 import type { FleetWave } from '../../api/fleet/wave.ts';
 import { RESOURCES } from '../../api/group.ts';
 import type { Invocation } from '../cli/command.ts';
+import { whileConnected } from '../cli/connected.ts';
 import { warnTo } from '../cli/io.ts';
-import { Bell, interruptible } from '../cli/live.ts';
-import type { ControllerWatchOptions } from '../../client/session/controllerWatch.ts';
-import { withMirrors } from '../../client/session/follow.ts';
+import { withMirrors, type Following, type NextChange } from '../../client/session/follow.ts';
 import { getNamed } from '../../client/session/get.ts';
-import { type Session, withSession } from '../../client/session/session.ts';
+import type { Session } from '../../client/session/session.ts';
 import { type FleetState, stateOf } from '../../client/fleet/read.ts';
 import { showProgress } from '../page/progress.ts';
 import { fleetPage } from './statusPage.ts';
@@ -16,25 +15,21 @@ import { conditionOf } from './table.ts';
 
 /** `fleet status NAME --watch`: shows the Fleet until the user interrupts it or the Fleet is deleted. */
 export async function watchFleet(invocation: Invocation): Promise<number> {
-  const { flags, io, name = '' } = invocation;
-  return await interruptible(io, (signal) =>
-    withSession(flags, io.env, async (session) => {
-      await getNamed(session, RESOURCES.Fleet, name);
-      const bell = new Bell();
-      await followFleet(session, name, { changed: () => bell.ring(), signal, warn: warnTo(io) }, (look) =>
-        showProgress(invocation, {
-          bell,
-          signal,
-          look,
-          frame: (state, page) =>
-            state === undefined ? [`Fleet ${name} was deleted.`] : fleetPage(state, page),
-          lines: (state) => new Map(state && [[name, lineOf(state)]]),
-          isOver: (state) => state === undefined,
-        }),
-      );
-      return 0;
-    }),
-  );
+  const { io, name = '' } = invocation;
+  return await whileConnected(invocation, async (session, signal) => {
+    await getNamed(session, RESOURCES.Fleet, name);
+    await followFleet(session, name, { signal, warn: warnTo(io) }, (look, changed) =>
+      showProgress(invocation, {
+        changed,
+        look,
+        frame: (state, page) =>
+          state === undefined ? [`Fleet ${name} was deleted.`] : fleetPage(state, page),
+        lines: (state) => new Map(state && [[name, lineOf(state)]]),
+        isOver: (state) => state === undefined,
+      }),
+    );
+    return 0;
+  });
 }
 
 /**
@@ -44,11 +39,11 @@ export async function watchFleet(invocation: Invocation): Promise<number> {
 export async function followFleet<T>(
   session: Session,
   name: string,
-  options: ControllerWatchOptions,
-  use: (read: () => FleetState | undefined) => Promise<T>,
+  options: Following,
+  use: (read: () => FleetState | undefined, changed: NextChange) => Promise<T>,
 ): Promise<T> {
   const { namespace } = session;
-  return await withMirrors(session, options, async (mirror, controllers) => {
+  return await withMirrors(session, options, async (mirror, changed, controllers) => {
     const fleets = mirror<Fleet>(RESOURCES.Fleet, { namespace, fieldSelector: `metadata.name=${name}` });
     const rollouts = mirror<FleetRollout>(RESOURCES.FleetRollout, { namespace });
     const waves = mirror<FleetWave>(RESOURCES.FleetWave, { namespace });
@@ -59,7 +54,7 @@ export async function followFleet<T>(
       if (fleet === undefined) return undefined;
       const state = stateOf(controllers.shown(fleet), rollouts.list(), waves.list());
       return { ...state, silence: controllers.silenceOf(fleet) };
-    });
+    }, changed);
   });
 }
 

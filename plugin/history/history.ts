@@ -1,8 +1,8 @@
 import type { Command, Invocation } from '../cli/command.ts';
-import { explain } from '../../client/base/explain.ts';
+import { asTrouble } from '../../client/base/explain.ts';
 import { textOf, warnTo } from '../cli/io.ts';
 import { dataText, outputOf } from '../cli/printObjects.ts';
-import { asTrouble, usageProblem } from '../../client/base/problem.ts';
+import { usageProblem } from '../../client/base/problem.ts';
 import { getRelease } from '../../client/session/get.ts';
 import { withSession } from '../../client/session/session.ts';
 import { historyData, historyTable } from './pages.ts';
@@ -20,9 +20,7 @@ export const releaseHistory: Command = async (invocation) => {
   }
   if (word === 'diff' && first !== undefined && second !== undefined && more.length === 0) {
     const { diffRenders } = await import('./renders.ts');
-    return await diffRenders(invocation, first, second).catch((error: unknown) => {
-      throw asTrouble(explain(error));
-    });
+    return await diffRenders(invocation, first, second).catch(asTrouble);
   }
   const { name = '', words } = invocation;
   throw usageProblem(

@@ -18,11 +18,11 @@ import {
 } from '../../engine/installation/installation.ts';
 import { serverVersion, OLDEST, isTooOld } from '../../kube/serverVersion.ts';
 import type { Command, Invocation } from '../cli/command.ts';
-import { interruptible } from '../cli/live.ts';
+import { whileConnected } from '../cli/connected.ts';
 import { dataText } from '../cli/printObjects.ts';
 import { CliProblem, usageProblem } from '../../client/base/problem.ts';
 import { CLIENT_VERSION } from '../../client/base/version.ts';
-import { namespaceOfContext, type Session, withSession } from '../../client/session/session.ts';
+import { namespaceOfContext, type Session } from '../../client/session/session.ts';
 import { askGrant } from './askGrant.ts';
 import { defaultImage, pullSecretsOf } from './image.ts';
 import {
@@ -83,28 +83,25 @@ async function run(call: Invocation, verb: 'install' | 'upgrade'): Promise<numbe
   const { flags, io } = call;
   if (flags.controllerArgs.includes('--act-as-controller')) io.stderr.write(ACTS_AS_CONTROLLER);
   const timeout = AbortSignal.timeout(flags.timeoutMs ?? DEFAULT_TIMEOUT_MS);
-  return await interruptible(io, (interrupted) =>
-    withSession(flags, io.env, async (session) => {
-      const signal = AbortSignal.any([interrupted, timeout]);
-      // Each of the requests that run at the same time listens to it.
-      setMaxListeners(0, signal);
-      let isBegun = false;
-      try {
-        const records = await findRecords(session.client);
-        const before = earlier(records, session, call, verb);
-        const settings = settingsOf(call, before, session.namespace);
-        if (before === undefined && !flags.force) requireAlone(settings, records);
-        const grant =
-          flags.grant ?? (before === undefined ? await askGrant(call, session.namespace) : 'none');
-        await bring({ call, session, settings, before, grant, signal }, () => (isBegun = true));
-        return 0;
-      } catch (error) {
-        if (isBegun as boolean) io.stderr.write(INCOMPLETE[verb]);
-        if (error === timeout.reason) throw tooLate(call);
-        throw error;
-      }
-    }),
-  );
+  return await whileConnected(call, async (session, interrupted) => {
+    const signal = AbortSignal.any([interrupted, timeout]);
+    // Each of the requests that run at the same time listens to it.
+    setMaxListeners(0, signal);
+    let isBegun = false;
+    try {
+      const records = await findRecords(session.client);
+      const before = earlier(records, session, call, verb);
+      const settings = settingsOf(call, before, session.namespace);
+      if (before === undefined && !flags.force) requireAlone(settings, records);
+      const grant = flags.grant ?? (before === undefined ? await askGrant(call, session.namespace) : 'none');
+      await bring({ call, session, settings, before, grant, signal }, () => (isBegun = true));
+      return 0;
+    } catch (error) {
+      if (isBegun as boolean) io.stderr.write(INCOMPLETE[verb]);
+      if (error === timeout.reason) throw tooLate(call);
+      throw error;
+    }
+  });
 }
 
 /** Finds the installation to change. @throws CliProblem if it is not possible to tell which, or if it is newer */

@@ -7,7 +7,6 @@ import {
 } from '../../engine/installation/programState.ts';
 import type { Pod } from '../../engine/pods/podStatus.ts';
 import { PODS, DEPLOYMENTS } from '../../kube/resource.ts';
-import { Bell } from '../cli/live.ts';
 import { CliProblem } from '../../client/base/problem.ts';
 import { readLogLines } from '../../client/pods/readPods.ts';
 import { withMirrors } from '../../client/session/follow.ts';
@@ -25,8 +24,7 @@ export async function untilReady(
   { note, signal }: { note: Note; signal: AbortSignal },
 ): Promise<string> {
   const { name, namespace = '' } = wanted.metadata;
-  const bell = new Bell();
-  return await withMirrors(session, { changed: () => bell.ring(), signal, warn: note }, async (mirror) => {
+  return await withMirrors(session, { signal, warn: note }, async (mirror, changed) => {
     const deployments = mirror<Program>(DEPLOYMENTS, { namespace, fieldSelector: `metadata.name=${name}` });
     const pods = mirror<Pod>(PODS, { namespace, labelSelector: `app.kubernetes.io/name=${name}` });
     await Promise.all([deployments.first, pods.first]);
@@ -38,7 +36,7 @@ export async function untilReady(
       if (state.phase === 'ready') return state.text;
       if (state.phase === 'failed') throw await failure(session, deployment, state);
       note(state.text);
-      await bell.heard(signal);
+      await changed();
     }
   });
 }

@@ -1,9 +1,8 @@
 import type { Command } from '../cli/command.ts';
-import { interruptible } from '../cli/live.ts';
+import { whileConnected } from '../cli/connected.ts';
 import { usageProblem } from '../../client/base/problem.ts';
 import { install } from '../install/install.ts';
 import { applyObjects } from '../install/objects.ts';
-import { withSession } from '../../client/session/session.ts';
 
 /** `install`, and `install --local`, with which an administrator prepares a cluster for users who run the controller themselves. */
 export const installOrPrepare: Command = async (call) => {
@@ -11,15 +10,13 @@ export const installOrPrepare: Command = async (call) => {
   if (!flags.local) return await install(call);
   if (flags.dryRun) throw usageProblem('--local and --dry-run cannot be used together', 'remove one of them');
   const { installApi, rolesForUsers } = await import('./api.ts');
-  return await interruptible(io, (signal) =>
-    withSession(flags, io.env, async ({ client }) => {
-      const done = await installApi(client, signal);
-      await applyObjects(client, rolesForUsers(), { force: flags.force, signal });
-      io.stdout.write(`${done ?? 'The CRDs in the cluster are of a later version, and stay.'}
+  return await whileConnected(call, async ({ client }, signal) => {
+    const done = await installApi(client, signal);
+    await applyObjects(client, rolesForUsers(), { force: flags.force, signal });
+    io.stdout.write(`${done ?? 'The CRDs in the cluster are of a later version, and stay.'}
 To let a user run commands with --local in a namespace:
   kubectl -n NAMESPACE create rolebinding convoy-local --clusterrole=convoy-local --user=USER
 `);
-      return 0;
-    }),
-  );
+    return 0;
+  });
 };

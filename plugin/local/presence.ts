@@ -1,10 +1,10 @@
 import { RESOURCES } from '../../api/group.ts';
-import type { KubeObject } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
+import type { Program } from '../../engine/installation/programState.ts';
 import { unless, unlessGone, isForbidden } from '../../kube/transport/errors.ts';
 import { CliProblem } from '../../client/base/problem.ts';
 import { readLiveness } from '../../client/session/controllers.ts';
-import { findControllers } from '../../client/session/inventory.ts';
+import { findControllers, flagOf } from '../../client/session/inventory.ts';
 import type { Session } from '../../client/session/session.ts';
 import { leaseOf } from '../../client/state/liveness.ts';
 
@@ -18,21 +18,17 @@ export type Presence =
   | { is: 'unseen' }
   | { is: 'impossible' };
 
-interface Deployment extends KubeObject {
-  spec?: { replicas?: number; template?: { spec?: { containers?: { args?: string[] }[] } } };
-}
-
 /** Enough to meet a Release that a controller has reconciled. */
 const SOME = 20;
 
 export async function presenceIn(session: Session, namespace: string): Promise<Presence> {
   const [releases, deployments = []] = await Promise.all([
     session.client.list<Release>(RESOURCES.Release, { namespace, limit: SOME }).catch(unlessGone),
-    findControllers<Deployment>(session).catch(unless(isForbidden)),
+    findControllers(session).catch(unless(isForbidden)),
   ]);
   if (releases === undefined) return { is: 'impossible' };
-  const manages = (one: Deployment): boolean => (namespaceOf(one) ?? namespace) === namespace;
-  const installed = deployments.find((one) => manages(one) && one.spec?.replicas !== 0)?.metadata;
+  const manages = (one: Program): boolean => (flagOf(one, '--namespace') ?? namespace) === namespace;
+  const installed = deployments.find((one) => manages(one) && one.spec.replicas !== 0)?.metadata;
   if (installed !== undefined)
     return { is: 'there', how: `it is the Deployment ${installed.name} in ${installed.namespace ?? ''}` };
   const reconciled = releases.items.filter(
@@ -50,12 +46,6 @@ export async function presenceIn(session: Session, namespace: string): Promise<P
   return unelected === undefined
     ? { is: 'unseen' }
     : { is: 'likely', how: `one without leader election has written the status of Release ${unelected}` };
-}
-
-/** The only namespace that a controller manages. */
-function namespaceOf({ spec }: Deployment): string | undefined {
-  const args = (spec?.template?.spec?.containers ?? []).flatMap((container) => container.args ?? []);
-  return /(?:^| )--namespace[= ](\S+)/.exec(args.join(' '))?.[1];
 }
 
 /**

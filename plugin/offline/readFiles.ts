@@ -1,8 +1,11 @@
 import { readdir, readFile, stat } from 'node:fs/promises';
-import { join, relative } from 'node:path';
+import { join } from 'node:path';
+import { objectsOfFile } from '../../engine/render/toObjects.ts';
+import type { KubeObject } from '../../api/object.ts';
 import { manifestText } from '../../engine/source/encoding.ts';
 import type { TextFile } from '../../engine/source/files.ts';
 import { CliProblem } from '../../client/base/problem.ts';
+import type { Invocation } from '../cli/command.ts';
 
 /** The path of what `-f -` reads. */
 export const STDIN = 'stdin';
@@ -45,7 +48,7 @@ async function readPath(name: string, budget: ReadLimits): Promise<TextFile[]> {
     const paths = (await listFolder(name, 0)).sort();
     if (paths.length === 0) throw noManifests(name);
     const files: TextFile[] = [];
-    for (const path of paths) files.push(await readOne(join(name, path), budget));
+    for (const path of paths) files.push(await readOne(path, budget));
     return files;
   } catch (error) {
     if (error instanceof CliProblem) throw error;
@@ -57,20 +60,14 @@ async function readPath(name: string, budget: ReadLimits): Promise<TextFile[]> {
   }
 }
 
-/**
- * Lists the manifests in a folder and its subfolders.
- * @returns paths relative to the folder
- */
+/** Lists the manifests in a folder and its subfolders. */
 async function listFolder(folder: string, depth: number): Promise<string[]> {
   if (depth > MAX_DEPTH) throw new CliProblem(`${folder} is nested more than ${MAX_DEPTH} folders deep`);
   const found: string[] = [];
   for (const entry of await readdir(folder, { withFileTypes: true })) {
     const path = join(folder, entry.name);
-    if (entry.isDirectory() && !SKIPPED.has(entry.name)) {
-      found.push(...(await listFolder(path, depth + 1)).map((inner) => join(entry.name, inner)));
-    } else if (entry.isFile() && YAML_FILE.test(entry.name)) {
-      found.push(relative(folder, path));
-    }
+    if (entry.isDirectory() && !SKIPPED.has(entry.name)) found.push(...(await listFolder(path, depth + 1)));
+    else if (entry.isFile() && YAML_FILE.test(entry.name)) found.push(path);
   }
   return found;
 }
@@ -116,4 +113,9 @@ export function noManifests(folder: string): CliProblem {
     why: ['the folder contains no .yaml, .yml or .json files'],
     hints: ['pass the folder that contains the manifests, or a single file'],
   });
+}
+
+/** The objects in the files that `-f` names. @throws CliProblem, RenderError */
+export async function readObjects({ flags, io }: Invocation): Promise<KubeObject[]> {
+  return (await readFiles(flags.filenames, io.stdin)).flatMap(objectsOfFile).map(({ object }) => object);
 }

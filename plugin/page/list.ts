@@ -13,9 +13,9 @@ import { withSession } from '../../client/session/session.ts';
 export function getObjects<T extends Reconciled>(resource: ApiResource, tableOf: ListTable<T>): Command {
   const { kind } = resource;
   return async (invocation) => {
-    const { flags, name, io } = invocation;
+    const { flags, name, io, width, paint } = invocation;
     rejectConflictingFlags(invocation, kind);
-    const { output } = flags;
+    const { output, allNamespaces, headers } = flags;
     const { items, shown, namespace } = await withSession(flags, io.env, async (session) => {
       const found =
         name === undefined
@@ -23,11 +23,12 @@ export function getObjects<T extends Reconciled>(resource: ApiResource, tableOf:
           : [await getNamed<T>(session, resource, name)];
       return { items: found, shown: await asShown(session, found, warnTo(io)), namespace: session.namespace };
     });
+    const page = { now: io.now(), allNamespaces, headers, width, paint };
     const [named] = name === undefined ? [] : items;
     // As with kubectl, data is printed as it is stored.
     if (isDataOutput(output))
       io.stdout.write(await (named === undefined ? objectsText(items, output) : objectText(named, output)));
-    else if (items.length > 0) io.stdout.write(tableText(tableOf, shown, invocation));
+    else if (items.length > 0) io.stdout.write(textOf(tableOf(shown, { ...page, wide: output === 'wide' })));
     else io.stderr.write(nothingFound(kind, flags.allNamespaces ? undefined : namespace, flags.selector));
     return 0;
   };
@@ -55,17 +56,6 @@ export function scopeOf(
     ...(flags.allNamespaces ? {} : { namespace }),
     ...(flags.selector === undefined ? {} : { labelSelector: flags.selector }),
   };
-}
-
-function tableText<T>(
-  tableOf: ListTable<T>,
-  items: readonly T[],
-  { flags, io, paint, width }: Invocation,
-): string {
-  const { output, allNamespaces, headers } = flags;
-  return textOf(
-    tableOf(items, { now: io.now(), wide: output === 'wide', allNamespaces, headers, width, paint }),
-  );
 }
 
 function nothingFound(kind: string, namespace: string | undefined, selector: string | undefined): string {

@@ -1,7 +1,8 @@
+import type { NextChange } from '../../client/session/follow.ts';
 import { timestamp } from '../../engine/status/conditions.ts';
 import { printable } from '../../client/text/text.ts';
 import type { Invocation } from '../cli/command.ts';
-import { type Bell, Live } from '../cli/live.ts';
+import { Live } from '../cli/live.ts';
 import type { Page } from './page.ts';
 
 /** How often times are drawn again. */
@@ -12,9 +13,7 @@ export type ProgressLines = ReadonlyMap<string, string>;
 
 /** How a state that changes is read and shown. */
 export interface Progress<State> {
-  /** Rings when it may have changed. */
-  bell: Bell;
-  signal: AbortSignal;
+  changed: NextChange;
   look: (now: Date) => State | Promise<State>;
   /** The page that is redrawn on a terminal. */
   frame: (state: State, page: Page) => string[];
@@ -30,7 +29,7 @@ export interface Progress<State> {
 /** Shows a state until it is over. @throws the reason of the signal */
 export async function showProgress<State>(
   { io, paint }: Pick<Invocation, 'io' | 'paint'>,
-  { bell, signal, look, frame, lines, isOver, isTimed = false, tellsGone = true }: Progress<State>,
+  { changed, look, frame, lines, isOver, isTimed = false, tellsGone = true }: Progress<State>,
 ): Promise<State> {
   const live = new Live(io);
   const changes = new ChangeLines({ tellsGone });
@@ -41,7 +40,7 @@ export async function showProgress<State>(
       if (live.isLive) live.draw(frame(state, { now, width: io.stdout.columns ?? Infinity, paint }));
       else io.stdout.write(changes.changed(lines(state, now), now));
       if (isOver(state)) return state;
-      await bell.heard(signal, live.isLive || isTimed ? CLOCK_MS : undefined);
+      await changed(live.isLive || isTimed ? CLOCK_MS : undefined);
     }
   } finally {
     live.end();

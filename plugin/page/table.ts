@@ -24,14 +24,11 @@ export interface TableOptions {
 }
 
 /** Options for the table of a `get` command. */
-export interface ListTableOptions {
+export interface ListTableOptions extends Required<TableOptions> {
   now: Date;
   wide: boolean;
   /** Whether the objects are from several namespaces. */
   allNamespaces: boolean;
-  headers: boolean;
-  width: number;
-  paint: Paint;
 }
 
 /** Formats the table of a `get` command. */

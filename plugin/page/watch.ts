@@ -1,11 +1,10 @@
 import type { Release } from '../../api/release.ts';
 import type { Invocation } from '../cli/command.ts';
+import { whileConnected } from '../cli/connected.ts';
 import { warnTo } from '../cli/io.ts';
-import { Bell, interruptible } from '../cli/live.ts';
 import type { Page } from './page.ts';
 import { type Followed, followReleases } from '../../client/session/follow.ts';
 import { getRelease } from '../../client/session/get.ts';
-import { withSession } from '../../client/session/session.ts';
 import { showProgress, type ProgressLines } from './progress.ts';
 
 /** The two formats of a command with `--watch`. */
@@ -22,28 +21,19 @@ export interface WatchView {
  */
 export async function watchReleases(invocation: Invocation, view: WatchView): Promise<number> {
   const { flags, name, io } = invocation;
-  return await interruptible(io, (signal) =>
-    withSession(flags, io.env, async (session) => {
-      if (name !== undefined) await getRelease(session, name);
-      const bell = new Bell();
-      const scope = { namespace: flags.allNamespaces ? undefined : session.namespace, name };
-      const nothing = name === undefined ? 'No Releases found.' : `Release ${name} was deleted.`;
-      await followReleases(
-        session,
-        scope,
-        { changed: () => bell.ring(), signal, warn: warnTo(io) },
-        (followed) =>
-          showProgress(invocation, {
-            bell,
-            signal,
-            look: () => followed.releases(),
-            frame: (releases, page) =>
-              releases.length > 0 ? view.frame(releases, followed, page) : [nothing],
-            lines: (releases, now) => view.lines(releases, followed, now),
-            isOver: (releases) => name !== undefined && releases.length === 0,
-          }),
-      );
-      return 0;
-    }),
-  );
+  return await whileConnected(invocation, async (session, signal) => {
+    if (name !== undefined) await getRelease(session, name);
+    const scope = { namespace: flags.allNamespaces ? undefined : session.namespace, name };
+    const nothing = name === undefined ? 'No Releases found.' : `Release ${name} was deleted.`;
+    await followReleases(session, scope, { signal, warn: warnTo(io) }, (followed) =>
+      showProgress(invocation, {
+        changed: followed.changed,
+        look: () => followed.releases(),
+        frame: (releases, page) => (releases.length > 0 ? view.frame(releases, followed, page) : [nothing]),
+        lines: (releases, now) => view.lines(releases, followed, now),
+        isOver: (releases) => name !== undefined && releases.length === 0,
+      }),
+    );
+    return 0;
+  });
 }

@@ -1,28 +1,20 @@
 import type { Cluster } from '../../api/cluster.ts';
 import { RESOURCES } from '../../api/group.ts';
-import type { KubeObject } from '../../api/object.ts';
 import { count } from '../../api/text.ts';
-import { asTrouble, CliProblem } from '../../client/base/problem.ts';
+import { CliProblem } from '../../client/base/problem.ts';
 import { type CommitsDiff, diffCommits } from '../../client/pull/diffCommits.ts';
-import { objectsOfFile } from '../../engine/render/toObjects.ts';
 import type { Command, Invocation } from '../cli/command.ts';
 import { textOf } from '../cli/io.ts';
 import { dataText, outputOf } from '../cli/printObjects.ts';
 import { Progress } from '../diff/progress.ts';
-import { readFiles } from '../offline/readFiles.ts';
+import { readObjects } from '../offline/readFiles.ts';
 import { joinSections } from '../page/page.ts';
 import { markdownOf } from './markdown.ts';
 import { blocksOf, summaryOf } from './page.ts';
-import { explain } from '../../client/base/explain.ts';
+import { explain, asTrouble } from '../../client/base/explain.ts';
 
 /** `diff --base REF`. Exit code 0: no changes, 1: changes, 2: it cannot find out. */
-export const diffOfCommits: Command = async (call) => {
-  try {
-    return await diff(call);
-  } catch (error) {
-    throw asTrouble(explain(error));
-  }
-};
+export const diffOfCommits: Command = (call) => diff(call).catch(asTrouble);
 
 async function diff(call: Invocation): Promise<number> {
   const { flags, io } = call;
@@ -40,7 +32,7 @@ async function diff(call: Invocation): Promise<number> {
   const clusters = new Map<string, Promise<Cluster[]>>();
   const report = await diffCommits({
     ...{ base, url, namespace, folder: process.cwd(), env: io.env, onProgress: progress.show },
-    given: await givenObjects(call),
+    given: await readObjects(call),
     clustersIn: (where) => {
       const found = clusters.get(where) ?? clustersIn(call, where);
       clusters.set(where, found);
@@ -61,11 +53,6 @@ async function diff(call: Invocation): Promise<number> {
       hints: ['if they are kept elsewhere, add them: -f releases.yaml'],
     });
   return report.releases.length + report.others.length > 0 ? 1 : 0;
-}
-
-async function givenObjects({ flags, io }: Invocation): Promise<KubeObject[]> {
-  const files = await readFiles(flags.filenames, io.stdin);
-  return files.flatMap((file) => objectsOfFile(file).map(({ object }) => object));
 }
 
 async function clustersIn({ flags, io }: Invocation, namespace: string): Promise<Cluster[]> {

@@ -23,7 +23,6 @@ import { type Session, withSession } from '../../client/session/session.ts';
 import { span } from '../../client/text/span.ts';
 import { printable } from '../../client/text/text.ts';
 import { textOf } from '../cli/io.ts';
-import { Bell } from '../cli/live.ts';
 import { objectText, outputOf } from '../cli/printObjects.ts';
 import { namedObject } from './namedObject.ts';
 import { checkPaths, pointerOf } from './editedPaths.ts';
@@ -146,10 +145,8 @@ async function whenTaken(
           (one) => keyString(one) !== keyString(wanted) || ids.has(allowanceId(one)),
         )
       : (status?.allowedDrift ?? []).some((one) => allowanceId(one) === allowanceId(wanted));
-  const bell = new Bell();
   const signal = AbortSignal.timeout(Math.min(limitMs, LONGEST_TIMER_MS));
-  const options = { changed: () => bell.ring(), signal, warn: () => undefined };
-  return await withMirrors(session, options, async (mirror) => {
+  return await withMirrors(session, { signal, warn: () => undefined }, async (mirror, changed) => {
     const releases = mirror<Release>(RESOURCES.Release, {
       namespace,
       fieldSelector: `metadata.name=${name}`,
@@ -158,7 +155,7 @@ async function whenTaken(
     for (;;) {
       const taken = releases.list().find(isTaken);
       if (taken !== undefined) return taken;
-      await bell.heard(signal);
+      await changed();
     }
   }).catch((error: unknown) => {
     if (!signal.aborted) throw error;

@@ -2,13 +2,12 @@ import { formatDuration } from '../../api/duration.ts';
 import type { Release } from '../../api/release.ts';
 import { LONGEST_TIMER_MS } from '../../runtime/time/clock.ts';
 import type { Invocation } from '../cli/command.ts';
+import { whileConnected } from '../cli/connected.ts';
 import { warnTo } from '../cli/io.ts';
-import { Bell, interruptible } from '../cli/live.ts';
 import { dataText } from '../cli/printObjects.ts';
 import { CliProblem } from '../../client/base/problem.ts';
 import { patientOf, remedyFor } from '../../engine/summary/remedies.ts';
 import { type Followed, followReleases } from '../../client/session/follow.ts';
-import { withSession } from '../../client/session/session.ts';
 import { readinessOf } from '../../client/state/readiness.ts';
 import {
   type Asked,
@@ -30,55 +29,47 @@ const DEFAULT_TIMEOUT_MS = 600_000;
  */
 export async function followSync(invocation: Invocation): Promise<number> {
   const { flags, name = '', io } = invocation;
-  return await interruptible(io, (interrupted) =>
-    withSession(flags, io.env, async (session) => {
-      const asked = await requestSync(session, name, flags);
-      if (!isData(invocation)) io.stdout.write(askedText(asked));
-      if (asked.release.status?.local !== undefined) {
-        const { presenceIn } = await import('../local/presence.ts');
-        if ((await presenceIn(session, session.namespace)).is === 'unseen') throw notHandled(asked.release);
-      }
-      const bell = new Bell();
-      const limitMs = flags.timeoutMs ?? DEFAULT_TIMEOUT_MS;
-      const timeout = AbortSignal.timeout(Math.min(limitMs, LONGEST_TIMER_MS));
-      const signal = AbortSignal.any([interrupted, timeout]);
-      const follower = new SyncFollower(asked.request.id, asked.release);
-      const since = io.now().getTime();
-      let { release } = asked;
-      const look = (followed: Followed): SyncView => {
-        const [found] = followed.releases();
-        const state: SyncState =
-          found === undefined ? { phase: 'failed', why: 'the Release was deleted' } : follower.see(found);
-        release = found ?? release;
-        const request = { ...asked.request, id: follower.id };
-        return { release, inventory: followed.inventoryOf(release), state, request, since };
-      };
-      try {
-        const scope = { namespace: session.namespace, name };
-        const view = await followReleases(
-          session,
-          scope,
-          { changed: () => bell.ring(), signal, warn: warnTo(io) },
-          (followed) =>
-            showProgress(isData(invocation) ? silent(invocation) : invocation, {
-              bell,
-              signal,
-              look: () => look(followed),
-              frame: syncPage,
-              lines: syncLines,
-              tellsGone: false,
-              isOver: ({ state }) => state.phase === 'done' || state.phase === 'failed',
-            }),
-        );
-        io.stdout.write(await resultText(view, asked, invocation));
-        return 0;
-      } catch (error) {
-        if (error === timeout.reason) throw timeoutProblem(release, limitMs);
-        if (interrupted.aborted) io.stderr.write('The sync continues without this command.\n');
-        throw error;
-      }
-    }),
-  );
+  return await whileConnected(invocation, async (session, interrupted) => {
+    const asked = await requestSync(session, name, flags);
+    if (!isData(invocation)) io.stdout.write(askedText(asked));
+    if (asked.release.status?.local !== undefined) {
+      const { presenceIn } = await import('../local/presence.ts');
+      if ((await presenceIn(session, session.namespace)).is === 'unseen') throw notHandled(asked.release);
+    }
+    const limitMs = flags.timeoutMs ?? DEFAULT_TIMEOUT_MS;
+    const timeout = AbortSignal.timeout(Math.min(limitMs, LONGEST_TIMER_MS));
+    const signal = AbortSignal.any([interrupted, timeout]);
+    const follower = new SyncFollower(asked.request.id, asked.release);
+    const since = io.now().getTime();
+    let { release } = asked;
+    const look = (followed: Followed): SyncView => {
+      const [found] = followed.releases();
+      const state: SyncState =
+        found === undefined ? { phase: 'failed', why: 'the Release was deleted' } : follower.see(found);
+      release = found ?? release;
+      const request = { ...asked.request, id: follower.id };
+      return { release, inventory: followed.inventoryOf(release), state, request, since };
+    };
+    try {
+      const scope = { namespace: session.namespace, name };
+      const view = await followReleases(session, scope, { signal, warn: warnTo(io) }, (followed) =>
+        showProgress(isData(invocation) ? silent(invocation) : invocation, {
+          changed: followed.changed,
+          look: () => look(followed),
+          frame: syncPage,
+          lines: syncLines,
+          tellsGone: false,
+          isOver: ({ state }) => state.phase === 'done' || state.phase === 'failed',
+        }),
+      );
+      io.stdout.write(await resultText(view, asked, invocation));
+      return 0;
+    } catch (error) {
+      if (error === timeout.reason) throw timeoutProblem(release, limitMs);
+      if (interrupted.aborted) io.stderr.write('The sync continues without this command.\n');
+      throw error;
+    }
+  });
 }
 
 function notHandled({ metadata: { name, namespace = '' } }: Release): CliProblem {

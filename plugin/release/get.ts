@@ -1,6 +1,7 @@
 import { RESOURCES } from '../../api/group.ts';
 import type { Release } from '../../api/release.ts';
 import { getObjects } from '../page/list.ts';
+import { readyCell } from '../page/readiness.ts';
 import { type Cell, type Column, listTable } from '../page/table.ts';
 import { conditionOf, readinessOf, toneOf } from '../../client/state/readiness.ts';
 import { ageOf, shortDigest } from '../../client/text/text.ts';
@@ -12,7 +13,7 @@ export const releaseGet = getObjects<Release>(RESOURCES.Release, releaseTable);
 function columns(wide: boolean, now: Date): Column<Release>[] {
   return [
     { header: 'NAME', cell: (release) => release.metadata.name },
-    { header: 'READY', cell: ready },
+    { header: 'READY', cell: (release) => readyCell(readinessOf(release)) },
     { header: 'REASON', cell: (release) => readinessOf(release).reason },
     {
       header: 'REVISION',
@@ -38,11 +39,6 @@ const WIDE: readonly Column<Release>[] = [
   { header: 'CLUSTER', cell: (release) => release.spec.clusterRef?.name ?? '-', dropAt: 4 },
   { header: 'OBJECTS', cell: (release) => String(release.status?.inventory?.entries ?? '-'), dropAt: 5 },
 ];
-
-function ready(release: Release): Cell {
-  const { status, tone } = readinessOf(release);
-  return { text: status, tone };
-}
 
 function conditionCell(release: Release, type: 'Applied' | 'Healthy'): Cell {
   const condition = conditionOf(release, type);

@@ -1,6 +1,7 @@
-import { describe, type ObjectKey, type ObjectMeta } from '../../api/object.ts';
+import { describe, storeKey, type ObjectKey, type ObjectMeta } from '../../api/object.ts';
 import { closest, firstLines } from '../../api/text.ts';
 import { CliProblem, usageProblem } from '../../client/base/problem.ts';
+import { nameText } from '../cli/printObjects.ts';
 
 /** Those of kubectl, for the kinds that are edited most. */
 const SHORT_NAMES: Readonly<Record<string, string>> = {
@@ -48,7 +49,7 @@ export function namedObject(
   if (first !== undefined)
     throw new CliProblem(`${text} stands for ${found.length} objects of Release ${release}`, {
       why: firstLines(found, NAMED, describe),
-      hints: [`name the namespace and the group, as in ${fullName(first)}`],
+      hints: [`name the namespace and the group, as in ${storeKey({ ...first, name: nameText(first) })}`],
     });
   const nearName = closest(
     name,
@@ -76,8 +77,4 @@ function isOfType({ group, kind }: ObjectKey, type: string): boolean {
 
 function shortName({ kind, name }: ObjectKey): string {
   return `${kind.toLowerCase()}/${name}`;
-}
-
-function fullName({ group, kind, namespace, name }: ObjectKey): string {
-  return `${namespace === '' ? '' : `${namespace}/`}${kind.toLowerCase()}${group === '' ? '' : `.${group}`}/${name}`;
 }

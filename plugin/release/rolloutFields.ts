@@ -8,7 +8,7 @@ import { readinessOf } from '../../client/state/readiness.ts';
 import { span } from '../../client/text/span.ts';
 import { ageOf, ago, shortDigest } from '../../client/text/text.ts';
 import { excuseText, fieldsText } from '../../engine/status/allowances.ts';
-import { conditionOf } from '../../engine/status/conditions.ts';
+import { conditionOf, timestamp } from '../../engine/status/conditions.ts';
 import { rollbackTarget, rollsBack, deadlineMsOf } from '../../engine/rollout/rollout.ts';
 
 /** Page fields for the suspension, the pin, the emergency edits and the rollout of a Release, as far as it has them. */
@@ -34,8 +34,7 @@ export function rolloutLine(release: Release): string | undefined {
   const { state, renderRef, message = '' } = rollout;
   const isTimed = state === 'Progressing' && !HELD.has(readinessOf(release).reason);
   const deadline = isTimed ? deadlineOf(release, rollout) : undefined;
-  const until =
-    deadline === undefined ? '' : ` until ${new Date(deadline).toISOString().replace(/\.\d+Z$/, 'Z')}`;
+  const until = deadline === undefined ? '' : ` until ${timestamp(new Date(deadline))}`;
   return `${state} (${shortDigest(renderRef)})${until}${message === '' ? '' : `: ${message}`}`;
 }
 

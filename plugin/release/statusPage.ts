@@ -3,8 +3,10 @@ import { DEFAULTS } from '../../api/limits.ts';
 import { describe } from '../../api/object.ts';
 import type { HealthCounts, Release, RenderRecord } from '../../api/release.ts';
 import { count } from '../../api/text.ts';
+import { summarise } from '../../engine/health/assessment.ts';
 import { field, joinSections, type Page, paragraph, section, whatToDo } from '../page/page.ts';
 import { patientOf, remedyFor, remedyForSilence } from '../../engine/summary/remedies.ts';
+import { statusLine, READY_WORDS } from '../page/readiness.ts';
 import { type Column, table } from '../page/table.ts';
 import type { InventoryView } from '../../client/session/inventory.ts';
 import { conditionOf, readinessOf, reasonOf, toneOf } from '../../client/state/readiness.ts';
@@ -127,23 +129,15 @@ function kindsText(inventory: readonly InventoryEntry[]): string {
 }
 
 function healthText(objects: readonly ObjectView[]): string {
-  const counted: HealthCounts = { healthy: 0, progressing: 0, degraded: 0, unknown: 0 };
-  for (const { health } of objects) if (health !== undefined) counted[COUNTED[health.state]] += 1;
+  const counted = summarise(objects.flatMap(({ health }) => health ?? [])).counts;
   const waiting = objects.filter(({ isApplied }) => !isApplied).length;
   return waiting === 0 ? countsText(counted) : `${countsText(counted)}; ${waiting} not applied yet`;
 }
 
-const COUNTED = {
-  Healthy: 'healthy',
-  Unknown: 'unknown',
-  Progressing: 'progressing',
-  Degraded: 'degraded',
-} as const satisfies Record<State, keyof HealthCounts>;
-
 /** Counts such as `4 Healthy, 1 Degraded`. */
 function countsText(counts: HealthCounts): string {
   const parts = STATES.toReversed().flatMap((state) => {
-    const number = counts[COUNTED[state]];
+    const number = counts[state.toLowerCase() as Lowercase<State>];
     return number === 0 ? [] : [`${number} ${state}`];
   });
   return parts.length === 0 ? 'health not assessed' : parts.join(', ');
@@ -177,15 +171,10 @@ export function releasePage(release: Release, options: ReleasePageOptions): stri
 }
 
 function verdict(release: Release, page: Page): string[] {
-  const { name, namespace = '', deletionTimestamp } = release.metadata;
-  const { status, reason, summary, message, since, tone } = readinessOf(release);
-  const word = { True: 'ready', False: 'not ready', Unknown: 'unknown' }[status];
-  const detail =
-    reason === '-' ? '' : ` (${reason}${since === undefined ? '' : `, for ${ageOf(since, page.now)}`})`;
-  const deleting =
-    deletionTimestamp === undefined ? '' : `, being deleted for ${ageOf(deletionTimestamp, page.now)}`;
+  const readiness = readinessOf(release);
+  const { status, summary, message } = readiness;
   return [
-    `${page.paint(`Release ${name} in ${namespace}`, 'strong')}: ${page.paint(word, tone)}${detail}${deleting}`,
+    statusLine(release, readiness, { word: READY_WORDS[status] }, page),
     ...paragraph(page, summary),
     ...(message === summary ? [] : paragraph(page, message)),
   ];

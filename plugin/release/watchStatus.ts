@@ -11,14 +11,11 @@ export async function watchStatus(invocation: Invocation): Promise<number> {
   return await watchReleases(invocation, {
     frame: (releases, followed, page) =>
       releases.flatMap((release) =>
-        releasePage(release, {
-          ...page,
-          ...{ inventory: followed.inventoryOf(release), wide: output === 'wide' },
-        }),
+        releasePage(release, { ...page, inventory: followed.inventoryOf(release), wide: output === 'wide' }),
       ),
     lines: (releases, followed, now) =>
       new Map([
-        ...waveLines(releases, (release) => followed.inventoryOf(release), now),
+        ...waveLines(releases, followed.inventoryOf, now),
         ...releases.flatMap((release) =>
           rolloutTold(release).map(([about, text]) => [`${storeKey(release)} ${about}`, text] as const),
         ),

@@ -4,10 +4,9 @@ import { usageProblem } from '../../client/base/problem.ts';
 import { getNamed } from '../../client/session/get.ts';
 import { type Session, withSession } from '../../client/session/session.ts';
 import { planSet } from '../../client/sets/plan.ts';
-import { objectsOfFile } from '../../engine/render/toObjects.ts';
 import type { Command, Invocation } from '../cli/command.ts';
 import { outputOf } from '../cli/printObjects.ts';
-import { readFiles } from '../offline/readFiles.ts';
+import { readObjects } from '../offline/readFiles.ts';
 import { setsAmong } from '../offline/setFiles.ts';
 import { printResult } from '../page/print.ts';
 import { setPlanPage } from './pages.ts';
@@ -33,11 +32,8 @@ export const setPlan: Command = async (call) => {
   return plan.conflicts.length > 0 ? 1 : 0;
 };
 
-async function inFiles({ flags, io }: Invocation, { namespace }: Session): Promise<ReleaseSet> {
-  const objects = (await readFiles(flags.filenames, io.stdin)).flatMap((file) =>
-    objectsOfFile(file).map(({ object }) => object),
-  );
-  const { sets } = await setsAmong(objects, namespace);
+async function inFiles(call: Invocation, { namespace }: Session): Promise<ReleaseSet> {
+  const { sets } = await setsAmong(await readObjects(call), namespace);
   const [set] = sets;
   if (set === undefined || sets.length > 1)
     throw usageProblem(`the files have ${sets.length} ReleaseSets`, 'pass a file with one');

@@ -1,8 +1,10 @@
 import { formatDuration, limitText } from '../../api/duration.ts';
 import type { Release } from '../../api/release.ts';
+import { timestamp } from '../../engine/status/conditions.ts';
 import type { Gate, ObservedObject } from '../../engine/waves/gate.ts';
 import { headline, joinSections, type Page, paragraph } from '../page/page.ts';
 import type { ProgressLines } from '../page/progress.ts';
+import { READY_WORDS } from '../page/readiness.ts';
 import { type Cell, type Column, table, type TableOptions } from '../page/table.ts';
 import type { InventoryView } from '../../client/session/inventory.ts';
 import { readinessOf } from '../../client/state/readiness.ts';
@@ -46,7 +48,7 @@ export function waveLine(wave: WaveState): string {
 
 function untilText({ standing }: WaveState): string {
   if (standing.phase !== 'waits' || standing.verdict.until === undefined) return '';
-  return ` until ${new Date(standing.verdict.until).toISOString().replace(/\.\d+Z$/, 'Z')}`;
+  return ` until ${timestamp(new Date(standing.verdict.until))}`;
 }
 
 export interface WaveTableOptions extends TableOptions {
@@ -68,7 +70,7 @@ export function waveTable(waves: readonly WaveState[], options: WaveTableOptions
       ? [{ header: 'COMPLETED', cell: ({ completedAt }: WaveState) => ago(completedAt, now), dropAt: 1 }]
       : []),
     { header: 'GATE', cell: ({ gate }) => gateText(gate), dropAt: 4 },
-    { header: 'STATE', cell: (wave) => ({ text: stateText(wave, now), tone: toneOf(wave.standing) }) },
+    { header: 'STATE', cell: (wave) => ({ text: stateText(wave, now), tone: TONES[wave.standing.phase] }) },
   ];
   return table(columns, waves, options);
 }
@@ -114,10 +116,6 @@ const TONES: Readonly<Record<WaveStanding['phase'], Tone>> = {
   due: 'warn',
   behind: 'dim',
 };
-
-function toneOf({ phase }: WaveStanding): Tone {
-  return TONES[phase];
-}
 
 function appliedCell({ applied, objects }: WaveState): Cell {
   return { text: String(applied), tone: applied < objects ? 'warn' : 'plain' };
@@ -206,10 +204,10 @@ function wavesSection(release: Release, inventory: InventoryView, options: Waves
     const why = reason === '-' ? message : `${reason}: ${message}`;
     return headline(options, subject, `: no wave applied: ${why}`, status === 'True' ? 'plain' : tone);
   }
-  const word = { True: 'ready', False: 'not ready', Unknown: 'unknown' }[status];
+
   const detail = reason === '-' ? ` (${message})` : ` (${reason}, for ${ageOf(since, options.now)})`;
   return [
-    ...headline(options, subject, `: ${word}${detail}`, tone),
+    ...headline(options, subject, `: ${READY_WORDS[status]}${detail}`, tone),
     ...waveTable(waves, options),
     ...('unreadable' in inventory
       ? paragraph(options, `cannot read gates and objects: ${inventory.unreadable}`)

@@ -1,11 +1,9 @@
 import { formatDuration } from '../../api/duration.ts';
 import type { StageName } from '../../api/inventory.ts';
-import { describe, type ObjectKey } from '../../api/object.ts';
+import { describe } from '../../api/object.ts';
 import { count } from '../../api/text.ts';
 import type { Command, Invocation } from '../cli/command.ts';
-import type { Flags } from '../cli/flags.ts';
-import { textOf } from '../cli/io.ts';
-import { dataText } from '../cli/printObjects.ts';
+import { nameText } from '../cli/printObjects.ts';
 import { CliProblem, usageProblem } from '../../client/base/problem.ts';
 import { planInput } from '../offline/input.ts';
 import { readManifests } from '../offline/manifests.ts';
@@ -13,6 +11,8 @@ import { planOffline, type PlanReport, type PlanStage, type PlanWave } from '../
 import { joinSections, type Page, section } from '../page/page.ts';
 import { cut, printable, wrap } from '../../client/text/text.ts';
 import { withoutDecrypted } from '../offline/decrypted.ts';
+import { durationOf } from './page.ts';
+import { printResult } from '../page/print.ts';
 
 /**
  * `waves plan -f FILE…` shows offline how manifests would be applied; `waves plan NAME` does the same for a Release with its
@@ -21,12 +21,12 @@ import { withoutDecrypted } from '../offline/decrypted.ts';
  * @throws CliProblem with exit code 1 if the controller would reject the manifests
  */
 export const wavesPlan: Command = async (invocation) => {
-  const { flags, io, paint, width } = invocation;
   const plan = await planFor(invocation);
-  const page = { now: io.now(), width, paint };
-  const { output } = flags;
-  io.stdout.write(
-    output === 'table' || output === 'wide' ? textOf(planPage(plan, page)) : await planText(plan, output),
+  // One name per line, in the order in which the objects are applied.
+  const names = (): string[] =>
+    plan.waves.flatMap(({ stages }) => stages.flatMap(({ objects }) => objects.map(nameText)));
+  await printResult(invocation, planData(plan), (page) =>
+    invocation.flags.output === 'name' ? names() : planPage(plan, page),
   );
   if (plan.problems.length > 0) throw planProblem(plan);
   return 0;
@@ -63,37 +63,16 @@ function planProblem({ problems }: PlanReport): CliProblem {
   });
 }
 
-async function planText(
-  plan: PlanReport,
-  output: Exclude<Flags['output'], 'table' | 'wide'>,
-): Promise<string> {
-  return output === 'name' ? namesText(plan) : await dataText(planData(plan), output);
-}
-
-/** One name per line, in the order in which the objects are applied. */
-function namesText({ waves }: PlanReport): string {
-  const keys = waves.flatMap(({ stages }) => stages.flatMap(({ objects }) => objects));
-  return keys.map((key) => `${nameText(key)}\n`).join('');
-}
-
-function nameText({ group, kind, name }: ObjectKey): string {
-  return `${kind.toLowerCase()}${group === '' ? '' : `.${group}`}/${name}`;
-}
-
 function planData({ waves, ...plan }: PlanReport): unknown {
   return {
     ...plan,
     waves: waves.map(({ number, gate, stages }) => ({
       number,
-      ...(gate === undefined ? {} : { gate: gateData(gate.after, gate.limitMs) }),
+      ...(gate === undefined ? {} : { gate: { afterWave: gate.after, limit: durationOf(gate.limitMs) } }),
       stages,
     })),
     kept: plan.kept.map(describe),
   };
-}
-
-function gateData(afterWave: number, limitMs: number | undefined): unknown {
-  return { afterWave, ...(limitMs === undefined ? {} : { limit: formatDuration(limitMs) }) };
 }
 
 const STAGE_TEXT: Readonly<Record<StageName, string>> = {

@@ -1,6 +1,6 @@
 import { RESOURCES } from '../../api/group.ts';
 import type { Release } from '../../api/release.ts';
-import type { Command, Invocation } from '../cli/command.ts';
+import type { Command } from '../cli/command.ts';
 import { textOf, warnTo } from '../cli/io.ts';
 import { dataText, outputOf } from '../cli/printObjects.ts';
 import { usageProblem } from '../../client/base/problem.ts';
@@ -13,7 +13,7 @@ import { wavesData, wavesPage } from './page.ts';
 
 /** `waves status [NAME]`: the waves of one Release, or of all Releases in one or all namespaces. */
 export const wavesStatus: Command = async (invocation) => {
-  const { flags, name, io } = invocation;
+  const { flags, name, io, width, paint } = invocation;
   rejectConflictingFlags(invocation, 'Release');
   const output = outputOf(flags, 'table', 'wide', 'json', 'yaml');
   if (flags.watch && output !== 'table' && output !== 'wide')
@@ -27,7 +27,8 @@ export const wavesStatus: Command = async (invocation) => {
     const items = releases.map((release) => wavesData(release, inventoryOf(release), io.now()));
     io.stdout.write(await dataText(name === undefined ? { items } : items[0], output));
   } else if (releases.length > 0) {
-    io.stdout.write(textOf(pageOf(releases, inventoryOf, invocation)));
+    const page = { now: io.now(), width, paint, headers: flags.headers, wide: output === 'wide' };
+    io.stdout.write(textOf(wavesPage(releases, inventoryOf, page)));
   } else {
     io.stderr.write(`No Releases found${flags.allNamespaces ? '' : ` in namespace ${namespace}`}.\n`);
   }
@@ -53,16 +54,4 @@ async function readAll(session: Session, allNamespaces: boolean): Promise<Read> 
     listInventories(session, namespace),
   ]);
   return { releases: items, inventoryOf, namespace: session.namespace };
-}
-
-function pageOf(
-  releases: readonly Release[],
-  inventoryOf: Read['inventoryOf'],
-  { flags, io, paint, width }: Invocation,
-): string[] {
-  const { headers, output } = flags;
-  return wavesPage(releases, inventoryOf, {
-    ...{ now: io.now(), width, paint, headers },
-    wide: output === 'wide',
-  });
 }

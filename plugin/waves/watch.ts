@@ -7,10 +7,7 @@ export async function watchWaves(invocation: Invocation): Promise<number> {
   const { headers, output } = invocation.flags;
   return await watchReleases(invocation, {
     frame: (releases, followed, page) =>
-      wavesPage(releases, (release) => followed.inventoryOf(release), {
-        ...page,
-        ...{ headers, wide: output === 'wide' },
-      }),
-    lines: (releases, followed, now) => waveLines(releases, (release) => followed.inventoryOf(release), now),
+      wavesPage(releases, followed.inventoryOf, { ...page, headers, wide: output === 'wide' }),
+    lines: (releases, followed, now) => waveLines(releases, followed.inventoryOf, now),
   });
 }

@@ -5,6 +5,7 @@ import type { KubeClient, ObjectName } from '../../../kube/client.ts';
 import { findLive } from '../../../kube/find.ts';
 import { NAMESPACES, SECRETS } from '../../../kube/resource.ts';
 import { isAllowed } from '../../../kube/reviews.ts';
+import { secretText } from '../../../kube/secretText.ts';
 import { ApiError, unlessGone } from '../../../kube/transport/errors.ts';
 import { Refused, resourceOf, untilObject } from '../../install/objects.ts';
 import type { Note } from '../../install/steps.ts';
@@ -105,8 +106,15 @@ export class Target {
     };
     const type = 'kubernetes.io/service-account-token';
     await this.#apply({ apiVersion: 'v1', kind: 'Secret', metadata: { ...at, ...marks }, type }, false);
-    await untilObject(this.#client, SECRETS, at, (secret) => issuedIn(secret).token !== '', this.#signal);
-    return issuedIn(await this.#client.get(SECRETS, at));
+    await untilObject(
+      this.#client,
+      SECRETS,
+      at,
+      (secret) => secretText(secret, 'token') !== '',
+      this.#signal,
+    );
+    const secret = await this.#client.get(SECRETS, at);
+    return { token: secretText(secret, 'token'), caPem: secretText(secret, 'ca.crt') };
   }
 
   async revoke(tokens: readonly string[]): Promise<void> {
@@ -126,10 +134,4 @@ export class Target {
         : error;
     }
   }
-}
-
-function issuedIn({ data = {} }: KubeObject): Issued {
-  const text = (key: string): string =>
-    Buffer.from((data as Record<string, string>)[key] ?? '', 'base64').toString('utf8');
-  return { token: text('token'), caPem: text('ca.crt') };
 }
