@@ -30,8 +30,7 @@ export class KindFactsCache {
     // Convoy's own kinds have CRDs.
     if (resource.group !== GROUP && isBuiltInGroup(resource.group)) return {};
     const id = idOf(resource);
-    const facts = this.#known.get(id) ?? this.#ask(resource);
-    this.#known.set(id, facts);
+    const facts = this.#known.getOrInsertComputed(id, () => this.#ask(resource));
     try {
       return await facts;
     } catch (error) {

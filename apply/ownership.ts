@@ -96,9 +96,10 @@ export async function otherOwner(
   if (name === '' || namespace === '') return undefined;
   if (!target.isHome && namespace !== labelValue(release.metadata.namespace ?? ''))
     return `${name} in ${namespace}`;
-  const known = listedIn.get(scope) ?? new Map<string, Promise<Owners>>();
-  const owners = known.get(`${namespace}/${name}`) ?? readOtherOwners(scope, { namespace, name });
-  listedIn.set(scope, known.set(`${namespace}/${name}`, owners));
+  const known = listedIn.getOrInsertComputed(scope, () => new Map());
+  const owners = known.getOrInsertComputed(`${namespace}/${name}`, () =>
+    readOtherOwners(scope, { namespace, name }),
+  );
   return (await owners).get(keyString(key));
 }
 

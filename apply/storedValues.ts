@@ -13,8 +13,7 @@ const lists = new WeakMap<KubeClient, LRUCache<string, string[]>>();
 export async function storedValues(client: KubeClient, release: Release): Promise<string[]> {
   const { lastAttempted, lastSuccessful, lastHealthy, rollout, history = [] } = release.status ?? {};
   const versions = [lastAttempted, lastSuccessful, lastHealthy, rollout, ...history.slice(0, 2)];
-  const known = lists.get(client) ?? new LRUCache<string, string[]>({ max: 1_000 });
-  lists.set(client, known);
+  const known = lists.getOrInsertComputed(client, () => new LRUCache<string, string[]>({ max: 1_000 }));
   let listing: Promise<FoundChunk[]> | undefined;
   const valuesOf = async (renderRef: string): Promise<string[]> => {
     const id = `${release.metadata.uid ?? ''} ${renderRef}`;

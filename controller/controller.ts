@@ -5,8 +5,7 @@ import type { TargetCluster } from '../apply/cluster.ts';
 import { releaseMessage } from '../engine/notifications/messages.ts';
 import { holdsRelease, holdsTheRest } from '../engine/shards/shard.ts';
 import type { Fence } from '../kube/lease/term.ts';
-import { listWatchOf } from '../kube/watch/listWatch.ts';
-import { Reflector, type ReflectorFault } from '../kube/watch/reflector.ts';
+import { Reflector, reflectorOf, type ReflectorFault } from '../kube/watch/reflector.ts';
 import type { SteadyTime } from '../runtime/time/steadyTime.ts';
 import { ReconcileLoop } from './base/loop.ts';
 import { type Loop, Manager, remembering, running } from './base/manager.ts';
@@ -93,7 +92,7 @@ export class Controller {
       backoff: BACKOFF,
       hooks: base.metrics.queue,
     });
-    const releases = new Reflector(listWatchOf<Release>(home.client, RESOURCES.Release), {
+    const releases = reflectorOf<Release>(home.client, RESOURCES.Release, {
       onFault: this.#fault,
     });
     this.#queue = queue;
@@ -207,9 +206,7 @@ export class Controller {
       fault,
     );
     const observer = manager.add(this.#observe(home, fault), remembering);
-    const accounts = manager.add(new ServiceAccounts(home.client, { wake, fault }), (part) => ({
-      stop: () => part.stop(),
-    }));
+    const accounts = manager.add(new ServiceAccounts(home.client, { wake, fault }), remembering);
     const remoteSources = new RemoteSources({
       networks: this.#options.sourceNetworks,
       wake,
@@ -223,23 +220,15 @@ export class Controller {
       fleets: this.#catalogue,
       notifier: this.#notifier(),
       clusterWaves: new ClusterWaves((key, delayMs) => this.#queue.add(key, delayMs)),
-      dependents: manager.add(watchDependencies(this.#releases, wake), (part) => ({
-        forget: (key) => part.forget(key),
-      })),
+      dependents: manager.add(watchDependencies(this.#releases, wake), remembering),
       heirs: new Heirs(this.#releases, wake),
       renderTurns: new RenderTurns(),
       sourceReader: home.client.limitedTo(MAX_SOURCE_VALUES),
       remoteSources: manager.add(remoteSources, remembering),
       reports: manager.add(this.#reports(), remembering),
-      sources: manager.add(new SourceWatches(home, { change: wake, fault }), remembering),
-      hookJobs: manager.add(new HookJobs(home.client, { change: wake, fault }), (part) => ({
-        stop: () => part.stop(),
-        forget: (key) => part.forgetRelease(key),
-      })),
-      wakeups: manager.add(new Wakeups(wake, log), (part) => ({
-        stop: () => part.stop(),
-        forget: (key) => part.clear(key),
-      })),
+      sources: manager.add(new SourceWatches(home, { wake, fault }), remembering),
+      hookJobs: manager.add(new HookJobs(home.client, { wake, fault }), remembering),
+      wakeups: manager.add(new Wakeups(wake, log), remembering),
     };
   }
 

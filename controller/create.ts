@@ -5,9 +5,9 @@ import { EventRecorder } from '../kube/events.ts';
 import type { Fence } from '../kube/lease/term.ts';
 import { SteadyTime } from '../runtime/time/steadyTime.ts';
 import type { Transport } from '../kube/transport/transport.ts';
-import packageJson from '../package.json' with { type: 'json' };
 import type { Log } from '../runtime/program/log.ts';
 import type { Metrics } from './base/metrics.ts';
+import { USER_AGENT } from './clusters/connection.ts';
 import { Controller } from './controller.ts';
 import { leaseOf } from './leadership.ts';
 import type { Options } from './options.ts';
@@ -29,8 +29,6 @@ interface Shared {
   /** One that has read already. */
   discovery?: Discovery;
 }
-
-export const USER_AGENT = `convoy/${packageJson.version} (controller)`;
 
 export function createController(unfenced: Transport, fence: Fence, shared: Shared): Controller {
   const { options, renderer, metrics, log, command, discovery } = shared;

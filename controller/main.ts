@@ -5,13 +5,14 @@ import { containerLimitMiB, containerMemory } from '../runtime/sandbox/memoryGua
 import { fitted } from '../source/programs/budget.ts';
 import { createLog } from '../runtime/program/log.ts';
 import { createMetrics } from './base/metrics.ts';
+import { USER_AGENT } from './clusters/connection.ts';
 import { Leadership } from './leadership.ts';
 import { type Options, parseOptions, USAGE } from './options.ts';
 import { servePushes } from './push/server.ts';
 import { Renderer } from './render/renderer.ts';
 import { serve } from './server.ts';
 import { SyncEndpoint } from './sync/endpoint.ts';
-import { createController, USER_AGENT } from './create.ts';
+import { createController } from './create.ts';
 import { RenderSandboxes } from './render/sandboxes.ts';
 import { Meter } from '../runtime/program/meter.ts';
 

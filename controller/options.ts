@@ -56,8 +56,6 @@ const ELECTION_USAGE = `  --leader-elect[=false]
                        interval of renewals (default ${formatDuration(DEFAULT_TIMES.retryPeriodMs)})
 `;
 
-type ElectionValues = { readonly [flag in keyof typeof ELECTION_FLAGS]?: string | undefined };
-
 /** Accepts `--leader-elect` without a value as true, like the Kubernetes components. */
 function withBareFlag(args: readonly string[]): string[] {
   return args.map((arg) => (arg === '--leader-elect' ? '--leader-elect=true' : arg));
@@ -67,8 +65,8 @@ function withBareFlag(args: readonly string[]): string[] {
  * @returns undefined if leader election is off
  * @throws UsageError
  */
-function electionOf(values: ElectionValues): ElectionFlags | undefined {
-  const { 'leader-elect': elect = 'true', 'leader-elect-namespace': namespace = DEFAULT_NAMESPACE } = values;
+function electionOf(values: Values, namespace: string): ElectionFlags | undefined {
+  const { 'leader-elect': elect = 'true' } = values;
   if (elect !== 'true' && elect !== 'false')
     throw new UsageError(`--leader-elect ${elect}: it takes true or false`);
   const times = {
@@ -87,7 +85,7 @@ function electionOf(values: ElectionValues): ElectionFlags | undefined {
   return elect === 'true' ? { namespace, times } : undefined;
 }
 
-function timeOf(values: ElectionValues, flag: keyof ElectionValues, otherwise: number): number {
+function timeOf(values: Values, flag: keyof typeof ELECTION_FLAGS, otherwise: number): number {
   const text = values[flag];
   if (text === undefined) return otherwise;
   const ms = parsePositiveDuration(text);
@@ -105,10 +103,8 @@ const SHARD_USAGE = `  --shard-count N      number of controllers that share the
   --shard-index I      index of this controller, from 0 to N-1 (default 0)
 `;
 
-type ShardValues = { readonly [flag in keyof typeof SHARD_FLAGS]?: string | undefined };
-
 /** @throws UsageError */
-function shardOf({ 'shard-count': count = '1', 'shard-index': index }: ShardValues): ControllerShard {
+function shardOf({ 'shard-count': count = '1', 'shard-index': index }: Values): ControllerShard {
   if (!isBelow(Number(count) - 1, MAX_SHARDS))
     throw new UsageError(`--shard-count ${count}: it takes a whole number from 1 to ${MAX_SHARDS}`);
   if (index === undefined && count !== '1')
@@ -180,6 +176,8 @@ const FLAGS = {
   ...PROMETHEUS_FLAGS,
   'fleet-member-metrics': { type: 'boolean' },
 } as const;
+
+type Values = FlagValues<typeof FLAGS>;
 
 export const USAGE = `convoy-controller: applies Releases and keeps them applied
 
@@ -256,7 +254,6 @@ export function parseOptions(args: string[]): Options | undefined {
     throw new UsageError(`--${flag} ${values[flag] ?? ''}: ${renderBudget.expected}`);
   }
   const prometheus = prometheusServersOf(values);
-  if ('problem' in prometheus) throw new UsageError(prometheus.problem);
   return {
     renderBudget,
     ...programOptions(values, 8080),
@@ -269,10 +266,7 @@ export function parseOptions(args: string[]): Options | undefined {
     installationName,
     concurrency,
     renderStore,
-    election: electionOf({
-      ...(values.namespace === undefined ? {} : { 'leader-elect-namespace': values.namespace }),
-      ...values,
-    }),
+    election: electionOf(values, ownNamespace),
     shard: shardOf(values),
     defaultServiceAccount: defaultServiceAccountOf(values),
     podNetworks: new AllowedNetworks({ local: values['allow-loopback-clusters'] ?? false }),
@@ -298,10 +292,7 @@ function namespaceOf(name: string | undefined): string | undefined {
  * @returns undefined if Releases act as the controller
  * @throws UsageError
  */
-function defaultServiceAccountOf(values: {
-  'default-service-account'?: string | undefined;
-  'act-as-controller'?: boolean | undefined;
-}): string | undefined {
+function defaultServiceAccountOf(values: Values): string | undefined {
   const { 'default-service-account': name, 'act-as-controller': actsAsController = false } = values;
   if (actsAsController && name !== undefined)
     throw new UsageError('--act-as-controller and --default-service-account: use only one of them');
@@ -313,10 +304,7 @@ function defaultServiceAccountOf(values: {
 }
 
 /** @throws UsageError */
-function networksOf(
-  flag: 'remote-networks' | 'receiver-networks',
-  values: FlagValues<typeof FLAGS>,
-): AllowedNetworks {
+function networksOf(flag: 'remote-networks' | 'receiver-networks', values: Values): AllowedNetworks {
   const { [flag]: networks, 'allow-loopback-clusters': local = false } = values;
   try {
     return new AllowedNetworks({ only: networks?.split(','), local });

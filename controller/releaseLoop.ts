@@ -163,7 +163,8 @@ export class ReleaseLoop {
     );
     this.#services.rules.forget(key);
     this.#services.clusterWaves.forget(key);
-    this.#forget({ ...named(release), uid: release.metadata.uid ?? '' });
+    const { namespace = '', name, uid = '' } = release.metadata;
+    this.#forget({ namespace, name, uid });
   }
 
   #learn(release: Release): void {
@@ -182,7 +183,7 @@ export class ReleaseLoop {
     if (release !== undefined && !isAssessed(release) && object.isAsApplied) return;
     this.#queue.add(object.release, CHANGE_DELAY_MS[change]);
     // In manual mode drift is not corrected, so there is no fight.
-    if (change === 'fight' && release !== undefined && !isManual(release))
+    if (change === 'fight' && release !== undefined && release.spec.syncPolicy?.mode !== 'Manual')
       warnOfFight(this.#services, release, object);
   }
 
@@ -298,14 +299,6 @@ function concerns(release: Release, previous: Release): boolean {
   );
 }
 
-function isManual({ spec }: Release): boolean {
-  return spec.syncPolicy?.mode === 'Manual';
-}
-
 function isHeld({ metadata }: Release): boolean {
   return metadata.finalizers?.includes(FINALIZER) ?? false;
-}
-
-function named({ metadata }: Release): { namespace: string; name: string } {
-  return { namespace: metadata.namespace ?? '', name: metadata.name };
 }

@@ -22,8 +22,7 @@ import { NotReady } from './server/notReady.ts';
 import { ReleaseCache } from './validate/releaseCache.ts';
 import { validate } from './validate/validate.ts';
 import { memberWebhooks } from './fleet/memberWebhooks.ts';
-import { type ReflectorFault, Reflector } from '../kube/watch/reflector.ts';
-import { listWatchOf } from '../kube/watch/listWatch.ts';
+import { reflectorOf, type ReflectorFault } from '../kube/watch/reflector.ts';
 import { SECRETS } from '../kube/resource.ts';
 
 export interface WebhookServices {
@@ -75,7 +74,7 @@ export class Webhook {
     const at = { namespace, name: options.secretName };
     const onChange = (): void => this.#upkeep.add(CERTIFICATES);
     const named = { namespace, fieldSelector: `metadata.name=${at.name}` };
-    const secret = new Reflector<Secret>(listWatchOf(client, SECRETS, named), { onFault });
+    const secret = reflectorOf<Secret>(client, SECRETS, { scope: named, onFault });
     secret.onChange(onChange);
     void secret.synced.then(onChange, () => undefined);
     this.#secret = secret;

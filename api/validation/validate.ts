@@ -54,9 +54,5 @@ function identify(object: unknown): { kind: ConvoyKind } | { problem: FieldError
 }
 
 function validator(kind: ConvoyKind): Promise<ValidateFunction> {
-  const known = compiled.get(kind);
-  if (known !== undefined) return known;
-  const compiling = import('./ajv.ts').then(({ compile }) => compile(kind));
-  compiled.set(kind, compiling);
-  return compiling;
+  return compiled.getOrInsertComputed(kind, () => import('./ajv.ts').then(({ compile }) => compile(kind)));
 }

@@ -50,9 +50,7 @@ const known = new WeakMap<FleetWave, FleetState['members']>();
 
 function membersIn(part: FleetWave, rollout: string): FleetState['members'] {
   const wave = parseInt(part.metadata.name.slice(rollout.length + 1), 10);
-  const members = known.get(part) ?? part.spec.members.map((member) => ({ ...member, wave }));
-  known.set(part, members);
-  return members;
+  return known.getOrInsertComputed(part, () => part.spec.members.map((member) => ({ ...member, wave })));
 }
 
 /** Lines about the pods of members, by their keys. */

@@ -93,9 +93,9 @@ export async function openCheckout(options: CheckoutOptions): Promise<Checkout> 
       commit ??
       (tag === undefined ? (branch === undefined ? 'HEAD' : `refs/heads/${branch}`) : `refs/tags/${tag}`);
     const key = `${address} ${wanted}`;
-    const found = others.get(key) ?? fetched({ address, wanted }, isOwn(address) ? git : undefined, options);
-    others.set(key, found);
-    return await found;
+    return await others.getOrInsertComputed(key, () =>
+      fetched({ address, wanted }, isOwn(address) ? git : undefined, options),
+    );
   };
   const mentioning = await mentioningIn({ base, head }, files);
   return { git, base, head, changed: files.changed, branch: merged, mentioning, follows, commitFor };

@@ -43,8 +43,7 @@ export class Logins {
       return Object.fromEntries(await Promise.all(entries)) as T;
     }
     const name = `login-${Buffer.from(`${url.protocol}${url.host}`).toString('hex').slice(0, 240)}`;
-    const login = this.#secrets.get(name) ?? this.#loginFor(url);
-    this.#secrets.set(name, login);
+    const login = this.#secrets.getOrInsertComputed(name, () => this.#loginFor(url));
     return ((await login) === undefined ? others : { ...others, secretRef: { name } }) as T;
   }
 

@@ -41,8 +41,7 @@ export function asResult(error: unknown): Error {
 
 /** Reads them once. @returns the files, or why they cannot be read */
 export function gitFilesOf(release: Release, side: Side, around: Surroundings): Promise<GitFiles | Error> {
-  const known = read.get(release) ?? {};
-  read.set(release, known);
+  const known = read.getOrInsertComputed(release, () => ({}));
   return (known[side] ??= readGitFiles(release, side, around).catch(asResult));
 }
 

@@ -1,7 +1,6 @@
 import { type Lease, LEASES } from '../../kube/lease/record.ts';
 import { isForbidden } from '../../kube/transport/errors.ts';
-import { listWatchOf } from '../../kube/watch/listWatch.ts';
-import { Reflector } from '../../kube/watch/reflector.ts';
+import { Reflector, reflectorOf } from '../../kube/watch/reflector.ts';
 import type { Warn } from '../base/problem.ts';
 import { leaseOf, lifetimeMs, type Reconciled, silenceOf, withoutController } from '../state/liveness.ts';
 import {
@@ -116,7 +115,8 @@ export class ControllerWatch {
     const { signal, warn } = this.#options;
     const refused = new AbortController();
     const scope = { namespace, fieldSelector: `metadata.name=${name}` };
-    const leases: Reflector<Lease> = new Reflector(listWatchOf<Lease>(this.#session.client, LEASES, scope), {
+    const leases: Reflector<Lease> = reflectorOf<Lease>(this.#session.client, LEASES, {
+      scope,
       onFault: ({ error }) => {
         // Later, it may be an API server that starts: it rejects everything for a moment.
         if (!isForbidden(error) || leases.hasSynced) return;

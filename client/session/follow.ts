@@ -7,8 +7,7 @@ import type { Release } from '../../api/release.ts';
 import { compareText } from '../../engine/objects/canonical.ts';
 import type { WatchScope } from '../../kube/client.ts';
 import type { ApiResource } from '../../kube/resource.ts';
-import { listWatchOf } from '../../kube/watch/listWatch.ts';
-import { Reflector } from '../../kube/watch/reflector.ts';
+import { Reflector, reflectorOf } from '../../kube/watch/reflector.ts';
 import { Bell } from '../../runtime/time/bell.ts';
 import type { Warn } from '../base/problem.ts';
 import { ControllerWatch } from './controllerWatch.ts';
@@ -87,9 +86,7 @@ export async function withMirrors<Result>(
   const controllers = new ControllerWatch(session, { changed: () => bell.ring(), signal, warn });
   const running: Promise<void>[] = [];
   const start = <T extends KubeObject>(resource: ApiResource, scope: WatchScope): Reflector<T> => {
-    const reflector = new Reflector<T>(listWatchOf<T>(session.client, resource, scope), {
-      onFault: () => undefined,
-    });
+    const reflector = reflectorOf<T>(session.client, resource, { scope, onFault: () => undefined });
     reflector.onChange(() => bell.ring());
 
     running.push(reflector.run(signal));

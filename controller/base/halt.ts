@@ -19,9 +19,9 @@ export interface HaltOptions {
   /** Sets Applied to False even if the reason alone would not. */
   isNotApplied?: boolean;
   /** Back-off that the server asked for (`Retry-After`), in milliseconds. */
-  retryAfterMs?: number;
+  retryAfterMs?: number | undefined;
   /** Reconcile again at this time at the latest, in milliseconds since the epoch. */
-  dueAt?: number;
+  dueAt?: number | undefined;
   /** Text for `lastAttempted.failure`; by default the message. It must not contain wave numbers. */
   failure?: string;
   /** Namespaces that are missing: the reconcile is retried as soon as they exist. */
@@ -81,4 +81,8 @@ export class Halt extends Error {
 /** True if the reconcile only waits for something, which is not a failure. */
 export function isHold(error: unknown): error is Halt {
   return error instanceof Halt && error.stage === undefined;
+}
+
+export function renderFailed(message: string, options: Partial<HaltOptions> = {}): Halt {
+  return new Halt(message, { reason: 'RenderFailed', stage: 'Render', resume: 'change', ...options });
 }

@@ -45,7 +45,7 @@ export function running(part: Required<Pick<Loop, 'run'>>): Loop {
   return { run: (signal) => part.run(signal) };
 }
 
-/** The loop of a part that keeps something for each Release. */
-export function remembering(part: Required<Pick<Loop, 'stop' | 'forget'>>): Loop {
-  return { stop: () => part.stop(), forget: (release) => part.forget(release) };
+/** The loop of a part that keeps something for each Release, or until it is stopped. */
+export function remembering(part: Pick<Loop, 'stop' | 'forget'>): Loop {
+  return { stop: () => part.stop?.(), forget: (release) => part.forget?.(release) };
 }

@@ -6,8 +6,8 @@ export class Uses {
   readonly #used = new Map<string, Set<string>>();
 
   add(release: string, thing: string): void {
-    this.#users.set(thing, (this.#users.get(thing) ?? new Set<string>()).add(release));
-    this.#used.set(release, (this.#used.get(release) ?? new Set<string>()).add(thing));
+    this.#users.getOrInsertComputed(thing, () => new Set()).add(release);
+    this.#used.getOrInsertComputed(release, () => new Set()).add(thing);
   }
 
   remove(release: string, thing: string): void {

@@ -1,4 +1,11 @@
+import type { ReflectorFault } from '../../kube/watch/reflector.ts';
 import type { Log } from '../../runtime/program/log.ts';
+
+/** How a watch reports to the controller. */
+export interface ReleaseCallbacks {
+  wake: (release: string) => void;
+  fault: (fault: ReflectorFault) => void;
+}
 
 /**
  * Waits that outlive a reconcile: when one ends, the Release is reconciled again. Each reconcile first cancels the waits of
@@ -15,15 +22,14 @@ export class Wakeups {
   }
 
   /** Cancels all waits of the Release. */
-  clear(release: string): void {
+  forget(release: string): void {
     this.#waits.get(release)?.abort();
     this.#waits.delete(release);
   }
 
   /** Wakes the Release when the wait ends, also if it fails: the reconcile then finds the cause. */
   add(release: string, wait: (signal: AbortSignal) => Promise<void>): void {
-    const controller = this.#waits.get(release) ?? new AbortController();
-    this.#waits.set(release, controller);
+    const controller = this.#waits.getOrInsertComputed(release, () => new AbortController());
     void wait(controller.signal)
       .catch((error: unknown) =>
         this.#log.warn({ release, err: error }, 'waiting failed; the Release is reconciled again'),
@@ -34,6 +40,6 @@ export class Wakeups {
   }
 
   stop(): void {
-    for (const release of [...this.#waits.keys()]) this.clear(release);
+    for (const release of [...this.#waits.keys()]) this.forget(release);
   }
 }

@@ -7,8 +7,7 @@ import { type ControllerShard, holdsCluster } from '../../engine/shards/shard.ts
 import { conditionOf } from '../../engine/status/conditions.ts';
 import { adviceOnRights } from '../../kube/refusal.ts';
 import { isForbidden, isNotFound } from '../../kube/transport/errors.ts';
-import { listWatchOf } from '../../kube/watch/listWatch.ts';
-import { Reflector } from '../../kube/watch/reflector.ts';
+import { Reflector, reflectorOf } from '../../kube/watch/reflector.ts';
 import { Halt } from '../base/halt.ts';
 import { ReconcileLoop, type Reconciler, type ReportError, type Requeue } from '../base/loop.ts';
 import { writeStatus } from '../base/own.ts';
@@ -56,7 +55,7 @@ export class Clusters {
     this.#shard = options.shard;
     this.#loop = new ReconcileLoop('Cluster', home, { backoff: BACKOFF });
     this.#connector = new Connector(home, options, (link) => this.#probeNow(link));
-    this.#clusters = new Reflector<Cluster>(listWatchOf<Cluster>(home.home.client, RESOURCES.Cluster), {
+    this.#clusters = reflectorOf<Cluster>(home.home.client, RESOURCES.Cluster, {
       onFault: (fault) => {
         home.watchFault(fault);
         if (this.#clusters.hasSynced) return;
@@ -124,7 +123,7 @@ export class Clusters {
     if (cluster === undefined) return;
     const { observer, hookJobs } = this.#links.get(cluster)?.connection?.services ?? {};
     observer?.forget(release);
-    hookJobs?.forgetRelease(release);
+    hookJobs?.forget(release);
     this.#loop.add(cluster);
   }
 
@@ -307,11 +306,7 @@ export class Clusters {
   }
 
   #linkOf(key: string): ClusterConnection {
-    const known = this.#links.get(key);
-    if (known !== undefined) return known;
-    const link = new ClusterConnection();
-    this.#links.set(key, link);
-    return link;
+    return this.#links.getOrInsertComputed(key, () => new ClusterConnection());
   }
 
   /** True if another Cluster in use names the same Secret. */

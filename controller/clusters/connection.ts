@@ -25,6 +25,8 @@ import { ServiceAccounts } from '../run/serviceAccounts.ts';
 import type { Services } from '../run/services.ts';
 import { ObjectRoom } from './objectRoom.ts';
 
+export const USER_AGENT = `convoy/${packageJson.version} (controller)`;
+
 export interface ConnectorOptions {
   /** Where the API servers may be. */
   networks: AllowedNetworks;
@@ -83,9 +85,9 @@ export class Connector {
     try {
       const config = await readKubeconfig(kubeconfig);
       const connected = connect(config, {
-        userAgent: `convoy/${packageJson.version} (controller)`,
+        userAgent: USER_AGENT,
         networks: this.#options.networks,
-        share: this.#shareOf(namespace),
+        share: this.#shares.getOrInsertComputed(namespace, () => new AnswerShare()),
         hooks: {
           answered: (verb, status, ms) => {
             this.#home.metrics.api.answered?.(verb, status, ms);
@@ -106,7 +108,7 @@ export class Connector {
         this.#home.watchFault(fault);
         if (fault.error instanceof ConnectionError) this.#onDoubt(link);
       };
-      const hookJobs = new HookJobs(client, { change: this.#options.wake, fault: onFault });
+      const hookJobs = new HookJobs(client, { wake: this.#options.wake, fault: onFault });
       const accounts = new ServiceAccounts(client, { wake: this.#options.wake, fault: onFault });
       const observer = this.#options.observe(target, onFault);
       link.connection = {
@@ -121,12 +123,6 @@ export class Connector {
       if (refused instanceof KubeconfigError) return { reason: refused.reason, message: refused.message };
       throw error;
     }
-  }
-
-  #shareOf(namespace: string): AnswerShare {
-    const share = this.#shares.get(namespace) ?? new AnswerShare();
-    this.#shares.set(namespace, share);
-    return share;
   }
 }
 

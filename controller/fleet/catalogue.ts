@@ -11,8 +11,7 @@ import { type PodField, podFieldOf } from '../../engine/reports/podFields.ts';
 import { revisionNameOf } from '../../engine/revisions/revision.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { NAMESPACES } from '../../kube/resource.ts';
-import { listWatchOf } from '../../kube/watch/listWatch.ts';
-import { Reflector, type ReflectorFault } from '../../kube/watch/reflector.ts';
+import { Reflector, reflectorOf, type ReflectorFault } from '../../kube/watch/reflector.ts';
 import type { Membership } from '../run/services.ts';
 
 /** All Fleets. Every shard knows them, because each asks the pods of its own Releases for their signals. */
@@ -24,10 +23,10 @@ export class FleetCatalogue {
 
   /** @param isNamespaced a controller for one namespace may not read Namespaces */
   constructor(client: KubeClient, isNamespaced: boolean, onFault: (fault: ReflectorFault) => void) {
-    this.fleets = new Reflector<Fleet>(listWatchOf<Fleet>(client, RESOURCES.Fleet), { onFault });
+    this.fleets = reflectorOf<Fleet>(client, RESOURCES.Fleet, { onFault });
     this.#namespaces = isNamespaced
       ? undefined
-      : new Reflector(listWatchOf(client, NAMESPACES, { metadataOnly: true }), { onFault });
+      : reflectorOf(client, NAMESPACES, { scope: { metadataOnly: true }, onFault });
   }
 
   async run(signal: AbortSignal): Promise<void> {
@@ -101,10 +100,8 @@ export class FleetCatalogue {
   }
 
   #fieldsOf(fleet: Fleet): readonly PodField[] {
-    const known = this.#fields.get(fleet);
-    if (known !== undefined) return known;
-    const fields = (fleet.spec.gate?.signals ?? []).flatMap((signal) => podFieldOf(signal) ?? []);
-    this.#fields.set(fleet, fields);
-    return fields;
+    return this.#fields.getOrInsertComputed(fleet, () =>
+      (fleet.spec.gate?.signals ?? []).flatMap((signal) => podFieldOf(signal) ?? []),
+    );
   }
 }

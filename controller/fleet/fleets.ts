@@ -2,7 +2,7 @@ import type { Fleet } from '../../api/fleet/fleet.ts';
 import type { FleetAction } from '../../api/fleet/action.ts';
 import type { FleetRollout } from '../../api/fleet/rollout.ts';
 import type { FleetWave } from '../../api/fleet/wave.ts';
-import { type ConvoyKind, RESOURCES } from '../../api/group.ts';
+import { RESOURCES } from '../../api/group.ts';
 import { type KubeObject, storeKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { byAge } from '../../engine/fleet/members/membership.ts';
@@ -12,8 +12,7 @@ import { fleetCommits, fleetMessage, type FleetNews } from '../../engine/notific
 import type { KubeClient } from '../../kube/client.ts';
 import { ReconcileLoop, type Reconciler, type Requeue, type Turn } from '../base/loop.ts';
 import type { Sender } from '../base/sender.ts';
-import { listWatchOf } from '../../kube/watch/listWatch.ts';
-import { Reflector } from '../../kube/watch/reflector.ts';
+import { Reflector, reflectorOf } from '../../kube/watch/reflector.ts';
 import type { FleetView } from '../base/fleetMetrics.ts';
 import { ServiceAccounts } from '../run/serviceAccounts.ts';
 import type { Services } from '../run/services.ts';
@@ -121,11 +120,9 @@ export class Fleets {
       wake: (key) => this.#loop.add(key),
       fault: onFault,
     });
-    const reflect = <T extends KubeObject>(kind: ConvoyKind): Reflector<T> =>
-      new Reflector<T>(listWatchOf<T>(home.client, RESOURCES[kind]), { onFault });
-    this.#rollouts = reflect<FleetRollout>('FleetRollout');
-    this.#waves = reflect<FleetWave>('FleetWave');
-    this.#actions = reflect<FleetAction>('FleetAction');
+    this.#rollouts = reflectorOf(home.client, RESOURCES.FleetRollout, { onFault });
+    this.#waves = reflectorOf(home.client, RESOURCES.FleetWave, { onFault });
+    this.#actions = reflectorOf(home.client, RESOURCES.FleetAction, { onFault });
     this.#wakeOnChanges();
   }
 

@@ -1,3 +1,4 @@
+import { UsageError, type FlagValues } from '../../runtime/program/flags.ts';
 import type { PrometheusServer } from './prometheus.ts';
 
 export const PROMETHEUS_FLAGS = {
@@ -15,31 +16,31 @@ export const PROMETHEUS_USAGE = `  --prometheus NAME=URL
                        a header for that server, such as X-Scope-OrgID (repeatable)
 `;
 
-type Values = { readonly [flag in keyof typeof PROMETHEUS_FLAGS]?: string[] | undefined };
-
-/** The servers by name. A problem quotes no value, which may contain a password. */
-export function prometheusServersOf(values: Values): Map<string, PrometheusServer> | { problem: string } {
+/** The servers by name. @throws UsageError, which quotes no password */
+export function prometheusServersOf(
+  values: FlagValues<typeof PROMETHEUS_FLAGS>,
+): Map<string, PrometheusServer> {
   const servers = new Map<string, PrometheusServer>();
   for (const text of values.prometheus ?? []) {
     const [, name = '', url = ''] = /^([^=]+)=(https?:\/\/.+)$/.exec(text) ?? [];
     if (!URL.canParse(url))
-      return {
-        problem: `--prometheus ${text.replace(/[^=/]*@/, '…@')}: it takes NAME=URL, for example main=http://prometheus:9090`,
-      };
+      throw new UsageError(
+        `--prometheus ${text.replace(/[^=/]*@/, '…@')}: it takes NAME=URL, for example main=http://prometheus:9090`,
+      );
     servers.set(name, { url });
   }
   for (const text of values['prometheus-token-file'] ?? []) {
     const [, name = '', file] = /^([^=]+)=(.+)$/.exec(text) ?? [];
     const server = servers.get(name);
     if (server === undefined)
-      return { problem: '--prometheus-token-file: it takes NAME=FILE, with a NAME of --prometheus' };
+      throw new UsageError('--prometheus-token-file: it takes NAME=FILE, with a NAME of --prometheus');
     server.tokenFile = file;
   }
   for (const text of values['prometheus-header'] ?? []) {
     const [, name = '', header = '', value = ''] = /^([^=]+)=([\w-]+):\s*(.+)$/.exec(text) ?? [];
     const server = servers.get(name);
     if (server === undefined)
-      return { problem: '--prometheus-header: it takes NAME=HEADER:VALUE, with a NAME of --prometheus' };
+      throw new UsageError('--prometheus-header: it takes NAME=HEADER:VALUE, with a NAME of --prometheus');
     server.headers = { ...server.headers, [header.toLowerCase()]: value };
   }
   return servers;

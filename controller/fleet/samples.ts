@@ -7,6 +7,7 @@ import type { Reports } from '../reports/reports.ts';
 export class Samples {
   readonly #reports: Reports;
   readonly #isOwn: (release: Release) => boolean;
+  /** Remembered, because it takes a hash. */
   readonly #own = new WeakMap<Release, boolean>();
   readonly #samples = new WeakMap<Release, Sample>();
   /** When the last report of a Release was first seen, by its key. */
@@ -21,7 +22,7 @@ export class Samples {
   /** @returns undefined until this controller has asked the pods */
   of(release: Release): Sample | undefined {
     // The controller of another shard stores each change, and marks a report that is too old.
-    if (!this.#asks(release)) return this.#stored(release);
+    if (!this.#own.getOrInsertComputed(release, this.#isOwn)) return this.#stored(release);
     const key = storeKey(release);
     const report = this.#reports.latestOf(key);
     if (report === undefined) return undefined;
@@ -38,15 +39,6 @@ export class Samples {
     const known = this.#samples.get(release) ?? (report && { report, seenMs: Infinity });
     if (known !== undefined) this.#samples.set(release, known);
     return known;
-  }
-
-  /** Remembered, because it takes a hash. */
-  #asks(release: Release): boolean {
-    const known = this.#own.get(release);
-    if (known !== undefined) return known;
-    const isOwn = this.#isOwn(release);
-    this.#own.set(release, isOwn);
-    return isOwn;
   }
 
   forget(release: Release): void {

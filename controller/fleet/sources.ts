@@ -41,8 +41,7 @@ export class MemberSources {
    * @throws ApiError, ConnectionError, DiscoveryIncomplete
    */
   async of(fleet: Fleet): Promise<MemberSource | Obstacle | undefined> {
-    const problems = this.#problems.get(fleet.spec) ?? this.#problemsOf(fleet);
-    this.#problems.set(fleet.spec, problems);
+    const problems = this.#problems.getOrInsertComputed(fleet.spec, () => this.#problemsOf(fleet));
     if (problems.length > 0) return unsupported(problems.join('\n'));
     const { apiVersion, kind } = fleet.spec.members;
     const resource = await this.#resourceOf(fleet);

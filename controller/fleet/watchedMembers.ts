@@ -5,8 +5,7 @@ import { reportIn } from '../../engine/members/resource.ts';
 import type { KubeClient, WatchScope } from '../../kube/client.ts';
 import { labelSelectorText } from '../../kube/find.ts';
 import type { ApiResource } from '../../kube/resource.ts';
-import { listWatchOf } from '../../kube/watch/listWatch.ts';
-import { Reflector, type ReflectorFault } from '../../kube/watch/reflector.ts';
+import { Reflector, reflectorOf, type ReflectorFault } from '../../kube/watch/reflector.ts';
 import type { MemberSource } from './source.ts';
 import { type KubeObject, storeKey } from '../../api/object.ts';
 
@@ -33,7 +32,8 @@ export class WatchedMembers implements MemberSource {
     this.resource = resource;
     this.#now = now;
     const { apiVersion, kind } = fleet.spec.members;
-    this.#watch = new Reflector(listWatchOf(client, resource, scopeOf(fleet, resource)), {
+    this.#watch = reflectorOf(client, resource, {
+      scope: scopeOf(fleet, resource),
       transform: (object) => ({ ...object, apiVersion, kind, metadata: trimmed(object) }),
       onFault: (fault) => {
         onFault(fault);

@@ -6,8 +6,7 @@ import { usesRuleSets } from '../../engine/health/shipped.ts';
 import type { Selector } from '../../engine/mutations/target.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { unlessAborted } from '../../runtime/time/clock.ts';
-import { listWatchOf } from '../../kube/watch/listWatch.ts';
-import { Reflector, type ReflectorFault } from '../../kube/watch/reflector.ts';
+import { Reflector, reflectorOf, type ReflectorFault } from '../../kube/watch/reflector.ts';
 import type { KnownRuleSet } from './ruleSetStatuses.ts';
 
 /** Parsed rules. They are reused while their text is the same, so that assessments by them remain valid. */
@@ -53,7 +52,7 @@ export class RuleCatalogue {
   constructor(options: RuleCatalogueOptions) {
     this.#options = options;
     const { client, onFault } = options;
-    this.#sets = new Reflector(listWatchOf(client, RESOURCES.GlobalHealthRuleSet), { onFault });
+    this.#sets = reflectorOf(client, RESOURCES.GlobalHealthRuleSet, { onFault });
     for (const set of options.given ?? []) this.#changed(set);
     this.#sets.addHandler({
       onAdd: (set) => this.#changed(set),

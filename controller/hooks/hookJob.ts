@@ -42,10 +42,11 @@ async function isGone(services: Services, release: Release, hook: HookStatus, wh
   if (key.name === '' || !runsToEnd(key)) return true;
   const resource = runnerOf(hook);
   const { client } = services.target;
-  const at = placeOf(hook);
   // A hook that was refused has no Job, and may be in a place that the Release cannot even read.
   const wasRefused = hook.uid === undefined && hook.state !== 'Running';
-  const job = await findLive(client, resource, at).catch(unless((error) => wasRefused && isForbidden(error)));
+  const job = await findLive(client, resource, key).catch(
+    unless((error) => wasRefused && isForbidden(error)),
+  );
   const { uid = '', deletionTimestamp } = job?.metadata ?? {};
   if (job === undefined || uid !== (hook.uid ?? uid)) return true;
   // It has the name of a hook that was not created yet.
@@ -57,19 +58,19 @@ async function isGone(services: Services, release: Release, hook: HookStatus, wh
   const after =
     deletionTimestamp !== undefined
       ? job
-      : await client.delete(resource, at, { uid, propagationPolicy }).catch(async (error: unknown) => {
+      : await client.delete(resource, key, { uid, propagationPolicy }).catch(async (error: unknown) => {
           if (isConflict(error)) return undefined;
-          const still = await findLive(client, resource, at);
+          const still = await findLive(client, resource, key);
           if (still === undefined) return undefined;
           throw error;
         });
   if (deletionTimestamp === undefined && hook.state === 'Running') tellEnded(services, release, hook, why);
   if (after !== undefined && hasEnded(after)) tellHeld(services, release, hook, heldBy(after));
   if (!mayRun || hasEnded(after)) {
-    services.hookJobs.forget(uid);
+    services.hookJobs.unfollow(uid);
     return true;
   }
-  services.hookJobs.follow({ release: storeKey(release), uid, resource, ...at });
+  services.hookJobs.follow({ release: storeKey(release), uid, resource, ...key });
   return false;
 }
 
@@ -145,7 +146,7 @@ function withOutcome(status: HookStatus, { state, message }: HookOutcome, { run 
       completedAt: services.now().toISOString(),
       ...(said !== '' && { message: said }),
     };
-  const job = { release: storeKey(release), resource: runnerOf(status), ...placeOf(status) };
+  const job = { release: storeKey(release), resource: runnerOf(status), ...hookKey(status) };
   if (status.uid !== undefined) services.hookJobs.follow({ ...job, uid: status.uid });
   return { ...status, message: said };
 }
@@ -154,7 +155,7 @@ function withOutcome(status: HookStatus, { state, message }: HookOutcome, { run 
 async function makeJob(status: HookStatus, { run, hook, sync, occasion }: HookContext): Promise<HookObject> {
   const { services, release, signal } = run;
   const { client } = services.target;
-  const at = placeOf(status);
+  const at = hookKey(status);
   if (hook === undefined) return { job: await findLive(client, JOBS, at, { signal }) };
   const { chart } = hook;
   const name = hookJobName(hook, release, sync);
@@ -178,14 +179,8 @@ async function makeJob(status: HookStatus, { run, hook, sync, occasion }: HookCo
 async function findJob(status: HookStatus, { run }: HookContext): Promise<HookObject> {
   const { services, signal } = run;
   const { uid = '' } = status;
-  const job = await findLive(services.target.client, runnerOf(status), placeOf(status), { signal });
+  const job = await findLive(services.target.client, runnerOf(status), hookKey(status), { signal });
   return { job: job?.metadata.uid === uid ? job : services.hookJobs.lastSeen(uid) };
-}
-
-/** Namespace and name of the Job of a hook. */
-export function placeOf(status: HookStatus): { namespace: string; name: string } {
-  const { namespace, name } = hookKey(status);
-  return { namespace, name };
 }
 
 /** The type of a hook that is running. */

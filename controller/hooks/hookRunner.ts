@@ -6,11 +6,13 @@ import { chartTimeoutMs, type Hook, isSameHook } from '../../engine/hooks/hook.t
 import { hookJobName, type HookOccasion, withheldTtl } from '../../engine/hooks/job.ts';
 import {
   hasPassed,
-  type HookRecord,
-  type NextHook,
   nextHook,
   pass,
   withHook,
+  skipPending,
+  UNTIL_HEALTHY,
+  type HookRecord,
+  type NextHook,
 } from '../../engine/hooks/sync.ts';
 import { withHooks } from '../../engine/status/statusOf.ts';
 import { JOBS } from '../../kube/resource.ts';
@@ -18,7 +20,7 @@ import { unlessGone } from '../../kube/transport/errors.ts';
 import { Halt } from '../base/halt.ts';
 import type { ReleaseRun } from '../run/run.ts';
 import { deleteChartObject } from './chartObject.ts';
-import { lookAtHook, placeOf } from './hookJob.ts';
+import { lookAtHook } from './hookJob.ts';
 
 /** How often to check a hook whose Job cannot be watched (ms). */
 const UNWATCHED_INTERVAL_MS = 10_000;
@@ -43,6 +45,11 @@ export class HookRunner {
 
   get now(): string {
     return this.#run.services.now().toISOString();
+  }
+
+  /** Skips the hooks of these phases that have not started. */
+  skip(phases: readonly HookPhase[], why: string): void {
+    this.record = skipPending(this.record, phases, why);
   }
 
   /** Updates the record of running hooks. */
@@ -73,6 +80,14 @@ export class HookRunner {
       return due;
     }
     return { next: 'passed' };
+  }
+
+  /** Like `advance`; a hook that is held back waits for health. @throws Halt `WaitingForHook` while one runs */
+  async run(...args: Parameters<HookRunner['advance']>): Promise<NextHook> {
+    const due = await this.advance(...args);
+    if (due.next === 'wait') throw this.waitFor(due.status, due.hook);
+    if (due.next === 'start') this.record = withHook(this.record, { ...due.status, message: UNTIL_HEALTHY });
+    return due;
   }
 
   /** Writes the name of the Job to the status before it creates the Job, so that an interruption cannot cause a second one. */
@@ -132,7 +147,7 @@ export class HookRunner {
     this.record = withHook(this.record, seen);
     if (seen.state === 'Running') return;
     await this.store();
-    if (seen.uid !== undefined) this.#run.services.hookJobs.forget(seen.uid);
+    if (seen.uid !== undefined) this.#run.services.hookJobs.unfollow(seen.uid);
     const ttl = hook === undefined || seen.job === undefined ? undefined : withheldTtl(hook);
     if (ttl !== undefined) await this.#setTtl(seen, ttl);
   }
@@ -140,7 +155,7 @@ export class HookRunner {
   async #setTtl(status: HookStatus, ttlSecondsAfterFinished: number): Promise<void> {
     const patch = { spec: { ttlSecondsAfterFinished } };
     await this.#run.services.target.client
-      .patch(JOBS, placeOf(status), { type: 'merge', patch })
+      .patch(JOBS, hookKey(status), { type: 'merge', patch })
       .catch(unlessGone);
   }
 

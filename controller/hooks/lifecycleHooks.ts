@@ -6,21 +6,19 @@ import {
   beginFailure,
   beginSync,
   hasPassed,
-  type HookRecord,
   isFailing,
   isNewSync,
   nextHook,
   pass,
-  skipPending,
   skipRemoved,
-  UNTIL_HEALTHY,
-  type WantedSync,
   waveFixed,
   withHook,
+  type HookRecord,
+  type WantedSync,
 } from '../../engine/hooks/sync.ts';
 import { isUnpinned } from '../../engine/status/attempt.ts';
 import { passedFor } from '../../engine/status/chartStatus.ts';
-import { Halt } from '../base/halt.ts';
+import { Halt, renderFailed } from '../base/halt.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
 import { endHooks } from './hookJob.ts';
 import { failureText, HookRunner, objectOf, textOf } from './hookRunner.ts';
@@ -110,8 +108,7 @@ export class LifecycleHooks {
   /** Starts the record of a new sync, or continues that of the last one. @throws Halt `WaitingForHook`, `RenderFailed` */
   async begin(): Promise<void> {
     const problems = hookProblems(this.#run.release, this.#current.plan);
-    if (problems.length > 0)
-      throw new Halt(problems.join('\n'), { reason: 'RenderFailed', stage: 'Render', resume: 'change' });
+    if (problems.length > 0) throw renderFailed(problems.join('\n'));
     const { sync, hooks } = this.#runner.record;
     if (!isNewSync(sync, this.#wanted)) {
       this.#runner.record = skipRemoved(this.#runner.record, this.#runner.hooks);
@@ -188,8 +185,7 @@ export class LifecycleHooks {
     if (!(await this.#runPhase('postSync', ({ chart }) => chart === undefined || isHealthy || hasBegun)))
       return false;
     if (!(await runRollbackPhase(this.#runner, 'postRollback', isHealthy))) return false;
-    if (!isFailing(this.#runner.record))
-      this.#runner.record = skipPending(this.#runner.record, ['syncFailed'], 'the sync did not fail');
+    if (!isFailing(this.#runner.record)) this.#runner.skip(['syncFailed'], 'the sync did not fail');
     return true;
   }
 
@@ -213,12 +209,7 @@ export class LifecycleHooks {
           this.#requeueAt,
           this.#runner.waitFor(due.status, due.hook).dueAt ?? Infinity,
         );
-      if (due.next === 'failed')
-        this.#runner.record = skipPending(
-          this.#runner.record,
-          ['syncFailed'],
-          `${textOf(due.status)} failed`,
-        );
+      if (due.next === 'failed') this.#runner.skip(['syncFailed'], `${textOf(due.status)} failed`);
       return;
     }
   }
@@ -226,7 +217,7 @@ export class LifecycleHooks {
   /** Another render is applied instead of this one. As with Helm, a hook of a chart runs on. */
   async rolledBack(): Promise<void> {
     const why = 'the render was rolled back';
-    this.#runner.record = skipPending(this.#runner.record, ['preSync', 'postSync'], why);
+    this.#runner.skip(['preSync', 'postSync'], why);
     const running = this.#runner.record.hooks.filter(
       ({ phase, state }) => phase !== 'syncFailed' && state === 'Running',
     );
@@ -238,8 +229,7 @@ export class LifecycleHooks {
     for (const phase of ['preSync', 'postSync'] as const)
       await this.#besideRollback(`deleting the ${phase} hooks`, () => this.#runner.deleteSpent(phase));
     await this.continueFailed();
-    if (!isFailing(this.#runner.record))
-      this.#runner.record = skipPending(this.#runner.record, ['syncFailed'], `${why}, without hooks`);
+    if (!isFailing(this.#runner.record)) this.#runner.skip(['syncFailed'], `${why}, without hooks`);
   }
 
   /**
@@ -299,12 +289,8 @@ export class LifecycleHooks {
 
   /** @returns false if a hook is held back. @throws Halt `WaitingForHook`, `HookFailed` */
   async #runPhase(phase: SyncPhase, mayStart?: (hook: Hook) => boolean): Promise<boolean> {
-    const runner = this.#runner;
-    const due = await runner.advance(phase, mayStart);
+    const due = await this.#runner.run(phase, mayStart);
     if (due.next === 'failed') throw this.#failureOf(phase, due.status);
-    if (due.next === 'wait') throw runner.waitFor(due.status, due.hook);
-    if (due.next === 'start')
-      runner.record = withHook(runner.record, { ...due.status, message: UNTIL_HEALTHY });
     return due.next === 'passed';
   }
 
@@ -321,11 +307,7 @@ export class LifecycleHooks {
   }
 
   #failureOf(phase: SyncPhase, status: HookStatus): Halt {
-    this.#runner.record = skipPending(
-      this.#runner.record,
-      ['preSync', 'postSync'],
-      `${textOf(status)} failed`,
-    );
+    this.#runner.skip(['preSync', 'postSync'], `${textOf(status)} failed`);
     const nothing = phase === 'preSync' ? '; nothing was applied' : '';
     const message =
       `${failureText(status)}${nothing} – fix it, then change the source or request a sync: ` +

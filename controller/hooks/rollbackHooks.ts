@@ -1,6 +1,6 @@
 import type { ReleaseStatus } from '../../api/release.ts';
 import { isRollbackPhase } from '../../engine/hooks/hook.ts';
-import { type HookRecord, pending, skipPending, UNTIL_HEALTHY, withHook } from '../../engine/hooks/sync.ts';
+import { pending, type HookRecord } from '../../engine/hooks/sync.ts';
 import { Halt } from '../base/halt.ts';
 import { failureText, type HookRunner, textOf } from './hookRunner.ts';
 
@@ -39,15 +39,13 @@ export async function runRollbackPhase(
   const own = runner.record.hooks.filter((status) => status.phase === phase);
   if (own.length === 0) return true;
   if (!runner.hooks.some((hook) => hook.phase === phase)) {
-    runner.record = skipPending(runner.record, [phase], 'spec.content.helm.rollbackHooks is false');
+    runner.skip([phase], 'spec.content.helm.rollbackHooks is false');
     return true;
   }
-  const due = await runner.advance(phase, () => isHealthy || own.some(({ state }) => state !== 'Pending'));
-  if (due.next === 'wait') throw runner.waitFor(due.status, due.hook);
-  if (due.next === 'start')
-    runner.record = withHook(runner.record, { ...due.status, message: UNTIL_HEALTHY });
+  const due = await runner.run(phase, () => isHealthy || own.some(({ state }) => state !== 'Pending'));
+
   if (due.next !== 'failed') return due.next === 'passed';
-  runner.record = skipPending(runner.record, ['preRollback', 'postRollback'], `${textOf(due.status)} failed`);
+  runner.skip(['preRollback', 'postRollback'], `${textOf(due.status)} failed`);
   const remedy =
     'to run it again, pin that render, or request a sync if it is pinned; to go on without it, set spec.content.helm.rollbackHooks: false';
   const stage = phase === 'preRollback' ? 'PreSync' : 'PostSync';

@@ -131,8 +131,7 @@ export class ClusterWaves {
     const cluster = clusterOf(release);
     if (this.#clusters.get(key) !== cluster) this.forget(key);
     this.#clusters.set(key, cluster);
-    const order = this.#orders.get(cluster) ?? new ClusterOrder();
-    this.#orders.set(cluster, order);
+    const order = this.#orders.getOrInsertComputed(cluster, () => new ClusterOrder());
     if (order.learn(key, release)) this.#hasChanged(cluster);
   }
 

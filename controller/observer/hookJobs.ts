@@ -2,7 +2,7 @@ import type { KubeObject } from '../../api/object.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { type ApiResource, JOBS } from '../../kube/resource.ts';
 import { followObjects } from '../../kube/watch/followObjects.ts';
-import type { ReflectorFault } from '../../kube/watch/reflector.ts';
+import type { ReleaseCallbacks } from '../base/wakeups.ts';
 
 /** The Job of a running hook. */
 export interface RunningJob {
@@ -28,13 +28,10 @@ interface WatchedJob extends RunningJob {
  */
 export class HookJobs {
   readonly #client: KubeClient;
-  readonly #on: { change: (release: string) => void; fault: (fault: ReflectorFault) => void };
+  readonly #on: ReleaseCallbacks;
   readonly #followed = new Map<string, WatchedJob>();
 
-  constructor(
-    client: KubeClient,
-    on: { change: (release: string) => void; fault: (fault: ReflectorFault) => void },
-  ) {
+  constructor(client: KubeClient, on: ReleaseCallbacks) {
     this.#client = client;
     this.#on = on;
   }
@@ -61,19 +58,19 @@ export class HookJobs {
   }
 
   /** Stops watching a Job. Call this only once its outcome is in the status of the Release. */
-  forget(uid: string): void {
+  unfollow(uid: string): void {
     this.#followed.get(uid)?.stop.abort();
     this.#followed.delete(uid);
   }
 
   /** Stops watching all Jobs of a deleted Release. */
-  forgetRelease(release: string): void {
+  forget(release: string): void {
     for (const { uid, release: owner } of [...this.#followed.values()])
-      if (owner === release) this.forget(uid);
+      if (owner === release) this.unfollow(uid);
   }
 
   stop(): void {
-    for (const uid of [...this.#followed.keys()]) this.forget(uid);
+    for (const uid of [...this.#followed.keys()]) this.unfollow(uid);
   }
 
   async #follow(followed: WatchedJob): Promise<void> {
@@ -92,7 +89,7 @@ export class HookJobs {
       if (stop.signal.aborted) return;
       this.#followed.delete(uid);
       this.#on.fault({ during: 'watch', error });
-      this.#on.change(release);
+      this.#on.wake(release);
     }
   }
 
@@ -101,6 +98,6 @@ export class HookJobs {
     const isChanged = !isSame || object.metadata.resourceVersion !== followed.last?.metadata.resourceVersion;
     if (isSame) followed.last = object;
     else followed.isGone = true;
-    if (isChanged) this.#on.change(followed.release);
+    if (isChanged) this.#on.wake(followed.release);
   }
 }

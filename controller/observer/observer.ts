@@ -1,7 +1,7 @@
 import pLimit from 'p-limit';
 import { RELEASE_LABEL } from '../../api/annotations.ts';
 import type { InventoryEntry } from '../../api/inventory.ts';
-import { describe, keyOf, keyString, type KubeObject, type ObjectKey } from '../../api/object.ts';
+import { describe, keyOf, keyString, storeKey, type KubeObject, type ObjectKey } from '../../api/object.ts';
 import type { OwnRule } from '../../engine/health/assess.ts';
 import type { Rule } from '../../engine/health/rule.ts';
 import type { PlannedObject } from '../../engine/plan/plan.ts';
@@ -15,7 +15,7 @@ import { type ApiResource, resourceApiVersion } from '../../kube/resource.ts';
 import { systemClock, unlessAborted } from '../../runtime/time/clock.ts';
 import { unlessGone } from '../../kube/transport/errors.ts';
 import type { ReflectorFault } from '../../kube/watch/reflector.ts';
-import { ReleaseObjects } from './followed.ts';
+
 import { type Comparison } from '../../apply/compare.ts';
 import { type Judge, type Observed, seenBy, withoutContent } from './observed.ts';
 import { type Reader, ReadRights } from './readRights.ts';
@@ -56,6 +56,13 @@ export interface Following {
   isAssessed: boolean;
   /** `spec.healthAssessment.stableFor` in milliseconds. */
   stableMs: number;
+}
+
+/** The objects that one Release tracks. */
+export interface ReleaseObjects {
+  get: (key: ObjectKey) => TrackedObject | undefined;
+  /** True if changes of the object wake the Release; if not, the object has to be polled. */
+  isWatched: (planned: PlannedObject) => boolean;
 }
 
 /**
@@ -152,16 +159,13 @@ export class Observer {
     for (const id of this.#byRelease.get(release) ?? []) this.#find(id, release)?.invalidate();
   }
 
-  /** The state of the objects that a Release tracks. */
-  of(release: string): ReleaseObjects {
-    return new ReleaseObjects({
-      find: (key) => this.#find(keyString(key), release),
-      applied: (tracked, resource, object, sent) => this.#applied(tracked, resource, object, sent),
-      compared: (tracked, comparison, sent) => this.#compared(tracked, comparison, sent),
-      now: () => this.#now(),
+  of(release: KubeObject): ReleaseObjects {
+    const id = storeKey(release);
+    return {
+      get: (key) => this.#find(keyString(key), id),
       isWatched: ({ key, object }) =>
         (this.#single.get(keyString(key)) ?? this.#watchOf(key, object.apiVersion))?.isLive === true,
-    });
+    };
   }
 
   stop(): void {
@@ -199,8 +203,8 @@ export class Observer {
       namespace !== undefined &&
       resource.namespaced &&
       (key.namespace === namespace ? { namespace } : { fieldSelector: `metadata.namespace!=${namespace}` });
-    const watch = this.#watches.get(id) ?? this.#open(resource, { labelSelector: RELEASE_LABEL, ...part });
-    this.#watches.set(id, watch);
+    const scope = { labelSelector: RELEASE_LABEL, ...part };
+    const watch = this.#watches.getOrInsertComputed(id, () => this.#open(resource, scope));
     watch.releases.add(release);
     return watch;
   }
@@ -313,7 +317,8 @@ export class Observer {
     this.#closeSingle(id);
   }
 
-  async #applied(
+  /** Records the answer to an apply. */
+  async applied(
     tracked: TrackedObject,
     resource: ApiResource,
     object: KubeObject,
@@ -325,7 +330,8 @@ export class Observer {
     this.#report(tracked, tracked.applied(seenBy(observed, tracked.release), sent, this.#now()));
   }
 
-  async #compared(tracked: TrackedObject, { live, difference }: Comparison, sent: SentApply): Promise<void> {
+  /** Records the result of a dry run for an object that is not applied. */
+  async compared(tracked: TrackedObject, { live, difference }: Comparison, sent: SentApply): Promise<void> {
     const observed = live && (await this.#watch(live.resource, tracked).judge(live.object));
     if (live !== undefined) this.#watchSingle(keyString(tracked.key), live.resource, live.object);
     const own = observed && seenBy(observed, tracked.release);

@@ -48,9 +48,9 @@ export class ReadRights {
   ): Promise<boolean> {
     const attributes = { verb: 'get', group, resource: plural, ...object };
     const id = `${reader.user} ${apartMs} ${JSON.stringify(attributes)}`;
-    const answer = this.#waiting.get(id) ?? this.#send(id, reader.client, attributes, apartMs);
-    this.#waiting.set(id, answer);
-    return await answer;
+    return await this.#waiting.getOrInsertComputed(id, () =>
+      this.#send(id, reader.client, attributes, apartMs),
+    );
   }
 
   async #send(id: string, client: KubeClient, attributes: object, apartMs: number): Promise<boolean> {

@@ -1,13 +1,13 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { HealthState } from '../../api/healthRules.ts';
-import type { ObjectKey } from '../../api/object.ts';
+import type { ObjectKey, KubeObject } from '../../api/object.ts';
 import type { OwnRule } from '../../engine/health/assess.ts';
 import { type Assessment, NOT_THERE, notStableYet } from '../../engine/health/assessment.ts';
 import type { JobEnd } from '../../engine/health/workloads.ts';
 import type { ObjectHealth } from '../../engine/waves/gate.ts';
 import { isOlderVersion } from '../../kube/watch/watchTimes.ts';
 import { Losses } from './losses.ts';
-import type { Observed } from './observed.ts';
+import { markOf, type Observed } from './observed.ts';
 
 /** What a change of an object means to its Release, the most urgent first. */
 export type ObjectChange = 'drift' | 'state' | 'message';
@@ -211,11 +211,10 @@ export class TrackedObject {
     return this.#sent?.digest === digest && this.#sent.allowed?.join() === allowed?.join();
   }
 
-  /** True if this is the state that was last seen, with the applied fields unchanged. */
-  matchesLastSeen({ uid, resourceVersion, mark }: Pick<Seen, 'uid' | 'resourceVersion' | 'mark'>): boolean {
-    const seen = this.#seen;
-    if (seen === undefined || seen.isGone) return false;
-    return seen.uid === uid && seen.resourceVersion === resourceVersion && seen.mark === mark;
+  /** True if the answer of a dry run equals the last seen state, so that an apply would change nothing. */
+  matchesLastSeen(object: KubeObject): boolean {
+    const { uid = '', resourceVersion = '' } = object.metadata;
+    return this.#isLastSeen(resourceVersion) && this.#seen?.uid === uid && this.#seen.mark === markOf(object);
   }
 
   /**

@@ -6,8 +6,7 @@ import type { KubeClient, WatchScope } from '../../kube/client.ts';
 import type { ApiResource } from '../../kube/resource.ts';
 import { unlessAborted } from '../../runtime/time/clock.ts';
 import { isForbidden } from '../../kube/transport/errors.ts';
-import { listWatchOf } from '../../kube/watch/listWatch.ts';
-import { Reflector, type ReflectorFault } from '../../kube/watch/reflector.ts';
+import { Reflector, reflectorOf, type ReflectorFault } from '../../kube/watch/reflector.ts';
 import { type Judge, observe, type Observed } from './observed.ts';
 import type { TrackedObject } from './trackedObject.ts';
 
@@ -112,7 +111,8 @@ export class TypeWatch {
     this.#client = client;
     this.#hooks = hooks;
     this.#checkedAt = hooks.now().getTime();
-    this.#reflector = new Reflector<KubeObject>(listWatchOf(client, resource, scope), {
+    this.#reflector = reflectorOf(client, resource, {
+      scope,
       onFault: hooks.fault,
       transform: (object) => this.#observe(object),
     });

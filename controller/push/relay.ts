@@ -1,9 +1,8 @@
 import { createHash, randomUUID } from 'node:crypto';
 import type { KubeClient } from '../../kube/client.ts';
 import { type Lease, LEASES } from '../../kube/lease/record.ts';
-import { isAlreadyExists, isNotFound } from '../../kube/transport/errors.ts';
-import { listWatchOf } from '../../kube/watch/listWatch.ts';
-import { Reflector, type ReflectorFault } from '../../kube/watch/reflector.ts';
+import { isAlreadyExists, unlessGone, unless } from '../../kube/transport/errors.ts';
+import { Reflector, reflectorOf, type ReflectorFault } from '../../kube/watch/reflector.ts';
 
 // Any replica may receive a push, and the leader of each shard needs it. It gets there as an annotation of a Lease that nobody holds.
 
@@ -16,15 +15,10 @@ export async function relayPush(client: KubeClient, namespace: string, path: str
   const metadata = { name: NAME, namespace, annotations: { [key]: `${randomUUID()}:${path}` } };
   const patch = (): Promise<unknown> =>
     client.patch(LEASES, { name: NAME, namespace }, { type: 'merge', patch: { metadata } });
-  await patch()
-    .catch((error: unknown) => {
-      if (!isNotFound(error)) throw error;
-      return client.create(LEASES, { apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', metadata });
-    })
-    .catch((error: unknown) => {
-      if (!isAlreadyExists(error)) throw error;
-      return patch();
-    });
+  const lease = { apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', metadata };
+  const written =
+    (await patch().catch(unlessGone)) ?? (await client.create(LEASES, lease).catch(unless(isAlreadyExists)));
+  if (written === undefined) await patch();
 }
 
 export function watchPushes(
@@ -33,7 +27,7 @@ export function watchPushes(
   { onPush, onFault }: { onPush: (path: string) => void; onFault: (fault: ReflectorFault) => void },
 ): Reflector<Lease> {
   const scope = { namespace, fieldSelector: `metadata.name=${NAME}` };
-  const watch = new Reflector(listWatchOf<Lease>(client, LEASES, scope), { onFault });
+  const watch = reflectorOf<Lease>(client, LEASES, { scope, onFault });
   let seen: Readonly<Record<string, string>> = {};
   const changed = (): void => {
     const { annotations = {} } = watch.list()[0]?.metadata ?? {};

@@ -1,11 +1,9 @@
 import { createServer } from 'node:http';
-import type { KubeObject } from '../../api/object.ts';
 import { secretText } from '../../kube/secretText.ts';
 import { MIN_PUSH_SECRET, PUSH_NAME, PUSH_SECRET_KEY } from '../../engine/source/pushes.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { SECRETS } from '../../kube/resource.ts';
-import { listWatchOf } from '../../kube/watch/listWatch.ts';
-import { Reflector } from '../../kube/watch/reflector.ts';
+import { reflectorOf } from '../../kube/watch/reflector.ts';
 import { type Address, listenAt } from '../../runtime/web/listen.ts';
 import type { Log } from '../../runtime/program/log.ts';
 import { PushEndpoint } from './endpoint.ts';
@@ -20,13 +18,10 @@ export async function servePushes(
   { listen, namespace }: { listen: Address; namespace: string },
   { client, log, signal }: { client: KubeClient; log: Log; signal: AbortSignal },
 ): Promise<{ ended: Promise<void> }> {
-  const scope = { namespace, fieldSelector: `metadata.name=${PUSH_NAME}` };
-  const secrets = new Reflector(
-    listWatchOf<KubeObject & { data?: Record<string, string> }>(client, SECRETS, scope),
-    {
-      onFault: ({ error }) => log.warn({ err: error }, 'watching the secret for pushes failed'),
-    },
-  );
+  const secrets = reflectorOf(client, SECRETS, {
+    scope: { namespace, fieldSelector: `metadata.name=${PUSH_NAME}` },
+    onFault: ({ error }) => log.warn({ err: error }, 'watching the secret for pushes failed'),
+  });
   const endpoint = new PushEndpoint({
     secret: () => {
       const text = secretText(secrets.list()[0], PUSH_SECRET_KEY).trim();

@@ -161,7 +161,7 @@ async function removeHooksAndObjects(removal: Removal): Promise<Obstacle | undef
   const hasHooks = whyKept === undefined && (await runsDeleteHooks(removal));
   if (!hasHooks || !hasDeleteHooks(release)) {
     await endHooks(services, release, release.status?.hooks ?? [], 'the Release is deleted');
-    services.hookJobs.forgetRelease(storeKey(release));
+    services.hookJobs.forget(storeKey(release));
   }
   if (whyKept !== undefined) return undefined;
   if (!hasHooks) return await removeObjects(removal);

@@ -7,7 +7,7 @@ import {
   READY_REASONS,
   type ReadyReason,
 } from '../../api/conditions.ts';
-import { describe, keyString, storeKey } from '../../api/object.ts';
+import { describe, keyString, storeKey, type KubeObject } from '../../api/object.ts';
 import { labelledOwner, ownerLabels } from '../../api/ownership.ts';
 import type { Condition, JobRecord, Release } from '../../api/release.ts';
 import { applyErrorOf } from '../../apply/applyError.ts';
@@ -21,7 +21,8 @@ import { withDrift } from '../../engine/status/releaseConditions.ts';
 import { withHealth } from '../../engine/status/waveEntries.ts';
 import { waveProgress } from '../../engine/waves/health.ts';
 import { Halt } from '../base/halt.ts';
-import type { ReleaseObjects } from '../observer/followed.ts';
+
+import type { ReleaseObjects } from '../observer/observer.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
 import { followingOf } from '../run/following.ts';
 import { assess, writeInventory, type Observed } from './applying/apply.ts';
@@ -96,13 +97,13 @@ async function restoreUids(
   { services, release }: ReleaseRun,
   { plan, inventory }: CurrentRender,
 ): Promise<void> {
-  const observer = services.observer.of(storeKey(release));
+  const observer = services.observer.of(release);
   const labels = ownerLabels(release);
   const own = labelledOwner({ metadata: { name: '', labels } });
   const scope = { home: services.home.client, target: services.target, release };
   for (const { key } of objectsOfPlan(plan)) {
-    const uid = observer.uidOf(key);
-    if (inventory.get(key)?.uid !== undefined || uid === '' || observer.ownerOf(key) !== own) continue;
+    const { uid = '', owner } = observer.get(key) ?? {};
+    if (inventory.get(key)?.uid !== undefined || uid === '' || owner !== own) continue;
     const live = { metadata: { name: key.name, labels } };
     const other = await otherOwner(scope, { key, live });
     if (other === undefined) inventory.applied(key, uid);
@@ -146,15 +147,14 @@ async function compareRender(
 ): Promise<PlannedObject[]> {
   const { services, release, signal } = run;
   const { inventory } = current;
-  const key = storeKey(release);
-  await services.observer.follow(key, followingOf(run, current, true), signal);
-  const observer = services.observer.of(key);
+  await services.observer.follow(storeKey(release), followingOf(run, current, true), signal);
+  const observer = services.observer.of(release);
   markEndedJobs(run, current, jobs);
   const present = objects.filter(
     ({ key: object }) => inventory.get(object)?.purged !== true && inventory.endOf(object) === undefined,
   );
   await pMap(present, (planned) => compare(run, current, observer, planned), { concurrency: CONCURRENCY });
-  return present.filter((planned) => observer.differenceOf(planned.key) !== undefined);
+  return present.filter((planned) => observer.get(planned.key)?.difference !== undefined);
 }
 
 async function compare(
@@ -166,14 +166,15 @@ async function compare(
   const { key, updatePolicy, allowed } = planned;
   const { text = '', digest = '' } = rendered.bodies.get(keyString(key)) ?? {};
   const sent = { digest, renderRef: rendered.renderRef, isOnce: updatePolicy === 'Once', allowed };
-  if (observer.isWatched(planned) && observer.isCompared(key, digest, allowed)) {
-    observer.confirm(key, sent);
+  const tracked = observer.get(key);
+  if (observer.isWatched(planned) && tracked?.isCompared(digest, allowed) === true) {
+    tracked.confirm(sent);
     return;
   }
   try {
-    const isSeenAs = observer.matchesLastSeen.bind(observer, key);
+    const isSeenAs = (object: KubeObject): boolean => tracked?.matchesLastSeen(object) === true;
     const comparison = await compareObject(services.target, planned, text, { isSeenAs, signal });
-    await observer.compared(key, comparison, sent);
+    if (tracked !== undefined) await services.observer.compared(tracked, comparison, sent);
   } catch (error) {
     signal.throwIfAborted();
     if (error instanceof NotServed) throw error;
@@ -190,10 +191,9 @@ async function compare(
 /** One line; empty if nothing differs. */
 function driftText({ services, release }: ReleaseRun, drifted: readonly PlannedObject[]): string {
   if (drifted.length === 0) return '';
-  const observer = services.observer.of(storeKey(release));
+  const observer = services.observer.of(release);
   const why = ({ key }: PlannedObject): string => {
-    const difference = observer.differenceOf(key) ?? '';
-    const editor = observer.editorOf(key);
+    const { difference = '', editor = '' } = observer.get(key) ?? {};
     return difference === 'changed' && editor !== '' ? `${difference} by ${editor}` : difference;
   };
   const named = firstLines(drifted, NAMED, (planned) => `${describe(planned.key)} (${why(planned)})`);

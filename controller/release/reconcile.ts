@@ -53,7 +53,7 @@ export async function reconcile(
   given: Release,
   turn: Pick<ReleaseRun, 'signal' | 'redaction' | 'changedMs'>,
 ): Promise<Result> {
-  home.wakeups.clear(storeKey(given));
+  home.wakeups.forget(storeKey(given));
   const read = await takeOver(home, await migrate(home, given));
   if (read.metadata.deletionTimestamp !== undefined || home.command?.deletes === true)
     return await removeRelease(home, clusters, read, turn.signal);

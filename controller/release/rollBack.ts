@@ -140,7 +140,7 @@ function bothFailures(halt: Halt, renderRef: string | undefined, why: string): H
     namespaces,
     isUnanswered,
     cause: halt,
-    ...(retryAfterMs === undefined ? {} : { retryAfterMs }),
-    ...(dueAt === undefined ? {} : { dueAt }),
+    retryAfterMs,
+    dueAt,
   });
 }

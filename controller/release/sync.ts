@@ -173,8 +173,8 @@ function closedClusterWave(
   const message = clusterWaveMessage(decision, placeOf(release));
   if (decision.gate === 'failed')
     return new Halt(message, { reason: 'ClusterWaveFailed', stage: 'ClusterWave', resume: 'event' });
-  const due = decision.until === undefined ? {} : { dueAt: decision.until };
-  return new Halt(message, { reason: 'WaitingForClusterWave', resume: 'event', ...due });
+
+  return new Halt(message, { reason: 'WaitingForClusterWave', resume: 'event', dueAt: decision.until });
 }
 
 /** Health of the objects that are already applied, which is reported while the Release waits. */

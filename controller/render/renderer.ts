@@ -24,7 +24,7 @@ import type { SourceFile } from '../../engine/source/files.ts';
 import type { FetchedVariables } from '../../engine/source/variables.ts';
 import type { WorkOf } from '../../runtime/queue/fairTurns.ts';
 import type { AnswerTo, Question } from '../../source/survey/survey.ts';
-import { Halt } from '../base/halt.ts';
+import { renderFailed } from '../base/halt.ts';
 import type { PreparedRender } from './rendered.ts';
 import { RenderSandboxes } from './sandboxes.ts';
 import { SmallSources } from './smallSources.ts';
@@ -244,8 +244,7 @@ async function servesAny(cluster: TargetCluster, unknown: RenderResult['unknown'
 /** Retried, since a CRD or an upgrade of the API server may add the kind. */
 function refuseUnknown(result: Pick<RenderResult, 'unknown'>): void {
   const problem = unknownKindsProblem(result);
-  if (problem === undefined) return;
-  throw new Halt(problem, { reason: 'RenderFailed', stage: 'Render', resume: 'retry' });
+  if (problem !== undefined) throw renderFailed(problem, { resume: 'retry' });
 }
 
 /** Cache key of a render: a digest of all its input except the scopes of kinds, which do not change. */

@@ -2,12 +2,11 @@ import { RenderUnreadable } from '../../api/storedRender.ts';
 import type { RenderJob, KnownRenders } from '../../engine/render/job.ts';
 import type { RenderLimits } from '../../engine/objects/limits.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
-import type { SourceFile } from '../../engine/source/files.ts';
 import { type ContainerMemory, MemoryGuard } from '../../runtime/sandbox/memoryGuard.ts';
 import { SandboxEnded } from '../../runtime/sandbox/sandbox.ts';
 import type { WorkOf } from '../../runtime/queue/fairTurns.ts';
 import { Sandboxes } from '../../runtime/sandbox/sandboxes.ts';
-import { Halt, type Resume } from '../base/halt.ts';
+import { renderFailed } from '../base/halt.ts';
 import {
   type Step,
   doWork,
@@ -66,21 +65,17 @@ export class RenderSandboxes {
     const shared = { file: FILE, guard, timeoutMs: 1.5 * budget.cpuMs };
     const heapMiB = Math.max(192, Math.floor((budget.memoryMiB * 3) / 8));
     this.#small = new Sandboxes({ ...shared, places: 3, heapMiB: 64, ...SMALL_IDLE });
-    this.#large = new Sandboxes({ ...shared, places: 1, heapMiB, idleMs: LARGE_IDLE_MS });
+    const large = { ...shared, places: 1, heapMiB, idleMs: LARGE_IDLE_MS };
+    this.#large = new Sandboxes(large);
     this.#programs = new Sandboxes({
-      ...{ ...shared, places: 4, heapMiB: 192, ...SMALL_IDLE },
+      ...shared,
+      places: 4,
+      heapMiB: 192,
+      ...SMALL_IDLE,
       mayRunPrograms: true,
     });
-    this.#largeProgram = new Sandboxes({
-      ...{
-        ...shared,
-        timeoutMs: 2 * CLOCK_FACTOR * budget.cpuMs,
-        places: 1,
-        heapMiB,
-        idleMs: LARGE_IDLE_MS,
-      },
-      mayRunPrograms: true,
-    });
+    const timeoutMs = 2 * CLOCK_FACTOR * budget.cpuMs;
+    this.#largeProgram = new Sandboxes({ ...large, timeoutMs, mayRunPrograms: true });
   }
 
   /** @throws Halt `RenderFailed`; SourceError if an archive is invalid */
@@ -140,7 +135,7 @@ export class RenderSandboxes {
         : raiseAdvice(error.limit, this.#budget);
     const message = `the source cannot be rendered: ${error.message}: split it into several Releases, or ${advice}`;
     // With less other work, the same source may be rendered when it is tried again.
-    throw renderFailed(message, error.limit === 'memory' ? 'change' : 'retry');
+    throw renderFailed(message, { resume: error.limit === 'memory' ? 'change' : 'retry' });
   }
 
   async #withPrograms<Result extends object>(work: SourceWork | Step, of: WorkOf): Promise<Result> {
@@ -173,10 +168,6 @@ export class RenderSandboxes {
   }
 }
 
-function renderFailed(message: string, resume: Resume = 'change'): Halt {
-  return new Halt(message, { reason: 'RenderFailed', stage: 'Render', resume });
-}
-
 function resultOf<Result extends object>(done: Result | Failed): Result {
   if ('refused' in done) throw renderFailed(done.refused);
   if ('chartRejected' in done) throw new ChartRejected(done.chartRejected);
@@ -187,10 +178,7 @@ function resultOf<Result extends object>(done: Result | Failed): Result {
 
 /** Includes mutations, since each of them may be applied to every object. */
 function sizeOf({ source, mutations }: RenderJob): number {
-  const texts = 'texts' in source ? source.texts.map(({ text }) => text) : source.files.map(contentOf);
+  const texts =
+    'texts' in source ? source.texts.map(({ text }) => text) : source.files.map(({ content }) => content);
   return texts.reduce((sum, text) => sum + text.length, JSON.stringify(mutations).length);
-}
-
-function contentOf({ content }: SourceFile): string | Uint8Array {
-  return content;
 }

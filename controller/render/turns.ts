@@ -9,8 +9,7 @@ export class RenderTurns {
 
   /** @throws what the work throws; the reason of the signal */
   async take<Result>(namespace: string, signal: AbortSignal, work: () => Promise<Result>): Promise<Result> {
-    const turns = this.#namespaces.get(namespace) ?? pLimit(AT_ONCE);
-    this.#namespaces.set(namespace, turns);
+    const turns = this.#namespaces.getOrInsertComputed(namespace, () => pLimit(AT_ONCE));
     try {
       return await turns(() => {
         signal.throwIfAborted();

@@ -2,8 +2,7 @@ import { type Selector, selects } from '../../engine/mutations/target.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { PODS } from '../../kube/resource.ts';
 import type { Transport } from '../../kube/transport/transport.ts';
-import { listWatchOf } from '../../kube/watch/listWatch.ts';
-import { Reflector, type ReflectorFault } from '../../kube/watch/reflector.ts';
+import { Reflector, reflectorOf, type ReflectorFault } from '../../kube/watch/reflector.ts';
 import { type PodFacts, podFactsOf } from './podFacts.ts';
 
 /** Somebody who wants to know about some pods of a namespace. */
@@ -30,11 +29,9 @@ export class PodWatches {
 
   /** @returns ends it */
   follow({ transport, client, user = '', namespace }: PodScope, follower: PodFollower): () => void {
-    const watches = this.#byCluster.get(transport) ?? new Map<string, PodWatch>();
-    this.#byCluster.set(transport, watches);
+    const watches = this.#byCluster.getOrInsertComputed(transport, () => new Map<string, PodWatch>());
     const id = `${user} ${namespace}`;
-    const watch = watches.get(id) ?? new PodWatch(client, namespace);
-    watches.set(id, watch);
+    const watch = watches.getOrInsertComputed(id, () => new PodWatch(client, namespace));
     watch.add(follower);
     return () => {
       if (watch.remove(follower)) watches.delete(id);
@@ -49,7 +46,8 @@ class PodWatch {
   readonly #followers = new Map<string, Set<PodFollower>>();
 
   constructor(client: KubeClient, namespace: string) {
-    this.#pods = new Reflector<PodFacts>(listWatchOf<PodFacts>(client, PODS, { namespace }), {
+    this.#pods = reflectorOf<PodFacts>(client, PODS, {
+      scope: { namespace },
       onFault: (fault) => {
         for (const followers of this.#followers.values()) for (const one of followers) one.onFault(fault);
       },
@@ -69,9 +67,7 @@ class PodWatch {
   }
 
   add(follower: PodFollower): void {
-    const label = labelOf(follower.selector);
-    const same = this.#followers.get(label) ?? new Set();
-    this.#followers.set(label, same.add(follower));
+    this.#followers.getOrInsertComputed(labelOf(follower.selector), () => new Set()).add(follower);
     for (const pod of this.#pods.list()) if (selects(follower.selector, pod.labels)) follower.onPod(pod);
     void this.#pods.synced.then(follower.onSynced, () => undefined);
   }

@@ -71,8 +71,7 @@ export class PodPoller {
 
   /** Asks a pod through the API server of its cluster, for networks in which the controller cannot reach pods. */
   async askThrough({ client, transport }: PodsCluster, pod: PodPort, signal: AbortSignal): Promise<unknown> {
-    const budget = this.#proxied.get(transport) ?? new Budget(PROXIED, 1);
-    this.#proxied.set(transport, budget);
+    const budget = this.#proxied.getOrInsertComputed(transport, () => new Budget(PROXIED, 1));
     try {
       while (!budget.take('', performance.now()))
         await elapse(budget.waitMs('', performance.now()), undefined, { signal });

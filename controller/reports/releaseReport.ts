@@ -1,17 +1,16 @@
+import { parseDuration } from '../../api/duration.ts';
 import { RESOURCES } from '../../api/group.ts';
-import { MAX_REPORTING_PODS } from '../../api/limits.ts';
+import { MAX_REPORTING_PODS, DEFAULTS } from '../../api/limits.ts';
 import type { Release } from '../../api/release.ts';
 import { combineReports, type Report, type ReportingPod, urgencyOf } from '../../engine/reports/combine.ts';
-import type { Selector } from '../../engine/mutations/target.ts';
 import type { PodField } from '../../engine/reports/podFields.ts';
 import { podReportOf } from '../../engine/reports/podReport.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import type { AllowedNetworks } from '../../runtime/web/allowedNetworks.ts';
-import type { Transport } from '../../kube/transport/transport.ts';
 import { isNotFound } from '../../kube/transport/errors.ts';
 import type { ReflectorFault } from '../../kube/watch/reflector.ts';
 import type { PodFacts } from './podFacts.ts';
-import type { PodWatches } from './podWatches.ts';
+import type { PodWatches, PodScope } from './podWatches.ts';
 import type { PodPoller } from './poller.ts';
 import type { WriteTurns } from './writeTurns.ts';
 
@@ -20,24 +19,14 @@ const REPORT_MANAGER = 'convoy-reports';
 /** Several pods often change together. */
 const TOGETHER_MS = 20;
 
-export interface ReleaseReportOptions {
+/** The pods are read with the rights of the Release. */
+export interface ReleaseReportOptions extends PodScope {
   release: Release;
   watches: PodWatches;
   /** Which pods, and where they serve their reports. */
-  namespace: string;
-  podSelector: Selector;
-  port: number;
-  path: string;
-  intervalMs: number;
-  /** Whether the pods are asked through the API server of their cluster. */
-  isProxied: boolean;
+  wanted: NonNullable<NonNullable<Release['spec']['healthAssessment']>['report']>;
   /** The fields that are signals of a Fleet. */
   fields: () => readonly PodField[];
-  /** Reads the pods, with the rights of the Release. */
-  client: KubeClient;
-  /** Whom the client acts as; undefined for the controller. */
-  user: string | undefined;
-  transport: Transport;
   /** Where the pods may be. */
   networks: AllowedNetworks;
   /** Writes the status, as the controller. */
@@ -78,9 +67,9 @@ export class ReleaseReport {
   }
 
   run(): void {
-    const { watches, podSelector: selector, onFault, ...scope } = this.#options;
-    this.#unfollow = watches.follow(scope, {
-      selector,
+    const { watches, wanted, onFault } = this.#options;
+    this.#unfollow = watches.follow(this.#options, {
+      selector: wanted.podSelector,
       onFault,
       onPod: (pod) => this.#changed(pod),
       onGone: ({ uid }) => {
@@ -120,7 +109,8 @@ export class ReleaseReport {
   /** @param part of the interval until the next round; the first ones of all Releases are spread */
   #nextRound(part: number): void {
     if (this.#stop.signal.aborted) return;
-    this.#round = setTimeout(() => void this.#askAll(), this.#options.intervalMs * part);
+    const intervalMs = parseDuration(this.#options.wanted.interval ?? DEFAULTS.reportInterval) ?? 0;
+    this.#round = setTimeout(() => void this.#askAll(), intervalMs * part);
   }
 
   async #askAll(): Promise<void> {
@@ -130,12 +120,14 @@ export class ReleaseReport {
   }
 
   async #ask({ uid, ip, metadata, isReady, isGoing }: PodFacts): Promise<void> {
-    const { poller, port, path, networks, isProxied, fields, now } = this.#options;
+    const { poller, wanted, networks, fields, now } = this.#options;
+    const { port, path = DEFAULTS.reportPath, via } = wanted;
     if (!isReady || isGoing || ip === '') return;
     const { signal } = this.#stop;
-    const answer = isProxied
-      ? await poller.askThrough(this.#options, { ...metadata, port, path }, signal)
-      : await poller.ask({ ip, port, path }, networks, signal);
+    const answer =
+      via === 'apiServerProxy'
+        ? await poller.askThrough(this.#options, { ...metadata, port, path }, signal)
+        : await poller.ask({ ip, port, path }, networks, signal);
     const report = podReportOf(answer, fields());
     const known = this.#samples.get(uid);
     if (report !== undefined && known !== undefined) known.sample = { report, at: now() };

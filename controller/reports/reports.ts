@@ -1,5 +1,3 @@
-import { parseDuration } from '../../api/duration.ts';
-import { DEFAULTS } from '../../api/limits.ts';
 import type { TargetCluster } from '../../apply/cluster.ts';
 import type { Report } from '../../engine/reports/combine.ts';
 import type { PodField } from '../../engine/reports/podFields.ts';
@@ -79,13 +77,11 @@ export class Reports {
       release,
       watches: this.#watches,
       namespace,
-      podSelector: wanted.podSelector,
+      wanted,
       user: actsAs?.user,
-      port: wanted.port,
-      path: wanted.path ?? DEFAULTS.reportPath,
-      isProxied: wanted.via === 'apiServerProxy',
+
       fields: () => fieldsOf(key),
-      intervalMs: parseDuration(wanted.interval ?? DEFAULTS.reportInterval) ?? 0,
+
       client: target.client,
       transport,
       networks: target.isHome ? networks.home : networks.others,

@@ -75,7 +75,7 @@ export class StoredRelease {
         return;
       } catch (error) {
         if (!isConflict(error) || release.spec.healthAssessment?.report === undefined) throw error;
-        const current = await this.#client.get<Release>(RESOURCES.Release, named(release));
+        const current = await this.#client.get<Release>(RESOURCES.Release, release.metadata);
         if (!differsInReport(current, release)) throw error;
         this.#release = current;
       }
@@ -86,10 +86,6 @@ export class StoredRelease {
   async hold(): Promise<void> {
     this.#release = await holdFinalizer(this.#client, RESOURCES.Release, this.#release);
   }
-}
-
-function named({ metadata: { namespace = '', name } }: Release): { namespace: string; name: string } {
-  return { namespace, name };
 }
 
 function withoutReport(status: ReleaseStatus = {}): ReleaseStatus {

@@ -3,8 +3,9 @@ import type { KubeClient } from '../../kube/client.ts';
 import { UnknownUser } from '../../kube/refusal.ts';
 import { SERVICE_ACCOUNTS } from '../../kube/resource.ts';
 import { unlessGone } from '../../kube/transport/errors.ts';
-import type { Reflector, ReflectorFault } from '../../kube/watch/reflector.ts';
+import type { Reflector } from '../../kube/watch/reflector.ts';
 import { versionReflector } from '../../kube/watch/versionWatch.ts';
+import type { ReleaseCallbacks } from '../base/wakeups.ts';
 
 /** A ServiceAccount, and the Release that acts as it. */
 export interface Actor {
@@ -28,10 +29,7 @@ export class ServiceAccounts {
   /** Resolves when the first list is complete or has failed. */
   #started: Promise<unknown> | undefined;
 
-  constructor(
-    client: KubeClient,
-    on: { wake: (release: string) => void; fault: (fault: ReflectorFault) => void },
-  ) {
+  constructor(client: KubeClient, on: ReleaseCallbacks) {
     this.#client = client;
 
     this.#known = versionReflector(client, SERVICE_ACCOUNTS, {}, { onFault: on.fault });
@@ -52,8 +50,7 @@ export class ServiceAccounts {
     await (this.#started ??= this.#start());
     const id = `${namespace}/${name}`;
     if (this.#known.isFollowing && this.#known.get(id) !== undefined) return;
-    const waiting = this.#waiting.get(id) ?? new Map<string, Promise<void>>();
-    this.#waiting.set(id, waiting);
+    const waiting = this.#waiting.getOrInsertComputed(id, () => new Map<string, Promise<void>>());
     // A ServiceAccount that does not exist is asked for once: the watch reports it when somebody creates it.
     const answer =
       (this.#known.isFollowing ? waiting.get(release) : undefined) ?? this.#read(namespace, name);

@@ -69,17 +69,15 @@ export class SetRevisions {
 
   #of(set: ReleaseSet): Promise<Stored> {
     const { uid = '' } = set.metadata;
-    const stored =
-      this.#stored.get(uid) ??
+    return this.#stored.getOrInsertComputed(uid, () =>
       this.#store.held(set).then(
         (held): Stored => ({ held: new Set(held), loaded: new Map() }),
         (error: unknown) => {
           this.forget(uid);
           throw error;
         },
-      );
-    this.#stored.set(uid, stored);
-    return stored;
+      ),
+    );
   }
 
   async #read(set: ReleaseSet, { held, loaded }: Stored, version: string): Promise<Revision | undefined> {

@@ -11,8 +11,7 @@ import { isOfSet } from '../../engine/revisions/revision.ts';
 import { setStatusOf, type Verdict, withVerdict } from '../../engine/sets/status.ts';
 import { ExpansionError } from '../../engine/sets/template.ts';
 import type { KubeClient } from '../../kube/client.ts';
-import { listWatchOf } from '../../kube/watch/listWatch.ts';
-import { Reflector } from '../../kube/watch/reflector.ts';
+import { Reflector, reflectorOf } from '../../kube/watch/reflector.ts';
 import type { AllowedNetworks } from '../../runtime/web/allowedNetworks.ts';
 import { Halt } from '../base/halt.ts';
 import { ReconcileLoop, type Reconciler, type Requeue, type Turn } from '../base/loop.ts';
@@ -67,7 +66,7 @@ export class Sets {
     this.#services = services;
     this.#options = options;
     this.#loop = new ReconcileLoop('ReleaseSet', services, { backoff: BACKOFF });
-    this.#sets = new Reflector(listWatchOf<ReleaseSet>(home.client, RESOURCES.ReleaseSet), {
+    this.#sets = reflectorOf<ReleaseSet>(home.client, RESOURCES.ReleaseSet, {
       onFault: watchFault,
     });
     const wake = (key: string): void => {

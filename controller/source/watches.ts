@@ -1,15 +1,16 @@
 import type { KubeObject } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
+import type { TargetCluster } from '../../apply/cluster.ts';
 import { watchedFor } from '../../source/read/kinds.ts';
-import type { KubeClient, WatchScope } from '../../kube/client.ts';
+import type { WatchScope } from '../../kube/client.ts';
 import { type ApiResource, CONFIG_MAPS, SECRETS } from '../../kube/resource.ts';
 import { unlessAborted } from '../../runtime/time/clock.ts';
-import type { Reflector, ReflectorFault } from '../../kube/watch/reflector.ts';
+import type { Reflector } from '../../kube/watch/reflector.ts';
 import { versionReflector } from '../../kube/watch/versionWatch.ts';
 import { Halt } from '../base/halt.ts';
-import type { Discovery } from '../../kube/discovery/discovery.ts';
 import { Uses } from '../base/uses.ts';
 import { isUnserved } from '../../kube/transport/errors.ts';
+import type { ReleaseCallbacks } from '../base/wakeups.ts';
 
 const RESOURCES = { ConfigMap: CONFIG_MAPS, Secret: SECRETS } as const;
 
@@ -28,21 +29,14 @@ interface Watch {
  * each is kept in memory. Releases that read the same objects share a watch.
  */
 export class SourceWatches {
-  readonly #client: KubeClient;
-  readonly #discovery: Discovery;
-  readonly #onChange: (release: string) => void;
-  readonly #onFault: (fault: ReflectorFault) => void;
+  readonly #home: TargetCluster;
+  readonly #on: ReleaseCallbacks;
   readonly #watches = new Map<string, Watch>();
   readonly #readers = new Uses();
 
-  constructor(
-    { client, discovery }: { client: KubeClient; discovery: Discovery },
-    on: { change: (release: string) => void; fault: (fault: ReflectorFault) => void },
-  ) {
-    this.#client = client;
-    this.#discovery = discovery;
-    this.#onChange = on.change;
-    this.#onFault = on.fault;
+  constructor(home: TargetCluster, on: ReleaseCallbacks) {
+    this.#home = home;
+    this.#on = on;
   }
 
   /**
@@ -71,7 +65,7 @@ export class SourceWatches {
     const { group, kind } = place.type;
     return group === ''
       ? place
-      : { ...place, type: (await this.#discovery.resourceFor(group, kind)) ?? place.type };
+      : { ...place, type: (await this.#home.discovery.resourceFor(group, kind)) ?? place.type };
   }
 
   #join(key: string, id: string, place: WatchedSource): Watch {
@@ -91,13 +85,13 @@ export class SourceWatches {
   }
 
   #open(id: string, { type, ...scope }: WatchedSource): Watch {
-    const reflector = versionReflector(this.#client, type, scope, {
-      onFault: this.#onFault,
+    const reflector = versionReflector(this.#home.client, type, scope, {
+      onFault: this.#on.fault,
       crowd: () => this.#watches.size,
     });
     const watch: Watch = { reflector, stop: new AbortController() };
     const wakeReaders = (): void => {
-      for (const key of this.#readers.usersOf(id)) this.#onChange(key);
+      for (const key of this.#readers.usersOf(id)) this.#on.wake(key);
     };
     const changed = (): void => {
       // Objects of the first list need no event: the Release is about to fetch them.

@@ -2,8 +2,7 @@ import { FIELD_MANAGER, RESOURCES } from '../../api/group.ts';
 import { type KubeObject, metadataWith } from '../../api/object.ts';
 import { type ManagedFields, managedFieldsOf } from '../../engine/drift/mark.ts';
 import type { KubeClient } from '../../kube/client.ts';
-import { listWatchOf } from '../../kube/watch/listWatch.ts';
-import { Reflector, type ReflectorFault } from '../../kube/watch/reflector.ts';
+import { Reflector, reflectorOf, type ReflectorFault } from '../../kube/watch/reflector.ts';
 import { type InventoryOwner, ownerOf } from './abandoned.ts';
 import { labelsOf } from '../../api/ownership.ts';
 
@@ -32,7 +31,8 @@ export function watchInventoryEdits(
   onFault: (fault: ReflectorFault) => void,
 ): Reflector<KubeObject> {
   const scope = { metadataOnly: true };
-  const watch = new Reflector(listWatchOf(client, RESOURCES.ReleaseInventory, scope), {
+  const watch = reflectorOf<KubeObject>(client, RESOURCES.ReleaseInventory, {
+    scope,
     onFault,
     transform: seen,
   });

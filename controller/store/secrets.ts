@@ -16,6 +16,7 @@ import {
   readDivision,
   readRender,
   type RenderOwner,
+  type FoundChunk,
 } from '../../apply/renderSecrets.ts';
 import type { KubeClient, ObjectName } from '../../kube/client.ts';
 import { SECRETS } from '../../kube/resource.ts';
@@ -61,20 +62,16 @@ export class SecretStore implements RenderStore {
   }
 
   async get<T>(owner: RenderOwner, renderRef: string, unpack: Unpack<T>): Promise<T> {
-    const chunks = await listChunks(this.#client, owner, this.#type);
+    const chunks = await this.#chunks(owner);
     return await readRender(this.#client, owner, { renderRef, chunks }, unpack);
   }
 
   async held(owner: RenderOwner): Promise<string[]> {
-    return completeRenders(
-      (await listChunks(this.#client, owner, this.#type)).filter(({ isGoing }) => !isGoing),
-    );
+    return completeRenders((await this.#chunks(owner)).filter(({ isGoing }) => !isGoing));
   }
 
   async collect(owner: RenderOwner, keep: ReadonlySet<string>): Promise<number> {
-    const going = (await listChunks(this.#client, owner, this.#type)).filter(
-      ({ renderRef }) => !keep.has(renderRef),
-    );
+    const going = (await this.#chunks(owner)).filter(({ renderRef }) => !keep.has(renderRef));
     const { namespace = '' } = owner.metadata;
     await pMap(going, ({ name }) => removeOwn(this.#client, SECRETS, { namespace, name }), {
       concurrency: CONCURRENCY,
@@ -85,6 +82,10 @@ export class SecretStore implements RenderStore {
   /** Does nothing: the client is shared. */
   close(): Promise<void> {
     return Promise.resolve();
+  }
+
+  #chunks(owner: RenderOwner): Promise<FoundChunk[]> {
+    return listChunks(this.#client, owner, this.#type);
   }
 
   /** @returns true if at least one of them already existed */
@@ -108,7 +109,7 @@ export class SecretStore implements RenderStore {
     { renderRef, packed }: PackedRender,
     parts: readonly Uint8Array[],
   ): Promise<boolean> {
-    const chunks = (await listChunks(this.#client, owner, this.#type)).filter(
+    const chunks = (await this.#chunks(owner)).filter(
       (chunk) => chunk.renderRef === renderRef && chunk.total === parts.length,
     );
     if (chunks.length < parts.length || chunks.some(({ isGoing }) => isGoing)) return false;

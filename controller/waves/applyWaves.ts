@@ -119,14 +119,13 @@ class Application {
     const isInVain = stop === undefined || stop.stage === undefined || stop.reason === 'WaveFailed';
     const isTerminating = this.#inTerminatingNamespace.length > 0 && isInVain;
     const end = isTerminating ? applyFailure(this.#inTerminatingNamespace) : stop;
+    const wave = this.#wave;
     return {
       changes: this.#changes,
       withoutBackend: this.#withoutBackend,
       waves: this.#entries.entries,
-      ...(end === undefined ? {} : { stop: end }),
-      ...(end === undefined || this.#wave === undefined
-        ? {}
-        : { stoppedAt: { wave: this.#wave, reason: end.reason } }),
+      ...(end && { stop: end }),
+      ...(end && wave !== undefined && { stoppedAt: { wave, reason: end.reason } }),
     };
   }
 
@@ -136,10 +135,10 @@ class Application {
     try {
       return await applier.apply(wave);
     } finally {
-      this.#entries.applied(applier.changes.length);
-      this.#changes.push(...applier.changes);
+      this.#entries.applied(applier.objects.changes.length);
+      this.#changes.push(...applier.objects.changes);
       this.#withoutBackend.push(...applier.withoutBackend);
-      this.#inTerminatingNamespace.push(...applier.inTerminatingNamespace);
+      this.#inTerminatingNamespace.push(...applier.objects.inTerminatingNamespace);
     }
   }
 
@@ -159,7 +158,7 @@ function gateInput(
   entries: WaveEntries,
 ): GateInput {
   const { renderRef } = rendered;
-  const observer = services.observer.of(storeKey(release));
+  const observer = services.observer.of(release);
   const isRollback = purpose === 'Rollback';
   const isSuccessful = release.status?.lastSuccessful?.renderRef === renderRef;
   return {
@@ -168,7 +167,7 @@ function gateInput(
     wasApplied: (key) =>
       isRollback ||
       isSuccessful ||
-      observer.wasApplied(key, renderRef) ||
+      observer.get(key)?.renderRef === renderRef ||
       inventory.get(key)?.health?.renderRef === renderRef,
     startedAt: (wave) => (isRollback ? 0 : entries.startOf(wave)),
     now: () => services.now().getTime(),

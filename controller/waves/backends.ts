@@ -2,8 +2,7 @@ import { describe, keyString, type KubeObject, type ObjectKey } from '../../api/
 import type { KubeClient } from '../../kube/client.ts';
 import { ENDPOINT_SLICES } from '../../kube/resource.ts';
 import { unlessAborted } from '../../runtime/time/clock.ts';
-import { listWatchOf } from '../../kube/watch/listWatch.ts';
-import { Reflector, type ReflectorFault } from '../../kube/watch/reflector.ts';
+import { reflectorOf, type ReflectorFault } from '../../kube/watch/reflector.ts';
 
 interface Slice {
   endpoints?: { conditions?: { ready?: boolean } }[] | null;
@@ -52,9 +51,7 @@ export class Backends {
     this.#watched.set(id, watched);
     const { namespace, name } = service;
     const scope = { namespace, labelSelector: `kubernetes.io/service-name=${name}` };
-    const reflector = new Reflector<KubeObject>(listWatchOf(this.#client, ENDPOINT_SLICES, scope), {
-      onFault: this.#onFault,
-    });
+    const reflector = reflectorOf(this.#client, ENDPOINT_SLICES, { scope, onFault: this.#onFault });
     const look = (): void => {
       watched.isReady = reflector.list().some(hasReadyEndpoint);
       if (watched.isReady) watched.becomesReady.resolve(undefined);

@@ -1,4 +1,4 @@
-import { keyString, type ObjectKey, storeKey } from '../../api/object.ts';
+import { keyString, type ObjectKey } from '../../api/object.ts';
 import { type ApplyError, applyErrorOf, keepsVanishing } from '../../apply/applyError.ts';
 import { sendObject } from '../../apply/updatePolicy.ts';
 import { isJob } from '../../engine/health/workloads.ts';
@@ -6,8 +6,9 @@ import { isExcusedRefusal } from '../../engine/plan/existence.ts';
 import { objectsOfPlan, type PlannedObject } from '../../engine/plan/plan.ts';
 import { isOfEndingNamespace } from '../../kube/refusal.ts';
 import { ApiError } from '../../kube/transport/errors.ts';
-import type { ReleaseObjects } from '../observer/followed.ts';
-import type { SentApply } from '../observer/trackedObject.ts';
+
+import type { ReleaseObjects } from '../observer/observer.ts';
+import { TrackedObject, type SentApply } from '../observer/trackedObject.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
 import type { Prerequisites } from './prerequisites.ts';
 
@@ -39,13 +40,14 @@ export class ObjectApplier {
     this.#run = run;
     this.#current = current;
     this.#prerequisites = prerequisites;
-    this.#observer = run.services.observer.of(storeKey(run.release));
+    this.#observer = run.services.observer.of(run.release);
   }
 
   /** Sends an object that differs or may differ; an unchanged one costs no request. */
   async apply(planned: PlannedObject): Promise<void> {
     if (this.keeps(planned)) return;
-    const backoffMs = this.#observer.backoffOf(planned.key);
+    const backoffMs =
+      (this.#observer.get(planned.key)?.backoffUntil ?? 0) - this.#run.services.now().getTime();
     if (backoffMs > 0) this.errors.push(keepsVanishing(planned.key, backoffMs));
     else await this.#send(planned);
   }
@@ -57,10 +59,11 @@ export class ObjectApplier {
     const sent = this.#sentFor(planned);
     this.#noteEndOfJob(planned, sent.digest);
     if (inventory.get(key)?.purged !== true && inventory.endOf(key) === undefined) {
-      if (!this.#isAsWanted(planned, sent.digest)) return false;
-      this.#observer.confirm(key, sent);
+      const tracked = this.#observer.get(key);
+      if (tracked === undefined || !this.#isAsWanted(planned, tracked, sent)) return false;
+      tracked.confirm(sent);
       // The reconcile that sent it may have been interrupted before it wrote the inventory.
-      inventory.applied(key, this.#observer.uidOf(key));
+      inventory.applied(key, tracked.uid);
       this.#prerequisites.assume(key);
     }
     this.changes.push({ key, wave, action: 'unchanged' });
@@ -82,19 +85,18 @@ export class ObjectApplier {
     const { inventory } = this.#current;
     // Without a UID, nothing has run for it yet.
     if (!isJob(key) || purgeOrder !== undefined || inventory.get(key)?.uid === undefined) return;
-    const { exists, wasSent, ended } = this.#observer.jobOf(key, digest);
-    if (!exists && wasSent && ended !== undefined) inventory.endedAs(key, ended);
+    const job = this.#observer.get(key);
+    if (job?.ended !== undefined && !job.exists && job.wasSent(digest)) inventory.endedAs(key, job.ended);
   }
 
   /** True if the object needs no apply. Objects that others need are applied until they are known to be ready. */
-  #isAsWanted(planned: PlannedObject, digest: string): boolean {
+  #isAsWanted(planned: PlannedObject, tracked: TrackedObject, sent: SentApply): boolean {
     const { key } = planned;
-    if (!this.#observer.isWatched(planned) || !this.#observer.isUnchanged(key, digest, planned.allowed))
-      return false;
+    if (!this.#observer.isWatched(planned) || !tracked.isUnchanged(sent.digest, sent.allowed)) return false;
     return (
       !this.#prerequisites.isNeeded(key) ||
       this.#prerequisites.isUsable(key) ||
-      this.#observer.healthOf(key, this.#current.rendered.renderRef)?.state === 'Healthy'
+      tracked.healthFor(sent.renderRef)?.state === 'Healthy'
     );
   }
 
@@ -104,13 +106,12 @@ export class ObjectApplier {
     const { inventory, plan, rendered } = this.#current;
     const body = rendered.bodies.get(keyString(key))?.text ?? '';
     const sent = this.#sentFor(planned);
-    const isApplied = this.#observer.wasApplied(key, sent.renderRef);
+    const tracked = this.#observer.get(key);
+    const isApplied = tracked?.renderRef === sent.renderRef;
     // A field that is left to others is not reverted.
     const reverted =
-      isApplied && (planned.yielded ?? planned.allowed) === undefined
-        ? this.#observer.driftOf(key)
-        : undefined;
-    const apply = this.#observer.beginApply(key);
+      isApplied && (planned.yielded ?? planned.allowed) === undefined ? tracked.drift : undefined;
+    tracked?.beginApply();
     try {
       const knownUid = inventory.get(key)?.uid;
       const options = {
@@ -118,7 +119,7 @@ export class ObjectApplier {
         knownUid,
         wasApplied: isApplied,
         isGoingBack: this.#current.purpose !== 'Sync',
-        wasEnding: this.#observer.isEnding(key),
+        wasEnding: tracked?.isEnding === true,
         signal,
       };
       const { object, resource, created, notRestored, left, isFilled } = await sendObject(
@@ -129,18 +130,17 @@ export class ObjectApplier {
       );
       inventory.applied(key, object.metadata.uid ?? '', created);
       this.#prerequisites.observe(object);
-      await apply.applied(resource, object, sent);
-      const action = created ? 'created' : 'configured';
+      if (tracked !== undefined) await services.observer.applied(tracked, resource, object, sent);
       this.changes.push({
         key,
         wave,
-        action,
+        action: created ? 'created' : 'configured',
         ...left,
         ...(reverted !== undefined && left === undefined && isFilled !== true && { reverted }),
         ...(notRestored === undefined ? {} : { notRestored }),
       });
     } catch (error) {
-      apply.failed();
+      tracked?.failed();
       if (signal.aborted) return;
       const errors = isOfEndingNamespace(error) ? this.inTerminatingNamespace : this.errors;
       const comes =

@@ -85,19 +85,12 @@ export class Prerequisites {
   }
 
   #track(key: ObjectKey): Tracked {
-    const id = keyString(key);
-    const known = this.#tracked.get(id);
-    if (known !== undefined) return known;
-    const tracked = {
-      key,
-      object: undefined,
-      usable: false,
-      becomesUsable: Promise.withResolvers<undefined>(),
-    };
-    // Prevents an unhandled rejection if nothing waits for this object.
-    tracked.becomesUsable.promise.catch(() => undefined);
-    this.#tracked.set(id, tracked);
-    return tracked;
+    return this.#tracked.getOrInsertComputed(keyString(key), () => {
+      const becomesUsable = Promise.withResolvers<undefined>();
+      // Prevents an unhandled rejection if nothing waits for this object.
+      becomesUsable.promise.catch(() => undefined);
+      return { key, object: undefined, usable: false, becomesUsable };
+    });
   }
 
   /** Starts one watch for all awaited objects of a type. It also covers objects that are applied later. */

@@ -4,8 +4,7 @@ import { existence } from '../../engine/plan/existence.ts';
 import { crdResources } from '../../kube/discovery/crdResources.ts';
 import { CUSTOM_RESOURCE_DEFINITIONS, NAMESPACES } from '../../kube/resource.ts';
 import { unlessAborted } from '../../runtime/time/clock.ts';
-import { listWatchOf } from '../../kube/watch/listWatch.ts';
-import { Reflector, type ReflectorFault } from '../../kube/watch/reflector.ts';
+import { Reflector, reflectorOf, type ReflectorFault } from '../../kube/watch/reflector.ts';
 
 /**
  * Waits until these Namespaces exist and are not being deleted.
@@ -22,7 +21,7 @@ export async function namespacesReady(
     ...one,
     metadata: metadataWith(one.metadata, ['uid', 'resourceVersion', 'deletionTimestamp']),
   });
-  const watch = new Reflector(listWatchOf(watcher, NAMESPACES), { onFault, transform });
+  const watch = reflectorOf(watcher, NAMESPACES, { onFault, transform });
   await usableUntil(watch, signal, ({ metadata }) => {
     missing.delete(metadata.name);
     return missing.size === 0;
@@ -61,7 +60,7 @@ export async function typesReady(
   signal: AbortSignal,
 ): Promise<void> {
   const missing = new Set(objects.map((object) => `${groupOf(object.apiVersion)}/${object.kind}`));
-  const watch = new Reflector(listWatchOf(watcher, CUSTOM_RESOURCE_DEFINITIONS), {
+  const watch = reflectorOf(watcher, CUSTOM_RESOURCE_DEFINITIONS, {
     onFault,
     transform: withoutSchemas,
   });

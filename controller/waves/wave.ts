@@ -1,7 +1,7 @@
 import pLimit from 'p-limit';
 import pMap from 'p-map';
 import { describe, keyString, type ObjectKey } from '../../api/object.ts';
-import { type ApplyError, applyErrorOf } from '../../apply/applyError.ts';
+import { applyErrorOf } from '../../apply/applyError.ts';
 import { CONCURRENCY, partition } from '../../apply/cluster.ts';
 import { NotServed } from '../../apply/errors.ts';
 import { isDefinition } from '../../engine/objects/types.ts';
@@ -18,7 +18,7 @@ import { applyFailure } from '../base/haltOf.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
 import type { Backends } from './backends.ts';
 import { type GateInput, nextCheckOf } from './gate.ts';
-import { type Change, ObjectApplier } from './object.ts';
+import { ObjectApplier } from './object.ts';
 import type { Prerequisites } from './prerequisites.ts';
 
 /**
@@ -66,7 +66,7 @@ export class WaveApplier {
   readonly #stageLimit = pLimit(CONCURRENCY);
   /** A separate limit, so that objects that had to wait do not queue behind the current stage. */
   readonly #followerLimit = pLimit(CONCURRENCY);
-  readonly #applier: ObjectApplier;
+  readonly objects: ObjectApplier;
   readonly #waiting = new Map<PlannedObject, WaitingObject>();
   readonly #followers: Promise<void>[] = [];
   readonly #definitions: Promise<void>[] = [];
@@ -81,16 +81,7 @@ export class WaveApplier {
     this.#current = current;
     this.#gate = gate;
     this.#waits = waits;
-    this.#applier = new ObjectApplier(run, current, waits.prerequisites);
-  }
-
-  get changes(): readonly Change[] {
-    return this.#applier.changes;
-  }
-
-  /** Errors of objects whose Namespace is being deleted. */
-  get inTerminatingNamespace(): readonly ApplyError[] {
-    return this.#applier.inTerminatingNamespace;
+    this.objects = new ObjectApplier(run, current, waits.prerequisites);
   }
 
   /**
@@ -113,7 +104,7 @@ export class WaveApplier {
       await Promise.all(this.#followers);
     }
     this.#run.signal.throwIfAborted();
-    const { errors, inTerminatingNamespace } = this.#applier;
+    const { errors, inTerminatingNamespace } = this.objects;
     if (errors.length > 0) throw applyFailure([...errors, ...inTerminatingNamespace]);
     return [...this.#waiting.values()];
   }
@@ -123,7 +114,7 @@ export class WaveApplier {
     // Going back restores all that it can.
     if (this.#current.purpose !== 'Sync') return false;
     const early = new Set(instancesOf(wave).map(({ key }) => keyString(key)));
-    return this.#applier.errors.some(({ key }) => !early.has(keyString(key)));
+    return this.objects.errors.some(({ key }) => !early.has(keyString(key)));
   }
 
   async #applyStage(objects: readonly PlannedObject[]): Promise<void> {
@@ -137,8 +128,8 @@ export class WaveApplier {
     const [bindings, rest] = partition(others, ({ key }) => isRoleBinding(key));
     for (const group of [rest, bindings])
       await this.#stageLimit.map(
-        group.filter((planned) => !this.#applier.keeps(planned)),
-        (planned) => this.#applier.apply(planned),
+        group.filter((planned) => !this.objects.keeps(planned)),
+        (planned) => this.objects.apply(planned),
       );
   }
 
@@ -160,7 +151,7 @@ export class WaveApplier {
   /** Waits until everything in progress is applied, or has timed out. */
   async #settle(): Promise<void> {
     await Promise.all(this.#definitions);
-    if (this.#applier.errors.length > 0) return;
+    if (this.objects.errors.length > 0) return;
     const all = Promise.all(this.#followers);
     await within(all, WAIT_FOR_BACKEND_MS);
     const missing = [...this.#waiting.keys()]
@@ -181,7 +172,7 @@ export class WaveApplier {
       const dueAt = this.#untilOf(planned);
       const why = `${describe(key)}: the cluster has no kind ${object.kind} in ${object.apiVersion} yet`;
       if (this.#gate.now() < dueAt) this.#waiting.set(planned, { planned, why, isUnknown: true, dueAt });
-      else this.#applier.errors.push(applyErrorOf(key, new NotServed(object)));
+      else this.objects.errors.push(applyErrorOf(key, new NotServed(object)));
     }
   }
 
@@ -210,11 +201,11 @@ export class WaveApplier {
       const isReady = await within(ready, Math.max(0, until - this.#gate.now()));
       if (!isReady && services.length > 0) this.withoutBackend.push(planned);
     } catch (error) {
-      if (!either.aborted) this.#applier.errors.push(applyErrorOf(planned.key, error));
+      if (!either.aborted) this.objects.errors.push(applyErrorOf(planned.key, error));
       return;
     }
     this.#waiting.delete(planned);
-    await this.#followerLimit(() => this.#applier.apply(planned));
+    await this.#followerLimit(() => this.objects.apply(planned));
   }
 
   /**
@@ -227,17 +218,17 @@ export class WaveApplier {
     const sorted = [...crds].sort((a, b) => size(b) - size(a));
     const [needed, others] = partition(sorted, ({ key }) => this.#waits.prerequisites.isNeeded(key));
     for (const crd of needed) {
-      await this.#applier.apply(crd);
-      if (this.#applier.errors.length > 0) return;
+      await this.objects.apply(crd);
+      if (this.objects.errors.length > 0) return;
       await within(this.#untilServed(crd), SERVED_WITHIN_MS);
     }
-    await pMap(others, (crd) => this.#applier.apply(crd), { concurrency: OTHER_CRDS_AT_ONCE });
+    await pMap(others, (crd) => this.objects.apply(crd), { concurrency: OTHER_CRDS_AT_ONCE });
   }
 
   async #untilServed({ key }: PlannedObject): Promise<void> {
     const either = AbortSignal.any([this.#run.signal, this.#giveUp.signal]);
     await this.#waits.prerequisites.usable([key], either).catch((error: unknown) => {
-      if (!either.aborted) this.#applier.errors.push(applyErrorOf(key, error));
+      if (!either.aborted) this.objects.errors.push(applyErrorOf(key, error));
     });
   }
 

@@ -73,11 +73,7 @@ class JsonMap implements ReadonlyMap<StoredKey, CelInput> {
 
   get(key: StoredKey): CelInput | undefined {
     if (typeof key !== 'string' || !this.has(key)) return undefined;
-    const known = this.#read.get(key);
-    if (known !== undefined) return known;
-    const value = fromJson(this.#fields[key], this.#meter);
-    this.#read.set(key, value);
-    return value;
+    return this.#read.getOrInsertComputed(key, () => fromJson(this.#fields[key], this.#meter));
   }
 
   /** Charged on each call, because CEL iterates over the keys to look up a number. */

@@ -32,9 +32,7 @@ export function splitByTemplate(output: string): TextFile[] {
     if (document.trim() === '') continue;
     // Of a file in `crds/`, only the first document is named.
     path = /^\s*# Source: (\S+)$/m.exec(document)?.[1] ?? path;
-    const found = files.get(path);
-    if (found === undefined) files.set(path, [document]);
-    else found.push(document);
+    files.getOrInsertComputed(path, () => []).push(document);
   }
   return [...files].map(([path, documents]) => ({ path, text: documents.join('---\n'), madeBy: 'helm' }));
 }

@@ -1,10 +1,11 @@
 import { type KubeObject, storeKey } from '../../api/object.ts';
-import type { WatchEvent } from '../client.ts';
+import { KubeClient, type WatchEvent, type WatchScope } from '../client.ts';
 import { Backoff, type BackoffLimits } from '../../runtime/time/backoff.ts';
 import { type Clock, pause, type Random, systemClock, unlessAborted } from '../../runtime/time/clock.ts';
+import type { ApiResource } from '../resource.ts';
 import { ApiError, ConnectionError, isGone, isRetryable } from '../transport/errors.ts';
 import { ListCheck } from './listCheck.ts';
-import { type Exchange, listAll, type ListWatch, watchEvents } from './listWatch.ts';
+import { listAll, watchEvents, listWatchOf, type Exchange, type ListWatch } from './listWatch.ts';
 import { mayBlameVersion, mustRelist, retryAfterMs, wasConnected } from './resume.ts';
 import { isOlderVersion, SILENCE_MS, silenceMs, watchSeconds } from './watchTimes.ts';
 import { ObjectStore, type ChangeHandler } from './store.ts';
@@ -298,4 +299,13 @@ export class Reflector<T extends KubeObject> {
   #exchange(signal: AbortSignal, limitMs = SILENCE_MS): Exchange {
     return { clock: this.#clock, silenceMs: this.#options.silenceMs ?? limitMs, signal };
   }
+}
+
+/** Mirrors a kind, or the part of it in `scope`. */
+export function reflectorOf<T extends KubeObject = KubeObject>(
+  client: KubeClient,
+  resource: ApiResource,
+  { scope, ...options }: ReflectorOptions<T> & { scope?: WatchScope },
+): Reflector<T> {
+  return new Reflector(listWatchOf<T>(client, resource, scope), options);
 }

@@ -1,8 +1,7 @@
 import type { KubeObject } from '../../api/object.ts';
 import type { KubeClient, WatchScope } from '../client.ts';
 import type { ApiResource } from '../resource.ts';
-import { listWatchOf } from './listWatch.ts';
-import { Reflector, type ReflectorOptions } from './reflector.ts';
+import { Reflector, reflectorOf, type ReflectorOptions } from './reflector.ts';
 
 /** Mirrors only the resourceVersions of objects, to notice changes without loading the content. */
 export function versionReflector(
@@ -11,8 +10,8 @@ export function versionReflector(
   scope: WatchScope,
   options: Pick<ReflectorOptions<KubeObject>, 'onFault' | 'crowd'>,
 ): Reflector<KubeObject> {
-  const metadataOnly = listWatchOf(client, resource, { ...scope, metadataOnly: true });
-  return new Reflector<KubeObject>(metadataOnly, { ...options, transform: versionOnly });
+  const only = { scope: { ...scope, metadataOnly: true }, transform: versionOnly };
+  return reflectorOf(client, resource, { ...options, ...only });
 }
 
 function versionOnly({ apiVersion, kind, metadata }: KubeObject): KubeObject {

@@ -13,15 +13,21 @@ interface LaterJson {
   isRawJSON?: (value: unknown) => boolean;
 }
 
+for (const { prototype } of [Map, WeakMap])
+  if (!('getOrInsertComputed' in prototype))
+    Object.defineProperty(prototype, 'getOrInsertComputed', {
+      configurable: true,
+      writable: true,
+      value<K, V>(this: Map<K, V>, key: K, compute: (key: K) => V): V | undefined {
+        if (!this.has(key)) this.set(key, compute(key));
+        return this.get(key);
+      },
+    });
+
 (Map as LaterMap).groupBy ??= <K, T>(items: Iterable<T>, keyOf: (item: T, index: number) => K) => {
   const groups = new Map<K, T[]>();
   let index = 0;
-  for (const item of items) {
-    const key = keyOf(item, index++);
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [item]);
-    else group.push(item);
-  }
+  for (const item of items) groups.getOrInsertComputed(keyOf(item, index++), () => []).push(item);
   return groups;
 };
 

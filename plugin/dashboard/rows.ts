@@ -24,11 +24,7 @@ const standings = new WeakMap<Release, Standing>();
 
 /** What the Ready condition alone says. */
 export function standingNow(release: Release): Standing {
-  const known = standings.get(release);
-  if (known !== undefined) return known;
-  const standing = standingIn(release, readinessOf(release));
-  standings.set(release, standing);
-  return standing;
+  return standings.getOrInsertComputed(release, () => standingIn(release, readinessOf(release)));
 }
 
 export function needsInventory({ state }: Standing): boolean {

@@ -13,8 +13,7 @@ import { ConfigError } from '../../kube/config/kubeconfig.ts';
 import type { ApiResource } from '../../kube/resource.ts';
 import { backoffDelay } from '../../runtime/time/backoff.ts';
 import { ApiError, isForbidden, isNotFound } from '../../kube/transport/errors.ts';
-import { listWatchOf } from '../../kube/watch/listWatch.ts';
-import { Reflector } from '../../kube/watch/reflector.ts';
+import { Reflector, reflectorOf } from '../../kube/watch/reflector.ts';
 import { newestFirst } from '../fleet/lists.ts';
 import { type FleetState, stateOf } from '../../client/fleet/read.ts';
 import { ControllerWatch } from '../../client/session/controllerWatch.ts';
@@ -200,7 +199,8 @@ export class Watched {
     changed = () => this.#changed(),
   ): Reflector<T> {
     const stop = new AbortController();
-    const reflector = new Reflector<T>(listWatchOf<T>(this.session.client, resource, scope), {
+    const reflector = reflectorOf<T>(this.session.client, resource, {
+      scope,
       onFault: ({ error }) => {
         if (isForbidden(error)) this.#rejected.set(resource.plural, reflector);
         // Asking again would say nothing new. Later it can: an API server that starts rejects everything for a moment.

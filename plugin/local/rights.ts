@@ -63,9 +63,7 @@ export class Rights {
     const [resource, subresource] = plural.split('/');
     const resourceAttributes = { verb, group, resource, subresource, namespace };
     const id = JSON.stringify(resourceAttributes);
-    const answer = this.#answers.get(id) ?? hasRight(this.#client, resourceAttributes);
-    this.#answers.set(id, answer);
-    return answer;
+    return this.#answers.getOrInsertComputed(id, () => hasRight(this.#client, resourceAttributes));
   }
 }
 

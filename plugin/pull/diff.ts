@@ -34,9 +34,7 @@ async function diff(call: Invocation): Promise<number> {
     ...{ base, url, namespace, folder: process.cwd(), env: io.env, onProgress: progress.show },
     given: await readObjects(call),
     clustersIn: (where) => {
-      const found = clusters.get(where) ?? clustersIn(call, where);
-      clusters.set(where, found);
-      return found;
+      return clusters.getOrInsertComputed(where, () => clustersIn(call, where));
     },
   }).finally(() => progress.end());
   io.stdout.write(output === 'table' ? pageOf(report, call) : await dataText(dataOf(report), output));

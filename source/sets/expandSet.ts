@@ -86,8 +86,9 @@ export function fetcherOf(set: ReleaseSet, reader: SetReader): Fetch {
         typeof fields === 'string' ? fields : Object.entries(fields).sort(([a], [b]) => a.localeCompare(b)),
       ]),
     );
-    const fetching = fetched.get(key) ?? fetchAlone(set, source, reader, `source ${fetched.size}`);
-    fetched.set(key, fetching);
+    const fetching = fetched.getOrInsertComputed(key, () =>
+      fetchAlone(set, source, reader, `source ${fetched.size}`),
+    );
     return await fetching.catch(failedIn(sourceText(source), SourceError));
   };
 }

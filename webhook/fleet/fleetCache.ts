@@ -15,8 +15,7 @@ import { planWaves } from '../../engine/fleet/members/waves.ts';
 import { conditionOf } from '../../engine/status/conditions.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { NAMESPACES } from '../../kube/resource.ts';
-import { listWatchOf } from '../../kube/watch/listWatch.ts';
-import { Reflector, type ReflectorFault } from '../../kube/watch/reflector.ts';
+import { Reflector, reflectorOf, type ReflectorFault } from '../../kube/watch/reflector.ts';
 import { type VersionPlace, versionPlaceOf } from '../../engine/members/versionPatch.ts';
 
 /** Knows which version a new member of a Fleet has to start with. Until its lists are complete, the controller corrects members. */
@@ -30,11 +29,11 @@ export class FleetCache {
 
   constructor(client: KubeClient, onFault: (fault: ReflectorFault) => void) {
     const reflect = <T extends KubeObject>(kind: ConvoyKind): Reflector<T> =>
-      new Reflector<T>(listWatchOf<T>(client, RESOURCES[kind]), { onFault });
+      reflectorOf<T>(client, RESOURCES[kind], { onFault });
     this.#fleets = reflect<Fleet>('Fleet');
     this.#rollouts = reflect<FleetRollout>('FleetRollout');
     this.#waves = reflect<FleetWave>('FleetWave');
-    this.#namespaces = new Reflector(listWatchOf(client, NAMESPACES, { metadataOnly: true }), { onFault });
+    this.#namespaces = reflectorOf(client, NAMESPACES, { scope: { metadataOnly: true }, onFault });
     const learn = (fleet: Fleet): void => {
       const { uid, generation, deletionTimestamp } = fleet.metadata;
       const ready = conditionOf(fleet.status?.conditions, 'Ready');

@@ -8,8 +8,7 @@ import {
 } from '../../engine/admission/registration.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import type { ApiResource } from '../../kube/resource.ts';
-import { listWatchOf } from '../../kube/watch/listWatch.ts';
-import { Reflector, type ReflectorFault } from '../../kube/watch/reflector.ts';
+import { Reflector, reflectorOf, type ReflectorFault } from '../../kube/watch/reflector.ts';
 import type { Log } from '../../runtime/program/log.ts';
 import { MEMBER_WEBHOOKS } from '../fleet/memberWebhooks.ts';
 import { Confirmation } from './confirmation.ts';
@@ -83,8 +82,10 @@ export class Configurations {
     const { client, name, onFault, onChange } = options;
     const fieldSelector = `metadata.name=${name}`;
     this.#kinds = KINDS.map(([resource, path]) => {
-      const listWatch = listWatchOf<WebhookConfiguration>(client, resource, { fieldSelector });
-      const found = new Reflector(listWatch, { onFault });
+      const found = reflectorOf<WebhookConfiguration>(client, resource, {
+        scope: { fieldSelector },
+        onFault,
+      });
       found.onChange(onChange);
       return { resource, path, found, confirmation: new Confirmation() };
     });

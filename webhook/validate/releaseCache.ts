@@ -4,8 +4,7 @@ import { labelValue } from '../../api/ownership.ts';
 import type { Mutation, Release } from '../../api/release.ts';
 import { serviceAccountUser } from '../../api/ownership.ts';
 import type { KubeClient } from '../../kube/client.ts';
-import { listWatchOf } from '../../kube/watch/listWatch.ts';
-import { Reflector, type ReflectorFault } from '../../kube/watch/reflector.ts';
+import { Reflector, reflectorOf, type ReflectorFault } from '../../kube/watch/reflector.ts';
 
 /** The parts of a Release that the webhook caches; the source is left out because it can be a megabyte. */
 interface CachedRelease extends KubeObject {
@@ -24,7 +23,7 @@ export class ReleaseCache {
   readonly #byLabels = new Map<string, CachedRelease>();
 
   constructor(client: KubeClient, onFault: (fault: ReflectorFault) => void) {
-    this.#reflector = new Reflector<KubeObject>(listWatchOf(client, RESOURCES.Release), {
+    this.#reflector = reflectorOf(client, RESOURCES.Release, {
       onFault,
       transform: (release) => trimmed(release as Release),
     });

@@ -45,11 +45,7 @@ export async function unmetDependencies(
       : 'event';
   if (unmet.is === 'failed')
     return new Halt(unmet.message, { reason: 'DependencyFailed', stage: 'ClusterWave', resume });
-  return new Halt(unmet.message, {
-    reason: 'WaitingForDependency',
-    resume,
-    ...(unmet.until !== undefined && { dueAt: unmet.until }),
-  });
+  return new Halt(unmet.message, { reason: 'WaitingForDependency', resume, dueAt: unmet.until });
 }
 
 /** Reads as the ServiceAccount, so that a Release learns nothing about another one that its team could not. */

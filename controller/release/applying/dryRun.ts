@@ -84,12 +84,12 @@ async function foreignObjects(
   const isApplied = ({ key }: PlannedObject): boolean => inventory.get(key)?.uid !== undefined;
   if (isForced) return objectsOfPlan(plan).filter((planned) => !isApplied(planned));
   const { bodies, unknown } = rendered;
-  const observed = services.observer.of(storeKey(release));
-  const isUnchanged = (planned: PlannedObject): boolean =>
-    isApplied(planned) &&
-    observed.isWatched(planned) &&
-    !observed.isEnding(planned.key) &&
-    observed.isUnchanged(planned.key, bodies.get(keyString(planned.key))?.digest ?? '', planned.allowed);
+  const observed = services.observer.of(release);
+  const isUnchanged = (planned: PlannedObject): boolean => {
+    const tracked = isApplied(planned) && observed.isWatched(planned) ? observed.get(planned.key) : undefined;
+    const { digest = '' } = bodies.get(keyString(planned.key)) ?? {};
+    return tracked?.isEnding === false && tracked.isUnchanged(digest, planned.allowed);
+  };
   const found = await dryRun({
     cluster: services.target,
     plan,
@@ -120,10 +120,10 @@ async function foreignObjects(
 
 /** Objects whose labels name another Release: it may have taken them over, or created them at the same time. */
 function labelledForOthers({ services, release }: ReleaseRun, { plan }: CurrentRender): PlannedObject[] {
-  const observer = services.observer.of(storeKey(release));
+  const observer = services.observer.of(release);
   const own = labelledOwner({ metadata: { name: '', labels: ownerLabels(release) } });
   return objectsOfPlan(plan).filter(({ key, shared }) => {
-    const owner = observer.ownerOf(key);
+    const owner = observer.get(key)?.owner ?? '';
     return shared === undefined && owner !== '' && owner !== own;
   });
 }

@@ -1,5 +1,5 @@
 import { MAX_JOBS } from '../../../api/limits.ts';
-import { keyString, storeKey } from '../../../api/object.ts';
+import { keyString } from '../../../api/object.ts';
 import type { JobRecord } from '../../../api/release.ts';
 import { isJob } from '../../../engine/health/workloads.ts';
 import { objectsOfPlan, type PlannedObject } from '../../../engine/plan/plan.ts';
@@ -15,10 +15,11 @@ import { recordsOf } from '../../../engine/plan/jobRecord.ts';
 export function markEndedJobs(run: ReleaseRun, current: CurrentRender, jobs: readonly JobRecord[]): void {
   const { services, release } = run;
   const { rendered, inventory } = current;
-  const observer = services.observer.of(storeKey(release));
+  const observer = services.observer.of(release);
   for (const planned of jobsOf(current)) {
     const { key } = planned;
-    const { exists, wasSent, ended } = observer.jobOf(key, bodyOf(current, planned));
+    const { exists = false, ended } = observer.get(key) ?? {};
+    const wasSent = observer.get(key)?.wasSent(bodyOf(current, planned)) === true;
     // Without a watch, it is not known whether the Job still exists.
     if (!observer.isWatched(planned)) continue;
     const recorded = recordsOf(jobs, rendered, planned)[0]?.result;
@@ -45,9 +46,9 @@ export function markEndedJobs(run: ReleaseRun, current: CurrentRender, jobs: rea
  */
 export async function stopReplacedJobs(run: ReleaseRun, current: CurrentRender): Promise<Halt | undefined> {
   const { inventory } = current;
-  const observer = run.services.observer.of(storeKey(run.release));
+  const observer = run.services.observer.of(run.release);
   const entries = jobsOf(current).flatMap((planned) => {
-    const { exists, ended } = observer.jobOf(planned.key, bodyOf(current, planned));
+    const { exists = false, ended } = observer.get(planned.key) ?? {};
     const isRunning = exists && ended === undefined && inventory.endOf(planned.key) !== undefined;
     return (isRunning ? inventory.get(planned.key) : undefined) ?? [];
   });
@@ -65,15 +66,15 @@ export function recordJobs(
 ): JobRecord[] {
   const { inventory, rendered } = current;
   const { renderRef } = rendered;
-  const observer = services.observer.of(storeKey(release));
+  const observer = services.observer.of(release);
   const records = jobsOf(current).flatMap((planned): JobRecord[] => {
     const { namespace, name } = planned.key;
     const body = bodyOf(current, planned);
-    const { wasSent, ended } = observer.jobOf(planned.key, body);
+    const job = observer.get(planned.key);
     const { uid, purged } = inventory.get(planned.key) ?? {};
-    const isApplied = wasSent && (uid !== undefined || purged === true);
+    const isApplied = job?.wasSent(body) === true && (uid !== undefined || purged === true);
     const known = recordsOf(before, rendered, planned)[0]?.result;
-    const result = inventory.endOf(planned.key) ?? (isApplied ? ended : known);
+    const result = inventory.endOf(planned.key) ?? (isApplied ? job.ended : known);
     return result === undefined ? [] : [{ namespace, name, body, renderRef, result }];
   });
   return [...records, ...before.filter((job) => job.renderRef !== renderRef)].slice(0, MAX_JOBS);

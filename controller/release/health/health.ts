@@ -1,4 +1,4 @@
-import { keyString, type ObjectKey, storeKey } from '../../../api/object.ts';
+import { keyString, type ObjectKey } from '../../../api/object.ts';
 import type { Release } from '../../../api/release.ts';
 import type { Inventory } from '../../../apply/inventory.ts';
 import { objectsOfPlan, type Plan } from '../../../engine/plan/plan.ts';
@@ -28,14 +28,14 @@ export function healthReader(
   { inventory, rendered, crashing }: CurrentRender,
 ): HealthOf {
   redaction.hide(rendered.secrets);
-  const observer = services.observer.of(storeKey(release));
+  const observer = services.observer.of(release);
   const read = (key: ObjectKey): ObjectHealth | undefined => {
     const entry = inventory.get(key);
     const end = inventory.endOf(key);
     const since = Date.parse(entry?.health?.since ?? '') || 0;
     if (end !== undefined) return { ...REMOVED_JOBS[end], since };
     if (entry?.purged === true) return { state: 'Healthy', message: 'purged', since };
-    return crashing?.get(keyString(key)) ?? observer.healthOf(key, rendered.renderRef);
+    return crashing?.get(keyString(key)) ?? observer.get(key)?.healthFor(rendered.renderRef);
   };
   return (key) => {
     const health = read(key);

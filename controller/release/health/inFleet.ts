@@ -1,4 +1,3 @@
-import { storeKey } from '../../../api/object.ts';
 import { doubtsAbout, isWorkload, names, type RenderedWorkload } from '../../../engine/members/pods.ts';
 import { objectsOfPlan, type PlannedObject } from '../../../engine/plan/plan.ts';
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
@@ -14,10 +13,10 @@ export function inFleet(
   const membership = services.fleets.membershipOf(release);
   if (membership === undefined) return services.fleets.hasSynced ? { inFleet: undefined } : {};
   if (applied === undefined || applied.by === 'Rollback') return {};
-  const observer = services.observer.of(storeKey(release));
+  const observer = services.observer.of(release);
   const workloadOf = ({ key, object, allowed, yielded }: PlannedObject): RenderedWorkload => {
-    const live = observer.podsOf(key);
-    const isKept = allowed !== undefined || observer.differenceOf(key) !== undefined;
+    const { pods: live, difference } = observer.get(key) ?? {};
+    const isKept = allowed !== undefined || difference !== undefined;
     return {
       object,
       // Without an assessment, no reconcile follows when the pods have been updated.

@@ -4,7 +4,7 @@ import type { Fetched } from '../../../engine/source/fetched.ts';
 import { serverVersion } from '../../../kube/serverVersion.ts';
 import { KubeError } from '../../../kube/transport/errors.ts';
 import type { ChartCluster } from '../../../source/chart/cluster.ts';
-import { Halt } from '../../base/halt.ts';
+import { renderFailed } from '../../base/halt.ts';
 import type { RendererInput } from '../../render/renderer.ts';
 import type { ReleaseRun } from '../../run/run.ts';
 import { RenderTooLarge } from '../../store/renderStore.ts';
@@ -78,9 +78,9 @@ export async function keepOutput({ services, release }: ReleaseRun, output: Pack
   } catch (error) {
     if (!(error instanceof KubeError || error instanceof RenderTooLarge)) throw error;
     const where = `a Secret in ${release.metadata.namespace ?? ''}`;
-    throw new Halt(
+    throw renderFailed(
       `nothing is applied: the chart has random values, the time or a lookup, and its output cannot be stored in ${where}: ${error.message}`,
-      { reason: 'RenderFailed', stage: 'Render', resume: 'retry', cause: error },
+      { resume: 'retry', cause: error },
     );
   }
 }

@@ -15,7 +15,7 @@ import { notHeld, rendersToKeep, resolvePin } from '../../../engine/rollout/rend
 import type { WholeSource } from '../../../source/pipeline/fetch.ts';
 import { secretValues } from '../../../engine/source/variables.ts';
 import type { CurrentChart } from '../../../engine/status/chartStatus.ts';
-import { Halt } from '../../base/halt.ts';
+import { Halt, renderFailed } from '../../base/halt.ts';
 import type { PreparedRender } from '../../render/rendered.ts';
 import { report } from '../../run/report.ts';
 import type { ReleaseRun, CurrentRender } from '../../run/run.ts';
@@ -53,7 +53,7 @@ export async function renderSource(
     return { rendered, revision: source.revision, chart: current, inputs };
   } catch (error) {
     if (!(error instanceof RenderError)) throw error;
-    throw new Halt(error.message, { reason: 'RenderFailed', stage: 'Render', resume: 'change' });
+    throw renderFailed(error.message);
   }
 }
 
@@ -114,7 +114,7 @@ export async function lastApplied(
 
 /** Applied becomes False, since the wanted render is not applied. */
 function cannotPin(message: string): Halt {
-  return new Halt(message, { reason: 'RenderFailed', stage: 'Render', resume: 'change', isNotApplied: true });
+  return renderFailed(message, { isNotApplied: true });
 }
 
 function revisionOf(
@@ -143,15 +143,13 @@ export function planRender(rendered: ReleaseRender, release: Release): Plan {
 
 function planObjects(objects: readonly KubeObject[], defaultStrategy: SyncStrategy | undefined): Plan {
   const problem = recordProblem(objects);
-  if (problem !== undefined)
-    throw new Halt(problem, { reason: 'RenderFailed', stage: 'Render', resume: 'change' });
+  if (problem !== undefined) throw renderFailed(problem);
   const problems = orderProblems(objects);
   if (problems.length > 0)
     throw new Halt(problems.join('\n'), { reason: 'OrderInvalid', stage: 'Order', resume: 'change' });
   const plan = planOf(objects, defaultStrategy);
   const ofHooks = renderHookProblems(plan);
-  if (ofHooks.length > 0)
-    throw new Halt(ofHooks.join('\n'), { reason: 'RenderFailed', stage: 'Render', resume: 'change' });
+  if (ofHooks.length > 0) throw renderFailed(ofHooks.join('\n'));
   return plan;
 }
 

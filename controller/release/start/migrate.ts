@@ -13,18 +13,13 @@ export async function migrate({ home: { client }, log }: Services, release: Rele
   const status = migratedStatus(release);
   if (status === undefined) return release;
   // The API server cannot apply to an object that does not match its schema, but it can patch it.
-  const { name, namespace = '', resourceVersion } = release.metadata;
+  const { metadata } = release;
   const patch = [
-    { op: 'replace', path: '/metadata/resourceVersion', value: resourceVersion },
+    { op: 'replace', path: '/metadata/resourceVersion', value: metadata.resourceVersion },
     { op: 'replace', path: '/status', value: status },
   ];
   const options = { fieldManager: FIELD_MANAGER, subresource: 'status' } as const;
-  const patched = await client.patch<Release>(
-    RESOURCES.Release,
-    { namespace, name },
-    { type: 'json', patch },
-    options,
-  );
+  const patched = await client.patch<Release>(RESOURCES.Release, metadata, { type: 'json', patch }, options);
   log.info({ release: storeKey(release) }, 'migrated the status from format 1');
   // Later applies only remove the fields that an apply has set.
   return (await writeStatus(client, RESOURCES.Release, { ...patched, status: {} }, status)) ?? patched;

@@ -86,9 +86,7 @@ export function reportedBy(members: readonly Member[]): string[] {
 
 /** The signals of a Fleet. Those that pause the rollout come first, so that no other one hides them. */
 export function signalsOf(spec: Pick<FleetSpec, 'gate'>): readonly Signal[] {
-  const signals = read.get(spec) ?? readSignals(spec);
-  read.set(spec, signals);
-  return signals;
+  return read.getOrInsertComputed(spec, () => readSignals(spec));
 }
 
 const read = new WeakMap<object, readonly Signal[]>();

@@ -5,6 +5,8 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 
 const PARTS = [
   [Map, 'groupBy'],
+  [Map.prototype, 'getOrInsertComputed'],
+  [WeakMap.prototype, 'getOrInsertComputed'],
   [Promise, 'withResolvers'],
   [Object, 'groupBy'],
   [URL, 'parse'],
@@ -38,6 +40,17 @@ describe('on Node 20', () => {
     const byLength = (item: string) => item.length;
     expect(Map.groupBy(items, byLength)).toEqual(nativeGroupBy(items, byLength));
     expect([...Map.groupBy(items, (_, index) => index % 2).keys()]).toEqual([0, 1]);
+  });
+
+  it.each([new Map(), new WeakMap()])('getOrInsertComputed computes a value once, also undefined', (map) => {
+    const [key, other] = [{}, {}];
+    expect([map.getOrInsertComputed(key, (given) => [given]), map.getOrInsertComputed(key, () => 1)]).toEqual(
+      [[key], [key]],
+    );
+    expect([
+      map.getOrInsertComputed(other, () => undefined),
+      map.getOrInsertComputed(other, () => 1),
+    ]).toEqual([undefined, undefined]);
   });
 
   it('Object.groupBy and URL.parse work as in newer versions', () => {
