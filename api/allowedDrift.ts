@@ -57,15 +57,7 @@ function timeOf(value: unknown): string | undefined {
 }
 
 /** Equal for entries that differ at most in who has written them. */
-export function allowanceId({
-  group,
-  kind,
-  namespace,
-  name,
-  paths,
-  since,
-  until,
-  reason,
-}: Allowance): string {
+export function allowanceId(allowance: Allowance): string {
+  const { group, kind, namespace, name, paths, since, until, reason } = allowance;
   return JSON.stringify([group, kind, namespace, name, paths, since, until, reason]);
 }

@@ -107,20 +107,20 @@ export interface AnnotationDoc {
   meaning: string;
 }
 
+type Row = Pick<AnnotationDoc, 'name' | 'values' | 'meaning'> & { default?: string };
+
 const ORDER = `integer ${ORDER_MIN}..${ORDER_MAX}`;
 const oneOf = (values: readonly string[]) => values.join(', ');
 
-export const ANNOTATION_DOCS: readonly AnnotationDoc[] = [
+const ON_OBJECTS: readonly Row[] = [
   {
     name: SYNC_WAVE,
-    on: 'rendered object',
     values: ORDER,
     default: '0',
     meaning: 'the wave in which the object is applied',
   },
   {
     name: SYNC_STRATEGY,
-    on: 'rendered object',
     values: oneOf(SYNC_STRATEGIES),
     default: DEFAULT_SYNC_STRATEGY,
     meaning:
@@ -128,22 +128,18 @@ export const ANNOTATION_DOCS: readonly AnnotationDoc[] = [
   },
   {
     name: SYNC_TIMEOUT,
-    on: 'rendered object',
     values: 'duration > 0',
     default: DEFAULT_SYNC_TIMEOUT,
     meaning: 'time limit of the gate (only for waitForHealthyWithTimeout)',
   },
   {
     name: APPLY_ORDER,
-    on: 'rendered object',
     values: ORDER,
-    default: '',
     meaning:
       'same as `sync-wave`, which wins if both are set; if any object has `apply-order`, the default strategy of the render is waitForHealthy',
   },
   {
     name: DELETE_ORDER,
-    on: 'rendered object',
     values: ORDER,
     default: '0',
     meaning:
@@ -151,36 +147,27 @@ export const ANNOTATION_DOCS: readonly AnnotationDoc[] = [
   },
   {
     name: PURGE_ORDER,
-    on: 'rendered object',
     values: ORDER,
-    default: '',
     meaning: 'the wave after which the object is deleted again',
   },
   {
     name: HOOK,
-    on: 'rendered object',
     values: oneOf(HOOK_PHASES),
-    default: '',
     meaning:
       'makes a Job a lifecycle hook instead of a resource; `sync-wave` is its position in the phase, `sync-timeout` its timeout (default 5m)',
   },
   {
     name: CHART_HOOK,
-    on: 'rendered object',
     values: `a list of ${oneOf(CHART_PHASES)}`,
-    default: '',
     meaning: 'set by Convoy on the hooks of a chart: the phases in which this install or upgrade runs them',
   },
   {
     name: PRUNE,
-    on: 'rendered object',
     values: PRUNE_DISABLED,
-    default: '',
     meaning: 'Convoy never prunes or deletes the object',
   },
   {
     name: UPDATE_POLICY,
-    on: 'rendered object',
     values: oneOf(UPDATE_POLICIES),
     default: DEFAULT_UPDATE_POLICY,
     meaning:
@@ -188,81 +175,64 @@ export const ANNOTATION_DOCS: readonly AnnotationDoc[] = [
   },
   {
     name: ADOPTION_POLICY,
-    on: 'rendered object',
     values: oneOf(ADOPTION_POLICIES),
     default: DEFAULT_ADOPTION_POLICY,
     meaning: 'whether Convoy may take over an object that already exists',
   },
   {
     name: HEALTH,
-    on: 'rendered object',
     values: HEALTH_IGNORE,
-    default: '',
     meaning: 'the object always counts as Healthy',
   },
+];
+
+const ON_RELEASES: readonly Row[] = [
   {
     name: ALLOW_EMPTY,
-    on: 'Release',
     values: '"true"',
-    default: '',
     meaning: 'allows a render without objects, which is an error otherwise',
   },
   {
     name: FORCE_FINALIZE,
-    on: 'Release',
     values: '"true"',
-    default: '',
     meaning:
       'removes a Release even if its objects cannot be deleted; an event lists the objects left behind',
   },
   {
     name: ROLLBACK_PIN,
-    on: 'Release',
     values: 'a number or a digest',
-    default: '',
     meaning: 'the version to which `kubectl convoy rollback` has pinned the Release; set by that command',
   },
   {
     name: SYNC,
-    on: 'Release',
     values: '`{"id": "…", "force": bool, "supersedes": ["…"]}`',
-    default: '',
     meaning:
       'a sync request; each id is handled once. A client that replaces a request that is not handled yet lists its id in `supersedes`',
   },
   {
     name: SYNC_REQUESTED_BY,
-    on: 'Release',
     values: 'a user name',
-    default: '',
     meaning: 'who requested the sync; set by the webhook, which overwrites any value from a client',
   },
   {
     name: ALLOWED_DRIFT,
-    on: 'Release',
     values: 'a JSON list of entries as in `status.allowedDrift`',
-    default: '',
     meaning: 'emergency edits; written by `release allow-drift`. The webhook sets `by`',
   },
   {
     name: `${PREFIX}usage`,
-    on: 'Release',
     values: 'a number, 0 or more',
     default: '0',
     meaning: 'for a member of a Fleet, of any kind: accounts with more usage are updated later',
   },
   {
     name: FLEET_HOLD,
-    on: 'Release',
     values: 'a reason',
-    default: '',
     meaning: 'for a member of a Fleet, of any kind: it is left out, and keeps the version that you give it',
   },
   {
     name: FLEET_ATTEMPT,
-    on: 'Release',
     values: '`ROLLOUT/ATTEMPT`',
-    default: '',
     meaning: 'the last update of a member by its Fleet; set by the controller',
   },
   ...[
@@ -270,11 +240,14 @@ export const ANNOTATION_DOCS: readonly AnnotationDoc[] = [
     [SET_REVISION, 'the revision of its ReleaseSet that it was written from'],
     [SET_ELEMENT, 'the names of the elements that it was generated for'],
     [SET_KEYS, 'its labels and annotations that come from the template'],
-  ].map(([name = '', what = '']): AnnotationDoc => ({
+  ].map(([name = '', what = '']): Row => ({
     name,
-    on: 'Release',
     values: 'text',
-    default: '',
     meaning: `${what}; set by the controller`,
   })),
+];
+
+export const ANNOTATION_DOCS: readonly AnnotationDoc[] = [
+  ...ON_OBJECTS.map((row) => ({ on: 'rendered object' as const, default: '', ...row })),
+  ...ON_RELEASES.map((row) => ({ on: 'Release' as const, default: '', ...row })),
 ];

@@ -18,10 +18,13 @@ import { source } from './source.ts';
 const CONTENT_TYPES = ['yaml', 'kustomize', 'helm', 'auto'] as const;
 const REFERENCED = ['ConfigMap', 'Secret'] as const;
 
+const flag = (description: string, documentedDefault = false) =>
+  optional(boolean(description, { documentedDefault }));
+
 const reference = {
   kind: oneOf('ConfigMap or Secret.', REFERENCED),
   name: objectName('Name of the object, in the namespace of the Release.'),
-  optional: optional(boolean('If true, the object may be missing.', { documentedDefault: false })),
+  optional: flag('If true, the object may be missing.'),
 };
 
 const assignments = (description: string) =>
@@ -53,7 +56,6 @@ const image = object('An entry of `images`.', {
   digest: text('Its new digest.'),
 });
 
-const flag = (description: string) => optional(boolean(description, { documentedDefault: false }));
 const tools = (description: string) =>
   optional(list(description, oneOf('ArgoCD or Flux.', ['ArgoCD', 'Flux'] as const), { maxItems: 2 }));
 
@@ -76,7 +78,7 @@ const helm = object('How the chart is rendered.', {
       'Values files in the source, or in valuesSource; later entries override earlier ones, and valuesFrom overrides them.',
       object('A values file.', {
         path: string('Path of the file, relative to the root of the source.', 1024, { minLength: 1 }),
-        optional: optional(boolean('If true, the file may be missing.', { documentedDefault: false })),
+        optional: flag('If true, the file may be missing.'),
         glob: flag('If true, the path is a pattern with *, ?, [a-z] and **.'),
       }),
       { maxItems: 32 },
@@ -105,23 +107,16 @@ const helm = object('How the chart is rendered.', {
       { maxItems: 8 },
     ),
   ),
-  includeCRDs: optional(
-    boolean('Whether the render includes the objects in the chart’s crds/ folder.', {
-      documentedDefault: DEFAULTS.includeCRDs,
-    }),
+  includeCRDs: flag(
+    'Whether the render includes the objects in the chart’s crds/ folder.',
+    DEFAULTS.includeCRDs,
   ),
-  deleteHooks: optional(
-    boolean(
-      'Whether the pre-delete and post-delete hooks of the chart run when the Release is deleted. With compatibility ArgoCD, all delete hooks run unless this is false.',
-      {
-        documentedDefault: false,
-      },
-    ),
+  deleteHooks: flag(
+    'Whether the pre-delete and post-delete hooks of the chart run when the Release is deleted. With compatibility ArgoCD, all delete hooks run unless this is false.',
   ),
-  rollbackHooks: optional(
-    boolean('Whether the pre-rollback and post-rollback hooks of the chart run for a rollback or a pin.', {
-      documentedDefault: true,
-    }),
+  rollbackHooks: flag(
+    'Whether the pre-rollback and post-rollback hooks of the chart run for a rollback or a pin.',
+    true,
   ),
   postHooksAfter: optional(
     oneOf(
@@ -245,13 +240,8 @@ export const content = object('How the source is rendered into objects.', {
     object('How encrypted files are decrypted.', {
       sops: object('Files that SOPS has encrypted with age.', {
         secretRef: secretRef('A Secret with age keys under names that end in .agekey.'),
-        ignoreMAC: optional(
-          boolean(
-            'If true, files whose unencrypted values were edited by hand are used, as Flux uses them.',
-            {
-              documentedDefault: false,
-            },
-          ),
+        ignoreMAC: flag(
+          'If true, files whose unencrypted values were edited by hand are used, as Flux uses them.',
         ),
       }),
     }),

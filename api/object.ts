@@ -107,3 +107,8 @@ export function withoutManagedFields<T extends KubeObject>(object: T): T {
 export function byKey<T extends KubeObject>(objects: readonly T[] = []): Map<string, T> {
   return new Map(objects.map((object) => [keyString(keyOf(object)), object]));
 }
+
+/** Such as `apps/Deployment` or `/Pod`, as a key in tables of kinds. */
+export function groupKindOf({ apiVersion, kind }: Pick<KubeObject, 'apiVersion' | 'kind'>): string {
+  return `${groupOf(apiVersion)}/${kind}`;
+}

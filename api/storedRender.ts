@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { promisify } from 'node:util';
 import { zstdCompressSync, zstdDecompress } from 'node:zlib';
 
@@ -60,7 +60,7 @@ export async function unpackRender(
   });
   const end = bytes.indexOf('\n');
   const text = end === -1 ? bytes : bytes.subarray(0, end);
-  const digest = `sha256:${createHash('sha256').update(text).digest('hex')}`;
+  const digest = digestOf(text);
   if (digest !== renderRef) throw corrupt(renderRef, `its digest is ${digest}`);
   const hidden = end === -1 ? [] : (JSON.parse(bytes.toString('utf8', end)) as string[]);
   return { text: text.toString('utf8'), hidden };
@@ -121,4 +121,9 @@ export function completeRenders(chunks: readonly Chunk[]): string[] {
     (set) => set[0] !== undefined && new Set(set.map(({ index }) => index)).size === set[0].total,
   );
   return [...new Set(complete.flatMap((set) => set[0]?.renderRef ?? []))].sort();
+}
+
+/** `sha256:<hex>`, by which renders, charts and the content of a registry are known. */
+export function digestOf(content: string | Uint8Array): string {
+  return `sha256:${hash('sha256', content)}`;
 }

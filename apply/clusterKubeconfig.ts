@@ -1,6 +1,7 @@
 import type { Cluster } from '../api/cluster.ts';
 import { DEFAULTS } from '../api/limits.ts';
 import type { KubeObject } from '../api/object.ts';
+import type { DataObject } from '../engine/source/variables.ts';
 import type { KubeClient } from '../kube/client.ts';
 import { untrustedConnection } from '../kube/config/contextConnection.ts';
 import { ConfigError } from '../kube/config/kubeconfig.ts';
@@ -36,9 +37,9 @@ export async function findKubeconfig(
 ): Promise<ClusterKubeconfig> {
   const { name = '', key = DEFAULTS.kubeconfigKey } = spec?.kubeconfig?.secretRef ?? {};
   const { namespace = '' } = metadata;
-  const secret = await client.get(SECRETS, { namespace, name }, { signal }).catch(unlessGone);
+  const secret = await client.get<DataObject>(SECRETS, { namespace, name }, { signal }).catch(unlessGone);
   if (secret === undefined) throw missing(`Secret ${name} does not exist in namespace ${namespace}`);
-  const data = (secret as { data?: Record<string, string> }).data?.[key];
+  const data = secret.data?.[key];
   if (data === undefined) throw missing(`Secret ${name} has no key ${key}`);
   const text = Buffer.from(data, 'base64').toString('utf8');
   if (text.length > MAX_KUBECONFIG_LENGTH)

@@ -124,6 +124,10 @@ async function testAll(
   const { cluster, plan, bodies, signal, onTested, isGoingBack = false } = input;
   if (objects.length === 0) return [];
   const render = [...all, ...plan.hooks.map(({ object }) => ({ key: keyOf(object), object }))];
+  const isExcused = async (refusal: string, planned: PlannedObject): Promise<boolean> =>
+    isExcusedRefusal(refusal, planned, render) ||
+    (await input.isSolvable?.(refusal)) === true ||
+    (await isRuleChanged(input, rulesFor(refusal, planned, all)));
   const test = async (planned: PlannedObject): Promise<TestedObject> => {
     try {
       const body = bodies.get(keyString(planned.key))?.text ?? '';
@@ -131,15 +135,9 @@ async function testAll(
       return { planned, sent: await sendObject(cluster, planned, body, options) };
     } catch (error) {
       signal.throwIfAborted();
-      const isExcused =
-        isOfEndingNamespace(error) ||
-        (error instanceof ApiError && isExcusedRefusal(error.serverMessage, planned, render));
-      if (isExcused) return { planned };
-      if (error instanceof ApiError && (await input.isSolvable?.(error.serverMessage)) === true)
-        return { planned };
       if (
-        error instanceof ApiError &&
-        (await isRuleChanged(input, rulesFor(error.serverMessage, planned, all)))
+        isOfEndingNamespace(error) ||
+        (error instanceof ApiError && (await isExcused(error.serverMessage, planned)))
       )
         return { planned };
       return { planned, error: applyErrorOf(planned.key, error, { sent: planned.object }) };

@@ -1,6 +1,7 @@
 import type { InventoryEntry } from '../api/inventory.ts';
 import { keyString, type ObjectKey } from '../api/object.ts';
 import type { JobRecord } from '../api/release.ts';
+import { omit } from '../engine/objects/value.ts';
 
 /** How a Job has ended, as far as it is known. */
 type JobResult = Exclude<JobRecord['result'], 'Due'>;
@@ -62,9 +63,7 @@ export class Inventory {
   applied(key: ObjectKey, uid: string, isCreated = false): void {
     const entry = this.get(key);
     if (entry === undefined || (entry.uid === uid && !isCreated)) return;
-    const applied = { ...entry, uid };
-    if (isCreated) delete applied.existedBefore;
-    this.set(applied);
+    this.set({ ...(isCreated ? omit(entry, 'existedBefore') : entry), uid });
   }
 
   /** Records how healthy the object is. */
@@ -88,10 +87,7 @@ export class Inventory {
   /** Records that the object does not exist: it is applied as if for the first time. */
   missing(key: ObjectKey): void {
     const entry = this.get(key);
-    if (entry?.uid === undefined) return;
-    const rest = { ...entry };
-    delete rest.uid;
-    this.set(rest);
+    if (entry?.uid !== undefined) this.set(omit(entry, 'uid'));
   }
 
   /** Records that the object is about to be purged: it is not applied again for this render. */
@@ -103,10 +99,7 @@ export class Inventory {
   /** Records that the object was purged and is gone. */
   purged(key: ObjectKey): void {
     const entry = this.get(key);
-    if (entry === undefined) return;
-    const gone = { ...entry, purged: true };
-    delete gone.uid;
-    this.set(gone);
+    if (entry !== undefined) this.set({ ...omit(entry, 'uid'), purged: true });
   }
 
   /** Whether the object was purged and is gone. */

@@ -4,6 +4,7 @@ import { groupOf, type KubeObject, versionOf } from '../api/object.ts';
 import { canonicalJson } from '../engine/objects/canonical.ts';
 import { parseJson } from '../engine/yaml/json.ts';
 import { withoutNullsAt } from '../engine/render/nulls.ts';
+import { findLive } from '../kube/find.ts';
 import { NotServed } from './errors.ts';
 import type { ApiResource } from '../kube/resource.ts';
 import { isInvalid, isNotFound, isTypedPatchError, isUnserved } from '../kube/transport/errors.ts';
@@ -125,9 +126,21 @@ function isOfOldSchema(error: unknown): boolean {
 
 /** @throws NotServed */
 export async function resourceOf(cluster: TargetCluster, object: KubeObject): Promise<ApiResource> {
-  const group = groupOf(object.apiVersion);
-  const version = versionOf(object.apiVersion);
-  const resource = await cluster.discovery.resourceFor(group, object.kind, version);
+  const { apiVersion, kind } = object;
+  const resource = await cluster.discovery.resourceFor(groupOf(apiVersion), kind, versionOf(apiVersion));
   if (resource !== undefined) return resource;
   throw new NotServed(object);
+}
+
+/**
+ * Reads the object of a manifest from the cluster.
+ * @throws as applyObject
+ */
+export async function liveOf(
+  cluster: TargetCluster,
+  object: KubeObject,
+  signal: AbortSignal,
+): Promise<{ resource: ApiResource; live: KubeObject | undefined }> {
+  const resource = await resourceOf(cluster, object);
+  return { resource, live: await findLive(cluster.client, resource, object.metadata, { signal }) };
 }

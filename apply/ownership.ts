@@ -47,15 +47,10 @@ export async function refuseOwned(scope: OwnershipScope, objects: readonly Plann
     const live = await readLive(scope.target, planned.key);
     if (live === undefined) return undefined;
     const { obstacle } = await ownershipOf(scope, planned, live);
-    if (
-      obstacle !== undefined &&
-      planned.adoptionPolicy !== 'Never' &&
-      (await mayWrite(scope.target, planned.key))
-    )
+    if (obstacle === undefined) return undefined;
+    if (planned.adoptionPolicy !== 'Never' && (await mayWrite(scope.target, planned.key)))
       awaited.push(live.metadata.uid ?? '');
-    return obstacle === undefined
-      ? undefined
-      : [keyString(planned.key), `${describe(planned.key)} ${obstacle}`];
+    return [keyString(planned.key), `${describe(planned.key)} ${obstacle}`];
   };
   const found = await pMap(objects, obstacleTo, { concurrency: CONCURRENCY });
   const obstacles = new Map(found.filter((one) => one !== undefined));

@@ -78,11 +78,7 @@ export async function deleteStuckPods(
 ): Promise<string[]> {
   const stuck = stuckPods(set, (await podsOf(client, keyOf(set)))?.pods ?? []);
   for (const { metadata } of stuck)
-    await client.delete(PODS, metadata, {
-      uid: metadata.uid ?? '',
-      propagationPolicy: 'Background',
-      ...(signal && { signal }),
-    });
+    await client.delete(PODS, metadata, { uid: metadata.uid ?? '', propagationPolicy: 'Background', signal });
   return stuck.map(
     (pod) =>
       `${describe(keyOf(pod))} is deleted: it has the abandoned revision and is not ready, so Kubernetes would not replace it`,

@@ -10,7 +10,7 @@ import { planFor } from '../engine/plan/chartPlan.ts';
 import { findLive } from '../kube/find.ts';
 import { ApiError, isUnserved, unless } from '../kube/transport/errors.ts';
 import { applyErrorOf, type ApplyError, DryRunRefused } from './applyError.ts';
-import type { ObjectPreview, PreviewScope } from './objectPreview.ts';
+import type { ObjectPreview, PreviewScope, PreviewAction } from './objectPreview.ts';
 import { previewDeletions } from './previewDeletions.ts';
 import { CONCURRENCY } from './cluster.ts';
 import { testObjects, type TestedObject } from './dryRun.ts';
@@ -44,13 +44,9 @@ export async function previewSync(scope: PreviewScope): Promise<ObjectPreview[]>
   const namespace = await previewNamespace(scope);
   const isInNew = ({ error }: TestedObject): boolean =>
     namespace.some(({ key }) => key.name === error?.namespace);
-  const previews = await pMap(
-    tested,
-    async (one) => (isInNew(one) ? creation(one.planned) : await previewObject(scope, one)),
-    {
-      concurrency: CONCURRENCY,
-    },
-  );
+  const previewOf = async (one: TestedObject) =>
+    isInNew(one) ? creation(one.planned) : await previewObject(scope, one);
+  const previews = await pMap(tested, previewOf, { concurrency: CONCURRENCY });
   const rendered = new Set(objectsOfPlan(plan).map(({ key }) => keyString(key)));
   return [
     ...namespace.filter(({ key }) => !rendered.has(keyString(key))),
@@ -86,30 +82,20 @@ async function previewObject(scope: PreviewScope, tested: TestedObject): Promise
   const { planned, sent, error } = tested;
   if (error !== undefined) return refusal(planned, error);
   if (sent?.created === true)
-    return isNotAppliedAgain(scope, planned)
-      ? { ...about(planned), action: 'unchanged', remarks: [] }
-      : creation(planned);
+    return isNotAppliedAgain(scope, planned) ? preview(planned, 'unchanged') : creation(planned);
   try {
     const live = await readLive(scope, planned);
     if (live === undefined) return creation(planned);
     const { isOurs, obstacle } = await ownershipOf(scope, planned, live);
-    if (obstacle !== undefined) return { ...about(planned), action: 'refused', remarks: [`it ${obstacle}`] };
+    if (obstacle !== undefined) return preview(planned, 'refused', `it ${obstacle}`);
     if (hasCompletedForPin(scope, planned))
-      return {
-        ...about(planned),
-        action: 'unchanged',
-        remarks: ['it has completed for this version, and does not run again'],
-      };
+      return preview(planned, 'unchanged', 'it has completed for this version, and does not run again');
     if (sent?.left !== undefined || sent?.notRestored !== undefined)
-      return {
-        ...about(planned),
-        action: 'unchanged',
-        remarks: [sent.notRestored ?? sent.left?.notice ?? []].flat(),
-      };
-    const preview =
+      return preview(planned, 'unchanged', ...[sent.notRestored ?? sent.left?.notice ?? []].flat());
+    const found =
       sent === undefined ? asRendered(planned, live) : await compare(scope, planned, { live, sent, isOurs });
-    const isAdopted = !isOurs && (preview.action === 'change' || preview.action === 'unchanged');
-    return isAdopted ? { ...preview, remarks: [...preview.remarks, ADOPTED] } : preview;
+    const isAdopted = !isOurs && (found.action === 'change' || found.action === 'unchanged');
+    return isAdopted ? { ...found, remarks: [...found.remarks, ADOPTED] } : found;
   } catch (caught) {
     if (!(caught instanceof ApiError)) throw caught;
     return refusal(planned, applyErrorOf(planned.key, caught, { sent: planned.object }));
@@ -161,11 +147,7 @@ async function compare(
   const rendered = asRendered(planned, live);
   if (planned.updatePolicy === 'Once') {
     const remark = `it differs, and is left as it is (${UPDATE_POLICY}: Once)`;
-    return {
-      ...about(planned),
-      action: 'unchanged',
-      remarks: rendered.action === 'unchanged' ? [] : [remark],
-    };
+    return preview(planned, 'unchanged', ...(rendered.action === 'unchanged' ? [] : [remark]));
   }
   if (sent.isRecreated === true)
     return {
@@ -179,8 +161,7 @@ async function compare(
       action: 'change',
       remarks: ['fields of others that contradict the source are removed'],
     };
-  if (sent.notRestored !== undefined)
-    return { ...about(planned), action: 'unchanged', remarks: [sent.notRestored] };
+
   const before = comparable(live);
   const isTakenOver =
     !isOurs && sent.isFilled !== true && takenOver(sent.object, FIELD_MANAGER) !== undefined;
@@ -189,7 +170,7 @@ async function compare(
   );
   const isHidden = isTakenOver && live.metadata.annotations?.[LAST_APPLIED] === undefined;
   const action = sameJson(before, after) ? 'unchanged' : 'change';
-  return { ...about(planned), action, remarks: isHidden ? [NOT_SHOWN] : [], before, after };
+  return { ...preview(planned, action, ...(isHidden ? [NOT_SHOWN] : [])), before, after };
 }
 
 /** The API server fills in again some of the fields that a takeover removes: Flux owns the empty `strategy` of a Deployment, for example. */
@@ -198,23 +179,17 @@ async function withDefaults(
   reduced: KubeObject,
   whole: KubeObject,
 ): Promise<KubeObject> {
-  const patch = Object.keys(whole)
-    .filter((field) => field !== 'metadata' && field !== 'status' && !sameJson(whole[field], reduced[field]))
-    .map((field) => ({ op: 'add', path: `/${field}`, value: reduced[field] ?? null }));
-  if (patch.length === 0) return reduced;
+  const fields = Object.keys(whole).filter(
+    (field) => field !== 'metadata' && field !== 'status' && !sameJson(whole[field], reduced[field]),
+  );
+  if (fields.length === 0) return reduced;
   const { group, kind } = keyOf(whole);
   const resource = await target.discovery.resourceFor(group, kind, versionOf(whole.apiVersion));
   if (resource === undefined) return reduced;
-  const filled = await target.client.patch(
-    resource,
-    whole.metadata,
-    { type: 'json', patch },
-    { dryRun: true, signal },
-  );
-  return {
-    ...reduced,
-    ...Object.fromEntries(patch.map(({ path }) => [path.slice(1), filled[path.slice(1)]])),
-  };
+  const patch = fields.map((field) => ({ op: 'add', path: `/${field}`, value: reduced[field] ?? null }));
+  const options = { dryRun: true, signal };
+  const filled = await target.client.patch(resource, whole.metadata, { type: 'json', patch }, options);
+  return { ...reduced, ...Object.fromEntries(fields.map((field) => [field, filled[field]])) };
 }
 
 /** Compares the fields of the source alone, if the API server cannot say what it would make of them. */
@@ -222,23 +197,24 @@ function asRendered(planned: PlannedObject, live: KubeObject): ObjectPreview {
   const after = planned.object;
   const before = cutTo(after, comparable(live)) as KubeObject;
   const action = sameJson(before, after) ? 'unchanged' : 'change';
-  return { ...about(planned), action, remarks: [], before, after };
+  return { ...preview(planned, action), before, after };
 }
 
 /** With the object as it is sent: addresses and ports that the API server fills in are different each time. */
-function creation(planned: PlannedObject, remark?: string): ObjectPreview {
+function creation(planned: PlannedObject, ...remarks: string[]): ObjectPreview {
   const { purgeOrder, object } = planned;
-  const remarks = [
-    ...(remark === undefined ? [] : [remark]),
-    ...(purgeOrder === undefined ? [] : [`deleted again at the end of wave ${purgeOrder}`]),
-  ];
-  return { ...about(planned), action: 'create', remarks, after: object };
+  if (purgeOrder !== undefined) remarks.push(`deleted again at the end of wave ${purgeOrder}`);
+  return { ...preview(planned, 'create', ...remarks), after: object };
 }
 
 function refusal(planned: PlannedObject, error: ApplyError): ObjectPreview {
-  return { ...about(planned), action: 'refused', remarks: [error.why], error };
+  return { ...preview(planned, 'refused', error.why), error };
 }
 
-function about({ key, wave, object }: PlannedObject): Pick<ObjectPreview, 'key' | 'wave' | 'rendered'> {
-  return { key, wave, rendered: object };
+function preview(
+  { key, wave, object }: PlannedObject,
+  action: PreviewAction,
+  ...remarks: string[]
+): ObjectPreview {
+  return { key, wave, rendered: object, action, remarks };
 }

@@ -6,7 +6,7 @@ import { planDeletion } from '../engine/plan/deletion.ts';
 import { objectsOfPlan } from '../engine/plan/plan.ts';
 import { ApiError } from '../kube/transport/errors.ts';
 import { applyErrorOf } from './applyError.ts';
-import { CONCURRENCY } from './cluster.ts';
+import { CONCURRENCY, partition } from './cluster.ts';
 import { decideDeletions, type DeletionDecision, type DeletionScope } from './deletion.ts';
 import { entryKey } from './inventory.ts';
 import type { ObjectPreview, PreviewScope } from './objectPreview.ts';
@@ -15,11 +15,8 @@ import { instancesText } from './takenAlong.ts';
 /** Finds out what a sync does with the objects that the inventory lists and the render no longer has, in the order of the sync. */
 export async function previewDeletions(scope: PreviewScope): Promise<ObjectPreview[]> {
   const isPruned = scope.release.spec.syncPolicy?.prune?.orphaned ?? DEFAULTS.pruneOrphaned;
-  return await preview(
-    scope,
-    objectsOfPlan(scope.plan).map(({ key }) => key),
-    isPruned,
-  );
+  const staying = objectsOfPlan(scope.plan).map(({ key }) => key);
+  return await preview(scope, staying, isPruned);
 }
 
 type RemovalScope = Pick<PreviewScope, 'target' | 'home' | 'release' | 'inventory'>;
@@ -39,10 +36,7 @@ async function preview(
   isPruned: boolean,
 ): Promise<ObjectPreview[]> {
   const wanted = new Set(staying.map(keyString));
-  const isWanted = (entry: InventoryEntry): boolean => wanted.has(keyString(entry));
-  const { true: kept = [], false: redundant = [] } = Object.groupBy(inventory?.entries() ?? [], (entry) =>
-    isWanted(entry) ? 'true' : 'false',
-  );
+  const [kept, redundant] = partition(inventory?.entries() ?? [], (entry) => wanted.has(keyString(entry)));
   const left: ObjectKey[] = [];
   const deletedBefore = new Set<string>();
   const keptUids = new Set(kept.flatMap(({ uid }) => uid ?? []));

@@ -1,5 +1,5 @@
 import pMap from 'p-map';
-import type { KubeObject, ObjectMeta } from '../api/object.ts';
+import type { ObjectMeta } from '../api/object.ts';
 import {
   type Chunk,
   chunkName,
@@ -9,6 +9,7 @@ import {
   type PackedRender,
   RenderUnreadable,
 } from '../api/storedRender.ts';
+import type { DataObject } from '../engine/source/variables.ts';
 import type { KubeClient, ObjectName } from '../kube/client.ts';
 import { SECRETS } from '../kube/resource.ts';
 import { unlessGone } from '../kube/transport/errors.ts';
@@ -29,10 +30,6 @@ export interface FoundChunk extends Chunk {
 
 /** Secrets that are read at once. */
 const CONCURRENCY = 4;
-
-interface RenderSecret extends KubeObject {
-  data?: Record<string, string>;
-}
 
 /** Namespace and name of the Secret of a chunk. */
 export function chunkRef({ metadata }: RenderOwner, chunk: Chunk): ObjectName & { namespace: string } {
@@ -99,7 +96,7 @@ export async function readDivision(
 
 async function readChunk(client: KubeClient, owner: RenderOwner, chunk: Chunk): Promise<Uint8Array> {
   const ref = chunkRef(owner, chunk);
-  const secret = await client.get<RenderSecret>(SECRETS, ref).catch(unlessGone);
+  const secret = await client.get<DataObject>(SECRETS, ref).catch(unlessGone);
   if (secret === undefined) throw missing(owner, chunk.renderRef, `no Secret ${ref.name}`);
   return Buffer.from(secret.data?.['render'] ?? '', 'base64');
 }

@@ -4,12 +4,11 @@ import { withoutObstacles } from '../engine/drift/inTheWay.ts';
 import { managedFieldsOf } from '../engine/drift/mark.ts';
 import { REPAIR_MANAGER } from '../engine/drift/takeOver.ts';
 import { sameJson } from '../engine/objects/value.ts';
-import { findLive } from '../kube/find.ts';
 import { immutableFields } from '../kube/refusal.ts';
 import type { ApiResource } from '../kube/resource.ts';
 import { ApiError, isAlreadyExists, isInvalid, isTypedPatchError } from '../kube/transport/errors.ts';
 import type { TargetCluster } from './cluster.ts';
-import { applyObject, resourceOf, type Sendable, type SendOptions, type Sent } from './object.ts';
+import { applyObject, liveOf, type Sendable, type SendOptions, type Sent } from './object.ts';
 
 /**
  * Applies an object. If the manifest is valid and its merge with the live object is not, what is in the way is removed first
@@ -26,8 +25,7 @@ export async function applyOrRepair(
   } catch (error) {
     if (!(error instanceof ApiError) || !(isOfMerge(error) || isOfOldVersion(error))) throw error;
     const { dryRun = false, signal } = options;
-    const resource = await resourceOf(cluster, sendable.object);
-    const live = await findLive(cluster.client, resource, sendable.object.metadata, { signal });
+    const { resource, live } = await liveOf(cluster, sendable.object, signal);
     const changes = live === undefined ? [] : repairOf(live, sendable.object, error);
     if (live === undefined || changes.length === 0 || live.metadata.deletionTimestamp !== undefined)
       throw error;
@@ -70,13 +68,8 @@ function repairOf(live: KubeObject, manifest: KubeObject, error: ApiError): obje
     const { apiVersion } = manifest;
     const entries = managedFieldsOf(live);
     if (entries.every((entry) => entry.apiVersion === apiVersion)) return [];
-    return [
-      {
-        op: 'replace',
-        path: '/metadata/managedFields',
-        value: entries.map((entry) => ({ ...entry, apiVersion })),
-      },
-    ];
+    const value = entries.map((entry) => ({ ...entry, apiVersion }));
+    return [{ op: 'replace', path: '/metadata/managedFields', value }];
   }
   const cleared = withoutObstacles(live, manifest, error.details?.causes ?? []) ?? {};
   return Object.entries(cleared)

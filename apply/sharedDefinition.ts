@@ -3,9 +3,8 @@ import { decideDefinition } from '../engine/drift/definitions.ts';
 import { canonicalJson } from '../engine/objects/canonical.ts';
 import type { PlannedObject } from '../engine/plan/plan.ts';
 import { parseJson } from '../engine/yaml/json.ts';
-import { findLive } from '../kube/find.ts';
 import type { TargetCluster } from './cluster.ts';
-import { resourceOf, type Sent } from './object.ts';
+import { liveOf, type Sent } from './object.ts';
 
 /**
  * What is sent for an object. Only a CRD that a chart shares with others costs a request.
@@ -19,8 +18,7 @@ export async function asShared(
   { isGoingBack = false, signal }: { isGoingBack?: boolean; signal: AbortSignal },
 ): Promise<string | Sent> {
   if (shared === undefined) return body;
-  const resource = await resourceOf(cluster, object);
-  const live = await findLive(cluster.client, resource, object.metadata, { signal });
+  const { resource, live } = await liveOf(cluster, object, signal);
   if (live === undefined) return body;
   const decision = decideDefinition(parseJson(body) as KubeObject, live, { ...shared, isGoingBack });
   if ('apply' in decision) return canonicalJson(decision.apply);

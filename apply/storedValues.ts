@@ -4,7 +4,7 @@ import { RenderUnreadable, unpackRender } from '../api/storedRender.ts';
 import { type FoundChunk, listChunks, readRender } from './renderSecrets.ts';
 import { secretValuesOf } from '../engine/source/secretValues.ts';
 import type { KubeClient } from '../kube/client.ts';
-import { isForbidden } from '../kube/transport/errors.ts';
+import { isForbidden, unless } from '../kube/transport/errors.ts';
 
 /** A stored render never changes, and a page of the dashboard asks with each of its updates. */
 const lists = new WeakMap<KubeClient, LRUCache<string, string[]>>();
@@ -24,12 +24,7 @@ export async function storedValues(client: KubeClient, release: Release): Promis
     return known.get(id) ?? [];
   };
   const renderRefs = [...new Set(versions.flatMap((version) => version?.renderRef ?? []))];
-  return (
-    await Promise.all(renderRefs.map((renderRef) => valuesOf(renderRef).catch(noneIfUnreadable)))
-  ).flat();
-}
-
-function noneIfUnreadable(error: unknown): string[] {
-  if (error instanceof RenderUnreadable || isForbidden(error)) return [];
-  throw error;
+  const orNone = unless(isForbidden, (error) => error instanceof RenderUnreadable);
+  const found = await Promise.all(renderRefs.map((renderRef) => valuesOf(renderRef).catch(orNone)));
+  return found.flatMap((values) => values ?? []);
 }

@@ -1,6 +1,7 @@
 import pMap from 'p-map';
 import { RELEASE_LABEL } from '../api/annotations.ts';
 import { describe, isNamespace, keyOf, type KubeObject, type ObjectKey } from '../api/object.ts';
+import { count } from '../api/text.ts';
 import { keptBy } from '../engine/objects/helmAnnotations.ts';
 import { keptByTool } from '../engine/objects/otherAnnotations.ts';
 import { isDefinition } from '../engine/objects/types.ts';
@@ -8,7 +9,7 @@ import { existence } from '../engine/plan/existence.ts';
 import { crdResources } from '../kube/discovery/crdResources.ts';
 import { type Discovery, DiscoveryIncomplete } from '../kube/discovery/discovery.ts';
 import type { ApiResource } from '../kube/resource.ts';
-import { isForbidden, isNotFound } from '../kube/transport/errors.ts';
+import { isForbidden, isNotFound, unless } from '../kube/transport/errors.ts';
 import { CONCURRENCY, type TargetCluster } from './cluster.ts';
 import type { Deletable } from './liveObjects.ts';
 import { isOwnedByAnother } from '../api/ownership.ts';
@@ -56,14 +57,10 @@ const NAMED = 3;
 
 /** For a message. */
 export function instancesText({ found, more }: Instances): string {
-  const count = more
-    ? `more than ${found.length} instances`
-    : found.length === 1
-      ? '1 instance'
-      : `${found.length} instances`;
+  const all = more ? `more than ${found.length} instances` : count(found.length, 'instance');
   const names = found.slice(0, NAMED).map(({ key }) => describe(key));
   if (found.length > NAMED) names.push('…');
-  return `${count} of it would go with it: ${names.join(', ')}`;
+  return `${all} of it would go with it: ${names.join(', ')}`;
 }
 
 /**
@@ -80,18 +77,14 @@ export async function keptInside(
   if (!isNamespace(keyOf(object)) || deletionTimestamp !== undefined) return { disabled: [], ofOthers: [] };
   const resources = await allTypes(discovery);
   const options = { namespace: name, labelSelector: RELEASE_LABEL, metadataOnly: true, signal };
-  const found = await pMap(
-    onePerType(resources),
-    async (resource) => await client.listAll(resource, options).then(({ items }) => items, unlessHidden),
-    { concurrency: CONCURRENCY },
-  );
-  const ofOthers = found.flat().filter((live) => isOwnedByAnother(live, release) && !isLeftover(live));
+  // A type that is gone has no objects. Types that may not be listed are ignored, since they would block the Namespace forever.
+  const list = (resource: ApiResource) =>
+    client.listAll(resource, options).catch(unless(isNotFound, isForbidden));
+  const pages = await pMap(onePerType(resources), list, { concurrency: CONCURRENCY });
+  const found = pages.flatMap((page) => page?.items ?? []);
   return {
-    disabled: found
-      .flat()
-      .filter((live) => isKept(live, release))
-      .map(keyOf),
-    ofOthers: ofOthers.map(keyOf),
+    disabled: found.filter((live) => isKept(live, release)).map(keyOf),
+    ofOthers: found.filter((live) => isOwnedByAnother(live, release) && !isLeftover(live)).map(keyOf),
   };
 }
 
@@ -110,12 +103,6 @@ function onePerType(resources: readonly ApiResource[]): ApiResource[] {
   const inNamespaces = resources.filter(({ namespaced, verbs }) => namespaced && verbs.includes('list'));
   const byType = Map.groupBy(inNamespaces, ({ group, plural }) => `${group}/${plural}`);
   return [...byType.values()].flatMap(([first]) => first ?? []);
-}
-
-/** A type that is gone has no objects. Types that may not be listed are ignored, since they would block the Namespace forever. */
-function unlessHidden(error: unknown): KubeObject[] {
-  if (isNotFound(error) || isForbidden(error)) return [];
-  throw error;
 }
 
 function isKept(live: KubeObject, { spec }: Release): boolean {

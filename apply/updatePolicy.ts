@@ -1,8 +1,9 @@
 import { UPDATE_POLICY, type UpdatePolicy } from '../api/annotations.ts';
 import { FIELD_MANAGER } from '../api/group.ts';
-import { groupOf, keyOf, type KubeObject } from '../api/object.ts';
+import { keyOf, groupKindOf, type KubeObject } from '../api/object.ts';
 import { LAST_APPLIED, takenOver, withoutShared } from '../engine/drift/takeOver.ts';
 import { keptBy } from '../engine/objects/helmAnnotations.ts';
+import { escapedKey } from '../engine/objects/pointer.ts';
 import type { PlannedObject } from '../engine/plan/plan.ts';
 import type { KubeClient } from '../kube/client.ts';
 import { findLive } from '../kube/find.ts';
@@ -19,7 +20,15 @@ import {
 import type { TargetCluster } from './cluster.ts';
 import { BeingRecreated, RecreateRefused } from './errors.ts';
 import { awaitGone, blockers } from './gone.ts';
-import { applyObject, resourceOf, type Sendable, type SendOptions, type Sent, whenServed } from './object.ts';
+import {
+  applyObject,
+  resourceOf,
+  whenServed,
+  liveOf,
+  type Sendable,
+  type SendOptions,
+  type Sent,
+} from './object.ts';
 import { asShared } from './sharedDefinition.ts';
 import { instancesLeft, instancesText } from './takenAlong.ts';
 import { applyOrRepair, proveCreatable } from './repair.ts';
@@ -74,10 +83,7 @@ async function applyOrRecreate(
     if (immutableFields(error).length === 0) throw error;
   }
   const { object, whole = sendable } = sendable;
-  const resource = await resourceOf(cluster, object);
-  const live = await findLive(cluster.client, resource, object.metadata, {
-    signal: options.signal,
-  });
+  const { resource, live } = await liveOf(cluster, object, options.signal);
   if (live === undefined) return await applyObject(cluster, whole, options);
   await refuseDeletion(cluster, { live, wanted: whole.object }, options.signal);
   await proveCreatable(cluster, resource, whole, options.signal);
@@ -132,13 +138,9 @@ async function sendDelete(
 ): Promise<KubeObject | undefined> {
   const { uid, deletionTimestamp } = live.metadata;
   if (deletionTimestamp !== undefined) return live;
-  const propagationPolicy = isStatefulSet(live) ? 'Orphan' : 'Foreground';
+  // The pods of a StatefulSet keep running until the new one adopts them, and its claims keep their data.
+  const propagationPolicy = groupKindOf(live) === 'apps/StatefulSet' ? 'Orphan' : 'Foreground';
   return await client.delete(resource, live.metadata, { uid, propagationPolicy, signal }).catch(unlessGone);
-}
-
-/** Its pods keep running until the new StatefulSet adopts them, and its claims keep their data. */
-function isStatefulSet({ apiVersion, kind }: KubeObject): boolean {
-  return groupOf(apiVersion) === 'apps' && kind === 'StatefulSet';
 }
 
 /** Attempts to write managedFields: other controllers may write the object at the same time. */
@@ -159,8 +161,11 @@ async function takeOverFields(
     const live = isFirst ? applied : await client.get(resource, applied.metadata, { signal });
     const managedFields = takenOver(live, FIELD_MANAGER, isFilled);
     if (managedFields === undefined) return !isFirst;
+    const patch = withOwners(live, managedFields);
+    if (live.metadata.annotations?.[LAST_APPLIED] !== undefined)
+      patch.push({ op: 'remove', path: `/metadata/annotations/${escapedKey(LAST_APPLIED)}` });
     const options = { fieldManager: FIELD_MANAGER, signal };
-    await client.patch(resource, live.metadata, handOver(live, managedFields), options);
+    await client.patch(resource, live.metadata, { type: 'json', patch }, options);
     return true;
   }, ATTEMPTS);
 }
@@ -174,27 +179,17 @@ async function endSharing(
 ): Promise<void> {
   const managedFields = withoutShared(applied, FIELD_MANAGER);
   if (managedFields === undefined) return;
-  const { resourceVersion } = applied.metadata;
-  const patch = [
-    { op: 'replace', path: '/metadata/managedFields', value: managedFields },
-    { op: 'replace', path: '/metadata/resourceVersion', value: resourceVersion },
-  ];
+  const patch = withOwners(applied, managedFields);
   await client
     .patch(resource, applied.metadata, { type: 'json', patch }, { fieldManager: FIELD_MANAGER, signal })
     .catch(unless(isConflict));
 }
 
-function handOver({ metadata }: KubeObject, managedFields: object[]): { type: 'json'; patch: object[] } {
-  const annotation = LAST_APPLIED.replaceAll('/', '~1');
-  const isAnnotated = metadata.annotations?.[LAST_APPLIED] !== undefined;
-  return {
-    type: 'json',
-    patch: [
-      { op: 'replace', path: '/metadata/managedFields', value: managedFields },
-      { op: 'replace', path: '/metadata/resourceVersion', value: metadata.resourceVersion },
-      ...(isAnnotated ? [{ op: 'remove', path: `/metadata/annotations/${annotation}` }] : []),
-    ],
-  };
+function withOwners({ metadata }: KubeObject, managedFields: object[]): object[] {
+  return [
+    { op: 'replace', path: '/metadata/managedFields', value: managedFields },
+    { op: 'replace', path: '/metadata/resourceVersion', value: metadata.resourceVersion },
+  ];
 }
 
 interface PolicyOptions extends YieldOptions {
@@ -237,8 +232,7 @@ async function sendBody(
   const { updatePolicy } = planned;
   const { knownUid, isGoingBack = false, dryRun = false, signal } = options;
   if (options.wasEnding === true && updatePolicy === 'Apply') {
-    const resource = await resourceOf(cluster, planned.object);
-    const live = await findLive(cluster.client, resource, planned.object.metadata, { signal });
+    const { resource, live } = await liveOf(cluster, planned.object, signal);
     if (live?.metadata.deletionTimestamp !== undefined) return { object: live, resource, created: false };
   }
   if (planned.allowed !== undefined && updatePolicy !== 'Once' && knownUid !== undefined && !dryRun) {
@@ -288,8 +282,7 @@ async function goBack(
 ): Promise<Sent> {
   if (!isInvalid(error)) throw error;
   const { object } = sendable;
-  const resource = await resourceOf(cluster, object);
-  const live = await findLive(cluster.client, resource, object.metadata, { signal: options.signal });
+  const { resource, live } = await liveOf(cluster, object, options.signal);
   if (live === undefined) throw error;
   const known = Object.hasOwn(IRREVERSIBLE, object.kind) ? IRREVERSIBLE[object.kind] : undefined;
   if (known?.refusal.test(error.serverMessage) === true)

@@ -8,10 +8,9 @@ import { canonicalJson } from '../engine/objects/canonical.ts';
 import { sameJson } from '../engine/objects/value.ts';
 import type { PlannedObject } from '../engine/plan/plan.ts';
 import { parseJson } from '../engine/yaml/json.ts';
-import { findLive } from '../kube/find.ts';
 import { isInvalid, despiteConflicts, unless, isConflict } from '../kube/transport/errors.ts';
 import type { TargetCluster } from './cluster.ts';
-import { applyObject, resourceOf, type Sendable, type SendOptions, type Sent } from './object.ts';
+import { applyObject, liveOf, type Sendable, type SendOptions, type Sent } from './object.ts';
 import { REPAIR_MANAGER } from '../engine/drift/takeOver.ts';
 import { valueAt } from '../engine/objects/pointer.ts';
 
@@ -28,8 +27,7 @@ export async function withoutYielded(
   options: YieldOptions,
 ): Promise<Sendable & { readAt?: string; isFilled?: boolean }> {
   if ((yielded ?? allowed ?? placeholders) === undefined) return { object, body };
-  const resource = await resourceOf(cluster, object);
-  const live = await findLive(cluster.client, resource, object.metadata, { signal: options.signal });
+  const { live } = await liveOf(cluster, object, options.signal);
   if (live === undefined) return { object, body };
   const whole = parseJson(body);
   const unfilled = withoutFilled(whole, live, placeholders ?? [], FIELD_MANAGER);

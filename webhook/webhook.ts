@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { timingSafeEqual } from 'node:crypto';
+import type { DataObject } from '../engine/source/variables.ts';
 import type { KubeClient } from '../kube/client.ts';
 import { WorkQueue } from '../runtime/queue/workQueue.ts';
 import type { Log } from '../runtime/program/log.ts';
@@ -7,7 +8,7 @@ import type { Metrics } from './base/metrics.ts';
 import { GivenCertificate } from './certificates/given.ts';
 import { CertificateKeeper } from './certificates/keeper.ts';
 import { bundleOf, type KeyPair, type Material, validityOf } from './certificates/material.ts';
-import type { Secret, SecretWatch } from './certificates/secret.ts';
+import type { SecretWatch } from './certificates/secret.ts';
 import { FleetCache } from './fleet/fleetCache.ts';
 import { mutate } from './mutate/mutate.ts';
 import type { Options } from './options.ts';
@@ -74,7 +75,7 @@ export class Webhook {
     const at = { namespace, name: options.secretName };
     const onChange = (): void => this.#upkeep.add(CERTIFICATES);
     const named = { namespace, fieldSelector: `metadata.name=${at.name}` };
-    const secret = reflectorOf<Secret>(client, SECRETS, { scope: named, onFault });
+    const secret = reflectorOf<DataObject>(client, SECRETS, { scope: named, onFault });
     secret.onChange(onChange);
     void secret.synced.then(onChange, () => undefined);
     this.#secret = secret;

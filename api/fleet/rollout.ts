@@ -67,8 +67,6 @@ const spec = object(
   { rules: [immutable] },
 );
 
-const seconds = (description: string) => number(description);
-
 const failing = {
   member: string('Namespace and name of the member.', 317),
   region: optional(string('Its region.', 63)),
@@ -114,9 +112,9 @@ const status = object('Progress of the rollout; written only by the controller.'
     object(
       'Seconds that the rollout was running under a live controller. Soaks and deadlines are measured with it.',
       {
-        now: seconds('The present reading.'),
-        deadlineFrom: optional(seconds('The reading from which the deadline of the wave runs.')),
-        healthyFrom: optional(seconds('The reading from which the soak runs.')),
+        now: number('The present reading.'),
+        deadlineFrom: optional(number('The reading from which the deadline of the wave runs.')),
+        healthyFrom: optional(number('The reading from which the soak runs.')),
       },
     ),
   ),

@@ -1,6 +1,6 @@
 import type { TargetCluster } from '../../apply/cluster.ts';
 import { findKubeconfig, KubeconfigError, readKubeconfig } from '../../apply/clusterKubeconfig.ts';
-import { Discovery } from '../../kube/discovery/discovery.ts';
+import type { Discovery } from '../../kube/discovery/discovery.ts';
 import { missingRight, rightText } from './inventory.ts';
 import type { Cluster } from '../../api/cluster.ts';
 import { RESOURCES } from '../../api/group.ts';

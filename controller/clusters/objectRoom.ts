@@ -52,7 +52,7 @@ export class ObjectRoom {
           watches -= 1;
           throw error;
         });
-        return counted(lines, {
+        return count(lines, {
           seen: (by) => change(idOf(request), by),
           end: () => (watches -= 1),
         });
@@ -65,7 +65,7 @@ export class ObjectRoom {
   }
 }
 
-async function* counted(
+async function* count(
   lines: AsyncIterable<unknown>,
   { seen, end }: { seen: (by: number) => void; end: () => void },
 ): AsyncGenerator<unknown, void, undefined> {

@@ -2,8 +2,8 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { RULE_SET_REASONS, type RuleSetReason } from '../../api/conditions.ts';
 import { RESOURCES } from '../../api/group.ts';
 import type { GlobalHealthRuleSet, GlobalHealthRuleSetStatus } from '../../api/healthRules.ts';
+import { count } from '../../api/text.ts';
 import { ruleProblems } from '../../engine/admission/healthRules.ts';
-import { counted } from '../../engine/health/assessment.ts';
 import type { Rule } from '../../engine/health/rule.ts';
 import { timestamp, withCondition } from '../../engine/status/conditions.ts';
 import { isConflict, isNotFound } from '../../kube/transport/errors.ts';
@@ -79,7 +79,7 @@ function resultOf(
 ): [reason: RuleSetReason, message: string] {
   if (problems.length > 0) return ['RulesInvalid', problems.join('\n')];
   if (fault !== undefined) return ['RuleFailed', fault];
-  return ['RulesValid', `${counted(spec.rules.length, 'rule')} can be evaluated`];
+  return ['RulesValid', `${count(spec.rules.length, 'rule')} can be evaluated`];
 }
 
 /** Parses one rule per turn of the event loop, since parsing hundreds at once would block it. */

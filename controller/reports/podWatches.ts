@@ -2,7 +2,8 @@ import { type Selector, selects } from '../../engine/mutations/target.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { PODS } from '../../kube/resource.ts';
 import type { Transport } from '../../kube/transport/transport.ts';
-import { Reflector, reflectorOf, type ReflectorFault } from '../../kube/watch/reflector.ts';
+import type { Reflector } from '../../kube/watch/reflector.ts';
+import { reflectorOf, type ReflectorFault } from '../../kube/watch/reflector.ts';
 import { type PodFacts, podFactsOf } from './podFacts.ts';
 
 /** Somebody who wants to know about some pods of a namespace. */

@@ -2,7 +2,8 @@ import { FIELD_MANAGER, RESOURCES } from '../../api/group.ts';
 import { type KubeObject, metadataWith } from '../../api/object.ts';
 import { type ManagedFields, managedFieldsOf } from '../../engine/drift/mark.ts';
 import type { KubeClient } from '../../kube/client.ts';
-import { Reflector, reflectorOf, type ReflectorFault } from '../../kube/watch/reflector.ts';
+import type { Reflector } from '../../kube/watch/reflector.ts';
+import { reflectorOf, type ReflectorFault } from '../../kube/watch/reflector.ts';
 import { type InventoryOwner, ownerOf } from './abandoned.ts';
 import { labelsOf } from '../../api/ownership.ts';
 
@@ -31,11 +32,8 @@ export function watchInventoryEdits(
   onFault: (fault: ReflectorFault) => void,
 ): Reflector<KubeObject> {
   const scope = { metadataOnly: true };
-  const watch = reflectorOf<KubeObject>(client, RESOURCES.ReleaseInventory, {
-    scope,
-    onFault,
-    transform: seen,
-  });
+  const transform: (shard: KubeObject) => KubeObject = seen;
+  const watch = reflectorOf(client, RESOURCES.ReleaseInventory, { scope, onFault, transform });
   const report = (shard: KubeObject): void => {
     const { owner } = shard as SeenShard;
     if (owner !== undefined) onEdit(owner, { isEnding: shard.metadata.deletionTimestamp !== undefined });

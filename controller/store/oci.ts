@@ -16,8 +16,9 @@ import {
   putManifest,
 } from '../../source/registry/content.ts';
 import { refusesDeletion, RegistryError } from '../../source/registry/errors.ts';
-import { digestOf, type Registry } from '../../source/registry/registry.ts';
+import { type Registry } from '../../source/registry/registry.ts';
 import { type RenderStore, RenderTooLarge, type Unpack } from './renderStore.ts';
+import { digestOf } from '../../api/storedRender.ts';
 
 const ARTIFACT_TYPE = 'application/vnd.kumodo.convoy.render.v1';
 const LAYER_TYPE = 'application/vnd.kumodo.convoy.render.v1.json+zstd';

@@ -8,7 +8,8 @@ import { isOfEndingNamespace } from '../../kube/refusal.ts';
 import { ApiError } from '../../kube/transport/errors.ts';
 
 import type { ReleaseObjects } from '../observer/observer.ts';
-import { TrackedObject, type SentApply } from '../observer/trackedObject.ts';
+import type { TrackedObject } from '../observer/trackedObject.ts';
+import { type SentApply } from '../observer/trackedObject.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
 import type { Prerequisites } from './prerequisites.ts';
 

@@ -1,10 +1,11 @@
-import { groupOf, type KubeObject, metadataWith } from '../../api/object.ts';
+import { metadataWith, groupKindOf, type KubeObject } from '../../api/object.ts';
 import type { TargetCluster } from '../../apply/cluster.ts';
 import { existence } from '../../engine/plan/existence.ts';
 import { crdResources } from '../../kube/discovery/crdResources.ts';
 import { CUSTOM_RESOURCE_DEFINITIONS, NAMESPACES } from '../../kube/resource.ts';
 import { unlessAborted } from '../../runtime/time/clock.ts';
-import { Reflector, reflectorOf, type ReflectorFault } from '../../kube/watch/reflector.ts';
+import type { Reflector } from '../../kube/watch/reflector.ts';
+import { reflectorOf, type ReflectorFault } from '../../kube/watch/reflector.ts';
 
 /**
  * Waits until these Namespaces exist and are not being deleted.
@@ -59,7 +60,7 @@ export async function typesReady(
   onFault: (fault: ReflectorFault) => void,
   signal: AbortSignal,
 ): Promise<void> {
-  const missing = new Set(objects.map((object) => `${groupOf(object.apiVersion)}/${object.kind}`));
+  const missing = new Set(objects.map((object) => groupKindOf(object)));
   const watch = reflectorOf(watcher, CUSTOM_RESOURCE_DEFINITIONS, {
     onFault,
     transform: withoutSchemas,

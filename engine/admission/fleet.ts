@@ -45,20 +45,16 @@ function emptySelector({ members: { selector } }: Fleet['spec']): string[] {
 
 /** CEL expressions by the field that contains them. */
 function expressionsIn({ members, gate }: Fleet['spec']): [string, string | undefined][] {
-  const ofSignals = (gate?.signals ?? []).flatMap(
-    ({ name, member, prometheus }): [string, string | undefined][] => [
-      [`spec.gate.signals[${name}].member`, member],
-      ...Object.entries(prometheus?.join ?? {}).map(([label, text]): [string, string] => [
-        `spec.gate.signals[${name}].prometheus.join.${label}`,
-        text,
-      ]),
-    ],
-  );
-  return [
-    ['spec.members.skipWhen', members.skipWhen],
-    ['spec.members.failedWhen', members.failedWhen],
-    ...ofSignals,
-  ];
+  const found = Object.entries({
+    'spec.members.skipWhen': members.skipWhen,
+    'spec.members.failedWhen': members.failedWhen,
+  });
+  for (const { name, member, prometheus } of gate?.signals ?? []) {
+    found.push([`spec.gate.signals[${name}].member`, member]);
+    for (const [label, text] of Object.entries(prometheus?.join ?? {}))
+      found.push([`spec.gate.signals[${name}].prometheus.join.${label}`, text]);
+  }
+  return found;
 }
 
 function expressionProblems(spec: Fleet['spec']): string[] {

@@ -1,6 +1,6 @@
 import { ALLOW_EMPTY } from '../../api/annotations.ts';
 import { DEFAULTS } from '../../api/limits.ts';
-import { describe, keyOf, type KubeObject } from '../../api/object.ts';
+import { describe, keyOf } from '../../api/object.ts';
 import type { Mutation, Release } from '../../api/release.ts';
 import { hookProblems } from '../hooks/problems.ts';
 import { RenderError } from '../objects/errors.ts';
@@ -76,11 +76,13 @@ function rendered(
 function reviewObjects(release: Release, { objects, unknown, warnings }: RenderedObjects): InlineReview {
   const plan = planOf(objects, release.spec.syncPolicy?.defaultStrategy);
   const record = recordProblem(objects);
+  // Without the cluster, the scope of custom resources and therefore their dependencies are unknown.
+  const left = new Set(unknown);
   return {
     problems: [
       ...(record === undefined ? [] : [record]),
       ...hookProblems(release, plan),
-      ...orderProblems(ofKnownKinds(objects, unknown)),
+      ...orderProblems(objects.filter((object) => !left.has(object))),
     ],
     warnings: [
       ...warnings,
@@ -91,10 +93,4 @@ function reviewObjects(release: Release, { objects, unknown, warnings }: Rendere
     ],
     plan,
   };
-}
-
-/** Excludes custom resources: without the cluster, their scope and therefore their dependencies are unknown. */
-function ofKnownKinds(objects: readonly KubeObject[], unknown: readonly KubeObject[]): KubeObject[] {
-  const left = new Set(unknown);
-  return objects.filter((object) => !left.has(object));
 }

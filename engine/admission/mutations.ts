@@ -4,33 +4,27 @@ import { RENDER_LIMITS } from '../objects/limits.ts';
 import { hasContainers } from '../objects/podSpec.ts';
 import { builtInScope } from '../objects/builtIn.ts';
 import { keyProblem, labelValueProblem } from './labels.ts';
-import { keyAndValueProblems } from './selectors.ts';
+import { keyAndValueProblems, placed } from './selectors.ts';
 
 /** Returns a message for each mutation that can never be applied, whatever the objects are. */
 export function mutationProblems(mutations: readonly Mutation[]): string[] {
   return mutations.flatMap((mutation, index) => {
     const path = `spec.mutations[${index}]`;
+    const { target: { labelSelector = {}, annotationSelector = {} } = {}, labels = {} } = mutation;
     return [
       ...checkMutation(mutation, path, RENDER_LIMITS.depth).map(
         ({ where, what, remedy }) => `${where}: ${what}: ${remedy}`,
       ),
-      ...targetSelectorProblems(mutation, `${path}.target`),
+      ...keyAndValueProblems(`${path}.target.labelSelector`, labelSelector, labelValueProblem),
+      ...keyAndValueProblems(`${path}.target.annotationSelector`, annotationSelector, () => undefined),
       ...targetProblems(mutation, `${path}.target`),
-      ...labelProblems(mutation, `${path}.labels`),
-      ...annotationProblems(mutation, `${path}.annotations`),
+      ...Object.entries(labels).flatMap(([key, value]) =>
+        placed(`${path}.labels`, [keyProblem(key), labelValueProblem(value)]),
+      ),
+      ...placed(`${path}.annotations`, Object.keys(mutation.annotations ?? {}).map(keyProblem)),
       ...patchProblems(mutation, `${path}.jsonPatch`),
     ];
   });
-}
-
-function targetSelectorProblems({ target = {} }: Mutation, path: string): string[] {
-  const { labelSelector = {}, annotationSelector = {} } = target;
-  return [
-    ...keyAndValueProblems(labelSelector, labelValueProblem).map((problem) => `labelSelector.${problem}`),
-    ...keyAndValueProblems(annotationSelector, () => undefined).map(
-      (problem) => `annotationSelector.${problem}`,
-    ),
-  ].map((problem) => `${path}.${problem}`);
 }
 
 /** Checks only built-in kinds, and only if the group is given: other groups can have a kind with the same name. */
@@ -47,21 +41,6 @@ function targetProblems({ type, target }: Mutation, path: string): string[] {
       `${path}.kind: ${named(group, kind)} has no containers and therefore no images: choose another kind`,
     );
   return problems;
-}
-
-function labelProblems({ labels = {} }: Mutation, path: string): string[] {
-  return Object.entries(labels).flatMap(([key, value]) =>
-    [keyProblem(key), labelValueProblem(value)].flatMap((problem) =>
-      problem === undefined ? [] : [`${path}: ${problem}`],
-    ),
-  );
-}
-
-function annotationProblems({ annotations = {} }: Mutation, path: string): string[] {
-  return Object.keys(annotations).flatMap((key) => {
-    const problem = keyProblem(key);
-    return problem === undefined ? [] : [`${path}: ${problem}`];
-  });
 }
 
 /** The field that each JSON patch operation requires in addition to `path`. */

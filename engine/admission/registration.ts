@@ -47,7 +47,6 @@ export function notByOthers(users: readonly string[]): MatchCondition {
   return { name: NOT_BY_OTHERS, expression: `!(request.userInfo.username in ${JSON.stringify(users)})` };
 }
 
-const API_VERSION = 'admissionregistration.k8s.io/v1';
 const { Release, Cluster, GlobalHealthRuleSet, Fleet, FleetAction, ReleaseSet } = RESOURCES;
 
 /** `object` is null in a DELETE request. */
@@ -62,25 +61,20 @@ export function validatingConfiguration(registration: Registration): KubeObject 
   const written = [Release, Cluster, GlobalHealthRuleSet, Fleet, FleetAction, ReleaseSet].map(
     ({ plural }) => plural,
   );
-  return {
-    apiVersion: API_VERSION,
-    kind: 'ValidatingWebhookConfiguration',
-    metadata: metadataOf(name),
-    webhooks: [
-      {
-        ...common('validate.convoy.kumodo.io', client),
-        failurePolicy: 'Fail',
-        timeoutSeconds: 10,
-        rules: [rule(written, ['CREATE', 'UPDATE']), rule([Cluster.plural], ['DELETE'])],
-        ...(only === undefined ? {} : { namespaceSelector: inNamespaces('In', [only]) }),
-        matchConditions: [
-          NOT_BEING_DELETED,
-          notByController(controllerUser),
-          ...('service' in client ? [notOfChart(client.service.namespace)] : []),
-        ],
-      },
-    ],
-  };
+  return configuration('ValidatingWebhookConfiguration', name, [
+    {
+      ...common('validate.convoy.kumodo.io', client),
+      failurePolicy: 'Fail',
+      timeoutSeconds: 10,
+      rules: [rule(written, ['CREATE', 'UPDATE']), rule([Cluster.plural], ['DELETE'])],
+      ...(only === undefined ? {} : { namespaceSelector: inNamespaces('In', [only]) }),
+      matchConditions: [
+        NOT_BEING_DELETED,
+        notByController(controllerUser),
+        ...('service' in client ? [notOfChart(client.service.namespace)] : []),
+      ],
+    },
+  ]);
 }
 
 /** helm creates the rule sets of Convoy's chart right after this configuration, when no pod of the webhook runs yet. */
@@ -100,46 +94,42 @@ function notOfChart(namespace: string): MatchCondition {
  */
 export function mutatingConfiguration(registration: Registration): KubeObject {
   const { name, client, exemptNamespaces, controllerUser, only } = registration;
-  return {
-    apiVersion: API_VERSION,
-    kind: 'MutatingWebhookConfiguration',
-    metadata: metadataOf(name),
-    webhooks: [
-      {
-        ...common('sync-requests.convoy.kumodo.io', client),
-        failurePolicy: 'Fail',
-        timeoutSeconds: 5,
-        reinvocationPolicy: 'IfNeeded',
-        rules: [rule([Release.plural, Fleet.plural, FleetAction.plural], ['CREATE', 'UPDATE'])],
-        ...(only === undefined ? {} : { namespaceSelector: inNamespaces('In', [only]) }),
-        matchConditions: [NOT_BEING_DELETED, notByController(controllerUser)],
-      },
-      {
-        ...common(SYNC_WAVE_WEBHOOK, client),
-        failurePolicy: 'Ignore',
-        timeoutSeconds: 2,
-        reinvocationPolicy: 'IfNeeded',
-        rules: [{ apiGroups: ['*'], apiVersions: ['*'], resources: ['*'], operations: ['CREATE', 'UPDATE'] }],
-        objectSelector: { matchExpressions: [{ key: RELEASE_LABEL, operator: 'Exists' }] },
-        namespaceSelector:
-          only === undefined ? inNamespaces('NotIn', exemptNamespaces) : inNamespaces('In', [only]),
-        matchConditions: [NOT_BEING_DELETED, NOT_BY_CONVOY, NOT_OWNED],
-      },
-    ],
-  };
+  return configuration('MutatingWebhookConfiguration', name, [
+    {
+      ...common('sync-requests.convoy.kumodo.io', client),
+      failurePolicy: 'Fail',
+      timeoutSeconds: 5,
+      reinvocationPolicy: 'IfNeeded',
+      rules: [rule([Release.plural, Fleet.plural, FleetAction.plural], ['CREATE', 'UPDATE'])],
+      ...(only === undefined ? {} : { namespaceSelector: inNamespaces('In', [only]) }),
+      matchConditions: [NOT_BEING_DELETED, notByController(controllerUser)],
+    },
+    {
+      ...common(SYNC_WAVE_WEBHOOK, client),
+      failurePolicy: 'Ignore',
+      timeoutSeconds: 2,
+      reinvocationPolicy: 'IfNeeded',
+      rules: [{ apiGroups: ['*'], apiVersions: ['*'], resources: ['*'], operations: ['CREATE', 'UPDATE'] }],
+      objectSelector: { matchExpressions: [{ key: RELEASE_LABEL, operator: 'Exists' }] },
+      namespaceSelector:
+        only === undefined ? inNamespaces('NotIn', exemptNamespaces) : inNamespaces('In', [only]),
+      matchConditions: [NOT_BEING_DELETED, NOT_BY_CONVOY, NOT_OWNED],
+    },
+  ]);
 }
 
 /** The only webhook with a rule for all kinds. Releases work without it. */
 export const SYNC_WAVE_WEBHOOK = 'sync-wave.convoy.kumodo.io';
 
-export function withoutSyncWave(configuration: KubeObject): KubeObject {
-  const webhooks = configuration['webhooks'] as { name: string }[];
-  return { ...configuration, webhooks: webhooks.filter(({ name }) => name !== SYNC_WAVE_WEBHOOK) };
+export function withoutSyncWave(mutating: KubeObject): KubeObject {
+  const webhooks = mutating['webhooks'] as { name: string }[];
+  return { ...mutating, webhooks: webhooks.filter(({ name }) => name !== SYNC_WAVE_WEBHOOK) };
 }
 
 /** Without the annotation, AKS edits each namespace selector, and the next apply conflicts with that. */
-function metadataOf(name: string): KubeObject['metadata'] {
-  return { name, annotations: { 'admissions.enforcer/disabled': 'true' } };
+function configuration(kind: string, name: string, webhooks: object[]): KubeObject {
+  const metadata = { name, annotations: { 'admissions.enforcer/disabled': 'true' } };
+  return { apiVersion: 'admissionregistration.k8s.io/v1', kind, metadata, webhooks };
 }
 
 /** Convoy's own requests already contain the annotations. `has()` is needed because fieldManager is optional. */
@@ -168,11 +158,5 @@ function common(name: string, clientConfig: ClientConfig) {
 }
 
 function rule(resources: readonly string[], operations: readonly string[]) {
-  const { group, version } = Release;
-  return {
-    apiGroups: [group],
-    apiVersions: [version],
-    resources: [...resources],
-    operations: [...operations],
-  };
+  return { apiGroups: [Release.group], apiVersions: [Release.version], resources, operations };
 }

@@ -1,5 +1,6 @@
 import type { KubeObject } from '../../api/object.ts';
 import { validate } from '../../api/validation/validate.ts';
+import { omit } from '../objects/value.ts';
 
 /** Result of checking an object before it is stored. */
 export interface Review {
@@ -13,8 +14,7 @@ export interface Review {
 
 /** Validates an object against the schema of its kind, without the status, which users do not write. */
 export async function reviewSchema(object: KubeObject, check = validate): Promise<Review> {
-  const written = Object.fromEntries(Object.entries(object).filter(([field]) => field !== 'status'));
-  const problems = await check(written);
+  const problems = await check(omit(object, 'status'));
   return {
     problems: problems.map(({ path, message }) => (path === '' ? message : `${path}: ${message}`)),
     warnings: [],

@@ -7,15 +7,10 @@ import { reviewRelease } from './release.ts';
 import { type Review, reviewSchema } from './review.ts';
 import { reviewSet } from './set.ts';
 
+type Reviewer = (object: KubeObject, namespace: string, limits?: Partial<RenderLimits>) => Promise<Review>;
+
 /** The review function of each kind that users write. */
-const REVIEWS: Readonly<
-  Partial<
-    Record<
-      ConvoyKind,
-      (object: KubeObject, namespace: string, limits?: Partial<RenderLimits>) => Promise<Review>
-    >
-  >
-> = {
+const REVIEWS: Readonly<Partial<Record<ConvoyKind, Reviewer>>> = {
   Release: reviewRelease,
   // Everything else about a Cluster depends on its Secret and is reported in its status.
   Cluster: (cluster) => reviewSchema(cluster),

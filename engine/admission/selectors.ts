@@ -17,28 +17,28 @@ export function selectorProblems({ source, healthAssessment }: ReleaseSpec): str
 
 /** @param selectors by their paths */
 export function problemsOf(selectors: Readonly<Record<string, Selector | undefined>>): string[] {
-  return Object.entries(selectors).flatMap(([path, selector = {}]) =>
-    [...operatorProblems(selector), ...keyAndValueProblems(selector, labelValueProblem)].map(
-      (problem) => `${path}.${problem}`,
-    ),
-  );
+  return Object.entries(selectors).flatMap(([path, selector = {}]) => [
+    ...operatorProblems(selector).map((problem) => `${path}.${problem}`),
+    ...keyAndValueProblems(path, selector, labelValueProblem),
+  ]);
 }
 
 /** @param valueProblem returns the error of a value, if any; annotation values are always valid */
 export function keyAndValueProblems(
+  path: string,
   { matchLabels = {}, matchExpressions = [] }: Selector,
   valueProblem: (value: string) => string | undefined,
 ): string[] {
   return [
     ...Object.entries(matchLabels).flatMap(([key, value]) =>
-      placed('matchLabels', [keyProblem(key), valueProblem(value)]),
+      placed(`${path}.matchLabels`, [keyProblem(key), valueProblem(value)]),
     ),
     ...matchExpressions.flatMap(({ key, values = [] }, index) =>
-      placed(`matchExpressions[${index}]`, [keyProblem(key), ...values.map(valueProblem)]),
+      placed(`${path}.matchExpressions[${index}]`, [keyProblem(key), ...values.map(valueProblem)]),
     ),
   ];
 }
 
-function placed(path: string, problems: readonly (string | undefined)[]): string[] {
+export function placed(path: string, problems: readonly (string | undefined)[]): string[] {
   return problems.flatMap((problem) => (problem === undefined ? [] : [`${path}: ${problem}`]));
 }

@@ -85,8 +85,10 @@ export function childrenOf({ exprKind }: Expr): readonly Expr[] {
       return exprKind.value.entries.flatMap(({ keyKind, value }) =>
         present([keyKind.case === 'mapKey' ? keyKind.value : undefined, value]),
       );
-    case 'comprehensionExpr':
-      return partsOf(exprKind.value);
+    case 'comprehensionExpr': {
+      const { iterRange, accuInit, loopCondition, loopStep, result } = exprKind.value;
+      return present([iterRange, accuInit, loopCondition, loopStep, result]);
+    }
     default:
       return [];
   }
@@ -95,26 +97,21 @@ export function childrenOf({ exprKind }: Expr): readonly Expr[] {
 /** Returns a copy of a node with its children replaced; comprehensions are returned unchanged. */
 export function withChildren(expr: Expr, change: (child: Expr) => Expr): Expr {
   const { exprKind } = expr;
-  const optional = (child: Expr | undefined) => (child === undefined ? {} : { target: change(child) });
+  const changed = (fields: object): Expr => ({
+    ...expr,
+    exprKind: { ...exprKind, value: { ...exprKind.value, ...fields } } as TokenKind,
+  });
   switch (exprKind.case) {
-    case 'selectExpr': {
-      const { operand } = exprKind.value;
-      const value = { ...exprKind.value, ...(operand === undefined ? {} : { operand: change(operand) }) };
-      return { ...expr, exprKind: { case: 'selectExpr', value } };
-    }
+    case 'selectExpr':
+      return changed({ operand: exprKind.value.operand && change(exprKind.value.operand) });
     case 'callExpr': {
       const { target, args } = exprKind.value;
-      const value = { ...exprKind.value, ...optional(target), args: args.map(change) };
-      return { ...expr, exprKind: { case: 'callExpr', value } };
+      return changed({ target: target && change(target), args: args.map(change) });
     }
-    case 'listExpr': {
-      const value = { ...exprKind.value, elements: exprKind.value.elements.map(change) };
-      return { ...expr, exprKind: { case: 'listExpr', value } };
-    }
-    case 'structExpr': {
-      const value = { ...exprKind.value, entries: exprKind.value.entries.map(changedEntry(change)) };
-      return { ...expr, exprKind: { case: 'structExpr', value } };
-    }
+    case 'listExpr':
+      return changed({ elements: exprKind.value.elements.map(change) });
+    case 'structExpr':
+      return changed({ entries: exprKind.value.entries.map(changedEntry(change)) });
     default:
       return expr;
   }
@@ -129,10 +126,6 @@ function changedEntry(change: (child: Expr) => Expr) {
         : entry.keyKind,
     ...(entry.value === undefined ? {} : { value: change(entry.value) }),
   });
-}
-
-function partsOf({ iterRange, accuInit, loopCondition, loopStep, result }: Comprehension): Expr[] {
-  return present([iterRange, accuInit, loopCondition, loopStep, result]);
 }
 
 function present(expressions: readonly (Expr | undefined)[]): Expr[] {

@@ -1,4 +1,5 @@
 import { posix } from 'node:path';
+import { escapedKey } from '../objects/pointer.ts';
 import { isMap } from '../objects/value.ts';
 import type { SourceFile } from '../source/files.ts';
 import { textOf } from './chart.ts';
@@ -126,5 +127,5 @@ function addressOf(reference: string, base: string): string | undefined {
 }
 
 function escaped(name: string): string {
-  return encodeURIComponent(name.toWellFormed().replaceAll('~', '~0').replaceAll('/', '~1'));
+  return encodeURIComponent(escapedKey(name.toWellFormed()));
 }

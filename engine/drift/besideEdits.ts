@@ -3,6 +3,7 @@ import { FIELD_MANAGER } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { keysOf } from '../objects/pointer.ts';
 import { isMap } from '../objects/value.ts';
+import { isLeaf } from './fieldSet.ts';
 import { managedFieldsOf } from './mark.ts';
 import { type Owners, ownersOf, withParts } from './yielded.ts';
 
@@ -33,12 +34,12 @@ export function besideEdits(
 /** @returns undefined if nothing is left of the value */
 function unedited(value: unknown, steps: readonly string[], owners: Owners, keepsRemoved: boolean): unknown {
   const { own, others } = owners;
-  const isWhole = (set: object): boolean => Object.keys(set).length === 0;
+
   // A list or a map that has one owner as a whole is edited as a whole, whichever part of it is named. A map that Convoy has sent
   // empty looks the same, but others own its parts.
-  const isAtomic = own.some(isWhole) && others.every(isWhole);
+  const isAtomic = own.some(isLeaf) && others.every(isLeaf);
   if (isAtomic || (others.length === 0 && !keepsRemoved)) return value;
-  if (own.length === 0 && (others.some(isWhole) || (steps.length === 0 && keepsRemoved))) return undefined;
+  if (own.length === 0 && (others.some(isLeaf) || (steps.length === 0 && keepsRemoved))) return undefined;
   return withParts(value, { steps, owners }, (part, rest, ofPart, isItem) => {
     const left = unedited(part, rest, ofPart, keepsRemoved);
     if (isItem) return left === undefined ? left : withKeys(left, part, [...own, ...others]);

@@ -3,6 +3,7 @@ import { FIELD_MANAGER } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { labelledOwner } from '../../api/ownership.ts';
 import { listAt } from '../objects/podSpec.ts';
+import { valueAt } from '../objects/pointer.ts';
 import { isMap } from '../objects/value.ts';
 import { managedFieldsOf } from './mark.ts';
 
@@ -74,16 +75,13 @@ function otherTool(live: KubeObject, { helmRelease }: Sharing): string | undefin
   return writer && `the field manager ${writer.manager ?? ''}`;
 }
 
+const SCHEMA = '/schema/openAPIV3Schema';
 const UNKNOWN_FIELDS = 'x-kubernetes-preserve-unknown-fields';
 
 type Schema = Record<string, unknown>;
 
 function versionsOf(definition: KubeObject): Schema[] {
   return listAt(definition, ['spec', 'versions']).filter(isMap);
-}
-
-function schemaOf(version: Schema | undefined): unknown {
-  return isMap(version?.['schema']) ? version['schema']['openAPIV3Schema'] : undefined;
 }
 
 /** All that the instances of a CRD can have: its versions, their fields, and the choices of these. */
@@ -99,15 +97,17 @@ export function fieldsOf(definition: KubeObject): Set<string> {
       add(below, `${path}.${name}`);
     for (const below of [items, additionalProperties].filter(isMap)) add(below, `${path}[]`);
   };
-  for (const version of versionsOf(definition)) add(schemaOf(version), String(version['name']));
+  for (const version of versionsOf(definition)) add(valueAt(version, SCHEMA), String(version['name']));
   return found;
 }
 
 function withFieldsOf(live: KubeObject, wanted: KubeObject): KubeObject {
   const versions = versionsOf(wanted).map((version) => {
-    const before = schemaOf(versionsOf(live).find(({ name }) => name === version['name']));
-    const own = schemaOf(version);
-    return own === undefined ? version : { ...version, schema: { openAPIV3Schema: widened(own, before) } };
+    const before = versionsOf(live).find(({ name }) => name === version['name']);
+    const own = valueAt(version, SCHEMA);
+    return own === undefined
+      ? version
+      : { ...version, schema: { openAPIV3Schema: widened(own, valueAt(before, SCHEMA)) } };
   });
   return { ...wanted, spec: { ...(wanted['spec'] as object), versions } };
 }

@@ -1,4 +1,4 @@
-import { isMap } from '../objects/value.ts';
+import { isMap, omit } from '../objects/value.ts';
 
 /**
  * A set of fields in the format of managedFields (FieldsV1): `f:` is followed by a field name, `k:` by the keys of a
@@ -89,11 +89,10 @@ function replaced(value: unknown, element: string, item: unknown, other: unknown
     return value.flatMap((one: unknown) => (one !== item ? [one] : other === undefined ? [] : [other]));
   if (!isMap(value)) return value;
   const field = element.slice(2);
-  if (other !== undefined) return { ...value, [field]: other };
-  return Object.fromEntries(Object.entries(value).filter(([name]) => name !== field));
+  return other === undefined ? omit(value, field) : { ...value, [field]: other };
 }
 
-function isLeaf(set: FieldSet): boolean {
+export function isLeaf(set: FieldSet): boolean {
   return Object.keys(set).length === 0;
 }
 

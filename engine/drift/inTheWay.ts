@@ -1,4 +1,4 @@
-import { isMap, sameJson } from '../objects/value.ts';
+import { isMap, sameJson, omit } from '../objects/value.ts';
 
 /** A field that the API server rejects, such as `spec.ports[1].name`. */
 export interface Cause {
@@ -43,8 +43,7 @@ function clear(
   if (!isMap(live) || !isMap(wanted)) return live;
   if (rest.length > 0 && step in wanted)
     return step in live ? { ...live, [step]: clear(live[step], wanted[step], rest, below) } : live;
-  if (step in live && !(step in wanted))
-    return { ...without(live, (name) => name === step), ...scalarsOrNew(wanted, live) };
+  if (step in live && !(step in wanted)) return { ...omit(live, step), ...scalarsOrNew(wanted, live) };
   // The manifest brings the rejected field, so its rival is beside it. Too much else is beside those of a spec or a container.
   const isChoice = how.depth > 1 && !('containers' in live) && !('image' in live);
   return isChoice && step in wanted && !(step in live) ? wanted : live;
@@ -66,17 +65,7 @@ function isSame(a: unknown, b: unknown, key: string): boolean {
   return isMap(a) && isMap(b) && a[key] !== undefined && a[key] === b[key];
 }
 
-function without(
-  map: Record<string, unknown>,
-  isLeftOut: (name: string) => boolean,
-): Record<string, unknown> {
-  return Object.fromEntries(Object.entries(map).filter(([name]) => !isLeftOut(name)));
-}
-
 /** What can be set without dropping fields of others below it. */
-function scalarsOrNew(
-  wanted: Record<string, unknown>,
-  live: Record<string, unknown>,
-): Record<string, unknown> {
-  return without(wanted, (name) => typeof wanted[name] === 'object' && name in live);
+function scalarsOrNew(wanted: Record<string, unknown>, live: object): object {
+  return omit(wanted, ...Object.keys(live).filter((name) => typeof wanted[name] === 'object'));
 }

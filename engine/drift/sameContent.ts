@@ -1,7 +1,5 @@
 import type { KubeObject } from '../../api/object.ts';
-import { sameJson } from '../objects/value.ts';
-
-const CHANGED_BY_WRITES = ['managedFields', 'resourceVersion', 'generation'];
+import { sameJson, omit } from '../objects/value.ts';
 
 /** Compares two states of an object, ignoring the status and the metadata that changes with every write. */
 export function sameContent(a: KubeObject, b: KubeObject): boolean {
@@ -9,9 +7,8 @@ export function sameContent(a: KubeObject, b: KubeObject): boolean {
 }
 
 function contentOf({ metadata, ...others }: KubeObject): Record<string, unknown> {
-  return without({ ...others, metadata: without(metadata, CHANGED_BY_WRITES) }, ['status']);
-}
-
-function without(object: object, fields: readonly string[]): Record<string, unknown> {
-  return Object.fromEntries(Object.entries(object).filter(([field]) => !fields.includes(field)));
+  return {
+    ...omit(others, 'status'),
+    metadata: omit(metadata, 'managedFields', 'resourceVersion', 'generation'),
+  };
 }

@@ -1,7 +1,7 @@
-import { groupOf, type KubeObject } from '../../api/object.ts';
-import { keysOf } from '../objects/pointer.ts';
+import { groupKindOf, type KubeObject } from '../../api/object.ts';
+import { keysOf, valueAt } from '../objects/pointer.ts';
 import { isMap } from '../objects/value.ts';
-import type { FieldSet } from './fieldSet.ts';
+import { isLeaf, type FieldSet } from './fieldSet.ts';
 import { managedFieldsOf } from './mark.ts';
 import { isOfTool } from './takeOver.ts';
 
@@ -11,13 +11,14 @@ export const REPLICAS = '/spec/replicas';
 
 /** The workloads that autoscalers among these objects scale, as `kind/namespace/name`. */
 export function scaledIn(objects: readonly KubeObject[]): Set<string> {
-  const targets = objects.flatMap(({ apiVersion, kind, metadata, spec }) => {
-    const type = `${groupOf(apiVersion)}/${kind}`;
+  const targets = objects.flatMap((object) => {
+    const type = groupKindOf(object);
     if (type !== 'autoscaling/HorizontalPodAutoscaler' && type !== 'keda.sh/ScaledObject') return [];
-    const { kind: scaled = 'Deployment', name } = (
-      isMap(spec) ? (spec['scaleTargetRef'] ?? {}) : {}
-    ) as Record<string, string>;
-    return [`${scaled}/${metadata.namespace ?? ''}/${name ?? ''}`];
+    const { kind = 'Deployment', name } = (valueAt(object, '/spec/scaleTargetRef') ?? {}) as Record<
+      string,
+      string
+    >;
+    return [`${kind}/${object.metadata.namespace ?? ''}/${name ?? ''}`];
   });
   return new Set(targets);
 }
@@ -41,16 +42,10 @@ export function withoutFilled(
   paths: readonly string[],
   manager: string,
 ): unknown {
-  const valueAt = (path: string): unknown =>
-    keysOf(path).reduce<unknown>((value, step) => (isMap(value) ? value[step] : undefined), live);
   const managedFields = managedFieldsOf(live).filter((entry) => !isOfTool(entry));
-  const filled = paths.filter((path) => (valueAt(path) ?? '') !== '');
-  return yieldedManifest(
-    manifest,
-    { ...live, metadata: { ...live.metadata, managedFields } },
-    filled,
-    manager,
-  );
+  const filled = paths.filter((path) => (valueAt(live, path) ?? '') !== '');
+  const since = { ...live, metadata: { ...live.metadata, managedFields } };
+  return yieldedManifest(manifest, since, filled, manager);
 }
 
 /** The sets of fields of a manager, and those of all others. */
@@ -59,8 +54,7 @@ export function ownersOf(live: KubeObject, manager: string): Owners {
   const setsOf = (isOwn: boolean): FieldSet[] =>
     entries.filter((entry) => (entry.manager === manager) === isOwn).map(({ fieldsV1 = {} }) => fieldsV1);
   // Scaling to 0 leaves the field without any owner.
-  const scaler =
-    isMap(live['spec']) && live['spec']['replicas'] === 0 ? [{ 'f:spec': { 'f:replicas': {} } }] : [];
+  const scaler = valueAt(live, REPLICAS) === 0 ? [{ 'f:spec': { 'f:replicas': {} } }] : [];
   return { own: setsOf(true), others: [...setsOf(false), ...scaler] };
 }
 
@@ -123,26 +117,16 @@ function isKeyOf(item: unknown, element: string): boolean {
 export function pathIntoAtomic(object: KubeObject, paths: readonly string[]): string | undefined {
   const enters = (value: unknown, [step, ...rest]: readonly string[], sets: readonly FieldSet[]): boolean => {
     if (step === undefined || sets.length === 0) return false;
-    if (Array.isArray(value)) {
-      if (value.length > 0 && sets.every((set) => Object.keys(set).length === 0)) return true;
-      return value.some((item: unknown) =>
-        enters(
-          item,
-          rest,
-          childrenOf(sets, (element) => isKeyOf(item, element)),
-        ),
+    const below = (part: unknown, isIt: (element: string) => boolean): boolean =>
+      enters(part, rest, childrenOf(sets, isIt));
+    if (Array.isArray(value))
+      return value.some(
+        (item: unknown) => sets.every(isLeaf) || below(item, (element) => isKeyOf(item, element)),
       );
-    }
-    const fields = isMap(value)
-      ? Object.entries(value).filter(([name]) => step === '*' || step === name)
-      : [];
-    return fields.some(([name, field]) =>
-      enters(
-        field,
-        rest,
-        childrenOf(sets, (element) => element === `f:${name}`),
-      ),
+    const fields = Object.entries(isMap(value) ? value : {}).filter(
+      ([name]) => step === '*' || step === name,
     );
+    return fields.some(([name, field]) => below(field, (element) => element === `f:${name}`));
   };
   const all = managedFieldsOf(object).map(({ fieldsV1 = {} }) => fieldsV1);
   return paths.find((path) => enters(object, keysOf(path), all));

@@ -7,7 +7,7 @@ import { defined } from '../objects/value.ts';
 import { timestamp } from '../status/conditions.ts';
 import type { StatusChange } from './rollout/look.ts';
 import { nextName } from './rollout/names.ts';
-import { newsOf } from './state/news.ts';
+import { statusWrites } from './state/news.ts';
 import { withReady } from './rollout/running.ts';
 import { currentRollout, isActive, type Situation, type Write } from './state/situation.ts';
 import { completedVersions } from './members/completed.ts';
@@ -83,26 +83,23 @@ function onRollout(
     const change = decide(rollout, action, situation);
     if ('refused' in change) return change;
     const status = defined({ ...rollout.status, ...change, lastAction: action.metadata.name });
-    const object = { ...rollout, status: withReady(rollout, status, situation.now) };
-    return { writes: [{ do: 'writeStatus', object }, ...newsOf(rollout.status, object)] };
+    return { writes: statusWrites(rollout, withReady(rollout, status, situation.now)) };
   };
 }
 
 const VERBS: Readonly<Record<FleetAction['spec']['verb'], Verb>> = {
-  Pause: (situation, action) =>
-    onRollout(({ status = {} }, { spec }) => {
-      if (status.state === 'Paused') return { refused: 'the rollout is already paused' };
-      const at = timestamp(situation.now);
-      const message = `paused by ${spec.actor ?? 'an operator'}: ${spec.reason}`;
-      return {
-        state: 'Paused',
-        pause: { by: 'Operator', wave: status.wave ?? 0, message, at },
-        waiting: { for: 'Decision', since: at, message },
-        healthySince: undefined,
-        clock: { now: status.clock?.now ?? 0 },
-      };
-    })(situation, action),
-
+  Pause: onRollout(({ status = {} }, { spec }, situation) => {
+    if (status.state === 'Paused') return { refused: 'the rollout is already paused' };
+    const at = timestamp(situation.now);
+    const message = `paused by ${spec.actor ?? 'an operator'}: ${spec.reason}`;
+    return {
+      state: 'Paused',
+      pause: { by: 'Operator', wave: status.wave ?? 0, message, at },
+      waiting: { for: 'Decision', since: at, message },
+      healthySince: undefined,
+      clock: { now: status.clock?.now ?? 0 },
+    };
+  }),
   Resume: onRollout((rollout, _, situation) =>
     rollout.status?.state === 'Paused'
       ? resumed(rollout, situation)
@@ -135,12 +132,11 @@ const VERBS: Readonly<Record<FleetAction['spec']['verb'], Verb>> = {
       : { ...change, healthySince: undefined, clock: { now, deadlineFrom: now } };
   }),
 
-  Abort: (situation, action) =>
-    onRollout(() => ({
-      state: 'Aborted',
-      endedAt: timestamp(situation.now),
-      ...{ step: undefined, waiting: undefined, late: undefined, pause: undefined, healthySince: undefined },
-    }))(situation, action),
+  Abort: onRollout((_, __, situation) => ({
+    state: 'Aborted',
+    endedAt: timestamp(situation.now),
+    ...{ step: undefined, waiting: undefined, late: undefined, pause: undefined, healthySince: undefined },
+  })),
 
   SetVersion: (situation, action) => {
     const { version = '' } = action.spec;
@@ -289,13 +285,14 @@ function result(
   message: string,
 ): Write {
   const { sourceVersion, version, completedBefore } = currentRollout(situation)?.spec ?? {};
-  const status: FleetActionStatus = {
+  const at = timestamp(situation.now);
+  const status = defined({
     result: outcome,
     message,
-    at: timestamp(situation.now),
-    ...(sourceVersion !== undefined && { sourceVersion }),
-    ...(version !== undefined && { targetVersion: version }),
-    ...(completedBefore !== undefined && { completedBefore }),
-  };
+    at,
+    sourceVersion,
+    targetVersion: version,
+    completedBefore,
+  });
   return { do: 'writeStatus', object: { ...action, status } };
 }

@@ -1,7 +1,6 @@
 import type { FleetStatus } from '../../api/fleet/fleet.ts';
-import { FLEET_DEFAULTS } from '../../api/limits.ts';
 import { medianOf } from './evidence/baseline.ts';
-import { allowed } from './evidence/budget.ts';
+import { mayFail } from './evidence/budget.ts';
 import { type Baseline, fixedBreach, isMeasured, judge } from './evidence/judge.ts';
 import { isWell, type Member } from './members/member.ts';
 import { numberOf } from './rollout/names.ts';
@@ -78,6 +77,6 @@ function passes(version: string, situation: Situation): boolean {
   const passing = own.filter(isPassing).length;
   // Somebody has taken these back.
   const pinned = withPods.filter((one) => one.version === version && one.skippedBy === 'pinned').length;
-  const budget = allowed(fleet.spec.gate?.maxFailing ?? FLEET_DEFAULTS.maxFailing, own.length, 'down');
+  const budget = mayFail(fleet.spec, own.length);
   return passing > 0 && own.length - passing + (version === fleet.status?.version ? pinned : 0) <= budget;
 }

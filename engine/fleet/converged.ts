@@ -1,8 +1,7 @@
 import { CONVERGED_REASONS } from '../../api/conditions.ts';
 import type { FleetStatus } from '../../api/fleet/fleet.ts';
 import type { FleetRollout } from '../../api/fleet/rollout.ts';
-import { firstLines, sentence } from '../../api/text.ts';
-import { counted } from '../health/assessment.ts';
+import { firstLines, sentence, count } from '../../api/text.ts';
 import { type Observation, timestamp, withCondition } from '../status/conditions.ts';
 import { declaresAnother } from './state/edits.ts';
 import { isNew, lacks, type Member, runs } from './members/member.ts';
@@ -45,7 +44,7 @@ export function convergedOf(situation: Situation): Observation | undefined {
   const verb = others.length === 1 ? 'does' : 'do';
   return said(
     'Diverged',
-    `${counted(others.length, 'member')} ${verb} not run ${rollout.spec.version}: ${names.join(', ')}`,
+    `${count(others.length, 'member')} ${verb} not run ${rollout.spec.version}: ${names.join(', ')}`,
   );
 }
 

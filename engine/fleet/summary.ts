@@ -3,6 +3,7 @@ import { FLEET_READY_REASONS, type FleetReadyReason } from '../../api/conditions
 import type { FleetStatus } from '../../api/fleet/fleet.ts';
 import type { FleetRollout } from '../../api/fleet/rollout.ts';
 import { MAX_NAMED_MEMBERS, MAX_VERSIONS } from '../../api/limits.ts';
+import { omit, defined } from '../objects/value.ts';
 import { timestamp, withCondition } from '../status/conditions.ts';
 import { completedVersions } from './members/completed.ts';
 import { isMeasured } from './evidence/judge.ts';
@@ -15,25 +16,24 @@ import { reportedBy } from './evidence/signals.ts';
 
 /** Writes the status of the Fleet if it has changed. */
 export function summarize(situation: Situation): Write[] {
-  const { fleet, members, now } = situation;
+  const { fleet, members, now, lease, memberResource, serviceAccountName } = situation;
   const rollout = currentRollout(situation);
   const { generation = 1 } = fleet.metadata;
   const context = { now: timestamp(now), generation };
   const ready = readyOf(situation, rollout);
   const counts = isStarting(situation) ? undefined : countsOf(members, fleet.status?.version);
-  const { leftOut: _, manual: __, missingAccounts: ___, ...before } = fleet.status ?? {};
+  const before = omit(fleet.status ?? {}, 'leftOut', 'manual', 'missingAccounts');
   const missing =
     members.length === 0 ? [] : missingAccounts(fleet.spec, members).slice(0, MAX_NAMED_MEMBERS);
   const status: FleetStatus = {
     ...(counts === undefined ? fleet.status : before),
     ...completedVersions(fleet, rollout),
     observedGeneration: generation,
-    ...(situation.lease === undefined ? {} : { lease: situation.lease }),
+
     conditions: withCondition(fleet.status?.conditions ?? [], 'Ready', ready, context),
     ...counts,
     ...(missing.length > 0 && { missingAccounts: missing }),
-    ...(situation.memberResource !== undefined && { memberResource: situation.memberResource }),
-    ...(situation.serviceAccountName !== undefined && { serviceAccountName: situation.serviceAccountName }),
+    ...defined({ lease, memberResource, serviceAccountName }),
   };
   const converged = convergedOf(situation);
   if (converged !== undefined)
@@ -69,15 +69,7 @@ function areOnlyCounts(before: FleetStatus | undefined, after: FleetStatus): boo
 }
 
 function withoutCounts(before: FleetStatus = {}): object {
-  const {
-    members: _,
-    versions: __,
-    accounts: ___,
-    leftOut: ____,
-    manual: _____,
-    healthy: ______,
-    ...status
-  } = before;
+  const status = omit(before, 'members', 'versions', 'accounts', 'leftOut', 'manual', 'healthy');
   const conditions = status.conditions?.map(({ type, status: is, reason }) => [type, is, reason]);
   return { ...status, conditions };
 }

@@ -1,3 +1,4 @@
+import { omit } from '../objects/value.ts';
 import { timestamp } from '../status/conditions.ts';
 import { carryOut } from './actions.ts';
 import { adoptVersion } from './adopt.ts';
@@ -7,7 +8,7 @@ import { recordEdit } from './state/edits.ts';
 import { joinWaves } from './join.ts';
 import type { Verdicts } from './evidence/gate.ts';
 import type { Memory } from './evidence/memory.ts';
-import { newsOf } from './state/news.ts';
+import { statusWrites } from './state/news.ts';
 import { continueRollout, withReady } from './rollout/running.ts';
 import {
   currentRollout,
@@ -64,9 +65,8 @@ function endFormer({ fleet, rollouts, now }: Situation): Write[] | undefined {
   );
   if (former.length === 0) return undefined;
   return former.flatMap((rollout): Write[] => {
-    const { pause: _, waiting: __, step: ___, late: ____, ...status } = rollout.status ?? {};
+    const status = omit(rollout.status ?? {}, 'pause', 'waiting', 'step', 'late');
     const ended = { ...status, state: 'Superseded' as const, endedAt: timestamp(now) };
-    const object = { ...rollout, status: withReady(rollout, ended, now) };
-    return [{ do: 'writeStatus', object }, ...newsOf(rollout.status, object)];
+    return statusWrites(rollout, withReady(rollout, ended, now));
   });
 }

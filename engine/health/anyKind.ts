@@ -80,11 +80,7 @@ function findingsIn(subject: Subject, part: Fields, isTop: boolean): Assessment[
 const BY_URGENCY: readonly HealthState[] = ['Degraded', 'Progressing', 'Unknown', 'Healthy'];
 
 function mostUrgent(findings: readonly Assessment[]): Assessment | undefined {
-  for (const state of BY_URGENCY) {
-    const found = findings.find((finding) => finding.state === state);
-    if (found !== undefined) return found;
-  }
-  return undefined;
+  return findings.toSorted((a, b) => BY_URGENCY.indexOf(a.state) - BY_URGENCY.indexOf(b.state))[0];
 }
 
 /** Returns the maps in the fields of a part of the status, and in their lists. */

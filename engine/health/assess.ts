@@ -1,6 +1,6 @@
 import { HEALTH, HEALTH_IGNORE } from '../../api/annotations.ts';
 import { groupOf, type KubeObject } from '../../api/object.ts';
-import { type Assessment, healthyByItself, oneLine, progressing, unknown } from './assessment.ts';
+import { healthyByItself, oneLine, progressing, unknown, NOT_THERE, type Assessment } from './assessment.ts';
 import { namesGeneration, saysGeneration, unobserved, unobservedByOwn } from './generation.ts';
 import { type KindRule, ruleFor } from './kinds.ts';
 import { Fields, type KindFacts, ShapeError, Subject } from './subject.ts';
@@ -26,7 +26,7 @@ export function assess(
   facts: KindFacts = {},
   rules: readonly OwnRule[] = [],
 ): Assessment {
-  if (object === undefined) return progressing('it does not exist');
+  if (object === undefined) return progressing(NOT_THERE);
   try {
     if (isIgnored(object)) return healthyByItself('its health is ignored');
     const { message, ...rest } = judge(new Subject(object, now, facts), object, rules);

@@ -2,6 +2,7 @@ import type { HealthyReason } from '../../api/conditions.ts';
 import { formatDuration } from '../../api/duration.ts';
 import type { HealthState } from '../../api/healthRules.ts';
 import { MAX_HEALTH_MESSAGE } from '../../api/limits.ts';
+import { count } from '../../api/text.ts';
 
 /** Health message of an object that does not exist. */
 export const NOT_THERE = 'it does not exist';
@@ -112,14 +113,9 @@ function fitting(characters: Iterable<string>, bytes: number): string[] {
   return kept;
 }
 
-/** Returns `1 pod` or `2 pods`. */
-export function counted(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? '' : 's'}`;
-}
-
 /** Returns `2 of 3 replicas are available` or `1 of 3 replicas is available`. */
 export function share(part: number, whole: number, noun: string, is: string): string {
-  return `${part} of ${counted(whole, noun)} ${part === 1 || whole === 1 ? 'is' : 'are'} ${is}`;
+  return `${part} of ${count(whole, noun)} ${part === 1 || whole === 1 ? 'is' : 'are'} ${is}`;
 }
 
 /** Joins all non-empty parts, as in `a: b: c`. */

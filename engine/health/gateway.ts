@@ -1,11 +1,11 @@
+import { count } from '../../api/text.ts';
 import {
-  type Assessment,
-  counted,
   decisive,
   degradedAfter,
   healthy,
   healthyByItself,
   progressing,
+  type Assessment,
 } from './assessment.ts';
 import { conditionOf, explain, isStale, isTrue, readConditions, unmet } from './conditions.ts';
 import type { Fields, HealthCheck, Subject } from './subject.ts';
@@ -63,7 +63,7 @@ export const route: HealthCheck = (subject) => {
   const responded = refs.filter((ref) => answered.has(refKey(ref, own))).length;
   const silent =
     responded < refs.length
-      ? progressing(`waiting for ${counted(refs.length - responded, 'parent')} to set a status`)
+      ? progressing(`waiting for ${count(refs.length - responded, 'parent')} to set a status`)
       : undefined;
   return decisive([...accepted(subject, answers, 'parentRef'), silent].filter(found)) ?? healthy('accepted');
 };

@@ -1,4 +1,6 @@
 import type { KubeObject } from '../../api/object.ts';
+import { valueAt } from '../objects/pointer.ts';
+import { listAt } from '../objects/podSpec.ts';
 import { type Assessment, progressing } from './assessment.ts';
 import type { Fields, Subject } from './subject.ts';
 
@@ -72,10 +74,9 @@ function ownGeneration({ status }: Subject): number | undefined {
 }
 
 /** Ignores malformed conditions, because only the user rule knows their format. */
-function conditionGenerations({ status }: KubeObject): number[] {
-  const { conditions } = (status ?? {}) as { conditions?: unknown };
-  const entries: unknown[] = Array.isArray(conditions) ? conditions : [];
-  return entries
-    .map((entry) => (entry as { observedGeneration?: unknown } | null)?.observedGeneration)
-    .filter((generation) => typeof generation === 'number');
+function conditionGenerations(object: KubeObject): number[] {
+  const generations = listAt(object, ['status', 'conditions']).map((one) =>
+    valueAt(one, '/observedGeneration'),
+  );
+  return generations.filter((generation) => typeof generation === 'number');
 }

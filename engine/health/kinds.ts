@@ -63,35 +63,22 @@ const RULES: Readonly<Record<string, KindRule>> = {
 };
 
 /** Kinds whose status, if any, says nothing about their health. */
-const PLAIN = [
-  ...['ConfigMap', 'Secret', 'ServiceAccount', 'Endpoints', 'LimitRange', 'ResourceQuota', 'PodTemplate'].map(
-    (kind) => `/${kind}`,
-  ),
-  ...['Role', 'RoleBinding', 'ClusterRole', 'ClusterRoleBinding'].map(
-    (kind) => `rbac.authorization.k8s.io/${kind}`,
-  ),
-  ...['StorageClass', 'CSIDriver', 'CSINode', 'VolumeAttributesClass'].map(
-    (kind) => `storage.k8s.io/${kind}`,
-  ),
-  ...['MutatingWebhookConfiguration', 'ValidatingWebhookConfiguration'].map(
-    (kind) => `admissionregistration.k8s.io/${kind}`,
-  ),
-  'apps/ControllerRevision',
-  'discovery.k8s.io/EndpointSlice',
-  'networking.k8s.io/NetworkPolicy',
-  'networking.k8s.io/IngressClass',
-  'scheduling.k8s.io/PriorityClass',
-  'node.k8s.io/RuntimeClass',
-  'coordination.k8s.io/Lease',
-  `${GATEWAY}/ReferenceGrant`,
-];
-
-const TABLE = new Map<string, KindRule>([
-  ...Object.entries(RULES),
-  ...PLAIN.map((key): [string, KindRule] => [key, { judge: plain }]),
-]);
+const PLAIN: Readonly<Record<string, readonly string[]>> = {
+  '': ['ConfigMap', 'Secret', 'ServiceAccount', 'Endpoints', 'LimitRange', 'ResourceQuota', 'PodTemplate'],
+  'rbac.authorization.k8s.io': ['Role', 'RoleBinding', 'ClusterRole', 'ClusterRoleBinding'],
+  'storage.k8s.io': ['StorageClass', 'CSIDriver', 'CSINode', 'VolumeAttributesClass'],
+  'admissionregistration.k8s.io': ['MutatingWebhookConfiguration', 'ValidatingWebhookConfiguration'],
+  apps: ['ControllerRevision'],
+  'discovery.k8s.io': ['EndpointSlice'],
+  'networking.k8s.io': ['NetworkPolicy', 'IngressClass'],
+  'scheduling.k8s.io': ['PriorityClass'],
+  'node.k8s.io': ['RuntimeClass'],
+  'coordination.k8s.io': ['Lease'],
+  [GATEWAY]: ['ReferenceGrant'],
+};
 
 /** Returns the rule of a kind; kinds without a specific rule are assessed by what their status says. */
 export function ruleFor(group: string, kind: string): KindRule {
-  return TABLE.get(`${group}/${kind}`) ?? { judge: anyKind, isUnknown: true };
+  if (Object.hasOwn(PLAIN, group) && PLAIN[group]?.includes(kind) === true) return { judge: plain };
+  return RULES[`${group}/${kind}`] ?? { judge: anyKind, isUnknown: true };
 }

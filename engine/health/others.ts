@@ -1,5 +1,5 @@
+import { jsonIn } from '../../api/json.ts';
 import {
-  type Assessment,
   degraded,
   degradedAfter,
   healthy,
@@ -54,9 +54,7 @@ function addressesOf(status: Fields): string[] {
     .filter((address) => address !== '');
 }
 
-type ByPhase = Readonly<Record<string, (subject: Subject) => Assessment>>;
-
-const CLAIM: ByPhase = {
+export const persistentVolumeClaim = byPhase({
   Bound: ({ spec }) => healthy(phrases('bound', spec.text('volumeName'))),
   // With late binding, a claim stays Pending until a pod uses it, and that pod may be in a later wave.
   Pending: ({ spec, facts }) =>
@@ -65,9 +63,9 @@ const CLAIM: ByPhase = {
       : progressing('waiting for a volume'),
   Lost: ({ spec }) => degraded(phrases('its volume no longer exists', spec.text('volumeName'))),
   '': () => progressing('no status yet'),
-};
+});
 
-const VOLUME: ByPhase = {
+export const persistentVolume = byPhase({
   Available: () => healthy('available'),
   Bound: () => healthy('bound'),
   Pending: () => progressing('not available yet'),
@@ -75,26 +73,22 @@ const VOLUME: ByPhase = {
     progressing('released: its claim was deleted, and it cannot be used again until it is reclaimed'),
   Failed: ({ status }) => degraded(phrases('failed', status.text('reason'), status.text('message'))),
   '': () => progressing('no status yet'),
-};
+});
 
-const NAMESPACE: ByPhase = {
+export const namespace = byPhase({
   Active: () => healthyByItself('active'),
   Terminating: () => progressing('terminating'),
   '': () => progressing('no status yet'),
-};
+});
 
 /** Assesses an object by `status.phase`; an unknown phase results in Unknown. */
-function byPhase(table: ByPhase): HealthCheck {
+export function byPhase(table: Readonly<Record<string, HealthCheck>>): HealthCheck {
   return (subject) => {
     const phase = subject.status.text('phase');
     const judge = Object.hasOwn(table, phase) ? table[phase] : undefined;
     return judge?.(subject) ?? unknown(`unknown phase ${phase}`);
   };
 }
-
-export const persistentVolumeClaim = byPhase(CLAIM);
-export const persistentVolume = byPhase(VOLUME);
-export const namespace = byPhase(NAMESPACE);
 
 /** Time during which the autoscaler ignores CPU metrics of new pods (default of `cpu-initialization-period`). */
 const METRICS_GRACE_MS = 5 * 60_000;
@@ -118,16 +112,10 @@ function conditionsOwner({ object, metadata, status }: Subject): Fields {
   if (object.text('apiVersion') !== 'autoscaling/v1') return status;
   const text = metadata.map('annotations').text(V1_CONDITIONS);
   const path = `metadata.annotations[${V1_CONDITIONS}]`;
-  return new Fields({ conditions: text === '' ? [] : parse(text, path) }, path);
-}
-
-function parse(text: string, path: string): unknown {
   if (text.length > MAX_ANNOTATION) throw new ShapeError(path, `at most ${MAX_ANNOTATION} characters`);
-  try {
-    return JSON.parse(text);
-  } catch {
-    throw new ShapeError(path, 'JSON');
-  }
+  const conditions = text === '' ? [] : jsonIn(text);
+  if (conditions === undefined) throw new ShapeError(path, 'JSON');
+  return new Fields({ conditions }, path);
 }
 
 /**

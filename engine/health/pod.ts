@@ -1,15 +1,16 @@
+import { count } from '../../api/text.ts';
 import {
-  type Assessment,
-  counted,
   degraded,
   degradedAfter,
   healthy,
   phrases,
   progressing,
   unknown,
+  type Assessment,
 } from './assessment.ts';
 import { conditionOf, explain, isTrue } from './conditions.ts';
-import type { Fields, HealthCheck, Subject } from './subject.ts';
+import { byPhase } from './others.ts';
+import type { Fields, Subject } from './subject.ts';
 
 /** Reasons of waiting containers that usually need a manual change, although the kubelet retries. */
 const STUCK = new Set([
@@ -27,21 +28,15 @@ const STUCK = new Set([
   'PostStartHookError',
 ]);
 
-const PHASES: Readonly<Record<string, HealthCheck>> = {
+export const pod = byPhase({
   Succeeded: () => healthy('all containers completed successfully'),
   Failed: ({ status }) => degraded(phrases(status.text('reason'), status.text('message')) || ended(status)),
-  Running: (subject) => running(subject),
-  Pending: (subject) => waiting(subject),
+  Running: running,
+  Pending: waiting,
   Unknown: ({ status }) =>
     unknown(phrases('its node does not report its status', status.text('reason'), status.text('message'))),
   '': () => progressing('it is not assigned to a node yet'),
-};
-
-export const pod: HealthCheck = (subject) => {
-  const phase = subject.status.text('phase');
-  const judge = Object.hasOwn(PHASES, phase) ? PHASES[phase] : undefined;
-  return judge?.(subject) ?? unknown(`unknown phase ${phase}`);
-};
+});
 
 function running(subject: Subject): Assessment {
   if (!isTrue(conditionOf(subject.status, 'Ready'))) return waiting(subject);
@@ -84,8 +79,7 @@ function reasonOf(container: Fields): string {
  * …`.
  */
 function trouble(container: Fields): string {
-  const { restarts, exit } = history(container);
-  const past = [restarts, exit].filter((part) => part !== '').join(', ');
+  const past = history(container).join(', ');
   const reason = past === '' ? reasonOf(container) : `${reasonOf(container)} (${past})`;
   return phrases(
     `container ${container.text('name')}`,
@@ -94,15 +88,15 @@ function trouble(container: Fields): string {
   );
 }
 
-function history(container: Fields): { restarts: string; exit: string } {
+function history(container: Fields): string[] {
   const restarts = container.count('restartCount');
   const last = container.map(hasCrashed(container) ? 'state' : 'lastState').map('terminated');
   const exit = last.integer('exitCode');
   const isKilled = !hasCrashed(container) && last.text('reason') === 'OOMKilled';
-  return {
-    restarts: restarts === 0 ? '' : counted(restarts, 'restart'),
-    exit: exit === undefined ? '' : `last exit code ${exit}${isKilled ? ', OOMKilled' : ''}`,
-  };
+  return [
+    restarts === 0 ? [] : count(restarts, 'restart'),
+    exit === undefined ? [] : `last exit code ${exit}${isKilled ? ', OOMKilled' : ''}`,
+  ].flat();
 }
 
 /** Describes the first container that failed, for failed pods without a reason. */

@@ -1,7 +1,6 @@
 import { groupOf, type KubeObject, type ObjectKey } from '../../api/object.ts';
+import { count } from '../../api/text.ts';
 import {
-  type Assessment,
-  counted,
   degraded,
   healthy,
   healthyByItself,
@@ -9,6 +8,7 @@ import {
   progressing,
   share,
   unknown,
+  type Assessment,
 } from './assessment.ts';
 import { conditionOf, explain, isTrue } from './conditions.ts';
 import { Fields, type HealthCheck, type Subject } from './subject.ts';
@@ -52,7 +52,7 @@ export const deployment: HealthCheck = ({ spec, status }) => {
   if (updated < wanted) return progressing(phrases(share(updated, wanted, 'replica', 'updated'), why));
   if (all > updated) return progressing(oldReplicas(all - updated, { ready, all }));
   if (updated > wanted)
-    return progressing(`${counted(updated - wanted, 'replica')} too many, still to be removed`);
+    return progressing(`${count(updated - wanted, 'replica')} too many, still to be removed`);
   if (all < wanted) return progressing(phrases(share(all, wanted, 'replica', 'created'), why));
   if (ready < wanted) return progressing(phrases(share(ready, wanted, 'replica', 'ready'), why));
   if (available < wanted) return progressing(share(available, wanted, 'replica', 'available'));
@@ -62,8 +62,8 @@ export const deployment: HealthCheck = ({ spec, status }) => {
 
 /** Old replicas usually stay because new ones are not ready, so that comes first. */
 function oldReplicas(old: number, { ready, all }: { ready: number; all: number }): string {
-  const left = `${counted(old, 'old replica')} still to be removed`;
-  return ready < all ? `${counted(all - ready, 'replica')} not ready, ${left}` : left;
+  const left = `${count(old, 'old replica')} still to be removed`;
+  return ready < all ? `${count(all - ready, 'replica')} not ready, ${left}` : left;
 }
 
 /** A Job is Healthy only when it is complete, whereas kstatus treats a running Job as current. */
@@ -77,7 +77,7 @@ export const job: HealthCheck = ({ spec, status }) => {
   if (spec.flag('suspend')) return healthyByItself('suspended: set spec.suspend to false to run it');
 
   const succeeded = status.count('succeeded');
-  const of = spec.has('completions') ? ` of ${counted(spec.count('completions'), 'completion')}` : ' done';
+  const of = spec.has('completions') ? ` of ${count(spec.count('completions'), 'completion')}` : ' done';
   return progressing(
     `running: ${succeeded}${of}, ${status.count('active')} active, ${status.count('failed')} failed`,
   );
@@ -115,7 +115,7 @@ export const replicaSet: HealthCheck = ({ spec, status }) => {
   const ready = status.count('readyReplicas');
   const available = status.count('availableReplicas');
 
-  if (all > wanted) return progressing(`${counted(all - wanted, 'replica')} too many, still to be removed`);
+  if (all > wanted) return progressing(`${count(all - wanted, 'replica')} too many, still to be removed`);
   if (all < wanted) return progressing(share(all, wanted, 'replica', 'created'));
   if (labelled < wanted) return progressing(share(labelled, wanted, 'replica', 'fully labelled'));
   if (ready < wanted) return progressing(share(ready, wanted, 'replica', 'ready'));
@@ -127,7 +127,7 @@ export const replicaSet: HealthCheck = ({ spec, status }) => {
 function manualDeletion(old: number): Assessment {
   const run = old === 1 ? 'runs' : 'run';
   return progressing(
-    `waiting for pods to be deleted manually (OnDelete): ${counted(old, 'pod')} still ${run} the old revision`,
+    `waiting for pods to be deleted manually (OnDelete): ${count(old, 'pod')} still ${run} the old revision`,
   );
 }
 
@@ -141,7 +141,7 @@ export const statefulSet: HealthCheck = (subject) => {
 
   const revision = oldRevision(subject, wanted, all);
   if (revision !== undefined) return revision;
-  if (all > wanted) return progressing(`${counted(all - wanted, 'replica')} too many, still to be removed`);
+  if (all > wanted) return progressing(`${count(all - wanted, 'replica')} too many, still to be removed`);
   if (all < wanted) return progressing(share(all, wanted, 'replica', 'created'));
   if (ready < wanted) return progressing(share(ready, wanted, 'replica', 'ready'));
   if (available < wanted) return progressing(share(available, wanted, 'replica', 'available'));

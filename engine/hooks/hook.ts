@@ -9,6 +9,7 @@ import { parseDuration, parsePositiveDuration } from '../../api/duration.ts';
 import { DEFAULTS } from '../../api/limits.ts';
 import type { KubeObject } from '../../api/object.ts';
 import type { HookStatus, LifecycleHook, Release } from '../../api/release.ts';
+import { valueAt } from '../objects/pointer.ts';
 import { isMap } from '../objects/value.ts';
 import type { Plan, PlannedHook } from '../plan/plan.ts';
 import { type ChartHook, chartHookOf } from './chartHook.ts';
@@ -79,8 +80,7 @@ export function isRollbackPhase(phase: string): boolean {
 
 /** Convoy waits for the hook of a chart for as long as its Job or Pod allows itself. */
 export function chartTimeoutMs(object: KubeObject | undefined, leastMs = DEFAULT_TIMEOUT_MS): number {
-  const spec = object?.['spec'];
-  const seconds = isMap(spec) ? spec['activeDeadlineSeconds'] : undefined;
+  const seconds = valueAt(object, '/spec/activeDeadlineSeconds');
   return Math.max(leastMs, typeof seconds === 'number' ? seconds * 1000 : 0);
 }
 

@@ -2,6 +2,7 @@ import { formatDuration } from '../../api/duration.ts';
 import { keyOf, type KubeObject } from '../../api/object.ts';
 import { conditionOf, explain, isTrue } from '../health/conditions.ts';
 import { Fields } from '../health/subject.ts';
+import { textAt } from '../objects/pointer.ts';
 import { deadlineSeconds } from './job.ts';
 import { runsToEnd } from '../objects/helmAnnotations.ts';
 
@@ -47,12 +48,10 @@ export function outcomeOf(job: KubeObject | undefined, clock: HookClock): HookOu
 }
 
 function outcomeOfPod(pod: KubeObject, clock: HookClock): HookOutcome {
-  const { phase = 'Pending', message = 'its Pod has failed' } = (pod['status'] ?? {}) as Record<
-    string,
-    string
-  >;
+  const phase = textAt(pod, '/status/phase') ?? 'Pending';
   if (phase === 'Succeeded') return { state: 'Succeeded', message: '' };
-  if (phase === 'Failed') return { state: 'Failed', message };
+  if (phase === 'Failed')
+    return { state: 'Failed', message: textAt(pod, '/status/message') ?? 'its Pod has failed' };
   if (pod.metadata.deletionTimestamp !== undefined)
     return { state: 'Failed', message: 'its Pod was deleted before it finished' };
   if (clock.now >= clock.startedAt + clock.timeoutMs) return { state: 'Failed', message: tooLong(clock) };

@@ -1,5 +1,6 @@
 import type { HookStatus, HookSync, SyncFailure } from '../../api/release.ts';
 import { SYNC_FAILURES } from '../../api/releaseStatus.ts';
+import { defined } from '../objects/value.ts';
 import { type Hook, isSameHook } from './hook.ts';
 
 /** The hooks in the status of a Release. */
@@ -43,10 +44,7 @@ export function beginSync(
   now: string,
 ): HookRecord {
   if (hooks.length === 0) return { sync: undefined, hooks: [] };
-  return {
-    sync: { renderRef, ...(request === undefined ? {} : { request }), startedAt: now },
-    hooks: hooks.map(pending),
-  };
+  return { sync: defined({ renderRef, request, startedAt: now }), hooks: hooks.map(pending) };
 }
 
 export function pending({ phase, name, namespace, chart }: Hook): HookStatus {
@@ -107,18 +105,11 @@ export function skipPending(
 
 /** Marks pending hooks as skipped if they were removed from the Release. */
 export function skipRemoved(record: HookRecord, hooks: readonly Hook[]): HookRecord {
+  const message = 'it was removed from the Release before it started';
   const removed = record.hooks.filter(
     (status) => status.state === 'Pending' && !hooks.some((hook) => isSameHook(hook, status)),
   );
-  return removed.reduce(
-    (next, status) =>
-      withHook(next, {
-        ...status,
-        state: 'Skipped',
-        message: 'it was removed from the Release before it started',
-      }),
-    record,
-  );
+  return removed.reduce((next, status) => withHook(next, { ...status, state: 'Skipped', message }), record);
 }
 
 export function hasPassed({ sync }: HookRecord, step: SyncStep): boolean {

@@ -4,14 +4,15 @@ import { APPLICATIONS, argoContent } from './argoSource.ts';
 import { Fields, type Finding } from './fields.ts';
 import {
   deleteStep,
-  type Foreign,
-  type Imported,
   patchStep,
   releaseWith,
+  withoutRelease,
+  type Foreign,
+  type Imported,
   type Step,
   type Surroundings,
 } from './imported.ts';
-import { textsOf } from './kustomizeSettings.ts';
+import { textsOf, marksIn } from './kustomizeSettings.ts';
 
 /** The Release is in the namespace of the destination: deleting that of Argo CD must not delete the applications. */
 export function importApplication(from: Foreign, around: Surroundings): Imported {
@@ -64,7 +65,7 @@ export function importApplication(from: Foreign, around: Surroundings): Imported
       syncPolicy: {
         mode: isAutomatic ? undefined : 'Manual',
         createNamespace: options.has('CreateNamespace=true')
-          ? namespaceOf(policy.at('managedNamespaceMetadata'))
+          ? marksIn(policy.at('managedNamespaceMetadata'))
           : undefined,
         prune: {
           orphaned: (automated.flag('prune') === true && !keeps('Prune')) || undefined,
@@ -105,11 +106,6 @@ function detachSteps({ object: { metadata } }: Foreign): Step[] {
       ...deleteStep('applicationsets.argoproj.io', { ...metadata, name: owner.text('name') ?? '' }),
       '--cascade=orphan',
     ]);
-}
-
-function namespaceOf(managed: Fields): object {
-  const [labels, annotations] = [managed.textMap('labels'), managed.textMap('annotations')];
-  return { ...(labels && { labels }), ...(annotations && { annotations }) };
 }
 
 const CARRIED = /^(?:CreateNamespace=|PruneLast=|(?:Prune|Delete)=(?:false|confirm)$)/;
@@ -202,31 +198,21 @@ export function importApplicationSet(from: Foreign, around: Surroundings): Impor
     const made = filled(template, element, unknown) as Record<string, unknown>;
     if (unknown.size > 0) {
       const why = `only plain names are filled in, not ${[...unknown].join(', ')}: ${RECIPE}`;
-      return {
-        from,
-        release: undefined,
-        findings: [{ field: 'spec.template', fate: 'edit', why }],
-        steps: {},
-      };
+      return withoutRelease(from, why, 'spec.template');
     }
     const own: Finding[] = [];
     const metadata = {
       ...(!keeps && { finalizers: ['resources-finalizer.argocd.argoproj.io'] }),
       ...(isMap(made['metadata']) && made['metadata']),
       name: Fields.of(made['metadata'], 'spec.template.metadata', own).text('name') ?? name,
-      ...{
-        namespace,
-        ownerReferences: [{ apiVersion: from.object.apiVersion, kind: 'ApplicationSet', name, uid: '' }],
-      },
+      namespace,
+      ownerReferences: [{ apiVersion: from.object.apiVersion, kind: 'ApplicationSet', name, uid: '' }],
     };
     const one = importApplication(
       { ...from, object: { ...made, apiVersion: from.object.apiVersion, kind: 'Application', metadata } },
       around,
     );
-    return {
-      ...one,
-      findings: [...findings.slice(0, MAX_SHARED_FINDINGS), ...own, ...one.findings],
-    };
+    return { ...one, findings: [...findings.slice(0, MAX_SHARED_FINDINGS), ...own, ...one.findings] };
   });
 }
 

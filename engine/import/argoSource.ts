@@ -199,12 +199,10 @@ function helmOf(
 ): { helm: object } & Pick<SplitValues, 'prepare' | 'standIns'> {
   const helm = source.at('helm');
   const { values, valuesFrom, ...needs } = splitValues(valuesOf(helm), {
-    ...{
-      from,
-      resource: APPLICATIONS,
-      holder: helm,
-      field: helm.has('valuesObject') ? 'valuesObject' : 'values',
-    },
+    from,
+    resource: APPLICATIONS,
+    holder: helm,
+    field: helm.has('valuesObject') ? 'valuesObject' : 'values',
     ...{ name: from.object.metadata.name, namespace, showsSecrets: around.showsSecrets === true },
     isTemplate: around.isTemplate === true,
   });

@@ -1,9 +1,8 @@
 import { describe, keyOf, type KubeObject, type ObjectKey } from '../../api/object.ts';
-import { firstLines } from '../../api/text.ts';
-import { counted } from '../health/assessment.ts';
+import { firstLines, count } from '../../api/text.ts';
 import { isKindOf, type Tool } from '../render/otherTools.ts';
 import { Fields, type Finding } from './fields.ts';
-import type { Foreign, Imported } from './imported.ts';
+import { withoutRelease, type Foreign, type Imported } from './imported.ts';
 
 // The objects of Argo CD and Flux that an application contains. Its Release leaves them out, so each has to be accounted for.
 
@@ -78,12 +77,7 @@ export function isApplication(tool: Tool, key: ObjectKey): boolean {
 
 export function notImported({ group, kind, namespace, name }: ObjectKey, why: string, file = ''): Imported {
   const object = { apiVersion: `${group}/v1`, kind, metadata: { name, namespace } };
-  return {
-    from: { object, file },
-    release: undefined,
-    findings: [{ field: 'the object', fate: 'edit', why }],
-    steps: {},
-  };
+  return withoutRelease({ object, file }, why);
 }
 
 /** Releases take the place of applications and sources. Nothing takes that of the others. */
@@ -92,14 +86,10 @@ function leftOut(tool: Tool, keys: readonly ObjectKey[]): Finding {
   const names = firstLines(others.length === 0 ? keys : others, 3, (key) =>
     describe({ ...key, group: '', namespace: '' }),
   ).join(', ');
-  const what = `the Release leaves out ${counted(keys.length, 'object')} of ${NAMES[tool]}`;
-  return others.length === 0
-    ? { field: 'its content', fate: 'note', why: `${what}: ${names}` }
-    : {
-        field: 'its content',
-        fate: 'differs',
-        why: `${what}. These stay on the cluster, and nothing updates them: ${names}`,
-      };
+  const what = `the Release leaves out ${count(keys.length, 'object')} of ${NAMES[tool]}`;
+  if (others.length === 0) return { field: 'its content', fate: 'note', why: `${what}: ${names}` };
+  const why = `${what}. These stay on the cluster, and nothing updates them: ${names}`;
+  return { field: 'its content', fate: 'differs', why };
 }
 
 const OWN_CHARTS = /(?:^|\/)(?:argo-cd|flux2|flux2-sync|flux-operator|flux-instance)$/;

@@ -127,11 +127,7 @@ export class Fields {
     const visit = (value: unknown, path: string): void => {
       if (value === null || this.#ledger.read.has(path)) return;
       if (path.length > this.path.length + MAX_PATH)
-        this.#ledger.findings.push({
-          field: `${path.slice(0, MAX_PATH)}…`,
-          fate: 'edit',
-          why: UNKNOWN,
-        });
+        this.#ledger.findings.push({ field: `${path.slice(0, MAX_PATH)}…`, fate: 'edit', why: UNKNOWN });
       else if (Array.isArray(value)) value.forEach((item, index) => visit(item, `${path}[${index}]`));
       else if (isMap(value))
         for (const [name, field] of Object.entries(value)) visit(field, `${path}.${name}`);

@@ -1,6 +1,7 @@
 import { UPDATE_POLICY } from '../../api/annotations.ts';
 import { parseDuration } from '../../api/duration.ts';
 import { groupOf } from '../../api/object.ts';
+import { defined } from '../objects/value.ts';
 import { Fields, type Finding } from './fields.ts';
 import { type FluxSource, fluxSourceOf } from './fluxSource.ts';
 import {
@@ -11,7 +12,7 @@ import {
   releaseWith,
   type Surroundings,
 } from './imported.ts';
-import { patchesIn, textsOf } from './kustomizeSettings.ts';
+import { patchesIn, textsOf, marksIn } from './kustomizeSettings.ts';
 
 const KUSTOMIZATIONS = 'kustomizations.kustomize.toolkit.fluxcd.io';
 /** The Secret for a Kustomization that uses the key of the whole controller. */
@@ -37,22 +38,18 @@ export function importKustomization(from: Foreign, around: Surroundings): Import
     {
       source: found.source,
       content: {
-        ...{
-          path: found.path,
-          type: 'kustomize',
-          sourceIgnore: found.sourceIgnore,
-          compatibility: ['Flux'],
-          leaveOut: ['Flux'],
-        },
+        path: found.path,
+        type: 'kustomize',
+        sourceIgnore: found.sourceIgnore,
+        compatibility: ['Flux'],
+        leaveOut: ['Flux'],
         kustomize: {
-          ...{
-            namespace: targetNamespace,
-            ...textsOf(spec, ['namePrefix', 'nameSuffix']),
-            components: spec.texts('components'),
-            ignoreMissingComponents: spec.flag('ignoreMissingComponents'),
-            patches: patchesIn(spec),
-            buildMetadata: spec.texts('buildMetadata'),
-          },
+          namespace: targetNamespace,
+          ...textsOf(spec, ['namePrefix', 'nameSuffix']),
+          components: spec.texts('components'),
+          ignoreMissingComponents: spec.flag('ignoreMissingComponents'),
+          patches: patchesIn(spec),
+          buildMetadata: spec.texts('buildMetadata'),
           images: spec.list('images').map(imageOf),
         },
         decryption: decryptionOf(spec),
@@ -77,17 +74,12 @@ export function importKustomization(from: Foreign, around: Surroundings): Import
     },
   );
   spec.reportRest();
-  const stop = patchStep(KUSTOMIZATIONS, metadata, {
-    spec: { suspend: true, prune: false, deletionPolicy: 'Orphan' },
-  });
+  const stop = [
+    patchStep(KUSTOMIZATIONS, metadata, { spec: { suspend: true, prune: false, deletionPolicy: 'Orphan' } }),
+  ];
   const { prepare = [], standIns = [] } = found;
-  return {
-    from,
-    release,
-    findings,
-    standIns,
-    steps: { prepare, stop: [stop], remove: [deleteStep(KUSTOMIZATIONS, metadata)] },
-  };
+  const steps = { prepare, stop, remove: [deleteStep(KUSTOMIZATIONS, metadata)] };
+  return { from, release, findings, standIns, steps };
 }
 
 /** `force`, which does not hold for objects that Flux creates only once or leaves alone. */
@@ -144,17 +136,15 @@ export function commonOf(
   source: Pick<FluxSource, 'interval' | 'isSuspended'>,
   nameOf: (name: string, namespace: string | undefined) => string,
 ): Common {
-  const metadata = spec.at('commonMetadata');
-  const [labels, annotations] = [metadata.textMap('labels'), metadata.textMap('annotations')];
-  const cluster = spec.at('kubeConfig').at('secretRef');
+  const { labels, annotations } = marksIn(spec.at('commonMetadata'));
+  const kubeConfig = spec.at('kubeConfig');
+  const cluster = kubeConfig.at('secretRef');
   const name = cluster.text('name');
-  spec
-    .at('kubeConfig')
-    .note(
-      'edit',
-      'configMapRef',
-      'Convoy does not use the identity of a cloud: create a Cluster, and name it in clusterRef (docs/guides/clusters.md)',
-    );
+  kubeConfig.note(
+    'edit',
+    'configMapRef',
+    'Convoy does not use the identity of a cloud: create a Cluster, and name it in clusterRef (docs/guides/clusters.md)',
+  );
   if (name !== undefined)
     cluster.report(
       'differs',
@@ -171,12 +161,10 @@ export function commonOf(
     .filter((one) => one !== undefined)
     .sort((a, b) => (parseDuration(a) ?? 0) - (parseDuration(b) ?? 0));
   return {
-    ...{
-      clusterRef: name && { name },
-      serviceAccountName: spec.text('serviceAccountName'),
-      interval,
-      suspend: spec.flag('suspend') === true || source.isSuspended === true || undefined,
-    },
+    clusterRef: name && { name },
+    serviceAccountName: spec.text('serviceAccountName'),
+    interval,
+    suspend: spec.flag('suspend') === true || source.isSuspended === true || undefined,
     mutations: [
       ...(labels ? [{ type: 'labels', labels }] : []),
       ...(annotations ? [{ type: 'annotations', annotations }] : []),
@@ -225,22 +213,17 @@ export function assessmentOf(
   deadline: string | undefined,
   rollback: 'Never' | 'OnReleaseFailure' = 'Never',
 ): object {
-  return {
-    healthAssessment: { ...(deadline !== undefined && { deadline }), ...(rules && { rules }) },
-    ...(deadline !== undefined && { failurePolicy: { rollback } }),
-  };
+  const healthAssessment = defined({ deadline, rules });
+  return deadline === undefined ? { healthAssessment } : { healthAssessment, failurePolicy: { rollback } };
 }
 
 export function healthRulesIn(spec: Fields): object[] | undefined {
   const rules = spec.list('healthCheckExprs').map((one) => {
-    const kind = one.text('kind');
-    const target = { group: groupOf(one.text('apiVersion') ?? ''), ...(kind !== undefined && { kind }) };
-    const expressions = Object.entries({
-      degraded: one.text('failed'),
-      progressing: one.text('inProgress'),
-      healthy: one.text('current'),
-    });
-    return { target, ...Object.fromEntries(expressions.filter(([, text]) => text !== undefined)) };
+    const target = defined({ group: groupOf(one.text('apiVersion') ?? ''), kind: one.text('kind') });
+    const [degraded, progressing, healthy] = ['failed', 'inProgress', 'current'].map((name) =>
+      one.text(name),
+    );
+    return defined({ target, degraded, progressing, healthy });
   });
   return rules.length > 0 ? rules : undefined;
 }

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { posix } from 'node:path';
 import { parseDuration } from '../../api/duration.ts';
+import { PARENT } from './family.ts';
 import { Fields, type Finding } from './fields.ts';
 import { assessmentOf, commonOf, healthRulesIn, ignoredIn, isPatch } from './flux.ts';
 import { type Consumer, type FluxSource, fluxSourceOf } from './fluxSource.ts';
@@ -46,12 +47,10 @@ export function importHelmRelease(from: Foreign, around: Surroundings): Imported
     {
       source: found.source,
       content: {
-        ...{
-          path: found.path,
-          type: found.source.chart === undefined ? 'helm' : undefined,
-          sourceIgnore: found.sourceIgnore,
-          leaveOut: ['Flux'],
-        },
+        path: found.path,
+        type: found.source.chart === undefined ? 'helm' : undefined,
+        sourceIgnore: found.sourceIgnore,
+        leaveOut: ['Flux'],
         helm: {
           releaseName: releaseName === name ? undefined : releaseName,
           ...valuesFilesOf(spec, found),
@@ -107,9 +106,8 @@ function shortened(name: string): string {
 /** The Kustomization that applies a HelmRelease often has the same name, and becomes a Release, too. */
 function hasKustomization(name: string, namespace: string, { all }: Surroundings): boolean {
   return all.some(({ object: { kind, metadata } }) => {
-    const owner = (field: string): string | undefined =>
-      metadata.labels?.[`kustomize.toolkit.fluxcd.io/${field}`];
-    const isOwnedByOne = kind === 'HelmRelease' && owner('name') === name && owner('namespace') === namespace;
+    const { [PARENT.name]: owner, [PARENT.namespace]: home } = metadata.labels ?? {};
+    const isOwnedByOne = kind === 'HelmRelease' && owner === name && home === namespace;
     return (
       metadata.name === name && metadata.namespace === namespace && (kind === 'Kustomization' || isOwnedByOne)
     );
@@ -131,14 +129,9 @@ function chartOf(spec: Fields, consumer: Consumer): FluxSource | undefined {
     );
   else chart.note('same', 'reconcileStrategy', 'each change of the chart is applied');
   chart.note('differs', 'verify', 'Convoy does not verify signatures');
-  const [found, interval] = [
-    fluxSourceOf(
-      chart.at('sourceRef'),
-      { path: chart.text('chart'), version: chart.text('version') },
-      consumer,
-    ),
-    chart.text('interval'),
-  ];
+  const wanted = { path: chart.text('chart'), version: chart.text('version') };
+  const found = fluxSourceOf(chart.at('sourceRef'), wanted, consumer);
+  const interval = chart.text('interval');
   return found && { ...found, interval: interval ?? found.interval };
 }
 
@@ -176,10 +169,8 @@ function timeoutOf(spec: Fields): string | undefined {
 function rolloutOf(spec: Fields): object {
   const [install, upgrade] = [spec.at('install'), spec.at('upgrade')];
   const remediation = upgrade.at('remediation');
-  const [retries, atLast] = [
-    Number(remediation.text('retries') ?? 0),
-    remediation.flag('remediateLastFailure'),
-  ];
+  const retries = Number(remediation.text('retries') ?? 0);
+  const atLast = remediation.flag('remediateLastFailure');
   const rules = healthRulesIn(spec);
   const onlyRetries = upgrade.at('strategy').text('name') === 'RetryOnFailure';
   const waits = ![install.flag('disableWait'), upgrade.flag('disableWait')].every((one) => one === true);

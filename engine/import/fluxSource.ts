@@ -1,6 +1,7 @@
 import { posix } from 'node:path';
 import { groupOf, type KubeObject } from '../../api/object.ts';
 import type { Source } from '../../api/release.ts';
+import { defined } from '../objects/value.ts';
 import { Fields, type Finding } from './fields.ts';
 import {
   chartSource,
@@ -274,11 +275,7 @@ type Reader = (spec: Fields, secretRef: { name: string } | undefined, wanted: Wa
 
 /** The first of the fields of `ref` that is set, in the order of their precedence. */
 function versionIn(ref: Fields, names: readonly string[]): Record<string, string> | undefined {
-  const set = names.flatMap((name) => {
-    const value = ref.text(name);
-    return value === undefined ? [] : [{ [name]: value }];
-  });
-  return set[0];
+  return names.map((name) => defined({ [name]: ref.text(name) })).find((one) => Object.keys(one).length > 0);
 }
 
 const READERS: Readonly<Record<string, Reader>> = {

@@ -4,7 +4,7 @@ import type { HelmRecord, Recorded } from '../chart/helmRecord.ts';
 import { CIPHERTEXT } from '../source/encrypted.ts';
 import { isPasswordKey, looksSecret } from './secrets.ts';
 import type { Finding } from './fields.ts';
-import { chartSource, forgetHelmStep, type Imported, releaseWith } from './imported.ts';
+import { chartSource, forgetHelmStep, releaseWith, valuesSecretStep, type Imported } from './imported.ts';
 
 export interface InstalledChart {
   name: string;
@@ -18,14 +18,8 @@ export interface InstalledChart {
 }
 
 /** With the same chart and values, the Release continues with what Helm has rendered, random values included. */
-export function importHelm({
-  name,
-  namespace,
-  record,
-  recorded,
-  repository,
-  showsSecrets,
-}: InstalledChart): Imported {
+export function importHelm(installed: InstalledChart): Imported {
+  const { name, namespace, record, recorded, repository, showsSecrets } = installed;
   const { name: chart, version } = recorded.chart.metadata;
   const values =
     isMap(recorded.config) && Object.keys(recorded.config).length > 0 ? recorded.config : undefined;
@@ -53,33 +47,20 @@ export function importHelm({
       syncPolicy: { prune: { orphaned: true } },
     },
   );
-  const copy = [
-    ...['helm', 'get', 'values', name, '-n', namespace, '-o', 'yaml', '|'],
-    ...[
-      'kubectl',
-      '-n',
-      namespace,
-      'create',
-      'secret',
-      'generic',
-      secret,
-      '--from-file=values.yaml=/dev/stdin',
-    ],
-  ];
+  const get = ['helm', 'get', 'values', name, '-n', namespace, '-o', 'yaml'];
   return {
     from: { object: { apiVersion: '', kind: 'Helm release', metadata: { name, namespace } }, file: '' },
     release,
-    findings: record.status === 'deployed' ? [] : [notDeployed(name, namespace, record)],
+    findings: record.status === 'deployed' ? [] : [notDeployed(installed)],
     standIns: isHidden ? [{ kind: 'Secret', name: secret, text: JSON.stringify(values) }] : [],
-    steps: { prepare: isHidden ? [copy] : [], finish: [forgetHelmStep(name, namespace, record.resource)] },
+    steps: {
+      prepare: isHidden ? [[...get, '|', ...valuesSecretStep(secret, namespace)]] : [],
+      finish: [forgetHelmStep(name, namespace, record.resource)],
+    },
   };
 }
 
-function notDeployed(
-  name: string,
-  namespace: string,
-  { revision, status }: InstalledChart['record'],
-): Finding {
+function notDeployed({ name, namespace, record: { revision, status } }: InstalledChart): Finding {
   return {
     field: `revision ${revision}`,
     fate: 'edit',

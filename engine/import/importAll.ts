@@ -1,13 +1,13 @@
-import { groupOf } from '../../api/object.ts';
+import { groupKindOf } from '../../api/object.ts';
 import { isMap } from '../objects/value.ts';
 import { importApplication, importApplicationSet } from './argo.ts';
 import { dropPatchesOfTool, installsTool } from './contained.ts';
 import { relate } from './family.ts';
-import { Fields } from './fields.ts';
+import { Fields, type Finding } from './fields.ts';
 import { withoutSecrets } from './secrets.ts';
 import { importKustomization } from './flux.ts';
 import { importHelmRelease } from './fluxHelm.ts';
-import type { Foreign, Imported, Surroundings } from './imported.ts';
+import { withoutRelease, type Foreign, type Imported, type Surroundings } from './imported.ts';
 import { importAsSets, importClusterSecret } from './sets/applicationSet.ts';
 
 const CONVERSIONS: Readonly<Record<string, (from: Foreign, around: Surroundings) => Imported | Imported[]>> =
@@ -62,18 +62,16 @@ function isMadeBy({ object }: Foreign, { object: { kind, metadata } }: Foreign):
 
 /** Converts the applications of Argo CD and Flux among some objects, which all have a namespace. */
 export function importAll(around: Surroundings): Imported[] {
-  const converted = around.all.flatMap(
-    (from) => CONVERSIONS[`${groupOf(from.object.apiVersion)}/${from.object.kind}`]?.(from, around) ?? [],
-  );
+  const converted = around.all.flatMap((from) => CONVERSIONS[groupKindOf(from.object)]?.(from, around) ?? []);
   const hasSets = converted.some(({ made }) => made !== undefined);
   const clusters = hasSets
     ? around.all.filter(({ object }) => object.kind === 'Secret').flatMap(importClusterSecret)
     : [];
   const all = [...clusters, ...converted].map((one) => {
-    if (isTooLarge(one.release ?? one.made)) return withoutRelease(one, TOO_LARGE);
+    if (isTooLarge(one.release ?? one.made)) return withoutRelease(one.from, TOO_LARGE);
     dropPatchesOfTool(one);
     return installsTool(one)
-      ? withoutRelease(one, IS_TOOL)
+      ? withoutRelease(one.from, IS_TOOL)
       : withoutSecrets(one, around.showsSecrets === true);
   });
   relate(all);
@@ -108,10 +106,6 @@ function isTooLarge(release: unknown): boolean {
 const TOO_LARGE = 'its Release would be too large: move the values into a file of the source';
 const IS_TOOL = 'it installs the tool that you are leaving: uninstall it after the handover';
 
-function withoutRelease({ from }: Imported, why: string): Imported {
-  return { from, release: undefined, findings: [{ field: 'the object', fate: 'edit', why }], steps: {} };
-}
-
 /** A file is not always what the cluster gets. @param namesakes those with the same name, itself among them */
 function withDoubts(one: Imported, namesakes: readonly Imported[]): Imported {
   const { from, findings } = one;
@@ -120,26 +114,15 @@ function withDoubts(one: Imported, namesakes: readonly Imported[]): Imported {
       namesake !== one && (namesake.release !== undefined || namesake.from.object.kind === from.object.kind),
   );
   const advice = 'import the objects from the cluster, or the folder of one cluster';
-  const doubts = [
-    ...(other === undefined
-      ? []
-      : [
-          `${other.from.file || 'the input'} has it again, perhaps as a patch or for another cluster: ${advice}`,
-        ]),
-    ...(from.file !== '' && from.object.metadata.uid === undefined && hasVariable(one)
-      ? [
-          `it has variables whose values are not known here: import the objects from the cluster, or the folder of one cluster with --variables`,
-        ]
-      : []),
-  ];
-  return {
-    ...one,
-    findings: [
-      ...findings,
-      ...(from.findings ?? []),
-      ...doubts.map((why) => ({ field: 'the object', fate: 'edit' as const, why })),
-    ],
-  };
+  const doubts: string[] = [];
+  if (other !== undefined)
+    doubts.push(
+      `${other.from.file || 'the input'} has it again, perhaps as a patch or for another cluster: ${advice}`,
+    );
+  if (from.file !== '' && from.object.metadata.uid === undefined && hasVariable(one))
+    doubts.push(`it has variables whose values are not known here: ${advice} with --variables`);
+  const edits = doubts.map((why): Finding => ({ field: 'the object', fate: 'edit', why }));
+  return { ...one, findings: [...findings, ...(from.findings ?? []), ...edits] };
 }
 
 function hasVariable({ from: { object, unknownVariables }, release, steps }: Imported): boolean {

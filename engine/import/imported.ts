@@ -1,7 +1,8 @@
 import { API_VERSION } from '../../api/group.ts';
-import type { KubeObject, ObjectKey } from '../../api/object.ts';
+import type { KubeObject, ObjectKey, ObjectMeta } from '../../api/object.ts';
 import type { Release, Source } from '../../api/release.ts';
 import { isMap } from '../objects/value.ts';
+import { EXACT_VERSION } from '../source/place.ts';
 import type { Finding } from './fields.ts';
 
 /** An object of another tool. */
@@ -59,6 +60,11 @@ export interface Imported {
   standIns?: StandIn[];
 }
 
+/** An application that cannot become a Release, because of one field or as a whole. */
+export function withoutRelease(from: Foreign, why: string, field = 'the object'): Imported {
+  return { from, release: undefined, findings: [{ field, fate: 'edit', why }], steps: {} };
+}
+
 /** A Release of fields that may be undefined. It has to be validated. */
 export function releaseWith(
   metadata: { name: string; namespace: string; annotations?: object | undefined },
@@ -85,11 +91,9 @@ function defined(value: unknown): unknown {
   return set.length === 0 ? undefined : Object.fromEntries(set);
 }
 
-const EXACT = /^v?\d+\.\d+\.\d+(?:[-+][\w.+-]+)?$/;
-
 /** A chart in a Helm repository. Argo CD writes a registry without its scheme. */
 export function chartSource(url: string, name: string, version = '*', secretRef?: { name: string }): Source {
-  const which = EXACT.test(version) ? { version } : { semver: version };
+  const which = EXACT_VERSION.test(version) ? { version } : { semver: version };
   // In a registry, the name can have folders.
   const folders = name.split('/');
   const base = url.includes('://') ? url : `oci://${url}`;
@@ -107,32 +111,26 @@ export function pathOf(path = ''): string | undefined {
   );
 }
 
-export function patchStep(
-  resource: string,
-  { name, namespace = '' }: KubeObject['metadata'],
-  patch: object,
-): Step {
-  return [
-    'kubectl',
-    '-n',
-    namespace,
-    'patch',
-    resource,
-    name,
-    '--type',
-    'merge',
-    '-p',
-    JSON.stringify(patch),
-  ];
+function kubectl(namespace: string, ...words: string[]): Step {
+  return ['kubectl', '-n', namespace, ...words];
+}
+
+export function patchStep(resource: string, { name, namespace = '' }: ObjectMeta, patch: object): Step {
+  return kubectl(namespace, 'patch', resource, name, '--type', 'merge', '-p', JSON.stringify(patch));
+}
+
+/** Makes a Secret with the values that it gets through a pipe. */
+export function valuesSecretStep(name: string, namespace: string): Step {
+  return kubectl(namespace, 'create', 'secret', 'generic', name, '--from-file=values.yaml=/dev/stdin');
 }
 
 export function deleteStep(resource: string, { name, namespace = '' }: KubeObject['metadata']): Step {
-  return ['kubectl', '-n', namespace, 'delete', resource, name];
+  return kubectl(namespace, 'delete', resource, name);
 }
 
 /** Without its records, nobody can uninstall the release with Helm by mistake. */
 export function forgetHelmStep(name: string, namespace: string, resource = 'secrets'): Step {
-  return ['kubectl', '-n', namespace, 'delete', resource, '-l', `owner=helm,name=${name}`];
+  return kubectl(namespace, 'delete', resource, '-l', `owner=helm,name=${name}`);
 }
 
 /** Copies the Secrets that the arguments of `kubectl get` select to another namespace. */

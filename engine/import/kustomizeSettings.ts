@@ -1,3 +1,5 @@
+import { defined } from '../objects/value.ts';
+import type { ObjectMeta } from '../../api/object.ts';
 import type { Fields } from './fields.ts';
 
 const TARGET = ['group', 'version', 'kind', 'name', 'namespace', 'labelSelector', 'annotationSelector'];
@@ -20,4 +22,8 @@ export function targetIn(holder: Fields): object {
 
 export function textsOf(fields: Fields, names: readonly string[]): Record<string, string | undefined> {
   return Object.fromEntries(names.map((name) => [name, fields.text(name)]));
+}
+
+export function marksIn(holder: Fields): Pick<ObjectMeta, 'labels' | 'annotations'> {
+  return defined({ labels: holder.textMap('labels'), annotations: holder.textMap('annotations') });
 }

@@ -1,7 +1,7 @@
 import { firstLines } from '../../api/text.ts';
 import { isMap } from '../objects/value.ts';
 import type { Fields } from './fields.ts';
-import type { Foreign, Path, StandIn, Step } from './imported.ts';
+import { valuesSecretStep, type Foreign, type Path, type StandIn, type Step } from './imported.ts';
 import { secretsIn, withValuesAt } from './secrets.ts';
 
 export interface SplitValues {
@@ -74,16 +74,7 @@ export function splitValues(
   const step = [
     ...['kubectl', '-n', metadata.namespace ?? '', 'get', resource, metadata.name],
     ...['-o', `go-template=${templateOf(valuesAt(all, moved), secret, base)}`, '|'],
-    ...[
-      'kubectl',
-      '-n',
-      release.namespace,
-      'create',
-      'secret',
-      'generic',
-      name,
-      '--from-file=values.yaml=/dev/stdin',
-    ],
+    ...valuesSecretStep(name, release.namespace),
   ];
   return { ...common, prepare: [step], standIns: [{ kind: 'Secret', name, values: { base, paths: moved } }] };
 }

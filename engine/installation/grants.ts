@@ -33,7 +33,7 @@ export function grantObjects(
   if (grant === 'none') return [];
   const controller = { kind: 'ServiceAccount', name: 'convoy-controller', namespace };
   const accounts = teams.flatMap((team): KubeObject[] => [
-    { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: ACCOUNT, namespace: team } },
+    accountIn(team),
     binding(
       { name: `convoy-${ACCOUNT}`, ...(grant === 'edit' && { namespace: team }) },
       grant,
@@ -74,12 +74,7 @@ export function memberGrants(resources: readonly string[], teams: readonly strin
       ),
     ];
   });
-  const accounts = teams.map((namespace) => ({
-    apiVersion: 'v1',
-    kind: 'ServiceAccount',
-    metadata: { name: ACCOUNT, namespace },
-  }));
-  return resources.length === 0 ? [] : [...accounts, ...roles];
+  return resources.length === 0 ? [] : [...teams.map(accountIn), ...roles];
 }
 
 /** The bindings that a smaller or another grant for the same namespaces replaces. */
@@ -93,6 +88,10 @@ export function replacedBindings(
     .filter(
       ({ kind, metadata }) => kind.endsWith('Binding') && metadata.name.startsWith(`convoy-${ACCOUNT}`),
     );
+}
+
+function accountIn(namespace: string): KubeObject {
+  return { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: ACCOUNT, namespace } };
 }
 
 function binding(

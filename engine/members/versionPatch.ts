@@ -1,4 +1,5 @@
 import type { KubeObject } from '../../api/object.ts';
+import { defined } from '../objects/value.ts';
 import type { MembersSpec, VersionSlot } from './adapter.ts';
 import { adapterOf } from './adapters.ts';
 import { isOfKind } from '../../api/fleet/memberKind.ts';
@@ -12,19 +13,9 @@ export type VersionPlace = Pick<
 /** The slot of an object that is written, and the version that it had before. */
 export type Slots = Readonly<Record<string, VersionSlot & { before: string | undefined }>>;
 
-export function versionPlaceOf({
-  apiVersion,
-  kind,
-  versionPath,
-  observedVersionPath,
-  container,
-}: MembersSpec): VersionPlace {
-  return {
-    ...{ apiVersion, kind },
-    ...(versionPath !== undefined && { versionPath }),
-    ...(observedVersionPath !== undefined && { observedVersionPath }),
-    ...(container !== undefined && { container }),
-  };
+export function versionPlaceOf(members: MembersSpec): VersionPlace {
+  const { apiVersion, kind, versionPath, observedVersionPath, container } = members;
+  return defined({ apiVersion, kind, versionPath, observedVersionPath, container });
 }
 
 export function placeKey({ versionPath = '', container = '' }: VersionPlace): string {

@@ -28,23 +28,12 @@ export function syncWaveAnnotations(
 ): Record<string, string> {
   const written: Record<string, string> = {};
   for (const { target, waveStrategy } of mutations) {
-    if (waveStrategy === undefined) continue;
-    if (targets(target, withAnnotations(object, written)))
-      Object.assign(written, annotationsOf(waveStrategy));
+    if (waveStrategy === undefined || !targets(target, withAnnotations(object, written))) continue;
+    written[SYNC_WAVE] = String(waveStrategy.wave);
+    written[SYNC_STRATEGY] = waveStrategy.strategy;
+    if (waveStrategy.timeout !== undefined) written[SYNC_TIMEOUT] = waveStrategy.timeout;
   }
   return written;
-}
-
-function annotationsOf({
-  wave,
-  strategy,
-  timeout,
-}: NonNullable<Mutation['waveStrategy']>): Record<string, string> {
-  return {
-    [SYNC_WAVE]: String(wave),
-    [SYNC_STRATEGY]: strategy,
-    ...(timeout === undefined ? {} : { [SYNC_TIMEOUT]: timeout }),
-  };
 }
 
 function withAnnotations(object: KubeObject, written: Readonly<Record<string, string>>): KubeObject {

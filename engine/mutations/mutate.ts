@@ -12,48 +12,36 @@ import { setAnnotations, setLabels, setSyncWave } from './metadata.ts';
 import { applyJsonPatch, applyMergePatch } from './patch.ts';
 import { selectorProblems, targets } from './target.ts';
 
-type MutationFinding = readonly [at: string, what: string, remedy: string];
-
 /**
  * Finds errors that the schema does not detect and that prevent a mutation from being applied to any object.
  * @param where path of the mutation, such as `spec.mutations[2]`
  * @param maxDepth maximum nesting of its values
  */
 export function checkMutation(mutation: Mutation, where: string, maxDepth: number): RenderProblem[] {
-  return [...checkSelectors(mutation), ...checkValue(mutation, maxDepth)].map(([at, what, remedy]) => ({
-    where: `${where}${at}`,
-    what,
-    remedy,
-  }));
-}
-
-function checkSelectors({ target = {} }: Mutation): MutationFinding[] {
-  return (['labelSelector', 'annotationSelector'] as const).flatMap((field) =>
-    selectorProblems(target[field] ?? {}).map((what): MutationFinding => [
-      `.target.${field}`,
+  const selectors = (['labelSelector', 'annotationSelector'] as const).flatMap((field) =>
+    selectorProblems(mutation.target?.[field] ?? {}).map((what) => ({
+      where: `${where}.target.${field}`,
       what,
-      'correct the selector',
-    ]),
+      remedy: 'correct the selector',
+    })),
   );
+  return [...selectors, ...checkValue(mutation, where, maxDepth)];
 }
 
-function* checkValue(value: unknown, levels: number): Generator<MutationFinding> {
+function* checkValue(value: unknown, where: string, levels: number): Generator<RenderProblem> {
   if (levels < 0) {
-    yield ['', 'its values are nested too deeply', 'reduce the nesting'];
+    yield { where, what: 'its values are nested too deeply', remedy: 'reduce the nesting' };
   } else if (Array.isArray(value)) {
-    for (const [index, item] of value.entries()) yield* below(`[${index}]`, checkValue(item, levels - 1));
+    for (const [index, item] of value.entries()) yield* checkValue(item, `${where}[${index}]`, levels - 1);
   } else if (isMap(value)) {
     for (const [key, field] of Object.entries(value)) {
-      if (key === FORBIDDEN_KEY) yield ['', `the key ${FORBIDDEN_KEY} is not allowed`, 'rename it'];
-      yield* below(`.${key}`, checkValue(field, levels - 1));
+      if (key === FORBIDDEN_KEY) yield { where, what: `the key ${key} is not allowed`, remedy: 'rename it' };
+      yield* checkValue(field, `${where}.${key}`, levels - 1);
     }
   } else if (isInexact(value)) {
-    yield ['', 'this number is too large to be read exactly from a Release', 'set it in the source instead'];
+    const what = 'this number is too large to be read exactly from a Release';
+    yield { where, what, remedy: 'set it in the source instead' };
   }
-}
-
-function* below(step: string, findings: Generator<MutationFinding>): Generator<MutationFinding> {
-  for (const [at, what, remedy] of findings) yield [`${step}${at}`, what, remedy];
 }
 
 /** Detects integers that JSON.parse may have rounded when the Release was read. */
@@ -96,9 +84,8 @@ export function mutate(
     if (targeted.length === 0) warnings.push(`${nameOf(index)} matches no object`);
     const failed = new Set<Draft>();
     for (const draft of targeted) {
-      const errors = change(draft, mutation, writer);
-      for (const { at, what, remedy } of errors)
-        problems.add({ where: `${nameOf(index)}${at}`, what, remedy });
+      const errors = change(draft, mutation, writer, nameOf(index));
+      for (const error of errors) problems.add(error);
       if (errors.length > 0) failed.add(draft);
     }
     drafts = drafts.filter((draft) => !failed.has(draft));
@@ -116,11 +103,7 @@ function nameOf(index: number): string {
 }
 
 /** Applies a mutation to an object. @returns the errors, if any */
-function change(
-  draft: Draft,
-  mutation: Mutation,
-  writer: Writer,
-): { at: string; what: string; remedy: string }[] {
+function change(draft: Draft, mutation: Mutation, writer: Writer, where: string): RenderProblem[] {
   const name = describe(keyOf(draft.object));
   if (!draft.isCopy) draft.object = copyOf(draft.object);
   draft.isCopy = true;
@@ -128,9 +111,9 @@ function change(
     const changed = CHANGES[mutation.type](draft.object, mutation, writer);
     writer.checkDepth(changed);
     draft.object = changed as KubeObject;
-    return objectFindings(changed).map(([what, remedy]) => ({ at: '', what: `${name}: ${what}`, remedy }));
+    return objectFindings(changed).map(([what, remedy]) => ({ where, what: `${name}: ${what}`, remedy }));
   } catch (error) {
     if (!(error instanceof Refusal)) throw error;
-    return [{ at: error.at, what: `${name}: ${error.message}`, remedy: error.remedy }];
+    return [{ where: where + error.at, what: `${name}: ${error.message}`, remedy: error.remedy }];
   }
 }

@@ -1,4 +1,4 @@
-import { isMap } from './value.ts';
+import { isMap, defined } from './value.ts';
 
 /** The images that an object names, by the name of their container, or by their path if they have none. */
 export function imagesIn(object: unknown): Map<string, string> {
@@ -27,8 +27,6 @@ export function imageChanges(before: unknown, after: unknown): ImageChange[] {
   const [was, is] = [imagesIn(before), imagesIn(after)];
   return [...new Set([...was.keys(), ...is.keys()])].flatMap((container) => {
     const [from, to] = [was.get(container), is.get(container)];
-    return from === to
-      ? []
-      : [{ container, ...(from !== undefined && { from }), ...(to !== undefined && { to }) }];
+    return from === to ? [] : [defined({ container, from, to })];
   });
 }

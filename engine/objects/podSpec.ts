@@ -1,4 +1,4 @@
-import { groupOf, type KubeObject } from '../../api/object.ts';
+import { groupKindOf, type KubeObject } from '../../api/object.ts';
 import { isMap } from './value.ts';
 
 /** Path to the pod spec in each built-in workload kind. */
@@ -24,17 +24,13 @@ export function hasContainers(group: string, kind: string): boolean {
 
 /** Returns all containers of a built-in workload, including init and ephemeral ones; none for other kinds. */
 export function containersOf(object: KubeObject): Record<string, unknown>[] {
-  const podSpec = BUILT_IN[typeOf(object)];
+  const podSpec = BUILT_IN[groupKindOf(object)];
   return podSpec === undefined ? [] : containersAt(object, podSpec);
 }
 
 /** Same as containersOf, but also supports custom resources with a pod template in `spec.template`. */
 export function containersOfAnyKind(object: KubeObject): Record<string, unknown>[] {
-  return containersAt(object, BUILT_IN[typeOf(object)] ?? CUSTOM);
-}
-
-function typeOf({ apiVersion, kind }: KubeObject): string {
-  return `${groupOf(apiVersion)}/${kind}`;
+  return containersAt(object, BUILT_IN[groupKindOf(object)] ?? CUSTOM);
 }
 
 function containersAt(object: KubeObject, podSpec: readonly string[]): Record<string, unknown>[] {

@@ -96,3 +96,9 @@ export function defined<T extends object>(fields: T): { [Field in keyof T]: Excl
     [Field in keyof T]: Exclude<T[Field], undefined>;
   };
 }
+
+/** A copy without these fields. */
+export function omit<T extends object, Field extends keyof T>(object: T, ...fields: Field[]): Omit<T, Field> {
+  const kept = Object.entries(object).filter(([field]) => !fields.includes(field as Field));
+  return Object.fromEntries(kept) as Omit<T, Field>;
+}

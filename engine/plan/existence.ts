@@ -1,5 +1,8 @@
 import { ADOPTION_POLICY, type AdoptionPolicy } from '../../api/annotations.ts';
-import { groupOf, type KubeObject } from '../../api/object.ts';
+import { groupKindOf, type KubeObject } from '../../api/object.ts';
+import type { PodCondition } from '../pods/podStatus.ts';
+import { listAt } from '../objects/podSpec.ts';
+import { textAt, valueAt } from '../objects/pointer.ts';
 import { isRoleBinding, type PlannedObject, RBAC, STAGE_ORDER } from './plan.ts';
 
 export interface AdoptionFacts {
@@ -39,18 +42,12 @@ export interface Existing {
   message: string;
 }
 
-interface StatusCondition {
-  type: string;
-  status: string;
-  message?: string;
-}
-
 /**
  * Checks whether objects that depend on a Namespace, CRD or APIService can be applied (docs/reference/waves.md, "Stages").
  * @returns undefined for all other kinds
  */
 export function existence(object: KubeObject): Existing | undefined {
-  return RULES[`${groupOf(object.apiVersion)}/${object.kind}`]?.(object);
+  return RULES[groupKindOf(object)]?.(object);
 }
 
 const RULES: Readonly<Record<string, (object: KubeObject) => Existing>> = {
@@ -63,35 +60,17 @@ const RULES: Readonly<Record<string, (object: KubeObject) => Existing>> = {
 function namespaceExistence(namespace: KubeObject): Existing {
   if (namespace.metadata.deletionTimestamp !== undefined)
     return { usable: false, message: 'it is being deleted' };
-  const { phase } = statusOf<{ phase?: string }>(namespace);
-  return {
-    usable: phase === 'Active',
-    message: phase === 'Active' ? 'Active' : `its phase is ${phase ?? 'not set'}`,
-  };
-}
-
-function statusOf<T extends object>(object: KubeObject): Partial<T> {
-  const status: Partial<T> | undefined = object['status'] as Partial<T> | undefined;
-  return status ?? {};
+  const phase = textAt(namespace, '/status/phase') ?? 'not set';
+  return { usable: phase === 'Active', message: phase === 'Active' ? phase : `its phase is ${phase}` };
 }
 
 function conditionsTrue(object: KubeObject, types: string[]): Existing {
-  // `conditions` is null in a CRD that was just created.
-  const conditions = statusOf<{ conditions?: StatusCondition[] | null }>(object).conditions ?? [];
+  const conditions = listAt(object, ['status', 'conditions']) as readonly PodCondition[];
   const missing = types.flatMap((type) => {
-    const condition = conditions.find((candidate) => candidate.type === type);
-    return condition?.status === 'True'
-      ? []
-      : [`${type} is ${condition?.status ?? 'not reported'}${detail(condition)}`];
+    const { status = 'not reported', message = '' } = conditions.find((one) => one.type === type) ?? {};
+    return status === 'True' ? [] : `${type} is ${status}${message === '' ? '' : ` (${message})`}`;
   });
-  return {
-    usable: missing.length === 0,
-    message: missing.length === 0 ? types.join(', ') : missing.join('; '),
-  };
-}
-
-function detail(condition: StatusCondition | undefined): string {
-  return condition?.message === undefined || condition.message === '' ? '' : ` (${condition.message})`;
+  return { usable: missing.length === 0, message: missing.join('; ') || types.join(', ') };
 }
 
 interface Excuse {
@@ -182,9 +161,8 @@ function isOwnWebhook(message: string, render: readonly SentObject[]): boolean {
 }
 
 /** Returns the names of the webhooks in a webhook configuration. */
-export function webhooksOf({ webhooks }: KubeObject): string[] {
-  if (!Array.isArray(webhooks)) return [];
-  return webhooks.map((webhook: unknown) => String((webhook as { name?: unknown } | null)?.name));
+export function webhooksOf(configuration: KubeObject): string[] {
+  return listAt(configuration, ['webhooks']).map((webhook) => String(valueAt(webhook, '/name')));
 }
 
 /**

@@ -6,9 +6,19 @@ import {
   type UpdatePolicy,
 } from '../../api/annotations.ts';
 import type { StageName } from '../../api/inventory.ts';
-import { groupOf, keyOf, keyString, type KubeObject, type ObjectKey, versionOf } from '../../api/object.ts';
-import { compareKeys } from '../objects/canonical.ts';
-import { typesOf } from '../objects/types.ts';
+import {
+  groupOf,
+  keyOf,
+  keyString,
+  versionOf,
+  groupKindOf,
+  type KubeObject,
+  type ObjectKey,
+} from '../../api/object.ts';
+import { compareKeys, compareText } from '../objects/canonical.ts';
+import { textAt } from '../objects/pointer.ts';
+import { clientsOf } from '../objects/clients.ts';
+import { typesOf, isDefinition } from '../objects/types.ts';
 import { isMap } from '../objects/value.ts';
 import { type InvalidAnnotation, type ObjectAnnotations, readAnnotations } from './annotations.ts';
 import { runsToEnd, weightOf } from '../objects/helmAnnotations.ts';
@@ -17,13 +27,6 @@ import { REPLICAS, scaledIn } from '../drift/yielded.ts';
 import { targets } from '../mutations/target.ts';
 import type { Sharing } from '../drift/definitions.ts';
 import { ALL_FIELDS } from '../drift/besideEdits.ts';
-
-/** Returns the references to Services that the API server calls because of an object. */
-const REFERENCES: Readonly<Record<string, (object: KubeObject) => unknown[]>> = {
-  'admissionregistration.k8s.io/ValidatingWebhookConfiguration': servicesOfWebhooks,
-  'admissionregistration.k8s.io/MutatingWebhookConfiguration': servicesOfWebhooks,
-  'apiregistration.k8s.io/APIService': ({ spec }) => [valueAt(spec, 'service')],
-};
 
 /**
  * Returns the Services behind a webhook configuration or APIService, if the render applies them in the same wave or
@@ -35,8 +38,7 @@ export function backendsOf(
   wave: number,
   waves: ReadonlyMap<string, number>,
 ): ObjectKey[] {
-  const references = REFERENCES[`${groupOf(object.apiVersion)}/${object.kind}`]?.(object) ?? [];
-  const keys = references.flatMap(serviceKey);
+  const keys = isDefinition(object) ? [] : clientsOf(object).flatMap(serviceKey);
   const unique = new Map(keys.map((key) => [keyString(key), key]));
   return [...unique].flatMap(([id, key]) => {
     const place = waves.get(id);
@@ -44,19 +46,11 @@ export function backendsOf(
   });
 }
 
-function servicesOfWebhooks({ webhooks }: KubeObject): unknown[] {
-  if (!Array.isArray(webhooks)) return [];
-  return webhooks.map((webhook: unknown) => valueAt(valueAt(webhook, 'clientConfig'), 'service'));
-}
-
-function serviceKey(reference: unknown): ObjectKey[] {
-  const [name, namespace] = [valueAt(reference, 'name'), valueAt(reference, 'namespace')];
-  if (typeof name !== 'string' || typeof namespace !== 'string') return [];
-  return [{ group: '', kind: 'Service', namespace, name }];
-}
-
-function valueAt(value: unknown, field: string): unknown {
-  return isMap(value) ? value[field] : undefined;
+function serviceKey(client: unknown): ObjectKey[] {
+  const [name, namespace] = [textAt(client, '/service/name'), textAt(client, '/service/namespace')];
+  return name === undefined || namespace === undefined
+    ? []
+    : [{ group: '', kind: 'Service', namespace, name }];
 }
 
 /** Objects of the same render that must exist before an object can be created. */
@@ -76,9 +70,8 @@ export class NeedsIndex {
     for (const { group, kind, definition } of typesOf(objects))
       this.definitions.set(`${group}/${kind}`, definition);
     for (const object of objects) {
-      const group = groupOf(object.apiVersion);
-      if (group === '' && object.kind === 'Namespace') this.namespaces.set(object.metadata.name, object);
-      if (group === 'apiregistration.k8s.io' && object.kind === 'APIService') this.addService(object);
+      if (groupKindOf(object) === '/Namespace') this.namespaces.set(object.metadata.name, object);
+      if (groupKindOf(object) === 'apiregistration.k8s.io/APIService') this.addService(object);
     }
   }
 
@@ -100,11 +93,6 @@ export class NeedsIndex {
     const group = typeof spec['group'] === 'string' ? spec['group'] : '';
     this.services.set(`${group}/${spec['version']}`, service);
   }
-}
-
-/** Returns the keys of the dependencies, the type first. */
-function keysOf({ type, namespace }: Needs): ObjectKey[] {
-  return [type, namespace].filter((object) => object !== undefined).map(keyOf);
 }
 
 export interface PlannedObject {
@@ -218,7 +206,9 @@ export function withIgnoredFields(plan: Plan, { spec, status }: Pick<Release, 's
   return { ...plan, waves: toWaves(planned) };
 }
 
-function toHooks(sorted: readonly { object: KubeObject; annotations: ObjectAnnotations }[]): PlannedHook[] {
+type Annotated = Pick<PlannedObject, 'object' | 'key'> & { annotations: ObjectAnnotations };
+
+function toHooks(sorted: readonly Annotated[]): PlannedHook[] {
   return sorted
     .flatMap(({ object, annotations: { hook: phase, wave } }) =>
       phase === undefined ? [] : [{ object, phase, wave }],
@@ -227,17 +217,17 @@ function toHooks(sorted: readonly { object: KubeObject; annotations: ObjectAnnot
 }
 
 /** In the order of Helm: by weight, then by name, and a Job after what it needs. */
-function toChartHooks(
-  sorted: readonly { object: KubeObject; key: ObjectKey; annotations: ObjectAnnotations }[],
-  resources: ReadonlyMap<string, number>,
-): PlannedHook[] {
+function toChartHooks(sorted: readonly Annotated[], resources: ReadonlyMap<string, number>): PlannedHook[] {
   const rank = (key: ObjectKey): number =>
     2 * STAGE_ORDER.indexOf(stageOf(key)) + Number(isRoleBinding(key) || runsToEnd(key));
-  const byName = (a: ObjectKey, b: ObjectKey): number => Number(a.name > b.name) - Number(a.name < b.name);
+
   return sorted
     .filter(({ annotations }) => annotations.hook === undefined && annotations.chartPhases !== undefined)
     .sort(
-      (a, b) => weightOf(a.object) - weightOf(b.object) || byName(a.key, b.key) || rank(a.key) - rank(b.key),
+      (a, b) =>
+        weightOf(a.object) - weightOf(b.object) ||
+        compareText(a.key.name, b.key.name) ||
+        rank(a.key) - rank(b.key),
     )
     .flatMap(({ object, key, annotations: { chartPhases = [] } }) =>
       chartPhases.map((phase) => ({
@@ -263,7 +253,7 @@ function joined(lists: readonly PlannedObject[][]): PlannedObject[] {
 }
 
 function plannedObject(
-  { object, key, annotations }: { object: KubeObject; key: ObjectKey; annotations: ObjectAnnotations },
+  { object, key, annotations }: Annotated,
   defaultStrategy: SyncStrategy,
   index: NeedsIndex,
   waves: ReadonlyMap<string, number>,
@@ -282,7 +272,7 @@ function plannedObject(
     purgeOrder,
     updatePolicy,
     adoptionPolicy,
-    needs: keysOf(needs),
+    needs: [needs.type, needs.namespace].filter((needed) => needed !== undefined).map(keyOf),
     backends: backendsOf(object, wave, waves),
   };
 }
@@ -293,7 +283,7 @@ export function toWaves(planned: readonly PlannedObject[]): PlannedWave[] {
     .map(([number, objects]) => ({ number, stages: toStages(objects) }));
 }
 
-function toStages(objects: readonly PlannedObject[]): PlannedStage[] {
+export function toStages(objects: readonly PlannedObject[]): PlannedStage[] {
   const byStage = Map.groupBy(objects, ({ stage }) => stage);
   return STAGE_ORDER.flatMap((name) => {
     const inStage = byStage.get(name);

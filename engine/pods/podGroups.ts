@@ -1,3 +1,4 @@
+import { count } from '../../api/text.ts';
 import { NOT_READY, type PodState, podState, type Severity } from './podState.ts';
 import type { Pod } from './podStatus.ts';
 import { revisionOf } from './workload.ts';
@@ -89,17 +90,12 @@ export function isExplainedBy(
 const KILLED: ReadonlySet<number | undefined> = new Set([0, 137, 143]);
 
 /** Returns a summary such as `2 pods: CrashLoopBackOff, exit code 1, 4 restarts`. */
-export function podGroupText({
-  pods,
-  reason,
-  exitCode,
-  isOtherVersion,
-  restarts: [least, most],
-}: PodGroup): string {
-  const restarts =
-    most === 0 ? [] : [`${least === most ? '' : 'up to '}${most} restart${most === 1 ? '' : 's'}`];
-  const what = [reason, ...(exitCode === undefined ? [] : [`exit code ${exitCode}`]), ...restarts];
-  return `${pods} pod${pods === 1 ? '' : 's'}${isOtherVersion ? ' of another version' : ''}: ${what.join(', ')}`;
+export function podGroupText({ pods, reason, exitCode, isOtherVersion, restarts }: PodGroup): string {
+  const [least, most] = restarts;
+  const what = [reason];
+  if (exitCode !== undefined) what.push(`exit code ${exitCode}`);
+  if (most !== 0) what.push(`${least === most ? '' : 'up to '}${count(most, 'restart')}`);
+  return `${count(pods, 'pod')}${isOtherVersion ? ' of another version' : ''}: ${what.join(', ')}`;
 }
 
 function groupOf({ metadata }: Pod, { restarts, ...state }: PodState): PodGroup {

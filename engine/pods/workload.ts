@@ -1,5 +1,7 @@
 import { HEALTH, HEALTH_IGNORE } from '../../api/annotations.ts';
-import { groupOf, type KubeObject } from '../../api/object.ts';
+import { groupKindOf, type KubeObject } from '../../api/object.ts';
+import { listAt } from '../objects/podSpec.ts';
+import { valueAt } from '../objects/pointer.ts';
 import type { Pod } from './podStatus.ts';
 
 // What a workload says about its pods. Its objects may come from files, so every field is checked.
@@ -15,37 +17,28 @@ const LONG_RUNNING: ReadonlySet<string> = new Set([
 /** Kubernetes shortens the name of a Deployment to this length in the names of its ReplicaSets. */
 const MAX_PREFIX = 242;
 
-function at(value: unknown, ...path: readonly string[]): unknown {
-  return path.reduce((map, key) => (map as Record<string, unknown> | null | undefined)?.[key], value);
-}
-
-function listAt(value: unknown, ...path: readonly string[]): readonly unknown[] {
-  const found = at(value, ...path);
-  return Array.isArray(found) ? found : [];
-}
-
 /** What the pods of an object are made from. */
 export function templateOf(object: KubeObject): unknown {
-  return object.kind === 'Pod' ? { spec: object['spec'] } : at(object, 'spec', 'template');
+  return object.kind === 'Pod' ? { spec: object['spec'] } : valueAt(object, '/spec/template');
 }
 
 /** Whether the pods of an object have to keep running for it to be healthy. */
 export function keepsPodsRunning(object: KubeObject): boolean {
   return (
-    LONG_RUNNING.has(`${groupOf(object.apiVersion)}/${object.kind}`) &&
-    (at(templateOf(object), 'spec', 'restartPolicy') ?? 'Always') === 'Always' &&
+    LONG_RUNNING.has(groupKindOf(object)) &&
+    (valueAt(templateOf(object), '/spec/restartPolicy') ?? 'Always') === 'Always' &&
     object.metadata.annotations?.[HEALTH] !== HEALTH_IGNORE
   );
 }
 
 /** Whether nothing tests the pods of a workload, so that they are ready even if they crash a moment later. */
 export function isReadyAtStart(object: KubeObject): boolean {
-  const containers = listAt(templateOf(object), 'spec', 'containers');
+  const containers = listAt(templateOf(object), ['spec', 'containers']);
   return (
     keepsPodsRunning(object) &&
     containers.length > 0 &&
-    containers.every((container) => (at(container, 'readinessProbe') ?? undefined) === undefined) &&
-    (at(object, 'spec', 'minReadySeconds') ?? 0) === 0
+    containers.every((container) => (valueAt(container, '/readinessProbe') ?? undefined) === undefined) &&
+    (valueAt(object, '/spec/minReadySeconds') ?? 0) === 0
   );
 }
 
@@ -68,9 +61,11 @@ export function newRevisionOf(workload: KubeObject, pods: readonly Pod[]): strin
     const pod = pods.find(({ metadata }) => metadata.labels?.['pod-template-generation'] === generation);
     return pod && revisionOf(pod);
   }
-  const revision = at(workload, 'status', 'updateRevision');
+  const revision = valueAt(workload, '/status/updateRevision');
   if (typeof revision === 'string') return revision;
   // The condition names the new ReplicaSet, which saves a request and the right to list them.
-  const progress = listAt(workload, 'status', 'conditions').find((one) => at(one, 'type') === 'Progressing');
-  return /replica ?set "[^"]+-(\w+)"/i.exec(String(at(progress, 'message')))?.[1];
+  const progress = listAt(workload, ['status', 'conditions']).find(
+    (one) => valueAt(one, '/type') === 'Progressing',
+  );
+  return /replica ?set "[^"]+-(\w+)"/i.exec(String(valueAt(progress, '/message')))?.[1];
 }

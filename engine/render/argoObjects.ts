@@ -28,13 +28,12 @@ const PHASES: Readonly<Record<string, string>> = {
 };
 /** Argo CD also runs hooks of Helm in plain manifests. */
 const OF_HELM: Readonly<Record<string, string>> = {
-  ...{
-    'pre-install': 'PreSync',
-    'pre-upgrade': 'PreSync',
-    'post-install': 'PostSync',
-    'post-upgrade': 'PostSync',
-  },
-  ...{ 'pre-delete': 'PreDelete', 'post-delete': 'PostDelete' },
+  'pre-install': 'PreSync',
+  'pre-upgrade': 'PreSync',
+  'post-install': 'PostSync',
+  'post-upgrade': 'PostSync',
+  'pre-delete': 'PreDelete',
+  'post-delete': 'PostDelete',
 };
 const POLICIES: Readonly<Record<string, string>> = {
   BeforeHookCreation: 'before-hook-creation',

@@ -2,7 +2,7 @@ import { posix } from 'node:path';
 import type { Content } from '../../api/release.ts';
 import { canonicalJson } from '../objects/canonical.ts';
 import { problem } from '../objects/errors.ts';
-import { isMap } from '../objects/value.ts';
+import { isMap, defined } from '../objects/value.ts';
 import type { TextFile } from '../source/files.ts';
 import { parseYaml } from '../yaml/yaml.ts';
 
@@ -15,12 +15,7 @@ type ValuesFile = NonNullable<NonNullable<Content['helm']>['valuesFiles']>[numbe
 export function imageOf(text: string): NonNullable<Kustomize['images']>[number] {
   const [, name, fresh = '', newTag, digest] =
     /^(?:([^=]+)=)?(.*?)(?::([^:/@]+))?(?:@(.+))?$/s.exec(text) ?? [];
-  return {
-    name: name ?? fresh,
-    ...(name !== undefined && { newName: fresh }),
-    ...(newTag !== undefined && { newTag }),
-    ...(digest !== undefined && { digest }),
-  };
+  return defined({ name: name ?? fresh, newName: name === undefined ? undefined : fresh, newTag, digest });
 }
 
 /** The argument of `--set` for a parameter. A comma separates only the items of a list in braces. */

@@ -1,6 +1,7 @@
 import { hash } from 'node:crypto';
 import { keyOf, type KubeObject, type ObjectKey } from '../../api/object.ts';
 import type { Mutation } from '../../api/release.ts';
+import { digestOf } from '../../api/storedRender.ts';
 import { canonicalJson } from '../objects/canonical.ts';
 import { RenderError } from '../objects/errors.ts';
 import type { RenderLimits } from '../objects/limits.ts';
@@ -9,14 +10,6 @@ import { type SourceFile, type TextFile, selectFiles } from '../source/files.ts'
 import { withoutNulls } from './nulls.ts';
 import { type ContentRules, rulesOf, renderTexts } from './render.ts';
 import type { Content } from '../../api/release.ts';
-
-/**
- * Returns the digest of a render, which does not depend on the order of files, objects or keys.
- * @param canonical the canonical JSON of its sorted objects, after mutations and with their namespaces
- */
-export function renderRefOf(canonical: string): string {
-  return `sha256:${hash('sha256', canonical)}`;
-}
 
 /** The input of a render: either the files of a source, or manifests that replace them. */
 export type RenderSource = { files: SourceFile[]; content: Content } | { texts: readonly TextFile[] };
@@ -115,7 +108,7 @@ export function masked(value: string): string {
 function renderOnce({ source, ...job }: RenderJob, known?: KnownRenders): RenderOutcome {
   try {
     const texts = 'texts' in source ? source.texts : selectFiles(source.files, source.content.path ?? '.');
-    const id = known === undefined ? '' : digestOf(job, texts);
+    const id = known === undefined ? '' : idOf(job, texts);
     const result = known?.get(id) ?? resultOf(job, texts);
     known?.set(id, result);
     return result;
@@ -127,7 +120,7 @@ function renderOnce({ source, ...job }: RenderJob, known?: KnownRenders): Render
 }
 
 /** Limits and hidden values do not change a result. */
-function digestOf(job: Omit<RenderJob, 'source'>, texts: readonly TextFile[]): string {
+function idOf(job: Omit<RenderJob, 'source'>, texts: readonly TextFile[]): string {
   const { variables, secret, scopes } = job;
   const plain = { ...job, limits: undefined, hidden: undefined };
   return hash(
@@ -150,7 +143,7 @@ function resultOf(job: Omit<RenderJob, 'source'>, texts: readonly TextFile[]): R
 
   const canonical = canonicalJson(written);
   return {
-    renderRef: renderRefOf(canonical),
+    renderRef: digestOf(canonical),
     canonical,
     bodies: bodiesOf(written, job.labels),
     warnings,

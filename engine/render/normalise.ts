@@ -1,19 +1,10 @@
-import { groupOf, type KubeObject } from '../../api/object.ts';
+import { groupKindOf, type KubeObject } from '../../api/object.ts';
+import { clientsOf } from '../objects/clients.ts';
 import type { Problems } from '../objects/errors.ts';
 import { containersOf, listAt } from '../objects/podSpec.ts';
 import { quote } from '../objects/syntax.ts';
 import { isMap } from '../objects/value.ts';
 import type { SourceObject } from '../objects/kubeObject.ts';
-
-/** Returns the client configurations of an object, whose `caBundle` the API server uses to verify a server. */
-const CLIENTS: Readonly<Record<string, (object: KubeObject) => unknown[]>> = {
-  'admissionregistration.k8s.io/ValidatingWebhookConfiguration': clientsOfWebhooks,
-  'admissionregistration.k8s.io/MutatingWebhookConfiguration': clientsOfWebhooks,
-  'apiregistration.k8s.io/APIService': ({ spec }) => [spec],
-  'apiextensions.k8s.io/CustomResourceDefinition': ({ spec }) => [
-    at(at(at(spec, 'conversion'), 'webhook'), 'clientConfig'),
-  ],
-};
 
 /** Values of `caBundle` that charts use as a placeholder for a CA injector; `Cg==` is an encoded line break. */
 const PLACEHOLDERS: readonly unknown[] = ['', null, 'Cg=='];
@@ -23,20 +14,12 @@ const PLACEHOLDERS: readonly unknown[] = ['', null, 'Cg=='];
  * `rules` of a ClusterRole with an aggregationRule, and `caBundle` without a certificate. Modifies the object.
  */
 export function leaveToOthers(object: KubeObject): void {
-  const type = `${groupOf(object.apiVersion)}/${object.kind}`;
+  const type = groupKindOf(object);
   if (type === 'rbac.authorization.k8s.io/ClusterRole' && isMap(object['aggregationRule']))
     delete object['rules'];
-  for (const client of CLIENTS[type]?.(object) ?? []) {
+  for (const client of clientsOf(object)) {
     if (isMap(client) && PLACEHOLDERS.includes(client['caBundle'])) delete client['caBundle'];
   }
-}
-
-function clientsOfWebhooks({ webhooks }: KubeObject): unknown[] {
-  return Array.isArray(webhooks) ? webhooks.map((webhook: unknown) => at(webhook, 'clientConfig')) : [];
-}
-
-function at(value: unknown, field: string): unknown {
-  return isMap(value) ? value[field] : undefined;
 }
 
 /**
@@ -45,7 +28,7 @@ function at(value: unknown, field: string): unknown {
  * key (structured-merge-diff#130). Fields of other controllers are removed. Modifies the object.
  */
 export function normalise({ object, where }: SourceObject, problems: Problems): void {
-  const type = `${groupOf(object.apiVersion)}/${object.kind}`;
+  const type = groupKindOf(object);
   if (type === '/Secret') foldStringData(object, where, problems);
   if (type === '/Service') defaultProtocol(object, ['spec', 'ports']);
   for (const container of containersOf(object)) defaultProtocol(container, ['ports']);

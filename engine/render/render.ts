@@ -57,26 +57,26 @@ export interface RenderedObjects {
  * @throws RenderError with up to 20 errors, each with its position and solution
  */
 export function renderTexts(texts: readonly TextFile[], options: RenderOptions): RenderedObjects {
-  const limits = { ...RENDER_LIMITS, ...options.limits };
   const problems = new Problems();
   const warnings: string[] = [];
+  const run = { ...options, limits: { ...RENDER_LIMITS, ...options.limits }, problems, warnings };
   for (const { path, text, madeBy } of texts)
     if (madeBy === undefined && isEncrypted(text)) problems.add(withoutKey(path));
-  const final = substituteAll(texts, { ...options, limits }, problems, warnings);
+  const final = substituteAll(texts, run);
   problems.throwIfAny();
-  const found = adopted(final, { ...options, limits }, problems, warnings);
+  const found = adopted(final, run);
   const own = withoutTools(found, options.leaveOut ?? [], warnings);
   const all = withStableNames(own, options.stableNames ?? []);
   // A chart may only run a migration. An upgrade of it can even have no hook that is due.
   const mayBeEmpty = options.allowEmpty === true || own.length < found.length || all.some(isSyncHookOfChart);
   const read = adoptCharts(all, warnings);
-  const sources = mutated(read, { ...options, limits }, problems, warnings);
+  const sources = mutated(read, run);
   refuseCiphertext(
     sources,
     final.some(({ text }) => text.includes(CIPHERTEXT)),
     problems,
   );
-  const unknown = new Set<unknown>(prepare(sources, options, problems, warnings));
+  const unknown = new Set<unknown>(prepare(sources, run));
   const written = sortObjects(sources.map(({ object }) => object));
   const objects = written.map(withoutNulls);
   // The type of a hook is only needed if it runs.
@@ -86,25 +86,18 @@ export function renderTexts(texts: readonly TextFile[], options: RenderOptions):
   return { objects, written, warnings, unknown: objects.filter(isUnknown) };
 }
 
-function substituteAll(
-  texts: readonly TextFile[],
-  { limits, compatibility = [], substitute: when, ...options }: RenderOptions & { limits: RenderLimits },
-  problems: Problems,
-  warnings: string[],
-): readonly TextFile[] {
-  const variables = variablesInUse(options.variables, when);
+/** The options of one render, and what it has found so far. */
+type Run = RenderOptions & { limits: RenderLimits; problems: Problems; warnings: string[] };
+
+function substituteAll(texts: readonly TextFile[], run: Run): readonly TextFile[] {
+  const { limits, compatibility = [], leaveOut, problems, warnings } = run;
+  const variables = variablesInUse(run.variables, run.substitute);
   if (variables === undefined) return texts;
   const isFlux = compatibility.includes('Flux');
   const emptied = new Set<string>();
   const mayBeEmpty = (name: string): boolean =>
-    isFlux && options.undefinedVariables !== 'Fail' && emptied.add(name).size > 0;
-  const substitution = {
-    variables,
-    room: { characters: limits.text },
-    isFlux,
-    mayBeEmpty,
-    leaveOut: options.leaveOut,
-  };
+    isFlux && run.undefinedVariables !== 'Fail' && emptied.add(name).size > 0;
+  const substitution = { variables, room: { characters: limits.text }, isFlux, mayBeEmpty, leaveOut };
   // Flux replaces them last, so also in the output of kustomize and in decrypted files.
   const isDue = ({ madeBy }: TextFile): boolean => madeBy === undefined || (isFlux && madeBy !== 'helm');
   const result = texts.map((text) => (isDue(text) ? substitute(text, substitution, problems) : text));
@@ -125,22 +118,14 @@ function isOtherFile(text: string): boolean {
 }
 
 /** Reads the objects, and translates the annotations of the tools that they were written for. */
-function adopted(
-  texts: readonly TextFile[],
-  { compatibility = [], limits }: RenderOptions & { limits: RenderLimits },
-  problems: Problems,
-  warnings: string[],
-): SourceObject[] {
+function adopted(texts: readonly TextFile[], run: Run): SourceObject[] {
+  const { compatibility = [], warnings } = run;
   const isArgo = compatibility.includes('ArgoCD');
   const skipped = isArgo ? texts.filter(({ text, madeBy }) => madeBy === undefined && isOtherFile(text)) : [];
   for (const { path } of skipped)
     warnings.push(`${path}: skipped: it is not a manifest with apiVersion, kind and metadata`);
-  const read = readObjects(
-    texts.filter((text) => !skipped.includes(text)),
-    { limits, isArgo },
-    problems,
-    warnings,
-  );
+  const manifests = texts.filter((text) => !skipped.includes(text));
+  const read = readObjects(manifests, isArgo, run);
   if (!isArgo) warnings.push(...ignoredArgoAnnotations(read.map(({ object }) => object)));
   const sources = isArgo ? adoptArgo(read, warnings) : read;
   if (compatibility.includes('Flux')) adoptFlux(sources, warnings);
@@ -148,16 +133,11 @@ function adopted(
 }
 
 /** Applies the mutations. The result has to be prepared again, because a mutation can change any field. */
-function mutated(
-  sources: SourceObject[],
-  { mutations = [], ...options }: RenderOptions & { limits: RenderLimits },
-  problems: Problems,
-  warnings: string[],
-): SourceObject[] {
+function mutated(sources: SourceObject[], { mutations = [], ...run }: Run): SourceObject[] {
   if (mutations.length === 0) return sources;
   // Unknown kinds are only rejected after the mutations, which may correct an apiVersion.
-  prepare(sources, { ...options, unknownKinds: 'keep' }, problems, warnings);
-  return mutate(sources, mutations, problems, warnings, options.limits);
+  prepare(sources, { ...run, unknownKinds: 'keep' });
+  return mutate(sources, mutations, run.problems, run.warnings, run.limits);
 }
 
 /**
@@ -165,12 +145,7 @@ function mutated(
  * @returns the objects of unknown kinds, unless they are rejected
  * @throws RenderError with all errors found so far
  */
-function prepare(
-  sources: readonly SourceObject[],
-  options: NamespaceOptions,
-  problems: Problems,
-  warnings: string[],
-): KubeObject[] {
+function prepare(sources: readonly SourceObject[], { problems, warnings, ...options }: Run): KubeObject[] {
   for (const source of sources) normalise(source, problems);
   const unknown = placeInNamespaces(sources, options, problems, warnings);
   rejectDuplicates(sources, problems);
@@ -178,12 +153,8 @@ function prepare(
   return unknown;
 }
 
-function readObjects(
-  texts: readonly TextFile[],
-  { limits, isArgo }: { limits: RenderLimits; isArgo: boolean },
-  problems: Problems,
-  warnings: string[],
-): SourceObject[] {
+function readObjects(texts: readonly TextFile[], isArgo: boolean, run: Run): SourceObject[] {
+  const { limits, problems, warnings } = run;
   let characters = 0;
   const sources: SourceObject[] = [];
   for (const { path, text, madeBy, occasion } of texts) {

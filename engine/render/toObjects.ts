@@ -1,4 +1,4 @@
-import { Problems } from '../objects/errors.ts';
+import { Problems, type RenderProblem } from '../objects/errors.ts';
 import { objectFindings } from '../objects/kubeObject.ts';
 import { RENDER_LIMITS, type RenderLimits } from '../objects/limits.ts';
 import { isMap } from '../objects/value.ts';
@@ -65,7 +65,7 @@ function isKustomization(value: unknown, file: string): boolean {
 }
 
 /** Returns the error for a source with too many objects. */
-export function tooMany(where: string, limit: number): { where: string; what: string; remedy: string } {
+export function tooMany(where: string, limit: number): RenderProblem {
   return { where, what: `there are more than ${limit} objects`, remedy: 'split them into several Releases' };
 }
 

@@ -5,34 +5,19 @@ export const PRESSURES = ['none', 'high', 'critical'] as const;
 
 /** What a pod reports about itself (docs/reference/health.md, "Reports of pods"). Fields that it does not have are undefined. */
 export interface PodReport {
-  ready: boolean | undefined;
-  serving: boolean | undefined;
-  generation: number | undefined;
-  version: string | undefined;
-  ringMembers: number | undefined;
-  bootstrapInFlight: number | undefined;
-  outboxDepth: number | undefined;
-  fdWaitTimeouts: number | undefined;
-  peerConnectionFailures: number | undefined;
-  memoryPressure: (typeof PRESSURES)[number] | undefined;
+  ready?: boolean | undefined;
+  serving?: boolean | undefined;
+  generation?: number | undefined;
+  version?: string | undefined;
+  ringMembers?: number | undefined;
+  bootstrapInFlight?: number | undefined;
+  outboxDepth?: number | undefined;
+  fdWaitTimeouts?: number | undefined;
+  peerConnectionFailures?: number | undefined;
+  memoryPressure?: (typeof PRESSURES)[number] | undefined;
   /** The values that are signals of a Fleet, by the key of the field. */
   fields: Readonly<Record<string, FieldValue>>;
 }
-
-/** The report of an application that has only fields of its own. */
-const NOTHING: PodReport = {
-  ready: undefined,
-  serving: undefined,
-  generation: undefined,
-  version: undefined,
-  ringMembers: undefined,
-  bootstrapInFlight: undefined,
-  outboxDepth: undefined,
-  fdWaitTimeouts: undefined,
-  peerConnectionFailures: undefined,
-  memoryPressure: undefined,
-  fields: {},
-};
 
 const MAX_VERSION = 128;
 
@@ -49,7 +34,7 @@ export function podReportOf(answer: unknown, wanted: readonly PodField[]): PodRe
   if (typeof fields['ready'] !== 'boolean' || typeof fields['state'] !== 'string')
     return Object.keys(own).length === 0
       ? undefined
-      : { ...NOTHING, ...(typeof fields['ready'] === 'boolean' && { ready: fields['ready'] }), fields: own };
+      : { ...(typeof fields['ready'] === 'boolean' && { ready: fields['ready'] }), fields: own };
   try {
     return {
       ready: fields['ready'],

@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import {
   FLEET_ATTEMPT,
   SET_DIGEST,
@@ -25,8 +25,6 @@ export interface Revision {
 
 const ID_LENGTH = 12;
 
-const sha256 = (text: string): string => createHash('sha256').update(text).digest('hex');
-
 /**
  * Marks a Release with its digest.
  * @param pinned its spec with the commits and versions that its sources have now
@@ -38,7 +36,7 @@ export function withDigest(
   contents: readonly string[],
 ): Release {
   const { [SET_ELEMENT]: _, ...own } = metadata.annotations ?? {};
-  const digest = sha256(canonicalJson([metadata.labels, own, spec, contents])).slice(0, 32);
+  const digest = hash('sha256', canonicalJson([metadata.labels, own, spec, contents])).slice(0, 32);
   return {
     ...type,
     metadata: { ...metadata, annotations: { ...metadata.annotations, [SET_DIGEST]: digest } },
@@ -61,7 +59,7 @@ export function isOfSet({ metadata }: KubeObject, set: string): boolean {
 /** The stored form: a render whose objects are Releases. */
 export function renderOf(releases: Revision['releases']): { renderRef: string; text: string } {
   const text = canonicalJson([...releases.keys()].sort().map((name) => releases.get(name)));
-  return { renderRef: `sha256:${sha256(text)}`, text };
+  return { renderRef: `sha256:${hash('sha256', text)}`, text };
 }
 
 /** @param origin such as a commit */

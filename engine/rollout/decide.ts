@@ -117,21 +117,17 @@ function succeeded(rollout: Rollout): Rollout {
  * Failed (docs/reference/rollout.md, "What happens when it fails").
  */
 function failByDeadline(rollout: Rollout, situation: Situation): Rollout {
-  const { rollback, deadlineMs = 0, target, health } = situation;
+  const { rollback, deadlineMs = 0, target, health, postSync, applyFailure } = situation;
   const canRollBack = rollsBack(rollback) && 'renderRef' in target;
   if (rollout.state === 'Failed' && !canRollBack) return rollout;
-  if (typeof situation.postSync === 'object')
-    return ended(rollout, canRollBack, {
-      headline: 'a postSync hook failed',
-      details: situation.postSync.failed,
-      situation,
-    });
-  const headline = `release did not become healthy within ${formatDuration(deadlineMs)}`;
-  return ended(rollout, canRollBack, {
-    headline,
-    details: situation.applyFailure ?? health?.unhealthy ?? '',
-    situation,
-  });
+  const why: Why =
+    typeof postSync === 'object'
+      ? ['a postSync hook failed', postSync.failed]
+      : [
+          `release did not become healthy within ${formatDuration(deadlineMs)}`,
+          applyFailure ?? health?.unhealthy ?? '',
+        ];
+  return ended(rollout, canRollBack, why, situation);
 }
 
 /**
@@ -143,21 +139,17 @@ function failByWave(rollout: Rollout, waveFailure: string, situation: Situation)
   const circumstances = { pinned: isPinned, canRollBack: 'renderRef' in target };
   const { rollout: state } = onWaveFailure(rollback, circumstances);
   if (state === undefined || state === rollout.state) return rollout;
-  const text = { headline: 'a wave failed', details: waveFailure, situation };
-  return ended(rollout, state === 'RolledBack', text);
+  return ended(rollout, state === 'RolledBack', ['a wave failed', waveFailure], situation);
 }
 
-interface FailureText {
-  headline: string;
-  /** Second line of the message; may be empty. */
-  details: string;
-  situation: Situation;
-}
+/** The lines of a message; the second may be empty. */
+type Why = [headline: string, details: string];
 
 function ended(
   rollout: Rollout,
   isRolledBack: boolean,
-  { headline, details, situation }: FailureText,
+  [headline, details]: Why,
+  situation: Situation,
 ): Rollout {
   const message = `${headline}; ${consequence(isRolledBack, situation)}${details === '' ? '' : `\n${details}`}`;
   return { ...rollout, state: isRolledBack ? 'RolledBack' : 'Failed', message };
@@ -187,17 +179,8 @@ export interface RolloutVerdict {
  * Evaluates the health and the deadline of a rollout. Succeeded and RolledBack are final. A Failed rollout can still
  * succeed if all objects become healthy, or be rolled back at the deadline after a failed wave.
  */
-function judgeRollout(
-  { state, renderRef, startedAt }: Rollout,
-  {
-    health,
-    applyFailure,
-    postSync,
-    deadlineMs,
-    rollback,
-    now,
-  }: Pick<Situation, 'health' | 'applyFailure' | 'postSync' | 'deadlineMs' | 'rollback' | 'now'>,
-): RolloutVerdict {
+function judgeRollout({ state, renderRef, startedAt }: Rollout, situation: Situation): RolloutVerdict {
+  const { health, applyFailure, postSync, deadlineMs, rollback, now } = situation;
   if (state === 'Succeeded' || state === 'RolledBack') return { outcome: 'waits' };
   if (typeof postSync === 'object') return { outcome: 'failed' };
   if (postSync === undefined && allHealthy(health, renderRef)) return { outcome: 'succeeded' };

@@ -1,5 +1,5 @@
 import type { HistoryEntry, Pin, Release, ReleaseStatus } from '../../api/release.ts';
-import { type Plan, STAGE_ORDER, objectsOfPlan, toWaves } from '../plan/plan.ts';
+import { objectsOfPlan, toWaves, toStages, type Plan } from '../plan/plan.ts';
 import { keyString, type ObjectKey } from '../../api/object.ts';
 
 /** Returns the digests of all renders that must remain in the render store (docs/operation/controller.md, "Renders"). */
@@ -24,13 +24,7 @@ export function rendersToKeep({ spec }: Pick<Release, 'spec'>, status: ReleaseSt
  * (docs/reference/rollout.md, "What a rollback does"). The objects keep their own wave number for the inventory.
  */
 export function inOneStep(plan: Plan): Plan {
-  const stages = STAGE_ORDER.flatMap((name) => {
-    const objects = plan.waves
-      .flatMap((wave) => wave.stages)
-      .filter((stage) => stage.name === name)
-      .flatMap((stage) => stage.objects);
-    return objects.length === 0 ? [] : [{ name, objects }];
-  });
+  const stages = toStages(objectsOfPlan(plan));
   const [lowest] = plan.waves;
   return { ...plan, waves: lowest === undefined ? [] : [{ number: lowest.number, stages }] };
 }

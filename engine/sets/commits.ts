@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import type { ReleaseSetStatus } from '../../api/set.ts';
 import { replaced, type StoredCommit, withCurrent } from '../notifications/commits.ts';
 import { conditionOf } from '../status/conditions.ts';
@@ -17,9 +17,7 @@ export function commitsOfSet(
   if (commit === undefined) return replaced(before, 'The source was changed');
   const isRolling = conditionOf(fleet?.status?.conditions, 'Converged')?.status === 'False';
   // The digests of Releases cover the files that they read, and not the commit.
-  const of = createHash('sha256')
-    .update([...latest.releases.values()].map(digestOf).join())
-    .digest('hex');
+  const of = hash('sha256', [...latest.releases.values()].map(digestOf).join());
   const isNew = before[0]?.of !== of;
   // Releases that an earlier commit has broken are no failure of the one that repairs them.
   const hasFailed =

@@ -1,4 +1,5 @@
 import { globMatches } from '../mutations/target.ts';
+import { endsOf } from '../source/pathPatterns.ts';
 
 /** Whether a path matches one of the patterns. `*` stops at a slash, and a segment `**` stands for any number of segments. */
 export function pathMatcher(patterns: readonly string[]): (path: string) => boolean {
@@ -22,18 +23,7 @@ function partsOf(pattern: string): string[] {
     .flatMap((part) => (part !== '**' && part.startsWith('**') ? ['**', part.slice(1)] : part));
 }
 
-/** Keeps the positions in the path that the pattern can have reached, so that no pattern takes long. */
 function matches(parts: readonly string[], segments: readonly string[]): boolean {
-  let reached = [0];
-  for (const part of parts) {
-    const [first] = reached;
-    if (first === undefined) return false;
-    reached =
-      part === '**'
-        ? Array.from({ length: segments.length - first + 1 }, (_, index) => first + index)
-        : reached
-            .filter((at) => at < segments.length && globMatches(part, segments[at] ?? ''))
-            .map((at) => at + 1);
-  }
-  return reached.includes(segments.length);
+  const tests = parts.map((part) => (part === '**' ? '*' : (segment: string) => globMatches(part, segment)));
+  return endsOf(tests, segments).includes(segments.length);
 }

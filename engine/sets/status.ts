@@ -3,8 +3,7 @@ import type { Fleet } from '../../api/fleet/fleet.ts';
 import { MAX_NAMED_BY_SET } from '../../api/limits.ts';
 import type { Release } from '../../api/release.ts';
 import type { ReleaseSet, ReleaseSetStatus } from '../../api/set.ts';
-import { firstLines } from '../../api/text.ts';
-import { counted } from '../health/assessment.ts';
+import { firstLines, count } from '../../api/text.ts';
 import { wantsCommits } from '../notifications/commits.ts';
 import { conditionOf, timestamp, withCondition } from '../status/conditions.ts';
 import { standingOf } from '../summary/standing.ts';
@@ -99,7 +98,7 @@ function verdictOf(
   const { conflicts, pruning, target } = decision;
   const { name, namespace = '' } = set.metadata;
   const named = (names: readonly string[]): string =>
-    `${counted(names.length, 'Release')} (${firstLines(names, NAMED).join(', ')})`;
+    `${count(names.length, 'Release')} (${firstLines(names, NAMED).join(', ')})`;
   if (conflicts.length > 0)
     return ['Conflict', [...firstLines(conflicts, NAMED), 'nothing is written or deleted'].join('\n')];
   const own = fleet !== undefined && isOwnFleet(fleet, set) ? fleet : undefined;
@@ -136,7 +135,7 @@ function verdictOf(
   const left = orphaned.length === 0 ? '' : `; no longer generated: ${named(orphaned)}`;
   return [
     'ReleasesReady',
-    `${counted(latest.releases.size, 'Release')} ready at revision ${target.version}${left}`,
+    `${count(latest.releases.size, 'Release')} ready at revision ${target.version}${left}`,
   ];
 }
 

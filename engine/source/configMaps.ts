@@ -1,13 +1,12 @@
 import { createHash } from 'node:crypto';
-import type { KubeObject } from '../../api/object.ts';
 import type { ReleaseSpec } from '../../api/release.ts';
 import { type Fetched, SourceError } from './fetched.ts';
 import { isArchive, type SourceArchive, type SourceFile } from './files.ts';
+import type { DataObject } from './variables.ts';
 
 export type ConfigMapSource = NonNullable<ReleaseSpec['source']['configMap']>;
 
-export interface ConfigMap extends KubeObject {
-  data?: Record<string, string>;
+export interface ConfigMap extends DataObject {
   binaryData?: Record<string, string>;
 }
 

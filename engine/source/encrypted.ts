@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import type { RenderProblem } from '../objects/errors.ts';
 import { manifestText, utf16Of } from './encoding.ts';
 
@@ -45,8 +45,7 @@ export function withoutKey(where: string, why?: string): RenderProblem {
 
 /** The file without the metadata of SOPS, and with a word in place of each value. The word changes with its ciphertext. */
 export function withoutCiphertext(text: string): string {
-  const word = (cipher: string): string =>
-    `SOPS${createHash('sha256').update(cipher).digest('hex').slice(0, 12)}`;
+  const word = (cipher: string): string => `SOPS${hash('sha256', cipher).slice(0, 12)}`;
   return text
     .replaceAll(/^sops:\r?\n(?:[ \t].*(?:\r?\n|$))*|^sops_.*$|^\[sops\][^]*/gm, '')
     .replace(/,\s*"sops"\s*:\s*\{[^]*\}(?=\s*\}\s*$)/, '')

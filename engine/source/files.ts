@@ -1,6 +1,6 @@
 import type { Occasion } from '../objects/kubeObject.ts';
 import { firstLines } from '../../api/text.ts';
-import { Problems } from '../objects/errors.ts';
+import { Problems, problem } from '../objects/errors.ts';
 import { manifestText } from './encoding.ts';
 
 /** A file in a source. */
@@ -66,15 +66,9 @@ export function asManifest(name: string): string {
 export function selectFiles(files: readonly SourceFile[], contentPath = '.'): TextFile[] {
   const problems = new Problems();
   const base = safePath(contentPath);
-  if (base === undefined) {
-    problems.add({
-      where: `content.path ${JSON.stringify(contentPath)}`,
-      what: 'is outside of the source',
-      remedy: 'use a path relative to its root, without ".."',
-    });
-    problems.throwIfAny();
-    return [];
-  }
+  const where = `content.path ${JSON.stringify(contentPath)}`;
+  if (base === undefined)
+    throw problem(where, 'is outside of the source', 'use a path relative to its root, without ".."');
   const selected = files
     .map((file) => ({ file, path: checkedPath(file.path, problems) }))
     .filter(({ path }) => path !== undefined && isBelow(path, base) && YAML_FILE.test(path))
@@ -86,11 +80,8 @@ export function selectFiles(files: readonly SourceFile[], contentPath = '.'): Te
     .sort((a, b) => (a.path < b.path ? -1 : a.path > b.path ? 1 : 0));
   checkTwice(selected, problems);
   if (selected.length === 0 && files.length > 0) {
-    problems.add({
-      where: `content.path ${JSON.stringify(contentPath)}`,
-      what: 'it contains no .yaml, .yml or .json file',
-      remedy: `correct the path; the source has ${listSome(files.map((file) => file.path))}`,
-    });
+    const remedy = `correct the path; the source has ${firstLines(files, 5, ({ path }) => path).join(', ')}`;
+    problems.add({ where, what: 'it contains no .yaml, .yml or .json file', remedy });
   }
   problems.throwIfAny();
   return selected;
@@ -130,10 +121,4 @@ function checkTwice(sorted: readonly TextFile[], problems: Problems): void {
     if (sorted[index + 1]?.path !== path) continue;
     problems.add({ where: path, what: 'the source contains this path twice', remedy: 'remove one of them' });
   }
-}
-
-const LISTED = 5;
-
-function listSome(paths: readonly string[]): string {
-  return firstLines(paths, LISTED).join(', ');
 }

@@ -17,38 +17,34 @@ function testOf(token: string): NamePattern[number] {
   return (sign) => ranges.some(([, from = '', to = from]) => from <= sign && sign <= to) !== isNegated;
 }
 
-/** Follows all ways at once, so that many stars take no more time than few. */
 export function matchesName(tests: NamePattern, signs: readonly string[]): boolean {
   // Most names differ at their first or last character.
   const [head = '*', tail = '*'] = [tests[0], tests.at(-1)];
   if ((head !== '*' && !head(signs[0] ?? '')) || (tail !== '*' && !tail(signs.at(-1) ?? ''))) return false;
+  return endsOf(tests, signs).includes(signs.length);
+}
+
+/** The numbers of leading items that match. Follows all ways at once, so that many stars take no more time than few. */
+export function endsOf(tests: NamePattern, items: readonly string[]): number[] {
   let ends = [0];
   for (const test of tests) {
     const [first] = ends;
-    if (first === undefined) return false;
+    if (first === undefined) break;
     ends =
       test === '*'
-        ? Array.from({ length: signs.length - first + 1 }, (_, index) => first + index)
-        : ends.filter((at) => at < signs.length && test(signs[at] ?? '')).map((at) => at + 1);
+        ? Array.from({ length: items.length - first + 1 }, (_, index) => first + index)
+        : ends.filter((at) => at < items.length && test(items[at] ?? '')).map((at) => at + 1);
   }
-  return ends.includes(signs.length);
+  return ends;
 }
 
 /**
  * Returns a function for the numbers of leading parts of a path that a pattern matches. `**` stands for any folders.
  */
 export function prefixesMatching(pattern: string): (parts: readonly string[]) => number[] {
-  const steps = pattern.split('/').map((part) => (part === '**' ? part : namePatternOf(part)));
-  return (parts) =>
-    steps.reduce(
-      (ends, step) => {
-        const [first = Infinity] = ends;
-        return step === '**'
-          ? Array.from({ length: parts.length - first + 1 }, (_, index) => first + index)
-          : ends.flatMap((at) =>
-              at < parts.length && matchesName(step, Array.from(parts[at] ?? '')) ? at + 1 : [],
-            );
-      },
-      [0],
-    );
+  const steps = pattern.split('/').map((part) => {
+    const tests = namePatternOf(part);
+    return part === '**' ? '*' : (name: string) => matchesName(tests, Array.from(name));
+  });
+  return (parts) => endsOf(steps, parts);
 }

@@ -9,3 +9,6 @@ export function hasAddress(source: Source): boolean {
 export function hasOwnRevisions(source: Source): boolean {
   return hasAddress(source) || source.flux !== undefined;
 }
+
+/** The version of a chart, as opposed to a range. */
+export const EXACT_VERSION = /^v?\d+\.\d+\.\d+(?:[-+][\w.+-]+)?$/;

@@ -1,8 +1,7 @@
 import type { KubeObject } from '../../api/object.ts';
-import type { ReleaseSpec } from '../../api/release.ts';
+import type { Content } from '../../api/release.ts';
 import { SourceError } from './fetched.ts';
 
-type Content = NonNullable<ReleaseSpec['content']>;
 /** An entry of `spec.content.variablesFrom`. */
 export type VariablesReference = NonNullable<Content['variablesFrom']>[number];
 

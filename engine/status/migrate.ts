@@ -1,4 +1,5 @@
 import type { Attempt, Release, ReleaseStatus } from '../../api/release.ts';
+import { defined } from '../objects/value.ts';
 import { conditionOf } from './conditions.ts';
 
 type Wave = NonNullable<ReleaseStatus['waves']>[number];
@@ -33,12 +34,7 @@ export function migratedStatus({ status }: Release): ReleaseStatus | undefined {
   const whole = waves.flatMap(({ completedAt, ...wave }) =>
     completedAt === undefined ? [] : [{ ...wave, applied: true, completedAt }],
   );
-  return {
-    ...status,
-    ...(status.waves === undefined ? {} : { waves: whole }),
-    ...(status.sync === undefined ? {} : { sync }),
-    ...(attempt === undefined ? {} : { attempt }),
-  };
+  return { ...status, ...defined({ waves: status.waves && whole, sync: status.sync && sync, attempt }) };
 }
 
 /** Keeps the clocks of the waves, and the request that has authorized them. */

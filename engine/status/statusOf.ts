@@ -156,12 +156,7 @@ function historyOf(
   const history = status.history ?? [];
   const [latest] = history;
   const by = sync?.recent?.find(({ id }) => id === active?.id)?.by;
-  const entry: HistoryEntry = {
-    number: (latest?.number ?? 0) + 1,
-    ...render,
-    appliedAt: now,
-    ...(by === undefined ? {} : { by }),
-  };
+  const entry = defined({ number: (latest?.number ?? 0) + 1, ...render, appliedAt: now, by });
   const all = latest?.renderRef === render.renderRef ? history : [entry, ...history];
   return all.slice(0, spec.historyLimit ?? DEFAULTS.historyLimit);
 }
@@ -188,10 +183,9 @@ export function withHooks(status: ReleaseStatus, record: HookRecord): ReleaseSta
 
 function hooksOf(record: HookRecord): Pick<Draft, 'hooks' | 'hookSync'> {
   if (record.sync === undefined) return { hooks: undefined, hookSync: undefined };
-  const hooks = record.hooks.map(({ message, ...hook }) => ({
-    ...hook,
-    ...(message === undefined ? {} : { message: cut(message) }),
-  }));
+  const hooks = record.hooks.map(({ message, ...hook }) =>
+    defined({ ...hook, message: message && cut(message) }),
+  );
   return { hooks, hookSync: record.sync };
 }
 

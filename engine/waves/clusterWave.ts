@@ -1,10 +1,10 @@
 import { firstLines } from '../../api/text.ts';
 import type { SyncStrategy } from '../../api/annotations.ts';
-import { type ConditionType, UNEXPECTED_ERROR } from '../../api/conditions.ts';
-import { formatDuration, parseDuration } from '../../api/duration.ts';
+import { UNEXPECTED_ERROR, type ConditionType } from '../../api/conditions.ts';
+import { formatDuration } from '../../api/duration.ts';
 import { DEFAULTS } from '../../api/limits.ts';
 import type { Condition, Release } from '../../api/release.ts';
-import { timeText } from './gate.ts';
+import { timeText, limitOf } from './gate.ts';
 import { labelledOwner, labelValue } from '../../api/ownership.ts';
 import { type Inputs, type InputStanding, inputStandingOf, lagsBehind, followsInputs } from './inputs.ts';
 
@@ -59,9 +59,7 @@ export function placeOf({
     strategy = DEFAULTS.syncStrategy,
     timeout,
   } = spec.syncPolicy?.waveStrategy ?? {};
-  const limitMs = timeout === undefined ? undefined : parseDuration(timeout);
-  const isBounded = strategy === 'waitForHealthyWithTimeout' && limitMs !== undefined;
-  return { wave, strategy, ...(isBounded ? { limitMs } : {}), ...(metadata && parentOf(metadata)) };
+  return { wave, strategy, ...limitOf(strategy, timeout), ...(metadata && parentOf(metadata)) };
 }
 
 /** What a new render adds to the place of its Release. Only one that has not begun waits for versions. */

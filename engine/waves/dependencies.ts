@@ -1,9 +1,10 @@
 import type { SyncStrategy } from '../../api/annotations.ts';
-import { formatDuration, parseDuration } from '../../api/duration.ts';
+import { formatDuration } from '../../api/duration.ts';
 import type { Release } from '../../api/release.ts';
 import { firstLines } from '../../api/text.ts';
 import { standingOf } from './clusterWave.ts';
 import { hasAddress } from '../source/place.ts';
+import { limitOf } from './gate.ts';
 import { type Inputs, lagsBehind, inputStandingOf } from './inputs.ts';
 
 /** An entry of `syncPolicy.dependsOn`, with its defaults. */
@@ -19,10 +20,7 @@ export interface Dependency {
 export function dependenciesOf({ metadata, spec }: Release): Dependency[] {
   return (spec.syncPolicy?.dependsOn ?? []).map(
     ({ namespace = metadata.namespace ?? '', name, strategy = 'waitForHealthy', timeout }) => {
-      const limitMs =
-        strategy === 'waitForHealthyWithTimeout' && timeout !== undefined
-          ? parseDuration(timeout)
-          : undefined;
+      const { limitMs } = limitOf(strategy, timeout);
       return { namespace, name, key: `${namespace}/${name}`, strategy, limitMs };
     },
   );

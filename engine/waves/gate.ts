@@ -1,13 +1,12 @@
+import type { FailurePolicy } from '../../api/release.ts';
 import { firstLines } from '../../api/text.ts';
 import type { SyncStrategy } from '../../api/annotations.ts';
-import { formatDuration, limitText } from '../../api/duration.ts';
+import { formatDuration, limitText, parseDuration } from '../../api/duration.ts';
 import type { HealthState } from '../../api/healthRules.ts';
 import type { StageName } from '../../api/inventory.ts';
 import { describe, type ObjectKey } from '../../api/object.ts';
-import type { ReleaseSpec } from '../../api/release.ts';
+import { defined } from '../objects/value.ts';
 import { objectsOfWave, type PlannedObject, type PlannedWave } from '../plan/plan.ts';
-
-type Rollback = NonNullable<NonNullable<ReleaseSpec['failurePolicy']>['rollback']>;
 
 /** How a failed wave changes the status of a Release. */
 export interface WaveFailure {
@@ -23,7 +22,7 @@ export interface WaveFailure {
  * @param circumstances `pinned`: a pin is applied; `canRollBack`: another healthy render is stored
  */
 export function onWaveFailure(
-  rollback: Rollback | undefined,
+  rollback: FailurePolicy['rollback'],
   { pinned, canRollBack }: { pinned: boolean; canRollBack: boolean },
 ): WaveFailure {
   if (rollback === undefined) return { applied: 'WaveFailed' };
@@ -51,6 +50,7 @@ export function gateOf(objects: readonly { strategy: SyncStrategy; timeoutMs: nu
   return { limitMs: bounded.reduce((largest, { timeoutMs }) => Math.max(largest, timeoutMs), 0) };
 }
 
+type GateWaves = Record<'waiting' | 'previous', number>;
 type ClosedGate = Exclude<GateDecision, { gate: 'open' }>;
 
 /** Maximum number of objects listed in a message. */
@@ -61,15 +61,12 @@ const NAMED = 5;
  * text does not depend on the current time, so that the status is only written if something has changed.
  * @param waves the waiting wave and the previous one
  */
-export function gateMessage(verdict: ClosedGate, waves: { waiting: number; previous: number }): string {
+export function gateMessage(verdict: ClosedGate, waves: GateWaves): string {
   return `${headline(verdict, waves)}: ${nameUnhealthy(verdict.unhealthy)}`;
 }
 
 /** Says in one sentence what a closed gate waits for, or why the wave is not applied. */
-export function gateSummary(
-  { gate, since, until }: ClosedGate,
-  { waiting, previous }: { waiting: number; previous: number },
-): string {
+export function gateSummary({ gate, since, until }: ClosedGate, { waiting, previous }: GateWaves): string {
   if (gate === 'hold' || until === undefined)
     return `Wave ${waiting} starts when wave ${previous} is healthy.`;
   return `Wave ${waiting} was not applied: wave ${previous} was not healthy within ${limitText(until - since)}.`;
@@ -80,10 +77,7 @@ export function gateFailure({ since, until = since, unhealthy }: ClosedGate): st
   return `not healthy within ${formatDuration(until - since)}: ${nameUnhealthy(unhealthy)}`;
 }
 
-function headline(
-  { gate, since, until }: ClosedGate,
-  { waiting, previous }: { waiting: number; previous: number },
-): string {
+function headline({ gate, since, until }: ClosedGate, { waiting, previous }: GateWaves): string {
   if (until === undefined) return `wave ${waiting} waits for wave ${previous} to be healthy, without limit`;
   const limit = formatDuration(until - since);
   if (gate === 'hold') {
@@ -187,4 +181,9 @@ export function judgeGate(
 /** Returns when the previous wave stopped being healthy; objects without a state count from now. */
 function lossOf(unhealthy: readonly ObservedObject[], now: number): number {
   return Math.min(...unhealthy.map(({ health }) => health?.unhealthySince ?? health?.since ?? now));
+}
+
+/** A timeout counts only with the strategy waitForHealthyWithTimeout. */
+export function limitOf(strategy: SyncStrategy, timeout = ''): Gate {
+  return defined({ limitMs: strategy === 'waitForHealthyWithTimeout' ? parseDuration(timeout) : undefined });
 }

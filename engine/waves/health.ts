@@ -1,5 +1,6 @@
 import type { InventoryEntry } from '../../api/inventory.ts';
 import type { ReleaseStatus, WaveProgress } from '../../api/release.ts';
+import { defined } from '../objects/value.ts';
 import type { ObjectHealth, ObservedObject } from './gate.ts';
 
 /**
@@ -13,10 +14,9 @@ export function waveHealth(objects: readonly ObservedObject[]): boolean | undefi
 
 /** Returns all waves in a status, whether fully or partly applied, in ascending order. */
 export function waveProgress({ waves = [], attempt }: ReleaseStatus): WaveProgress[] {
-  const whole = waves.map(({ number, resources, healthy, startedAt, completedAt }): WaveProgress => ({
-    ...{ number, resources, applied: resources, startedAt, completedAt },
-    ...(healthy === undefined ? {} : { healthy }),
-  }));
+  const whole = waves.map(({ number, resources, healthy, startedAt, completedAt }): WaveProgress =>
+    defined({ number, resources, applied: resources, startedAt, completedAt, healthy }),
+  );
   return [...whole, ...(attempt?.waves ?? [])].sort((a, b) => a.number - b.number);
 }
 

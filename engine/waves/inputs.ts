@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import type { Release, ReleaseSpec, Source } from '../../api/release.ts';
 import { canonicalJson } from '../objects/canonical.ts';
 
@@ -16,12 +16,7 @@ export function sourceInputs(
 ): Record<string, string> {
   const entry = (from: Source | undefined, read: Partial<Revised> | undefined): [string, string][] => {
     if (from === undefined || from.inline !== undefined || read?.revision === undefined) return [];
-    return [
-      [
-        `source/${createHash('sha256').update(canonicalJson(from)).digest('hex').slice(0, 16)}`,
-        read.revision,
-      ],
-    ];
+    return [[`source/${hash('sha256', canonicalJson(from)).slice(0, 16)}`, read.revision]];
   };
   return Object.fromEntries([...entry(source, own), ...entry(content?.helm?.valuesSource, values)]);
 }

@@ -3,8 +3,8 @@ import { SYNC_TIMEOUT, type SyncStrategy } from '../../api/annotations.ts';
 import { formatDuration, parseDuration, parsePositiveDuration } from '../../api/duration.ts';
 import { describe } from '../../api/object.ts';
 import type { ReleaseSpec } from '../../api/release.ts';
-import type { Plan, PlannedObject, PlannedWave } from '../plan/plan.ts';
-import { gateOf } from './gate.ts';
+import { objectsOfWave, type Plan, type PlannedObject } from '../plan/plan.ts';
+import { gateOf, limitOf } from './gate.ts';
 
 /** Number of objects that a message lists by name. */
 const NAMED = 3;
@@ -56,7 +56,7 @@ function fieldGates({ syncPolicy, mutations = [] }: ReleaseSpec): AskedGate[] {
 /** Skips the first wave, which never waits. */
 function waveGates(plan: Plan | undefined): AskedGate[] {
   return (plan?.waves ?? []).slice(1).flatMap((wave): AskedGate[] => {
-    const asking = objectsOf(wave).filter(({ strategy }) => isGated(strategy));
+    const asking = objectsOfWave(wave).filter(({ strategy }) => isGated(strategy));
     const [first] = asking;
     const gate = gateOf(asking);
     if (first === undefined || gate === undefined) return [];
@@ -131,7 +131,7 @@ function idleTimeouts({ syncPolicy, mutations = [] }: ReleaseSpec): string[] {
 function idleAnnotations({ mutations = [] }: ReleaseSpec, plan: Plan | undefined): string[] {
   const reported = new Set(mutations.map(({ waveStrategy }) => waveStrategy?.timeout));
   const idle = (plan?.waves ?? [])
-    .flatMap(objectsOf)
+    .flatMap(objectsOfWave)
     .filter(({ strategy }) => strategy !== 'waitForHealthyWithTimeout')
     .filter(
       ({ object }) =>
@@ -163,15 +163,6 @@ function endlessWait({ syncPolicy }: ReleaseSpec): string[] {
 
 function isGated(strategy: SyncStrategy | undefined): strategy is Exclude<SyncStrategy, 'waitForApplied'> {
   return strategy !== undefined && strategy !== 'waitForApplied';
-}
-
-function limitOf(strategy: SyncStrategy, timeout: string | undefined): { limitMs?: number } {
-  const limitMs = timeout === undefined ? undefined : parseDuration(timeout);
-  return strategy !== 'waitForHealthyWithTimeout' || limitMs === undefined ? {} : { limitMs };
-}
-
-function objectsOf({ stages }: PlannedWave): PlannedObject[] {
-  return stages.flatMap(({ objects }) => objects);
 }
 
 function listed(objects: readonly PlannedObject[]): string {

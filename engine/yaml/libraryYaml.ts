@@ -12,7 +12,7 @@ import {
 } from 'yaml';
 import { RENDER_LIMITS, type RenderLimits } from '../objects/limits.ts';
 import { checkKey, countLines, SyntaxProblem } from '../objects/syntax.ts';
-import { isRawNumber } from '../objects/value.ts';
+import { isRawNumber, isMap } from '../objects/value.ts';
 import { binaryText } from './binary.ts';
 import { KubernetesLexer, MISSING_INDENT } from './lexer.ts';
 import { numberKey, resolvePlain, type Scalar } from './scalar.ts';
@@ -118,6 +118,10 @@ function checkDepth(tokens: CST.Token[], maxDepth: number): void {
   }
 }
 
+function problemAt(node: ParsedNode, what: string, remedy: string): SyntaxProblem {
+  return new SyntaxProblem(node.range[0], what, remedy);
+}
+
 function tooDeep(offset: number, maxDepth: number): SyntaxProblem {
   return new SyntaxProblem(offset, `nested deeper than ${maxDepth} levels`, 'reduce the nesting');
 }
@@ -206,7 +210,7 @@ class NodeReader {
     const what = isScalar(node)
       ? `the key ${node.source} is ${typeName(key)}, not a string`
       : 'a key is not a string';
-    throw new SyntaxProblem(node.range[0], what, 'put it in quotes');
+    throw problemAt(node, what, 'put it in quotes');
   }
 
   /** Implements merge keys like go-yaml v2: merged fields override earlier fields, and later fields override them. */
@@ -214,13 +218,12 @@ class NodeReader {
     const value = this.read(node, depth);
     const sources = Array.isArray(value) ? (value as unknown[]).toReversed() : [value];
     for (const source of sources) {
-      if (typeof source !== 'object' || source === null || Array.isArray(source) || isRawNumber(source)) {
+      if (!isMap(source))
         throw new SyntaxProblem(
           offset,
           '<< can only merge maps',
           'use an alias of a map, or a list of such aliases',
         );
-      }
       Object.assign(map, source);
     }
   }
@@ -235,28 +238,20 @@ class NodeReader {
     if (fits === undefined) return withUnknownTag(node, text);
     const value = jsonScalar(node, text, isKey);
     if (fits(text, value)) return value;
-    throw new SyntaxProblem(
-      node.range[0],
-      `this value is not a valid ${tag.slice(TAG.length)}`,
-      'remove the tag',
-    );
+    throw problemAt(node, `this value is not a valid ${tag.slice(TAG.length)}`, 'remove the tag');
   }
 
   private alias(node: Alias.Parsed, depth: number): unknown {
     const target = this.anchors.get(node.source);
     if (target === undefined) {
-      throw new SyntaxProblem(
-        node.range[0],
+      throw problemAt(
+        node,
         'this alias refers to an anchor that is not defined before it',
         'replace it with the value, or put the text in quotes if it is a string that starts with *',
       );
     }
     if (this.open.has(target)) {
-      throw new SyntaxProblem(
-        node.range[0],
-        `the anchor &${node.source} contains itself`,
-        'replace the alias with the value',
-      );
+      throw problemAt(node, `the anchor &${node.source} contains itself`, 'replace the alias with the value');
     }
     if (this.aliasDepth === 0) this.aliasOffset = node.range[0];
     this.aliasDepth++;
@@ -305,24 +300,20 @@ function textOf(node: ScalarNode.Parsed): string {
 function jsonScalar(node: ScalarNode.Parsed, text: string, isKey: boolean): Scalar {
   const value = resolvePlain(text);
   if (isKey || typeof value !== 'number' || Number.isFinite(value)) return value;
-  throw new SyntaxProblem(
-    node.range[0],
-    `JSON does not support the value ${text}`,
-    'put it in quotes, or write a number',
-  );
+  throw problemAt(node, `JSON does not support the value ${text}`, 'put it in quotes, or write a number');
 }
 
 function binaryScalar(node: ScalarNode.Parsed, text: string): string {
   const value = binaryText(text);
   if (value !== undefined) return value;
-  throw new SyntaxProblem(node.range[0], 'this value is not valid base64', 'correct it, or remove !!binary');
+  throw problemAt(node, 'this value is not valid base64', 'correct it, or remove !!binary');
 }
 
 /** Kubernetes ignores the tag. If nothing follows, it is probably an unquoted password, which would become empty. */
 function withUnknownTag(node: ScalarNode.Parsed, text: string): string {
   if (text !== '' || node.type !== ScalarNode.PLAIN) return text;
-  throw new SyntaxProblem(
-    node.range[0],
+  throw problemAt(
+    node,
     'this tag has no value',
     'remove the tag, or put the text in quotes if it is a string that starts with !',
   );

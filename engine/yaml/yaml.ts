@@ -1,4 +1,4 @@
-import { RenderError, type RenderProblem } from '../objects/errors.ts';
+import { Problems, problem, type RenderProblem } from '../objects/errors.ts';
 import { RENDER_LIMITS, type RenderLimits } from '../objects/limits.ts';
 import { countLines, quote, SyntaxProblem } from '../objects/syntax.ts';
 import { parseFastYaml } from './fastYaml.ts';
@@ -27,12 +27,12 @@ export function parseYaml(
   limits: DocumentLimits & Pick<RenderLimits, 'text'> = RENDER_LIMITS,
 ): YamlDocument[] {
   const documents: YamlDocument[] = [];
-  const problems: RenderProblem[] = [];
+  const problems = new Problems();
   for (const part of parseParts(text, file, limits)) {
-    if ('problem' in part) problems.push(part.problem);
+    if ('problem' in part) problems.add(part.problem);
     else documents.push(...part.documents);
   }
-  if (problems.length > 0) throw new RenderError(problems.slice(0, 20), problems.length);
+  problems.throwIfAny();
   return documents;
 }
 
@@ -88,13 +88,8 @@ interface Part {
 
 function splitDocuments(text: string, file: string, limits: Pick<RenderLimits, 'text'>): Part[] {
   if (text.length > limits.text) {
-    throw new RenderError([
-      {
-        where: file,
-        what: `the file has ${text.length} characters, which exceeds the maximum of ${limits.text}`,
-        remedy: 'split it into several Releases',
-      },
-    ]);
+    const what = `the file has ${text.length} characters, which exceeds the maximum of ${limits.text}`;
+    throw problem(file, what, 'split it into several Releases');
   }
   const parts: Part[] = [];
   let line = 1;

@@ -1,5 +1,6 @@
 import { type KubeObject, storeKey } from '../../api/object.ts';
-import { KubeClient, type WatchEvent, type WatchScope } from '../client.ts';
+import type { KubeClient } from '../client.ts';
+import { type WatchEvent, type WatchScope } from '../client.ts';
 import { Backoff, type BackoffLimits } from '../../runtime/time/backoff.ts';
 import { type Clock, pause, type Random, systemClock, unlessAborted } from '../../runtime/time/clock.ts';
 import type { ApiResource } from '../resource.ts';

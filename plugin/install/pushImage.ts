@@ -12,10 +12,11 @@ import {
 import { dockerLogin } from '../../source/registry/dockerLogin.ts';
 import { RegistryError } from '../../source/registry/errors.ts';
 import { parseRepository } from '../../source/registry/reference.ts';
-import { digestOf, Registry } from '../../source/registry/registry.ts';
+import { Registry } from '../../source/registry/registry.ts';
 import { CliProblem, usageProblem } from '../../client/base/problem.ts';
 import { CLIENT_VERSION } from '../../client/base/version.ts';
 import type { Note } from './steps.ts';
+import { digestOf } from '../../api/storedRender.ts';
 
 export interface Push {
   /** `HOST/REPOSITORY` */

@@ -65,14 +65,8 @@ export async function buildChart(
     blind ?? (known?.superseded === true ? undefined : known) ?? nextOccasion(status, helm);
   const render = { input, revision, ...(hooks && { hooks }), ...(format !== undefined && { format }) };
   if (known?.output !== undefined && blind === undefined) {
-    const output = await stored(known.output, context);
-    return {
-      output,
-      render: withOutput(render, known.output, known.missingTypes),
-      isStored: true,
-      notes,
-      missingTypes,
-    };
+    const same = withOutput(render, known.output, known.missingTypes);
+    return { output: await stored(known.output, context), render: same, isStored: true, notes, missingTypes };
   }
   const apiVersions = [...work.input.apiVersions, ...types];
   const step = { source, work: { ...work, input: { ...work.input, apiVersions } }, revision };

@@ -1,5 +1,5 @@
 import pMap from 'p-map';
-import { groupOf, type KubeObject, versionOf } from '../../api/object.ts';
+import { groupOf, versionOf, withoutManagedFields, type KubeObject } from '../../api/object.ts';
 import { masked } from '../../engine/render/job.ts';
 import { answerOf, type Lookup } from '../../engine/chart/lookups.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
@@ -45,17 +45,16 @@ const PAGE = 50;
  * @throws SourceError
  */
 export async function answer(
-  { client, discovery }: ChartCluster,
+  cluster: ChartCluster,
   lookup: Lookup,
   { room, isBlind, asHelm }: { room: number; isBlind: boolean; asHelm: (object: KubeObject) => KubeObject },
 ): Promise<Answer> {
-  const { apiVersion, kind, namespace, name } = lookup;
+  const { kind, namespace, name } = lookup;
   const what = `${name === '' ? `the list of ${kind}` : `${kind} ${name}`}${namespace === '' ? '' : ` in ${namespace}`}`;
   const secrets: string[] = [];
   let left = room;
   const seen = (object: KubeObject): KubeObject => {
-    const { managedFields: _, ...metadata } = object.metadata;
-    const shown = asHelm({ ...object, metadata });
+    const shown = asHelm(withoutManagedFields(object));
     left -= JSON.stringify(shown).length;
     if (left < 0)
       throw new SourceError(
@@ -70,8 +69,7 @@ export async function answer(
     return { ...shown, data: Object.fromEntries(data.map(([key, value]) => [key, btoa(masked(value))])) };
   };
   try {
-    const resource = await discovery.resourceFor(groupOf(apiVersion), kind, versionOf(apiVersion));
-    const found = resource && (await read(client, resource, lookup, seen));
+    const found = await read(cluster, lookup, seen);
     return { text: answerOf(found ?? {}), secrets };
   } catch (error) {
     throw error instanceof SourceError ? error : unreadable(error, `${what}, which the chart looks up,`);
@@ -101,11 +99,12 @@ export function asIfOfHelm(
 }
 
 async function read(
-  client: KubeClient,
-  resource: ApiResource,
+  { client, discovery }: ChartCluster,
   { apiVersion, kind, namespace, name }: Lookup,
   seen: (object: KubeObject) => KubeObject,
 ): Promise<object | undefined> {
+  const resource = await discovery.resourceFor(groupOf(apiVersion), kind, versionOf(apiVersion));
+  if (resource === undefined) return undefined;
   if (name !== '') {
     if (resource.namespaced && namespace === '') return undefined;
     const object = await findLive(client, resource, resource.namespaced ? { namespace, name } : { name });
@@ -121,15 +120,11 @@ async function read(
 }
 
 /** Those of the named objects that exist. @throws SourceError */
-export async function objectsOn(
-  { client, discovery }: ChartCluster,
-  wanted: readonly Lookup[],
-): Promise<KubeObject[]> {
+export async function objectsOn(cluster: ChartCluster, wanted: readonly Lookup[]): Promise<KubeObject[]> {
   const find = async (lookup: Lookup): Promise<KubeObject[]> => {
-    const { apiVersion, kind, name } = lookup;
+    const { kind, name } = lookup;
     try {
-      const resource = await discovery.resourceFor(groupOf(apiVersion), kind, versionOf(apiVersion));
-      const found = resource && (await read(client, resource, lookup, (object) => object));
+      const found = await read(cluster, lookup, (object) => object);
       return found === undefined ? [] : [found as KubeObject];
     } catch (error) {
       throw unreadable(error, `${kind} ${name}, whose random values the takeover keeps,`);

@@ -1,6 +1,6 @@
-import { createHash } from 'node:crypto';
 import { posix } from 'node:path';
 import type { Content } from '../../api/release.ts';
+import { digestOf } from '../../api/storedRender.ts';
 import { problem } from '../../engine/objects/errors.ts';
 import { chartFolder, textOf } from '../../engine/chart/chart.ts';
 import { partOfChart } from '../../engine/chart/templates.ts';
@@ -231,12 +231,8 @@ async function withSubcharts(files: readonly SourceFile[], folder: string): Prom
  */
 export function inputDigest({ files, folder, input }: Chart, rerender: string | undefined): string {
   const { releaseName, namespace, includeCRDs, values, assignments = [] } = input;
-  const parts = files.map(({ path, content }) => `${sha256(content)} ${relativePath(folder, path)}`).sort();
-  return sha256(
+  const parts = files.map(({ path, content }) => `${digestOf(content)} ${relativePath(folder, path)}`).sort();
+  return digestOf(
     JSON.stringify([parts, values, releaseName, namespace, includeCRDs, rerender ?? '', ...assignments]),
   );
-}
-
-export function sha256(content: string | Uint8Array): string {
-  return `sha256:${createHash('sha256').update(content).digest('hex')}`;
 }

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { posix } from 'node:path';
 import { valueAt } from '../../engine/objects/pointer.ts';
 import { textOf, type ChartOutput } from '../../engine/chart/chart.ts';
-import { type PackedRender, packRender } from '../../api/storedRender.ts';
+import { packRender, digestOf, type PackedRender } from '../../api/storedRender.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { type HelmRecord, isRecorded, readRecord, type Recorded } from '../../engine/chart/helmRecord.ts';
 import { Takeover } from '../../engine/chart/takeover.ts';
@@ -11,7 +11,7 @@ import type { ChartParts, Files } from '../../engine/source/fetched.ts';
 import type { TextFile } from '../../engine/source/files.ts';
 import { valuesIn } from '../../engine/source/redaction.ts';
 import { type Decryption, withDecryption } from '../sops/decryption.ts';
-import { type Chart, chartIn, type ChartWork, inputDigest, sha256 } from './files.ts';
+import { chartIn, inputDigest, type Chart, type ChartWork } from './files.ts';
 import {
   type ChartState,
   isRepeatable,
@@ -162,5 +162,5 @@ function packed(texts: readonly TextFile[], secrets: readonly string[]): PackedR
   const text = JSON.stringify(texts);
   // The texts may have values in a form that cannot be recognized, so that readers must know that there are any.
   const hidden = secrets.length === 0 ? [] : [randomUUID(), ...valuesIn(text, secrets)];
-  return packRender(sha256(text), { text, hidden });
+  return packRender(digestOf(text), { text, hidden });
 }

@@ -1,7 +1,7 @@
 import { posix } from 'node:path';
 import type { Content } from '../../api/release.ts';
 import { canonicalJson } from '../../engine/objects/canonical.ts';
-import { Problems } from '../../engine/objects/errors.ts';
+import { Problems, type RenderProblem } from '../../engine/objects/errors.ts';
 import { isMap } from '../../engine/objects/value.ts';
 import { textOf } from '../../engine/chart/chart.ts';
 import {
@@ -46,6 +46,9 @@ interface Origin {
   /** Comes before its paths in messages. */
   label: string;
 }
+
+/** A kustomization that is being read, and those that have led to it. */
+type Visit = { origin: Origin; folder: string; where: string; above: readonly string[] };
 
 /** A file that kustomize will read. */
 export interface StagedFile extends SourceFile {
@@ -269,15 +272,7 @@ export class Stage {
   }
 
   /** @returns the reference for kustomize */
-  async #follow(
-    { field, text }: Reference,
-    {
-      origin,
-      folder,
-      where,
-      above,
-    }: { origin: Origin; folder: string; where: string; above: readonly string[] },
-  ): Promise<string> {
+  async #follow({ field, text }: Reference, { origin, folder, where, above }: Visit): Promise<string> {
     const local = posix.join(folder, text, '.');
     const remote =
       origin.tree.kindOf(local) === undefined ? remoteBaseOf(text, FOLDER_LISTS.has(field)) : undefined;
@@ -348,7 +343,7 @@ function quoted(text: string): string {
   return JSON.stringify(withoutUrlSecrets(text).slice(0, 200));
 }
 
-function outside(where: string, path: string): { where: string; what: string; remedy: string } {
+function outside(where: string, path: string): RenderProblem {
   return {
     where,
     what: `${quoted(path)} is not in the source, but outside of it`,

@@ -44,14 +44,8 @@ export async function fetchBases(
           : /^(?:[\da-f]{40}|[\da-f]{64})$/.test(ref)
             ? { commit: ref }
             : { branch: ref };
-      bases.push({
-        ...(await fetch(
-          kind === 'git' ? { git: { ...common, ...version } } : { http: common },
-          base,
-          bases.length,
-        )),
-        base,
-      });
+      const source = kind === 'git' ? { git: { ...common, ...version } } : { http: common };
+      bases.push({ ...(await fetch(source, base, bases.length)), base });
     }
   }
 }

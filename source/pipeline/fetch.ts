@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { MAX_DEPENDENCIES } from '../../api/limits.ts';
 import type { ChartDependency, Release, Source } from '../../api/release.ts';
 import { addressOf, type Dependency, remoteFor } from '../../engine/chart/dependencies.ts';
@@ -11,6 +11,7 @@ import {
   type Keys,
   SourceError,
 } from '../../engine/source/fetched.ts';
+import { EXACT_VERSION } from '../../engine/source/place.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { openSource } from '../read/kinds.ts';
 import type { IndexEntry } from '../remote/chartIndex.ts';
@@ -71,9 +72,7 @@ export async function fetchWhole(
     ...{ ...own, own, type, dependencies, bases },
     ...(keys && { keys }),
     ...(values && { values, revision: `${own.revision}, values ${values.revision}` }),
-    digest: createHash('sha256')
-      .update(JSON.stringify([digests, keys]))
-      .digest('hex'),
+    digest: hash('sha256', JSON.stringify([digests, keys])),
   };
 }
 
@@ -154,7 +153,7 @@ async function fetchDependencies(
     const known = recorded.find(
       (one) => one.name === name && publicUrl(one.repository) === publicUrl(url) && one.range === range,
     );
-    const version = known?.version ?? (EXACT.test(range) ? range : undefined);
+    const version = known?.version ?? (EXACT_VERSION.test(range) ? range : undefined);
     const chart = {
       url,
       name,
@@ -174,8 +173,6 @@ async function fetchDependencies(
   }
   return fetched;
 }
-
-const EXACT = /^v?\d+\.\d+\.\d+(?:[-+][\w.+-]+)?$/;
 
 /** The advice of a kind of source is about `spec.source`. */
 async function named<Result>(what: string, fetching: Promise<Result>): Promise<Result> {

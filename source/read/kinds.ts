@@ -1,20 +1,14 @@
 import type { ReleaseSpec, Source } from '../../api/release.ts';
 import { type Fetched, SourceError } from '../../engine/source/fetched.ts';
-import type { KubeClient } from '../../kube/client.ts';
 import { labelSelectorText } from '../../kube/find.ts';
 import { type ApiResource, CONFIG_MAPS, SECRETS } from '../../kube/resource.ts';
 import type { Remote } from '../remote/remote.ts';
 import { fluxRemoteOf, fluxResource } from './flux.ts';
-import { secretOf } from './secretOf.ts';
+import { secretOf, type Place } from './secretOf.ts';
 import { withoutUrlSecrets } from '../../engine/source/urlSecrets.ts';
 
 /** Objects in the namespace of a Release: one by its name, or several by their labels. */
 export type Watched = { type: ApiResource } & ({ name: string } | { labelSelector: string });
-
-interface Place {
-  client: KubeClient;
-  namespace: string;
-}
 
 interface SourceKind<Spec> {
   /** On one line, such as `git https://… (branch main)`. */

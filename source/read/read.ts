@@ -18,6 +18,7 @@ import {
 import type { KubeClient } from '../../kube/client.ts';
 import { findLive, findObjects, labelSelectorText } from '../../kube/find.ts';
 import { CONFIG_MAPS, SECRETS } from '../../kube/resource.ts';
+import type { Place } from './secretOf.ts';
 import { unreadable } from './unreadable.ts';
 
 /**
@@ -26,13 +27,10 @@ import { unreadable } from './unreadable.ts';
  */
 export async function fetchConfigMaps(
   source: ConfigMapSource,
-  { client, namespace }: { client: KubeClient; namespace: string },
+  { client, namespace }: Place,
 ): Promise<Fetched> {
-  const at = {
-    namespace,
-    labelSelector: labelSelectorText(source.selector ?? {}),
-  };
-  const sought = { ...source, namespace: at.namespace, limit: MAX_CONFIG_MAPS };
+  const at = { namespace, labelSelector: labelSelectorText(source.selector ?? {}) };
+  const sought = { ...source, namespace, limit: MAX_CONFIG_MAPS };
   const found = await findObjects<ConfigMap>(client, CONFIG_MAPS, sought).catch((error: unknown) => {
     throw unreadable(error, `the source ${describeConfigMaps(source, at)}`);
   });

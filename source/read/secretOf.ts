@@ -10,10 +10,10 @@ import { hasCredentials, parseGitUrl } from '../../engine/source/gitUrl.ts';
 /** The credentials of a source outside of the cluster. @throws SourceError if its Secret does not exist, or its URL has any */
 export async function secretOf(
   { url, secretRef }: { url: string; secretRef?: { name: string } },
-  { client, namespace }: { client: KubeClient; namespace: string },
+  place: Place,
 ): Promise<SourceSecret | undefined> {
   refuseCredentials(url);
-  return secretRef && (await readSecret(client, namespace, secretRef.name));
+  return secretRef && (await readSecret(place, secretRef.name));
 }
 
 /** Everyone who can read the Release, its events or the log would see them. */
@@ -27,15 +27,33 @@ function refuseCredentials(address: string): void {
   );
 }
 
-async function readSecret(client: KubeClient, namespace: string, name: string): Promise<SourceSecret> {
-  const what = `Secret ${name} in ${namespace} (from secretRef)`;
+async function readSecret(place: Place, name: string): Promise<SourceSecret> {
+  const what = `Secret ${name} in ${place.namespace} (from secretRef)`;
+  const data = await secretData(place, name, what);
+  if (data === undefined) throw new SourceError(`${what} does not exist: create it, or correct the name`);
+  return {
+    name,
+    values: new Map(data.map(([key, value]) => [key, Buffer.from(value, 'base64').toString()])),
+  };
+}
+
+/** Where the objects of a source are, and who reads them. */
+export interface Place {
+  client: KubeClient;
+  namespace: string;
+}
+
+/**
+ * The keys of a Secret with their encoded values; undefined if it does not exist.
+ * @throws SourceError that names it as `what`
+ */
+export async function secretData(
+  { client, namespace }: Place,
+  name: string,
+  what: string,
+): Promise<[string, string][] | undefined> {
   const secret = await findLive<DataObject>(client, SECRETS, { namespace, name }).catch((error: unknown) => {
     throw unreadable(error, what);
   });
-  if (secret === undefined) throw new SourceError(`${what} does not exist: create it, or correct the name`);
-  const values = Object.entries(secret.data ?? {}).map(([key, value]): [string, string] => [
-    key,
-    Buffer.from(value, 'base64').toString(),
-  ]);
-  return { name, values: new Map(values) };
+  return secret && Object.entries(secret.data ?? {});
 }

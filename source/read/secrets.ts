@@ -2,27 +2,16 @@ import { createHash } from 'node:crypto';
 import pMap from 'p-map';
 import { type Fetched, SourceError } from '../../engine/source/fetched.ts';
 import { isArchive } from '../../engine/source/files.ts';
-import type { DataObject } from '../../engine/source/variables.ts';
-import type { KubeClient } from '../../kube/client.ts';
-import { findLive } from '../../kube/find.ts';
-import { SECRETS } from '../../kube/resource.ts';
-import { unreadable } from './unreadable.ts';
+import { secretData, type Place } from './secretOf.ts';
 
 const CONCURRENCY = 4;
 
 /** Reads the files in Secrets (docs/reference/source-kinds.md, "secret"). @throws SourceError if one of them cannot be read */
-export async function fetchSecrets(
-  names: readonly string[],
-  { client, namespace }: { client: KubeClient; namespace: string },
-): Promise<Fetched> {
+export async function fetchSecrets(names: readonly string[], place: Place): Promise<Fetched> {
   const read = async (name: string): Promise<[string, string][]> => {
-    const what = `the source Secret ${name} in ${namespace}`;
-    const secret = await findLive<DataObject>(client, SECRETS, { namespace, name }).catch(
-      (error: unknown) => {
-        throw unreadable(error, what);
-      },
-    );
-    if (secret !== undefined) return Object.entries(secret.data ?? {});
+    const what = `the source Secret ${name} in ${place.namespace}`;
+    const data = await secretData(place, name, what);
+    if (data !== undefined) return data;
     throw new SourceError(
       `${what} does not exist: create it, or upload the files again with kubectl convoy apply`,
     );

@@ -1,7 +1,8 @@
 import { RegistryError } from './errors.ts';
-import { digestOf, type Registry } from './registry.ts';
+import { type Registry } from './registry.ts';
 import { headerOf } from '../../runtime/web/exchange.ts';
 import { jsonObjectIn } from '../../api/json.ts';
+import { digestOf } from '../../api/storedRender.ts';
 
 /** A reference to a blob in a manifest. */
 export interface Descriptor {
@@ -133,11 +134,6 @@ export async function deleteManifest(registry: Registry, reference: string): Pro
   await registry.send({ method: 'DELETE', at: `manifests/${reference}` }, [200, 202, 204, 404]);
 }
 
-/** @throws RegistryError */
-async function hasBlob(registry: Registry, digest: string): Promise<boolean> {
-  return (await registry.send({ method: 'HEAD', at: `blobs/${digest}` }, [200, 404])).status === 200;
-}
-
 /**
  * Returns the content of a blob after verifying its digest.
  * @returns undefined if it does not exist
@@ -167,7 +163,8 @@ export async function downloadBlob(
 /** Uploads a blob unless it exists. @returns true if it was uploaded @throws RegistryError */
 export async function putBlob(registry: Registry, content: Uint8Array): Promise<boolean> {
   const digest = digestOf(content);
-  if (await hasBlob(registry, digest)) return false;
+  const { status } = await registry.send({ method: 'HEAD', at: `blobs/${digest}` }, [200, 404]);
+  if (status === 200) return false;
   const begun = await registry.send({ method: 'POST', at: 'blobs/uploads/', body: new Uint8Array() }, [202]);
   const location = URL.parse(headerOf(begun, 'location') ?? '', registry.urlOf('blobs/uploads/').href);
   if (location === null)

@@ -8,15 +8,11 @@ export class RegistryError extends Error {
 
   constructor(
     message: string,
-    {
-      status,
-      cause,
-      retryAfterMs,
-    }: { status?: number; cause?: unknown; retryAfterMs?: number | undefined } = {},
+    options: { status?: number; cause?: unknown; retryAfterMs?: number | undefined } = {},
   ) {
-    super(message, { cause });
-    this.status = status;
-    this.retryAfterMs = retryAfterMs;
+    super(message, { cause: options.cause });
+    this.status = options.status;
+    this.retryAfterMs = options.retryAfterMs;
   }
 }
 

@@ -1,4 +1,3 @@
-import { createHash } from 'node:crypto';
 import { setTimeout as delay } from 'node:timers/promises';
 import { backoffDelay } from '../../runtime/time/backoff.ts';
 import { NoResponse } from '../../runtime/web/errors.ts';
@@ -161,11 +160,7 @@ export class Registry {
     if (method === 'GET' || method === 'HEAD')
       return await follow(this.#agent, message, { origin, authorization });
     const own = message.url.origin === origin ? authorization : {};
-    return await this.#exchange({ ...message, headers: { ...message.headers, ...own } });
-  }
-
-  async #exchange(message: Message): Promise<Answer> {
-    return await exchange(this.#agent, message);
+    return await exchange(this.#agent, { ...message, headers: { ...message.headers, ...own } });
   }
 
   #limit(): AbortSignal {
@@ -203,11 +198,6 @@ export class Registry {
     const { origin, pathname } = this.urlOf(at);
     return `registry ${this.repository.host}: ${method} ${origin}${pathname}`;
   }
-}
-
-/** `sha256:<hex>` */
-export function digestOf(content: Uint8Array): string {
-  return `sha256:${createHash('sha256').update(content).digest('hex')}`;
 }
 
 function isTemporary(error: unknown): boolean {

@@ -39,7 +39,7 @@ const KEYS: Readonly<Record<keyof SourceCredentials, readonly string[]>> = {
 /** @throws SourceError if the Secret has none of the keys that such a source reads */
 export function credentialsOf(
   secret: SourceSecret | undefined,
-  read: readonly (keyof SourceCredentials)[],
+  read = Object.keys(KEYS) as readonly (keyof SourceCredentials)[],
 ): SourceCredentials {
   if (secret === undefined) return {};
   const found = credentialsIfAny(secret, read);

@@ -37,20 +37,10 @@ const OPTIONS = {
   'gc.auto': '0',
 };
 
-const APP = ['appId', 'appInstallation', 'appKey', 'appApi'] as const;
-
 /** A git repository, read by the program git. */
 export function gitRemote(source: GitSource, secret: SourceSecret | undefined): Remote {
   const { url, branch, tag, semver, commit } = source;
-  const credentials = credentialsOf(secret, [
-    'username',
-    'password',
-    'token',
-    'ca',
-    'sshKey',
-    'knownHosts',
-    ...APP,
-  ]);
+  const credentials = credentialsOf(secret);
   const server = parseGitUrl(url);
   if (server === null) throw new SourceError('spec.source.git.url is not a valid URL: correct it');
   return {

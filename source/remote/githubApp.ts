@@ -1,4 +1,4 @@
-import { createHash, sign } from 'node:crypto';
+import { hash, sign } from 'node:crypto';
 import { LRUCache } from 'lru-cache';
 import { SourceError } from '../../engine/source/fetched.ts';
 import { WebAgent } from '../../runtime/web/agent.ts';
@@ -22,9 +22,7 @@ export async function appLogin(
 ): Promise<SourceCredentials> {
   const { appId = '', appInstallation, appKey = '', appApi = 'https://api.github.com', ca } = credentials;
   const [, owner = '', name = ''] = repository.pathname.replace(/\.git\/?$/, '').split('/');
-  const id = createHash('sha256')
-    .update(JSON.stringify([appId, appInstallation ?? owner, appKey, appApi, ca]))
-    .digest('hex');
+  const id = hash('sha256', JSON.stringify([appId, appInstallation ?? owner, appKey, appApi, ca]));
   let password = tokens.get(id);
   if (password === undefined) {
     const agent = new WebAgent({ networks: options.networks, ca });

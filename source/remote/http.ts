@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import type { Release } from '../../api/release.ts';
+import { defined } from '../../engine/objects/value.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
 import { NoResponse } from '../../runtime/web/errors.ts';
 import { WebAgent } from '../../runtime/web/agent.ts';
@@ -80,15 +81,8 @@ async function get(
   const agent = new WebAgent({ networks, ca: credentials.ca });
   const authorization = authorizationOf(credentials);
   const { etag } = last ?? {};
-  const headers = {
-    'user-agent': 'convoy',
-    ...(accept !== undefined && { accept }),
-    ...(etag !== undefined && { 'if-none-match': etag }),
-  };
-  const own = {
-    origin: new URL(url).origin,
-    authorization: authorization === undefined ? {} : { authorization },
-  };
+  const headers = defined({ 'user-agent': 'convoy', accept, 'if-none-match': etag });
+  const own = { origin: new URL(url).origin, authorization: defined({ authorization }) };
   try {
     return await follow(
       agent,

@@ -1,4 +1,5 @@
 import type { Release, Source } from '../../api/release.ts';
+import { omit } from '../../engine/objects/value.ts';
 import type { Generated } from '../../engine/sets/expand.ts';
 import { withDigest } from '../../engine/revisions/revision.ts';
 import type { Latest } from '../../engine/sets/target.ts';
@@ -60,13 +61,10 @@ export async function pinned(
   const [releases, origins] = [new Map<string, Release>(), new Map<string, string>()];
   for (const { release, origins: images, own, values } of all) {
     const pins = [own, values].filter((one) => one !== undefined);
+    const contents = pins.map(({ content }) => content.id);
     releases.set(
       release.metadata.name,
-      withDigest(
-        release,
-        withSources(release.spec, own, values),
-        pins.map(({ content }) => content.id),
-      ),
+      withDigest(release, withSources(release.spec, own, values), contents),
     );
     origins.set(release.metadata.name, [...images, ...pins.map(({ origin }) => origin)].join('+') || ofSpec);
   }
@@ -94,24 +92,25 @@ function isMoving({ git, oci, chart }: Source): boolean {
 function pinOf({ git, oci, chart }: Source, revision: string): Pin {
   const at = revision.lastIndexOf('@');
   const [name, digest] = [revision.slice(0, Math.max(0, at)), revision.slice(at + 1)];
-  const fixed = <Spec extends object>(spec: Spec): Spec =>
-    Object.fromEntries(
-      Object.entries(spec).filter(([field]) => !['branch', 'tag', 'semver'].includes(field)),
-    ) as Spec;
+
   if (git !== undefined) {
     const commit = digest.slice(digest.indexOf(':') + 1);
     return {
-      source: { git: { ...fixed(git), commit } },
+      source: { git: { ...omit(git, 'branch', 'tag', 'semver'), commit } },
       origin: commit.slice(0, 7),
       content: { id: commit },
     };
   }
   if (oci !== undefined)
-    return { source: { oci: { ...fixed(oci), digest } }, origin: name, content: { id: digest } };
+    return {
+      source: { oci: { ...omit(oci, 'tag', 'semver'), digest } },
+      origin: name,
+      content: { id: digest },
+    };
   // Tags have `_` for the `+` of a version.
   const version = name.replace('_', '+');
   return {
-    source: chart === undefined ? {} : { chart: { ...fixed(chart), version } },
+    source: chart === undefined ? {} : { chart: { ...omit(chart, 'semver'), version } },
     origin: version,
     content: { id: version },
   };

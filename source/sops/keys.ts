@@ -1,10 +1,7 @@
 import type { Release } from '../../api/release.ts';
 import type { Keys } from '../../engine/source/fetched.ts';
-import type { DataObject } from '../../engine/source/variables.ts';
 import type { KubeClient } from '../../kube/client.ts';
-import { findLive } from '../../kube/find.ts';
-import { SECRETS } from '../../kube/resource.ts';
-import { unreadable } from '../read/unreadable.ts';
+import { secretData } from '../read/secretOf.ts';
 
 /** The keys in the output of `age-keygen`. */
 export function identitiesIn(text: string): string[] {
@@ -24,10 +21,8 @@ export async function fetchKeys(
   if (name === undefined) return undefined;
   const { namespace = '' } = metadata;
   const from = `Secret ${name} in ${namespace}`;
-  const secret = await findLive<DataObject>(client, SECRETS, { namespace, name }).catch((error: unknown) => {
-    throw unreadable(error, `${from} (from spec.content.decryption)`);
-  });
-  const identities = Object.entries(secret?.data ?? {})
+  const secret = await secretData({ client, namespace }, name, `${from} (from spec.content.decryption)`);
+  const identities = (secret ?? [])
     .filter(([key]) => key.endsWith('.agekey'))
     .flatMap(([, value]) => identitiesIn(Buffer.from(value, 'base64').toString()));
   const lack = secret === undefined ? 'does not exist' : 'has no age key under a name that ends in .agekey';

@@ -3,8 +3,9 @@ import { copyFile, mkdir, readFile, symlink, writeFile } from 'node:fs/promises'
 import { join } from 'node:path';
 import { MANIFEST_TYPE, putBlob, putManifest } from '../../source/registry/content.ts';
 import { parseRepository } from '../../source/registry/reference.ts';
-import { digestOf, Registry } from '../../source/registry/registry.ts';
+import { Registry } from '../../source/registry/registry.ts';
 import { writeLayer } from '../../tools/image/layer.ts';
+import { digestOf } from '../../api/storedRender.ts';
 
 /** Has the programs of busybox, and serves HTTP on port 9898 unless it gets a command. */
 export const BOX = 'example.com/box:1';

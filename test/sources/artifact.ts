@@ -6,7 +6,8 @@ import {
   putManifest,
 } from '../../source/registry/content.ts';
 import { parseRepository } from '../../source/registry/reference.ts';
-import { digestOf, Registry } from '../../source/registry/registry.ts';
+import { Registry } from '../../source/registry/registry.ts';
+import { digestOf } from '../../api/storedRender.ts';
 
 export interface Layer {
   mediaType: string;

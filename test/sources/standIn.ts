@@ -6,11 +6,11 @@ import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import { AllowedNetworks } from '../../runtime/web/allowedNetworks.ts';
 import { filesOf } from '../../source/read/unpack.ts';
-import { digestOf } from '../../source/registry/registry.ts';
 import type { SourceSecret } from '../../source/remote/credentials.ts';
 import type { FetchOptions, Remote } from '../../source/remote/remote.ts';
 import { CertificateAuthority } from '../controlplane/certificates.ts';
 import { listening, PROXIED_HOST } from '../support/loginProxy.ts';
+import { digestOf } from '../../api/storedRender.ts';
 
 /** An empty folder for the rest of the test. */
 export async function testFolder(): Promise<string> {

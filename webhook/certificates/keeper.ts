@@ -1,10 +1,11 @@
+import type { DataObject } from '../../engine/source/variables.ts';
 import type { KubeClient, ObjectName } from '../../kube/client.ts';
 import { SECRETS } from '../../kube/resource.ts';
 import { isAlreadyExists, isConflict } from '../../kube/transport/errors.ts';
 import type { Log } from '../../runtime/program/log.ts';
 import { fromData, type Material, namesOf, toData, validityOf } from './material.ts';
 import { nextStep, type Step } from './schedule.ts';
-import type { Secret, SecretWatch } from './secret.ts';
+import type { SecretWatch } from './secret.ts';
 import { newPath, takeStep } from './steps.ts';
 
 export interface KeeperOptions {
@@ -61,7 +62,7 @@ export class CertificateKeeper {
     return undefined;
   }
 
-  async #take(step: Step, material: Material | undefined, secret: Secret | undefined): Promise<void> {
+  async #take(step: Step, material: Material | undefined, secret: DataObject | undefined): Promise<void> {
     const { names, lifetimeMs, now, log } = this.#options;
     const made = await takeStep(step, material, { names, lifetimeMs }, now());
     try {
@@ -74,7 +75,7 @@ export class CertificateKeeper {
     }
   }
 
-  async #write(material: Material, secret: Secret | undefined): Promise<void> {
+  async #write(material: Material, secret: DataObject | undefined): Promise<void> {
     const { client, at } = this.#options;
     const data = toData(material);
     if (secret !== undefined) {

@@ -33,13 +33,8 @@ const KEYS = {
 } as const;
 
 /** Returns the data of the Secret. Missing values are null, so that a merge patch removes them. */
-export function toData({
-  authority,
-  next,
-  previous,
-  serving,
-  secretPath,
-}: Material): Record<string, string | null> {
+export function toData(material: Material): Record<string, string | null> {
+  const { authority, next, previous, serving, secretPath } = material;
   return {
     [KEYS.cert]: encoded(serving.cert),
     [KEYS.key]: encoded(serving.key),

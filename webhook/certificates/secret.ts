@@ -1,9 +1,5 @@
-import type { KubeObject } from '../../api/object.ts';
+import type { DataObject } from '../../engine/source/variables.ts';
 import type { Reflector } from '../../kube/watch/reflector.ts';
 
-export interface Secret extends KubeObject {
-  data?: Record<string, string>;
-}
-
 /** Has the one Secret of the certificates, if that exists. */
-export type SecretWatch = Pick<Reflector<Secret>, 'hasSynced' | 'list' | 'run'>;
+export type SecretWatch = Pick<Reflector<DataObject>, 'hasSynced' | 'list' | 'run'>;

@@ -17,18 +17,16 @@ export async function takeStep(
     const authority = await newAuthority();
     return { authority, serving: await issue(authority), secretPath: newPath() };
   }
-  const { authority, next, previous, serving, secretPath } = material;
+  const { authority, next, serving, secretPath } = material;
   if (step === 'announce') return { ...material, next: await newAuthority() };
   if (step === 'promote' && next !== undefined)
     return { authority: next, serving: await issue(next), previous: authority.cert, secretPath };
   return {
-    authority,
+    ...material,
     secretPath: secretPath === '' ? newPath() : secretPath,
     // Keep the names of the old certificate. Otherwise replicas with different names, as during an update,
     // would replace each other's certificate forever.
     serving: step === 'issue' ? await issue(authority, namesOf(serving.cert)) : serving,
-    ...(next === undefined ? {} : { next }),
-    ...(previous === undefined ? {} : { previous }),
   };
 }
 

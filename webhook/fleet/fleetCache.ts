@@ -15,7 +15,8 @@ import { planWaves } from '../../engine/fleet/members/waves.ts';
 import { conditionOf } from '../../engine/status/conditions.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { NAMESPACES } from '../../kube/resource.ts';
-import { Reflector, reflectorOf, type ReflectorFault } from '../../kube/watch/reflector.ts';
+import type { Reflector } from '../../kube/watch/reflector.ts';
+import { reflectorOf, type ReflectorFault } from '../../kube/watch/reflector.ts';
 import { type VersionPlace, versionPlaceOf } from '../../engine/members/versionPatch.ts';
 
 /** Knows which version a new member of a Fleet has to start with. Until its lists are complete, the controller corrects members. */
@@ -123,7 +124,9 @@ export class FleetCache {
       ),
       ...(blind.length === 0
         ? []
-        : [`spec.members: the gate cannot check Release ${named(blind)}: set spec.healthAssessment`]),
+        : [
+            `spec.members: the gate cannot check Release ${firstLines(blind, 5).join(', ')}: set spec.healthAssessment`,
+          ]),
     ];
   }
 
@@ -144,11 +147,4 @@ export class FleetCache {
   get #all() {
     return [this.#fleets, this.#rollouts, this.#waves, this.#namespaces];
   }
-}
-
-/** Names in one warning. */
-const MAX_NAMED = 5;
-
-function named(names: readonly string[]): string {
-  return firstLines(names, MAX_NAMED).join(', ');
 }

@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import { FLEET_MANAGER } from '../../api/group.ts';
 import { groupOf, versionOf } from '../../api/object.ts';
@@ -41,8 +41,7 @@ export function memberWebhooks(fleets: readonly Fleet[]): { name: string }[] {
           },
         ],
       };
-      const name =
-        createHash('sha256').update(JSON.stringify(webhook)).digest('hex').slice(0, 16) + MEMBER_WEBHOOKS;
+      const name = hash('sha256', JSON.stringify(webhook)).slice(0, 16) + MEMBER_WEBHOOKS;
       return [name, { name, ...webhook }] as const;
     },
   );

@@ -18,7 +18,8 @@ export function annotationPatch(
   present: Readonly<Record<string, string>> | undefined,
   wanted: WantedAnnotations,
 ): PatchOperation[] {
-  const changes = Object.entries(wanted).filter(([name, value]) => valueOf(present, name) !== value);
+  const before = new Map(Object.entries(present ?? {}));
+  const changes = Object.entries(wanted).filter(([name, value]) => before.get(name) !== value);
   if (changes.length === 0) return [];
   // A JSON patch can add a member only to an existing map.
   if (present === undefined) return [{ op: 'add', path: ANNOTATIONS, value: Object.fromEntries(changes) }];
@@ -26,8 +27,4 @@ export function annotationPatch(
     const path = `${ANNOTATIONS}/${escapedKey(name)}`;
     return value === undefined ? { op: 'remove', path } : { op: 'add', path, value };
   });
-}
-
-function valueOf(present: Readonly<Record<string, string>> | undefined, name: string): string | undefined {
-  return present !== undefined && Object.hasOwn(present, name) ? present[name] : undefined;
 }

@@ -19,11 +19,10 @@ const MAX_WARNING = 250;
 
 /** Returns the AdmissionReview that answers a request. */
 export function reviewResponse(uid: string, verdict: AdmissionDecision): object {
-  return {
-    apiVersion: ADMISSION_API_VERSION,
-    kind: 'AdmissionReview',
-    response: { uid, allowed: verdict.allowed, ...warnings(verdict), ...outcome(verdict) },
-  };
+  const { allowed, warnings = [] } = verdict;
+  const warned = warnings.length > 0 && { warnings: firstLines(warnings, MAX_WARNINGS, oneLine) };
+  const response = { uid, allowed, ...warned, ...outcome(verdict) };
+  return { apiVersion: ADMISSION_API_VERSION, kind: 'AdmissionReview', response };
 }
 
 function outcome(verdict: AdmissionDecision): object {
@@ -34,10 +33,6 @@ function outcome(verdict: AdmissionDecision): object {
   const { patch = [] } = verdict;
   if (patch.length === 0) return {};
   return { patchType: 'JSONPatch', patch: Buffer.from(JSON.stringify(patch)).toString('base64') };
-}
-
-function warnings({ warnings: all = [] }: AdmissionDecision): { warnings?: string[] } {
-  return all.length === 0 ? {} : { warnings: firstLines(all, MAX_WARNINGS, oneLine) };
 }
 
 /** Warnings are sent in an HTTP header, which cannot contain line breaks. */

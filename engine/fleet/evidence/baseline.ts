@@ -2,6 +2,7 @@ import { parseDuration } from '../../../api/duration.ts';
 import type { FleetSpec } from '../../../api/fleet/fleet.ts';
 import type { FleetRollout } from '../../../api/fleet/rollout.ts';
 import type { FleetWaveMember } from '../../../api/fleet/wave.ts';
+import { defined } from '../../objects/value.ts';
 import { type Baseline, isMeasured, levelsOf } from './judge.ts';
 import type { Member } from '../members/member.ts';
 import type { Memory, Remembered } from './memory.ts';
@@ -70,12 +71,8 @@ export function keptOf(
 /** What a member had before its update. */
 export function beforeUpdate(record: FleetWaveMember): NonNullable<FleetWaveMember['kept']> {
   const { baseline, exempt, failedBefore, mustRecover, render } = record;
-  return {
-    ...(baseline !== undefined && { baseline }),
-    ...(exempt !== undefined && { exempt }),
-    ...(failedBefore === true && mustRecover !== true && { failedBefore }),
-    ...(render !== undefined && { render }),
-  };
+  const isOld = failedBefore === true && mustRecover !== true;
+  return defined({ baseline, exempt, ...(isOld && { failedBefore }), render });
 }
 
 function hasControl({ gate }: FleetSpec): boolean {

@@ -54,3 +54,8 @@ export function areTooManyUnreachable({ unreachable, maxUnreachable }: Behind): 
 export function haveTooManyFailed({ failed, maxFailed }: Behind): boolean {
   return failed.length > maxFailed;
 }
+
+/** How many of the members that the gate checks may fail it. */
+export function mayFail({ gate }: FleetSpec, members: number): number {
+  return allowed(gate?.maxFailing ?? FLEET_DEFAULTS.maxFailing, members, 'down');
+}

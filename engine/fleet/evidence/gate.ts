@@ -1,7 +1,6 @@
 import type { FleetSpec } from '../../../api/fleet/fleet.ts';
 import type { FleetRollout } from '../../../api/fleet/rollout.ts';
-import { FLEET_DEFAULTS } from '../../../api/limits.ts';
-import { allowed, isAway } from './budget.ts';
+import { isAway, mayFail } from './budget.ts';
 import type { Memory } from './memory.ts';
 import { type Baseline, fixedBreach, judge, type Verdict } from './judge.ts';
 import { lacks } from '../members/member.ts';
@@ -65,13 +64,13 @@ export function judgeUpdates(updates: readonly Update[], rollout: FleetRollout, 
   const passing = new Set<string>();
   const verdicts = { passing: 0, failing: 0, unmeasured: 0, exempt: 0 };
   const failing: Failing[] = [];
-  const marked = new Map<Update, Update['record']>();
+  const marked = new Map<Update, Update>();
   for (const update of updates) {
     if (!isLive(update) || isAway(update) || update.member.isEmpty) continue;
     if (update.record.state === 'Waiting' && !hasBegunWithIt(update, rollout)) continue;
     const verdict = update.record.state === 'Converged' ? verdictOf(update, rollout, judging) : undefined;
     const record = markedBy(verdict, update, rollout, judging);
-    if (record !== update.record) marked.set(update, record);
+    if (record !== update.record) marked.set(update, { ...update, record });
     if (verdict === undefined) continue;
     // The member that has proven the version by recovering is not exempt any more.
     const isProof = update.member.key === rollout.status?.canary?.provenBy;
@@ -81,19 +80,13 @@ export function judgeUpdates(updates: readonly Update[], rollout: FleetRollout, 
     if (verdict.is !== 'passing' && counts) failing.push({ update, verdict });
   }
   const gated = verdicts.passing + verdicts.failing + verdicts.unmeasured;
-  const maxFailing = allowed(spec.gate?.maxFailing ?? FLEET_DEFAULTS.maxFailing, gated, 'down');
+  const maxFailing = mayFail(spec, gated);
   const counted = failing.filter(({ update }) => isFinished(update, rollout));
   const critical = failing.filter(
     ({ verdict }) => verdict.is === 'failing' && verdict.signal.onBreach === 'Pause',
   );
   return {
-    updates:
-      marked.size === 0
-        ? updates
-        : updates.map((update) => {
-            const record = marked.get(update);
-            return record === undefined ? update : { ...update, record };
-          }),
+    updates: marked.size === 0 ? updates : updates.map((update) => marked.get(update) ?? update),
     isPassed: counted.length <= maxFailing,
     failing,
     passing,

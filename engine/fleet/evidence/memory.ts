@@ -124,15 +124,13 @@ function next(
   if (isSame) return before;
   return {
     ...before,
-    ...{
-      member,
-      running,
-      ran: member.skippedBy === undefined && member.pods !== 'Replaced' ? (running ?? before.ran) : '',
-      grown,
-      unwellSinceMs,
-      troubledSinceMs,
-      degradedSinceMs,
-    },
+    member,
+    running,
+    ran: member.skippedBy === undefined && member.pods !== 'Replaced' ? (running ?? before.ran) : '',
+    grown,
+    unwellSinceMs,
+    troubledSinceMs,
+    degradedSinceMs,
     ...(isNewReport && { report, reportedMs: nowMs, reportBefore: before.report }),
     ...(before.running !== running && { history: NOTHING.history }),
     ...(isSettled && { reportBefore: before.report }),

@@ -258,12 +258,8 @@ function keptBy(
 }
 
 function scheduled({ record, member }: LiveUpdate, schedule: Schedule): FleetWaveMember {
-  const {
-    attempt,
-    clock,
-    completed,
-    rollout: { spec },
-  } = schedule;
+  const { attempt, clock, completed } = schedule;
+  const { spec } = schedule.rollout;
   const { passed: _, reference: __, failedBefore, mustRecover, ...known } = record;
   const isOther = member.version !== spec.version;
   // Only a failure under a completed version is old.

@@ -1,6 +1,7 @@
 import type { FleetSpec } from '../../../api/fleet/fleet.ts';
 import type { FleetSignal } from '../../../api/fleet/signal.ts';
 import { FLEET_DEFAULTS } from '../../../api/limits.ts';
+import { defined } from '../../objects/value.ts';
 import type { Report } from '../../reports/combine.ts';
 import { fieldKey, podFieldOf } from '../../reports/podFields.ts';
 import { PRESSURES } from '../../reports/podReport.ts';
@@ -100,21 +101,16 @@ function readSignals({ gate = {} }: Pick<FleetSpec, 'gate'>): readonly Signal[] 
 
 function ownSignal(signal: FleetSignal): Signal {
   const { name, min, max, tolerance, worse, onBreach = FLEET_DEFAULTS.onBreach } = signal;
-  const limits = { ...(min !== undefined && { min }), ...(max !== undefined && { max }) };
+
   const field = podFieldOf(signal);
   const key = field && fieldKey(field);
   const inReport = ({ fields }: Report): number | undefined =>
     key === undefined ? undefined : fields?.[key];
   return {
-    ...{
-      name,
-      ...limits,
-      onBreach,
-      isOwn: true,
-      isLowerWorse: worse === 'Lower',
-      isCounter: signal.type === 'Counter',
-    },
-    ...(tolerance !== undefined && { tolerance }),
+    ...defined({ name, min, max, tolerance, onBreach }),
+    isOwn: true,
+    isLowerWorse: worse === 'Lower',
+    isCounter: signal.type === 'Counter',
     of: ({ values, sample }) => (key === undefined ? values[name] : sample && inReport(sample.report)),
     ...(field?.isCounter === true && { inReport }),
     rule: ruleOf(signal),

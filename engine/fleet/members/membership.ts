@@ -39,11 +39,10 @@ export function isSelected({ metadata, spec }: Fleet, object: KubeObject, labels
 }
 
 /** The oldest first. */
-export function byAge({ metadata: a }: KubeObject, { metadata: b }: KubeObject): number {
-  const [ageOfA, ageOfB] = [a, b].map(
-    ({ creationTimestamp = '', uid = '' }) => `${creationTimestamp} ${uid}`,
-  );
-  return (ageOfA ?? '') < (ageOfB ?? '') ? -1 : 1;
+export function byAge(a: KubeObject, b: KubeObject): number {
+  const ageOf = ({ metadata: { creationTimestamp = '', uid = '' } }: KubeObject) =>
+    `${creationTimestamp} ${uid}`;
+  return ageOf(a) < ageOf(b) ? -1 : 1;
 }
 
 /** True while a Fleet takes its members to this version. A pod that is not ready must not stop that. */

@@ -1,6 +1,6 @@
 import type { Fleet, FleetStatus } from '../../../api/fleet/fleet.ts';
 import type { FleetRollout } from '../../../api/fleet/rollout.ts';
-import { counted } from '../../health/assessment.ts';
+import { count } from '../../../api/text.ts';
 import { conditionOf, hasUnexpectedError } from '../../status/conditions.ts';
 
 /** Whether a version has made it in a Fleet. */
@@ -45,7 +45,7 @@ export function whyUnready({ members, version = '' }: FleetStatus, allowUnready:
   const { total = 0, ready = 0, skipped = 0, readyUpdated = ready, empty = 0 } = members ?? {};
   if (total === 0) return 'the Fleet has no members';
   const unready = total - skipped - readyUpdated;
-  if (unready > allowUnready) return `${counted(unready, 'member')} must run ${version} and be ready`;
+  if (unready > allowUnready) return `${count(unready, 'member')} must run ${version} and be ready`;
   return readyUpdated > empty ? undefined : `no member has a pod that runs ${version} and is ready`;
 }
 

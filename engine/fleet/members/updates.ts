@@ -51,11 +51,13 @@ export function updatesOf(
 ): Update[] {
   const byUid = new Map(members.map((member) => [member.uid, member]));
   return partsOf(rollout, waves).flatMap((part) => {
+    const { name } = part.metadata;
+    const wave = parseInt(name.slice(rollout.metadata.name.length + 1), 10);
     const before = known.get(part) ?? [];
     const updates = part.spec.members.map((record, index) => {
       const member = byUid.get(record.uid);
       const same = before[index];
-      return same !== undefined && same.member === member ? same : updateIn(rollout, part, record, member);
+      return same !== undefined && same.member === member ? same : { wave, part: name, record, member };
     });
     known.set(part, updates);
     return updates;
@@ -64,15 +66,6 @@ export function updatesOf(
 
 /** Creating thousands of updates at each tick would keep the garbage collector busy. */
 const known = new WeakMap<FleetWave, readonly Update[]>();
-
-function updateIn(
-  rollout: FleetRollout,
-  { metadata: { name: part } }: FleetWave,
-  record: FleetWaveMember,
-  member: Member | undefined,
-): Update {
-  return { wave: parseInt(part.slice(rollout.metadata.name.length + 1), 10), part, record, member };
-}
 
 /** The FleetWaves whose records have changed. */
 export function changedParts(waves: readonly FleetWave[], updates: readonly Update[]): FleetWave[] {

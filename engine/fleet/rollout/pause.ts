@@ -1,7 +1,7 @@
 import { parseDuration } from '../../../api/duration.ts';
 import { FLEET_DEFAULTS } from '../../../api/limits.ts';
 import { timestamp } from '../../status/conditions.ts';
-import { allowed, haveTooManyFailed } from '../evidence/budget.ts';
+import { haveTooManyFailed, mayFail } from '../evidence/budget.ts';
 import { sinceMs } from '../members/clock.ts';
 import type { Failing } from '../evidence/gate.ts';
 import type { Look, StatusChange } from './look.ts';
@@ -51,11 +51,7 @@ function ofLost({ gate, behind, schedule: { attempt, wave, spec }, rollout }: Lo
   if (first === undefined) return undefined;
   const failed = lost.filter(({ record }) => record.state === 'Failed').length;
   const { passing, failing, unmeasured } = gate.verdicts;
-  const maxFailing = allowed(
-    spec.gate?.maxFailing ?? FLEET_DEFAULTS.maxFailing,
-    passing + failing + unmeasured + lost.length,
-    'down',
-  );
+  const maxFailing = mayFail(spec, passing + failing + unmeasured + lost.length);
   const areTooMany = failed > 0 && failed + behind.failed.length > behind.maxFailed;
   if (!areTooMany && lost.length - failed <= maxFailing) return undefined;
   const { record, member } = first;

@@ -3,14 +3,14 @@ import type { FleetRollout, FleetRolloutStatus } from '../../../api/fleet/rollou
 import { FLEET_ROLLOUT_REASONS } from '../../../api/conditions.ts';
 import { sentence } from '../../../api/text.ts';
 import { MAX_FAILING } from '../../../api/limits.ts';
-import { defined } from '../../objects/value.ts';
+import { defined, omit } from '../../objects/value.ts';
 import { timestamp, withCondition } from '../../status/conditions.ts';
 import { isAway } from '../evidence/budget.ts';
 import { type Clock, sinceMs } from '../members/clock.ts';
 import type { Failing, Verdicts } from '../evidence/gate.ts';
 import { isStarting, type Look, lookAt, type StatusChange } from './look.ts';
 import { breachOf, paused, reasonToPause, waveDeadlineOf } from './pause.ts';
-import { newsOf } from '../state/news.ts';
+import { statusWrites } from '../state/news.ts';
 import type { Situation, Write } from '../state/situation.ts';
 import { scheduleBroken } from '../evidence/schedule.ts';
 import { isUnreached } from '../state/write.ts';
@@ -38,12 +38,8 @@ export function continueRollout(
   const writes = mayWait(look, status) ? [] : writesOf(look, status, updates);
   // While the rollout waits for the first reports, its clock stands still.
   const isStanding = change.clock === undefined;
-  if (writes.length > 0) return { writes, unstoredMs: 0, verdicts };
-  return {
-    writes,
-    verdicts,
-    unstoredMs: isStanding ? situation.unstoredMs : sinceMs(look.clock, rollout.status?.clock?.now),
-  };
+  const unstoredMs = isStanding ? situation.unstoredMs : sinceMs(look.clock, rollout.status?.clock?.now);
+  return { writes, verdicts, unstoredMs: writes.length > 0 ? 0 : unstoredMs };
 }
 
 /** In a large Fleet, some member changes at nearly every tick. */
@@ -73,28 +69,9 @@ function mayWait({ situation, rollout, live, clock, schedule }: Look, status: Fl
 }
 
 /** What is always stored at once. */
-function phaseOf({
-  state,
-  mode,
-  attempt,
-  wave,
-  step,
-  waiting,
-  pause,
-  clock,
-  canary,
-}: FleetRolloutStatus = {}): object {
-  return {
-    state,
-    mode,
-    attempt,
-    wave,
-    step,
-    pause,
-    canary,
-    for: waiting?.for,
-    isHealthy: clock?.healthyFrom !== undefined,
-  };
+function phaseOf(status: FleetRolloutStatus = {}): unknown[] {
+  const { state, mode, attempt, wave, step, waiting, pause, clock, canary } = status;
+  return [state, mode, attempt, wave, step, pause, canary, waiting?.for, clock?.healthyFrom !== undefined];
 }
 
 /** The clock is stored with every write. */
@@ -106,9 +83,7 @@ function writesOf(
   const parts = changedParts(partsOf(rollout, situation.waves), updates);
   if (parts.length === 0 && !isNews(rollout.status, status)) return [];
   const updated = parts.map((object): Write => ({ do: 'update', object }));
-  if (isDeepStrictEqual(rollout.status, status)) return updated;
-  const object = { ...rollout, status };
-  return [...updated, { do: 'writeStatus', object }, ...newsOf(rollout.status, object)];
+  return isDeepStrictEqual(rollout.status, status) ? updated : [...updated, ...statusWrites(rollout, status)];
 }
 
 function stepOf(look: Look): Step {
@@ -172,15 +147,7 @@ function withoutUnreached(updates: readonly Update[], rollout: FleetRollout): Up
         ...update,
         record: { ...record, state: 'Failed', attempt: (record.attempt ?? 1) - 1 },
       };
-    const {
-      attempt: _,
-      clock: __,
-      exempt: ___,
-      baseline: ____,
-      failedBefore: _____,
-      mustRecover: ______,
-      ...waiting
-    } = record;
+    const waiting = omit(record, 'attempt', 'clock', 'exempt', 'baseline', 'failedBefore', 'mustRecover');
     return { ...update, record: { ...waiting, state: 'Waiting' } };
   });
 }

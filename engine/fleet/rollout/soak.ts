@@ -1,5 +1,5 @@
 import { parseDuration } from '../../../api/duration.ts';
-import { counted } from '../../health/assessment.ts';
+import { count } from '../../../api/text.ts';
 import { timestamp } from '../../status/conditions.ts';
 import { areTooManyUnreachable } from '../evidence/budget.ts';
 import { candidatesOf, doubtAbout, firstUnwitnessed, uidsOf, witnessesOf } from '../evidence/canary.ts';
@@ -113,7 +113,7 @@ export function gateFails(look: Look): Step {
     soakMsOf(look) > (parseDuration(waveDeadlineOf(look)) ?? 0);
   const step = startOver(
     isBlip && isPastDeadline(look) ? withNewDeadline(look) : look,
-    `${counted(failing.length, 'updated member')} must pass the gate again${who}`,
+    `${count(failing.length, 'updated member')} must pass the gate again${who}`,
   );
   const breach = first && breachOf(first);
   const isKnown =
@@ -125,7 +125,7 @@ export function gateFails(look: Look): Step {
 
 function tooManyAway(look: Look): Step {
   const { unreachable, maxUnreachable } = look.behind;
-  const who = counted(unreachable.length, 'updated member');
+  const who = count(unreachable.length, 'updated member');
   const first = unreachable[0]?.member.key ?? '';
   return startOver(look, `the Clusters of ${who} do not answer, and ${maxUnreachable} may: ${first}`);
 }

@@ -2,19 +2,18 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Fleet } from '../../../api/fleet/fleet.ts';
 import type { FleetRollout, FleetRolloutStatus } from '../../../api/fleet/rollout.ts';
 import type { FleetWave, FleetWaveMember } from '../../../api/fleet/wave.ts';
-import { API_VERSION } from '../../../api/group.ts';
-import { ownedBy } from '../../../api/ownership.ts';
+import { defined } from '../../objects/value.ts';
 import { timestamp, conditionOf } from '../../status/conditions.ts';
 import { isWell, type Member, runs } from '../members/member.ts';
 import { nextName, numberOf } from './names.ts';
 import { withReady } from './running.ts';
-import { newsOf } from '../state/news.ts';
+import { statusWrites } from '../state/news.ts';
 import { isActive, type Situation, type Write } from '../state/situation.ts';
 import { partsOf, updatesOf } from '../members/updates.ts';
 import { type Account, type PlannedWave, planWaves } from '../members/waves.ts';
 import { firstCanary } from '../evidence/canary.ts';
 import { inheritedBy, isJoining, wavesOfLatecomers } from '../state/latecomers.ts';
-import { lastRecorded, partsWith, recorderOf } from '../state/records.ts';
+import { lastRecorded, partsWith, recorderOf, ownRecord } from '../state/records.ts';
 
 type Planning = Pick<Situation, 'fleet' | 'rollouts' | 'members'>;
 
@@ -25,7 +24,7 @@ type Planning = Pick<Situation, 'fleet' | 'rollouts' | 'members'>;
  */
 export function recordRollout(situation: Situation): Write[] | undefined {
   const { fleet, rollouts, members, former = [] } = situation;
-  const { rollout: name, version, currentVersion } = fleet.status ?? {};
+  const { rollout: name, version, currentVersion, completedVersions = [] } = fleet.status ?? {};
   const recorded = rollouts.find(({ metadata }) => metadata.name === name);
   if (name === undefined || version === undefined || members.length === 0) return undefined;
   if (recorded?.status?.state !== undefined) return undefined;
@@ -37,8 +36,16 @@ export function recordRollout(situation: Situation): Write[] | undefined {
   const all = planWaves(fleet.spec, members, firstIn(situation));
   const waves = joining ? wavesOfLatecomers(all, situation) : all;
   if (recorded === undefined) {
-    const sourceVersion = lastRecorded(rollouts)?.spec.version ?? currentVersion;
-    return [{ do: 'create', object: newRollout(fleet, waves, { name, version, sourceVersion, joining }) }];
+    const spec: FleetRollout['spec'] = defined({
+      fleet: fleet.metadata.name,
+      number: numberOf(name),
+      version,
+      sourceVersion: lastRecorded(rollouts)?.spec.version ?? currentVersion,
+      completedBefore: completedVersions.includes(version),
+      ...(joining && { joining }),
+      waves: countsOf(waves),
+    });
+    return [{ do: 'create', object: ownRecord(fleet, 'FleetRollout', name, spec) }];
   }
   const parts = partsOf(recorded, situation.waves);
   const recordOf = recorderOf(situation);
@@ -58,8 +65,7 @@ export function recordRollout(situation: Situation): Write[] | undefined {
     parts.every((part) => isPlanned(part, planned));
   if (!isSamePlan) return [...parts, recorded].map((object) => ({ do: 'delete', object }));
   if (missing.length > 0) return missing.map((object) => ({ do: 'create', object }));
-  const object = started(situation, recorded, joining ? inheritedBy(waves, situation) : {});
-  return [{ do: 'writeStatus', object }, ...newsOf(undefined, object)];
+  return statusWrites(recorded, started(situation, recorded, joining ? inheritedBy(waves, situation) : {}));
 }
 
 /** The waves of the next rollout. It replaces one that is still active. */
@@ -96,33 +102,6 @@ function firstIn({ fleet, rollouts, members }: Planning): (account: Account) => 
   return (account) => account.members.some((member) => ageOf(member) === oldest);
 }
 
-function newRollout(
-  fleet: Fleet,
-  waves: readonly PlannedWave[],
-  {
-    name,
-    version,
-    sourceVersion,
-    joining,
-  }: { name: string; version: string; sourceVersion: string | undefined; joining: boolean },
-): FleetRollout {
-  const { completedVersions = [] } = fleet.status ?? {};
-  return {
-    apiVersion: API_VERSION,
-    kind: 'FleetRollout',
-    metadata: { name, namespace: fleet.metadata.namespace ?? '', ownerReferences: [ownedBy(fleet)] },
-    spec: {
-      fleet: fleet.metadata.name,
-      number: numberOf(name),
-      version,
-      ...(sourceVersion !== undefined && { sourceVersion }),
-      completedBefore: completedVersions.includes(version),
-      ...(joining && { joining }),
-      waves: countsOf(waves),
-    },
-  };
-}
-
 function countsOf(waves: readonly PlannedWave[]): FleetRollout['spec']['waves'] {
   return waves.map(({ number, name, soak, approval, accounts }) => ({
     ...{ number, name, soak, ...(approval && { approval }) },
@@ -147,7 +126,7 @@ function started(
   { fleet, members, now, waves, actions }: Situation,
   rollout: FleetRollout,
   inherited: FleetRolloutStatus,
-): FleetRollout {
+): FleetRolloutStatus {
   const { name: lastAction, mode = 'Progressive' } = fleet.status?.lastAction ?? {};
   const { completedBefore, version } = rollout.spec;
   const at = timestamp(now);
@@ -155,6 +134,13 @@ function started(
     completedBefore && members.every((member) => runs(member, version) && (member.isEmpty || isWell(member)));
   const { skipCanary, expedite, mayBypass } =
     actions.find(({ metadata }) => metadata.name === lastAction)?.spec ?? {};
+  const none = { failed: 0, exempt: 0, failing: 0 };
+  const converged = rollout.spec.waves.map(({ number, members: all }) => ({
+    number,
+    members: all,
+    converged: all,
+    ...none,
+  }));
   const skipped = skipCanary === true && lastAction !== undefined && { skippedBy: lastAction };
   const status: FleetRolloutStatus = {
     state: isDone ? 'Completed' : 'Running',
@@ -162,7 +148,7 @@ function started(
     ...inherited,
     attempt: 1,
     wave: 0,
-    ...(isDone ? { endedAt: at, waves: rollout.spec.waves.map(converged) } : { step: 'Waiting' }),
+    ...(isDone ? { endedAt: at, waves: converged } : { step: 'Waiting' }),
     ...(!completedBefore && { canary: { ...firstCanary(updatesOf(rollout, waves, members)), ...skipped } }),
     ...(expedite === true && mayBypass === true && { bypassesWindows: true }),
     startedAt: at,
@@ -170,7 +156,7 @@ function started(
     clock: { now: 0, deadlineFrom: 0 },
     ...(lastAction !== undefined && { lastAction }),
   };
-  return { ...rollout, status: withReady(rollout, asStopped(fleet, status), now) };
+  return withReady(rollout, asStopped(fleet, status), now);
 }
 
 /** The record of a rollout may be lost, as after a restore. What has stopped it still holds: a new rollout would have reset the condition. */
@@ -188,11 +174,4 @@ function asStopped(fleet: Fleet, status: FleetRolloutStatus): FleetRolloutStatus
     pause: { by, wave: 0, message, at },
     waiting: { for: 'Decision', since: at, message },
   };
-}
-
-function converged({
-  number,
-  members,
-}: FleetRollout['spec']['waves'][number]): NonNullable<FleetRolloutStatus['waves']>[number] {
-  return { number, members, converged: members, failed: 0, exempt: 0, failing: 0 };
 }

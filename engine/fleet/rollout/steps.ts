@@ -1,5 +1,5 @@
 import type { WAVE_STEPS } from '../../../api/fleet/rollout.ts';
-import { counted } from '../../health/assessment.ts';
+import { count } from '../../../api/text.ts';
 import { withReferences } from '../evidence/baseline.ts';
 import { areTooManyUnreachable } from '../evidence/budget.ts';
 import { canaryOf, doubtAbout, isProven } from '../evidence/canary.ts';
@@ -27,7 +27,7 @@ export const STEPS: Readonly<Record<(typeof WAVE_STEPS)[number], (look: Look) =>
     if (situation.unanswered !== undefined)
       return { status: waitingFor(look, 'Measurement', situation.unanswered) };
     if (isEnough) return { status: { step: 'Updating', waiting: undefined } };
-    const who = `${unmeasured.length} of ${counted(members, 'member')} in wave ${schedule.wave}`;
+    const who = `${unmeasured.length} of ${count(members, 'member')} in wave ${schedule.wave}`;
     const message = `the health of ${who} is not known, such as ${unmeasured[0]?.member.key ?? ''}`;
     return { status: waitingFor(look, 'Measurement', message) };
   },
@@ -45,7 +45,7 @@ export const STEPS: Readonly<Record<(typeof WAVE_STEPS)[number], (look: Look) =>
       return held(look, hold);
     const known = withReferences(gate.updates, schedule.spec, schedule.gating);
     const updates = situation.unanswered === undefined ? scheduleNext(known, schedule) : known;
-    const who = `${counted(open.length, 'member')} of wave ${schedule.wave} must run the version and pass the gate`;
+    const who = `${count(open.length, 'member')} of wave ${schedule.wave} must run the version and pass the gate`;
     return updating(
       look,
       { before: known, updates },
@@ -76,11 +76,8 @@ function asFound(look: Look, found: readonly LiveUpdate[], next: (look: Look) =>
 
 /** Ends the first rollout of a Fleet that has adopted its version meanwhile. */
 export function endAdopted(look: Look): Step | undefined {
-  const {
-    live,
-    rollout: { spec },
-    schedule,
-  } = look;
+  const { live, schedule } = look;
+  const { spec } = look.rollout;
   if (spec.completedBefore || !schedule.completed.includes(spec.version) || live.length === 0)
     return undefined;
   return live.every(({ member }) => runs(member, spec.version)) ? asFound(look, live, endRollout) : undefined;
@@ -97,7 +94,7 @@ export function expedite(look: Look): Step {
   if (isUnchanged && open.length === 0) return withoutWitness(look) ?? endRollout(look);
   if (hold !== undefined && open.some(({ record }) => isDue(record, schedule.attempt)))
     return held(look, hold);
-  const who = `${open.length} of ${counted(live.length, 'member')} must run the version and be ready`;
+  const who = `${open.length} of ${count(live.length, 'member')} must run the version and be ready`;
   return updating(look, { before: gate.updates, updates }, `${who}: ${firstOf(open, look)}`);
 }
 

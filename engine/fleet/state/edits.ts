@@ -1,9 +1,8 @@
 import { EDIT_REASON, EDITED_BY } from '../../../api/annotations.ts';
 import type { Fleet } from '../../../api/fleet/fleet.ts';
 import type { FleetAction } from '../../../api/fleet/action.ts';
-import { API_VERSION } from '../../../api/group.ts';
 import { FLEET_DEFAULTS, MAX_ACTOR, MAX_REASON } from '../../../api/limits.ts';
-import { ownedBy } from '../../../api/ownership.ts';
+import { ownRecord } from './records.ts';
 import type { Situation, Write } from './situation.ts';
 
 /** The version of the spec when it was last read. */
@@ -42,11 +41,5 @@ function editOf(fleet: Fleet, name: string): FleetAction {
 
 /** An action that the controller creates. */
 export function ownAction(fleet: Fleet, name: string, spec: Omit<FleetAction['spec'], 'fleet'>): FleetAction {
-  const { metadata } = fleet;
-  return {
-    apiVersion: API_VERSION,
-    kind: 'FleetAction',
-    metadata: { name, namespace: metadata.namespace ?? '', ownerReferences: [ownedBy(fleet)] },
-    spec: { fleet: metadata.name, ...spec },
-  };
+  return ownRecord(fleet, 'FleetAction', name, { fleet: fleet.metadata.name, ...spec });
 }

@@ -2,13 +2,15 @@ import type { RolloutEvent } from '../../../api/fleet/fleet.ts';
 import type { FleetRollout, FleetRolloutStatus } from '../../../api/fleet/rollout.ts';
 import type { Write } from './situation.ts';
 
-/** Events for what people want to know at once: a rollout has started, paused, ended or been expedited. */
-export function newsOf(before: FleetRolloutStatus | undefined, rollout: FleetRollout): Write[] {
-  const { metadata, status = {} } = rollout;
-  const reason = reasonOf(before, status);
-  if (reason === undefined) return [];
+/** Writes a status, with an event for what people want to know at once: a rollout has started, paused, ended or been expedited. */
+export function statusWrites(before: FleetRollout, status: FleetRolloutStatus): Write[] {
+  const rollout = { ...before, status };
+  const write = { do: 'writeStatus', object: rollout } as const;
+  const reason = reasonOf(before.status, status);
+  if (reason === undefined) return [write];
   const type = reason === 'RolloutPaused' || reason === 'RolloutAborted' ? 'Warning' : 'Normal';
-  return [{ do: 'event', type, reason, message: `${metadata.name}: ${textOf(reason, rollout)}`, rollout }];
+  const message = `${rollout.metadata.name}: ${textOf(reason, rollout)}`;
+  return [write, { do: 'event', type, reason, message, rollout }];
 }
 
 function reasonOf(

@@ -1,3 +1,4 @@
+import type { Fleet } from '../../../api/fleet/fleet.ts';
 import type { FleetRollout } from '../../../api/fleet/rollout.ts';
 import type { FleetWave, FleetWaveMember } from '../../../api/fleet/wave.ts';
 import { API_VERSION } from '../../../api/group.ts';
@@ -65,15 +66,17 @@ export function partsWith(
 ): FleetWave[] {
   return Array.from({ length: Math.ceil(records.length / MEMBERS_PER_SHARD) }, (_, index) => {
     const members = records.slice(index * MEMBERS_PER_SHARD, (index + 1) * MEMBERS_PER_SHARD);
-    return newPart(rollout, partName(rollout.metadata.name, wave, first + index), members);
+    return ownRecord(rollout, 'FleetWave', partName(rollout.metadata.name, wave, first + index), { members });
   });
 }
 
-function newPart(rollout: FleetRollout, name: string, members: FleetWaveMember[]): FleetWave {
-  return {
-    apiVersion: API_VERSION,
-    kind: 'FleetWave',
-    metadata: { name, namespace: rollout.metadata.namespace ?? '', ownerReferences: [ownedBy(rollout)] },
-    spec: { members },
-  };
+/** An object that the controller creates for a Fleet or a rollout, and that is deleted with it. */
+export function ownRecord<Kind extends string, Spec>(
+  owner: Fleet | FleetRollout,
+  kind: Kind,
+  name: string,
+  spec: Spec,
+) {
+  const metadata = { name, namespace: owner.metadata.namespace ?? '', ownerReferences: [ownedBy(owner)] };
+  return { apiVersion: API_VERSION, kind, metadata, spec } as const;
 }

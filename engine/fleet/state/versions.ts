@@ -12,16 +12,11 @@ export class Versions {
   readonly #updates: readonly Update[];
   readonly #byMember: ReadonlyMap<string, Update>;
 
-  constructor({
-    fleet,
-    rollouts,
-    updates,
-    updateOf,
-  }: Pick<Situation, 'fleet' | 'rollouts' | 'updates' | 'updateOf'>) {
-    this.#fleet = fleet;
-    this.#rollout = currentRollout({ fleet, rollouts });
-    this.#updates = updates;
-    this.#byMember = updateOf;
+  constructor(situation: Pick<Situation, 'fleet' | 'rollouts' | 'updates' | 'updateOf'>) {
+    this.#fleet = situation.fleet;
+    this.#rollout = currentRollout(situation);
+    this.#updates = situation.updates;
+    this.#byMember = situation.updateOf;
   }
 
   /** @returns undefined if the Fleet leaves the version to the member */

@@ -2,11 +2,11 @@ import { ALLOW_EMPTY } from '../../../api/annotations.ts';
 import { API_VERSION } from '../../../api/group.ts';
 import type { KubeObject } from '../../../api/object.ts';
 import type { Release } from '../../../api/release.ts';
-import { isMap } from '../../objects/value.ts';
+import { isMap, defined } from '../../objects/value.ts';
 import { importApplication } from '../argo.ts';
 import { APPLICATIONS } from '../argoSource.ts';
 import { Fields, type Finding } from '../fields.ts';
-import { deleteStep, type Foreign, type Imported, type Step, type Surroundings } from '../imported.ts';
+import { deleteStep, type Foreign, type Imported, type Surroundings } from '../imported.ts';
 import { withoutSecrets } from '../secrets.ts';
 import { type Dialect, NO_GENERATORS, SERVER_ANNOTATION, type Translated, translated } from './generators.ts';
 import { Placeholders } from './placeholders.ts';
@@ -199,7 +199,7 @@ function templateOf({ metadata, spec }: Release, { object }: Foreign, { placehol
   const { suspend: _, ...others } = spec;
   const { labels } = object.metadata;
   return {
-    metadata: { name, ...(labels && { labels }), ...(annotations && { annotations }) },
+    metadata: defined({ name, labels, annotations }),
     spec: { targetNamespace: namespace, ...others, source, content },
   };
 }
@@ -226,16 +226,7 @@ function stepsOf({ object: { metadata } }: Foreign): Imported['steps'] {
   const kubectl = ['kubectl', '-n', namespace];
   const label = `convoy.kumodo.io/imported=${name.slice(0, 63)}`;
   const owned = `jsonpath={.items[?(@.metadata.ownerReferences[0].name=="${name}")]}`;
-  const patch: Step = [
-    'kubectl',
-    'patch',
-    '-f',
-    '-',
-    '--type',
-    'merge',
-    '-p',
-    '{"metadata":{"finalizers":null}}',
-  ];
+  const patch = ['kubectl', 'patch', '-f', '-', '--type', 'merge', '-p', '{"metadata":{"finalizers":null}}'];
   return {
     stop: [
       [...kubectl, 'get', APPLICATIONS, '-o', owned, '|', 'kubectl', 'label', '-f', '-', label],
@@ -267,19 +258,10 @@ export function importClusterSecret(from: Foreign): Imported[] {
     metadata: { name, namespace, labels, annotations: { ...others, [SERVER_ANNOTATION]: server } },
     ...(!isOwn && { spec: { kubeconfig: { secretRef: { name: `${name}-kubeconfig` } } } }),
   };
-  const findings: Finding[] = [
-    ...(isOwn
-      ? []
-      : [
-          {
-            field: 'data.config',
-            fate: 'differs',
-            why: `credentials are not printed: kubectl convoy cluster add ${name} -n ${namespace} --target-context CONTEXT`,
-          } as const,
-        ]),
-    ...(name === given
-      ? []
-      : [{ field: 'data.name', fate: 'differs', why: `sets see the name ${name}` } as const]),
-  ];
+  const findings: Finding[] = [];
+  const why = `credentials are not printed: kubectl convoy cluster add ${name} -n ${namespace} --target-context CONTEXT`;
+  if (!isOwn) findings.push({ field: 'data.config', fate: 'differs', why });
+  if (name !== given)
+    findings.push({ field: 'data.name', fate: 'differs', why: `sets see the name ${name}` });
   return [{ from, release: undefined, made, findings, steps: {} }];
 }

@@ -1,9 +1,9 @@
 import { onTestFinished } from 'vitest';
 import type { KubeObject } from '../../../api/object.ts';
-import { KubeClient } from '../../../kube/client.ts';
+import { KubeClient, type WatchScope } from '../../../kube/client.ts';
 import { connect as connectTo, loadConfig } from '../../../kube/config/config.ts';
 import type { ApiResource } from '../../../kube/resource.ts';
-import { type ListWatch, listWatchOf, type WatchScope } from '../../../kube/watch/listWatch.ts';
+import { type ListWatch, listWatchOf } from '../../../kube/watch/listWatch.ts';
 import { Reflector, type ReflectorFault, type ReflectorOptions } from '../../../kube/watch/reflector.ts';
 import { FaultyProxy } from '../../support/faultyProxy.ts';
 

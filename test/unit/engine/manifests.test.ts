@@ -5,14 +5,14 @@ import { keyString, type KubeObject } from '../../../api/object.ts';
 import { canonicalJson, sortObjects } from '../../../engine/objects/canonical.ts';
 import { orderProblems } from '../../../engine/plan/order.ts';
 import { planOf } from '../../../engine/plan/plan.ts';
-import { renderRefOf } from '../../../engine/render/job.ts';
+import { digestOf } from '../../../api/storedRender.ts';
 import { parseJson } from '../../../engine/yaml/json.ts';
 import type { SourceFile } from '../../../engine/source/files.ts';
 import { NEEDS_DATA } from '../../support/manifests.ts';
 import { render } from './render/renderFiles.ts';
 import { OPTIONS } from './render/support.ts';
 
-const refOf = (objects: readonly KubeObject[]) => renderRefOf(canonicalJson(sortObjects(objects)));
+const refOf = (objects: readonly KubeObject[]) => digestOf(canonicalJson(sortObjects(objects)));
 
 /** Manifests of real projects, which are stored next to the repository. */
 const DATA = join(import.meta.dirname, '../../../../shared/data/manifests');

@@ -2,12 +2,12 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { KubeObject } from '../../../../api/object.ts';
 import { canonicalJson, sortObjects } from '../../../../engine/objects/canonical.ts';
-import { renderRefOf } from '../../../../engine/render/job.ts';
+import { digestOf } from '../../../../api/storedRender.ts';
 import { parseJson } from '../../../../engine/yaml/json.ts';
 import { render } from './renderFiles.ts';
 import { OPTIONS } from './support.ts';
 
-const refOf = (objects: readonly KubeObject[]) => renderRefOf(canonicalJson(sortObjects(objects)));
+const refOf = (objects: readonly KubeObject[]) => digestOf(canonicalJson(sortObjects(objects)));
 
 const NAMES = ['a', 'b', 'c', 'd'];
 const data = fc.dictionary(fc.stringMatching(/^[a-z]{1,4}$/), fc.jsonValue({ maxDepth: 2 }), {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Fleet } from '../../../../api/fleet/fleet.ts';
 import type { FleetRollout, FleetRolloutStatus } from '../../../../api/fleet/rollout.ts';
-import { newsOf } from '../../../../engine/fleet/state/news.ts';
+import { statusWrites } from '../../../../engine/fleet/state/news.ts';
 import { withReady } from '../../../../engine/fleet/rollout/running.ts';
 import { fleetStandingOf } from '../../../../engine/summary/fleetStanding.ts';
 
@@ -33,7 +33,7 @@ test.each([
     const now = rollout(status);
     expect(fleetStandingOf(fleet, now)).toEqual({ state, summary });
     expect(now.status?.conditions?.[0]?.message).toBe(summary);
-    expect(newsOf({ state: 'Running' }, now)).toEqual([
+    expect(statusWrites({ ...now, status: { state: 'Running' } }, now.status ?? {}).slice(1)).toEqual([
       expect.objectContaining({ message: expect.stringContaining(summary) as string }),
     ]);
   },

@@ -42,16 +42,20 @@ describe('on Node 20', () => {
     expect([...Map.groupBy(items, (_, index) => index % 2).keys()]).toEqual([0, 1]);
   });
 
-  it.each([new Map(), new WeakMap()])('getOrInsertComputed computes a value once, also undefined', (map) => {
-    const [key, other] = [{}, {}];
-    expect([map.getOrInsertComputed(key, (given) => [given]), map.getOrInsertComputed(key, () => 1)]).toEqual(
-      [[key], [key]],
-    );
-    expect([
-      map.getOrInsertComputed(other, () => undefined),
-      map.getOrInsertComputed(other, () => 1),
-    ]).toEqual([undefined, undefined]);
-  });
+  it.each([new Map<object, unknown>(), new WeakMap<object, unknown>()])(
+    'getOrInsertComputed computes a value once, also undefined',
+    (map) => {
+      const [key, other] = [{}, {}];
+      expect([
+        map.getOrInsertComputed(key, (given) => [given]),
+        map.getOrInsertComputed(key, () => 1),
+      ]).toEqual([[key], [key]]);
+      expect([
+        map.getOrInsertComputed(other, () => undefined),
+        map.getOrInsertComputed(other, () => 1),
+      ]).toEqual([undefined, undefined]);
+    },
+  );
 
   it('Object.groupBy and URL.parse work as in newer versions', () => {
     expect({ ...Object.groupBy([1, 2, 3], (item) => String(item > 1)) }).toEqual({

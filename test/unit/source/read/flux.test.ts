@@ -7,9 +7,9 @@ import { statusError } from '../../../../kube/transport/errors.ts';
 import { withForwardedPort } from '../../../../client/render/forwardedPort.ts';
 import { AllowedNetworks } from '../../../../runtime/web/allowedNetworks.ts';
 import { fluxRemoteOf } from '../../../../source/read/flux.ts';
-import { digestOf } from '../../../../source/registry/registry.ts';
 import { FileServer } from '../../../sources/fileServer.ts';
 import { fetched, testFolder } from '../../../sources/standIn.ts';
+import { digestOf } from '../../../../api/storedRender.ts';
 
 const TEXT = 'kind: ConfigMap';
 const artifact = {
