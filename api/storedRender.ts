@@ -1,6 +1,6 @@
-import { hash } from 'node:crypto';
 import { promisify } from 'node:util';
 import { zstdCompressSync, zstdDecompress } from 'node:zlib';
+import { digestOf } from './digest.ts';
 
 /**
  * A compressed render: its canonical JSON on the first line and, if there are any, the secret values to redact on the
@@ -121,9 +121,4 @@ export function completeRenders(chunks: readonly Chunk[]): string[] {
     (set) => set[0] !== undefined && new Set(set.map(({ index }) => index)).size === set[0].total,
   );
   return [...new Set(complete.flatMap((set) => set[0]?.renderRef ?? []))].sort();
-}
-
-/** `sha256:<hex>`, by which renders, charts and the content of a registry are known. */
-export function digestOf(content: string | Uint8Array): string {
-  return `sha256:${hash('sha256', content)}`;
 }

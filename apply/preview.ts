@@ -161,7 +161,6 @@ async function compare(
       action: 'change',
       remarks: ['fields of others that contradict the source are removed'],
     };
-
   const before = comparable(live);
   const isTakenOver =
     !isOurs && sent.isFilled !== true && takenOver(sent.object, FIELD_MANAGER) !== undefined;

@@ -1,7 +1,6 @@
 import { type Lease, LEASES } from '../../kube/lease/record.ts';
 import { isForbidden } from '../../kube/transport/errors.ts';
-import type { Reflector } from '../../kube/watch/reflector.ts';
-import { reflectorOf } from '../../kube/watch/reflector.ts';
+import { reflectorOf, type Reflector } from '../../kube/watch/reflector.ts';
 import type { Warn } from '../base/problem.ts';
 import { leaseOf, lifetimeMs, type Reconciled, silenceOf, withoutController } from '../state/liveness.ts';
 import {

@@ -51,7 +51,6 @@ export async function planSet(session: Session, set: ReleaseSet): Promise<SetPla
     .filter((live) => digestOf(live) !== digestOf(latest.releases.get(live.metadata.name)));
   const isPruned = ({ spec }: Release): boolean =>
     set.spec.prune?.orphaned === true && spec.suspend !== true && spec.pin === undefined;
-
   return {
     created,
     changed: changed.map(nameOf),

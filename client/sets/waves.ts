@@ -1,8 +1,6 @@
 import type { Release } from '../../api/release.ts';
 import { planWaves } from '../../engine/fleet/members/waves.ts';
-
 import { placeOf } from '../../engine/fleet/members/member.ts';
-
 import type { ReleaseSet } from '../../api/set.ts';
 
 /** The waves in which a set would update these Releases; none without a Fleet. */

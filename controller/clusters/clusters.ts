@@ -7,8 +7,7 @@ import { type ControllerShard, holdsCluster } from '../../engine/shards/shard.ts
 import { conditionOf } from '../../engine/status/conditions.ts';
 import { adviceOnRights } from '../../kube/refusal.ts';
 import { isForbidden, isNotFound } from '../../kube/transport/errors.ts';
-import type { Reflector } from '../../kube/watch/reflector.ts';
-import { reflectorOf } from '../../kube/watch/reflector.ts';
+import { reflectorOf, type Reflector } from '../../kube/watch/reflector.ts';
 import { Halt } from '../base/halt.ts';
 import { ReconcileLoop, type Reconciler, type ReportError, type Requeue } from '../base/loop.ts';
 import { writeStatus } from '../base/own.ts';

@@ -11,8 +11,7 @@ import { type PodField, podFieldOf } from '../../engine/reports/podFields.ts';
 import { revisionNameOf } from '../../engine/revisions/revision.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { NAMESPACES } from '../../kube/resource.ts';
-import type { Reflector } from '../../kube/watch/reflector.ts';
-import { reflectorOf, type ReflectorFault } from '../../kube/watch/reflector.ts';
+import { reflectorOf, type ReflectorFault, type Reflector } from '../../kube/watch/reflector.ts';
 import type { Membership } from '../run/services.ts';
 
 /** All Fleets. Every shard knows them, because each asks the pods of its own Releases for their signals. */

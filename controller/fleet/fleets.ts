@@ -12,8 +12,7 @@ import { fleetCommits, fleetMessage, type FleetNews } from '../../engine/notific
 import type { KubeClient } from '../../kube/client.ts';
 import { ReconcileLoop, type Reconciler, type Requeue, type Turn } from '../base/loop.ts';
 import type { Sender } from '../base/sender.ts';
-import type { Reflector } from '../../kube/watch/reflector.ts';
-import { reflectorOf } from '../../kube/watch/reflector.ts';
+import { reflectorOf, type Reflector } from '../../kube/watch/reflector.ts';
 import type { FleetView } from '../base/fleetMetrics.ts';
 import { ServiceAccounts } from '../run/serviceAccounts.ts';
 import type { Services } from '../run/services.ts';

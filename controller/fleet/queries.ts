@@ -137,7 +137,6 @@ class UnusableAnswer extends Error {}
 /** @throws UnusableAnswer if the result has no single value for each series, or belongs to no member */
 function resultsIn(data: unknown, labels: readonly string[]): Results {
   const { resultType, result } = data as { resultType?: string; result?: unknown };
-
   if (resultType !== 'scalar' && resultType !== 'vector')
     throw new UnusableAnswer(`the result is a ${resultType ?? 'nothing'}, but must be a vector or a scalar`);
   const samples = (resultType === 'scalar' ? [{ metric: {}, value: result }] : result) as Sample[];

@@ -5,8 +5,7 @@ import { reportIn } from '../../engine/members/resource.ts';
 import type { KubeClient, WatchScope } from '../../kube/client.ts';
 import { labelSelectorText } from '../../kube/find.ts';
 import type { ApiResource } from '../../kube/resource.ts';
-import type { Reflector } from '../../kube/watch/reflector.ts';
-import { reflectorOf, type ReflectorFault } from '../../kube/watch/reflector.ts';
+import { reflectorOf, type ReflectorFault, type Reflector } from '../../kube/watch/reflector.ts';
 import type { MemberSource } from './source.ts';
 import { type KubeObject, storeKey } from '../../api/object.ts';
 

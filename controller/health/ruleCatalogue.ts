@@ -6,8 +6,7 @@ import { usesRuleSets } from '../../engine/health/shipped.ts';
 import type { Selector } from '../../engine/mutations/target.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { unlessAborted } from '../../runtime/time/clock.ts';
-import type { Reflector } from '../../kube/watch/reflector.ts';
-import { reflectorOf, type ReflectorFault } from '../../kube/watch/reflector.ts';
+import { reflectorOf, type ReflectorFault, type Reflector } from '../../kube/watch/reflector.ts';
 import type { KnownRuleSet } from './ruleSetStatuses.ts';
 
 /** Parsed rules. They are reused while their text is the same, so that assessments by them remain valid. */

@@ -43,7 +43,6 @@ export async function runRollbackPhase(
     return true;
   }
   const due = await runner.run(phase, () => isHealthy || own.some(({ state }) => state !== 'Pending'));
-
   if (due.next !== 'failed') return due.next === 'passed';
   runner.skip(['preRollback', 'postRollback'], `${textOf(due.status)} failed`);
   const remedy =

@@ -36,7 +36,7 @@ export class HookJobs {
     this.#on = on;
   }
 
-  /** Wakes the Release at each change of the Job, until the Job is deleted or forgotten. */
+  /** Wakes the Release at each change of the Job, until the Job is deleted or no longer followed. */
   follow(job: RunningJob): void {
     if (this.#followed.has(job.uid)) return;
     const followed: WatchedJob = { ...job, last: undefined, isGone: false, stop: new AbortController() };

@@ -15,7 +15,6 @@ import { type ApiResource, resourceApiVersion } from '../../kube/resource.ts';
 import { systemClock, unlessAborted } from '../../runtime/time/clock.ts';
 import { unlessGone } from '../../kube/transport/errors.ts';
 import type { ReflectorFault } from '../../kube/watch/reflector.ts';
-
 import { type Comparison } from '../../apply/compare.ts';
 import { type Judge, type Observed, seenBy, withoutContent } from './observed.ts';
 import { type Reader, ReadRights } from './readRights.ts';

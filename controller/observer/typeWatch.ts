@@ -6,8 +6,7 @@ import type { KubeClient, WatchScope } from '../../kube/client.ts';
 import type { ApiResource } from '../../kube/resource.ts';
 import { unlessAborted } from '../../runtime/time/clock.ts';
 import { isForbidden } from '../../kube/transport/errors.ts';
-import type { Reflector } from '../../kube/watch/reflector.ts';
-import { reflectorOf, type ReflectorFault } from '../../kube/watch/reflector.ts';
+import { reflectorOf, type ReflectorFault, type Reflector } from '../../kube/watch/reflector.ts';
 import { type Judge, observe, type Observed } from './observed.ts';
 import type { TrackedObject } from './trackedObject.ts';
 

@@ -2,8 +2,7 @@ import { createHash, randomUUID } from 'node:crypto';
 import type { KubeClient } from '../../kube/client.ts';
 import { type Lease, LEASES } from '../../kube/lease/record.ts';
 import { isAlreadyExists, unlessGone, unless } from '../../kube/transport/errors.ts';
-import type { Reflector } from '../../kube/watch/reflector.ts';
-import { reflectorOf, type ReflectorFault } from '../../kube/watch/reflector.ts';
+import { reflectorOf, type ReflectorFault, type Reflector } from '../../kube/watch/reflector.ts';
 
 // Any replica may receive a push, and the leader of each shard needs it. It gets there as an annotation of a Lease that nobody holds.
 

@@ -21,7 +21,6 @@ import { withDrift } from '../../engine/status/releaseConditions.ts';
 import { withHealth } from '../../engine/status/waveEntries.ts';
 import { waveProgress } from '../../engine/waves/health.ts';
 import { Halt } from '../base/halt.ts';
-
 import type { ReleaseObjects } from '../observer/observer.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
 import { followingOf } from '../run/following.ts';
@@ -172,9 +171,11 @@ async function compare(
     return;
   }
   try {
-    const isSeenAs = (object: KubeObject): boolean => tracked?.matchesLastSeen(object) === true;
+    const isSeenAs = (object: KubeObject): boolean => observer.get(key)?.matchesLastSeen(object) === true;
     const comparison = await compareObject(services.target, planned, text, { isSeenAs, signal });
-    if (tracked !== undefined) await services.observer.compared(tracked, comparison, sent);
+    // An object that was forgotten during the request must not get a watch again.
+    const followed = observer.get(key);
+    if (followed !== undefined) await services.observer.compared(followed, comparison, sent);
   } catch (error) {
     signal.throwIfAborted();
     if (error instanceof NotServed) throw error;

@@ -173,7 +173,6 @@ function closedClusterWave(
   const message = clusterWaveMessage(decision, placeOf(release));
   if (decision.gate === 'failed')
     return new Halt(message, { reason: 'ClusterWaveFailed', stage: 'ClusterWave', resume: 'event' });
-
   return new Halt(message, { reason: 'WaitingForClusterWave', resume: 'event', dueAt: decision.until });
 }
 

@@ -2,8 +2,7 @@ import { type Selector, selects } from '../../engine/mutations/target.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { PODS } from '../../kube/resource.ts';
 import type { Transport } from '../../kube/transport/transport.ts';
-import type { Reflector } from '../../kube/watch/reflector.ts';
-import { reflectorOf, type ReflectorFault } from '../../kube/watch/reflector.ts';
+import { reflectorOf, type ReflectorFault, type Reflector } from '../../kube/watch/reflector.ts';
 import { type PodFacts, podFactsOf } from './podFacts.ts';
 
 /** Somebody who wants to know about some pods of a namespace. */
@@ -20,6 +19,7 @@ export interface PodFollower {
 export interface PodScope {
   transport: Transport;
   client: KubeClient;
+  /** Whom the client acts as; undefined for the controller. */
   user: string | undefined;
   namespace: string;
 }

@@ -79,9 +79,7 @@ export class Reports {
       namespace,
       wanted,
       user: actsAs?.user,
-
       fields: () => fieldsOf(key),
-
       client: target.client,
       transport,
       networks: target.isHome ? networks.home : networks.others,

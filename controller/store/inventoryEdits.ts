@@ -2,8 +2,7 @@ import { FIELD_MANAGER, RESOURCES } from '../../api/group.ts';
 import { type KubeObject, metadataWith } from '../../api/object.ts';
 import { type ManagedFields, managedFieldsOf } from '../../engine/drift/mark.ts';
 import type { KubeClient } from '../../kube/client.ts';
-import type { Reflector } from '../../kube/watch/reflector.ts';
-import { reflectorOf, type ReflectorFault } from '../../kube/watch/reflector.ts';
+import { reflectorOf, type ReflectorFault, type Reflector } from '../../kube/watch/reflector.ts';
 import { type InventoryOwner, ownerOf } from './abandoned.ts';
 import { labelsOf } from '../../api/ownership.ts';
 

@@ -18,7 +18,7 @@ import {
 import { refusesDeletion, RegistryError } from '../../source/registry/errors.ts';
 import { type Registry } from '../../source/registry/registry.ts';
 import { type RenderStore, RenderTooLarge, type Unpack } from './renderStore.ts';
-import { digestOf } from '../../api/storedRender.ts';
+import { digestOf } from '../../api/digest.ts';
 
 const ARTIFACT_TYPE = 'application/vnd.kumodo.convoy.render.v1';
 const LAYER_TYPE = 'application/vnd.kumodo.convoy.render.v1.json+zstd';

@@ -6,10 +6,8 @@ import { isExcusedRefusal } from '../../engine/plan/existence.ts';
 import { objectsOfPlan, type PlannedObject } from '../../engine/plan/plan.ts';
 import { isOfEndingNamespace } from '../../kube/refusal.ts';
 import { ApiError } from '../../kube/transport/errors.ts';
-
 import type { ReleaseObjects } from '../observer/observer.ts';
-import type { TrackedObject } from '../observer/trackedObject.ts';
-import { type SentApply } from '../observer/trackedObject.ts';
+import { type SentApply, type TrackedObject } from '../observer/trackedObject.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
 import type { Prerequisites } from './prerequisites.ts';
 

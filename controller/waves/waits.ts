@@ -4,8 +4,7 @@ import { existence } from '../../engine/plan/existence.ts';
 import { crdResources } from '../../kube/discovery/crdResources.ts';
 import { CUSTOM_RESOURCE_DEFINITIONS, NAMESPACES } from '../../kube/resource.ts';
 import { unlessAborted } from '../../runtime/time/clock.ts';
-import type { Reflector } from '../../kube/watch/reflector.ts';
-import { reflectorOf, type ReflectorFault } from '../../kube/watch/reflector.ts';
+import { reflectorOf, type ReflectorFault, type Reflector } from '../../kube/watch/reflector.ts';
 
 /**
  * Waits until these Namespaces exist and are not being deleted.

@@ -76,7 +76,7 @@ function rendered(
 function reviewObjects(release: Release, { objects, unknown, warnings }: RenderedObjects): InlineReview {
   const plan = planOf(objects, release.spec.syncPolicy?.defaultStrategy);
   const record = recordProblem(objects);
-  // Without the cluster, the scope of custom resources and therefore their dependencies are unknown.
+  // Custom resources have no order here: without the cluster, their scope and therefore their dependencies are unknown.
   const left = new Set(unknown);
   return {
     problems: [

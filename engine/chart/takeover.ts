@@ -5,7 +5,7 @@ import { problem } from '../objects/errors.ts';
 import { helmPhasesOf } from '../objects/helmAnnotations.ts';
 import { objectFindings } from '../objects/kubeObject.ts';
 import { RENDER_LIMITS } from '../objects/limits.ts';
-import { isMap, sameJson, omit } from '../objects/value.ts';
+import { isMap, sameJson } from '../objects/value.ts';
 import type { TextFile } from '../source/files.ts';
 import { isSecretObject } from '../source/secretObject.ts';
 import type { Recorded } from './helmRecord.ts';
@@ -276,7 +276,8 @@ function readable(object: KubeObject): KubeObject {
 function written(made: KubeObject, document: KubeObject): KubeObject {
   if (!isSecretObject(made)) return made;
   const data = Object.fromEntries(textsIn(made['data']).map(([key, text]) => [key, base64(text)]));
-  const others = (map: unknown): object => omit(isMap(map) ? map : {}, ...Object.keys(data));
+  const others = (map: unknown): object =>
+    Object.fromEntries(Object.entries(isMap(map) ? map : {}).filter(([key]) => !Object.hasOwn(data, key)));
   return {
     ...made,
     data: { ...others(document['data']), ...data },

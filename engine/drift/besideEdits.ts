@@ -34,7 +34,6 @@ export function besideEdits(
 /** @returns undefined if nothing is left of the value */
 function unedited(value: unknown, steps: readonly string[], owners: Owners, keepsRemoved: boolean): unknown {
   const { own, others } = owners;
-
   // A list or a map that has one owner as a whole is edited as a whole, whichever part of it is named. A map that Convoy has sent
   // empty looks the same, but others own its parts.
   const isAtomic = own.some(isLeaf) && others.every(isLeaf);

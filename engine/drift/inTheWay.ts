@@ -67,5 +67,6 @@ function isSame(a: unknown, b: unknown, key: string): boolean {
 
 /** What can be set without dropping fields of others below it. */
 function scalarsOrNew(wanted: Record<string, unknown>, live: object): object {
-  return omit(wanted, ...Object.keys(live).filter((name) => typeof wanted[name] === 'object'));
+  const kept = Object.entries(wanted).filter(([name, value]) => typeof value !== 'object' || !(name in live));
+  return Object.fromEntries(kept);
 }

@@ -29,7 +29,6 @@ export function summarize(situation: Situation): Write[] {
     ...(counts === undefined ? fleet.status : before),
     ...completedVersions(fleet, rollout),
     observedGeneration: generation,
-
     conditions: withCondition(fleet.status?.conditions ?? [], 'Ready', ready, context),
     ...counts,
     ...(missing.length > 0 && { missingAccounts: missing }),

@@ -219,7 +219,8 @@ export function assessmentOf(
 
 export function healthRulesIn(spec: Fields): object[] | undefined {
   const rules = spec.list('healthCheckExprs').map((one) => {
-    const target = defined({ group: groupOf(one.text('apiVersion') ?? ''), kind: one.text('kind') });
+    const kind = one.text('kind');
+    const target = defined({ group: groupOf(one.text('apiVersion') ?? ''), kind });
     const [degraded, progressing, healthy] = ['failed', 'inProgress', 'current'].map((name) =>
       one.text(name),
     );

@@ -65,6 +65,7 @@ function namespaceExistence(namespace: KubeObject): Existing {
 }
 
 function conditionsTrue(object: KubeObject, types: string[]): Existing {
+  // `conditions` is null in a CRD that was just created.
   const conditions = listAt(object, ['status', 'conditions']) as readonly PodCondition[];
   const missing = types.flatMap((type) => {
     const { status = 'not reported', message = '' } = conditions.find((one) => one.type === type) ?? {};

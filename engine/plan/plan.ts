@@ -38,6 +38,7 @@ export function backendsOf(
   wave: number,
   waves: ReadonlyMap<string, number>,
 ): ObjectKey[] {
+  // The Service of a conversion webhook is not waited for.
   const keys = isDefinition(object) ? [] : clientsOf(object).flatMap(serviceKey);
   const unique = new Map(keys.map((key) => [keyString(key), key]));
   return [...unique].flatMap(([id, key]) => {
@@ -220,7 +221,6 @@ function toHooks(sorted: readonly Annotated[]): PlannedHook[] {
 function toChartHooks(sorted: readonly Annotated[], resources: ReadonlyMap<string, number>): PlannedHook[] {
   const rank = (key: ObjectKey): number =>
     2 * STAGE_ORDER.indexOf(stageOf(key)) + Number(isRoleBinding(key) || runsToEnd(key));
-
   return sorted
     .filter(({ annotations }) => annotations.hook === undefined && annotations.chartPhases !== undefined)
     .sort(

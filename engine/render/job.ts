@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto';
 import { keyOf, type KubeObject, type ObjectKey } from '../../api/object.ts';
 import type { Mutation } from '../../api/release.ts';
-import { digestOf } from '../../api/storedRender.ts';
+import { digestOf } from '../../api/digest.ts';
 import { canonicalJson } from '../objects/canonical.ts';
 import { RenderError } from '../objects/errors.ts';
 import type { RenderLimits } from '../objects/limits.ts';
@@ -47,6 +47,7 @@ export interface Body {
 }
 
 export interface RenderResult {
+  /** Does not depend on the order of files, objects or keys. It covers the objects after mutations, with their namespaces. */
   renderRef: string;
   /** Sorted by key. */
   bodies: Body[];

@@ -1,4 +1,4 @@
-import { digestOf } from '../../api/storedRender.ts';
+import { digestOf } from '../../api/digest.ts';
 import type { Fetched } from './fetched.ts';
 
 /** Returns the inline manifests of a Release as a source. */

@@ -1,4 +1,3 @@
-import { isDeepStrictEqual } from 'node:util';
 import { microTime } from '../../runtime/time/clock.ts';
 import type { LeaseRecord } from './record.ts';
 
@@ -30,9 +29,7 @@ export function observe(
   record: LeaseRecord,
   now: number,
 ): LeaseObservation {
-  return previous !== undefined && isDeepStrictEqual(previous.record, record)
-    ? previous
-    : { record, at: now };
+  return previous !== undefined && isSame(previous.record, record) ? previous : { record, at: now };
 }
 
 /** @returns how many milliseconds the candidate still has to wait; 0 if it may take the lease */
@@ -74,4 +71,14 @@ export function released({ leaseTransitions = 0 }: LeaseRecord, now: Date): Leas
     renewTime: time,
     leaseTransitions,
   };
+}
+
+function isSame(a: LeaseRecord, b: LeaseRecord): boolean {
+  return (
+    a.holderIdentity === b.holderIdentity &&
+    a.leaseDurationSeconds === b.leaseDurationSeconds &&
+    a.acquireTime === b.acquireTime &&
+    a.renewTime === b.renewTime &&
+    a.leaseTransitions === b.leaseTransitions
+  );
 }

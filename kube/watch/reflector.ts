@@ -1,6 +1,5 @@
 import { type KubeObject, storeKey } from '../../api/object.ts';
-import type { KubeClient } from '../client.ts';
-import { type WatchEvent, type WatchScope } from '../client.ts';
+import { type WatchEvent, type WatchScope, type KubeClient } from '../client.ts';
 import { Backoff, type BackoffLimits } from '../../runtime/time/backoff.ts';
 import { type Clock, pause, type Random, systemClock, unlessAborted } from '../../runtime/time/clock.ts';
 import type { ApiResource } from '../resource.ts';

@@ -1,8 +1,7 @@
 import type { KubeObject } from '../../api/object.ts';
 import type { KubeClient, WatchScope } from '../client.ts';
 import type { ApiResource } from '../resource.ts';
-import type { Reflector } from './reflector.ts';
-import { reflectorOf, type ReflectorOptions } from './reflector.ts';
+import { reflectorOf, type ReflectorOptions, type Reflector } from './reflector.ts';
 
 /** Mirrors only the resourceVersions of objects, to notice changes without loading the content. */
 export function versionReflector(

@@ -1,7 +1,5 @@
 import { interruptible } from './live.ts';
-
 import { withSession, type Session } from '../../client/session/session.ts';
-
 import type { Invocation } from './command.ts';
 
 /** Runs a command that keeps running until it ends or the user interrupts it. @returns the exit code */

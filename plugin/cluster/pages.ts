@@ -63,7 +63,6 @@ function serverText({ status = {} }: Cluster, { now }: Page): string {
 
 function releasesText(releases: readonly Release[]): string {
   if (releases.length === 0) return 'none';
-
   const counts = Map.groupBy(releases, (release) => READY_WORDS[readinessOf(release).status]);
   const parts = Object.values(READY_WORDS).flatMap((word) => {
     const of = counts.get(word)?.length ?? 0;

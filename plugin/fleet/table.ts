@@ -1,6 +1,5 @@
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import type { Condition } from '../../api/release.ts';
-import { READY_TONES } from '../../client/state/readiness.ts';
 import { fleetReady } from '../../engine/summary/fleetStanding.ts';
 import { type Column, listTable, type Cell } from '../page/table.ts';
 import { ageOf, type Tone } from '../../client/text/text.ts';
@@ -8,6 +7,7 @@ import { ageOf, type Tone } from '../../client/text/text.ts';
 /** The table of `fleet get`, with the columns of `kubectl get fleets`. */
 export const fleetTable = listTable(columns);
 
+const READY_TONES = { True: 'good', False: 'bad', Unknown: 'warn' } as const;
 const TONES: Partial<Record<string, Tone>> = { Completed: 'good', Paused: 'bad', Aborted: 'warn' };
 
 export function stateCell(text = '-'): Cell {

@@ -16,7 +16,7 @@ import { Registry } from '../../source/registry/registry.ts';
 import { CliProblem, usageProblem } from '../../client/base/problem.ts';
 import { CLIENT_VERSION } from '../../client/base/version.ts';
 import type { Note } from './steps.ts';
-import { digestOf } from '../../api/storedRender.ts';
+import { digestOf } from '../../api/digest.ts';
 
 export interface Push {
   /** `HOST/REPOSITORY` */

@@ -4,7 +4,7 @@ import type { Program } from '../../engine/installation/programState.ts';
 import { unless, unlessGone, isForbidden } from '../../kube/transport/errors.ts';
 import { CliProblem } from '../../client/base/problem.ts';
 import { readLiveness } from '../../client/session/controllers.ts';
-import { findControllers, flagOf } from '../../client/session/inventory.ts';
+import { findControllers } from '../../client/session/inventory.ts';
 import type { Session } from '../../client/session/session.ts';
 import { leaseOf } from '../../client/state/liveness.ts';
 
@@ -27,7 +27,7 @@ export async function presenceIn(session: Session, namespace: string): Promise<P
     findControllers(session).catch(unless(isForbidden)),
   ]);
   if (releases === undefined) return { is: 'impossible' };
-  const manages = (one: Program): boolean => (flagOf(one, '--namespace') ?? namespace) === namespace;
+  const manages = (one: Program): boolean => (namespaceOf(one) ?? namespace) === namespace;
   const installed = deployments.find((one) => manages(one) && one.spec.replicas !== 0)?.metadata;
   if (installed !== undefined)
     return { is: 'there', how: `it is the Deployment ${installed.name} in ${installed.namespace ?? ''}` };
@@ -46,6 +46,12 @@ export async function presenceIn(session: Session, namespace: string): Promise<P
   return unelected === undefined
     ? { is: 'unseen' }
     : { is: 'likely', how: `one without leader election has written the status of Release ${unelected}` };
+}
+
+/** The only namespace that a controller manages. */
+function namespaceOf({ spec }: Program): string | undefined {
+  const args = spec.template.spec.containers.flatMap((container) => container.args ?? []);
+  return /(?:^| )--namespace[= ](\S+)/.exec(args.join(' '))?.[1];
 }
 
 /**

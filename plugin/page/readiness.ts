@@ -1,11 +1,7 @@
 import { ageOf } from '../../client/text/text.ts';
-
 import type { Page } from './page.ts';
-
 import type { KubeObject } from '../../api/object.ts';
-
 import type { Cell } from './table.ts';
-
 import type { Readiness } from '../../client/state/readiness.ts';
 
 /** The column READY of a table. */

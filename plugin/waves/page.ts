@@ -204,7 +204,6 @@ function wavesSection(release: Release, inventory: InventoryView, options: Waves
     const why = reason === '-' ? message : `${reason}: ${message}`;
     return headline(options, subject, `: no wave applied: ${why}`, status === 'True' ? 'plain' : tone);
   }
-
   const detail = reason === '-' ? ` (${message})` : ` (${reason}, for ${ageOf(since, options.now)})`;
   return [
     ...headline(options, subject, `: ${READY_WORDS[status]}${detail}`, tone),

@@ -11,7 +11,6 @@ import { planOffline, type PlanReport, type PlanStage, type PlanWave } from '../
 import { joinSections, type Page, section } from '../page/page.ts';
 import { cut, printable, wrap } from '../../client/text/text.ts';
 import { withoutDecrypted } from '../offline/decrypted.ts';
-import { durationOf } from './page.ts';
 import { printResult } from '../page/print.ts';
 
 /**
@@ -68,11 +67,15 @@ function planData({ waves, ...plan }: PlanReport): unknown {
     ...plan,
     waves: waves.map(({ number, gate, stages }) => ({
       number,
-      ...(gate === undefined ? {} : { gate: { afterWave: gate.after, limit: durationOf(gate.limitMs) } }),
+      ...(gate === undefined ? {} : { gate: gateData(gate.after, gate.limitMs) }),
       stages,
     })),
     kept: plan.kept.map(describe),
   };
+}
+
+function gateData(afterWave: number, limitMs: number | undefined): unknown {
+  return { afterWave, ...(limitMs === undefined ? {} : { limit: formatDuration(limitMs) }) };
 }
 
 const STAGE_TEXT: Readonly<Record<StageName, string>> = {

@@ -1,3 +1,28 @@
+/** A first-in, first-out queue without the cost of Array.shift. */
+class Fifo {
+  #items: string[] = [];
+  #head = 0;
+
+  get length(): number {
+    return this.#items.length - this.#head;
+  }
+
+  get first(): string | undefined {
+    return this.#items[this.#head];
+  }
+
+  push(item: string): void {
+    this.#items.push(item);
+  }
+
+  shift(): void {
+    this.#head += 1;
+    if (this.#head * 2 <= this.#items.length) return;
+    this.#items = this.#items.slice(this.#head);
+    this.#head = 0;
+  }
+}
+
 /** The first key of a group. */
 export interface Turn {
   group: string;
@@ -11,7 +36,7 @@ export interface Turn {
 export class FairQueue {
   readonly #groupOf: (key: string) => string;
   /** In the order of their turns. */
-  readonly #groups = new Map<string, string[]>();
+  readonly #groups = new Map<string, Fifo>();
   #length = 0;
 
   /** `groupOf` must always return the same group for the same key. */
@@ -25,7 +50,7 @@ export class FairQueue {
 
   push(key: string): void {
     const group = this.#groupOf(key);
-    const waiting = this.#groups.get(group) ?? [];
+    const waiting = this.#groups.get(group) ?? new Fifo();
     waiting.push(key);
     this.#groups.set(group, waiting);
     this.#length += 1;
@@ -33,7 +58,7 @@ export class FairQueue {
 
   /** The next key that `mayStart`, in the order of the turns; undefined if there is none. */
   next(mayStart: (turn: Turn) => boolean): Turn | undefined {
-    for (const [group, [key]] of this.#groups) {
+    for (const [group, { first: key }] of this.#groups) {
       if (key !== undefined && mayStart({ group, key })) return { group, key };
     }
     return undefined;

@@ -1,6 +1,6 @@
 import { posix } from 'node:path';
 import type { Content } from '../../api/release.ts';
-import { digestOf } from '../../api/storedRender.ts';
+import { digestOf } from '../../api/digest.ts';
 import { problem } from '../../engine/objects/errors.ts';
 import { chartFolder, textOf } from '../../engine/chart/chart.ts';
 import { partOfChart } from '../../engine/chart/templates.ts';

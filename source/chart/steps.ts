@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { posix } from 'node:path';
 import { valueAt } from '../../engine/objects/pointer.ts';
 import { textOf, type ChartOutput } from '../../engine/chart/chart.ts';
-import { packRender, digestOf, type PackedRender } from '../../api/storedRender.ts';
+import { packRender, type PackedRender } from '../../api/storedRender.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { type HelmRecord, isRecorded, readRecord, type Recorded } from '../../engine/chart/helmRecord.ts';
 import { Takeover } from '../../engine/chart/takeover.ts';
@@ -22,6 +22,7 @@ import {
 } from './template.ts';
 import { MAX_MISSING_TYPES } from '../../api/limits.ts';
 import { withOwnSchemas } from '../../engine/chart/valuesSchema.ts';
+import { digestOf } from '../../api/digest.ts';
 
 // The steps that read the content of a chart. They take and return plain data, so that the controller can run them in a sandbox.
 

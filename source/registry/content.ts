@@ -2,7 +2,7 @@ import { RegistryError } from './errors.ts';
 import { type Registry } from './registry.ts';
 import { headerOf } from '../../runtime/web/exchange.ts';
 import { jsonObjectIn } from '../../api/json.ts';
-import { digestOf } from '../../api/storedRender.ts';
+import { digestOf } from '../../api/digest.ts';
 
 /** A reference to a blob in a manifest. */
 export interface Descriptor {

@@ -36,7 +36,10 @@ const KEYS: Readonly<Record<keyof SourceCredentials, readonly string[]>> = {
   appApi: ['githubAppBaseURL', 'githubAppEnterpriseBaseUrl'],
 };
 
-/** @throws SourceError if the Secret has none of the keys that such a source reads */
+/**
+ * @param read by default all keys, as for git
+ * @throws SourceError if the Secret has none of the keys that such a source reads
+ */
 export function credentialsOf(
   secret: SourceSecret | undefined,
   read = Object.keys(KEYS) as readonly (keyof SourceCredentials)[],

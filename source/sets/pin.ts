@@ -92,7 +92,6 @@ function isMoving({ git, oci, chart }: Source): boolean {
 function pinOf({ git, oci, chart }: Source, revision: string): Pin {
   const at = revision.lastIndexOf('@');
   const [name, digest] = [revision.slice(0, Math.max(0, at)), revision.slice(at + 1)];
-
   if (git !== undefined) {
     const commit = digest.slice(digest.indexOf(':') + 1);
     return {

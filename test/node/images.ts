@@ -5,7 +5,7 @@ import { MANIFEST_TYPE, putBlob, putManifest } from '../../source/registry/conte
 import { parseRepository } from '../../source/registry/reference.ts';
 import { Registry } from '../../source/registry/registry.ts';
 import { writeLayer } from '../../tools/image/layer.ts';
-import { digestOf } from '../../api/storedRender.ts';
+import { digestOf } from '../../api/digest.ts';
 
 /** Has the programs of busybox, and serves HTTP on port 9898 unless it gets a command. */
 export const BOX = 'example.com/box:1';

@@ -7,7 +7,7 @@ import {
 } from '../../source/registry/content.ts';
 import { parseRepository } from '../../source/registry/reference.ts';
 import { Registry } from '../../source/registry/registry.ts';
-import { digestOf } from '../../api/storedRender.ts';
+import { digestOf } from '../../api/digest.ts';
 
 export interface Layer {
   mediaType: string;

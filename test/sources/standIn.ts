@@ -10,7 +10,7 @@ import type { SourceSecret } from '../../source/remote/credentials.ts';
 import type { FetchOptions, Remote } from '../../source/remote/remote.ts';
 import { CertificateAuthority } from '../controlplane/certificates.ts';
 import { listening, PROXIED_HOST } from '../support/loginProxy.ts';
-import { digestOf } from '../../api/storedRender.ts';
+import { digestOf } from '../../api/digest.ts';
 
 /** An empty folder for the rest of the test. */
 export async function testFolder(): Promise<string> {

@@ -15,8 +15,7 @@ import { planWaves } from '../../engine/fleet/members/waves.ts';
 import { conditionOf } from '../../engine/status/conditions.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { NAMESPACES } from '../../kube/resource.ts';
-import type { Reflector } from '../../kube/watch/reflector.ts';
-import { reflectorOf, type ReflectorFault } from '../../kube/watch/reflector.ts';
+import { reflectorOf, type ReflectorFault, type Reflector } from '../../kube/watch/reflector.ts';
 import { type VersionPlace, versionPlaceOf } from '../../engine/members/versionPatch.ts';
 
 /** Knows which version a new member of a Fleet has to start with. Until its lists are complete, the controller corrects members. */

@@ -8,8 +8,7 @@ import {
 } from '../../engine/admission/registration.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import type { ApiResource } from '../../kube/resource.ts';
-import type { Reflector } from '../../kube/watch/reflector.ts';
-import { reflectorOf, type ReflectorFault } from '../../kube/watch/reflector.ts';
+import { reflectorOf, type ReflectorFault, type Reflector } from '../../kube/watch/reflector.ts';
 import type { Log } from '../../runtime/program/log.ts';
 import { MEMBER_WEBHOOKS } from '../fleet/memberWebhooks.ts';
 import { Confirmation } from './confirmation.ts';

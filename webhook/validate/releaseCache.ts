@@ -4,8 +4,7 @@ import { labelValue } from '../../api/ownership.ts';
 import type { Mutation, Release } from '../../api/release.ts';
 import { serviceAccountUser } from '../../api/ownership.ts';
 import type { KubeClient } from '../../kube/client.ts';
-import type { Reflector } from '../../kube/watch/reflector.ts';
-import { reflectorOf, type ReflectorFault } from '../../kube/watch/reflector.ts';
+import { reflectorOf, type ReflectorFault, type Reflector } from '../../kube/watch/reflector.ts';
 
 /** The parts of a Release that the webhook caches; the source is left out because it can be a megabyte. */
 interface CachedRelease extends KubeObject {

@@ -101,7 +101,6 @@ function readSignals({ gate = {} }: Pick<FleetSpec, 'gate'>): readonly Signal[] 
 
 function ownSignal(signal: FleetSignal): Signal {
   const { name, min, max, tolerance, worse, onBreach = FLEET_DEFAULTS.onBreach } = signal;
-
   const field = podFieldOf(signal);
   const key = field && fieldKey(field);
   const inReport = ({ fields }: Report): number | undefined =>

@@ -2,7 +2,7 @@ import { ALLOW_EMPTY } from '../../../api/annotations.ts';
 import { API_VERSION } from '../../../api/group.ts';
 import type { KubeObject } from '../../../api/object.ts';
 import type { Release } from '../../../api/release.ts';
-import { isMap, defined } from '../../objects/value.ts';
+import { isMap } from '../../objects/value.ts';
 import { importApplication } from '../argo.ts';
 import { APPLICATIONS } from '../argoSource.ts';
 import { Fields, type Finding } from '../fields.ts';
@@ -199,7 +199,7 @@ function templateOf({ metadata, spec }: Release, { object }: Foreign, { placehol
   const { suspend: _, ...others } = spec;
   const { labels } = object.metadata;
   return {
-    metadata: defined({ name, labels, annotations }),
+    metadata: { name, ...(labels && { labels }), ...(annotations && { annotations }) },
     spec: { targetNamespace: namespace, ...others, source, content },
   };
 }

@@ -5,7 +5,7 @@ import { keyString, type KubeObject } from '../../../api/object.ts';
 import { canonicalJson, sortObjects } from '../../../engine/objects/canonical.ts';
 import { orderProblems } from '../../../engine/plan/order.ts';
 import { planOf } from '../../../engine/plan/plan.ts';
-import { digestOf } from '../../../api/storedRender.ts';
+import { digestOf } from '../../../api/digest.ts';
 import { parseJson } from '../../../engine/yaml/json.ts';
 import type { SourceFile } from '../../../engine/source/files.ts';
 import { NEEDS_DATA } from '../../support/manifests.ts';

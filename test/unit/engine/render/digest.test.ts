@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { KubeObject } from '../../../../api/object.ts';
 import { canonicalJson, sortObjects } from '../../../../engine/objects/canonical.ts';
-import { digestOf } from '../../../../api/storedRender.ts';
+import { digestOf } from '../../../../api/digest.ts';
 import { parseJson } from '../../../../engine/yaml/json.ts';
 import { render } from './renderFiles.ts';
 import { OPTIONS } from './support.ts';

@@ -9,7 +9,7 @@ import { AllowedNetworks } from '../../../../runtime/web/allowedNetworks.ts';
 import { fluxRemoteOf } from '../../../../source/read/flux.ts';
 import { FileServer } from '../../../sources/fileServer.ts';
 import { fetched, testFolder } from '../../../sources/standIn.ts';
-import { digestOf } from '../../../../api/storedRender.ts';
+import { digestOf } from '../../../../api/digest.ts';
 
 const TEXT = 'kind: ConfigMap';
 const artifact = {
