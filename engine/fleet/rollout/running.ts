@@ -75,15 +75,20 @@ function phaseOf(status: FleetRolloutStatus = {}): unknown[] {
 }
 
 /** The clock is stored with every write. */
-function writesOf(
-  { situation, rollout }: Look,
-  status: FleetRolloutStatus,
-  updates: readonly Update[],
-): Write[] {
+function writesOf(look: Look, status: FleetRolloutStatus, updates: readonly Update[]): Write[] {
+  const { situation, rollout } = look;
   const parts = changedParts(partsOf(rollout, situation.waves), updates);
-  if (parts.length === 0 && !isNews(rollout.status, status)) return [];
+  if (parts.length === 0 && !isNews(rollout.status, asKnownBefore(look, status))) return [];
   const updated = parts.map((object): Write => ({ do: 'update', object }));
   return isDeepStrictEqual(rollout.status, status) ? updated : [...updated, ...statusWrites(rollout, status)];
+}
+
+/** What a new controller does not know yet is no news. One that keeps dying would write nothing else. */
+function asKnownBefore({ situation, status: stored }: Look, status: FleetRolloutStatus): FleetRolloutStatus {
+  const { signals = 0, late, conditions } = stored;
+  if (situation.upMs >= situation.maxAgeMs || (status.signals ?? 0) >= signals) return status;
+  const { waiting } = stored.waiting?.for === status.waiting?.for ? stored : status;
+  return defined({ ...status, signals, late, conditions, waiting });
 }
 
 function stepOf(look: Look): Step {
