@@ -29,6 +29,7 @@ import {
   type SendOptions,
   type Sent,
 } from './object.ts';
+import { getsNewImage } from './podImages.ts';
 import { asShared } from './sharedDefinition.ts';
 import { instancesLeft, instancesText } from './takenAlong.ts';
 import { applyOrRepair, proveCreatable } from './repair.ts';
@@ -78,7 +79,8 @@ async function applyOrRecreate(
   options: SendOptions,
 ): Promise<Sent> {
   try {
-    return await applyOrRepair(cluster, sendable, options);
+    if (!(await getsNewImage(cluster, sendable, options.signal)))
+      return await applyOrRepair(cluster, sendable, options);
   } catch (error) {
     if (immutableFields(error).length === 0) throw error;
   }

@@ -275,3 +275,66 @@ test('An object that is never updated stays if a later version protects it', asy
     undefined,
   ]);
 });
+
+describe('A finished Pod with Recreate', () => {
+  const pod = (images: { init: string; main: string }, labels = {}): object => ({
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name: 'migrate', annotations: RECREATE, labels },
+    spec: {
+      restartPolicy: 'Never',
+      initContainers: [{ name: 'init', image: images.init }],
+      containers: [{ name: 'main', image: images.main }],
+    },
+  });
+  const FIRST = { init: 'init:1', main: 'main:1' };
+
+  async function finished(): Promise<string | undefined> {
+    await create(pod(FIRST));
+    await releases.cluster.kubectl('wait', '--for=condition=Ready', '-n', releases.namespace, 'pod/migrate');
+    await patch(path('pods/migrate/status'), { status: { phase: 'Succeeded' } });
+    return uidOf(await releases.find('pods/migrate'));
+  }
+
+  test.for([
+    ['runs again for a new image', { ...FIRST, main: 'main:2' }, true],
+    ['runs again for a new image of an init container', { ...FIRST, init: 'init:2' }, true],
+    ['does not run again for a new label', FIRST, false],
+  ] as const)('%s', async ([, images, runsAgain]) => {
+    const before = await finished();
+    await change(pod(images, { round: 'two' }));
+    await releases.ready('Applied');
+    expect(uidOf(await releases.find('pods/migrate')) !== before).toBe(runsAgain);
+  });
+
+  test('does not run again because admission has changed its image', async ({ onTestFinished }) => {
+    const { api } = releases.cluster;
+    const { namespace: name } = releases;
+    const policies = '/apis/admissionregistration.k8s.io/v1/mutatingadmissionpolicies';
+    const bindings = '/apis/admissionregistration.k8s.io/v1/mutatingadmissionpolicybindings';
+    const expression = `[JSONPatch{op: 'add', path: '/spec/containers/0/image', value: 'mirror/' + object.spec.containers[0].image}]`;
+    await api.must('POST', policies, {
+      metadata: { name },
+      spec: {
+        reinvocationPolicy: 'Never',
+        matchConstraints: {
+          namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': name } },
+          resourceRules: [
+            { apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['pods'] },
+          ],
+        },
+        mutations: [{ patchType: 'JSONPatch', jsonPatch: { expression } }],
+      },
+    });
+    await api.must('POST', bindings, { metadata: { name }, spec: { policyName: name } });
+    onTestFinished(async () => {
+      for (const collection of [bindings, policies]) await api.must('DELETE', `${collection}/${name}`);
+    });
+    const admitted = async () =>
+      JSON.stringify((await api.request('POST', path('pods?dryRun=All'), pod(FIRST))).body);
+    await expect.poll(admitted).toContain('mirror/main:1');
+    const before = await finished();
+    await releases.sync();
+    expect(uidOf(await releases.find('pods/migrate'))).toBe(before);
+  });
+});
