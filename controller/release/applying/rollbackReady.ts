@@ -2,7 +2,9 @@ import { describe, keyString } from '../../../api/object.ts';
 import { RenderUnreadable } from '../../../api/storedRender.ts';
 import { firstLines } from '../../../api/text.ts';
 import { testObjects } from '../../../apply/dryRun.ts';
-import { objectsOfPlan, planOf } from '../../../engine/plan/plan.ts';
+import { OwnershipConflict } from '../../../apply/errors.ts';
+import { refuseOwned } from '../../../apply/ownership.ts';
+import { objectsOfPlan, type PlannedObject, planOf } from '../../../engine/plan/plan.ts';
 import { planFor } from '../../../engine/plan/chartPlan.ts';
 import { rollsBack } from '../../../engine/rollout/rollout.ts';
 import type { Observation } from '../../../engine/status/conditions.ts';
@@ -41,11 +43,9 @@ export async function testRollback(
   }
 }
 
-async function dryRunOf(
-  { services, release, redaction, signal }: ReleaseRun,
-  { rendered }: CurrentRender,
-  to: string,
-): Promise<Observation> {
+async function dryRunOf(run: ReleaseRun, current: CurrentRender, to: string): Promise<Observation> {
+  const { services, release, redaction, signal } = run;
+  const { rendered } = current;
   const earlier = await services.renders.load(services.target, release, to);
   const { bodies, unknown } = earlier;
   const differing = objectsOfPlan(planRender(earlier, release)).filter(
@@ -66,6 +66,7 @@ async function dryRunOf(
     const why = error?.why ?? sent?.notRestored;
     return why === undefined ? [] : [`${describe(planned.key)}: ${why}`];
   });
+  lines.push(...(await ofOthers(run, current, differing)));
   if (lines.length === 0)
     return {
       status: 'True',
@@ -78,4 +79,21 @@ async function dryRunOf(
     ...firstLines(lines, NAMED),
   ].join('\n');
   return { status: 'False', reason: 'NotRestorable', message: redaction.apply(message) };
+}
+
+/** Objects that only the earlier render has, and that a rollback could not take: a dry run does not show that. */
+async function ofOthers(
+  { services, release }: ReleaseRun,
+  { rendered, inventory }: CurrentRender,
+  earlier: readonly PlannedObject[],
+): Promise<string[]> {
+  const { target, home } = services;
+  const removed = earlier.filter(({ key }) => !rendered.bodies.has(keyString(key)));
+  try {
+    await refuseOwned({ target, home: home.client, release, inventory, known: inventory.uids() }, removed);
+    return [];
+  } catch (error) {
+    if (!(error instanceof OwnershipConflict)) throw error;
+    return [...error.obstacles.values()];
+  }
 }

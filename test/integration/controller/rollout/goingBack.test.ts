@@ -118,3 +118,22 @@ test('RollbackReady names an object that could not go back', async () => {
     /data is not judged\nConfigMap a .*immutable/,
   );
 });
+
+test('RollbackReady names an object that another Release has taken over', async () => {
+  await releases.create({
+    source: { inline: documents(configMapYaml('a'), configMapYaml('moved')) },
+    healthAssessment: { deadline: '5m' },
+    failurePolicy: { rollback: 'OnReleaseFailure' },
+    syncPolicy: { prune: { orphaned: true } },
+  });
+  await releases.ready('Applied');
+  await releases.suspend();
+  const annotations = { 'convoy.kumodo.io/adoption-policy': 'Always' };
+  const taken = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'moved', annotations } };
+  await releases.create({ source: { inline: sourceOf(taken) } }, { name: 'other' });
+  await releases.ready('Applied', 'other');
+  await releases.patch({ spec: { suspend: false, source: { inline: configMapYaml('a') } } });
+  const ready = condition(await releases.ready('Applied'), 'RollbackReady');
+  expect(ready?.status).toBe('False');
+  expect(ready?.message).toMatch(/\nConfigMap moved .* belongs to the Release other/);
+});
