@@ -10,6 +10,7 @@ import { ApiError, unlessGone } from '../kube/transport/errors.ts';
 import { type ApplyError, applyErrorOf, DryRunRefused } from './applyError.ts';
 import { CONCURRENCY, partition, type TargetCluster } from './cluster.ts';
 import type { Sent } from './object.ts';
+import { parametersFor } from './policyParameters.ts';
 import { sendObject } from './updatePolicy.ts';
 import { compareObject } from './compare.ts';
 
@@ -127,7 +128,12 @@ async function testAll(
   const isExcused = async (refusal: string, planned: PlannedObject): Promise<boolean> =>
     isExcusedRefusal(refusal, planned, render) ||
     (await input.isSolvable?.(refusal)) === true ||
-    (await isRuleChanged(input, rulesFor(refusal, planned, all)));
+    (await isRuleChanged(input, rulesFor(refusal, planned, all))) ||
+    (await isRuleChanged(
+      input,
+      await parametersFor(cluster, { refusal, refused: planned }, all, signal),
+      true,
+    ));
   const test = async (planned: PlannedObject): Promise<TestedObject> => {
     try {
       const body = bodies.get(keyString(planned.key))?.text ?? '';
@@ -148,15 +154,19 @@ async function testAll(
   return await pMap(objects, test, { concurrency: CONCURRENCY });
 }
 
-/** Whether the render changes one of these objects, so that what they reject now says nothing. */
+/**
+ * Whether the render changes one of these objects, so that what they reject now says nothing.
+ * @param orMissing a new one counts too
+ */
 async function isRuleChanged(
   { cluster, bodies, signal }: DryRunInput,
   rules: readonly PlannedObject[],
+  orMissing = false,
 ): Promise<boolean> {
   for (const rule of rules) {
     const body = bodies.get(keyString(rule.key))?.text ?? '';
-    const { difference } = await compareObject(cluster, rule, body, { isSeenAs: () => false, signal });
-    if (difference === 'changed') return true;
+    const { live, difference } = await compareObject(cluster, rule, body, { isSeenAs: () => false, signal });
+    if (difference === 'changed' || (orMissing && live === undefined)) return true;
   }
   return false;
 }

@@ -1,5 +1,8 @@
+import { setTimeout as delay } from 'node:timers/promises';
 import { keyString, type ObjectKey } from '../../api/object.ts';
 import { type ApplyError, applyErrorOf, keepsVanishing } from '../../apply/applyError.ts';
+import type { Sent } from '../../apply/object.ts';
+import { parametersFor } from '../../apply/policyParameters.ts';
 import { sendObject } from '../../apply/updatePolicy.ts';
 import { isJob } from '../../engine/health/workloads.ts';
 import { isExcusedRefusal } from '../../engine/plan/existence.ts';
@@ -10,6 +13,9 @@ import type { ReleaseObjects } from '../observer/observer.ts';
 import { type SentApply, type TrackedObject } from '../observer/trackedObject.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
 import type { Prerequisites } from './prerequisites.ts';
+
+const FIRST_WAIT_MS = 50;
+const SETTLE_MS = 2_000;
 
 /** An object that now matches the render, and what was needed for that. */
 export interface Change {
@@ -34,6 +40,8 @@ export class ObjectApplier {
   readonly #current: CurrentRender;
   readonly #prerequisites: Prerequisites;
   readonly #observer: ReleaseObjects;
+  /** Ends when admission policies have had time to learn of their parameters. */
+  #settling: AbortSignal | undefined;
 
   constructor(run: ReleaseRun, current: CurrentRender, prerequisites: Prerequisites) {
     this.#run = run;
@@ -121,11 +129,9 @@ export class ObjectApplier {
         wasEnding: tracked?.isEnding === true,
         signal,
       };
-      const { object, resource, created, notRestored, left, isFilled } = await sendObject(
-        services.target,
+      const { object, resource, created, notRestored, left, isFilled } = await this.#oncePolicyKnows(
         planned,
-        body,
-        options,
+        () => sendObject(services.target, planned, body, options),
       );
       inventory.applied(key, object.metadata.uid ?? '', created);
       this.#prerequisites.observe(object);
@@ -145,6 +151,23 @@ export class ObjectApplier {
       const comes =
         error instanceof ApiError && isExcusedRefusal(error.serverMessage, planned, objectsOfPlan(plan));
       errors.push(applyErrorOf(key, error, { sent: planned.object, comes }));
+    }
+  }
+
+  /** An admission policy learns of its parameter a moment after that is applied, and no event reports when. */
+  async #oncePolicyKnows(refused: PlannedObject, send: () => Promise<Sent>): Promise<Sent> {
+    const { services, signal } = this.#run;
+    for (let waitMs = FIRST_WAIT_MS; ; waitMs *= 2) {
+      try {
+        return await send();
+      } catch (error) {
+        if (!(error instanceof ApiError) || this.#settling?.aborted === true) throw error;
+        const about = { refusal: error.serverMessage, refused };
+        const render = objectsOfPlan(this.#current.plan);
+        if ((await parametersFor(services.target, about, render, signal)).length === 0) throw error;
+        this.#settling ??= AbortSignal.timeout(SETTLE_MS);
+        await delay(waitMs, undefined, { signal });
+      }
     }
   }
 }

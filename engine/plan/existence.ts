@@ -109,9 +109,6 @@ export function rulesFor(
   refused: PlannedObject,
   render: readonly PlannedObject[],
 ): PlannedObject[] {
-  const order = ({ stage }: PlannedObject): number => STAGE_ORDER.indexOf(stage);
-  const isEarlier = (rule: PlannedObject): boolean =>
-    (rule.wave - refused.wave || order(rule) - order(refused)) < 0;
   const { namespace } = refused.key;
   return RULES_OF_ADMISSION.flatMap(([pattern, kinds]) => {
     const found = pattern.exec(message);
@@ -119,9 +116,14 @@ export function rulesFor(
     return render.filter((rule) => {
       const { kind, name, namespace: home } = rule.key;
       const isHere = kind === 'Namespace' ? name === namespace : home === '' || home === namespace;
-      return kinds.includes(kind) && isHere && name === (found[1] ?? name) && isEarlier(rule);
+      return kinds.includes(kind) && isHere && name === (found[1] ?? name) && compareOrder(rule, refused) < 0;
     });
   });
+}
+
+/** Negative if `a` is applied before `b`, and 0 if they are applied together. */
+export function compareOrder(a: PlannedObject, b: PlannedObject): number {
+  return a.wave - b.wave || STAGE_ORDER.indexOf(a.stage) - STAGE_ORDER.indexOf(b.stage);
 }
 
 export const ADMISSION = 'admissionregistration.k8s.io';
