@@ -8,7 +8,7 @@ import type { RenderLimits } from '../objects/limits.ts';
 import { invalidText } from '../plan/annotations.ts';
 import { orderProblems, recordProblem } from '../plan/order.ts';
 import { type Plan, planOf } from '../plan/plan.ts';
-import { builtInScope } from '../objects/builtIn.ts';
+import { builtInScope, unknownKindWarnings } from '../objects/builtIn.ts';
 import { type RenderedObjects, renderTexts, rulesOf } from '../render/render.ts';
 import { selectFiles } from '../source/files.ts';
 import { annotationNameWarnings } from './annotationNames.ts';
@@ -86,6 +86,7 @@ function reviewObjects(release: Release, { objects, unknown, warnings }: Rendere
     ],
     warnings: [
       ...warnings,
+      ...unknownKindWarnings(unknown),
       ...plan.invalid.map(invalidText),
       ...objects.flatMap((object) =>
         annotationNameWarnings(object.metadata, 'rendered object', describe(keyOf(object))),

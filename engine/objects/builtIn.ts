@@ -1,4 +1,5 @@
 import { GROUP, RESOURCES } from '../../api/group.ts';
+import { describe, keyOf, type KubeObject } from '../../api/object.ts';
 import type { Scope } from './types.ts';
 
 /** The built-in cluster-scoped kinds by group. */
@@ -72,4 +73,13 @@ export function builtInScope(group: string, kind: string): Scope | undefined {
 /** Whether a group belongs to Kubernetes or Convoy, so that no third-party CRD can add kinds to it. */
 export function isBuiltInGroup(group: string): boolean {
   return group in CLUSTER_SCOPED || group in NAMESPACED || group === GROUP;
+}
+
+/** For objects that no cluster was asked about. It is only a warning, since a later Kubernetes may add the kind. */
+export function unknownKindWarnings(objects: readonly KubeObject[]): string[] {
+  return objects.flatMap((object) => {
+    const key = keyOf(object);
+    if (!isBuiltInGroup(key.group) || builtInScope(key.group, key.kind) !== undefined) return [];
+    return `${describe(key)}: the kind ${key.kind} is not known in ${object.apiVersion}: check apiVersion and kind`;
+  });
 }

@@ -8,6 +8,7 @@ import { annotationNameWarnings } from '../../engine/admission/annotationNames.t
 import { type Review, reviewSchema } from '../../engine/admission/review.ts';
 import { reviewObject } from '../../engine/admission/reviewObject.ts';
 import { syncRequestProblem } from '../../engine/admission/syncRequest.ts';
+import { unknownKindWarnings } from '../../engine/objects/builtIn.ts';
 import { RenderError } from '../../engine/objects/errors.ts';
 import { invalidText } from '../../engine/plan/annotations.ts';
 import { objectsOfPlan, planOf } from '../../engine/plan/plan.ts';
@@ -125,6 +126,7 @@ function reviewOther(object: KubeObject): Review {
     warnings: [
       ...plan.invalid.map(invalidText),
       ...annotationNameWarnings(object.metadata, 'rendered object'),
+      ...unknownKindWarnings([object]),
       ...ignoredArgoAnnotations([object]),
     ],
   };

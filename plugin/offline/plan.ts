@@ -5,6 +5,7 @@ import type { Release } from '../../api/release.ts';
 import { entryKey } from '../../apply/inventory.ts';
 import { hooksOf } from '../../engine/hooks/hook.ts';
 import { hookProblems, renderHookProblems } from '../../engine/hooks/problems.ts';
+import { unknownKindWarnings } from '../../engine/objects/builtIn.ts';
 import { invalidText, readAnnotations } from '../../engine/plan/annotations.ts';
 import { planDeletion } from '../../engine/plan/deletion.ts';
 import { orderProblems } from '../../engine/plan/order.ts';
@@ -94,6 +95,7 @@ export function renderOffline(
     allowEmpty,
     guessed,
   });
+  warnings.push(...unknownKindWarnings(objects));
   return { objects, warnings, notes: notes(guessed, objects, targetNamespace) };
 }
 

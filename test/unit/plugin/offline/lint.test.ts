@@ -32,6 +32,17 @@ it.each([
   expect(await messages(text)).toEqual(Array.from({ length: count }, (): unknown => warning));
 });
 
+const MISSPELLED = '{apiVersion: apps/v1, kind: Deploymnet, metadata: {name: web}}';
+
+it.each([MISSPELLED, `${RELEASE}spec: {source: {inline: '${MISSPELLED}'}}`])(
+  'lint warns of a misspelled built-in kind: %s',
+  async (text) => {
+    expect(await messages(text)).toEqual([
+      expect.stringMatching(/^warning: .*the kind Deploymnet is not known in apps\/v1/),
+    ]);
+  },
+);
+
 describe('lint', () => {
   it.each([
     ['nothing for a valid Release', `${RELEASE}spec: {source: {configMap: {name: shop}}}`, []],

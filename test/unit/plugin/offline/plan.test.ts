@@ -92,6 +92,18 @@ describe('an offline plan', () => {
     ]);
   });
 
+  it.each([
+    ['apps/v1', 'Deploymnet'],
+    ['v1', 'Deployment'],
+    ['v1', 'configmap'],
+    ['policy/v1beta1', 'PodSecurityPolicy'],
+    ['core.convoy.kumodo.io/v1alpha1', 'Fleets'],
+  ])('warns that %s has no kind %s', async (apiVersion, kind) => {
+    expect((await plan(object(apiVersion, kind, 'a'))).warnings).toEqual([
+      expect.stringContaining(`the kind ${kind} is not known in ${apiVersion}`),
+    ]);
+  });
+
   it('contains the gate of each wave', async () => {
     const report = await plan(
       together(
