@@ -31,8 +31,15 @@ export async function getsNewImage(
   const admitted = await cluster.client
     .create(resource, other, { fieldManager: FIELD_MANAGER, dryRun: true, signal })
     .catch(unless(isForbidden));
-  const wanted = imagesOf(admitted ?? pod);
+  if (admitted === undefined)
+    return differing.some(([name, image]) => !isRewritten(String(image), String(present.get(name))));
+  const wanted = imagesOf(admitted);
   return differing.some(([name]) => wanted.get(name) !== present.get(name));
+}
+
+/** What admission usually does, for when a quota has no room to ask: it adds a registry, or a digest. */
+function isRewritten(wanted: string, live: string): boolean {
+  return `/${live}@`.includes(`/${wanted}@`);
 }
 
 function imagesOf(pod: KubeObject): Map<unknown, unknown> {

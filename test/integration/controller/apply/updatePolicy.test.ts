@@ -296,6 +296,17 @@ describe('A finished Pod with Recreate', () => {
     return uidOf(await releases.find('pods/migrate'));
   }
 
+  async function fillQuota(): Promise<void> {
+    const { api } = releases.cluster;
+    await api.must('POST', path('resourcequotas'), {
+      metadata: { name: 'one' },
+      spec: { hard: { 'count/pods': '1' } },
+    });
+    await api.waitForNamed(path('resourcequotas'), 'one', ({ status }) =>
+      JSON.stringify(status).includes('"used":{"count/pods":"1"}'),
+    );
+  }
+
   test.for([
     ['runs again for a new image', { ...FIRST, main: 'main:2' }, true],
     ['runs again for a new image of an init container', { ...FIRST, init: 'init:2' }, true],
@@ -307,34 +318,46 @@ describe('A finished Pod with Recreate', () => {
     expect(uidOf(await releases.find('pods/migrate')) !== before).toBe(runsAgain);
   });
 
-  test('does not run again because admission has changed its image', async ({ onTestFinished }) => {
-    const { api } = releases.cluster;
-    const { namespace: name } = releases;
-    const policies = '/apis/admissionregistration.k8s.io/v1/mutatingadmissionpolicies';
-    const bindings = '/apis/admissionregistration.k8s.io/v1/mutatingadmissionpolicybindings';
-    const expression = `[JSONPatch{op: 'add', path: '/spec/containers/0/image', value: 'mirror/' + object.spec.containers[0].image}]`;
-    await api.must('POST', policies, {
-      metadata: { name },
-      spec: {
-        reinvocationPolicy: 'Never',
-        matchConstraints: {
-          namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': name } },
-          resourceRules: [
-            { apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['pods'] },
-          ],
-        },
-        mutations: [{ patchType: 'JSONPatch', jsonPatch: { expression } }],
-      },
-    });
-    await api.must('POST', bindings, { metadata: { name }, spec: { policyName: name } });
-    onTestFinished(async () => {
-      for (const collection of [bindings, policies]) await api.must('DELETE', `${collection}/${name}`);
-    });
-    const admitted = async () =>
-      JSON.stringify((await api.request('POST', path('pods?dryRun=All'), pod(FIRST))).body);
-    await expect.poll(admitted).toContain('mirror/main:1');
+  test('runs again for a new image although its quota has no room for a second one', async () => {
     const before = await finished();
-    await releases.sync();
-    expect(uidOf(await releases.find('pods/migrate'))).toBe(before);
+    await fillQuota();
+    await change(pod({ ...FIRST, main: 'main:2' }));
+    await releases.ready('Applied');
+    expect(uidOf(await releases.find('pods/migrate'))).not.toBe(before);
   });
+
+  test.for([false, true])(
+    'does not run again for the image of a mirror (full quota: %s)',
+    async (isFull, { onTestFinished }) => {
+      const { api } = releases.cluster;
+      const { namespace: name } = releases;
+      const policies = '/apis/admissionregistration.k8s.io/v1/mutatingadmissionpolicies';
+      const bindings = '/apis/admissionregistration.k8s.io/v1/mutatingadmissionpolicybindings';
+      const expression = `[JSONPatch{op: 'add', path: '/spec/containers/0/image', value: 'mirror/' + object.spec.containers[0].image}]`;
+      await api.must('POST', policies, {
+        metadata: { name },
+        spec: {
+          reinvocationPolicy: 'Never',
+          matchConstraints: {
+            namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': name } },
+            resourceRules: [
+              { apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['pods'] },
+            ],
+          },
+          mutations: [{ patchType: 'JSONPatch', jsonPatch: { expression } }],
+        },
+      });
+      await api.must('POST', bindings, { metadata: { name }, spec: { policyName: name } });
+      onTestFinished(async () => {
+        for (const collection of [bindings, policies]) await api.must('DELETE', `${collection}/${name}`);
+      });
+      const admitted = async () =>
+        JSON.stringify((await api.request('POST', path('pods?dryRun=All'), pod(FIRST))).body);
+      await expect.poll(admitted).toContain('mirror/main:1');
+      const before = await finished();
+      if (isFull) await fillQuota();
+      await releases.sync();
+      expect(uidOf(await releases.find('pods/migrate'))).toBe(before);
+    },
+  );
 });
