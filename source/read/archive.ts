@@ -12,6 +12,8 @@ const MAX_BYTES = 64 * 1024 * 1024;
 const MAX_FILES = 10_000;
 /** Upper limit for the headers and padding of each entry in a tar file (bytes). */
 const ENTRY_OVERHEAD = 4096;
+/** Each chunk takes a turn through the thread pool, which is half of the work with the default of 16 KiB. */
+const CHUNK_BYTES = 256 * 1024;
 
 /** Remaining capacity, which is shared by all archives of a source. */
 export interface SourceRoom {
@@ -117,11 +119,13 @@ export async function unpack(
     }
   };
   // The decompression of the parser takes quadratic time.
-  await pipeline(Readable.from(chunks), isPlain ? new PassThrough() : createGunzip(), parse).catch(
-    (error: unknown) => {
-      throw problem ?? errorOf(unreadable(error), error);
-    },
-  );
+  await pipeline(
+    Readable.from(chunks),
+    isPlain ? new PassThrough() : createGunzip({ chunkSize: CHUNK_BYTES }),
+    parse,
+  ).catch((error: unknown) => {
+    throw problem ?? errorOf(unreadable(error), error);
+  });
   parser.end();
   await ended.promise;
   if (problem !== undefined) throw problem;
