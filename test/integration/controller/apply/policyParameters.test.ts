@@ -1,4 +1,4 @@
-import { expect, onTestFinished, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { readyMessage } from '../../../support/releases.ts';
 import { deploymentIn, sourceOf } from '../../../support/wavedObjects.ts';
 import { useReleases } from '../fixture.ts';
@@ -14,32 +14,55 @@ const limit = (replicas: number, annotations = {}) => ({
   data: { replicas: String(replicas) },
 });
 
-/** The policy of a platform, which each namespace configures with a ConfigMap. */
-async function limitReplicas(paramRef: object = { name: 'limit' }) {
-  const { api } = releases.cluster;
-  const { namespace: name } = releases;
+const POLICY = 'limit-replicas';
+
+// One policy for all tests. The API server stops watching ConfigMaps when no policy reads them, and does not begin again for the next one.
+beforeAll(async () => {
   const resourceRules = [
     { apiGroups: ['apps'], apiVersions: ['*'], operations: ['CREATE', 'UPDATE'], resources: ['deployments'] },
   ];
-  const namespaceSelector = { matchLabels: { 'kubernetes.io/metadata.name': name } };
-  const specs = {
-    validatingadmissionpolicies: {
+  await releases.cluster.api.must('POST', `${ADMISSION}/validatingadmissionpolicies`, {
+    metadata: { name: POLICY },
+    spec: {
       paramKind: { apiVersion: 'v1', kind: 'ConfigMap' },
-      matchConstraints: { namespaceSelector, resourceRules },
+      matchConstraints: { resourceRules },
       validations: [{ expression: 'object.spec.replicas <= int(params.data.replicas)', message: 'too many' }],
     },
-    validatingadmissionpolicybindings: {
-      policyName: name,
+  });
+  // Only a policy with a binding counts as reading them. This one selects no namespace.
+  await releases.cluster.api.must('POST', `${ADMISSION}/validatingadmissionpolicybindings`, {
+    metadata: { name: POLICY },
+    spec: {
+      policyName: POLICY,
       validationActions: ['Deny'],
+      matchResources: { namespaceSelector: { matchLabels: { [POLICY]: 'never' } } },
+      paramRef: { name: 'limit', parameterNotFoundAction: 'Allow' },
+    },
+  });
+});
+
+afterAll(async () => {
+  for (const plural of ['validatingadmissionpolicybindings', 'validatingadmissionpolicies'])
+    await releases.cluster.api.must('DELETE', `${ADMISSION}/${plural}/${POLICY}`);
+});
+
+/** Binds the policy to the namespace of the test, which configures it with a ConfigMap. */
+async function limitReplicas(paramRef: object = { name: 'limit' }) {
+  const { api } = releases.cluster;
+  const { namespace: name } = releases;
+  const bindings = `${ADMISSION}/validatingadmissionpolicybindings`;
+  await api.must('POST', bindings, {
+    metadata: { name },
+    spec: {
+      policyName: POLICY,
+      validationActions: ['Deny'],
+      matchResources: { namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': name } } },
       paramRef: { ...paramRef, parameterNotFoundAction: 'Deny' },
     },
-  };
-  for (const [plural, spec] of Object.entries(specs)) {
-    await api.must('POST', `${ADMISSION}/${plural}`, { metadata: { name }, spec });
-    onTestFinished(async () => {
-      await api.must('DELETE', `${ADMISSION}/${plural}/${name}`);
-    });
-  }
+  });
+  onTestFinished(async () => {
+    await api.must('DELETE', `${bindings}/${name}`);
+  });
   const probe = () => api.request('POST', `/apis/apps/v1/namespaces/${name}/deployments?dryRun=All`, web(1));
   await expect.poll(async () => JSON.stringify((await probe()).body)).toContain('no params found');
 }
