@@ -271,7 +271,7 @@ export const SET_REASONS = {
   WaitingForApproval: {
     status: 'False',
     isFailure: true,
-    meaning: 'more Releases would be deleted than spec.prune.max allows',
+    meaning: 'more Releases would be deleted than spec.prune.max allows, or a generator cannot read a folder',
   },
 } as const satisfies Record<string, ReasonDoc & { isFailure: boolean }>;
 

@@ -25,7 +25,7 @@ export async function releasesOf(
   const own = clusters.filter(({ metadata }) => metadata.namespace === namespace);
   const trees = new Map<Fetched, SourceTree>();
   const withLogins = { ...set, spec: { ...set.spec, generators: await logins.in(set.spec.generators) } };
-  const generated = await withDownloads({ client: logins.client, kubectlFlags: [] }, (downloads) => {
+  const { generated } = await withDownloads({ client: logins.client, kubectlFlags: [] }, (downloads) => {
     const reader: Parameters<typeof generate>[1] = {
       ...downloads,
       clusters: () => (own.length > 0 ? Promise.resolve(own) : clustersIn(namespace)),

@@ -70,7 +70,7 @@ const refuse = (): Promise<never> =>
 /** The Releases of a set without a cluster; their sources are not pinned. @throws CliProblem */
 export async function expandOffline(set: ReleaseSet, clusters: readonly Cluster[]): Promise<Release[]> {
   const offline = { client: new KubeClient({ request: refuse } as unknown as Transport), kubectlFlags: [] };
-  const generated = await withReader(
+  const { generated } = await withReader(
     offline,
     set,
     () => Promise.resolve(clusters),

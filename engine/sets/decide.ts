@@ -63,7 +63,14 @@ export function decideSet(situation: SetSituation): SetDecision {
   const siteIn = (release: Release): string => siteOf(release, set.spec.fleet ?? {});
   const sites = new Set(waiting?.releases.values().map(siteIn));
   const free = orphans.filter((orphan) => !sites.has(siteIn(orphan)));
-  const pruning = decidePrune(set, { members, orphans: free, isSettled: isSettled && isQuiet, now });
+  const isUnsure = latest.unread?.[0] !== undefined;
+  const pruning = decidePrune(set, {
+    members,
+    orphans: free,
+    isSettled: isSettled && isQuiet,
+    isUnsure,
+    now,
+  });
   const requeueAt = Math.min(pruning.requeueAt ?? Infinity, waiting?.requeueAt ?? Infinity);
   const store = [...new Set(next.store)].filter(({ version }) => !revisions.has(version));
   const all = { target: next.target, conflicts, pruning, members, orphans, requeueAt };

@@ -16,6 +16,16 @@ export function soughtIn(folder: string, patterns: readonly string[]): string[] 
     .map((parts) => [folder, ...parts.slice(segments.length)].join('/'));
 }
 
+/** Whether one of the patterns may match a path inside a folder. */
+export function leadsInto(folder: string, patterns: readonly string[]): boolean {
+  const segments = folder.split('/');
+  return patterns
+    .map(partsOf)
+    .some((parts) =>
+      parts.some((part, at) => matches(parts.slice(0, part === '**' ? at + 1 : at), segments)),
+    );
+}
+
 function partsOf(pattern: string): string[] {
   return pattern
     .split('/')

@@ -24,6 +24,8 @@ export interface PruneInput {
   orphans: readonly Release[];
   /** No rollout is under way, and no Release is missing. */
   isSettled: boolean;
+  /** An orphan may only seem to be one, so every deletion needs approval. */
+  isUnsure?: boolean;
   now: Date;
 }
 
@@ -32,7 +34,7 @@ const idOf = ({ metadata: { uid = '' } }: Release): string => uid.slice(0, 13);
 /** The only place that decides to delete a Release of a set (docs/reference/sets.md, "Deleting"). */
 export function decidePrune(
   { metadata, spec, status = {} }: ReleaseSet,
-  { members, orphans, isSettled, now }: PruneInput,
+  { members, orphans, isSettled, isUnsure = false, now }: PruneInput,
 ): Pruning {
   const prunes = (status.prunes ?? []).filter(({ at }) => now.getTime() - Date.parse(at) < HOUR_MS);
   const [oldest] = prunes;
@@ -53,7 +55,7 @@ export function decidePrune(
     .sort();
   if (uids.length === 0) return { ...kept, deletions };
   const all = new Set([...[...members, ...orphans].map(idOf), ...recorded]).size;
-  const most = Math.max(1, allowed(spec.prune.max ?? DEFAULTS.maxPruned, all, 'down'));
+  const most = isUnsure ? 0 : Math.max(1, allowed(spec.prune.max ?? DEFAULTS.maxPruned, all, 'down'));
   const pruneApproval = createHash('sha256').update(uids.join()).digest('hex').slice(0, 16);
   if (recorded.size + uids.length > most && metadata.annotations?.[APPROVE_PRUNE] !== pruneApproval)
     return { ...kept, deletions, status: { ...kept.status, pruneApproval } };

@@ -115,9 +115,14 @@ function verdictOf(
       : `\nno longer generated: ${named(orphaned)}, not deleted before the first attempt to apply ${named(pruning.heldBy.toSorted())}`;
   const failed =
     those('failed').length > 0 ? `failed: ${named(those('failed'))}${waiting}${held}` : undefined;
+  const { unread = [] } = latest;
+  const doubt =
+    unread.length === 0
+      ? 'more than spec.prune.max allows to delete'
+      : `perhaps only because a generator cannot read the submodule or broken link ${firstLines(unread, NAMED).join(', ')} (if it has no elements, add it to exclude)`;
   const approval =
     pruning.status.pruneApproval &&
-    `no longer generated, and more than spec.prune.max allows to delete: ${named(orphaned)}\nkubectl convoy set approve-prune ${name} ${pruning.status.pruneApproval} -n ${namespace}`;
+    `no longer generated, and ${doubt}: ${named(orphaned)}\nkubectl convoy set approve-prune ${name} ${pruning.status.pruneApproval} -n ${namespace}`;
   // After a rename, the new Releases fail until the old ones are deleted.
   if (failed !== undefined) return ['ReleasesFailed', [failed, approval ?? []].flat().join('\n')];
   if (approval !== undefined) return ['WaitingForApproval', approval];

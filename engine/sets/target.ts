@@ -21,6 +21,8 @@ export interface Latest {
   origins: ReadonlyMap<string, string>;
   /** That of the first generator with a Git source. */
   commit?: string | undefined;
+  /** Paths that a generator cannot read, and that may hold more elements. */
+  unread?: readonly string[];
 }
 
 export interface Choice {

@@ -7,7 +7,7 @@ import { validatorFor } from '../../api/validation/validate.ts';
 import { reviewSchema } from '../../engine/admission/review.ts';
 import { selects } from '../../engine/mutations/target.ts';
 import { RenderError } from '../../engine/objects/errors.ts';
-import { type Element, expand, type Generated, type Query } from '../../engine/sets/expand.ts';
+import { expand, type Generated, type Query } from '../../engine/sets/expand.ts';
 import type { Latest } from '../../engine/sets/target.ts';
 import { ExpansionError } from '../../engine/sets/template.ts';
 import { type Fetched, SourceError } from '../../engine/source/fetched.ts';
@@ -15,7 +15,7 @@ import { fetchAlone, type Fetcher } from '../pipeline/fetch.ts';
 import { sourceText } from '../read/kinds.ts';
 import { secretOf } from '../read/secretOf.ts';
 import { imageRemote } from '../remote/oci.ts';
-import type { AnswerTo, Question } from '../survey/survey.ts';
+import type { AnswerTo, Elements, Question } from '../survey/survey.ts';
 import { pinned } from './pin.ts';
 
 /** What differs between the controller and the plugin. All of it reads as the set. */
@@ -30,7 +30,7 @@ export async function expandSet(set: ReleaseSet, reader: SetReader): Promise<Lat
   const fetch = fetcherOf(set, reader);
   const origin = `generation${set.metadata.generation ?? 1}`;
   let commit: string | undefined;
-  const generated = await generate(set, reader, async (source) => {
+  const { generated, unread } = await generate(set, reader, async (source) => {
     const fetched = await fetch(source);
     if (source.git !== undefined) commit ??= /[\da-f]{40,64}$/.exec(fetched.revision)?.[0];
     return fetched;
@@ -38,7 +38,7 @@ export async function expandSet(set: ReleaseSet, reader: SetReader): Promise<Lat
   const latest = await pinned(generated, { fetch, survey: reader.survey, origin }).catch(
     failedIn('spec.template.spec.source'),
   );
-  return { ...latest, commit };
+  return { ...latest, commit, unread };
 }
 
 /** The Releases of a set as its template gives them. Throws like expandSet. */
@@ -46,8 +46,8 @@ export async function generate(
   set: ReleaseSet,
   reader: SetReader,
   fetch = fetcherOf(set, reader),
-): Promise<Generated[]> {
-  const answers = new Map<string, readonly Element[]>();
+): Promise<{ generated: Generated[]; unread: string[] }> {
+  const answers = new Map<string, Elements>();
   const steps = expand(set);
   let step = steps.next([]);
   while (step.done !== true) {
@@ -62,7 +62,7 @@ export async function generate(
           failedIn(`spec.generators: ${Object.keys(query).join()}`),
         ),
       );
-    step = steps.next(answers.get(key) ?? []);
+    step = steps.next(answers.get(key)?.elements ?? []);
   }
   const validate = validatorFor(step.value.map(({ release }) => release));
   for (const [index, { release }] of step.value.entries()) {
@@ -71,7 +71,10 @@ export async function generate(
     if (problem !== undefined)
       throw new ExpansionError(`Release ${release.metadata.name}: spec.template.${problem}`);
   }
-  return step.value;
+  return {
+    generated: step.value,
+    unread: [...new Set(answers.values().flatMap(({ unread = [] }) => unread))],
+  };
 }
 
 type Fetch = (source: Source) => Promise<Fetched>;
@@ -106,12 +109,14 @@ function failedIn(
 async function elementsOf(
   { clusters, folders, files, image }: Query,
   { set, reader, fetch }: { set: ReleaseSet; reader: SetReader; fetch: Fetch },
-): Promise<readonly Element[]> {
-  if (clusters !== undefined)
-    return (await reader.clusters())
+): Promise<Elements> {
+  if (clusters !== undefined) {
+    const elements = (await reader.clusters())
       .map(({ metadata: { name, labels = {}, annotations = {} } }) => ({ name, labels, annotations }))
       .filter(({ labels }) => selects(clusters.selector ?? {}, labels))
       .sort((a, b) => (a.name < b.name ? -1 : 1));
+    return { elements };
+  }
   if (image !== undefined) {
     const { repository, ...others } = image;
     const { oci = { url: '' } } = await checked({ oci: { url: `oci://${repository}`, ...others } });
@@ -121,7 +126,7 @@ async function elementsOf(
       `image ${repository}:${image.semver}`,
     );
     const [tag, digest] = revision.split('@');
-    return [{ repository, tag, digest }];
+    return { elements: [{ repository, tag, digest }] };
   }
   const { source, ...patterns } = folders ?? files ?? { source: {}, include: [] };
   const content = await fetch(await checked(source));

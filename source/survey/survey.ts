@@ -2,7 +2,7 @@ import { posix } from 'node:path';
 import { RenderError } from '../../engine/objects/errors.ts';
 import { isMap } from '../../engine/objects/value.ts';
 import type { Element } from '../../engine/sets/expand.ts';
-import { pathMatcher, soughtIn } from '../../engine/sets/paths.ts';
+import { leadsInto, pathMatcher, soughtIn } from '../../engine/sets/paths.ts';
 import type { KnownType } from '../../engine/source/contentType.ts';
 import { manifestText } from '../../engine/source/encoding.ts';
 import { type Files, SourceError } from '../../engine/source/fetched.ts';
@@ -23,12 +23,18 @@ export type Question =
   | { files: Patterns }
   | { reads: readonly Reads[] };
 
+export interface Elements {
+  elements: readonly Element[];
+  /** Submodules and broken links that may hold more of them. */
+  unread?: readonly string[];
+}
+
 /** For `reads`, an empty digest means that it is not known which files are read. */
 export type AnswerTo<Q> = Q extends { type: string }
   ? KnownType
   : Q extends { reads: unknown }
     ? string[]
-    : Element[];
+    : Elements;
 
 /** Characters of the files of one generator. */
 const MAX_DATA = 8 * 1024 * 1024;
@@ -52,20 +58,21 @@ async function anyAnswerTo(tree: SourceTree, question: Question): Promise<Answer
   const { include, exclude = [] } = 'folders' in question ? question.folders : question.files;
   const [isIncluded, isExcluded] = [pathMatcher(include), pathMatcher(exclude)];
   const isWanted = (path: string): boolean => isIncluded(path) && !isExcluded(path);
+  const unread: string[] = [];
   // A submodule or a broken link among the elements is an error, not an element less.
-  const files = tree.below('.', ({ path, isSubmodule }) => {
-    if (isSubmodule !== true) return isWanted(path);
-    if (isExcluded(path) || ![path, ...soughtIn(path, include)].some(isWanted)) return false;
+  const files = tree.below('.', ({ path, isSubmodule, mayBeFolder }) => {
+    if (isExcluded(path)) return false;
+    const isNamed = [path, ...(mayBeFolder ? soughtIn(path, include) : [])].some(isWanted);
+    if (mayBeFolder && leadsInto(path, include) && !isExcluded(`${path}/**`)) unread.push(path);
+    if (!isNamed || isSubmodule !== true) return isNamed;
     throw new SourceError(
       `${path}: a generator cannot read it, since it is a Git submodule – add ${path} to exclude, and give its repository a generator of its own`,
     );
   });
-  if ('files' in question) return await withData(tree, files.filter(isWanted));
+  if ('files' in question) return { elements: await withData(tree, files.filter(isWanted)), unread };
   const folders = new Set(files.flatMap((path) => withFoldersAbove(posix.dirname(path))));
-  return [...folders]
-    .filter((path) => !/(?:^|\/)\./.test(path) && isWanted(path))
-    .sort()
-    .map(elementAt);
+  const wanted = [...folders].filter((path) => !/(?:^|\/)\./.test(path) && isWanted(path));
+  return { elements: wanted.sort().map(elementAt), unread };
 }
 
 /** The Release itself reports what is wrong with its files. */

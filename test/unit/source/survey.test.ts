@@ -104,11 +104,11 @@ test('The type is chosen by the content of the folder', async () => {
 });
 
 test('Folders and files are elements', async () => {
-  const folders = await survey(sourceOf(FILES), {
+  const { elements: folders } = await survey(sourceOf(FILES), {
     folders: { include: ['app/*', '*'], exclude: ['app/base', 'l*'] },
   });
   expect(folders.map(({ path }) => path)).toEqual(['app', 'app/prod', 'app/staging', 'chart', 'plain']);
-  expect(await survey(sourceOf(FILES), { files: { include: ['.hidden/*'] } })).toEqual(
+  expect((await survey(sourceOf(FILES), { files: { include: ['.hidden/*'] } })).elements).toEqual(
     [1, 2].map((size) => ({
       path: '.hidden/a.yaml',
       name: 'a.yaml',
@@ -126,7 +126,7 @@ test('Each document of a file gives elements', async () => {
     'a.yaml': 'size: 1\n---\n[{size: 2}, {size: 3}]\n---\n',
     'b.yaml': '# nothing\n',
   });
-  const elements = await survey(files, { files: { include: ['*.yaml'] } });
+  const { elements } = await survey(files, { files: { include: ['*.yaml'] } });
   expect(elements.map(({ data }) => data)).toEqual([{ size: 1 }, { size: 2 }, { size: 3 }, {}]);
 });
 
@@ -134,16 +134,18 @@ test.each([
   [['apps/*', 'vendor/*'], [], 'vendor: a generator cannot read it'],
   [['apps/*', 'vendor/**/prod'], [], 'vendor: a generator cannot read it'],
   [['*'], [], 'vendor: a generator cannot read it'],
-  [['apps/*', 'vendor/*'], ['vendor/*'], 'apps/a'],
-  [['apps/*', 'vendor/*'], ['vendor'], 'apps/a'],
-  [['*/a'], [], 'apps/a'],
-  [['**/a'], [], 'apps/a'],
+  [['apps/*', 'vendor/*'], ['vendor/*'], 'apps/a; all is read'],
+  [['apps/*', 'vendor/*'], ['vendor'], 'apps/a; all is read'],
+  [['apps/*', 'a*/*/prod'], [], 'apps/a; all is read'],
+  [['*/a'], [], 'apps/a; vendor'],
+  [['**/a'], [], 'apps/a; vendor'],
+  [['**/a'], ['vendor/**'], 'apps/a; all is read'],
 ])('The folders %j without %j, beside the submodule vendor: %s', async (include, exclude, expected) => {
   const content = tarGzOf([{ path: 'apps/a/a.yaml', content: 'a: 1' }]);
   const submodules = [{ path: 'vendor', url: 'https://git.example/a.git', commit: 'a'.repeat(40) }];
   const source = { files: [], archives: [{ folder: '', label: 'the repository', content, submodules }] };
   const found = await survey(source, { folders: { include, exclude } }).then(
-    (elements) => elements.map(({ path }) => path).join(),
+    ({ elements, unread }) => `${elements.map(({ path }) => path).join()}; ${unread?.[0] ?? 'all is read'}`,
     String,
   );
   expect(found).toContain(expected);

@@ -66,6 +66,30 @@ test('One Release is pruned at once, more wait for approval, and deleting the se
   expect((await releases.get('a')).metadata.ownerReferences).toBeUndefined();
 });
 
+test('A Release whose folder has become a submodule is not deleted without approval', async () => {
+  const repository = await Repository.create();
+  await repository.commit({
+    'apps/web/prod/a.yaml': configMapYaml('web'),
+    'apps/db/prod/a.yaml': configMapYaml('db'),
+  });
+  const { git } = await serveRepository(releases, repository);
+  await set.create({
+    interval: '1s',
+    generators: [{ as: 'app', folders: { source: { git }, include: ['apps/*/prod'] } }],
+    template: {
+      metadata: { name: '<< app.segments[1] >>' },
+      spec: { source: { git }, content: { path: '<< app.path >>' } },
+    },
+    prune: { orphaned: true },
+  });
+  await set.until('ReleasesReady', '2 Releases');
+  await repository.moveToSubmodule('apps/db', 'db');
+  await set.until('WaitingForApproval', 'cannot read the submodule or broken link apps/db');
+  expect(await releases.dataOf('db')).toBeDefined();
+  await run('approve-prune', SET);
+  await releases.untilGone('releases', 'db');
+});
+
 const GOOD = configMapYaml('web-${cluster}', { color: 'blue' });
 
 test('A bad commit stops at the canary, a revert repairs only that, and a commit elsewhere writes nothing', async () => {

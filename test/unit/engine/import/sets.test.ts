@@ -203,3 +203,14 @@ spec: ${spec}`);
     );
   },
 );
+
+test('Empty labels and annotations of a template are left out', () => {
+  const all = imported(
+    `
+  generators: [{clusters: {}}]
+${template('shop-{{name}}', 'path: a').replace('"}', '", labels: null, annotations: null}')}`,
+    true,
+  );
+  const set = all.find(({ made }) => made?.kind === 'ReleaseSet')?.made as ReleaseSet;
+  expect(Object.values(set.spec.template.metadata)).not.toContain(null);
+});
