@@ -91,7 +91,9 @@ const helm = object('How the chart is rendered.', {
       object('A ConfigMap or Secret with values.', {
         ...reference,
         key: optional(dataKey('The key that contains the values.', 'values.yaml')),
-        targetPath: text('The key contains one value, which is set at this path as with helm’s --set.'),
+        targetPath: text(
+          'The key contains one value, which is set at this path as with helm’s --set, and so overrides `values`.',
+        ),
         literal: flag('With targetPath: the value is a text, whatever it contains.'),
       }),
       { maxItems: 32 },

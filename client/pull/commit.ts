@@ -1,13 +1,10 @@
-import { posix } from 'node:path';
 import { brokenLink, type Gap } from '../../engine/source/gaps.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
-import { pathsBelow, withFoldersAbove } from '../../engine/source/paths.ts';
-import { SourceTree } from '../../source/read/tree.ts';
+import { followLinks } from '../../source/read/links.ts';
+import { type SourceTree, treeWith } from '../../source/read/tree.ts';
 import type { Git } from './git.ts';
 
 const [LINK, SUBMODULE] = ['120000', '160000'];
-/** Links that lead to links. */
-const MAX_DEPTH = 8;
 const MAX_FILES = 1_000_000;
 /** Reading these in one step is faster than asking git for each. */
 const NAMES_OTHERS = /(?:^|\/)(?:kustomization\.ya?ml|Kustomization)$/;
@@ -61,40 +58,28 @@ export async function filesOf(entries: readonly Entry[]): Promise<Pick<Commit, '
   const links = entries.filter(({ mode }) => mode === LINK);
   const first = entries.filter(({ path }) => NAMES_OTHERS.test(path));
   const targets = await contentsOf([...links, ...first]);
-  const broken = follow(
-    files,
-    links.map(({ path }, index) => ({ path, target: String(targets[index]) })),
-  );
-  const gaps = new Map(
-    [...broken, ...entries.filter(({ mode }) => mode === SUBMODULE).map(submodule)].map((gap) => [
-      gap.path,
-      gap,
-    ]),
-  );
-  const [sorted, gapPaths] = [[...files.keys()].sort(), [...gaps.keys()].sort()];
-  const folders = new Set(['.']);
-  for (const path of sorted)
-    for (
-      let end = path.lastIndexOf('/');
-      end > 0 && !folders.has(path.slice(0, end));
-      end = path.lastIndexOf('/', end - 1)
-    )
-      folders.add(path.slice(0, end));
-  const below = (paths: string[], folder: string): string[] =>
-    folder === '.' ? paths : pathsBelow(paths, folder).map((rest) => folder + rest);
-  const tree = new SourceTree({
-    kindOf: (path) => (files.has(path) ? 'file' : folders.has(path) ? 'folder' : undefined),
-    gapAt: (path) =>
-      gaps.size === 0 ? undefined : withFoldersAbove(path).flatMap((one) => gaps.get(one) ?? [])[0],
-    list: (folder) => ({
-      files: below(sorted, folder),
-      gaps: below(gapPaths, folder).flatMap((path) => gaps.get(path) ?? []),
-    }),
-    load: async (paths) => {
-      const found = paths.filter((path) => files.has(path));
-      const contents = await contentsOf(found.flatMap((path) => files.get(path) ?? []));
-      return found.map((path, index) => ({ path, content: contents[index] ?? '' }));
+  const written = links.map(({ path }, index) => [path, String(targets[index])] as const);
+  const gaps = [
+    ...written.flatMap(([path, target]) => (target.startsWith('/') ? brokenLink(path, target) : [])),
+    ...entries.filter(({ mode }) => mode === SUBMODULE).map(submodule),
+  ];
+  let room = MAX_FILES - files.size;
+  const linked = followLinks(
+    {
+      files: new Set(files.keys()),
+      folders: new Set(),
+      links: new Map(written.filter(([, target]) => !target.startsWith('/'))),
+      gaps: new Map(gaps.map((gap) => [gap.path, gap])),
     },
+    () => {
+      if (--room < 0) throw new SourceError(`with its links, the commit has more than ${MAX_FILES} files`);
+    },
+  );
+  for (const [path, real] of linked.files) files.set(path, files.get(real) as Entry);
+  const tree = treeWith(files, { ...linked, gaps: [...gaps, ...linked.gaps] }, async (paths) => {
+    const found = paths.filter((path) => files.has(path));
+    const contents = await contentsOf(found.flatMap((path) => files.get(path) ?? []));
+    return found.map((path, index) => ({ path, content: contents[index] ?? '' }));
   });
   return { tree, has: (path) => files.has(path) };
 }
@@ -109,27 +94,6 @@ async function contentsOf(entries: readonly Entry[]): Promise<Buffer[]> {
     ),
   );
   return entries.flatMap(({ git }) => read.get(git)?.shift() ?? []);
-}
-
-/** Adds what links lead to under their own paths. @returns those that lead nowhere */
-function follow(files: Map<string, Entry>, links: readonly { path: string; target: string }[]): Gap[] {
-  const working = new Set<string>();
-  for (let depth = 0, before = -1; depth < MAX_DEPTH && links.length > 0 && before < files.size; depth += 1) {
-    before = files.size;
-    const sorted = [...files.keys()].sort();
-    for (const { path, target } of links) {
-      const real = posix.join(posix.dirname(path), target).replace(/\/$/, '');
-      if (target.startsWith('/') || real === '.' || path.startsWith(`${real}/`)) continue;
-      for (const rest of files.has(real) ? [''] : pathsBelow(sorted, real)) {
-        const entry = files.get(real + rest);
-        if (entry !== undefined) files.set(path + rest, entry);
-        working.add(path);
-      }
-      if (files.size > MAX_FILES)
-        throw new SourceError(`with its links, the commit has more than ${MAX_FILES} files`);
-    }
-  }
-  return links.filter(({ path }) => !working.has(path)).map(({ path, target }) => brokenLink(path, target));
 }
 
 function submodule(entry: Entry): Gap {

@@ -25,7 +25,7 @@ export interface PipelineInput {
   variables: ReadonlyMap<string, string> | undefined;
 }
 
-const NO_VALUES: FetchedValues = { texts: [], names: [], secret: new Set(), hidden: [] };
+const NO_VALUES: FetchedValues = { texts: [], names: [], flags: [], secret: new Set(), hidden: [] };
 
 /** Without a cluster, nothing is looked up and nothing was stored. */
 const OFFLINE: Omit<ChartContext, 'steps'> = {

@@ -261,6 +261,7 @@ function digestOf(release: Release, job: RenderJob, { source, values, chart }: R
     variables === undefined ? null : [...variables].sort(([a], [b]) => (a < b ? -1 : 1)),
     release.metadata.uid,
     values.texts,
+    values.flags,
     chart.rerender,
     chart.cluster?.version,
     apiVersionsOf(chart.cluster?.served ?? []),

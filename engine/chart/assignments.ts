@@ -12,6 +12,15 @@ export function assignment(path: readonly Step[], value: string): string {
   return `${steps.join('').slice(1)}=${value}`;
 }
 
+/** The path and the value of a flag with one assignment. */
+export function partsOfFlag(flag: string): [path: string, value: string] {
+  const [, path = '', value = ''] = /^[^=]*=((?:\\.|[^=\\])*)=?(.*)$/s.exec(flag) ?? [];
+  return [path, value];
+}
+
+/** The value of this flag is a text as it is written. */
+export const SET_LITERAL = '--set-literal=';
+
 const PLAIN = /^((?:\\.|[^=\\])+)=((?:\\.|[^{\\])(?:\\.|[^\\])*|)$/s;
 const WORDS: Readonly<Record<string, unknown>> = { true: true, false: false, null: null };
 
@@ -23,23 +32,35 @@ const WORDS: Readonly<Record<string, unknown>> = { true: true, false: false, nul
 export function withAssignments(values: unknown, flags: readonly string[]): unknown {
   let result = values;
   for (const flag of flags) {
+    if (flag.startsWith(SET_LITERAL)) {
+      const [path, text] = partsOfFlag(flag);
+      result = withValue(result, stepsOf(path), text);
+      continue;
+    }
     for (const part of flag.slice(flag.indexOf('=') + 1).match(/(?:\\.|[^,\\])+/gs) ?? []) {
       const [, path, text = ''] = PLAIN.exec(part) ?? [];
       if (path === undefined) return undefined;
-      const steps = Array.from(path.matchAll(/\[(\d{1,4})\]|(?:\\.|[^.[\\])+/gs), ([name, index]) =>
-        index === undefined ? unescaped(name) : Number(index),
+      result = withValue(
+        result,
+        stepsOf(path),
+        flag.startsWith('--set=') ? typed(unescaped(text)) : unescaped(text),
       );
-      result = withValue(result, steps, flag.startsWith('--set=') ? typed(unescaped(text)) : unescaped(text));
     }
   }
   return result;
+}
+
+export function stepsOf(path: string): Step[] {
+  return Array.from(path.matchAll(/\[(\d{1,4})\]|(?:\\.|[^.[\\])+/gs), ([name, index]) =>
+    index === undefined ? unescaped(name) : Number(index),
+  );
 }
 
 function unescaped(text: string): string {
   return text.replaceAll(/\\(.)/gs, '$1');
 }
 
-function typed(text: string): unknown {
+export function typed(text: string): unknown {
   if (Object.hasOwn(WORDS, text.toLowerCase())) return WORDS[text.toLowerCase()];
   return /^(?:0|-?[1-9]\d*)$/.test(text) ? Number(text) : text;
 }

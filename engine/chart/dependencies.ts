@@ -21,16 +21,18 @@ function unique(all: readonly Dependency[]): Dependency[] {
   return [...new Map(all.map((one) => [JSON.stringify(one), one])).values()];
 }
 
+function entriesIn(files: readonly SourceFile[], folder: string, name: string): Record<string, unknown>[] {
+  const { dependencies } = fieldsOf(files.find(({ path }) => path === posix.join(folder, name)));
+  return (Array.isArray(dependencies) ? dependencies : []).filter(isMap);
+}
+
+function dependencyOf({ name, repository, version }: Record<string, unknown>): Dependency {
+  return { name: textIn(name), repository: textIn(repository), range: textIn(version) || '*' };
+}
+
 function namedIn(files: readonly SourceFile[], folder: string): { asked: string; locked: Dependency }[] {
   const listed = (...names: string[]): Dependency[] =>
-    names.flatMap((name) => {
-      const { dependencies } = fieldsOf(files.find(({ path }) => path === posix.join(folder, name)));
-      return (Array.isArray(dependencies) ? dependencies : []).filter(isMap).map((entry) => ({
-        name: textIn(entry['name']),
-        repository: textIn(entry['repository']),
-        range: textIn(entry['version']) || '*',
-      }));
-    });
+    names.flatMap((name) => entriesIn(files, folder, name)).map(dependencyOf);
   const locked = listed('Chart.lock', 'requirements.lock');
   return listed('Chart.yaml', 'requirements.yaml').map((wanted) => {
     // A chart can be there several times, with aliases. Both files have them in the same order.
@@ -61,6 +63,34 @@ export function missingDependencies(files: readonly SourceFile[], folder: string
       );
   }
   return unique(missing.map(({ locked }) => locked));
+}
+
+/**
+ * helm would ignore the alias and the condition of a local chart that is outside of its range, and so render one that is switched off.
+ * @param local its files, in one folder
+ * @throws RenderError, SourceError
+ */
+export function refuseOtherVersion(
+  local: readonly SourceFile[],
+  files: readonly SourceFile[],
+  folder: string,
+): void {
+  const chart = fieldsOf(local.find(({ path }) => /^[^/]+\/Chart\.yaml$/.test(path)));
+  const [name, version] = [textIn(chart['name']), textIn(chart['version'])];
+  const entries = ['Chart.yaml', 'requirements.yaml'].flatMap((file) => entriesIn(files, folder, file));
+  const own = entries.filter(
+    (entry) => entry['name'] === name && localFolder(dependencyOf(entry), folder) !== undefined,
+  );
+  const ranges = own.map((entry) => dependencyOf(entry).range);
+  const isSteered = own.some(
+    (entry) => (entry['alias'] ?? entry['condition'] ?? entry['tags']) !== undefined,
+  );
+  if (isSteered && ranges.every((range) => range !== '*' && newest(range, [version]) === undefined))
+    throw problem(
+      `${posix.join(folder, 'Chart.yaml')}: dependency ${name}`,
+      `its folder has version ${version}, but the chart asks for ${ranges.join(' and ')}`,
+      'correct one of the two versions',
+    );
 }
 
 /** The folder that a `file://` repository names, relative to the root of the source; undefined for other repositories. */

@@ -143,11 +143,28 @@ export function sourceOf(source: Fields): Source {
   };
 }
 
+const BRACES = /\{([^{}]*)\}/;
+const MAX_PATTERNS = 31;
+
+/** A pattern for each choice in braces, which may be in each other. It stops when there are too many. */
+function withoutBraces(pattern: string): string[] {
+  const choicesOf = (one: string): string[] =>
+    BRACES.exec(one)?.[1]
+      ?.split(',')
+      .map((choice) => one.replace(BRACES, () => choice)) ?? [one];
+  let all = [pattern];
+  while (all.length <= MAX_PATTERNS && all.some((one) => BRACES.test(one)))
+    all = [...new Set(all.flatMap(choicesOf))];
+  return all;
+}
+
 function filesOf(directory: Fields): object {
   const patterns = (name: string): string[] => {
     const text = directory.text(name) ?? '';
-    const [, before = '', choices, after = ''] = /^([^{]*)\{([^{}]*)\}([^{]*)$/.exec(text) ?? [];
-    return choices?.split(',').map((choice) => before + choice + after) ?? (text === '' ? [] : [text]);
+    const all = text === '' ? [] : withoutBraces(text);
+    if (all.length > MAX_PATTERNS)
+      directory.report('edit', name, `it stands for more than ${MAX_PATTERNS} patterns`);
+    return all;
   };
   directory.note(
     'edit',

@@ -42,3 +42,11 @@ export function canonicalJson(value: unknown): string {
   }
   return `{${text}}`;
 }
+
+/** Canonical JSON for a reader of YAML 1.1, which takes some characters for line breaks and rejects others. */
+export function jsonAsYaml(value: unknown): string {
+  return canonicalJson(value).replaceAll(
+    /[\u007f-\u009f\u2028\u2029\ufeff\ufffe\uffff]/g,
+    (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  );
+}

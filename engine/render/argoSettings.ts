@@ -1,6 +1,6 @@
 import { posix } from 'node:path';
 import type { Content } from '../../api/release.ts';
-import { canonicalJson } from '../objects/canonical.ts';
+import { jsonAsYaml } from '../objects/canonical.ts';
 import { problem } from '../objects/errors.ts';
 import { isMap, defined } from '../objects/value.ts';
 import type { TextFile } from '../source/files.ts';
@@ -40,10 +40,14 @@ export function overriddenKustomize(
     if (field === 'components' || field === 'patches') return itemsOf(value);
     return isMap(value) && isMap(before[field]) ? { ...before[field], ...value } : value;
   };
-  return overridesIn(files, 'kustomize').reduce<Kustomize | undefined>(
-    (before, [field, value]) => ({ ...before, [field]: read(field, value, before) }),
-    settings,
-  );
+  return overridesIn(files, 'kustomize').reduce<Kustomize | undefined>((before, [field, value]) => {
+    // `import` writes `labelWithoutSelector` as the only entry of `labels`.
+    const [label] =
+      field === 'commonLabels' && before?.commonLabels === undefined ? (before?.labels ?? []) : [];
+    if (label === undefined) return { ...before, [field]: read(field, value, before) };
+    const pairs = read('pairs', value, label) as typeof label.pairs;
+    return { ...before, labels: before?.labels?.with(0, { ...label, pairs }) ?? [] };
+  }, settings);
 }
 
 export interface HelmOverrides {
@@ -60,13 +64,15 @@ export function helmOverridesIn(files: readonly TextFile[], folder: string): Hel
   for (const [field, value] of overridesIn(files, 'helm')) {
     if (field === 'valueFiles')
       found.valuesFiles = itemsOf(value).map((file) => valuesFileOf(String(file), folder));
-    else if (field !== 'parameters')
-      found.values.push(typeof value === 'string' ? value : canonicalJson(value));
+    else if (field !== 'parameters') found.values.push(typeof value === 'string' ? value : jsonAsYaml(value));
     else
       found.assignments = mapsOf(value).map(
         ({ name, value: text = '', forceString, forcestring = forceString }) => {
           const flag = forcestring === true ? '--set-string' : '--set';
-          return `${flag}=${assignmentOf(String(name), String(text))}`;
+          return `${flag}=${assignmentOf(
+            String(name),
+            String(text).replaceAll('$$', () => '$'),
+          )}`;
         },
       );
   }

@@ -1,8 +1,8 @@
 import type { ReleaseSpec } from '../../api/release.ts';
 import { RenderError } from '../objects/errors.ts';
-import { canonicalJson } from '../objects/canonical.ts';
+import { jsonAsYaml } from '../objects/canonical.ts';
 import { isMap, isRawNumber } from '../objects/value.ts';
-import { withAssignments } from '../chart/assignments.ts';
+import { partsOfFlag, SET_LITERAL, stepsOf, typed, withAssignments } from '../chart/assignments.ts';
 import { masked } from './job.ts';
 import { parseValues } from '../yaml/yaml.ts';
 import { SourceError } from '../source/fetched.ts';
@@ -13,7 +13,7 @@ type Helm = NonNullable<NonNullable<ReleaseSpec['content']>['helm']>;
 export type ValuesReference = NonNullable<Helm['valuesFrom']>[number];
 
 /**
- * Returns the values file in a ConfigMap or Secret; undefined if it is optional and does not exist.
+ * Returns the values file in a ConfigMap or Secret, or with `targetPath` a flag for helm; undefined if it is optional and does not exist.
  * @throws SourceError
  */
 export function valuesIn(
@@ -25,8 +25,8 @@ export function valuesIn(
   const value = object?.data?.[key];
   const text = kind === 'Secret' && value !== undefined ? decoded(value, `${what} key ${key}`) : value;
   if (text !== undefined && targetPath !== undefined) {
-    const values = withAssignments({}, [flagFor(targetPath, text, literal)]);
-    if (values !== undefined) return canonicalJson(values);
+    const flag = literal ? `${SET_LITERAL}${targetPath}=${text}` : flagFor(targetPath, text);
+    if (flag !== undefined) return flag;
     throw new SourceError(`${what} key ${key} is not one value for helm's --set: set literal: true`);
   }
   if (text !== undefined) return text;
@@ -36,10 +36,40 @@ export function valuesIn(
 }
 
 /** As in Flux, a value in quotes is a text. */
-function flagFor(path: string, value: string, isLiteral: boolean): string {
-  if (isLiteral) return `--set-string=${path}=${value.replaceAll(/[\\,{]/g, '\\$&')}`;
-  const [, , quoted] = /^(["'])(.*)\1$/s.exec(value) ?? [];
-  return quoted === undefined ? `--set=${path}=${value}` : `--set-string=${path}=${quoted}`;
+function flagFor(path: string, text: string): string | undefined {
+  const [, , quoted] = /^(["'])(.*)\1$/s.exec(text) ?? [];
+  const [set, given] = quoted === undefined ? ['--set', text] : ['--set-string', quoted];
+  const values = withAssignments({}, [`${set}=value=${given}`]);
+  if (!isMap(values)) return /^\{.*\}$/s.test(given) ? `${set}=${path}=${given}` : undefined;
+  const { value, ...others } = values;
+  const isText = typeof value === 'string' && Object.keys(others).length === 0;
+  return isText ? `${SET_LITERAL}${path}=${value}` : `${set}=${path}=${given}`;
+}
+
+/** Whether one of these values files replaces what such a flag sets. @throws RenderError */
+export function isReplaced(flag: string, texts: readonly string[]): boolean {
+  const steps = stepsOf(partsOfFlag(flag)[0]);
+  const below = (value: unknown, step: string | number): unknown => (isMap(value) ? value[step] : value);
+  return texts
+    .flatMap(parseValues)
+    .filter(isMap)
+    .some((values) => steps.reduce(below, values) !== undefined);
+}
+
+/** The texts and numbers that such a flag sets. */
+export function scalarsOfFlag(flag: string): string[] {
+  const [, value] = partsOfFlag(flag);
+  if (flag.startsWith(SET_LITERAL)) return [value];
+  return /^(?:true|false|null)$/i.test(value) ? [] : value.split(/[{},=]/).filter((one) => one !== '');
+}
+
+/** Such a flag with other texts and numbers. */
+export function maskedFlag(flag: string): string {
+  const [, value] = partsOfFlag(flag);
+  const other = flag.startsWith(SET_LITERAL)
+    ? masked(value)
+    : value.replaceAll(/[^{},=]+/g, (one) => String(maskedLeaves(typed(one))));
+  return flag.slice(0, flag.length - value.length) + other;
 }
 
 /** All texts and numbers in a values file. @throws SourceError if it is not valid YAML */
@@ -65,7 +95,7 @@ function leaves(value: unknown): string[] {
 /** A values file in which each text and number is another one, however it was written. */
 export function maskedValues(text: string): string {
   return parseValues(text)
-    .map((value) => canonicalJson(maskedLeaves(value)))
+    .map((value) => jsonAsYaml(maskedLeaves(value)))
     .join('\n---\n');
 }
 

@@ -1,4 +1,4 @@
-import { globMatches } from '../mutations/target.ts';
+import { matchesWithClasses } from '../source/pathPatterns.ts';
 
 /** Variable values by name. */
 export type Variables = ReadonlyMap<string, string>;
@@ -23,11 +23,14 @@ const MAX_DEPTH = 8;
 /** Trying a pattern on each part of a longer value would take too long. */
 const MAX_MATCHED = 1024;
 
-/** Where the reference that starts with `${` at an offset ends; without its brace, at the end of the line. */
-export function referenceEnd(text: string, start: number): number {
+/**
+ * Where the reference that starts with `${` at an offset ends; without its brace, at the end of the line.
+ * @param isFolded the writer of the text breaks long values at spaces, and indents what follows
+ */
+export function referenceEnd(text: string, start: number, isFolded = false): number {
   let depth = 0;
   for (let at = start; at < text.length; at++) {
-    if (text[at] === '\n') return at;
+    if (text[at] === '\n' && !(isFolded && text[at + 1] === ' ')) return at;
     if (text.startsWith('${', at)) depth += 1;
     else if (text[at] === '}' && (depth -= 1) === 0) return at + 1;
   }
@@ -67,7 +70,7 @@ function expandAll(
     at >= 0 && result.length <= options.maxLength;
     at = text.indexOf('${', done)
   ) {
-    const end = referenceEnd(text, at);
+    const end = referenceEnd(text, at, true);
     const value = expand(text.slice(at, end), variables, options, depth);
     if (typeof value !== 'string') return value;
     result += text.slice(done, at) + value;
@@ -87,7 +90,7 @@ const plain =
 const trim =
   (side: 'start' | 'end', isLongest: boolean): Operator =>
   (value, pattern) => {
-    const hasGlob = /[*?]/.test(pattern);
+    const hasGlob = /[*?]/.test(pattern) || /\[.+\]/s.test(pattern);
     if (hasGlob && value.length * pattern.length > 16 * MAX_MATCHED) return undefined;
     const lengths = hasGlob
       ? Array.from({ length: value.length + 1 }, (_, length) => length)
@@ -95,7 +98,8 @@ const trim =
     const part = (length: number): string =>
       side === 'start' ? value.slice(0, length) : value.slice(value.length - length);
     const cut =
-      (isLongest ? lengths.reverse() : lengths).find((length) => globMatches(pattern, part(length))) ?? 0;
+      (isLongest ? lengths.reverse() : lengths).find((length) => matchesWithClasses(pattern, part(length))) ??
+      0;
     return side === 'start' ? value.slice(cut) : value.slice(0, value.length - cut);
   };
 

@@ -1,6 +1,8 @@
 import { posix } from 'node:path';
 import type { Content } from '../../api/release.ts';
+import { RENDER_LIMITS } from '../objects/limits.ts';
 import { isMap } from '../objects/value.ts';
+import { parseYaml } from '../yaml/yaml.ts';
 
 /** The content of a `kustomization.yaml`. */
 export type Kustomization = Record<string, unknown>;
@@ -9,6 +11,12 @@ export const KUSTOMIZATION_NAMES = ['kustomization.yaml', 'kustomization.yml', '
 
 export function isKustomizationFile(path: string): boolean {
   return (KUSTOMIZATION_NAMES as readonly string[]).includes(posix.basename(path));
+}
+
+/** As in kustomize, the last of two equal keys counts. @throws RenderError */
+export function parseKustomization(text: string, where: string): Kustomization {
+  const value = parseYaml(text, where, { ...RENDER_LIMITS, isLenient: true })[0]?.value;
+  return isMap(value) ? value : {};
 }
 
 /** Lists whose entries configure plugins, which name further files. */
@@ -108,14 +116,19 @@ function mapFields(fields: Kustomization, map: (field: string, value: unknown) =
 
 /** Adds `spec.content.kustomize` to a kustomization, as Flux and Argo CD add their settings. */
 export function withSettings(
-  kustomization: Kustomization,
+  given: Kustomization,
   settings: Content['kustomize'] = {},
+  compatibility: Content['compatibility'] = [],
 ): Kustomization {
+  const kustomization = respelled(given, Object.keys(settings));
   const { components, patches, labels, images, replicas, commonLabels, commonAnnotations, ...others } =
     settings;
   const { ignoreMissingComponents: _, ...texts } = others;
   const result: Kustomization = { ...kustomization, ...texts };
-  for (const [field, added] of Object.entries({ components, patches, labels }))
+  // `kustomize edit add`, which Argo CD runs, skips a component that is there already.
+  const known = compatibility.includes('ArgoCD') ? entriesOf(kustomization, 'components') : [];
+  const fresh = components?.filter((path) => !known.includes(path));
+  for (const [field, added] of Object.entries({ components: fresh, patches, labels }))
     if (added) result[field] = [...entriesOf(kustomization, field), ...added];
   for (const [field, added] of Object.entries({ images, replicas })) {
     const isKept = (entry: unknown): boolean =>
@@ -126,6 +139,19 @@ export function withSettings(
   for (const [field, added] of Object.entries({ commonLabels, commonAnnotations }))
     if (added) result[field] = { ...(isMap(result[field]) && result[field]), ...added };
   return result;
+}
+
+/** Gives these fields their usual names: under a second one, the old value could win. `imageTags` is an old name of `images`. */
+function respelled(kustomization: Kustomization, fields: readonly string[]): Kustomization {
+  const { imageTags, ...result } = Object.fromEntries(
+    Object.entries(kustomization).map(([name, value]) => [
+      [...fields, 'imageTags'].find((field) => folded(field) === folded(name)) ?? name,
+      value,
+    ]),
+  );
+  if (!Array.isArray(imageTags)) return result;
+  const images = [...entriesOf(result, 'images'), ...(imageTags as unknown[])];
+  return { ...respelled(result, ['images']), images };
 }
 
 /** As with `kustomize edit set image`, a field with `*` keeps its value. */

@@ -108,8 +108,11 @@ function substituteAll(texts: readonly TextFile[], run: Run): readonly TextFile[
   return result;
 }
 
-/** Argo CD skips a file that lacks one of the three fields. One that has two at its top is a damaged manifest, whose objects would be pruned. */
+const SKIP_FILE = '+argocd:skip-file-rendering';
+
+/** Argo CD skips a marked file, and one that lacks one of the three fields. One that has two at its top is a damaged manifest, whose objects would be pruned. */
 function isOtherFile(text: string): boolean {
+  if (text.includes(SKIP_FILE)) return true;
   const count = (before: string): number =>
     ['apiVersion', 'kind', 'metadata'].filter((name) =>
       new RegExp(`${before}${name}["']? *:`, 'm').test(text),
@@ -122,7 +125,7 @@ function adopted(texts: readonly TextFile[], run: Run): SourceObject[] {
   const { compatibility = [], warnings } = run;
   const isArgo = compatibility.includes('ArgoCD');
   const skipped = isArgo ? texts.filter(({ text, madeBy }) => madeBy === undefined && isOtherFile(text)) : [];
-  for (const { path } of skipped)
+  for (const { path } of skipped.filter(({ text }) => !text.includes(SKIP_FILE)))
     warnings.push(`${path}: skipped: it is not a manifest with apiVersion, kind and metadata`);
   const manifests = texts.filter((text) => !skipped.includes(text));
   const read = readObjects(manifests, isArgo, run);

@@ -46,7 +46,7 @@ export function substitute(file: TextFile, substitution: Substitution, problems:
     const start = offset;
     offset += document.length;
     if (isDisabled(document, path, substitution.leaveOut)) return document;
-    return replaced(document, { ...substitution, path }, (at, finding) =>
+    return replaced(document, { ...substitution, path, madeBy: file.madeBy }, (at, finding) =>
       problems.add({ where: `${path}:${countLines(text, 0, start + at) + 1}`, ...finding }),
     );
   });
@@ -57,7 +57,14 @@ type Finding = { what: string; remedy: string };
 
 function replaced(
   text: string,
-  { variables, room, isFlux = false, mayBeEmpty, path }: Substitution & { path: string },
+  {
+    variables,
+    room,
+    isFlux = false,
+    mayBeEmpty,
+    path,
+    madeBy,
+  }: Substitution & { path: string; madeBy: TextFile['madeBy'] },
   report: (at: number, finding: Finding) => void,
 ): string {
   const comments = commentsIn(text);
@@ -68,7 +75,7 @@ function replaced(
     const { index } = found;
     while ((comments.at(-1)?.end ?? Infinity) <= index) comments.pop();
     if ((comments.at(-1)?.start ?? Infinity) <= index) continue;
-    const end = found[0] === '$$' ? index + 2 : referenceEnd(text, index);
+    const end = found[0] === '$$' ? index + 2 : referenceEnd(text, index, madeBy === 'kustomize');
     const reference = text.slice(index, end);
     const value =
       reference === '$$'

@@ -1,3 +1,5 @@
+import { globMatches } from '../mutations/target.ts';
+
 // Patterns for paths, as Go matches them for helm, Flux and Argo CD.
 
 /** For each character of a name: `*`, or its test. */
@@ -22,6 +24,14 @@ export function matchesName(tests: NamePattern, signs: readonly string[]): boole
   const [head = '*', tail = '*'] = [tests[0], tests.at(-1)];
   if ((head !== '*' && !head(signs[0] ?? '')) || (tail !== '*' && !tail(signs.at(-1) ?? ''))) return false;
   return endsOf(tests, signs).includes(signs.length);
+}
+
+/** Like globMatches, and `[0-9]` also stands for one of these characters, `[!0-9]` for any other. */
+export function matchesWithClasses(pattern: string, text: string): boolean {
+  return (
+    globMatches(pattern, text) ||
+    (pattern.includes('[') && matchesName(namePatternOf(pattern.replaceAll('[!', '[^')), Array.from(text)))
+  );
 }
 
 /** The numbers of leading items that match. Follows all ways at once, so that many stars take no more time than few. */

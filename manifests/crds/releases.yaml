@@ -775,7 +775,7 @@ spec:
                                 maxLength: 253
                               targetPath:
                                 type: string
-                                description: The key contains one value, which is set at this path as with helm’s --set.
+                                description: The key contains one value, which is set at this path as with helm’s --set, and so overrides `values`.
                                 maxLength: 1024
                               literal:
                                 type: boolean

@@ -28,6 +28,9 @@ export function diskTree(root: string, skipped: readonly string[] = ['.git']): S
   };
   return new SourceTree({
     kindOf,
+    realPath: (path) =>
+      unlessFileError(() => posix.normalize(relative(realpathSync(root), realpathSync(join(root, path))))) ??
+      path,
     gapAt: (path) =>
       kindOf(path) === 'file'
         ? undefined

@@ -1,5 +1,5 @@
 import { RenderError } from '../../engine/objects/errors.ts';
-import { maskedValues } from '../../engine/render/chartValues.ts';
+import { maskedFlag, maskedValues } from '../../engine/render/chartValues.ts';
 import { buildChart, type BuiltChart, type ChartContext } from './build.ts';
 import { ChartRejected } from '../../engine/chart/chart.ts';
 import { Redaction } from '../../engine/source/redaction.ts';
@@ -28,7 +28,8 @@ export async function buildDiscreetly(
   } catch (error) {
     if (!(error instanceof ChartRejected) || seen.length === 0 || context.blind !== undefined) throw error;
     const texts = work.input.values.map((text) => (values.secret.has(text) ? maskedValues(text) : text));
-    const other = { source, work: { ...work, input: { ...work.input, values: texts } } };
+    const flags = (work.flags ?? []).map((flag) => (values.secret.has(flag) ? maskedFlag(flag) : flag));
+    const other = { source, work: { ...work, flags, input: { ...work.input, values: texts } } };
     const again = await buildChart(release, other, { ...context, hide: () => undefined, isBlind: true }).then(
       () => undefined,
       rejectionIn,

@@ -2,6 +2,7 @@ import { posix } from 'node:path';
 import type { Content } from '../../api/release.ts';
 import { digestOf } from '../../api/digest.ts';
 import { problem } from '../../engine/objects/errors.ts';
+import { partsOfFlag } from '../../engine/chart/assignments.ts';
 import { chartFolder, textOf } from '../../engine/chart/chart.ts';
 import { partOfChart } from '../../engine/chart/templates.ts';
 import { isArchive, type SourceFile } from '../../engine/source/files.ts';
@@ -13,13 +14,14 @@ import {
   localFolder,
   missingDependencies,
   notAvailable,
+  refuseOtherVersion,
 } from '../../engine/chart/dependencies.ts';
 import type { ChartParts, Files } from '../../engine/source/fetched.ts';
 import { sourceRoom } from '../read/archive.ts';
 import { NONE_IS_READ, type SourceTree, treeOf } from '../read/tree.ts';
 import type { Decryption } from '../sops/decryption.ts';
 import { filesOfChart, refuseUnreadData, withoutIgnored, withoutIgnoring } from './whole.ts';
-import { canonicalJson } from '../../engine/objects/canonical.ts';
+import { jsonAsYaml } from '../../engine/objects/canonical.ts';
 import { helmOverridesIn } from '../../engine/render/argoSettings.ts';
 import { merged } from '../../engine/chart/helmRecord.ts';
 import { ignoredInSource } from '../read/ignored.ts';
@@ -42,6 +44,8 @@ export interface ChartWork {
   remotes?: readonly { url: string }[] | undefined;
   /** The source is a repository, and so no packaged chart. */
   isOfGit?: boolean;
+  /** For the entries of `valuesFrom` with `targetPath`. As in Flux, they win over `helm.values`. */
+  flags?: readonly string[];
   input: ChartInput;
 }
 
@@ -75,6 +79,7 @@ export async function chartIn(
     const found = fetched === undefined ? await localChart(tree, wanted, folder) : await filesOf(fetched);
     if (found.length === 0) throw notAvailable(wanted, folder, remotes);
     const [top = ''] = (found[0]?.path ?? '').split('/');
+    if (fetched === undefined) refuseOtherVersion(found, files, folder);
     const used = fetched === undefined ? withoutIgnored(found, top, false) : found;
     files = withSubchart(files, posix.join(folder, 'charts'), used);
     withIgnored = withSubchart(withIgnored, posix.join(folder, 'charts'), found);
@@ -89,7 +94,7 @@ export async function chartIn(
   if (work.replaceDefaults === true && read.length > 0) {
     const defaults = {
       path: posix.join(folder, 'values.yaml'),
-      content: canonicalJson(merged(values.splice(0))),
+      content: jsonAsYaml(merged(values.splice(0))),
     };
     files = withIgnored = [...files.filter((file) => file.path !== defaults.path), defaults];
     valueNames.splice(0, read.length);
@@ -110,25 +115,37 @@ export async function chartIn(
 
 /** The values after `content.overrideFiles`. */
 function overridden(
-  { overrideFiles = [], valuesFiles, input }: ChartWork,
+  { overrideFiles = [], valuesFiles, flags = [], input }: ChartWork,
   { folder, withIgnored }: Pick<Chart, 'folder' | 'withIgnored'>,
 ): Pick<ChartWork, 'valuesFiles' | 'input'> {
   const files = overrideFiles.flatMap((name) =>
     withIgnored.filter(({ path }) => path === posix.join(folder, name)),
   );
   const texts = files.map((file) => ({ path: file.path, text: textOf(file) }));
-  const { values, assignments, ...found } = helmOverridesIn(texts, folder);
+  const { values, assignments: own = input.assignments ?? [], ...found } = helmOverridesIn(texts, folder);
+  // helm reads its flags kind by kind, so an earlier one could win.
+  const pathOf = (flag: string): string => partsOfFlag(flag)[0];
+  const assignments = [...flags, ...own].filter(
+    (flag, index, all) =>
+      index >= flags.length ||
+      !all
+        .slice(index + 1)
+        .map(pathOf)
+        .includes(pathOf(flag)),
+  );
+  // `ignoreMissingValueFiles` of Argo CD is for all files.
+  const optional = valuesFiles.length > 0 && valuesFiles.every((file) => file.optional === true);
   const valueNames = [
     ...input.valueNames.slice(0, input.values.length),
     ...values.map(() => 'spec.content.overrideFiles'),
   ];
   return {
-    valuesFiles: found.valuesFiles ?? valuesFiles,
+    valuesFiles: found.valuesFiles?.map((file) => ({ ...file, optional })) ?? valuesFiles,
     input: {
       ...input,
       values: [...input.values, ...values],
       valueNames,
-      ...(assignments && { assignments }),
+      assignments,
     },
   };
 }
@@ -198,10 +215,11 @@ const MAX_DEPTH = 5;
 /** Unpacks the archives that `helm dependency build` writes, so that their calls of `lookup` are answered, too. */
 async function withSubcharts(files: readonly SourceFile[], folder: string): Promise<readonly SourceFile[]> {
   const room = sourceRoom();
+  // helm skips a name that begins with `_` or a dot.
+  const isPacked = ({ path }: SourceFile): boolean =>
+    isArchive(path) && partOfChart(path, folder) === 'dependency' && !/^[_.]/.test(posix.basename(path));
   let all = files;
   for (let depth = 0; depth < MAX_DEPTH; depth++) {
-    const isPacked = ({ path }: SourceFile): boolean =>
-      isArchive(path) && partOfChart(path, folder) === 'dependency';
     const packed = all.filter(isPacked);
     if (packed.length === 0) return all;
     all = all.filter((file) => !isPacked(file));
@@ -215,7 +233,7 @@ async function withSubcharts(files: readonly SourceFile[], folder: string): Prom
     }
   }
   // helm would unpack it, with a schema that nobody has looked at.
-  const deep = all.find(({ path }) => isArchive(path) && partOfChart(path, folder) === 'dependency');
+  const deep = all.find(isPacked);
   if (deep === undefined) return all;
   throw problem(
     deep.path,

@@ -73,10 +73,11 @@ export async function kustomize(
     } catch (error) {
       if (!(error instanceof ProgramFailed)) throw error;
       if (error.limit !== undefined) throw new OverBudget(path, error.message, error.limit);
-      // It quotes all literals of a generator, which may be that of a Secret.
+      // It quotes the literals of a generator, or a line of its env file, which may be those of a Secret.
       const why = stage
         .named(reasonOf(error, scratch))
-        .replace(/literal sources \[.*/s, 'a literal is not KEY=VALUE, or repeats a key');
+        .replace(/literal sources \[.*/s, 'a literal is not KEY=VALUE, or repeats a key')
+        .replace(/line \[[\d ]*.*/s, 'a line is not valid UTF-8');
       const remedy = why.includes('external plugins disabled')
         ? 'Convoy runs no plugins: use content.type: helm, mutations, or content.decryption'
         : stage.isGenerated

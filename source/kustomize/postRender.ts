@@ -1,6 +1,6 @@
 import { keyOf, keyString, type KubeObject } from '../../api/object.ts';
 import type { Content } from '../../api/release.ts';
-import { canonicalJson } from '../../engine/objects/canonical.ts';
+import { jsonAsYaml } from '../../engine/objects/canonical.ts';
 import { Problems } from '../../engine/objects/errors.ts';
 import { helmPhasesOf } from '../../engine/objects/helmAnnotations.ts';
 import { objectFindings } from '../../engine/objects/kubeObject.ts';
@@ -57,5 +57,5 @@ function sorted(all: readonly unknown[]): { patched: unknown[]; others: unknown[
 }
 
 function asText(objects: readonly unknown[]): string {
-  return objects.map((object) => `---\n${canonicalJson(object)}\n`).join('');
+  return objects.map((object) => `---\n${jsonAsYaml(object)}\n`).join('');
 }

@@ -1,8 +1,7 @@
 import { posix } from 'node:path';
 import type { Content } from '../../api/release.ts';
-import { canonicalJson } from '../../engine/objects/canonical.ts';
+import { jsonAsYaml } from '../../engine/objects/canonical.ts';
 import { Problems, type RenderProblem } from '../../engine/objects/errors.ts';
-import { isMap } from '../../engine/objects/value.ts';
 import { textOf } from '../../engine/chart/chart.ts';
 import {
   entriesOf,
@@ -10,6 +9,7 @@ import {
   isInline,
   type Kustomization,
   KUSTOMIZATION_NAMES,
+  parseKustomization,
   PLUGIN_LISTS,
   type Reference,
   referencesOf,
@@ -17,7 +17,6 @@ import {
   withReferences,
   withSettings,
 } from '../../engine/render/kustomization.ts';
-import { parseYaml } from '../../engine/yaml/yaml.ts';
 import type { FetchedBase } from '../../engine/source/fetched.ts';
 import { safePath, type SourceFile } from '../../engine/source/files.ts';
 import { baseText, isSameBase, type RemoteBase, remoteBaseOf } from '../../engine/source/remoteBase.ts';
@@ -174,7 +173,7 @@ export class Stage {
     const isSame = !found.isChanged && references.every(({ text }, index) => text === replaced[index]);
     const content = isSame
       ? file.content
-      : canonicalJson(withReferences(kustomization, () => replaced.shift() ?? ''));
+      : jsonAsYaml(withReferences(kustomization, () => replaced.shift() ?? ''));
     this.kustomizations.push({ path: posix.join(origin.root, file.path), content });
   }
 
@@ -216,10 +215,10 @@ export class Stage {
     if (origin === this.#own) this.ownPaths.add(read.path);
     try {
       const file = prepare(read);
-      const value = parseYaml(textOf(file), origin.label + file.path)[0]?.value;
+      const value = parseKustomization(textOf(file), origin.label + file.path);
       return {
         file,
-        kustomization: withSettings(isMap(value) ? value : {}, settings),
+        kustomization: withSettings(value, settings, content.compatibility),
         isChanged: settings !== undefined,
       };
     } catch (error) {

@@ -1,7 +1,8 @@
 import { DEFAULTS } from '../../api/limits.ts';
 import type { Content, Release } from '../../api/release.ts';
 import type { PackedRender } from '../../api/storedRender.ts';
-import { canonicalJson } from '../../engine/objects/canonical.ts';
+import { jsonAsYaml } from '../../engine/objects/canonical.ts';
+import { isReplaced } from '../../engine/render/chartValues.ts';
 import { problem } from '../../engine/objects/errors.ts';
 import type { ChartParts, Files } from '../../engine/source/fetched.ts';
 import type { BuiltChart, ChartContext } from '../chart/build.ts';
@@ -55,7 +56,7 @@ export async function build(
     ...(assignments.length > 0 && { assignments }),
     releaseName: helm.releaseName ?? metadata.name,
     namespace: spec.targetNamespace ?? metadata.namespace ?? '',
-    values: helm.values === undefined ? values.texts : [...values.texts, canonicalJson(helm.values)],
+    values: helm.values === undefined ? values.texts : [...values.texts, jsonAsYaml(helm.values)],
     valueNames: [...values.names, 'spec.content.helm.values'],
     includeCRDs: helm.includeCRDs ?? DEFAULTS.includeCRDs,
     kubeVersion: context.cluster?.version,
@@ -70,6 +71,9 @@ export async function build(
     sourceIgnore: content.sourceIgnore,
     remotes: content.remotes,
     isOfGit: spec.source.git !== undefined || spec.source.flux?.kind === 'GitRepository',
+    flags: values.flags.flatMap(({ flag, after }) =>
+      isReplaced(flag, values.texts.slice(after)) ? [] : flag,
+    ),
     input,
   };
   const chart = await buildDiscreetly({ metadata, status }, { source, work, values }, context);

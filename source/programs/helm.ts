@@ -1,3 +1,4 @@
+import { partsOfFlag, SET_LITERAL } from '../../engine/chart/assignments.ts';
 import { splitByTemplate } from '../../engine/chart/chart.ts';
 import type { SourceFile, TextFile } from '../../engine/source/files.ts';
 import { ProgramFailed } from '../../runtime/sandbox/program.ts';
@@ -47,7 +48,7 @@ export async function helmTemplate(
     const args = [
       ...['template', releaseName, folder === '.' ? '.' : `./${folder}`, '--namespace', namespace],
       ...values,
-      ...(input.assignments ?? []),
+      ...(input.assignments ?? []).map((flag, index) => inFile(flag, index, scratch)),
       ...(includeCRDs ? ['--include-crds'] : []),
       ...(isUpgrade ? ['--is-upgrade'] : []),
       ...(kubeVersion === undefined ? [] : ['--kube-version', kubeVersion]),
@@ -65,6 +66,13 @@ export async function helmTemplate(
       throw new OverBudget(folder, failure, error.limit);
     }
   });
+}
+
+/** A text may be a secret, which other processes would see among the arguments, or too long for one. */
+function inFile(flag: string, index: number, scratch: Scratch): string {
+  if (!flag.startsWith(SET_LITERAL)) return flag;
+  const [path, text] = partsOfFlag(flag);
+  return `--set-file=${path}=${scratch.add(`value-${index}`, text)}`;
 }
 
 /** An argument may not be longer than 128 KiB, and clusters can serve thousands of types. */

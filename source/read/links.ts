@@ -1,3 +1,4 @@
+import { posix } from 'node:path';
 import { brokenLink, type Gap, mayBeFolder } from '../../engine/source/gaps.ts';
 import { pathsBelow, withFoldersAbove } from '../../engine/source/paths.ts';
 
@@ -16,6 +17,8 @@ export interface Linked {
   /** Where each file is stored. */
   files: Map<string, string>;
   gaps: Gap[];
+  /** A path without links; the same one if it leads nowhere. */
+  realPath: (path: string) => string;
 }
 
 /** As on Linux. */
@@ -26,7 +29,7 @@ const MAX_HOPS = 40;
  * @param spend is called for each entry that is added, and throws if there are too many
  */
 export function followLinks(entries: Entries, spend: () => void): Linked {
-  const linked: Linked = { files: new Map(), gaps: [] };
+  const linked: Linked = { files: new Map(), gaps: [], realPath: (path) => path };
   const { files, links, gaps } = entries;
   if (links.size === 0) return linked;
   const sorted = [...files, ...links.keys(), ...gaps.keys()].sort();
@@ -49,7 +52,7 @@ export function followLinks(entries: Entries, spend: () => void): Linked {
       for (const rest of pathsBelow(sorted, real)) add(path + rest, real + rest, [...open, real]);
   };
   for (const path of links.keys()) add(path, path, []);
-  return linked;
+  return { ...linked, realPath: (path) => posix.normalize(resolved(path, { ...entries, folders }) ?? path) };
 }
 
 /** The file, folder or gap that a path leads to; the root is empty. Undefined if there is none. */

@@ -7,7 +7,7 @@ import {
   MAX_CONFIG_MAPS,
 } from '../../engine/source/configMaps.ts';
 import { type Fetched, SourceError } from '../../engine/source/fetched.ts';
-import { scalarsIn, valuesIn } from '../../engine/render/chartValues.ts';
+import { scalarsIn, scalarsOfFlag, valuesIn } from '../../engine/render/chartValues.ts';
 import {
   type DataObject,
   describeReference,
@@ -86,7 +86,9 @@ export interface FetchedValues {
   texts: string[];
   /** Where each text is from. */
   names: string[];
-  /** Those of the texts that are from Secrets. */
+  /** For each entry with `targetPath`, and how many texts come before it. */
+  flags: { flag: string; after: number }[];
+  /** Those of the texts and flags that are from Secrets. */
   secret: Set<string>;
   /** Values from Secrets, which messages must not contain. */
   hidden: string[];
@@ -99,17 +101,21 @@ export async function fetchValues(
   seen?: Seen,
 ): Promise<FetchedValues> {
   const { namespace = '' } = metadata;
-  const found: FetchedValues = { texts: [], names: [], secret: new Set(), hidden: [] };
+  const found: FetchedValues = { texts: [], names: [], flags: [], secret: new Set(), hidden: [] };
   for (const reference of spec.content?.helm?.valuesFrom ?? []) {
     const object = await read(client, namespace, reference);
     seen?.(`${reference.kind}/${reference.name}`, object?.metadata.resourceVersion ?? '');
     const text = valuesIn(reference, namespace, object);
     if (text === undefined) continue;
-    found.texts.push(text);
-    found.names.push(`${reference.kind} ${reference.name} (from spec.content.helm.valuesFrom)`);
+    const isFlag = reference.targetPath !== undefined;
+    if (isFlag) found.flags.push({ flag: text, after: found.texts.length });
+    else {
+      found.texts.push(text);
+      found.names.push(`${reference.kind} ${reference.name} (from spec.content.helm.valuesFrom)`);
+    }
     if (reference.kind !== 'Secret') continue;
     found.secret.add(text);
-    found.hidden.push(...scalarsIn(text, reference));
+    found.hidden.push(...(isFlag ? scalarsOfFlag(text) : scalarsIn(text, reference)));
   }
   return found;
 }

@@ -1,9 +1,11 @@
 import { type Files, SourceError } from '../../engine/source/fetched.ts';
 import { isKustomizationFile } from '../../engine/render/kustomization.ts';
+import { withRealReferences } from '../../engine/render/linkedKustomization.ts';
 import type { SourceFile } from '../../engine/source/files.ts';
 import { type Gap, refusePointers } from '../../engine/source/gaps.ts';
 import { pathsBelow, withFoldersAbove } from '../../engine/source/paths.ts';
 import { type Listing, passingRoom, sourceRoom } from './archive.ts';
+import type { Linked } from './links.ts';
 import { layoutOf, listingOf, unpacked } from './unpack.ts';
 
 /** Where the files of a source are: in archives, or on a disk. Paths are relative to the root, which is `.`. */
@@ -15,6 +17,7 @@ export interface Storage {
   list(folder: string): { files: string[]; gaps: Gap[] };
   /** In the order of the paths; those that do not exist are left out. @throws SourceError */
   load(paths: readonly string[]): Promise<SourceFile[]>;
+  realPath: Linked['realPath'];
 }
 
 /** For a caller that only wants to know which files there are. */
@@ -55,7 +58,7 @@ export class SourceTree {
   /** Like `read`, for a caller that decides itself which pointers to Git LFS matter. */
   async readWithPointers(paths: readonly string[]): Promise<SourceFile[]> {
     for (const path of paths) this.#refuseGap(path);
-    return await this.#storage.load(paths);
+    return (await this.#storage.load(paths)).map((file) => withRealReferences(file, this.#storage.realPath));
   }
 
   #refuseGap(path: string): void {
@@ -67,9 +70,9 @@ export class SourceTree {
 /** @throws SourceError if an archive is rejected */
 export async function treeOf(source: Files): Promise<SourceTree> {
   try {
-    const { files, gaps } = await unpacked(source);
+    const { files, ...layout } = await unpacked(source);
     const byPath = Map.groupBy(files, ({ path }) => path);
-    return treeWith(byPath, gaps, (paths) =>
+    return treeWith(byPath, layout, (paths) =>
       Promise.resolve(paths.flatMap((path) => byPath.get(path) ?? [])),
     );
   } catch (error) {
@@ -81,9 +84,10 @@ export async function treeOf(source: Files): Promise<SourceTree> {
   }
 }
 
-function treeWith(
+/** @param all the files by their paths, with those behind links */
+export function treeWith(
   all: ReadonlyMap<string, unknown>,
-  gaps: readonly Gap[],
+  { gaps, realPath }: Omit<Linked, 'files'>,
   load: Storage['load'],
 ): SourceTree {
   const sorted = [...all.keys()].sort();
@@ -94,6 +98,7 @@ function treeWith(
   const isFolder = (path: string): boolean => below(sorted, path).length + below(gapPaths, path).length > 0;
   return new SourceTree({
     load,
+    realPath,
     kindOf: (path) => (all.has(path) ? 'file' : isFolder(path) ? 'folder' : undefined),
     gapAt: (path) =>
       gaps.length === 0 ? undefined : withFoldersAbove(path).flatMap((one) => gapsByPath.get(one) ?? [])[0],
@@ -114,10 +119,10 @@ async function largeTree({ files, archives }: Files): Promise<SourceTree> {
   const known = new Map(
     [...files, ...listings.flatMap((one) => one.files)].map((file) => [file.path, file.content]),
   );
-  const { linked, gaps } = layoutOf(listings, passingRoom());
+  const { files: linked, ...layout } = layoutOf(listings, passingRoom());
   const own = [...files.map(({ path }) => path), ...listings.flatMap(({ paths }) => [...paths])];
   const stored = new Map([...own.map((path) => [path, path] as const), ...linked]);
-  return treeWith(stored, gaps, async (paths) => {
+  return treeWith(stored, layout, async (paths) => {
     const lacking = new Set(
       paths.flatMap((path) => stored.get(path) ?? []).filter((path) => !known.has(path)),
     );

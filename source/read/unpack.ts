@@ -12,7 +12,7 @@ import {
 import { SourceError } from '../../engine/source/fetched.ts';
 import { asManifest, safePath, type SourceArchive, type SourceFile } from '../../engine/source/files.ts';
 import { posix } from 'node:path';
-import { followLinks } from './links.ts';
+import { followLinks, type Linked } from './links.ts';
 import { emptySubmodule, type Gap, submodulePathsIn, unfetchedSubmodule } from '../../engine/source/gaps.ts';
 import { pathsBelow } from '../../engine/source/paths.ts';
 import { textOf } from '../../engine/chart/chart.ts';
@@ -26,14 +26,14 @@ import { manifestText } from '../../engine/source/encoding.ts';
 export async function unpacked(
   { files, archives }: { files: readonly SourceFile[]; archives: readonly SourceArchive[] },
   room = sourceRoom(),
-): Promise<{ files: SourceFile[]; gaps: Gap[] }> {
+): Promise<Omit<Linked, 'files'> & { files: SourceFile[] }> {
   const listings: Listing[] = [];
   for (const archive of archives) listings.push(await listingOf(archive, undefined, room));
   const stored = listings.flatMap((listing) => listing.files);
   const contents = new Map(stored.map(({ path, content }) => [path, content]));
-  const { linked, gaps } = layoutOf(listings, room);
+  const { files: linked, ...layout } = layoutOf(listings, room);
   const copies = Array.from(linked, ([path, at]) => ({ path, content: contents.get(at) ?? '' }));
-  return { files: [...files, ...stored, ...copies], gaps };
+  return { files: [...files, ...stored, ...copies], ...layout };
 }
 
 /** Like `unpacked`, for a source that is used as a whole. @throws SourceError, RenderError */
@@ -47,10 +47,7 @@ export async function filesOf(
 }
 
 /** Where the files behind links are stored, and what the archives lack. A link may lead into a submodule. @throws SourceError */
-export function layoutOf(
-  listings: readonly Listing[],
-  room: SourceRoom,
-): { linked: Map<string, string>; gaps: Gap[] } {
+export function layoutOf(listings: readonly Listing[], room: SourceRoom): Linked {
   const gaps = listings.flatMap((listing) => [...listing.refused, ...submodulesOf(listing)]);
   const entries = {
     files: new Set(listings.flatMap(({ paths }) => [...paths])),
@@ -62,7 +59,7 @@ export function layoutOf(
     if (--room.files < 0)
       throw new SourceError(`${listings[0]?.archive.label ?? ''}: ${limitProblem(room) ?? ''}`);
   });
-  return { linked: linked.files, gaps: [...gaps, ...linked.gaps] };
+  return { ...linked, gaps: [...gaps, ...linked.gaps] };
 }
 
 /** In an archive that others have made of a repository, a submodule is an empty folder that `.gitmodules` names. */

@@ -72,7 +72,7 @@ export async function pinned(
 }
 
 function placeIn(content: NonNullable<Release['spec']['content']>): NonNullable<Reads['content']> {
-  const fields = ['path', 'type', 'include', 'exclude', 'sourceIgnore', 'overrideFiles'];
+  const fields = ['path', 'type', 'include', 'exclude', 'sourceIgnore', 'overrideFiles', 'compatibility'];
   const { components } = content.kustomize ?? {};
   return {
     ...Object.fromEntries(Object.entries(content).filter(([field]) => fields.includes(field))),

@@ -2,11 +2,12 @@ import { createHash } from 'node:crypto';
 import { posix } from 'node:path';
 import type { Content } from '../../api/release.ts';
 import { dependenciesOf, localFolder } from '../../engine/chart/dependencies.ts';
-import { isMap } from '../../engine/objects/value.ts';
 import {
   entriesOf,
   isKustomizationFile,
+  type Kustomization,
   KUSTOMIZATION_NAMES,
+  parseKustomization,
   PLUGIN_LISTS,
   referencesOf,
 } from '../../engine/render/kustomization.ts';
@@ -14,7 +15,6 @@ import type { KnownType } from '../../engine/source/contentType.ts';
 import { manifestText } from '../../engine/source/encoding.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
 import { safePath, type SourceFile } from '../../engine/source/files.ts';
-import { parseYaml } from '../../engine/yaml/yaml.ts';
 import { ignoredInSource } from '../read/ignored.ts';
 import { plainFilesIn } from '../read/plain.ts';
 import { NONE_IS_READ, type SourceTree } from '../read/tree.ts';
@@ -24,7 +24,7 @@ export interface Reads {
   /** Absent for `helm.valuesSource`. */
   content?: Pick<
     Content,
-    'path' | 'type' | 'include' | 'exclude' | 'sourceIgnore' | 'overrideFiles' | 'kustomize'
+    'path' | 'type' | 'include' | 'exclude' | 'sourceIgnore' | 'overrideFiles' | 'kustomize' | 'compatibility'
   >;
   valuesFiles: readonly { path: string; glob?: boolean }[];
 }
@@ -114,18 +114,17 @@ async function addKustomized(tree: SourceTree, path: string, paths: Set<string>)
   }
   const [file] = await tree.read([path]);
   const value = parsedOnce(file?.content ?? '', path);
-  if (!isMap(value)) return;
   if ([...PLUGIN_LISTS, 'helmcharts'].some((field) => entriesOf(value, field).length > 0))
     throw new SourceError(`${path} has plugins, which may read any file`);
   for (const next of referred(value, posix.dirname(path))) await addKustomized(tree, next, paths);
 }
 
 /** Many Releases share a base. */
-const parsed = new WeakMap<Uint8Array, unknown>();
+const parsed = new WeakMap<Uint8Array, Kustomization>();
 
-function parsedOnce(content: SourceFile['content'], path: string): unknown {
-  if (typeof content !== 'string' && parsed.has(content)) return parsed.get(content);
-  const { value } = parseYaml(manifestText(content), path)[0] ?? {};
+function parsedOnce(content: SourceFile['content'], path: string): Kustomization {
+  const parse = (): Kustomization => parseKustomization(manifestText(content), path);
+  const value = typeof content === 'string' ? parse() : (parsed.get(content) ?? parse());
   if (typeof content !== 'string') parsed.set(content, value);
   return value;
 }

@@ -278,6 +278,56 @@ test('An Application has its variables, patterns and parameters, and follows .ar
   expect((await render('web')).stderr).toContain('Convoy does not read helm.releaseName from this file');
 });
 
+test('.argocd-source.yaml keeps the other settings of an Application', async () => {
+  const chart = await imported({
+    'cluster/app.yaml': app('path: chart, helm: {valueFiles: [a.yaml], ignoreMissingValueFiles: true}'),
+    'chart/.argocd-source.yaml': 'helm: {valueFiles: [missing.yaml], parameters: [{name: a, value: x$$y}]}',
+    ...CHART,
+  });
+  expect(await chart.valuesOf('web')).toEqual({ a: 'x$y', b: 'default' });
+  const { render } = await imported({
+    'cluster/app.yaml': app('path: web, kustomize: {labelWithoutSelector: true, commonLabels: {env: prod}}'),
+    'web/kustomization.yaml': 'resources: [a.yaml]',
+    'web/a.yaml': '{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {a: b}}}',
+    'web/.argocd-source.yaml': 'kustomize: {commonLabels: {team: shop}}',
+  });
+  const [service] = (await render('web')).objects;
+  expect(service?.metadata.labels).toEqual({ env: 'prod', team: 'shop' });
+  expect(service?.['spec']).toEqual({ selector: { a: 'b' } });
+});
+
+test.each([
+  ['exclude: "test[0-9].yaml"', 'a,dev,testx'],
+  ['exclude: "test[!0-9].yaml"', 'a,dev,test1'],
+  ['exclude: "{dev,stage}/*.{yaml,yml}"', 'a,test1,testx'],
+  ['include: "{a,test{1,2}}.yaml"', 'a,test1'],
+])('A directory with %s has the files %s, and never a marked one', async (patterns, names) => {
+  const { render } = await imported({
+    'cluster/app.yaml': app(`path: web, directory: {recurse: true, ${patterns}}`),
+    ...{ 'web/a.yaml': map('a'), 'web/test1.yaml': map('test1'), 'web/testx.yaml': map('testx') },
+    'web/dev/a.yml': map('dev'),
+    'web/test2.yaml': `# +argocd:skip-file-rendering\n${map('{{ name }}')}`,
+  });
+  expect(
+    (await render('web')).objects
+      .map(({ metadata }) => metadata.name)
+      .sort()
+      .join(),
+  ).toBe(names);
+});
+
+test('A default of Flux may have spaces where kustomize breaks the line', async () => {
+  const start = `${'long '.repeat(13)}text`;
+  const { render } = await imported({
+    'cluster/web.yaml': ks('web', 'postBuild: {substitute: {B: set}}'),
+    'web/a.yaml': map('a', `a: "${start} \${A:=one two three}", b: "${start} \${B:=one two three}"`),
+  });
+  expect((await render('web')).objects[0]?.['data']).toEqual({
+    a: `${start} one two three`,
+    b: `${start} set`,
+  });
+});
+
 test('An Application of Applications leaves them out, and those that are not in the input are counted', async () => {
   const { render, summary } = await imported({
     'cluster/app.yaml': app('path: apps, directory: {recurse: false}'),

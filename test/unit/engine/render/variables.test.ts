@@ -54,6 +54,7 @@ test.each([
   ['${#name} ${name^} ${name^^} ${loud,} ${loud,,}', '3 Web WEB wEB web'],
   ['${file:2} ${file:2:3} ${file: -2}', 'b/c.tar.gz b/c gz'],
   ['${file#*/} ${file##*/} ${file#a/} ${file#x}', 'b/c.tar.gz c.tar.gz b/c.tar.gz a/b/c.tar.gz'],
+  ['${file#[a-c]/} ${file%.[!x]z} ${name#[0-9]}', 'b/c.tar.gz a/b/c.tar web'],
   ['${file%.*} ${file%%.*} ${file%.gz} ${name%longer}', 'a/b/c.tar a/b/c a/b/c.tar web'],
   ['${file/./-} ${file//./-} ${file//\\//-}', 'a/b/c-tar.gz a/b/c-tar-gz a-b-c.tar.gz'],
   ['${name/#w/W} ${name/%b/B} ${name/#b/B} ${name/e/}', 'Web weB web wb'],

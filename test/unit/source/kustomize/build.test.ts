@@ -25,6 +25,42 @@ test('The components and settings of a Release are added to those of its kustomi
   expect(namesIn(manifests)).toEqual(['live-cache', 'live-web']);
 });
 
+test('Settings replace fields with old names, and the last of two equal keys counts', async () => {
+  const files = {
+    'pod.yaml':
+      '{apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {containers: [{name: a, image: a}, {name: b, image: b}]}}',
+    'kustomization.yaml':
+      'resources: []\nresources: [pod.yaml]\nnameprefix: old-\nimageTags: [{name: a, newTag: old}, {name: b, newTag: old}]',
+  };
+  const images = [{ name: 'a', newTag: 'new' }];
+  const edited = {
+    resources: ['pod.yaml'],
+    namePrefix: 'new-',
+    images: [...images, { name: 'b', newTag: 'old' }],
+  };
+  expect(await built(files, { kustomize: { namePrefix: 'new-', images } })).toBe(
+    await builtByKustomize({ ...files, 'kustomization.yaml': edited }, '.'),
+  );
+});
+
+test('For Argo CD, a component that the kustomization has is not added again', async () => {
+  const files = { ...FILES, 'app/kustomization.yaml': { components: ['../cache'] } };
+  const content: Content = {
+    path: 'app',
+    compatibility: ['ArgoCD'],
+    kustomize: { components: ['../cache'] },
+  };
+  expect(namesIn(await built(files, content))).toEqual(['cache']);
+});
+
+test('An error does not quote a line of an env file', async () => {
+  const files = [
+    { path: 'kustomization.yaml', content: 'secretGenerator: [{name: a, envs: [a.env]}]' },
+    { path: 'a.env', content: Buffer.from('PASSWORD=h\u00e4nter2', 'latin1') },
+  ];
+  await expect(built({}, {}, { files })).rejects.toThrow(/\[a.env\]: a line is not valid UTF-8: correct/);
+});
+
 test.each<[Texts, Content, string]>([
   [
     {},

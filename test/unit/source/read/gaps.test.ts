@@ -25,6 +25,18 @@ const CHART = [
   file('app/Chart.yaml', 'apiVersion: v2\nname: a\nversion: 1.0.0\n'),
   file('app/templates/a.yaml', configMap('a')),
 ];
+const SUBCHART = [
+  file('lib/Chart.yaml', 'apiVersion: v2\nname: lib\nversion: 2.0.0\n'),
+  file('lib/templates/a.yaml', configMap('lib')),
+];
+const dependingOn = (range: string): ArchiveEntry[] => [
+  file(
+    'app/Chart.yaml',
+    `{apiVersion: v2, name: a, version: 1.0.0, dependencies: [{name: lib, version: ${range}, repository: "file://../lib", condition: hasLib}]}`,
+  ),
+  file('app/values.yaml', 'hasLib: false'),
+  file('app/templates/a.yaml', configMap('a')),
+];
 
 function namesIn(texts: readonly TextFile[]): string {
   const { objects } = renderTexts(texts, { targetNamespace: 'shop', scopeOf: () => 'Namespaced' });
@@ -116,6 +128,33 @@ test.each<[string, ArchiveEntry[], Content, RegExp]>([
     ],
     {},
     /^a$/,
+  ],
+  [
+    'a linked kustomization whose base is beside its target',
+    [
+      link('app', 'shared/prod'),
+      file('shared/prod/kustomization.yaml', 'resources: [../base, ../../c.yaml, b.yaml]'),
+      file('shared/prod/b.yaml', configMap('b')),
+      file('shared/base/kustomization.yaml', 'resources: [a.yaml]'),
+      file('shared/base/a.yaml', configMap('a')),
+      file('c.yaml', configMap('c')),
+      file('base/kustomization.yaml', 'configMapGenerator: [{name: wrong}]'),
+    ],
+    { type: 'kustomize' },
+    /^a,b,c$/,
+  ],
+  [
+    'an archive in charts/ that helm skips',
+    [...CHART, file('app/charts/_old.tgz', 'damaged')],
+    { type: 'helm' },
+    /^a$/,
+  ],
+  ['a local chart that is switched off', [...dependingOn('2.x'), ...SUBCHART], { type: 'helm' }, /^a$/],
+  [
+    'a local chart outside of its range',
+    [...dependingOn('1.x'), ...SUBCHART],
+    { type: 'helm' },
+    /has version 2.0.0, but the chart asks for 1.x/,
   ],
   [
     'the files of other tools',
