@@ -19,22 +19,23 @@ const INDEPENDENT = new Set([
 ]);
 
 /** So do these if they are False. Unknown only means that a check was not possible. */
-const VERDICTS = new Set(['Valid', 'Admitted', 'ReconcileSuccess']);
+const VERDICTS = new Set(['Valid', 'Admitted', 'ReconcileSuccess', 'Installed']);
 
-/** An autoscaler that keeps to its limits works as it should. */
-const NEUTRAL = new Set(['ScalingLimited']);
+/** An autoscaler that keeps to its limits works as it should. If a failed test of a HelmRelease matters, Flux says so in Ready. */
+const NEUTRAL = new Set(['ScalingLimited', 'TestSuccess']);
 
 /** What conditions say, by their types, statuses and reasons. @param owner the status, or the part of it that contains them */
 export function saidByConditions(
   subject: Subject,
   owner: Fields,
-  conditions: readonly ObjectCondition[],
+  given: readonly ObjectCondition[],
 ): Assessment[] {
+  const conditions = withoutPastStates(owner, given);
   const stale = conditions.filter((condition) => isStale(condition, subject));
   const outdated =
     stale.find(({ type }) => SUMMARIES.has(type)) ??
     (stale.length === conditions.length ? stale[0] : undefined);
-  if (outdated !== undefined) return [staleness(outdated)];
+  if (outdated !== undefined) return [...setbacksIn(subject, conditions), staleness(outdated)];
   const current = conditions.filter(
     (condition) => !stale.includes(condition) && counts(condition, conditions),
   );
@@ -51,6 +52,22 @@ export function saidByConditions(
   return hasPhase ? [] : notUnderstood(current);
 }
 
+const STATE_AS_TYPE = /^[a-z]+$/;
+
+/** The operators of Percona add a True condition for each value that `state` takes, and keep the earlier ones. */
+function withoutPastStates(
+  owner: Fields,
+  conditions: readonly ObjectCondition[],
+): readonly ObjectCondition[] {
+  const present = conditions.findLast(
+    ({ type }) => STATE_AS_TYPE.test(type) && type === owner.value('state'),
+  );
+  if (present === undefined) return conditions;
+  return conditions.filter(
+    (one) => one === present || one.status !== 'True' || !STATE_AS_TYPE.test(one.type),
+  );
+}
+
 /** A part that has done its work is not ready any more. */
 const ENDED = /(Completed|Succeeded|Finished)$/;
 
@@ -63,7 +80,7 @@ export function setbacksIn(subject: Subject, conditions: readonly ObjectConditio
       const state = stateOf(condition, true, false);
       const isExpected = subject.kindEnds || subject.isSuspended || ENDED.test(reason);
       const isUnmet =
-        (status === 'False' && INDEPENDENT.has(type) && !isExpected) || isPartial(type) || isPartial(reason);
+        (status === 'False' && standsAlone(condition) && !isExpected) || isPartial(type) || isPartial(reason);
       return state === 'Degraded' || (state === 'Progressing' && isUnmet) ? [finding(condition, state)] : [];
     });
 }

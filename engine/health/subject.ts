@@ -188,6 +188,9 @@ const ENDING =
 /** Fields of a spec that suspend an object. */
 const SWITCHES = ['suspend', 'suspended', 'pause', 'paused', 'stop', 'stopped', 'disable', 'disabled'];
 
+/** KEDA has annotations for that. */
+const PAUSE = 'autoscaling.keda.sh/paused';
+
 /** An object that is being assessed. */
 export class Subject {
   readonly object: Fields;
@@ -211,7 +214,9 @@ export class Subject {
 
   /** Whether the spec suspends the object, so that its controller may not look at it. */
   get isSuspended(): boolean {
-    return SWITCHES.some((name) => this.spec.value(name) === true);
+    const annotations = this.metadata.map('annotations');
+    const isPaused = annotations.value(PAUSE) === 'true' || annotations.has(`${PAUSE}-replicas`);
+    return isPaused || SWITCHES.some((name) => this.spec.value(name) === true);
   }
 
   /** Whether objects of the kind do some work and are then done, as a Job. */

@@ -38,3 +38,22 @@ spec:
         has(status.message) && status.message != '' ? status.message : has(status.connectionState)
         && has(status.connectionState.lastObservedState)
         ? 'connection ' + status.connectionState.lastObservedState : 'no connection'
+
+    # Healthy: the latest version is installed, or an earlier one while the upgrade waits for approval. The first
+    #  status only says that the catalogs can be reached.
+    # Source: checked against operator-framework/api at 3048ccd (2026-08-03):
+    #  pkg/operators/v1alpha1/subscription_types.go.
+    - target: { group: operators.coreos.com, kind: Subscription }
+      degraded: >-
+        has(status.state) && status.state == 'UpgradeFailed' || has(status.conditions)
+        && status.conditions.exists(c, c.status == 'True' && c.type.matches('(Failed|Missing|Unhealthy)$'))
+      progressing: >-
+        !(has(status.state) && status.state == 'AtLatestKnown') && !(has(status.installedCSV)
+        && has(status.conditions) && status.conditions.exists(c, c.type == 'InstallPlanPending'
+        && c.status == 'True' && has(c.reason) && c.reason == 'RequiresApproval'))
+      healthy: 'true'
+      message: >-
+        ((has(status.conditions) ? status.conditions.filter(c, c.status == 'True'
+        && c.type.matches('(Failed|Missing|Unhealthy|Pending|Unpacking)$')).map(c, c.type + (has(c.reason)
+        ? ': ' + c.reason : '') + (has(c.message) ? ': ' + c.message : '')) : [])
+        + [has(status.state) && status.state != '' ? 'state ' + status.state : 'no version is chosen yet'])[0]
