@@ -6,7 +6,7 @@ import type { SourceFile } from '../source/files.ts';
 import { textOf } from './chart.ts';
 import { parseYaml } from '../yaml/yaml.ts';
 import { RENDER_LIMITS } from '../objects/limits.ts';
-import { newest } from '../source/semver.ts';
+import { isOutside } from '../source/semver.ts';
 import { relativePath } from '../source/paths.ts';
 
 /** A chart that another one names. `range` is the version in the lock file if that has one. */
@@ -55,7 +55,7 @@ export function missingDependencies(files: readonly SourceFile[], folder: string
   for (const { asked, locked } of missing) {
     const { name, range } = locked;
     const isFetched = addressOf(locked) !== undefined && /^v?\d+\.\d+\.\d/.test(range);
-    if (isFetched && asked !== range && asked !== '*' && newest(asked, [range]) === undefined)
+    if (isFetched && asked !== range && isOutside(range, asked))
       throw problem(
         `${posix.join(folder, 'Chart.lock')}: dependency ${name}`,
         `it is locked at ${range}, but the chart asks for ${asked}`,
@@ -85,7 +85,7 @@ export function refuseOtherVersion(
   const isSteered = own.some(
     (entry) => (entry['alias'] ?? entry['condition'] ?? entry['tags']) !== undefined,
   );
-  if (isSteered && ranges.every((range) => range !== '*' && newest(range, [version]) === undefined))
+  if (isSteered && ranges.every((range) => isOutside(version, range)))
     throw problem(
       `${posix.join(folder, 'Chart.yaml')}: dependency ${name}`,
       `its folder has version ${version}, but the chart asks for ${ranges.join(' and ')}`,

@@ -215,7 +215,7 @@ export class Subject {
   /** Whether the spec suspends the object, so that its controller may not look at it. */
   get isSuspended(): boolean {
     const annotations = this.metadata.map('annotations');
-    const isPaused = annotations.value(PAUSE) === 'true' || annotations.has(`${PAUSE}-replicas`);
+    const isPaused = /^true$/i.test(annotations.text(PAUSE)) || annotations.has(`${PAUSE}-replicas`);
     return isPaused || SWITCHES.some((name) => this.spec.value(name) === true);
   }
 

@@ -221,7 +221,10 @@ function filled(template: unknown, element: Record<string, unknown>, unknown: Se
   if (Array.isArray(template)) return template.map((item) => filled(item, element, unknown));
   if (isMap(template))
     return Object.fromEntries(
-      Object.entries(template).map(([key, value]) => [key, filled(value, element, unknown)]),
+      Object.entries(template).map(([key, value]) => [
+        filled(key, element, unknown) as string,
+        filled(value, element, unknown),
+      ]),
     );
   if (typeof template !== 'string') return template;
   return template.replaceAll(PLACEHOLDER, (found, expression?: string) => {
@@ -249,8 +252,8 @@ function isTooLarge(template: unknown, elements: readonly Record<string, unknown
   let size = text.length * elements.length;
   if (size > MAX_CHARACTERS || elements.length > MAX_ELEMENTS) return true;
   // Only the strings are searched, because the braces of JSON are not those of a placeholder.
-  JSON.stringify(template, (_, value: unknown) => {
-    for (const [, expression] of typeof value === 'string' ? value.matchAll(PLACEHOLDER) : [])
+  JSON.stringify(template, (key, value: unknown) => {
+    for (const [, expression] of `${key} ${typeof value === 'string' ? value : ''}`.matchAll(PLACEHOLDER))
       for (const element of elements) size += textIn(element, expression)?.length ?? 0;
     return value;
   });

@@ -55,7 +55,7 @@ export function importKustomization(from: Foreign, around: Surroundings): Import
         decryption: decryptionOf(spec),
         substitute: hasVariables ? (postBuild.text('substituteStrategy') ?? 'WithVariables') : undefined,
         undefinedVariables: hasVariables ? 'Fail' : undefined,
-        variables: postBuild.textMap('substitute'),
+        variables: withoutLineBreaks(postBuild.textMap('substitute')),
         variablesFrom: postBuild
           .list('substituteFrom')
           .map((one) => ({ ...textsOf(one, ['kind', 'name']), optional: one.flag('optional') })),
@@ -90,6 +90,14 @@ const RECREATE_ALL = {
 } as const;
 
 /** Flux keeps the name, or the tag and digest, that the kustomization has for the image. */
+/** Flux removes them from the values of variables. */
+function withoutLineBreaks(variables: Record<string, string> | undefined): object | undefined {
+  return (
+    variables &&
+    Object.fromEntries(Object.entries(variables).map(([name, text]) => [name, text.replaceAll('\n', '')]))
+  );
+}
+
 function imageOf(image: Fields): object {
   const { name, newName = '*', ...version } = textsOf(image, ['name', 'newName', 'newTag', 'digest']);
   return {

@@ -18,9 +18,14 @@ export function imageOf(text: string): NonNullable<Kustomize['images']>[number] 
   return defined({ name: name ?? fresh, newName: name === undefined ? undefined : fresh, newTag, digest });
 }
 
-/** The argument of `--set` for a parameter. A comma separates only the items of a list in braces. */
+/** The argument of `--set` for a parameter. */
 export function assignmentOf(name: string, value: string): string {
-  return `${name}=${/^\{.*\}$/s.test(value) ? value : value.replaceAll(/(?<!\\),/g, '\\,')}`;
+  return `${name}=${escapeCommas(value)}`;
+}
+
+/** A comma separates only the items of a list in braces. */
+export function escapeCommas(value: string): string {
+  return /^\{.*\}$/s.test(value) ? value : value.replaceAll(/(?<!\\),/g, '\\,');
 }
 
 /** @param folder of the chart */

@@ -1,10 +1,9 @@
 import { posix } from 'node:path';
-import { jsonAsYaml } from '../objects/canonical.ts';
 import { RenderError } from '../objects/errors.ts';
 import { manifestText } from '../source/encoding.ts';
 import type { SourceFile } from '../source/files.ts';
 import { relativePath } from '../source/paths.ts';
-import { isKustomizationFile, parseKustomization, referencesOf, withReferences } from './kustomization.ts';
+import { isKustomizationFile, parseKustomization, referencesOf } from './kustomization.ts';
 
 /**
  * For kustomize, `..` in a linked folder starts at the target of the link. Convoy treats that folder as a copy, so its kustomization
@@ -22,9 +21,15 @@ export function withRealReferences(file: SourceFile, realPath: (path: string) =>
     return isSame ? text : relativePath(folder, target);
   };
   try {
-    const kustomization = parseKustomization(manifestText(file.content), file.path);
-    if (referencesOf(kustomization).every((one) => corrected(one) === one.text)) return file;
-    return { ...file, content: jsonAsYaml(withReferences(kustomization, corrected)) };
+    const text = manifestText(file.content);
+    const moved = referencesOf(parseKustomization(text, file.path)).filter(
+      (one) => corrected(one) !== one.text,
+    );
+    if (moved.length === 0) return file;
+    // The rest of the text stays, since variables are replaced in it.
+    const choices = moved.map((one) => one.text.replaceAll(/[^\w/]/g, '\\$&')).join('|');
+    const anyOf = new RegExp(String.raw`(?<=[\s"'[,=])(?:${choices})(?=[\s"'\],}]|$)`, 'g');
+    return { ...file, content: text.replaceAll(anyOf, (found) => corrected({ text: found })) };
   } catch (error) {
     // The render reports it.
     if (error instanceof RenderError) return file;

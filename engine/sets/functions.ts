@@ -11,6 +11,7 @@ import {
 } from '@bufbuild/cel';
 import { libraryWith, METER } from '../cel/evaluate.ts';
 import { fromJson, typeName } from '../cel/values.ts';
+import { escapeCommas, imageOf } from '../render/argoSettings.ts';
 import { parseYaml } from '../yaml/yaml.ts';
 
 const { DYN, STRING } = CelScalar;
@@ -20,6 +21,16 @@ export const SET_LIBRARY = libraryWith([
   celFunc('normalize', [STRING], STRING, normalize),
   celFunc('cleanPath', [STRING], STRING, (path) => posix.normalize(path)),
   celFunc('yaml', [STRING], DYN, (text) => fromJson(parseYaml(text, 'the text')[0]?.value ?? null, METER)),
+  celFunc('escapeCommas', [STRING], STRING, escapeCommas),
+  celFunc('kustomizeImage', [STRING], DYN, (text) => fromJson(imageOf(text), METER)),
+  celMethod('textAt', mapType(DYN, DYN), [STRING], STRING, function (path) {
+    const text = textAt(this, path.split('.'));
+    if (text === undefined) throw new Error(`field not found: ${path}`);
+    return text;
+  }),
+  celMethod('textAt', mapType(DYN, DYN), [STRING, STRING], STRING, function (path, fallback) {
+    return textAt(this, path.split('.')) ?? fallback;
+  }),
   celMethod('trimPrefix', STRING, [STRING], STRING, function (prefix) {
     return this.startsWith(prefix) ? this.slice(prefix.length) : this;
   }),
@@ -30,6 +41,22 @@ export const SET_LIBRARY = libraryWith([
     return this.get(key) ?? fallback;
   }),
 ]);
+
+/** A key may have dots itself, and a number selects an item of a list. @throws Error if the value is a list or a map */
+function textAt(value: CelValue | undefined, keys: readonly string[]): string | undefined {
+  if (value === undefined || value === null) return undefined;
+  if (keys.length === 0) {
+    if (isCelMap(value) || isCelList(value)) throw new Error(`it is a ${typeName(value)}: select one value`);
+    return typeof value === 'string' ? value : JSON.stringify(toJson(value));
+  }
+  if (isCelList(value)) return textAt(value.get(Number(keys[0])), keys.slice(1));
+  for (let length = 1; isCelMap(value) && length <= keys.length; length++) {
+    METER.spend(length);
+    const text = textAt(value.get(keys.slice(0, length).join('.')), keys.slice(length));
+    if (text !== undefined) return text;
+  }
+  return undefined;
+}
 
 /** Makes a name for an object of any text. */
 function normalize(text: string): string {

@@ -1,5 +1,4 @@
-import { globMatches } from '../mutations/target.ts';
-import { endsOf } from '../source/pathPatterns.ts';
+import { endsOf, matchesWithClasses } from '../source/pathPatterns.ts';
 
 /** Whether a path matches one of the patterns. `*` stops at a slash, and a segment `**` stands for any number of segments. */
 export function pathMatcher(patterns: readonly string[]): (path: string) => boolean {
@@ -34,6 +33,8 @@ function partsOf(pattern: string): string[] {
 }
 
 function matches(parts: readonly string[], segments: readonly string[]): boolean {
-  const tests = parts.map((part) => (part === '**' ? '*' : (segment: string) => globMatches(part, segment)));
+  const tests = parts.map((part) =>
+    part === '**' ? '*' : (segment: string) => matchesWithClasses(part, segment),
+  );
   return endsOf(tests, segments).includes(segments.length);
 }

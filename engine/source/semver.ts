@@ -14,6 +14,16 @@ export function newest(range: string, tags: readonly string[]): string | undefin
   return versions.sort((a, b) => semver.compareBuild(b.version, a.version))[0]?.tag;
 }
 
+/** Whether a version is certainly not in a range. Helm accepts more forms of both, such as `1` or `2024.01.05`. */
+export function isOutside(version: string, range: string): boolean {
+  try {
+    return range !== '*' && semver.valid(version) !== null && newest(range, [version]) === undefined;
+  } catch (error) {
+    if (error instanceof SourceError) return false;
+    throw error;
+  }
+}
+
 /** Tags of registries cannot have `+`, so Helm writes `_`. A single number is more often a date or a commit than a version. */
 function versionOf(tag: string): SemVer | null {
   const whole = tag.replace('_', '+').replace(/^(v?\d+\.\d+)(?=$|[-+])/, '$1.0');

@@ -71,8 +71,12 @@ export async function build(
     sourceIgnore: content.sourceIgnore,
     remotes: content.remotes,
     isOfGit: spec.source.git !== undefined || spec.source.flux?.kind === 'GitRepository',
+    // As in Flux, a later entry replaces such a value, unless that has replaced one of `helm.values`.
     flags: values.flags.flatMap(({ flag, after }) =>
-      isReplaced(flag, values.texts.slice(after)) ? [] : flag,
+      isReplaced(flag, values.texts.slice(after)) &&
+      !isReplaced(flag, input.values.slice(values.texts.length))
+        ? []
+        : flag,
     ),
     input,
   };

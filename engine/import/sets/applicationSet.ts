@@ -9,7 +9,7 @@ import { Fields, type Finding } from '../fields.ts';
 import { deleteStep, type Foreign, type Imported, type Surroundings } from '../imported.ts';
 import { withoutSecrets } from '../secrets.ts';
 import { type Dialect, NO_GENERATORS, SERVER_ANNOTATION, type Translated, translated } from './generators.ts';
-import { Placeholders } from './placeholders.ts';
+import { Placeholders, TOKEN } from './placeholders.ts';
 
 /** Each one becomes a set with the whole template. */
 const MAX_GENERATORS = 20;
@@ -58,6 +58,13 @@ export function importAsSets(from: Foreign, around: Surroundings): Imported[] {
     findings.push(
       ...imported.findings.filter(({ field }) => !field.startsWith('spec.destination')).map(inTemplate),
     );
+    const options = Fields.of(application.object['spec'], 'spec.template.spec', findings).at('syncPolicy');
+    if (JSON.stringify(options.peek('syncOptions') ?? []).search(TOKEN) >= 0)
+      options.report(
+        'edit',
+        'syncOptions',
+        'an option has a placeholder: write an expression into its field of spec.template',
+      );
     for (const unknown of dialect.placeholders.unknown)
       findings.push({
         field: 'spec.template',
@@ -148,6 +155,10 @@ function applicationOf(
   for (const source of [spec['source'], spec['sources']].flat()) {
     const { helm, path } = isMap(source) ? source : {};
     if (!isMap(helm)) continue;
+    for (const parameter of [helm['parameters']].flat().filter(isMap)) {
+      const text = placeholders.textOf(Fields.of(parameter, '', []).text('value') ?? '');
+      if ('cel' in text) parameter['value'] = placeholders.word(`escapeCommas(${text.cel})`);
+    }
     if (typeof helm['values'] === 'string') helm['values'] = placeholders.typed(helm['values']);
     if (Array.isArray(helm['valueFiles']) && typeof path === 'string')
       helm['valueFiles'] = helm['valueFiles'].map((file: unknown) =>
@@ -183,7 +194,7 @@ function templateOf({ metadata, spec }: Release, { object }: Foreign, { placehol
   const content =
     spec.content?.type === 'kustomize' && !hasTool
       ? { ...spec.content, type: 'auto', exclude: ['*/*'] }
-      : spec.content;
+      : withWholeImages(spec.content, placeholders);
   const { chart } = spec.source;
   const url =
     chart?.url.startsWith('oci://zq') === true
@@ -202,6 +213,21 @@ function templateOf({ metadata, spec }: Release, { object }: Foreign, { placehol
     metadata: { name, ...(labels && { labels }), ...(annotations && { annotations }) },
     spec: { targetNamespace: namespace, ...others, source, content },
   };
+}
+
+/** A placeholder at the end of an image may bring its tag, so that image is taken apart once it is filled in. */
+function withWholeImages(
+  content: Release['spec']['content'],
+  placeholders: Placeholders,
+): object | undefined {
+  const images = content?.kustomize?.images?.map((image) => {
+    const { name, newName, newTag, digest } = image;
+    const text = placeholders.textOf(newName === undefined ? name : `${name}=${newName}`);
+    return 'cel' in text && (newTag ?? digest) === undefined
+      ? placeholders.word(`kustomizeImage(${text.cel})`)
+      : image;
+  });
+  return images === undefined ? content : { ...content, kustomize: { ...content?.kustomize, images } };
 }
 
 function specOf(

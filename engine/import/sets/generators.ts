@@ -82,7 +82,7 @@ const KINDS: Readonly<Record<string, Translate>> = {
     const patterns = (isExcluded: boolean): string[] =>
       entries
         .filter((one) => (one.flag('exclude') === true) === isExcluded)
-        .map((one) => (isFiles ? greedy : String)(mark(one.text('path'))));
+        .flatMap((one) => patternsOf(mark(one.text('path')), isFiles));
     const paths = {
       source,
       include: patterns(false),
@@ -96,15 +96,9 @@ const KINDS: Readonly<Record<string, Translate>> = {
       (as) => (given, isOptional) => {
         const [first, ...rest] = prefix === undefined ? given : given[0] === prefix ? given.slice(1) : [];
         const own = first === 'path' ? pathParameter(as, rest, isFiles) : undefined;
-        if (own !== undefined || !isFiles || given[0] === 'values') return own;
-        const isSure = dialect.isStrict && isOptional !== true;
-        const holder = given
-          .slice(0, -1)
-          .reduce(
-            (map, key) => (isSure ? celOf(entry(map, key, true)) : `${map}.get(${quoted(key)}, {})`),
-            `${as}.data`,
-          );
-        return { cel: `string(${celOf(entry(holder, given.at(-1) ?? '', isSure))})` };
+        if (own !== undefined || !isFiles) return own;
+        const at = `${as}.data.textAt(${quoted(given.join('.'))}`;
+        return dialect.isStrict && isOptional !== true ? { cel: `${at})` } : withDefault(at);
       },
     );
     return withValues(next, settings, dialect);
@@ -144,19 +138,33 @@ function added(
   const as = before.generators.some((one) => one.as === name)
     ? `${name}${before.generators.length + 1}`
     : name;
-  // A file may have any parameter, so it is asked last.
-  const [first, second] = before.generators.some(({ files }) => files !== undefined)
-    ? [parametersOf(as), before.parameters]
-    : [before.parameters, parametersOf(as)];
-  const parameters: Parameters = (path, isOptional) =>
-    [first, second].find((one) => one(path) !== undefined)?.(path, isOptional) ??
-    first(path, isOptional) ??
-    second(path, isOptional);
+  const own = parametersOf(as);
+  // As in Argo CD, the earlier generator wins if its element has the parameter.
+  const parameters: Parameters = (path, isOptional) => {
+    const [first, second] = [before.parameters(path, isOptional), own(path, isOptional)];
+    if (first === undefined || second === undefined) return first ?? second;
+    if (own(path) === undefined) return first;
+    // `server` has to stay recognizable as that of a Cluster.
+    if (before.parameters(path) === undefined || (name === 'cluster' && path[0] === 'server')) return second;
+    const maybe = before.parameters(path, true) ?? first;
+    if (!('orElse' in maybe)) return first;
+    // An argument is always evaluated, so it must not be one that fails if it is missing.
+    const mayFail = celOf(own(path, true) ?? second) !== celOf(second);
+    return mayFail ? { cel: `(${maybe.cel} != '' ? ${maybe.cel} : ${celOf(second)})` } : maybe.orElse(second);
+  };
   return { ...before, generators: [...before.generators, { as, ...generator }], parameters };
 }
 
+/** @param call lacks its last argument, which is the default */
+function withDefault(call: string, fallback?: Text): Text {
+  const cel = `${call}, ${celOf(fallback ?? { constant: '' })})`;
+  if (fallback === undefined) return { cel, orElse: (other) => withDefault(call, other) };
+  const orElse = 'cel' in fallback ? fallback.orElse : undefined;
+  return { cel, ...(orElse && { orElse: (other) => withDefault(call, orElse(other)) }) };
+}
+
 function entry(map: string, key: string, isSure: boolean): Text {
-  if (!isSure) return { cel: `${map}.get(${quoted(key)}, '')` };
+  if (!isSure) return withDefault(`${map}.get(${quoted(key)}`);
   return { cel: /^[a-z]\w*$/i.test(key) && !RESERVED.has(key) ? `${map}.${key}` : `${map}[${quoted(key)}]` };
 }
 
@@ -175,9 +183,14 @@ function elementsOf(list: Fields): Record<string, string>[] {
   return [list.take('elements') ?? []].flat().map((element) => Object.fromEntries(flat(element, '')));
 }
 
-/** In the patterns for files, `*` also matches slashes. */
-function greedy(pattern: string): string {
-  return pattern.replaceAll(/(?<=^|\/)\*(?=\/)/g, '*/**').replace(/(?<=^|\/)\*(?=[^*/]*$)/, '**/*');
+/** For Argo CD, `**` is the same as `*`, which matches slashes only in the patterns for files. */
+function patternsOf(given: string, isFiles: boolean): string[] {
+  const pattern = given.replaceAll(/\*+/g, '*');
+  if (!isFiles) return [pattern];
+  const atEdges = pattern.replaceAll(/(?<=^|\/)\*(?!\/)|\*(?=\/|$)/g, (_, at: number) =>
+    pattern[at + 1] !== '/' && (pattern[at - 1] ?? '/') === '/' ? '**/*' : '*/**',
+  );
+  return [...new Set([atEdges, atEdges.replaceAll(/(?<=[^*/])\*(?=[^*/])/g, '*/**/*')])];
 }
 
 /** For a file, Argo CD's `path` is its folder. */
@@ -188,7 +201,7 @@ function pathParameter(
 ): Text | undefined {
   const basename = isFile ? `${as}.segments[size(${as}.segments) - 2]` : `${as}.name`;
   const cel = new Map([
-    ['path', isFile ? `${as}.path.trimSuffix('/' + ${as}.name)` : `${as}.path`],
+    ['path', isFile ? `cleanPath(${as}.path + '/..')` : `${as}.path`],
     ['basename', basename],
     ['basenameNormalized', `normalize(${basename})`],
     ['filename', `${as}.name`],

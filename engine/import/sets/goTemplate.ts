@@ -1,5 +1,5 @@
-/** A text of Argo CD that is known now, or the CEL that gives it later. */
-export type Text = { constant: string } | { cel: string };
+/** A text of Argo CD that is known now, or the CEL that gives it later. `orElse` is there if an element may lack it. */
+export type Text = { constant: string } | { cel: string; orElse?: (other: Text) => Text };
 
 /**
  * The parameter at a path such as `metadata.labels.env`; undefined if the generators have none.

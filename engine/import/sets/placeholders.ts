@@ -2,9 +2,9 @@ import { isMap } from '../../objects/value.ts';
 import { celOf, fromFastTemplate, fromGoTemplate, type Parameters, quoted, type Text } from './goTemplate.ts';
 
 const PLACEHOLDER = /\{\{(.*?)\}\}/gs;
-const TOKEN = /zq(\d+)qz/g;
+export const TOKEN = /zq(\d+)qz/g;
 /** A placeholder that is a whole value of YAML, without quotes. */
-const UNQUOTED = /(?<=(?::|^ *-) +)zq(\d+)qz(?= *(?: #.*)?$)/gm;
+const UNQUOTED = /(?<=(?::|^ *-) +|[[,] *)zq(\d+)qz(?= *(?:[,\]}]|(?: #.*)?$))/gm;
 
 /**
  * Stands between the placeholders of Argo CD and the expressions of a set. Each becomes a harmless word first, so that the template can be

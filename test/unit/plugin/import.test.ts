@@ -316,10 +316,10 @@ test.each([
   ).toBe(names);
 });
 
-test('A default of Flux may have spaces where kustomize breaks the line', async () => {
+test('A default of Flux may have spaces where kustomize breaks the line, and a value loses its line breaks', async () => {
   const start = `${'long '.repeat(13)}text`;
   const { render } = await imported({
-    'cluster/web.yaml': ks('web', 'postBuild: {substitute: {B: set}}'),
+    'cluster/web.yaml': ks('web', 'postBuild: {substitute: {B: "set\\n"}}'),
     'web/a.yaml': map('a', `a: "${start} \${A:=one two three}", b: "${start} \${B:=one two three}"`),
   });
   expect((await render('web')).objects[0]?.['data']).toEqual({

@@ -81,6 +81,13 @@ test.each<[string, Entry[], Helm, string, string[]]>([
     [],
   ],
   [
+    'a placeholder that a later file has too',
+    [['one', 'a.b'], ['a: {b: two}']],
+    { values: { a: { b: 'x' } } },
+    'a: {b: one}',
+    [],
+  ],
+  [
     'a value that is set again',
     [
       ['one', 'a'],

@@ -149,6 +149,12 @@ test.each<[string, ArchiveEntry[], Content, RegExp]>([
     { type: 'helm' },
     /^a$/,
   ],
+  ...['2024.01.05', '1.0', '1'].map((version): [string, ArchiveEntry[], Content, RegExp] => [
+    `a local chart of version ${version}`,
+    [...dependingOn(version), file('lib/Chart.yaml', `{apiVersion: v2, name: lib, version: ${version}}`)],
+    { type: 'helm' },
+    /^a$/,
+  ]),
   ['a local chart that is switched off', [...dependingOn('2.x'), ...SUBCHART], { type: 'helm' }, /^a$/],
   [
     'a local chart outside of its range',
