@@ -26,6 +26,8 @@ export interface DryRunInput {
   isSolvable?: (refusal: string) => Promise<boolean>;
   /** The render is an earlier one. */
   isGoingBack?: boolean;
+  /** The answers are compared with the live objects. */
+  isChange?: boolean;
   /** Whether the object is known to be as the render wants it, so that an apply would not send it either. */
   isUnchanged?: (planned: PlannedObject) => boolean;
   /** Called for each object that was sent. */
@@ -122,7 +124,7 @@ async function testAll(
   objects: readonly PlannedObject[],
   all: readonly PlannedObject[],
 ): Promise<TestedObject[]> {
-  const { cluster, plan, bodies, signal, onTested, isGoingBack = false } = input;
+  const { cluster, plan, bodies, signal, onTested, isGoingBack = false, isChange = false } = input;
   if (objects.length === 0) return [];
   const render = [...all, ...plan.hooks.map(({ object }) => ({ key: keyOf(object), object }))];
   const isExcused = async (refusal: string, planned: PlannedObject): Promise<boolean> =>
@@ -137,7 +139,7 @@ async function testAll(
   const test = async (planned: PlannedObject): Promise<TestedObject> => {
     try {
       const body = bodies.get(keyString(planned.key))?.text ?? '';
-      const options = { dryRun: true, knownUid: undefined, isGoingBack, signal };
+      const options = { dryRun: true, knownUid: undefined, isGoingBack, isChange, signal };
       return { planned, sent: await sendObject(cluster, planned, body, options) };
     } catch (error) {
       signal.throwIfAborted();

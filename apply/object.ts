@@ -1,6 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { FIELD_MANAGER } from '../api/group.ts';
 import { groupOf, type KubeObject, versionOf } from '../api/object.ts';
+import { removeRepeats } from '../engine/drift/podSpecs.ts';
 import { canonicalJson } from '../engine/objects/canonical.ts';
 import { parseJson } from '../engine/yaml/json.ts';
 import { withoutNullsAt } from '../engine/render/nulls.ts';
@@ -77,10 +78,18 @@ export async function applyObject(
   try {
     return await send(body);
   } catch (error) {
-    const accepted = withoutRejectedNulls(body, error);
+    const accepted = withoutRejectedNulls(withoutRepeats(body, error), error);
     if (accepted === body) throw error;
     return await send(accepted);
   }
+}
+
+/** Charts often repeat a variable to override it, which a create accepts and an apply does not. */
+function withoutRepeats(body: string, error: unknown): string {
+  if (!isTypedPatchError(error) || !String(error).includes('duplicate entries for key')) return body;
+  const manifest = parseJson(body) as KubeObject;
+  removeRepeats(manifest);
+  return canonicalJson(manifest);
 }
 
 /**

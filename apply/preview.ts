@@ -35,6 +35,7 @@ export async function previewSync(scope: PreviewScope): Promise<ObjectPreview[]>
     isSolvable: async (refusal) =>
       orphaned === true && after !== 'Healthy' && (await holdersOf(scope, refusal)).length > 0,
     isGoingBack: scope.isGoingBack,
+    isChange: true,
     bodies,
     unknown,
     signal,

@@ -3,6 +3,7 @@ import { ALLOWED_DRIFT } from '../api/annotations.ts';
 import { FIELD_MANAGER } from '../api/group.ts';
 import type { KubeObject } from '../api/object.ts';
 import { besideEdits } from '../engine/drift/besideEdits.ts';
+import { mayKeepAccount, replaceAccount } from '../engine/drift/podSpecs.ts';
 import { pathIntoAtomic, withoutFilled, yieldedManifest, REPLICAS } from '../engine/drift/yielded.ts';
 import { canonicalJson } from '../engine/objects/canonical.ts';
 import { sameJson } from '../engine/objects/value.ts';
@@ -15,7 +16,7 @@ import { REPAIR_MANAGER } from '../engine/drift/takeOver.ts';
 import { valueAt } from '../engine/objects/pointer.ts';
 
 /**
- * What is sent for an object. Only one with fields that others may take costs a request.
+ * What is sent for an object. Only one with fields that others may take, or a changed workload without a ServiceAccount, costs a request.
  * @returns with `readAt`, the resourceVersion that it was decided by, if emergency edits are allowed; `isFilled` if others have
  * filled a placeholder
  * @throws as applyObject
@@ -26,10 +27,12 @@ export async function withoutYielded(
   body: string,
   options: YieldOptions,
 ): Promise<Sendable & { readAt?: string; isFilled?: boolean }> {
-  if ((yielded ?? allowed ?? placeholders) === undefined) return { object, body };
+  const mayKeep = options.isChange === true && mayKeepAccount(object);
+  if ((yielded ?? allowed ?? placeholders) === undefined && !mayKeep) return { object, body };
   const { live } = await liveOf(cluster, object, options.signal);
   if (live === undefined) return { object, body };
-  const whole = parseJson(body);
+  const whole = parseJson(body) as KubeObject;
+  if (mayKeep) replaceAccount(whole, live, FIELD_MANAGER);
   const unfilled = withoutFilled(whole, live, placeholders ?? [], FIELD_MANAGER);
   const manifest = yieldedManifest(unfilled, live, yielded ?? [], FIELD_MANAGER) as KubeObject;
   if (allowed === undefined) return { ...sendable(manifest), isFilled: !sameJson(unfilled, whole) };
@@ -48,6 +51,8 @@ export async function withoutYielded(
 export interface YieldOptions extends SendOptions {
   /** The object was applied for this render before. */
   wasApplied?: boolean;
+  /** The object may have been applied with another manifest. */
+  isChange?: boolean;
 }
 
 function sendable(manifest: unknown): Sendable {

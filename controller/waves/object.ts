@@ -125,6 +125,7 @@ export class ObjectApplier {
         fresh: planned.stage === 'Instances',
         knownUid,
         wasApplied: isApplied,
+        isChange: knownUid !== undefined && this.#run.stored.release.status?.attempt !== undefined,
         isGoingBack: this.#current.purpose !== 'Sync',
         wasEnding: tracked?.isEnding === true,
         signal,

@@ -22,6 +22,11 @@ export function hasContainers(group: string, kind: string): boolean {
   return Object.hasOwn(BUILT_IN, `${group}/${kind}`);
 }
 
+/** The fields that lead to the pod spec, if the object has one. */
+export function podSpecPath(object: KubeObject): readonly string[] {
+  return BUILT_IN[groupKindOf(object)] ?? CUSTOM;
+}
+
 /** Returns all containers of a built-in workload, including init and ephemeral ones; none for other kinds. */
 export function containersOf(object: KubeObject): Record<string, unknown>[] {
   const podSpec = BUILT_IN[groupKindOf(object)];
@@ -30,7 +35,7 @@ export function containersOf(object: KubeObject): Record<string, unknown>[] {
 
 /** Same as containersOf, but also supports custom resources with a pod template in `spec.template`. */
 export function containersOfAnyKind(object: KubeObject): Record<string, unknown>[] {
-  return containersAt(object, BUILT_IN[groupKindOf(object)] ?? CUSTOM);
+  return containersAt(object, podSpecPath(object));
 }
 
 function containersAt(object: KubeObject, podSpec: readonly string[]): Record<string, unknown>[] {

@@ -32,6 +32,46 @@ test('A default or an edit that contradicts the manifest is removed', async () =
   expect(await field('service/web', '.spec.ports[*].port')).toBe('81');
 });
 
+const withPod = (fields: string) => web().replace('spec: {containers', `spec: {${fields} containers`);
+
+test('A workload loses its ServiceAccount with the source, also in a pin, unless somebody else has set it', async () => {
+  const account = () => field('deployment/web', '.spec.template.spec.serviceAccountName');
+  await releases.create({ source: { inline: web() } });
+  await releases.ready('Applied');
+  for (const [fields, expected] of [
+    ['serviceAccountName: a,', 'a'],
+    ['serviceAccountName: "",', ''],
+    ['serviceAccount: b,', 'b'],
+    ['serviceAccount: c,', 'c'],
+  ] as const) {
+    await next(withPod(fields));
+    expect(await account(), fields).toBe(expected);
+  }
+  await releases.patch({ spec: { pin: { history: 1 } } });
+  await releases.ready('Pinned');
+  expect(await account()).toBe('');
+  await kubectl('set', 'serviceaccount', 'deployment/web', 'by-hand');
+  await releases.patch({ spec: { pin: null, source: { inline: web('replicas: 2') } } });
+  await releases.ready('Applied');
+  expect(await account()).toBe('by-hand');
+});
+
+test('Repeated variables, ports and pull secrets are applied, as kubectl and Helm 3 do', async () => {
+  const env = 'env: [{name: A, value: default}, {name: B, value: b}, {name: A, value: extra}]';
+  const source = (container: string) =>
+    web('', container).replace(
+      'spec: {containers',
+      'spec: {imagePullSecrets: [{name: a}, {name: a}], containers',
+    );
+  await releases.create({
+    source: { inline: source(`${env}, ports: [{containerPort: 80}, {containerPort: 80}]`) },
+  });
+  await releases.ready('Applied');
+  expect(await field('deployment/web', '..env[*].value')).toBe('b extra');
+  await releases.inline(source(env.replace('value: b', 'value: "$(A)"')));
+  expect(readyMessage(await releases.ready('DryRunFailed'))).toContain('duplicate entries');
+});
+
 test('An adoption takes over the fields of Helm, but not its annotations or finalizers', async () => {
   const metadata = {
     name: 'a',
