@@ -1,6 +1,7 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
+import { UPDATE_POLICY } from '../../api/annotations.ts';
 import type { Release, ReleaseSpec } from '../../api/release.ts';
 import type { Pod } from '../../engine/pods/podStatus.ts';
 import { WAIT_LIMIT_MS } from '../controlplane/limits.ts';
@@ -110,6 +111,25 @@ test('A version that crashes after 5 seconds is rolled back, and is no target of
     expect(status?.lastSuccessful?.renderRef).toBe(good?.renderRef);
     expect(status?.rollout?.message).toMatch(name === 'crash-later' ? /exit code 1/ : /ImagePull/);
   }
+  await releases.deleteAndWait();
+});
+
+test('A finished Pod with Recreate runs again for a new image', async () => {
+  const version = (image: string): string =>
+    JSON.stringify({
+      ...objectOf('once', { kind: 'Pod', container: { image, command: ['true'] } }),
+      metadata: { name: 'once', annotations: { [UPDATE_POLICY]: 'Recreate' } },
+    });
+  await releases.create({ source: { inline: version(BOX) }, healthAssessment: {} });
+  const runs = [];
+  for (const image of [BOX, 'example.com/pause:1']) {
+    await releases.inline(version(image));
+    await succeeds('release', 'sync', 'app', '--wait');
+    const { metadata, status } = (await releases.find('pods/once')) as Pod;
+    expect(status?.phase).toBe('Succeeded');
+    runs.push(metadata.uid);
+  }
+  expect(runs[1]).not.toBe(runs[0]);
   await releases.deleteAndWait();
 });
 

@@ -41,6 +41,18 @@ describe('A Helm chart', () => {
     expect(kept?.metadata).toMatchObject({ annotations: { [PRUNE]: 'disabled' } });
   });
 
+  test('follows a value with targetPath, which wins over its own values', async () => {
+    await releases.createConfigMap('values', { data: { size: 'large' } });
+    const valuesFrom = [
+      { kind: 'ConfigMap' as const, name: 'values', key: 'size', targetPath: 'cache.size' },
+    ];
+    await createFrom(CHART, { valuesFrom, values: { cache: { size: 'placeholder' } } });
+    await releases.ready('Applied');
+    expect(await releases.dataOf('cache')).toEqual({ size: 'large' });
+    await releases.patchConfigMap('values', { data: { size: 'huge' } });
+    await expect.poll(() => releases.dataOf('cache')).toEqual({ size: 'huge' });
+  });
+
   test.each([
     [
       'lacks a chart that it depends on',
