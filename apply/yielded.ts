@@ -9,7 +9,7 @@ import { canonicalJson } from '../engine/objects/canonical.ts';
 import { sameJson } from '../engine/objects/value.ts';
 import type { PlannedObject } from '../engine/plan/plan.ts';
 import { parseJson } from '../engine/yaml/json.ts';
-import { isInvalid, despiteConflicts, unless, isConflict } from '../kube/transport/errors.ts';
+import { isInvalid, despiteConflicts, unless, isConflict, isForbidden } from '../kube/transport/errors.ts';
 import type { TargetCluster } from './cluster.ts';
 import { applyObject, liveOf, type Sendable, type SendOptions, type Sent } from './object.ts';
 import { REPAIR_MANAGER } from '../engine/drift/takeOver.ts';
@@ -28,8 +28,13 @@ export async function withoutYielded(
   options: YieldOptions,
 ): Promise<Sendable & { readAt?: string; isFilled?: boolean }> {
   const mayKeep = options.isChange === true && mayKeepAccount(object);
-  if ((yielded ?? allowed ?? placeholders) === undefined && !mayKeep) return { object, body };
-  const { live } = await liveOf(cluster, object, options.signal);
+  const isShared = (yielded ?? allowed ?? placeholders) !== undefined;
+  if (!isShared && !mayKeep) return { object, body };
+  // The right to patch is enough to apply a workload.
+  const { live } =
+    (await liveOf(cluster, object, options.signal).catch(
+      unless((error) => !isShared && isForbidden(error)),
+    )) ?? {};
   if (live === undefined) return { object, body };
   const whole = parseJson(body) as KubeObject;
   if (mayKeep) replaceAccount(whole, live, FIELD_MANAGER);
