@@ -43,10 +43,13 @@ export function canonicalJson(value: unknown): string {
   return `{${text}}`;
 }
 
-/** Canonical JSON for a reader of YAML 1.1, which takes some characters for line breaks and rejects others. */
+/**
+ * Canonical JSON for a reader of YAML 1.1, which rejects some characters, and drops the spaces around those that it takes for line breaks.
+ * Nothing else is escaped: the text is part of the digest of a chart's input.
+ */
 export function jsonAsYaml(value: unknown): string {
   return canonicalJson(value).replaceAll(
-    /[\u007f-\u009f\u2028\u2029\ufeff\ufffe\uffff]/g,
+    /[\u007f-\u009f\ufffe\uffff]|(?<= )[\u2028\u2029]|[\u2028\u2029](?= )/g,
     (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, '0')}`,
   );
 }

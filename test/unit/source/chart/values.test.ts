@@ -5,6 +5,7 @@ import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import type { Content, Release } from '../../../../api/release.ts';
+import { jsonAsYaml } from '../../../../engine/objects/canonical.ts';
 import type { KubeClient } from '../../../../kube/client.ts';
 import { fetchValues } from '../../../../source/read/read.ts';
 import { testFolder } from '../../../sources/standIn.ts';
@@ -107,6 +108,12 @@ test.each<[string, Entry[], Helm, string, string[]]>([
   ],
 ])('The chart sees %s as with helm', async (_, entries, more, values, flags) => {
   expect(await byConvoy(entries, more)).toEqual(await byHelm(values, flags));
+});
+
+test('Characters that helm reads correctly are not escaped, so that an upgrade does not render again', async () => {
+  const values = { a: 'a\u2028b\ufeffc' };
+  expect(jsonAsYaml(values)).toBe(JSON.stringify(values));
+  expect(await byConvoy([], { values })).toEqual(await byHelm('a: "a\\Lb\\ufeffc"', []));
 });
 
 test('A value at a path may be longer than an argument of a program', async () => {
