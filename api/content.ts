@@ -65,7 +65,7 @@ const helm = object('How the chart is rendered.', {
       pattern: '^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$',
     }),
   ),
-  values: optional(freeForm('Helm values; they override valuesFrom.')),
+  values: optional(freeForm('Helm values; they override valuesFrom, except entries with targetPath.')),
   set: assignments('Arguments of helm’s --set; they override `values`.'),
   setString: assignments('Arguments of helm’s --set-string; they override `set`.'),
   valuesSource: optional({

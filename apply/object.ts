@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { FIELD_MANAGER } from '../api/group.ts';
 import { groupOf, type KubeObject, versionOf } from '../api/object.ts';
-import { removeRepeats } from '../engine/drift/podSpecs.ts';
+import { removeRepeats } from '../engine/objects/repeats.ts';
 import { canonicalJson } from '../engine/objects/canonical.ts';
 import { parseJson } from '../engine/yaml/json.ts';
 import { withoutNullsAt } from '../engine/render/nulls.ts';

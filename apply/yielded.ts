@@ -3,7 +3,7 @@ import { ALLOWED_DRIFT } from '../api/annotations.ts';
 import { FIELD_MANAGER } from '../api/group.ts';
 import type { KubeObject } from '../api/object.ts';
 import { besideEdits } from '../engine/drift/besideEdits.ts';
-import { mayKeepAccount, replaceAccount } from '../engine/drift/podSpecs.ts';
+import { mayKeepAccount, replaceAccount } from '../engine/drift/serviceAccount.ts';
 import { pathIntoAtomic, withoutFilled, yieldedManifest, REPLICAS } from '../engine/drift/yielded.ts';
 import { canonicalJson } from '../engine/objects/canonical.ts';
 import { sameJson } from '../engine/objects/value.ts';

@@ -68,7 +68,7 @@ export function missingDependencies(files: readonly SourceFile[], folder: string
 /**
  * helm would ignore the alias and the condition of a local chart that is outside of its range, and so render one that is switched off.
  * @param local its files, in one folder
- * @throws RenderError, SourceError
+ * @throws RenderError
  */
 export function refuseOtherVersion(
   local: readonly SourceFile[],

@@ -89,8 +89,7 @@ const RECREATE_ALL = {
   annotations: { [UPDATE_POLICY]: 'Recreate' },
 } as const;
 
-/** Flux keeps the name, or the tag and digest, that the kustomization has for the image. */
-/** Flux removes them from the values of variables. */
+/** Flux removes line breaks from the values of variables. */
 function withoutLineBreaks(variables: Record<string, string> | undefined): object | undefined {
   return (
     variables &&
@@ -98,6 +97,7 @@ function withoutLineBreaks(variables: Record<string, string> | undefined): objec
   );
 }
 
+/** Flux keeps the name, or the tag and digest, that the kustomization has for the image. */
 function imageOf(image: Fields): object {
   const { name, newName = '*', ...version } = textsOf(image, ['name', 'newName', 'newTag', 'digest']);
   return {

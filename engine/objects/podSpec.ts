@@ -1,4 +1,5 @@
 import { groupKindOf, type KubeObject } from '../../api/object.ts';
+import { valueAt } from './pointer.ts';
 import { isMap } from './value.ts';
 
 /** Path to the pod spec in each built-in workload kind. */
@@ -25,6 +26,12 @@ export function hasContainers(group: string, kind: string): boolean {
 /** The fields that lead to the pod spec, if the object has one. */
 export function podSpecPath(object: KubeObject): readonly string[] {
   return BUILT_IN[groupKindOf(object)] ?? CUSTOM;
+}
+
+/** The pod spec itself, not a copy; an empty map if the object has none. */
+export function podSpecOf(object: KubeObject): Record<string, unknown> {
+  const found = valueAt(object, `/${podSpecPath(object).join('/')}`);
+  return isMap(found) ? found : {};
 }
 
 /** Returns all containers of a built-in workload, including init and ephemeral ones; none for other kinds. */

@@ -139,7 +139,7 @@ function undefinedName(name: string): Finding {
 
 function malformed(found: string): Finding {
   return {
-    what: `${quote(found)} is not a valid variable`,
+    what: `${quote(found.replace(/\n.*/s, ''))} is not a valid variable`,
     remedy: 'write ${NAME} or ${NAME:=default}, or use $$ for a literal dollar sign',
   };
 }

@@ -415,7 +415,7 @@ spec:
                           maxLength: 53
                         values:
                           type: object
-                          description: Helm values; they override valuesFrom.
+                          description: Helm values; they override valuesFrom, except entries with targetPath.
                           x-kubernetes-preserve-unknown-fields: true
                         set:
                           type: array
