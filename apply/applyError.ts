@@ -85,6 +85,10 @@ const REMEDIES: readonly Advice[] = [
     advice:
       'an existing volume cannot get this change, and deleting it can lose its data: keep the old value, or copy the data to a new one with another name',
   },
+  {
+    applies: says(/may not be set to 'None'/),
+    advice: `remove clusterIP: None; if the Service is headless already, also annotate it ${UPDATE_POLICY}: Recreate`,
+  },
   { applies: isTypedPatchError, advice: 'correct the name or the type of each field named' },
   { applies: says(/unknown field/), advice: 'correct the name of that field' },
   {

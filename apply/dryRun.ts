@@ -26,7 +26,7 @@ export interface DryRunInput {
   isSolvable?: (refusal: string) => Promise<boolean>;
   /** The render is an earlier one. */
   isGoingBack?: boolean;
-  /** Also show a ServiceAccount that an apply would clear, which costs a read for each workload without one. */
+  /** Also show leftovers that an apply would replace, which costs a read for each object that may have some. */
   isChange?: boolean;
   /** Whether the object is known to be as the render wants it, so that an apply would not send it either. */
   isUnchanged?: (planned: PlannedObject) => boolean;

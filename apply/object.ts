@@ -20,6 +20,8 @@ export interface Sendable {
   whole?: Sendable;
   /** Its `replicas` are left to an autoscaler. */
   isScaled?: boolean;
+  /** Others have filled a placeholder in it. */
+  isFilled?: boolean;
 }
 
 export interface Sent {
@@ -35,8 +37,10 @@ export interface Sent {
   notRestored?: string;
   /** Others have filled a placeholder in it, which stays. */
   isFilled?: boolean;
-  /** Nothing was sent, because others share the object. `notice`: what the user should know about that. */
-  left?: { notice: string | undefined };
+  /** Nothing was sent, because others share the object. */
+  isLeft?: true;
+  /** Why it lacks something that the manifest has. */
+  notice?: string | undefined;
 }
 
 export interface SendOptions {

@@ -91,12 +91,13 @@ async function previewObject(scope: PreviewScope, tested: TestedObject): Promise
     if (obstacle !== undefined) return preview(planned, 'refused', `it ${obstacle}`);
     if (hasCompletedForPin(scope, planned))
       return preview(planned, 'unchanged', 'it has completed for this version, and does not run again');
-    if (sent?.left !== undefined || sent?.notRestored !== undefined)
-      return preview(planned, 'unchanged', ...[sent.notRestored ?? sent.left?.notice ?? []].flat());
+    if (sent?.isLeft === true || sent?.notRestored !== undefined)
+      return preview(planned, 'unchanged', ...[sent.notRestored ?? sent.notice ?? []].flat());
     const found =
       sent === undefined ? asRendered(planned, live) : await compare(scope, planned, { live, sent, isOurs });
     const isAdopted = !isOurs && (found.action === 'change' || found.action === 'unchanged');
-    return isAdopted ? { ...found, remarks: [...found.remarks, ADOPTED] } : found;
+    const remarks = [...found.remarks, ...(isAdopted ? [ADOPTED] : []), ...[sent?.notice ?? []].flat()];
+    return { ...found, remarks };
   } catch (caught) {
     if (!(caught instanceof ApiError)) throw caught;
     return refusal(planned, applyErrorOf(planned.key, caught, { sent: planned.object }));

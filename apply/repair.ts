@@ -2,13 +2,14 @@ import { FIELD_MANAGER } from '../api/group.ts';
 import type { KubeObject } from '../api/object.ts';
 import { withoutObstacles } from '../engine/drift/inTheWay.ts';
 import { managedFieldsOf } from '../engine/drift/mark.ts';
-import { REPAIR_MANAGER } from '../engine/drift/takeOver.ts';
+import { REPAIR_MANAGER, takenOverAhead } from '../engine/drift/takeOver.ts';
 import { sameJson } from '../engine/objects/value.ts';
 import { immutableFields } from '../kube/refusal.ts';
 import type { ApiResource } from '../kube/resource.ts';
 import { ApiError, isAlreadyExists, isInvalid, isTypedPatchError } from '../kube/transport/errors.ts';
 import type { TargetCluster } from './cluster.ts';
 import { applyObject, liveOf, type Sendable, type SendOptions, type Sent } from './object.ts';
+import { takeOverPatch } from './takeOver.ts';
 
 /**
  * Applies an object. If the manifest is valid and its merge with the live object is not, what is in the way is removed first
@@ -26,9 +27,10 @@ export async function applyOrRepair(
     if (!(error instanceof ApiError) || !(isOfMerge(error) || isOfOldVersion(error))) throw error;
     const { dryRun = false, signal } = options;
     const { resource, live } = await liveOf(cluster, sendable.object, signal);
-    const changes = live === undefined ? [] : repairOf(live, sendable.object, error);
-    if (live === undefined || changes.length === 0 || live.metadata.deletionTimestamp !== undefined)
-      throw error;
+    if (live === undefined || live.metadata.deletionTimestamp !== undefined) throw error;
+    const takeOver = isOfMerge(error) ? earlyTakeOver(live, sendable) : undefined;
+    const changes = takeOver ?? repairOf(live, sendable.object, error);
+    if (changes.length === 0) throw error;
     const patch = [
       { op: 'replace', path: '/metadata/resourceVersion', value: live.metadata.resourceVersion },
       ...changes,
@@ -46,12 +48,20 @@ export async function applyOrRepair(
       throw other instanceof ApiError && other.status < 500 && other.status !== 409 ? error : other;
     }
     if (dryRun) return { object: live, resource, created: false, isRepaired: true };
-    return { ...(await applyObject(cluster, sendable, options)), isRepaired: true };
+    const send = takeOver === undefined ? applyObject : applyOrRepair;
+    return { ...(await send(cluster, sendable, options)), isRepaired: true };
   }
 }
 
 function isOfMerge(error: ApiError): boolean {
-  return isInvalid(error) && immutableFields(error).length === 0;
+  const isInvalidMerge = error.serverMessage.includes('duplicate nodePort') || isInvalid(error);
+  return isInvalidMerge && immutableFields(error).length === 0;
+}
+
+/** An adoption removes the fields of the previous tool with a second apply. If they are in the way, the first one has to. */
+function earlyTakeOver(live: KubeObject, { object, isFilled }: Sendable): object[] | undefined {
+  const owners = takenOverAhead(live, { manager: FIELD_MANAGER, apiVersion: object.apiVersion }, isFilled);
+  return owners && takeOverPatch(live, owners);
 }
 
 /** The API server compares fields in the version of each manager, whose schema may lack those of a newer one. */

@@ -28,7 +28,8 @@ export async function asShared(
     object: live,
     resource,
     created: false,
-    left: { notice },
+    isLeft: true,
+    notice,
     ...(isGoingBack && isNewer && { notRestored }),
   };
 }

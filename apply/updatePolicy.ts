@@ -1,22 +1,13 @@
 import { UPDATE_POLICY, type UpdatePolicy } from '../api/annotations.ts';
 import { FIELD_MANAGER } from '../api/group.ts';
 import { keyOf, groupKindOf, type KubeObject } from '../api/object.ts';
-import { LAST_APPLIED, takenOver, withoutShared } from '../engine/drift/takeOver.ts';
+import { isHeadless, wantsAddress } from '../engine/drift/leftovers.ts';
 import { keptBy } from '../engine/objects/helmAnnotations.ts';
-import { escapedKey } from '../engine/objects/pointer.ts';
 import type { PlannedObject } from '../engine/plan/plan.ts';
-import type { KubeClient } from '../kube/client.ts';
 import { findLive } from '../kube/find.ts';
 import { immutableFields } from '../kube/refusal.ts';
 import type { ApiResource } from '../kube/resource.ts';
-import {
-  isAlreadyExists,
-  isConflict,
-  isInvalid,
-  unless,
-  unlessGone,
-  despiteConflicts,
-} from '../kube/transport/errors.ts';
+import { isAlreadyExists, isInvalid, unless, unlessGone } from '../kube/transport/errors.ts';
 import type { TargetCluster } from './cluster.ts';
 import { BeingRecreated, RecreateRefused } from './errors.ts';
 import { awaitGone, blockers } from './gone.ts';
@@ -31,6 +22,7 @@ import {
 } from './object.ts';
 import { getsNewImage } from './podImages.ts';
 import { asShared } from './sharedDefinition.ts';
+import { endSharing, takeOverFields } from './takeOver.ts';
 import { instancesLeft, instancesText } from './takenAlong.ts';
 import { applyOrRepair, proveCreatable } from './repair.ts';
 import {
@@ -79,8 +71,10 @@ async function applyOrRecreate(
   options: SendOptions,
 ): Promise<Sent> {
   try {
-    if (!(await getsNewImage(cluster, sendable, options.signal)))
-      return await applyOrRepair(cluster, sendable, options);
+    const isUpdateEnough =
+      !(await getsNewImage(cluster, sendable, options.signal)) &&
+      (await stillHeadless(cluster, sendable, options.signal)) === undefined;
+    if (isUpdateEnough) return await applyOrRepair(cluster, sendable, options);
   } catch (error) {
     if (immutableFields(error).length === 0) throw error;
   }
@@ -93,6 +87,19 @@ async function applyOrRecreate(
   await remove(cluster, resource, live, options.signal);
   return await applyInPlaceOf(cluster, live, sendable, options);
 }
+
+/** The live Service, if only a new one would get the address that the manifest wants. */
+async function stillHeadless(
+  cluster: TargetCluster,
+  { object }: Sendable,
+  signal: AbortSignal,
+): Promise<KubeObject | undefined> {
+  if (!wantsAddress(object)) return undefined;
+  const { live } = await liveOf(cluster, object, signal);
+  return isHeadless(live) ? live : undefined;
+}
+
+const STAYS_HEADLESS = `it stays headless, since clusterIP cannot change – set clusterIP: None, or annotate it ${UPDATE_POLICY}: Recreate to give it an address`;
 
 async function refuseDeletion(
   cluster: TargetCluster,
@@ -145,55 +152,6 @@ async function sendDelete(
   return await client.delete(resource, live.metadata, { uid, propagationPolicy, signal }).catch(unlessGone);
 }
 
-/** Attempts to write managedFields: other controllers may write the object at the same time. */
-const ATTEMPTS = 5;
-
-/**
- * After an object was adopted, takes ownership of the fields that kubectl or another tool has set: the next apply removes those that the render does
- * not have. Costs no request if there are none.
- * @returns whether the object has to be applied again
- * @throws ApiError, ConnectionError
- */
-async function takeOverFields(
-  client: KubeClient,
-  { resource, object: applied, isFilled }: Sent,
-  signal: AbortSignal,
-): Promise<boolean> {
-  return await despiteConflicts(async (isFirst) => {
-    const live = isFirst ? applied : await client.get(resource, applied.metadata, { signal });
-    const managedFields = takenOver(live, FIELD_MANAGER, isFilled);
-    if (managedFields === undefined) return !isFirst;
-    const patch = withOwners(live, managedFields);
-    if (live.metadata.annotations?.[LAST_APPLIED] !== undefined)
-      patch.push({ op: 'remove', path: `/metadata/annotations/${escapedKey(LAST_APPLIED)}` });
-    const options = { fieldManager: FIELD_MANAGER, signal };
-    await client.patch(resource, live.metadata, { type: 'json', patch }, options);
-    return true;
-  }, ATTEMPTS);
-}
-
-/** Removes kubectl's ownership of fields that the render has too. After a conflict, the next apply does it. */
-async function endSharing(
-  client: KubeClient,
-  resource: ApiResource,
-  applied: KubeObject,
-  signal: AbortSignal,
-): Promise<void> {
-  const managedFields = withoutShared(applied, FIELD_MANAGER);
-  if (managedFields === undefined) return;
-  const patch = withOwners(applied, managedFields);
-  await client
-    .patch(resource, applied.metadata, { type: 'json', patch }, { fieldManager: FIELD_MANAGER, signal })
-    .catch(unless(isConflict));
-}
-
-function withOwners({ metadata }: KubeObject, managedFields: object[]): object[] {
-  return [
-    { op: 'replace', path: '/metadata/managedFields', value: managedFields },
-    { op: 'replace', path: '/metadata/resourceVersion', value: metadata.resourceVersion },
-  ];
-}
-
 interface PolicyOptions extends YieldOptions {
   /** UID of the object that the Release has applied before; an object with another UID is adopted. */
   knownUid: string | undefined;
@@ -244,13 +202,15 @@ async function sendBody(
   const whole = { object: planned.object, body };
   const isScaled = planned.yielded?.includes(REPLICAS) === true;
   const sendable = { ...(await withoutYielded(cluster, planned, body, options)), whole, isScaled };
-  const send = POLICIES[updatePolicy];
+  const headless = isGoingBack ? await stillHeadless(cluster, sendable, signal) : undefined;
+  const send = POLICIES[updatePolicy === 'Apply' && wasRecreated(headless) ? 'Recreate' : updatePolicy];
   const { isFilled = false } = sendable;
   const answer = await send(cluster, sendable, options).catch(async (error: unknown) => {
     if (!isGoingBack) throw error;
     return await goBack(cluster, sendable, options, error);
   });
-  const sent = { ...answer, isFilled };
+  const staysHeadless = send === applyOrRepair && wantsAddress(planned.object) && isHeadless(answer.object);
+  const sent = { ...answer, isFilled, ...(staysHeadless && { notice: STAYS_HEADLESS }) };
   refuseAtomic(sent.object, planned);
   const isEnding = sent.object.metadata.deletionTimestamp !== undefined;
   if (sent.created || updatePolicy === 'Once' || dryRun || isEnding || sent.notRestored !== undefined)
@@ -260,7 +220,7 @@ async function sendBody(
     return sent;
   }
   const isHandedOver = await takeOverFields(cluster.client, sent, signal);
-  return isHandedOver ? await send(cluster, sendable, options) : sent;
+  return isHandedOver ? { ...sent, ...(await send(cluster, sendable, options)) } : sent;
 }
 
 /** Changes that Kubernetes cannot undo, and with which the earlier version runs all the same. */
@@ -289,7 +249,11 @@ async function goBack(
   const known = Object.hasOwn(IRREVERSIBLE, object.kind) ? IRREVERSIBLE[object.kind] : undefined;
   if (known?.refusal.test(error.serverMessage) === true)
     return { object: live, resource, created: false, notRestored: `it stays as it is: ${known.why}` };
-  // The version that is taken back has allowed this, to get its own change in.
-  if (live.metadata.annotations?.[UPDATE_POLICY] !== 'Recreate') throw error;
+  if (!wasRecreated(live)) throw error;
   return await applyOrRecreate(cluster, sendable, options);
+}
+
+/** The version that is taken back has allowed to recreate the object, to get its own change in. */
+function wasRecreated(live: KubeObject | undefined): boolean {
+  return live?.metadata.annotations?.[UPDATE_POLICY] === 'Recreate';
 }

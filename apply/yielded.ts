@@ -3,7 +3,7 @@ import { ALLOWED_DRIFT } from '../api/annotations.ts';
 import { FIELD_MANAGER } from '../api/group.ts';
 import type { KubeObject } from '../api/object.ts';
 import { besideEdits } from '../engine/drift/besideEdits.ts';
-import { mayKeepAccount, replaceAccount } from '../engine/drift/serviceAccount.ts';
+import { mayKeepLeftovers, replaceLeftovers } from '../engine/drift/leftovers.ts';
 import { pathIntoAtomic, withoutFilled, yieldedManifest, REPLICAS } from '../engine/drift/yielded.ts';
 import { canonicalJson } from '../engine/objects/canonical.ts';
 import { sameJson } from '../engine/objects/value.ts';
@@ -16,7 +16,7 @@ import { REPAIR_MANAGER } from '../engine/drift/takeOver.ts';
 import { valueAt } from '../engine/objects/pointer.ts';
 
 /**
- * What is sent for an object. Only one with fields that others may take, or a changed workload without a ServiceAccount, costs a request.
+ * What is sent for an object. Only one with fields that others may take, or a changed one that may keep leftovers, costs a request.
  * @returns with `readAt`, the resourceVersion that it was decided by, if emergency edits are allowed; `isFilled` if others have
  * filled a placeholder
  * @throws as applyObject
@@ -26,8 +26,8 @@ export async function withoutYielded(
   { object, yielded, allowed, placeholders }: PlannedObject,
   body: string,
   options: YieldOptions,
-): Promise<Sendable & { readAt?: string; isFilled?: boolean }> {
-  const mayKeep = options.isChange === true && mayKeepAccount(object);
+): Promise<Sendable & { readAt?: string }> {
+  const mayKeep = options.isChange === true && mayKeepLeftovers(object);
   const isShared = (yielded ?? allowed ?? placeholders) !== undefined;
   if (!isShared && !mayKeep) return { object, body };
   // The right to patch is enough to apply a workload.
@@ -37,7 +37,7 @@ export async function withoutYielded(
     )) ?? {};
   if (live === undefined) return { object, body };
   const whole = parseJson(body) as KubeObject;
-  if (mayKeep) replaceAccount(whole, live, FIELD_MANAGER);
+  if (mayKeep) replaceLeftovers(whole, live, FIELD_MANAGER);
   const unfilled = withoutFilled(whole, live, placeholders ?? [], FIELD_MANAGER);
   const manifest = yieldedManifest(unfilled, live, yielded ?? [], FIELD_MANAGER) as KubeObject;
   if (allowed === undefined) return { ...sendable(manifest), isFilled: !sameJson(unfilled, whole) };

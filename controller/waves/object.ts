@@ -130,10 +130,8 @@ export class ObjectApplier {
         wasEnding: tracked?.isEnding === true,
         signal,
       };
-      const { object, resource, created, notRestored, left, isFilled } = await this.#oncePolicyKnows(
-        planned,
-        () => sendObject(services.target, planned, body, options),
-      );
+      const { object, resource, created, notRestored, notice, isLeft, isFilled } =
+        await this.#oncePolicyKnows(planned, () => sendObject(services.target, planned, body, options));
       inventory.applied(key, object.metadata.uid ?? '', created);
       this.#prerequisites.observe(object);
       if (tracked !== undefined) await services.observer.applied(tracked, resource, object, sent);
@@ -141,8 +139,8 @@ export class ObjectApplier {
         key,
         wave,
         action: created ? 'created' : 'configured',
-        ...left,
-        ...(reverted !== undefined && left === undefined && isFilled !== true && { reverted }),
+        notice,
+        ...(reverted !== undefined && isLeft !== true && isFilled !== true && { reverted }),
         ...(notRestored === undefined ? {} : { notRestored }),
       });
     } catch (error) {

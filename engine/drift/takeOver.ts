@@ -72,6 +72,19 @@ export function takenOver(
     .concat(predecessors.flatMap(({ entry }) => restOf(entry)));
 }
 
+/** The same before the manager's first apply; undefined after it. */
+export function takenOverAhead(
+  live: KubeObject,
+  { manager, apiVersion }: { manager: string; apiVersion: string },
+  sparesKubectl = false,
+): ManagedFields[] | undefined {
+  const entries = managedFieldsOf(live);
+  if (entries.some((entry) => isOwn(entry, manager))) return undefined;
+  const own = { manager, operation: 'Apply', apiVersion, fieldsType: 'FieldsV1' };
+  const metadata = { ...live.metadata, managedFields: [...entries, own] };
+  return takenOver({ ...live, metadata }, manager, sparesKubectl);
+}
+
 /** The fields that stay with a predecessor. A finalizer is a promise to someone else, and replicas may be an autoscaler's. */
 function restOf(entry: ManagedFields): ManagedFields[] {
   const isTool = predecessorOf(entry)?.fields === 'manifest';

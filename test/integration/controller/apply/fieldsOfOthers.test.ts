@@ -68,8 +68,68 @@ test('Repeated variables, ports and pull secrets are applied, as kubectl and Hel
   });
   await releases.ready('Applied');
   expect(await field('deployment/web', '..env[*].value')).toBe('b extra');
-  await releases.inline(source(env.replace('value: b', 'value: "$(A)"')));
-  expect(readyMessage(await releases.ready('DryRunFailed'))).toContain('duplicate entries');
+  await next(source(env.replace('value: b', () => 'value: "$(A) $$(A)"')));
+  expect(await field('deployment/web', '..env[*].value')).toBe('default $(CONVOY_0_A) $$(A) extra');
+});
+
+test('A port with two names keeps both, is not written again by a sync, and its drift is corrected', async () => {
+  const ports = 'ports: [{containerPort: 80, name: http}, {containerPort: 80, name: metrics}]';
+  const names = () => field('deployment/web', '..ports[*].name');
+  await releases.create({ source: { inline: web('', ports) } });
+  await releases.ready('Applied');
+  await releases.sync();
+  expect([await names(), await field('deployment/web', '.metadata.generation')]).toEqual([
+    'http metrics',
+    '1',
+  ]);
+  const edit = [{ op: 'remove', path: '/spec/template/spec/containers/0/ports/1' }];
+  await kubectl('patch', 'deployment/web', '--type=json', `-p=${JSON.stringify(edit)}`);
+  await expect.poll(names).toBe('http metrics');
+});
+
+test('Egress rules of a NetworkPolicy take effect, and end with a pin', async () => {
+  const policy = (rules = '') =>
+    `{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: a}, spec: {podSelector: {}, ${rules}}}`;
+  const types = () => field('networkpolicy/a', '.spec.policyTypes[*]');
+  await releases.create({ source: { inline: policy() } });
+  await releases.ready('Applied');
+  await next(policy('egress: [{}]'));
+  expect(await types()).toBe('Ingress Egress');
+  await releases.patch({ spec: { pin: { history: 1 } } });
+  await releases.ready('Pinned');
+  expect(await types()).toBe('Ingress');
+});
+
+test('A Service that was recreated as a headless one gets an address with a pin; without Recreate, an event says that it has none', async () => {
+  const headless = service(80)
+    .replace('{ports', '{clusterIP: None, ports')
+    .replace('name: web', 'name: web, annotations: {convoy.kumodo.io/update-policy: Recreate}');
+  const address = () => field('service/web', '.spec.clusterIP');
+  await releases.create({ source: { inline: service(80) } });
+  await releases.ready('Applied');
+  await next(headless);
+  await releases.patch({ spec: { pin: { history: 1 } } });
+  await releases.ready('Pinned');
+  expect(await address()).toMatch(/^\d/);
+  await releases.patch({ spec: { pin: null } });
+  await releases.ready('Applied');
+  await next(service(81));
+  expect(await address()).toBe('None');
+  await expect
+    .poll(() => kubectl('get', 'events', '--field-selector=reason=NotUpdated'))
+    .toContain('stays headless');
+});
+
+test('An adoption changes a port that Helm has set', async () => {
+  const path = `/api/v1/namespaces/${releases.namespace}/services?fieldManager=helm`;
+  await releases.cluster.api.must('POST', path, {
+    metadata: { name: 'web' },
+    spec: { ports: [{ port: 81 }] },
+  });
+  const address = await field('service/web', '.spec.clusterIP');
+  await releases.create({ source: { inline: service(80) } });
+  await releases.ready('Applied');
+  expect(await field('service/web', '.spec.ports[*].port} {.spec.clusterIP')).toBe(`80 ${address}`);
 });
 
 test('An adoption takes over the fields of Helm, but not its annotations or finalizers', async () => {

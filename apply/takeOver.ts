@@ -1,0 +1,63 @@
+import { FIELD_MANAGER } from '../api/group.ts';
+import type { KubeObject } from '../api/object.ts';
+import { LAST_APPLIED, takenOver, withoutShared } from '../engine/drift/takeOver.ts';
+import type { ManagedFields } from '../engine/drift/mark.ts';
+import { escapedKey } from '../engine/objects/pointer.ts';
+import type { KubeClient } from '../kube/client.ts';
+import type { ApiResource } from '../kube/resource.ts';
+import { despiteConflicts, isConflict, unless } from '../kube/transport/errors.ts';
+import type { Sent } from './object.ts';
+
+/** Attempts to write managedFields: other controllers may write the object at the same time. */
+const ATTEMPTS = 5;
+
+/**
+ * After an object was adopted, takes ownership of the fields that kubectl or another tool has set: the next apply removes those that the render does
+ * not have. Costs no request if there are none.
+ * @returns whether the object has to be applied again
+ * @throws ApiError, ConnectionError
+ */
+export async function takeOverFields(
+  client: KubeClient,
+  { resource, object: applied, isFilled }: Sent,
+  signal: AbortSignal,
+): Promise<boolean> {
+  return await despiteConflicts(async (isFirst) => {
+    const live = isFirst ? applied : await client.get(resource, applied.metadata, { signal });
+    const managedFields = takenOver(live, FIELD_MANAGER, isFilled);
+    if (managedFields === undefined) return !isFirst;
+    const patch = takeOverPatch(live, managedFields);
+    const options = { fieldManager: FIELD_MANAGER, signal };
+    await client.patch(resource, live.metadata, { type: 'json', patch }, options);
+    return true;
+  }, ATTEMPTS);
+}
+
+/** A JSON patch that gives the fields of an object new owners, and removes kubectl's copy of its manifest. */
+export function takeOverPatch(live: KubeObject, managedFields: ManagedFields[]): object[] {
+  const patch = withOwners(live, managedFields);
+  if (live.metadata.annotations?.[LAST_APPLIED] === undefined) return patch;
+  return [...patch, { op: 'remove', path: `/metadata/annotations/${escapedKey(LAST_APPLIED)}` }];
+}
+
+/** Removes kubectl's ownership of fields that the render has too. After a conflict, the next apply does it. */
+export async function endSharing(
+  client: KubeClient,
+  resource: ApiResource,
+  applied: KubeObject,
+  signal: AbortSignal,
+): Promise<void> {
+  const managedFields = withoutShared(applied, FIELD_MANAGER);
+  if (managedFields === undefined) return;
+  const patch = withOwners(applied, managedFields);
+  await client
+    .patch(resource, applied.metadata, { type: 'json', patch }, { fieldManager: FIELD_MANAGER, signal })
+    .catch(unless(isConflict));
+}
+
+function withOwners({ metadata }: KubeObject, managedFields: object[]): object[] {
+  return [
+    { op: 'replace', path: '/metadata/managedFields', value: managedFields },
+    { op: 'replace', path: '/metadata/resourceVersion', value: metadata.resourceVersion },
+  ];
+}
