@@ -9,6 +9,7 @@ import {
   parseAllDocuments,
   type Scalar,
   type ScalarTag,
+  visit,
 } from 'yaml';
 import { problem } from '../../engine/objects/errors.ts';
 import { masked } from '../../engine/render/job.ts';
@@ -210,6 +211,7 @@ async function openTree(
 }
 
 function yamlOf(documents: readonly Document[]): string {
+  for (const document of documents) visit(document, { Scalar: (_, node) => quoteIfFragile(node) });
   return documents
     .map((one) => one.toString({ indent: 4, lineWidth: 0, directives: false, doubleQuotedAsJSON: true }))
     .join('---\n')
@@ -218,9 +220,17 @@ function yamlOf(documents: readonly Document[]): string {
 
 /** What the YAML of Go rejects or takes for a line break, and JSON does not escape. */
 const UNPRINTABLE = /[\u007F-\u009F\u2028\u2029\uFEFF\uFFFE\uFFFF]/g;
-/** Strings that some parser would read as another value without double quotes: numbers, and blocks with blanks at an end. */
-const AMBIGUOUS = /^[-+.\d][\w.+-]*$|^\s|\n[ \t]+\n*$/;
+/** Strings that some parser would read as a number without quotes. */
+const LIKE_NUMBER = /^[-+.\d][\w.+-]*$/;
+const BLANK_AT_END = /^\s|\n[ \t]+\n*$/;
 const BINARY = 'tag:yaml.org,2002:binary';
+
+/** Only double quotes keep these strings as they are, whether they were encrypted or not. */
+function quoteIfFragile(node: Scalar): void {
+  const { value } = node;
+  if (typeof value === 'string' && (BLANK_AT_END.test(value) || value.search(UNPRINTABLE) >= 0))
+    node.type = 'QUOTE_DOUBLE';
+}
 
 function escaped(letter: string): string {
   return `\\u${letter.charCodeAt(0).toString(16).padStart(4, '0')}`;
@@ -342,6 +352,5 @@ function put(node: Scalar, value: Value, shown: string): void {
     shown === String(value) ? value : typeof value === 'string' ? shown : Number(value) === 1 ? 2 : 1;
   delete node.type;
   delete node.source;
-  if (typeof value === 'string' && (AMBIGUOUS.test(shown) || shown.search(UNPRINTABLE) >= 0))
-    node.type = 'QUOTE_DOUBLE';
+  if (typeof value === 'string' && LIKE_NUMBER.test(shown)) node.type = 'QUOTE_DOUBLE';
 }

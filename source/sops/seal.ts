@@ -122,9 +122,11 @@ export class Seal {
   /** @throws RenderError if the file was changed after it was encrypted */
   verify(): void {
     const { mac, lastModified } = this.#metadata;
+    // SOPS parses the time, and uses it as Go prints it.
+    const time = lastModified.replace(/\.\d+/, '').replace(/[+-]00:00$/, 'Z');
     if (
       !this.#ignoresMac &&
-      this.#open(mac, lastModified)?.bytes.toString() !== this.#hash.digest('hex').toUpperCase()
+      this.#open(mac, time)?.bytes.toString() !== this.#hash.digest('hex').toUpperCase()
     )
       throw this.changed();
   }

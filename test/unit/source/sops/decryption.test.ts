@@ -54,7 +54,7 @@ describe('A file that SOPS has encrypted', () => {
     expect(values(await plain(`formats/${name}`))).toEqual(values(read(`decrypted/${name}`)));
   });
 
-  test.each(['anchors.yaml', 'types.yaml', 'unencrypted.yaml'])(
+  test.each(['anchors.yaml', 'blanks.yaml', 'types.yaml', 'unencrypted.yaml'])(
     'has these values in a render: %s',
     async (name) => {
       const [rendered] = parseLibraryYaml(await plain(`formats/${name}`));
@@ -96,6 +96,16 @@ describe('A file that SOPS has encrypted', () => {
     expect(text.match(/password: (?:ENC|.*)/g)).toEqual(
       [`yaml-${MARKER}`, 'ENC', `values-${MARKER}`].map((value) => `password: ${value}`),
     );
+  });
+
+  test('does not change the blanks of a document beside it', async () => {
+    const text = await plain('all.yaml', `${read('secret.yaml')}---\nbanner: |2\n    a\n  b\n`);
+    expect(parseAllDocuments(text)[1]?.toJS()).toEqual({ banner: '  a\nb\n' });
+  });
+
+  test.each(['+00:00', '-00:00', '.000Z'])('may have a time that ends with %s', async (end) => {
+    for (const path of ['secret.yaml', 'app.env'])
+      expect(await plain(path, read(path).replace(/(?<=lastmodified.*)Z/, end))).toBe(await plain(path));
   });
 
   test('is opened by any key of a key file', async () => {
