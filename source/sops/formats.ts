@@ -71,6 +71,16 @@ function openComments(text: string, paths: readonly (readonly string[])[], { sea
   return text.replaceAll(COMMENT, (comment) => reveal(seal.comment(comment, paths) ?? ''));
 }
 
+/** @throws RenderError, since other letters in place of these bytes would be another password */
+function utf8Of(bytes: Buffer, file: string): string {
+  if (isUtf8(bytes)) return bytes.toString();
+  throw problem(
+    file,
+    'a value that SOPS has encrypted in it is not UTF-8',
+    'convert the file, or encrypt it with --input-type binary',
+  );
+}
+
 async function openDotenv(text: string, opening: Opening): Promise<string> {
   const { file, keys, reveal } = opening;
   // A carriage return is part of a value, unless a checkout has added one to every line.
@@ -93,7 +103,7 @@ async function openDotenv(text: string, opening: Opening): Promise<string> {
         return openComments(line, [[]], { ...opening, seal });
       }
       const opened = seal.next(value.replaceAll('\\n', '\n'), [key]);
-      return opened ? `${key}=${reveal(opened.bytes.toString()).replaceAll('\n', '\\n')}` : line;
+      return opened ? `${key}=${reveal(utf8Of(opened.bytes, file)).replaceAll('\n', '\\n')}` : line;
     });
   seal.verify();
   return plain.map((line) => `${line}\n`).join('');
@@ -130,7 +140,7 @@ async function openIni(text: string, opening: Opening): Promise<string> {
       const [section = '', next = ''] = sections.slice(at, at + 2);
       if (start === undefined) return openComments(line, [[section], [next]], { ...opening, seal });
       const opened = seal.next(value, [section, key]);
-      return opened ? `${start}${iniValue(reveal(opened.bytes.toString()))}\n` : line;
+      return opened ? `${start}${iniValue(reveal(utf8Of(opened.bytes, file)))}\n` : line;
     });
   seal.verify();
   return plain.join('').replace(/\n\n$/, '\n');

@@ -161,6 +161,12 @@ describe('Decryption fails', () => {
     );
   });
 
+  test.each(['latin1.env', 'latin1.ini'])('for a value that is not UTF-8: %s', async (path) => {
+    expect(await errorOf(plain(path))).toContain(
+      `${path}: a value that SOPS has encrypted in it is not UTF-8`,
+    );
+  });
+
   test('not for a changed unencrypted value with mac_only_encrypted', async () => {
     const content = read(MAC_ONLY).replace('b_unencrypted: 5', 'b_unencrypted: 6');
     expect(await plain(MAC_ONLY, content)).toContain('b_unencrypted: 6');
