@@ -1,7 +1,7 @@
 import { firstLines } from '../../api/text.ts';
 import { RenderError } from '../../engine/objects/errors.ts';
 import { isMap } from '../../engine/objects/value.ts';
-import { parseYaml } from '../../engine/yaml/yaml.ts';
+import { parseValues } from '../../engine/yaml/yaml.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
 import { newest } from '../../engine/source/semver.ts';
 
@@ -61,12 +61,7 @@ function chosen(
       `${label} has more than ${MAX_VERSIONS} versions of ${name}: remove old ones from it`,
     );
   const versions = listed.map((one) => one.version);
-  const bare = (text: string): string => text.replace(/^v/, '');
-  const best =
-    version === undefined
-      ? newest(semver, versions)
-      : (versions.find((one) => bare(one) === bare(version)) ??
-        versions.find((one) => bare(one).startsWith(`${bare(version)}+`)));
+  const best = version === undefined ? newest(semver, versions) : sameAs(version, versions);
   const entry = listed.find((one) => one.version === best)?.read();
   if (best === undefined || !isMap(entry)) {
     const what = version === undefined ? `in the range ${semver}` : version;
@@ -81,6 +76,16 @@ function chosen(
     throw new SourceError(`${label} has no valid entry for this version of ${name}: use another version`);
   const [, hex] = /^(?:sha256:)?([0-9a-f]{64})$/.exec(typeof digest === 'string' ? digest : '') ?? [];
   return { version: best, url, digest: hex && `sha256:${hex}` };
+}
+
+/** Prefers the same spelling, then another one, then one with build metadata. */
+function sameAs(version: string, versions: readonly string[]): string | undefined {
+  if (versions.includes(version)) return version;
+  const full = (text: string): string => text.replace(/^v/, '').replace(/^\d+\.\d+(?=$|[-+])/, '$&.0');
+  const wanted = full(version);
+  return (
+    versions.find((one) => full(one) === wanted) ?? versions.find((one) => full(one).startsWith(`${wanted}+`))
+  );
 }
 
 /**
@@ -104,12 +109,13 @@ function scan(index: string, name: string): Listed[] | undefined {
   const end = search(index, new RegExp(String.raw`\n(?!${indent}[ -]| *[\r\n#])`, 'g'), from);
   const items = index
     .slice(from, end?.index)
-    .split(`\n${deeper}- `, MAX_VERSIONS + 2)
+    .split(new RegExp(String.raw`\n${deeper}-(?=\s)`), MAX_VERSIONS + 2)
     .slice(1);
-  const version = new RegExp(String.raw`^${deeper}[- ] version: *["']?([^\s"']+)`, 'm');
+  // An anchor, alias, tag or block is left to the parser.
+  const version = new RegExp(String.raw`^${deeper}[- ] version: *(?![&*!|>])["']?([^\s"']+)`, 'm');
   const listed = items.map((item): Listed => {
-    const text = `${deeper}- ${item}`;
-    const read = (): unknown => (parseYaml(text, name)[0]?.value as unknown[] | undefined)?.[0];
+    const text = `${deeper}-${item}`;
+    const read = (): unknown => (parseValues(text)[0] as unknown[] | undefined)?.[0];
     return { version: version.exec(text)?.[1] ?? '', read };
   });
   return listed.length <= MAX_VERSIONS && listed.some((one) => one.version === '') ? undefined : listed;
@@ -152,7 +158,7 @@ function versionOf({ version }: Record<string, unknown>): string {
 /** @returns undefined if it is neither JSON nor YAML */
 function documentOf(index: string): unknown {
   try {
-    return JSON_START.test(index) ? JSON.parse(index) : parseYaml(index, 'index.yaml')[0]?.value;
+    return JSON_START.test(index) ? JSON.parse(index) : parseValues(index)[0];
   } catch (error) {
     if (error instanceof RenderError || error instanceof SyntaxError) return undefined;
     throw error;

@@ -1,6 +1,10 @@
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { findChart } from '../../../../source/remote/chartIndex.ts';
+import { searchIndex } from '../../../../source/remote/searchIndex.ts';
+import { testFolder } from '../../../sources/standIn.ts';
 
 const DIGEST = 'ab'.repeat(32);
 const maintainers = [{ name: 'a' }];
@@ -78,4 +82,32 @@ test('A version is found without its build metadata, unless the index has it as 
     return findChart(index, { name: 'web', version: '1.0.1' }, 'it').version;
   };
   expect([find('1.0.10', '1.0.1+up2'), find('1.0.1+up2', '1.0.1')]).toEqual(['1.0.1+up2', '1.0.1']);
+});
+
+test.each([
+  ['1.2', '1.2.0', '1.2.0'],
+  ['1.2.0', '1.20 1.2', '1.2'],
+  ['1.2.0', 'v1.2.0 1.2.0', '1.2.0'],
+  ['v1.2.0', '1.2.0 v1.2.0', 'v1.2.0'],
+])('The version %s among %s is %s', (version, listed, expected) => {
+  const index = JSON.stringify({ entries: { web: listed.split(' ').map((one) => entry('web', one)) } });
+  expect(findChart(index, { name: 'web', version }, 'it').version).toBe(expected);
+});
+
+test.each([
+  ['an anchor', '', '- version: &v 2.0.0', 'new.tgz'],
+  ['an alias', '', '- appVersion: &v 2.0.0\n    version: *v', 'new.tgz'],
+  ['a tag', '', '- version: !!str 2.0.0', 'new.tgz'],
+  ['a dash on its own line', '', '-\n    version: 2.0.0', 'new.tgz'],
+  ['the key on', '', '- version: 2.0.0\n    annotations: {on: x}', 'new.tgz'],
+  ['a byte order mark', '\uFEFF', '- version: 2.0.0', 'new.tgz'],
+  ['a URL that is not ASCII', '\uFEFF', '- version: 2.0.0', 'ü/图.tgz'],
+])('The newest version is found in an index with %s', async (_, start, item, url) => {
+  const file = join(await testFolder(), 'index.yaml');
+  const old = '- version: 1.0.0\n    urls: [old.tgz]';
+  await writeFile(file, `${start}entries:\n  web:\n  ${old}\n  ${item}\n    urls:\n    - ${url}\n`);
+  expect(await searchIndex({ file, label: 'it', chart: { name: 'web' } })).toMatchObject({
+    version: '2.0.0',
+    url,
+  });
 });
