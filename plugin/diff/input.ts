@@ -8,7 +8,7 @@ import type { Io } from '../cli/io.ts';
 import { usageProblem } from '../../client/base/problem.ts';
 import { parseReference } from '../../client/history/stored.ts';
 import type { TextFile } from '../../engine/source/files.ts';
-import { checkRelease, type FoundFile, releaseAmong, releaseIn } from '../offline/input.ts';
+import { checkRelease, type FoundFile, releaseAmong, releaseIn, validRelease } from '../offline/input.ts';
 import { readLocal } from '../offline/manifests.ts';
 import { STDIN } from '../offline/readFiles.ts';
 import { getRelease } from '../../client/session/get.ts';
@@ -38,9 +38,9 @@ export async function diffInput(
     const found = releaseAmong(texts.filter(isNamed));
     return found !== undefined && isRelease(found.release, name, namespace) ? found : undefined;
   };
-  const releaseOf = (texts: readonly TextFile[]): Release | undefined => {
-    const own = ownIn(texts);
-    return own === undefined ? live : inPlaceOfSpec(session, own.release, live).release;
+  const releaseOf = async (texts: readonly TextFile[]): Promise<Release | undefined> => {
+    const own = await validRelease(ownIn(texts));
+    return own === undefined ? live : inPlaceOfSpec(session, own, live).release;
   };
   const local = await readLocal(filenames, stdin, { releaseOf, namespace });
   const own = filenames.length > 1 ? ownIn(local.texts) : undefined;

@@ -50,7 +50,15 @@ export function releaseAmong(texts: readonly TextFile[]): FoundFile | undefined 
   });
   const [only] = found;
   if (only === undefined || found.length > 1) return undefined;
-  return only.others.length === 0 || only.release.spec.source.inline === undefined ? only : undefined;
+  // It is not validated yet.
+  const { spec } = only.release as { spec?: Partial<Release['spec']> };
+  return only.others.length === 0 || spec?.source?.inline === undefined ? only : undefined;
+}
+
+/** The Release of a file, for those who use its spec. An encrypted one is validated after its decryption. @throws CliProblem */
+export async function validRelease(found: FoundFile | undefined): Promise<Release | undefined> {
+  if (found !== undefined && !('sops' in found.release)) await checkRelease(found.release);
+  return found?.release;
 }
 
 /**

@@ -13,7 +13,7 @@ import {
 } from '../../engine/source/files.ts';
 import type { Content } from '../../client/render/manifests.ts';
 import type { LocalSource } from '../../client/render/renderRelease.ts';
-import { releaseAmong } from './input.ts';
+import { releaseAmong, validRelease } from './input.ts';
 import { readFiles, noManifests } from './readFiles.ts';
 import { isEncrypted } from '../../engine/source/encrypted.ts';
 import { diskTree, isA } from './diskTree.ts';
@@ -39,7 +39,7 @@ const MARKS: Readonly<Record<string, ContentType>> = {
 
 export interface LocalOptions {
   /** The Release among the other files, or the one on the cluster, whose `content` is used. */
-  releaseOf: (texts: readonly TextFile[]) => Release | undefined;
+  releaseOf: (texts: readonly TextFile[]) => Promise<Release | undefined>;
   /** For a chart without a Release. */
   namespace: string;
 }
@@ -59,13 +59,14 @@ export async function readLocal(
     names.filter((name) => !others.includes(name)),
     stdin,
   );
-  const spec = others.length === 0 ? undefined : releaseOf(texts)?.spec;
+  const named = others.length === 0 ? undefined : await releaseOf(texts);
+  const spec = named?.spec;
   const places = await Promise.all(others.map((name) => placeOf(name, spec)));
   const plain = places.filter(({ type }) => type === 'yaml');
   for (const place of plain)
     for (const file of await manifestsAt(place, spec?.content ?? {})) texts.push(file);
   const built = places.filter((place) => !plain.includes(place));
-  const release = built.length === 0 ? undefined : releaseOf(texts);
+  const release = built.length === 0 || plain.length === 0 ? named : await releaseOf(texts);
   const contents = await Promise.all(built.map((place) => contentAt(place, release, namespace)));
   return { texts, contents, notes: places.flatMap(({ note }) => note ?? []) };
 }
@@ -106,7 +107,7 @@ export async function readManifests(
   stdin: AsyncIterable<Uint8Array>,
   namespace: string,
 ): Promise<OfflineManifests> {
-  const releaseOf = (read: readonly TextFile[]): Release | undefined => releaseAmong(read)?.release;
+  const releaseOf: LocalOptions['releaseOf'] = (read) => validRelease(releaseAmong(read));
   const local = await readLocal(names, stdin, { releaseOf, namespace });
   const isPlain = local.contents.length === 0 && !local.texts.some(({ text }) => isEncrypted(text));
   if (isPlain)
@@ -117,7 +118,7 @@ export async function readManifests(
       decrypted: [],
       blind: () => Promise.resolve([...local.texts]),
     };
-  const { spec } = releaseOf(local.texts) ?? {};
+  const { spec } = (await releaseOf(local.texts)) ?? {};
   const blinds: Keys['blinds'] = new Map();
   const made = await madeOffline(local, { spec, isBlind: false, blinds });
   return { ...made, blind: async () => (await madeOffline(local, { spec, isBlind: true, blinds })).texts };

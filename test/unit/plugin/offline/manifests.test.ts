@@ -64,6 +64,28 @@ spec:
   expect(found.hooks.map(({ name }) => name)).toEqual(['migrate']);
 });
 
+const GIT = { git: { url: 'https://git.example/shop', branch: 'main' } };
+
+test.each([
+  [
+    'spec.content.helm.valuesFiles[0]',
+    { source: GIT, content: { type: 'helm', helm: { valuesFiles: ['v.yaml'] } } },
+  ],
+  [
+    'spec.content.helm.valuesFiles',
+    { source: GIT, content: { type: 'helm', helm: { valuesFiles: 'v.yaml' } } },
+  ],
+  ['spec.content.path', { source: GIT, content: { path: 1 } }],
+  ['spec.source', {}],
+  ['spec', undefined],
+])('A Release with an invalid %s is reported before its folder is read', async (field, spec) => {
+  const release = { apiVersion: API_VERSION, kind: 'Release', metadata: { name: 'store' }, spec };
+  const folder = await folderWith({ ...CHART, 'release.yaml': stringify(release) });
+  await expect(plan(join(folder, 'release.yaml'), join(folder, 'shop'))).rejects.toMatchObject({
+    why: [expect.stringContaining(`${field}: must be`)],
+  });
+});
+
 test('The folder of a kustomization is built with the bases beside it', async () => {
   const folder = await folderWith({
     'prod/kustomization.yaml': 'resources: [../base/]\nnamePrefix: prod-\n',
