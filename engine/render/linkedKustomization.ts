@@ -2,7 +2,7 @@ import { posix } from 'node:path';
 import { RenderError } from '../objects/errors.ts';
 import { manifestText } from '../source/encoding.ts';
 import type { SourceFile } from '../source/files.ts';
-import { relativePath } from '../source/paths.ts';
+import { leadsUp, relativePath } from '../source/paths.ts';
 import { isKustomizationFile, parseKustomization, referencesOf } from './kustomization.ts';
 
 /**
@@ -16,8 +16,7 @@ export function withRealReferences(file: SourceFile, realPath: (path: string) =>
   if (real === folder) return file;
   const corrected = ({ text }: { text: string }): string => {
     const target = posix.join(real, text);
-    const isSame =
-      !posix.normalize(text).startsWith('..') || realPath(posix.join(folder, text)) === realPath(target);
+    const isSame = !leadsUp(posix.normalize(text)) || realPath(posix.join(folder, text)) === realPath(target);
     return isSame ? text : relativePath(folder, target);
   };
   try {

@@ -5,6 +5,11 @@ export function relativePath(from: string, to: string): string {
   return posix.relative(`/${from}`, `/${to}`);
 }
 
+/** Whether a normalized path leaves the folder that it starts in. A name such as `..data` does not. */
+export function leadsUp(path: string): boolean {
+  return path === '..' || path.startsWith('../');
+}
+
 /** The rest of each path in a folder, with a leading slash. @param sorted all paths */
 export function pathsBelow(sorted: readonly string[], folder: string): string[] {
   const prefix = `${folder}/`;

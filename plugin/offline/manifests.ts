@@ -25,6 +25,7 @@ import { plainFilesIn } from '../../source/read/plain.ts';
 import { manifestText } from '../../engine/source/encoding.ts';
 import { type Files, type Keys } from '../../engine/source/fetched.ts';
 import { contentTypeOf } from '../../engine/source/contentType.ts';
+import { leadsUp } from '../../engine/source/paths.ts';
 
 type ReleaseContent = NonNullable<Release['spec']['content']>;
 type ContentType = NonNullable<ReleaseContent['type']>;
@@ -239,7 +240,7 @@ export async function chartAt(
     const folder = localFolder(dependency, path);
     if (folder === undefined || isAbsolute(folder) || !existsSync(join(root, folder, 'Chart.yaml'))) continue;
     // The folder that `-f` names is not always the root of the source, so what is above it is added as helm would add it.
-    const isAbove = folder.startsWith('..');
+    const isAbove = leadsUp(folder);
     const isVendored = own.some((file) => file.path.startsWith(`charts/${dependency.name}`));
     if (isAbove && isVendored) continue;
     const to = isAbove ? join(path, 'charts', basename(resolve(root, folder))) : folder;

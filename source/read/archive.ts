@@ -6,6 +6,7 @@ import type { ReadEntry } from 'tar/read-entry';
 import { SourceError } from '../../engine/source/fetched.ts';
 import type { SourceArchive, SourceFile } from '../../engine/source/files.ts';
 import { type Gap, mayBeFolder } from '../../engine/source/gaps.ts';
+import { leadsUp } from '../../engine/source/paths.ts';
 
 /** Limits for the unpacked archives of one source (docs/reference/source-kinds.md, "configMap"). */
 const MAX_BYTES = 64 * 1024 * 1024;
@@ -174,7 +175,7 @@ function entryProblem(entry: ReadEntry): string | undefined {
   if (isOutside(path) || path.includes('\\'))
     return `"${path}" is outside of the archive: use paths relative to its root`;
   const { type, linkpath = '' } = entry;
-  if (type === 'SymbolicLink' && (linkpath.startsWith('/') || targetOf(path, linkpath).startsWith('..')))
+  if (type === 'SymbolicLink' && (linkpath.startsWith('/') || leadsUp(targetOf(path, linkpath))))
     return `the link "${path}" leads out of the archive: replace it with a copy`;
   return undefined;
 }

@@ -30,6 +30,12 @@ describe('An archive', { timeout: 30_000 }, () => {
     ]);
   });
 
+  test('may have a link to a name that starts with two dots', async () => {
+    const link: ArchiveEntry = { path: 'a.yaml', type: 'SymbolicLink', linkpath: '..data.yaml' };
+    const files = await read(tarGzOf([{ path: '..data.yaml', content: 'a' }, link]));
+    expect(files.map(({ path }) => path)).toEqual(['map/..data.yaml', 'map/a.yaml']);
+  });
+
   test('has the files that its links lead to, directly, through a folder or through other links', async () => {
     const link = (path: string, linkpath: string): ArchiveEntry => ({ path, type: 'SymbolicLink', linkpath });
     const files = await read(
