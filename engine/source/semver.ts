@@ -6,9 +6,10 @@ import { SourceError } from './fetched.ts';
  * @throws SourceError if the range is not valid
  */
 export function newest(range: string, tags: readonly string[]): string | undefined {
-  const alternatives = range.split('||').map((text) => alternativeOf(text, range));
+  const shortened = shortenerOf([range, ...tags]);
+  const alternatives = range.split('||').map((text) => alternativeOf(shortened(text), range));
   const versions = tags.flatMap((tag) => {
-    const version = versionOf(tag);
+    const version = versionOf(shortened(tag));
     return version !== null && alternatives.some((allows) => allows(version)) ? [{ tag, version }] : [];
   });
   return versions.sort((a, b) => semver.compareBuild(b.version, a.version))[0]?.tag;
@@ -24,6 +25,16 @@ export function isOutside(version: string, range: string): boolean {
   }
 }
 
+const LONG_NUMBER = /\b[1-9]\d{15,19}\b/g;
+
+/** Go compares numbers of 64 bits, such as times, and the library only up to 2^53. They are replaced with smaller ones of the same order. */
+function shortenerOf(texts: readonly string[]): (text: string) => string {
+  const numbers = new Set(texts.flatMap((text) => text.match(LONG_NUMBER) ?? []));
+  const sorted = [...numbers].sort((a, b) => Number(BigInt(a) - BigInt(b)));
+  const smaller = new Map(sorted.map((number, rank) => [number, String(10 ** 15 + rank)]));
+  return (text) => text.replaceAll(LONG_NUMBER, (number) => smaller.get(number) ?? number);
+}
+
 /** Tags of registries cannot have `+`, so Helm writes `_`. A single number is more often a date or a commit than a version. */
 function versionOf(tag: string): SemVer | null {
   const whole = tag.replace('_', '+').replace(/^(v?\d+\.\d+)(?=$|[-+])/, '$1.0');
@@ -32,15 +43,20 @@ function versionOf(tag: string): SemVer | null {
 
 const EXCLUDED = /!=\s*(\S+)/g;
 const PRERELEASE = /[\dxX*]-[0-9A-Za-z]/;
+const BEFORE_PRERELEASE = /(?<![\w.+*-])v?([\dxX*]+(?:\.[\dxX*]+)?)(?=-[0-9A-Za-z])/g;
+
+/** The library needs three parts before a prerelease. */
+function completed(_: string, version: string): string {
+  const filler = /[xX*]/.test(version) ? 'x' : '0';
+  return [...version.split('.'), filler, filler].slice(0, 3).join('.');
+}
 
 /** Unlike for npm, a prerelease in any condition allows those of all versions. */
 function alternativeOf(text: string, range: string): (version: SemVer) => boolean {
   const plain = text
     .replaceAll(',', ' ')
     .replaceAll(/=([<>])/g, '$1=')
-    .replaceAll(/(?<![\w.+-])(v?\d+(?:\.\d+)?)(-[0-9A-Za-z])/g, (_, head: string, rest: string) =>
-      head.includes('.') ? `${head}.0${rest}` : `${head}.0.0${rest}`,
-    );
+    .replaceAll(BEFORE_PRERELEASE, completed);
   const options = { includePrerelease: PRERELEASE.test(plain) };
   const wanted = plain.replaceAll(EXCLUDED, ' ');
   const excluded = Array.from(plain.matchAll(EXCLUDED), ([, version = '']) => version);
