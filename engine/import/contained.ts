@@ -1,5 +1,7 @@
-import { describe, keyOf, type KubeObject, type ObjectKey } from '../../api/object.ts';
+import { describe, groupOf, keyOf, type KubeObject, type ObjectKey } from '../../api/object.ts';
 import { firstLines, count } from '../../api/text.ts';
+import { textAt } from '../objects/pointer.ts';
+import { parseParts } from '../yaml/yaml.ts';
 import { isKindOf, type Tool } from '../render/otherTools.ts';
 import { Fields, type Finding } from './fields.ts';
 import { withoutRelease, type Foreign, type Imported } from './imported.ts';
@@ -106,17 +108,30 @@ export function dropPatchesOfTool({ from, release }: Imported): void {
   const { content } = release?.spec ?? {};
   if (content?.kustomize?.patches === undefined) return;
   const { patches, ...others } = content.kustomize;
-  const kept = patches.filter(({ patch = '', target }: Partial<(typeof patches)[number]>) => {
-    const [, group = '', kind = ''] = /^apiVersion: *([\w.]+)\/\w+\nkind: *(\w+)$/m.exec(patch) ?? [];
-    const key =
-      target === undefined
-        ? { group, kind }
-        : { group: target.group ?? GROUPS.get(target.kind) ?? '', kind: target.kind ?? '' };
-    return !isKindOf(toolOf(from.object), key);
+  const tool = toolOf(from.object);
+  const kept = patches.flatMap((one) => {
+    const { target } = one;
+    if (target !== undefined) {
+      const key = { group: target.group ?? GROUPS.get(target.kind) ?? '', kind: target.kind ?? '' };
+      return isKindOf(tool, key) ? [] : one;
+    }
+    const all = (textAt(one, '/patch') ?? '').split(/^(?=---\s*$)/m);
+    const rest = all.filter((document) => !isKindOf(tool, kindIn(document)));
+    return rest.length === 0 ? [] : rest.length === all.length ? one : { ...one, patch: rest.join('') };
   });
   if (kept.length > 0) content.kustomize = { ...others, patches: kept };
   else if (Object.keys(others).length > 0) content.kustomize = others;
   else delete content.kustomize;
+}
+
+function kindIn(document: string): Pick<ObjectKey, 'group' | 'kind'> {
+  const [value] = [...parseParts(document, 'patch')].flatMap((part) =>
+    'documents' in part ? part.documents : [],
+  );
+  return {
+    group: groupOf(textAt(value, '/value/apiVersion') ?? ''),
+    kind: textAt(value, '/value/kind') ?? '',
+  };
 }
 
 const GROUPS: ReadonlyMap<string | undefined, string> = new Map([

@@ -12,7 +12,7 @@ import {
   releaseWith,
   type Surroundings,
 } from './imported.ts';
-import { patchesIn, textsOf, marksIn } from './kustomizeSettings.ts';
+import { fluxPatchesIn, textsOf, marksIn } from './kustomizeSettings.ts';
 
 const KUSTOMIZATIONS = 'kustomizations.kustomize.toolkit.fluxcd.io';
 /** The Secret for a Kustomization that uses the key of the whole controller. */
@@ -33,6 +33,7 @@ export function importKustomization(from: Foreign, around: Surroundings): Import
   const common = commonOf(spec, found, (name) => name);
   const hasVariables = spec.has('postBuild');
   spec.note('same', 'retryInterval', 'Convoy always tries again');
+  spec.note('same', 'validation', 'Convoy always validates');
   const release = releaseWith(
     { name: metadata.name, namespace: metadata.namespace ?? '' },
     {
@@ -48,7 +49,7 @@ export function importKustomization(from: Foreign, around: Surroundings): Import
           ...textsOf(spec, ['namePrefix', 'nameSuffix']),
           components: spec.texts('components'),
           ignoreMissingComponents: spec.flag('ignoreMissingComponents'),
-          patches: patchesIn(spec),
+          patches: fluxPatchesIn(spec),
           buildMetadata: spec.texts('buildMetadata'),
           images: spec.list('images').map(imageOf),
         },
@@ -90,7 +91,9 @@ const RECREATE_ALL = {
 } as const;
 
 /** Flux removes line breaks from the values of variables. */
-function withoutLineBreaks(variables: Record<string, string> | undefined): object | undefined {
+export function withoutLineBreaks(
+  variables: Record<string, string> | undefined,
+): Record<string, string> | undefined {
   return (
     variables &&
     Object.fromEntries(Object.entries(variables).map(([name, text]) => [name, text.replaceAll('\n', '')]))
@@ -109,7 +112,7 @@ function imageOf(image: Fields): object {
 
 /** `syncPolicy.ignoreFields` for the list `ignore`. */
 export function ignoredIn(holder: Fields): object[] {
-  return holder.list('ignore').map((one) => {
+  return holder.list('ignore').flatMap((one) => {
     const target = one.at('target');
     const plain = textsOf(target, ['group', 'version', 'kind', 'name', 'namespace']);
     for (const [field, text = ''] of Object.entries(plain))
@@ -120,7 +123,14 @@ export function ignoredIn(holder: Fields): object[] {
       ['labelSelector', 'annotationSelector'],
       'write it with matchLabels into the target in syncPolicy.ignoreFields',
     );
-    return { target: plain, paths: one.texts('paths') };
+    const paths = one.texts('paths');
+    if (!paths.includes('')) return { target: plain, paths };
+    one.report(
+      'differs',
+      'paths',
+      'Convoy corrects the drift of these objects: name their fields in syncPolicy.ignoreFields',
+    );
+    return [];
   });
 }
 
@@ -225,13 +235,18 @@ export function assessmentOf(
   return deadline === undefined ? { healthAssessment } : { healthAssessment, failurePolicy: { rollback } };
 }
 
+function enclosed(expression: string): string {
+  const endOfComment = expression.includes('//') ? '\n' : '';
+  return `(${expression.trim()}${endOfComment})`;
+}
+
 export function healthRulesIn(spec: Fields): object[] | undefined {
   const rules = spec.list('healthCheckExprs').map((one) => {
     const kind = one.text('kind');
     const target = defined({ group: groupOf(one.text('apiVersion') ?? ''), kind });
-    const [degraded, progressing, healthy] = ['failed', 'inProgress', 'current'].map((name) =>
-      one.text(name),
-    );
+    const [failed, progressing, healthy] = ['failed', 'inProgress', 'current'].map((name) => one.text(name));
+    // Flux asks first whether an object is in progress, and Convoy whether it has failed.
+    const degraded = failed && progressing ? `!${enclosed(progressing)} && ${enclosed(failed)}` : failed;
     return defined({ target, degraded, progressing, healthy });
   });
   return rules.length > 0 ? rules : undefined;

@@ -13,9 +13,10 @@ import {
   type Imported,
   patchStep,
   releaseWith,
+  type Step,
   type Surroundings,
 } from './imported.ts';
-import { patchesIn, targetIn, textsOf } from './kustomizeSettings.ts';
+import { fluxPatchesIn, textsOf } from './kustomizeSettings.ts';
 import { splitValues } from './secretValues.ts';
 
 const HELM_RELEASES = 'helmreleases.helm.toolkit.fluxcd.io';
@@ -57,8 +58,7 @@ export function importHelmRelease(from: Foreign, around: Surroundings): Imported
           valuesFrom: [...spec.list('valuesFrom').map(valuesReferenceOf), ...split.valuesFrom],
           values: split.values,
           postRenderers: spec.list('postRenderers').flatMap((one) => postRendererOf(one.at('kustomize'))),
-          includeCRDs:
-            install.text('crds') === 'Skip' || install.flag('skipCRDs') === true ? false : undefined,
+          includeCRDs: skipsCrds(install, upgrade) ? false : undefined,
           deleteHooks: spec.at('uninstall').flag('disableHooks') !== true,
           rollbackHooks: spec.at('rollback').flag('disableHooks') === true ? false : undefined,
           hookTimeout: timeoutOf(spec),
@@ -87,13 +87,30 @@ export function importHelmRelease(from: Foreign, around: Surroundings): Imported
   const record = isFound
     ? []
     : [copySecretsStep(['-l', `owner=helm,name=${releaseName},status=deployed`], stored, installed)];
+  const records = (isFound ? [stored] : [stored, installed]).map((where) =>
+    forgetHelmStep(releaseName, where),
+  );
+  const onTarget = (step: Step): Step => onCluster(release.spec.clusterRef?.name, step);
   const steps = {
-    prepare: [...(found.prepare ?? []), ...split.prepare, ...record],
+    prepare: [...(found.prepare ?? []), ...split.prepare, ...record.map(onTarget)],
     stop: [patchStep(HELM_RELEASES, metadata, { spec: { suspend: true } })],
     remove: [deleteStep(HELM_RELEASES, metadata)],
-    finish: (isFound ? [stored] : [stored, installed]).map((where) => forgetHelmStep(releaseName, where)),
+    finish: records.map(onTarget),
   };
   return { from, release, findings, steps, standIns: [...(found.standIns ?? []), ...split.standIns] };
+}
+
+/** Helm's records are on the cluster of the chart. Until the user fills in its context, the step fails. */
+function onCluster(name: string | undefined, step: Step): Step {
+  if (name === undefined) return step;
+  return step.flatMap((word, index) =>
+    index === 0 || step[index - 1] === '|' ? [word, `--context=CONTEXT_OF_${name}`] : word,
+  );
+}
+
+function skipsCrds(install: Fields, upgrade: Fields): boolean {
+  const isSkipped = install.text('crds') === 'Skip' || install.flag('skipCRDs') === true;
+  return isSkipped && (upgrade.text('crds') ?? 'Skip') === 'Skip';
 }
 
 /** Helm allows 53 characters. */
@@ -176,7 +193,7 @@ function rolloutOf(spec: Fields): object {
   const waits = ![install.flag('disableWait'), upgrade.flag('disableWait')].every((one) => one === true);
   if (remediation.text('strategy') === 'uninstall')
     remediation.report('differs', 'strategy', 'Convoy rolls back, and never uninstalls');
-  if (retries > 0)
+  if (retries !== 0)
     remediation.report(
       'differs',
       'retries',
@@ -241,16 +258,8 @@ function noteTheRest(spec: Fields): void {
   );
 }
 
-/** Also with the fields of earlier versions of HelmRelease. */
 function postRendererOf(kustomize: Fields): object[] {
-  const merges = kustomize.take('patchesStrategicMerge');
-  const patches = [
-    ...patchesIn(kustomize),
-    ...[merges ?? []].flat().map((patch) => ({ patch: JSON.stringify(patch) })),
-    ...kustomize
-      .list('patchesJson6902')
-      .map((one) => ({ patch: JSON.stringify(one.take('patch')), target: targetIn(one) })),
-  ];
+  const patches = fluxPatchesIn(kustomize);
   const images = kustomize
     .list('images')
     .map((image) => textsOf(image, ['name', 'newName', 'newTag', 'digest']));

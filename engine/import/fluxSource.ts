@@ -12,6 +12,7 @@ import {
   type Step,
   type Surroundings,
 } from './imported.ts';
+import { textsOf } from './kustomizeSettings.ts';
 import { parseParts } from '../yaml/yaml.ts';
 
 /** A source of Flux as that of a Release. */
@@ -63,17 +64,24 @@ export function fluxSourceOf(reference: Fields, wanted: Wanted, consumer: Consum
       named.filter(({ object, file }) => file !== '' && object.metadata.uid === undefined),
       from,
     );
+  const there = found?.object.metadata.namespace;
+  if (found?.hasOwnNamespace === true && there !== namespace && from.hasOwnNamespace === true)
+    reference.report(
+      'edit',
+      '',
+      `the input has ${kind} ${name} in ${there ?? ''}, not in ${namespace}: check that it is the same, or add the other one with -f`,
+    );
+  if (found !== undefined && kind === 'HelmChart' && namespace !== own) return chartIn(found, consumer);
   const converted = found && Object.hasOwn(READERS, kind) ? read(found, wanted, consumer) : undefined;
   if (converted !== undefined) return converted;
   const path = pathOf(wanted.path);
   const { repository } = around;
   if (found === undefined && repository !== undefined) {
-    if (kind === 'HelmRepository')
-      return {
-        source: chartSource(repository, wanted.path ?? '', wanted.version),
-        path: undefined,
-        interval: undefined,
-      };
+    if (kind === 'HelmRepository') {
+      reference.report('note', '', `${kind} ${name} is not in the input, so the chart comes from --repo`);
+      const source = chartSource(repository, wanted.path ?? '', wanted.version);
+      return { source, path: undefined, interval: undefined };
+    }
     reference.report(
       'differs',
       '',
@@ -106,6 +114,27 @@ export function fluxSourceOf(reference: Fields, wanted: Wanted, consumer: Consum
       : `a ${kind} must be in the namespace of the Release`,
   );
   return undefined;
+}
+
+/** A Release can read a HelmChart only in its own namespace, so it fetches the chart that this one names. */
+function chartIn(
+  { object: { metadata, spec: written } }: Foreign,
+  consumer: Consumer,
+): FluxSource | undefined {
+  const spec = Fields.of(written, `HelmChart ${metadata.name}: spec`, consumer.findings);
+  const { kind, name } = textsOf(spec.at('sourceRef'), ['apiVersion', 'kind', 'name']);
+  const wanted = { path: spec.text('chart'), version: spec.text('version') };
+  const interval = spec.text('interval');
+  spec.note('same', 'reconcileStrategy', 'each change of the chart is applied');
+  spec.note('differs', 'verify', 'Convoy does not verify signatures');
+  spec.reportRest();
+  if (kind === 'HelmChart') {
+    spec.report('edit', 'sourceRef', 'it must name a repository or a bucket');
+    return undefined;
+  }
+  const reference = Fields.of({ kind, name, namespace: metadata.namespace }, spec.path, consumer.findings);
+  const found = fluxSourceOf(reference, wanted, consumer);
+  return found && { ...found, interval };
 }
 
 function isNamed(
@@ -296,7 +325,9 @@ const READERS: Readonly<Record<string, Reader>> = {
     };
   },
   OCIRepository: (spec, secretRef) => {
-    spec.note('same', 'layerSelector', 'Convoy reads the layer with the manifests or the chart');
+    const layer = spec.at('layerSelector').text('mediaType') ?? 'application/vnd.cncf.';
+    const isUsual = layer.startsWith('application/vnd.cncf.');
+    spec.note(isUsual ? 'same' : 'differs', 'layerSelector', 'Convoy reads all layers with files');
     spec.at('ref').note('edit', 'semverFilter', 'a range of versions has no filter: name one tag');
     const version = versionIn(spec.at('ref'), ['digest', 'semver', 'tag']) ?? { tag: 'latest' };
     return {

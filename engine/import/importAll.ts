@@ -128,7 +128,9 @@ function withDoubts(one: Imported, namesakes: readonly Imported[]): Imported {
 function hasVariable({ from: { object, unknownVariables }, release, steps }: Imported): boolean {
   const text = JSON.stringify([release, steps.prepare]).toLowerCase();
   if (unknownVariables !== undefined)
-    return [...unknownVariables].some((name) => text.includes(`\${${name.toLowerCase()}`));
+    return [...text.matchAll(/\$\{#?(\w+)/g)].some(([, used]) =>
+      [...unknownVariables].some((name) => name.toLowerCase() === used),
+    );
   const isDisabled = object.metadata.annotations?.['kustomize.toolkit.fluxcd.io/substitute'] === 'disabled';
   return object.apiVersion.includes('fluxcd') && !isDisabled && text.includes('${');
 }

@@ -16,6 +16,10 @@ export interface Foreign {
   findings?: Finding[];
   /** Set if its parent was built: the variables that are left in it. */
   unknownVariables?: ReadonlySet<string>;
+  /** The values of secret variables, which may have been put into it. */
+  secretTexts?: readonly string[];
+  /** Its namespace is written in it, and not inferred. */
+  hasOwnNamespace?: boolean;
 }
 
 /** What the conversions know besides the object itself. */

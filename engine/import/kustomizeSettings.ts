@@ -16,7 +16,18 @@ export function patchesIn(holder: Fields): object[] {
   });
 }
 
-export function targetIn(holder: Fields): object {
+/** Also those in the fields of Flux's earlier API versions, in the order of kustomize. */
+export function fluxPatchesIn(holder: Fields): object[] {
+  return [
+    ...[holder.take('patchesStrategicMerge') ?? []].flat().map((patch) => ({ patch: JSON.stringify(patch) })),
+    ...patchesIn(holder),
+    ...holder
+      .list('patchesJson6902')
+      .map((one) => ({ patch: JSON.stringify(one.take('patch')), target: targetIn(one) })),
+  ];
+}
+
+function targetIn(holder: Fields): object {
   return textsOf(holder.at('target'), TARGET);
 }
 

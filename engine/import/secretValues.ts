@@ -31,7 +31,7 @@ export function splitValues(
   all: unknown,
   { from, resource, holder, field, showsSecrets, isTemplate = false, ...release }: Origin,
 ): SplitValues {
-  const secret = isMap(all) ? secretsIn(all, showsSecrets) : [];
+  const secret = isMap(all) ? secretsIn(all, { showsSecrets, secretTexts: from.secretTexts }) : [];
   const split = {
     values: isMap(all) && Object.keys(all).length > 0 ? all : undefined,
     valuesFrom: [],

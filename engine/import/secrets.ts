@@ -35,21 +35,34 @@ export function isPasswordKey(key: string): boolean {
   return PASSWORD_KEY.test(key) || PASS_KEY.test(key);
 }
 
-function isSecret(key: string, value: unknown, showsSecrets: boolean): boolean {
+interface Secrecy {
+  showsSecrets: boolean;
+  /** Texts that are secret wherever they occur. */
+  secretTexts?: readonly string[] | undefined;
+}
+
+/** The secret values of variables, unless they are so short that other texts have them by chance. */
+export function secretTextsOf(variables: ReadonlyMap<string, string>): string[] {
+  return [...variables].flatMap(([name, text]) =>
+    text.length >= 4 && isSecret(name, text, { showsSecrets: false }) ? text : [],
+  );
+}
+
+function isSecret(key: string, value: unknown, { showsSecrets, secretTexts = [] }: Secrecy): boolean {
   const text = typeof value === 'string' || typeof value === 'number' ? String(value) : '';
   // SOPS has the encrypted data key in `enc`.
   if (CIPHERTEXT.test(text) || (key === 'enc' && text.length > 40)) return true;
   if (showsSecrets || text === '') return false;
-  if (looksSecret(text)) return true;
+  if (looksSecret(text) || secretTexts.some((secret) => text.includes(secret))) return true;
   if (REFERENCE.test(text) || NAMING_KEY.test(key)) return false;
   return isPasswordKey(key) || (AMBIGUOUS_KEY.test(key) && !/^[a-z][a-z\d.-]*$/.test(text));
 }
 
 /** The places of the secret values below one. @param key what the value is called */
-export function secretsIn(value: unknown, showsSecrets: boolean, key = ''): Path[] {
+export function secretsIn(value: unknown, secrecy: Secrecy, key = ''): Path[] {
   if (Array.isArray(value))
-    return value.flatMap((item, index) => secretsIn(item, showsSecrets, key).map((path) => [index, ...path]));
-  if (!isMap(value)) return isSecret(key, value, showsSecrets) ? [[]] : [];
+    return value.flatMap((item, index) => secretsIn(item, secrecy, key).map((path) => [index, ...path]));
+  if (!isMap(value)) return isSecret(key, value, secrecy) ? [[]] : [];
   // As in the `env` of a container, or in a JSON patch.
   const name = [value['name'], value['path']].find((one) => typeof one === 'string') ?? key;
   const isData = key === 'stringData';
@@ -63,7 +76,7 @@ export function secretsIn(value: unknown, showsSecrets: boolean, key = ''): Path
           : field;
     // `secretKeyRef: {name, key}` and its like only name a Secret.
     const isName = /(?:Ref|existingSecret|secretKeys)$/i.test(key) && typeof below === 'string';
-    return secretsIn(below, showsSecrets, isName ? '' : called).map((path) => [field, ...path]);
+    return secretsIn(below, secrecy, isName ? '' : called).map((path) => [field, ...path]);
   });
 }
 
@@ -103,7 +116,9 @@ export function withoutSecrets(
       return publicUrl(value);
     }
     const name = fillsSecret(key) ? 'password' : key.replace(/.*[./]/, '');
-    const text = shown(value, { key, name: BY_NAME.test(path) ? name : '', showsSecrets });
+    const isByName = BY_NAME.test(path);
+    const secretTexts = isByName || key === 'patch' ? one.from.secretTexts : [];
+    const text = shown(value, { key, name: isByName ? name : '', showsSecrets, secretTexts });
     if (text !== value) hidden.push(path);
     return text;
   };
@@ -125,18 +140,18 @@ export function withoutSecrets(
 
 function shown(
   text: string,
-  { key, name: called, showsSecrets }: { key: string; name: string; showsSecrets: boolean },
+  { key, name: called, ...secrecy }: { key: string; name: string } & Secrecy,
 ): string {
   if (key === 'set' || key === 'setString') {
     const [name = '', value] = text.split(/=(.*)/s);
-    return isSecret(name.split('.').at(-1) ?? '', value, showsSecrets) ? `${name}=${HIDDEN}` : text;
+    return isSecret(name.split('.').at(-1) ?? '', value, secrecy) ? `${name}=${HIDDEN}` : text;
   }
-  if (key !== 'patch') return isSecret(called, text, showsSecrets) ? HIDDEN : text;
+  if (key !== 'patch') return isSecret(called, text, secrecy) ? HIDDEN : text;
   const patches = [...parseParts(text, 'patch')]
     .flatMap((part) => ('documents' in part ? part.documents : []))
     .map(({ value }) => value);
-  const paths = secretsIn(patches, showsSecrets);
-  if (paths.length === 0) return isSecret('', text, showsSecrets) ? HIDDEN : text;
+  const paths = secretsIn(patches, secrecy);
+  if (paths.length === 0) return isSecret('', text, secrecy) ? HIDDEN : text;
   return (withValuesAt(patches, paths, () => HIDDEN) as unknown[])
     .map((patch) => JSON.stringify(patch))
     .join('\n---\n');

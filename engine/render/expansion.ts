@@ -13,6 +13,8 @@ export interface ExpandOptions {
   isFlux: boolean;
   /** Called with each name without a value. With `false`, it is an error also for Flux. */
   mayBeEmpty?: ((name: string) => boolean) | undefined;
+  /** There are more variables than are known, so a default may not count. */
+  isPartial?: boolean | undefined;
   /** A longer result is too large anyway, and is cut. */
   maxLength: number;
 }
@@ -51,7 +53,8 @@ export function expand(
   const replacesEmpty = operator === ':-' || options.isFlux;
   if (isDefault && value !== undefined && !(value === '' && replacesEmpty)) return value;
   const argument = expandAll(rest, variables, options, depth + 1);
-  if (isDefault || typeof argument !== 'string') return argument;
+  if ((isDefault && (value !== undefined || options.isPartial !== true)) || typeof argument !== 'string')
+    return argument;
   if (value === undefined && !(options.mayBeEmpty?.(name) ?? options.isFlux)) return { name };
   if (length === '#') return String(value?.length ?? 0);
   return OPERATORS[operator]?.(value ?? '', argument, options.maxLength) ?? {};

@@ -17,6 +17,7 @@ export interface Substitution {
   /** As in Flux, a name without a value is empty. */
   isFlux?: boolean;
   mayBeEmpty?: ExpandOptions['mayBeEmpty'];
+  isPartial?: boolean;
   /** The objects of these tools keep their text, since they are not applied. */
   leaveOut?: readonly Tool[] | undefined;
 }
@@ -62,6 +63,7 @@ function replaced(
     room,
     isFlux = false,
     mayBeEmpty,
+    isPartial,
     path,
     madeBy,
   }: Substitution & { path: string; madeBy: TextFile['madeBy'] },
@@ -80,7 +82,7 @@ function replaced(
     const value =
       reference === '$$'
         ? '$'
-        : expand(reference, variables, { isFlux, mayBeEmpty, maxLength: room.characters });
+        : expand(reference, variables, { isFlux, mayBeEmpty, isPartial, maxLength: room.characters });
     if (typeof value === 'string') {
       room.characters -= value.length;
       if (room.characters < 0)

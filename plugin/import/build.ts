@@ -1,5 +1,6 @@
 import type { KubeObject } from '../../api/object.ts';
 import type { Content } from '../../api/release.ts';
+import type { Imported } from '../../engine/import/imported.ts';
 import { canonicalJson } from '../../engine/objects/canonical.ts';
 import { Problems, RenderError } from '../../engine/objects/errors.ts';
 import { RENDER_LIMITS } from '../../engine/objects/limits.ts';
@@ -35,6 +36,8 @@ export interface Variables {
 export interface Built {
   /** If it cannot be built, those in its files. */
   objects: KubeObject[];
+  /** Applications that are not YAML once their variables are replaced. */
+  unreadable: Imported[];
   /** Why it cannot. */
   problem?: string;
   hasRemoteBases: boolean;
@@ -45,7 +48,13 @@ export interface Built {
 }
 
 export async function builtAt(root: string, content: Content, variables?: Variables): Promise<Built> {
-  const built: Built = { objects: [], hasRemoteBases: false, unknown: new Set(), needed: new Set() };
+  const built: Built = {
+    objects: [],
+    unreadable: [],
+    hasRemoteBases: false,
+    unknown: new Set(),
+    needed: new Set(),
+  };
   const prepare = (file: SourceFile): SourceFile => {
     const local = withoutRemoteBases(file);
     built.hasRemoteBases ||= local !== file;
@@ -67,6 +76,7 @@ export async function builtAt(root: string, content: Content, variables?: Variab
       ...built,
       objects: objectsIn(
         texts.map((text) => (variables === undefined ? text : filledIn(text, variables, built.unknown))),
+        built.unreadable,
       ),
     };
   } catch (error) {
@@ -106,13 +116,9 @@ function filledIn(
     unknown.add(name);
     return false;
   };
-  // The default of a variable counts only if nothing else can have a value for it.
-  const known = Object.assign(new Map(values), {
-    get: (name: string): string | undefined =>
-      values.get(name) ?? (areAll || leave(name) ? undefined : `\${${name}}`),
-  });
   const substitution = {
-    variables: known,
+    variables: values,
+    isPartial: !areAll,
     room: { characters: RENDER_LIMITS.text },
     isFlux: true,
     mayBeEmpty: leave,

@@ -4,10 +4,10 @@ import { groupOf, keyOf, keyString, type KubeObject } from '../../api/object.ts'
 import type { Content } from '../../api/release.ts';
 import { firstLines } from '../../api/text.ts';
 import { isApplication, notImported } from '../../engine/import/contained.ts';
-import { PARENT } from '../../engine/import/family.ts';
 import { Fields, type Finding } from '../../engine/import/fields.ts';
-import { importKustomization } from '../../engine/import/flux.ts';
+import { importKustomization, withoutLineBreaks } from '../../engine/import/flux.ts';
 import type { Foreign, Imported } from '../../engine/import/imported.ts';
+import { secretTextsOf } from '../../engine/import/secrets.ts';
 import { textAt } from '../../engine/objects/pointer.ts';
 import { isMap } from '../../engine/objects/value.ts';
 import { KUSTOMIZATION_NAMES } from '../../engine/render/kustomization.ts';
@@ -17,6 +17,7 @@ import { isA } from '../offline/diskTree.ts';
 import { type Built, builtAt, type Variables } from './build.ts';
 import type { Checkouts } from './checkouts.ts';
 import { inNamespaces } from './input.ts';
+import { childOf, nameOf, type Place, rootsOf } from './whole.ts';
 
 /** What one `-f` names. */
 export interface Input {
@@ -33,13 +34,6 @@ export interface Following {
   /** For objects that have none. */
   namespace: string | undefined;
   warn: (text: string) => void;
-}
-
-/** Where the content of a Kustomization is in the checkout. */
-interface Place {
-  root: string;
-  at: string;
-  content: Content;
 }
 
 /**
@@ -65,6 +59,8 @@ class Walk {
   readonly #waiting = new Set<Foreign>();
   /** The objects that are as in the input, by the folder that was given. */
   readonly #written = new Map<Foreign, string | undefined>();
+  /** Those of them in a whole repository, where they may be the base of an overlay. */
+  readonly #ofWhole = new Set<Foreign>();
   readonly #done = new Set<string>();
   /** The names of the variables that any Kustomization gets from a ConfigMap. */
   readonly #names = new Set<string>();
@@ -90,16 +86,16 @@ class Walk {
     this.#all = this.#all.concat(first);
     for (const one of first) this.#written.set(one, top);
     const places = new Map(first.filter(isKustomization).map((one) => [one, this.#placeOf(one)] as const));
-    // Such a folder may have several clusters, which would overwrite each other.
     const isWhole =
       top !== undefined &&
       !isBuilt &&
       places.values().every((place) => place?.at.startsWith(`${top}/`) ?? true);
-    if (isWhole) adoptByFolder(first, places);
+    const roots = isWhole ? await rootsOf(first, places) : [...places.keys()];
+    if (isWhole) for (const one of first) this.#ofWhole.add(one);
     // The Kustomization of the folder itself comes first: it changes the others.
     const inOrder = [...places].toSorted(([, a], [, b]) => Number(b?.at === top) - Number(a?.at === top));
     for (const [one] of inOrder)
-      if (!isWhole && one.object.metadata.uid === undefined) this.#waiting.add(one);
+      if (roots.includes(one) && one.object.metadata.uid === undefined) this.#waiting.add(one);
   }
 
   /**
@@ -134,7 +130,20 @@ class Walk {
           why,
         },
       ];
-    return { all: this.#all.map((one) => withVariables(one, this.#following.given)), unbuilt: this.#unbuilt };
+    const made = [
+      ...this.#all.filter((one) => !this.#written.has(one)),
+      ...this.#unbuilt.map(({ from }) => from),
+    ];
+    const names = new Set(made.map(({ object }) => nameOf(object)));
+    const isBase = (one: Foreign): boolean =>
+      this.#ofWhole.has(one) &&
+      isApplication('Flux', keyOf(one.object)) &&
+      !this.#done.has(idOf(one)) &&
+      names.has(nameOf(one.object));
+    return {
+      all: this.#all.filter((one) => !isBase(one)).map((one) => withVariables(one, this.#following.given)),
+      unbuilt: this.#unbuilt,
+    };
   }
 
   #take(parent: Foreign, { at }: Place, built: Built, variables: Variables | undefined): void {
@@ -149,10 +158,14 @@ class Walk {
         if (isApplication('Flux', key)) this.#unbuilt.push(notImported(key, why, file));
       return;
     }
+    this.#unbuilt.push(...built.unreadable);
+    const secretTexts = [...(parent.secretTexts ?? []), ...secretTextsOf(variables?.values ?? new Map())];
     const found = objects.map((object) => ({
       object: childOf(parent.object, object),
       file,
-      ...(variables && { unknownVariables: unknown }),
+      secretTexts,
+      // Without postBuild, a reference is only text, unless a webhook adds the variables that others have.
+      unknownVariables: variables === undefined ? this.#names : unknown,
     }));
     const made = inNamespaces(found, this.#following.namespace);
     const byId = new Map(made.map((one) => [idOf(one), one]));
@@ -225,22 +238,6 @@ function isKustomization({ object: { apiVersion, kind } }: Foreign): boolean {
   return groupOf(apiVersion) === 'kustomize.toolkit.fluxcd.io' && kind === 'Kustomization';
 }
 
-function childOf({ metadata: { name, namespace = '' } }: KubeObject, object: KubeObject): KubeObject {
-  const labels = { ...object.metadata.labels, [PARENT.name]: name, [PARENT.namespace]: namespace };
-  return { ...object, metadata: { ...object.metadata, labels } };
-}
-
-/** Without a build, an object belongs to the Kustomization of the closest folder. */
-function adoptByFolder(all: readonly Foreign[], places: ReadonlyMap<Foreign, Place | undefined>): void {
-  const deepestFirst = [...places].toSorted(([, a], [, b]) => (b?.at.length ?? 0) - (a?.at.length ?? 0));
-  for (const one of all) {
-    const [parent] =
-      deepestFirst.find(([, place]) => place !== undefined && resolve(one.file).startsWith(`${place.at}/`)) ??
-      [];
-    if (parent !== undefined) one.object = childOf(parent.object, one.object);
-  }
-}
-
 function findingsOf(
   { problem, hasRemoteBases, needed }: Built,
   variables: Variables | undefined,
@@ -283,7 +280,9 @@ function variablesOf(
   given: Following['given'],
 ): Variables | undefined {
   const { variables = {}, variablesFrom = [] } = content;
-  const all = new Map([given, ...maps.map(dataOf), variables].flatMap((data) => Object.entries(data)));
+  const all = new Map(
+    [given, ...maps.map(dataOf), variables].flatMap((data) => Object.entries(withoutLineBreaks(data) ?? {})),
+  );
   const values = new Map([...all].filter(([, value]) => !value.includes(CIPHERTEXT)));
   const areAll =
     maps.length === variablesFrom.length &&

@@ -1,8 +1,8 @@
 import pMap from 'p-map';
 import { count } from '../../api/text.ts';
-import { validate } from '../../api/validation/validate.ts';
+import { reviewObject } from '../../engine/admission/reviewObject.ts';
 import { importHelm } from '../../engine/import/helm.ts';
-import { Fields } from '../../engine/import/fields.ts';
+import { Fields, type Finding } from '../../engine/import/fields.ts';
 import { importAll } from '../../engine/import/importAll.ts';
 import { withContained } from '../../engine/import/contained.ts';
 import { withoutSecrets } from '../../engine/import/secrets.ts';
@@ -167,20 +167,19 @@ function verifyCommand({ flags, name }: Invocation): Step {
   return ['kubectl', 'convoy', 'import', ...(name === undefined ? files : [name]), ...set, '--verify'];
 }
 
-/** @returns the same object if the schema accepts the Release */
+/** @returns the same object if the webhook accepts the Release */
 async function validated(one: Imported): Promise<Imported> {
   const object = one.release ?? one.made;
-  const problems = object === undefined ? [] : await validate(object);
+  const { problems = [] } = (object && (await reviewObject(object, object.metadata.namespace ?? ''))) ?? {};
   if (problems.length === 0) return one;
   return {
     ...one,
     findings: [
       ...one.findings,
-      ...problems.map(({ path, message }) => ({
-        field: `${path} of the ${object?.kind ?? ''}`,
-        fate: 'edit' as const,
-        why: message,
-      })),
+      ...problems.map((problem): Finding => {
+        const [, path = 'spec', why = problem] = /^(\S+): (.*)$/s.exec(problem) ?? [];
+        return { field: `${path} of the ${object?.kind ?? ''}`, fate: 'edit', why };
+      }),
     ],
   };
 }

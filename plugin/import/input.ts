@@ -47,7 +47,12 @@ export function inNamespaces(found: readonly Foreign[], namespace: string | unde
       (file === '' ? undefined : inherited(file, found)) ??
       namespace ??
       standard;
-    return { ...one, object: { ...object, metadata: { ...object.metadata, namespace: placed } } };
+    const hasOwnNamespace = object.metadata.namespace !== undefined;
+    return {
+      ...one,
+      hasOwnNamespace,
+      object: { ...object, metadata: { ...object.metadata, namespace: placed } },
+    };
   });
 }
 

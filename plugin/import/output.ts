@@ -123,6 +123,9 @@ function handover(all: readonly Imported[], verify: Step): string[] {
     `To hand the objects over without deleting one, save this output as ${FILE}, and make the edits that it names.`,
     `A Release acts as a ServiceAccount of its namespace, by default ${DEFAULTS.serviceAccountName}, which needs the rights for its objects (docs/operation/tenancy.md).`,
     'A private repository needs a Secret in secretRef.',
+    ...(lines.some((line) => line.includes('--context=CONTEXT_OF_'))
+      ? ['Replace CONTEXT_OF_NAME with the kubectl context of the Cluster NAME.']
+      : []),
     ...lines,
     ...(hasFlux
       ? [

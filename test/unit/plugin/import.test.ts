@@ -337,3 +337,103 @@ test('An Application of Applications leaves them out, and those that are not in 
   expect((await render('web')).objects.map(({ kind }) => kind)).toEqual(['ConfigMap']);
   expect(summary).toBe('1 Release: 1 ready, 0 to edit; 1 not imported');
 });
+
+test('A secret variable is also hidden where a HelmRelease uses it', async () => {
+  const patch = `postRenderers: [{kustomize: {patches: [{target: {kind: A}, patch: '[{op: add, path: /a, value: "-p\${DB_PASSWORD}"}]'}]}}]`;
+  const { stdout, releases } = await imported({
+    'cluster/all.yaml': ks('apps', 'postBuild: {substitute: {DB_PASSWORD: hunter2}}'),
+    'apps/web.yaml': hr('web', `values: {a: 1, args: ["-p\${DB_PASSWORD}"]}, ${patch}`),
+  });
+  expect(stdout).not.toContain('hunter2');
+  expect(releases.get('web')?.spec.content?.helm).toMatchObject({
+    values: { a: 1 },
+    valuesFrom: [{ name: 'web-secret-values' }],
+  });
+});
+
+test.for([
+  ['a.example\\n', '2 Releases: 2 ready, 0 to edit; 0 not imported'],
+  ['a: b: c', '1 Release: 1 ready, 0 to edit; 1 not imported'],
+])('A HelmRelease with the variable "%s" of a ConfigMap is imported or counted', async ([host, counts]) => {
+  const { summary } = await imported({
+    'cluster/all.yaml':
+      ks('apps', 'postBuild: {substituteFrom: [{kind: ConfigMap, name: a}]}') + map('a', `HOST: "${host}"`),
+    'apps/web.yaml': hr('web', 'values: {host: "https://${HOST}/a"}'),
+  });
+  expect(summary).toBe(counts);
+});
+
+test.for(['${A:0:2}', '${#A}', '${A/./-}', '${A:=b}'])(
+  'The expression %s stays as it is if a Secret may have its variable',
+  async (host) => {
+    const { releases, summary } = await imported({
+      'cluster/all.yaml': ks('apps', 'postBuild: {substituteFrom: [{kind: Secret, name: a}]}'),
+      'apps/web.yaml': hr('web', `values: {host: "${host}"}`),
+    });
+    expect(releases.get('web')?.spec.content?.helm?.values).toEqual({ host });
+    expect(summary).toContain('1 to edit');
+  },
+);
+
+test.for([
+  ['', 0],
+  ['postBuild: {substituteFrom: [{kind: ConfigMap, name: a}]}', 1],
+] as const)('Without postBuild, only the variables of others need an edit: %s', async ([other, edits]) => {
+  const files = { 'cluster/all.yaml': ks('apps') + ks('other', other) + map('a', 'HOST: a') };
+  const { summary } = await imported({ ...files, ...WITH_HOST, 'other/a.yaml': map('b') });
+  expect(summary).toContain(`${edits} to edit`);
+});
+
+const PATCHES = [hr('web', 'values: {a: patched}'), map('a', 'b: patched')];
+
+test.for([
+  `patches: [{patch: ${JSON.stringify(PATCHES.join(''))}}]`,
+  `validation: client, patchesStrategicMerge: ${JSON.stringify(parseAllDocuments(PATCHES.join('')))}`,
+])('Patches for a HelmRelease and for another object both take effect: %#', async (patches) => {
+  const { releases, render, summary } = await imported({
+    'cluster/all.yaml': ks('apps', patches),
+    'apps/all.yaml': hr('web') + map('a', 'b: c'),
+  });
+  expect(summary).toContain('2 ready');
+  expect(releases.get('web')?.spec.content?.helm?.values).toEqual({ a: 'patched' });
+  expect((await render('apps')).objects).toMatchObject([{ data: { b: 'patched' } }]);
+});
+
+const WHOLE = {
+  'cluster/a/all.yaml': ks('apps').replace('./apps', './cluster/overlay'),
+  'cluster/overlay/kustomization.yaml': `resources: [../base]
+namespace: production
+patches: [{target: {kind: HelmRelease}, patch: "- {op: add, path: /spec/values, value: {a: 1}}"}]`,
+  'cluster/base/kustomization.yaml': 'resources: [web.yaml]',
+  'cluster/base/web.yaml': hr('web').replace(REPO, REPO.replace('}', ', namespace: flux-system}')),
+};
+
+test('In a whole repository, a HelmRelease is as its overlay makes it, and one that nothing applies is as written', async () => {
+  const { summary, releases } = await imported({ ...WHOLE, 'cluster/unused/a.yaml': hr('unused') });
+  expect(summary).toBe('3 Releases: 3 ready, 0 to edit; 0 not imported');
+  expect(releases.get('web')).toMatchObject({
+    metadata: { namespace: 'production' },
+    spec: { content: { helm: { values: { a: 1 } } } },
+  });
+});
+
+test('With several clusters, a HelmRelease that an overlay changes needs an edit', async () => {
+  const { stderr } = await imported({ ...WHOLE, 'cluster/b/all.yaml': WHOLE['cluster/a/all.yaml'] });
+  expect(stderr).toMatch(
+    /HelmRelease web .*needs an edit: .*the Kustomization of cluster\/overlay changes it/,
+  );
+});
+
+test('A Release that the webhook would reject needs an edit', async () => {
+  const rule = 'healthCheckExprs: [{apiVersion: a.example/v1, kind: A, current: "status.a =="}]';
+  const { stderr } = await imported({ 'cluster/all.yaml': ks('apps', rule), 'apps/a.yaml': map('a') });
+  expect(stderr).toMatch(/needs an edit: .*rules\[0\].*syntax error/);
+});
+
+test('A source is not taken from another namespace without a word', async () => {
+  const { summary } = await imported({
+    'cluster/all.yaml': ks('apps').replace(REPO, REPO.replace('}', ', namespace: other}')),
+    'apps/a.yaml': map('a'),
+  });
+  expect(summary).toContain('1 to edit');
+});

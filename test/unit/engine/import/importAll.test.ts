@@ -202,3 +202,58 @@ test('A HelmRelease does not inherit a dependency on its own name', () => {
   const { release } = all.find(({ from }) => from.object.kind === 'HelmRelease') ?? {};
   expect([release?.metadata.name, release?.spec.syncPolicy?.dependsOn]).toEqual(['web', undefined]);
 });
+
+test("The steps for Helm's records address the cluster of the HelmRelease", () => {
+  const spec = 'kubeConfig: {secretRef: {name: edge}}, storageNamespace: a, targetNamespace: b';
+  const { prepare = [], finish = [], stop = [] } = imported(flux('HelmRelease', spec))[0]?.steps ?? {};
+  const commands = [...prepare, ...finish].flatMap((step) => step.join(' ').split(' | '));
+  expect(commands).toHaveLength(5);
+  for (const command of commands) expect(command).toMatch(/^kubectl --context=CONTEXT_OF_edge /);
+  expect(stop.flat().join(' ')).not.toContain('--context');
+});
+
+test.each([
+  ['install: {crds: Skip}', false],
+  ['install: {crds: Skip}, upgrade: {crds: Skip}', false],
+  ['install: {crds: Skip}, upgrade: {crds: CreateReplace}', undefined],
+])('With %s, includeCRDs is %s', (spec, expected) => {
+  expect(imported(flux('HelmRelease', spec))[0]?.release?.spec.content?.helm?.includeCRDs).toBe(expected);
+});
+
+test('patchesStrategicMerge runs before patches, as in kustomize', () => {
+  const spec = 'postRenderers: [{kustomize: {patches: [{patch: b}], patchesStrategicMerge: [{a: 1}]}}]';
+  expect(imported(flux('HelmRelease', spec))[0]?.release?.spec.content?.helm?.postRenderers).toEqual([
+    { patches: [{ patch: '{"a":1}' }, { patch: 'b' }] },
+  ]);
+});
+
+test('An object that is in progress for Flux has not failed', () => {
+  const spec =
+    'healthCheckExprs: [{apiVersion: a/v1, kind: A, inProgress: "true", failed: "true", current: "false"}]';
+  const [rule] = imported(flux('Kustomization', spec))[0]?.release?.spec.healthAssessment?.rules ?? [];
+  expect(rule?.degraded).toBe('!(true) && (true)');
+});
+
+test('A HelmChart in another namespace is replaced with its chart', () => {
+  const [one] = imported(`
+{apiVersion: helm.toolkit.fluxcd.io/v2, kind: HelmRelease, metadata: {name: a, namespace: b}, spec: {chartRef: {kind: HelmChart, name: a, namespace: c}}}
+---
+{apiVersion: source.toolkit.fluxcd.io/v1, kind: HelmChart, metadata: {name: a, namespace: c}, spec: {chart: shop, version: 1.x, sourceRef: {kind: HelmRepository, name: a}}}
+---
+{apiVersion: source.toolkit.fluxcd.io/v1, kind: HelmRepository, metadata: {name: a, namespace: c}, spec: {url: "https://charts.example"}}`);
+  expect(one?.release?.spec.source).toEqual({
+    chart: { url: 'https://charts.example', name: 'shop', semver: '1.x' },
+  });
+});
+
+test.each([
+  ['upgrade: {remediation: {retries: -1}}', 'spec.upgrade.remediation.retries'],
+  [
+    'driftDetection: {ignore: [{paths: [""], target: {kind: Secret}}]}',
+    'spec.driftDetection.ignore[0].paths',
+  ],
+])('A HelmRelease with %s is valid, and differs', async (spec, field) => {
+  const all = imported(flux('HelmRelease', spec));
+  expect(all.flatMap(lossesOf).join('\n')).toContain(`differs: ${field}: `);
+  expect(await validate(all[0]?.release)).toEqual([]);
+});
