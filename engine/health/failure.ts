@@ -29,11 +29,15 @@ const CERTAIN = new Set([
 /** Nouns that also name settings, as in `FailureDomains` and `ErrorPages`. In a name they only count at its end. */
 const ALSO_SETTINGS = new Set(['crash', 'error', 'errors', 'fail', 'failure', 'timeout']);
 
+/** Strimzi stays Ready if it does not carry out a change of the spec. */
+const REFUSED_CHANGE = /^Reverting |changes which are not allowed/;
+
 /**
  * Returns the state if the reason of a condition reports a failure or a partial result beyond doubt, so that it counts whatever other
  * conditions say. The message is read if there is no reason, or if the reason is only a warning.
  */
-export function reportedBy({ status, reason, message }: ObjectCondition): HealthState | undefined {
+export function reportedBy({ type, status, reason, message }: ObjectCondition): HealthState | undefined {
+  if (type === 'Warning' && status === 'True' && REFUSED_CHANGE.test(message)) return 'Degraded';
   if (isPartial(reason)) return meaningOf(reason);
   const readsMessage = reason === '' ? status === 'False' : reason.endsWith('Warning');
   const isFailed =

@@ -52,10 +52,19 @@ export function unobservedByOwn(
   required: boolean,
 ): Assessment | undefined {
   if (required) return unobserved(subject, required);
+  if (lagsBehindWorkload(object))
+    return progressing('its controller has not processed the change of its workloadRef yet');
   const own = ownGeneration(subject);
   if (own !== undefined) return outdated(subject.generation, own);
   const observed = conditionGenerations(object);
   return observed.length === 0 ? undefined : outdated(subject.generation, Math.max(...observed));
+}
+
+/** A Rollout of Argo can take its pods from a Deployment, whose generation it tracks too. */
+function lagsBehindWorkload(object: KubeObject): boolean {
+  const wanted = valueAt(object, '/metadata/annotations/rollout.argoproj.io~1workload-generation');
+  const observed = valueAt(object, '/status/workloadObservedGeneration');
+  return typeof wanted === 'string' && typeof observed === 'string' && wanted !== observed;
 }
 
 /** Whether the status or one of its conditions contains an observed generation. */

@@ -55,7 +55,12 @@ function addressesOf(status: Fields): string[] {
 }
 
 export const persistentVolumeClaim = byPhase({
-  Bound: ({ spec }) => healthy(phrases('bound', spec.text('volumeName'))),
+  Bound: ({ spec, status, now }) => {
+    // A resize that has not failed may wait for a pod of a later wave.
+    const failed = conditionsOf(status).find((one) => one.type.endsWith('Error') && isTrue(one));
+    if (failed !== undefined) return degradedAfter(explain(failed), failed.since, now);
+    return healthy(phrases('bound', spec.text('volumeName')));
+  },
   // With late binding, a claim stays Pending until a pod uses it, and that pod may be in a later wave.
   Pending: ({ spec, facts }) =>
     facts.lateBinding?.has(spec.text('storageClassName')) === true

@@ -135,7 +135,8 @@ function stateOf(
 
 /** A condition of type Scheduled is fulfilled, while an object in the phase Scheduled has yet to start. */
 function meaningOfType(type: string): HealthState | undefined {
-  if (namesFailure(type)) return 'Degraded';
+  // KEDA falls back to a fixed number of pods when a trigger fails.
+  if (namesFailure(type) || type === 'Fallback') return 'Degraded';
   return type.endsWith('Scheduled') ? 'Healthy' : meaningOf(type);
 }
 

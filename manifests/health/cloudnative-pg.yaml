@@ -6,8 +6,8 @@ metadata:
   labels: { convoy.kumodo.io/rules: default }
 spec:
   rules:
-    # Healthy: its phase is healthy, it is Ready and all instances are ready. A hibernated one is Healthy, with
-    #  a message.
+    # Healthy: its phase is healthy, it is Ready, all instances are ready, and archiving does not fail. A hibernated
+    #  one is Healthy, with a message.
     # Source: checked against cloudnative-pg/cloudnative-pg at a95a534 (2026-08-21): api/v1/cluster_types.go,
     #  internal/controller/cluster_controller.go, pkg/reconciler/hibernation/status.go.
     - target: { group: postgresql.cnpg.io, kind: Cluster }
@@ -15,6 +15,8 @@ spec:
         has(status.phase)
         && (status.phase in ['Failing over', 'Invalid cluster definition', 'Unable to create required cluster objects', 'Cluster has incomplete or invalid image catalog']
         || status.phase.startsWith('Cluster cannot ') || status.phase.contains('unrecoverable'))
+        || has(status.conditions) && status.conditions.exists(c, c.type == 'ContinuousArchiving' && c.status == 'False')
+        && !status.conditions.exists(c, c.type == 'cnpg.io/hibernation')
       progressing: >-
         has(status.conditions) && status.conditions.exists(c, c.type == 'cnpg.io/hibernation'
         && c.status == 'False') || !(has(status.conditions)
@@ -30,5 +32,9 @@ spec:
         && c.status == 'True') ? 'hibernated' : has(status.conditions)
         && status.conditions.exists(c, c.type == 'cnpg.io/hibernation' && c.status == 'False')
         && has(status.phase) && status.phase == 'Cluster in healthy state' ? 'hibernation has begun'
+        : has(status.conditions) && has(status.phase) && status.phase == 'Cluster in healthy state'
+        && status.conditions.exists(c, c.type == 'ContinuousArchiving' && c.status == 'False')
+        ? status.conditions.filter(c, c.type == 'ContinuousArchiving').map(c, 'archiving fails'
+        + (has(c.message) ? ': ' + c.message : ''))[0]
         : has(status.phase) ? status.phase + (has(status.phaseReason) && status.phaseReason != '' ? ': '
         + status.phaseReason : '') : 'no phase'

@@ -56,6 +56,26 @@ spec:
         || has(status.connectorStatus.tasks) && status.connectorStatus.tasks.exists(t, has(t.state)
         && t.state in ['UNASSIGNED', 'RESTARTING'])) ? 'the connector or a task does not run yet' : 'ready'
 
+    # Healthy: it is Ready or paused, and no task has failed. The condition Ready only covers the connectors.
+    # Source: checked against strimzi/strimzi-kafka-operator at 8541da1 (2026-08-22):
+    #  cluster-operator/src/main/java/io/strimzi/operator/cluster/operator/assembly/KafkaMirrorMaker2AssemblyOperator.java.
+    - target: { group: kafka.strimzi.io, kind: KafkaMirrorMaker2 }
+      degraded: >-
+        has(status.conditions) && status.conditions.exists(c, c.type == 'NotReady' && c.status == 'True'
+        && !(has(c.reason) && c.reason == 'Creating')) || has(status.connectors)
+        && status.connectors.exists(c, has(c.tasks) && c.tasks.exists(t, has(t.state) && t.state == 'FAILED'))
+      progressing: >-
+        !has(status.conditions)
+        || !status.conditions.exists(c, c.type in ['Ready', 'ReconciliationPaused'] && c.status == 'True')
+      healthy: >-
+        has(status.conditions)
+      message: >-
+        has(status.conditions) && status.conditions.exists(c, c.type == 'NotReady' && has(c.message))
+        ? status.conditions.filter(c, c.type == 'NotReady' && has(c.message))[0].message : has(status.connectors)
+        && status.connectors.exists(c, has(c.tasks) && c.tasks.exists(t, has(t.state) && t.state == 'FAILED'))
+        ? 'a task is FAILED' : has(status.conditions) && size(status.conditions) > 0
+        ? status.conditions.map(c, c.type)[size(status.conditions) - 1] : 'no condition'
+
     # Healthy: the rebalance is done, or it is a template, which never gets a status. A proposal that waits for
     #  approval is Progressing.
     # Source: checked against strimzi/strimzi-kafka-operator at 8541da1 (2026-08-22):

@@ -53,7 +53,15 @@ describe('CronJob', () => {
 });
 
 describe('PersistentVolumeClaim', () => {
+  const resized = (type: string, seconds = 600) => ({
+    status: { phase: 'Bound', conditions: [condition(type, 'True', { lastTransitionTime: ago(seconds) })] },
+  });
   decides('v1', 'PersistentVolumeClaim', [
+    ['a resize waits for its pod', resized('FileSystemResizePending'), 'Healthy', 'bound'],
+    ['a resize runs', resized('Resizing'), 'Healthy', 'bound'],
+    ['a resize has just failed', resized('NodeResizeError', 5), 'Progressing', 'NodeResizeError'],
+    ['a resize fails', resized('ControllerResizeError'), 'Degraded', 'ControllerResizeError'],
+    ['a change of its class fails', resized('ModifyVolumeError'), 'Degraded', 'ModifyVolumeError'],
     ['bound', { spec: { volumeName: 'pv-1' }, status: { phase: 'Bound' } }, 'Healthy', 'bound: pv-1'],
     ['pending', { status: { phase: 'Pending' } }, 'Progressing', 'waiting for a volume'],
     ['lost', { status: { phase: 'Lost' } }, 'Degraded', 'its volume no longer exists'],
