@@ -1,12 +1,12 @@
 import { FIELD_MANAGER } from '../api/group.ts';
 import type { KubeObject } from '../api/object.ts';
-import { withoutObstacles } from '../engine/drift/inTheWay.ts';
-import { managedFieldsOf } from '../engine/drift/mark.ts';
-import { REPAIR_MANAGER, takenOverAhead } from '../engine/drift/takeOver.ts';
+import { surroundingsOf, withoutObstacles } from '../engine/drift/inTheWay.ts';
+import { type ManagedFields, managedFieldsOf } from '../engine/drift/mark.ts';
+import { REPAIR_MANAGER, takenOverAhead, withEditsTaken } from '../engine/drift/takeOver.ts';
 import { sameJson } from '../engine/objects/value.ts';
 import { immutableFields } from '../kube/refusal.ts';
 import type { ApiResource } from '../kube/resource.ts';
-import { ApiError, isAlreadyExists, isInvalid, isTypedPatchError } from '../kube/transport/errors.ts';
+import { ApiError, isAlreadyExists, isInvalid, isTypedPatchError, unless } from '../kube/transport/errors.ts';
 import type { TargetCluster } from './cluster.ts';
 import { applyObject, liveOf, type Sendable, type SendOptions, type Sent } from './object.ts';
 import { takeOverPatch } from './takeOver.ts';
@@ -25,43 +25,87 @@ export async function applyOrRepair(
     return await applyObject(cluster, sendable, options);
   } catch (error) {
     if (!(error instanceof ApiError) || !(isOfMerge(error) || isOfOldVersion(error))) throw error;
-    const { dryRun = false, signal } = options;
-    const { resource, live } = await liveOf(cluster, sendable.object, signal);
+    const { resource, live } = await liveOf(cluster, sendable.object, options.signal);
     if (live === undefined || live.metadata.deletionTimestamp !== undefined) throw error;
-    const takeOver = isOfMerge(error) ? earlyTakeOver(live, sendable) : undefined;
-    const changes = takeOver ?? repairOf(live, sendable.object, error);
-    if (changes.length === 0) throw error;
-    const patch = [
-      { op: 'replace', path: '/metadata/resourceVersion', value: live.metadata.resourceVersion },
-      ...changes,
-    ];
-    try {
-      await proveCreatable(cluster, resource, sendable, signal);
-      await cluster.client.patch(
-        resource,
-        live.metadata,
-        { type: 'json', patch },
-        { fieldManager: REPAIR_MANAGER, dryRun, signal },
-      );
-    } catch (other) {
-      // The first answer is about what the user has written.
-      throw other instanceof ApiError && other.status < 500 && other.status !== 409 ? error : other;
+    for (const repair of repairsOf(live, sendable, error)) {
+      if (!(await isRepaired(cluster, { resource, live, sendable }, repair, options))) continue;
+      if (options.dryRun === true) return { object: live, resource, created: false, isRepaired: true };
+      const send = repair.isTakeOver ? applyOrRepair : applyObject;
+      return { ...(await send(cluster, sendable, options)), isRepaired: true };
     }
-    if (dryRun) return { object: live, resource, created: false, isRepaired: true };
-    const send = takeOver === undefined ? applyObject : applyOrRepair;
-    return { ...(await send(cluster, sendable, options)), isRepaired: true };
+    // The first answer is about what the user has written.
+    throw error;
   }
 }
 
-function isOfMerge(error: ApiError): boolean {
-  const isInvalidMerge = error.serverMessage.includes('duplicate nodePort') || isInvalid(error);
-  return isInvalidMerge && immutableFields(error).length === 0;
+interface Repair {
+  /** A JSON patch. */
+  changes: object[];
+  /** It only gives fields to Convoy, so that the next apply removes them. */
+  isTakeOver: boolean;
 }
 
-/** An adoption removes the fields of the previous tool with a second apply. If they are in the way, the first one has to. */
-function earlyTakeOver(live: KubeObject, { object, isFilled }: Sendable): object[] | undefined {
-  const owners = takenOverAhead(live, { manager: FIELD_MANAGER, apiVersion: object.apiVersion }, isFilled);
-  return owners && takeOverPatch(live, owners);
+/**
+ * What may help, in the order to try it. An adoption removes the fields of the previous tool with a second apply: if they are in the
+ * way, the first one has to.
+ */
+function repairsOf(live: KubeObject, { object, isFilled }: Sendable, error: ApiError): Repair[] {
+  const takeOver = (owners: ManagedFields[] | undefined): Repair => ({
+    changes: owners !== undefined && isOfMerge(error) ? takeOverPatch(live, owners) : [],
+    isTakeOver: true,
+  });
+  return [
+    takeOver(takenOverAhead(live, { manager: FIELD_MANAGER, apiVersion: object.apiVersion }, isFilled)),
+    { changes: repairOf(live, object, error), isTakeOver: false },
+    takeOver(withEditsTaken(live, FIELD_MANAGER, surroundingsOf(object, error.details?.causes ?? []))),
+  ].filter(({ changes }) => changes.length > 0);
+}
+
+/** Sends a repair, unless the manifest would be rejected after it all the same. */
+async function isRepaired(
+  cluster: TargetCluster,
+  { resource, live, sendable }: { resource: ApiResource; live: KubeObject; sendable: Sendable },
+  { changes, isTakeOver }: Repair,
+  { dryRun = false, signal }: SendOptions,
+): Promise<boolean> {
+  const patch = (operations: object[], isTest: boolean): Promise<unknown> =>
+    cluster.client.patch(
+      resource,
+      live.metadata,
+      { type: 'json', patch: operations },
+      { fieldManager: REPAIR_MANAGER, dryRun: isTest, signal },
+    );
+  try {
+    await proveCreatable(cluster, resource, sendable, signal);
+    if (isTakeOver) await patch(replacementOf(live, sendable.object), true).catch(unless(repeatsNodePort));
+    await patch(
+      [
+        { op: 'replace', path: '/metadata/resourceVersion', value: live.metadata.resourceVersion },
+        ...changes,
+      ],
+      dryRun,
+    );
+    return true;
+  } catch (error) {
+    if (error instanceof ApiError && error.status < 500 && error.status !== 409) return false;
+    throw error;
+  }
+}
+
+/** A JSON patch that leaves nothing but the manifest, besides metadata and status. */
+function replacementOf(live: KubeObject, manifest: KubeObject): object[] {
+  return Object.keys({ ...live, ...manifest })
+    .filter((field) => field !== 'metadata' && field !== 'status')
+    .map((field) => ({ op: 'add', path: `/${field}`, value: manifest[field] ?? null }));
+}
+
+function isOfMerge(error: ApiError): boolean {
+  return (isInvalid(error) || repeatsNodePort(error)) && immutableFields(error).length === 0;
+}
+
+/** The Service is valid, but the API server has given a new port the node port of an old one with its name. */
+function repeatsNodePort(error: unknown): boolean {
+  return error instanceof ApiError && error.serverMessage.includes('duplicate nodePort');
 }
 
 /** The API server compares fields in the version of each manager, whose schema may lack those of a newer one. */

@@ -1,8 +1,9 @@
 import { UPDATE_POLICY, type UpdatePolicy } from '../api/annotations.ts';
 import { FIELD_MANAGER } from '../api/group.ts';
 import { keyOf, groupKindOf, type KubeObject } from '../api/object.ts';
-import { isHeadless, wantsAddress } from '../engine/drift/leftovers.ts';
+import { isHeadless, mayKeepLeftovers, wantsAddress } from '../engine/drift/leftovers.ts';
 import { keptBy } from '../engine/objects/helmAnnotations.ts';
+import { sameJson } from '../engine/objects/value.ts';
 import type { PlannedObject } from '../engine/plan/plan.ts';
 import { findLive } from '../kube/find.ts';
 import { immutableFields } from '../kube/refusal.ts';
@@ -220,7 +221,12 @@ async function sendBody(
     return sent;
   }
   const isHandedOver = await takeOverFields(cluster.client, sent, signal);
-  return isHandedOver ? { ...sent, ...(await send(cluster, sendable, options)) } : sent;
+  // What the previous tool has left over is Convoy's own now.
+  const own = mayKeepLeftovers(planned.object)
+    ? { ...sendable, ...(await withoutYielded(cluster, planned, body, { ...options, isChange: true })) }
+    : sendable;
+  const isDone = !isHandedOver && sameJson(own.object, sendable.object);
+  return isDone ? sent : { ...sent, ...(await send(cluster, own, options)) };
 }
 
 /** Changes that Kubernetes cannot undo, and with which the earlier version runs all the same. */

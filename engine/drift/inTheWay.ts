@@ -1,3 +1,4 @@
+import { valueAt } from '../objects/pointer.ts';
 import { isMap, sameJson, omit } from '../objects/value.ts';
 
 /** A field that the API server rejects, such as `spec.ports[1].name`. */
@@ -18,6 +19,17 @@ export function withoutObstacles(live: object, manifest: object, causes: readonl
     return clear(object, manifest, path, { isDuplicate: reason === 'FieldValueDuplicate', depth: 0 });
   }, live);
   return sameJson(cleared, live) ? undefined : cleared;
+}
+
+/** For each rejected field, the path of the smallest list or map in which another field may contradict it. */
+export function surroundingsOf(manifest: object, causes: readonly Cause[]): string[][] {
+  return causes
+    .map(({ field = '' }) => {
+      const path = field.replace(/\[.*/s, '').split('.');
+      const isWhole = field.includes('[') || isMap(valueAt(manifest, `/${path.join('/')}`));
+      return isWhole ? path : path.slice(0, -1);
+    })
+    .filter(([first = 'metadata']) => first !== 'metadata' && first !== 'status');
 }
 
 interface Descent {

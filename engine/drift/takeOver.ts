@@ -85,6 +85,30 @@ export function takenOverAhead(
   return takenOver({ ...live, metadata }, manager, sparesKubectl);
 }
 
+/** Moves the fields below some paths that were set with kubectl to the manager. @returns undefined if there are none */
+export function withEditsTaken(
+  live: KubeObject,
+  manager: string,
+  paths: readonly (readonly string[])[],
+): ManagedFields[] | undefined {
+  const entries = managedFieldsOf(live);
+  const own = entries.find((entry) => isOwn(entry, manager));
+  const edits = entries
+    .filter((entry) => isByHand(entry) && entry.apiVersion === own?.apiVersion)
+    .flatMap(({ fieldsV1 = {} }) => paths.flatMap((path) => partAt(fieldsV1, path) ?? []));
+  if (own === undefined || edits.length === 0) return undefined;
+  const fieldsV1 = edits.reduce(union, own.fieldsV1 ?? {});
+  const managedFields = entries.map((entry) => (entry === own ? { ...own, fieldsV1 } : entry));
+  return withoutShared({ ...live, metadata: { ...live.metadata, managedFields } }, manager);
+}
+
+function partAt(set: FieldSet, [field, ...rest]: readonly string[]): FieldSet | undefined {
+  if (field === undefined) return set;
+  const below = set[`f:${field}`];
+  const part = below && partAt(below, rest);
+  return part && { [`f:${field}`]: part };
+}
+
 /** The fields that stay with a predecessor. A finalizer is a promise to someone else, and replicas may be an autoscaler's. */
 function restOf(entry: ManagedFields): ManagedFields[] {
   const isTool = predecessorOf(entry)?.fields === 'manifest';

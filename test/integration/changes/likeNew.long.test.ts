@@ -25,23 +25,43 @@ const KEPT: Readonly<Record<string, RegExp>> = {
   'a Job': /"completions":1,/g,
 };
 
-/** The first apply of an adoption makes it immutable, so the second one cannot remove a key. */
-const OPEN = /^adopted \{data: \{b: Yg==\}\} to \{immutable: true/;
+/** Changes that Convoy reports as rejected, although it should make them. */
+const OPEN = [
+  // The first apply of an adoption makes it immutable, so the second one cannot remove a key.
+  /^of \w+ \{data: \{b: Yg==\}\} to \{immutable: true.* is rejected/,
+  // The rejected field is not beside the edit.
+  /^edited \{binaryData: .* is rejected/,
+  // The API server does not say that the scopes are immutable while they are invalid.
+  /^of \w+ \{hard: .*BestEffort\]\} to \{hard: \{replicationcontrollers.* is not recreated/,
+];
+
+type Subject = Awaited<ReturnType<typeof subject>>;
+
+/** How the object comes to be as `from` says. False if that is not possible. */
+const HISTORIES: Record<string, (live: Subject, from: Variant, to: Variant) => Promise<boolean>> = {
+  applied: async (live, from) => (await live.apply(from.object)) === undefined,
+  'of Helm': (live, from) => live.createAsHelm(from.object),
+  'of Flux': (live, from) => live.applyAsFlux(from.object),
+  edited: async (live, from, to) =>
+    (await live.apply(to.object)) === undefined && (await live.editByHand(from.object)),
+};
 
 interface Change {
+  history: string;
   from: Variant;
   to: Variant;
-  isAdopted: boolean;
 }
 
-async function faultOf({ from, to, isAdopted }: Change, isAsWanted: (got?: string) => boolean) {
+async function faultOf({ history, from, to }: Change, isAsWanted: (got?: string) => boolean) {
   const live = await another(from.object);
   try {
-    const first = await (isAdopted ? live.createAsHelm(from.object) : live.apply(from.object));
-    if (first !== undefined) return `is not created: ${first}`;
+    if (!(await HISTORIES[history]?.(live, from, to)))
+      return history === 'applied' ? 'is not created' : undefined;
     const isUpdate = isAsWanted(await live.replaced(to.sent));
     const refusal = await live.apply(to.object);
     if (refusal !== undefined && isUpdate) return `is rejected: ${refusal}`;
+    // Fields that were added by hand stay.
+    if (history === 'edited') return undefined;
     const again = refusal === undefined ? undefined : await live.apply(to.object, 'Recreate');
     if (again !== undefined) return `is not recreated: ${again}`;
     const got = await live.read();
@@ -64,12 +84,14 @@ test.each(FAMILIES)(
       await fresh.remove();
       const judge = async (change: Change) => {
         const fault = await faultOf(change, (got) => comparable(got) === wanted);
-        const how = change.isAdopted ? 'adopted' : 'applied';
-        if (fault !== undefined) faults.push(`${how} {${change.from.text}} to {${to.text}} ${fault}`);
+        if (fault !== undefined)
+          faults.push(`${change.history} {${change.from.text}} to {${to.text}} ${fault}`);
       };
-      const changes = variants.flatMap((from) => [false, true].map((isAdopted) => ({ from, to, isAdopted })));
+      const changes = variants.flatMap((from) =>
+        Object.keys(HISTORIES).map((history) => ({ history, from, to })),
+      );
       await pMap(changes, judge, { concurrency: 8 });
     }
-    expect(faults.filter((fault) => !OPEN.test(fault))).toEqual([]);
+    expect(faults.filter((fault) => !OPEN.some((known) => known.test(fault)))).toEqual([]);
   },
 );

@@ -7,7 +7,7 @@ import { sendObject } from '../../../apply/updatePolicy.ts';
 import { objectsOfPlan, planOf } from '../../../engine/plan/plan.ts';
 import { runRender } from '../../../engine/render/job.ts';
 import { releaseRenderOf, renderJobOf, scopesOf } from '../../../engine/render/releaseRender.ts';
-import { isConflict } from '../../../kube/transport/errors.ts';
+import { isConflict, isTypedPatchError, unless } from '../../../kube/transport/errors.ts';
 import type { ApiAccess } from '../../controlplane/apiAccess.ts';
 import type { TestClient } from '../kube/clientFixture.ts';
 
@@ -19,7 +19,8 @@ export async function subject(
   { apiVersion, kind }: KubeObject,
 ) {
   const { client, discovery } = admin;
-  const { namespaced, plural, ...resource } = await admin.resource(groupOf(apiVersion), kind);
+  const resource = await admin.resource(groupOf(apiVersion), kind);
+  const { namespaced, plural } = resource;
   const name = `${namespace}-${count++}`;
   const root = `${resource.group === '' ? '/api' : '/apis'}/${apiVersion}`;
   const collection = `${root}${namespaced ? `/namespaces/${namespace}` : ''}/${plural}`;
@@ -72,15 +73,29 @@ export async function subject(
     apply,
     read: async () => essence(await api.must('GET', path), name),
     remove: () => api.request('DELETE', `${path}?propagationPolicy=Background`),
-    async createAsHelm(manifest: KubeObject): Promise<undefined> {
+    async createAsHelm(manifest: KubeObject): Promise<boolean> {
       await api.must('POST', `${collection}?fieldManager=helm`, { ...manifest, metadata: { name } });
+      return true;
+    },
+    async applyAsFlux(manifest: KubeObject): Promise<boolean> {
+      const object = { ...manifest, metadata: { name, ...(namespaced && { namespace }) } };
+      // Flux would turn it into `data`.
+      if ('stringData' in manifest) return false;
+      const options = { fieldManager: 'kustomize-controller', force: true };
+      return (await client.apply(resource, object, options).catch(unless(isTypedPatchError))) !== undefined;
+    },
+    /** @returns false if the API server rejects it */
+    async editByHand(manifest: KubeObject): Promise<boolean> {
+      const { labels, annotations, resourceVersion } = (await api.must('GET', path)).metadata;
+      const edited = { ...manifest, metadata: { name, labels, annotations, resourceVersion } };
+      const { status } = await api.request('PUT', `${path}?fieldManager=kubectl-edit`, edited);
+      return status === 409 ? await this.editByHand(manifest) : status < 400;
     },
     /** What an update with the whole manifest would give. */
-    async replaced(manifest: KubeObject) {
-      const { status, body } = await api.request('PUT', `${path}?dryRun=All`, {
-        ...manifest,
-        metadata: { name },
-      });
+    async replaced(manifest: KubeObject): Promise<string | undefined> {
+      const metadata = { name, resourceVersion: (await api.must('GET', path)).metadata.resourceVersion };
+      const { status, body } = await api.request('PUT', `${path}?dryRun=All`, { ...manifest, metadata });
+      if (status === 409) return await this.replaced(manifest);
       return status < 400 ? essence(body, name) : undefined;
     },
   };

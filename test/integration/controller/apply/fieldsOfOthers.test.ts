@@ -181,3 +181,35 @@ test('A renamed Service gets the node port of the old one', async () => {
     port,
   ]);
 });
+
+test('An edit that excludes a field of the manifest is reverted, and other edits stay', async () => {
+  const source =
+    '{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: a}, spec: {minAvailable: 1}}';
+  await releases.create({ source: { inline: source } });
+  await releases.ready('Applied');
+  const edit = { metadata: { annotations: { a: 'b' } }, spec: { minAvailable: null, maxUnavailable: 1 } };
+  await kubectl('patch', 'pdb/a', '--type=merge', `-p=${JSON.stringify(edit)}`);
+  await expect.poll(() => field('pdb/a', '.spec} {.metadata.annotations.a')).toBe('{"minAvailable":1} b');
+});
+
+test('The dry run rejects an adoption that no update can do', async () => {
+  const claim = (storage: string) => ({
+    apiVersion: 'v1',
+    kind: 'PersistentVolumeClaim',
+    metadata: { name: 'a' },
+    spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage } } },
+  });
+  const path = `/api/v1/namespaces/${releases.namespace}/persistentvolumeclaims?fieldManager=helm`;
+  await releases.cluster.api.must('POST', path, claim('2Gi'));
+  await releases.create({ source: { inline: JSON.stringify(claim('1Gi')) } });
+  await releases.ready('DryRunFailed');
+  expect(await field('pvc/a', '.metadata.managedFields[*].manager')).not.toContain('convoy');
+});
+
+test('The dry run rejects an adoption with invalid metadata', async () => {
+  const path = `/api/v1/namespaces/${releases.namespace}/configmaps?fieldManager=helm`;
+  await releases.cluster.api.must('POST', path, { metadata: { name: 'a' }, data: { a: 'b' } });
+  const inline = '{apiVersion: v1, kind: ConfigMap, metadata: {name: a, finalizers: [a b]}}';
+  await releases.create({ source: { inline } });
+  expect(readyMessage(await releases.ready('DryRunFailed'))).toContain('finalizers');
+});
