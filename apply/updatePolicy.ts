@@ -8,7 +8,7 @@ import type { PlannedObject } from '../engine/plan/plan.ts';
 import { findLive } from '../kube/find.ts';
 import { immutableFields } from '../kube/refusal.ts';
 import type { ApiResource } from '../kube/resource.ts';
-import { isAlreadyExists, isInvalid, unless, unlessGone } from '../kube/transport/errors.ts';
+import { isAlreadyExists, isForbidden, isInvalid, unless, unlessGone } from '../kube/transport/errors.ts';
 import type { TargetCluster } from './cluster.ts';
 import { BeingRecreated, RecreateRefused } from './errors.ts';
 import { awaitGone, blockers } from './gone.ts';
@@ -96,7 +96,8 @@ async function stillHeadless(
   signal: AbortSignal,
 ): Promise<KubeObject | undefined> {
   if (!wantsAddress(object)) return undefined;
-  const { live } = await liveOf(cluster, object, signal);
+  // The right to patch is enough to apply a Service.
+  const { live } = (await liveOf(cluster, object, signal).catch(unless(isForbidden))) ?? {};
   return isHeadless(live) ? live : undefined;
 }
 

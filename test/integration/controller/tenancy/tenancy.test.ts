@@ -53,6 +53,21 @@ test('A render is recorded as applied even if an object that it no longer has ma
   expect(failed.status?.history).toHaveLength(2);
 });
 
+test('A Service goes back to an earlier version without the right to read it', async () => {
+  await createTenant(releases, 'blind', [
+    { apiGroups: [''], resources: ['services'], verbs: ['create', 'patch'] },
+  ]);
+  const service = (port: number) =>
+    `{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {ports: [{port: ${port}}]}}`;
+  await releases.create({ ...inlined(service(80)), serviceAccountName: 'blind' });
+  await releases.ready('Applied');
+  await releases.inline(service(81));
+  await releases.ready('Applied');
+  await releases.patch({ spec: { pin: { history: 1 } } });
+  await releases.ready('Pinned');
+  expect(await releases.find('services/web')).toMatchObject({ spec: { ports: [{ port: 80 }] } });
+});
+
 test('If its objects are refused, a Release says that it may not create their Namespace either', async () => {
   const spec = { targetNamespace: 'none', syncPolicy: { createNamespace: {} } };
   await releases.create({ ...inlined(configMapYaml('web')), ...spec });
