@@ -20,39 +20,54 @@ const STANDARD = [
   ...['jpg', 'jpeg', 'gif', 'png', 'wmv', 'flv', 'tar.gz', 'zip'].map((ending) => `*.${ending}`),
 ];
 
+export type IsIgnored = (path: string, mayBeFolder?: boolean) => boolean;
+
 /**
  * Whether Flux leaves a file out (docs/reference/sources.md, "Ignored files"). Unlike in Git, a rule can bring back a file of an ignored folder.
+ * A folder with unknown files, such as a submodule, is left out only if no rule may do that.
  * @param files those named `.sourceignore`, each after the ones above it
  */
-export function ignoredBySource(
-  files: readonly TextFile[],
-  patterns: readonly string[],
-): (path: string) => boolean {
+export function ignoredBySource(files: readonly TextFile[], patterns: readonly string[]): IsIgnored {
   const own = [
     ...files.flatMap(({ path, text }) => rulesIn(text.split('\n'), posix.dirname(path))),
     ...rulesIn(patterns, '.'),
   ];
   const rules = own.length === 0 ? rulesIn(STANDARD, '.') : own;
-  return (path) => rules.findLast(({ matches }) => matches(path))?.isKept === false;
+  return (path, mayBeFolder = false) =>
+    rules.findLast(({ isKept, matches, mayMatchIn }) =>
+      mayBeFolder ? matches(`${path}/`) || (isKept && mayMatchIn(path)) : matches(path),
+    )?.isKept === false;
 }
 
-function rulesIn(
-  lines: readonly string[],
-  folder: string,
-): { isKept: boolean; matches: (path: string) => boolean }[] {
+interface IgnoreRule {
+  isKept: boolean;
+  matches: (path: string) => boolean;
+  mayMatchIn: (folder: string) => boolean;
+}
+
+function rulesIn(lines: readonly string[], folder: string): IgnoreRule[] {
   const start = folder === '.' ? '' : `${folder}/`;
   return lines
     .map((line) => line.trimEnd())
     .filter((line) => line !== '' && !line.startsWith('#'))
     .map((line) => {
       const bare = line.replace(/^!/, '').replace(/\/$/, '');
-      const prefixesOf = prefixesMatching(bare.includes('/') ? bare.replace(/^\//, '') : `**/${bare}`);
+      const pattern = bare.includes('/') ? bare.replace(/^\//, '') : `**/${bare}`;
+      const prefixesOf = prefixesMatching(pattern);
       const matches = (path: string): boolean => {
         const parts = path.slice(start.length).split('/');
         return (
           path.startsWith(start) && prefixesOf(parts).some((end) => end < parts.length || !line.endsWith('/'))
         );
       };
-      return { isKept: line.startsWith('!'), matches };
+      const mayMatchIn = (path: string): boolean => {
+        const parts = path.slice(start.length).split('/');
+        const leading = pattern
+          .split('/', parts.length)
+          .join('/')
+          .replace(/(?<=^|\/)\*\*\/.*/s, '**');
+        return path.startsWith(start) && prefixesMatching(leading)(parts).includes(parts.length);
+      };
+      return { isKept: line.startsWith('!'), matches, mayMatchIn };
     });
 }

@@ -25,6 +25,7 @@ import { plainFilesIn } from '../../source/read/plain.ts';
 import { manifestText } from '../../engine/source/encoding.ts';
 import { type Files, type Keys } from '../../engine/source/fetched.ts';
 import { contentTypeOf } from '../../engine/source/contentType.ts';
+import type { IsIgnored } from '../../engine/source/sourceIgnore.ts';
 import { leadsUp } from '../../engine/source/paths.ts';
 
 type ReleaseContent = NonNullable<Release['spec']['content']>;
@@ -227,12 +228,14 @@ export async function chartAt(
   { root, path }: Place,
   { helm, sourceIgnore }: NonNullable<Release['spec']['content']>,
 ): Promise<{ files: SourceFile[]; path: string }> {
-  const own = await chartFiles(join(root, path));
+  const { files: rules, isIgnored } = await ignoredInSource(diskTree(root), path, sourceIgnore);
+  const own = await chartFiles(join(root, path), (inner, mayBeFolder) =>
+    isIgnored(join(path, inner), mayBeFolder),
+  );
   const files = new Map(own.map(({ path: inner, content }) => [join(path, inner), content]));
   const values = (helm?.valuesFiles ?? []).flatMap((entry) =>
     safePath(entry.path) === undefined ? [] : { ...entry, optional: true },
   );
-  const { files: rules } = await ignoredInSource(diskTree(root), path, sourceIgnore);
   for (const file of [...(await valuesFilesIn(diskTree(root), values)), ...rules])
     files.set(file.path, file.content);
   const { dependenciesOf, localFolder } = await import('../../engine/chart/dependencies.ts');
@@ -289,8 +292,8 @@ function releaseName(name: string): string {
   return /^[a-z0-9][-a-z0-9]*$/.test(plain) ? plain.slice(0, 53) : 'release';
 }
 
-async function chartFiles(name: string): Promise<SourceFile[]> {
+async function chartFiles(name: string, isIgnored?: IsIgnored): Promise<SourceFile[]> {
   if (!(await stat(name)).isDirectory()) return await filesOf(archiveAt(name));
   const { filesOfChart } = await import('../../source/chart/whole.ts');
-  return await filesOfChart(diskTree(name), '.');
+  return await filesOfChart(diskTree(name), '.', isIgnored);
 }

@@ -67,7 +67,7 @@ export class Tunnel {
   }
 
   async #connect(authority: string): Promise<Socket> {
-    if (this.#only !== undefined && authority !== this.#only)
+    if (this.#only !== undefined && authority.toLowerCase() !== this.#only)
       throw new Error(`it redirects to ${authority}, which must not get the credentials`);
     const url = new URL(`https://${authority}`);
     const signal = AbortSignal.any([this.#closed.signal, AbortSignal.timeout(CONNECT_MS)]);

@@ -173,7 +173,7 @@ async function ownFiles(
     path,
   );
   const { isIgnored } = await ignoredInSource(tree, folder, sourceIgnore);
-  const all = (await filesOfChart(tree, folder)).filter((file) => !isIgnored(file.path));
+  const all = await filesOfChart(tree, folder, isIgnored);
   // `helm package` puts a chart into one folder.
   const isPackaged = !isOfGit && folder !== '.' && !folder.includes('/');
   const used = withoutIgnored(all, folder, isPackaged);

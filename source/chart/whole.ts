@@ -1,4 +1,5 @@
 import { posix } from 'node:path';
+import type { IsIgnored } from '../../engine/source/sourceIgnore.ts';
 import { textOf } from '../../engine/chart/chart.ts';
 import { ignoredBy } from '../../engine/chart/helmIgnore.ts';
 import { partOfChart } from '../../engine/chart/templates.ts';
@@ -14,10 +15,17 @@ import { refuseEncryptedValues } from '../../engine/render/ciphertext.ts';
 const READ_BY_HELM = /(?:^|\/)(?:(?:Chart|requirements|values)\.(?:yaml|lock|schema\.json)$|crds\/)/;
 
 /** All files in the folder of a chart. @throws RenderError, SourceError if one that helm would use is not there */
-export async function filesOfChart(tree: SourceTree, folder: string): Promise<SourceFile[]> {
+export async function filesOfChart(
+  tree: SourceTree,
+  folder: string,
+  isLeftOut: IsIgnored = () => false,
+): Promise<SourceFile[]> {
   const isIgnored = ignoredIn(await tree.read([posix.join(folder, '.helmignore')]), folder);
-  const paths = tree.below(folder, (gap) => !isIgnored(gap.path, gap.mayBeFolder));
-  const files = await tree.readWithPointers(paths);
+  const paths = tree.below(
+    folder,
+    ({ path, mayBeFolder }) => !isIgnored(path, mayBeFolder) && !isLeftOut(path, mayBeFolder),
+  );
+  const files = await tree.readWithPointers(paths.filter((path) => !isLeftOut(path)));
   refusePointers(
     files.filter(isPointer).filter(({ path }) => !isIgnored(path) && isUsedByHelm(path, folder)),
   );

@@ -261,11 +261,7 @@ export class Stage {
     tree.below(folder, (gap) => {
       const path = relativePath(folder, gap.path);
       const isSkipped = /(?:^|\/)\./.test(path) || withFoldersAbove(path).some((above) => built.has(above));
-      return (
-        !isSkipped &&
-        !isIgnored(gap.mayBeFolder ? `${gap.path}/` : gap.path) &&
-        maySelect(content, { ...gap, path })
-      );
+      return !isSkipped && !isIgnored(gap.path, gap.mayBeFolder) && maySelect(content, { ...gap, path });
     });
     return resources;
   }

@@ -26,7 +26,12 @@ export async function withSubmodules(
         left.push(submodule);
         continue;
       }
-      const git = { url, commit, ...(entry.secretRef && { secretRef: entry.secretRef }) };
+      // Bitbucket writes the user who cloned into the URL. The login is that of the Secret.
+      const git = {
+        url: url.replace(/^https:\/\/[^/@]*@/, 'https://'),
+        commit,
+        ...(entry.secretRef && { secretRef: entry.secretRef }),
+      };
       const folder = `${archive.folder}${submodule.path}/`;
       try {
         if (outcomes.length >= MAX_BASES) throw new SourceError(TOO_MANY);

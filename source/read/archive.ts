@@ -9,7 +9,7 @@ import { type Gap, mayBeFolder } from '../../engine/source/gaps.ts';
 import { leadsUp } from '../../engine/source/paths.ts';
 
 /** Limits for the unpacked archives of one source (docs/reference/source-kinds.md, "configMap"). */
-const MAX_BYTES = 64 * 1024 * 1024;
+export const MAX_BYTES = 64 * 1024 * 1024;
 const MAX_FILES = 10_000;
 /** Upper limit for the headers and padding of each entry in a tar file (bytes). */
 const ENTRY_OVERHEAD = 4096;
@@ -55,7 +55,7 @@ export interface UnpackOptions {
   /** It is not compressed. */
   isPlain?: boolean;
   /** Only these files are read and count. Other entries are no fault, even if they could not be read. */
-  isWanted?: (path: string) => boolean;
+  isWanted?: (path: string, bytes: number) => boolean;
 }
 
 /**
@@ -80,13 +80,15 @@ export async function unpack(
   const { Parser } = await import('tar/parse');
   const parser = new Parser({ strict: true, gzip: false });
   parser.on('entry', (entry: ReadEntry) => {
-    const path = folder + entry.path.replace(/^(\.\/)+/, '');
-    const isRead = isWanted?.(path) ?? true;
+    const parts = entry.path.split('/').filter((part) => part !== '' && part !== '.');
+    const path = folder + parts.join('/');
+    // The links of a submodule may lead into the repository around it.
+    const ofEntry = entryProblem(entry, archive.submodules === undefined ? '' : folder);
+    const isRead = isWanted === undefined || (ofEntry === undefined && isWanted(path, entry.size));
     for (const counted of new Set(isRead ? [room, all] : [all])) {
       counted.bytes -= entry.size;
       if (entry.type !== 'Directory') counted.files--;
     }
-    const ofEntry = entryProblem(entry);
     const found =
       (isRead || isOutside(entry.path) ? ofEntry : undefined) ?? limitProblem(room) ?? limitProblem(all);
     if (found !== undefined) problem ??= errorOf(found);
@@ -150,7 +152,7 @@ function collect(entry: ReadEntry, take: (content: Uint8Array) => void): void {
   entry.on('end', () => take(new Uint8Array(Buffer.concat(chunks))));
 }
 
-const TOO_LARGE = `it unpacks to more than ${MAX_BYTES >> 20} MiB: remove files that the Release does not need`;
+export const TOO_LARGE = `it unpacks to more than ${MAX_BYTES >> 20} MiB: remove files that the Release does not need`;
 
 export function limitProblem({ bytes, files }: SourceRoom): string | undefined {
   if (bytes < 0) return TOO_LARGE;
@@ -168,14 +170,15 @@ const PLAIN_TYPES: ReadonlySet<string> = new Set([
   'SymbolicLink',
 ]);
 
-function entryProblem(entry: ReadEntry): string | undefined {
+/** @param around the folders above the archive that its links may lead to */
+function entryProblem(entry: ReadEntry, around: string): string | undefined {
   const path = entry.path;
   if (!PLAIN_TYPES.has(entry.type))
     return `"${path}" is a ${entry.type}, but only files and folders are allowed`;
   if (isOutside(path) || path.includes('\\'))
     return `"${path}" is outside of the archive: use paths relative to its root`;
   const { type, linkpath = '' } = entry;
-  if (type === 'SymbolicLink' && (linkpath.startsWith('/') || leadsUp(targetOf(path, linkpath))))
+  if (type === 'SymbolicLink' && (linkpath.startsWith('/') || leadsUp(targetOf(around + path, linkpath))))
     return `the link "${path}" leads out of the archive: replace it with a copy`;
   return undefined;
 }

@@ -3,7 +3,7 @@ import type { Content } from '../../api/release.ts';
 import { textOf } from '../../engine/chart/chart.ts';
 import type { SourceFile } from '../../engine/source/files.ts';
 import { withFoldersAbove } from '../../engine/source/paths.ts';
-import { ignoredBySource, SOURCE_IGNORE } from '../../engine/source/sourceIgnore.ts';
+import { ignoredBySource, type IsIgnored, SOURCE_IGNORE } from '../../engine/source/sourceIgnore.ts';
 import { NONE_IS_READ, type SourceTree } from './tree.ts';
 
 /** Which files in a folder `content.sourceIgnore` leaves out, and the files that say so. @throws SourceError */
@@ -11,7 +11,7 @@ export async function ignoredInSource(
   tree: SourceTree,
   folder: string,
   settings: Content['sourceIgnore'],
-): Promise<{ isIgnored: (path: string) => boolean; files: SourceFile[] }> {
+): Promise<{ isIgnored: IsIgnored; files: SourceFile[] }> {
   if (settings === undefined) return { isIgnored: () => false, files: [] };
   const above = ['.', ...withFoldersAbove(folder)].map((one) => posix.join(one, SOURCE_IGNORE));
   const below = tree.below(folder, NONE_IS_READ).filter((path) => posix.basename(path) === SOURCE_IGNORE);

@@ -1,6 +1,7 @@
 import type { Content } from '../../api/release.ts';
 import { problem, RenderError } from '../../engine/objects/errors.ts';
 import { safePath, type SourceFile, YAML_FILE } from '../../engine/source/files.ts';
+import type { Gap } from '../../engine/source/gaps.ts';
 import { relativePath } from '../../engine/source/paths.ts';
 import { isSelected, maySelect } from '../../engine/source/selection.ts';
 import { ignoredInSource } from './ignored.ts';
@@ -18,13 +19,11 @@ export async function plainFilesIn(tree: SourceTree, content: Content): Promise<
   const safe = safePath(given);
   const folder = safe === '' ? '.' : safe;
   const inFolder = (path: string): string => relativePath(folder ?? '', path);
-  const found =
-    folder === undefined
-      ? []
-      : tree.kindOf(folder) === 'file'
-        ? [folder]
-        : tree.below(folder, (gap) => maySelect(content, { ...gap, path: inFolder(gap.path) }));
   const { isIgnored } = await ignoredInSource(tree, folder ?? '.', content.sourceIgnore);
+  const isRead = (gap: Gap): boolean =>
+    !isIgnored(gap.path, gap.mayBeFolder) && maySelect(content, { ...gap, path: inFolder(gap.path) });
+  const found =
+    folder === undefined ? [] : tree.kindOf(folder) === 'file' ? [folder] : tree.below(folder, isRead);
   const manifests = found.filter((path) => YAML_FILE.test(path) && !isIgnored(path));
   const wanted = manifests.filter((path) => isSelected(content, inFolder(path)));
   if (wanted.length === 0 && manifests.length > 0)

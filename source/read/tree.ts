@@ -109,12 +109,16 @@ export function treeWith(
   });
 }
 
-/** Reads the archives again for each call. Kustomizations, which name the other files, come with the first pass. */
+/** Reads the archives again for each call. Kustomizations, which name the other files, come with the first pass, as far as there is room. */
 async function largeTree({ files, archives }: Files): Promise<SourceTree> {
   const room = sourceRoom();
   const listings: Listing[] = [];
-  const isFirst = (path: string): boolean =>
-    isKustomizationFile(path) || /(?:^|\/)\.(?:gitmodules|sourceignore|argocd-source.*)$/.test(path);
+  const ahead = { bytes: room.bytes / 2, files: room.files / 2 };
+  const isFirst = (path: string, bytes: number): boolean =>
+    /(?:^|\/)\.gitmodules$/.test(path) ||
+    ((isKustomizationFile(path) || /(?:^|\/)\.(?:sourceignore|argocd-source.*)$/.test(path)) &&
+      --ahead.files >= 0 &&
+      (ahead.bytes -= bytes) >= 0);
   for (const archive of archives) listings.push(await listingOf(archive, isFirst, sourceRoom()));
   const known = new Map(
     [...files, ...listings.flatMap((one) => one.files)].map((file) => [file.path, file.content]),

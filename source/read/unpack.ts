@@ -1,16 +1,25 @@
 import { createReadStream } from 'node:fs';
 import { open, readFile } from 'node:fs/promises';
+import { constants, gunzipSync } from 'node:zlib';
 import {
   emptyListing,
   limitProblem,
   type Listing,
+  MAX_BYTES,
   type SourceRoom,
   sourceRoom,
+  TOO_LARGE,
   unpack,
   type UnpackOptions,
 } from './archive.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
-import { asManifest, safePath, type SourceArchive, type SourceFile } from '../../engine/source/files.ts';
+import {
+  asManifest,
+  safePath,
+  type SourceArchive,
+  type SourceFile,
+  YAML_FILE,
+} from '../../engine/source/files.ts';
 import { posix } from 'node:path';
 import { followLinks, type Linked } from './links.ts';
 import { emptySubmodule, type Gap, submodulePathsIn, unfetchedSubmodule } from '../../engine/source/gaps.ts';
@@ -82,10 +91,11 @@ export async function listingOf(
 ): Promise<Listing> {
   const { folder, label, content, name } = archive;
   const format = await formatOf(content);
-  if (name !== undefined && format === undefined) {
+  if (name !== undefined && (format === undefined || (format === 'gzipped text' && YAML_FILE.test(name)))) {
     if (safePath(name) !== name)
       throw new SourceError(`${label}: "${name}" is outside of the source: use a path relative to its root`);
-    const whole = typeof content === 'string' ? await readFile(content) : content;
+    const stored = typeof content === 'string' ? await readFile(content) : content;
+    const whole = format === undefined ? stored : decompressed(stored, label);
     // Other files keep their names, by which a kustomization refers to them.
     const isManifest =
       /^\s*"?apiVersion"?:/m.test(manifestText(whole.subarray(0, 64 * 1024))) && !/\.md$/i.test(name);
@@ -104,19 +114,42 @@ async function* chunksOf(content: Uint8Array | string): AsyncGenerator<Uint8Arra
 }
 
 /** A tar file has its mark within so many bytes. */
-const HEAD = 262;
+const MARK_END = 262;
+/** Enough to decompress the start of a file. */
+const HEAD = 2048;
 
-async function formatOf(content: Uint8Array | string): Promise<'gzip' | 'tar' | undefined> {
+async function formatOf(content: Uint8Array | string): Promise<'gzip' | 'gzipped text' | 'tar' | undefined> {
   const head = typeof content === 'string' ? await headOf(content) : Buffer.from(content.subarray(0, HEAD));
-  if (head[0] === 0x1f && head[1] === 0x8b) return 'gzip';
+  if (head[0] === 0x1f && head[1] === 0x8b) return startsWithText(head) ? 'gzipped text' : 'gzip';
   // A text file has no zero bytes.
-  return head.toString('latin1', HEAD - 5) === 'ustar' && head.includes(0) ? 'tar' : undefined;
+  return head.toString('latin1', MARK_END - 5, MARK_END) === 'ustar' && head.includes(0) ? 'tar' : undefined;
+}
+
+function startsWithText(head: Buffer): boolean {
+  try {
+    const start = gunzipSync(head, { finishFlush: constants.Z_SYNC_FLUSH });
+    return start.length > 0 && !start.includes(0);
+  } catch {
+    // Unpacking it says what is wrong.
+    return false;
+  }
+}
+
+/** Storage services send a file that was uploaded with `Content-Encoding: gzip` as it is. @throws SourceError */
+function decompressed(content: Uint8Array, label: string): Buffer {
+  try {
+    return gunzipSync(content, { maxOutputLength: MAX_BYTES });
+  } catch (cause) {
+    const what = cause instanceof RangeError ? TOO_LARGE : 'it is not a readable gzip file: upload it again';
+    throw new SourceError(`${label}: ${what}`, { cause });
+  }
 }
 
 async function headOf(path: string): Promise<Buffer> {
   const file = await open(path);
   try {
-    return (await file.read(Buffer.alloc(HEAD), 0, HEAD)).buffer;
+    const { buffer, bytesRead } = await file.read(Buffer.alloc(HEAD), 0, HEAD);
+    return buffer.subarray(0, bytesRead);
   } finally {
     await file.close();
   }

@@ -68,7 +68,7 @@ export function credentialsIfAny(
 
 /** The Authorization header for the credentials; undefined if there are none. */
 export function authorizationOf({ username, password = '', token }: SourceCredentials): string | undefined {
-  if (token !== undefined) return `Bearer ${token}`;
+  if (token !== undefined && token.trim() !== '') return `Bearer ${token.trim()}`;
   if (username === undefined && password === '') return undefined;
   return `Basic ${Buffer.from(`${username ?? ''}:${password}`).toString('base64')}`;
 }

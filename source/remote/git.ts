@@ -35,7 +35,19 @@ const OPTIONS = {
   'fetch.recurseSubmodules': 'false',
   'core.hooksPath': '/dev/null',
   'gc.auto': '0',
+  // Larger files are not held in memory.
+  'core.bigFileThreshold': '16m',
 };
+
+/** The files are those of a checkout, except that manifests stay UTF-8. */
+const ATTRIBUTES = [
+  '* -export-ignore -export-subst\n',
+  ...['yaml', 'yml', 'json'].map((ending) => `*.${ending} -working-tree-encoding\n`),
+].join('');
+
+/** What git says about a server that cannot send a single commit. */
+const NEEDS_HISTORY = /request for unadvertised object|does not support shallow/;
+const ALL_REFS = ['refs/heads/*:refs/heads/*', 'refs/tags/*:refs/tags/*'];
 
 /** A git repository, read by the program git. */
 export function gitRemote(source: GitSource, secret: SourceSecret | undefined): Remote {
@@ -78,7 +90,7 @@ class GitFetch {
     this.#repository = join(options.folder, 'repository');
     const authorization = authorizationOf(credentials);
     this.#redaction.hide(
-      [credentials.password, credentials.token, authorization].filter((one) => one !== undefined),
+      [credentials.password, credentials.token?.trim(), authorization].filter((one) => one !== undefined),
     );
   }
 
@@ -111,7 +123,9 @@ class GitFetch {
     const heads =
       branch === undefined ? [] : [`refs/heads/${branch}`, ...(branch.startsWith('refs/') ? [branch] : [])];
     const patterns = [tags, ...heads].flatMap((pattern) => [pattern, `${pattern}^{}`]);
-    const listed = await this.#git(['ls-remote', '--', url, ...patterns], env);
+    // Without these options, the server also lists the refs of all pull requests.
+    const kinds = branch === undefined ? ['--tags'] : heads.length === 1 ? ['--heads', '--tags'] : [];
+    const listed = await this.#git(['ls-remote', ...kinds, '--', url, ...patterns], env);
     const refs = new Map(
       listed
         .split('\n')
@@ -150,18 +164,36 @@ class GitFetch {
     const { url } = this.#source;
     const file = join(this.#options.folder, 'source.tar.gz');
     await this.#git(['init', '--quiet', '--bare', `--object-format=${hashOf(listed)}`, '.'], env);
-    // Attributes in the repository must not leave files out or change them.
     await mkdir(join(this.#repository, 'info'), { recursive: true });
-    await writeFile(join(this.#repository, 'info', 'attributes'), '* -export-ignore -export-subst\n');
-    await this.#git(['fetch', '--quiet', '--depth=1', '--no-tags', '--', url, ref], env);
-    // The branch may have moved since it was listed.
-    const commit = (await this.#git(['rev-parse', 'FETCH_HEAD^{commit}'], env)).trim();
+    await writeFile(join(this.#repository, 'info', 'attributes'), ATTRIBUTES);
+    const commit = await this.#download({ ref, commit: listed }, env);
     await this.#git(['archive', '--format=tar.gz', `--output=${file}`, commit], env);
     return {
       revision: revisionOf({ name, commit }),
       files: [],
       archives: [{ folder: '', label: url, content: file, submodules: await this.#submodules(commit, env) }],
     };
+  }
+
+  /** @returns the commit; a branch may have moved since it was listed */
+  async #download(
+    { ref, commit }: Pick<Target, 'ref' | 'commit'>,
+    env: Record<string, string>,
+  ): Promise<string> {
+    const { url } = this.#source;
+    const fetch = ['fetch', '--quiet', '--no-tags'];
+    try {
+      await this.#git([...fetch, '--depth=1', '--', url, ref], env);
+    } catch (error) {
+      if (!(error instanceof ProgramFailed && NEEDS_HISTORY.test(error.stderr))) throw error;
+      await this.#git([...fetch, '--', url, ...(ref === commit ? ALL_REFS : [ref])], env);
+      if (ref === commit) {
+        const found = await this.#git(['rev-list', '--ignore-missing', '--max-count=1', commit], env);
+        if (found !== '') return found.trim();
+        throw new SourceError(`${url} has no commit ${commit}: correct it, or push it to a branch or tag`);
+      }
+    }
+    return (await this.#git(['rev-parse', 'FETCH_HEAD^{commit}'], env)).trim();
   }
 
   /** `git archive` writes them as empty folders. */
@@ -237,7 +269,9 @@ const REMEDIES: readonly (readonly [RegExp, string])[] = [
 /** The first line that says why. */
 function firstLine(text: string): string {
   const lines = text.split('\n').filter((line) => line.trim() !== '' && !/^warning: /i.test(line));
-  return (lines[0] ?? 'no reason given').replace(/^(?:fatal|error|remote): /, '').replace(/[.\s]+$/, '');
+  // ssh starts with a banner if the key has changed.
+  const line = lines.find((one) => one.startsWith('Host key for ')) ?? lines[0];
+  return (line ?? 'no reason given').replace(/^(?:fatal|error|remote): /, '').replace(/[.\s]+$/, '');
 }
 
 /** `main@sha1:…`, as Flux writes it. */

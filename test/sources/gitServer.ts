@@ -11,10 +11,12 @@ import { PROXIED_HOST } from '../support/loginProxy.ts';
 
 export interface GitServerOptions {
   ca: CertificateAuthority;
-  /** `user:password`; without them, everyone can read. */
+  /** `user:password`, or a bearer token; without them, everyone can read. */
   login?: string;
   /** Another IP address for its certificate. */
   address?: string;
+  /** `v0` is the protocol before 2018, and `dumb` only serves files. */
+  protocol?: 'v0' | 'dumb';
 }
 
 /** Serves the repositories in a folder over HTTPS by `git http-backend`. */
@@ -29,7 +31,7 @@ export class GitServer {
 
   static async start(
     root: string,
-    { ca, login, address = PROXIED_HOST }: GitServerOptions,
+    { ca, login, address = PROXIED_HOST, protocol }: GitServerOptions,
   ): Promise<GitServer> {
     const server = createServer(await ca.issueServer(['localhost'], ['127.0.0.1', address]));
     const started = new GitServer(server);
@@ -37,7 +39,10 @@ export class GitServer {
       started.received.push(`${request.method ?? ''} ${request.url ?? ''}`);
       const isAllowed =
         login === undefined ||
+        request.headers.authorization === `Bearer ${login}` ||
         request.headers.authorization === `Basic ${Buffer.from(login).toString('base64')}`;
+      if (protocol !== undefined) delete request.headers['git-protocol'];
+      if (protocol === 'dumb') request.url = request.url?.split('?')[0];
       if (isAllowed) void answer(root, request, response);
       else response.writeHead(401, { 'www-authenticate': 'Basic realm="git"' }).end();
     });

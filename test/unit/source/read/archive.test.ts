@@ -21,6 +21,16 @@ const read = async (archive: Buffer, room = sourceRoom()) =>
 const one = (entry: ArchiveEntry): Buffer => tarGzOf([entry]);
 
 // Large archives can take several seconds on a busy machine.
+test('A download of compressed YAML is read as that file, unless it is damaged', async () => {
+  const text = 'kind: ConfigMap\n'.repeat(100);
+  const download = (content: Buffer) =>
+    unpacked({ files: [], archives: [{ folder: '', label: 'URL', name: 'a.yaml', content }] });
+  expect((await download(gzipSync(text))).files).toEqual([{ path: 'a.yaml', content: Buffer.from(text) }]);
+  expect((await download(tarGzOf(FILES))).files).toHaveLength(2);
+  await expect(download(gzipSync(text).subarray(0, -9))).rejects.toThrow('URL: it is not a readable');
+  await expect(download(gzipSync(Buffer.alloc(65 * MIB, 'a'), { level: 1 }))).rejects.toThrow('64 MiB');
+});
+
 describe('An archive', { timeout: 30_000 }, () => {
   test('is unpacked to the given folder', async () => {
     const files = await read(tarGzOf(FILES));

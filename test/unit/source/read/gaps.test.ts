@@ -206,6 +206,22 @@ test.each<[string, ArchiveEntry[], Content, RegExp]>([
     { type: 'helm' },
     /db.tgz: it is a pointer/,
   ],
+  ...(['yaml', 'kustomize', 'helm'] as const).flatMap((type): [string, ArchiveEntry[], Content, RegExp][] => {
+    const entries = [...(type === 'helm' ? CHART : PLAIN), ...submodule('app/db')];
+    const ignoring = (...patterns: string[]): Content => ({ type, sourceIgnore: { patterns } });
+    return [
+      [`an ignored submodule (${type})`, entries, ignoring('db/', '!/app/other'), /^a$/],
+      [`an ignored link (${type})`, [...entries, link('app/x/y', '/no')], ignoring('db', '/app/x'), /^a$/],
+      [`a folder brought back in a submodule (${type})`, entries, ignoring('db/', '!/app/d*/x'), /db: it/],
+      [`files brought back in a submodule (${type})`, entries, ignoring('db/', '!*.yaml'), /db: it/],
+    ];
+  }),
+  [
+    'links out of the source, with the names of settings, that nothing reads',
+    [...PLAIN, link('other/kustomization.yaml', '/no/such'), link('other/.sourceignore', '../../gone')],
+    {},
+    /^a$/,
+  ],
   [
     'a submodule that a chart ignores',
     [...CHART, ...submodule('app/docs'), file('app/.helmignore', 'docs/*\n')],
@@ -215,6 +231,17 @@ test.each<[string, ArchiveEntry[], Content, RegExp]>([
 ])('An archive and a folder on disk agree about %s', async (_, entries, content, outcome) => {
   expect(await fromArchive(entries, content)).toMatch(outcome);
   expect(await offline(entries, content).then(({ names }) => names, String)).toMatch(outcome);
+});
+
+test.each(['app/./b.yaml', 'app//b.yaml', './/app/b.yaml'])('%s in an archive is in app', async (path) => {
+  const entries = [...PLAIN, { path: 'app/./', type: 'Directory' as const }, file(path, configMap('b'))];
+  expect(await fromArchive(entries, {})).toBe('a,b');
+});
+
+test('The kustomizations of others do not count toward the limits', { timeout: 30_000 }, async () => {
+  const others = Array.from({ length: 10_001 }, (_, index) => file(`${index}/kustomization.yaml`, ''));
+  const own = file('app/kustomization.yaml', '{resources: [a.yaml], namePrefix: p-}');
+  expect(await fromArchive([...others, ...PLAIN, own], { type: 'kustomize' })).toBe('p-a');
 });
 
 test('Offline, a Release without a type reads a kustomization as the controller does, with a warning', async () => {

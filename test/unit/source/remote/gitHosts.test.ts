@@ -7,11 +7,20 @@ import { expect, test } from 'vitest';
 import { parseGitUrl } from '../../../../engine/source/gitUrl.ts';
 import type { KubeClient } from '../../../../kube/client.ts';
 import { secretOf } from '../../../../source/read/secretOf.ts';
+import { withSubmodules } from '../../../../source/pipeline/submodules.ts';
+import { filesOf } from '../../../../source/read/unpack.ts';
 import { gitRemote } from '../../../../source/remote/git.ts';
 import { GitServer } from '../../../sources/gitServer.ts';
 import { Repository } from '../../../sources/repository.ts';
 import { SshServer } from '../../../sources/sshServer.ts';
-import { fetched, secretWith, standIn, testAuthority, testFolder } from '../../../sources/standIn.ts';
+import {
+  fetched,
+  fetchOptions,
+  secretWith,
+  standIn,
+  testAuthority,
+  testFolder,
+} from '../../../sources/standIn.ts';
 
 const FILES = { 'app.yaml': 'kind: ConfigMap' };
 
@@ -105,4 +114,76 @@ test('The password of a Secret with an ssh key is its passphrase', async () => {
     gitRemote({ url: server.urlOf(repository.folder) }, secretWith({ ...keys, ...more }));
   expect((await fetched(remote({ password }))).files).toEqual(FILES);
   await expect(fetched(remote({ password: 'other' }))).rejects.toThrow('correct the Secret');
+});
+
+test('The host of a repository with a login may have capitals', async () => {
+  const { ca, url } = await served('ana:token');
+  const secret = secretWith({ 'ca.crt': ca.pem, username: 'ana', password: 'token', bearerToken: '' });
+  const remote = gitRemote({ url: url.replace('localhost', 'LocalHost') }, secret);
+  expect((await fetched(remote)).files).toEqual(FILES);
+});
+
+test('A token from a file may end with a line break', async () => {
+  const { ca, url } = await served('token');
+  const remote = gitRemote({ url }, secretWith({ 'ca.crt': ca.pem, bearerToken: 'token\r\n' }));
+  expect((await fetched(remote)).files).toEqual(FILES);
+});
+
+test.each(['v0', 'dumb'] as const)('A server with the protocol %s has earlier commits', async (protocol) => {
+  const repository = await Repository.create();
+  const commit = await repository.commit(FILES);
+  await repository.commit({ 'later.yaml': '' });
+  const ca = await testAuthority();
+  const url = `${(await GitServer.start(repository.root, { ca, protocol })).url}/shop.git/.git`;
+  const fetch = (version: object) =>
+    fetched(gitRemote({ url, ...version }, secretWith({ 'ca.crt': ca.pem })));
+  expect((await fetch({ commit })).files).toEqual(FILES);
+  expect((await fetch({ branch: 'main' })).files).toEqual({ ...FILES, 'later.yaml': '' });
+  await expect(fetch({ commit: 'a'.repeat(40) })).rejects.toThrow(/has no commit a{40}: correct/);
+});
+
+test('Manifests are read as Git stores them, whatever the encoding of a checkout', async () => {
+  const repository = await Repository.create();
+  await repository.commit({ 'app.yaml': 'grüß' });
+  await writeFile(join(repository.folder, '.gitattributes'), '*.yaml working-tree-encoding=ISO-8859-1\n');
+  await repository.git('add', '.gitattributes');
+  await repository.git('commit', '--message=encoding');
+  const ca = await testAuthority();
+  const url = `${(await GitServer.start(repository.root, { ca })).url}/shop.git/.git`;
+  const { files } = await fetched(gitRemote({ url }, secretWith({ 'ca.crt': ca.pem })));
+  expect(files['app.yaml']).toBe('grüß');
+});
+
+test('A submodule may have a user in its URL, and a link into the repository around it', async () => {
+  const repository = await Repository.create();
+  await repository.commit({ ...FILES, 'db/db.yaml': '' });
+  await repository.link('db/app.yaml', '../app.yaml');
+  await repository.moveToSubmodule('db', 'db.git');
+  const ca = await testAuthority();
+  const { url } = await GitServer.start(repository.root, { ca });
+  const own = `${url.replace('//', '//ana@')}/db.git/.git`;
+  await repository.git('config', '--file=.gitmodules', 'submodule.db.url', own);
+  await repository.commit({});
+  const fetch = async ({ git = { url: '' } }: { git?: { url: string } }) => {
+    await secretOf(git, { client: {} as unknown as KubeClient, namespace: 'shop' });
+    return await gitRemote(git, secretWith({ 'ca.crt': ca.pem })).fetch(await fetchOptions());
+  };
+  const parent = await fetch({ git: { url: `${url}/shop.git/.git` } });
+  const files = await filesOf(await withSubmodules(parent, { remotes: [{ url }] }, fetch));
+  expect(files.map(({ path }) => path).sort()).toEqual([
+    '.gitmodules',
+    'app.yaml',
+    'db/app.yaml',
+    'db/db.yaml',
+  ]);
+});
+
+test('An ssh server with another key says that its key has changed', async () => {
+  const repository = await Repository.create();
+  const [server, other] = [await SshServer.start(), await SshServer.start()];
+  const known = other.knownHosts.replaceAll(/^\S+/gm, server.knownHosts.split(' ')[0] ?? '');
+  const secret = secretWith({ identity: server.identity, known_hosts: known });
+  await expect(fetched(gitRemote({ url: server.urlOf(repository.folder) }, secret))).rejects.toThrow(
+    /cannot be fetched: Host key for .* has changed.*known_hosts/,
+  );
 });
