@@ -105,6 +105,8 @@ class Inspection {
   #checkCall(expr: Expr, { function: name, target, args }: FunctionCall): void {
     if (OPERATORS.has(name)) return;
     if (name === 'has') throw this.#error(expr, 'has() needs a field, such as has(status.conditions)');
+    if (['orValue', 'hasValue'].includes(name))
+      throw this.#error(expr, `${name}() needs an optional, such as status.?phase`);
     const named = this.#functions.filter((func) => func.name === name);
     if (named.length === 0) throw this.#error(expr, this.#unknownFunction(name));
     const fits = named.some(

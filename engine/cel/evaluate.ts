@@ -13,10 +13,14 @@ import type { KubeObject } from '../../api/object.ts';
 import { countOf, inspect, roundCost } from './check.ts';
 import { CostError, Meter } from './cost.ts';
 import { APPEND, COLLECT, meteredFunctions, RANGE, STEP } from './functions.ts';
+import { replaceOptionals } from './optionals.ts';
 import {
+  call,
   childrenOf,
   type Comprehension,
+  constant,
   type Expr,
+  ident,
   type Parsed,
   readExpression,
   withChildren,
@@ -88,6 +92,7 @@ export function compileExpression(
   variables?: readonly string[],
 ): Expression {
   const parsed = readExpression(text);
+  replaceOptionals(parsed);
   inspect(parsed, library.functions, variables);
   const run = plan(library.environment, instrument(parsed.expr, variables));
   const steps = countOf(parsed.expr);
@@ -156,12 +161,15 @@ function rewriteLoop(expr: Expr, loop: Comprehension, hidden: ReadonlySet<string
     loop.loopCondition &&
     call(expr, STEP, [rewrite(loop.loopCondition, inner), constant(expr, roundCost(loop))]);
   const step = loop.loopStep && gather(rewrite(loop.loopStep, inner), loop.accuVar);
+  const isList = loop.accuInit?.exprKind.case === 'listExpr';
+  const start = isList ? call(expr, COLLECT, []) : loop.accuInit && rewrite(loop.accuInit, hidden);
   const value = {
     ...loop,
     ...(range && { iterRange: range }),
     ...(condition && { loopCondition: condition }),
     ...(step && { loopStep: step }),
-    ...(loop.accuInit?.exprKind.case === 'listExpr' && { accuInit: call(expr, COLLECT, []) }),
+    ...(start && { accuInit: start }),
+    ...(loop.result && { result: rewrite(loop.result, hidden) }),
   };
   return { ...expr, exprKind: { case: 'comprehensionExpr', value } };
 }
@@ -183,25 +191,4 @@ function gather(step: Expr, accuVar: string): Expr {
     name === '_+_' && accu?.exprKind.case === 'identExpr' && accu.exprKind.value.name === accuVar;
   if (!isGathering || added?.exprKind.case !== 'listExpr') return step;
   return call(step, APPEND, [accu, ...added.exprKind.value.elements]);
-}
-
-function call({ id }: Expr, name: string, args: Expr[]): Expr {
-  return {
-    $typeName: 'cel.expr.Expr',
-    id,
-    exprKind: { case: 'callExpr', value: { $typeName: 'cel.expr.Expr.Call', function: name, args } },
-  };
-}
-
-function constant({ id }: Expr, value: number): Expr {
-  const constantKind = { case: 'int64Value', value: BigInt(value) } as const;
-  return {
-    $typeName: 'cel.expr.Expr',
-    id,
-    exprKind: { case: 'constExpr', value: { $typeName: 'cel.expr.Constant', constantKind } },
-  };
-}
-
-function ident(name: string): Expr['exprKind'] {
-  return { case: 'identExpr', value: { $typeName: 'cel.expr.Expr.Ident', name } };
 }

@@ -18,6 +18,7 @@ import { timestampDate, timestampFromMs, TimestampSchema } from '@bufbuild/proto
 import { RE2JS } from '@bufbuild/re2';
 import { LRUCache } from 'lru-cache';
 import { type Meter, payForCall } from './cost.ts';
+import { OPTIONAL_FUNCTIONS } from './optionals.ts';
 import { QUANTITY_FUNCTIONS } from './quantity.ts';
 
 const { BOOL, DYN, INT, STRING } = CelScalar;
@@ -49,7 +50,14 @@ export const APPEND = '@append';
 export function meteredFunctions(meter: Meter, more: readonly CelFunc[] = []): CelFunc[] {
   const standard = [...celEnv().funcs].filter(isOffered);
   const texts = strings.filter(({ name }) => TEXT_FUNCTIONS.has(name));
-  const all = [...standard.map(inUtc), timestampOfInt(standard), ...texts, ...QUANTITY_FUNCTIONS, ...more];
+  const all = [
+    ...standard.map(inUtc),
+    timestampOfInt(standard),
+    ...texts,
+    ...QUANTITY_FUNCTIONS,
+    ...OPTIONAL_FUNCTIONS,
+    ...more,
+  ];
   return [...all.map((func) => metered(func, meter)), matches(meter), ...loopFunctions(meter)];
 }
 

@@ -20,6 +20,8 @@ export interface Parsed {
   expr: Expr;
   /** Position of a node in the text: `column 8`, or `line 2, column 8`. */
   positionOf: (id: bigint | undefined) => string | undefined;
+  /** Whether a field or an index has a question mark, as in `a.?b` and `a[?0]`. */
+  isOptional: (id: bigint) => boolean;
 }
 
 /** Limits the time that parsing takes. */
@@ -40,14 +42,28 @@ const NO_TOKEN = /^(?:\s|\/\/)/;
 export function readExpression(text: string): Parsed {
   rejectLarge(text);
   try {
-    const { expr, sourceInfo } = parse(text);
+    const { plain, marked } = withoutQuestionMarks(text);
+    const { expr, sourceInfo } = parse(plain);
     const positionOf = (id: bigint | undefined): string | undefined =>
       positionAt(text, sourceInfo?.positions[String(id)]);
     rejectDeep(expr);
-    return { expr, positionOf };
+    return { expr, positionOf, isOptional: (id) => marked.has(sourceInfo?.positions[String(id)]) };
   } catch (error) {
     throw error instanceof ExpressionError ? error : syntaxError(error, text);
   }
+}
+
+/** The parser knows no optionals, so their question marks become spaces. `marked` has the offsets of the signs before them. */
+function withoutQuestionMarks(text: string): { plain: string; marked: ReadonlySet<number | undefined> } {
+  const marked = new Set<number>();
+  let last = { token: '', offset: 0 };
+  const plain = text.replace(TOKEN, (token, offset: number) => {
+    const isMark = token === '?' && (last.token === '.' || last.token === '[');
+    if (isMark) marked.add(last.offset);
+    if (!NO_TOKEN.test(token)) last = { token, offset };
+    return isMark ? ' ' : token;
+  });
+  return { plain, marked };
 }
 
 function rejectLarge(text: string): void {
@@ -147,4 +163,28 @@ function positionAt(text: string, offset: number | undefined): string | undefine
   const lines = text.slice(0, offset).split('\n');
   const column = `column ${(lines.at(-1)?.length ?? 0) + 1}`;
   return text.includes('\n') ? `line ${lines.length}, ${column}` : column;
+}
+
+export function call({ id }: Expr, name: string, args: Expr[]): Expr {
+  return {
+    $typeName: 'cel.expr.Expr',
+    id,
+    exprKind: { case: 'callExpr', value: { $typeName: 'cel.expr.Expr.Call', function: name, args } },
+  };
+}
+
+export function constant({ id }: Expr, value: number | string): Expr {
+  const constantKind =
+    typeof value === 'string'
+      ? ({ case: 'stringValue', value } as const)
+      : ({ case: 'int64Value', value: BigInt(value) } as const);
+  return {
+    $typeName: 'cel.expr.Expr',
+    id,
+    exprKind: { case: 'constExpr', value: { $typeName: 'cel.expr.Constant', constantKind } },
+  };
+}
+
+export function ident(name: string): Expr['exprKind'] {
+  return { case: 'identExpr', value: { $typeName: 'cel.expr.Expr.Ident', name } };
 }

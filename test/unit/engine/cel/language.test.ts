@@ -1,5 +1,6 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { parseJson } from '../../../../engine/yaml/json.ts';
+import { OPTIONALS } from './optionals.ts';
 import { holds } from './support.ts';
 
 const status = parseJson(`{
@@ -23,6 +24,9 @@ describe('This expression is true:', () => {
     '!has(status.nothing)',
     "'a' in status.labels && !('c' in status.labels) && status.labels['b'] == 'y'",
     "spec.constructor == 'none' && !has(status.constructor) && !has(metadata.toString)",
+    "!status.?nothing.hasValue() && 'a.?b[?' == 'a.' + '?b[' + '?' && (true ? .5 : 1.0) == 0.5",
+    'status.?nope.orValue(status.text) == status.text && status . ? replicas . orValue(0) == 3',
+    ...OPTIONALS,
     // Lists.
     "status.conditions.exists(c, c.type == 'Ready' && c.status == 'True')",
     "status.conditions.all(c, c.type in ['Ready', 'Synced'])",
@@ -62,6 +66,11 @@ describe('This expression is true:', () => {
   });
 });
 
+it('An optional of a missing status waits for it, unless the status is optional too', () => {
+  expect(holds('status.?ready.orValue(true)').state).toBe('Progressing');
+  expect(holds('self.?status.ready.orValue(true)').state).toBe('Healthy');
+});
+
 describe('This expression fails with an error:', () => {
   it.each([
     ['status.nope', 'field not found: nope (column 7)'],
@@ -71,6 +80,8 @@ describe('This expression fails with an error:', () => {
     ["status.replicas + 'x'", "found no matching overload for '_+_' applied to '(int, string)' (column 17)"],
     ['status.replicas', 'returns int, but must return true or false'],
     ['[status]', 'returns list, but must return true or false'],
+    ['status.?nope.value()', 'the optional has no value'],
+    ['status.text.?x.hasValue()', 'string has no entries by string'],
     ['1 / 0 == 1', 'int divide by zero'],
     ["quantity('many') == quantity('1')", '"many" is not a quantity'],
     ["quantity('1m').asInteger() == 1", 'the quantity is not an integer or does not fit into an int'],
@@ -105,7 +116,13 @@ describe('This expression is rejected with an error:', () => {
       'google.protobuf.Timestamp{seconds: 1} == now',
       'messages such as google.protobuf.Timestamp cannot be created',
     ],
-    ['status.?ready.orValue(false)', 'syntax error'],
+    ['status.?ready', 'column 7: this value is optional: add orValue(DEFAULT) or hasValue()'],
+    ['status.?conditions.all(c, c.ok)', 'column 7: this value is optional'],
+    ['status.?conditions.size() == 0', 'this value is optional'],
+    ['status.?conditions == []', 'this value is optional'],
+    ['status.?a.orValue(status.?b)', 'column 25: this value is optional'],
+    ['status.ready.orValue(false)', 'orValue() needs an optional, such as status.?phase'],
+    ['status.?a.orValue(nope)', 'unknown variable nope'],
     ['@result', 'syntax error'],
   ])('%s: %s', (expression, why) => {
     const { state, message } = holds(expression, parts);
