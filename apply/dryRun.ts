@@ -1,6 +1,6 @@
 import pMap from 'p-map';
 import { isNamespace, keyOf, keyString, type KubeObject, type ObjectKey } from '../api/object.ts';
-import { isDefinition } from '../engine/objects/types.ts';
+import { isDefinition, typesOf } from '../engine/objects/types.ts';
 import { isExcusedRefusal, rulesFor } from '../engine/plan/existence.ts';
 import { objectsOfPlan, type Plan, type PlannedObject } from '../engine/plan/plan.ts';
 import type { Body } from '../engine/render/job.ts';
@@ -127,6 +127,10 @@ async function testAll(
   const { cluster, plan, bodies, signal, onTested, isGoingBack = false, isChange = false } = input;
   if (objects.length === 0) return [];
   const render = [...all, ...plan.hooks.map(({ object }) => ({ key: keyOf(object), object }))];
+  // A hook may define a type, or allow more in it.
+  const types = typesOf(plan.hooks.flatMap(({ phase, object }) => (phase === 'preSync' ? [object] : [])));
+  const isOfHook = (key: ObjectKey): boolean =>
+    types.some(({ group, kind }) => group === key.group && kind === key.kind);
   const isExcused = async (refusal: string, planned: PlannedObject): Promise<boolean> =>
     isExcusedRefusal(refusal, planned, render) ||
     (await input.isSolvable?.(refusal)) === true ||
@@ -145,6 +149,7 @@ async function testAll(
       signal.throwIfAborted();
       if (
         isOfEndingNamespace(error) ||
+        isOfHook(planned.key) ||
         (error instanceof ApiError && (await isExcused(error.serverMessage, planned)))
       )
         return { planned };

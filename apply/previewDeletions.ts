@@ -3,7 +3,7 @@ import type { InventoryEntry } from '../api/inventory.ts';
 import { DEFAULTS } from '../api/limits.ts';
 import { keyString, type ObjectKey } from '../api/object.ts';
 import { planDeletion } from '../engine/plan/deletion.ts';
-import { objectsOfPlan } from '../engine/plan/plan.ts';
+import { keysOfHooks, objectsOfPlan } from '../engine/plan/plan.ts';
 import { ApiError } from '../kube/transport/errors.ts';
 import { applyErrorOf } from './applyError.ts';
 import { CONCURRENCY, partition } from './cluster.ts';
@@ -15,7 +15,7 @@ import { instancesText } from './takenAlong.ts';
 /** Finds out what a sync does with the objects that the inventory lists and the render no longer has, in the order of the sync. */
 export async function previewDeletions(scope: PreviewScope): Promise<ObjectPreview[]> {
   const isPruned = scope.release.spec.syncPolicy?.prune?.orphaned ?? DEFAULTS.pruneOrphaned;
-  const staying = objectsOfPlan(scope.plan).map(({ key }) => key);
+  const staying = [...objectsOfPlan(scope.plan).map(({ key }) => key), ...keysOfHooks(scope.plan)];
   return await preview(scope, staying, isPruned);
 }
 

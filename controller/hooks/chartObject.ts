@@ -1,12 +1,14 @@
 import { keyOf, type KubeObject } from '../../api/object.ts';
-import { isOwnedByAnother } from '../../api/ownership.ts';
-import type { HookStatus } from '../../api/release.ts';
+import { isOwnedBy, isOwnedByAnother, labelledOwner } from '../../api/ownership.ts';
+import type { HookStatus, Release } from '../../api/release.ts';
 import { awaitGone, blockers } from '../../apply/gone.ts';
 import { applyObject, resourceOf } from '../../apply/object.ts';
 import { otherOwner } from '../../apply/ownership.ts';
 import { type ChartHook, hookKey } from '../../engine/hooks/chartHook.ts';
 import { HOOK_RUN } from '../../engine/hooks/job.ts';
 import { keptBy, runsToEnd } from '../../engine/objects/helmAnnotations.ts';
+import { outcomeOf } from '../../engine/hooks/outcome.ts';
+import { mayBeNamed, wasHook } from '../../engine/render/markHook.ts';
 import { findLive } from '../../kube/find.ts';
 import type { ApiResource } from '../../kube/resource.ts';
 import { isConflict, isNotFound, unless } from '../../kube/transport/errors.ts';
@@ -42,6 +44,8 @@ export async function createChartObject(
     if (owner !== undefined) return { refused, isRetryable: false };
   }
   const isKept = live !== undefined && keptBy(live) !== undefined && !runsToEnd(key);
+  const obstacle = live && isReplaced && !isKept ? reasonToSpare(live, object, release) : undefined;
+  if (obstacle !== undefined) return obstacle;
   if (live !== undefined && ((isReplaced && !isKept) || live.metadata.deletionTimestamp !== undefined)) {
     const rest = await deleteLive(services, resource, live);
     const limit = AbortSignal.any([signal, AbortSignal.timeout(GONE_WITHIN_MS)]);
@@ -51,6 +55,22 @@ export async function createChartObject(
   const sent = await applyObject(target, { object, body: JSON.stringify(object) }, { signal });
   return { job: sent.object };
 }
+
+/** Why a hook must not delete the object that has its name. */
+function reasonToSpare(live: KubeObject, hook: KubeObject, release: Release): HookObject | undefined {
+  if (isOwnedBy(live, release) || live.metadata.deletionTimestamp !== undefined) return undefined;
+  const isRunning = runsToEnd(keyOf(live)) && outcomeOf(live, UNTIMED).state === 'Running';
+  if (isRunning && isOwnedByAnother(live, release)) {
+    const [namespace, name] = labelledOwner(live).split('/');
+    const refused = `the Release ${name ?? ''} in ${namespace ?? ''} is running a hook with this name: wait, or rename one of the two`;
+    return { refused, isRetryable: true };
+  }
+  if (!mayBeNamed(hook) || wasHook(live) || (runsToEnd(keyOf(live)) && !isRunning)) return undefined;
+  const refused = 'an object with its name exists that is no hook: rename the hook, or delete that object';
+  return { refused, isRetryable: false };
+}
+
+const UNTIMED = { startedAt: 0, now: 0, timeoutMs: Infinity };
 
 /** Deletes the object of a hook that has ended. One with another UID is not the hook's. */
 export async function deleteChartObject(services: Services, status: HookStatus): Promise<void> {

@@ -8,6 +8,7 @@ import { hasEnded, heldBy, type HookOutcome, outcomeOf } from '../../engine/hook
 import { findLive } from '../../kube/find.ts';
 import { type ApiResource, JOBS, PODS } from '../../kube/resource.ts';
 import { isAlreadyExists, isConflict, isForbidden, unless } from '../../kube/transport/errors.ts';
+import { report } from '../run/report.ts';
 import type { ReleaseRun } from '../run/run.ts';
 import type { Services } from '../run/services.ts';
 import { isOwnedBy } from '../../api/ownership.ts';
@@ -124,7 +125,7 @@ export async function lookAtHook(status: HookStatus, context: HookContext): Prom
     const message = found.refused;
     // It would block the deletion of that Namespace, or wait for one that will not come back.
     if (found.hasNoNamespace === true && isDeletePhase(status.phase))
-      return { ...status, state: 'Skipped', message: `its Namespace ${status.namespace} is deleted` };
+      return skipped(status, `its Namespace ${status.namespace} is deleted`, context);
     const isTriedAgain = found.isRetryable && clock.now < clock.startedAt + clock.timeoutMs;
     return withOutcome(status, { state: isTriedAgain ? 'Running' : 'Failed', message }, context);
   }
@@ -133,6 +134,13 @@ export async function lookAtHook(status: HookStatus, context: HookContext): Prom
   const { uid = status.uid } = job?.metadata ?? {};
   const known = uid === undefined ? status : { ...status, uid };
   return withOutcome(known, outcome, context);
+}
+
+/** The status goes with the Release, so only an event remains. */
+function skipped(status: HookStatus, why: string, { run }: HookContext): HookStatus {
+  const message = `${status.phase} hook ${status.name} was skipped: ${why} – give the hook another namespace`;
+  report(run.services, run.release, { type: 'Warning', reason: 'HookSkipped', action: 'RunHook', message });
+  return { ...status, state: 'Skipped', message: why };
 }
 
 function withOutcome(status: HookStatus, { state, message }: HookOutcome, { run }: HookContext): HookStatus {

@@ -43,8 +43,10 @@ export function outcomeOf(job: KubeObject | undefined, clock: HookClock): HookOu
   }
   if (job.metadata.deletionTimestamp !== undefined)
     return { state: 'Failed', message: `its Job was deleted before it finished${heldText(job)}` };
-  if (clock.now >= clock.startedAt + clock.timeoutMs) return { state: 'Failed', message: tooLong(clock) };
-  return { state: 'Running', message: progressOf(status) };
+  if (clock.now < clock.startedAt + clock.timeoutMs) return { state: 'Running', message: progressOf(status) };
+  const hasPods = ['active', 'succeeded', 'failed', 'terminating'].some((field) => status.count(field) > 0);
+  const why = hasPods ? '' : ', and has no pod: `kubectl describe job` says why';
+  return { state: 'Failed', message: tooLong(clock) + why };
 }
 
 function outcomeOfPod(pod: KubeObject, clock: HookClock): HookOutcome {

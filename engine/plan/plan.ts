@@ -237,6 +237,16 @@ function toChartHooks(sorted: readonly Annotated[], resources: ReadonlyMap<strin
     );
 }
 
+/** The objects that hooks of a sync create for others to use. One that was an ordinary object before is not pruned. */
+export function keysOfHooks({ hooks }: Pick<Plan, 'hooks'>): ObjectKey[] {
+  return hooks
+    .filter(
+      ({ phase, ofChart }) => ofChart?.isShared === false && (phase === 'preSync' || phase === 'postSync'),
+    )
+    .map(({ object }) => keyOf(object))
+    .filter((key) => !runsToEnd(key));
+}
+
 /** Returns the objects of a wave in the order of its stages. */
 export function objectsOfWave({ stages }: PlannedWave): PlannedObject[] {
   return joined(stages.map(({ objects }) => objects));

@@ -12,7 +12,6 @@ import { describe, keyOf, type KubeObject } from '../../api/object.ts';
 import { firstLines } from '../../api/text.ts';
 import { isKeepingOption } from '../objects/otherAnnotations.ts';
 import type { SourceObject } from '../objects/kubeObject.ts';
-import { isMap } from '../objects/value.ts';
 import { annotate, markHook } from './markHook.ts';
 import { helmPhasesOf, runsToEnd, listIn } from '../objects/helmAnnotations.ts';
 
@@ -53,21 +52,6 @@ export function ignoredArgoAnnotations(objects: readonly KubeObject[]): string[]
   return [
     `${names}: annotations of Argo CD (${ARGO}…) are ignored, so hooks are applied like other objects: set spec.content.compatibility: [ArgoCD] to follow them`,
   ];
-}
-
-/** Gives a hook with `generateName` a name. Modifies the document. */
-export function nameHook(document: unknown): void {
-  const metadata = isMap(document) ? document['metadata'] : undefined;
-  if (
-    !isMap(metadata) ||
-    !isMap(metadata['annotations']) ||
-    metadata['annotations'][`${ARGO}hook`] === undefined
-  )
-    return;
-  const { name, generateName } = metadata;
-  if (typeof generateName !== 'string' || (name ?? '') !== '') return;
-  metadata['name'] = generateName.replace(/[-.]+$/, '');
-  delete metadata['generateName'];
 }
 
 /**

@@ -14,7 +14,8 @@ import { withoutNulls } from './nulls.ts';
 import { toObjects, tooMany } from './toObjects.ts';
 import { type SourceObject } from '../objects/kubeObject.ts';
 import type { Variables } from './expansion.ts';
-import { adoptArgo, ignoredArgoAnnotations, nameHook } from './argoObjects.ts';
+import { adoptArgo, ignoredArgoAnnotations } from './argoObjects.ts';
+import { hookNamer } from './markHook.ts';
 import { adoptFlux } from './fluxObjects.ts';
 import { CIPHERTEXT, isEncrypted, withoutKey } from '../source/encrypted.ts';
 import { parseYaml } from '../yaml/yaml.ts';
@@ -158,6 +159,7 @@ function prepare(sources: readonly SourceObject[], { problems, warnings, ...opti
 
 function readObjects(texts: readonly TextFile[], isArgo: boolean, run: Run): SourceObject[] {
   const { limits, problems, warnings } = run;
+  const nameHook = hookNamer({ isArgo });
   let characters = 0;
   const sources: SourceObject[] = [];
   for (const { path, text, madeBy, occasion } of texts) {
@@ -171,7 +173,7 @@ function readObjects(texts: readonly TextFile[], isArgo: boolean, run: Run): Sou
     }
     try {
       const documents = parseYaml(text, path, { ...limits, isLenient: madeBy === 'helm' });
-      if (isArgo) for (const { value } of documents) nameHook(value);
+      for (const { value } of documents) nameHook(value);
       if (occasion?.format !== undefined) for (const { value } of documents) passHookToItems(value);
       for (const source of toObjects(documents, path, limits, warnings))
         sources.push({ ...source, madeBy, occasion });

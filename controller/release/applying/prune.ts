@@ -3,6 +3,7 @@ import { DEFAULTS } from '../../../api/limits.ts';
 import { describe } from '../../../api/object.ts';
 import { firstLines } from '../../../api/text.ts';
 import { entryKey } from '../../../apply/inventory.ts';
+import { keysOfHooks } from '../../../engine/plan/plan.ts';
 import { Halt } from '../../base/halt.ts';
 import { report } from '../../run/report.ts';
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
@@ -23,6 +24,7 @@ export async function prune(
   { inventory, plan }: CurrentRender,
   { isRollingOut = false }: { isRollingOut?: boolean } = {},
 ): Promise<Halt | undefined> {
+  for (const key of keysOfHooks(plan)) inventory.drop(key);
   const entries = redundantEntries(inventory, plan).filter((entry) => !(isRollingOut && isReadByPods(entry)));
   if (entries.length === 0) return undefined;
   if (!(run.release.spec.syncPolicy?.prune?.orphaned ?? DEFAULTS.pruneOrphaned)) {

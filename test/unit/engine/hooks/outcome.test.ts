@@ -61,6 +61,13 @@ test.each([
     'it did not finish within its timeout of 1m0s',
   ],
   [
+    'has no pod after the timeout',
+    jobWith({}),
+    LATE,
+    'Failed',
+    'it did not finish within its timeout of 1m0s, and has no pod: `kubectl describe job` says why',
+  ],
+  [
     'is being deleted',
     jobWith({ active: 1 }, DELETED),
     CLOCK,

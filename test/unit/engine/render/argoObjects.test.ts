@@ -8,7 +8,7 @@ import {
   SYNC_WAVE,
   UPDATE_POLICY,
 } from '../../../../api/annotations.ts';
-import type { RenderedObjects } from '../../../../engine/render/render.ts';
+import { type RenderedObjects, renderTexts } from '../../../../engine/render/render.ts';
 import { render } from './renderFiles.ts';
 import { file, OPTIONS } from './support.ts';
 
@@ -77,6 +77,27 @@ test('An object without a wave waits for those before it', () => {
 test('A hook with generateName gets a name', () => {
   const { objects } = rendered({ hook: 'PreSync' }, { named: { generateName: 'migrate-' } });
   expect(objects.map(({ metadata }) => metadata.name)).toEqual(['web', 'migrate']);
+});
+
+test.each<[string, string, string[]]>([
+  ['argocd.argoproj.io/hook', 'PreSync', ['migrate', 'migrate-2']],
+  ['convoy.kumodo.io/hook', 'preSync', ['migrate', 'migrate-2']],
+  ['helm.sh/hook', 'pre-install', ['migrate', 'migrate-2']],
+  ['helm.sh/hook', 'test', []],
+])('Two hooks with %s: %s and one generateName are %j', (name, phase, names) => {
+  const metadata = { generateName: 'migrate-', annotations: { [name]: phase } };
+  const job = JSON.stringify({ apiVersion: 'batch/v1', kind: 'Job', metadata });
+  const texts = ['{apiVersion: v1, kind: ConfigMap, metadata: {name: web}}', job, job].map((text, index) => ({
+    ...{ path: `${index}.yaml`, text },
+    ...(name === 'helm.sh/hook' && { madeBy: 'helm' as const, occasion: { hooks: 'Install' as const } }),
+  }));
+  const compatibility = name.startsWith('argo') ? ['ArgoCD' as const] : [];
+  const { objects } = renderTexts(texts, {
+    targetNamespace: 'shop',
+    scopeOf: () => 'Namespaced',
+    compatibility,
+  });
+  expect(objects.map((one) => one.metadata.name)).toEqual(['web', ...names]);
 });
 
 test.each<[Annotations, string]>([
