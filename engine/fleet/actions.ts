@@ -42,9 +42,7 @@ export function carryOut(situation: Situation): Write[] | undefined {
     return [result(situation, action, 'Done', `${version} is the wanted version`)];
   }
   if (rollout?.status?.lastAction === name) return [result(situation, action, 'Done', doneText(rollout))];
-  const effect = isExpired(action, situation)
-    ? { refused: 'no controller took it within 10 minutes: create it again if it is still right' }
-    : VERBS[action.spec.verb](situation, action);
+  const effect = VERBS[action.spec.verb](situation, action);
   if ('writes' in effect) return effect.writes;
   return 'done' in effect
     ? [result(situation, action, 'Done', effect.done)]
@@ -59,7 +57,7 @@ const EXPIRES_MS = 10 * 60_000;
 
 /** What was right for a paused rollout may be wrong long after. */
 function isExpired({ spec, metadata }: FleetAction, { now }: Situation): boolean {
-  const mayExpire = spec.verb === 'Resume' || spec.verb === 'Expedite' || spec.verb === 'Approve';
+  const mayExpire = spec.verb !== 'Pause' && spec.verb !== 'Abort';
   return mayExpire && now.getTime() - Date.parse(metadata.creationTimestamp ?? '') > EXPIRES_MS;
 }
 
@@ -72,6 +70,8 @@ function onRollout(
   ) => StatusChange | { refused: string },
 ): Verb {
   return (situation, action) => {
+    if (isExpired(action, situation))
+      return { refused: 'no controller took it within 10 minutes: create it again if it is still right' };
     const rollout = currentRollout(situation);
     const { rollout: named } = action.spec;
     if (

@@ -20,7 +20,10 @@ export function joinWaves(situation: Situation): Write[] | undefined {
   const unknown = members.filter(({ uid }) => !updateOf.has(uid));
   if (unknown.length === 0) return undefined;
   const versions = new Versions(situation);
-  const [waveOf, recordOf] = [placerOf(situation, rollout), recorderOf(situation, rollout.status?.attempt)];
+  const { attempt = 1, state } = rollout.status ?? {};
+  // The resume of this pause is no decision about a member that joins now.
+  const recordOf = recorderOf(situation, state === 'Paused' ? attempt + 1 : attempt);
+  const waveOf = placerOf(situation, rollout);
   const placed = unknown.flatMap((found) => {
     const member = isNew(found, now) ? { ...found, version: versions.of(found) ?? found.version } : found;
     const wave = waveOf(member);

@@ -63,9 +63,14 @@ export function keptOf(
   );
   // Pods of that version may be left, and one that was created again has lost what it had.
   const isClear = isOnCompleted && member.pods !== 'Old' && record?.uid === member.uid;
-  if (record === undefined || isClear) return undefined;
+  if (record === undefined || isClear || isAsFound(member, completed)) return undefined;
   if (record.state === 'Waiting' || rollout.spec.completedBefore) return record.kept;
   return beforeUpdate(record);
+}
+
+/** A new Fleet knows nothing from before the version of a member that no Fleet has written. */
+export function isAsFound({ attempt }: Member, completed: readonly string[]): boolean {
+  return attempt === undefined && completed.length === 0;
 }
 
 /** What a member had before its update. */
@@ -112,7 +117,10 @@ export function controlOf(
         record.state === 'Waiting' && record.kept === undefined && isMeasured(member, gating),
     );
   const control: Baseline = {};
-  for (const { name, of, inReport } of gating.signals.filter(({ tolerance }) => tolerance !== undefined)) {
+  const compared = gating.signals.filter(
+    ({ tolerance, isShared }) => tolerance !== undefined && isShared !== true,
+  );
+  for (const { name, of, inReport } of compared) {
     const changes = group
       .map(({ record, member }) => {
         const { reportBefore } = memory.get(member.key) ?? {};

@@ -1,5 +1,6 @@
 import type { FleetSpec } from '../../../api/fleet/fleet.ts';
 import { FLEET_DEFAULTS } from '../../../api/limits.ts';
+import { count } from '../../../api/text.ts';
 import { isDue, type LiveUpdate } from '../members/updates.ts';
 
 /** A number of members, or a percentage of them such as `5%`. */
@@ -49,6 +50,12 @@ export function isAway({ record, member }: LiveUpdate): boolean {
 
 export function areTooManyUnreachable({ unreachable, maxUnreachable }: Behind): boolean {
   return unreachable.length > maxUnreachable;
+}
+
+export function tooManyAway({ unreachable, maxUnreachable }: Behind): string {
+  const who = count(unreachable.length, 'updated member');
+  const first = unreachable[0]?.member.key ?? '';
+  return `the Clusters of ${who} do not answer, and ${maxUnreachable} may: ${first}`;
 }
 
 export function haveTooManyFailed({ failed, maxFailed }: Behind): boolean {

@@ -4,12 +4,12 @@ import type { FleetSpec } from '../../../api/fleet/fleet.ts';
 import type { FleetRollout } from '../../../api/fleet/rollout.ts';
 import { allowed, leftBehind } from './budget.ts';
 import { isFinished } from './gate.ts';
-import { type Baseline, fixedBreach, isMeasured, judge, levelsOf } from './judge.ts';
+import { type Baseline, type Breach, fixedBreach, isMeasured, judge, levelsOf } from './judge.ts';
 import { type Member, runs } from '../members/member.ts';
 import { isLongUnwell, type Memory } from './memory.ts';
 import type { Gating } from './signals.ts';
 import { isDue, isLive, type LiveUpdate, type Update } from '../members/updates.ts';
-import { baselineOf } from './baseline.ts';
+import { baselineOf, isAsFound } from './baseline.ts';
 import { isProven } from './canary.ts';
 
 /** Members that an expedited rollout updates at a time. */
@@ -79,7 +79,7 @@ export function scheduleNext(updates: readonly Update[], schedule: Schedule): re
   const mayBeUnmeasured = measure(updates, schedule).isEnough;
   const live = updates.filter(isLive);
   const behind = leftBehind(live, schedule.spec, schedule.attempt);
-  const ailing = live.filter((update) => failsInEarlierWave(update, schedule));
+  const ailing = ailingOf(live, schedule);
   let placesAway = behind.maxUnreachable - behind.unreachable.length;
   // A resume tries those that failed again. Their failure has not ended by that.
   const isFailing = behind.failed.length + behind.unrecovered.length + ailing.length > behind.maxFailed;
@@ -125,13 +125,22 @@ function takesPlace(update: LiveUpdate, rollout: FleetRollout): boolean {
   return !isFinished(update, rollout) && state !== 'Failed' && state !== 'Unreachable';
 }
 
-/** A member that was created with the version after its wave has not passed the gate yet, so that the gate does not count it. */
-function failsInEarlierWave(update: LiveUpdate, { wave, rollout, gating }: Schedule): boolean {
-  const { record, member } = update;
-  if (update.wave >= wave || record.attempt !== undefined || rollout.spec.completedBefore) return false;
-  const isJudged = member.isReachable && !member.isEmpty && (record.kept ?? record).exempt === undefined;
-  const hasIt = member.version === rollout.spec.version && !isFinished(update, rollout);
-  return isJudged && hasIt && fixedBreach(member, gating.signals) !== undefined;
+/**
+ * Members that fail with the version, and that the gate does not count yet: they were created with it after their wave, or have it from a
+ * rollout that was stopped.
+ */
+export function ailingOf(
+  live: readonly LiveUpdate[],
+  { wave, rollout, gating }: Schedule,
+): { update: LiveUpdate; verdict: Breach }[] {
+  return (rollout.spec.completedBefore ? [] : live).flatMap((update) => {
+    const { record, member } = update;
+    if (record.attempt !== undefined || (update.wave >= wave && record.kept === undefined)) return [];
+    const isJudged = member.isReachable && !member.isEmpty && (record.kept ?? record).exempt === undefined;
+    const hasIt = member.version === rollout.spec.version && !isFinished(update, rollout);
+    const verdict = isJudged && hasIt ? fixedBreach(member, gating.signals) : undefined;
+    return verdict === undefined ? [] : { update, verdict };
+  });
 }
 
 /** Schedules the members of later waves that have been unhealthy for long. */
@@ -171,13 +180,16 @@ export function scheduleBroken(updates: readonly Update[], schedule: Schedule): 
 /** Fills the places that `pace` leaves. @param begin returns the record of a member that may be scheduled */
 function fill(
   updates: readonly Update[],
-  { rollout, spec: { pace = {} }, attempt }: Schedule,
+  { rollout, spec, attempt }: Schedule,
   begin: (update: LiveUpdate) => FleetWaveMember | undefined,
 ): readonly Update[] {
-  const { maxConcurrent = FLEET_DEFAULTS.maxConcurrent, perGroup } = pace;
+  const { maxConcurrent = FLEET_DEFAULTS.maxConcurrent, perGroup } = spec.pace ?? {};
   const groupOf = ({ member }: LiveUpdate): string => (perGroup && member.labels[perGroup.label]) ?? '';
   const inGroup = new Map<string, number>();
-  let places = maxConcurrent;
+  const { unreachable, maxUnreachable } = leftBehind(updates.filter(isLive), spec, attempt);
+  // Beyond their budget, they keep their places: a new version may be what takes their Clusters down.
+  const away = unreachable.filter((one) => !rollout.spec.completedBefore && !takesPlace(one, rollout));
+  let places = maxConcurrent - Math.max(0, away.length - maxUnreachable);
   const take = (update: LiveUpdate): void => {
     if (!takesPlace(update, rollout)) return;
     places -= 1;
@@ -232,7 +244,7 @@ function exemptionOf(member: Member, { rollout, gating }: Schedule): FleetWaveMe
 /** A member that already runs the version is not written. */
 export function ranItBefore(
   { record, member }: LiveUpdate,
-  { rollout }: Schedule,
+  { rollout, completed, gating, memory }: Schedule,
 ): FleetWaveMember | undefined {
   const { version, completedBefore } = rollout.spec;
   const isNew = record.state === 'Waiting' && record.attempt === undefined;
@@ -242,7 +254,9 @@ export function ranItBefore(
     (member.failure !== undefined && (!completedBefore || record.kept !== undefined))
   )
     return undefined;
-  return { ...record, ...(!completedBefore && record.kept), state: 'Converged' };
+  const found = isAsFound(member, completed) && isMeasured(member, gating);
+  const before = record.kept ?? (found && { baseline: baselineOf(member, gating, memory) });
+  return { ...record, ...(!completedBefore && before), state: 'Converged' };
 }
 
 /** What a member had before a version that never completed. If a former Fleet has written that, nothing is known. */

@@ -16,6 +16,8 @@ export interface Signal extends Pick<FleetSignal, 'name' | 'min' | 'max' | 'tole
   /** For a counter of pods: its value in a report. */
   inReport?: (report: Report) => number | undefined;
   isLowerWorse?: boolean;
+  /** All members have the same value, so none can be a control for another. */
+  isShared?: boolean;
   onBreach?: FleetSignal['onBreach'];
   /** Whether it is one of `spec.gate.signals`. */
   isOwn?: boolean;
@@ -109,6 +111,7 @@ function ownSignal(signal: FleetSignal): Signal {
     ...defined({ name, min, max, tolerance, onBreach }),
     isOwn: true,
     isLowerWorse: worse === 'Lower',
+    isShared: signal.prometheus?.scope === 'Fleet',
     isCounter: signal.type === 'Counter',
     of: ({ values, sample }) => (key === undefined ? values[name] : sample && inReport(sample.report)),
     ...(field?.isCounter === true && { inReport }),

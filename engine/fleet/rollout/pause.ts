@@ -5,6 +5,7 @@ import { haveTooManyFailed, mayFail } from '../evidence/budget.ts';
 import { sinceMs } from '../members/clock.ts';
 import type { Failing } from '../evidence/gate.ts';
 import type { Look, StatusChange } from './look.ts';
+import { ailingOf } from '../evidence/schedule.ts';
 import { problemOf } from '../evidence/observe.ts';
 import { isDue, isLive, type LiveUpdate } from '../members/updates.ts';
 import { storeKey } from '../../../api/object.ts';
@@ -118,7 +119,7 @@ export function ofDeadline(look: Look): Reason {
   const waited = status.waiting?.message ?? 'nothing was measured';
   if (status.step === 'Waiting') return inconclusive(`${within}, ${waited}`);
   const message = `wave ${schedule.wave} did not complete ${within}`;
-  const [failing] = gate.failing;
+  const failing = gate.failing[0] ?? ailingOf(live, schedule)[0];
   if (failing !== undefined) {
     const outage = failing.verdict.is === 'unmeasured' ? look.situation.unanswered : undefined;
     return { ...breachOf(failing), message: outage === undefined ? message : `${message}: ${outage}` };

@@ -1,8 +1,9 @@
 import { parseDuration } from '../../../api/duration.ts';
 import { count } from '../../../api/text.ts';
 import { timestamp } from '../../status/conditions.ts';
-import { areTooManyUnreachable } from '../evidence/budget.ts';
+import { areTooManyUnreachable, tooManyAway } from '../evidence/budget.ts';
 import { candidatesOf, doubtAbout, firstUnwitnessed, uidsOf, witnessesOf } from '../evidence/canary.ts';
+import { isFinished } from '../evidence/gate.ts';
 import { sinceMs } from '../members/clock.ts';
 import { whyLate } from './late.ts';
 import type { Look } from './look.ts';
@@ -17,7 +18,7 @@ const MAX_ANSWER_AGE_MS = 90_000;
 /** One tick of a wave whose members run the version: the gate has to hold for its soak, without a break. */
 export function soak(look: Look): Step {
   const { gate, clock, behind, canary } = look;
-  if (areTooManyUnreachable(behind)) return tooManyAway(look);
+  if (areTooManyUnreachable(behind)) return startOver(look, tooManyAway(behind));
   if (!gate.isPassed) return gateFails(look);
   const returned = returnedMember(look);
   if (returned !== undefined)
@@ -93,11 +94,13 @@ export function noCanary(look: Look): Step {
   return { status: paused(look, { ...inconclusive(why), ...(first && { member: first.key }) }) };
 }
 
-/** A member that the wave did not wait for has to be updated, or is. */
-function returnedMember({ live, schedule }: Look): LiveUpdate | undefined {
+/** A member that the wave did not wait for has to be updated, or to pass the gate for the first time. */
+function returnedMember({ live, schedule, rollout }: Look): LiveUpdate | undefined {
   return live.find((update) => {
     if (!update.member.isReachable || !isCandidate(update, schedule)) return false;
-    return isDue(update.record, schedule.attempt) || update.record.state === 'Scheduled';
+    const { state } = update.record;
+    const isUnproven = state === 'Converged' && !isFinished(update, rollout);
+    return isDue(update.record, schedule.attempt) || state === 'Scheduled' || isUnproven;
   });
 }
 
@@ -121,13 +124,6 @@ export function gateFails(look: Look): Step {
     known?.member === breach?.member &&
     known?.signal === breach?.signal;
   return { status: { ...step.status, lastFailed: isKnown ? known : breach } };
-}
-
-function tooManyAway(look: Look): Step {
-  const { unreachable, maxUnreachable } = look.behind;
-  const who = count(unreachable.length, 'updated member');
-  const first = unreachable[0]?.member.key ?? '';
-  return startOver(look, `the Clusters of ${who} do not answer, and ${maxUnreachable} may: ${first}`);
 }
 
 /** A soak may outlast the deadline of its wave, but after the deadline it does not start again. */

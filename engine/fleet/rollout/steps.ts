@@ -1,14 +1,21 @@
 import type { WAVE_STEPS } from '../../../api/fleet/rollout.ts';
 import { count } from '../../../api/text.ts';
 import { withReferences } from '../evidence/baseline.ts';
-import { areTooManyUnreachable } from '../evidence/budget.ts';
+import { areTooManyUnreachable, tooManyAway } from '../evidence/budget.ts';
 import { canaryOf, doubtAbout, isProven } from '../evidence/canary.ts';
 import { isFinished } from '../evidence/gate.ts';
 import type { Hold } from '../members/hold.ts';
 import { whyLate } from './late.ts';
 import type { Look } from './look.ts';
 import { isWell, lacks, runs } from '../members/member.ts';
-import { isCandidate, measure, ranItBefore, scheduleAll, scheduleNext } from '../evidence/schedule.ts';
+import {
+  ailingOf,
+  isCandidate,
+  measure,
+  ranItBefore,
+  scheduleAll,
+  scheduleNext,
+} from '../evidence/schedule.ts';
 import { gateFails, noCanary, soak } from './soak.ts';
 import { isDue, isLive, type LiveUpdate, type Update } from '../members/updates.ts';
 import { completeWave, endRollout, type Step, waitingFor } from './wave.ts';
@@ -26,6 +33,9 @@ export const STEPS: Readonly<Record<(typeof WAVE_STEPS)[number], (look: Look) =>
     if (hold !== undefined) return held(look, hold);
     if (situation.unanswered !== undefined)
       return { status: waitingFor(look, 'Measurement', situation.unanswered) };
+    // They have gone away since their wave, which would have stayed open.
+    if (areTooManyUnreachable(look.behind) && !look.rollout.spec.completedBefore)
+      return { status: waitingFor(look, 'Measurement', tooManyAway(look.behind)) };
     if (isEnough) return { status: { step: 'Updating', waiting: undefined } };
     const who = `${unmeasured.length} of ${count(members, 'member')} in wave ${schedule.wave}`;
     const message = `the health of ${who} is not known, such as ${unmeasured[0]?.member.key ?? ''}`;
@@ -49,7 +59,7 @@ export const STEPS: Readonly<Record<(typeof WAVE_STEPS)[number], (look: Look) =>
     return updating(
       look,
       { before: known, updates },
-      `${who}: ${situation.unanswered ?? firstOf(open, look)}`,
+      `${who}: ${situation.unanswered ?? whyNoFurther(look) ?? firstOf(open, look)}`,
     );
   },
 
@@ -128,6 +138,14 @@ function updating(
   const hasScheduled = updates.some((update, index) => update !== before[index]);
   const deadline = hasScheduled ? { clock: { ...clock, deadlineFrom: clock.now } } : {};
   return { updates, status: { step: 'Updating', ...deadline, ...waitingFor(look, 'Update', message) } };
+}
+
+/** A member outside of the gate that holds the others back. */
+function whyNoFurther({ live, schedule, behind }: Look): string | undefined {
+  const ailing = ailingOf(live, schedule);
+  const [first] = ailing;
+  if (first === undefined || ailing.length <= behind.maxFailed) return undefined;
+  return `${first.update.member.key} has the version already, and fails ${first.verdict.signal.name}`;
 }
 
 /** Those that wait for their turn do not hold the wave up. */

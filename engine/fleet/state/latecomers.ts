@@ -19,6 +19,7 @@ export function recordJoin(situation: Situation): Write[] | undefined {
     (member) =>
       member.version !== version &&
       member.skippedBy === undefined &&
+      updateOf.get(member.uid)?.record.state !== 'Failed' &&
       (updateOf.has(member.uid) || !isNew(member, now)),
   );
   const name = `${fleet.metadata.name}-join-${number}`;
