@@ -20,5 +20,5 @@ test.for([
 
 test('A file counts for its own folder, and the patterns of the Release come last', () => {
   const isIgnored = ignoredBySource([{ path: 'a/.sourceignore', text: '/b*' }], ['!b2']);
-  expect(['a/b1', 'a/b2', 'b1', 'c/a/b1'].filter(isIgnored)).toEqual(['a/b1']);
+  expect(['a/b1', 'a/b2', 'b1', 'c/a/b1'].filter((path) => isIgnored(path))).toEqual(['a/b1']);
 });

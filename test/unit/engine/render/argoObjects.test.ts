@@ -89,7 +89,10 @@ test.each<[string, string, string[]]>([
   const job = JSON.stringify({ apiVersion: 'batch/v1', kind: 'Job', metadata });
   const texts = ['{apiVersion: v1, kind: ConfigMap, metadata: {name: web}}', job, job].map((text, index) => ({
     ...{ path: `${index}.yaml`, text },
-    ...(name === 'helm.sh/hook' && { madeBy: 'helm' as const, occasion: { hooks: 'Install' as const } }),
+    ...(name === 'helm.sh/hook' && {
+      madeBy: 'helm' as const,
+      occasion: { hooks: 'Install' as const, deleteHooks: false },
+    }),
   }));
   const compatibility = name.startsWith('argo') ? ['ArgoCD' as const] : [];
   const { objects } = renderTexts(texts, {
