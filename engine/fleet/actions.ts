@@ -11,7 +11,7 @@ import { statusWrites } from './state/news.ts';
 import { withReady } from './rollout/running.ts';
 import { currentRollout, isActive, type Situation, type Write } from './state/situation.ts';
 import { completedVersions } from './members/completed.ts';
-import { declaredVersion, declaresAnother } from './state/edits.ts';
+import { declaredVersion, declaresAnother, oldest } from './state/edits.ts';
 import { countsOf } from './summary.ts';
 import { canaryOf, isProven, resumedCanary } from './evidence/canary.ts';
 import { beginning, divergedIn } from './converged.ts';
@@ -34,7 +34,7 @@ export function carryOut(situation: Situation): Write[] | undefined {
   const open = situation.actions.filter(({ status }) => status?.result === undefined);
   const isDone = ({ metadata: { name } }: FleetAction): boolean =>
     name === lastAction?.name || name === rollout?.status?.lastAction;
-  const action = open.find(isDone) ?? open[0];
+  const action = open.find(isDone) ?? oldest(open, situation.fleet);
   if (action === undefined) return undefined;
   const { name } = action.metadata;
   if (lastAction?.name === name) {

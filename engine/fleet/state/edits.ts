@@ -2,6 +2,7 @@ import { EDIT_REASON, EDITED_BY } from '../../../api/annotations.ts';
 import type { Fleet } from '../../../api/fleet/fleet.ts';
 import type { FleetAction } from '../../../api/fleet/action.ts';
 import { FLEET_DEFAULTS, MAX_ACTOR, MAX_REASON } from '../../../api/limits.ts';
+import { textAt, valueAt } from '../../objects/pointer.ts';
 import { ownRecord } from './records.ts';
 import type { Situation, Write } from './situation.ts';
 
@@ -26,6 +27,19 @@ export function recordEdit({ fleet, actions, former = [] }: Situation): Write[] 
   if (actions.some((action) => [name, other].includes(action.metadata.name))) return undefined;
   const isTaken = former.some((record) => record.metadata.name === name);
   return [{ do: 'create', object: editOf(fleet, isTaken ? other : name) }];
+}
+
+/**
+ * The action that was decided first. An edit is recorded when a controller sees it, but the API server knows when it was made at the latest.
+ * @param actions by their age
+ */
+export function oldest(actions: readonly FleetAction[], { metadata }: Fleet): FleetAction | undefined {
+  const [first] = actions;
+  const isBefore = (entry: unknown): boolean =>
+    valueAt(entry, '/fieldsV1/f:spec/f:version') !== undefined &&
+    Date.parse(textAt(entry, '/time') ?? '') < Date.parse(first?.metadata.creationTimestamp ?? '');
+  const isEarlier = metadata.managedFields?.some(isBefore) === true;
+  return actions.find(({ spec }) => isEarlier && spec.verb === 'Edit') ?? first;
 }
 
 function editOf(fleet: Fleet, name: string): FleetAction {

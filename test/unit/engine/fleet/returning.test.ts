@@ -157,3 +157,22 @@ test('set-version --expedite of the wanted version expires like expedite', () =>
   world.run(MINUTE);
   expect([world.action(action).status?.result, world.updated('1.1.0').length]).toEqual(['Refused', 1]);
 });
+
+test.each([
+  ['set-version', '1.0.0'],
+  ['edit', '1.2.0'],
+])('Without a controller, the later decision holds: %s', (later, wanted) => {
+  const world = World.running('1.0.0');
+  world.edit({ version: '1.1.0' });
+  world.run(30 * MINUTE);
+  const decisions = [
+    () => world.edit({ version: '1.2.0' }),
+    () => world.act('SetVersion', { version: '1.0.0', expedite: true }),
+  ];
+  for (const decide of later === 'edit' ? decisions.toReversed() : decisions) {
+    decide();
+    world.sleep(5 * MINUTE);
+  }
+  toEnd(world);
+  expect(world.updated(wanted)).toHaveLength(11);
+});

@@ -113,7 +113,13 @@ export abstract class FleetServer {
   edit(spec: Partial<FleetSpec>): void {
     const { fleet } = this;
     const generation = (fleet.metadata.generation ?? 0) + 1;
-    this.#store({ ...fleet, metadata: { ...fleet.metadata, generation }, spec: { ...fleet.spec, ...spec } });
+    const time = new Date(START + this.nowMs).toISOString();
+    const managedFields = [{ manager: 'git', time, fieldsV1: { 'f:spec': { 'f:version': {} } } }];
+    this.#store({
+      ...fleet,
+      metadata: { ...fleet.metadata, generation, managedFields },
+      spec: { ...fleet.spec, ...spec },
+    });
   }
 
   act(verb: FleetActionSpec['verb'], spec: Partial<FleetActionSpec> = {}): string {
