@@ -89,7 +89,8 @@ export function selectFiles(files: readonly SourceFile[], contentPath = '.'): Te
 
 /** Normalises a path in a source. @returns undefined if the path is absolute, outside of the root or malformed */
 export function safePath(path: string): string | undefined {
-  if (path.startsWith('/') || /[\\\u0000-\u001f]/.test(path) || /^[A-Za-z]:/.test(path)) return undefined;
+  if (path.startsWith('/') || /[\\\u0000-\u001f]/.test(path) || /^[A-Za-z]:(?:\/|$)/.test(path))
+    return undefined;
   const segments = path.split('/').filter((segment) => segment !== '' && segment !== '.');
   return segments.includes('..') ? undefined : segments.join('/');
 }

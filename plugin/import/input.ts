@@ -27,7 +27,7 @@ export function objectsIn(files: readonly TextFile[], unreadable: Imported[] = [
             .flatMap(({ value }) => [...unfold(value, path, new Problems(), 0)].map(({ object }) => object))
             .filter(isForeign);
         const [, kind] = /^kind: *(Application(?:Set)?|Kustomization|HelmRelease)\s*$/m.exec(part.text) ?? [];
-        const why = `it cannot be read: ${part.problem.what}; if it is a template, import the output of \`kubectl convoy render\``;
+        const why = `it cannot be read: ${part.problem.what}: ${part.problem.remedy}; if it is a template, import the output of \`kubectl convoy render\``;
         if (kind !== undefined && MAY_BE_FOREIGN.test(part.text))
           unreadable.push(
             notImported({ group: '', kind, namespace: '', name: `at line ${part.line}` }, why, path),

@@ -81,6 +81,6 @@ async function passphraseVariables(folder: string, passphrase: string): Promise<
 
 /** Ssh rejects a key that others can read, or that does not end with a line break. */
 async function write(file: string, text: string): Promise<string> {
-  await writeFile(file, `${text.trimEnd()}\n`, { mode: 0o600 });
+  await writeFile(file, `${text.replaceAll('\r\n', '\n').trimEnd()}\n`, { mode: 0o600 });
   return file;
 }

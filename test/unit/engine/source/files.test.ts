@@ -26,6 +26,10 @@ test.each(['deploy', './deploy', 'deploy/', './/deploy/.'])(
   },
 );
 
+test('A name may have a colon', () => {
+  expect(selected(['a:b.yaml'], '.')).toEqual(['a:b.yaml']);
+});
+
 test('The content path can be a single file', () => {
   expect(selected(['a.yaml', 'b.yaml'], 'b.yaml')).toEqual(['b.yaml']);
 });

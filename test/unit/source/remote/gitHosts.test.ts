@@ -178,6 +178,15 @@ test('A submodule may have a user in its URL, and a link into the repository aro
   ]);
 });
 
+test('An ssh key may have the line breaks of Windows', async () => {
+  const repository = await Repository.create();
+  await repository.commit(FILES);
+  const server = await SshServer.start();
+  const identity = server.identity.replaceAll('\n', '\r\n');
+  const secret = secretWith({ identity, known_hosts: server.knownHosts.replaceAll('\n', '\r\n') });
+  expect((await fetched(gitRemote({ url: server.urlOf(repository.folder) }, secret))).files).toEqual(FILES);
+});
+
 test('An ssh server with another key says that its key has changed', async () => {
   const repository = await Repository.create();
   const [server, other] = [await SshServer.start(), await SshServer.start()];
