@@ -9,6 +9,7 @@ import { CUSTOM_RESOURCE_DEFINITIONS } from '../kube/resource.ts';
 import { ApiError, unlessGone } from '../kube/transport/errors.ts';
 import { type ApplyError, applyErrorOf, DryRunRefused } from './applyError.ts';
 import { CONCURRENCY, partition, type TargetCluster } from './cluster.ts';
+import { NotServed } from './errors.ts';
 import type { Sent } from './object.ts';
 import { parametersFor } from './policyParameters.ts';
 import { sendObject } from './updatePolicy.ts';
@@ -127,7 +128,7 @@ async function testAll(
   const { cluster, plan, bodies, signal, onTested, isGoingBack = false, isChange = false } = input;
   if (objects.length === 0) return [];
   const render = [...all, ...plan.hooks.map(({ object }) => ({ key: keyOf(object), object }))];
-  // A hook may define a type, or allow more in it.
+  // These types are served only when the hooks have run.
   const types = typesOf(plan.hooks.flatMap(({ phase, object }) => (phase === 'preSync' ? [object] : [])));
   const isOfHook = (key: ObjectKey): boolean =>
     types.some(({ group, kind }) => group === key.group && kind === key.kind);
@@ -149,7 +150,7 @@ async function testAll(
       signal.throwIfAborted();
       if (
         isOfEndingNamespace(error) ||
-        isOfHook(planned.key) ||
+        (error instanceof NotServed && isOfHook(planned.key)) ||
         (error instanceof ApiError && (await isExcused(error.serverMessage, planned)))
       )
         return { planned };

@@ -62,7 +62,7 @@ test('A hook waits for the running hook of another Release that has its name', a
   await releases.ready('Applied');
 });
 
-test('An instance may have a type that a PreSync hook defines', async () => {
+test('An instance may have a type that a PreSync hook defines, and is tested once that exists', async () => {
   const crd = boatCrdYaml('hook.example').replace(
     'metadata: {',
     'metadata: {annotations: {argocd.argoproj.io/hook: PreSync}, ',
@@ -70,6 +70,13 @@ test('An instance may have a type that a PreSync hook defines', async () => {
   await create([crd, boatYaml('hook.example', 'ark')]);
   await releases.ready('Applied');
   expect(await uidOf('boats/ark', '/apis/hook.example/v1')).toBeDefined();
+  await releases.inline(documents(crd, boatYaml('hook.example', 'ark', '{masts: many}')));
+  const failed = await releases.until(
+    ({ status }) =>
+      status?.conditions?.some(({ reason }) => reason === 'DryRunFailed' || reason === 'ApplyFailed') ===
+      true,
+  );
+  expect(failed.status?.conditions).toContainEqual(expect.objectContaining({ reason: 'DryRunFailed' }));
 });
 
 test('An event names a delete hook that is skipped with its Namespace', async () => {
