@@ -2,7 +2,7 @@ import { GROUP } from '../../api/group.ts';
 import { RenderError } from '../../engine/objects/errors.ts';
 import { ConfigError } from '../../kube/config/kubeconfig.ts';
 import { NameError } from '../../kube/resource.ts';
-import { ApiError, ConnectionError, KubeError } from '../../kube/transport/errors.ts';
+import { ApiError, ConnectionError, KubeError, withoutStatus } from '../../kube/transport/errors.ts';
 import { CliProblem, usageProblem } from './problem.ts';
 
 /** If this variable is set, the stack of an error is printed, too. */
@@ -32,7 +32,11 @@ const STATUS_HINTS: Readonly<Record<number, (error: ApiError) => string[]>> = {
     'log in again, or check the credentials in the kubeconfig: kubectl auth whoami',
     'choose another context with --context',
   ],
-  403: () => ['ask for the permission named above. To see what you may do: kubectl auth can-i --list'],
+  403: ({ serverMessage }) => [
+    serverMessage === withoutStatus(403)
+      ? 'a proxy before the API server may need a new login. To see its message: kubectl get --raw /version'
+      : 'ask for the permission named above. To see what you may do: kubectl auth can-i --list',
+  ],
   429: () => ['the API server is overloaded: retry later'],
 };
 

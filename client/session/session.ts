@@ -8,7 +8,7 @@ import {
   readKubeconfigFiles,
   type SelectedContext,
 } from '../../kube/config/kubeconfig.ts';
-import { unless } from '../../kube/transport/errors.ts';
+import { textOf, unless } from '../../kube/transport/errors.ts';
 import type { ConnectionConfig } from '../../kube/transport/connection.ts';
 import { httpsTransport } from '../../kube/transport/httpsTransport.ts';
 import { withRetry } from '../../kube/transport/retry.ts';
@@ -39,7 +39,7 @@ export async function connectionOf(
   const config = await readKubeconfigFiles(files);
   const isInPod = config.clusters.size === 0 && (env['KUBERNETES_SERVICE_HOST'] ?? '') !== '';
   if (files.length === 0 || isInPod) return impersonated(await withoutFiles(env), options);
-  const trust = { allowExec: true, allowFiles: true };
+  const trust = { allowExec: true, allowFiles: true, files };
   return impersonated(await contextConnection(select(config, options), trust), options);
 }
 
@@ -85,23 +85,25 @@ function select(config: Kubeconfig, options: ConnectionOptions): SelectedContext
       `the kubeconfig has no context ${JSON.stringify(contextName)}${listed(config.contexts)}`,
     );
   const { namespace } = context;
-  const cluster = part(config.clusters, 'cluster', options.cluster ?? context['cluster']);
-  const user = options.user ?? context['user'] ?? '';
-  // A server without TLS, such as that of `kubectl proxy`, needs no user.
+  const names = {
+    cluster: options.cluster ?? textOf(context['cluster']),
+    user: options.user ?? textOf(context['user']),
+  };
+  const cluster = part(config.clusters, 'cluster', names.cluster);
+  // A server without TLS, such as that of `kubectl proxy`, needs no user, and must not get credentials.
+  const isPlain = /^http:/i.test(textOf(cluster['server']));
   const isAnonymous =
-    user === '' ||
-    (String(cluster['server']).startsWith('http:') &&
-      options.user === undefined &&
-      !config.users.has(user as string));
+    names.user === '' || (isPlain && options.user === undefined && !config.users.has(names.user));
+  const user = isAnonymous ? {} : part(config.users, 'user', names.user);
   return {
     cluster,
-    user: isAnonymous ? {} : part(config.users, 'user', user),
+    user: Object.fromEntries(Object.entries(user).filter(([field]) => !isPlain || /^as(?:-|$)/.test(field))),
+    names,
     namespace: typeof namespace === 'string' ? namespace : '',
   };
 }
 
-function part(parts: Kubeconfig['clusters'], what: string, name: unknown): Record<string, unknown> {
-  const key = typeof name === 'string' ? name : '';
+function part(parts: Kubeconfig['clusters'], what: string, key: string): Record<string, unknown> {
   const found = parts.get(key);
   if (found === undefined)
     throw new ConfigError(`the kubeconfig has no ${what} ${JSON.stringify(key)}${listed(parts)}`);
@@ -116,11 +118,15 @@ function listed(parts: ReadonlyMap<string, unknown>): string {
 }
 
 function impersonated(config: ConnectionConfig, { as, asGroups }: ConnectionOptions): ConnectionConfig {
-  if (as === undefined) {
+  const user = as ?? config.impersonate?.user;
+  if (user === undefined) {
     if (asGroups.length > 0) throw new ConfigError('--as-group requires --as');
     return config;
   }
-  return { ...config, impersonate: { user: as, ...(asGroups.length === 0 ? {} : { groups: asGroups }) } };
+  return {
+    ...config,
+    impersonate: { ...config.impersonate, user, ...(asGroups.length === 0 ? {} : { groups: asGroups }) },
+  };
 }
 
 /** A connection to the API server for the duration of one command. */

@@ -11,7 +11,7 @@ interface PluginResult {
 }
 
 /**
- * Adds the credentials from an auth-provider, such as `oidc`. Loads client-node only when needed, because that
+ * Adds the credentials from an auth-provider other than `oidc`. Loads client-node only when needed, because that
  * takes half a second.
  * @throws ConfigError if the plugin fails
  */

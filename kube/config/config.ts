@@ -33,7 +33,7 @@ export async function loadConfig(options: LoadOptions = {}): Promise<ConnectionC
   const files = kubeconfigFiles(options.kubeconfig, env);
   if (files.length > 0) {
     const selected = selectContext(await readKubeconfigFiles(files), context);
-    return await contextConnection(selected, { allowExec, allowFiles: true });
+    return await contextConnection(selected, { allowExec, allowFiles: true, files });
   }
   if (existsSync(join(SERVICE_ACCOUNT_FOLDER, 'token'))) return await inClusterConnection(env);
   throw new ConfigError(

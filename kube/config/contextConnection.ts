@@ -1,4 +1,3 @@
-import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { messageOf } from '../../runtime/web/errors.ts';
 import type { ConnectionConfig, Impersonation } from '../transport/connection.ts';
@@ -15,6 +14,8 @@ export interface Trust {
    * that receives their content.
    */
   allowFiles: boolean;
+  /** The files that it was read from, in which kubectl may renew a token. */
+  files: readonly string[];
 }
 
 /**
@@ -24,17 +25,15 @@ export interface Trust {
  */
 export async function untrustedConnection(kubeconfig: string): Promise<ConnectionConfig> {
   const selected = selectContext(await parseKubeconfig(kubeconfig), undefined);
-  return await contextConnection(selected, { allowExec: false, allowFiles: false });
+  return await contextConnection(selected, { allowExec: false, allowFiles: false, files: [] });
 }
 
 /**
  * Resolves a kubeconfig context to a connection.
  * @throws ConfigError if something is missing, malformed or not allowed
  */
-export async function contextConnection(
-  { cluster, user: named, namespace }: SelectedContext,
-  trust: Trust,
-): Promise<ConnectionConfig> {
+export async function contextConnection(selected: SelectedContext, trust: Trust): Promise<ConnectionConfig> {
+  const { cluster, user: named, namespace } = selected;
   const server = textOf(cluster['server']);
   // Without a scheme, kubectl uses no TLS, and therefore sends no credentials.
   const user = server.includes('://') ? named : {};
@@ -53,7 +52,7 @@ export async function contextConnection(
     ...(await userCredentials(user, trust)),
   };
   return isRecord(user['exec']) || isRecord(user['auth-provider'])
-    ? await withPlugin(config, { cluster, user }, trust)
+    ? await withPlugin(config, selected, trust)
     : config;
 }
 
@@ -74,22 +73,25 @@ async function userCredentials(
     if (field === 'tokenFile') requireFileAccess(field, trust);
     found[field] = value;
   }
-  // As in kubectl, the token stands in for a file that is missing.
-  if (found.token !== undefined && found.tokenFile !== undefined && !existsSync(found.tokenFile))
-    delete found.tokenFile;
+  // As in kubectl, the token stands in for a file that is empty or cannot be read.
+  if (found.token !== undefined && found.tokenFile !== undefined)
+    if ((await readFile(found.tokenFile, 'utf8').catch(() => '')).trim() === '') delete found.tokenFile;
   return found;
 }
 
 async function withPlugin(
   config: ConnectionConfig,
-  { cluster, user }: Omit<SelectedContext, 'namespace'>,
+  selected: SelectedContext,
   trust: Trust,
 ): Promise<ConnectionConfig> {
   if (!trust.allowExec)
     throw new ConfigError(
       'the user has a credential plugin (exec or auth-provider), which is not allowed here: use the token of a ServiceAccount (docs/guides/clusters.md, "Cloud clusters")',
     );
-  const { exec } = user;
+  const { cluster, user } = selected;
+  const { exec, 'auth-provider': provider } = user;
+  if (!isRecord(exec) && isRecord(provider) && provider['name'] === 'oidc')
+    return await (await import('./oidc.ts')).oidcConnection(config, selected, trust.files);
   if (!isRecord(exec)) return await (await import('./authProvider.ts')).providerConnection(config, user);
   // As in kubectl, other credentials of the user come first.
   if ((config.token ?? config.tokenFile ?? config.username ?? config.certPem) !== undefined) return config;

@@ -26,6 +26,7 @@ export interface Kubeconfig {
 export interface SelectedContext {
   cluster: NamedEntry;
   user: NamedEntry;
+  names: { cluster: string; user: string };
   namespace: string;
 }
 
@@ -106,7 +107,8 @@ export function selectContext(config: Kubeconfig, name = config.currentContext):
   const user = config.users.get(userName);
   if (user === undefined && userName !== '')
     throw new ConfigError(`context "${name}": the kubeconfig has no user "${userName}"`);
-  return { cluster, user: user ?? {}, namespace: textOf(context['namespace']) };
+  const names = { cluster: textOf(context['cluster']), user: userName };
+  return { cluster, user: user ?? {}, names, namespace: textOf(context['namespace']) };
 }
 
 /** Loads the YAML library on demand, to keep the start-up of short-lived commands fast. */

@@ -48,13 +48,18 @@ export interface ConnectionConfig {
 /** Impersonation headers. Each group and each extra value becomes a separate header line. */
 export function impersonationHeaders(as: Impersonation | undefined): Record<string, string | string[]> {
   if (as === undefined) return {};
-  const headers: Record<string, string | string[]> = { 'Impersonate-User': as.user };
-  if (as.uid !== undefined) headers['Impersonate-Uid'] = as.uid;
-  if (as.groups !== undefined && as.groups.length > 0) headers['Impersonate-Group'] = as.groups;
+  const headers: Record<string, string | string[]> = { 'Impersonate-User': bytesOf(as.user) };
+  if (as.uid !== undefined) headers['Impersonate-Uid'] = bytesOf(as.uid);
+  if (as.groups !== undefined && as.groups.length > 0) headers['Impersonate-Group'] = as.groups.map(bytesOf);
   for (const [key, values] of Object.entries(as.extra ?? {})) {
-    headers[`Impersonate-Extra-${headerToken(key)}`] = values;
+    headers[`Impersonate-Extra-${headerToken(key)}`] = values.map(bytesOf);
   }
   return headers;
+}
+
+/** The API server reads UTF-8, and Node sends each character of a header as one byte. */
+function bytesOf(text: string): string {
+  return Buffer.from(text).toString('latin1');
 }
 
 /**

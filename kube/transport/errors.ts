@@ -216,7 +216,7 @@ function messageIn(status: Record<string, unknown>): string {
   return clip(textOf(status['message'])) || 'the server sent no message';
 }
 
-function withoutStatus(httpStatus: number): string {
+export function withoutStatus(httpStatus: number): string {
   const what = httpStatus === 0 ? 'with an error' : String(httpStatus);
   return `the server answered ${what} without a Kubernetes status`;
 }

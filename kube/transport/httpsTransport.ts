@@ -95,7 +95,8 @@ class HttpsWire implements Wire {
       ...(message.signal === undefined ? {} : { signal: message.signal }),
     });
     const answer = answerOf(request, message, this.#connectTimeoutMs);
-    request.end(message.body);
+    // Together with a string, Node would encode the headers as UTF-8 again.
+    request.end(message.body === undefined ? undefined : Buffer.from(message.body));
     return answer;
   }
 

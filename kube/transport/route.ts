@@ -1,3 +1,5 @@
+import { isIP } from 'node:net';
+import { checkServerIdentity } from 'node:tls';
 import { proxyFor } from '../../runtime/web/proxy.ts';
 import { type TlsOptions, trustedCertificates, trustedContext } from '../../runtime/web/trust.ts';
 import type { ConnectionConfig } from './connection.ts';
@@ -23,10 +25,16 @@ export function tlsOf(config: ConnectionConfig): TlsOptions {
   const { certPem, keyPem } = config.credentials?.certificate?.() ?? config;
   const common = {
     rejectUnauthorized: !insecure,
-    ...(serverName !== undefined && { servername: serverName }),
+    ...(serverName !== undefined && namedAs(serverName)),
   };
   const own = certPem !== undefined && keyPem !== undefined && { cert: certPem, key: keyPem };
   if (insecure) return { ...common, ...own };
   if (caPem === undefined && own === false) return { ...common, secureContext: trustedContext() };
   return { ...common, ...own, ca: caPem ?? trustedCertificates() };
+}
+
+/** TLS cannot send an address as the name of the server, but a certificate can have one. */
+function namedAs(name: string): TlsOptions {
+  if (isIP(name) === 0) return { servername: name };
+  return { checkServerIdentity: (_, certificate) => checkServerIdentity(name, certificate) };
 }

@@ -257,10 +257,24 @@ function givenIn(parsed: Readonly<Record<string, unknown>>): Given {
   const entries = Object.entries<FlagSpec>(FLAGS).map(([name, { type, array }]) => {
     const texts = [parsed[name]].flat().filter((item) => typeof item === 'string');
     const value = type === 'boolean' ? isOn(parsed[name]) : array === true ? texts : texts.at(-1);
-    return [name.replaceAll(/-(.)/g, (_, letter: string) => letter.toUpperCase()), value];
+    const isUnset = value === '' && EMPTY_IS_UNSET.has(name);
+    return [
+      name.replaceAll(/-(.)/g, (_, letter: string) => letter.toUpperCase()),
+      isUnset ? undefined : value,
+    ];
   });
   return Object.fromEntries(entries) as Given;
 }
+
+/** As in kubectl, so that a script can pass a variable that may be empty. */
+const EMPTY_IS_UNSET: ReadonlySet<string> = new Set([
+  'namespace',
+  'context',
+  'kubeconfig',
+  'cluster',
+  'user',
+  'as',
+]);
 
 function isOn(value: unknown): boolean {
   return [value].flat().at(-1) === true;

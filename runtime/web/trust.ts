@@ -5,7 +5,7 @@ import { unlessFileError } from '../files/errors.ts';
 
 export type TlsOptions = Pick<
   ConnectionOptions,
-  'ca' | 'cert' | 'key' | 'servername' | 'rejectUnauthorized' | 'secureContext'
+  'ca' | 'cert' | 'key' | 'servername' | 'checkServerIdentity' | 'rejectUnauthorized' | 'secureContext'
 >;
 
 let known: { places: string; certificates: string[]; context?: SecureContext } | undefined;
@@ -22,14 +22,19 @@ export function trustedCertificates(ca?: string): string[] {
 
 /** The same as a context, because reading hundreds of certificates for each connection is slow. */
 export function trustedContext(ca?: string): SecureContext {
-  if (ca !== undefined) return tls.createSecureContext({ ca: trustedCertificates(ca) });
-  return (usual().context ??= tls.createSecureContext({ ca: trustedCertificates() }));
+  if (ca !== undefined) return contextOf({ ca: trustedCertificates(ca) });
+  return (usual().context ??= contextOf({ ca: trustedCertificates() }));
 }
 
 /** Otherwise, Node parses the certificates for each connection, and copies them into the key of its pool for each request. */
 export function withContext(options: TlsOptions): TlsOptions {
   const { ca: _ca, cert: _cert, key: _key, ...others } = options;
-  return { ...others, secureContext: options.secureContext ?? tls.createSecureContext(options) };
+  return { ...others, secureContext: options.secureContext ?? contextOf(options) };
+}
+
+/** As in Go, a trusted certificate need not be a root: it may be that of an intermediate authority, or of the server. */
+function contextOf(options: TlsOptions): SecureContext {
+  return tls.createSecureContext({ ...options, allowPartialTrustChain: true });
 }
 
 function usual(): NonNullable<typeof known> {

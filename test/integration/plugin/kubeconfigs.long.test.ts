@@ -1,9 +1,10 @@
 // kubectl is the judge: with each kubeconfig, the server has to see the same from both programs.
 import { execFile } from 'node:child_process';
-import { mkdir, writeFile } from 'node:fs/promises';
+import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { createServer as createPlainServer, type RequestListener } from 'node:http';
 import { createServer } from 'node:https';
 import { dirname, join } from 'node:path';
+import { text as bodyOf } from 'node:stream/consumers';
 import type { TLSSocket } from 'node:tls';
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
@@ -22,6 +23,20 @@ case "$KUBERNETES_EXEC_INFO" in *'"audience":"shop"'*) WORD=for-the-shop ;; esac
 echo '{"apiVersion":"client.authentication.k8s.io/'"\${1:-v1}"'","kind":"ExecCredential","status":{"token":"login-'"$WORD"'"}}'
 `;
 
+const jwt = (year: number): string =>
+  `e30.${Buffer.from(JSON.stringify({ exp: Date.UTC(year) / 1000 })).toString('base64url')}.x`;
+
+const identityProvider: RequestListener = (request, response) => {
+  response.setHeader('content-type', 'application/json');
+  const answer = { token_endpoint: `https://${request.headers.host ?? ''}/token` };
+  const tokens = { access_token: 'unused', id_token: jwt(2099), refresh_token: 'second' };
+  void bodyOf(request).then((form) =>
+    form.includes('revoked')
+      ? response.writeHead(400).end('{"error":"invalid_grant"}')
+      : response.end(JSON.stringify(form === '' ? answer : tokens)),
+  );
+};
+
 async function surroundings() {
   const [ca, folder, proxy, socks] = await Promise.all([
     testAuthority(),
@@ -30,7 +45,12 @@ async function surroundings() {
     socksProxy(),
   ]);
   const seen: object[] = [];
-  const listener: RequestListener = ({ url = '', headers, socket }, response) => {
+  const listener: RequestListener = (request, response) => {
+    const { url = '', headers, socket } = request;
+    if (/^\/(?:token|\.well-known)/.test(url)) {
+      identityProvider(request, response);
+      return;
+    }
     const { subject } = (socket as Partial<TLSSocket>).getPeerCertificate?.() ?? {};
     const { authorization, 'impersonate-user': as, 'impersonate-group': groups } = headers;
     if (url.includes('/version'))
@@ -40,7 +60,7 @@ async function surroundings() {
       .end('{"major":"1","minor":"37","gitVersion":"v1.37.0","metadata":{},"items":[]}');
   };
   const tls = {
-    ...(await ca.issueServer(['api.test'], ['127.0.0.1', PROXIED_HOST])),
+    ...(await ca.issueServer(['api.test'], ['127.0.0.1', PROXIED_HOST, '10.96.0.1'])),
     requestCert: true,
     rejectUnauthorized: false,
   };
@@ -56,6 +76,7 @@ async function surroundings() {
   };
   const files = {
     'ca.crt': ca.pem,
+    'server.crt': tls.cert,
     'ana.crt': cert,
     'ana.key': key,
     token: 'from-file\n',
@@ -84,6 +105,8 @@ interface Case {
   fails?: true;
   /** Both programs print it. */
   says?: string;
+  /** Both programs write it into the file. */
+  stores?: string;
 }
 
 const exec = (more: object = {}) => ({
@@ -93,6 +116,19 @@ const exec = (more: object = {}) => ({
     command: './bin/login',
     interactiveMode: 'IfAvailable',
     ...more,
+  },
+});
+const oidc = (port: number, token: string | undefined, refreshToken = 'first') => ({
+  token: undefined,
+  'auth-provider': {
+    name: 'oidc',
+    config: {
+      'idp-issuer-url': `https://127.0.0.1:${port}`,
+      'idp-certificate-authority': '$FOLDER/ca.crt',
+      'client-id': 'kubectl',
+      'id-token': token,
+      'refresh-token': refreshToken,
+    },
   },
 });
 const NO_CA = { 'certificate-authority': undefined };
@@ -121,6 +157,20 @@ const CASES: Record<string, (around: Around) => Case> = {
   }),
   'another name for TLS': () => ({ cluster: { 'tls-server-name': 'api.test' } }),
   'a wrong name for TLS': () => ({ cluster: { 'tls-server-name': 'other.test' }, fails: true }),
+  'an address as the name for TLS': () => ({ cluster: { 'tls-server-name': '10.96.0.1' } }),
+  'an address as the name for TLS, and a proxy': ({ proxy }) => ({
+    cluster: { 'tls-server-name': '10.96.0.1', 'proxy-url': proxy.url },
+  }),
+  'a wrong address as the name for TLS': () => ({ cluster: { 'tls-server-name': '10.96.0.2' }, fails: true }),
+  'a trusted certificate that is no root': () => ({ cluster: { 'certificate-authority': 'server.crt' } }),
+  'a server without TLS, and a token': ({ plain }) => ({
+    cluster: { ...NO_CA, server: `http://127.0.0.1:${plain}` },
+    user: { as: 'bo' },
+  }),
+  'a server without TLS, and a login plugin': ({ plain }) => ({
+    cluster: { ...NO_CA, server: `http://127.0.0.1:${plain}` },
+    user: exec(),
+  }),
   'a server without a scheme': ({ plain }) => ({ cluster: { server: `127.0.0.1:${plain}` } }),
   'a server with a path': ({ port }) => ({
     cluster: { server: `https://127.0.0.1:${port}/k8s/clusters/c-1/` },
@@ -135,8 +185,36 @@ const CASES: Record<string, (around: Around) => Case> = {
   }),
   'a token file before a token': () => ({ user: { tokenFile: 'token' } }),
   'a token file that is missing, and a token': () => ({ user: { tokenFile: 'gone' } }),
+  'a token file that is empty, and a token': () => ({ user: { tokenFile: 'empty' } }),
   'a password': () => ({ user: { token: undefined, username: 'ana', password: 'p:ss' } }),
   impersonation: () => ({ user: { as: 'bo', 'as-groups': ['a', 'b'] } }),
+  'names that are not ASCII': () => ({ flags: ['--as=jürgen', '--as-group=Разработка'] }),
+  'names that are not ASCII, and a proxy': ({ proxy }) => ({
+    cluster: { 'proxy-url': proxy.url },
+    flags: ['--as=jürgen', '--as-group=Разработка'],
+  }),
+  '--as, and groups in the file': () => ({ user: { as: 'bo', 'as-groups': ['a'] }, flags: ['--as=cy'] }),
+  '--as-group, and a user in the file': () => ({
+    user: { as: 'bo', 'as-groups': ['a'] },
+    flags: ['--as-group=b'],
+  }),
+  'flags with empty values': () => ({
+    flags: ['--context=', '--kubeconfig=', '--user=', '--cluster=', '--as='],
+  }),
+  'a valid token of OIDC': ({ port }) => ({ user: oidc(port, jwt(2100)) }),
+  'an expired token of OIDC': ({ port }) => ({
+    user: oidc(port, jwt(2000)),
+    stores: 'refresh-token: second',
+  }),
+  'only a refresh token of OIDC': ({ port }) => ({
+    user: oidc(port, undefined),
+    stores: 'refresh-token: second',
+  }),
+  'a refresh token of OIDC that is revoked': ({ port }) => ({
+    user: oidc(port, jwt(2000), 'revoked'),
+    fails: true,
+    says: 'invalid_grant',
+  }),
   'an empty and a missing file in KUBECONFIG': ({ folder }) => ({
     env: { KUBECONFIG: ['empty', 'gone', 'config'].map((name) => join(folder, name)).join(':') },
   }),
@@ -217,6 +295,7 @@ test.each(Object.entries(CASES))('The plugin connects as kubectl does with %s', 
     typed,
     fails = false,
     says = '',
+    stores,
   } = caseOf(around);
   const config = {
     ...{ apiVersion: 'v1', kind: 'Config', 'current-context': 'one' },
@@ -229,14 +308,14 @@ test.each(Object.entries(CASES))('The plugin connects as kubectl does with %s', 
     users: [{ name: 'one', user: { token: 'plain', ...user } }],
     contexts: [{ name: 'one', context: { cluster: 'one', user: 'one', ...context } }],
   };
-  await writeFile(join(folder, 'config'), text(stringify(config), config));
   const variables = {
-    PATH: `${dirname(process.execPath)}:/usr/bin:/bin`,
+    PATH: `${dirname(process.execPath)}:${binDir}:/usr/bin:/bin`,
     HOME: folder,
     KUBECONFIG: join(folder, 'config'),
     ...env,
   };
   const outcomeOf = async (program: string) => {
+    await writeFile(join(folder, 'config'), text(stringify(config).replace('$FOLDER', folder), config));
     const command = [program, 'version', ...flags];
     const [file = '', ...args] =
       typed === undefined ? command : ['script', '-qec', command.join(' '), '/dev/null'];
@@ -247,6 +326,7 @@ test.each(Object.entries(CASES))('The plugin connects as kubectl does with %s', 
       if (typed !== undefined) stdin?.write(typed);
     });
     expect(output).toContain(says);
+    expect(await readFile(join(folder, 'config'), 'utf8')).toContain(stores ?? '');
     return {
       request: seen.splice(0).at(0),
       isProxied: [...proxy.asked.splice(0), ...socks.asked.splice(0)].length > 0,

@@ -3,7 +3,7 @@ import { RESOURCES } from '../../../../api/group.ts';
 import { RenderError } from '../../../../engine/objects/errors.ts';
 import { ConfigError } from '../../../../kube/config/kubeconfig.ts';
 import { resourcePath } from '../../../../kube/resource.ts';
-import { ApiError, ConnectionError, ProtocolError } from '../../../../kube/transport/errors.ts';
+import { ApiError, ConnectionError, ProtocolError, statusError } from '../../../../kube/transport/errors.ts';
 import { explain } from '../../../../client/base/explain.ts';
 import { plain } from '../../../../plugin/cli/paint.ts';
 import { CliProblem } from '../../../../client/base/problem.ts';
@@ -34,6 +34,13 @@ describe('explain', () => {
       /rejected the request/,
       /jane cannot list/,
       /auth can-i/,
+    ],
+    [
+      'the refusal of a proxy',
+      statusError('GET /version', 403, 'log in again'),
+      /rejected the request/,
+      /403 without a Kubernetes status/,
+      /a proxy .* kubectl get --raw/,
     ],
     [
       'an invalid credential',
