@@ -1,9 +1,9 @@
-import { existsSync } from 'node:fs';
-import { readFile } from 'node:fs/promises';
+import { hash } from 'node:crypto';
 import { isMap } from '../../engine/objects/value.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
 import type { KubeClient } from '../../kube/client.ts';
-import { defaultCredentialsFile } from '../../source/registry/credentials.ts';
+import { dockerLogin } from '../../source/registry/dockerLogin.ts';
+import { RegistryError } from '../../source/registry/errors.ts';
 import type { Git } from './git.ts';
 
 /** Puts the user's own logins in place of the Secrets that sources name. Each is only sent to the host that it is for. */
@@ -42,15 +42,21 @@ export class Logins {
       ]);
       return Object.fromEntries(await Promise.all(entries)) as T;
     }
-    const name = `login-${Buffer.from(`${url.protocol}${url.host}`).toString('hex').slice(0, 240)}`;
+    // A registry can have a login for each repository.
+    const name = `login-${hash('sha256', `${url.protocol}${url.host}${url.protocol === 'oci:' ? url.pathname : ''}`)}`;
     const login = this.#secrets.getOrInsertComputed(name, () => this.#loginFor(url));
     return ((await login) === undefined ? others : { ...others, secretRef: { name } }) as T;
   }
 
-  async #loginFor({ protocol, host }: URL): Promise<Record<string, string> | undefined> {
-    const file = defaultCredentialsFile(this.#env);
-    if (protocol === 'oci:')
-      return existsSync(file) ? { '.dockerconfigjson': await readFile(file, 'utf8') } : undefined;
+  async #loginFor({ protocol, host, pathname }: URL): Promise<Record<string, string> | undefined> {
+    if (protocol === 'oci:') {
+      const login = await dockerLogin({ host, name: pathname.slice(1) }, this.#env).catch(
+        (error: unknown) => {
+          throw error instanceof RegistryError ? new SourceError(error.message, { cause: error }) : error;
+        },
+      );
+      return login && { '.dockerconfigjson': JSON.stringify({ auths: { [host]: login } }) };
+    }
     if (protocol !== 'https:') return undefined;
     // git fails if it has none.
     const answer = await this.#git

@@ -18,6 +18,8 @@ export interface Message {
 
 /** An HTTP response with any status. */
 export interface Answer {
+  /** Where it is from, after any redirect. */
+  url: URL;
   status: number;
   headers: Readonly<Record<string, string | string[] | undefined>>;
   /** Empty if it was written to a file. */
@@ -59,7 +61,7 @@ export async function exchange(agent: WebAgent, message: Message): Promise<Answe
       file === undefined ? parts.push(part) : await file.writeFile(part);
     try {
       const read = await readBody(answer.body as AsyncIterable<Buffer>, limit, keep);
-      return { status, headers: answer.headers, body: Buffer.concat(parts), ...read };
+      return { url, status, headers: answer.headers, body: Buffer.concat(parts), ...read };
     } finally {
       await file?.close();
     }
@@ -87,7 +89,7 @@ async function readBody(
   return { digest: `sha256:${hash.digest('hex')}`, size, isCut: size > maxBytes };
 }
 
-const MAX_REDIRECTS = 5;
+const MAX_REDIRECTS = 10;
 
 /**
  * Sends a request, and follows redirects. A body, which may contain credentials, is sent to no other server.
@@ -101,7 +103,7 @@ export async function follow(
 ): Promise<Answer> {
   let { url } = message;
   for (let redirects = 0; ; redirects++) {
-    const own = url.origin === origin ? authorization : {};
+    const own = isServer(url, origin) ? authorization : {};
     const answer = await exchange(agent, { ...message, url, headers: { ...message.headers, ...own } });
     const location = headerOf(answer, 'location');
     const isRedirect = answer.status >= 301 && answer.status <= 308 && answer.status !== 304;
@@ -109,6 +111,11 @@ export async function follow(
     url = next(location, url);
     if (message.body !== undefined && url.origin !== origin) return answer;
   }
+}
+
+/** Whether a URL has this origin, or is its address with HTTPS, to which many servers redirect. */
+export function isServer(url: URL, origin: string): boolean {
+  return url.origin === origin || (url.port === '' && url.origin === origin.replace(/^http:/, 'https:'));
 }
 
 /** A server redirects to an address without HTTPS. */

@@ -43,15 +43,17 @@ export class Authorizer {
   /**
    * Answers a challenge.
    * @param challenge value of `WWW-Authenticate`
+   * @param scope what the request needs, if the challenge does not say so
    * @returns the header to repeat the request with
    * @throws RegistryError if authentication is not possible
    */
-  async answer(challenge: string): Promise<Record<string, string>> {
+  async answer(challenge: string, scope: string): Promise<Record<string, string>> {
     const { scheme = '', parameters = {} } = parseChallenge(challenge) ?? {};
     const credentials = await this.#options.credentials();
     this.#redaction = new Redaction();
     if (credentials !== undefined) this.#hide(credentials);
-    if (scheme === 'bearer') this.#header = `Bearer ${await this.#token(parameters, credentials)}`;
+    if (scheme === 'bearer')
+      this.#header = `Bearer ${await this.#token({ scope, ...parameters }, credentials)}`;
     else if (scheme === 'basic') this.#header = basic(this.#needed(credentials));
     else
       throw new RegistryError(
@@ -132,6 +134,7 @@ function basic({ username, password }: Login): string {
 
 function tokenIn(body: Buffer): string | undefined {
   const answer = jsonObjectIn(body.toString());
-  const token = answer?.['token'] ?? answer?.['access_token'];
-  return typeof token === 'string' && token !== '' ? token : undefined;
+  return [answer?.['token'], answer?.['access_token']]
+    .filter((one) => typeof one === 'string')
+    .find((one) => one !== '');
 }

@@ -112,10 +112,12 @@ async function firstArtifact(
 /** Returns the digest of the manifest that a tag points to; undefined if the tag does not exist. @throws RegistryError */
 export async function digestOfTag(registry: Registry, tag: string): Promise<string | undefined> {
   const request = { at: `manifests/${tag}`, headers: { accept: ACCEPTED } };
-  const answer = await registry.send({ method: 'HEAD', ...request }, [200, 404]);
+  const answer = await registry.send({ method: 'HEAD', ...request }, [200, 404, 405]);
   if (answer.status === 404) return undefined;
   const told = headerOf(answer, 'docker-content-digest');
-  return told ?? (await registry.send({ method: 'GET', ...request }, [200])).digest;
+  if (told !== undefined) return told;
+  const { status, digest } = await registry.send({ method: 'GET', ...request }, [200, 404]);
+  return status === 404 ? undefined : digest;
 }
 
 /** @throws RegistryError */
@@ -194,7 +196,12 @@ export async function listTags(registry: Registry, prefix: string): Promise<stri
       throw new RegistryError(
         `registry ${registry.repository.host} has more than ${MAX_PAGES} pages of tags: name the tag, or delete old ones`,
       );
-    const answer = await registry.send({ method: 'GET', at }, asked.size === 1 ? [200, 404] : [200]);
+    const answer = await registry.send({ method: 'GET', at }, asked.size === 1 ? [200, 400, 404] : [200]);
+    if (answer.status === 400) {
+      // The registry allows only smaller pages.
+      at = registry.urlOf('tags/list');
+      continue;
+    }
     const tags = answer.status === 404 ? [] : tagsIn(registry, answer.body);
     for (const tag of tags) if (tag.startsWith(prefix)) found.add(tag);
     const links = String(answer.headers['link'] ?? '');

@@ -10,7 +10,7 @@ export type RegistryCredentials = { username: string; password: string } | { ide
 
 /** A Docker configuration file. */
 interface DockerConfig {
-  auths?: Record<string, AuthEntry>;
+  auths?: Record<string, AuthEntry | null> | null;
   credsStore?: string;
   credHelpers?: Record<string, string>;
 }
@@ -72,13 +72,15 @@ export function credentialsIn(
   { host, name }: Pick<Repository, 'host' | 'name'>,
   { isEmptyAnonymous = false } = {},
 ): RegistryCredentials | undefined {
-  const { auths = {} } = configIn(text, from);
   const wanted = `${hostOf(host)}/${name}/`;
-  const [found] = Object.entries(auths)
-    .map(([key, entry]) => ({ key: hostOf(key), entry }))
+  const entries = Object.entries(configIn(text, from).auths ?? {})
+    .flatMap(([given, entry]) => (entry === null ? [] : { given, key: hostOf(given), entry }))
     .filter(({ entry }) => !isEmptyAnonymous || Object.keys(entry).length > 0)
-    .filter(({ key }) => wanted.startsWith(`${key}/`))
     .sort((a, b) => b.key.length - a.key.length);
+  const found =
+    entries.find(({ key }) => wanted.startsWith(`${key}/`)) ??
+    // Docker ignores the path of a URL.
+    entries.find(({ given, key }) => given.includes('://') && key.startsWith(`${hostOf(host)}/`));
   return found === undefined ? undefined : read(found.entry, `${from}: the entry for ${found.key}`);
 }
 
@@ -100,12 +102,17 @@ export function hostOf(key: string): string {
   return bare.replace(/^(?:index|registry-1)\.docker\.io(?=\/|$)/, 'docker.io');
 }
 
-function read(
-  { auth = '', username = '', password = '', identitytoken = '' }: AuthEntry,
-  what: string,
-): RegistryCredentials {
+function read(entry: AuthEntry, what: string): RegistryCredentials {
+  // Go reads the keys in any case.
+  const fields = Object.entries(entry).filter(([, value]) => typeof value === 'string');
+  const {
+    auth = '',
+    username = '',
+    password = '',
+    identitytoken = '',
+  }: AuthEntry = Object.fromEntries(fields.map(([key, value]) => [key.toLowerCase(), value]));
   if (identitytoken !== '') return { identityToken: identitytoken };
-  if (username !== '') return { username, password };
+  if (username !== '' && (password !== '' || auth === '')) return { username, password };
   const decoded = Buffer.from(auth, 'base64').toString('utf8');
   const colon = decoded.indexOf(':');
   if (colon < 1)

@@ -22,7 +22,7 @@ const TIMEOUT_MS = 120_000;
  * @throws RegistryError
  */
 export async function dockerLogin(
-  repository: Repository,
+  repository: Pick<Repository, 'host' | 'name'>,
   env: NodeJS.ProcessEnv,
 ): Promise<RegistryCredentials | undefined> {
   const file = defaultCredentialsFile(env);

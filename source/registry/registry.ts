@@ -6,7 +6,14 @@ import type { RegistryCredentials } from './credentials.ts';
 import { RegistryError, remedyFor } from './errors.ts';
 import type { Repository } from './reference.ts';
 import { WebAgent, type WebAgentOptions } from '../../runtime/web/agent.ts';
-import { type Answer, exchange, follow, headerOf, type Message } from '../../runtime/web/exchange.ts';
+import {
+  type Answer,
+  exchange,
+  follow,
+  headerOf,
+  isServer,
+  type Message,
+} from '../../runtime/web/exchange.ts';
 import { retryAfterMs } from '../../runtime/web/retryAfter.ts';
 import { jsonObjectIn } from '../../api/json.ts';
 
@@ -40,6 +47,7 @@ interface Request {
   into?: string;
 }
 
+const ACTIONS = { GET: 'pull', HEAD: 'pull', POST: 'pull,push', PUT: 'pull,push', DELETE: 'delete' };
 const ATTEMPTS = 4;
 const MAX_PAUSE_MS = 10_000;
 const TIMEOUT_MS = 5 * 60_000;
@@ -137,8 +145,10 @@ export class Registry {
   async #authorized(request: Request, signal: AbortSignal): Promise<Answer> {
     const answer = await this.#redirected(request, this.#authorizer.header, signal);
     const challenge = headerOf(answer, 'www-authenticate');
-    if (answer.status !== 401 || challenge === undefined) return answer;
-    return await this.#redirected(request, await this.#authorizer.answer(challenge), signal);
+    const isOwn = isServer(answer.url, this.repository.origin);
+    if (answer.status !== 401 || challenge === undefined || !isOwn) return answer;
+    const scope = `repository:${this.repository.name}:${ACTIONS[request.method]}`;
+    return await this.#redirected(request, await this.#authorizer.answer(challenge, scope), signal);
   }
 
   /** Blobs are often stored on another host, which must not get the credentials. */
@@ -214,7 +224,8 @@ function reasonOf(error: unknown): string {
 
 /** The `errors` of a response in the format of the distribution specification. Other texts are dropped, such as HTML pages. */
 function errorTextIn(body: Buffer): string {
-  const { errors = [] } =
-    jsonObjectIn<{ errors: { code?: string; message?: string }[] }>(body.toString()) ?? {};
-  return errors.map(({ code = '', message = '' }) => `${code} ${message}`.trim()).join('; ');
+  const { errors } =
+    jsonObjectIn<{ errors: ({ code?: string; message?: string } | null)[] }>(body.toString()) ?? {};
+  if (!Array.isArray(errors)) return '';
+  return errors.map((one) => `${one?.code ?? ''} ${one?.message ?? ''}`.trim()).join('; ');
 }

@@ -55,7 +55,10 @@ function archiveRemote(
   const url = URL.parse(given, base.href);
   const [, repository, tag] = /^(oci:\/\/[^/]+\/[^:@]+):([^:/]+)$/.exec(given) ?? [];
   if (repository !== undefined && tag !== undefined)
-    return ociRemote({ url: repository, tag: tag.replace('+', '_'), chartDigest }, undefined);
+    return ociRemote(
+      { url: repository, tag: tag.replace('+', '_'), chartDigest },
+      own.ca === undefined ? undefined : { name: '', values: new Map([['ca.crt', own.ca]]) },
+    );
   if (url === null || !['http:', 'https:'].includes(url.protocol))
     throw new SourceError(
       `${publicUrl(base.href)} has no http, https or oci URL for version ${version}: use another one`,

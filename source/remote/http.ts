@@ -7,6 +7,7 @@ import { WebAgent } from '../../runtime/web/agent.ts';
 import { type Answer, follow, headerOf, InsecureRedirect } from '../../runtime/web/exchange.ts';
 import { authorizationOf, credentialsOf, type SourceCredentials, type SourceSecret } from './credentials.ts';
 import { type FetchOptions, MAX_DOWNLOAD, type Remote, type RemoteContent } from './remote.ts';
+import { basicLoginOf } from '../../runtime/web/proxy.ts';
 import { retryAfterMs } from '../../runtime/web/retryAfter.ts';
 import { asManifest } from '../../engine/source/files.ts';
 import { RefusedAddressError } from '../../runtime/web/allowedNetworks.ts';
@@ -79,7 +80,7 @@ async function get(
   { last, networks, signal, file }: FetchOptions & { file: string },
 ): Promise<Answer> {
   const agent = new WebAgent({ networks, ca: credentials.ca });
-  const authorization = authorizationOf(credentials);
+  const authorization = authorizationOf(credentials) ?? basicLoginOf(new URL(url));
   const { etag } = last ?? {};
   const headers = defined({ 'user-agent': 'convoy', accept, 'if-none-match': etag });
   const own = { origin: new URL(url).origin, authorization: defined({ authorization }) };

@@ -4,7 +4,7 @@ import { credentialsIn, readCredentials } from '../../../../source/registry/cred
 const REPOSITORY = { host: 'registry.example', name: 'team/renders' };
 const PASSWORD = 'k4n4r1-of-the-registry';
 const base64 = (text: string): string => Buffer.from(text).toString('base64');
-const read = (auths: object, repository = REPOSITORY) =>
+const read = (auths: object | null, repository = REPOSITORY) =>
   credentialsIn(JSON.stringify({ auths }), 'the file', repository);
 
 test.each([
@@ -23,6 +23,23 @@ test.each([
     },
     { username: 'team', password: 'y' },
   ],
+  [
+    'an address with another path',
+    { 'https://registry.example/artifactory/api/docker': { auth: base64('jo:x') } },
+    { username: 'jo', password: 'x' },
+  ],
+  [
+    '`auth` beside a user without a password',
+    { 'registry.example': { username: 'jo', auth: base64('jo:x') } },
+    { username: 'jo', password: 'x' },
+  ],
+  [
+    'keys with capitals',
+    { 'registry.example': { Username: 'jo', Password: 'x' } },
+    { username: 'jo', password: 'x' },
+  ],
+  ['no entry that is null', { 'registry.example': null }, undefined],
+  ['nothing in null', null, undefined],
   ['no entry of another host', { 'registry.example.com': { auth: base64('jo:x') } }, undefined],
 ])('credentials are found by %s', (_, auths, expected) => {
   expect(read(auths)).toEqual(expected);

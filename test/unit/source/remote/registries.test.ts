@@ -1,14 +1,20 @@
 // Stand-ins that behave as real registries are reported to.
 import { writeFile } from 'node:fs/promises';
 import type { RequestListener } from 'node:http';
+import { createServer } from 'node:https';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { expect, onTestFinished, test } from 'vitest';
+import type { KubeObject } from '../../../../api/object.ts';
+import { Logins } from '../../../../client/pull/logins.ts';
+import { SECRETS } from '../../../../kube/resource.ts';
 import { RemoteSources } from '../../../../controller/source/remoteSources.ts';
 import { AllowedNetworks } from '../../../../runtime/web/allowedNetworks.ts';
+import { isServer } from '../../../../runtime/web/exchange.ts';
 import { credentialsIn } from '../../../../source/registry/credentials.ts';
 import { dockerLogin } from '../../../../source/registry/dockerLogin.ts';
 import { chartRemote } from '../../../../source/remote/chart.ts';
+import { httpRemote } from '../../../../source/remote/http.ts';
 import { type OciSource, ociRemote } from '../../../../source/remote/oci.ts';
 import { searchIndex } from '../../../../source/remote/searchIndex.ts';
 import { refuse } from '../../../sources/faultyRegistry.ts';
@@ -22,6 +28,7 @@ import {
   testFolder,
 } from '../../../sources/standIn.ts';
 import { tarGzOf, tarOf } from '../../../support/archive.ts';
+import { listening } from '../../../support/loginProxy.ts';
 
 const FILES = { 'app.yaml': 'kind: ConfigMap' };
 
@@ -170,6 +177,128 @@ test.each([
   expect((await fetched(remote)).files).toEqual(FILES);
 });
 
+test('A host that a registry redirects to gets no login by asking for one', async () => {
+  const ca = await testAuthority();
+  const logins: unknown[] = [];
+  const storage = await standIn(ca, ({ headers }, response) => {
+    logins.push(headers.authorization);
+    refuse(response, 401, { headers: { 'www-authenticate': `Bearer realm="https://${storage}/token"` } });
+  });
+  const host = await standIn(ca, (_, response) => {
+    response.writeHead(307, { location: `https://${storage}/blob` }).end();
+  });
+  const secret = secretWith({ 'ca.crt': ca.pem, username: 'ana', password: 'secret' });
+  await expect(fetched(ociRemote({ url: `oci://${host}/shop`, tag: '1' }, secret))).rejects.toThrow('401');
+  expect(logins.filter((login) => login !== undefined)).toEqual([]);
+});
+
+type Quirk = (...exchange: Parameters<RequestListener>) => unknown;
+
+/** Each returns undefined for the requests that it leaves to the registry. */
+const QUIRKS: Record<string, Quirk> = {
+  'names no scope, and needs one': ({ url = '', headers }, response) => {
+    if (url.startsWith('/token'))
+      return response.end(
+        JSON.stringify({ token: url.endsWith('scope=repository%3Ashop%3Apull') ? 'pass' : 'none' }),
+      );
+    if (headers.authorization === 'Bearer pass') return undefined;
+    return response
+      .writeHead(401, { 'www-authenticate': `Bearer realm="https://${headers.host ?? ''}/token"` })
+      .end();
+  },
+  'has an empty token beside the access token': ({ url = '', headers }, response) => {
+    if (url.startsWith('/token')) return response.end('{"token":"","access_token":"pass"}');
+    if (headers.authorization === 'Bearer pass') return undefined;
+    return response
+      .writeHead(401, { 'www-authenticate': `Bearer realm="https://${headers.host ?? ''}/token"` })
+      .end();
+  },
+  'does not allow HEAD': ({ method }, response) =>
+    method === 'HEAD' ? response.writeHead(405).end() : undefined,
+  'rejects large pages': ({ url = '' }, response) =>
+    url.includes('n=') ? response.writeHead(400).end('{"errors":null}') : undefined,
+  'redirects nine times': ({ url = '' }, response) =>
+    url.includes('/blobs/') && !url.startsWith('/x'.repeat(9))
+      ? response.writeHead(307, { location: `/x${url}` }).end()
+      : undefined,
+};
+
+test.each(Object.entries(QUIRKS))('A registry is read that %s', async (_, quirk) => {
+  const artifacts = artifactsWith('1.0.0');
+  const remote = await remoteOf(
+    (request, response) => {
+      if (quirk(request, response) !== undefined) return;
+      if (request.url?.includes('/tags/list') === true) response.end('{"tags":["1.0.0"]}');
+      else artifacts.serve(request, response);
+    },
+    { semver: '1.x' },
+  );
+  expect((await fetched(remote)).files).toEqual(FILES);
+});
+
+test.each(['null', '[null]', '"full"'])(
+  'The status is reported if the errors of a registry are %s',
+  async (errors) => {
+    const remote = await remoteOf((_, response) => response.writeHead(403).end(`{"errors":${errors}}`), {
+      semver: '*',
+    });
+    await expect(fetched(remote)).rejects.toThrow('failed with status 403');
+  },
+);
+
+test('A Secret may have only the certificate of the server, or of an intermediate authority', async () => {
+  const serving = await (await testAuthority()).issueServer([], ['127.0.0.1']);
+  const port = await listening(createServer(serving, (_, response) => response.end('kind: ConfigMap')));
+  const remote = httpRemote(
+    { url: `https://127.0.0.1:${port}/app.yaml` },
+    secretWith({ 'ca.crt': serving.cert }),
+  );
+  expect((await fetched(remote)).files).toEqual(FILES);
+});
+
+test.each([
+  ['in its URL', 'ana:p%40ss@', {}],
+  ['in its Secret', 'old:old@', { username: 'ana', password: 'p@ss' }],
+])('A server gets the login %s', async (_, inUrl, keys) => {
+  const ca = await testAuthority();
+  const host = await standIn(ca, ({ headers }, response) => {
+    response
+      .writeHead(headers.authorization === `Basic ${btoa('ana:p@ss')}` ? 200 : 401)
+      .end('kind: ConfigMap');
+  });
+  const remote = httpRemote(
+    { url: `https://${inUrl}${host}/app.yaml` },
+    secretWith({ 'ca.crt': ca.pem, ...keys }),
+  );
+  expect((await fetched(remote)).files).toEqual(FILES);
+});
+
+test.each([
+  ['https://charts.example/a', 'http://charts.example', true],
+  ['https://charts.example/a', 'https://charts.example', true],
+  ['http://charts.example/a', 'https://charts.example', false],
+  ['https://charts.example:8443/a', 'http://charts.example', false],
+  ['https://charts.example/a', 'http://charts.example:8080', false],
+  ['https://other.example/a', 'http://charts.example', false],
+])('%s gets the login of %s: %s', (url, origin, expected) => {
+  expect(isServer(new URL(url), origin)).toBe(expected);
+});
+
+test('An index leads to a registry with the same private authority', async () => {
+  const ca = await testAuthority();
+  const artifacts = artifactsWith('1.0.0');
+  const host = await standIn(ca, (request, response) => {
+    if (request.url !== '/index.yaml') artifacts.serve(request, response);
+    else
+      response.end(
+        `entries:\n  shop:\n  - {name: shop, version: 1.0.0, urls: ["oci://${host}/shop:1.0.0"]}\n`,
+      );
+  });
+  const index = chartRemote({ url: `https://${host}`, name: 'shop' }, secretWith({ 'ca.crt': ca.pem }));
+  const chart = await index.leadsTo?.(await index.fetch(await fetchOptions()), searchIndex);
+  expect(chart && (await fetched(chart)).files).toEqual(FILES);
+});
+
 test('A source that may not be read asks only for the right to pull', async () => {
   const remote = await remoteOf((_, response) => refuse(response, 403), { tag: '1' });
   await expect(fetched(remote)).rejects.toThrow(/403.*use credentials that may pull from the repository$/);
@@ -216,6 +345,21 @@ test.each(HUB)('%s has the login of Docker Hub under each of its names', (host) 
   }
 });
 
+test('`diff` logs in to a registry with the helper of docker', async () => {
+  const folder = await testFolder();
+  await writeFile(join(folder, 'docker-credential-desktop'), HELPER, { mode: 0o700 });
+  await writeFile(join(folder, 'config.json'), '{"auths":{"ecr.test":{}},"credsStore":"desktop"}');
+  const logins = new Logins({} as never, { DOCKER_CONFIG: folder, PATH: folder });
+  const { secretRef } = await logins.in({ url: 'oci://ecr.test/team/shop', secretRef: { name: 'theirs' } });
+  const { data } = await logins.client.get<KubeObject & { data: Record<string, string> }>(SECRETS, secretRef);
+  expect(
+    credentialsIn(atob(data['.dockerconfigjson'] ?? ''), '', { host: 'ecr.test', name: 'team/shop' }),
+  ).toEqual({
+    username: 'desktop',
+    password: 'ecr.test',
+  });
+});
+
 const HELPER = `#!/bin/sh
 read -r server
 case "$server" in
@@ -254,8 +398,6 @@ test.each([
     }),
   );
   expect(
-    await dockerLogin({ host, name: 'shop', origin: '' }, { DOCKER_CONFIG: folder, PATH: folder }).catch(
-      String,
-    ),
+    await dockerLogin({ host, name: 'shop' }, { DOCKER_CONFIG: folder, PATH: folder }).catch(String),
   ).toEqual(expected);
 });
