@@ -77,9 +77,6 @@ function isProtected({ spec, status }: Release): boolean {
 
 /** A Release that takes the place of another one has to know its objects before that one deletes them. */
 function hasTried({ status = {} }: Release): boolean {
-  if (status.lastSuccessful !== undefined) return true;
-  return (
-    status.lastAttempted?.renderRef !== undefined &&
-    conditionOf(status.conditions, 'Ready')?.reason !== 'Progressing'
-  );
+  const hasBegun = status.lastSuccessful !== undefined || (status.inventory?.entries ?? 0) > 0;
+  return hasBegun || conditionOf(status.conditions, 'Ready')?.reason === 'OwnershipConflict';
 }

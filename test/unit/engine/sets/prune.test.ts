@@ -16,3 +16,27 @@ test.for([
   const { status } = decidePrune(set, { members: [], orphans: [orphan], isSettled: true, now: new Date(0) });
   expect(status.prunes !== undefined).toBe(isDeleted);
 });
+
+test.for([
+  ['OwnershipConflict', 0, false],
+  ['WaitingForWaveHealth', 3, false],
+  ['WaitingForSync', 0, true],
+  ['WaitingForClusterWave', 0, true],
+  ['WaitingForDependency', 0, true],
+  ['DryRunFailed', 0, true],
+  ['AccessDenied', 0, true],
+] as const)(
+  'A new Release with %s and %d objects holds deletions back: %s',
+  ([reason, entries, isHolding]) => {
+    const set = { metadata: { name: 'all' }, spec: { prune: { orphaned: true } } } as ReleaseSet;
+    const orphan = { metadata: { name: 'old', uid: '1' }, spec: {} } as Release;
+    const status = {
+      conditions: [{ type: 'Ready', reason }],
+      lastAttempted: { renderRef: 'a' },
+      inventory: { entries },
+    };
+    const members = [{ metadata: { name: 'new', uid: '2' }, spec: {}, status } as Release];
+    const { heldBy } = decidePrune(set, { members, orphans: [orphan], isSettled: true, now: new Date(0) });
+    expect(heldBy).toEqual(isHolding ? ['new'] : undefined);
+  },
+);
