@@ -32,7 +32,7 @@ const entry = object('One object that the Release has applied or is about to app
   ),
   existedBefore: optional(
     boolean(
-      'If true, the object is a Namespace that existed before the Release applied it; it is never deleted.',
+      'If true, the object existed before the Release applied it, so a rollback does not delete it. Such a Namespace is never deleted.',
     ),
   ),
   kept: optional(boolean('If true, its manifest says that the object is never deleted.')),

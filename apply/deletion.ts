@@ -34,6 +34,7 @@ export interface DeletionScope {
   awaited?: ReadonlyMap<string, string>;
   /** UIDs of objects that are deleted earlier: a preview still finds them. */
   deletedBefore?: ReadonlySet<string>;
+  isRollback?: boolean;
   signal: AbortSignal;
 }
 
@@ -70,7 +71,7 @@ export async function decideDeletions(
 }
 
 async function decide(
-  { release, keptUids, left, awaited }: DeletionScope,
+  { release, keptUids, left, awaited, isRollback }: DeletionScope,
   home: HomeNamespace,
   objects: LiveObjects,
   entry: InventoryEntry,
@@ -85,7 +86,7 @@ async function decide(
   if (found === undefined) return { entry, action: 'gone' };
   const { live, resource } = found;
   if (keptUids.has(live.metadata.uid ?? '')) return { entry, action: 'moved' };
-  const why = reasonToLeave(live, release, entry, home);
+  const why = reasonToLeave(live, release, entry, home, isRollback);
   if (why !== undefined) return { entry, action: 'leave', why };
   const heir = awaited?.get(live.metadata.uid ?? '');
   if (heir !== undefined) return { entry, action: 'leave', why: `it is handed over to the Release ${heir}` };

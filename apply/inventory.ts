@@ -66,6 +66,12 @@ export class Inventory {
     this.set({ ...(isCreated ? omit(entry, 'existedBefore') : entry), uid });
   }
 
+  /** Records that the object existed before the Release applied it. */
+  adopted(key: ObjectKey): void {
+    const entry = this.get(key);
+    if (entry !== undefined) this.set({ ...entry, existedBefore: true });
+  }
+
   /** Records how healthy the object is. */
   assessed(key: ObjectKey, health: NonNullable<InventoryEntry['health']>): void {
     const entry = this.get(key);

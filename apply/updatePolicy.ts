@@ -33,6 +33,8 @@ import {
   type YieldOptions,
   applyInPlaceOf,
 } from './yielded.ts';
+import { type Selector, selects } from '../engine/mutations/target.ts';
+import { textAt } from '../engine/objects/pointer.ts';
 import { REPLICAS } from '../engine/drift/yielded.ts';
 
 /**
@@ -85,7 +87,7 @@ async function applyOrRecreate(
   await refuseDeletion(cluster, { live, wanted: whole.object }, options.signal);
   await proveCreatable(cluster, resource, whole, options.signal);
   if (options.dryRun === true) return { object: live, resource, created: false, isRecreated: true };
-  await remove(cluster, resource, live, options.signal);
+  await remove(cluster, { resource, live, keepsPods: keepsPods(live, whole.object) }, options.signal);
   return await applyInPlaceOf(cluster, live, sendable, options);
 }
 
@@ -114,6 +116,14 @@ async function refuseDeletion(
       `an immutable field differs, and it is annotated ${annotation}, so it is not recreated – take that annotation off it, or keep the old value`,
     );
   }
+  if (
+    textAt(live, '/spec/persistentVolumeClaimRetentionPolicy/whenDeleted') === 'Delete' &&
+    !keepsPods(live, wanted)
+  ) {
+    throw new RecreateRefused(
+      'its selector differs, so its pods have to be deleted, and its claims would go with them – first apply persistentVolumeClaimRetentionPolicy.whenDeleted: Retain',
+    );
+  }
   const instances = await instancesLeft(cluster, live, signal);
   if (instances.found.length > 0) {
     throw new RecreateRefused(
@@ -122,14 +132,30 @@ async function refuseDeletion(
   }
 }
 
+/** The pods of a StatefulSet keep running until the new one adopts them. If it cannot select them, they would only block their names. */
+function keepsPods(live: KubeObject, wanted: KubeObject): boolean {
+  if (groupKindOf(live) !== 'apps/StatefulSet') return false;
+  const [before, after] = [live, wanted].map(({ spec }) => spec as StatefulSpec | undefined);
+  return selects(after?.selector ?? {}, before?.template?.metadata?.labels ?? {});
+}
+
+interface StatefulSpec {
+  selector?: Selector;
+  template?: { metadata?: { labels?: Record<string, string> } };
+}
+
 /** Deletes the object with this UID and waits until it is gone. */
 async function remove(
   cluster: TargetCluster,
-  resource: ApiResource,
-  live: KubeObject,
+  { resource, live, keepsPods: isOrphaning }: { resource: ApiResource; live: KubeObject; keepsPods: boolean },
   signal: AbortSignal,
 ): Promise<void> {
-  const rest = await sendDelete(cluster, resource, live, signal);
+  const { uid, deletionTimestamp } = live.metadata;
+  const options = { uid, propagationPolicy: isOrphaning ? 'Orphan' : 'Foreground', signal } as const;
+  const rest =
+    deletionTimestamp === undefined
+      ? await cluster.client.delete(resource, live.metadata, options).catch(unlessGone)
+      : live;
   if (rest === undefined) return;
   const limit = AbortSignal.any([signal, AbortSignal.timeout(GONE_WITHIN_MS)]);
   const remaining = await awaitGone(cluster, [{ key: keyOf(live), resource, live: rest }], limit);
@@ -138,20 +164,6 @@ async function remove(
   throw new BeingRecreated(
     `it is recreated when it is gone: ${blockers(remaining.map((target) => target.live))}`,
   );
-}
-
-/** @returns the object if it still exists */
-async function sendDelete(
-  { client }: TargetCluster,
-  resource: ApiResource,
-  live: KubeObject,
-  signal: AbortSignal,
-): Promise<KubeObject | undefined> {
-  const { uid, deletionTimestamp } = live.metadata;
-  if (deletionTimestamp !== undefined) return live;
-  // The pods of a StatefulSet keep running until the new one adopts them, and its claims keep their data.
-  const propagationPolicy = groupKindOf(live) === 'apps/StatefulSet' ? 'Orphan' : 'Foreground';
-  return await client.delete(resource, live.metadata, { uid, propagationPolicy, signal }).catch(unlessGone);
 }
 
 interface PolicyOptions extends YieldOptions {

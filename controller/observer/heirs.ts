@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { storeKey } from '../../api/object.ts';
-import type { Release } from '../../api/release.ts';
+import type { Release, Source } from '../../api/release.ts';
 import { clusterOf } from '../../engine/waves/clusterWave.ts';
 import type { Reflector } from '../../kube/watch/reflector.ts';
 import { unlessAborted, within } from '../../runtime/time/clock.ts';
@@ -57,6 +57,8 @@ export class Heirs {
   /** Waits for Releases that have changed at the same time: one commit can move an object. */
   async settled(release: Release, signal: AbortSignal): Promise<void> {
     const until = performance.now() + SETTLED_WITHIN_MS;
+    const startedAt = Date.parse(this.#latest(release).status?.attempt?.startedAt ?? '');
+    const isRecent = Date.now() - startedAt < SETTLED_WITHIN_MS;
     const isBehind = (other: Release): boolean => {
       const { metadata, spec, status } = other;
       if (spec.suspend === true || spec.pin !== undefined) return false;
@@ -66,7 +68,10 @@ export class Heirs {
         release.metadata.deletionTimestamp === undefined &&
         isDeepStrictEqual(spec.source, release.spec.source) &&
         status?.source?.revision !== (this.#latest(release).status?.source?.revision ?? '');
-      return status?.observedGeneration !== metadata.generation || isTesting || hasOldRevision;
+      // Its revision cannot be compared, so it only gets time.
+      const mayBeNext =
+        isRecent && status?.awaited === undefined && isOtherPart(spec.source, release.spec.source);
+      return status?.observedGeneration !== metadata.generation || isTesting || hasOldRevision || mayBeNext;
     };
     while (neighboursOf(release, this.#releases.list()).some(isBehind) && performance.now() < until)
       await unlessAborted(within(this.#changed.promise, until - performance.now()), signal);
@@ -75,6 +80,13 @@ export class Heirs {
   #latest(release: Release): Release {
     return this.#releases.get(storeKey(release)) ?? release;
   }
+}
+
+/** Whether two sources read the same ConfigMap, Secret or repository in different ways. */
+function isOtherPart(a: Source, b: Source): boolean {
+  const originOf = ({ configMap, secret, git }: Source): string | undefined =>
+    configMap?.name ?? secret?.names[0] ?? git?.url;
+  return originOf(a) !== undefined && originOf(a) === originOf(b) && !isDeepStrictEqual(a, b);
 }
 
 function othersThan(release: Release, all: readonly Release[]): Release[] {

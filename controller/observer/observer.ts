@@ -113,7 +113,9 @@ export class Observer {
     signal: AbortSignal,
   ): Promise<void> {
     const followed = isTested ? objects : objects.filter(({ key }) => known(key)?.uid !== undefined);
-    const wanted = new Set(followed.map(({ key }) => keyString(key)));
+    // Until then, the objects of the version that runs are still followed.
+    const wanted = new Set(isTested ? [] : this.#byRelease.get(release));
+    for (const { key } of followed) wanted.add(keyString(key));
     const added = followed.filter((planned) => !this.#keep(release, planned, stableMs));
     const types = new Map(
       objects.map(({ key, object }) => [this.#watchId(key, object.apiVersion), { key, object }]),
@@ -132,7 +134,7 @@ export class Observer {
     await Promise.all(
       added.map((planned) => this.#track({ release, stableMs }, planned, known(planned.key)?.health)),
     );
-    this.#closeUnused(release, types);
+    if (isTested) this.#closeUnused(release, types);
     await unlessAborted(this.#rejudgement.bring(this.#followedBy(release)), signal);
   }
 

@@ -138,7 +138,7 @@ async function assessWithoutApply(
  * @returns those that differ
  * @throws Halt `ClusterUnavailable` if the API server does not answer
  */
-async function compareRender(
+export async function compareRender(
   run: ReleaseRun,
   current: CurrentRender,
   objects: readonly PlannedObject[],

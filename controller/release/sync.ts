@@ -5,6 +5,7 @@ import { count } from '../../api/text.ts';
 import { objectsOfPlan } from '../../engine/plan/plan.ts';
 import { startClocks, syncAttempt } from '../../engine/status/attempt.ts';
 import { conditionOf, type Observation, timestamp } from '../../engine/status/conditions.ts';
+import { healthOfRender } from '../../engine/status/renderHealth.ts';
 import { clusterWaveMessage, newRenderOf, placeOf } from '../../engine/waves/clusterWave.ts';
 import { waveProgress } from '../../engine/waves/health.ts';
 import { within } from '../../runtime/time/clock.ts';
@@ -81,12 +82,27 @@ async function prepare(rolling: Rolling, decided: Decided): Promise<Prepared> {
       await applyAhead(run, current, hooks.pendingBefore());
     }
     await hooks.preSync();
+    if (!isApplied && wasHeldUp(run, current)) prepared.rollout = restartDeadline(run, decided.rollout);
     Object.assign(prepared, startApply(rolling, asTested(attempt), decided));
     await store();
     return prepared;
   } catch (error) {
     return { ...prepared, ...stopped(error, signal) };
   }
+}
+
+const HOLDS: ReadonlySet<string> = new Set([
+  'Suspended',
+  'WaitingForClusterWave',
+  'ClusterWaveFailed',
+  'ClusterUnavailable',
+]);
+
+/** Whether only something outside of the render has kept its remaining waves from being applied. */
+function wasHeldUp(run: ReleaseRun, current: CurrentRender): boolean {
+  if (!HOLDS.has(conditionOf(run.release.status?.conditions, 'Ready')?.reason ?? '')) return false;
+  const { counts } = healthOfRender(current.plan, healthReader(run, current));
+  return counts.progressing + counts.degraded === 0;
 }
 
 /** Without a right in a namespace, the API server gives the same answer whether it exists or not. */

@@ -9,7 +9,7 @@ import { awaitChange, awaitGone, blockers } from '../../apply/gone.ts';
 import { entryKey, type Inventory } from '../../apply/inventory.ts';
 import type { Deletable } from '../../apply/liveObjects.ts';
 import { instancesText } from '../../apply/takenAlong.ts';
-import { type DeletionStage, planDeletion } from '../../engine/plan/deletion.ts';
+import { type DeletionStage, mayHoldData, planDeletion } from '../../engine/plan/deletion.ts';
 import { ADMISSION, webhooksOf } from '../../engine/plan/existence.ts';
 import { isConflict, unlessGone } from '../../kube/transport/errors.ts';
 import { report } from '../run/report.ts';
@@ -36,6 +36,7 @@ export interface DeletionOptions {
   entries: readonly InventoryEntry[];
   /** How long to wait in each stage until its objects are deleted, before the reconcile ends (ms). */
   waitMs: number;
+  isRollback?: boolean;
 }
 
 /** What blocks a deletion. */
@@ -66,11 +67,9 @@ export async function deleteObjects(
   options: DeletionOptions,
 ): Promise<Obstacle | undefined> {
   const { services, release, signal } = run;
-  if (options.entries.some(({ kind }) => WITH_DATA.has(kind))) await services.heirs.settled(release, signal);
+  if (options.entries.some(mayHoldData)) await services.heirs.settled(release, signal);
   return await new Deletion(run, options).run();
 }
-
-const WITH_DATA: ReadonlySet<string> = new Set(['PersistentVolumeClaim', 'PersistentVolume', 'StatefulSet']);
 
 class Deletion {
   readonly #run: DeletionRun;
@@ -162,6 +161,7 @@ class Deletion {
         keptUids: new Set(this.#kept.flatMap(({ uid }) => uid ?? [])),
         left: this.#left,
         awaited: services.heirs.awaitedFrom(release),
+        isRollback: this.#options.isRollback === true,
         signal,
       },
       entries,

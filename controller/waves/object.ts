@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { keyString, type ObjectKey } from '../../api/object.ts';
+import { keyString, type KubeObject, type ObjectKey } from '../../api/object.ts';
 import { type ApplyError, applyErrorOf, keepsVanishing } from '../../apply/applyError.ts';
 import type { Sent } from '../../apply/object.ts';
 import { parametersFor } from '../../apply/policyParameters.ts';
@@ -133,6 +133,7 @@ export class ObjectApplier {
       const { object, resource, created, notRestored, notice, isLeft, isFilled } =
         await this.#oncePolicyKnows(planned, () => sendObject(services.target, planned, body, options));
       inventory.applied(key, object.metadata.uid ?? '', created);
+      if (knownUid === undefined && !created && this.#isFromBefore(object)) inventory.adopted(key);
       this.#prerequisites.observe(object);
       if (tracked !== undefined) await services.observer.applied(tracked, resource, object, sent);
       this.changes.push({
@@ -151,6 +152,16 @@ export class ObjectApplier {
         error instanceof ApiError && isExcusedRefusal(error.serverMessage, planned, objectsOfPlan(plan));
       errors.push(applyErrorOf(key, error, { sent: planned.object, comes }));
     }
+  }
+
+  /**
+   * Whether a rollback would have to leave an object that the Release has not applied before. A younger one is from a reconcile that
+   * was interrupted. Namespaces are looked up before they are listed.
+   */
+  #isFromBefore({ kind, metadata }: KubeObject): boolean {
+    const { attempt, lastHealthy } = this.#run.stored.release.status ?? {};
+    if (lastHealthy === undefined || kind === 'Namespace') return false;
+    return Date.parse(metadata.creationTimestamp ?? '') < Date.parse(attempt?.startedAt ?? '');
   }
 
   /** An admission policy learns of its parameter a moment after that is applied, and no event reports when. */

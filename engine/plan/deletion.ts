@@ -101,6 +101,18 @@ function stageOfEntry(entry: DeletionEntry): StageName {
   return entry.stage ?? stageOf(entry);
 }
 
+const WITH_DATA: ReadonlySet<string> = new Set([
+  'PersistentVolumeClaim',
+  'PersistentVolume',
+  'StatefulSet',
+  'Namespace',
+]);
+
+/** Whether more than its manifest may be lost with an object. A custom resource can stand for a database. */
+export function mayHoldData({ group, kind }: ObjectKey): boolean {
+  return WITH_DATA.has(kind) || !isBuiltInGroup(group);
+}
+
 /** Within a stage, higher ranks are deleted first: custom resources, and then Releases from the highest cluster wave down. */
 export function deletionRankOf(live: KubeObject): number {
   const isRelease = live.kind === 'Release' && groupOf(live.apiVersion) === RESOURCES.Release.group;
@@ -122,6 +134,7 @@ function raise(orders: Map<string, number>, key: string, order: number): void {
  * inventory alone does not prove that an object belongs to the Release, because users can edit it. Proof requires
  * that Convoy is a field manager of the object, and that either its labels or its UID match.
  * @param home the Namespace that contains the Release
+ * @param isRollback nobody has asked for the deletion, so what the failed version has only adopted stays
  * @returns undefined if the object may be deleted
  */
 export function reasonToLeave(
@@ -129,11 +142,13 @@ export function reasonToLeave(
   release: Release,
   { uid = '', existedBefore = false, kept = false }: Pick<InventoryEntry, 'uid' | 'existedBefore' | 'kept'>,
   home: HomeNamespace,
+  isRollback = false,
 ): string | undefined {
   if (live.metadata.uid === release.metadata.uid) return 'it is this Release itself';
   const ofNamespace = isNamespace(keyOf(live)) ? reasonToLeaveNamespace(live, home) : undefined;
   if (ofNamespace !== undefined) return ofNamespace;
-  if (existedBefore) return 'it existed before this Release applied it';
+  if (existedBefore && (isRollback || isNamespace(keyOf(live))))
+    return 'it existed before this Release applied it';
   if (isOwnedByAnother(live, release)) return 'its labels name another Release';
   const isKnown = live.metadata.uid === uid;
   if (!isApplied(live) || !(isKnown || isOwnedBy(live, release))) return reasonNotOurs(isKnown, uid);

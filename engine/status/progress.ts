@@ -51,6 +51,10 @@ export interface Progress {
   hasPods?: boolean;
   /** `NotAssessed`: there is no spec.healthAssessment. */
   health?: RenderHealth | 'NotAssessed';
+  /** The health is that of the render before, so it says nothing about a new generation. */
+  isOfEarlier?: true;
+  /** See `status.awaited`. */
+  awaited?: readonly string[];
   waves?: readonly WaveProgress[] | undefined;
   jobs?: readonly JobRecord[];
   inventory?: { entries: number; shards: number };

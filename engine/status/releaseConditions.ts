@@ -32,9 +32,12 @@ export function conditionsOf(release: Release, progress: Progress, now: string):
     ['RolloutSucceeded', rolloutObservation(progress)],
     ['RollbackReady', isTested ? progress.rollbackReady : undefined],
   ];
+  const earlier = { now, generation: conditionOf(before, 'Healthy')?.observedGeneration ?? 0 };
+  const contextOf = (type: ConditionType): typeof context =>
+    type === 'Healthy' && progress.isOfEarlier === true ? earlier : context;
   const conditions = observed.reduce(
     (all, [type, observation]) =>
-      observation === undefined ? all : withCondition(all, type, observation, context),
+      observation === undefined ? all : withCondition(all, type, observation, contextOf(type)),
     before,
   );
   const ready = readyObservation(release, conditions, progress);

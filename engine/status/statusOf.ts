@@ -89,9 +89,12 @@ function someOf(items: readonly string[] = [], most: number): string[] | undefin
 }
 
 /** A reconcile that has not come to its objects says nothing about them. */
-function awaitedOf({ awaited }: ReleaseStatus, { stop, render, ready }: Progress): string[] | undefined {
+function awaitedOf(
+  { awaited }: ReleaseStatus,
+  { stop, render, ready, awaited: found }: Progress,
+): string[] | undefined {
   const isUnknown = ready !== undefined || (render === undefined && stop?.reason !== 'Deleting');
-  return someOf(stop?.awaited ?? (isUnknown ? awaited : []), MAX_AWAITED);
+  return someOf(stop?.awaited ?? found ?? (isUnknown ? awaited : []), MAX_AWAITED);
 }
 
 function requestsOf(before: ReleaseStatus, progress: Progress): Requests {

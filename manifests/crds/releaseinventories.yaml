@@ -147,7 +147,7 @@ spec:
                         maxLength: 71
                       existedBefore:
                         type: boolean
-                        description: If true, the object is a Namespace that existed before the Release applied it; it is never deleted.
+                        description: If true, the object existed before the Release applied it, so a rollback does not delete it. Such a Namespace is never deleted.
                       kept:
                         type: boolean
                         description: If true, its manifest says that the object is never deleted.

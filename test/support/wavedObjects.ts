@@ -66,3 +66,13 @@ export function deploymentIn(
 export function sourceOf(...objects: readonly object[]): string {
   return objects.map((object) => `${JSON.stringify(object)}\n`).join('---\n');
 }
+
+/** A claim whose health does not count, since nothing binds it. */
+export function claimOf(name: string): object {
+  return {
+    apiVersion: 'v1',
+    kind: 'PersistentVolumeClaim',
+    metadata: { name, annotations: { [`${PREFIX}health`]: 'ignore' } },
+    spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
+  };
+}

@@ -16,12 +16,12 @@ const WAIT_MS = 10_000;
 /**
  * Deletes the objects that the inventory lists and the render no longer has, after all waves are applied (docs/reference/deletion.md, "Prune and
  * deletion"). With `prune.orphaned: false`, they stay on the cluster and leave the inventory.
- * @param options `isRollingOut`: keeps ConfigMaps and Secrets that running pods of the previous version may need
+ * @param options `isRollingOut`: keeps what running pods of the previous version may need
  * @returns Halt `PruneFailed` if an object cannot be deleted; it stays in the inventory
  */
 export async function prune(
   run: ReleaseRun,
-  { inventory, plan }: CurrentRender,
+  { inventory, plan, purpose }: CurrentRender,
   { isRollingOut = false }: { isRollingOut?: boolean } = {},
 ): Promise<Halt | undefined> {
   for (const key of keysOfHooks(plan)) inventory.drop(key);
@@ -34,12 +34,18 @@ export async function prune(
     report(run.services, run.release, { type: 'Warning', reason: 'LeftBehind', action: 'Prune', message });
     return undefined;
   }
-  const obstacle = await deleteObjects(run, { cause: 'Prune', inventory, entries, waitMs: WAIT_MS });
+  const obstacle = await deleteObjects(run, {
+    cause: 'Prune',
+    inventory,
+    entries,
+    waitMs: WAIT_MS,
+    isRollback: purpose === 'Rollback',
+  });
   if (obstacle === undefined) return undefined;
   return new Halt(obstacle.message, { reason: 'PruneFailed', stage: 'Prune', resume: obstacle.resume });
 }
 
-/** True for ConfigMaps and Secrets: a pod of the old version that is rescheduled could not start without them. */
+/** A pod of the old version that is rescheduled could not start without these, and no rollback brings the data of a claim back. */
 function isReadByPods({ group, kind }: InventoryEntry): boolean {
-  return group === '' && (kind === 'ConfigMap' || kind === 'Secret');
+  return group === '' && ['ConfigMap', 'Secret', 'PersistentVolumeClaim'].includes(kind);
 }

@@ -82,10 +82,12 @@ export async function loadPinned(
   }
 }
 
+type Records = Pick<CurrentRender, 'store' | 'inventory' | 'purpose'>;
+
 /** Another stored render of the same Release. @throws RenderUnreadable */
 export async function loadEarlier(
   { services, release }: ReleaseRun,
-  { store, inventory, purpose }: CurrentRender,
+  { store, inventory, purpose }: Records,
   { renderRef, revision }: RenderId,
 ): Promise<CurrentRender> {
   const rendered = await services.renders.load(services.target, release, renderRef);
@@ -93,10 +95,7 @@ export async function loadEarlier(
 }
 
 /** The render that runs while a new one waits, if all of it is applied and the store still has it. */
-export async function lastApplied(
-  run: ReleaseRun,
-  current: CurrentRender,
-): Promise<CurrentRender | undefined> {
+export async function lastApplied(run: ReleaseRun, current: Records): Promise<CurrentRender | undefined> {
   const { services, release } = run;
   const { lastSuccessful } = release.status ?? {};
   try {

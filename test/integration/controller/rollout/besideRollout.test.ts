@@ -1,0 +1,112 @@
+// What a rollout must leave alone, and what must not count against it.
+import { setTimeout as delay } from 'node:timers/promises';
+import { expect, test } from 'vitest';
+import { conditionOf } from '../../../../engine/status/conditions.ts';
+import { claimOf, configMapIn, deploymentIn, type Fate, sourceOf } from '../../../support/wavedObjects.ts';
+import { condition, rolloutIs, useReleases } from '../fixture.ts';
+
+const releases = useReleases();
+
+const web = (fate?: Fate) => deploymentIn({ wave: 0 }, 'web', fate);
+const rollingBack = (deadline: string) =>
+  ({
+    healthAssessment: { deadline },
+    failurePolicy: { rollback: 'OnReleaseFailure' },
+    syncPolicy: { prune: { orphaned: true } },
+  }) as const;
+
+test('A rollback deletes what the failed version has created, but not what it has adopted, and no claim is lost', async () => {
+  const claims = `/api/v1/namespaces/${releases.namespace}/persistentvolumeclaims`;
+  const byHand = await releases.cluster.api.must('POST', claims, claimOf('by-hand'));
+  await releases.create({ source: { inline: sourceOf(web(), claimOf('dropped')) }, ...rollingBack('10m') });
+  await releases.ready('Applied');
+  const { uid } = (await releases.findAt(`${claims}/dropped`))?.metadata ?? {};
+  // Times of creation have whole seconds.
+  await delay(1_000);
+
+  const inline = sourceOf(web({ fail: 'unready' }), claimOf('by-hand'), claimOf('new'));
+  await releases.patch({ spec: { source: { inline }, healthAssessment: { deadline: '2s' } } });
+  await releases.ready('RolledBack');
+
+  await releases.event('Warning', 'LeftBehind', 'by-hand');
+  await releases.untilGone('persistentvolumeclaims', 'new');
+  expect((await releases.findAt(`${claims}/by-hand`))?.metadata.uid).toBe(byHand.metadata.uid);
+  expect((await releases.findAt(`${claims}/dropped`))?.metadata.uid).toBe(uid);
+});
+
+test.each([
+  ['DryRunFailed', sourceOf({ ...configMapIn({ wave: 0 }, 'mistyped'), dta: {} })],
+  ['RenderFailed', 'no: {yaml'],
+])('Healthy follows the running version while a new one has %s', async (reason, text) => {
+  await releases.createConfigMap('repository', { data: { 'app.yaml': sourceOf(web()) } });
+  await releases.create({ source: { configMap: { name: 'repository' } }, healthAssessment: {} });
+  await releases.ready('Applied');
+  await releases.patchConfigMap('repository', { data: { 'app.yaml': text } });
+  await releases.ready(reason);
+
+  await releases.cluster.api.must('DELETE', `/apis/apps/v1/namespaces/${releases.namespace}/deployments/web`);
+
+  const after = await releases.until((release) => condition(release, 'Healthy')?.status !== 'True');
+  expect(after.status?.health?.healthy).toBe(0);
+  expect(condition(after, 'Ready')?.reason).toBe(reason);
+});
+
+test('The health of the running version does not count for a spec that is rejected', async () => {
+  await releases.create({ source: { inline: sourceOf(web()) }, healthAssessment: {} });
+  const { metadata } = await releases.ready('Applied');
+  await releases.inline(sourceOf(web(), { ...configMapIn({ wave: 0 }, 'mistyped'), dta: {} }));
+  const { status } = await releases.ready('DryRunFailed');
+  expect(conditionOf(status?.conditions, 'Healthy')).toMatchObject({
+    status: 'True',
+    observedGeneration: metadata.generation,
+  });
+});
+
+test('A suspension between two waves does not use up the deadline', async () => {
+  const second = deploymentIn({ wave: 1, strategy: 'waitForHealthy' }, 'second');
+  await releases.create({
+    source: { inline: sourceOf(web({ fail: 'unready' }), second) },
+    ...rollingBack('10m'),
+  });
+  const before = await releases.ready('WaitingForWaveHealth');
+  await releases.suspend();
+  await releases.healPod();
+  await expect
+    .poll(async () => (await releases.find('deployments/web', '/apis/apps/v1'))?.['status'])
+    .toMatchObject({ availableReplicas: 1 });
+  await delay(1_000);
+
+  await releases.patch({ spec: { suspend: false } });
+
+  const { status } = await releases.until(rolloutIs('Succeeded'));
+  expect(Date.parse(status?.rollout?.startedAt ?? '')).toBeGreaterThan(
+    Date.parse(before.status?.rollout?.startedAt ?? ''),
+  );
+});
+
+const database = (app: string, more: object = {}) => {
+  const { spec } = deploymentIn({ wave: 0 }, app) as { spec: object };
+  const metadata = { name: 'db', annotations: { 'convoy.kumodo.io/update-policy': 'Recreate' } };
+  return sourceOf({
+    apiVersion: 'apps/v1',
+    kind: 'StatefulSet',
+    metadata,
+    spec: { ...spec, serviceName: 'db', ...more },
+  });
+};
+
+test('A StatefulSet that is recreated with another selector gets new pods', async () => {
+  await releases.create({ source: { inline: database('old') }, healthAssessment: {} });
+  await releases.ready('Applied');
+  await releases.inline(database('new'));
+  await releases.ready('Applied');
+  expect((await releases.find('pods/db-0'))?.metadata.labels).toMatchObject({ app: 'new' });
+});
+
+test('It is not recreated if its claims would go with its pods', async () => {
+  const deleting = { persistentVolumeClaimRetentionPolicy: { whenDeleted: 'Delete' } };
+  await releases.create({ source: { inline: database('old', deleting) }, healthAssessment: {} });
+  await releases.ready('Applied');
+  await releases.inline(database('new', deleting));
+  expect(condition(await releases.ready('DryRunFailed'), 'Ready')?.message).toContain('whenDeleted: Retain');
+});
