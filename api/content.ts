@@ -219,7 +219,7 @@ export const content = object('How the source is rendered into objects.', {
   ),
   overrideFiles: optional(
     list(
-      'Files like .argocd-source.yaml, whose settings override those of helm or kustomize. They may be missing.',
+      'Files like .argocd-source.yaml, whose settings override those of helm or kustomize. They may be missing. With this field, kustomize replaces images in the order of their names, as under Argo CD.',
       string('A name in the folder `path`.', 300, { pattern: '^[^/]+$' }),
       { maxItems: 4 },
     ),

@@ -1,3 +1,4 @@
+import { posix } from 'node:path';
 import { API_VERSION } from '../../api/group.ts';
 import type { KubeObject, ObjectKey, ObjectMeta } from '../../api/object.ts';
 import type { Release, Source } from '../../api/release.ts';
@@ -108,7 +109,8 @@ export function chartSource(url: string, name: string, version = '*', secretRef?
 /** `./a/b/` as `a/b`; undefined for the root. */
 export function pathOf(path = ''): string | undefined {
   return (
-    path
+    posix
+      .normalize(path)
       .split('/')
       .filter((part) => part !== '' && part !== '.')
       .join('/') || undefined

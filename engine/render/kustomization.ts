@@ -1,6 +1,7 @@
 import { posix } from 'node:path';
 import type { Content } from '../../api/release.ts';
 import { RENDER_LIMITS } from '../objects/limits.ts';
+import { textAt } from '../objects/pointer.ts';
 import { isMap } from '../objects/value.ts';
 import { parseYaml } from '../yaml/yaml.ts';
 
@@ -118,7 +119,7 @@ function mapFields(fields: Kustomization, map: (field: string, value: unknown) =
 export function withSettings(
   given: Kustomization,
   settings: Content['kustomize'] = {},
-  compatibility: Content['compatibility'] = [],
+  { compatibility = [], overrideFiles }: Content = {},
 ): Kustomization {
   const kustomization = respelled(given, Object.keys(settings));
   const { components, patches, labels, images, replicas, commonLabels, commonAnnotations, ...others } =
@@ -136,6 +137,11 @@ export function withSettings(
     const before = entriesOf(kustomization, field);
     if (added) result[field] = [...before.filter(isKept), ...added.map((entry) => withKept(entry, before))];
   }
+  // `kustomize edit set image` sorts them, and each entry sees the result of those before. Releases without these files keep their order.
+  if (overrideFiles !== undefined && images !== undefined && images.length > 0)
+    result['images'] = entriesOf(result, 'images').toSorted((a, b) =>
+      (textAt(a, '/name') ?? '') < (textAt(b, '/name') ?? '') ? -1 : 1,
+    );
   for (const [field, added] of Object.entries({ commonLabels, commonAnnotations }))
     if (added) result[field] = { ...(isMap(result[field]) && result[field]), ...added };
   return result;

@@ -70,7 +70,7 @@ export function renderTexts(texts: readonly TextFile[], options: RenderOptions):
   const all = withStableNames(own, options.stableNames ?? []);
   // A chart may only run a migration. An upgrade of it can even have no hook that is due.
   const mayBeEmpty = options.allowEmpty === true || own.length < found.length || all.some(isSyncHookOfChart);
-  const read = adoptCharts(all, warnings);
+  const read = withoutRepeated(adoptCharts(all, warnings), run);
   const sources = mutated(read, run);
   refuseCiphertext(
     sources,
@@ -134,6 +134,31 @@ function adopted(texts: readonly TextFile[], run: Run): SourceObject[] {
   const sources = isArgo ? adoptArgo(read, warnings) : read;
   if (compatibility.includes('Flux')) adoptFlux(sources, warnings);
   return sources;
+}
+
+/** Of an object that is defined several times, Argo CD applies the last definition. */
+function withoutRepeated(sources: SourceObject[], { problems, warnings, ...options }: Run): SourceObject[] {
+  if (options.compatibility?.includes('ArgoCD') !== true) return sources;
+  const named = Map.groupBy(sources, ({ object }) => `${object.kind}/${object.metadata.name}`);
+  const alike = [...named.values()]
+    .filter((some) => some.length > 1)
+    .flat()
+    .filter(({ object }) => !isHook(object));
+  for (const source of alike) normalise(source, problems);
+  placeInNamespaces(alike, { ...options, unknownKinds: 'keep' }, problems, warnings);
+  problems.throwIfAny();
+  const last = new Map(alike.map((source) => [keyString(keyOf(source.object)), source]));
+  const dropped = new Set<SourceObject>();
+  for (const source of alike) {
+    const key = keyOf(source.object);
+    const kept = last.get(keyString(key)) ?? source;
+    if (kept === source) continue;
+    warnings.push(
+      `${source.where}: ${describe(key)} is defined again at ${kept.where}, which counts: remove one of them`,
+    );
+    dropped.add(source);
+  }
+  return sources.filter((source) => !dropped.has(source));
 }
 
 /** Applies the mutations. The result has to be prepared again, because a mutation can change any field. */

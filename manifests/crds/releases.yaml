@@ -1088,7 +1088,7 @@ spec:
                         description: A name in the folder `path`.
                         pattern: ^[^/]+$
                         maxLength: 300
-                      description: Files like .argocd-source.yaml, whose settings override those of helm or kustomize. They may be missing.
+                      description: Files like .argocd-source.yaml, whose settings override those of helm or kustomize. They may be missing. With this field, kustomize replaces images in the order of their names, as under Argo CD.
                       maxItems: 4
                       x-kubernetes-list-type: atomic
                     compatibility:

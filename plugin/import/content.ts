@@ -65,6 +65,9 @@ export async function withContent(one: Imported, checkouts: Checkouts): Promise<
   };
 }
 
+const SEVERAL_VALUES =
+  'Convoy merges the values of the Application and of its .argocd-source files, of which Argo CD drops some: keep them in one place';
+
 const NEEDS: Readonly<
   Record<'yaml' | 'helm' | 'kustomize', (tree: SourceTree, path: string, release: Release) => Promise<Needs>>
 > = {
@@ -74,9 +77,9 @@ const NEEDS: Readonly<
       return { remotes: [], problems: ['Convoy does not run Jsonnet: render it in your pipeline'] };
     return { remotes: [], problems: [], files: await plainFilesIn(tree, content) };
   },
-  helm: async (tree, path, { spec: { content: { overrideFiles = [] } = {} } }) => {
+  helm: async (tree, path, { spec: { content: { overrideFiles = [], helm } = {} } }) => {
     const overrides = await tree.read(overrideFiles.map((name) => posix.join(path, name)));
-    helmOverridesIn(
+    const { values } = helmOverridesIn(
       overrides.map((file) => ({ path: file.path, text: textOf(file) })),
       path,
     );
@@ -85,7 +88,7 @@ const NEEDS: Readonly<
     );
     return {
       remotes: missingDependencies(files, path).map((wanted) => addressOf(wanted) && wanted.repository),
-      problems: [],
+      problems: values.length > (helm?.values === undefined ? 1 : 0) ? [SEVERAL_VALUES] : [],
     };
   },
   kustomize: async (tree, _, { spec: { content = {} } }) => {

@@ -22,6 +22,7 @@ import { filesOf } from '../../source/read/unpack.ts';
 import { ignoredInSource } from '../../source/read/ignored.ts';
 import { valuesFilesIn } from '../../source/chart/values.ts';
 import { plainFilesIn } from '../../source/read/plain.ts';
+import { helmOverridesIn } from '../../engine/render/argoSettings.ts';
 import { manifestText } from '../../engine/source/encoding.ts';
 import { type Files, type Keys } from '../../engine/source/fetched.ts';
 import { contentTypeOf } from '../../engine/source/contentType.ts';
@@ -226,14 +227,20 @@ async function contentAt(place: Place, release: Release | undefined, namespace: 
 /** Reads a chart, with the values files and the `file://` dependencies, which can be outside of its folder. */
 export async function chartAt(
   { root, path }: Place,
-  { helm, sourceIgnore }: NonNullable<Release['spec']['content']>,
+  { helm, sourceIgnore, overrideFiles = [] }: NonNullable<Release['spec']['content']>,
 ): Promise<{ files: SourceFile[]; path: string }> {
   const { files: rules, isIgnored } = await ignoredInSource(diskTree(root), path, sourceIgnore);
   const own = await chartFiles(join(root, path), (inner, mayBeFolder) =>
     isIgnored(join(path, inner), mayBeFolder),
   );
   const files = new Map(own.map(({ path: inner, content }) => [join(path, inner), content]));
-  const values = (helm?.valuesFiles ?? []).flatMap((entry) =>
+  const overrides = overrideFiles.flatMap((name) =>
+    own
+      .filter((file) => file.path === name)
+      .map(({ content }) => ({ path: join(path, name), text: manifestText(content) })),
+  );
+  const { valuesFiles = helm?.valuesFiles ?? [] } = helmOverridesIn(overrides, path);
+  const values = valuesFiles.flatMap((entry) =>
     safePath(entry.path) === undefined ? [] : { ...entry, optional: true },
   );
   for (const file of [...(await valuesFilesIn(diskTree(root), values)), ...rules])

@@ -198,7 +198,7 @@ export class Stage {
       const file = { path: posix.join(folder, KUSTOMIZATION_NAMES[0]), content: '' };
       this.isGenerated ||= isTop;
       if (resources.length > 0)
-        return { file, kustomization: withSettings({ resources }, settings), isChanged: true };
+        return { file, kustomization: withSettings({ resources }, settings, content), isChanged: true };
       const isChart = origin.tree.kindOf(posix.join(folder, 'Chart.yaml')) === 'file';
       const remedy = isChart
         ? 'it has a chart: set spec.content.type: helm'
@@ -218,7 +218,7 @@ export class Stage {
       const value = parseKustomization(textOf(file), origin.label + file.path);
       return {
         file,
-        kustomization: withSettings(value, settings, content.compatibility),
+        kustomization: withSettings(value, settings, content),
         isChanged: settings !== undefined,
       };
     } catch (error) {

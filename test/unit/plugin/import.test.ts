@@ -316,6 +316,65 @@ test.each([
   ).toBe(names);
 });
 
+// The expected objects are those of Argo CD 3.4.
+test.each([
+  ['images: [{name: web, newName: m/web, newTag: own}]', '"m/web:7"', 'm/web:own'],
+  ['images: [{name: web, newName: z/web, newTag: own}]', '"z/web:7"', 'z/web:7'],
+  ['', '"web=a/web:1", "a/web:8"', 'a/web:1'],
+  ['images: [{name: web, newName: a/web}, {name: a/web, newTag: "3"}]', '', 'a/web:3'],
+])('Images are replaced in the order of their names: %s and [%s] give %s', async (own, images, expected) => {
+  const { render } = await imported({
+    'cluster/app.yaml': app(`path: web, kustomize: {images: [${images}]}`),
+    'web/kustomization.yaml': `resources: [pod.yaml]\n${own}`,
+    'web/pod.yaml': pod('web:0'),
+  });
+  expect((await render('web')).stdout).toContain(`image: ${expected}\n`);
+});
+
+test.each(['web', 'other/../web'])(
+  'Of an object that is repeated in %s, the last one counts',
+  async (path) => {
+    const role = (namespace: string, verb: string) =>
+      `---\n{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: r, namespace: ${namespace}}, rules: [{verbs: [${verb}]}]}\n`;
+    const { render } = await imported({
+      'cluster/app.yaml': app(`path: ${path}`),
+      'web/a.yaml': map('a', 'from: first') + role('one', 'get'),
+      'web/b.yaml': map('a', 'from: last') + role('two', 'list'),
+    });
+    const { objects, stderr } = await render('web');
+    expect(objects.map((one) => one['data'] ?? one['rules'])).toEqual(
+      expect.arrayContaining([{ from: 'last' }, [{ verbs: ['list'] }]]),
+    );
+    expect(objects).toHaveLength(2);
+    expect(stderr).toMatch(
+      /web\/a\.yaml:\d+: ConfigMap a in flux-system is defined again at \S*web\/b\.yaml/,
+    );
+  },
+);
+
+test('An override file may name a values file outside of the chart', async () => {
+  const { valuesOf } = await imported({
+    ...CHART,
+    'cluster/app.yaml': app('path: chart'),
+    'chart/.argocd-source.yaml': 'helm: {valueFiles: [../stages/prod.yaml]}',
+    'stages/prod.yaml': 'a: prod',
+  });
+  expect(await valuesOf('web')).toEqual({ a: 'prod', b: 'default' });
+});
+
+test.each([
+  ['helm: {values: "a: 1"}', 'helm: {values: "b: 2"}', true],
+  ['helm: {releaseName: web}', 'helm: {values: "b: 2", valuesObject: {a: 1}}', true],
+  ['helm: {releaseName: web}', 'helm: {values: "b: 2"}', false],
+])('An Application with %s and an override file with %s needs an edit: %s', async (own, file, needsEdit) => {
+  const { stdout } = await imported({
+    ...CHART,
+    'cluster/app.yaml': app(`path: chart, ${own}`),
+    'chart/.argocd-source.yaml': file,
+  });
+  expect(/needs an edit: .*values/.test(stdout)).toBe(needsEdit);
+});
+
 test('A default of Flux may have spaces where kustomize breaks the line, and a value loses its line breaks', async () => {
   const start = `${'long '.repeat(13)}text`;
   const { render } = await imported({
