@@ -90,11 +90,18 @@ async function answer(root: string, request: IncomingMessage, response: ServerRe
     },
   });
   // Node discards output that nobody reads when the program ends.
-  const [output] = await Promise.all([
+  const [output, errors] = await Promise.all([
     buffer(child.stdout),
+    buffer(child.stderr),
     buffer(request).then((body) => endInput(child, body)),
   ]);
   const end = output.indexOf('\r\n\r\n');
+  if (end < 0) {
+    // As a web server does if its program fails, for example because the test has removed the repository meanwhile.
+    console.log(`git http-backend sent no headers for ${url.pathname}: ${errors.toString()}`);
+    response.writeHead(502).end();
+    return;
+  }
   const headers = output
     .subarray(0, end)
     .toString()
