@@ -14,6 +14,10 @@ import {
 } from './imported.ts';
 import { textsOf, marksIn } from './kustomizeSettings.ts';
 
+const SKIP = 'argocd.argoproj.io/skip-reconcile';
+/** Without the annotation, which a set removes, Argo CD adds the finalizers of delete hooks again. */
+export const WITHOUT_FINALIZERS = { metadata: { annotations: { [SKIP]: 'true' }, finalizers: null } };
+
 /** The Release is in the namespace of the destination: deleting that of Argo CD must not delete the applications. */
 export function importApplication(from: Foreign, around: Surroundings): Imported {
   const findings: Finding[] = [];
@@ -59,7 +63,7 @@ export function importApplication(from: Foreign, around: Surroundings): Imported
     },
     {
       ...{ source, content, clusterRef },
-      suspend: metadata.annotations?.['argocd.argoproj.io/skip-reconcile'] === 'true' || undefined,
+      suspend: metadata.annotations?.[SKIP] === 'true' || undefined,
       healthAssessment: {},
       historyLimit: history && Math.min(Math.max(Number(history), 1), 50),
       syncPolicy: {
@@ -85,8 +89,24 @@ export function importApplication(from: Foreign, around: Surroundings): Imported
   spec.reportRest();
   const steps = {
     prepare: [...(clusterRef === undefined ? [] : [createNamespaceStep(home)]), ...prepare],
-    stop: [...detachSteps(from), patchStep(APPLICATIONS, metadata, { metadata: { finalizers: null } })],
-    remove: [deleteStep(APPLICATIONS, metadata)],
+    // First for all of them: an Application of Applications would put the finalizers back, and they would delete the objects.
+    stop: [
+      [
+        'kubectl',
+        '-n',
+        metadata.namespace ?? '',
+        'annotate',
+        APPLICATIONS,
+        metadata.name,
+        `${SKIP}=true`,
+        '--overwrite',
+      ],
+    ],
+    remove: [
+      ...detachSteps(from),
+      patchStep(APPLICATIONS, metadata, WITHOUT_FINALIZERS),
+      deleteStep(APPLICATIONS, metadata),
+    ],
   };
   return { from, release, findings, steps, standIns };
 }

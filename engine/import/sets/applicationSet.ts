@@ -3,7 +3,7 @@ import { API_VERSION } from '../../../api/group.ts';
 import type { KubeObject } from '../../../api/object.ts';
 import type { Release } from '../../../api/release.ts';
 import { isMap } from '../../objects/value.ts';
-import { importApplication } from '../argo.ts';
+import { importApplication, WITHOUT_FINALIZERS } from '../argo.ts';
 import { APPLICATIONS } from '../argoSource.ts';
 import { Fields, type Finding } from '../fields.ts';
 import { deleteStep, type Foreign, type Imported, type Surroundings } from '../imported.ts';
@@ -252,14 +252,14 @@ function stepsOf({ object: { metadata } }: Foreign): Imported['steps'] {
   const kubectl = ['kubectl', '-n', namespace];
   const label = `convoy.kumodo.io/imported=${name.slice(0, 63)}`;
   const owned = `jsonpath={.items[?(@.metadata.ownerReferences[0].name=="${name}")]}`;
-  const patch = ['kubectl', 'patch', '-f', '-', '--type', 'merge', '-p', '{"metadata":{"finalizers":null}}'];
+  const patch = ['kubectl', 'patch', '-f', '-', '--type', 'merge', '-p', JSON.stringify(WITHOUT_FINALIZERS)];
   return {
-    stop: [
+    remove: [
       [...kubectl, 'get', APPLICATIONS, '-o', owned, '|', 'kubectl', 'label', '-f', '-', label],
       [...deleteStep('applicationsets.argoproj.io', metadata), '--cascade=orphan'],
       [...kubectl, 'get', APPLICATIONS, '-l', label, '-o', 'json', '|', ...patch],
+      [...kubectl, 'delete', APPLICATIONS, '-l', label],
     ],
-    remove: [[...kubectl, 'delete', APPLICATIONS, '-l', label]],
   };
 }
 

@@ -375,6 +375,24 @@ test.each([
   expect(/needs an edit: .*values/.test(stdout)).toBe(needsEdit);
 });
 
+test('All Applications are stopped before any loses its finalizers, which a parent would put back', async () => {
+  const { stdout } = await imported({
+    'cluster/a.yaml': app('path: a'),
+    'cluster/b.yaml': app('path: b').replace('web', 'root'),
+  });
+  const steps = [...stdout.matchAll(/kubectl -n argocd (\w+) \S+ (\w+)/g)].map(
+    ([, verb, name]) => `${verb} ${name}`,
+  );
+  expect(steps).toEqual([
+    'annotate web',
+    'annotate root',
+    'patch web',
+    'delete web',
+    'patch root',
+    'delete root',
+  ]);
+});
+
 test('A default of Flux may have spaces where kustomize breaks the line, and a value loses its line breaks', async () => {
   const start = `${'long '.repeat(13)}text`;
   const { render } = await imported({
