@@ -18,8 +18,8 @@ export interface Sendable {
   body: string;
   /** The manifest with the fields that are left to others. A new object needs them. */
   whole?: Sendable;
-  /** Its `replicas` are left to an autoscaler. */
-  isScaled?: boolean;
+  /** The paths of those fields. */
+  ignored?: readonly string[] | undefined;
   /** Others have filled a placeholder in it. */
   isFilled?: boolean;
 }

@@ -1,4 +1,5 @@
 import pMap from 'p-map';
+import { withIgnoredSpared } from '../engine/drift/spared.ts';
 import { UPDATE_POLICY } from '../api/annotations.ts';
 import { keyOf, keyString, type KubeObject, versionOf } from '../api/object.ts';
 import { comparable, cutTo } from '../engine/drift/comparable.ts';
@@ -164,10 +165,10 @@ async function compare(
       remarks: ['fields of others that contradict the source are removed'],
     };
   const before = comparable(live);
-  const isTakenOver =
-    !isOurs && sent.isFilled !== true && takenOver(sent.object, FIELD_MANAGER) !== undefined;
+  const adopted = withIgnoredSpared(sent.object, planned.yielded);
+  const isTakenOver = !isOurs && sent.isFilled !== true && takenOver(adopted, FIELD_MANAGER) !== undefined;
   const after = comparable(
-    isTakenOver ? await withDefaults(scope, afterTakeOver(sent.object), sent.object) : sent.object,
+    isTakenOver ? await withDefaults(scope, afterTakeOver(adopted), sent.object) : sent.object,
   );
   const isHidden = isTakenOver && live.metadata.annotations?.[LAST_APPLIED] === undefined;
   const action = sameJson(before, after) ? 'unchanged' : 'change';

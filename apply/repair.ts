@@ -1,5 +1,6 @@
 import { FIELD_MANAGER } from '../api/group.ts';
 import type { KubeObject } from '../api/object.ts';
+import { withIgnoredSpared } from '../engine/drift/spared.ts';
 import { surroundingsOf, withoutObstacles } from '../engine/drift/inTheWay.ts';
 import { type ManagedFields, managedFieldsOf } from '../engine/drift/mark.ts';
 import { REPAIR_MANAGER, takenOverAhead, withEditsTaken } from '../engine/drift/takeOver.ts';
@@ -49,13 +50,19 @@ interface Repair {
  * What may help, in the order to try it. An adoption removes the fields of the previous tool with a second apply: if they are in the
  * way, the first one has to.
  */
-function repairsOf(live: KubeObject, { object, isFilled }: Sendable, error: ApiError): Repair[] {
+function repairsOf(live: KubeObject, { object, isFilled, ignored }: Sendable, error: ApiError): Repair[] {
   const takeOver = (owners: ManagedFields[] | undefined): Repair => ({
     changes: owners !== undefined && isOfMerge(error) ? takeOverPatch(live, owners) : [],
     isTakeOver: true,
   });
   return [
-    takeOver(takenOverAhead(live, { manager: FIELD_MANAGER, apiVersion: object.apiVersion }, isFilled)),
+    takeOver(
+      takenOverAhead(
+        withIgnoredSpared(live, ignored),
+        { manager: FIELD_MANAGER, apiVersion: object.apiVersion },
+        isFilled,
+      ),
+    ),
     { changes: repairOf(live, object, error), isTakeOver: false },
     takeOver(withEditsTaken(live, FIELD_MANAGER, surroundingsOf(object, error.details?.causes ?? []))),
   ].filter(({ changes }) => changes.length > 0);

@@ -2,6 +2,7 @@ import { FIELD_MANAGER } from '../api/group.ts';
 import type { KubeObject } from '../api/object.ts';
 import { LAST_APPLIED, takenOver, withoutShared } from '../engine/drift/takeOver.ts';
 import type { ManagedFields } from '../engine/drift/mark.ts';
+import { withIgnoredSpared } from '../engine/drift/spared.ts';
 import { escapedKey } from '../engine/objects/pointer.ts';
 import type { KubeClient } from '../kube/client.ts';
 import type { ApiResource } from '../kube/resource.ts';
@@ -20,11 +21,12 @@ const ATTEMPTS = 5;
 export async function takeOverFields(
   client: KubeClient,
   { resource, object: applied, isFilled }: Sent,
+  ignored: readonly string[] | undefined,
   signal: AbortSignal,
 ): Promise<boolean> {
   return await despiteConflicts(async (isFirst) => {
     const live = isFirst ? applied : await client.get(resource, applied.metadata, { signal });
-    const managedFields = takenOver(live, FIELD_MANAGER, isFilled);
+    const managedFields = takenOver(withIgnoredSpared(live, ignored), FIELD_MANAGER, isFilled);
     if (managedFields === undefined) return !isFirst;
     const patch = takeOverPatch(live, managedFields);
     const options = { fieldManager: FIELD_MANAGER, signal };

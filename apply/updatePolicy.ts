@@ -35,7 +35,6 @@ import {
 } from './yielded.ts';
 import { type Selector, selects } from '../engine/mutations/target.ts';
 import { textAt } from '../engine/objects/pointer.ts';
-import { REPLICAS } from '../engine/drift/yielded.ts';
 
 /**
  * `update-policy: Once`: creates an object, or leaves it as it is if it exists. An apply would change an object that another client
@@ -214,8 +213,11 @@ async function sendBody(
     if (beside !== undefined) return beside;
   }
   const whole = { object: planned.object, body };
-  const isScaled = planned.yielded?.includes(REPLICAS) === true;
-  const sendable = { ...(await withoutYielded(cluster, planned, body, options)), whole, isScaled };
+  const sendable = {
+    ...(await withoutYielded(cluster, planned, body, options)),
+    whole,
+    ignored: planned.yielded,
+  };
   const headless = isGoingBack ? await stillHeadless(cluster, sendable, signal) : undefined;
   const send = POLICIES[updatePolicy === 'Apply' && wasRecreated(headless) ? 'Recreate' : updatePolicy];
   const { isFilled = false } = sendable;
@@ -233,7 +235,7 @@ async function sendBody(
     await endSharing(cluster.client, sent.resource, sent.object, signal);
     return sent;
   }
-  const isHandedOver = await takeOverFields(cluster.client, sent, signal);
+  const isHandedOver = await takeOverFields(cluster.client, sent, planned.yielded, signal);
   // What the previous tool has left over is Convoy's own now.
   const own = mayKeepLeftovers(planned.object)
     ? { ...sendable, ...(await withoutYielded(cluster, planned, body, { ...options, isChange: true })) }

@@ -76,10 +76,11 @@ export async function applyInPlaceOf(
   sent: Sendable,
   options: SendOptions,
 ): Promise<Sent> {
-  const { object, whole = sent, isScaled = false } = sent;
+  const { object, whole = sent, ignored = [] } = sent;
   const replicas = valueAt(deleted, REPLICAS);
   const isOfSource = [whole.object, object].every((one) => valueAt(one, REPLICAS) !== undefined);
-  if (!isScaled || isOfSource || replicas === undefined) return await applyObject(cluster, whole, options);
+  if (!ignored.includes(REPLICAS) || isOfSource || replicas === undefined)
+    return await applyObject(cluster, whole, options);
   const { spec, ...rest } = parseJson(whole.body) as KubeObject & { spec?: Record<string, unknown> };
   const created = await applyObject(cluster, sendable({ ...rest, spec: { ...spec, replicas } }), options);
   // As long as Convoy owns the field, the next apply would send the number of the source.

@@ -188,7 +188,7 @@ function isOwn(entry: ManagedFields, manager: string): boolean {
   return entry.manager === manager && entry.operation === 'Apply' && !entry.subresource;
 }
 
-function predecessorOf({ manager, operation, subresource }: ManagedFields): Predecessor | undefined {
+export function predecessorOf({ manager, operation, subresource }: ManagedFields): Predecessor | undefined {
   const found = subresource ? undefined : PREDECESSORS.find((predecessor) => predecessor.manager === manager);
   return operation === 'Update' || found?.fields === 'manifest' ? found : undefined;
 }

@@ -120,6 +120,21 @@ test('An Application of Argo CD is handed over by the printed steps', async () =
   );
 });
 
+test.each([
+  ['Argo CD', ['--field-manager=argocd-controller']],
+  ['Argo CD with server-side apply', ['--server-side', '--field-manager=argocd-controller']],
+  ['kubectl', []],
+])('An ignored field keeps the value that %s has given it', async (_, flags) => {
+  await apply(configMapYaml('login', { password: 'running', dropped: 'old' }), ...flags);
+  await releases.create({
+    source: { inline: configMapYaml('login', { password: 'drawn again', user: 'shop' }) },
+    syncPolicy: { ignoreFields: [{ target: { kind: 'ConfigMap' }, paths: ['/data/password'] }] },
+  });
+  await releases.ready('Applied');
+  await releases.sync();
+  expect(await releases.dataOf('login')).toEqual({ password: 'running', user: 'shop' });
+});
+
 test('A Kustomization of Flux is handed over by the printed steps', LONG_ONLY, async () => {
   const url = await appliedBy('--server-side', '--field-manager=kustomize-controller');
   await apply(

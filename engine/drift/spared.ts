@@ -1,0 +1,34 @@
+import type { KubeObject } from '../../api/object.ts';
+import { keysOf } from '../objects/pointer.ts';
+import { minus, within } from './fieldSet.ts';
+import { type ManagedFields, managedFieldsOf } from './mark.ts';
+import { predecessorOf } from './takeOver.ts';
+import { type Owners, REPLICAS, withParts } from './yielded.ts';
+
+/**
+ * The object with a manager of their own for the ignored fields of the tool before Convoy. A takeover then leaves them alone, with
+ * values such as a password that only the first render has drawn.
+ */
+export function withIgnoredSpared(live: KubeObject, paths: readonly string[] = []): KubeObject {
+  // A takeover has a rule of its own for replicas.
+  const ignored = paths.filter((path) => path !== REPLICAS);
+  if (ignored.length === 0) return live;
+  const rest = ignored.reduce<unknown>(
+    (value, path) => cut(value, keysOf(path), { own: [], others: [] }),
+    live,
+  );
+  const managedFields = managedFieldsOf(live).flatMap((entry): ManagedFields[] => {
+    const { manager = '', fieldsV1 = {} } = entry;
+    const [all, others] = [within(fieldsV1, live), within(fieldsV1, rest)];
+    const spared = all && others ? minus(all, others) : all;
+    if (spared === undefined || predecessorOf(entry) === undefined) return [entry];
+    const left = minus(fieldsV1, spared);
+    const keeper = { ...entry, manager: `left-to-${manager}`, fieldsV1: spared };
+    return left === undefined ? [keeper] : [{ ...entry, fieldsV1: left }, keeper];
+  });
+  return { ...live, metadata: { ...live.metadata, managedFields } } as KubeObject;
+}
+
+function cut(value: unknown, steps: readonly string[], owners: Owners): unknown {
+  return steps.length === 0 ? undefined : withParts(value, { steps, owners }, cut);
+}
