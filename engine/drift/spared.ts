@@ -26,7 +26,7 @@ export function withIgnoredSpared(live: KubeObject, paths: readonly string[] = [
     const keeper = { ...entry, manager: `left-to-${manager}`, fieldsV1: spared };
     return left === undefined ? [keeper] : [{ ...entry, fieldsV1: left }, keeper];
   });
-  return { ...live, metadata: { ...live.metadata, managedFields } } as KubeObject;
+  return { ...live, metadata: { ...live.metadata, managedFields } };
 }
 
 function cut(value: unknown, steps: readonly string[], owners: Owners): unknown {

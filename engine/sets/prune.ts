@@ -14,7 +14,7 @@ export interface Pruning {
   status: Pick<ReleaseSetStatus, 'prunes' | 'pruneApproval'>;
   /** When the oldest deletion stops counting, in milliseconds since the epoch. */
   requeueAt?: number;
-  /** The Releases that hold all deletions back, because they have not tried to apply yet. */
+  /** The Releases that hold all deletions back, because they have not begun to apply. */
   heldBy?: string[];
 }
 

@@ -29,6 +29,6 @@ test('A set names the Release that holds a deletion back', async () => {
   }
   expect([...world.releases.keys()]).toEqual(['old', 'new']);
   expect(world.set.status?.conditions?.[0]?.message).toContain(
-    'no longer generated: 1 Release (old), not deleted before the first attempt to apply 1 Release (new)',
+    'no longer generated: 1 Release (old), not deleted before Convoy begins to apply 1 Release (new)',
   );
 });
