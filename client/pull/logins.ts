@@ -2,6 +2,12 @@ import { hash } from 'node:crypto';
 import { isMap } from '../../engine/objects/value.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
 import type { KubeClient } from '../../kube/client.ts';
+import {
+  configIn,
+  defaultCredentialsFile,
+  hostOf,
+  readConfigText,
+} from '../../source/registry/credentials.ts';
 import { dockerLogin } from '../../source/registry/dockerLogin.ts';
 import { RegistryError } from '../../source/registry/errors.ts';
 import type { Git } from './git.ts';
@@ -42,21 +48,16 @@ export class Logins {
       ]);
       return Object.fromEntries(await Promise.all(entries)) as T;
     }
-    // A registry can have a login for each repository.
-    const name = `login-${hash('sha256', `${url.protocol}${url.host}${url.protocol === 'oci:' ? url.pathname : ''}`)}`;
+    const name = `login-${hash('sha256', `${url.protocol}${url.host}`)}`;
     const login = this.#secrets.getOrInsertComputed(name, () => this.#loginFor(url));
     return ((await login) === undefined ? others : { ...others, secretRef: { name } }) as T;
   }
 
-  async #loginFor({ protocol, host, pathname }: URL): Promise<Record<string, string> | undefined> {
-    if (protocol === 'oci:') {
-      const login = await dockerLogin({ host, name: pathname.slice(1) }, this.#env).catch(
-        (error: unknown) => {
-          throw error instanceof RegistryError ? new SourceError(error.message, { cause: error }) : error;
-        },
-      );
-      return login && { '.dockerconfigjson': JSON.stringify({ auths: { [host]: login } }) };
-    }
+  async #loginFor({ protocol, host }: URL): Promise<Record<string, string> | undefined> {
+    if (protocol === 'oci:')
+      return await dockerConfigFor(host, this.#env).catch((error: unknown) => {
+        throw error instanceof RegistryError ? new SourceError(error.message, { cause: error }) : error;
+      });
     if (protocol !== 'https:') return undefined;
     // git fails if it has none.
     const answer = await this.#git
@@ -67,4 +68,20 @@ export class Logins {
     );
     return username === undefined || password === undefined ? undefined : { username, password };
   }
+}
+
+/** The logins for a host in the file, of which there may be one for each repository, or else that of its credential helper. */
+async function dockerConfigFor(
+  host: string,
+  env: NodeJS.ProcessEnv,
+): Promise<Record<string, string> | undefined> {
+  const file = defaultCredentialsFile(env);
+  const { auths } = configIn((await readConfigText(file, { isGiven: false })) ?? '{}', file);
+  const written = Object.entries(auths ?? {}).filter(
+    ([key, entry]) => `${hostOf(key)}/`.startsWith(`${hostOf(host)}/`) && Object.keys(entry ?? {}).length > 0,
+  );
+  if (written.length > 0)
+    return { '.dockerconfigjson': JSON.stringify({ auths: Object.fromEntries(written) }) };
+  const login = await dockerLogin({ host, name: '' }, env);
+  return login && { '.dockerconfigjson': JSON.stringify({ auths: { [host]: login } }) };
 }

@@ -69,6 +69,9 @@ async function wanted(
 async function runningHealth(run: ReleaseRun, current: CurrentRender | undefined): Promise<Unapplied> {
   const { services, release } = run;
   if (release.status?.lastSuccessful === undefined) return {};
+  const { probation, lastSuccessful } = release.status;
+  // Its workloads look healthy between two crashes.
+  if (probation?.hasFailed === true && probation.renderRef === lastSuccessful.renderRef) return {};
   const store = current?.store ?? new InventoryStore(services.home.client, release, services.inventories);
   const last = await lastApplied(run, current ?? { store, inventory: await store.read(), purpose: 'Sync' });
   if (last === undefined) return {};

@@ -161,7 +161,8 @@ export class ObjectApplier {
   #isFromBefore({ kind, metadata }: KubeObject): boolean {
     const { attempt, lastHealthy } = this.#run.stored.release.status ?? {};
     if (lastHealthy === undefined || kind === 'Namespace') return false;
-    return Date.parse(metadata.creationTimestamp ?? '') < Date.parse(attempt?.startedAt ?? '');
+    // The time of creation is rounded down to a second.
+    return Date.parse(metadata.creationTimestamp ?? '') + 1000 <= Date.parse(attempt?.startedAt ?? '');
   }
 
   /** An admission policy learns of its parameter a moment after that is applied, and no event reports when. */

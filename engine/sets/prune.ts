@@ -29,6 +29,14 @@ export interface PruneInput {
   now: Date;
 }
 
+const BEHIND_OTHERS: ReadonlySet<string> = new Set([
+  'WaitingForClusterWave',
+  'ClusterWaveFailed',
+  'WaitingForDependency',
+  'DependencyFailed',
+]);
+
+const reasonOf = ({ status }: Release): string => conditionOf(status?.conditions, 'Ready')?.reason ?? '';
 const idOf = ({ metadata: { uid = '' } }: Release): string => uid.slice(0, 13);
 
 /** The only place that decides to delete a Release of a set (docs/reference/sets.md, "Deleting"). */
@@ -44,7 +52,11 @@ export function decidePrune(
     ...(oldest && { requeueAt: Date.parse(oldest.at) + HOUR_MS }),
   };
   if (spec.prune?.orphaned !== true || !isSettled) return kept;
-  const heldBy = members.filter((one) => !hasTried(one)).map((one) => one.metadata.name);
+  // Those that wait for a Release which needs the deletion would wait for ever. They have said which data they want.
+  const isNeeded = members.some((one) => reasonOf(one) === 'OwnershipConflict');
+  const heldBy = members
+    .filter((one) => !hasTried(one) && !(isNeeded && BEHIND_OTHERS.has(reasonOf(one))))
+    .map((one) => one.metadata.name);
   if (heldBy.length > 0) return { ...kept, heldBy };
   const recorded = new Set(prunes.flatMap(({ uids }) => uids));
   const going = orphans.filter((one) => !isProtected(one) && one.metadata.deletionTimestamp === undefined);

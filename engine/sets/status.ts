@@ -112,7 +112,7 @@ function verdictOf(
   const held =
     pruning.heldBy === undefined || orphaned.length === 0
       ? ''
-      : `\nno longer generated: ${named(orphaned)}, not deleted before Convoy begins to apply ${named(pruning.heldBy.toSorted())}`;
+      : `\nno longer generated: ${named(orphaned)}, not deleted before Convoy begins to apply ${named(pruning.heldBy.toSorted())}; delete one that is in the way yourself`;
   const failed =
     those('failed').length > 0 ? `failed: ${named(those('failed'))}${waiting}${held}` : undefined;
   const { unread = [] } = latest;

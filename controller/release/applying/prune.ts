@@ -47,5 +47,5 @@ export async function prune(
 
 /** A pod of the old version that is rescheduled could not start without these, and no rollback brings the data of a claim back. */
 function isReadByPods({ group, kind }: InventoryEntry): boolean {
-  return group === '' && ['ConfigMap', 'Secret', 'PersistentVolumeClaim'].includes(kind);
+  return group === '' && ['ConfigMap', 'Secret', 'PersistentVolumeClaim', 'PersistentVolume'].includes(kind);
 }

@@ -152,3 +152,12 @@ test('After the deadline, Succeeded is final', LONG_ONLY, async () => {
   const { status } = await releases.sync();
   expect(status).toMatchObject({ rollout: { state: 'Succeeded' }, lastHealthy: { renderRef: second } });
 });
+
+test('A version whose pods keep crashing does not become healthy when the next one is rejected', async () => {
+  await succeeds(web(1), true);
+  await restart(1, JUST_STARTED);
+  await passDeadline();
+  await releases.until((release) => condition(release, 'Healthy')?.status === 'False');
+  await releases.inline('no: {yaml');
+  expect(condition(await releases.ready('RenderFailed'), 'Healthy')?.status).toBe('False');
+});

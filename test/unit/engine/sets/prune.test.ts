@@ -40,3 +40,25 @@ test.for([
     expect(heldBy).toEqual(isHolding ? ['new'] : undefined);
   },
 );
+
+test.for([
+  ['WaitingForClusterWave', undefined],
+  ['DependencyFailed', undefined],
+  ['WaitingForSync', ['app']],
+] as const)(
+  'If one new Release needs a deletion, another with %s holds it back: %s',
+  ([reason, expected]) => {
+    const set = { metadata: { name: 'all' }, spec: { prune: { orphaned: true } } } as ReleaseSet;
+    const orphan = { metadata: { name: 'old', uid: '1' }, spec: {} } as Release;
+    const members = Object.entries({ db: 'OwnershipConflict', app: reason }).map(
+      ([name, why]) =>
+        ({
+          metadata: { name },
+          spec: {},
+          status: { conditions: [{ type: 'Ready', reason: why }] },
+        }) as Release,
+    );
+    const { heldBy } = decidePrune(set, { members, orphans: [orphan], isSettled: true, now: new Date(0) });
+    expect(heldBy).toEqual(expected);
+  },
+);

@@ -345,12 +345,18 @@ test.each(HUB)('%s has the login of Docker Hub under each of its names', (host) 
   }
 });
 
-test('`diff` logs in to a registry with the helper of docker', async () => {
+test.each([
+  ['the helper of docker', { auths: { 'ecr.test': {} }, credsStore: 'desktop' }],
+  [
+    'the file of docker',
+    { auths: { 'ecr.test/team/shop': { auth: btoa('desktop:ecr.test') } }, credsStore: 'missing' },
+  ],
+])('`diff` logs in to a registry with %s', async (_, config) => {
   const folder = await testFolder();
   await writeFile(join(folder, 'docker-credential-desktop'), HELPER, { mode: 0o700 });
-  await writeFile(join(folder, 'config.json'), '{"auths":{"ecr.test":{}},"credsStore":"desktop"}');
+  await writeFile(join(folder, 'config.json'), JSON.stringify(config));
   const logins = new Logins({} as never, { DOCKER_CONFIG: folder, PATH: folder });
-  const { secretRef } = await logins.in({ url: 'oci://ecr.test/team/shop', secretRef: { name: 'theirs' } });
+  const { secretRef } = await logins.in({ url: 'oci://ecr.test/team', secretRef: { name: 'theirs' } });
   const { data } = await logins.client.get<KubeObject & { data: Record<string, string> }>(SECRETS, secretRef);
   expect(
     credentialsIn(atob(data['.dockerconfigjson'] ?? ''), '', { host: 'ecr.test', name: 'team/shop' }),
