@@ -86,6 +86,11 @@ function stateOf(live: Release | undefined, wanted: Release | undefined): State 
   return ready.status === 'True' ? 'ready' : 'progressing';
 }
 
+/** A Release that is left out counts as ready with the version that it has. */
+function runsAnother(live: Release, wanted: Release | undefined): boolean {
+  return wanted !== undefined && (live.spec.pin !== undefined || digestOf(live) !== digestOf(wanted));
+}
+
 function verdictOf(
   { set, fleet, latest }: SetSituation,
   decision: SetDecision,
@@ -138,9 +143,14 @@ function verdictOf(
       `revision ${target.version}: ${converged?.status === 'False' ? converged.message : 'its rollout begins'}`,
     ];
   const left = orphaned.length === 0 ? '' : `; no longer generated: ${named(orphaned)}`;
+  const behind = decision.members
+    .filter((member) => runsAnother(member, latest.releases.get(member.metadata.name)))
+    .map(({ metadata }) => metadata.name)
+    .sort();
+  const kept = behind.length === 0 ? '' : `; pinned or held: ${named(behind)}`;
   return [
     'ReleasesReady',
-    `${count(latest.releases.size, 'Release')} ready at revision ${target.version}${left}`,
+    `${count(latest.releases.size - behind.length, 'Release')} ready at revision ${target.version}${kept}${left}`,
   ];
 }
 
