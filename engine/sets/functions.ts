@@ -14,7 +14,7 @@ import { fromJson, typeName } from '../cel/values.ts';
 import { escapeCommas, imageOf } from '../render/argoSettings.ts';
 import { parseYaml } from '../yaml/yaml.ts';
 
-const { DYN, STRING } = CelScalar;
+const { BOOL, DYN, STRING } = CelScalar;
 
 /** The functions for the expressions of a set (docs/reference/sets.md, "Expressions"). */
 export const SET_LIBRARY = libraryWith([
@@ -31,6 +31,10 @@ export const SET_LIBRARY = libraryWith([
   celMethod('textAt', mapType(DYN, DYN), [STRING, STRING], STRING, function (path, fallback) {
     return textAt(this, path.split('.')) ?? fallback;
   }),
+  celMethod('isZeroAt', mapType(DYN, DYN), [STRING], BOOL, function (path) {
+    const value = valueAt(this, path.split('.'));
+    return value === false || value === 0 || value === 0n;
+  }),
   celMethod('trimPrefix', STRING, [STRING], STRING, function (prefix) {
     return this.startsWith(prefix) ? this.slice(prefix.length) : this;
   }),
@@ -42,18 +46,23 @@ export const SET_LIBRARY = libraryWith([
   }),
 ]);
 
-/** A key may have dots itself, and a number selects an item of a list. @throws Error if the value is a list or a map */
-function textAt(value: CelValue | undefined, keys: readonly string[]): string | undefined {
+/** @throws Error if the value is a list or a map */
+function textAt(map: CelValue, keys: readonly string[]): string | undefined {
+  const value = valueAt(map, keys);
+  if (value === undefined || typeof value === 'string') return value;
+  if (isCelMap(value) || isCelList(value)) throw new Error(`it is a ${typeName(value)}: select one value`);
+  return JSON.stringify(toJson(value));
+}
+
+/** A key may have dots itself, and a number selects an item of a list. */
+function valueAt(value: CelValue | undefined, keys: readonly string[]): CelValue | undefined {
   if (value === undefined || value === null) return undefined;
-  if (keys.length === 0) {
-    if (isCelMap(value) || isCelList(value)) throw new Error(`it is a ${typeName(value)}: select one value`);
-    return typeof value === 'string' ? value : JSON.stringify(toJson(value));
-  }
-  if (isCelList(value)) return textAt(value.get(Number(keys[0])), keys.slice(1));
+  if (keys.length === 0) return value;
+  if (isCelList(value)) return valueAt(value.get(Number(keys[0])), keys.slice(1));
   for (let length = 1; isCelMap(value) && length <= keys.length; length++) {
     METER.spend(length);
-    const text = textAt(value.get(keys.slice(0, length).join('.')), keys.slice(length));
-    if (text !== undefined) return text;
+    const found = valueAt(value.get(keys.slice(0, length).join('.')), keys.slice(length));
+    if (found !== undefined) return found;
   }
   return undefined;
 }

@@ -4,6 +4,7 @@ import { sourceOf } from '../argoSource.ts';
 import { Fields } from '../fields.ts';
 import { celOf, type Parameters, quoted, type Text } from './goTemplate.ts';
 import type { Placeholders } from './placeholders.ts';
+import { conditionOf } from './selector.ts';
 
 export const SERVER_ANNOTATION = 'argocd.argoproj.io/server';
 
@@ -38,12 +39,16 @@ const KINDS: Readonly<Record<string, Translate>> = {
     const list = elementsOf(settings).map((element) =>
       dialect.placeholders.marked(element, before.parameters),
     );
+    const written = elementsOf(settings, (value) => JSON.stringify(value));
     return added(before, 'item', { list }, (as) => (path, isOptional) => {
       const key = path.join('.');
       const having = list.filter((element) => key in element).length;
-      return having === 0 && list.length > 0 && isOptional !== true
-        ? undefined
-        : entry(as, key, having === list.length || (dialect.isStrict && isOptional !== true));
+      if (having === 0 && list.length > 0 && isOptional !== true) return undefined;
+      const text = entry(as, key, having === list.length || (dialect.isStrict && isOptional !== true));
+      const zeros = ['0', 'false', 'null'].filter((zero) => written.some((one) => one[key] === zero));
+      return zeros.length === 0
+        ? text
+        : { ...text, isZero: `${celOf(text)} in [${zeros.map(quoted).join(', ')}]` };
     });
   },
 
@@ -97,8 +102,10 @@ const KINDS: Readonly<Record<string, Translate>> = {
         const [first, ...rest] = prefix === undefined ? given : given[0] === prefix ? given.slice(1) : [];
         const own = first === 'path' ? pathParameter(as, rest, isFiles) : undefined;
         if (own !== undefined || !isFiles) return own;
-        const at = `${as}.data.textAt(${quoted(given.join('.'))}`;
-        return dialect.isStrict && isOptional !== true ? { cel: `${at})` } : withDefault(at);
+        const key = quoted(given.join('.'));
+        const at = `${as}.data.textAt(${key}`;
+        if (dialect.isStrict && isOptional !== true) return { cel: `${at})` };
+        return { ...withDefault(at), isZero: `${as}.data.isZeroAt(${key})` };
       },
     );
     return withValues(next, settings, dialect);
@@ -175,11 +182,14 @@ const RESERVED: ReadonlySet<string> = new Set(
 );
 
 /** With the names that Argo CD gives nested values: `values.size`. */
-function elementsOf(list: Fields): Record<string, string>[] {
+function elementsOf(
+  list: Fields,
+  textOf = (value: unknown): string => (typeof value === 'string' ? value : JSON.stringify(value)),
+): Record<string, string>[] {
   const flat = (value: unknown, name: string): [string, string][] =>
     isMap(value) || Array.isArray(value)
       ? Object.entries(value).flatMap(([key, inner]) => flat(inner, name === '' ? key : `${name}.${key}`))
-      : [[name, typeof value === 'string' ? value : JSON.stringify(value)]];
+      : [[name, textOf(value)]];
   return [list.take('elements') ?? []].flat().map((element) => Object.fromEntries(flat(element, '')));
 }
 
@@ -286,28 +296,13 @@ function overridden(
       ...before.values,
     },
     overrides: [...before.overrides, ...overrides],
-    parameters: (path, isOptional) =>
-      changed.has(path.join('.'))
-        ? entry('values', nameOf(path.join('.')), true)
-        : before.parameters(path, isOptional),
+    parameters: (path, isOptional) => {
+      const text = before.parameters(path, isOptional);
+      if (!changed.has(path.join('.'))) return text;
+      const cel = celOf(entry('values', nameOf(path.join('.')), true));
+      // A value that an element lacks is stored as an empty one.
+      const orElse = (fallback: Text): Text => ({ cel: `(${cel} != '' ? ${cel} : ${celOf(fallback)})` });
+      return text === undefined || 'orElse' in text ? { cel, orElse } : { cel };
+    },
   };
-}
-
-/** A label selector as CEL. An empty value counts as none. */
-function conditionOf(selector: unknown, valueOf: (key: string) => Text | undefined): string {
-  const fields = Fields.of(selector, '', []);
-  const of = (key = ''): string => celOf(valueOf(key) ?? { constant: '' });
-  const labels = Object.entries(fields.textMap('matchLabels') ?? {}).map(
-    ([key, value]) => `${of(key)} == ${quoted(value)}`,
-  );
-  const expressions = fields.list('matchExpressions').map((one) => {
-    const [value, operator] = [of(one.text('key')), one.text('operator')];
-    const among = `${value} in [${one.texts('values').map(quoted).join(', ')}]`;
-    return operator === 'In'
-      ? among
-      : operator === 'NotIn'
-        ? `!(${among})`
-        : `${value} ${operator === 'Exists' ? '!=' : '=='} ''`;
-  });
-  return [...labels, ...expressions].join(' && ') || 'true';
 }

@@ -1,5 +1,13 @@
-/** A text of Argo CD that is known now, or the CEL that gives it later. `orElse` is there if an element may lack it. */
-export type Text = { constant: string } | { cel: string; orElse?: (other: Text) => Text };
+/** A text of Argo CD that is known now, or the CEL that gives it later. */
+export type Text =
+  | { constant: string }
+  | {
+      cel: string;
+      /** There if an element may lack it. */
+      orElse?: (other: Text) => Text;
+      /** CEL that says whether it was written as `0` or `false` without quotes, which is empty for `default`. */
+      isZero?: string;
+    };
 
 /**
  * The parameter at a path such as `metadata.labels.env`; undefined if the generators have none.
@@ -23,7 +31,6 @@ type Argument = Text | { path: readonly string[] };
 
 /** Each gets the CEL of its arguments. */
 const FUNCTIONS: Readonly<Record<string, (...args: string[]) => string>> = {
-  default: (fallback, text) => `(${text} == '' ? ${fallback} : ${text})`,
   lower: (text) => `${text}.lowerAscii()`,
   upper: (text) => `${text}.upperAscii()`,
   trim: (text) => `${text}.trim()`,
@@ -34,6 +41,11 @@ const FUNCTIONS: Readonly<Record<string, (...args: string[]) => string>> = {
   normalize: (text) => `normalize(${text})`,
   toString: (text: string) => text,
 };
+
+function orDefault(fallback: Text, text: Text): Text {
+  const isZero = 'isZero' in text ? `${text.isZero} || ` : '';
+  return { cel: `(${isZero}${celOf(text)} == '' ? ${celOf(fallback)} : ${celOf(text)})` };
+}
 
 const WORD = /"(?:[^"\\]|\\["\\nt])*"|`[^`]*`|[()|]|[^\s()|]+/g;
 const MAX_WORDS = 40;
@@ -53,9 +65,9 @@ export function fromGoTemplate(expression: string, parameters: Parameters): Text
     }
     const texts = args.flatMap((one) => textOf(one, name === 'default') ?? []);
     const translate = Object.hasOwn(FUNCTIONS, name) ? FUNCTIONS[name] : undefined;
-    return texts.length === args.length && translate?.length === texts.length
-      ? { cel: translate(...texts.map(celOf)) }
-      : undefined;
+    if (texts.length !== args.length) return undefined;
+    if (name === 'default' && texts.length === 2) return orDefault(...(texts as [Text, Text]));
+    return translate?.length === texts.length ? { cel: translate(...texts.map(celOf)) } : undefined;
   };
   const argument = (): Argument | undefined => {
     const word = words.shift() ?? '';

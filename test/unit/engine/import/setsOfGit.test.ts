@@ -137,3 +137,44 @@ test('A sync option with a placeholder is not dropped without a word', () => {
   const more = { syncPolicy: { syncOptions: ['CreateNamespace={{.on}}'] } };
   expect(imported(ELEMENT, { more }).flatMap(lossesOf).join()).toContain('an option has a placeholder');
 });
+
+const list = (...elements: object[]) => ({ list: { elements } });
+const namesOf = async (...given: Parameters<typeof releasesOf>) =>
+  (await releasesOf(...given)).map(({ metadata }) => metadata.name);
+
+test.each([
+  [0, 'd'],
+  [false, 'd'],
+  ['', 'd'],
+  [null, 'd'],
+  ['0', '0'],
+  ['false', 'false'],
+  [3, '3'],
+  [true, 'true'],
+])('For the value %j, default gives %s, as in Go templates', async (value, expected) => {
+  const element = { helm: { value } };
+  for (const generator of [files('a.yaml'), list(element)])
+    expect(
+      await namesOf({ 'a.yaml': element }, generator, { name: '{{.helm.value | default "d"}}' }),
+    ).toEqual([expected]);
+});
+
+const MARKED = { empty: { mark: '' }, full: { mark: 'x' }, none: {} };
+const by = (operator: string, values?: string[]) => ({
+  matchExpressions: [{ key: 'mark', operator, values }],
+});
+
+test.each<[object, string[]]>([
+  [by('Exists'), ['empty', 'full']],
+  [by('DoesNotExist'), ['none']],
+  [by('In', ['']), ['empty']],
+  [by('NotIn', ['']), ['full', 'none']],
+  [{ matchLabels: { mark: '' } }, ['empty']],
+])('The selector %j tells an empty value from none', async (selector, expected) => {
+  const elements = Object.entries(MARKED).map(([name, mark]) => ({ name, ...mark }));
+  const texts = Object.fromEntries(elements.map((element) => [`${element.name}.yaml`, element]));
+  for (const generator of [files('*.yaml'), list(...elements)])
+    expect(await namesOf(texts, { ...generator, selector }, { name: '{{.name}}' })).toEqual(expected);
+  const marked = { ...list(...elements.slice(0, 2)), selector };
+  if (!expected.includes('none')) expect(await namesOf({}, marked, { name: '{{.name}}' })).toEqual(expected);
+});
