@@ -1,6 +1,6 @@
 import { createHash, createHmac, timingSafeEqual } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
-import { pathInPayload, repositoryPath } from '../../engine/source/pushes.ts';
+import { pathInPayload, payloadIn, repositoryPath } from '../../engine/source/pushes.ts';
 import { Budget } from '../../runtime/queue/budget.ts';
 
 export interface PushAnswer {
@@ -17,10 +17,13 @@ export interface PushOptions {
 }
 
 const MAX_BODY = 5 * 1024 * 1024;
+/** Of all bodies that are being read. */
+const MAX_HELD = 16 * MAX_BODY;
 /** Of those who know the secret, together. Others cannot use it up. */
 const RATE = { burst: 200, perMinute: 600 };
 
 const TOO_LARGE = { status: 413, text: 'the body is larger than 5 MiB' };
+const TOO_MANY = { status: 429, text: 'too many pushes: try again later' };
 const UNAUTHORISED = {
   status: 401,
   text: 'send the secret as a bearer token or as X-Gitlab-Token, or sign the body with it in X-Hub-Signature-256',
@@ -30,6 +33,7 @@ const UNAUTHORISED = {
 export class PushEndpoint {
   readonly #options: PushOptions;
   readonly #budget = new Budget(RATE, 1);
+  #held = 0;
 
   constructor(options: PushOptions) {
     this.#options = options;
@@ -47,34 +51,37 @@ export class PushEndpoint {
     const hasToken = [token, /^Bearer +(.+)$/i.exec(authorization)?.[1]].some((one) => isSame(one, secret));
     if (!hasToken && signature === undefined) return UNAUTHORISED;
     if (Number(request.headers['content-length']) > MAX_BODY) return TOO_LARGE;
-    const isNamed = given !== '/';
-    const body = await read(request, secret, !isNamed);
-    if (body === undefined) return TOO_LARGE;
-    if (!hasToken && !isSame(signature, body.signature)) return UNAUTHORISED;
-    const path = isNamed ? repositoryPath(given) : pathInPayload(body.text);
+    const body = await this.#read(request);
+    if ('status' in body) return body;
+    const payload = payloadIn(body.toString());
+    // Of a form, GitHub signs the body and Gitea the payload.
+    const isSigned = (signed: Buffer | string): boolean =>
+      isSame(signature, `sha256=${createHmac('sha256', secret).update(signed).digest('hex')}`);
+    if (!hasToken && !isSigned(body) && !isSigned(payload)) return UNAUTHORISED;
+    const path = given === '/' ? pathInPayload(payload) : repositoryPath(given);
     if (path === undefined)
       return { status: 400, text: 'no repository is named: use /push/OWNER/REPOSITORY' };
-    if (!this.#budget.take('', now())) return { status: 429, text: 'too many pushes: try again later' };
+    if (!this.#budget.take('', now())) return TOO_MANY;
     await relay(path);
     return { status: 202, text: 'accepted' };
   }
-}
 
-/** @returns undefined if it is too large */
-async function read(
-  request: IncomingMessage,
-  secret: string,
-  isKept: boolean,
-): Promise<{ signature: string; text: string } | undefined> {
-  const [hash, parts] = [createHmac('sha256', secret), [] as Buffer[]];
-  let size = 0;
-  for await (const part of request.iterator({ destroyOnReturn: false }) as AsyncIterable<Buffer>) {
-    size += part.length;
-    if (size > MAX_BODY) return undefined;
-    hash.update(part);
-    if (isKept) parts.push(part);
+  async #read(request: IncomingMessage): Promise<Buffer | PushAnswer> {
+    const parts: Buffer[] = [];
+    let size = 0;
+    try {
+      for await (const part of request.iterator({ destroyOnReturn: false }) as AsyncIterable<Buffer>) {
+        size += part.length;
+        this.#held += part.length;
+        if (size > MAX_BODY) return TOO_LARGE;
+        if (this.#held > MAX_HELD) return TOO_MANY;
+        parts.push(part);
+      }
+      return Buffer.concat(parts);
+    } finally {
+      this.#held -= size;
+    }
   }
-  return { signature: `sha256=${hash.digest('hex')}`, text: Buffer.concat(parts).toString() };
 }
 
 function isSame(given: unknown, wanted: string): boolean {

@@ -9,8 +9,8 @@ import type { Log } from '../../runtime/program/log.ts';
 import { PushEndpoint } from './endpoint.ts';
 import { relayPush } from './relay.ts';
 
-/** With the limit of a body, these bound the memory that strangers can take. */
-const CONNECTIONS = 32;
+/** With the limit for all bodies, these bound the memory that strangers can take. */
+const CONNECTIONS = 256;
 const TIMES = { headersTimeout: 3_000, requestTimeout: 10_000, connectionsCheckingInterval: 1_000 };
 
 /** Receives pushes, also on standby. @returns once it listens; `ended` resolves after the signal has aborted */

@@ -30,10 +30,14 @@ export function hasPath(url: string, path: string): boolean {
   return `/${plain(own)}`.endsWith(`/${path}`);
 }
 
-/** The repository in a payload of GitHub, Gitea or GitLab, as JSON or as a form. */
-export function pathInPayload(body: string): string | undefined {
-  const text = body.startsWith('payload=') ? (new URLSearchParams(body).get('payload') ?? '') : body;
-  const { project, repository } = jsonObjectIn(text) ?? {};
+/** The JSON in a body, which may be a form. */
+export function payloadIn(body: string): string {
+  return body.startsWith('payload=') ? (new URLSearchParams(body).get('payload') ?? '') : body;
+}
+
+/** The repository in a payload of GitHub, Gitea or GitLab. */
+export function pathInPayload(payload: string): string | undefined {
+  const { project, repository } = jsonObjectIn(payload) ?? {};
   const name = [
     isMap(project) && project['path_with_namespace'],
     isMap(repository) && repository['full_name'],

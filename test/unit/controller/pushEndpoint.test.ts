@@ -34,6 +34,9 @@ function endpoint(secret: string | undefined) {
 test.for<[string, string, object, string, number, string?]>([
   ['a signed payload', '/push', signed(GITHUB), GITHUB, 202, 'acme/shop'],
   ['a signed form', '/push/', signed(FORM), FORM, 202, 'acme/shop'],
+  ['a form of Gitea, which signs its value', '/push', signed(GITHUB), FORM, 202, 'acme/shop'],
+  ['such a form and a path', '/push/a/b', signed(GITHUB), FORM, 202, 'a/b'],
+  ['a form with a wrong key', '/push', signed(GITHUB, 'guess'), FORM, 401],
   ['a payload of GitLab', '/push', { 'x-gitlab-token': SECRET }, GITLAB, 202, 'acme/team/shop'],
   ['a path with any body', '/push/Acme/chart.git?a=b', BEARER, GITHUB, 202, 'acme/chart'],
   ['no secret', '/push/a/b', {}, '', 401],
@@ -61,6 +64,13 @@ test('A flood is refused, and one of strangers does not keep a real push out', a
   expect(new Set(await flood(signed('', 'guess')))).toEqual(new Set([401]));
   expect(new Set(await flood(BEARER))).toEqual(new Set([202, 429]));
   expect(relayed).toHaveLength(200);
+});
+
+test('Large bodies that arrive together are refused above a limit, and later ones are accepted again', async () => {
+  const { post } = endpoint(SECRET);
+  const large = () => post('/push/a/b', BEARER, 'x'.repeat(5 * 1024 * 1024));
+  expect(new Set(await Promise.all(Array.from({ length: 20 }, large)))).toEqual(new Set([202, 429]));
+  expect(await large()).toBe(202);
 });
 
 test.for<[string, boolean]>([

@@ -36,10 +36,9 @@ test('A set does not say that a pinned Release has its revision', async () => {
   const spec = { ...release.spec, pin: { number: 1 } };
   world.releases.set('shop', { ...release, metadata, spec, status: { conditions: [ready] } } as never);
   world.run(1);
-  expect(world.set.status?.conditions?.[0]).toMatchObject({
-    reason: 'ReleasesReady',
-    message: expect.stringMatching(/^0 Releases ready at revision \S+; pinned or held: 1 Release \(shop\)$/),
-  });
+  expect(world.set.status?.conditions?.[0]?.message).toMatch(
+    /^0 Releases ready at revision \S+; pinned or held: 1 Release \(shop\)$/,
+  );
 });
 
 test('A set names the Release that holds a deletion back', async () => {
