@@ -267,6 +267,7 @@ export class ReleaseLoop {
     this.#latest.written(key, written);
     this.#latest.seen(key, this.#releases.get(key));
     this.#services.notifier.send(written, failure.news());
+    this.#services.notifier.sendCommits(written, written.status?.commits);
     this.#services.command?.onReconciled(written);
   }
 

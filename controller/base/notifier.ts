@@ -74,7 +74,8 @@ export class Notifier<T extends WithReceivers, News> {
       ({ installation, token }) =>
         postOf(status, { context: `convoy/${installation}/${path}`, token: token() }),
       (why) => {
-        onError(object, why);
+        const needed = `the url must be the API address of a repository with commit ${status.commit.slice(0, 7)}`;
+        onError(object, /answers (?:404|422|500)/.test(why) ? `${why}; ${needed}` : why);
         if (this.#told.get(key) !== said) return;
         const failure = Symbol('not delivered');
         this.#told.set(key, failure);

@@ -1,11 +1,17 @@
+import { setTimeout as delay } from 'node:timers/promises';
 import pLimit from 'p-limit';
 import type { Post } from '../../api/notifications.ts';
+import type { KubeObject } from '../../api/object.ts';
 import { secretText } from '../../kube/secretText.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { SECRETS } from '../../kube/resource.ts';
+import { isRetryable } from '../../kube/transport/errors.ts';
 import type { AllowedNetworks } from '../../runtime/web/allowedNetworks.ts';
 import { NotDelivered, Outbox } from '../../runtime/web/outbox.ts';
 import { within } from '../../runtime/time/clock.ts';
+
+const READS = 3;
+const PAUSE_MS = 1_000;
 
 /** The Secret with the URL of a receiver. */
 export interface Address {
@@ -68,13 +74,22 @@ export class Sender {
 }
 
 /** @throws NotDelivered */
-async function receiverAt({
-  client,
-  ...at
-}: Address): Promise<Pick<Receiver, 'token'> & { url: string; uid: string }> {
-  const secret = await client.get(SECRETS, at).catch((cause: unknown) => {
-    throw new NotDelivered('it does not exist, or the ServiceAccount may not get it', { cause });
-  });
+async function secretAt({ client, ...at }: Address): Promise<KubeObject> {
+  for (let tried = 1; ; tried++) {
+    try {
+      return await client.get(SECRETS, at);
+    } catch (cause) {
+      if (!isRetryable(cause))
+        throw new NotDelivered('it does not exist, or the ServiceAccount may not get it', { cause });
+      if (tried === READS) throw new NotDelivered('the API server does not answer', { cause });
+      await delay(PAUSE_MS, undefined, { ref: false });
+    }
+  }
+}
+
+/** @throws NotDelivered */
+async function receiverAt(to: Address): Promise<Pick<Receiver, 'token'> & { url: string; uid: string }> {
+  const secret = await secretAt(to);
   const read = (key: string): string => secretText(secret, key).trim();
   const url = read('url');
   if (!url.startsWith('https://') || !URL.canParse(url))

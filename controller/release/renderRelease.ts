@@ -41,7 +41,10 @@ export async function renderRelease(given: ReleaseRun, request: SyncRequest | un
   const found: RenderFindings = {};
   let outage: Halt | undefined;
   const fromSource = async (): Promise<WantedRender> => {
-    const { content, problem } = await readSource(run, request);
+    const { content, problem } = await readSource(run, request, ({ revision }) => {
+      // If what a new revision needs cannot be fetched, that is its failure. The stored one may also name that of the values.
+      if (release.status?.source?.revision.startsWith(revision) !== true) found.revision = revision;
+    });
     found.revision = content.revision;
     found.bases = (content.bases ?? []).map(({ base, revision }) => ({
       url: baseText(base).slice(0, 2048),

@@ -5,6 +5,7 @@ import type { Release } from '../../api/release.ts';
 import type { ReleaseSet, ReleaseSetStatus } from '../../api/set.ts';
 import { replaced } from '../../engine/notifications/commits.ts';
 import { setMessage, setNews } from '../../engine/notifications/messages.ts';
+import { withCommits } from '../../engine/sets/commits.ts';
 import { decideSet, type SetSituation } from '../../engine/sets/decide.ts';
 import { type Revisions, versionsInUse } from '../../engine/sets/members.ts';
 import { isOfSet } from '../../engine/revisions/revision.ts';
@@ -162,6 +163,7 @@ export class Sets {
       this.#expansions.forget(key);
       return await this.#stop(set, ['Suspended', 'suspended by spec.suspend'], {});
     }
+    let latest: SetSituation['latest'] | undefined;
     try {
       const { result, dueMs } = await this.#expansions.of(set, this.#clientOf(set), signal);
       const requeueAfterMs = dueMs - performance.now();
@@ -171,12 +173,13 @@ export class Sets {
           ['ExpansionFailed', `${result.message}\nnothing is written or deleted`],
           { requeueAfterMs },
         );
+      latest = result;
       return {
         requeueAfterMs: Math.min(requeueAfterMs, await this.#carryOut(await this.#situationOf(set, result))),
       };
     } catch (error) {
       if (error instanceof Rejected)
-        return await this.#stop(set, ['Rejected', error.message], { retry: true });
+        return await this.#stop(set, ['Rejected', error.message], { retry: true }, latest);
       if (!(error instanceof Halt)) throw error;
       const reason = error.reason === 'Progressing' ? 'Progressing' : 'Rejected';
       return await this.#stop(set, [reason, error.message], { retry: error.resume !== 'event' });
@@ -214,8 +217,15 @@ export class Sets {
     return decision.requeueAt - now.getTime();
   }
 
-  async #stop(set: ReleaseSet, verdict: Verdict, next: Requeue): Promise<Requeue> {
-    await this.#writeStatus(set, withVerdict(set, set.status ?? {}, verdict, this.#services.now()));
+  /** @param latest the Releases that are to blame */
+  async #stop(
+    set: ReleaseSet,
+    verdict: Verdict,
+    next: Requeue,
+    latest?: SetSituation['latest'],
+  ): Promise<Requeue> {
+    const status = withVerdict(set, set.status ?? {}, verdict, this.#services.now());
+    await this.#writeStatus(set, latest ? withCommits({ set, latest, fleet: undefined }, status) : status);
     return next;
   }
 

@@ -9,7 +9,7 @@ import {
 import type { Release } from '../../api/release.ts';
 import { withoutControls } from '../../api/text.ts';
 import { conditionOf } from '../status/conditions.ts';
-import { isFailing, standingOf } from '../summary/standing.ts';
+import { isFailing, standingOf, summaryOf } from '../summary/standing.ts';
 
 // The statuses of commits (docs/guides/git-hosts.md, "Statuses of commits").
 
@@ -56,8 +56,9 @@ export function commitsOfRelease(release: Release, before: readonly StoredCommit
   if (spec.pin !== undefined) return replaced(before, 'The Release was pinned');
   if (ready?.reason === 'Suspended') return before;
   const [rendered, fetched] = [revision, source?.revision].map((text) => commitIn(text, release));
+  if (ready === undefined) return before;
   // A server that is down says nothing about the commit that runs.
-  if (ready === undefined || (failure?.stage === 'Source' && fetched === rendered)) return before;
+  if (failure?.stage === 'Source' && fetched === rendered) return whileSourceFails(release, before);
   const hasNoRender = failure?.stage === 'Source' || failure?.stage === 'Render';
   const commit = hasNoRender ? fetched : rendered;
   if (commit === undefined) return replaced(before, 'The source was changed');
@@ -69,6 +70,24 @@ export function commitsOfRelease(release: Release, before: readonly StoredCommit
   const isUnderWay = state === 'Pending' && !isWaiting;
   const description = isUnderWay ? 'It is being rolled out.' : standing.summary;
   return withCurrent(before, { commit, of: hasNoRender ? commit : renderRef, state, description });
+}
+
+/** Judges the commit that runs by its objects. They do not show every failure, so one that has failed stays so. */
+function whileSourceFails(release: Release, before: readonly StoredCommit[]): readonly StoredCommit[] {
+  const { status = {} } = release;
+  const [current] = before;
+  const applied = conditionOf(status.conditions, 'Applied');
+  const isApplied = applied?.status === 'True' && applied.reason !== 'RolledBack';
+  const said = isApplied ? conditionOf(status.conditions, 'Healthy') : applied;
+  if (said === undefined || current === undefined || current.of !== status.lastAttempted?.renderRef)
+    return before;
+  if (current.state === 'Failed' || said.reason === 'WaitingForSync') return before;
+  const reason = (isApplied && said.status === 'True' ? 'Applied' : said.reason) as ReadyReason;
+  const standing = standingOf(release, { reason, message: summaryOf(release, reason) });
+  const description = standing.summary;
+  if (isFailing(standing, status)) return withCurrent(before, { ...current, state: 'Failed', description });
+  const isReady = reason === 'Applied' && status.lastSuccessful?.renderRef === current.of;
+  return isReady ? withCurrent(before, { ...current, state: 'Succeeded', description }) : before;
 }
 
 /** @param revision such as `main@sha1:…`, or `1.2.0@sha256:…, values main@sha1:…` */

@@ -21,7 +21,9 @@ export function releaseMessage(release: Release, news: ReleaseNews): Message {
   const lines = [
     `Release ${name} in ${namespace}: ${title}`,
     ...(event === 'Recovered' && standing !== undefined ? [`It has recovered. ${summary}`] : [summary]),
-    ...firstLines(details, MAX_DETAILS).map((line) => `  ${line.slice(0, MAX_LINE)}`),
+    ...firstLines(details, MAX_DETAILS).map(
+      (line) => `  ${line.slice(0, MAX_LINE)}${line.length > MAX_LINE ? '…' : ''}`,
+    ),
     ...remedies,
     ...(event === 'Failed' && !remedies.includes(why) ? ['For the state now:', why] : []),
   ];

@@ -21,7 +21,7 @@ export interface ReleaseNews {
   standing?: Standing;
 }
 
-/** A render that fails again after its recovery is announced again, but not sooner than this after the last time. */
+/** A render that fails again after its recovery, or after another failure, is announced again, but not sooner than this after the last time. */
 const QUIET_MS = 3_600_000;
 
 /**
@@ -67,7 +67,8 @@ function afterSuccess(known: Notified, { lastSuccessful }: ReleaseStatus): Decis
 function afterFailure(known: Notified, failure: string, now: Date): Decision {
   const dueAt = Date.parse(known.failedAt ?? '') + QUIET_MS;
   if (known.failures.includes(failure)) {
-    if (known.failing) return { notified: known, events: [] };
+    // Otherwise the last message was about something else.
+    if (known.failing && known.failures[0] === failure) return { notified: known, events: [] };
     if (now.getTime() < dueAt) return { notified: known, events: [], dueAt };
   }
   const failures = [...new Set([failure, ...known.failures])].slice(0, MAX_ANNOUNCED);
@@ -89,7 +90,7 @@ function told(release: Release, standing: Standing, message: string): Omit<Relea
   const hasFailed =
     release.spec.pin === undefined && (rollout?.state === 'Failed' || rollout?.state === 'RolledBack');
   const lines = [detailsIn(message), hasFailed ? (rollout.message ?? '') : ''].flatMap((text) =>
-    text.split('\n'),
+    text.replaceAll('\t', ' ').split(/\r?\n/),
   );
   const details = lines.filter(
     (line, at) => line !== '' && !lines.slice(0, at).some((said) => said.includes(line)),

@@ -1,14 +1,21 @@
 import { hash } from 'node:crypto';
 import type { ReleaseSetStatus } from '../../api/set.ts';
-import { replaced, type StoredCommit, withCurrent } from '../notifications/commits.ts';
+import { replaced, type StoredCommit, wantsCommits, withCurrent } from '../notifications/commits.ts';
 import { conditionOf } from '../status/conditions.ts';
 import type { SetSituation } from './decide.ts';
 import { digestOf } from '../revisions/revision.ts';
 import type { Latest } from './target.ts';
 
-/** `status.commits` of a set with its new status. */
-export function commitsOfSet(
-  { set, latest, fleet }: SetSituation,
+type Expanded = Pick<SetSituation, 'set' | 'latest' | 'fleet'>;
+
+/** The new status of a set, with the statuses of its commits if a receiver wants them. */
+export function withCommits(situation: Expanded, status: ReleaseSetStatus): ReleaseSetStatus {
+  const commits = wantsCommits(situation.set.spec) ? [...commitsOfSet(situation, status)] : [];
+  return { ...status, ...(commits.length > 0 && { commits }) };
+}
+
+function commitsOfSet(
+  { set, latest, fleet }: Expanded,
   { conditions, revision, releases }: ReleaseSetStatus,
 ): readonly StoredCommit[] {
   const before = set.status?.commits ?? [];
@@ -23,11 +30,12 @@ export function commitsOfSet(
   const hasFailed =
     reason === 'ReleasesFailed'
       ? !isNew && !isRolling && releases?.outdated === 0
-      : reason === 'RolloutStopped' || reason === 'Conflict';
+      : ['RolloutStopped', 'Conflict', 'Rejected'].includes(reason ?? '');
   const state = reason === 'ReleasesReady' ? 'Succeeded' : hasFailed ? 'Failed' : 'Pending';
   const wave = fleet?.status?.version === revision && isRolling ? fleet?.status?.wave : undefined;
   const pending = wave === undefined ? 'It is being rolled out.' : `It is being rolled out: wave ${wave}.`;
-  const description = state === 'Pending' ? pending : (message.split('\n')[0] ?? '');
+  const waiting = reason === 'WaitingForApproval' ? 'Its deletions wait for an approval.' : pending;
+  const description = state === 'Pending' ? waiting : (message.split('\n')[0] ?? '');
   return withCurrent(before, { commit, of, state, description });
 }
 

@@ -4,10 +4,9 @@ import { MAX_NAMED_BY_SET } from '../../api/limits.ts';
 import type { Release } from '../../api/release.ts';
 import type { ReleaseSet, ReleaseSetStatus } from '../../api/set.ts';
 import { firstLines, count } from '../../api/text.ts';
-import { wantsCommits } from '../notifications/commits.ts';
 import { conditionOf, timestamp, withCondition } from '../status/conditions.ts';
 import { standingOf } from '../summary/standing.ts';
-import { commitsOfSet } from './commits.ts';
+import { withCommits } from './commits.ts';
 import { isOwnFleet, type SetDecision, type SetSituation } from './decide.ts';
 import { digestOf } from '../revisions/revision.ts';
 import { isLeftOut } from './target.ts';
@@ -68,8 +67,7 @@ export function setStatusOf(situation: SetSituation, decision: SetDecision): Rel
     ...pruning.status,
   };
   const judged = withVerdict(set, status, verdictOf(situation, decision, { those, notReady, orphaned }), now);
-  const commits = wantsCommits(set.spec) ? [...commitsOfSet(situation, judged)] : [];
-  return { ...judged, ...(commits.length > 0 && { commits }) };
+  return withCommits(situation, judged);
 }
 
 function stateOf(live: Release | undefined, wanted: Release | undefined): State {

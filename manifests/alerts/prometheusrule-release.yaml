@@ -44,7 +44,7 @@ spec:
             runbook: docs/on-call/{{ $labels.reason }}.md
             dashboard: /d/convoy-release?var-namespace={{ $labels.namespace }}
         - record: convoy_set:failing:max
-          expr: max by (cluster, namespace, set, reason) (convoy_set_ready{reason=~"ExpansionFailed|Conflict|Rejected|WaitingForApproval|UnexpectedError"}) == 0
+          expr: max by (cluster, namespace, set, reason) (convoy_set_ready{reason=~"ExpansionFailed|Conflict|Rejected|RolloutStopped|WaitingForApproval|UnexpectedError"}) == 0
         - record: convoy_set:failing:since
           expr: (convoy_set:failing:since and ignoring (reason) convoy_set:failing:max) or time() * group without (reason) (convoy_set:failing:max)
         - alert: ConvoySetFailed

@@ -46,7 +46,7 @@ groups:
       - record: convoy_set:failing:max
         expr: >-
           max by (cluster, namespace, set, reason)
-          (convoy_set_ready{reason=~"ExpansionFailed|Conflict|Rejected|WaitingForApproval|UnexpectedError"}) == 0
+          (convoy_set_ready{reason=~"ExpansionFailed|Conflict|Rejected|RolloutStopped|WaitingForApproval|UnexpectedError"}) == 0
       - record: convoy_set:failing:since
         expr: >-
           (convoy_set:failing:since and ignoring (reason) convoy_set:failing:max)

@@ -3,7 +3,8 @@ import pLimit from 'p-limit';
 import { WebAgent } from './agent.ts';
 import { type AllowedNetworks, RefusedAddressError } from './allowedNetworks.ts';
 import { codeOf, NoResponse, ProxyError } from './errors.ts';
-import { exchange } from './exchange.ts';
+import { type Answer, exchange } from './exchange.ts';
+import { basicLoginOf } from './proxy.ts';
 import { retryAfterMs } from './retryAfter.ts';
 
 const TIMEOUT_MS = 5_000;
@@ -86,17 +87,31 @@ export class Outbox {
     const message = { method: 'POST', url, body, signal, maxBytes: 64 * 1024 } as const;
     try {
       this.#agent ??= new WebAgent({ networks: this.#networks });
-      const { status, headers } = await exchange(this.#agent, {
+      const authorization = basicLoginOf(url);
+      const answer = await exchange(this.#agent, {
         ...message,
-        headers: { 'content-type': 'application/json', ...own },
+        headers: { 'content-type': 'application/json', ...(authorization && { authorization }), ...own },
       });
+      const { status, headers } = answer;
       if (status < 300 || status === known) return undefined;
-      return { why: `its receiver answers ${status}`, pauseMs: retryAfterMs(headers['retry-after']) };
+      return { why: whyRefused(answer), pauseMs: retryAfterMs(headers['retry-after']) };
     } catch (error) {
       if (!(error instanceof NoResponse || signal.aborted)) throw error;
       return { why: whyUnanswered((error as Error).cause) };
     }
   }
+}
+
+/** Repeats only a code such as Slack's `channel_is_archived`, since another text may quote the URL. */
+function whyRefused({ status, body }: Answer): string {
+  const code = /^[a-z]{1,20}(?:_[a-z]{1,20}){1,5}$/.exec(body.toString('latin1', 0, 200).trim())?.[0];
+  const advice =
+    status < 400
+      ? ' – it has moved: put its new address into the Secret'
+      : status < 500 && status !== 429
+        ? ' – check the url and any token in the Secret'
+        : '';
+  return `its receiver answers ${status}${code === undefined ? '' : ` (${code})`}${advice}`;
 }
 
 /** Uses only the code of an error, since its message may contain a part of the URL. */

@@ -48,17 +48,26 @@ export interface WholeSource extends Fetched, ChartParts {
 
 type Owner = Pick<Release, 'metadata' | 'spec'>;
 
+interface WholeOptions {
+  /** Replaces the source. */
+  own?: Fetched;
+  /** The versions that ranges have led to before. */
+  recorded: readonly ChartDependency[];
+  /** Gets the source, even if what it needs cannot be fetched. */
+  onOwn?: (own: Fetched) => void;
+}
+
 /**
  * Fetches the source of a Release, its keys, and what its chart or kustomization needs from elsewhere.
- * @param options `own`: replaces the source; `recorded`: the versions that ranges have led to before
  * @throws SourceError, RenderError
  */
 export async function fetchWhole(
   release: Owner,
   fetcher: Fetcher,
-  { own: given, recorded }: { own?: Fetched; recorded: readonly ChartDependency[] },
+  { own: given, recorded, onOwn }: WholeOptions,
 ): Promise<WholeSource> {
   const own = given ?? (await fetchOne(release, release.spec.source, fetcher, 'source'));
+  onOwn?.(own);
   const type =
     release.spec.content?.type === 'auto' ? await fetcher.typeIn(own) : contentTypeOf(release.spec);
   const { values, dependencies = [] } =

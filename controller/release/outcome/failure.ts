@@ -17,13 +17,13 @@ export function failureOf(
 ): Pick<Failure<Release>, 'summary' | 'statusOf'> & { news: () => ReleaseNews[] } {
   const { now } = services;
   let news: ReleaseNews[] = [];
-  const notifiedOf = (current: Release, message: string): Pick<ReleaseStatus, 'notified'> => {
+  const notifiedOf = (current: Release, message: string): Pick<ReleaseStatus, 'notified' | 'commits'> => {
     const ready = { status: 'False', reason: UNEXPECTED_ERROR, message } as const;
     const conditions = withCondition([], 'Ready', ready, { now: timestamp(now()), generation: 0 });
     const decided = withNews(current, { ...current.status, conditions }, now());
     ({ news } = decided);
-    const { notified } = decided.status;
-    return notified === undefined ? {} : { notified };
+    const { notified, commits } = decided.status;
+    return { ...(notified && { notified }), ...(commits && { commits }) };
   };
   return {
     news: () => news,

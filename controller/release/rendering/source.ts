@@ -1,6 +1,6 @@
 import { storeKey } from '../../../api/object.ts';
 import type { SyncRequest } from '../../../api/syncRequest.ts';
-import type { SourceError } from '../../../engine/source/fetched.ts';
+import type { Fetched, SourceError } from '../../../engine/source/fetched.ts';
 import { type Fetcher, fetchWhole, type WholeSource } from '../../../source/pipeline/fetch.ts';
 import type { ReleaseRun } from '../../run/run.ts';
 import { intervalMs } from '../outcome/result.ts';
@@ -17,6 +17,7 @@ export interface ReadSource {
 export async function readSource(
   { services, release, signal }: ReleaseRun,
   request: SyncRequest | undefined,
+  onOwn: (own: Fetched) => void,
 ): Promise<ReadSource> {
   const { sources, remoteSources, renderer } = services;
   const key = storeKey(release);
@@ -40,7 +41,7 @@ export async function readSource(
     keys: () => fetchKeys(services.sourceReader, release),
   };
   const recorded = request?.rerender === true ? [] : (release.status?.chart?.dependencies ?? []);
-  const content = await fetchWhole(release, fetcher, { recorded });
+  const content = await fetchWhole(release, fetcher, { recorded, onOwn });
   remoteSources.forget(key, parts);
   return { content, problem };
 }

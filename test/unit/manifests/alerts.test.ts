@@ -105,6 +105,12 @@ const CASES: readonly [string, string, Record<string, string>, Record<string, 0 
     { '10m': 0, '18m': 1, '23m': 0 },
   ],
   [
+    'warns of a set whose commits no longer ship',
+    'ConvoySetFailed',
+    { 'convoy_set_ready{namespace="a", set="b", reason="RolloutStopped"}': '0x20' },
+    { '10m': 0, '18m': 1 },
+  ],
+  [
     'warns of a set that cannot be expanded',
     'ConvoySetFailed',
     { 'convoy_set_ready{namespace="a", set="b", reason="ExpansionFailed"}': '0x20' },

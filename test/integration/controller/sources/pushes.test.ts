@@ -105,3 +105,46 @@ test('A set whose Releases read no Git reports on the commit of its generator', 
     .poll(() => statusesOf(commit), { timeout: 30_000 })
     .toContain('convoy/eu/NS/releaseset/addons success');
 });
+
+test('A commit fails if its chart needs another that cannot be fetched, or if the API server rejects its set', async () => {
+  const repository = await Repository.create();
+  const chart = 'apiVersion: v2\nname: a\nversion: 1.0.0\n';
+  const first = await repository.commit({
+    'a/Chart.yaml': chart,
+    'a/templates/a.yaml': configMapYaml('a'),
+    'versions/a.yaml': 'size: small',
+  });
+  const { git } = await serveRepository(releases, repository);
+  await releases.createSecret('gitlab', { url: receiver.url('/projects/1'), token: 'glpat' });
+  const notifications = [{ format: 'GitLab' as const, secretRef: { name: 'gitlab' } }];
+  const { origin } = new URL(git.url);
+  const content = { type: 'helm' as const, path: 'a', remotes: [{ url: origin }] };
+  await releases.create({ source: { git }, content, notifications });
+  const metadata = { name: 'b', labels: { size: '<< one.data.size >>' } };
+  await set.create({
+    generators: [{ as: 'one', files: { source: { git }, include: ['versions/*'] } }],
+    template: { metadata, spec: { source: { inline: configMapYaml('b') } } },
+    notifications,
+  });
+  const both = (state: string): unknown =>
+    expect.arrayContaining([`convoy/eu/NS/app ${state}`, `convoy/eu/NS/releaseset/addons ${state}`]);
+  await expect.poll(() => statusesOf(first), { timeout: 30_000 }).toEqual(both('success'));
+
+  const broken = await repository.commit({
+    'a/Chart.yaml': `${chart}dependencies: [{name: b, version: 1.0.0, repository: "${origin}/none"}]`,
+    'versions/a.yaml': 'size: not valid',
+  });
+  await push(releases.controller);
+
+  await Promise.all([releases.ready('SourceFailed'), set.until('Rejected')]);
+  await expect.poll(() => statusesOf(broken)).toEqual(both('failed'));
+}, 60_000);
+
+test('A hundred pushes at once are all accepted', async () => {
+  await push(releases.controller);
+  const init = { method: 'POST', headers: { authorization: `Bearer ${PUSH_SECRET}` } };
+  const answers = await Promise.all(
+    Array.from({ length: 100 }, (_, at) => fetch(`${pushUrlOf(releases.controller)}/push/a/${at}`, init)),
+  );
+  expect(new Set(answers.map(({ status }) => status))).toEqual(new Set([202]));
+});

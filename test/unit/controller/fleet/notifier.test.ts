@@ -10,12 +10,14 @@ import type { Fleet } from '../../../../api/fleet/fleet.ts';
 import { Notifier } from '../../../../controller/base/notifier.ts';
 import { fleetMessage, type FleetNews } from '../../../../engine/notifications/messages.ts';
 import type { KubeClient } from '../../../../kube/client.ts';
+import { ConnectionError } from '../../../../kube/transport/errors.ts';
 import { AllowedNetworks } from '../../../../runtime/web/allowedNetworks.ts';
 import { CertificateAuthority } from '../../../controlplane/certificates.ts';
 import { Sender } from '../../../../controller/base/sender.ts';
 
 const received: string[] = [];
 let answers: number[] = [];
+let authorization: string | undefined;
 let server: Server;
 let folder = '';
 const senders: Sender[] = [];
@@ -27,7 +29,9 @@ beforeAll(async () => {
   server = createServer(await authority.issueServer([], ['127.0.0.1']), (request, response) => {
     void text(request).then((body) => {
       received.push(body);
-      response.writeHead(answers.shift() ?? 200).end('ok');
+      ({ authorization } = request.headers);
+      const status = answers.shift() ?? 200;
+      response.writeHead(status).end(status === 410 ? 'channel_is_archived' : `no ${request.url ?? ''}`);
     });
   });
   server.listen(0, '127.0.0.1');
@@ -61,13 +65,17 @@ function notify(
   url: string,
   networks = new AllowedNetworks({ local: true }),
   format: 'Slack' | 'JSON' = 'Slack',
+  faults: Error[] = [],
 ): Promise<string> {
   const failed = Promise.withResolvers<string>();
   const secret = { metadata: {}, data: { url: Buffer.from(url).toString('base64') } };
   const sender = new Sender(networks);
   const notifier = new Notifier({
     messageOf: fleetMessage,
-    clientOf: () => ({ get: () => Promise.resolve(secret) }) as unknown as KubeClient,
+    clientOf: () =>
+      ({
+        get: () => (faults.length > 0 ? Promise.reject(faults.shift() as Error) : Promise.resolve(secret)),
+      }) as unknown as KubeClient,
     sender,
     onError: (_, message) => failed.resolve(message),
   });
@@ -98,9 +106,29 @@ test('A message that cannot be sent is reported without its URL', async () => {
     notify('http://slack.example/secret'),
     notify(address(), new AllowedNetworks()),
   ]);
-  expect(refused).toBe('the notification of Secret slack was not sent: its receiver answers 403');
+  expect(refused).toBe(
+    'the notification of Secret slack was not sent: its receiver answers 403 – check the url and any token in the Secret',
+  );
   expect(plain).toContain('it needs an https URL under the key url');
   expect(local).toContain('--allow-loopback-clusters');
+});
+
+test('A refusal repeats the code of the receiver', async () => {
+  answers = [410, 410, 410];
+  expect(await notify(address())).toContain('answers 410 (channel_is_archived)');
+});
+
+test('A login in the URL is sent', async () => {
+  void notify(address().replace('//', '//robot:p%40ss@'));
+  await expect.poll(() => authorization).toBe(`Basic ${btoa('robot:p@ss')}`);
+});
+
+test('A message outlasts one failed read of its Secret, and a lasting failure is not blamed on the Secret', async () => {
+  received.length = 0;
+  const reset = new ConnectionError('GET /', new Error('reset'));
+  void notify(address(), undefined, 'JSON', [reset]);
+  expect(await notify(address(), undefined, 'JSON', [reset, reset, reset])).toContain('the API server');
+  await expect.poll(() => received).toHaveLength(1);
 });
 
 test('A JSON message has the event and the state of the rollout as fields', async () => {

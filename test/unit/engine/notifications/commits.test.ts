@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { FORMATS } from '../../../../api/notifications.ts';
 import type { Release } from '../../../../api/release.ts';
+import { failureOf } from '../../../../controller/release/outcome/failure.ts';
 import { commitsOfRelease, type StoredCommit } from '../../../../engine/notifications/commits.ts';
 import { fleetCommits, type FleetNews } from '../../../../engine/notifications/messages.ts';
 import { commitOf } from '../../../../engine/sets/commits.ts';
@@ -45,6 +46,43 @@ test.for([
   let commits: readonly StoredCommit[] = [];
   for (const step of steps) commits = commitsOfRelease(releaseAt(step), commits);
   expect(commits.map(({ commit, state }) => `${commit.charAt(0)} ${state}`).join(', ')).toBe(expected);
+});
+
+test.for([
+  ['Applied', 'Applied', 'Degraded', 'Failed'],
+  ['Applied', 'Applied', 'Progressing', 'Succeeded'],
+  ['Progressing', 'Applied', 'AllHealthy', 'Succeeded'],
+  ['Progressing', 'Applied', 'Degraded', 'Failed'],
+  ['Progressing', 'RolledBack', 'AllHealthy', 'Failed'],
+  ['Progressing', 'WaitingForWaveHealth', 'AllHealthy', 'Pending'],
+  ['PruneFailed', 'Applied', 'AllHealthy', 'Failed'],
+] as const)(
+  'A commit that was %s, and is %s and %s while its source fails, is %s',
+  ([was, applied, healthy, state]) => {
+    const release = releaseAt('a 1 SourceFailed');
+    const conditions = [
+      ...(release.status?.conditions ?? []),
+      {
+        type: 'Applied',
+        status: applied.startsWith('Waiting') ? 'False' : 'True',
+        reason: applied,
+        message: '',
+      },
+      { type: 'Healthy', status: healthy === 'AllHealthy' ? 'True' : 'False', reason: healthy, message: '' },
+    ];
+    const status = { ...release.status, conditions, lastSuccessful: { renderRef: '1' } };
+    const before = commitsOfRelease(releaseAt(`a 1 ${was}`), []);
+    expect(commitsOfRelease({ ...release, status } as Release, before)).toMatchObject([{ state }]);
+  },
+);
+
+test('An unexpected error fails the commit', () => {
+  const release = releaseAt('a 1 Progressing');
+  release.spec.notifications = [{ format: 'GitHub', secretRef: { name: 'a' } }];
+  const services = { now: () => new Date(), lease: 'a' } as never;
+  expect(failureOf(services, release, new Error('a')).statusOf?.(release, 'a')).toMatchObject({
+    commits: [{ state: 'Failed' }],
+  });
 });
 
 test('A commit that waits for a sync does not fail with the version that runs', () => {

@@ -52,6 +52,10 @@ test.each([
     'Succeeded Failed Recovered Failed Recovered',
   ],
   [['a Degraded', 'a SourceFailed', 'a Degraded', 'a SourceFailed'], 'Failed Failed'],
+  [
+    ['a Degraded', 'a Applied', 99, 'a SourceFailed', 'a Degraded', 61, 61],
+    'Failed Recovered Succeeded Failed Failed',
+  ],
   [['b DryRunFailed', 'a Applied', 'b DryRunFailed'], 'Failed Recovered Succeeded Failed'],
   [['a Applied', 'b DryRunFailed', 'a Applied', 'b DryRunFailed', 61], 'Succeeded Failed Recovered Failed'],
   [['a ClusterUnavailable', 'a WaitingForWaveHealth', 'a Retrying'], ''],
@@ -80,6 +84,12 @@ test('Markup and terminal codes in a message stay text, and its length is limite
   const { text, mrkdwn } = body as { text: string; mrkdwn: boolean };
   expect(text).toContain('&lt;!here&gt; &lt;https://a|b&gt; \ufffd[2J\ufffd');
   expect([mrkdwn, text.length < 2000]).toEqual([false, true]);
+});
+
+test('Tabs and the line ends of Windows are no control characters in a message, and a cut is shown', () => {
+  const status = statusOf('a', 'ApplyFailed', `a\nb\tc\r\n${'x'.repeat(9000)}`);
+  const [text] = withNews(release, status, new Date()).news.map((news) => releaseMessage(release, news).text);
+  expect(text).toMatch(/\n {2}b c\n {2}x+…\n/);
 });
 
 test('A running version that degrades while the next one waits for a sync is announced, and so is a failure of that one', () => {
