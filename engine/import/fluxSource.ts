@@ -76,7 +76,7 @@ export function fluxSourceOf(reference: Fields, wanted: Wanted, consumer: Consum
   if (converted !== undefined) return converted;
   const path = pathOf(wanted.path);
   const { repository } = around;
-  if (found === undefined && repository !== undefined) {
+  if (found === undefined && repository !== undefined && kind !== 'Bucket') {
     if (kind === 'HelmRepository') {
       reference.report('note', '', `${kind} ${name} is not in the input, so the chart comes from --repo`);
       const source = chartSource(repository, wanted.path ?? '', wanted.version);
@@ -102,16 +102,18 @@ export function fluxSourceOf(reference: Fields, wanted: Wanted, consumer: Consum
     reference.report(
       'differs',
       '',
-      `the Release reads ${kind} ${name} through Flux, which has to stay${found ? '' : '; to fetch it without Flux, add it to the input'}`,
+      `the Release reads ${kind} ${name} through Flux, which has to stay${found || kind === 'Bucket' ? '' : '; to fetch it without Flux, add it to the input'}`,
     );
     return { source: { flux: { kind, name } }, path, interval: undefined };
   }
   reference.report(
     'edit',
     '',
-    found === undefined
-      ? `${kind} ${name} in ${namespace} is not in the input: add it with -f, or give its address with --repo`
-      : `a ${kind} must be in the namespace of the Release`,
+    kind === 'Bucket'
+      ? `Convoy reads a Bucket only through Flux: copy it and its Secret to namespace ${own}, and name that one`
+      : found === undefined
+        ? `${kind} ${name} in ${namespace} is not in the input: add it with -f, or give its address with --repo`
+        : `a ${kind} must be in the namespace of the Release`,
   );
   return undefined;
 }

@@ -13,6 +13,7 @@ export const MAX_BYTES = 64 * 1024 * 1024;
 const MAX_FILES = 10_000;
 /** Upper limit for the headers and padding of each entry in a tar file (bytes). */
 const ENTRY_OVERHEAD = 4096;
+const BLOCK_BYTES = 512;
 /** Each chunk takes a turn through the thread pool, which is half of the work with the default of 16 KiB. */
 const CHUNK_BYTES = 256 * 1024;
 
@@ -102,7 +103,7 @@ export async function unpack(
       collect(entry, (content) => contents.set(path, content));
     else entry.resume();
   });
-  let isOver = false;
+  let [isOver, isWhole] = [false, false];
   parser.on('eof', () => (isOver = true));
   const ended = Promise.withResolvers<undefined>();
   parser.on('end', () => ended.resolve(undefined));
@@ -120,6 +121,9 @@ export async function unpack(
       // The parser would collect what follows the end of the archive.
       if (!isOver) parser.write(chunk);
     }
+    isWhole = true;
+    // The parser passes over a part of a header.
+    if (!isOver && size % BLOCK_BYTES !== 0) problem ??= errorOf(unreadable('it is cut off'));
   };
   // The decompression of the parser takes quadratic time.
   await pipeline(
@@ -127,7 +131,8 @@ export async function unpack(
     isPlain ? new PassThrough() : createGunzip({ chunkSize: CHUNK_BYTES }),
     parse,
   ).catch((error: unknown) => {
-    throw problem ?? errorOf(unreadable(error), error);
+    // Zeros after the compressed data, which bsdtar writes to a pipe, end the stream before its input.
+    if (!isWhole) throw problem ?? errorOf(unreadable(error), error);
   });
   parser.end();
   await ended.promise;
@@ -174,9 +179,9 @@ const PLAIN_TYPES: ReadonlySet<string> = new Set([
 function entryProblem(entry: ReadEntry, around: string): string | undefined {
   const path = entry.path;
   if (!PLAIN_TYPES.has(entry.type))
-    return `"${path}" is a ${entry.type}, but only files and folders are allowed`;
-  if (isOutside(path) || path.includes('\\'))
-    return `"${path}" is outside of the archive: use paths relative to its root`;
+    return `"${path}" is a ${entry.type}, but only files and folders are allowed${entry.type === 'Link' ? ': use tar --hard-dereference' : ''}`;
+  if (isOutside(path)) return `"${path}" is outside of the archive: use paths relative to its root`;
+  if (path.includes('\\')) return `"${path}" has a backslash: rename it, or separate folders with /`;
   const { type, linkpath = '' } = entry;
   if (type === 'SymbolicLink' && (linkpath.startsWith('/') || leadsUp(targetOf(around + path, linkpath))))
     return `the link "${path}" leads out of the archive: replace it with a copy`;

@@ -6,6 +6,8 @@ import { NoResponse } from '../../runtime/web/errors.ts';
 import { WebAgent } from '../../runtime/web/agent.ts';
 import { type Answer, follow, headerOf, InsecureRedirect } from '../../runtime/web/exchange.ts';
 import { authorizationOf, credentialsOf, type SourceCredentials, type SourceSecret } from './credentials.ts';
+import { headOf } from '../read/unpack.ts';
+import { refusalText, strangerText } from './refusals.ts';
 import { type FetchOptions, MAX_DOWNLOAD, type Remote, type RemoteContent } from './remote.ts';
 import { basicLoginOf } from '../../runtime/web/proxy.ts';
 import { retryAfterMs } from '../../runtime/web/retryAfter.ts';
@@ -21,9 +23,16 @@ export function httpRemote({ url, digest }: HttpSource, secret: SourceSecret | u
   return {
     id: JSON.stringify(['http', url, digest, credentials]),
     label: publicUrl(url),
-    fetch: async (options) => await download({ url, digest, credentials }, options),
+    fetch: async (options) => {
+      const content = await download({ url, digest, credentials }, options);
+      const stranger = content === options.last ? undefined : strangerText(await headOf(fileIn(options)));
+      if (stranger !== undefined) throw new SourceError(`${publicUrl(url)} ${stranger}`);
+      return content;
+    },
   };
 }
+
+const fileIn = ({ folder }: FetchOptions): string => join(folder, 'download');
 
 export interface RemoteFile {
   url: string;
@@ -40,13 +49,17 @@ export interface RemoteFile {
 export async function download(remote: RemoteFile, options: FetchOptions): Promise<RemoteContent> {
   const { digest } = remote;
   const url = publicUrl(remote.url);
-  const file = join(options.folder, 'download');
+  const file = fileIn(options);
   const answer = await get(remote, { ...options, file });
   const { status } = answer;
-  if (status === 304 && options.last !== undefined) return options.last;
+  // After another redirect, an equal ETag is that of another file.
+  if (status === 304 && options.last !== undefined)
+    return options.last.etagOf === placeOf(answer)
+      ? options.last
+      : await download(remote, { ...options, last: undefined });
   if (status !== 200)
     throw new SourceError(
-      `${url} cannot be fetched: the server answered with status ${status}: ${REMEDIES[status] ?? 'see the log of the server'}`,
+      `${url} cannot be fetched: the server answered with status ${refusalText(answer, remote.credentials)}`,
       { retryAfterMs: retryAfterMs(answer.headers['retry-after']) },
     );
   if (answer.isCut)
@@ -63,17 +76,12 @@ export async function download(remote: RemoteFile, options: FetchOptions): Promi
     revision: answer.digest,
     files: [],
     archives: [{ folder: '', label: url, content: file, name: asManifest(name) }],
-    ...(etag === undefined ? {} : { etag }),
+    ...(etag === undefined ? {} : { etag, etagOf: placeOf(answer) }),
   };
 }
 
-const REMEDIES: Readonly<Record<number, string>> = {
-  401: 'name a Secret with the credentials in secretRef',
-  403: 'name a Secret with other credentials in secretRef',
-  404: 'correct the URL, or upload the file',
-  410: 'correct the URL, or upload the file',
-  429: 'Convoy retries automatically, and waits as long as the server asks',
-};
+/** A query may have a signature, which changes with each request. */
+const placeOf = ({ url }: Answer): string => url.origin + url.pathname;
 
 async function get(
   { url, credentials = {}, accept }: RemoteFile,

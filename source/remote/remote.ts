@@ -6,6 +6,8 @@ import type { AllowedNetworks } from '../../runtime/web/allowedNetworks.ts';
 export interface RemoteContent extends Fetched {
   /** `ETag` of an HTTP server, with which it says whether the content has changed. */
   etag?: string;
+  /** Where that is from, after any redirect. */
+  etagOf?: string;
 }
 
 export interface FetchOptions {

@@ -257,3 +257,16 @@ test.each([
   expect(all.flatMap(lossesOf).join('\n')).toContain(`differs: ${field}: `);
   expect(await validate(all[0]?.release)).toEqual([]);
 });
+
+test.each([
+  ['apps', { flux: { kind: 'Bucket', name: 'a' } }, /through Flux, which has to stay$/],
+  ['flux-system', undefined, /only through Flux: copy it and its Secret to namespace apps/],
+])('A Bucket in %s does not become the repository of --repo', (namespace, source, why) => {
+  const spec = { path: 'a', sourceRef: { kind: 'Bucket', name: 'a', namespace } };
+  const metadata = { name: 'shop', namespace: 'apps' };
+  const object = { apiVersion: 'kustomize.toolkit.fluxcd.io/v1', kind: 'Kustomization', metadata, spec };
+  const all = [{ object, file: '' }];
+  const [one] = importAll({ all, repository: 'https://git.example/a', typeAt: () => undefined });
+  expect(one?.release?.spec.source).toEqual(source);
+  expect(one?.findings.find(({ field }) => field === 'spec.sourceRef')?.why).toMatch(why);
+});

@@ -1,6 +1,7 @@
+import { randomBytes } from 'node:crypto';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
-import { sourceRoom } from '../../../../source/read/archive.ts';
+import { sourceRoom, unpack } from '../../../../source/read/archive.ts';
 import { type ArchiveEntry, tarGzOf, tarOf } from '../../../support/archive.ts';
 import { unpacked } from '../../../../source/read/unpack.ts';
 
@@ -65,6 +66,18 @@ describe('An archive', { timeout: 30_000 }, () => {
     ]);
   });
 
+  test.each([1, 10_240, 300_000])('may be padded with %i zeros, as by bsdtar', async (zeros) => {
+    const content = randomBytes(500_000).toString('hex');
+    const archive = Buffer.concat([tarGzOf([{ path: 'a', content }, ...FILES]), Buffer.alloc(zeros)]);
+    const chunks = Array.from({ length: archive.length / 4096 + 1 }, (_, at) =>
+      archive.subarray(at * 4096, (at + 1) * 4096),
+    );
+    expect(await read(archive)).toHaveLength(3);
+    expect((await unpack({ folder: '', label: '', content: '' }, chunks, sourceRoom())).files).toHaveLength(
+      3,
+    );
+  });
+
   test('preserves binary content', async () => {
     const [file] = await read(tarGzOf([{ path: 'a.yaml', content: 'x' }]));
     expect(file?.content).toBeInstanceOf(Uint8Array);
@@ -83,7 +96,12 @@ describe('An archive', { timeout: 30_000 }, () => {
       one({ path: 'l', type: 'SymbolicLink', linkpath: '/etc/passwd' }),
       'the link "l" leads out of the archive',
     ],
-    ['is a hard link', one({ path: 'l', type: 'Link', linkpath: 'x' }), '"l" is a Link'],
+    [
+      'is a hard link',
+      one({ path: 'l', type: 'Link', linkpath: 'x' }),
+      '"l" is a Link, but only files and folders are allowed: use tar --hard-dereference',
+    ],
+    ['has a backslash', one({ path: 'a\\b.yaml' }), '"a\\b.yaml" has a backslash'],
     ['is a device', one({ path: 'tty', type: 'CharacterDevice' }), '"tty" is a CharacterDevice'],
   ])('is rejected if a path %s', async (_, archive, message) => {
     await expect(read(archive)).rejects.toThrow(`ConfigMap web, key app.tar.gz: ${message}`);
@@ -95,6 +113,7 @@ describe('An archive', { timeout: 30_000 }, () => {
     ['not compressed with gzip', Buffer.from('kind: ConfigMap')],
     ['a truncated gzip file', whole.subarray(0, -20)],
     ['a truncated tar file', gzipSync(tarOf(FILES).subarray(0, 600))],
+    ['a tar file that ends in a header', gzipSync(tarOf(FILES).subarray(0, 1024 + 200))],
     ['compressed text', gzipSync('kind: ConfigMap\n'.repeat(100))],
     ['compressed zeros', gzipSync(Buffer.alloc(4096))],
   ])('is rejected if it is %s', async (_, archive) => {
