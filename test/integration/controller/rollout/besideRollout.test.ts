@@ -1,7 +1,8 @@
 // What a rollout must leave alone, and what must not count against it.
 import { setTimeout as delay } from 'node:timers/promises';
 import { expect, test } from 'vitest';
-import { conditionOf } from '../../../../engine/status/conditions.ts';
+import { conditionOf, timestamp } from '../../../../engine/status/conditions.ts';
+import { releasesPath } from '../../../support/releases.ts';
 import { claimOf, configMapIn, deploymentIn, type Fate, sourceOf } from '../../../support/wavedObjects.ts';
 import { condition, rolloutIs, useReleases } from '../fixture.ts';
 
@@ -82,6 +83,43 @@ test('A suspension between two waves does not use up the deadline', async () => 
   expect(Date.parse(status?.rollout?.startedAt ?? '')).toBeGreaterThan(
     Date.parse(before.status?.rollout?.startedAt ?? ''),
   );
+});
+
+test('A wave that begins after an outage of the controller gets a deadline of its own', async () => {
+  const second = (fate?: Fate) => deploymentIn({ wave: 1, strategy: 'waitForHealthy' }, 'second', fate);
+  await releases.create({ source: { inline: sourceOf(web(), second()) }, ...rollingBack('10m') });
+  await releases.ready('Applied');
+  await releases.inline(sourceOf(web({ fail: 'unready' }), second({ delay: '1s' })));
+  const { status } = await releases.ready('WaitingForWaveHealth');
+  await releases.controller.stop();
+  await releases.patch({ spec: { healthAssessment: { deadline: '1m' } } });
+  const rollout = { startedAt: timestamp(new Date(Date.now() - 120_000)) };
+  const path = `${releasesPath(releases.namespace)}/app/status`;
+  await releases.cluster.api.must('PATCH', path, { status: { rollout } });
+  await releases.healPod();
+  await expect
+    .poll(async () => (await releases.find('deployments/web', '/apis/apps/v1'))?.['status'])
+    .toMatchObject({ replicas: 1, updatedReplicas: 1, availableReplicas: 1 });
+
+  await releases.startController();
+
+  const after = await releases.until((release) => release.status?.rollout?.state !== 'Progressing');
+  expect(after.status?.rollout).toMatchObject({ state: 'Succeeded', renderRef: status?.rollout?.renderRef });
+});
+
+test('A volume is not pruned while the new pods are not healthy', async () => {
+  const name = `${releases.namespace}-data`;
+  const spec = { capacity: { storage: '1Gi' }, accessModes: ['ReadWriteOnce'], hostPath: { path: '/data' } };
+  const volume = { apiVersion: 'v1', kind: 'PersistentVolume', metadata: { name }, spec };
+  await releases.create({ source: { inline: sourceOf(web(), volume) }, ...rollingBack('10m') });
+  await releases.ready('Applied');
+  await releases.inline(sourceOf(web({ fail: 'unready' })));
+  await releases.until((release) => release.status?.history?.length === 2);
+  const found = () => releases.findAt(`/api/v1/persistentvolumes/${name}`);
+  expect((await found())?.metadata).toSatisfy((metadata: object) => !('deletionTimestamp' in metadata));
+
+  await releases.healPod();
+  await expect.poll(found).toBeUndefined();
 });
 
 const database = (app: string, more: object = {}) => {
