@@ -3,7 +3,7 @@ import { storeKey } from '../../api/object.ts';
 import type { Release, Attempt } from '../../api/release.ts';
 import { count } from '../../api/text.ts';
 import { objectsOfPlan } from '../../engine/plan/plan.ts';
-import { isFurther, wasHeldUp } from '../../engine/rollout/heldUp.ts';
+import { isFurther, wasHeldUp } from '../../engine/status/heldUp.ts';
 import { startClocks, syncAttempt } from '../../engine/status/attempt.ts';
 import { conditionOf, type Observation, timestamp } from '../../engine/status/conditions.ts';
 import { clusterWaveMessage, newRenderOf, placeOf } from '../../engine/waves/clusterWave.ts';

@@ -1,5 +1,5 @@
 import { createReadStream } from 'node:fs';
-import { open, readFile } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { constants, gunzipSync } from 'node:zlib';
 import {
   emptyListing,
@@ -12,6 +12,7 @@ import {
   unpack,
   type UnpackOptions,
 } from './archive.ts';
+import { HEAD, headOf } from '../../runtime/files/head.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
 import {
   asManifest,
@@ -115,8 +116,6 @@ async function* chunksOf(content: Uint8Array | string): AsyncGenerator<Uint8Arra
 
 /** A tar file has its mark within so many bytes. */
 const MARK_END = 262;
-/** Enough to decompress the start of a file. */
-const HEAD = 2048;
 
 async function formatOf(content: Uint8Array | string): Promise<'gzip' | 'gzipped text' | 'tar' | undefined> {
   const head = typeof content === 'string' ? await headOf(content) : Buffer.from(content.subarray(0, HEAD));
@@ -142,15 +141,5 @@ function decompressed(content: Uint8Array, label: string): Buffer {
   } catch (cause) {
     const what = cause instanceof RangeError ? TOO_LARGE : 'it is not a readable gzip file: upload it again';
     throw new SourceError(`${label}: ${what}`, { cause });
-  }
-}
-
-export async function headOf(path: string): Promise<Buffer> {
-  const file = await open(path);
-  try {
-    const { buffer, bytesRead } = await file.read(Buffer.alloc(HEAD), 0, HEAD);
-    return buffer.subarray(0, bytesRead);
-  } finally {
-    await file.close();
   }
 }

@@ -6,7 +6,7 @@ import { NoResponse } from '../../runtime/web/errors.ts';
 import { WebAgent } from '../../runtime/web/agent.ts';
 import { type Answer, follow, headerOf, InsecureRedirect } from '../../runtime/web/exchange.ts';
 import { authorizationOf, credentialsOf, type SourceCredentials, type SourceSecret } from './credentials.ts';
-import { headOf } from '../read/unpack.ts';
+import { headOf } from '../../runtime/files/head.ts';
 import { refusalText, strangerText } from './refusals.ts';
 import { type FetchOptions, MAX_DOWNLOAD, type Remote, type RemoteContent } from './remote.ts';
 import { basicLoginOf } from '../../runtime/web/proxy.ts';

@@ -172,9 +172,8 @@ export class Releases {
   /** Makes the first pod in the test's namespace ready, without a new render. */
   async healPod(): Promise<void> {
     const pods = `/api/v1/namespaces/${this.namespace}/pods`;
-    const pod = await this.cluster.api.waitFor(
-      pods,
-      ({ metadata }) => 'convoy.kumodo.io/test-fail' in (metadata.annotations ?? {}),
+    const pod = await this.cluster.api.waitFor(pods, ({ metadata }) =>
+      Object.hasOwn(metadata.annotations ?? {}, 'convoy.kumodo.io/test-fail'),
     );
     const healed = { metadata: { annotations: { 'convoy.kumodo.io/test-fail': null } } };
     await this.cluster.api.must('PATCH', `${pods}/${pod.metadata.name}`, healed);

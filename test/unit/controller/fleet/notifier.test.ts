@@ -74,7 +74,8 @@ function notify(
     messageOf: fleetMessage,
     clientOf: () =>
       ({
-        get: () => (faults.length > 0 ? Promise.reject(faults.shift() as Error) : Promise.resolve(secret)),
+        get: () =>
+          faults.length > 0 ? Promise.reject(faults.shift() ?? new Error('none')) : Promise.resolve(secret),
       }) as unknown as KubeClient,
     sender,
     onError: (_, message) => failed.resolve(message),

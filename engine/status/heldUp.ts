@@ -1,6 +1,6 @@
 import type { Release, WaveProgress } from '../../api/release.ts';
-import { conditionOf } from '../status/conditions.ts';
-import { deadlineMsOf, type Rollout } from './rollout.ts';
+import { deadlineMsOf, type Rollout } from '../rollout/rollout.ts';
+import { conditionOf } from './conditions.ts';
 
 // Objects that are applied late through no fault of their render get a new deadline (docs/reference/rollout.md, "States").
 
