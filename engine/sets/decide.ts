@@ -10,9 +10,11 @@ import { provenBy, type Revisions } from './members.ts';
 import { siteOf, type Waiting, waitingForCanary } from './newcomers.ts';
 import { decidePrune, type Pruning } from './prune.ts';
 import {
+  applicationOf,
   digestOf,
   isEdited,
   isOfSet,
+  isUnproven,
   type Revision,
   revisionNameOf,
   written,
@@ -139,7 +141,7 @@ function inWaves({ set, latest, releases: live, fleet, now }: SetSituation, choi
     return { target, store: [], releases: strangers.map((one) => labelled(one, name)), isSettled: false };
 
   const isSettled = agrees(target, choice) && (fleet === undefined || hasCompleted(fleet, target));
-  const from = isSettled ? () => latestRevision(choice) : () => choice.proven.current;
+  const from = isSettled ? () => latestRevision(choice) : provenFor(choice);
   const waiting = fleet && waitingForCanary(spec, choice, { now, isSettled });
   const created = [...latest.releases.keys()].flatMap((one) => {
     const isProven =
@@ -147,7 +149,8 @@ function inWaves({ set, latest, releases: live, fleet, now }: SetSituation, choi
       choice.members.every(
         (member) => digestOf(member) === digestOf(latest.releases.get(member.metadata.name)),
       );
-    const revision = live.has(one) || !isProven || waiting?.releases.has(one) === true ? undefined : from();
+    const revision =
+      live.has(one) || !isProven || waiting?.releases.has(one) === true ? undefined : from(one);
     const wanted = revision?.releases.get(one);
     return revision === undefined || wanted === undefined
       ? []
@@ -174,6 +177,25 @@ function inWaves({ set, latest, releases: live, fleet, now }: SetSituation, choi
     releases,
     fleet: { apiVersion: API_VERSION, kind: 'Fleet', metadata, spec: wanted },
     isSettled: false,
+  };
+}
+
+/**
+ * The revision from which a Release returns during a rollout. An application that was added after the last completed one is only in the
+ * revision of its other Releases, and must not lose its canary.
+ */
+function provenFor({ latest, members, revisions, proven }: Choice): (name: string) => Revision | undefined {
+  const isLater = (name: string): boolean => proven.current?.releases.has(name) === false;
+  let byApplication: Map<string, Revision | undefined> | undefined;
+  return (name) => {
+    const wanted = latest.releases.get(name);
+    if (wanted === undefined || !isLater(name)) return proven.current;
+    byApplication ??= new Map(
+      members
+        .filter((member) => isLater(member.metadata.name) && !isUnproven(member, proven))
+        .map((member) => [applicationOf(member), revisions.get(revisionNameOf(member) ?? '')]),
+    );
+    return byApplication.get(applicationOf(wanted));
   };
 }
 
