@@ -64,10 +64,13 @@ export class Heirs {
       if (spec.suspend === true || spec.pin !== undefined) return false;
       const isTesting =
         status?.attempt?.dryRunPassed === false && status.lastAttempted?.failure === undefined;
+      // It may have the revision, but not yet what that needs.
+      const isUnread = status?.lastAttempted?.failure?.stage === 'Source';
       const hasOldRevision =
         release.metadata.deletionTimestamp === undefined &&
         isDeepStrictEqual(spec.source, release.spec.source) &&
-        status?.source?.revision !== (this.#latest(release).status?.source?.revision ?? '');
+        (isUnread ? status.lastAttempted : status?.source)?.revision !==
+          (this.#latest(release).status?.source?.revision ?? '');
       // Its revision cannot be compared, so it only gets time.
       const mayBeNext =
         isRecent && status?.awaited === undefined && isOtherPart(spec.source, release.spec.source);

@@ -53,12 +53,12 @@ export class PushEndpoint {
     if (Number(request.headers['content-length']) > MAX_BODY) return TOO_LARGE;
     const body = await this.#read(request);
     if ('status' in body) return body;
-    const payload = payloadIn(body.toString());
+    const payload = payloadIn(body);
     // Of a form, GitHub signs the body and Gitea the payload.
-    const isSigned = (signed: Buffer | string): boolean =>
+    const isSigned = (signed: Buffer): boolean =>
       isSame(signature, `sha256=${createHmac('sha256', secret).update(signed).digest('hex')}`);
     if (!hasToken && !isSigned(body) && !isSigned(payload)) return UNAUTHORISED;
-    const path = given === '/' ? pathInPayload(payload) : repositoryPath(given);
+    const path = given === '/' ? pathInPayload(payload.toString()) : repositoryPath(given);
     if (path === undefined)
       return { status: 400, text: 'no repository is named: use /push/OWNER/REPOSITORY' };
     if (!this.#budget.take('', now())) return TOO_MANY;

@@ -3,11 +3,12 @@ import { storeKey } from '../../api/object.ts';
 import type { Release, Attempt } from '../../api/release.ts';
 import { count } from '../../api/text.ts';
 import { objectsOfPlan } from '../../engine/plan/plan.ts';
-import { isFurther, wasHeldUp } from '../../engine/status/heldUp.ts';
+import { deadlineMsOf } from '../../engine/rollout/rollout.ts';
 import { startClocks, syncAttempt } from '../../engine/status/attempt.ts';
 import { conditionOf, type Observation, timestamp } from '../../engine/status/conditions.ts';
+import { healthOfRender } from '../../engine/status/renderHealth.ts';
 import { clusterWaveMessage, newRenderOf, placeOf } from '../../engine/waves/clusterWave.ts';
-import { waveProgress } from '../../engine/waves/health.ts';
+import { isFurther, waveProgress } from '../../engine/waves/health.ts';
 import { within } from '../../runtime/time/clock.ts';
 import { Halt } from '../base/halt.ts';
 import { haltOf, stopOf } from '../base/haltOf.ts';
@@ -82,12 +83,27 @@ async function prepare(rolling: Rolling, decided: Decided): Promise<Prepared> {
       await applyAhead(run, current, hooks.pendingBefore());
     }
     await hooks.preSync();
+    if (!isApplied && wasHeldUp(run, current)) prepared.rollout = restartDeadline(run, decided.rollout);
     Object.assign(prepared, startApply(rolling, asTested(attempt), decided));
     await store();
     return prepared;
   } catch (error) {
     return { ...prepared, ...stopped(error, signal) };
   }
+}
+
+const HOLDS: ReadonlySet<string> = new Set([
+  'Suspended',
+  'WaitingForClusterWave',
+  'ClusterWaveFailed',
+  'ClusterUnavailable',
+]);
+
+/** Whether only something outside of the render has kept its remaining waves from being applied. */
+function wasHeldUp(run: ReleaseRun, current: CurrentRender): boolean {
+  if (!HOLDS.has(conditionOf(run.release.status?.conditions, 'Ready')?.reason ?? '')) return false;
+  const { counts } = healthOfRender(current.plan, healthReader(run, current));
+  return counts.progressing + counts.degraded === 0;
 }
 
 /** Without a right in a namespace, the API server gives the same answer whether it exists or not. */
@@ -120,14 +136,15 @@ async function applyAndJudge(rolling: Rolling, prepared: Prepared & Decided): Pr
     ...(waves && !('waves' in prepared) && { waves }),
     ...(attempt && { attempt }),
   });
-  const wasHeld =
-    !isWhollyApplied(run.release, current) && wasHeldUp(run.release, prepared.rollout, run.services.now());
+  // A rollout that is still undecided after its deadline had no controller, or nothing unhealthy.
+  const endsAt = (prepared.rollout?.startedAt ?? Infinity) + (deadlineMsOf(run.release) ?? Infinity);
+  const isLate = run.services.now().getTime() >= endsAt && !isWhollyApplied(run.release, current);
   const applied = await applyRender(run, current, { before, wasRefused, jobs }).catch(
     (error: unknown): Applied => stopped(error, run.signal),
   );
   // The deadline does not count the time during which the API server rejected objects.
   const isAccepted = wasRefused && applied.stop?.reason !== 'Retrying';
-  const isResumed = wasHeld && isFurther(applied.waves, before);
+  const isResumed = isLate && isFurther(applied.waves, before);
   const rollout = isAccepted || isResumed ? restartDeadline(run, prepared.rollout) : prepared.rollout;
   try {
     const judged = await decideAgain(

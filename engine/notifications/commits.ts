@@ -58,7 +58,8 @@ export function commitsOfRelease(release: Release, before: readonly StoredCommit
   const [rendered, fetched] = [revision, source?.revision].map((text) => commitIn(text, release));
   if (ready === undefined) return before;
   // A server that is down says nothing about the commit that runs.
-  if (failure?.stage === 'Source' && fetched === rendered) return whileSourceFails(release, before);
+  if (failure?.stage === 'Source' && (fetched ?? rendered) === rendered)
+    return whileSourceFails(release, before);
   const hasNoRender = failure?.stage === 'Source' || failure?.stage === 'Render';
   const commit = hasNoRender ? fetched : rendered;
   if (commit === undefined) return replaced(before, 'The source was changed');

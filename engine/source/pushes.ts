@@ -30,9 +30,23 @@ export function hasPath(url: string, path: string): boolean {
   return `/${plain(own)}`.endsWith(`/${path}`);
 }
 
-/** The JSON in a body, which may be a form. */
-export function payloadIn(body: string): string {
-  return body.startsWith('payload=') ? (new URLSearchParams(body).get('payload') ?? '') : body;
+const FIELD = 'payload=';
+const [AMPERSAND, PERCENT, PLUS, SPACE] = [0x26, 0x25, 0x2b, 0x20];
+const DIGITS = Array.from({ length: 256 }, (_, byte) => Number.parseInt(String.fromCodePoint(byte), 16));
+
+/** The JSON in a body, which may be a form. Strangers can send one, and URLSearchParams takes seconds for some. */
+export function payloadIn(body: Buffer): Buffer {
+  if (body.toString('latin1', 0, FIELD.length) !== FIELD) return body;
+  const payload = Buffer.alloc(body.length);
+  const digitAt = (at: number): number => DIGITS[body[at] ?? 0] ?? NaN;
+  let size = 0;
+  for (let at = FIELD.length; at < body.length && body[at] !== AMPERSAND; at++) {
+    const byte = body[at] ?? 0;
+    const escaped = byte === PERCENT ? digitAt(at + 1) * 16 + digitAt(at + 2) : NaN;
+    if (escaped >= 0) at += 2;
+    payload[size++] = escaped >= 0 ? escaped : byte === PLUS ? SPACE : byte;
+  }
+  return payload.subarray(0, size);
 }
 
 /** The repository in a payload of GitHub, Gitea or GitLab. */

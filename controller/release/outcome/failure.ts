@@ -23,7 +23,9 @@ export function failureOf(
     const decided = withNews(current, { ...current.status, conditions }, now());
     ({ news } = decided);
     const { notified, commits } = decided.status;
-    return { ...(notified && { notified }), ...(commits && { commits }) };
+    // A commit that was ready is not to blame: the error may be that of a later one.
+    const isPending = current.status?.commits?.[0]?.state === 'Pending';
+    return { ...(notified && { notified }), ...(commits && isPending && { commits }) };
   };
   return {
     news: () => news,

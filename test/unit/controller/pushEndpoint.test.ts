@@ -3,7 +3,7 @@ import type { IncomingMessage } from 'node:http';
 import { Readable } from 'node:stream';
 import { expect, test } from 'vitest';
 import { PushEndpoint } from '../../../controller/push/endpoint.ts';
-import { hasPath, repositoryPath } from '../../../engine/source/pushes.ts';
+import { hasPath, payloadIn, repositoryPath } from '../../../engine/source/pushes.ts';
 
 const SECRET = 'a-secret-that-is-long-enough';
 const BEARER = { authorization: `Bearer ${SECRET}` };
@@ -37,6 +37,7 @@ test.for<[string, string, object, string, number, string?]>([
   ['a form of Gitea, which signs its value', '/push', signed(GITHUB), FORM, 202, 'acme/shop'],
   ['such a form and a path', '/push/a/b', signed(GITHUB), FORM, 202, 'a/b'],
   ['a form with a wrong key', '/push', signed(GITHUB, 'guess'), FORM, 401],
+  ['a form with a million fields', '/push', signed('', 'guess'), `payload=${'&a'.repeat(2e6)}`, 401],
   ['a payload of GitLab', '/push', { 'x-gitlab-token': SECRET }, GITLAB, 202, 'acme/team/shop'],
   ['a path with any body', '/push/Acme/chart.git?a=b', BEARER, GITHUB, 202, 'acme/chart'],
   ['no secret', '/push/a/b', {}, '', 401],
@@ -52,6 +53,14 @@ test.for<[string, string, object, string, number, string?]>([
   expect(await post(url, headers, body)).toBe(status);
   expect(relayed).toEqual(path === undefined ? [] : [path]);
 });
+
+test.for(['a+b%20c%2Bd', '%C3%A4%c3%a4ä', '100%', '%2', '%zz%4', 'a&b=c', 'a=b', ''])(
+  'The field %j of a form is read as by URLSearchParams',
+  (value) => {
+    const form = `payload=${value}`;
+    expect(payloadIn(Buffer.from(form)).toString()).toBe(new URLSearchParams(form).get('payload'));
+  },
+);
 
 test('Without a secret, nothing is accepted', async () => {
   expect(await endpoint(undefined).post('/push/a/b', signed('', ''))).toBe(503);

@@ -76,12 +76,28 @@ test.for([
   },
 );
 
-test('An unexpected error fails the commit', () => {
-  const release = releaseAt('a 1 Progressing');
+test('The commit of the values stays pending while a new chart cannot be fetched whole', () => {
+  const pending = commitsOfRelease(releaseAt('a 1 Progressing'), []);
+  const { spec, status, ...release } = releaseAt('a 1 SourceFailed');
+  const source = { revision: '2.0.0@sha256:ab', fetchedAt: '' };
+  const failing = { ...release, spec: { ...spec, source: {} }, status: { ...status, source } };
+  expect(commitsOfRelease(failing, pending)).toEqual(pending);
+});
+
+test.for([
+  ['Progressing', 'Failed'],
+  // The error may be that of a later commit, which is not stored yet.
+  ['Applied', 'Succeeded'],
+])('After an unexpected error, a commit that was %s is %s', ([reason = '', state]) => {
+  const known = releaseAt(`a 1 ${reason}`);
+  const release = { ...known, status: { ...known.status, commits: [...commitsOfRelease(known, [])] } };
   release.spec.notifications = [{ format: 'GitHub', secretRef: { name: 'a' } }];
   const services = { now: () => new Date(), lease: 'a' } as never;
-  expect(failureOf(services, release, new Error('a')).statusOf?.(release, 'a')).toMatchObject({
-    commits: [{ state: 'Failed' }],
+  expect({
+    ...release.status,
+    ...failureOf(services, release, new Error('a')).statusOf?.(release, 'a'),
+  }).toMatchObject({
+    commits: [{ state }],
   });
 });
 
