@@ -8,7 +8,7 @@ import { startClocks, syncAttempt } from '../../engine/status/attempt.ts';
 import { conditionOf, type Observation, timestamp } from '../../engine/status/conditions.ts';
 import { healthOfRender } from '../../engine/status/renderHealth.ts';
 import { clusterWaveMessage, newRenderOf, placeOf } from '../../engine/waves/clusterWave.ts';
-import { isFurther, waveProgress } from '../../engine/waves/health.ts';
+import { waveProgress } from '../../engine/waves/health.ts';
 import { within } from '../../runtime/time/clock.ts';
 import { Halt } from '../base/halt.ts';
 import { haltOf, stopOf } from '../base/haltOf.ts';
@@ -144,7 +144,8 @@ async function applyAndJudge(rolling: Rolling, prepared: Prepared & Decided): Pr
   );
   // The deadline does not count the time during which the API server rejected objects.
   const isAccepted = wasRefused && applied.stop?.reason !== 'Retrying';
-  const isResumed = isLate && isFurther(applied.waves, before);
+  const isResumed =
+    isLate && (applied.waves?.at(-1)?.number ?? -Infinity) > (before.at(-1)?.number ?? Infinity);
   const rollout = isAccepted || isResumed ? restartDeadline(run, prepared.rollout) : prepared.rollout;
   try {
     const judged = await decideAgain(

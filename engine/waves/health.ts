@@ -20,13 +20,6 @@ export function waveProgress({ waves = [], attempt }: ReleaseStatus): WaveProgre
   return [...whole, ...(attempt?.waves ?? [])].sort((a, b) => a.number - b.number);
 }
 
-/** Whether objects are applied that were not before. */
-export function isFurther(now: readonly WaveProgress[] = [], before: readonly WaveProgress[]): boolean {
-  const [last, earlier] = [now.at(-1), before.at(-1)];
-  if (last === undefined || earlier === undefined) return last !== undefined;
-  return last.number === earlier.number ? last.applied > earlier.applied : last.number > earlier.number;
-}
-
 type Recorded = NonNullable<InventoryEntry['health']>;
 
 /** Converts the health of an object for the inventory. */
