@@ -1,5 +1,4 @@
 // What a rollout must leave alone, and what must not count against it.
-import { setTimeout as delay } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { conditionOf, timestamp } from '../../../../engine/status/conditions.ts';
 import { releasesPath } from '../../../support/releases.ts';
@@ -22,8 +21,8 @@ test('A rollback deletes what the failed version has created, but not what it ha
   await releases.create({ source: { inline: sourceOf(web(), claimOf('dropped')) }, ...rollingBack('10m') });
   await releases.ready('Applied');
   const { uid } = (await releases.findAt(`${claims}/dropped`))?.metadata ?? {};
-  // Times of creation have whole seconds.
-  await delay(1_000);
+  // Times of creation have whole seconds, so only from the next one on is the claim older than a new version.
+  await expect.poll(() => timestamp(new Date())).not.toBe(byHand.metadata.creationTimestamp);
 
   const inline = sourceOf(web({ fail: 'unready' }), claimOf('by-hand'), claimOf('new'));
   await releases.patch({ spec: { source: { inline }, healthAssessment: { deadline: '2s' } } });
@@ -75,7 +74,6 @@ test('A suspension between two waves does not use up the deadline', async () => 
   await expect
     .poll(async () => (await releases.find('deployments/web', '/apis/apps/v1'))?.['status'])
     .toMatchObject({ availableReplicas: 1 });
-  await delay(1_000);
 
   await releases.patch({ spec: { suspend: false } });
 
