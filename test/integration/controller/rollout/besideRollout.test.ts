@@ -35,6 +35,33 @@ test('A rollback deletes what the failed version has created, but not what it ha
 });
 
 test.each([
+  ['in the second in which a version began may be its own, so a rollback deletes it', 0, false],
+  ['a second before a version began is kept by its rollback', 1000, true],
+])('An unrecorded object that was created %s', async (_, laterMs: number, isKept) => {
+  const later = { wave: 1, strategy: 'waitForHealthy' } as const;
+  await releases.create({ source: { inline: sourceOf(web()) }, ...rollingBack('10m') });
+  await releases.ready('Applied');
+  const added = [configMapIn(later, 'unrecorded'), deploymentIn(later, 'second', { fail: 'unready' })];
+  await releases.inline(sourceOf(web({ fail: 'unready' }), ...added));
+  await releases.ready('WaitingForWaveHealth');
+  await releases.controller.stop();
+  await releases.createConfigMap('unrecorded', { data: {} });
+  const created = (await releases.find('configmaps/unrecorded'))?.metadata.creationTimestamp ?? '';
+  const attempt = { startedAt: timestamp(new Date(Date.parse(created) + laterMs)) };
+  const path = `${releasesPath(releases.namespace)}/app/status`;
+  await releases.cluster.api.must('PATCH', path, { status: { attempt } });
+  await releases.healPod();
+  await releases.startController();
+  await expect.poll(() => releases.find('deployments/second', '/apis/apps/v1')).toBeDefined();
+
+  await releases.patch({ spec: { healthAssessment: { deadline: '2s' } } });
+
+  await releases.ready('RolledBack');
+  await expect.poll(() => releases.find('deployments/second', '/apis/apps/v1')).toBeUndefined();
+  expect((await releases.find('configmaps/unrecorded')) !== undefined).toBe(isKept);
+});
+
+test.each([
   ['DryRunFailed', sourceOf({ ...configMapIn({ wave: 0 }, 'mistyped'), dta: {} })],
   ['RenderFailed', 'no: {yaml'],
 ])('Healthy follows the running version while a new one has %s', async (reason, text) => {
@@ -81,6 +108,31 @@ test('A suspension between two waves does not use up the deadline', async () => 
   expect(Date.parse(status?.rollout?.startedAt ?? '')).toBeGreaterThan(
     Date.parse(before.status?.rollout?.startedAt ?? ''),
   );
+});
+
+test('The wait for a cluster wave does not use up the deadline', async () => {
+  const database = (fate?: Fate) => ({ inline: sourceOf(deploymentIn({ wave: 0 }, 'database', fate)) });
+  await releases.create(
+    { source: database({ fail: 'unready' }), healthAssessment: {} },
+    { name: 'database' },
+  );
+  await releases.ready('Progressing', 'database');
+  await releases.create({
+    source: { inline: sourceOf(web({ delay: '1s' })) },
+    ...rollingBack('1m'),
+    syncPolicy: { waveStrategy: { wave: 1, strategy: 'waitForHealthy' } },
+  });
+  await releases.ready('WaitingForClusterWave');
+  await releases.controller.stop();
+  const rollout = { startedAt: timestamp(new Date(Date.now() - 120_000)) };
+  const path = `${releasesPath(releases.namespace)}/app/status`;
+  await releases.cluster.api.must('PATCH', path, { status: { rollout } });
+  await releases.startController();
+
+  await releases.healPod();
+
+  const { status } = await releases.until((release) => release.status?.rollout?.state !== 'Progressing');
+  expect(status?.rollout?.state).toBe('Succeeded');
 });
 
 test('A wave that begins after an outage of the controller gets a deadline of its own', async () => {
