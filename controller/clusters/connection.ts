@@ -239,6 +239,10 @@ function notConnected(error: unknown, secret: string, isAnonymous: boolean): Not
     return { reason: 'AccessDenied', message };
   }
   const why = error instanceof Error ? error.message : String(error);
+  if (error instanceof ConnectionError && /CERT|SIGNATURE|SELF_SIGNED|VERIFY/.test(error.code)) {
+    const message = `the kubeconfig does not trust the API server: ${why} – if the cluster was rebuilt or has a new authority, replace the kubeconfig, as with \`kubectl convoy cluster add --force\``;
+    return { reason: 'Unreachable', message };
+  }
   const advice = error instanceof ConnectionError ? ' – Convoy retries automatically' : '';
   return { reason: 'Unreachable', message: `the API server does not answer: ${why}${advice}` };
 }

@@ -40,7 +40,7 @@ export class Heirs {
    */
   awaitedFrom(release: Release): Map<string, string> {
     const isRelated = (other: Release): boolean =>
-      clusterOf(other) === clusterOf(release) ||
+      other.metadata.namespace === release.metadata.namespace ||
       (other.spec.clusterRef ?? release.spec.clusterRef) === undefined;
     return new Map(
       othersThan(release, [...this.#waiting.values()])

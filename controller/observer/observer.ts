@@ -1,9 +1,11 @@
 import pLimit from 'p-limit';
+import pMap from 'p-map';
 import { RELEASE_LABEL } from '../../api/annotations.ts';
 import type { InventoryEntry } from '../../api/inventory.ts';
 import { describe, keyOf, keyString, storeKey, type KubeObject, type ObjectKey } from '../../api/object.ts';
 import type { OwnRule } from '../../engine/health/assess.ts';
 import type { Rule } from '../../engine/health/rule.ts';
+import { isJob } from '../../engine/health/workloads.ts';
 import type { PlannedObject } from '../../engine/plan/plan.ts';
 import { ofRecord } from '../../engine/waves/health.ts';
 import type { KubeClient, WatchScope } from '../../kube/client.ts';
@@ -13,8 +15,9 @@ import { RuleBudget } from './ruleBudget.ts';
 import { DelayQueue } from '../../runtime/queue/delayQueue.ts';
 import { type ApiResource, resourceApiVersion } from '../../kube/resource.ts';
 import { systemClock, unlessAborted } from '../../runtime/time/clock.ts';
-import { unlessGone } from '../../kube/transport/errors.ts';
+import { ConnectionError, unlessGone } from '../../kube/transport/errors.ts';
 import type { ReflectorFault } from '../../kube/watch/reflector.ts';
+import { CONCURRENCY } from '../../apply/cluster.ts';
 import { type Comparison } from '../../apply/compare.ts';
 import { type Judge, type Observed, seenBy, withoutContent } from './observed.ts';
 import { type Reader, ReadRights } from './readRights.ts';
@@ -136,6 +139,30 @@ export class Observer {
     );
     if (isTested) this.#closeUnused(release, types);
     await unlessAborted(this.#rejudgement.bring(this.#followedBy(release)), signal);
+    const behind = new Set([...this.#watches.values()].filter((watch) => watch.takeDoubt(release)));
+    if (behind.size > 0) await this.reread(release, (_, watch) => behind.has(watch), signal);
+  }
+
+  /**
+   * Reads watched objects of a Release from the API server, since a watch can be behind.
+   * @throws ConnectionError
+   */
+  async reread(
+    release: string,
+    isChosen: (tracked: TrackedObject, watch: TypeWatch) => boolean,
+    signal: AbortSignal,
+  ): Promise<void> {
+    const chosen = this.#followedBy(release).filter((tracked) => {
+      const watch = this.#watchOf(tracked.key, tracked.apiVersion);
+      return tracked.exists && watch?.isLive === true && isChosen(tracked, watch);
+    });
+    const read = (tracked: TrackedObject): Promise<void> =>
+      // Only the watch can still tell how a Job ended that is gone.
+      this.#look(tracked, { mayBeGone: !isJob(tracked.key) }).catch((error: unknown) => {
+        if (error instanceof ConnectionError) throw error;
+        this.#unknown(tracked, error);
+      });
+    await pMap(chosen, read, { concurrency: CONCURRENCY, signal });
   }
 
   /** Stops tracking the objects of a deleted Release. */
@@ -406,20 +433,17 @@ export class Observer {
   }
 
   async #refresh(tracked: TrackedObject): Promise<void> {
+    await this.#look(tracked, { mayBeGone: true }).catch((error: unknown) => this.#unknown(tracked, error));
+  }
+
+  async #look(tracked: TrackedObject, { mayBeGone }: { mayBeGone: boolean }): Promise<void> {
     const { applies, key, release, apiVersion } = tracked;
-    try {
-      const read = await this.#read(key, apiVersion);
-      const observed = read && (await this.#shownTo(tracked, read));
-      // An apply in the meantime makes this answer stale.
-      if (this.#find(keyString(key), release) !== tracked || tracked.applies !== applies) return;
-      const now = this.#now();
-      this.#report(
-        tracked,
-        observed === undefined ? tracked.gone(undefined, now) : tracked.reassessed(observed, now),
-      );
-    } catch (error) {
-      this.#unknown(tracked, error);
-    }
+    const read = await this.#read(key, apiVersion);
+    const observed = read && (await this.#shownTo(tracked, read));
+    // An apply in the meantime makes this answer stale.
+    if (this.#find(keyString(key), release) !== tracked || tracked.applies !== applies) return;
+    if (observed !== undefined) this.#report(tracked, tracked.reassessed(observed, this.#now()));
+    else if (mayBeGone) this.#report(tracked, tracked.gone(undefined, this.#now()));
   }
 
   /** The state of an object cannot be read: forces an apply, in which the reconcile finds the cause. */

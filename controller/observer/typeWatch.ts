@@ -5,7 +5,7 @@ import type { KindFacts } from '../../engine/health/subject.ts';
 import type { KubeClient, WatchScope } from '../../kube/client.ts';
 import type { ApiResource } from '../../kube/resource.ts';
 import { unlessAborted } from '../../runtime/time/clock.ts';
-import { isForbidden } from '../../kube/transport/errors.ts';
+import { ConnectionError, isForbidden } from '../../kube/transport/errors.ts';
 import { reflectorOf, type ReflectorFault, type Reflector } from '../../kube/watch/reflector.ts';
 import { type Judge, observe, type Observed } from './observed.ts';
 import type { TrackedObject } from './trackedObject.ts';
@@ -91,6 +91,9 @@ export interface TypeWatchHooks {
   now: () => Date;
 }
 
+/** How long after a lost connection a watch may still wait for the next one (ms). */
+const BEHIND_MS = 20_000;
+
 /** One watch per type for the objects of all Releases, selected by Convoy's label; or for the objects of a narrower scope. */
 export class TypeWatch {
   readonly resource: ApiResource;
@@ -105,6 +108,8 @@ export class TypeWatch {
   readonly #started: Promise<void>;
   /** Time of the last check for missed events, in milliseconds since the epoch. */
   #checkedAt: number;
+  /** When the connection was last lost, and the Releases that have not read their objects since. */
+  #lost: { at: number; releases: Set<string> } | undefined;
 
   constructor(client: KubeClient, resource: ApiResource, hooks: TypeWatchHooks, scope: WatchScope) {
     this.resource = resource;
@@ -113,7 +118,11 @@ export class TypeWatch {
     this.#checkedAt = hooks.now().getTime();
     this.#reflector = reflectorOf(client, resource, {
       scope,
-      onFault: hooks.fault,
+      onFault: (fault) => {
+        if (fault.error instanceof ConnectionError)
+          this.#lost = { at: hooks.now().getTime(), releases: new Set(this.releases) };
+        hooks.fault(fault);
+      },
       transform: (object) => this.#observe(object),
     });
     this.#reflector.addHandler({
@@ -128,6 +137,12 @@ export class TypeWatch {
   /** True if the watch is established. */
   get isLive(): boolean {
     return this.#reflector.isFollowing;
+  }
+
+  /** Whether changes of the objects of a Release may not have arrived yet. True once for each lost connection. */
+  takeDoubt(release: string): boolean {
+    const lost = this.#lost;
+    return lost?.releases.delete(release) === true && this.#hooks.now().getTime() < lost.at + BEHIND_MS;
   }
 
   /** Waits for the first list. Resolves also if that fails, since the controller may not be allowed to watch the type. */

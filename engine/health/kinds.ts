@@ -77,8 +77,13 @@ const PLAIN: Readonly<Record<string, readonly string[]>> = {
   [GATEWAY]: ['ReferenceGrant'],
 };
 
+/** False for kinds whose objects are healthy as long as they exist. */
+export function hasHealth({ group, kind }: { group: string; kind: string }): boolean {
+  return !Object.hasOwn(PLAIN, group) || PLAIN[group]?.includes(kind) !== true;
+}
+
 /** Returns the rule of a kind; kinds without a specific rule are assessed by what their status says. */
 export function ruleFor(group: string, kind: string): KindRule {
-  if (Object.hasOwn(PLAIN, group) && PLAIN[group]?.includes(kind) === true) return { judge: plain };
+  if (!hasHealth({ group, kind })) return { judge: plain };
   return RULES[`${group}/${kind}`] ?? { judge: anyKind, isUnknown: true };
 }

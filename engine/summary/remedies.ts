@@ -63,7 +63,11 @@ const retryCommand: Remedy = ({ namespace, name }) => [
   `kubectl convoy release sync ${name} -n ${namespace} --force`,
 ];
 /** Commands that inspect the Jobs and Pods of the hooks in this state, below `heading`; nothing if none of them exists. */
-function inspectHooks({ hooks = [] }: Patient, state: HookStatus['state'], heading: string): string[] {
+function inspectHooks(
+  { hooks = [], cluster }: Patient,
+  state: HookStatus['state'],
+  heading: string,
+): string[] {
   const commands = hooks
     .filter((hook) => hook.state === state && hook.uid !== undefined && hook.object?.deleted !== true)
     .map(hookKey)
@@ -71,7 +75,9 @@ function inspectHooks({ hooks = [] }: Patient, state: HookStatus['state'], headi
       `kubectl -n ${namespace} describe ${kind.toLowerCase()} ${name}`,
       `kubectl -n ${namespace} logs ${kind.toLowerCase()}/${name} --all-containers`,
     ]);
-  return commands.length === 0 ? [] : [heading, ...commands];
+  const where =
+    cluster === undefined ? heading : heading.replace(/:$/, `, with the context of the Cluster ${cluster}:`);
+  return commands.length === 0 ? [] : [where, ...commands];
 }
 const CONTINUES = 'No action is needed in Convoy. It continues automatically.';
 
@@ -162,13 +168,15 @@ const REMEDIES: Readonly<Record<ReadyReason, Remedy>> = {
   ],
   OwnershipConflict: () => [
     'Remove the objects from one of the two sources. Convoy retries automatically.',
-    'They are handed over if the other Release uses the same Cluster and may write them. Otherwise a prune deletes them, with their data.',
+    'They are handed over if the other Release may write them, and is in the same namespace or neither has a Cluster. Otherwise a prune deletes them, with their data.',
     'Do not delete the other Release to resolve this: that deletes everything else it has applied.',
   ],
   AccessDenied: (release) => [
     'Grant the missing rights to the user named above, or remove the objects from the source.',
     'To create the ServiceAccount `deployer` of this namespace with the usual rights:',
-    `kubectl convoy install --grant edit --team ${release.namespace}`,
+    release.cluster === undefined
+      ? `kubectl convoy install --grant edit --team ${release.namespace}`
+      : `kubectl convoy cluster add ${release.cluster} -n ${release.namespace} --target-context CONTEXT --grant edit`,
     'Roles, quotas, and objects outside of this namespace need more rights, such as `--grant cluster-admin`.',
     ...syncAgain(release, 'Convoy retries at the next change or interval. To retry now:'),
   ],

@@ -101,7 +101,9 @@ function whyNot(
   if (other === undefined || other === 'unreadable') return 'it cannot be read';
   const standing = standingOf(other);
   if (standing === undefined) return 'it is being deleted';
-  if (!standing.isApplied || (strategy !== 'waitForApplied' && !standing.isHealthy))
+  // The conditions are from before its cluster stopped answering.
+  const isHealthy = standing.isHealthy && standing.why !== 'ClusterUnavailable';
+  if (!standing.isApplied || (strategy !== 'waitForApplied' && !isHealthy))
     return standing.why || 'not ready';
   if (!lagsBehind(inputStandingOf(other), inputs)) return undefined;
   if (other.spec.pin !== undefined) return 'it is pinned to another revision';

@@ -162,13 +162,20 @@ function hooksOf({ readiness, release }: WhyReport): readonly HookStatus[] {
   return CAUSED_BY_HOOK.has(readiness.reason) || hooks.some(waitsForHealth) ? hooks : [];
 }
 
-function objectsHeading({ objects, gate, waves }: WhyReport): string[] {
+function objectsHeading({ release, objects, gate, waves }: WhyReport): string[] {
   if (objects.length === 0) return [];
   const total = waves.find(({ number }) => number === gate?.after)?.objects;
   const are = objects.length === 1 ? 'is' : 'are';
-  if (gate === undefined || total === undefined)
-    return [`${count(objects.length, 'object')} ${are} not healthy:`];
-  return [`${objects.length} of ${count(total, 'object')} of wave ${gate.after} ${are} not healthy:`];
+  const which =
+    gate === undefined || total === undefined
+      ? count(objects.length, 'object')
+      : `${objects.length} of ${count(total, 'object')} of wave ${gate.after}`;
+  const { clusterRef } = release.spec;
+  if (clusterRef === undefined) return [`${which} ${are} not healthy:`];
+  return [
+    `${which} ${are} not healthy.`,
+    `Run the commands below with the context of the Cluster ${printable(clusterRef.name)}:`,
+  ];
 }
 
 const INDENT = '  ';

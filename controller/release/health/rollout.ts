@@ -17,7 +17,7 @@ import { Halt } from '../../base/halt.ts';
 import type { LifecycleHooks } from '../../hooks/lifecycleHooks.ts';
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
 import { type Found, earliest, type Findings } from '../outcome/found.ts';
-import { isAssessed, rolloutHealth, healthReader } from './health.ts';
+import { hasRecoveredUnseen, isAssessed, rolloutHealth, healthReader } from './health.ts';
 import { podReasons } from './podReasons.ts';
 import {
   type RollbackTarget,
@@ -63,6 +63,9 @@ async function decide(
   const decision = decideRollout({ ...situation, target });
   const { rollout } = decision;
   if (rollout === undefined || !isFailing(input.before, rollout)) return decision;
+  // The recovery wakes the Release, which then decides by it.
+  if (input.applyFailure === undefined && (await hasRecoveredUnseen(run, current)))
+    return decideRollout({ ...situation, target, health: undefined, waveFailure: undefined });
   const reasons = await podReasons(run, current);
   return { ...decision, rollout: { ...rollout, message: [rollout.message, ...reasons].join('\n') } };
 }

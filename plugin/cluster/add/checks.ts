@@ -92,7 +92,11 @@ export function requireUsable(
   if (going !== undefined)
     throw new CliProblem(what, {
       why: [`${going.kind} ${going.metadata.name} is being deleted`],
-      hints: ['delete the Releases that use it, or choose another NAME'],
+      hints: [
+        `to keep its Releases, let it go first: kubectl -n ${at.namespace} patch ${going === secret ? 'secret' : 'ccl'} ${going.metadata.name} --type merge -p '{"metadata":{"finalizers":null}}'`,
+        'then repeat this command with --force',
+        'if it is meant to go, wait until its Releases are deleted, or choose another NAME',
+      ],
     });
   if (secret !== undefined && noted === undefined)
     throw new CliProblem(what, {

@@ -98,6 +98,19 @@ test('A deletion without the required permission reports this, and continues whe
   expect(await controller.stop()).toBe(0);
 });
 
+test('Objects that cannot be watched are assessed again, also if no wave waits for them', async () => {
+  const controller = await start();
+  await grant(`${USER}-unwatched`, [
+    { apiGroups: ['apps'], resources: ['deployments'], verbs: ['get', 'patch', 'create'] },
+    // A render that cannot be stored is tried again, which would also assess the objects.
+    { apiGroups: [''], resources: ['secrets'], verbs: ['*'] },
+  ]);
+  const inline = sourceOf(deploymentIn({ wave: 0 }, 'store', { delay: '3s' }));
+  await releases.create({ source: { inline }, healthAssessment: {} });
+  await releases.ready('Applied');
+  expect(await controller.stop()).toBe(0);
+});
+
 test('A wave whose objects cannot be watched is polled, and the next wave is applied when it is healthy', async () => {
   const controller = await start();
   await grant(`${USER}-deployments`, [

@@ -26,6 +26,11 @@ const withPolicy = (rollback: 'Never' | 'OnWaveFailure'): Release => ({
 });
 
 describe('release why', () => {
+  it('says that the commands for objects on another cluster need its context', () => {
+    const remote = { ...held, spec: { ...held.spec, clusterRef: { name: 'prod' } } };
+    expect(why(remote, entries)).toContain('Run the commands below with the context of the Cluster prod:');
+  });
+
   it('shows the objects of the running version that are not healthy while the next one waits for a sync', () => {
     const { lastAttempted } = held.status ?? {};
     const status = {
