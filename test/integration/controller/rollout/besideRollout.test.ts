@@ -46,8 +46,8 @@ test.each([
   await releases.ready('WaitingForWaveHealth');
   await releases.controller.stop();
   await releases.createConfigMap('unrecorded', { data: {} });
-  const created = (await releases.find('configmaps/unrecorded'))?.metadata.creationTimestamp ?? '';
-  const attempt = { startedAt: timestamp(new Date(Date.parse(created) + laterMs)) };
+  const created = (await releases.find('configmaps/unrecorded'))?.metadata.creationTimestamp;
+  const attempt = { startedAt: timestamp(new Date(Date.parse(String(created)) + laterMs)) };
   const path = `${releasesPath(releases.namespace)}/app/status`;
   await releases.cluster.api.must('PATCH', path, { status: { attempt } });
   await releases.healPod();
