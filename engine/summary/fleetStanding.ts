@@ -1,6 +1,6 @@
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import type { FleetRollout, FleetRolloutStatus } from '../../api/fleet/rollout.ts';
-import { sentence } from '../../api/text.ts';
+import { count, sentence } from '../../api/text.ts';
 import type { Condition } from '../../api/release.ts';
 import type { Standing, StateName } from './standing.ts';
 
@@ -14,7 +14,23 @@ export function fleetStandingOf(fleet: Fleet, rollout: FleetRollout | undefined)
   const said = readyOf(progress);
   if (progress?.state === undefined || said === undefined)
     return { state: 'Updating', summary: 'The rollout begins.' };
-  return { state: stateOf(progress, progress.state), summary: said.message };
+  const shortfall = progress.state === 'Completed' ? shortfallOf(fleet, rollout?.spec.version) : undefined;
+  return shortfall ?? { state: stateOf(progress, progress.state), summary: said.message };
+}
+
+/** A complete rollout does not say how the members are now. Those that are left out do not count. */
+function shortfallOf({ status }: Fleet, version = ''): Standing | undefined {
+  if (status?.members === undefined) return undefined;
+  const { total, skipped, ready, updated, readyUpdated = updated } = status.members;
+  const [unready, behind] = [total - skipped - ready, total - skipped - readyUpdated];
+  const share = (members: number): string => `${members} of ${count(total, 'member')}`;
+  if (unready > 0)
+    return { state: 'Degraded', summary: `${share(unready)} ${unready === 1 ? 'is' : 'are'} not ready.` };
+  if (behind <= 0) return undefined;
+  return {
+    state: 'Waiting',
+    summary: `${share(behind)} ${behind === 1 ? 'does' : 'do'} not run ${version}.`,
+  };
 }
 
 /** The Ready condition of a Fleet; Unknown if it is True for an earlier generation. */
@@ -31,9 +47,14 @@ function readyOf(status: { conditions?: Condition[] } | undefined): Condition | 
   return status?.conditions?.find(({ type }) => type === 'Ready');
 }
 
-function stateOf({ pause }: FleetRolloutStatus, state: NonNullable<FleetRolloutStatus['state']>): StateName {
+const HOLDS: ReadonlySet<string | undefined> = new Set(['Approval', 'Window', 'Requirement']);
+
+function stateOf(
+  { pause, waiting }: FleetRolloutStatus,
+  state: NonNullable<FleetRolloutStatus['state']>,
+): StateName {
   if (state === 'Paused') return pause?.by === 'Operator' ? 'Held' : 'Paused';
-  return STATE_OF[state];
+  return state === 'Running' && HOLDS.has(waiting?.for) ? 'Waiting' : STATE_OF[state];
 }
 
 const STATE_OF = {

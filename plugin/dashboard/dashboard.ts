@@ -38,6 +38,7 @@ export const dashboard: Command = async (call) => {
       user: await userOf(session.client),
       namespace: watched.namespace,
       isReadOnly: flags.readOnly,
+      flags: session.kubectlFlags,
       version: CLIENT_VERSION,
     } as const;
     const routes = { files: pageFiles(), data: dataRoutes(watched, hello) };

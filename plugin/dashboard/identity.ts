@@ -13,9 +13,9 @@ export async function lackedRight(
   client: KubeClient,
   verb: 'patch' | 'create',
   kind: 'Release' | 'FleetAction',
-  namespace: string,
+  at: { namespace: string; name?: string },
 ): Promise<string | undefined> {
   const { group, plural } = RESOURCES[kind];
-  const may = await hasRight(client, { group, resource: plural, verb, namespace });
-  return may ? undefined : `${verb} ${plural} in ${namespace}`;
+  const may = await hasRight(client, { group, resource: plural, verb, ...at });
+  return may ? undefined : `${verb} ${plural} in ${at.namespace}`;
 }

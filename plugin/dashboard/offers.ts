@@ -8,20 +8,35 @@ import { standingNow } from './rows.ts';
 import type { Wish } from './wish.ts';
 import { isProven } from '../../engine/fleet/evidence/canary.ts';
 
-type Draft = Omit<Offer, 'wish'> & { wish: Omit<Wish, 'namespace' | 'name'> };
+type Draft = Omit<Offer, 'wish' | 'basis'> & { wish: Omit<Wish, 'namespace' | 'name'> };
 
 /**
  * The actions that make sense for a Release now, the most likely one first.
  * @param isMember its Fleet decides about its version: a pin would take it out of the gate
  */
 export function releaseOffers(release: Release, isMember: boolean): Offer[] {
-  const { metadata, spec } = release;
-  const at = { namespace: metadata.namespace ?? '', name: metadata.name };
+  const { metadata, spec, status = {} } = release;
   const drafts: Draft[] =
     spec.suspend === true
       ? [{ wish: { verb: 'release resume' }, label: 'Resume', next: afterResume(release) }]
       : draftsFor(release).filter(({ wish }) => !isMember || wish.verb !== 'release pin');
-  return drafts.map(({ wish, ...draft }) => ({ ...draft, wish: { ...wish, ...at } }));
+  const { source, lastAttempted } = status;
+  const applied = lastAttempted?.renderRef;
+  return drafts.map((draft) => {
+    if (draft.preview === undefined) return offerOf(draft, metadata);
+    const wanted = draft.preview.to === undefined ? [source?.revision, source?.bases] : [];
+    return offerOf(draft, metadata, [applied, ...wanted]);
+  });
+}
+
+/** @param compared what its preview compares */
+function offerOf(
+  draft: Draft,
+  { namespace = '', name, uid }: Release['metadata'],
+  compared: unknown[] = [],
+): Offer {
+  const wish = { ...draft.wish, namespace, name };
+  return { ...draft, wish, basis: JSON.stringify([wish, uid, ...compared]) };
 }
 
 const START_AGAIN: Draft = {
@@ -86,7 +101,6 @@ export function fleetOffers(
   rollout: FleetRollout | undefined,
   rollouts: readonly FleetRollout[],
 ): Offer[] {
-  const at = { namespace: metadata.namespace ?? '', name: metadata.name };
   const state = rollout?.status?.state;
   const isActive = state === 'Running' || state === 'Paused';
   const [next, ...faster] = isActive && rollout !== undefined ? whileActive(rollout) : [];
@@ -98,11 +112,7 @@ export function fleetOffers(
       : state === 'Aborted'
         ? [...back, SET_VERSION, ...held]
         : [SET_VERSION, ...back, ...held];
-  return drafts.map(({ wish, ...draft }) => ({
-    ...draft,
-    asks: ['reason', ...(draft.asks ?? [])],
-    wish: { ...wish, ...at },
-  }));
+  return drafts.map((draft) => offerOf({ ...draft, asks: ['reason', ...(draft.asks ?? [])] }, metadata));
 }
 
 function whileActive(rollout: FleetRollout): Draft[] {

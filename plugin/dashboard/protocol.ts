@@ -7,6 +7,9 @@ import type { Wish } from './wish.ts';
 
 // What the server sends to the page. Times are RFC 3339, of the clock of the API server.
 
+/** A stream is never silent for longer. */
+export const BEAT_MS = 10_000;
+
 /** Where the page is, sent first. */
 export interface Hello {
   type: 'hello';
@@ -17,6 +20,8 @@ export interface Hello {
   /** Undefined if all namespaces are shown. */
   namespace: string | undefined;
   isReadOnly: boolean;
+  /** Those that select this cluster and user, for the commands to copy. */
+  flags?: string[];
   version: string;
 }
 
@@ -67,6 +72,7 @@ export interface SetGrid {
   namespace: string;
   name: string;
   isReady: boolean;
+  hasFailed: boolean;
   summary: string;
   /** The variable of the first generator. */
   corner: string;
@@ -179,6 +185,8 @@ export interface Offer {
   typed?: string;
   /** The action changes objects: which ones, says a diff with this version. */
   preview?: { to?: string };
+  /** Changes when the dialog would be about another object, or would name other changes. */
+  basis: string;
 }
 
 /** What the pages of a Release and of a Fleet have in common. */
@@ -280,6 +288,7 @@ export interface Trouble {
   asOf?: string;
   /** The API server rejects the credentials. */
   isLoggedOut?: boolean;
+  isForbidden?: boolean;
 }
 
 /** The controller does not report. */
@@ -321,6 +330,8 @@ export interface ActionRequest {
   wish: Wish;
   /** Of the page that the dialog was opened on. */
   generation: string;
+  /** Of the offer. */
+  basis?: string;
 }
 
 export interface ActionResult {

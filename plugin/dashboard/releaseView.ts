@@ -22,6 +22,7 @@ import type {
 } from './protocol.ts';
 import { releaseRow, rollbackCauses, shortRevision } from './rows.ts';
 import type { Watched } from './watched.ts';
+import { withFlags } from './wish.ts';
 import { excuseText, fieldsText } from '../../engine/status/allowances.ts';
 import { versionsOf } from '../../engine/rollout/versions.ts';
 import { versionName } from '../../client/text/versions.ts';
@@ -52,6 +53,7 @@ export async function releaseView(
       : elsewhere(report, cluster),
     readWaveObjects(watched.session, release, 'unreadable' in inventory ? [] : inventory, hide),
   ]);
+  const flags = cluster === undefined ? watched.session.kubectlFlags : [`--context=CONTEXT_OF_${cluster}`];
   const { source } = release.status ?? {};
   const then = nextLimit(report)?.outcome;
   return {
@@ -62,7 +64,7 @@ export async function releaseView(
     ...(source?.fetchedAt === undefined ? {} : { revisionAt: source.fetchedAt }),
     ...(then === undefined ? {} : { then }),
     waves: report.waves.map((wave) => waveLine(wave, objectsOf(wave))),
-    objects: looked.objects.slice(0, NAMED).map(objectLine),
+    objects: looked.objects.slice(0, NAMED).map((object) => objectLine(object, flags)),
     history: historyOf(release),
     ...comparedIn(release),
     causes: rollbackCauses(release).slice(0, -1).slice(0, CAUSES),
@@ -94,7 +96,7 @@ function waveLine(wave: WaveState, shown: WaveObject[]): WaveLine {
   };
 }
 
-function objectLine(object: WhyObject): TroubledObject {
+function objectLine(object: WhyObject, flags: readonly string[]): TroubledObject {
   const { key, wave, health, pods = [], logs } = object;
   return {
     kind: key.kind,
@@ -109,7 +111,7 @@ function objectLine(object: WhyObject): TroubledObject {
     hasPods: Array.isArray(object.pods),
     pods: podsText(pods),
     logs: logs === undefined || 'unreadable' in logs.lines ? [] : logs.lines.map(printable),
-    command: nextStep(object),
+    command: withFlags(nextStep(object), flags),
   };
 }
 

@@ -6,9 +6,10 @@ import { historyDiffPage } from '../history/pages.ts';
 import { renderText } from '../history/renders.ts';
 import { perform, PLAIN, readWish, refusal } from './actions.ts';
 import { generationOf } from './fleetView.ts';
+import { fleetOffers, releaseOffers } from './offers.ts';
 import { overviewOf } from './overview.ts';
 import { previewOf } from './preview.ts';
-import type { ActionRequest, ActionResult, Hello } from './protocol.ts';
+import type { ActionRequest, ActionResult, Hello, Offer } from './protocol.ts';
 import { bodyOf, type Route, sendJson } from './server.ts';
 import { type Stream, Tab, type View } from './tab.ts';
 import { fleetOf, framed, releaseOf } from './views.ts';
@@ -81,7 +82,7 @@ function versionIn(query: URLSearchParams, field: string): Reference {
 
 function viewOf(watched: Watched, stream: Stream, query: URLSearchParams): View {
   const at = placeIn(query);
-  const find = query.get('find') ?? '';
+  const find = (query.get('find') ?? '').trim().toLowerCase();
   if (query.get('page') === 'release') return releaseOf(watched, stream, at);
   if (query.get('page') === 'fleet') return fleetOf(watched, at, find);
   return overviewOf(watched, stream, { find, more: Number(query.get('more') ?? 0) });
@@ -94,10 +95,11 @@ async function act(
 ): Promise<ActionResult> {
   if (isReadOnly) return { ok: false, text: 'The dashboard was started with --read-only.' };
   const wish = readWish(action.wish);
-  const now = generationNow(watched, wish);
+  const now = factsNow(watched, wish);
   if (now === undefined)
     return { ok: false, text: `${wish.namespace}/${wish.name} does not exist any more.` };
-  if (now !== action.generation)
+  const isOffered = action.basis === undefined || now.offers.some(({ basis }) => basis === action.basis);
+  if (now.generation !== action.generation || !isOffered)
     return {
       ok: false,
       isStale: true,
@@ -107,11 +109,21 @@ async function act(
 }
 
 /** The controller writes the status all the time: only what makes the dialog wrong counts. */
-function generationNow(watched: Watched, { verb, namespace, name }: Wish): string | undefined {
+function factsNow(
+  watched: Watched,
+  { verb, namespace, name }: Wish,
+): { generation: string; offers: Offer[] } | undefined {
   if (verb.startsWith('release ')) {
     const release = watched.release(namespace, name);
-    return release && String(release.metadata.generation);
+    return (
+      release && { generation: String(release.metadata.generation), offers: releaseOffers(release, false) }
+    );
   }
-  const known = watched.fleet(namespace, name);
-  return known && generationOf(known.state);
+  const { state } = watched.fleet(namespace, name) ?? {};
+  return (
+    state && {
+      generation: generationOf(state),
+      offers: fleetOffers(state.fleet, state.rollout, state.rollouts),
+    }
+  );
 }

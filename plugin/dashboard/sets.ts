@@ -1,4 +1,5 @@
 import { SET_LABEL } from '../../api/annotations.ts';
+import { SET_REASONS, type SetReason } from '../../api/conditions.ts';
 import { storeKey } from '../../api/object.ts';
 import { labelValue } from '../../api/ownership.ts';
 import type { Release } from '../../api/release.ts';
@@ -36,11 +37,12 @@ function gridFor(set: ReleaseSet, releases: readonly Release[]): SetGrid {
     rows.flatMap(({ cells }) => cells[index] ?? []),
   );
   const shown = neediest(rows, MAX.rows, ({ cells }) => cells.flat());
-  const { isReady, message } = readyOf(set);
+  const { isReady, reason, message } = readyOf(set);
   return {
     namespace: set.metadata.namespace ?? '',
     name: set.metadata.name,
     isReady,
+    hasFailed: Object.hasOwn(SET_REASONS, reason) && SET_REASONS[reason as SetReason].isFailure,
     summary: printable(message.split('\n')[0] ?? ''),
     corner: set.spec.generators[0]?.as ?? '',
     columns: indexes.map((index) => printable(columns[index] ?? '')),

@@ -1,10 +1,9 @@
 import { once } from 'node:events';
 import type { ServerResponse } from 'node:http';
-import type { Message } from './protocol.ts';
+import { BEAT_MS, type Message } from './protocol.ts';
 
 /** At most four updates per second. */
 const PAUSE_MS = 250;
-const BEAT_MS = 10_000;
 
 /** What a tab shows. It returns only what has changed since the last call. */
 export type View = () => Message[] | Promise<Message[]>;
@@ -13,6 +12,8 @@ export type View = () => Message[] | Promise<Message[]>;
 export interface Stream {
   /** Says that something may have changed. */
   readonly ring: () => void;
+  /** Sends this at once, without waiting for the view. */
+  readonly interject: (messages: readonly Message[]) => void;
   /** Aborts when the tab is hidden or closed, or shows another page. */
   readonly signal: AbortSignal;
 }
@@ -33,7 +34,7 @@ export class Tab implements Stream {
     this.#response = response;
     this.#view = viewOf(this);
     response.writeHead(200, { 'content-type': 'application/jsonl; charset=utf-8' });
-    const beat = setInterval(() => void this.#send([{ type: 'beat', now: now().toISOString() }]), BEAT_MS);
+    const beat = setInterval(() => this.interject([{ type: 'beat', now: now().toISOString() }]), BEAT_MS);
     response.on('close', () => {
       this.#closed.abort();
       clearInterval(beat);
@@ -47,6 +48,8 @@ export class Tab implements Stream {
     const wait = Math.max(0, this.#last + PAUSE_MS - performance.now());
     this.#timer = setTimeout(() => void this.#flush(), wait);
   };
+
+  readonly interject = (messages: readonly Message[]): void => void this.#send(messages);
 
   async #flush(): Promise<void> {
     this.#timer = undefined;

@@ -43,8 +43,7 @@ export function framed(
       return [];
     }
   };
-  return async () => {
-    const messages = await content();
+  const frame = (): Message[] => {
     const first = isFirst ? [{ ...hello, now: watched.now().toISOString() }] : [];
     isFirst = false;
     return [
@@ -52,15 +51,25 @@ export function framed(
       ...fresh({ type: 'trouble', message: undefined, ...(watched.trouble ?? failure) }),
       ...fresh({ type: 'controller', silentSince: watched.controllers.silentSince() }),
       ...fresh({ type: 'hidden', kinds: watched.hidden() }),
-      ...messages,
     ];
+  };
+  // In an outage, the requests of the view can hang for minutes.
+  const warn = (): void => {
+    if (watched.trouble !== undefined) stream.interject(frame());
+  };
+  return async () => {
+    warn();
+    const forget = watched.onChange(warn);
+    const messages = await content();
+    forget();
+    return [...frame(), ...messages];
   };
 }
 
 /** One Release. It is read again only if it, its inventory or its pods have changed. */
 export function releaseOf(watched: Watched, stream: Stream, at: Required<ObjectName>): View {
   const { client } = watched.session;
-  const lacks = askedOnce(() => lackedRight(client, 'patch', 'Release', at.namespace));
+  const lacks = askedOnce(() => lackedRight(client, 'patch', 'Release', at));
   const pods = new PodChanges(client, stream);
   const fresh = onlyNew();
   let shown = '';
@@ -89,7 +98,8 @@ export function releaseOf(watched: Watched, stream: Stream, at: Required<ObjectN
 
 /** One Fleet with its rollout. @param find text in the names of its members */
 export function fleetOf(watched: Watched, at: Required<ObjectName>, find: string): View {
-  const lacks = askedOnce(() => lackedRight(watched.session.client, 'create', 'FleetAction', at.namespace));
+  const { namespace } = at;
+  const lacks = askedOnce(() => lackedRight(watched.session.client, 'create', 'FleetAction', { namespace }));
   const fresh = onlyNew();
   return async () => {
     const known = watched.fleet(at.namespace, at.name);

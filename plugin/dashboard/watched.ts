@@ -11,6 +11,7 @@ import type { Warn } from '../../client/base/problem.ts';
 import type { WatchScope } from '../../kube/client.ts';
 import { ConfigError } from '../../kube/config/kubeconfig.ts';
 import type { ApiResource } from '../../kube/resource.ts';
+import { hasRight } from '../../kube/reviews.ts';
 import { backoffDelay } from '../../runtime/time/backoff.ts';
 import { ApiError, isForbidden, isNotFound } from '../../kube/transport/errors.ts';
 import { reflectorOf, type Reflector } from '../../kube/watch/reflector.ts';
@@ -34,6 +35,7 @@ export interface Outage {
   message: string;
   asOf: string;
   isLoggedOut: boolean;
+  isForbidden: boolean;
 }
 
 export function outageOf(error: unknown, now: Date): Outage {
@@ -42,6 +44,7 @@ export function outageOf(error: unknown, now: Date): Outage {
     asOf: now.toISOString(),
     // After the start, only a credential plugin causes a ConfigError.
     isLoggedOut: error instanceof ConfigError || (error instanceof ApiError && error.status === 401),
+    isForbidden: isForbidden(error),
   };
 }
 
@@ -206,7 +209,10 @@ export class Watched {
         // Asking again would say nothing new. Later it can: an API server that starts rejects everything for a moment.
         if (isMissing(error) && !reflector.hasSynced) stop.abort(error);
         this.#lookAtBars();
-        void this.#lost(error);
+        if (!isMissing(error)) void this.#lost(error, () => this.#answers());
+        // What was read before would look current. Inventories are also read without their watch.
+        else if (isForbidden(error) && resource !== RESOURCES.ReleaseInventory && reflector.list().length > 0)
+          void this.#lost(error, () => this.#mayWatch(resource));
       },
       backoff: BACKOFF,
       // They are more than half of a Release in memory, and no page shows them.
@@ -221,12 +227,22 @@ export class Watched {
     for (const listener of this.#listeners) listener();
   }
 
-  /** Asks again until the API server answers. A missing right is not a loss. */
-  async #lost(error: unknown): Promise<void> {
-    if (this.trouble !== undefined || isMissing(error) || this.#signal.aborted) return;
+  async #answers(): Promise<boolean> {
+    await this.session.transport.request({ method: 'GET', path: '/version', signal: this.#signal });
+    return true;
+  }
+
+  async #mayWatch({ group, plural }: ApiResource): Promise<boolean> {
+    const right = { group, resource: plural, verb: 'watch', namespace: this.namespace };
+    return await hasRight(this.session.client, right);
+  }
+
+  /** Reports that the data is old, and asks again until that is over. */
+  async #lost(error: unknown, isOver: () => Promise<boolean>): Promise<void> {
+    if (this.trouble !== undefined || this.#signal.aborted) return;
     const since = this.now();
     this.#report(outageOf(error, since));
-    await this.#untilAnswer(since);
+    await this.#until(isOver, since);
     this.#report(undefined);
   }
 
@@ -235,17 +251,16 @@ export class Watched {
     this.#changed();
   }
 
-  async #untilAnswer(since: Date): Promise<void> {
+  async #until(isOver: () => Promise<boolean>, since: Date): Promise<void> {
     for (let attempt = 0; !this.#signal.aborted; attempt++) {
       try {
-        await this.session.transport.request({ method: 'GET', path: '/version', signal: this.#signal });
-        return;
+        if (await isOver()) return;
       } catch (error) {
         // A login can expire during an outage.
         const trouble = outageOf(error, since);
         if (trouble.isLoggedOut !== this.trouble?.isLoggedOut) this.#report(trouble);
-        await delay(backoffDelay(attempt, BACKOFF, Math.random));
       }
+      await delay(backoffDelay(attempt, BACKOFF, Math.random));
     }
   }
 

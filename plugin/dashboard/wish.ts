@@ -51,6 +51,11 @@ export function commandText(wish: Wish): string {
   return ['kubectl', 'convoy', ...argumentsOf(wish)].map(quoted).join(' ');
 }
 
+/** Adds flags to a command of kubectl. */
+export function withFlags(command: string, flags: readonly string[]): string {
+  return [command, ...flags.map(quoted)].join(' ');
+}
+
 function quoted(word: string): string {
   return /^[\w./:@=+-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`;
 }

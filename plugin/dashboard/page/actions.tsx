@@ -1,8 +1,8 @@
 import { useSignal } from '@preact/signals';
 import type { FleetPage, Offer, ReleasePage } from '../protocol.ts';
 import { commandText } from '../wish.ts';
-import { ActionDialog } from './dialogs.tsx';
-import { hello, isLive } from './state.ts';
+import { ActionDialog, filled } from './dialogs.tsx';
+import { hello, here, isLive } from './state.ts';
 
 /** Two actions stay in view on small screens; the others are folded. */
 export function Actions({
@@ -58,7 +58,7 @@ function Action({ offer, page, ask }: { offer: Offer; page: ReleasePage | FleetP
           type="button"
           class="plain"
           aria-label={`Copy the command: ${offer.label}`}
-          onClick={() => void navigator.clipboard.writeText(commandText(offer.wish))}
+          onClick={() => void navigator.clipboard.writeText(here(commandText(filled(offer))))}
         >
           ⧉
         </button>

@@ -8,7 +8,7 @@ import type { ActionResult, Offer, Preview, ReleasePage } from '../protocol.ts';
 import { commandText, type Wish } from '../wish.ts';
 import { Command, useAnswer } from './parts.tsx';
 import { act, changes, preview } from './server.ts';
-import { detail, hello } from './state.ts';
+import { detail, hello, here } from './state.ts';
 
 /** A dialog of the browser: it keeps the focus, and gives it back. */
 export function Dialog({
@@ -44,6 +44,16 @@ export function Close({ close }: { close: () => void }) {
   );
 }
 
+/** The wish with what was typed, and placeholders for the rest. */
+export function filled({ wish, asks = [], typed }: Offer, version = '', reason = ''): Wish {
+  return {
+    ...wish,
+    ...(asks.includes('version') ? { version: version || 'VERSION' } : {}),
+    ...(asks.includes('skipCanary') && version === typed ? { skipCanary: true } : {}),
+    ...(asks.includes('reason') || reason !== '' ? { reason: reason || 'REASON' } : {}),
+  };
+}
+
 /** Says what an action does before it is done. An error keeps what was typed. */
 export function ActionDialog({ offer: asked, close }: { offer: Offer; close: () => void }) {
   const offer = useSignal(asked);
@@ -52,26 +62,23 @@ export function ActionDialog({ offer: asked, close }: { offer: Offer; close: () 
   const version = useSignal('');
   const result = useSignal<ActionResult | undefined>(undefined);
   const isBusy = useSignal(false);
-  const { wish, label, next, asks = [], typed, preview: compared } = offer.value;
-  const found = usePreview(wish, compared, generation.value);
-  const complete: Wish = {
-    ...wish,
-    ...(asks.includes('version') ? { version: version.value || 'VERSION' } : {}),
-    ...(asks.includes('skipCanary') && version.value === typed ? { skipCanary: true } : {}),
-    ...(asks.includes('reason') || reason.value !== '' ? { reason: reason.value || 'REASON' } : {}),
-  };
+  const { wish, label, next, asks = [], typed, preview: compared, basis } = offer.value;
+  const found = usePreview(wish, compared, `${generation.value} ${basis}`);
+  const complete = filled(offer.value, version.value, reason.value);
   const submit = async (event: Event): Promise<void> => {
     event.preventDefault();
     if (isBusy.value) return;
     isBusy.value = true;
-    result.value = await act({ wish: complete, generation: generation.value });
+    result.value = await act({ wish: complete, generation: generation.value, basis });
     isBusy.value = false;
     if (result.value.ok) close();
     if (result.value.isStale === true) showNewFacts();
   };
   /** The page may have changed since the dialog opened: it asks again with what is true now. */
   const showNewFacts = (): void => {
-    const current = detail.value?.offers.find((one) => one.wish.verb === wish.verb);
+    const current = detail.value?.offers.find((one) => commandText(one.wish) === commandText(wish));
+    if (current === undefined)
+      result.value = { ok: false, text: `${wish.name} has changed, and "${label}" is not offered any more.` };
     offer.value = current ?? offer.value;
     generation.value = detail.value?.generation ?? '';
   };
@@ -87,7 +94,7 @@ export function ActionDialog({ offer: asked, close }: { offer: Offer; close: () 
         )}
         {asks.includes('reason') && <Field label="Reason" value={reason} isRequired />}
         {asks.includes('optionalReason') && <Field label="Reason (optional)" value={reason} />}
-        <Command text={commandText(complete)} />
+        <Command text={here(commandText(complete))} />
         {result.value?.ok === false && (
           <pre role="alert" class="error">
             {result.value.text}
@@ -128,15 +135,11 @@ function Field({
 }
 
 /** Undefined while it is compared. */
-function usePreview(wish: Wish, compared: Offer['preview'], generation: string): Preview | undefined {
-  const found = useSignal<Preview | undefined>(undefined);
-  useEffect(() => {
-    found.value = undefined;
-    if (compared === undefined) return;
-    const { namespace, name } = wish;
-    void preview({ namespace, name, ...compared }).then((answer) => (found.value = answer));
-  }, [generation]);
-  return found.value;
+function usePreview(wish: Wish, compared: Offer['preview'], facts: string): Preview | undefined {
+  const { namespace, name } = wish;
+  const ask = async () => ({ facts, found: compared && (await preview({ namespace, name, ...compared })) });
+  const answer = useAnswer(ask, [facts]);
+  return answer?.facts === facts ? answer.found : undefined;
 }
 
 const NAMED = 5;
@@ -203,7 +206,7 @@ export function ReasonDialog({ page, close }: { page: ReleasePage; close: () => 
     <Dialog title={reason} close={close}>
       <p>It means: {READY_MEANINGS[reason].meaning}.</p>
       {remedyFor(reason, { namespace, name }).map((line) =>
-        line.startsWith('kubectl ') ? <Command key={line} text={line} /> : <p key={line}>{line}</p>,
+        line.startsWith('kubectl ') ? <Command key={line} text={here(line)} /> : <p key={line}>{line}</p>,
       )}
       <p>If you do nothing: {CONSEQUENCES[reason].replaceAll('`', '')}</p>
       <Close close={close} />

@@ -1,4 +1,4 @@
-import { effect, useSignal } from '@preact/signals';
+import { batch, effect, useSignal } from '@preact/signals';
 import { render } from 'preact';
 import { useEffect, useErrorBoundary } from 'preact/hooks';
 import { STATES } from '../../../engine/summary/standing.ts';
@@ -14,10 +14,13 @@ import {
   controller,
   detail,
   find,
+  fleet,
   gone,
   hello,
+  here,
   hidden,
   isLive,
+  release,
   route,
   routeOf,
   trouble,
@@ -81,7 +84,7 @@ function Broken({ error }: { error: Error }) {
         Reload
       </button>
       <p>This command shows the same in the terminal:</p>
-      <Command text={`kubectl convoy ${command}`} />
+      <Command text={here(`kubectl convoy ${command}`)} />
     </main>
   );
 }
@@ -137,7 +140,7 @@ function Bars() {
   );
 }
 
-function Outage({ message, asOf, isLoggedOut }: Trouble) {
+function Outage({ message, asOf, isLoggedOut, isForbidden }: Trouble) {
   return (
     <p role="alert">
       {isLoggedOut === true ? (
@@ -145,6 +148,8 @@ function Outage({ message, asOf, isLoggedOut }: Trouble) {
           Log in again in the terminal, for example with <code>kubectl get ns</code>. If this message stays,
           start the dashboard again.
         </>
+      ) : isForbidden === true ? (
+        'You may not follow changes. Ask for the right below, or start the dashboard again.'
       ) : (
         'The API server does not answer. Trying again.'
       )}{' '}
@@ -167,10 +172,19 @@ function Denied() {
 const keys = { help: (): unknown => undefined };
 
 listenToKeys(() => keys.help());
-addEventListener('popstate', () => {
-  gone.value = undefined;
-  route.value = routeOf(location.pathname);
-});
+addEventListener('popstate', () =>
+  batch(() => {
+    const next = routeOf(location.pathname);
+    // On the page of a Fleet, the search is for its members.
+    if (next.page === 'fleet' || route.value.page === 'fleet') find.value = '';
+    gone.value = undefined;
+    release.value = undefined;
+    fleet.value = undefined;
+    route.value = next;
+  }),
+);
+// The address of a new run differs only in its token, so the browser does not load the page again.
+addEventListener('hashchange', () => void signIn().then(follow));
 document.addEventListener('visibilitychange', follow);
 
 await signIn();

@@ -5,7 +5,7 @@ import type { Row as RowData } from '../protocol.ts';
 import { Lanes } from './lanes.tsx';
 import { Command, Fold, grouped, Left, Link, Since, State } from './parts.tsx';
 import { Sets } from './sets.tsx';
-import { find, hello, more, overview, rows, sets } from './state.ts';
+import { find, hello, here, more, overview, rows, sets } from './state.ts';
 
 /** States that need nobody, and are folded. */
 const QUIET: ReadonlySet<StateName> = new Set(['Healthy', 'Applied']);
@@ -188,7 +188,7 @@ function Nothing() {
   return (
     <main class="empty">
       <p>There is no Release{namespace === undefined ? '' : ` in ${namespace}`} yet. Apply the first one:</p>
-      <Command text="kubectl apply -f manifests/examples/hello.yaml" />
+      <Command text={here('kubectl apply -f manifests/examples/hello.yaml')} />
     </main>
   );
 }

@@ -4,7 +4,7 @@ import { useEffect, useMemo } from 'preact/hooks';
 import { type StateName, STATES } from '../../../engine/summary/standing.ts';
 import { span } from '../../../client/text/span.ts';
 import { open } from './server.ts';
-import { calmNow, now, route } from './state.ts';
+import { calmNow, hello, hidden, now, route } from './state.ts';
 
 /** A state with its sign, its word and its color, so that no color has to be known. */
 export function State({ state }: { state: StateName }) {
@@ -72,9 +72,17 @@ function leftText(ms: number): string {
 
 /** What was shown was deleted, or never existed. */
 export function Gone({ name }: { name: string }) {
+  const [namespace] = name.split('/');
+  const isWatched = (hello.value?.namespace ?? namespace) === namespace;
+  const kinds = `${route.value.page}s`;
+  const text = !isWatched
+    ? `To see ${name}, start the dashboard with -n ${namespace}.`
+    : hidden.value.includes(kinds)
+      ? `To see ${name}, you need the right to list ${kinds}.`
+      : `${name} does not exist, or was deleted.`;
   return (
     <main class="empty">
-      <p>{name} does not exist, or was deleted.</p>
+      <p>{text}</p>
       <Link to="/">All Releases</Link>
     </main>
   );

@@ -1,10 +1,10 @@
 import { useSignal } from '@preact/signals';
 import { isTrouble } from '../../../engine/summary/consequences.ts';
-import type { ActionResult, EditLine, Membership, ReleasePage, TroubledObject } from '../protocol.ts';
+import type { EditLine, Membership, ReleasePage, TroubledObject } from '../protocol.ts';
 import { Actions } from './actions.tsx';
 import { Changes, ReasonDialog } from './dialogs.tsx';
 import { History } from './history.tsx';
-import { Command, Gone, Left, Link, Since, State } from './parts.tsx';
+import { Command, Gone, Left, Link, Since, State, useAnswer } from './parts.tsx';
 import { objectsOf } from './server.ts';
 import { gone, release } from './state.ts';
 import { Waves } from './waves.tsx';
@@ -165,22 +165,21 @@ function Troubled({ object }: { object: TroubledObject }) {
 
 /** The objects of the current version, read when they are unfolded. The server hides the values of Secrets. */
 function Objects({ page: { row, history } }: { page: ReleasePage }) {
-  const result = useSignal<ActionResult | undefined>(undefined);
+  const isOpen = useSignal(false);
   const [current] = history;
   if (current === undefined) return null;
-  const { namespace, name } = row;
-  const read = async (event: { currentTarget: HTMLDetailsElement }): Promise<void> => {
-    if (event.currentTarget.open)
-      result.value = await objectsOf({ namespace, name, version: current.renderRef });
-  };
   return (
     <section aria-label="YAML">
-      <details id="yaml" onToggle={(event) => void read(event)}>
+      <details id="yaml" onToggle={({ currentTarget }) => (isOpen.value = currentTarget.open)}>
         <summary>YAML of {versionName(current)}</summary>
         <pre tabIndex={0} aria-label={`Objects of ${versionName(current)}`}>
-          {result.value?.text ?? 'Reading …'}
+          {isOpen.value && <Yaml key={current.renderRef} row={row} version={current.renderRef} />}
         </pre>
       </details>
     </section>
   );
+}
+
+function Yaml({ row: { namespace, name }, version }: { row: ReleasePage['row']; version: string }) {
+  return useAnswer(() => objectsOf({ namespace, name, version }), [])?.text ?? 'Reading …';
 }

@@ -1,6 +1,14 @@
 import { batch } from '@preact/signals';
-import type { ActionRequest, ActionResult, Difference, Message, Pods, Preview } from '../protocol.ts';
-import { connection, find, fleet, more, receive, release, route } from './state.ts';
+import {
+  type ActionRequest,
+  type ActionResult,
+  BEAT_MS,
+  type Difference,
+  type Message,
+  type Pods,
+  type Preview,
+} from '../protocol.ts';
+import { connection, find, more, receive, route } from './state.ts';
 
 const TOKEN = 'convoy-token';
 const RETRY_MS = 1_000;
@@ -22,6 +30,15 @@ function headers(): HeadersInit {
 }
 
 let stream: AbortController | undefined;
+let silence: ReturnType<typeof setTimeout> | undefined;
+
+/** A command that hangs or is suspended keeps its connections open. */
+function expectBeat(): void {
+  clearTimeout(silence);
+  silence = setTimeout(() => {
+    if (!document.hidden && connection.value !== 'denied') connection.value = 'stopped';
+  }, 2.5 * BEAT_MS);
+}
 
 /** Opens the stream for what the page shows now, and ends the one before. A hidden tab has none: browsers allow only a few. */
 export function follow(): void {
@@ -29,6 +46,7 @@ export function follow(): void {
   stream?.abort();
   if (document.hidden) return;
   stream = new AbortController();
+  expectBeat();
   void readStream(`/api/stream?${query.toString()}`, stream.signal);
 }
 
@@ -64,6 +82,7 @@ async function readLines({ body }: Response): Promise<void> {
   for (;;) {
     const { done, value } = await reader.read();
     if (done) return;
+    expectBeat();
     const lines = (rest + decoder.decode(value, { stream: true })).split('\n');
     rest = lines.pop() ?? '';
     batch(() => {
@@ -75,8 +94,6 @@ async function readLines({ body }: Response): Promise<void> {
 /** Shows another page without loading it. */
 export function open(path: string): void {
   history.pushState(null, '', path);
-  release.value = undefined;
-  fleet.value = undefined;
   dispatchEvent(new PopStateEvent('popstate'));
 }
 

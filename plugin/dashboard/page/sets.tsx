@@ -6,11 +6,19 @@ import { sets } from './state.ts';
 export function Sets() {
   return sets.value.map((set) => (
     <div class="rows" key={`${set.namespace}/${set.name}`}>
-      <Fold title={`set ${set.namespace}/${set.name}: ${set.summary}`} isOpen={!set.isReady}>
+      <Fold title={<Title set={set} />} isOpen={!set.isReady}>
         <Grid set={set} />
       </Fold>
     </div>
   ));
+}
+
+function Title({ set: { namespace, name, summary, hasFailed } }: { set: SetGrid }) {
+  return (
+    <>
+      {hasFailed && <State state="Failed" />} set {namespace}/{name}: {summary}
+    </>
+  );
 }
 
 function Grid({ set: { namespace, name: set, corner, columns, rows, more } }: { set: SetGrid }) {

@@ -10,6 +10,7 @@ import type {
   Trouble,
   SetGrid,
 } from '../protocol.ts';
+import { withFlags } from '../wish.ts';
 
 /** What the page shows: the list, or one Release or Fleet. */
 export type Route = { page: 'overview' } | { page: 'release' | 'fleet'; namespace: string; name: string };
@@ -59,12 +60,26 @@ function setClock(time: string): void {
   origin.value = Date.parse(time) - performance.now();
 }
 
+/** A command to copy, for the cluster and the user of this page. */
+export function here(command: string): string {
+  return withFlags(command, hello.value?.flags ?? []);
+}
+
 export function routeOf(path: string): Route {
-  const [, first, namespace, name] = path.split('/').map(decodeURIComponent);
+  const [, first, namespace, name] = path.split('/').map(decoded);
   const page = first === 'releases' ? 'release' : first === 'fleets' ? 'fleet' : undefined;
   return page === undefined || namespace === undefined || name === undefined
     ? { page: 'overview' }
     : { page, namespace, name };
+}
+
+function decoded(part: string): string {
+  try {
+    return decodeURIComponent(part);
+  } catch {
+    // A % that encodes nothing stands for itself.
+    return part;
+  }
 }
 
 function without(all: Readonly<Record<string, Row>>, keys: ReadonlySet<string>): Record<string, Row> {

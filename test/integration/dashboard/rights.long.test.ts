@@ -9,6 +9,7 @@ import { useConvoy } from '../plugin/plugin.ts';
 import { usePages } from './browser.ts';
 
 const ROLES = new URL('../../../manifests/install/roles', import.meta.url).pathname;
+const RELEASES = 'releases.core.convoy.kumodo.io';
 const cluster = useCluster();
 const namespace = useNamespace(cluster);
 useController(cluster);
@@ -80,4 +81,32 @@ test('With rights in one namespace, that namespace is shown, with a line that sa
   await page.getByText('You may not list fleets').waitFor();
   await page.getByRole('link', { name: `${namespace()}/shop` }).click();
   await page.getByRole('heading', { name: 'Its object is applied. Health is not checked.' }).waitFor();
+});
+
+/** Gives a new user these rules in the namespace, and opens the page of the Release. */
+async function openWith(user: string, rules: Record<string, string[]>) {
+  const own = ['-n', namespace()];
+  for (const [name, rule] of Object.entries(rules)) {
+    await cluster.kubectl(...own, 'create', 'role', name, `--resource=${RELEASES}`, ...rule);
+    await cluster.kubectl(...own, 'create', 'rolebinding', name, `--role=${name}`, `--user=${user}`);
+  }
+  const kubeconfig = await cluster.kubeconfigFor(user);
+  return await pages.open((await pages.start(['release/shop', ...own], { kubeconfig })).url);
+}
+
+test('The right to change one Release by its name is enough', async () => {
+  await simple();
+  const rules = { owner: ['--verb=patch', '--resource-name=shop'], reader: ['--verb=get,list,watch'] };
+  const page = await openWith(`owner-${namespace()}`, rules);
+  expect(await page.getByRole('button', { name: /^Sync/ }).getAttribute('aria-disabled')).toBe('false');
+});
+
+test('Without the right to watch, the page is not live, until the right is there', async () => {
+  await simple();
+  const page = await openWith(`lister-${namespace()}`, { reader: ['--verb=get,list'] });
+  await page.getByText('You may not follow changes.').waitFor();
+  expect(await page.getByText('○ not live').count()).toBe(1);
+  const patch = JSON.stringify([{ op: 'add', path: '/rules/0/verbs/-', value: 'watch' }]);
+  await cluster.kubectl('-n', namespace(), 'patch', 'role', 'reader', '--type=json', '-p', patch);
+  await page.getByText('● live').waitFor();
 });

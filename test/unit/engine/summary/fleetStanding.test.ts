@@ -38,3 +38,24 @@ test.each([
     ]);
   },
 );
+
+test.each([
+  [{ updated: 3, ready: 0, readyUpdated: 0 }, 'Degraded', '3 of 3 members are not ready.'],
+  [{ updated: 0, ready: 2, readyUpdated: 0 }, 'Degraded', '1 of 3 members is not ready.'],
+  [{ updated: 2, ready: 3, readyUpdated: 2 }, 'Waiting', '1 of 3 members does not run 1.43.0.'],
+  [{ updated: 2, ready: 2, readyUpdated: 2, skipped: 1 }, 'Healthy', 'All members run 1.43.0.'],
+  [{ updated: 3, ready: 3 }, 'Healthy', 'All members run 1.43.0.'],
+])('After a complete rollout, a Fleet with the members %j is %s', (members, state, summary) => {
+  const counted = { ...fleet, status: { ...fleet.status, members: { total: 3, skipped: 0, ...members } } };
+  expect(fleetStandingOf(counted, rollout({ state: 'Completed' }))).toEqual({ state, summary });
+});
+
+test.each([
+  ['Approval', 'Waiting'],
+  ['Window', 'Waiting'],
+  ['Requirement', 'Waiting'],
+  ['Soak', 'Updating'],
+] as const)('A rollout that waits for %s is %s', (what, state) => {
+  const waiting = { for: what, since: AT.toISOString(), message: 'it waits' };
+  expect(fleetStandingOf(fleet, rollout({ state: 'Running', waiting })).state).toBe(state);
+});
