@@ -1,7 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { storeKey } from '../../api/object.ts';
 import type { Release, Source } from '../../api/release.ts';
-import { clusterOf } from '../../engine/waves/clusterWave.ts';
 import type { Reflector } from '../../kube/watch/reflector.ts';
 import { unlessAborted, within } from '../../runtime/time/clock.ts';
 
@@ -98,7 +97,7 @@ function othersThan(release: Release, all: readonly Release[]): Release[] {
   );
 }
 
+/** Whichever Cluster they have: two can lead to the same cluster. */
 function neighboursOf(release: Release, all: readonly Release[]): Release[] {
-  const cluster = clusterOf(release);
-  return othersThan(release, all).filter((other) => clusterOf(other) === cluster);
+  return othersThan(release, all).filter(({ metadata }) => metadata.namespace === release.metadata.namespace);
 }

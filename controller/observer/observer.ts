@@ -4,6 +4,7 @@ import { RELEASE_LABEL } from '../../api/annotations.ts';
 import type { InventoryEntry } from '../../api/inventory.ts';
 import { describe, keyOf, keyString, storeKey, type KubeObject, type ObjectKey } from '../../api/object.ts';
 import type { OwnRule } from '../../engine/health/assess.ts';
+import { hasHealth } from '../../engine/health/kinds.ts';
 import type { Rule } from '../../engine/health/rule.ts';
 import { isJob } from '../../engine/health/workloads.ts';
 import type { PlannedObject } from '../../engine/plan/plan.ts';
@@ -15,11 +16,12 @@ import { RuleBudget } from './ruleBudget.ts';
 import { DelayQueue } from '../../runtime/queue/delayQueue.ts';
 import { type ApiResource, resourceApiVersion } from '../../kube/resource.ts';
 import { systemClock, unlessAborted } from '../../runtime/time/clock.ts';
-import { ConnectionError, unlessGone } from '../../kube/transport/errors.ts';
+import { ConnectionError, isForbidden, unlessGone } from '../../kube/transport/errors.ts';
 import type { ReflectorFault } from '../../kube/watch/reflector.ts';
 import { CONCURRENCY } from '../../apply/cluster.ts';
 import { type Comparison } from '../../apply/compare.ts';
 import { type Judge, type Observed, seenBy, withoutContent } from './observed.ts';
+import { Polls } from './polls.ts';
 import { type Reader, ReadRights } from './readRights.ts';
 import { type ObjectChange, type SentApply, TrackedObject } from './trackedObject.ts';
 import { Rejudgement, TypeWatch } from './typeWatch.ts';
@@ -82,13 +84,20 @@ export class Observer {
   readonly #byRelease = new Map<string, Set<string>>();
   /** The Releases that are about to follow an object, by its key. */
   readonly #coming = new Map<string, string>();
-  readonly #readers = new Map<string, Reader & Pick<Following, 'isAssessed'>>();
+  readonly #readers = new Map<string, Reader>();
+  /** The Releases that use the health of their objects. */
+  readonly #assessed = new Set<string>();
   readonly #readRights = new ReadRights();
   /** Drift corrections per object that are not delayed: a fight with another writer must not overload the API server. */
   readonly #corrections = new Budget({ burst: 100, perMinute: 60 }, 10_000);
   readonly #ruleBudget = new RuleBudget(() => this.#now());
   /** Objects whose health may change without an event. */
   readonly #rechecks = new DelayQueue(systemClock, (id) => this.#recheck(id));
+
+  readonly #polls = new Polls({
+    isWanted: (tracked) => this.#needsPolls(tracked),
+    look: (tracked) => this.#poll(tracked),
+  });
 
   /** Limits the checks for missed events, which are not urgent and may be due for many types at once. */
   readonly #lists = pLimit(CONCURRENT_CHECKS);
@@ -124,7 +133,9 @@ export class Observer {
       objects.map(({ key, object }) => [this.#watchId(key, object.apiVersion), { key, object }]),
     );
     if (reader === undefined) this.#readers.delete(release);
-    else this.#readers.set(release, { ...reader, isAssessed });
+    else this.#readers.set(release, reader);
+    if (isAssessed) this.#assessed.add(release);
+    else this.#assessed.delete(release);
     for (const { key } of added) this.#coming.set(keyString(key), release);
     try {
       const watches = await this.#watchTypes(release, types);
@@ -139,8 +150,10 @@ export class Observer {
     );
     if (isTested) this.#closeUnused(release, types);
     await unlessAborted(this.#rejudgement.bring(this.#followedBy(release)), signal);
-    const behind = new Set([...this.#watches.values()].filter((watch) => watch.takeDoubt(release)));
-    if (behind.size > 0) await this.reread(release, (_, watch) => behind.has(watch), signal);
+    const doubts = new Map([...this.#watches.values()].map((watch) => [watch, watch.doubtOf(release)]));
+    if (doubts.values().every((doubt) => doubt === undefined)) return;
+    await this.reread(release, (_, watch) => doubts.get(watch) !== undefined, signal);
+    for (const doubt of doubts.values()) doubt?.end();
   }
 
   /**
@@ -170,6 +183,7 @@ export class Observer {
     for (const id of this.#byRelease.get(release) ?? []) this.#drop(id, release);
     this.#byRelease.delete(release);
     this.#readers.delete(release);
+    this.#assessed.delete(release);
     this.#closeUnused(release, new Map());
   }
 
@@ -191,13 +205,13 @@ export class Observer {
     const id = storeKey(release);
     return {
       get: (key) => this.#find(keyString(key), id),
-      isWatched: ({ key, object }) =>
-        (this.#single.get(keyString(key)) ?? this.#watchOf(key, object.apiVersion))?.isLive === true,
+      isWatched: ({ key, object }) => this.#isWatched(key, object.apiVersion),
     };
   }
 
   stop(): void {
     this.#rechecks.clear();
+    this.#polls.stop();
     for (const watch of [...this.#watches.values(), ...this.#single.values()]) watch.stop();
     this.#watches.clear();
     this.#single.clear();
@@ -222,6 +236,10 @@ export class Observer {
 
   #watchOf(key: ObjectKey, apiVersion: string): TypeWatch | undefined {
     return this.#watches.get(this.#watchId(key, apiVersion));
+  }
+
+  #isWatched(key: ObjectKey, apiVersion: string): boolean {
+    return (this.#single.get(keyString(key)) ?? this.#watchOf(key, apiVersion))?.isLive === true;
   }
 
   #watch(resource: ApiResource, { key, release }: Pick<TrackedObject, 'key' | 'release'>): TypeWatch {
@@ -395,7 +413,7 @@ export class Observer {
     const reader = this.#readers.get(release);
     const watch = this.#watchOf(key, apiVersion);
     if (reader === undefined || watch === undefined) return own;
-    const isUrgent = reader.isAssessed || !tracked.differsOnlyInHealth(observed);
+    const isUrgent = this.#assessed.has(release) || !tracked.differsOnlyInHealth(observed);
     const answer = this.#readRights.mayGet(reader, watch.resource, key, isUrgent);
     return answer.then((mayGet) => (mayGet ? own : withoutContent(own)));
   }
@@ -416,6 +434,23 @@ export class Observer {
   #recheckLater(tracked: TrackedObject): void {
     const { recheckAt } = tracked;
     if (recheckAt !== undefined) this.#rechecks.add(idOf(tracked), Math.max(1, recheckAt - this.#now()));
+    this.#polls.plan(idOf(tracked), tracked);
+  }
+
+  #needsPolls(tracked: TrackedObject): boolean {
+    const { key, release, apiVersion } = tracked;
+    if (!this.#assessed.has(release) || this.#watchOf(key, apiVersion) === undefined) return false;
+    if (this.#isWatched(key, apiVersion) || this.#find(keyString(key), release) !== tracked) return false;
+    return hasHealth(key) || this.#ruleFor(tracked) !== undefined;
+  }
+
+  /** A Job that is gone may have ended unseen, and must not run again at each poll. */
+  async #poll(tracked: TrackedObject): Promise<void> {
+    await this.#look(tracked, { mayBeGone: !isJob(tracked.key) }).catch((error: unknown) => {
+      // Without the right to read it, only the answer to an apply tells its health.
+      if (isForbidden(error)) this.#options.onNews('message', tracked);
+      else this.#unknown(tracked, error);
+    });
   }
 
   /** Assesses an object again whose health may have changed without an event. */
@@ -437,8 +472,8 @@ export class Observer {
   }
 
   async #look(tracked: TrackedObject, { mayBeGone }: { mayBeGone: boolean }): Promise<void> {
-    const { applies, key, release, apiVersion } = tracked;
-    const read = await this.#read(key, apiVersion);
+    const { applies, key, release } = tracked;
+    const read = await this.#read(tracked);
     const observed = read && (await this.#shownTo(tracked, read));
     // An apply in the meantime makes this answer stale.
     if (this.#find(keyString(key), release) !== tracked || tracked.applies !== applies) return;
@@ -454,10 +489,12 @@ export class Observer {
   }
 
   /** @returns undefined if the object does not exist */
-  async #read(key: ObjectKey, apiVersion: string): Promise<Observed | undefined> {
+  async #read({ key, release, apiVersion }: TrackedObject): Promise<Observed | undefined> {
     const watch = this.#watchOf(key, apiVersion);
     if (watch === undefined) return undefined;
-    const live = await this.#options.client.get(watch.resource, key).catch(unlessGone);
+    // The ServiceAccount of a Release can have rights that the controller lacks.
+    const { client } = (watch.isLive ? undefined : this.#readers.get(release)) ?? this.#options;
+    const live = await client.get(watch.resource, key).catch(unlessGone);
     return live && (await watch.judge(live));
   }
 

@@ -6,6 +6,7 @@ import type { KubeClient, WatchScope } from '../../kube/client.ts';
 import type { ApiResource } from '../../kube/resource.ts';
 import { unlessAborted } from '../../runtime/time/clock.ts';
 import { ConnectionError, isForbidden } from '../../kube/transport/errors.ts';
+import { SilenceError } from '../../kube/transport/watchdog.ts';
 import { reflectorOf, type ReflectorFault, type Reflector } from '../../kube/watch/reflector.ts';
 import { type Judge, observe, type Observed } from './observed.ts';
 import type { TrackedObject } from './trackedObject.ts';
@@ -119,7 +120,7 @@ export class TypeWatch {
     this.#reflector = reflectorOf(client, resource, {
       scope,
       onFault: (fault) => {
-        if (fault.error instanceof ConnectionError)
+        if (fault.error instanceof ConnectionError || fault.error instanceof SilenceError)
           this.#lost = { at: hooks.now().getTime(), releases: new Set(this.releases) };
         hooks.fault(fault);
       },
@@ -139,10 +140,12 @@ export class TypeWatch {
     return this.#reflector.isFollowing;
   }
 
-  /** Whether changes of the objects of a Release may not have arrived yet. True once for each lost connection. */
-  takeDoubt(release: string): boolean {
+  /** Defined if changes of the objects of a Release may not have arrived yet. Call `end` when they have been read again. */
+  doubtOf(release: string): { end: () => void } | undefined {
     const lost = this.#lost;
-    return lost?.releases.delete(release) === true && this.#hooks.now().getTime() < lost.at + BEHIND_MS;
+    if (lost?.releases.has(release) !== true || this.#hooks.now().getTime() >= lost.at + BEHIND_MS)
+      return undefined;
+    return { end: () => void lost.releases.delete(release) };
   }
 
   /** Waits for the first list. Resolves also if that fails, since the controller may not be allowed to watch the type. */

@@ -15,8 +15,7 @@ import { removeRelease } from './delete.ts';
 import { checkDrift } from './drift.ts';
 import { finish } from './finish.ts';
 import { runJobsAgain } from './applying/renderJobs.ts';
-import { nextAssessmentOf } from './health/health.ts';
-import { earliest, type Found, type Findings, merged, stopped } from './outcome/found.ts';
+import { type Found, type Findings, merged, stopped } from './outcome/found.ts';
 import { inFleet } from './health/inFleet.ts';
 import { isWhollyApplied } from './rendering/listing.ts';
 import { migrate } from './start/migrate.ts';
@@ -98,9 +97,7 @@ async function rollOut(
     const { apply, ...tried } = await STEPS[decided.apply](rolling, decided);
     const ended =
       apply === 'lastHealthy' ? await rollBack(rolling, tried) : requestResultOf(run, apply, tried);
-    done = merged(merged(tried, ended), {
-      requeueAt: earliest(hooks.requeueAt, nextAssessmentOf(run, current)),
-    });
+    done = merged(merged(tried, ended), { requeueAt: hooks.requeueAt });
   } catch (error) {
     done = stopped(error, run.signal);
   }

@@ -22,7 +22,10 @@ export function fleetStandingOf(fleet: Fleet, rollout: FleetRollout | undefined)
 function shortfallOf({ status }: Fleet, version = ''): Standing | undefined {
   if (status?.members === undefined) return undefined;
   const { total, skipped, ready, updated, readyUpdated = updated } = status.members;
-  const [unready, behind] = [total - skipped - ready, total - skipped - readyUpdated];
+  // Members whose health is not assessed never count as ready.
+  const isAssessed = status.reported?.includes('healthy') ?? true;
+  const unready = isAssessed ? total - skipped - ready : 0;
+  const behind = total - skipped - (isAssessed ? readyUpdated : updated);
   const share = (members: number): string => `${members} of ${count(total, 'member')}`;
   if (unready > 0)
     return { state: 'Degraded', summary: `${share(unready)} ${unready === 1 ? 'is' : 'are'} not ready.` };

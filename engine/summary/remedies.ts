@@ -176,7 +176,7 @@ const REMEDIES: Readonly<Record<ReadyReason, Remedy>> = {
     'To create the ServiceAccount `deployer` of this namespace with the usual rights:',
     release.cluster === undefined
       ? `kubectl convoy install --grant edit --team ${release.namespace}`
-      : `kubectl convoy cluster add ${release.cluster} -n ${release.namespace} --target-context CONTEXT --grant edit`,
+      : `kubectl convoy cluster add ${release.cluster} -n ${release.namespace} --target-context CONTEXT`,
     'Roles, quotas, and objects outside of this namespace need more rights, such as `--grant cluster-admin`.',
     ...syncAgain(release, 'Convoy retries at the next change or interval. To retry now:'),
   ],

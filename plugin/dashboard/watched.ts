@@ -30,6 +30,9 @@ const AILING: ReadonlySet<StateName> = new Set(['Failed', 'Degraded', 'RolledBac
 /** Kinds that the page misses if the user may not list them. Whoever may list Fleets may list their parts. */
 const NAMED: ReadonlySet<string> = new Set(['releases', 'fleets']);
 
+/** Kinds from which the page takes states. */
+const STATED: ReadonlySet<string> = new Set([...NAMED, 'fleetrollouts', 'releasesets']);
+
 /** Why the data is old, and since when. */
 export interface Outage {
   message: string;
@@ -210,8 +213,8 @@ export class Watched {
         if (isMissing(error) && !reflector.hasSynced) stop.abort(error);
         this.#lookAtBars();
         if (!isMissing(error)) void this.#lost(error, () => this.#answers());
-        // What was read before would look current. Inventories are also read without their watch.
-        else if (isForbidden(error) && resource !== RESOURCES.ReleaseInventory && reflector.list().length > 0)
+        // What was read before would look current.
+        else if (isForbidden(error) && STATED.has(resource.plural) && reflector.list().length > 0)
           void this.#lost(error, () => this.#mayWatch(resource));
       },
       backoff: BACKOFF,

@@ -1,7 +1,6 @@
 import { keyString, type ObjectKey, storeKey } from '../../../api/object.ts';
 import type { Release } from '../../../api/release.ts';
 import type { Inventory } from '../../../apply/inventory.ts';
-import { hasHealth } from '../../../engine/health/kinds.ts';
 import { objectsOfPlan, type Plan } from '../../../engine/plan/plan.ts';
 import type { RolloutHealth } from '../../../engine/rollout/rollout.ts';
 import { type HealthOf, healthOfRender, type RenderHealth } from '../../../engine/status/renderHealth.ts';
@@ -47,34 +46,14 @@ export function healthReader(
   };
 }
 
-/** Reads the unhealthy objects of the render again. @returns whether one has become healthy without an event saying so yet */
+/** Reads the unhealthy objects of the render again. @returns whether all have become healthy, without an event saying so yet */
 export async function hasRecoveredUnseen(run: ReleaseRun, current: CurrentRender): Promise<boolean> {
   const healthOf = healthReader(run, current);
   const isUnhealthy = ({ key }: { key: ObjectKey }): boolean =>
     (healthOf(key)?.state ?? 'Healthy') !== 'Healthy';
   const unhealthy = objectsOfPlan(current.plan).filter(isUnhealthy);
   await run.services.observer.reread(storeKey(run.release), isUnhealthy, run.signal);
-  return !unhealthy.every(isUnhealthy);
-}
-
-/** How often the health of objects is read that the controller may not watch (ms). */
-const UNWATCHED_MS = { unhealthy: 10_000, healthy: 60_000 };
-
-/** When to assess objects again whose changes no event reports; undefined if there are none. */
-export function nextAssessmentOf(
-  { services, release }: ReleaseRun,
-  { plan }: CurrentRender,
-): number | undefined {
-  if (!isAssessed(release)) return undefined;
-  const observed = services.observer.of(release);
-  const states = objectsOfPlan(plan).flatMap((planned) => {
-    const tracked =
-      hasHealth(planned.key) && !observed.isWatched(planned) ? observed.get(planned.key) : undefined;
-    return tracked?.healthFor(tracked.renderRef ?? '')?.state ?? [];
-  });
-  if (states.length === 0) return undefined;
-  const isHealthy = states.every((state) => state === 'Healthy');
-  return services.now().getTime() + (isHealthy ? UNWATCHED_MS.healthy : UNWATCHED_MS.unhealthy);
+  return unhealthy.length > 0 && !unhealthy.some(isUnhealthy);
 }
 
 /** Records the health of each object in the inventory, and returns the summary. */

@@ -63,8 +63,11 @@ async function decide(
   const decision = decideRollout({ ...situation, target });
   const { rollout } = decision;
   if (rollout === undefined || !isFailing(input.before, rollout)) return decision;
+  // In manual mode, a failed wave has ended the sync, so no later reconcile would decide about it.
+  const isFinal =
+    (input.applyFailure ?? (situation.mode === 'Manual' ? input.waveFailure : undefined)) !== undefined;
   // The recovery wakes the Release, which then decides by it.
-  if (input.applyFailure === undefined && (await hasRecoveredUnseen(run, current)))
+  if (!isFinal && (await hasRecoveredUnseen(run, current)))
     return decideRollout({ ...situation, target, health: undefined, waveFailure: undefined });
   const reasons = await podReasons(run, current);
   return { ...decision, rollout: { ...rollout, message: [rollout.message, ...reasons].join('\n') } };

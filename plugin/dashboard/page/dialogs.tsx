@@ -200,12 +200,13 @@ function diffLine(line: string, index: number) {
 
 /** The On-call page of a reason: what it means, how to fix it, and what happens otherwise. */
 export function ReasonDialog({ page, close }: { page: ReleasePage; close: () => void }) {
-  const { reason, namespace, name } = page.row;
+  const { reason, namespace, name, place } = page.row;
+  const cluster = place?.cluster ?? '';
   if (reason === undefined || !isTrouble(reason)) return null;
   return (
     <Dialog title={reason} close={close}>
       <p>It means: {READY_MEANINGS[reason].meaning}.</p>
-      {remedyFor(reason, { namespace, name }).map((line) =>
+      {remedyFor(reason, { namespace, name, ...(cluster !== '' && { cluster }) }).map((line) =>
         line.startsWith('kubectl ') ? <Command key={line} text={here(line)} /> : <p key={line}>{line}</p>,
       )}
       <p>If you do nothing: {CONSEQUENCES[reason].replaceAll('`', '')}</p>

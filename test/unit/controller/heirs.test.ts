@@ -22,3 +22,27 @@ test.each([
   expect(await Promise.race([settled.then(() => true), turn(false)])).toBe(isSettled);
   end.abort();
 });
+
+test.each([
+  ['apps', false],
+  ['other', true],
+])(
+  'A deletion in apps goes on without a new Release in %s that has another Cluster: %s',
+  async (namespace, isSettled) => {
+    const { spec, status } = releaseOf('own', { revision: 'new' });
+    const own = {
+      metadata: { namespace: 'apps', uid: 'own' },
+      spec: { ...spec, clusterRef: { name: 'prod' } },
+      status,
+    };
+    const other = {
+      metadata: { namespace, uid: 'new', generation: 1 },
+      spec: { ...spec, clusterRef: { name: 'prod-eu' } },
+    };
+    const releases = { addHandler: () => undefined, get: () => own, list: () => [own, other] };
+    const end = new AbortController();
+    const settled = new Heirs(releases as never, () => undefined).settled(own as Release, end.signal);
+    expect(await Promise.race([settled.then(() => true), turn(false)])).toBe(isSettled);
+    end.abort();
+  },
+);

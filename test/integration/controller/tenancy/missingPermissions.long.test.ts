@@ -1,13 +1,13 @@
 import { beforeAll, expect, test } from 'vitest';
 import { API_VERSION } from '../../../../api/group.ts';
 import type { Release } from '../../../../api/release.ts';
-import { useCluster, useNamespace } from '../../../controlplane/fixture.ts';
+import { useAuditedCluster, useNamespace } from '../../../controlplane/fixture.ts';
 import { ControllerProcess } from '../../../support/controllerProcess.ts';
 import { configMapYaml, releasesPath } from '../../../support/releases.ts';
 import { configMapIn, deploymentIn, sourceOf } from '../../../support/wavedObjects.ts';
 import { condition, NAME, Releases } from '../fixture.ts';
 
-const cluster = useCluster();
+const cluster = useAuditedCluster();
 const USER = 'convoy-with-few-rights';
 /** The number of concurrent reconciles. */
 const WORKERS = 8;
@@ -108,6 +108,28 @@ test('Objects that cannot be watched are assessed again, also if no wave waits f
   const inline = sourceOf(deploymentIn({ wave: 0 }, 'store', { delay: '3s' }));
   await releases.create({ source: { inline }, healthAssessment: {} });
   await releases.ready('Applied');
+  expect(await controller.stop()).toBe(0);
+});
+
+test('Assessing an object that cannot be watched applies nothing', async () => {
+  const controller = await start();
+  await grant(`${USER}-services`, [
+    { apiGroups: [''], resources: ['services'], verbs: ['get', 'patch', 'create'] },
+    { apiGroups: [''], resources: ['secrets'], verbs: ['*'] },
+  ]);
+  const spec = { type: 'LoadBalancer', ports: [{ port: 80 }] };
+  const inline = sourceOf({ apiVersion: 'v1', kind: 'Service', metadata: { name: 'no-address' }, spec });
+  await releases.create({ source: { inline }, healthAssessment: {} });
+  await releases.ready('Progressing');
+  const tail = await cluster.audit.tail();
+  const verbs: string[] = [];
+  const requests = async () => {
+    for (const { stage, user, verb, objectRef } of await tail.read())
+      if (stage === 'RequestReceived' && user.username === USER && objectRef?.name === 'no-address')
+        verbs.push(verb);
+    return verbs.slice(-2);
+  };
+  await expect.poll(requests).toEqual(['get', 'get']);
   expect(await controller.stop()).toBe(0);
 });
 

@@ -59,3 +59,9 @@ test.each([
   const waiting = { for: what, since: AT.toISOString(), message: 'it waits' };
   expect(fleetStandingOf(fleet, rollout({ state: 'Running', waiting })).state).toBe(state);
 });
+
+test('Members whose health is not assessed never count as ready, which is no fault', () => {
+  const members = { total: 2, updated: 2, ready: 0, readyUpdated: 0, skipped: 0 };
+  const unassessed = { ...fleet, status: { ...fleet.status, members, reported: [] } };
+  expect(fleetStandingOf(unassessed, rollout({ state: 'Completed' })).state).not.toBe('Degraded');
+});

@@ -62,7 +62,7 @@ it('A Release whose Cluster is unavailable is led to that Cluster', () => {
 
 it('grants missing rights on the cluster of the Release, not on that of the controller', () => {
   const lines = remedyFor('AccessDenied', { ...RELEASE, cluster: 'prod' });
-  expect(lines).toContain('kubectl convoy cluster add prod -n apps --target-context CONTEXT --grant edit');
+  expect(lines).toContain('kubectl convoy cluster add prod -n apps --target-context CONTEXT');
   expect(lines.join()).not.toContain('convoy install');
 });
 
