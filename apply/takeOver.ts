@@ -1,6 +1,12 @@
 import { FIELD_MANAGER } from '../api/group.ts';
 import type { KubeObject } from '../api/object.ts';
-import { LAST_APPLIED, takenOver, withoutShared } from '../engine/drift/takeOver.ts';
+import {
+  isUndoMixedIn,
+  LAST_APPLIED,
+  takenOver,
+  withoutShared,
+  withUndoTaken,
+} from '../engine/drift/takeOver.ts';
 import type { ManagedFields } from '../engine/drift/mark.ts';
 import { withIgnoredSpared } from '../engine/drift/spared.ts';
 import { escapedKey } from '../engine/objects/pointer.ts';
@@ -24,9 +30,39 @@ export async function takeOverFields(
   ignored: readonly string[] | undefined,
   signal: AbortSignal,
 ): Promise<boolean> {
+  const ownersOf = (live: KubeObject): ManagedFields[] | undefined =>
+    takenOver(withIgnoredSpared(live, ignored), FIELD_MANAGER, isFilled);
+  return await take(client, { resource, applied, ownersOf }, signal);
+}
+
+/** The same for what `kubectl rollout undo` has brought back, after an apply that has changed the workload. */
+export async function takeOverUndone(
+  client: KubeClient,
+  { resource, object: applied }: Sent,
+  ignored: readonly string[] | undefined,
+  signal: AbortSignal,
+): Promise<boolean> {
+  if (!isUndoMixedIn(applied)) return false;
+  const ownersOf = (live: KubeObject): ManagedFields[] | undefined =>
+    withUndoTaken(withIgnoredSpared(live, ignored), FIELD_MANAGER);
+  return await take(client, { resource, applied, ownersOf }, signal);
+}
+
+interface Taking {
+  resource: ApiResource;
+  applied: KubeObject;
+  /** The new owners of its fields; undefined if they stay. */
+  ownersOf: (live: KubeObject) => ManagedFields[] | undefined;
+}
+
+async function take(
+  client: KubeClient,
+  { resource, applied, ownersOf }: Taking,
+  signal: AbortSignal,
+): Promise<boolean> {
   return await despiteConflicts(async (isFirst) => {
     const live = isFirst ? applied : await client.get(resource, applied.metadata, { signal });
-    const managedFields = takenOver(withIgnoredSpared(live, ignored), FIELD_MANAGER, isFilled);
+    const managedFields = ownersOf(live);
     if (managedFields === undefined) return !isFirst;
     const patch = takeOverPatch(live, managedFields);
     const options = { fieldManager: FIELD_MANAGER, signal };

@@ -23,7 +23,7 @@ import {
 } from './object.ts';
 import { getsNewImage } from './podImages.ts';
 import { asShared } from './sharedDefinition.ts';
-import { endSharing, takeOverFields } from './takeOver.ts';
+import { endSharing, takeOverFields, takeOverUndone } from './takeOver.ts';
 import { instancesLeft, instancesText } from './takenAlong.ts';
 import { applyOrRepair, proveCreatable } from './repair.ts';
 import {
@@ -232,6 +232,8 @@ async function sendBody(
   if (sent.created || updatePolicy === 'Once' || dryRun || isEnding || sent.notRestored !== undefined)
     return sent;
   if (sent.object.metadata.uid === knownUid) {
+    if (await takeOverUndone(cluster.client, sent, planned.yielded, signal))
+      return { ...sent, ...(await send(cluster, sendable, options)) };
     await endSharing(cluster.client, sent.resource, sent.object, signal);
     return sent;
   }

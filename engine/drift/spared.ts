@@ -2,7 +2,7 @@ import type { KubeObject } from '../../api/object.ts';
 import { keysOf } from '../objects/pointer.ts';
 import { minus, within } from './fieldSet.ts';
 import { type ManagedFields, managedFieldsOf } from './mark.ts';
-import { predecessorOf } from './takeOver.ts';
+import { isOfUndo, predecessorOf } from './takeOver.ts';
 import { type Owners, REPLICAS, withParts } from './yielded.ts';
 
 /**
@@ -21,7 +21,7 @@ export function withIgnoredSpared(live: KubeObject, paths: readonly string[] = [
     const { manager = '', fieldsV1 = {} } = entry;
     const [all, others] = [within(fieldsV1, live), within(fieldsV1, rest)];
     const spared = all && others ? minus(all, others) : all;
-    if (spared === undefined || predecessorOf(entry) === undefined) return [entry];
+    if (spared === undefined || (predecessorOf(entry) === undefined && !isOfUndo(entry))) return [entry];
     const left = minus(fieldsV1, spared);
     const keeper = { ...entry, manager: `left-to-${manager}`, fieldsV1: spared };
     return left === undefined ? [keeper] : [{ ...entry, fieldsV1: left }, keeper];

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { KubeObject } from '../../api/object.ts';
+import { groupOf, type KubeObject } from '../../api/object.ts';
+import { valueAt } from '../objects/pointer.ts';
 import { type FieldSet, minus, union, within, without } from './fieldSet.ts';
 import { type ManagedFields, managedFieldsOf } from './mark.ts';
 import { jsonIn } from '../../api/json.ts';
@@ -90,16 +91,36 @@ export function withEditsTaken(
   live: KubeObject,
   manager: string,
   paths: readonly (readonly string[])[],
+  isEdit = isByHand,
 ): ManagedFields[] | undefined {
   const entries = managedFieldsOf(live);
   const own = entries.find((entry) => isOwn(entry, manager));
   const edits = entries
-    .filter((entry) => isByHand(entry) && entry.apiVersion === own?.apiVersion)
+    .filter((entry) => isEdit(entry) && entry.apiVersion === own?.apiVersion)
     .flatMap(({ fieldsV1 = {} }) => paths.flatMap((path) => partAt(fieldsV1, path) ?? []));
   if (own === undefined || edits.length === 0) return undefined;
   const fieldsV1 = edits.reduce(union, own.fieldsV1 ?? {});
   const managedFields = entries.map((entry) => (entry === own ? { ...own, fieldsV1 } : entry));
   return withoutShared({ ...live, metadata: { ...live.metadata, managedFields } }, manager);
+}
+
+/**
+ * Whether an apply has mixed its template with the one that `kubectl rollout undo` has brought back. One that has changed nothing
+ * does not count, so that no pod restarts just for this.
+ */
+export function isUndoMixedIn(applied: KubeObject): boolean {
+  const isChanged = valueAt(applied, '/status/observedGeneration') !== applied.metadata.generation;
+  return groupOf(applied.apiVersion) === 'apps' && isChanged && managedFieldsOf(applied).some(isOfUndo);
+}
+
+/** Moves the fields of that template to the manager. @returns undefined if there are none */
+export function withUndoTaken(live: KubeObject, manager: string): ManagedFields[] | undefined {
+  return withEditsTaken(live, manager, [['spec', 'template']], isOfUndo);
+}
+
+/** Every other command that edits a template has a name of its own. */
+export function isOfUndo(entry: ManagedFields): boolean {
+  return entry.manager === 'kubectl' && isByHand(entry);
 }
 
 function partAt(set: FieldSet, [field, ...rest]: readonly string[]): FieldSet | undefined {

@@ -119,3 +119,30 @@ test('A field that a user set first and the source set later is removed when it 
   await releases.ready('Applied');
   expect(await releases.dataOf('settings')).toEqual({ log: 'info', own: 'kept' });
 });
+
+test('Correcting `kubectl rollout undo` leaves nothing of the old version, and keeps a restart', async () => {
+  const web = (container: object) => {
+    const { spec, ...rest } = deploymentIn({ wave: 0 }, 'web') as { spec: { template: object } };
+    const template = { ...spec.template, spec: { containers: [container] } };
+    return sourceOf({ ...rest, spec: { ...spec, template } });
+  };
+  const inline = web({ name: 'old', image: 'app:1', command: ['/old'] });
+  await releases.create({ source: { inline }, healthAssessment: {} });
+  await releases.ready('Applied');
+  await releases.inline(web({ name: 'new', image: 'app:2' }));
+  await releases.ready('Applied');
+  const rollout = (verb: string) =>
+    releases.cluster.kubectl('-n', releases.namespace, 'rollout', verb, 'deployment/web');
+  const template = async () =>
+    JSON.stringify((await releases.find('deployments/web', '/apis/apps/v1'))?.['spec']);
+
+  await rollout('undo');
+  await releases.event('Normal', 'DriftCorrected', 'web');
+  expect(await template()).toContain('app:2');
+  expect(await template()).not.toContain('old');
+
+  await rollout('restart');
+  await releases.inline(web({ name: 'new', image: 'app:3' }));
+  await releases.ready('Applied');
+  expect(await template()).toContain('restartedAt');
+});
