@@ -134,7 +134,7 @@ export async function whenServed<T>(
 }
 
 function isOfOldSchema(error: unknown): boolean {
-  return isTypedPatchError(error) && String(error).includes('field not declared in schema');
+  return isTypedPatchError(error) && /field not declared in schema|: expected /.test(String(error));
 }
 
 /** @throws NotServed */

@@ -138,6 +138,6 @@ async function readLive(
   key: ObjectKey,
 ): Promise<KubeObject | undefined> {
   const resource = await discovery.resourceFor(key.group, key.kind);
-  if (resource === undefined) return undefined;
+  if (resource === undefined || (resource.namespaced && key.namespace === '')) return undefined;
   return await client.get(resource, key).catch(unlessGone);
 }

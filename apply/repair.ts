@@ -7,7 +7,15 @@ import { REPAIR_MANAGER, takenOverAhead, withEditsTaken } from '../engine/drift/
 import { sameJson } from '../engine/objects/value.ts';
 import { immutableFields } from '../kube/refusal.ts';
 import type { ApiResource } from '../kube/resource.ts';
-import { ApiError, isAlreadyExists, isInvalid, isTypedPatchError, unless } from '../kube/transport/errors.ts';
+import {
+  ApiError,
+  isAlreadyExists,
+  isInvalid,
+  isRecord,
+  isTypedLiveError,
+  isTypedPatchError,
+  unless,
+} from '../kube/transport/errors.ts';
 import type { TargetCluster } from './cluster.ts';
 import { applyObject, liveOf, type Sendable, type SendOptions, type Sent } from './object.ts';
 import { takeOverPatch } from './takeOver.ts';
@@ -25,7 +33,11 @@ export async function applyOrRepair(
   try {
     return await applyObject(cluster, sendable, options);
   } catch (error) {
-    if (!(error instanceof ApiError) || !(isOfMerge(error) || isOfOldVersion(error))) throw error;
+    if (
+      !(error instanceof ApiError) ||
+      !(isOfMerge(error) || isOfOldVersion(error) || isTypedLiveError(error))
+    )
+      throw error;
     const { resource, live } = await liveOf(cluster, sendable.object, options.signal);
     if (live === undefined || live.metadata.deletionTimestamp !== undefined) throw error;
     for (const repair of repairsOf(live, sendable, error)) {
@@ -132,10 +144,19 @@ function repairOf(live: KubeObject, manifest: KubeObject, error: ApiError): obje
     const value = entries.map((entry) => ({ ...entry, apiVersion }));
     return [{ op: 'replace', path: '/metadata/managedFields', value }];
   }
+  // An update, unlike an apply, accepts a stored value whose type the CRD has changed.
+  if (isTypedLiveError(error)) return replacementOf(live, overlaid(live, manifest) as KubeObject);
   const cleared = withoutObstacles(live, manifest, error.details?.causes ?? []) ?? {};
   return Object.entries(cleared)
     .filter(([field, value]) => !sameJson(value, live[field]))
     .map(([field, value]: [string, unknown]) => ({ op: 'replace', path: `/${field}`, value }));
+}
+
+/** The live value with the fields of the manifest. */
+function overlaid(live: unknown, wanted: unknown): unknown {
+  if (!isRecord(live) || !isRecord(wanted)) return wanted;
+  const fields = Object.entries(wanted).map(([field, value]) => [field, overlaid(live[field], value)]);
+  return { ...live, ...Object.fromEntries(fields) };
 }
 
 /** The API server rejects the new object only because the old one still exists. */

@@ -13,6 +13,8 @@ export async function findLive<T extends KubeObject = KubeObject>(
   at: ObjectName,
   options: GetOptions = {},
 ): Promise<T | undefined> {
+  // Its manifest is for a type with another scope.
+  if (resource.namespaced && (at.namespace ?? '') === '') return undefined;
   try {
     return await client.get<T>(resource, at, options);
   } catch (error) {

@@ -2,7 +2,7 @@ import { hash } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import { LRUCache } from 'lru-cache';
 import { DEFAULTS } from '../../api/limits.ts';
-import { versionOf } from '../../api/object.ts';
+import { groupKindOf, versionOf } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import type { PackedRender } from '../../api/storedRender.ts';
 import type { TargetCluster } from '../../apply/cluster.ts';
@@ -87,7 +87,7 @@ export class Renderer {
     const plain = renderJobOf(release, { source, variables }, await servedScopes(cluster));
     const id = digestOf(release, plain, input);
     const kept = this.#cache.get(id);
-    if (kept !== undefined && isRecorded(kept, release)) {
+    if (kept !== undefined && isRecorded(kept, release) && hasScopes(kept, plain.scopes)) {
       chart.hide(kept.secrets);
       return kept;
     }
@@ -232,6 +232,14 @@ async function servedScopes(cluster: TargetCluster): Promise<RenderJob['scopes']
   return scopesOf((await cluster.discovery.all()).resources);
 }
 
+/** False if a CRD was replaced by one with another scope since it was rendered. */
+function hasScopes({ objects }: PreparedRender, scopes: RenderJob['scopes']): boolean {
+  return objects.every((object) => {
+    const other = (object.metadata.namespace ?? '') === '' ? 'Namespaced' : 'Cluster';
+    return scopes.get(groupKindOf(object)) !== other;
+  });
+}
+
 /** Repeats discovery for the unknown kinds, since they may have been installed in the meantime. */
 async function servesAny(cluster: TargetCluster, unknown: RenderResult['unknown']): Promise<boolean> {
   for (const { key, apiVersion } of unknown) {
@@ -247,7 +255,7 @@ function refuseUnknown(result: Pick<RenderResult, 'unknown'>): void {
   if (problem !== undefined) throw renderFailed(problem, { resume: 'retry' });
 }
 
-/** Cache key of a render: a digest of all its input except the scopes of kinds, which do not change. */
+/** Cache key of a render: a digest of all its input except the scopes of kinds, which hardly ever change. */
 function digestOf(release: Release, job: RenderJob, { source, values, chart }: RendererInput): string {
   const { targetNamespace, mutations, allowEmpty, labels, variables } = job;
   const parts = [

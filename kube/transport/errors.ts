@@ -134,6 +134,11 @@ export function isTypedPatchError(error: unknown): boolean {
   return error instanceof ApiError && TYPED_PATCH_MESSAGES.test(error.serverMessage);
 }
 
+/** Whether a server-side apply failed because the stored object does not fit the schema of its type any more. */
+export function isTypedLiveError(error: unknown): boolean {
+  return error instanceof ApiError && error.serverMessage.includes('failed to create typed live object');
+}
+
 /** 5xx errors that are not retried: not implemented, HTTP version not supported. */
 const PERMANENT_SERVER_ERRORS: ReadonlySet<number> = new Set([501, 505]);
 
@@ -143,7 +148,7 @@ const PERMANENT_SERVER_ERRORS: ReadonlySet<number> = new Set([501, 505]);
  */
 export function isRetryable(error: unknown, options: { conflict?: boolean } = {}): boolean {
   if (error instanceof ConnectionError) return true;
-  if (!(error instanceof ApiError) || isTypedPatchError(error)) return false;
+  if (!(error instanceof ApiError) || isTypedPatchError(error) || isTypedLiveError(error)) return false;
   if (error.status === 409) return error.reason !== 'AlreadyExists' && (options.conflict ?? false);
   if (error.status === 408 || error.status === 429) return true;
   return error.status >= 500 && !PERMANENT_SERVER_ERRORS.has(error.status);

@@ -1,6 +1,7 @@
 import { afterEach, describe, expect, test } from 'vitest';
 import { isTrue } from '../../../controlplane/conditions.ts';
 import { configMapYaml, readyMessage } from '../../../support/releases.ts';
+import { sourceOf } from '../../../support/wavedObjects.ts';
 import { documents, useReleases } from '../fixture.ts';
 import { hook, jobs } from '../hookObjects.ts';
 import { boatCrdYaml, boatYaml } from '../objects.ts';
@@ -163,4 +164,62 @@ test('The objects of a type that is deleted and created again are applied again'
   while ((await api.request('GET', boats)).status === 404);
   await api.waitForNamed(boats, 'first', () => true);
   await releases.ready('Applied');
+});
+
+describe('A CRD that changes under its instance', () => {
+  const group = () => `${releases.namespace}.convoy.kumodo.io`;
+  const crd = (scope: string, type = 'string') => {
+    const spec = { type: 'object', properties: { size: { type }, note: { type: 'string' } } };
+    const openAPIV3Schema = { type: 'object', properties: { spec } };
+    return {
+      ...{ apiVersion: 'apiextensions.k8s.io/v1', kind: 'CustomResourceDefinition' },
+      metadata: { name: `boats.${group()}` },
+      spec: {
+        ...{ group: group(), scope, names: { kind: 'Boat', plural: 'boats' } },
+        versions: [{ ...version('v1', true, true), schema: { openAPIV3Schema } }],
+      },
+    };
+  };
+  const boat = (size: unknown = '1') => ({
+    ...{ apiVersion: `${group()}/v1`, kind: 'Boat' },
+    ...{ metadata: { name: 'titanic' }, spec: { size } },
+  });
+
+  test('may change the type of a field, and the fields of others stay', async () => {
+    const path = `/apis/${group()}/v1/namespaces/${releases.namespace}/boats/titanic`;
+    await releases.create({ source: { inline: sourceOf(crd('Namespaced'), boat()) } });
+    await releases.ready('Applied');
+    await releases.cluster.api.must('PATCH', path, { spec: { note: 'by hand' } });
+    for (const [type, size] of [
+      ['integer', 1],
+      ['string', 'large'],
+    ] as const) {
+      await releases.inline(sourceOf(crd('Namespaced', type), boat(size)));
+      await releases.ready('Applied');
+      expect((await releases.findAt(path))?.['spec']).toEqual({ size, note: 'by hand' });
+    }
+  });
+
+  test('is rejected with the cause if its scope differs', async () => {
+    await releases.create({ source: { inline: sourceOf(crd('Namespaced'), boat()) } });
+    await releases.ready('Applied');
+    await releases.inline(sourceOf(crd('Cluster'), boat()));
+    expect(readyMessage(await releases.ready('DryRunFailed'))).toContain('spec.scope');
+  });
+
+  test('leaves no instance behind if another user has replaced it with another scope', async () => {
+    const { api } = releases.cluster;
+    await createCrd(group());
+    await releases.create({ source: { inline: sourceOf(boat()) } });
+    await releases.ready('Applied');
+    await api.must('DELETE', `${CRDS}/${made}`);
+    await expect.poll(() => releases.findAt(`${CRDS}/${made}`)).toBeUndefined();
+    await api.must('POST', CRDS, crd('Cluster'));
+    const path = `/apis/${group()}/v1/boats/titanic`;
+    await expect.poll(() => releases.findAt(path)).toBeDefined();
+    await releases.ready('Applied');
+
+    await releases.deleteAndWait();
+    expect(await releases.findAt(path)).toBeUndefined();
+  });
 });
