@@ -1,5 +1,6 @@
 import { describe, keyOf, keyString, type KubeObject, type ObjectKey } from '../../api/object.ts';
 import type { TargetCluster } from '../../apply/cluster.ts';
+import { BeingRecreated } from '../../apply/errors.ts';
 import { existence } from '../../engine/plan/existence.ts';
 import { crdResources } from '../../kube/discovery/crdResources.ts';
 import { unlessAborted } from '../../runtime/time/clock.ts';
@@ -123,12 +124,20 @@ export class Prerequisites {
       client: this.#cluster.watcher,
       resource,
       names: () => waiting().map(({ key }) => key.name),
-      seen: (_, object) => {
-        if (object !== undefined) this.observe(object);
+      seen: (name, object) => {
+        if (object === undefined) this.#gone({ group, kind, namespace: '', name });
+        else this.observe(object);
       },
       ...(resourceVersion === undefined ? {} : { resourceVersion }),
       signal: this.#stop.signal,
     });
+  }
+
+  /** It was still being deleted when it was applied. Only another apply brings it back, so waiting is in vain. */
+  #gone(key: ObjectKey): void {
+    const tracked = this.#track(key);
+    tracked.object = undefined;
+    tracked.becomesUsable.reject(new BeingRecreated(`${describe(key)} is gone, and is created again`));
   }
 
   /** Registers the types of a CRD, which saves a discovery request. */
