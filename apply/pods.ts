@@ -1,7 +1,7 @@
 import { describe, keyOf, type KubeObject, type ObjectKey } from '../api/object.ts';
 import { isExplainedBy, type PodGroup, podGroups } from '../engine/pods/podGroups.ts';
 import type { Pod } from '../engine/pods/podStatus.ts';
-import { stuckPods } from '../engine/pods/stuckPods.ts';
+import { type Sparing, stuckPods } from '../engine/pods/stuckPods.ts';
 import { isPodOf, newRevisionOf } from '../engine/pods/workload.ts';
 import type { KubeClient } from '../kube/client.ts';
 import { type LabelSelector, labelSelectorText, workloadOf } from '../kube/find.ts';
@@ -74,9 +74,9 @@ export async function podGroupsOf(
 export async function deleteStuckPods(
   client: KubeClient,
   set: KubeObject,
-  signal?: AbortSignal,
+  { signal, ...sparing }: Sparing & { signal?: AbortSignal } = {},
 ): Promise<string[]> {
-  const stuck = stuckPods(set, (await podsOf(client, keyOf(set)))?.pods ?? []);
+  const stuck = stuckPods(set, (await podsOf(client, keyOf(set)))?.pods ?? [], sparing);
   for (const { metadata } of stuck)
     await client.delete(PODS, metadata, { uid: metadata.uid ?? '', propagationPolicy: 'Background', signal });
   return stuck.map(

@@ -31,7 +31,14 @@ export async function previewRemoval(scope: RemovalScope, now: Date): Promise<Ob
 }
 
 async function preview(
-  { target: cluster, home, release, inventory, signal }: RemovalScope & { signal: AbortSignal },
+  {
+    target: cluster,
+    home,
+    release,
+    inventory,
+    signal,
+    isGoingBack: isRollback = false,
+  }: RemovalScope & { signal: AbortSignal; isGoingBack?: boolean },
   staying: readonly ObjectKey[],
   isPruned: boolean,
 ): Promise<ObjectPreview[]> {
@@ -40,7 +47,7 @@ async function preview(
   const left: ObjectKey[] = [];
   const deletedBefore = new Set<string>();
   const keptUids = new Set(kept.flatMap(({ uid }) => uid ?? []));
-  const deletion = { cluster, home, release, keptUids, left, deletedBefore, signal };
+  const deletion = { cluster, home, release, keptUids, left, deletedBefore, isRollback, signal };
 
   const stages = planDeletion(redundant, staying).flatMap((wave) => wave.stages);
   const previews: ObjectPreview[] = [];

@@ -134,7 +134,7 @@ function raise(orders: Map<string, number>, key: string, order: number): void {
  * inventory alone does not prove that an object belongs to the Release, because users can edit it. Proof requires
  * that Convoy is a field manager of the object, and that either its labels or its UID match.
  * @param home the Namespace that contains the Release
- * @param isRollback nobody has asked for the deletion, so what the failed version has only adopted stays
+ * @param isRollback going back, also by a pin, asks for no deletion, so what a later version has only adopted stays
  * @returns undefined if the object may be deleted
  */
 export function reasonToLeave(

@@ -67,11 +67,10 @@ async function applyAndPrune(run: ReleaseRun, current: CurrentRender, options: A
     done.notRestored = purpose === 'Sync' ? [] : notRestored(run, result.changes);
     const stop = result.stop && (await clearHolders(run, current, result.stop));
     if (!isRollback && result.stoppedAt !== undefined) done.stoppedAt = result.stoppedAt;
+    await replaceStuckPods(run, current, { healthOf, waves });
     if (isRollback && stop?.reason === 'ApplyFailed') await finishAround(run, current, stop, healthOf);
     if (stop !== undefined) return { ...done, stop };
     done.applied = { render: { renderRef, revision }, by: isRollback ? 'Rollback' : 'Sync', plan };
-    const isByFleet = run.services.fleets.membershipOf(run.release)?.isUpdating === true;
-    if (purpose !== 'Sync' || isByFleet) await replaceStuckPods(run, current, healthOf);
     return { ...done, stop: await pruneInTime(run, current, healthOf) };
   } catch (error) {
     return { ...done, ...stopped(error, run.signal) };
@@ -88,7 +87,6 @@ async function finishAround(
   { refused }: Halt,
   healthOf: HealthOf | undefined,
 ): Promise<void> {
-  await replaceStuckPods(run, current, healthOf);
   if (refused.length > 0 && !refused.some(hasPods))
     await prune(run, current, { isRollingOut: areOldPodsRunning(run, current, healthOf) });
 }

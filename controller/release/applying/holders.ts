@@ -30,6 +30,8 @@ export async function clearHolders(run: ReleaseRun, current: CurrentRender, stop
       `${names} has left the source and is pruned first: a new Service needs its port or address`;
     return new Halt(message, { reason: 'Retrying', stage: 'Apply', resume: 'retry' });
   }
-  const message = `${stop.message}\n${names} holds it, and has left the source – delete it, or choose another one`;
+  // After a rollback, a deleted one would come back at once.
+  const advice = orphaned ? 'first apply a version with neither Service' : 'delete it';
+  const message = `${stop.message}\n${names} holds it, and has left the source – ${advice}, or choose another one`;
   return new Halt(message, { reason: 'ApplyFailed', stage: 'Apply', resume: 'retry', cause: stop });
 }

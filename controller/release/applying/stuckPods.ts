@@ -7,17 +7,25 @@ import { ApiError } from '../../../kube/transport/errors.ts';
 import { report } from '../../run/report.ts';
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
 
-/** After going back, deletes the pods that keep a StatefulSet at the abandoned revision (docs/reference/rollout.md, "What a rollback does"). */
+/** How long after its wave began a new version replaces pods. Later, such as after an upgrade of Convoy, nobody would expect it (ms). */
+const FIX_WITHIN_MS = 600_000;
+
+type Waves = readonly { startedAt?: string }[];
+
+/** Deletes the pods that keep a StatefulSet at an abandoned revision (docs/reference/rollout.md, "What a rollback does"). */
 export async function replaceStuckPods(
   run: ReleaseRun,
-  { plan }: CurrentRender,
-  healthOf: HealthOf | undefined,
+  current: CurrentRender,
+  { healthOf, waves }: { healthOf: HealthOf | undefined; waves: Waves },
 ): Promise<void> {
   const { services, release } = run;
-  if (healthOf === undefined) return;
-  for (const { key } of objectsOfPlan(plan)) {
-    if (key.group !== 'apps' || key.kind !== 'StatefulSet' || healthOf(key)?.state === 'Healthy') continue;
-    await replacePodsOf(run, key).catch((error: unknown) => {
+  const isAsked = current.purpose !== 'Sync' || services.fleets.membershipOf(release)?.isUpdating === true;
+  if (healthOf === undefined || !(isAsked || isFix(run, current, waves))) return;
+  for (const { key } of objectsOfPlan(current.plan)) {
+    if (key.group !== 'apps' || key.kind !== 'StatefulSet') continue;
+    // One that is not applied yet has no health.
+    if ((healthOf(key)?.state ?? 'Healthy') === 'Healthy') continue;
+    await replacePodsOf(run, key, isAsked).catch((error: unknown) => {
       if (!(error instanceof ApiError)) throw error;
       const message = notReplacedText(key, error);
       report(services, release, { type: 'Warning', reason: 'PodNotReplaced', action: 'RollOut', message });
@@ -25,11 +33,26 @@ export async function replaceStuckPods(
   }
 }
 
-async function replacePodsOf({ services, release, signal }: ReleaseRun, key: ObjectKey): Promise<void> {
+/** Whether a new version has just begun, after one that was not healthy. */
+function isFix({ services, release }: ReleaseRun, { rendered }: CurrentRender, waves: Waves): boolean {
+  const since = services.now().getTime() - FIX_WITHIN_MS;
+  return (
+    (release.status?.unfinished ?? []).some(({ renderRef }) => renderRef !== rendered.renderRef) &&
+    waves.some(({ startedAt = '' }) => Date.parse(startedAt) > since)
+  );
+}
+
+async function replacePodsOf(
+  { services, release, signal }: ReleaseRun,
+  key: ObjectKey,
+  isAsked: boolean,
+): Promise<void> {
   const { client, discovery } = services.target;
   const resource = await discovery.resourceFor(key.group, key.kind);
   const set = resource && (await findLive(client, resource, key, { signal }));
   if (set === undefined) return;
-  for (const message of await deleteStuckPods(client, set, signal))
+  // The current revision of a set that came after the last healthy version has never worked.
+  const hasWorked = (set.metadata.creationTimestamp ?? '') <= (release.status?.lastHealthy?.at ?? '');
+  for (const message of await deleteStuckPods(client, set, { sparesCurrent: hasWorked && !isAsked, signal }))
     report(services, release, { type: 'Normal', reason: 'PodReplaced', action: 'RollOut', message });
 }

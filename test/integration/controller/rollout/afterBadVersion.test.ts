@@ -1,0 +1,59 @@
+// What a version that was never healthy leaves behind must not harm the next one.
+import { expect, test } from 'vitest';
+import { timestamp } from '../../../../engine/status/conditions.ts';
+import { claimOf, configMapIn, deploymentIn, type Fate, sourceOf } from '../../../support/wavedObjects.ts';
+import { useReleases } from '../fixture.ts';
+
+const releases = useReleases();
+
+function database(fate: Fate = {}): object {
+  const { spec } = deploymentIn({ wave: 0 }, 'db', fate) as { spec: object };
+  return { apiVersion: 'apps/v1', kind: 'StatefulSet', metadata: { name: 'db' }, spec };
+}
+
+const gated = (fate?: Fate) =>
+  sourceOf(database(fate), configMapIn({ wave: 1, strategy: 'waitForHealthy' }, 'front'));
+const BROKEN = { fail: 'image-pull' } as const;
+
+async function untilBroken(): Promise<void> {
+  await releases.ready('WaitingForWaveHealth');
+  await expect.poll(async () => JSON.stringify(await releases.find('pods/db-0'))).toContain('image-pull');
+}
+
+test('A fix replaces the pod of a StatefulSet whose first version never ran', async () => {
+  await releases.create({ source: { inline: gated(BROKEN) }, healthAssessment: {} });
+  await untilBroken();
+  await releases.inline(gated());
+  await releases.ready('Applied');
+  await releases.event('Normal', 'PodReplaced', 'db-0');
+});
+
+test.each([
+  ['fix', { spec: { source: { inline: gated({ delay: '1ms' }) } } }, 'Applied'],
+  ['pin', { spec: { pin: { history: 1 } } }, 'Pinned'],
+])('A %s replaces the pod of a bad version, also before a gate', async (_, patch, reason) => {
+  await releases.create({ source: { inline: gated() }, healthAssessment: {} });
+  await releases.ready('Applied');
+  await releases.inline(gated(BROKEN));
+  await untilBroken();
+  await releases.patch(patch);
+  await releases.ready(reason);
+  expect(JSON.stringify(await releases.find('pods/db-0'))).not.toContain('image-pull');
+});
+
+test('Going back by hand leaves a claim that a later version has only adopted', async () => {
+  const claims = `/api/v1/namespaces/${releases.namespace}/persistentvolumeclaims`;
+  const { metadata } = await releases.cluster.api.must('POST', claims, claimOf('by-hand'));
+  const web = configMapIn({ wave: 0 }, 'web');
+  await releases.create({ source: { inline: sourceOf(web) }, syncPolicy: { prune: { orphaned: true } } });
+  await releases.ready('Applied');
+  await expect.poll(() => timestamp(new Date())).not.toBe(metadata.creationTimestamp);
+  await releases.inline(sourceOf(web, claimOf('by-hand')));
+  await releases.ready('Applied');
+
+  await releases.patch({ spec: { pin: { history: 1 } } });
+
+  await releases.ready('Pinned');
+  expect((await releases.findAt(`${claims}/by-hand`))?.metadata.uid).toBe(metadata.uid);
+  await releases.event('Warning', 'LeftBehind', 'by-hand');
+});
