@@ -78,6 +78,10 @@ const says = (pattern: RegExp) => (error: ApiError) => pattern.test(error.server
 
 /** First match wins. */
 const REMEDIES: readonly Advice[] = [
+  {
+    applies: says(/failed to create typed live object/),
+    advice: 'its stored value does not fit the CRD any more: correct or remove it with kubectl edit',
+  },
   { applies: says(/duplicate entries for key/), advice: 'remove one of them' },
   {
     applies: (error) =>

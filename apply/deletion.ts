@@ -6,6 +6,7 @@ import type { Release } from '../api/release.ts';
 import {
   deletionRankOf,
   type HomeNamespace,
+  mayHoldData,
   namespacesInUse,
   reasonToLeave,
 } from '../engine/plan/deletion.ts';
@@ -34,7 +35,8 @@ export interface DeletionScope {
   awaited?: ReadonlyMap<string, string>;
   /** UIDs of objects that are deleted earlier: a preview still finds them. */
   deletedBefore?: ReadonlySet<string>;
-  isRollback?: boolean;
+  /** How an earlier version is applied again. Objects that a later one has adopted stay: after a pin, those that may hold data. */
+  goingBack?: 'Rollback' | 'Pin' | undefined;
   signal: AbortSignal;
 }
 
@@ -71,7 +73,7 @@ export async function decideDeletions(
 }
 
 async function decide(
-  { release, keptUids, left, awaited, isRollback }: DeletionScope,
+  { release, keptUids, left, awaited, goingBack }: DeletionScope,
   home: HomeNamespace,
   objects: LiveObjects,
   entry: InventoryEntry,
@@ -86,7 +88,8 @@ async function decide(
   if (found === undefined) return { entry, action: 'gone' };
   const { live, resource } = found;
   if (keptUids.has(live.metadata.uid ?? '')) return { entry, action: 'moved' };
-  const why = reasonToLeave(live, release, entry, home, isRollback);
+  const sparesAdopted = goingBack === 'Rollback' || (goingBack === 'Pin' && mayHoldData(entryKey(entry)));
+  const why = reasonToLeave(live, release, entry, home, sparesAdopted);
   if (why !== undefined) return { entry, action: 'leave', why };
   const heir = awaited?.get(live.metadata.uid ?? '');
   if (heir !== undefined) return { entry, action: 'leave', why: `it is handed over to the Release ${heir}` };

@@ -51,11 +51,11 @@ export class LiveObjects {
     const resource = await this.#cluster.discovery.resourceFor(entry.group, entry.kind);
     if (resource === undefined) return 'no type';
     const { namespace, name } = entryKey(entry);
-    // The type had another scope before, or a user has edited the entry: such an object cannot exist.
-    if (resource.namespaced !== (namespace !== '')) return undefined;
     const found = findLive(this.#cluster.client, resource, { namespace, name }, { signal: this.#signal });
     const live = await found.catch(unless((error) => error instanceof NameError));
-    return live && { resource, live };
+    // The type had another scope when it was rendered, or a user has edited the entry: then the name alone may mean another object.
+    const isOther = !resource.namespaced && namespace !== '' && live?.metadata.uid !== entry.uid;
+    return live === undefined || isOther ? undefined : { resource, live };
   }
 
   /** Asks discovery again, once for each group, however many entries have a type that is gone. */

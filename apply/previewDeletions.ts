@@ -37,7 +37,7 @@ async function preview(
     release,
     inventory,
     signal,
-    isGoingBack: isRollback = false,
+    isGoingBack = false,
   }: RemovalScope & { signal: AbortSignal; isGoingBack?: boolean },
   staying: readonly ObjectKey[],
   isPruned: boolean,
@@ -47,7 +47,8 @@ async function preview(
   const left: ObjectKey[] = [];
   const deletedBefore = new Set<string>();
   const keptUids = new Set(kept.flatMap(({ uid }) => uid ?? []));
-  const deletion = { cluster, home, release, keptUids, left, deletedBefore, isRollback, signal };
+  const goingBack = isGoingBack ? ('Pin' as const) : undefined;
+  const deletion = { cluster, home, release, keptUids, left, deletedBefore, goingBack, signal };
 
   const stages = planDeletion(redundant, staying).flatMap((wave) => wave.stages);
   const previews: ObjectPreview[] = [];

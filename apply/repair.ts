@@ -4,6 +4,7 @@ import { withIgnoredSpared } from '../engine/drift/spared.ts';
 import { surroundingsOf, withoutObstacles } from '../engine/drift/inTheWay.ts';
 import { type ManagedFields, managedFieldsOf } from '../engine/drift/mark.ts';
 import { REPAIR_MANAGER, takenOverAhead, withEditsTaken } from '../engine/drift/takeOver.ts';
+import { escapedKey } from '../engine/objects/pointer.ts';
 import { sameJson } from '../engine/objects/value.ts';
 import { immutableFields } from '../kube/refusal.ts';
 import type { ApiResource } from '../kube/resource.ts';
@@ -145,18 +146,32 @@ function repairOf(live: KubeObject, manifest: KubeObject, error: ApiError): obje
     return [{ op: 'replace', path: '/metadata/managedFields', value }];
   }
   // An update, unlike an apply, accepts a stored value whose type the CRD has changed.
-  if (isTypedLiveError(error)) return replacementOf(live, overlaid(live, manifest) as KubeObject);
+  if (isTypedLiveError(error)) return retyped(live, manifest);
   const cleared = withoutObstacles(live, manifest, error.details?.causes ?? []) ?? {};
   return Object.entries(cleared)
     .filter(([field, value]) => !sameJson(value, live[field]))
     .map(([field, value]: [string, unknown]) => ({ op: 'replace', path: `/${field}`, value }));
 }
 
-/** The live value with the fields of the manifest. */
-function overlaid(live: unknown, wanted: unknown): unknown {
-  if (!isRecord(live) || !isRecord(wanted)) return wanted;
-  const fields = Object.entries(wanted).map(([field, value]) => [field, overlaid(live[field], value)]);
-  return { ...live, ...Object.fromEntries(fields) };
+/** A JSON patch that replaces only the values whose type differs in the manifest, so that the data of others stays. */
+function retyped(live: unknown, wanted: unknown, path = ''): object[] {
+  if (live == null || wanted == null) return [];
+  if (isRecord(live) && isRecord(wanted))
+    return Object.entries(wanted).flatMap(([field, value]) =>
+      retyped(live[field], value, `${path}/${escapedKey(field)}`),
+    );
+  if (Array.isArray(live) && Array.isArray(wanted))
+    return live.flatMap((item: unknown, index) =>
+      retyped(item, counterpartOf(item, wanted) ?? wanted[index], `${path}/${index}`),
+    );
+  return typeof live === typeof wanted && typeof live !== 'object'
+    ? []
+    : [{ op: 'replace', path, value: wanted }];
+}
+
+function counterpartOf(item: unknown, list: readonly unknown[]): unknown {
+  const nameOf = (one: unknown): unknown => (isRecord(one) ? one['name'] : undefined);
+  return nameOf(item) === undefined ? undefined : (list.find((one) => nameOf(one) === nameOf(item)) ?? {});
 }
 
 /** The API server rejects the new object only because the old one still exists. */

@@ -1,12 +1,6 @@
 import { FIELD_MANAGER } from '../api/group.ts';
 import type { KubeObject } from '../api/object.ts';
-import {
-  isUndoMixedIn,
-  LAST_APPLIED,
-  takenOver,
-  withoutShared,
-  withUndoTaken,
-} from '../engine/drift/takeOver.ts';
+import { LAST_APPLIED, takenOver, withoutShared, withUndoTaken } from '../engine/drift/takeOver.ts';
 import type { ManagedFields } from '../engine/drift/mark.ts';
 import { withIgnoredSpared } from '../engine/drift/spared.ts';
 import { escapedKey } from '../engine/objects/pointer.ts';
@@ -35,14 +29,13 @@ export async function takeOverFields(
   return await take(client, { resource, applied, ownersOf }, signal);
 }
 
-/** The same for what `kubectl rollout undo` has brought back, after an apply that has changed the workload. */
+/** The same for what `kubectl rollout undo` has brought back, after an apply that has corrected the template. */
 export async function takeOverUndone(
   client: KubeClient,
   { resource, object: applied }: Sent,
   ignored: readonly string[] | undefined,
   signal: AbortSignal,
 ): Promise<boolean> {
-  if (!isUndoMixedIn(applied)) return false;
   const ownersOf = (live: KubeObject): ManagedFields[] | undefined =>
     withUndoTaken(withIgnoredSpared(live, ignored), FIELD_MANAGER);
   return await take(client, { resource, applied, ownersOf }, signal);

@@ -34,7 +34,7 @@ import {
   applyInPlaceOf,
 } from './yielded.ts';
 import { type Selector, selects } from '../engine/mutations/target.ts';
-import { textAt } from '../engine/objects/pointer.ts';
+import { textAt, valueAt } from '../engine/objects/pointer.ts';
 
 /**
  * `update-policy: Once`: creates an object, or leaves it as it is if it exists. An apply would change an object that another client
@@ -172,6 +172,8 @@ interface PolicyOptions extends YieldOptions {
   isGoingBack?: boolean;
   /** The object was being deleted when it was last seen. If it still is, it is not written to. */
   wasEnding?: boolean;
+  /** The apply corrects drift that `kubectl rollout undo` may have caused. */
+  isEditedByKubectl?: boolean;
 }
 
 type Send = (cluster: TargetCluster, sendable: Sendable, options: SendOptions) => Promise<Sent>;
@@ -218,6 +220,8 @@ async function sendBody(
     whole,
     ignored: planned.yielded,
   };
+  const template =
+    options.isEditedByKubectl === true ? await templateOf(cluster, sendable, signal) : undefined;
   const headless = isGoingBack ? await stillHeadless(cluster, sendable, signal) : undefined;
   const send = POLICIES[updatePolicy === 'Apply' && wasRecreated(headless) ? 'Recreate' : updatePolicy];
   const { isFilled = false } = sendable;
@@ -232,7 +236,8 @@ async function sendBody(
   if (sent.created || updatePolicy === 'Once' || dryRun || isEnding || sent.notRestored !== undefined)
     return sent;
   if (sent.object.metadata.uid === knownUid) {
-    if (await takeOverUndone(cluster.client, sent, planned.yielded, signal))
+    const isUndone = template !== undefined && !sameJson(template, valueAt(sent.object, TEMPLATE));
+    if (isUndone && (await takeOverUndone(cluster.client, sent, planned.yielded, signal)))
       return { ...sent, ...(await send(cluster, sendable, options)) };
     await endSharing(cluster.client, sent.resource, sent.object, signal);
     return sent;
@@ -244,6 +249,19 @@ async function sendBody(
     : sendable;
   const isDone = !isHandedOver && sameJson(own.object, sendable.object);
   return isDone ? sent : { ...sent, ...(await send(cluster, own, options)) };
+}
+
+const TEMPLATE = '/spec/template';
+
+/** The pod template of the live workload. */
+async function templateOf(
+  cluster: TargetCluster,
+  { object }: Sendable,
+  signal: AbortSignal,
+): Promise<unknown> {
+  if (object.apiVersion !== 'apps/v1') return undefined;
+  const { live } = (await liveOf(cluster, object, signal).catch(unless(isForbidden))) ?? {};
+  return valueAt(live, TEMPLATE);
 }
 
 /** Changes that Kubernetes cannot undo, and with which the earlier version runs all the same. */

@@ -1,6 +1,6 @@
 import type { KubeObject, ObjectKey } from '../api/object.ts';
 import type { GetOptions, KubeClient, ObjectName } from './client.ts';
-import { type ApiResource, builtIn } from './resource.ts';
+import { type ApiResource, builtIn, NamespaceMissing } from './resource.ts';
 import { isNotFound, isUnserved } from './transport/errors.ts';
 
 /**
@@ -13,12 +13,10 @@ export async function findLive<T extends KubeObject = KubeObject>(
   at: ObjectName,
   options: GetOptions = {},
 ): Promise<T | undefined> {
-  // Its manifest is for a type with another scope.
-  if (resource.namespaced && (at.namespace ?? '') === '') return undefined;
   try {
     return await client.get<T>(resource, at, options);
   } catch (error) {
-    if (isNotFound(error) && !isUnserved(error)) return undefined;
+    if ((isNotFound(error) && !isUnserved(error)) || error instanceof NamespaceMissing) return undefined;
     throw error;
   }
 }

@@ -55,7 +55,7 @@ export function resourcePath(
   const base =
     resource.group === '' ? `/api/${resource.version}` : `/apis/${resource.group}/${resource.version}`;
   if (resource.namespaced && name !== undefined && (namespace === undefined || namespace === '')) {
-    throw new TypeError(`${resource.kind} ${name}: the namespace is missing`);
+    throw new NamespaceMissing(`${resource.kind} ${name}: the namespace is missing`);
   }
   const scope =
     resource.namespaced && namespace !== undefined && namespace !== ''
@@ -64,6 +64,9 @@ export function resourcePath(
   const object = name === undefined ? '' : `/${segment(name)}`;
   return `${base}${scope}/${resource.plural}${object}${subresource === undefined ? '' : `/${segment(subresource)}`}`;
 }
+
+/** No such object can exist. Its manifest may be for a type with another scope. */
+export class NamespaceMissing extends TypeError {}
 
 /** A name that is invalid in a URL. Callers that accept names from users report it as invalid input. */
 export class NameError extends TypeError {

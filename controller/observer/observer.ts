@@ -444,9 +444,8 @@ export class Observer {
     return hasHealth(key) || this.#ruleFor(tracked) !== undefined;
   }
 
-  /** A Job that is gone may have ended unseen, and must not run again at each poll. */
   async #poll(tracked: TrackedObject): Promise<void> {
-    await this.#look(tracked, { mayBeGone: !isJob(tracked.key) }).catch((error: unknown) => {
+    await this.#look(tracked, { mayBeGone: true }).catch((error: unknown) => {
       // Without the right to read it, only the answer to an apply tells its health.
       if (isForbidden(error)) this.#options.onNews('message', tracked);
       else this.#unknown(tracked, error);

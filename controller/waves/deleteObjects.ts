@@ -4,7 +4,7 @@ import type { InventoryEntry } from '../../api/inventory.ts';
 import { describe, keyString, type ObjectKey, storeKey } from '../../api/object.ts';
 import { type ApplyError, applyErrorLines, applyErrorOf } from '../../apply/applyError.ts';
 import { CONCURRENCY } from '../../apply/cluster.ts';
-import { decideDeletions, type DeletionDecision } from '../../apply/deletion.ts';
+import { decideDeletions, type DeletionDecision, type DeletionScope } from '../../apply/deletion.ts';
 import { awaitChange, awaitGone, blockers } from '../../apply/gone.ts';
 import { entryKey, type Inventory } from '../../apply/inventory.ts';
 import type { Deletable } from '../../apply/liveObjects.ts';
@@ -36,7 +36,7 @@ export interface DeletionOptions {
   entries: readonly InventoryEntry[];
   /** How long to wait in each stage until its objects are deleted, before the reconcile ends (ms). */
   waitMs: number;
-  isRollback?: boolean;
+  goingBack?: DeletionScope['goingBack'];
 }
 
 /** What blocks a deletion. */
@@ -161,7 +161,7 @@ class Deletion {
         keptUids: new Set(this.#kept.flatMap(({ uid }) => uid ?? [])),
         left: this.#left,
         awaited: services.heirs.awaitedFrom(release),
-        isRollback: this.#options.isRollback === true,
+        goingBack: this.#options.goingBack,
         signal,
       },
       entries,

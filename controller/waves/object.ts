@@ -118,6 +118,7 @@ export class ObjectApplier {
     // A field that is left to others is not reverted.
     const reverted =
       isApplied && (planned.yielded ?? planned.allowed) === undefined ? tracked.drift : undefined;
+    const isEditedByKubectl = tracked?.drift !== undefined && tracked.editor === 'kubectl';
     tracked?.beginApply();
     try {
       const knownUid = inventory.get(key)?.uid;
@@ -128,6 +129,7 @@ export class ObjectApplier {
         isChange: knownUid !== undefined && this.#run.stored.release.status?.attempt !== undefined,
         isGoingBack: this.#current.purpose !== 'Sync',
         wasEnding: tracked?.isEnding === true,
+        isEditedByKubectl,
         signal,
       };
       const { object, resource, created, notRestored, notice, isLeft, isFilled } =

@@ -1,7 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
-import { groupOf, type KubeObject } from '../../api/object.ts';
-import { valueAt } from '../objects/pointer.ts';
-import { type FieldSet, minus, union, within, without } from './fieldSet.ts';
+import type { KubeObject } from '../../api/object.ts';
+import { type FieldSet, isLeaf, minus, union, within, without } from './fieldSet.ts';
 import { type ManagedFields, managedFieldsOf } from './mark.ts';
 import { jsonIn } from '../../api/json.ts';
 
@@ -91,13 +90,13 @@ export function withEditsTaken(
   live: KubeObject,
   manager: string,
   paths: readonly (readonly string[])[],
-  isEdit = isByHand,
+  editsOf = (entry: ManagedFields): FieldSet | undefined => (isByHand(entry) ? entry.fieldsV1 : undefined),
 ): ManagedFields[] | undefined {
   const entries = managedFieldsOf(live);
   const own = entries.find((entry) => isOwn(entry, manager));
   const edits = entries
-    .filter((entry) => isEdit(entry) && entry.apiVersion === own?.apiVersion)
-    .flatMap(({ fieldsV1 = {} }) => paths.flatMap((path) => partAt(fieldsV1, path) ?? []));
+    .filter((entry) => entry.apiVersion === own?.apiVersion)
+    .flatMap((entry) => paths.flatMap((path) => partAt(editsOf(entry) ?? {}, path) ?? []));
   if (own === undefined || edits.length === 0) return undefined;
   const fieldsV1 = edits.reduce(union, own.fieldsV1 ?? {});
   const managedFields = entries.map((entry) => (entry === own ? { ...own, fieldsV1 } : entry));
@@ -105,17 +104,30 @@ export function withEditsTaken(
 }
 
 /**
- * Whether an apply has mixed its template with the one that `kubectl rollout undo` has brought back. One that has changed nothing
- * does not count, so that no pod restarts just for this.
+ * Moves the fields of a template that `kubectl rollout undo` has brought back to the manager, whose own would be mixed with them.
+ * Items that others have added, such as a sidecar, stay whole. @returns undefined if there are none
  */
-export function isUndoMixedIn(applied: KubeObject): boolean {
-  const isChanged = valueAt(applied, '/status/observedGeneration') !== applied.metadata.generation;
-  return groupOf(applied.apiVersion) === 'apps' && isChanged && managedFieldsOf(applied).some(isOfUndo);
+export function withUndoTaken(live: KubeObject, manager: string): ManagedFields[] | undefined {
+  const entries = managedFieldsOf(live);
+  const fieldsOf = (some: ManagedFields[]): FieldSet =>
+    some.reduce<FieldSet>((sum, { fieldsV1 = {} }) => union(sum, fieldsV1), {});
+  const own = fieldsOf(entries.filter((entry) => isOwn(entry, manager)));
+  const others = fieldsOf(entries.filter((entry) => !isOwn(entry, manager) && !isOfUndo(entry)));
+  return withEditsTaken(live, manager, [['spec', 'template']], (entry) =>
+    isOfUndo(entry) ? withoutItemsOf(others, entry.fieldsV1 ?? {}, own) : undefined,
+  );
 }
 
-/** Moves the fields of that template to the manager. @returns undefined if there are none */
-export function withUndoTaken(live: KubeObject, manager: string): ManagedFields[] | undefined {
-  return withEditsTaken(live, manager, [['spec', 'template']], isOfUndo);
+/** Removes the list items that only `others` have, and not `own`. */
+function withoutItemsOf(others: FieldSet, set: FieldSet, own: FieldSet): FieldSet | undefined {
+  const rest = Object.entries(set).flatMap(([element, below]) => {
+    const theirs = others[element];
+    if (theirs !== undefined && element.startsWith('k:') && own[element] === undefined) return [];
+    const left =
+      theirs === undefined || isLeaf(below) ? below : withoutItemsOf(theirs, below, own[element] ?? {});
+    return left === undefined ? [] : [[element, left] as const];
+  });
+  return rest.length === 0 ? undefined : Object.fromEntries(rest);
 }
 
 /** Every other command that edits a template has a name of its own. */

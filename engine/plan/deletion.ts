@@ -134,7 +134,7 @@ function raise(orders: Map<string, number>, key: string, order: number): void {
  * inventory alone does not prove that an object belongs to the Release, because users can edit it. Proof requires
  * that Convoy is a field manager of the object, and that either its labels or its UID match.
  * @param home the Namespace that contains the Release
- * @param isRollback going back, also by a pin, asks for no deletion, so what a later version has only adopted stays
+ * @param sparesAdopted nobody has asked for the deletion, so what an abandoned version has only adopted stays
  * @returns undefined if the object may be deleted
  */
 export function reasonToLeave(
@@ -142,12 +142,12 @@ export function reasonToLeave(
   release: Release,
   { uid = '', existedBefore = false, kept = false }: Pick<InventoryEntry, 'uid' | 'existedBefore' | 'kept'>,
   home: HomeNamespace,
-  isRollback = false,
+  sparesAdopted = false,
 ): string | undefined {
   if (live.metadata.uid === release.metadata.uid) return 'it is this Release itself';
   const ofNamespace = isNamespace(keyOf(live)) ? reasonToLeaveNamespace(live, home) : undefined;
   if (ofNamespace !== undefined) return ofNamespace;
-  if (existedBefore && (isRollback || isNamespace(keyOf(live))))
+  if (existedBefore && (sparesAdopted || isNamespace(keyOf(live))))
     return 'it existed before this Release applied it';
   if (isOwnedByAnother(live, release)) return 'its labels name another Release';
   const isKnown = live.metadata.uid === uid;

@@ -39,7 +39,7 @@ export async function prune(
     inventory,
     entries,
     waitMs: WAIT_MS,
-    isRollback: purpose !== 'Sync',
+    goingBack: purpose === 'Sync' ? undefined : purpose,
   });
   if (obstacle === undefined) return undefined;
   return new Halt(obstacle.message, { reason: 'PruneFailed', stage: 'Prune', resume: obstacle.resume });

@@ -20,8 +20,8 @@ export function markEndedJobs(run: ReleaseRun, current: CurrentRender, jobs: rea
     const { key } = planned;
     const { exists = false, ended } = observer.get(key) ?? {};
     const wasSent = observer.get(key)?.wasSent(bodyOf(current, planned)) === true;
-    // Without a watch, it is not known whether the Job still exists.
-    if (!observer.isWatched(planned)) continue;
+    // Without a watch, only a read after its apply tells that the Job is gone.
+    if (!observer.isWatched(planned) && (exists || !wasSent)) continue;
     const recorded = recordsOf(jobs, rendered, planned)[0]?.result;
     // The Job of a later render may be in its place.
     const isGoingBack = current.purpose !== 'Sync' && !wasSent && planned.purgeOrder === undefined;

@@ -1,5 +1,7 @@
-import type { ObjectKey } from '../../../api/object.ts';
+import type { KubeObject, ObjectKey } from '../../../api/object.ts';
+import type { Release } from '../../../api/release.ts';
 import { deleteStuckPods, notReplacedText } from '../../../apply/pods.ts';
+import { valueAt } from '../../../engine/objects/pointer.ts';
 import { objectsOfPlan } from '../../../engine/plan/plan.ts';
 import type { HealthOf } from '../../../engine/status/renderHealth.ts';
 import { findLive } from '../../../kube/find.ts';
@@ -51,8 +53,14 @@ async function replacePodsOf(
   const resource = await discovery.resourceFor(key.group, key.kind);
   const set = resource && (await findLive(client, resource, key, { signal }));
   if (set === undefined) return;
-  // The current revision of a set that came after the last healthy version has never worked.
-  const hasWorked = (set.metadata.creationTimestamp ?? '') <= (release.status?.lastHealthy?.at ?? '');
-  for (const message of await deleteStuckPods(client, set, { sparesCurrent: hasWorked && !isAsked, signal }))
+  const sparesCurrent = !isAsked && mayHaveWorked(set, release);
+  for (const message of await deleteStuckPods(client, set, { sparesCurrent, signal }))
     report(services, release, { type: 'Normal', reason: 'PodReplaced', action: 'RollOut', message });
+}
+
+/** False for a set that has no ready pod, and that the Release has created after its last healthy version. */
+function mayHaveWorked(set: KubeObject, { metadata, status }: Release): boolean {
+  const { creationTimestamp: created = '' } = set.metadata;
+  const isOlder = created < (metadata.creationTimestamp ?? '') || created <= (status?.lastHealthy?.at ?? '');
+  return isOlder || (valueAt(set, '/status/readyReplicas') ?? 0) !== 0;
 }

@@ -168,8 +168,12 @@ test('The objects of a type that is deleted and created again are applied again'
 
 describe('A CRD that changes under its instance', () => {
   const group = () => `${releases.namespace}.convoy.kumodo.io`;
+  const crew = {
+    ...{ type: 'array', 'x-kubernetes-list-type': 'map', 'x-kubernetes-list-map-keys': ['name'] },
+    items: { type: 'object', required: ['name'], properties: { name: { type: 'string' } } },
+  };
   const crd = (scope: string, type = 'string') => {
-    const spec = { type: 'object', properties: { size: { type }, note: { type: 'string' } } };
+    const spec = { type: 'object', properties: { size: { type }, crew } };
     const openAPIV3Schema = { type: 'object', properties: { spec } };
     return {
       ...{ apiVersion: 'apiextensions.k8s.io/v1', kind: 'CustomResourceDefinition' },
@@ -182,21 +186,22 @@ describe('A CRD that changes under its instance', () => {
   };
   const boat = (size: unknown = '1') => ({
     ...{ apiVersion: `${group()}/v1`, kind: 'Boat' },
-    ...{ metadata: { name: 'titanic' }, spec: { size } },
+    ...{ metadata: { name: 'titanic' }, spec: { size, crew: [{ name: 'a' }] } },
   });
 
   test('may change the type of a field, and the fields of others stay', async () => {
     const path = `/apis/${group()}/v1/namespaces/${releases.namespace}/boats/titanic`;
     await releases.create({ source: { inline: sourceOf(crd('Namespaced'), boat()) } });
     await releases.ready('Applied');
-    await releases.cluster.api.must('PATCH', path, { spec: { note: 'by hand' } });
+    const others = { crew: [{ name: 'a' }, { name: 'by hand' }] };
+    await releases.cluster.api.must('PATCH', path, { spec: others });
     for (const [type, size] of [
       ['integer', 1],
       ['string', 'large'],
     ] as const) {
       await releases.inline(sourceOf(crd('Namespaced', type), boat(size)));
       await releases.ready('Applied');
-      expect((await releases.findAt(path))?.['spec']).toEqual({ size, note: 'by hand' });
+      expect((await releases.findAt(path))?.['spec']).toEqual({ size, ...others });
     }
   });
 
@@ -217,7 +222,6 @@ describe('A CRD that changes under its instance', () => {
     await api.must('POST', CRDS, crd('Cluster'));
     const path = `/apis/${group()}/v1/boats/titanic`;
     await expect.poll(() => releases.findAt(path)).toBeDefined();
-    await releases.ready('Applied');
 
     await releases.deleteAndWait();
     expect(await releases.findAt(path)).toBeUndefined();

@@ -57,3 +57,24 @@ test('Going back by hand leaves a claim that a later version has only adopted', 
   expect((await releases.findAt(`${claims}/by-hand`))?.metadata.uid).toBe(metadata.uid);
   await releases.event('Warning', 'LeftBehind', 'by-hand');
 });
+
+test('A fix leaves the unready pod of a StatefulSet that is older than the Release', async () => {
+  const sets = `/apis/apps/v1/namespaces/${releases.namespace}/statefulsets`;
+  const { metadata } = await releases.cluster.api.must('POST', sets, database(BROKEN));
+  await expect.poll(() => timestamp(new Date())).not.toBe(metadata.creationTimestamp);
+  await releases.create({ source: { inline: gated(BROKEN) }, healthAssessment: {} });
+  await untilBroken();
+  const before = await releases.find('pods/db-0');
+
+  await releases.inline(gated({ fail: 'unready' }));
+  await releases.ready('WaitingForWaveHealth');
+  const { generation } = (await releases.findAt(`${sets}/db`))?.metadata ?? {};
+  const observed = async () => (await releases.findAt(`${sets}/db`))?.['status'];
+  await expect.poll(observed).toMatchObject({ observedGeneration: generation });
+  // Another generation, so that a whole reconcile has seen that status.
+  await releases.patch({ spec: { interval: '11m' } });
+  await releases.ready('WaitingForWaveHealth');
+
+  const { uid, deletionTimestamp } = (await releases.find('pods/db-0'))?.metadata ?? {};
+  expect([uid, deletionTimestamp]).toEqual([before?.metadata.uid, undefined]);
+});

@@ -133,6 +133,27 @@ test('Assessing an object that cannot be watched applies nothing', async () => {
   expect(await controller.stop()).toBe(0);
 });
 
+test('A Job that cannot be watched and is removed does not run again', async () => {
+  const controller = await start();
+  await grant(`${USER}-jobs`, [
+    { apiGroups: ['batch'], resources: ['jobs'], verbs: ['get', 'patch', 'create'] },
+    { apiGroups: [''], resources: ['secrets'], verbs: ['*'] },
+  ]);
+  const { spec } = deploymentIn({ wave: 0 }, 'once', { fail: 'image-pull' }) as {
+    spec: { template: { spec: object } };
+  };
+  const template = { ...spec.template, spec: { ...spec.template.spec, restartPolicy: 'Never' } };
+  const job = { apiVersion: 'batch/v1', kind: 'Job', metadata: { name: 'once' }, spec: { template } };
+  await releases.create({ source: { inline: sourceOf(job) }, healthAssessment: {} });
+  await releases.ready('Progressing');
+  const path = `/apis/batch/v1/namespaces/${releases.namespace}/jobs/once`;
+  await expect.poll(() => releases.findAt(path)).toBeDefined();
+  await cluster.api.must('DELETE', `${path}?propagationPolicy=Background`);
+  await releases.ready('AssessmentUnknown');
+  expect(await releases.findAt(path)).toBeUndefined();
+  expect(await controller.stop()).toBe(0);
+});
+
 test('A wave whose objects cannot be watched is polled, and the next wave is applied when it is healthy', async () => {
   const controller = await start();
   await grant(`${USER}-deployments`, [
