@@ -155,7 +155,7 @@ function repairOf(live: KubeObject, manifest: KubeObject, error: ApiError): obje
 
 /** A JSON patch that replaces only the values whose type differs in the manifest, so that the data of others stays. */
 function retyped(live: unknown, wanted: unknown, path = ''): object[] {
-  if (live == null || wanted == null) return [];
+  if ([live, wanted].some((value) => value === null || value === undefined)) return [];
   if (isRecord(live) && isRecord(wanted))
     return Object.entries(wanted).flatMap(([field, value]) =>
       retyped(live[field], value, `${path}/${escapedKey(field)}`),

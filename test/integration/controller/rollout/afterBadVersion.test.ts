@@ -68,13 +68,13 @@ test('A fix leaves the unready pod of a StatefulSet that is older than the Relea
 
   await releases.inline(gated({ fail: 'unready' }));
   await releases.ready('WaitingForWaveHealth');
-  const { generation } = (await releases.findAt(`${sets}/db`))?.metadata ?? {};
+  const generation = (await releases.findAt(`${sets}/db`))?.metadata['generation'];
   const observed = async () => (await releases.findAt(`${sets}/db`))?.['status'];
   await expect.poll(observed).toMatchObject({ observedGeneration: generation });
   // Another generation, so that a whole reconcile has seen that status.
   await releases.patch({ spec: { interval: '11m' } });
   await releases.ready('WaitingForWaveHealth');
 
-  const { uid, deletionTimestamp } = (await releases.find('pods/db-0'))?.metadata ?? {};
-  expect([uid, deletionTimestamp]).toEqual([before?.metadata.uid, undefined]);
+  const after = (await releases.find('pods/db-0'))?.metadata;
+  expect([after?.uid, after?.['deletionTimestamp']]).toEqual([before?.metadata.uid, undefined]);
 });
