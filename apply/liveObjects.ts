@@ -3,7 +3,7 @@ import { type KubeObject, type ObjectKey, metadataWith } from '../api/object.ts'
 import { isDefinition } from '../engine/objects/types.ts';
 import { findLive } from '../kube/find.ts';
 import { type ApiResource, NameError } from '../kube/resource.ts';
-import { isUnserved, unless } from '../kube/transport/errors.ts';
+import { isForbidden, isUnserved, unless } from '../kube/transport/errors.ts';
 import type { TargetCluster } from './cluster.ts';
 import { entryKey } from './inventory.ts';
 
@@ -52,10 +52,14 @@ export class LiveObjects {
     if (resource === undefined) return 'no type';
     const { namespace, name } = entryKey(entry);
     const found = findLive(this.#cluster.client, resource, { namespace, name }, { signal: this.#signal });
-    const live = await found.catch(unless((error) => error instanceof NameError));
-    // The type had another scope when it was rendered, or a user has edited the entry: then the name alone may mean another object.
-    const isOther = !resource.namespaced && namespace !== '' && live?.metadata.uid !== entry.uid;
-    return live === undefined || isOther ? undefined : { resource, live };
+    // The type had another scope when it was rendered, or a user has edited the entry. Then only the UID shows that the object is meant.
+    const isMisplaced = !resource.namespaced && namespace !== '';
+    const live = await found.catch(
+      unless((error) => error instanceof NameError || (isMisplaced && isForbidden(error))),
+    );
+    return live === undefined || (isMisplaced && live.metadata.uid !== entry.uid)
+      ? undefined
+      : { resource, live };
   }
 
   /** Asks discovery again, once for each group, however many entries have a type that is gone. */

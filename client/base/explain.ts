@@ -2,7 +2,13 @@ import { GROUP } from '../../api/group.ts';
 import { RenderError } from '../../engine/objects/errors.ts';
 import { ConfigError } from '../../kube/config/kubeconfig.ts';
 import { NameError } from '../../kube/resource.ts';
-import { ApiError, ConnectionError, KubeError, withoutStatus } from '../../kube/transport/errors.ts';
+import {
+  ApiError,
+  ConnectionError,
+  KubeError,
+  withoutStatus,
+  UNTRUSTED,
+} from '../../kube/transport/errors.ts';
 import { CliProblem, usageProblem } from './problem.ts';
 
 /** If this variable is set, the stack of an error is printed, too. */
@@ -67,7 +73,7 @@ function isUnknownKind(error: ApiError): boolean {
 const CONNECTION_HINTS: readonly (readonly [code: RegExp, hint: string])[] = [
   [/^ECONNREFUSED$/, 'check that the API server is running and that the address is correct'],
   [/^(ENOTFOUND|EAI_AGAIN)$/, 'check the server name in the kubeconfig, and your network or VPN'],
-  [/CERT|SIGNATURE|SELF_SIGNED|VERIFY/, 'check certificate-authority and tls-server-name in the kubeconfig'],
+  [UNTRUSTED, 'check certificate-authority and tls-server-name in the kubeconfig'],
   [/^(ETIMEDOUT|EHOSTUNREACH|ENETUNREACH|)$/, 'check your network or VPN, or set a longer --request-timeout'],
 ];
 

@@ -14,7 +14,7 @@ import { SECRETS } from '../../kube/resource.ts';
 import { serverVersionOf } from '../../kube/serverVersion.ts';
 import { type AllowedNetworks, RefusedAddressError } from '../../runtime/web/allowedNetworks.ts';
 import { AnswerShare } from '../../kube/transport/answerShare.ts';
-import { ApiError, ConnectionError } from '../../kube/transport/errors.ts';
+import { ApiError, ConnectionError, UNTRUSTED } from '../../kube/transport/errors.ts';
 import type { Transport } from '../../kube/transport/transport.ts';
 import type { ReflectorFault } from '../../kube/watch/reflector.ts';
 import { versionReflector } from '../../kube/watch/versionWatch.ts';
@@ -239,7 +239,7 @@ function notConnected(error: unknown, secret: string, isAnonymous: boolean): Not
     return { reason: 'AccessDenied', message };
   }
   const why = error instanceof Error ? error.message : String(error);
-  if (error instanceof ConnectionError && /CERT|SIGNATURE|SELF_SIGNED|VERIFY/.test(error.code)) {
+  if (error instanceof ConnectionError && UNTRUSTED.test(error.code)) {
     const message = `the kubeconfig does not trust the API server: ${why} – if the cluster was rebuilt or has a new authority, replace the kubeconfig, as with \`kubectl convoy cluster add --force\``;
     return { reason: 'Unreachable', message };
   }

@@ -103,6 +103,9 @@ export function isUnserved(error: unknown): error is ApiError {
 }
 
 export const isForbidden = hasStatus(403);
+
+/** Matches the codes of a ConnectionError for a certificate that is not trusted. */
+export const UNTRUSTED = /CERT|SIGNATURE|SELF_SIGNED|VERIFY/;
 export const isGone = hasStatus(410);
 export const isInvalid = hasStatus(422);
 
