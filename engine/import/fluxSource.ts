@@ -235,7 +235,14 @@ function generated(
 function read({ object }: Foreign, wanted: Wanted, { from, findings }: Consumer): FluxSource | undefined {
   const { kind, metadata } = object;
   const spec = Fields.of(object['spec'], `${kind} ${metadata.name}: spec`, findings);
-  const secret = spec.at('secretRef').text('name');
+  const [login, tls] = [spec.at('secretRef').text('name'), spec.at('certSecretRef').text('name')];
+  const secret = login ?? tls;
+  if (tls !== undefined && tls !== secret)
+    spec.report(
+      'differs',
+      'certSecretRef',
+      `a source has one Secret: add the keys of ${tls} to ${secret ?? ''}`,
+    );
   const path = kind === 'HelmRepository' ? undefined : pathOf(wanted.path);
   noteTheRest(spec, path);
   const isSuspended = spec.flag('suspend') === true;
@@ -293,11 +300,7 @@ function noteTheRest(spec: Fields, path = ''): void {
     'all files below the path are read: leave the others out with content.exclude',
   );
   spec.note('differs', 'verify', 'Convoy does not verify signatures: to keep that, use source.flux');
-  spec.note(
-    'differs',
-    ['certSecretRef', 'proxySecretRef'],
-    'put ca.crt into the Secret of secretRef; proxies are set for the controller',
-  );
+  spec.note('differs', 'proxySecretRef', 'proxies are set for the controller');
   spec.note('edit', 'recurseSubmodules', 'name the addresses of the submodules in content.remotes');
   spec.note('edit', 'include', 'Convoy fetches one repository: use source.flux');
 }

@@ -3,15 +3,14 @@ import type { AllowedNetworks } from './allowedNetworks.ts';
 import { connector } from './connector.ts';
 import { ProxyError, whyNoResponse } from './errors.ts';
 import { basicLoginOf, endpointOf, proxyFor } from './proxy.ts';
-import { type TlsOptions, trustedContext } from './trust.ts';
+import { type OwnTls, type TlsOptions, trustedContext } from './trust.ts';
 
 const CONNECT_MS = 10_000;
 
 export interface WebAgentOptions {
   /** Where the servers may be, also after a redirect; undefined for everywhere. */
   networks?: AllowedNetworks | undefined;
-  /** Certificate of an authority to trust besides the usual ones (PEM). */
-  ca?: string | undefined;
+  tls?: OwnTls | undefined;
 }
 
 export type WebRequest = Omit<Dispatcher.RequestOptions, 'origin' | 'path' | 'headers'> & {
@@ -24,9 +23,9 @@ export class WebAgent {
   readonly #servers: Agent;
   #proxies: Agent | undefined;
 
-  constructor({ networks, ca }: WebAgentOptions = {}) {
+  constructor({ networks, tls }: WebAgentOptions = {}) {
     this.#networks = networks;
-    this.#servers = agentOf({ networks, ca }, webProxyFor);
+    this.#servers = agentOf({ networks, tls }, webProxyFor);
   }
 
   /** @throws RefusedAddressError, ProxyError, InvalidProxyError, the errors of undici */
@@ -70,7 +69,7 @@ export function webProxyFor(url: URL): URL | undefined {
   return SERVICE.test(url.hostname) ? undefined : proxyFor(url);
 }
 
-function agentOf({ networks, ca }: WebAgentOptions, proxyOf: (server: URL) => URL | undefined): Agent {
-  const tls = (): TlsOptions => ({ secureContext: trustedContext(ca) });
+function agentOf({ networks, tls: own }: WebAgentOptions, proxyOf: (server: URL) => URL | undefined): Agent {
+  const tls = (): TlsOptions => ({ secureContext: trustedContext(own) });
   return new Agent({ connect: connector({ tls, proxyOf, networks, timeoutMs: CONNECT_MS }) });
 }

@@ -20,9 +20,18 @@ export function trustedCertificates(ca?: string): string[] {
   return ca === undefined ? certificates : [...certificates, ca];
 }
 
+/** What a connection needs besides the usual authorities, each in PEM. */
+export interface OwnTls {
+  /** Certificate of a private authority to trust. */
+  ca?: string | undefined;
+  /** A client certificate and its key, for servers that ask for one. */
+  cert?: string | undefined;
+  key?: string | undefined;
+}
+
 /** The same as a context, because reading hundreds of certificates for each connection is slow. */
-export function trustedContext(ca?: string): SecureContext {
-  if (ca !== undefined) return contextOf({ ca: trustedCertificates(ca) });
+export function trustedContext({ ca, cert, key }: OwnTls = {}): SecureContext {
+  if ((ca ?? cert) !== undefined) return contextOf({ ca: trustedCertificates(ca), cert, key });
   return (usual().context ??= contextOf({ ca: trustedCertificates() }));
 }
 

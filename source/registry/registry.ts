@@ -26,7 +26,7 @@ export interface RegistryOptions {
   timeoutMs?: number;
   /** Where the registry may be, and those that it redirects to. */
   networks?: WebAgentOptions['networks'];
-  ca?: WebAgentOptions['ca'];
+  tls?: WebAgentOptions['tls'];
   /** If the registry asks for a longer pause, requests fail until it is over; default: 10 s. */
   maxPauseMs?: number;
   /** Ends all requests. */
@@ -72,7 +72,7 @@ export class Registry {
   constructor(options: RegistryOptions) {
     this.#options = options;
     this.repository = options.repository;
-    this.#agent = new WebAgent({ networks: options.networks, ca: options.ca });
+    this.#agent = new WebAgent({ networks: options.networks, tls: options.tls });
     const { host, origin } = options.repository;
     this.#authorizer = new Authorizer({
       host,

@@ -1,7 +1,14 @@
 import type { Release } from '../../api/release.ts';
 import type { IndexEntry } from './chartIndex.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
-import { credentialsOf, type SourceCredentials, type SourceSecret } from './credentials.ts';
+import {
+  credentialsOf,
+  HTTP_FIELDS,
+  type SourceCredentials,
+  type SourceSecret,
+  tlsOf,
+  tlsSecretOf,
+} from './credentials.ts';
 import { download } from './http.ts';
 import { ociRemote } from './oci.ts';
 import type { Remote, RemoteContent } from './remote.ts';
@@ -27,7 +34,7 @@ export function chartRemote(source: ChartSource, secret: SourceSecret | undefine
     const which = version === undefined ? { semver: semver ?? '*' } : { tag: version.replace('+', '_') };
     return ociRemote({ url: `${base.href}${name}`, ...which, chartDigest: source.digest }, secret);
   }
-  const credentials = credentialsOf(secret, ['username', 'password', 'token', 'ca']);
+  const credentials = credentialsOf(secret, HTTP_FIELDS);
   const { href: url } = new URL(`index.yaml${base.search}`, base);
   const label = publicUrl(url);
   return {
@@ -55,17 +62,14 @@ function archiveRemote(
   const url = URL.parse(given, base.href);
   const [, repository, tag] = /^(oci:\/\/[^/]+\/[^:@]+):([^:/]+)$/.exec(given) ?? [];
   if (repository !== undefined && tag !== undefined)
-    return ociRemote(
-      { url: repository, tag: tag.replace('+', '_'), chartDigest },
-      own.ca === undefined ? undefined : { name: '', values: new Map([['ca.crt', own.ca]]) },
-    );
+    return ociRemote({ url: repository, tag: tag.replace('+', '_'), chartDigest }, tlsSecretOf(own));
   if (url === null || !['http:', 'https:'].includes(url.protocol))
     throw new SourceError(
       `${publicUrl(base.href)} has no http, https or oci URL for version ${version}: use another one`,
     );
   const isOwn = url.origin === base.origin;
   if (isOwn && url.search === '') url.search = base.search;
-  const credentials = isOwn ? own : { ...(own.ca !== undefined && { ca: own.ca }) };
+  const credentials = isOwn ? own : tlsOf(own);
   return {
     id: JSON.stringify(['chart', url.href, version, digest, credentials]),
     label: publicUrl(url.href),

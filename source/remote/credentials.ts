@@ -1,3 +1,5 @@
+import { createPrivateKey, X509Certificate } from 'node:crypto';
+import { defined } from '../../engine/objects/value.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
 
 /** The decoded keys of the Secret that `secretRef` names. */
@@ -13,6 +15,9 @@ export interface SourceCredentials {
   token?: string;
   /** Certificate of the authority that has signed the certificate of the server (PEM). */
   ca?: string;
+  /** A client certificate and its key (PEM): both or none. */
+  cert?: string;
+  key?: string;
   /** Private ssh key. */
   sshKey?: string;
   knownHosts?: string;
@@ -28,6 +33,8 @@ const KEYS: Readonly<Record<keyof SourceCredentials, readonly string[]>> = {
   password: ['password'],
   token: ['bearerToken'],
   ca: ['ca.crt', 'caFile'],
+  cert: ['tls.crt', 'certFile', 'tlsClientCertData'],
+  key: ['tls.key', 'keyFile', 'tlsClientCertKey'],
   sshKey: ['identity', 'ssh-privatekey', 'sshPrivateKey'],
   knownHosts: ['known_hosts'],
   appId: ['githubAppID'],
@@ -35,6 +42,9 @@ const KEYS: Readonly<Record<keyof SourceCredentials, readonly string[]>> = {
   appKey: ['githubAppPrivateKey'],
   appApi: ['githubAppBaseURL', 'githubAppEnterpriseBaseUrl'],
 };
+
+export const TLS_FIELDS = ['ca', 'cert', 'key'] as const;
+export const HTTP_FIELDS = ['username', 'password', 'token', ...TLS_FIELDS] as const;
 
 /**
  * @param read by default all keys, as for git
@@ -54,7 +64,7 @@ export function credentialsOf(
   );
 }
 
-/** Those of these fields that the Secret has. */
+/** Those of these fields that the Secret has. @throws SourceError if its client certificate cannot be used */
 export function credentialsIfAny(
   secret: SourceSecret,
   read: readonly (keyof SourceCredentials)[],
@@ -63,7 +73,39 @@ export function credentialsIfAny(
     const value = KEYS[field].map((key) => secret.values.get(key)).find((one) => one !== undefined);
     return value === undefined ? [] : [[field, value] as const];
   });
-  return Object.fromEntries(found);
+  // A Secret of type `tls` needs both keys, even if they are empty.
+  const { cert = '', key = '', ...others }: SourceCredentials = Object.fromEntries(found);
+  if (cert.trim() === '' || key.trim() === '') return others;
+  const problem = problemOfPair(cert, key);
+  if (problem === undefined) return { ...others, cert, key };
+  throw new SourceError(`Secret ${secret.name} (from secretRef): ${problem}: correct it`);
+}
+
+function problemOfPair(cert: string, key: string): string | undefined {
+  let problem = 'tls.crt is not a certificate in PEM';
+  try {
+    const certificate = new X509Certificate(cert);
+    problem = 'tls.key is not a private key in PEM without a passphrase';
+    return certificate.checkPrivateKey(createPrivateKey(key))
+      ? undefined
+      : 'tls.key is not the key of tls.crt';
+  } catch {
+    return problem;
+  }
+}
+
+/** The part that other servers may get too: unlike a password, they cannot use it themselves. */
+export function tlsOf({ ca, cert, key }: SourceCredentials): SourceCredentials {
+  return defined({ ca, cert, key });
+}
+
+/** A Secret with nothing but that part; undefined if there is none. */
+export function tlsSecretOf(credentials: SourceCredentials): SourceSecret | undefined {
+  const values = TLS_FIELDS.flatMap((field) => {
+    const value = credentials[field];
+    return value === undefined ? [] : [[KEYS[field][0] ?? '', value] as const];
+  });
+  return values.length === 0 ? undefined : { name: '', values: new Map(values) };
 }
 
 /** The Authorization header for the credentials; undefined if there are none. */

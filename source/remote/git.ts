@@ -7,6 +7,7 @@ import { newest } from '../../engine/source/semver.ts';
 import { ProgramFailed, type ProgramLimits, runProgram } from '../../runtime/sandbox/program.ts';
 import { authorizationOf, credentialsOf, type SourceCredentials, type SourceSecret } from './credentials.ts';
 import { type FetchOptions, MAX_DOWNLOAD, type Remote, type RemoteContent } from './remote.ts';
+import { tlsRemedy } from './refusals.ts';
 import { sshVariables } from './ssh.ts';
 import { Tunnel } from '../../runtime/web/tunnel.ts';
 import { trustedCertificates } from '../../runtime/web/trust.ts';
@@ -228,6 +229,13 @@ class GitFetch {
       await writeFile(file, trustedCertificates(this.#credentials.ca).join('\n'));
       config['http.sslCAInfo'] = file;
     }
+    const { cert, key } = this.#credentials;
+    if (tunnel !== undefined && cert !== undefined && key !== undefined) {
+      // The repository is removed after each fetch.
+      const file = join(this.#repository, 'client.pem');
+      await writeFile(file, `${cert}\n${key}`, { mode: 0o600 });
+      config['http.sslCert'] = config['http.sslKey'] = file;
+    }
     return {
       PATH: '/usr/local/bin:/usr/bin:/bin:/opt/homebrew/bin',
       HOME: folder,
@@ -243,8 +251,11 @@ class GitFetch {
 
   #explained({ message, stderr, limit }: ProgramFailed, tunnel: Tunnel | undefined): SourceError {
     const reported = tunnel?.problem ?? (limit === undefined ? stderr : message);
+    const isOfTls = tunnel !== undefined && tunnel.problem === undefined;
     const remedy =
-      REMEDIES.find(([pattern]) => pattern.test(reported))?.[1] ?? 'check the URL and the network';
+      (isOfTls ? tlsRemedy(reported) : undefined) ??
+      REMEDIES.find(([pattern]) => pattern.test(reported))?.[1] ??
+      'check the URL and the network';
     const why = firstLine(this.#redaction.apply(reported));
     return new SourceError(`${this.#source.url} cannot be fetched: ${why}: ${remedy}`);
   }

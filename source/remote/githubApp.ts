@@ -5,7 +5,7 @@ import { WebAgent } from '../../runtime/web/agent.ts';
 import { NoResponse } from '../../runtime/web/errors.ts';
 import { exchange } from '../../runtime/web/exchange.ts';
 import { retryAfterMs } from '../../runtime/web/retryAfter.ts';
-import type { SourceCredentials } from './credentials.ts';
+import { type SourceCredentials, tlsOf } from './credentials.ts';
 import type { FetchOptions } from './remote.ts';
 
 /** A token of an installation lasts an hour. */
@@ -20,12 +20,13 @@ export async function appLogin(
   credentials: SourceCredentials,
   options: FetchOptions,
 ): Promise<SourceCredentials> {
-  const { appId = '', appInstallation, appKey = '', appApi = 'https://api.github.com', ca } = credentials;
+  const { appId = '', appInstallation, appKey = '', appApi = 'https://api.github.com' } = credentials;
+  const tls = tlsOf(credentials);
   const [, owner = '', name = ''] = repository.pathname.replace(/\.git\/?$/, '').split('/');
-  const id = hash('sha256', JSON.stringify([appId, appInstallation ?? owner, appKey, appApi, ca]));
+  const id = hash('sha256', JSON.stringify([appId, appInstallation ?? owner, appKey, appApi, tls]));
   let password = tokens.get(id);
   if (password === undefined) {
-    const agent = new WebAgent({ networks: options.networks, ca });
+    const agent = new WebAgent({ networks: options.networks, tls });
     const api = {
       agent,
       base: appApi.trim().replace(/\/$/, ''),
@@ -46,7 +47,7 @@ export async function appLogin(
       await agent.destroy();
     }
   }
-  return { username: 'x-access-token', password, ...(ca !== undefined && { ca }) };
+  return { username: 'x-access-token', password, ...tls };
 }
 
 function jwtOf(appId: string, key: string): string {

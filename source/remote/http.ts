@@ -5,9 +5,15 @@ import { SourceError } from '../../engine/source/fetched.ts';
 import { NoResponse } from '../../runtime/web/errors.ts';
 import { WebAgent } from '../../runtime/web/agent.ts';
 import { type Answer, follow, headerOf, InsecureRedirect } from '../../runtime/web/exchange.ts';
-import { authorizationOf, credentialsOf, type SourceCredentials, type SourceSecret } from './credentials.ts';
+import {
+  authorizationOf,
+  credentialsOf,
+  HTTP_FIELDS,
+  type SourceCredentials,
+  type SourceSecret,
+} from './credentials.ts';
 import { headOf } from '../../runtime/files/head.ts';
-import { refusalText, strangerText } from './refusals.ts';
+import { refusalText, strangerText, tlsRemedy } from './refusals.ts';
 import { type FetchOptions, MAX_DOWNLOAD, type Remote, type RemoteContent } from './remote.ts';
 import { basicLoginOf } from '../../runtime/web/proxy.ts';
 import { retryAfterMs } from '../../runtime/web/retryAfter.ts';
@@ -19,7 +25,7 @@ export type HttpSource = NonNullable<Release['spec']['source']['http']>;
 
 /** A file on an HTTP server: a tar.gz archive or a YAML file. */
 export function httpRemote({ url, digest }: HttpSource, secret: SourceSecret | undefined): Remote {
-  const credentials = credentialsOf(secret, ['username', 'password', 'token', 'ca']);
+  const credentials = credentialsOf(secret, HTTP_FIELDS);
   return {
     id: JSON.stringify(['http', url, digest, credentials]),
     label: publicUrl(url),
@@ -87,7 +93,7 @@ async function get(
   { url, credentials = {}, accept }: RemoteFile,
   { last, networks, signal, file }: FetchOptions & { file: string },
 ): Promise<Answer> {
-  const agent = new WebAgent({ networks, ca: credentials.ca });
+  const agent = new WebAgent({ networks, tls: credentials });
   const authorization = authorizationOf(credentials) ?? basicLoginOf(new URL(url));
   const { etag } = last ?? {};
   const headers = defined({ 'user-agent': 'convoy', accept, 'if-none-match': etag });
@@ -103,7 +109,7 @@ async function get(
     const isLocal = error.cause instanceof RefusedAddressError && error.cause.isLocal;
     const remedy = isLocal
       ? 'use another server, or start the controller with --allow-loopback-sources'
-      : 'check the URL and the network';
+      : (tlsRemedy(error.message) ?? 'check the URL and the network');
     throw new SourceError(`${publicUrl(url)} cannot be fetched: ${error.message}: ${remedy}`, {
       cause: error,
     });

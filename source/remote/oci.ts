@@ -2,12 +2,14 @@ import { join } from 'node:path';
 import type { Release } from '../../api/release.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
 import { newest } from '../../engine/source/semver.ts';
+import { NoResponse } from '../../runtime/web/errors.ts';
 import { type Descriptor, digestOfTag, downloadBlob, getManifest, listTags } from '../registry/content.ts';
 import { credentialsIn } from '../registry/credentials.ts';
 import { RegistryError } from '../registry/errors.ts';
 import { parseRepository } from '../registry/reference.ts';
 import { Registry } from '../registry/registry.ts';
-import { credentialsIfAny, type SourceCredentials, type SourceSecret } from './credentials.ts';
+import { credentialsIfAny, type SourceCredentials, type SourceSecret, TLS_FIELDS } from './credentials.ts';
+import { tlsRemedy } from './refusals.ts';
 import { type FetchOptions, MAX_DOWNLOAD, type Remote, type RemoteContent } from './remote.ts';
 import { asManifest } from '../../engine/source/files.ts';
 
@@ -40,7 +42,10 @@ export function ociRemote(source: OciSource, secret: SourceSecret | undefined, r
         return await read(registry, source, options);
       } catch (error) {
         if (!(error instanceof RegistryError)) throw error;
-        throw new SourceError(error.message, { cause: error, retryAfterMs: error.retryAfterMs });
+        const remedy = error.cause instanceof NoResponse ? tlsRemedy(error.cause.message) : undefined;
+        const message =
+          remedy === undefined ? error.message : error.message.replace(/ – .*$/, ` – ${remedy}`);
+        throw new SourceError(message, { cause: error, retryAfterMs: error.retryAfterMs });
       } finally {
         await registry.close();
       }
@@ -66,9 +71,9 @@ function accessOf(secret: SourceSecret | undefined): Access {
   if (secret === undefined) return {};
   const access = {
     config: secret.values.get(DOCKER_CONFIG),
-    ...credentialsIfAny(secret, ['username', 'password', 'ca']),
+    ...credentialsIfAny(secret, ['username', 'password', ...TLS_FIELDS]),
   };
-  if ((access.config ?? access.password ?? access.ca) !== undefined) return access;
+  if ((access.config ?? access.password ?? access.ca ?? access.cert) !== undefined) return access;
   throw new SourceError(
     `Secret ${secret.name} (from secretRef) has no key ${DOCKER_CONFIG}, password or ca.crt: create it with kubectl create secret docker-registry`,
   );
@@ -77,7 +82,7 @@ function accessOf(secret: SourceSecret | undefined): Access {
 function registryOf(
   { url, insecure = false }: OciSource,
   secretName: string,
-  { config, username = '', password, ca }: Access,
+  { config, username = '', password, ...tls }: Access,
   { networks, signal }: FetchOptions,
 ): Registry {
   const repository = parseRepository(url, { plainHttp: insecure });
@@ -86,7 +91,7 @@ function registryOf(
   return new Registry({
     repository,
     networks,
-    ca,
+    tls,
     signal,
     userAgent: 'convoy',
     credentials: () =>

@@ -19,10 +19,36 @@ const OF_BUCKETS: Readonly<Record<number, string>> = {
   403: PRIVATE_BUCKET,
 };
 
+const CLIENT_CERTIFICATE =
+  'put a client certificate that it accepts into the Secret of secretRef as tls.crt and tls.key';
+
+/** By what OpenSSL, GnuTLS and undici report. A server that wants a client certificate may just close the connection. */
+const OF_TLS: readonly (readonly [RegExp, string])[] = [
+  [
+    /alert (?:certificate|bad certificate|unknown ca)|alert.*certificate (?:required|expired)/i,
+    CLIENT_CERTIFICATE,
+  ],
+  [
+    /TLS fatal alert|alert handshake failure|non-properly terminated|closed by the other side|connection reset|closed while sending/i,
+    `check the URL and the network; if the server asks for it, ${CLIENT_CERTIFICATE}`,
+  ],
+  [
+    /self.signed|local issuer|verify the first|certificate verif/i,
+    'add the certificate authority of the server to the Secret as ca.crt',
+  ],
+];
+
+/** What to do if a connection has failed with this text; undefined if it is not about TLS. */
+export function tlsRemedy(reported: string): string | undefined {
+  return OF_TLS.find(([pattern]) => pattern.test(reported))?.[1];
+}
+
 /** The status, and what to do. Of a bucket's answer, it has only the code: the rest may quote a signature. */
 export function refusalText({ status, body }: Answer, credentials: SourceCredentials = {}): string {
   const code = /<Error>\s*<Code>([A-Za-z]{1,50})<\/Code>/.exec(body.toString('latin1', 0, 1024))?.[1];
   const usual = REMEDIES[status] ?? 'see the log of the server';
+  // As nginx answers.
+  if (status === 400 && body.includes('SSL certificate')) return `400: ${CLIENT_CERTIFICATE}`;
   if (code !== undefined) return `${status} (${code}): ${OF_BUCKETS[status] ?? usual}`;
   if (status !== 401 || authorizationOf(credentials) === undefined) return `${status}: ${usual}`;
   const hasBreak = [credentials.username, credentials.password].some((text) => text?.endsWith('\n'));

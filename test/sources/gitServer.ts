@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { createServer, type Server } from 'node:https';
+import { createServer, type Server, type ServerOptions } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { buffer } from 'node:stream/consumers';
 import { onTestFinished } from 'vitest';
@@ -17,6 +17,8 @@ export interface GitServerOptions {
   address?: string;
   /** `v0` is the protocol before 2018, and `dumb` only serves files. */
   protocol?: 'v0' | 'dumb';
+  /** Further options of TLS. */
+  tls?: ServerOptions;
 }
 
 /** Serves the repositories in a folder over HTTPS by `git http-backend`. */
@@ -31,9 +33,9 @@ export class GitServer {
 
   static async start(
     root: string,
-    { ca, login, address = PROXIED_HOST, protocol }: GitServerOptions,
+    { ca, login, address = PROXIED_HOST, protocol, tls }: GitServerOptions,
   ): Promise<GitServer> {
-    const server = createServer(await ca.issueServer(['localhost'], ['127.0.0.1', address]));
+    const server = createServer({ ...(await ca.issueServer(['localhost'], ['127.0.0.1', address])), ...tls });
     const started = new GitServer(server);
     server.on('request', (request, response) => {
       started.received.push(`${request.method ?? ''} ${request.url ?? ''}`);

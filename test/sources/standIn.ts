@@ -1,6 +1,6 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import type { RequestListener } from 'node:http';
-import { createServer } from 'node:https';
+import { createServer, type ServerOptions } from 'node:https';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
@@ -24,8 +24,13 @@ export async function testAuthority(): Promise<CertificateAuthority> {
 }
 
 /** An HTTPS server for the rest of the test. @returns `host:port`, with a host for which a proxy is used */
-export async function standIn(ca: CertificateAuthority, listener: RequestListener): Promise<string> {
-  return `${PROXIED_HOST}:${await listening(createServer(await ca.issueServer([], [PROXIED_HOST]), listener))}`;
+export async function standIn(
+  ca: CertificateAuthority,
+  listener: RequestListener,
+  tls: ServerOptions = {},
+): Promise<string> {
+  const server = createServer({ ...(await ca.issueServer([], [PROXIED_HOST])), ...tls }, listener);
+  return `${PROXIED_HOST}:${await listening(server)}`;
 }
 
 export function secretWith(values: Record<string, string>): SourceSecret {

@@ -270,3 +270,13 @@ test.each([
   expect(one?.release?.spec.source).toEqual(source);
   expect(one?.findings.find(({ field }) => field === 'spec.sourceRef')?.why).toMatch(why);
 });
+
+test.each([
+  ['certSecretRef: {name: tls}', 'tls', false],
+  ['certSecretRef: {name: both}, secretRef: {name: both}', 'both', false],
+  ['certSecretRef: {name: tls}, secretRef: {name: login}', 'login', true],
+])('A repository with %s gives the Secret %s', (refs, name, differs) => {
+  const [one] = imported(flux('HelmRelease', '').replace('"https://charts.example"', `$&, ${refs}`));
+  expect(one?.release?.spec.source.chart?.secretRef).toEqual({ name });
+  expect(JSON.stringify(one?.findings).includes('add the keys of tls to login')).toBe(differs);
+});
