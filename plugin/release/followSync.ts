@@ -100,8 +100,12 @@ async function resultText(
   return await dataText({ ...askedData({ ...asked, release }), id: request?.id, result: 'Applied' }, output);
 }
 
-function failed(release: Release, why: string): CliProblem {
+/** The result of a request says that the rollout is taken back, but not whether that has worked. */
+function failed(release: Release, result: string): CliProblem {
   const { name, namespace = '' } = release.metadata;
+  const { reason, message } = readinessOf(release);
+  const isStuck = result.startsWith('RolledBack:') && (reason === 'ApplyFailed' || reason === 'Retrying');
+  const why = isStuck ? `${reason}: ${message}` : result;
   const remedies = remediesOf(release, why);
   return new CliProblem(`the sync of ${name} in ${namespace} failed`, {
     why: [why],

@@ -65,6 +65,26 @@ describe('kubectl convoy', () => {
     expect(again).toMatchObject({ code: 1, stderr: expect.stringContaining('RolledBack') as string });
   });
 
+  it('does not say in release sync --wait that the last healthy version runs if the rollback is stuck', async () => {
+    const map = (value: string, immutable: boolean) =>
+      `---\n${JSON.stringify({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' }, data: { value }, immutable })}`;
+    const spec: ReleaseSpec = {
+      source: { inline: web('1') + map('1', false) },
+      healthAssessment: { deadline: '1s' },
+      failurePolicy: { rollback: 'OnReleaseFailure' },
+    };
+    await createRelease(cluster.api, { ...at(), spec });
+    await waitForReady(cluster.api, at(), 'Applied');
+    await patchRelease(cluster.api, at(), {
+      spec: { source: { inline: web('2', 'crash') + map('2', true) } },
+    });
+    await waitForReady(cluster.api, at(), 'ApplyFailed');
+    const { code, stderr } = await release('sync', '--wait');
+    expect(code).toBe(1);
+    expect(stderr).toMatch(/why: ApplyFailed: rollback to sha256:\w+ failed: ConfigMap a /);
+    expect(stderr).not.toContain('is running again');
+  });
+
   it('exits with 1 from release sync --wait if the rollout misses its deadline and is not rolled back', async () => {
     await create('Never', '3s');
     await breakIt();
