@@ -202,6 +202,5 @@ export function asRolloutFailure(halt: Halt, rollout: Rollout | undefined): Halt
 
 function isFailing(before: Rollout | undefined, { state, renderRef }: Rollout): boolean {
   if (state !== 'Failed' && state !== 'RolledBack') return false;
-  const wasOpen = before?.state !== 'Failed' && before?.state !== 'RolledBack';
-  return wasOpen || before.renderRef !== renderRef;
+  return before?.renderRef !== renderRef || (before.state !== state && before.state !== 'RolledBack');
 }
