@@ -35,6 +35,11 @@ const entry = object('One object that the Release has applied or is about to app
       'If true, the object existed before the Release applied it, so a rollback does not delete it. Such a Namespace is never deleted.',
     ),
   ),
+  unproven: optional(
+    boolean(
+      'If true, the object existed before, and no render with it was healthy. A prune leaves its data.',
+    ),
+  ),
   kept: optional(boolean('If true, its manifest says that the object is never deleted.')),
   purged: optional(boolean('If true, the object was deleted because of its purge-order.')),
   health: optional(

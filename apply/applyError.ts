@@ -20,7 +20,7 @@ import {
   isTypedPatchError,
   isUnauthorized,
 } from '../kube/transport/errors.ts';
-import { BeingRecreated } from './errors.ts';
+import { BeingRecreated, NamesTaken } from './errors.ts';
 
 interface ApplyErrorInit {
   key: ObjectKey;
@@ -158,7 +158,8 @@ export function applyErrorOf(
   const said = error instanceof ApiError ? error.serverMessage : '';
   const passes =
     comes || isEnding || PASSES.test(said) || isUnauthorized(error) || error instanceof DiscoveryIncomplete;
-  const retryable = passes || error instanceof BeingRecreated || isRetryable(error, { conflict: true });
+  const isAwaited = error instanceof BeingRecreated || error instanceof NamesTaken;
+  const retryable = passes || isAwaited || isRetryable(error, { conflict: true });
   const words = withoutSecretValues(refusalWords(error), sent === undefined ? [] : [sent]);
   const advice = adviceFor(error, retryable);
   return new ApplyError({

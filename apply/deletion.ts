@@ -88,12 +88,13 @@ async function decide(
   if (found === undefined) return { entry, action: 'gone' };
   const { live, resource } = found;
   if (keptUids.has(live.metadata.uid ?? '')) return { entry, action: 'moved' };
-  const sparesAdopted = goingBack === 'Rollback' || (goingBack === 'Pin' && mayHoldData(entryKey(entry)));
+  const isPruned = release.metadata.deletionTimestamp === undefined;
+  const isTakenBack = goingBack === 'Pin' || (isPruned && entry.unproven === true);
+  const sparesAdopted = goingBack === 'Rollback' || (isTakenBack && mayHoldData(entryKey(entry)));
   const why = reasonToLeave(live, release, entry, home, sparesAdopted);
   if (why !== undefined) return { entry, action: 'leave', why };
   const heir = awaited?.get(live.metadata.uid ?? '');
   if (heir !== undefined) return { entry, action: 'leave', why: `it is handed over to the Release ${heir}` };
-  const isPruned = release.metadata.deletionTimestamp === undefined;
   if (isPruned && contentTypeOf(release.spec, release.status) === 'helm' && isLastingHook(live))
     return { entry, action: 'leave', why: 'it is a hook of the chart, which Helm would keep' };
   const target = { key: entryKey(entry), resource, live: outlineOf(live) };

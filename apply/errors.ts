@@ -22,6 +22,11 @@ export class BeingRecreated extends Error {
   override name = 'BeingRecreated';
 }
 
+/** A CRD is not served while another one has one of its names. */
+export class NamesTaken extends Error {
+  override name = 'NamesTaken';
+}
+
 /** Objects of the render belong to somebody else; nothing was applied. */
 export class OwnershipConflict extends Error {
   /** UIDs of the objects that the Release would take if their owner gave them up. */

@@ -63,13 +63,19 @@ export class Inventory {
   applied(key: ObjectKey, uid: string, isCreated = false): void {
     const entry = this.get(key);
     if (entry === undefined || (entry.uid === uid && !isCreated)) return;
-    this.set({ ...(isCreated ? omit(entry, 'existedBefore') : entry), uid });
+    this.set({ ...(isCreated ? omit(entry, 'existedBefore', 'unproven') : entry), uid });
   }
 
   /** Records that the object existed before the Release applied it. */
   adopted(key: ObjectKey): void {
     const entry = this.get(key);
-    if (entry !== undefined) this.set({ ...entry, existedBefore: true });
+    if (entry !== undefined) this.set({ ...entry, existedBefore: true, unproven: true });
+  }
+
+  /** Records that a render with the object is healthy, so that adopting it was no mistake. */
+  proven(key: ObjectKey): void {
+    const entry = this.get(key);
+    if (entry?.unproven !== undefined) this.set(omit(entry, 'unproven'));
   }
 
   /** Records how healthy the object is. */
@@ -149,6 +155,7 @@ function sameEntry(a: InventoryEntry, b: InventoryEntry): boolean {
     a.deleteOrder === b.deleteOrder &&
     a.renderRef === b.renderRef &&
     a.existedBefore === b.existedBefore &&
+    a.unproven === b.unproven &&
     a.kept === b.kept &&
     a.purged === b.purged &&
     sameHealth(a.health, b.health)

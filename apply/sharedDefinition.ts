@@ -1,10 +1,12 @@
 import type { KubeObject } from '../api/object.ts';
-import { decideDefinition } from '../engine/drift/definitions.ts';
+import { decideDefinition, versionsServedAgain } from '../engine/drift/definitions.ts';
+import { REPAIR_MANAGER } from '../engine/drift/takeOver.ts';
 import { canonicalJson } from '../engine/objects/canonical.ts';
 import type { PlannedObject } from '../engine/plan/plan.ts';
 import { parseJson } from '../engine/yaml/json.ts';
+import type { ApiResource } from '../kube/resource.ts';
 import type { TargetCluster } from './cluster.ts';
-import { liveOf, type Sent } from './object.ts';
+import { liveOf, type SendOptions, type Sent } from './object.ts';
 
 /**
  * What is sent for an object. Only a CRD that a chart shares with others costs a request.
@@ -32,4 +34,20 @@ export async function asShared(
     notice,
     ...(isGoingBack && isNewer && { notRestored }),
   };
+}
+
+/**
+ * A CRD that cannot go back still has to serve the versions in which the earlier render has its instances.
+ * @returns the object as it is then; any other kind stays as it is
+ */
+export async function servedAgain(
+  { client }: TargetCluster,
+  { resource, live, wanted }: { resource: ApiResource; live: KubeObject; wanted: KubeObject },
+  { dryRun = false, signal }: SendOptions,
+): Promise<KubeObject> {
+  const versions = versionsServedAgain(live, wanted);
+  if (versions === undefined) return live;
+  const patch = { metadata: { resourceVersion: live.metadata.resourceVersion }, spec: { versions } };
+  const options = { fieldManager: REPAIR_MANAGER, dryRun, signal };
+  return await client.patch(resource, live.metadata, { type: 'merge', patch }, options);
 }

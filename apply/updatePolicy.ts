@@ -22,7 +22,7 @@ import {
   type Sent,
 } from './object.ts';
 import { getsNewImage } from './podImages.ts';
-import { asShared } from './sharedDefinition.ts';
+import { asShared, servedAgain } from './sharedDefinition.ts';
 import { endSharing, takeOverFields, takeOverUndone } from './takeOver.ts';
 import { instancesLeft, instancesText } from './takenAlong.ts';
 import { applyOrRepair, proveCreatable } from './repair.ts';
@@ -288,8 +288,10 @@ async function goBack(
   const { resource, live } = await liveOf(cluster, object, options.signal);
   if (live === undefined) throw error;
   const known = Object.hasOwn(IRREVERSIBLE, object.kind) ? IRREVERSIBLE[object.kind] : undefined;
-  if (known?.refusal.test(error.serverMessage) === true)
-    return { object: live, resource, created: false, notRestored: `it stays as it is: ${known.why}` };
+  if (known?.refusal.test(error.serverMessage) === true) {
+    const stays = await servedAgain(cluster, { resource, live, wanted: object }, options);
+    return { object: stays, resource, created: false, notRestored: `it stays as it is: ${known.why}` };
+  }
   if (!wasRecreated(live)) throw error;
   return await applyOrRecreate(cluster, sendable, options);
 }

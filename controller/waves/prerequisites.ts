@@ -1,7 +1,7 @@
 import { describe, keyOf, keyString, type KubeObject, type ObjectKey } from '../../api/object.ts';
 import type { TargetCluster } from '../../apply/cluster.ts';
-import { BeingRecreated } from '../../apply/errors.ts';
-import { existence } from '../../engine/plan/existence.ts';
+import { BeingRecreated, NamesTaken } from '../../apply/errors.ts';
+import { conflictOfNames, existence } from '../../engine/plan/existence.ts';
 import { crdResources } from '../../kube/discovery/crdResources.ts';
 import { unlessAborted } from '../../runtime/time/clock.ts';
 import { followObjects } from '../../kube/watch/followObjects.ts';
@@ -47,6 +47,8 @@ export class Prerequisites {
       this.assume(tracked.key);
     } else {
       tracked.usable = false;
+      const conflict = conflictOfNames(object);
+      if (conflict !== undefined) tracked.becomesUsable.reject(namesTaken(tracked.key, conflict));
       this.#follow(tracked.key, object.metadata.resourceVersion);
     }
   }
@@ -145,4 +147,10 @@ export class Prerequisites {
     if (object.kind !== 'CustomResourceDefinition') return;
     for (const resource of crdResources(object)) this.#cluster.discovery.register(resource);
   }
+}
+
+function namesTaken({ name }: ObjectKey, conflict: string): NamesTaken {
+  return new NamesTaken(
+    `${name} is not served: ${conflict} by another CustomResourceDefinition – give it other names, or delete that one, which deletes its objects`,
+  );
 }

@@ -84,6 +84,19 @@ function versionsOf(definition: KubeObject): Schema[] {
   return listAt(definition, ['spec', 'versions']).filter(isMap);
 }
 
+/** The versions of the live CRD, with those served that the wanted one serves; undefined if they all are. */
+export function versionsServedAgain(live: KubeObject, wanted: KubeObject): Schema[] | undefined {
+  const versions = new Map(versionsOf(live).map((version) => [version['name'], version]));
+  const lost = versionsOf(wanted).filter(
+    ({ name, served }) => served === true && versions.get(name)?.['served'] !== true,
+  );
+  for (const version of lost) {
+    const { name } = version;
+    versions.set(name, { ...version, storage: false, ...versions.get(name), served: true });
+  }
+  return lost.length === 0 ? undefined : [...versions.values()];
+}
+
 /** All that the instances of a CRD can have: its versions, their fields, and the choices of these. */
 export function fieldsOf(definition: KubeObject): Set<string> {
   const found = new Set<string>();

@@ -57,6 +57,12 @@ const RULES: Readonly<Record<string, (object: KubeObject) => Existing>> = {
   'apiregistration.k8s.io/APIService': (service) => conditionsTrue(service, ['Available']),
 };
 
+/** Why a CRD cannot be served beside the others; undefined if nothing says so. */
+export function conflictOfNames(crd: KubeObject): string | undefined {
+  const conditions = listAt(crd, ['status', 'conditions']) as readonly PodCondition[];
+  return conditions.find(({ type, status }) => type === 'NamesAccepted' && status === 'False')?.message;
+}
+
 function namespaceExistence(namespace: KubeObject): Existing {
   if (namespace.metadata.deletionTimestamp !== undefined)
     return { usable: false, message: 'it is being deleted' };

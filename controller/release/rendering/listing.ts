@@ -51,6 +51,7 @@ export function listBeforeApply(
     if (known?.uid !== undefined) entry.uid = known.uid;
     if (known?.health !== undefined) entry.health = known.health;
     if (known?.existedBefore !== undefined) entry.existedBefore = known.existedBefore;
+    if (known?.unproven !== undefined) entry.unproven = known.unproven;
     // An object that was purged for another render is applied again for this one.
     if (known?.purged === true && known.renderRef === renderRef && planned.purgeOrder !== undefined)
       entry.purged = true;

@@ -205,6 +205,44 @@ describe('A CRD that changes under its instance', () => {
     }
   });
 
+  test('serves a version again that a later render has switched off, so that its instance can go back', async () => {
+    const [first] = crd('Namespaced').spec.versions;
+    const versions = [
+      { ...first, served: false, storage: false },
+      { ...first, name: 'v2' },
+    ];
+    const later = { ...crd('Namespaced'), spec: { ...crd('Namespaced').spec, versions } };
+    await releases.create({ source: { inline: sourceOf(crd('Namespaced'), boat()) } });
+    await releases.ready('Applied');
+    await releases.inline(sourceOf(later, { ...boat('2'), apiVersion: `${group()}/v2` }));
+    await releases.ready('Applied');
+
+    await releases.patch({ spec: { pin: { history: 1 } } });
+
+    const { status } = await releases.ready('Pinned');
+    expect(status?.notRestored?.join()).toContain('a version that was stored cannot be removed');
+    const path = `/apis/${group()}/v2/namespaces/${releases.namespace}/boats/titanic`;
+    expect((await releases.findAt(path))?.['spec']).toMatchObject({ size: '1' });
+  });
+
+  test('fails at once if its names are those of another one, and recovers when that is deleted', async () => {
+    await createCrd(group());
+    const { spec } = crd('Namespaced');
+    const names = { kind: 'Boat', plural: 'ships' };
+    const renamed = {
+      ...crd('Namespaced'),
+      metadata: { name: `ships.${group()}` },
+      spec: { ...spec, names },
+    };
+    await releases.create({ source: { inline: sourceOf(renamed, boat()) } });
+    expect(readyMessage(await releases.ready('Retrying'))).toMatch(
+      /"Boat\w*" is already in use.* other names/,
+    );
+    await releases.cluster.api.must('DELETE', `${CRDS}/${made}`);
+    made = undefined;
+    await releases.ready('Applied');
+  });
+
   test('is rejected with the cause if its scope differs', async () => {
     await releases.create({ source: { inline: sourceOf(crd('Namespaced'), boat()) } });
     await releases.ready('Applied');

@@ -58,6 +58,33 @@ test('Going back by hand leaves a claim that a later version has only adopted', 
   await releases.event('Warning', 'LeftBehind', 'by-hand');
 });
 
+test('A revert leaves a claim that only a bad version has adopted, but not one that a healthy version has', async () => {
+  const claims = `/api/v1/namespaces/${releases.namespace}/persistentvolumeclaims`;
+  await releases.cluster.api.must('POST', claims, claimOf('of-good'));
+  const { metadata } = await releases.cluster.api.must('POST', claims, claimOf('of-bad'));
+  const web = (fate?: Fate) => deploymentIn({ wave: 0 }, 'web', fate);
+  const ignored = (name: string) => ({
+    ...claimOf(name),
+    metadata: { name, annotations: { 'convoy.kumodo.io/health': 'ignore' } },
+  });
+  const spec = { healthAssessment: {}, syncPolicy: { prune: { orphaned: true } } };
+  await releases.create({ source: { inline: sourceOf(web()) }, ...spec });
+  await releases.ready('Applied');
+  await expect.poll(() => timestamp(new Date())).not.toBe(metadata.creationTimestamp);
+  await releases.inline(sourceOf(web(), ignored('of-good')));
+  await releases.ready('Applied');
+  await releases.inline(sourceOf(web(BROKEN), ignored('of-good'), ignored('of-bad')));
+  await expect.poll(async () => (await releases.findAt(`${claims}/of-bad`))?.metadata.labels).toBeDefined();
+
+  await releases.inline(sourceOf(web()));
+
+  await releases.ready('Applied');
+  await releases.event('Warning', 'LeftBehind', 'of-bad');
+  const left = (await releases.findAt(`${claims}/of-bad`))?.metadata;
+  expect([left?.uid, left?.['deletionTimestamp']]).toEqual([metadata.uid, undefined]);
+  await expect.poll(() => releases.findAt(`${claims}/of-good`)).toBeUndefined();
+});
+
 test('A fix leaves the unready pod of a StatefulSet that is older than the Release', async () => {
   const sets = `/apis/apps/v1/namespaces/${releases.namespace}/statefulsets`;
   const { metadata } = await releases.cluster.api.must('POST', sets, database(BROKEN));
