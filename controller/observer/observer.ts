@@ -1,6 +1,4 @@
-import pLimit from 'p-limit';
 import pMap from 'p-map';
-import { RELEASE_LABEL } from '../../api/annotations.ts';
 import type { InventoryEntry } from '../../api/inventory.ts';
 import { describe, keyOf, keyString, storeKey, type KubeObject, type ObjectKey } from '../../api/object.ts';
 import type { OwnRule } from '../../engine/health/assess.ts';
@@ -9,42 +7,28 @@ import type { Rule } from '../../engine/health/rule.ts';
 import { isJob } from '../../engine/health/workloads.ts';
 import type { PlannedObject } from '../../engine/plan/plan.ts';
 import { ofRecord } from '../../engine/waves/health.ts';
-import type { KubeClient, WatchScope } from '../../kube/client.ts';
-import type { Discovery } from '../../kube/discovery/discovery.ts';
 import { Budget } from '../../runtime/queue/budget.ts';
 import { RuleBudget } from './ruleBudget.ts';
 import { DelayQueue } from '../../runtime/queue/delayQueue.ts';
-import { type ApiResource, resourceApiVersion } from '../../kube/resource.ts';
+import type { ApiResource } from '../../kube/resource.ts';
 import { systemClock, unlessAborted } from '../../runtime/time/clock.ts';
 import { ConnectionError, isForbidden, unlessGone } from '../../kube/transport/errors.ts';
-import type { ReflectorFault } from '../../kube/watch/reflector.ts';
 import { CONCURRENCY } from '../../apply/cluster.ts';
 import { type Comparison } from '../../apply/compare.ts';
 import { type Judge, type Observed, seenBy, withoutContent } from './observed.ts';
 import { Polls } from './polls.ts';
 import { type Reader, ReadRights } from './readRights.ts';
 import { type ObjectChange, type SentApply, TrackedObject } from './trackedObject.ts';
-import { Rejudgement, TypeWatch } from './typeWatch.ts';
-import { KindFactsCache } from '../../apply/kindFacts.ts';
+import { Rejudgement, type TypeWatch } from './typeWatch.ts';
+import { Watches, type WatchesOptions } from './watches.ts';
 
-/** Checks for missed events that run in parallel. */
-const CONCURRENT_CHECKS = 2;
-
-export interface ObserverOptions {
-  client: KubeClient;
-  discovery: Discovery;
-  /** Has watches of its own. */
-  mainNamespace?: string | undefined;
-  now: () => Date;
+export interface ObserverOptions extends WatchesOptions {
   /** The health rules of a Release. */
   rulesOf: (release: string) => readonly Rule[];
   /** Called if an object of a Release has changed; `fight` if it is edited again after each correction. */
   onNews: (change: ObjectChange | 'fight', object: TrackedObject) => void;
-  onFault: (fault: ReflectorFault) => void;
   /** Called each time a health rule of a Release fails on an object. */
   onRuleFault: (rule: Rule, release: string, fault: string) => void;
-  /** Called if a watch has missed changes of so many objects. They are listed again. */
-  onMissed: (type: string, objects: number) => void;
 }
 
 /** What a Release follows. */
@@ -75,12 +59,9 @@ export interface ReleaseObjects {
  */
 export class Observer {
   readonly #options: ObserverOptions;
-  readonly #facts: KindFactsCache;
-  readonly #watches = new Map<string, TypeWatch>();
+  readonly #watches: Watches;
   /** By object key, with one entry per Release that tracks the object; usually one. */
   readonly #objects = new Map<string, TrackedObject[]>();
-  /** Watches of single objects without Convoy's label, which Releases only create and never update (`Once`). */
-  readonly #single = new Map<string, TypeWatch>();
   readonly #byRelease = new Map<string, Set<string>>();
   /** The Releases that are about to follow an object, by its key. */
   readonly #coming = new Map<string, string>();
@@ -99,20 +80,21 @@ export class Observer {
     look: (tracked) => this.#poll(tracked),
   });
 
-  /** Limits the checks for missed events, which are not urgent and may be due for many types at once. */
-  readonly #lists = pLimit(CONCURRENT_CHECKS);
-
   readonly #rejudgement = new Rejudgement({
     all: () => [...this.#objects.values()].flat(),
     isOutdated: (tracked) => tracked.isJudgedByOther(this.#ruleFor(tracked)),
-    watchOf: ({ key, apiVersion }) => this.#watchOf(key, apiVersion),
+    watchOf: ({ key, apiVersion }) => this.#watches.of(key, apiVersion),
     judged: (observed) => this.#update(observed, 'reassessed'),
     look: (tracked) => this.#refresh(tracked),
   });
 
   constructor(options: ObserverOptions) {
     this.#options = options;
-    this.#facts = new KindFactsCache(options.client);
+    this.#watches = new Watches(options, {
+      seen: (observed) => void this.#update(observed, 'seen'),
+      gone: (last, wasSeen) => this.#gone(last, wasSeen),
+      judges: (object) => this.#judgesOf(object),
+    });
   }
 
   /**
@@ -129,17 +111,13 @@ export class Observer {
     const wanted = new Set(isTested ? [] : this.#byRelease.get(release));
     for (const { key } of followed) wanted.add(keyString(key));
     const added = followed.filter((planned) => !this.#keep(release, planned, stableMs));
-    const types = new Map(
-      objects.map(({ key, object }) => [this.#watchId(key, object.apiVersion), { key, object }]),
-    );
     if (reader === undefined) this.#readers.delete(release);
     else this.#readers.set(release, reader);
     if (isAssessed) this.#assessed.add(release);
     else this.#assessed.delete(release);
     for (const { key } of added) this.#coming.set(keyString(key), release);
     try {
-      const watches = await this.#watchTypes(release, types);
-      await Promise.all(watches.map((watch) => watch.ready(signal)));
+      await this.#watches.openFor(release, objects, signal);
     } finally {
       for (const { key } of added) this.#coming.delete(keyString(key));
     }
@@ -148,12 +126,12 @@ export class Observer {
     await Promise.all(
       added.map((planned) => this.#track({ release, stableMs }, planned, known(planned.key)?.health)),
     );
-    if (isTested) this.#closeUnused(release, types);
+    if (isTested) this.#watches.closeUnused(release, objects);
     await unlessAborted(this.#rejudgement.bring(this.#followedBy(release)), signal);
-    const doubts = new Map([...this.#watches.values()].map((watch) => [watch, watch.doubtOf(release)]));
-    if (doubts.values().every((doubt) => doubt === undefined)) return;
-    await this.reread(release, (_, watch) => doubts.get(watch) !== undefined, signal);
-    for (const doubt of doubts.values()) doubt?.end();
+    const doubts = this.#watches.doubtsOf(release);
+    if (doubts.size === 0) return;
+    await this.reread(release, (_, watch) => doubts.has(watch), signal);
+    for (const doubt of doubts.values()) doubt.end();
   }
 
   /**
@@ -166,7 +144,7 @@ export class Observer {
     signal: AbortSignal,
   ): Promise<void> {
     const chosen = this.#followedBy(release).filter((tracked) => {
-      const watch = this.#watchOf(tracked.key, tracked.apiVersion);
+      const watch = this.#watches.of(tracked.key, tracked.apiVersion);
       return tracked.exists && watch?.isLive === true && isChosen(tracked, watch);
     });
     const read = (tracked: TrackedObject): Promise<void> =>
@@ -184,7 +162,7 @@ export class Observer {
     this.#byRelease.delete(release);
     this.#readers.delete(release);
     this.#assessed.delete(release);
-    this.#closeUnused(release, new Map());
+    this.#watches.closeUnused(release, []);
   }
 
   /**
@@ -192,8 +170,7 @@ export class Observer {
    * @param everyMs skips types that were checked within this time, for whichever Release
    */
   check(release: string, everyMs: number): void {
-    for (const watch of this.#watches.values())
-      if (watch.releases.has(release)) void this.#lists(() => watch.check(everyMs));
+    this.#watches.check(release, everyMs);
   }
 
   /** Forces the next apply of all objects of the Release. */
@@ -205,94 +182,14 @@ export class Observer {
     const id = storeKey(release);
     return {
       get: (key) => this.#find(keyString(key), id),
-      isWatched: ({ key, object }) => this.#isWatched(key, object.apiVersion),
+      isWatched: ({ key, object }) => this.#watches.isLive(key, object.apiVersion),
     };
   }
 
   stop(): void {
     this.#rechecks.clear();
     this.#polls.stop();
-    for (const watch of [...this.#watches.values(), ...this.#single.values()]) watch.stop();
-    this.#watches.clear();
-    this.#single.clear();
-  }
-
-  async #watchTypes(
-    release: string,
-    types: ReadonlyMap<string, Pick<PlannedObject, 'key' | 'object'>>,
-  ): Promise<TypeWatch[]> {
-    const { resources } = await this.#options.discovery.all();
-    return [...types.values()].flatMap(({ key, object }) => {
-      const resource = resources.find(
-        (one) => one.kind === key.kind && resourceApiVersion(one) === object.apiVersion,
-      );
-      return resource === undefined ? [] : [this.#watch(resource, { key, release })];
-    });
-  }
-
-  #watchId({ kind, namespace }: ObjectKey, apiVersion: string): string {
-    return `${apiVersion}/${kind}${namespace === this.#options.mainNamespace ? '/main' : ''}`;
-  }
-
-  #watchOf(key: ObjectKey, apiVersion: string): TypeWatch | undefined {
-    return this.#watches.get(this.#watchId(key, apiVersion));
-  }
-
-  #isWatched(key: ObjectKey, apiVersion: string): boolean {
-    return (this.#single.get(keyString(key)) ?? this.#watchOf(key, apiVersion))?.isLive === true;
-  }
-
-  #watch(resource: ApiResource, { key, release }: Pick<TrackedObject, 'key' | 'release'>): TypeWatch {
-    const { mainNamespace: namespace } = this.#options;
-    const id = this.#watchId(key, resourceApiVersion(resource));
-    const part =
-      namespace !== undefined &&
-      resource.namespaced &&
-      (key.namespace === namespace ? { namespace } : { fieldSelector: `metadata.namespace!=${namespace}` });
-    const scope = { labelSelector: RELEASE_LABEL, ...part };
-    const watch = this.#watches.getOrInsertComputed(id, () => this.#open(resource, scope));
-    watch.releases.add(release);
-    return watch;
-  }
-
-  #open(resource: ApiResource, scope: WatchScope): TypeWatch {
-    const { client, now, onFault, onMissed } = this.#options;
-    const hooks = {
-      seen: (observed: Observed) => void this.#update(observed, 'seen'),
-      gone: (last: Observed, wasSeen: boolean) => this.#gone(last, wasSeen),
-      fault: onFault,
-      missed: (objects: number) => onMissed(resource.kind, objects),
-      facts: () => this.#facts.of(resource),
-      judges: (object: KubeObject) => this.#judgesOf(object),
-      now,
-    };
-    return new TypeWatch(client, resource, hooks, scope);
-  }
-
-  /** Watches an object without Convoy's label on its own, since the watch of its type does not include it. */
-  #watchSingle(id: string, resource: ApiResource, { metadata }: KubeObject): void {
-    const isLabelled = metadata.labels?.[RELEASE_LABEL] !== undefined;
-    if (isLabelled) this.#closeSingle(id);
-    if (isLabelled || this.#single.has(id)) return;
-    const { name, namespace } = metadata;
-    const scope = {
-      fieldSelector: `metadata.name=${name}`,
-      ...(namespace === undefined ? {} : { namespace }),
-    };
-    this.#single.set(id, this.#open(resource, scope));
-  }
-
-  #closeSingle(id: string): void {
-    this.#single.get(id)?.stop();
-    this.#single.delete(id);
-  }
-
-  #closeUnused(release: string, used: ReadonlyMap<string, unknown>): void {
-    for (const [type, watch] of this.#watches) {
-      if (used.has(type) || !watch.releases.delete(release) || watch.releases.size > 0) continue;
-      watch.stop();
-      this.#watches.delete(type);
-    }
+    this.#watches.stop();
   }
 
   /** @returns false if the Release does not track the object yet */
@@ -317,7 +214,7 @@ export class Observer {
     const tracked = new TrackedObject({ key, release, apiVersion }, health && ofRecord(health));
     tracked.stableMs = stableMs;
     this.#objects.set(id, [...(this.#objects.get(id) ?? []), tracked]);
-    const live = this.#watchOf(key, apiVersion)?.get(key);
+    const live = this.#watches.of(key, apiVersion)?.get(key);
     if (live !== undefined) tracked.seen(await this.#shownTo(tracked, live), this.#now());
     this.#recheckLater(tracked);
   }
@@ -360,7 +257,7 @@ export class Observer {
       return;
     }
     this.#objects.delete(id);
-    this.#closeSingle(id);
+    this.#watches.closeSingle(id);
   }
 
   /** Records the answer to an apply. */
@@ -370,16 +267,14 @@ export class Observer {
     object: KubeObject,
     sent: SentApply,
   ): Promise<void> {
-    if (object.kind === 'CustomResourceDefinition') this.#facts.learn(object);
-    const observed = await this.#watch(resource, tracked).judge(object);
-    this.#watchSingle(keyString(tracked.key), resource, object);
+    if (object.kind === 'CustomResourceDefinition') this.#watches.facts.learn(object);
+    const observed = await this.#watches.judge(tracked, resource, object);
     this.#report(tracked, tracked.applied(seenBy(observed, tracked.release), sent, this.#now()));
   }
 
   /** Records the result of a dry run for an object that is not applied. */
   async compared(tracked: TrackedObject, { live, difference }: Comparison, sent: SentApply): Promise<void> {
-    const observed = live && (await this.#watch(live.resource, tracked).judge(live.object));
-    if (live !== undefined) this.#watchSingle(keyString(tracked.key), live.resource, live.object);
+    const observed = live && (await this.#watches.judge(tracked, live.resource, live.object));
     const own = observed && seenBy(observed, tracked.release);
     this.#report(tracked, tracked.compared(own, sent, difference, this.#now()));
   }
@@ -411,7 +306,7 @@ export class Observer {
     const { release, key, apiVersion } = tracked;
     const own = seenBy(observed, release);
     const reader = this.#readers.get(release);
-    const watch = this.#watchOf(key, apiVersion);
+    const watch = this.#watches.of(key, apiVersion);
     if (reader === undefined || watch === undefined) return own;
     const isUrgent = this.#assessed.has(release) || !tracked.differsOnlyInHealth(observed);
     const answer = this.#readRights.mayGet(reader, watch.resource, key, isUrgent);
@@ -439,8 +334,9 @@ export class Observer {
 
   #needsPolls(tracked: TrackedObject): boolean {
     const { key, release, apiVersion } = tracked;
-    if (!this.#assessed.has(release) || this.#watchOf(key, apiVersion) === undefined) return false;
-    if (this.#isWatched(key, apiVersion) || this.#find(keyString(key), release) !== tracked) return false;
+    if (!this.#assessed.has(release) || this.#watches.of(key, apiVersion) === undefined) return false;
+    if (this.#watches.isLive(key, apiVersion) || this.#find(keyString(key), release) !== tracked)
+      return false;
     return hasHealth(key) || this.#ruleFor(tracked) !== undefined;
   }
 
@@ -489,7 +385,7 @@ export class Observer {
 
   /** @returns undefined if the object does not exist */
   async #read({ key, release, apiVersion }: TrackedObject): Promise<Observed | undefined> {
-    const watch = this.#watchOf(key, apiVersion);
+    const watch = this.#watches.of(key, apiVersion);
     if (watch === undefined) return undefined;
     // The ServiceAccount of a Release can have rights that the controller lacks.
     const { client } = (watch.isLive ? undefined : this.#readers.get(release)) ?? this.#options;
