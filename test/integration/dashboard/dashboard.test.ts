@@ -84,23 +84,27 @@ test('The page of a Release follows it through its waves while it is open', asyn
   await expect.poll(() => page.getByRole('status').textContent()).toBe('Healthy: Its object is healthy.');
 });
 
-test('If the deadline of the rollout ends before the limit of the gate, both pages count down to the rollback', async () => {
-  const spec = {
-    healthAssessment: { deadline: '1h' },
-    failurePolicy: { rollback: 'OnReleaseFailure' },
-    syncPolicy: { prune: { orphaned: true } },
-  } as const;
-  await createRelease(cluster.api, { ...at(), spec: { ...spec, source: { inline: gated('', '2h') } } });
-  await waitForReady(cluster.api, at(), 'Applied');
-  await patchRelease(cluster.api, at(), { spec: { source: { inline: gated('image-pull', '2h') } } });
-  await waitForReady(cluster.api, at(), 'WaitingForWaveHealth');
-  const page = await open(await pages.start(['-n', namespace()]), '/');
-  await page.getByText(/^5\dm left/).waitFor();
-  await page.getByRole('link', { name: `${namespace()}/shop` }).click();
-  const state = page.getByRole('region', { name: 'State' });
-  await state.getByText('then: the Release is rolled back to #1 of its history').waitFor();
-  await state.getByText(/ImagePullBackOff: .*example.com\/payment:1/).waitFor();
-});
+test(
+  'If the deadline of the rollout ends before the limit of the gate, both pages count down to the rollback',
+  LONG_ONLY,
+  async () => {
+    const spec = {
+      healthAssessment: { deadline: '1h' },
+      failurePolicy: { rollback: 'OnReleaseFailure' },
+      syncPolicy: { prune: { orphaned: true } },
+    } as const;
+    await createRelease(cluster.api, { ...at(), spec: { ...spec, source: { inline: gated('', '2h') } } });
+    await waitForReady(cluster.api, at(), 'Applied');
+    await patchRelease(cluster.api, at(), { spec: { source: { inline: gated('image-pull', '2h') } } });
+    await waitForReady(cluster.api, at(), 'WaitingForWaveHealth');
+    const page = await open(await pages.start(['-n', namespace()]), '/');
+    await page.getByText(/^5\dm left/).waitFor();
+    await page.getByRole('link', { name: `${namespace()}/shop` }).click();
+    const state = page.getByRole('region', { name: 'State' });
+    await state.getByText('then: the Release is rolled back to #1 of its history').waitFor();
+    await state.getByText(/ImagePullBackOff: .*example.com\/payment:1/).waitFor();
+  },
+);
 
 test.each([
   [1280, 720],
@@ -265,23 +269,27 @@ test('HTML, terminal codes and marks that turn text around appear as text', asyn
   expect(await page.locator('main b', { hasText: 'bold' }).count()).toBe(0);
 });
 
-test('With the keyboard alone, you find a Release, open its failing object, and go back', async () => {
-  await troubled();
-  const page = await open(await pages.start(['-n', namespace()]), '/');
-  const link = page.getByRole('link', { name: `${namespace()}/shop` });
-  await link.waitFor();
-  await tabTo(page, `${namespace()}/shop`);
-  await page.keyboard.press('Enter');
-  await page.getByRole('heading', { name: 'Wave 1 starts' }).waitFor();
-  await tabTo(page, 'Deployment payment');
-  await page.keyboard.press('Enter');
-  await page.getByText(/kubectl -n \S+ (logs|describe)/).waitFor();
-  await tabTo(page, 'Go back to #1');
-  await page.keyboard.press('Enter');
-  await page.getByRole('dialog').getByLabel('Reason').waitFor();
-  await page.keyboard.press('Escape');
-  expect(await focused(page)).toContain('Go back to #1');
-});
+test(
+  'With the keyboard alone, you find a Release, open its failing object, and go back',
+  LONG_ONLY,
+  async () => {
+    await troubled();
+    const page = await open(await pages.start(['-n', namespace()]), '/');
+    const link = page.getByRole('link', { name: `${namespace()}/shop` });
+    await link.waitFor();
+    await tabTo(page, `${namespace()}/shop`);
+    await page.keyboard.press('Enter');
+    await page.getByRole('heading', { name: 'Wave 1 starts' }).waitFor();
+    await tabTo(page, 'Deployment payment');
+    await page.keyboard.press('Enter');
+    await page.getByText(/kubectl -n \S+ (logs|describe)/).waitFor();
+    await tabTo(page, 'Go back to #1');
+    await page.keyboard.press('Enter');
+    await page.getByRole('dialog').getByLabel('Reason').waitFor();
+    await page.keyboard.press('Escape');
+    expect(await focused(page)).toContain('Go back to #1');
+  },
+);
 
 const focused = (page: Page): Promise<string> => page.evaluate('document.activeElement?.textContent ?? ""');
 

@@ -12,6 +12,7 @@ import { configMapYaml } from '../../support/releases.ts';
 import { documents, NAME, Releases } from '../controller/fixture.ts';
 import { createRole } from '../controller/tenancy/tenantObjects.ts';
 import { type Answer, useConvoy } from './plugin.ts';
+import { LONG_ONLY } from '../../support/size.ts';
 
 const cluster: Cluster = useCluster();
 const namespace = useNamespace(cluster);
@@ -188,7 +189,7 @@ describe('kubectl convoy release diff', () => {
     ]);
   });
 
-  it('shows what an object becomes after the same render has changed its CRD', async () => {
+  it('shows what an object becomes after the same render has changed its CRD', LONG_ONLY, async () => {
     await applied(documents(boats(namespace()), boat(namespace(), 'length: 12')));
     const wider = boats(namespace()).replace(
       'length: {type: integer}',
@@ -205,7 +206,7 @@ describe('kubectl convoy release diff', () => {
     expect((await items()).items).toMatchObject([{ object: { kind: 'Boat' }, action: 'refused' }]);
   });
 
-  it('keeps a CRD if other users have created instances of it', async () => {
+  it('keeps a CRD if other users have created instances of it', LONG_ONLY, async () => {
     await applied(documents(configMapYaml('a'), boats(namespace())));
     await releases.inline(configMapYaml('a'));
     expect((await items()).items).toMatchObject([

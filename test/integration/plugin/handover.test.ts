@@ -232,15 +232,19 @@ async function installedByFlux(): Promise<string> {
   return `kubectl get helmreleases -n ${releases.namespace} -o yaml | kubectl convoy import -f - --repo ${server.url}`;
 }
 
-test('--verify names what a handover would change, and one that it calls ready changes nothing', async () => {
-  const input = await installedByFlux();
-  const other = input.replace(' | ', " | sed 's/user: shop/user: other/' | ");
-  const said = await shell(`${other} --verify 2>&1 || echo "exit $?"`, await testFolder());
-  expect(said).toMatch(/needs an edit: on the cluster: Secret login in \S+ would change: \/data\/b\n/);
-  expect(said).toContain('1 Release: 0 ready, 1 to edit; 0 not imported\nexit 1');
-  expect(said).not.toContain('canary');
-  await handOver(input);
-});
+test(
+  '--verify names what a handover would change, and one that it calls ready changes nothing',
+  LONG_ONLY,
+  async () => {
+    const input = await installedByFlux();
+    const other = input.replace(' | ', " | sed 's/user: shop/user: other/' | ");
+    const said = await shell(`${other} --verify 2>&1 || echo "exit $?"`, await testFolder());
+    expect(said).toMatch(/needs an edit: on the cluster: Secret login in \S+ would change: \/data\/b\n/);
+    expect(said).toContain('1 Release: 0 ready, 1 to edit; 0 not imported\nexit 1');
+    expect(said).not.toContain('canary');
+    await handOver(input);
+  },
+);
 
 test('A default that Flux owns as an empty field is no difference, but a field that the source lacks is', async () => {
   const web = sourceOf(deploymentIn({ wave: 0 }, 'web'));

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { useConvoy } from '../../plugin/plugin.ts';
 import { useReleases } from '../fixture.ts';
+import { LONG_ONLY } from '../../../support/size.ts';
 
 const releases = useReleases();
 const run = useConvoy(releases.cluster);
@@ -103,7 +104,7 @@ test.for([
   expect(await web(`${MAIN}.image} {${MAIN}.resources.limits.memory`)).toBe('web:2 2Gi');
 });
 
-test('An edited object that has to be recreated gets all values of the source', async () => {
+test('An edited object that has to be recreated gets all values of the source', LONG_ONLY, async () => {
   const recreated = (label: string) =>
     source('web:1')
       .replace('{name: web}', '{name: web, annotations: {convoy.kumodo.io/update-policy: Recreate}}')
@@ -119,7 +120,7 @@ test('An edited object that has to be recreated gets all values of the source', 
   expect(await web(`.spec.replicas} {${MAIN}.image} {.spec.selector.matchLabels.a`)).toBe('2 web:1 c');
 });
 
-test('An edit can be ended after its object has left the source', async () => {
+test('An edit can be ended after its object has left the source', LONG_ONLY, async () => {
   await releases.create({ source: { inline: source('web:1') } });
   await releases.ready('Applied');
   await allow('cm/flags', '--for', '1h');

@@ -2,6 +2,7 @@ import { afterEach, expect, test } from 'vitest';
 import { createNamespace } from '../../../controlplane/fixture.ts';
 import { configMapYaml, readyMessage } from '../../../support/releases.ts';
 import { documents, useReleases } from '../fixture.ts';
+import { LONG_ONLY } from '../../../support/size.ts';
 
 const releases = useReleases();
 
@@ -80,25 +81,29 @@ test.each([
   expect(await releases.findAt(`${pathOf(namespace)}/configmaps/web`)).toBeDefined();
 });
 
-test('A Namespace of the render that is still ending is created again as soon as it is gone', async () => {
-  ending = `${releases.namespace}-again`;
-  const inside = documents(
-    `{apiVersion: v1, kind: Namespace, metadata: {name: ${ending}}}\n`,
-    configMapYaml(`web, namespace: ${ending}`),
-  );
-  await releases.create({ source: { inline: inside } });
-  await releases.ready('Applied');
-  await releases.cluster.api.must('POST', `${pathOf(ending)}/configmaps`, {
-    metadata: { name: 'holder', finalizers: ['example.org/hold'] },
-  });
-  await releases.suspend();
-  await releases.cluster.api.must('DELETE', pathOf(ending));
-  const changed = documents(inside, configMapYaml(`new, namespace: ${ending}`), configMapYaml('outside'));
-  await releases.patch({ spec: { suspend: false, source: { inline: changed } } });
-  await expect.poll(() => releases.find('configmaps/outside')).toBeDefined();
+test(
+  'A Namespace of the render that is still ending is created again as soon as it is gone',
+  LONG_ONLY,
+  async () => {
+    ending = `${releases.namespace}-again`;
+    const inside = documents(
+      `{apiVersion: v1, kind: Namespace, metadata: {name: ${ending}}}\n`,
+      configMapYaml(`web, namespace: ${ending}`),
+    );
+    await releases.create({ source: { inline: inside } });
+    await releases.ready('Applied');
+    await releases.cluster.api.must('POST', `${pathOf(ending)}/configmaps`, {
+      metadata: { name: 'holder', finalizers: ['example.org/hold'] },
+    });
+    await releases.suspend();
+    await releases.cluster.api.must('DELETE', pathOf(ending));
+    const changed = documents(inside, configMapYaml(`new, namespace: ${ending}`), configMapYaml('outside'));
+    await releases.patch({ spec: { suspend: false, source: { inline: changed } } });
+    await expect.poll(() => releases.find('configmaps/outside')).toBeDefined();
 
-  await hold(ending, []);
+    await hold(ending, []);
 
-  await releases.ready('Applied');
-  expect(await releases.findAt(`${pathOf(ending)}/configmaps/new`)).toBeDefined();
-});
+    await releases.ready('Applied');
+    expect(await releases.findAt(`${pathOf(ending)}/configmaps/new`)).toBeDefined();
+  },
+);

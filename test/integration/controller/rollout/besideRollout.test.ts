@@ -4,6 +4,7 @@ import { conditionOf, timestamp } from '../../../../engine/status/conditions.ts'
 import { releasesPath } from '../../../support/releases.ts';
 import { claimOf, configMapIn, deploymentIn, type Fate, sourceOf } from '../../../support/wavedObjects.ts';
 import { condition, rolloutIs, useReleases } from '../fixture.ts';
+import { LONG_ONLY } from '../../../support/size.ts';
 
 const releases = useReleases();
 
@@ -37,7 +38,7 @@ test('A rollback deletes what the failed version has created, but not what it ha
 test.each([
   ['in the second in which a version began may be its own, so a rollback deletes it', 0, false],
   ['a second before a version began is kept by its rollback', 1000, true],
-])('An unrecorded object that was created %s', async (_, laterMs: number, isKept) => {
+])('An unrecorded object that was created %s', LONG_ONLY, async (_, laterMs: number, isKept) => {
   const later = { wave: 1, strategy: 'waitForHealthy' } as const;
   await releases.create({ source: { inline: sourceOf(web()) }, ...rollingBack('10m') });
   await releases.ready('Applied');
@@ -110,7 +111,7 @@ test('A suspension between two waves does not use up the deadline', async () => 
   );
 });
 
-test('The wait for a cluster wave does not use up the deadline', async () => {
+test('The wait for a cluster wave does not use up the deadline', LONG_ONLY, async () => {
   const database = (fate?: Fate) => ({ inline: sourceOf(deploymentIn({ wave: 0 }, 'database', fate)) });
   await releases.create(
     { source: database({ fail: 'unready' }), healthAssessment: {} },
@@ -135,27 +136,34 @@ test('The wait for a cluster wave does not use up the deadline', async () => {
   expect(status?.rollout?.state).toBe('Succeeded');
 });
 
-test('A wave that begins after an outage of the controller gets a deadline of its own', async () => {
-  const second = (fate?: Fate) => deploymentIn({ wave: 1, strategy: 'waitForHealthy' }, 'second', fate);
-  await releases.create({ source: { inline: sourceOf(web(), second()) }, ...rollingBack('10m') });
-  await releases.ready('Applied');
-  await releases.inline(sourceOf(web({ fail: 'unready' }), second({ delay: '1s' })));
-  const { status } = await releases.ready('WaitingForWaveHealth');
-  await releases.controller.stop();
-  await releases.patch({ spec: { healthAssessment: { deadline: '1m' } } });
-  const rollout = { startedAt: timestamp(new Date(Date.now() - 120_000)) };
-  const path = `${releasesPath(releases.namespace)}/app/status`;
-  await releases.cluster.api.must('PATCH', path, { status: { rollout } });
-  await releases.healPod();
-  await expect
-    .poll(async () => (await releases.find('deployments/web', '/apis/apps/v1'))?.['status'])
-    .toMatchObject({ replicas: 1, updatedReplicas: 1, availableReplicas: 1 });
+test(
+  'A wave that begins after an outage of the controller gets a deadline of its own',
+  LONG_ONLY,
+  async () => {
+    const second = (fate?: Fate) => deploymentIn({ wave: 1, strategy: 'waitForHealthy' }, 'second', fate);
+    await releases.create({ source: { inline: sourceOf(web(), second()) }, ...rollingBack('10m') });
+    await releases.ready('Applied');
+    await releases.inline(sourceOf(web({ fail: 'unready' }), second({ delay: '1s' })));
+    const { status } = await releases.ready('WaitingForWaveHealth');
+    await releases.controller.stop();
+    await releases.patch({ spec: { healthAssessment: { deadline: '1m' } } });
+    const rollout = { startedAt: timestamp(new Date(Date.now() - 120_000)) };
+    const path = `${releasesPath(releases.namespace)}/app/status`;
+    await releases.cluster.api.must('PATCH', path, { status: { rollout } });
+    await releases.healPod();
+    await expect
+      .poll(async () => (await releases.find('deployments/web', '/apis/apps/v1'))?.['status'])
+      .toMatchObject({ replicas: 1, updatedReplicas: 1, availableReplicas: 1 });
 
-  await releases.startController();
+    await releases.startController();
 
-  const after = await releases.until((release) => release.status?.rollout?.state !== 'Progressing');
-  expect(after.status?.rollout).toMatchObject({ state: 'Succeeded', renderRef: status?.rollout?.renderRef });
-});
+    const after = await releases.until((release) => release.status?.rollout?.state !== 'Progressing');
+    expect(after.status?.rollout).toMatchObject({
+      state: 'Succeeded',
+      renderRef: status?.rollout?.renderRef,
+    });
+  },
+);
 
 test('A volume is not pruned while the new pods are not healthy', async () => {
   const name = `${releases.namespace}-data`;

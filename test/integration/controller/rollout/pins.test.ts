@@ -3,6 +3,7 @@ import type { Release, ReleaseSpec } from '../../../../api/release.ts';
 import { configMapYaml, readyMessage } from '../../../support/releases.ts';
 import { configMapIn, deploymentIn, type Fate, type Place, sourceOf } from '../../../support/wavedObjects.ts';
 import { condition, NAME, rolloutIs, useReleases } from '../fixture.ts';
+import { LONG_ONLY } from '../../../support/size.ts';
 
 const releases = useReleases();
 
@@ -162,17 +163,21 @@ describe('While a Release is pinned', () => {
     expect(again.metadata.name).toBe(NAME);
   });
 
-  test('a rollback is over, and without the pin the failed render is rolled out again', async () => {
-    await releases.create({ source: { inline: version({}) }, ...policy('OnReleaseFailure') });
-    await releases.until(rolloutIs('Succeeded'));
-    await releases.inline(version({ fail: 'crash' }));
-    const back = await releases.until(rolloutIs('RolledBack'));
-    await pin({ history: 1 });
-    await releases.ready('Pinned');
-    await pin(null);
-    const again = await releases.until(rolloutIs('Progressing'));
-    expect(again.status?.rollout?.renderRef).toBe(back.status?.rollout?.renderRef);
-    await releases.until(rolloutIs('RolledBack'));
-    expect(await deployed()).toBeUndefined();
-  });
+  test(
+    'a rollback is over, and without the pin the failed render is rolled out again',
+    LONG_ONLY,
+    async () => {
+      await releases.create({ source: { inline: version({}) }, ...policy('OnReleaseFailure') });
+      await releases.until(rolloutIs('Succeeded'));
+      await releases.inline(version({ fail: 'crash' }));
+      const back = await releases.until(rolloutIs('RolledBack'));
+      await pin({ history: 1 });
+      await releases.ready('Pinned');
+      await pin(null);
+      const again = await releases.until(rolloutIs('Progressing'));
+      expect(again.status?.rollout?.renderRef).toBe(back.status?.rollout?.renderRef);
+      await releases.until(rolloutIs('RolledBack'));
+      expect(await deployed()).toBeUndefined();
+    },
+  );
 });

@@ -156,13 +156,17 @@ describe('A deadline that expires', () => {
     },
   );
 
-  test('rolls back without prune, and removes the objects of the failed render from the inventory', async () => {
-    await healthy(specOf('OnReleaseFailure'));
-    await releases.inline(version(2, { fail: 'crash' }));
-    await releases.ready('RolledBack');
-    expect(await releases.find('configmaps/only-2')).toBeDefined();
-    expect(await releases.listed()).not.toContain('only-2');
-  });
+  test(
+    'rolls back without prune, and removes the objects of the failed render from the inventory',
+    LONG_ONLY,
+    async () => {
+      await healthy(specOf('OnReleaseFailure'));
+      await releases.inline(version(2, { fail: 'crash' }));
+      await releases.ready('RolledBack');
+      expect(await releases.find('configmaps/only-2')).toBeDefined();
+      expect(await releases.listed()).not.toContain('only-2');
+    },
+  );
 });
 
 describe('A failed wave', () => {
@@ -228,7 +232,7 @@ describe('A Release that is rolled back', () => {
     expect(await deployed()).toBe('well');
   });
 
-  test('does not apply the failed render again when a sync is requested', async () => {
+  test('does not apply the failed render again when a sync is requested', LONG_ONLY, async () => {
     const back = await rolledBack();
     await releases.requestSync('again');
     const asked = await releases.until(({ status }) => status?.sync?.recent?.[0]?.result !== undefined);

@@ -5,6 +5,7 @@ import { configMapYaml } from '../../../support/releases.ts';
 import { useConvoy } from '../../plugin/plugin.ts';
 import { useReleases } from '../fixture.ts';
 import { SET, useSet } from './fixture.ts';
+import { LONG_ONLY } from '../../../support/size.ts';
 
 const releases = useReleases(['--allow-loopback-sources']);
 const set = useSet(releases);
@@ -66,7 +67,7 @@ test('One Release is pruned at once, more wait for approval, and deleting the se
   expect((await releases.get('a')).metadata.ownerReferences).toBeUndefined();
 });
 
-test('A Release whose folder has become a submodule is not deleted without approval', async () => {
+test('A Release whose folder has become a submodule is not deleted without approval', LONG_ONLY, async () => {
   const repository = await Repository.create();
   await repository.commit({
     'apps/web/prod/a.yaml': configMapYaml('web'),

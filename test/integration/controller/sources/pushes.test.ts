@@ -7,6 +7,7 @@ import { Receiver } from '../../../support/receiver.ts';
 import { configMapYaml } from '../../../support/releases.ts';
 import { useReleases } from '../fixture.ts';
 import { useSet } from '../sets/fixture.ts';
+import { LONG_ONLY } from '../../../support/size.ts';
 
 const receiver = await Receiver.start();
 vi.stubEnv('SSL_CERT_DIR', receiver.folder);
@@ -140,7 +141,7 @@ test('A commit fails if its chart needs another that cannot be fetched, or if th
   await expect.poll(() => statusesOf(broken)).toEqual(both('failed'));
 }, 60_000);
 
-test('A hundred pushes at once are all accepted', async () => {
+test('A hundred pushes at once are all accepted', LONG_ONLY, async () => {
   await push(releases.controller);
   const init = { method: 'POST', headers: { authorization: `Bearer ${PUSH_SECRET}` } };
   const answers = await Promise.all(

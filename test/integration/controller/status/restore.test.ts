@@ -5,6 +5,7 @@ import { API_VERSION } from '../../../../api/group.ts';
 import type { KubeObject } from '../../../../api/object.ts';
 import { configMapYaml } from '../../../support/releases.ts';
 import { useReleases } from '../fixture.ts';
+import { LONG_ONLY } from '../../../support/size.ts';
 
 const releases = useReleases();
 const own = () => `/apis/${API_VERSION}/namespaces/${releases.namespace}`;
@@ -62,16 +63,20 @@ test('A Release whose status is restored by a second request keeps the renders o
   await releases.ready('Pinned');
 });
 
-test('A manual Release that is restored without its status does not repeat its last sync request', async () => {
-  const syncPolicy = { mode: 'Manual' } as const;
-  const annotations = { [SYNC]: JSON.stringify({ id: 'earlier' }) };
-  await releases.create({ source: { inline: configMapYaml('old') }, syncPolicy });
-  await releases.patch({ metadata: { annotations } });
-  await releases.ready('Applied');
-  await restoreRecords();
-  await restoreRelease({ source: { inline: configMapYaml('new') }, syncPolicy }, annotations);
-  const { status } = await releases.ready('WaitingForSync');
-  expect(status?.sync?.recent).toMatchObject([
-    { id: 'earlier', result: expect.stringMatching(/^Skipped/) as string },
-  ]);
-});
+test(
+  'A manual Release that is restored without its status does not repeat its last sync request',
+  LONG_ONLY,
+  async () => {
+    const syncPolicy = { mode: 'Manual' } as const;
+    const annotations = { [SYNC]: JSON.stringify({ id: 'earlier' }) };
+    await releases.create({ source: { inline: configMapYaml('old') }, syncPolicy });
+    await releases.patch({ metadata: { annotations } });
+    await releases.ready('Applied');
+    await restoreRecords();
+    await restoreRelease({ source: { inline: configMapYaml('new') }, syncPolicy }, annotations);
+    const { status } = await releases.ready('WaitingForSync');
+    expect(status?.sync?.recent).toMatchObject([
+      { id: 'earlier', result: expect.stringMatching(/^Skipped/) as string },
+    ]);
+  },
+);

@@ -300,21 +300,25 @@ test('A deletion without the permissions of its ServiceAccount reports this, and
   expect(await releases.find('configmaps/web')).toBeUndefined();
 });
 
-test('A Namespace and its Releases can be deleted even if the permissions of the ServiceAccount are deleted first', async () => {
-  const elsewhere = await createVictim(releases);
-  const team = { cluster, namespace: await createNamespace(cluster.api) };
-  await createTenant(team, DEFAULT);
-  const mayThere = [{ apiGroups: [''], resources: ['configmaps'], verbs: ['*'] }];
-  await createRole(team, { name: 'guest', account: DEFAULT, rules: mayThere, where: elsewhere });
-  const outside = configMapYaml(`outside, namespace: ${elsewhere}`);
-  const at = { namespace: team.namespace, name: NAME };
-  await createRelease(cluster.api, { ...at, spec: inlined(documents(configMapYaml('web'), outside)) });
-  await waitForReady(cluster.api, at, 'Applied');
-  await takeRights(team, DEFAULT);
-  await cluster.kubectl('delete', 'namespace', team.namespace);
-  expect(await releases.findAt(`/api/v1/namespaces/${elsewhere}/configmaps/outside`)).toBeUndefined();
-  expect(await theirs(elsewhere)).toBeDefined();
-});
+test(
+  'A Namespace and its Releases can be deleted even if the permissions of the ServiceAccount are deleted first',
+  LONG_ONLY,
+  async () => {
+    const elsewhere = await createVictim(releases);
+    const team = { cluster, namespace: await createNamespace(cluster.api) };
+    await createTenant(team, DEFAULT);
+    const mayThere = [{ apiGroups: [''], resources: ['configmaps'], verbs: ['*'] }];
+    await createRole(team, { name: 'guest', account: DEFAULT, rules: mayThere, where: elsewhere });
+    const outside = configMapYaml(`outside, namespace: ${elsewhere}`);
+    const at = { namespace: team.namespace, name: NAME };
+    await createRelease(cluster.api, { ...at, spec: inlined(documents(configMapYaml('web'), outside)) });
+    await waitForReady(cluster.api, at, 'Applied');
+    await takeRights(team, DEFAULT);
+    await cluster.kubectl('delete', 'namespace', team.namespace);
+    expect(await releases.findAt(`/api/v1/namespaces/${elsewhere}/configmaps/outside`)).toBeUndefined();
+    expect(await theirs(elsewhere)).toBeDefined();
+  },
+);
 
 test(
   'A Namespace can be deleted even if permissions in other Namespaces are missing, and the remaining objects are counted',

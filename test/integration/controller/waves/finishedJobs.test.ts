@@ -4,6 +4,7 @@ import { JudgingWebhook } from '../../../support/admissionWebhook.ts';
 import { configMapYaml } from '../../../support/releases.ts';
 import { condition, documents, useAuditedReleases } from '../fixture.ts';
 import { useConvoy } from '../../plugin/plugin.ts';
+import { LONG_ONLY } from '../../../support/size.ts';
 
 const { releases, audit } = useAuditedReleases();
 const convoy = useConvoy(releases.cluster);
@@ -137,41 +138,45 @@ test.for([
   expect(await runs()).toBe(2);
 });
 
-test('A pin is not ready while the running Job of the later version cannot be deleted', async () => {
-  const { api } = releases.cluster;
-  const recreated = (job: Job) =>
-    jobYaml(job).replace(
-      '"migrate"',
-      '"migrate","annotations":{"convoy.kumodo.io/update-policy":"Recreate"}',
-    );
-  await create(recreated({}));
-  await healthIs('AllHealthy');
-  await releases.untilGone('jobs', 'migrate');
-  await releases.inline(recreated({ image: 'two', delay: '1h' }));
-  await healthIs('Progressing');
-  let refusal: { code: number; reason: string; message: string } | undefined;
-  const watched = { group: 'batch', resource: 'jobs', operation: 'DELETE' };
-  const webhook = await JudgingWebhook.start(api, releases.namespace, watched, ({ dryRun }) =>
-    dryRun ? undefined : refusal,
-  );
-  try {
-    await webhook.inUse(() =>
-      api.must('DELETE', `${JOBS}/namespaces/${releases.namespace}/jobs/migrate?dryRun=All`),
-    );
-    refusal = { code: 400, reason: 'BadRequest', message: 'it has to stay' };
-    await releases.patch({ spec: { pin: { history: 1 } } });
-    const isOver = (release: Release) =>
-      ['Pinned', 'PruneFailed'].includes(condition(release, 'Ready')?.reason ?? '');
-    expect(condition(await releases.until(isOver), 'Ready')?.message).toContain('it has to stay');
-    refusal = undefined;
-    await releases.ready('Pinned');
+test(
+  'A pin is not ready while the running Job of the later version cannot be deleted',
+  LONG_ONLY,
+  async () => {
+    const { api } = releases.cluster;
+    const recreated = (job: Job) =>
+      jobYaml(job).replace(
+        '"migrate"',
+        '"migrate","annotations":{"convoy.kumodo.io/update-policy":"Recreate"}',
+      );
+    await create(recreated({}));
+    await healthIs('AllHealthy');
     await releases.untilGone('jobs', 'migrate');
-  } finally {
-    await webhook.end();
-  }
-});
+    await releases.inline(recreated({ image: 'two', delay: '1h' }));
+    await healthIs('Progressing');
+    let refusal: { code: number; reason: string; message: string } | undefined;
+    const watched = { group: 'batch', resource: 'jobs', operation: 'DELETE' };
+    const webhook = await JudgingWebhook.start(api, releases.namespace, watched, ({ dryRun }) =>
+      dryRun ? undefined : refusal,
+    );
+    try {
+      await webhook.inUse(() =>
+        api.must('DELETE', `${JOBS}/namespaces/${releases.namespace}/jobs/migrate?dryRun=All`),
+      );
+      refusal = { code: 400, reason: 'BadRequest', message: 'it has to stay' };
+      await releases.patch({ spec: { pin: { history: 1 } } });
+      const isOver = (release: Release) =>
+        ['Pinned', 'PruneFailed'].includes(condition(release, 'Ready')?.reason ?? '');
+      expect(condition(await releases.until(isOver), 'Ready')?.message).toContain('it has to stay');
+      refusal = undefined;
+      await releases.ready('Pinned');
+      await releases.untilGone('jobs', 'migrate');
+    } finally {
+      await webhook.end();
+    }
+  },
+);
 
-test('A forced sync does not make a pin repeat a purged Job', async () => {
+test('A forced sync does not make a pin repeat a purged Job', LONG_ONLY, async () => {
   const purged = jobYaml().replace(
     '"migrate"',
     '"migrate","annotations":{"convoy.kumodo.io/purge-order":"0"}',
@@ -247,33 +252,37 @@ test('A forced sync that is interrupted after its Job ran does not run it again'
   expect(await runs()).toBe(2);
 });
 
-test('A Job that finishes while the next version is being applied does not run again', async () => {
-  const { api } = releases.cluster;
-  const path = `/api/v1/namespaces/${releases.namespace}/configmaps`;
-  const later = jobYaml({ delay: '4s' }).replace(
-    '"name":"migrate"',
-    '"name":"migrate","annotations":{"convoy.kumodo.io/sync-wave":"1"}',
-  );
-  const arrived = Promise.withResolvers<undefined>();
-  const answer = Promise.withResolvers<undefined>();
-  const watched = { resource: 'configmaps', operation: 'CREATE' };
-  const webhook = await JudgingWebhook.start(api, releases.namespace, watched, async ({ name, dryRun }) => {
-    if (name !== 'slow' || dryRun) return undefined;
-    arrived.resolve(undefined);
-    await answer.promise;
-    return undefined;
-  });
-  try {
-    await webhook.inUse(() => api.must('POST', `${path}?dryRun=All`, { metadata: { name: 'probe' } }));
-    await releases.create({ source: { inline: later } });
-    await releases.ready('Applied');
-    await releases.inline(documents(later, configMapYaml('slow')));
-    await arrived.promise;
-    await releases.untilGone('job', 'migrate');
-    answer.resolve(undefined);
-    await releases.ready('Applied');
-    expect(await runs()).toBe(1);
-  } finally {
-    await webhook.end();
-  }
-});
+test(
+  'A Job that finishes while the next version is being applied does not run again',
+  LONG_ONLY,
+  async () => {
+    const { api } = releases.cluster;
+    const path = `/api/v1/namespaces/${releases.namespace}/configmaps`;
+    const later = jobYaml({ delay: '4s' }).replace(
+      '"name":"migrate"',
+      '"name":"migrate","annotations":{"convoy.kumodo.io/sync-wave":"1"}',
+    );
+    const arrived = Promise.withResolvers<undefined>();
+    const answer = Promise.withResolvers<undefined>();
+    const watched = { resource: 'configmaps', operation: 'CREATE' };
+    const webhook = await JudgingWebhook.start(api, releases.namespace, watched, async ({ name, dryRun }) => {
+      if (name !== 'slow' || dryRun) return undefined;
+      arrived.resolve(undefined);
+      await answer.promise;
+      return undefined;
+    });
+    try {
+      await webhook.inUse(() => api.must('POST', `${path}?dryRun=All`, { metadata: { name: 'probe' } }));
+      await releases.create({ source: { inline: later } });
+      await releases.ready('Applied');
+      await releases.inline(documents(later, configMapYaml('slow')));
+      await arrived.promise;
+      await releases.untilGone('job', 'migrate');
+      answer.resolve(undefined);
+      await releases.ready('Applied');
+      expect(await runs()).toBe(1);
+    } finally {
+      await webhook.end();
+    }
+  },
+);
