@@ -109,7 +109,7 @@ test('A pair that cannot be used is named, without its content', async () => {
   for (const [pair, problem] of [
     [[cert, other.key], 'tls.key is not the key of tls.crt'],
     [['hunter2', key], 'tls.crt is not a certificate in PEM'],
-    [[cert, String(locked)], 'tls.key is not a private key in PEM without a passphrase'],
+    [[cert, locked], 'tls.key is not a private key in PEM without a passphrase'],
   ] as const)
     await expect(fetch({ 'tls.crt': pair[0], 'tls.key': pair[1] })).rejects.toThrow(
       new RegExp(`^Secret login \\(from secretRef\\): ${problem}: correct it$`),
