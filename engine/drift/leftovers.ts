@@ -2,12 +2,14 @@ import { groupKindOf, type KubeObject } from '../../api/object.ts';
 import { hasContainers, listAt, podSpecOf, podSpecPath } from '../objects/podSpec.ts';
 import { textAt, valueAt } from '../objects/pointer.ts';
 import { isMap, sameJson } from '../objects/value.ts';
+import { mayKeepScaling, replaceScaling } from './autoscalers.ts';
 import { managedFieldsOf } from './mark.ts';
 
 // The API server derives some fields from others, but only while they are empty. So they outlive the manifest that they came from.
 
 /** Whether the object could keep such a field of an earlier manifest. Pods and Jobs cannot change their ServiceAccount. */
 export function mayKeepLeftovers(manifest: KubeObject): boolean {
+  if (mayKeepScaling(manifest)) return true;
   if (isNetworkPolicy(manifest)) return listAt(manifest, POLICY_TYPES).length === 0;
   const [group = '', kind = ''] = groupKindOf(manifest).split('/');
   return (
@@ -20,7 +22,9 @@ export function mayKeepLeftovers(manifest: KubeObject): boolean {
 
 /** Sets such fields in the manifest as a new object would have them, unless another manager has set them. */
 export function replaceLeftovers(manifest: KubeObject, live: KubeObject, manager: string): void {
-  (isNetworkPolicy(manifest) ? replacePolicyTypes : replaceAccount)(manifest, live, manager);
+  if (mayKeepScaling(manifest)) replaceScaling(manifest, live, manager);
+  else if (isNetworkPolicy(manifest)) replacePolicyTypes(manifest, live, manager);
+  else replaceAccount(manifest, live, manager);
 }
 
 const ACCOUNT_FIELDS = ['serviceAccountName', 'serviceAccount'];

@@ -61,10 +61,8 @@ export function takenOver(
     return handed === undefined ? [] : [{ entry, handed }];
   });
   if (predecessors.length === 0) return undefined;
-  const fields = predecessors
-    // Fields of different API versions cannot be compared.
-    .filter(({ entry }) => entry.apiVersion === own.apiVersion)
-    .reduce<FieldSet>((sum, { handed }) => union(sum, handed), own.fieldsV1 ?? {});
+  // Also those of another API version: most fields keep their path, and a path that leads nowhere removes nothing.
+  const fields = predecessors.reduce<FieldSet>((sum, { handed }) => union(sum, handed), own.fieldsV1 ?? {});
   const gone = new Set(predecessors.map(({ entry }) => entry));
   return entries
     .filter((entry) => !gone.has(entry))

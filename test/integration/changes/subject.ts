@@ -22,9 +22,11 @@ export async function subject(
   const resource = await admin.resource(groupOf(apiVersion), kind);
   const { namespaced, plural } = resource;
   const name = `${namespace}-${count++}`;
-  const root = `${resource.group === '' ? '/api' : '/apis'}/${apiVersion}`;
-  const collection = `${root}${namespaced ? `/namespaces/${namespace}` : ''}/${plural}`;
-  const path = `${collection}/${name}`;
+  const collectionOf = (version: string) =>
+    `${resource.group === '' ? '/api' : '/apis'}/${version}${namespaced ? `/namespaces/${namespace}` : ''}/${plural}`;
+  const pathOf = (manifest: KubeObject) => `${collectionOf(manifest.apiVersion)}/${name}`;
+  // The preferred version shows all fields.
+  const path = `${collectionOf(apiVersion.replace(/[^/]+$/, resource.version))}/${name}`;
   const target = { name: 'test', client, watcher: client, discovery, isHome: true };
   const scopes = scopesOf((await discovery.all()).resources);
   let knownUid: string | undefined;
@@ -74,7 +76,10 @@ export async function subject(
     read: async () => essence(await api.must('GET', path), name),
     remove: () => api.request('DELETE', `${path}?propagationPolicy=Background`),
     async createAsHelm(manifest: KubeObject): Promise<boolean> {
-      await api.must('POST', `${collection}?fieldManager=helm`, { ...manifest, metadata: { name } });
+      await api.must('POST', `${collectionOf(manifest.apiVersion)}?fieldManager=helm`, {
+        ...manifest,
+        metadata: { name },
+      });
       return true;
     },
     async applyAsFlux(manifest: KubeObject): Promise<boolean> {
@@ -82,19 +87,23 @@ export async function subject(
       // Flux would turn it into `data`.
       if ('stringData' in manifest) return false;
       const options = { fieldManager: 'kustomize-controller', force: true };
-      return (await client.apply(resource, object, options).catch(unless(isTypedPatchError))) !== undefined;
+      const served = { ...resource, version: manifest.apiVersion.replace(/.*\//, '') };
+      return (await client.apply(served, object, options).catch(unless(isTypedPatchError))) !== undefined;
     },
     /** @returns false if the API server rejects it */
     async editByHand(manifest: KubeObject): Promise<boolean> {
       const { labels, annotations, resourceVersion } = (await api.must('GET', path)).metadata;
       const edited = { ...manifest, metadata: { name, labels, annotations, resourceVersion } };
-      const { status } = await api.request('PUT', `${path}?fieldManager=kubectl-edit`, edited);
+      const { status } = await api.request('PUT', `${pathOf(manifest)}?fieldManager=kubectl-edit`, edited);
       return status === 409 ? await this.editByHand(manifest) : status < 400;
     },
     /** What an update with the whole manifest would give. */
     async replaced(manifest: KubeObject): Promise<string | undefined> {
       const metadata = { name, resourceVersion: (await api.must('GET', path)).metadata.resourceVersion };
-      const { status, body } = await api.request('PUT', `${path}?dryRun=All`, { ...manifest, metadata });
+      const { status, body } = await api.request('PUT', `${pathOf(manifest)}?dryRun=All`, {
+        ...manifest,
+        metadata,
+      });
       if (status === 409) return await this.replaced(manifest);
       return status < 400 ? essence(body, name) : undefined;
     },

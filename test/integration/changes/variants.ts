@@ -33,6 +33,7 @@ const container = (fields: string) => deployment(template('', fields));
 const service = spec('v1', 'Service', 'selector: {a: b},');
 const PORT = 'ports: [{port: 80}],';
 const CLAIM = 'accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}},';
+const SCALED = 'maxReplicas: 3, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: a},';
 const NEVER = 'restartPolicy: Never';
 const WEBHOOK = 'name: a.b.example, admissionReviewVersions: [v1], sideEffects: None';
 const backend = (port: string) => `defaultBackend: {service: {name: a, port: {${port}}}}`;
@@ -218,20 +219,24 @@ export const FAMILIES = [
     'podSelector: {}, ingress: []',
     'podSelector: {}, policyTypes: [Egress]',
   ]),
+  family('an autoscaler', spec('autoscaling/v2', 'HorizontalPodAutoscaler', SCALED), [
+    '',
+    'minReplicas: 2',
+    metric('type: Utilization, averageUtilization: 50'),
+    metric('type: AverageValue, averageValue: 1'),
+    'behavior: {scaleDown: {stabilizationWindowSeconds: 1}}',
+    'behavior: {scaleUp: {selectPolicy: Min}}',
+  ]),
   family(
-    'an autoscaler',
-    spec(
-      'autoscaling/v2',
-      'HorizontalPodAutoscaler',
-      'maxReplicas: 3, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: a},',
-    ),
+    'an autoscaler in two versions',
+    (text) => spec(`autoscaling/${text.slice(0, 2)}`, 'HorizontalPodAutoscaler', SCALED)(text.slice(2)),
     [
-      '',
-      'minReplicas: 2',
-      metric('type: Utilization, averageUtilization: 50'),
-      metric('type: AverageValue, averageValue: 1'),
-      'behavior: {scaleDown: {stabilizationWindowSeconds: 1}}',
-      'behavior: {scaleUp: {selectPolicy: Min}}',
+      'v1',
+      'v1 targetCPUUtilizationPercentage: 60',
+      'v2',
+      `v2 ${metric('type: Utilization, averageUtilization: 50')}`,
+      `v2 ${metric('type: AverageValue, averageValue: 1')}`,
+      'v2 behavior: {scaleDown: {stabilizationWindowSeconds: 1}}',
     ],
   ),
   family('a ServiceAccount', object('v1', 'ServiceAccount'), [

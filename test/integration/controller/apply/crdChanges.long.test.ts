@@ -57,6 +57,43 @@ test('An object whose type moved to another version is still found and deleted',
   expect(await releases.findAt(`${boats}/titanic`)).toBeUndefined();
 });
 
+test.each(['helm', 'kubectl-client-side-apply'])(
+  'An adoption removes the fields that %s has written in another version, and keeps those of others',
+  async (manager) => {
+    const { api } = releases.cluster;
+    const group = `${releases.namespace}.convoy.kumodo.io`;
+    const boats = `/apis/${group}/v1/namespaces/${releases.namespace}/boats`;
+    const boat = (name: string, spec: object) => ({
+      apiVersion: `${group}/${name}`,
+      kind: 'Boat',
+      metadata: { name: 'titanic' },
+      spec,
+    });
+    await createCrd(group);
+    await api.must(
+      'POST',
+      `${boats}?fieldManager=${manager}`,
+      boat('v1', { funnels: 4, boats: 20, band: true }),
+    );
+    await api.must('PATCH', `${boats}/titanic?fieldManager=operator`, { spec: { port: 'Cobh' } });
+    await api.must('PATCH', `${CRDS}/boats.${group}`, {
+      spec: { versions: [version('v1', true, false), version('v2', true, true)] },
+    });
+    await served(`v2.${group}`);
+    await releases.create({ source: { inline: sourceOf(boat('v2', { funnels: 4, boats: 20 })) } });
+    await releases.ready('Applied');
+    expect((await releases.findAt(`${boats}/titanic`))?.['spec']).toEqual({
+      funnels: 4,
+      boats: 20,
+      port: 'Cobh',
+    });
+
+    await releases.inline(sourceOf(boat('v2', { funnels: 4 })));
+    await releases.ready('Applied');
+    expect((await releases.findAt(`${boats}/titanic`))?.['spec']).toEqual({ funnels: 4, port: 'Cobh' });
+  },
+);
+
 test('An object whose type was deleted counts as deleted', async () => {
   const group = `${releases.namespace}.convoy.kumodo.io`;
   await createCrd(group);

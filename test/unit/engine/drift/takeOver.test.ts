@@ -52,8 +52,8 @@ test('An annotation with invalid JSON is ignored', () => {
   expect(takenOver(object([OWN, by('before-first-apply')], annotations), 'convoy')).toBeUndefined();
 });
 
-test('Fields of a different API version are removed without being taken over', () => {
-  expect(takenOver(object([OWN, by('kubectl-edit', { apiVersion: 'v1beta1' })]), 'convoy')).toEqual([OWN]);
+test('Fields of a different API version are taken over, too', () => {
+  expect(takenOver(object([OWN, by('kubectl-edit', { apiVersion: 'v1beta1' })]), 'convoy')).toEqual([ALL]);
 });
 
 test('The prediction removes fields that only kubectl applied, but keeps defaults and fields of other managers', () => {
