@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { storeKey } from '../../api/object.ts';
 import type { Release, Attempt } from '../../api/release.ts';
-import { count } from '../../api/text.ts';
+import { count, firstLines } from '../../api/text.ts';
 import { objectsOfPlan } from '../../engine/plan/plan.ts';
 import { deadlineMsOf } from '../../engine/rollout/rollout.ts';
 import { startClocks, syncAttempt } from '../../engine/status/attempt.ts';
@@ -192,6 +192,12 @@ function closedClusterWave(
 ): Halt | undefined {
   const decision = services.clusterWaves.judge(release, services.now().getTime(), render);
   if (decision.gate === 'open') return undefined;
+  // The outage ends for this Release after it has for the lower ones, so that it neither exceeds a time limit nor changes Applied.
+  if (decision.failing.every(({ isCutOff }) => isCutOff)) {
+    const names = firstLines(decision.failing, 5, ({ name }) => name).join(', ');
+    const why = `Releases of lower waves have not reached the cluster again: ${names}`;
+    return new Halt(why, { reason: 'ClusterUnavailable', stage: 'Cluster', resume: 'event' });
+  }
   const message = clusterWaveMessage(decision, placeOf(release));
   if (decision.gate === 'failed')
     return new Halt(message, { reason: 'ClusterWaveFailed', stage: 'ClusterWave', resume: 'event' });

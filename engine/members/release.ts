@@ -2,6 +2,7 @@ import { FLEET_ATTEMPT, SYNC } from '../../api/annotations.ts';
 import { FLEET_DEFAULTS, MAX_SUPERSEDED } from '../../api/limits.ts';
 import type { Release } from '../../api/release.ts';
 import { formatSyncRequest, type SyncRequest, unhandledRequest } from '../../api/syncRequest.ts';
+import { wasHealthyBeforeOutage } from '../health/outage.ts';
 import { patchAt } from '../objects/pointer.ts';
 import { conditionOf, hasUnexpectedError } from '../status/conditions.ts';
 import type { Failure, MemberAdapter, MemberChange, MembersSpec, MemberState } from './adapter.ts';
@@ -37,9 +38,9 @@ export function readRelease(
   const reports = spec.healthAssessment?.report !== undefined;
   const health = conditionOf(status.conditions, 'Healthy');
   const isAssessed = health !== undefined && health.reason !== 'NotAssessed';
-  const isHealthy = isAssessed
-    ? health.status === 'True' && health.observedGeneration === metadata.generation
-    : undefined;
+  // A Fleet has a state and a budget of its own for members that it cannot reach.
+  const isWell = health?.status === 'True' || wasHealthyBeforeOutage(status);
+  const isHealthy = isAssessed ? isWell && health.observedGeneration === metadata.generation : undefined;
   const { pods, message, isUnnamed = version === undefined } = status.inFleet ?? {};
   const isRunning = isApplied(release) && pods !== 'Old' && pods !== 'Replaced';
   const ready = conditionOf(status.conditions, 'Ready');

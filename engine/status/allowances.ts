@@ -2,6 +2,7 @@ import { type Allowance, LONGEST_ALLOWANCE_MS } from '../../api/allowedDrift.ts'
 import { ALLOWED_DRIFT } from '../../api/annotations.ts';
 import { describe } from '../../api/object.ts';
 import type { AllowedDrift, Release } from '../../api/release.ts';
+import { wasHealthyBeforeOutage } from '../health/outage.ts';
 import { conditionOf } from './conditions.ts';
 
 // When emergency edits are allowed (docs/guides/emergency-edits.md, "The end"). Times are in milliseconds since the epoch.
@@ -53,7 +54,7 @@ export function wasHealthyByEdits({ status = {} }: Release, renderRef: string): 
   const { allowedDrift, lastHealthy, lastSuccessful, rollout, conditions } = status;
   if (allowedDrift !== undefined || lastHealthy?.renderRef === renderRef) return false;
   if (rollout?.renderRef === renderRef) return rollout.state === 'Succeeded';
-  return (
-    lastSuccessful?.renderRef === renderRef && conditionOf(conditions, 'Healthy')?.reason === 'AllHealthy'
-  );
+  const wasHealthy =
+    conditionOf(conditions, 'Healthy')?.reason === 'AllHealthy' || wasHealthyBeforeOutage(status);
+  return lastSuccessful?.renderRef === renderRef && wasHealthy;
 }

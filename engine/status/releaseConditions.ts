@@ -34,7 +34,9 @@ export function conditionsOf(release: Release, progress: Progress, now: string):
   ];
   const earlier = { now, generation: conditionOf(before, 'Healthy')?.observedGeneration ?? 0 };
   const contextOf = (type: ConditionType): typeof context =>
-    type === 'Healthy' && progress.isOfEarlier === true ? earlier : context;
+    type === 'Healthy' && (progress.isOfEarlier === true || isHealthLost(before, progress))
+      ? earlier
+      : context;
   const conditions = observed.reduce(
     (all, [type, observation]) =>
       observation === undefined ? all : withCondition(all, type, observation, contextOf(type)),
@@ -73,7 +75,18 @@ export function appliedObservation(
   return { status: 'True', reason: 'Pinned', message: `pinned to ${status.pin.renderRef}${why}: ${what}` };
 }
 
-function healthyObservation({ status = {} }: Release, { health, stop }: Progress): Observation | undefined {
+/** Whether healthy objects can no longer be seen. A single request that fails, and is retried, does not end their watches. */
+function isHealthLost(before: readonly Condition[] | undefined, { health, stop }: Progress): boolean {
+  const isCutOff = stop?.reason === 'ClusterUnavailable' && stop.resume === 'event';
+  return isCutOff && health === undefined && conditionOf(before, 'Healthy')?.reason === 'AllHealthy';
+}
+
+function healthyObservation({ status = {} }: Release, progress: Progress): Observation | undefined {
+  const { health, stop } = progress;
+  if (isHealthLost(status.conditions, progress)) {
+    const message = 'all objects were healthy when the cluster last answered';
+    return { status: 'Unknown', reason: 'AssessmentUnknown', message };
+  }
   if (health === 'NotAssessed') {
     const message = 'there is no spec.healthAssessment: health is not assessed';
     return { status: 'True', reason: 'NotAssessed', message };

@@ -4,6 +4,7 @@ import { UNEXPECTED_ERROR, type ConditionType } from '../../api/conditions.ts';
 import { formatDuration } from '../../api/duration.ts';
 import { DEFAULTS } from '../../api/limits.ts';
 import type { Condition, Release } from '../../api/release.ts';
+import { wasHealthyBeforeOutage } from '../health/outage.ts';
 import { timeText, limitOf } from './gate.ts';
 import { labelledOwner, labelValue } from '../../api/ownership.ts';
 import { type Inputs, type InputStanding, inputStandingOf, lagsBehind, followsInputs } from './inputs.ts';
@@ -113,6 +114,8 @@ export interface Standing {
   changedAt: number;
   /** Short reason why the Release is not applied or not healthy; otherwise empty. */
   why: string;
+  /** It was healthy until an outage of the cluster, and has not been reconciled since. */
+  isCutOff?: true;
   inputs?: InputStanding;
   /** See ClusterWavePlace. */
   parent?: string;
@@ -127,13 +130,16 @@ export function standingOf(release: Release): Standing | undefined {
   if (deletionTimestamp !== undefined) return undefined;
   const inputs = followsInputs(release.spec) ? inputStandingOf(release) : undefined;
   const changedAt = conditionOf(release, 'Applied')?.lastTransitionTime ?? creationTimestamp;
+  const why = whyNot(release);
+  const isCutOff = why === 'ClusterUnavailable' && wasHealthyBeforeOutage(release.status);
   return {
     name,
     wave: placeOf(release).wave,
     isApplied: isTrue(release, 'Applied'),
     isHealthy: isTrue(release, 'Healthy'),
     changedAt: Date.parse(changedAt) || 0,
-    why: whyNot(release),
+    why,
+    ...(isCutOff && { isCutOff }),
     ...parentOf(release.metadata),
     ...(inputs && { inputs }),
   };

@@ -101,7 +101,7 @@ function whyNot(
   if (other === undefined || other === 'unreadable') return 'it cannot be read';
   const standing = standingOf(other);
   if (standing === undefined) return 'it is being deleted';
-  // The conditions are from before its cluster stopped answering.
+  // Without healthAssessment, Healthy stays True while its cluster does not answer.
   const isHealthy = standing.isHealthy && standing.why !== 'ClusterUnavailable';
   if (!standing.isApplied || (strategy !== 'waitForApplied' && !isHealthy))
     return standing.why || 'not ready';

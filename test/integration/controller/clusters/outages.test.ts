@@ -2,13 +2,15 @@
 import { readFile } from 'node:fs/promises';
 import { expect, onTestFinished, test } from 'vitest';
 import { API_VERSION } from '../../../../api/group.ts';
+import { conditionOf } from '../../../../engine/status/conditions.ts';
 import type { ApiObject } from '../../../controlplane/apiAccess.ts';
 import { createNamespace, useControlPlane } from '../../../controlplane/fixture.ts';
 import { readCredentials } from '../../../controlplane/kubeconfig.ts';
 import { FaultyProxy } from '../../../support/faultyProxy.ts';
 import { readyMessage } from '../../../support/releases.ts';
+import { LONG_ONLY } from '../../../support/size.ts';
 import { sourceOf } from '../../../support/wavedObjects.ts';
-import { rolloutIs, useReleases } from '../fixture.ts';
+import { condition, rolloutIs, useReleases } from '../fixture.ts';
 
 const releases = useReleases(['--allow-loopback-clusters']);
 const target = useControlPlane({ kwok: false });
@@ -106,6 +108,49 @@ test('A Release does not go on while the cluster of its dependency does not answ
   await reconnect(proxy);
   await releases.ready('Applied', 'next');
   expect(await releases.find('configmaps/web')).toBeDefined();
+});
+
+test('Health is unknown during an outage, and a higher wave does not go by what it was before', async () => {
+  const { proxy, namespace, at } = await proxied();
+  await releases.create({ ...ON_PROD, source: { inline: sourceOf(balancer(namespace)) } });
+  await releases.until(({ status }) => status?.history?.length === 1);
+  await target().api.must('PATCH', `${at}/services/front/status`, HAS_ADDRESS);
+  await releases.ready('Applied');
+  await cutOff(proxy);
+  expect(condition(await releases.get(), 'Healthy')?.status).toBe('Unknown');
+  await target().api.must('PATCH', `${at}/services/front/status`, {
+    status: { loadBalancer: { ingress: null } },
+  });
+  const syncPolicy = { waveStrategy: { wave: 1, strategy: 'waitForHealthy' } } as const;
+  const source = { inline: sourceOf(configMap(namespace)) };
+  await releases.create({ ...ON_PROD, source, syncPolicy }, { name: 'next' });
+  await releases.ready('ClusterUnavailable', 'next');
+
+  await reconnect(proxy);
+
+  await releases.ready('WaitingForClusterWave', 'next');
+  expect((await target().api.request('GET', `${at}/configmaps/web`)).status).toBe(404);
+  await target().api.must('PATCH', `${at}/services/front/status`, HAS_ADDRESS);
+  await releases.ready('Applied', 'next');
+});
+
+test('An outage does not fail a higher wave whose time limit has passed long ago', LONG_ONLY, async () => {
+  const { proxy, namespace } = await proxied();
+  await releases.create({ ...ON_PROD, source: { inline: sourceOf(configMap(namespace)) } });
+  await releases.ready('Applied');
+  const waveStrategy = { wave: 1, strategy: 'waitForHealthyWithTimeout', timeout: '1s' } as const;
+  const source = { inline: sourceOf({ ...configMap(namespace), metadata: { name: 'next', namespace } }) };
+  await releases.create({ ...ON_PROD, source, syncPolicy: { waveStrategy } }, { name: 'next' });
+  const appliedOfNext = async () =>
+    conditionOf((await releases.ready('Applied', 'next')).status?.conditions, 'Applied');
+  const applied = await appliedOfNext();
+  await cutOff(proxy);
+  await releases.ready('ClusterUnavailable', 'next');
+  await expect.poll(Date.now).toBeGreaterThan(Date.parse(applied?.lastTransitionTime ?? '') + 1000);
+
+  await reconnect(proxy);
+
+  expect(await appliedOfNext()).toEqual(applied);
 });
 
 test('A kubeconfig with the authority of another cluster is named as the cause', async () => {

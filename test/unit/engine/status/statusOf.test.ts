@@ -1,7 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import type { Release, ReleaseStatus } from '../../../../api/release.ts';
+import { readRelease } from '../../../../engine/members/release.ts';
 import { planOf } from '../../../../engine/plan/plan.ts';
+import { conditionOf } from '../../../../engine/status/conditions.ts';
 import type { Progress } from '../../../../engine/status/progress.ts';
+import { healthOfRender } from '../../../../engine/status/renderHealth.ts';
 import { statusOf } from '../../../../engine/status/statusOf.ts';
 import type { Stop } from '../../../../engine/status/stop.ts';
 
@@ -46,6 +49,46 @@ describe('status.lastAttempted', () => {
       at: '2026-05-01T10:05:00Z',
       failure: { stage: 'Source' },
     });
+  });
+});
+
+describe('While the cluster does not answer', () => {
+  const stop: Stop = {
+    ...sourceFailed('down'),
+    reason: 'ClusterUnavailable',
+    stage: 'Cluster',
+    resume: 'event',
+  };
+  const well = healthOfRender(EMPTY, () => undefined);
+  const ill = (reason: typeof well.reason, counts: object) => ({
+    ...well,
+    reason,
+    counts: { ...well.counts, ...counts },
+  });
+
+  it.each([
+    ['AllHealthy', 'AssessmentUnknown', well],
+    ['Degraded', 'Degraded', ill('Degraded', { degraded: 1 })],
+    ['AssessmentUnknown', 'AssessmentUnknown', ill('AssessmentUnknown', { unknown: 1 })],
+    ['NotAssessed', 'NotAssessed', 'NotAssessed'],
+  ] as const)('Healthy goes from %s to %s, and a Fleet goes by what was last known', (_, reason, health) => {
+    const before = after(undefined, { render: RENDER, health });
+    const during = after(before, { stop });
+    const inFleet = (status: ReleaseStatus) =>
+      readRelease(release(status), { apiVersion: 'v1', kind: 'Release', selector: {} }, '1').isHealthy;
+    expect(conditionOf(during.conditions, 'Healthy')?.reason).toBe(reason);
+    expect(inFleet(during)).toBe(inFleet(before));
+    expect(after(during, { stop }, LATER)).toEqual(during);
+  });
+
+  it('the last health is not taken for that of a newer spec', () => {
+    const before = release(after(undefined, { render: RENDER, health: well }));
+    const { conditions } = statusOf(
+      { ...before, metadata: { ...before.metadata, generation: 2 } },
+      { stop },
+      LATER,
+    );
+    expect(conditionOf(conditions, 'Healthy')?.observedGeneration).toBe(1);
   });
 });
 
