@@ -2,6 +2,7 @@ import { ALLOW_EMPTY } from '../../api/annotations.ts';
 import { API_VERSION } from '../../api/group.ts';
 import { describe, keyOf } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
+import type { FieldError } from '../../api/validation/problem.ts';
 import { objectsOfFile } from '../../engine/render/toObjects.ts';
 import type { TextFile } from '../../engine/source/files.ts';
 import { CliProblem } from '../../client/base/problem.ts';
@@ -55,10 +56,16 @@ export function releaseAmong(texts: readonly TextFile[]): FoundFile | undefined 
   return only.others.length === 0 || spec?.source?.inline === undefined ? only : undefined;
 }
 
-/** The Release of a file, for those who use its spec. An encrypted one is validated after its decryption. @throws CliProblem */
+/** The Release of a file, for those who use its spec. Encrypted values are validated after their decryption. @throws CliProblem */
 export async function validRelease(found: FoundFile | undefined): Promise<Release | undefined> {
-  if (found !== undefined && !('sops' in found.release)) await checkRelease(found.release);
-  return found?.release;
+  if (found === undefined) return undefined;
+  await checkRelease(found.release, 'sops' in found.release ? isOfShape : undefined);
+  return found.release;
+}
+
+/** SOPS turns any scalar into a string, but keeps the maps and lists with their keys. */
+function isOfShape({ message }: FieldError): boolean {
+  return /^must be (?:set$|(?:a string|an array|an object), is )/.test(message);
 }
 
 /**
@@ -99,9 +106,12 @@ export function releasesIn(file: TextFile): Release[] {
     : [];
 }
 
-export async function checkRelease(release: Release): Promise<void> {
+export async function checkRelease(
+  release: Release,
+  counts: (problem: FieldError) => boolean = () => true,
+): Promise<void> {
   const { validateOnce } = await import('../../api/validation/validate.ts');
-  const problems = await validateOnce(release);
+  const problems = (await validateOnce(release)).filter(counts);
   const why = problems.map(({ path, message }) => (path === '' ? message : `${path}: ${message}`));
   if (why.length === 0) return;
   throw new CliProblem(`${describe(keyOf(release))} is invalid`, {

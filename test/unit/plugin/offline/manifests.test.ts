@@ -13,6 +13,7 @@ import { tarGzOf } from '../../../support/archive.ts';
 import { configMapYaml } from '../../../support/releases.ts';
 import { LONG_ONLY } from '../../../support/size.ts';
 import { API_VERSION } from '../../../../api/group.ts';
+import { explain } from '../../../../client/base/explain.ts';
 
 beforeAll(async () => {
   const programs = await ensurePrograms('render', (line) => console.log(line));
@@ -84,6 +85,26 @@ test.each([
   await expect(plan(join(folder, 'release.yaml'), join(folder, 'shop'))).rejects.toMatchObject({
     why: [expect.stringContaining(`${field}: must be`)],
   });
+});
+
+const SEALED = 'ENC[AES256_GCM,data:YQ==,iv:YQ==,tag:YQ==,type:str]';
+
+test.each([
+  [{ path: 5 }, /content\.path: must be/],
+  [{ decryption: { secretRef: { name: 'key' } } }, /content\.decryption\.sops: must be set/],
+  [{ exclude: SEALED }, /content\.exclude: must be/],
+  [{ type: SEALED, variablesFrom: [{ kind: SEALED, name: SEALED }] }, /encrypted with SOPS/],
+])('An encrypted Release with %j is checked as far as it can be read', async (content, why) => {
+  const release = {
+    ...(JSON.parse(releaseWith({ ...content, variables: { A: SEALED } })) as object),
+    sops: { mac: SEALED },
+  };
+  const folder = await folderWith({ 'app/a.yaml': configMapYaml('web'), 'release.yaml': stringify(release) });
+  const problem = await plan(join(folder, 'release.yaml'), join(folder, 'app')).then(
+    () => undefined,
+    explain,
+  );
+  expect(problem?.why.join()).toMatch(why);
 });
 
 test('The folder of a kustomization is built with the bases beside it', async () => {
