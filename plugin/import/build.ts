@@ -1,3 +1,4 @@
+import { realpathSync } from 'node:fs';
 import type { KubeObject } from '../../api/object.ts';
 import type { Content } from '../../api/release.ts';
 import type { Imported } from '../../engine/import/imported.ts';
@@ -13,6 +14,7 @@ import { parseYaml } from '../../engine/yaml/yaml.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
 import type { SourceFile, TextFile } from '../../engine/source/files.ts';
 import { remoteBaseOf } from '../../engine/source/remoteBase.ts';
+import { unlessFileError } from '../../runtime/files/errors.ts';
 import { kustomize } from '../../source/kustomize/build.ts';
 import { findProgram, missingProgram } from '../../source/programs/find.ts';
 import { Decryption } from '../../source/sops/decryption.ts';
@@ -36,6 +38,8 @@ export interface Variables {
 export interface Built {
   /** If it cannot be built, those in its files. */
   objects: KubeObject[];
+  /** The real paths of the files that it is built from. */
+  files: string[];
   /** Applications that are not YAML once their variables are replaced. */
   unreadable: Imported[];
   /** Why it cannot. */
@@ -50,6 +54,7 @@ export interface Built {
 export async function builtAt(root: string, content: Content, variables?: Variables): Promise<Built> {
   const built: Built = {
     objects: [],
+    files: [],
     unreadable: [],
     hasRemoteBases: false,
     unknown: new Set(),
@@ -65,6 +70,7 @@ export async function builtAt(root: string, content: Content, variables?: Variab
     const program = (await findProgram('kustomize')) ?? (await findProgram('kubectl'));
     const found = await kustomizationAt({ root, path: content.path ?? '.' }, content);
     ({ files } = found);
+    built.files = found.used.map(realPathOf);
     if (program === undefined) throw missingProgram('kustomize');
     const texts = await kustomize(
       { source: { files, archives: [] }, content: { ...content, path: found.path }, bases: [] },
@@ -84,6 +90,11 @@ export async function builtAt(root: string, content: Content, variables?: Variab
     const objects = objectsIn(files.map((file) => ({ path: file.path, text: textOf(file) })));
     return { ...built, objects, problem: error.message.split('\n')[0] ?? '' };
   }
+}
+
+/** A build may reach a file through a link. */
+export function realPathOf(file: string): string {
+  return unlessFileError(() => realpathSync.native(file)) ?? file;
 }
 
 function withoutRemoteBases(file: SourceFile): SourceFile {

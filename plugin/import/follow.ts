@@ -14,10 +14,10 @@ import { KUSTOMIZATION_NAMES } from '../../engine/render/kustomization.ts';
 import { isOf } from '../../engine/render/otherTools.ts';
 import { CIPHERTEXT } from '../../engine/source/encrypted.ts';
 import { isA } from '../offline/diskTree.ts';
-import { type Built, builtAt, type Variables } from './build.ts';
+import { type Built, builtAt, realPathOf, type Variables } from './build.ts';
 import type { Checkouts } from './checkouts.ts';
 import { inNamespaces } from './input.ts';
-import { childOf, nameOf, type Place, rootsOf } from './whole.ts';
+import { childOf, mayBePatch, nameOf, type Place, rootsOf } from './whole.ts';
 
 /** What one `-f` names. */
 export interface Input {
@@ -61,6 +61,8 @@ class Walk {
   readonly #written = new Map<Foreign, string | undefined>();
   /** Those of them in a whole repository, where they may be the base of an overlay. */
   readonly #ofWhole = new Set<Foreign>();
+  /** The files that builds have used. */
+  readonly #used = new Set<string>();
   readonly #done = new Set<string>();
   /** The names of the variables that any Kustomization gets from a ConfigMap. */
   readonly #names = new Set<string>();
@@ -139,7 +141,7 @@ class Walk {
       this.#ofWhole.has(one) &&
       isApplication('Flux', keyOf(one.object)) &&
       !this.#done.has(idOf(one)) &&
-      names.has(nameOf(one.object));
+      (this.#used.has(realPathOf(one.file)) || (mayBePatch(one.object) && names.has(nameOf(one.object))));
     return {
       all: this.#all.filter((one) => !isBase(one)).map((one) => withVariables(one, this.#following.given)),
       unbuilt: this.#unbuilt,
@@ -149,6 +151,7 @@ class Walk {
   #take(parent: Foreign, { at }: Place, built: Built, variables: Variables | undefined): void {
     const file = fileOf(at);
     const { objects, problem, unknown } = built;
+    for (const used of built.files) this.#used.add(used);
     const findings = findingsOf(built, variables, this.#names);
     const contains = objects.filter((object) => isOf('Flux', object)).map(keyOf);
     if (problem !== undefined) {

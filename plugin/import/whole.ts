@@ -5,7 +5,8 @@ import type { Content } from '../../api/release.ts';
 import { isApplication } from '../../engine/import/contained.ts';
 import { PARENT } from '../../engine/import/family.ts';
 import type { Foreign } from '../../engine/import/imported.ts';
-import { builtAt } from './build.ts';
+import { valueAt } from '../../engine/objects/pointer.ts';
+import { builtAt, realPathOf } from './build.ts';
 
 // A folder such as a whole repository, which has the Kustomizations, their folders and the bases of those.
 
@@ -27,17 +28,26 @@ export async function rootsOf(written: readonly Foreign[], places: Places): Prom
   const keys = [...places.keys()].map(({ object }) => keyString(keyOf(object)));
   const hasOneCluster = new Set(keys).size === keys.length;
   const byName = Map.groupBy(written, ({ object }) => nameOf(object));
+  const byFile = Map.groupBy(places.keys(), ({ file }) => realPathOf(file));
   const applied = new Set<Foreign>();
   for (const [parent, place] of places) {
     if (place === undefined) continue;
-    const { objects, problem } = await builtAt(place.root, place.content);
+    const { objects, files, problem } = await builtAt(place.root, place.content);
+    for (const one of files.flatMap((file) => byFile.get(file) ?? [])) if (one !== parent) applied.add(one);
     for (const built of objects.filter((object) => isApplication('Flux', keyOf(object)))) {
       const namesakes = byName.get(nameOf(built)) ?? [];
-      for (const one of namesakes) if (one !== parent) applied.add(one);
+      for (const one of namesakes) if (one !== parent && mayBePatch(one.object)) applied.add(one);
       if (!hasOneCluster && problem === undefined) doubtChanged(namesakes, built, place);
     }
   }
   return [...places].flatMap(([one, place]) => (hasOneCluster && place && !applied.has(one) ? one : []));
+}
+
+/** Whether an application names no source, as in the patches of an overlay. */
+export function mayBePatch({ spec }: KubeObject): boolean {
+  return ['/sourceRef', '/chartRef', '/chart/spec/sourceRef'].every(
+    (path) => valueAt(spec, path) === undefined,
+  );
 }
 
 /** An overlay can change the namespace. */

@@ -261,12 +261,12 @@ export async function chartAt(
 
 /**
  * Reads what a kustomization names. If `-f` names its folder, and not the root of the source, that can be anywhere above it.
- * @returns files relative to a folder above all of them
+ * @returns files relative to a folder above all of them, and the absolute paths of those that are known to be used
  */
 export async function kustomizationAt(
   { root, path }: Omit<Place, 'type'>,
   content: ReleaseContent,
-): Promise<{ files: SourceFile[]; path: string }> {
+): Promise<{ files: SourceFile[]; path: string; used: string[] }> {
   const { Stage } = await import('../../source/kustomize/stage.ts');
   const isRoot = path !== DEFAULTS.contentPath;
   const [top, start] = isRoot ? [root, path] : ['/', relative('/', resolve(root))];
@@ -288,6 +288,7 @@ export async function kustomizationAt(
   return {
     files: files.map((file) => ({ ...file, path: relative(common, file.path) })),
     path: relative(common, start) || DEFAULTS.contentPath,
+    used: Array.from(ownPaths, (one) => resolve(top, one)),
   };
 }
 

@@ -494,6 +494,31 @@ test('In a whole repository, a HelmRelease is as its overlay makes it, and one t
   });
 });
 
+test('In a whole repository, applications that only share their names with built ones are imported, too', async () => {
+  const ofTeam = (text: string) =>
+    text
+      .replace('namespace: flux-system', 'namespace: team')
+      .replace(REPO, REPO.replace('}', ', namespace: flux-system}'));
+  const { objects } = await imported({
+    ...WHOLE,
+    'cluster/base/kustomization.yaml': 'resources: [web.yaml, jobs.yaml]',
+    'cluster/base/jobs.yaml': ks('jobs').replace(REPO, REPO.replace('}', ', namespace: flux-system}')),
+    'cluster/team/all.yaml': ofTeam(hr('web')) + ofTeam(ks('jobs').replace('./jobs', './cluster/jobs')),
+    'cluster/jobs/kustomization.yaml': 'resources: [cron.yaml]\nnamePrefix: built-',
+    'cluster/jobs/cron.yaml': ofTeam(hr('cron')),
+    'cluster/unused/patch.yaml': flux('helm', 'HelmRelease', 'web', 'values: {a: 2}'),
+  });
+  const releases = objects.filter(({ kind }) => kind === 'Release');
+  expect(releases.map(({ metadata }) => `${metadata.namespace ?? ''}/${metadata.name}`).sort()).toEqual([
+    'flux-system/apps',
+    'production/jobs',
+    'production/web',
+    'team/built-cron',
+    'team/jobs',
+    'team/web',
+  ]);
+});
+
 test('With several clusters, a HelmRelease that an overlay changes needs an edit', async () => {
   const { stderr } = await imported({ ...WHOLE, 'cluster/b/all.yaml': WHOLE['cluster/a/all.yaml'] });
   expect(stderr).toMatch(
