@@ -52,7 +52,7 @@ async function wordsFor(before: readonly string[], word: string, io: Io): Promis
 
 function flagsOf(verb: Verb | undefined): string[] {
   const own: readonly FlagName[] = [...(verb?.flags ?? []), 'color', ...CONNECTION_FLAGS];
-  return ['--help', ...own.map((name) => `--${name}`)];
+  return ['--help', ...new Set(own.map((name) => `--${name}`))];
 }
 
 /** @returns the flag that the next word is the value of */
@@ -90,10 +90,10 @@ function parsed(args: readonly string[]): Typed | undefined {
   }
 }
 
-async function namesFor({ path }: Verb, { flags = {} }: Typed, { env }: Io): Promise<string[]> {
+async function namesFor({ path, flags: own }: Verb, { flags = {} }: Typed, { env }: Io): Promise<string[]> {
   try {
     const { withSession } = await import('../client/session/session.ts');
-    const given = readFlags(flags);
+    const given = readFlags(flags, own);
     return await withSession({ ...given, requestTimeoutMs: PATIENCE_MS }, env, async (session) => {
       const { client, namespace } = session;
       const resource = path[0] === 'cluster' ? RESOURCES.Cluster : RESOURCES.Release;

@@ -60,6 +60,7 @@ function verbHelp(verb: Verb, width: number): string[] {
     names.map(
       (name) => [flagText(name, FLAGS[name]), verb.flagTexts?.[name] ?? FLAGS[name].description] as const,
     );
+  const common = CONNECTION_FLAGS.filter((name) => !verb.flags.includes(name));
   return joinSections([
     [`${verb.summary}.`],
     ['Usage:', `  ${usage.join(' ')}`],
@@ -74,7 +75,7 @@ function verbHelp(verb: Verb, width: number): string[] {
     ['Flags:', ...twoColumns(flagRows([...verb.flags, 'color']), width)],
     verb.isOffline === true
       ? []
-      : ['Cluster flags (same as kubectl):', ...twoColumns(flagRows(CONNECTION_FLAGS), width)],
+      : ['Cluster flags (same as kubectl):', ...twoColumns(flagRows(common), width)],
   ]);
 }
 

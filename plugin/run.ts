@@ -23,7 +23,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
       return 0;
     }
     const { name, words } = found;
-    const flags = readFlags(found.parsed);
+    const flags = readFlags(found.parsed, found.verb.flags);
     const command = await found.verb.load();
     return await command({ io, flags, name, words, paint: paintFor(io, flags.color), width });
   } catch (error) {

@@ -331,6 +331,7 @@ export const VERBS: readonly Verb[] = [
     flagTexts: {
       namespace: 'Namespace of the Cluster and its Releases, on both clusters',
       'target-context': 'Context of the cluster to add (required)',
+      server: 'Address at which the controller reaches the cluster (default: that of the context)',
       grant:
         'What Releases may write there: cluster-admin, edit, none (default: as before, or you are asked)',
       force:

@@ -23,7 +23,7 @@ const TIMEOUT_MS = 90_000;
  * @throws SourceError, RenderError
  */
 export async function fetchContent(
-  session: Pick<Session, 'client' | 'kubectlFlags'>,
+  session: Pick<Session, 'client' | 'kubectlFlags' | 'tokenFlag'>,
   release: Release,
   local?: SourceFile[],
 ): Promise<Content> {
@@ -71,7 +71,7 @@ export async function fetchContent(
 
 /** Runs `use` with a way to download sources, whose files are removed afterwards. */
 export async function withDownloads<T>(
-  { client, kubectlFlags }: Pick<Session, 'client' | 'kubectlFlags'>,
+  { client, kubectlFlags, tokenFlag }: Pick<Session, 'client' | 'kubectlFlags' | 'tokenFlag'>,
   use: (downloads: Pick<Fetcher, 'client' | 'download' | 'search'>) => Promise<T>,
 ): Promise<T> {
   let root: Promise<string> | undefined;
@@ -90,7 +90,8 @@ export async function withDownloads<T>(
           folder,
           networks: new AllowedNetworks({ local: true }),
           signal,
-          throughCluster: (url, use) => withForwardedPort(url, { kubectlFlags, signal }, use),
+          throughCluster: (url, use) =>
+            withForwardedPort(url, { kubectlFlags: kubectlFlags.concat(tokenFlag ?? []), signal }, use),
         });
         downloaded.set(remote.id, content);
         return content;

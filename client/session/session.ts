@@ -16,6 +16,7 @@ import type { Transport } from '../../kube/transport/transport.ts';
 import { LONGEST_TIMER_MS } from '../../runtime/time/clock.ts';
 import { CLIENT_VERSION } from '../base/version.ts';
 import { proxyOf } from '../../kube/transport/route.ts';
+import { overridden, type Overrides } from './overrides.ts';
 
 /** Which cluster to connect to, and as whom; the names are those of kubectl. */
 export interface ConnectionOptions {
@@ -25,6 +26,12 @@ export interface ConnectionOptions {
   user: string | undefined;
   as: string | undefined;
   asGroups: string[];
+  overrides?: Overrides;
+}
+
+/** The options for another context. It gets neither the address nor the credentials that were given for the first one. */
+export function inContext<Options extends ConnectionOptions>(options: Options, context: string): Options {
+  return { ...options, context, cluster: undefined, user: undefined, overrides: {} };
 }
 
 /**
@@ -35,19 +42,23 @@ export async function connectionOf(
   options: ConnectionOptions,
   env: NodeJS.ProcessEnv,
 ): Promise<ConnectionConfig> {
-  const files = kubeconfigFiles(options.kubeconfig, env);
+  const hasServer = options.overrides?.server !== undefined;
+  const files = kubeconfigFiles(options.kubeconfig, env, { mayBeMissing: hasServer });
   const config = await readKubeconfigFiles(files);
   const isInPod = config.clusters.size === 0 && (env['KUBERNETES_SERVICE_HOST'] ?? '') !== '';
-  if (files.length === 0 || isInPod) return impersonated(await withoutFiles(env), options);
+  if (!hasServer && (files.length === 0 || isInPod))
+    return impersonated(await withoutFiles(options, env), options);
   const trust = { allowExec: true, allowFiles: true, files };
   return impersonated(await contextConnection(select(config, options), trust), options);
 }
 
-/** The current context; undefined without a kubeconfig. */
+/** The context that names the cluster; undefined without a kubeconfig, or with `--server`. */
 export async function currentContext(
   options: ConnectionOptions,
   env: NodeJS.ProcessEnv,
 ): Promise<string | undefined> {
+  if (options.overrides?.server !== undefined) return undefined;
+  if (options.context !== undefined) return options.context;
   const files = kubeconfigFiles(options.kubeconfig, env);
   return files.length === 0 ? undefined : (await readKubeconfigFiles(files)).currentContext;
 }
@@ -66,18 +77,38 @@ export async function namespaceOfContext(
 }
 
 /** Without a kubeconfig, a pod uses its own service account, like kubectl. */
-async function withoutFiles(env: NodeJS.ProcessEnv): Promise<ConnectionConfig> {
+async function withoutFiles(
+  { overrides = {} }: ConnectionOptions,
+  env: NodeJS.ProcessEnv,
+): Promise<ConnectionConfig> {
   if ((env['KUBERNETES_SERVICE_HOST'] ?? '') === '')
     throw new ConfigError('no kubeconfig found: set --kubeconfig or $KUBECONFIG, or create ~/.kube/config');
   const { inClusterConnection } = await import('../../kube/config/inCluster.ts');
-  return await inClusterConnection(env);
+  const { server, caPem = '', tokenFile, namespace = '', ...route } = await inClusterConnection(env);
+  const selected = {
+    cluster: overridden(
+      'cluster',
+      { server, 'certificate-authority-data': Buffer.from(caPem).toString('base64') },
+      overrides,
+    ),
+    user: overridden('user', 'token' in overrides ? {} : { tokenFile }, overrides),
+    names: { cluster: '', user: '' },
+    namespace,
+  };
+  return {
+    ...route,
+    ...(await contextConnection(selected, { allowExec: false, allowFiles: true, files: [] })),
+  };
 }
 
-/** Selects the cluster and user of the context. Flags override them; if both are given, no context is needed. */
+/** Selects the cluster and user of the context. Flags override them; if both or a server are given, no context is needed. */
 function select(config: Kubeconfig, options: ConnectionOptions): SelectedContext {
   const contextName = options.context ?? config.currentContext;
   const context = config.contexts.get(contextName) ?? {};
-  const isNeeded = options.cluster === undefined || options.user === undefined;
+  const { overrides } = options;
+  const hasServer = overrides?.server !== undefined;
+  const isNeeded =
+    !hasServer && (options.cluster === undefined || (options.user ?? overrides?.token) === undefined);
   if (contextName === '' && isNeeded)
     throw new ConfigError('the kubeconfig has no current-context, and --context is not set');
   if (contextName !== '' && !config.contexts.has(contextName))
@@ -89,12 +120,13 @@ function select(config: Kubeconfig, options: ConnectionOptions): SelectedContext
     cluster: options.cluster ?? textOf(context['cluster']),
     user: options.user ?? textOf(context['user']),
   };
-  const cluster = part(config.clusters, 'cluster', names.cluster);
+  const named = hasServer && names.cluster === '' ? {} : part(config.clusters, 'cluster', names.cluster);
+  const cluster = overridden('cluster', named, overrides);
   // A server without TLS, such as that of `kubectl proxy`, needs no user, and must not get credentials.
   const isPlain = /^http:/i.test(textOf(cluster['server']));
   const isAnonymous =
     names.user === '' || (isPlain && options.user === undefined && !config.users.has(names.user));
-  const user = isAnonymous ? {} : part(config.users, 'user', names.user);
+  const user = overridden('user', isAnonymous ? {} : part(config.users, 'user', names.user), overrides);
   return {
     cluster,
     user: Object.fromEntries(Object.entries(user).filter(([field]) => !isPlain || /^as(?:-|$)/.test(field))),
@@ -137,8 +169,9 @@ export interface Session {
   namespace: string;
   /** Address of the API server, for messages. */
   server: string;
-  /** The flags with which kubectl connects in the same way. */
+  /** The flags with which kubectl connects in the same way. They may be shown, so `--token` is apart. */
   kubectlFlags: string[];
+  tokenFlag?: string;
   config: ConnectionConfig;
   /** What the session was opened with, for connections to further clusters. */
   opened: Opened;
@@ -177,6 +210,7 @@ export async function withConnection<T>(
   use: (session: Session) => Promise<T>,
 ): Promise<T> {
   const { options } = opened;
+  const { token } = options.overrides ?? {};
   const transport = withRetry(await transportFor(config, options));
   try {
     return await use({
@@ -185,6 +219,7 @@ export async function withConnection<T>(
       namespace: options.namespace ?? config.namespace ?? 'default',
       server: config.server,
       kubectlFlags: kubectlFlagsOf(options),
+      ...(token !== undefined && { tokenFlag: `--token=${token}` }),
       config,
       opened,
     });
@@ -193,10 +228,11 @@ export async function withConnection<T>(
   }
 }
 
-function kubectlFlagsOf({ kubeconfig, context, cluster, user, as, asGroups }: ConnectionOptions): string[] {
+function kubectlFlagsOf(options: ConnectionOptions): string[] {
+  const { kubeconfig, context, cluster, user, as, asGroups, overrides } = options;
   return [
-    ...Object.entries({ kubeconfig, context, cluster, user, as }).flatMap(([name, value]) =>
-      value === undefined ? [] : `--${name}=${value}`,
+    ...Object.entries({ kubeconfig, context, cluster, user, as, ...overrides }).flatMap(([name, value]) =>
+      value === undefined || name === 'token' ? [] : `--${name}=${value}`,
     ),
     ...asGroups.map((group) => `--as-group=${group}`),
   ];

@@ -8,7 +8,7 @@ import type { Release } from '../../api/release.ts';
 import { serviceAccountUser } from '../../api/ownership.ts';
 import { CliProblem } from '../base/problem.ts';
 import type { ConnectionConfig } from '../../kube/transport/connection.ts';
-import { type Session, withConnection, withSession } from './session.ts';
+import { inContext, type Session, withConnection, withSession } from './session.ts';
 
 /** You cannot reach the cluster that a Release is applied to. */
 export class TargetUnreachable extends CliProblem {}
@@ -29,8 +29,7 @@ export async function withTarget<T>(
   const { targetContext } = options;
   if (targetContext === undefined)
     return await withConnection(await connectionTo(session, release, cluster), session.opened, use);
-  const there = { ...options, context: targetContext, cluster: undefined, user: undefined };
-  return await withSession(there, env, use);
+  return await withSession(inContext(options, targetContext), env, use);
 }
 
 /** The Cluster that the Release is applied to; undefined if it is the cluster of the Release itself. */

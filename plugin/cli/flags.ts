@@ -1,6 +1,7 @@
 import { parseDuration } from '../../api/duration.ts';
 import { type Grant, GRANTS } from '../../engine/installation/grants.ts';
 import { usageProblem, type CliProblem } from '../../client/base/problem.ts';
+import type { Overrides } from '../../client/session/overrides.ts';
 
 export const OUTPUTS = ['table', 'wide', 'json', 'yaml', 'name'] as const;
 export type Output = (typeof OUTPUTS)[number];
@@ -124,11 +125,6 @@ export const FLAGS = {
   'create-namespace': toggle('Create the namespace if it does not exist'),
   yes: { ...toggle('Do not ask'), alias: 'y' },
   label: list('KEY=VALUE', 'Label of the Cluster; repeatable'),
-  server: text('URL', 'Address at which the controller reaches the cluster (default: that of the context)'),
-  'tls-server-name': text(
-    'NAME',
-    'Name in the certificate of that server, if it is not the host of the address',
-  ),
   'image-pull-secret': list(
     'SECRET',
     'Secret with which the nodes pull the image, in the namespace of the controller; repeatable',
@@ -141,9 +137,29 @@ export const FLAGS = {
   as: text('USER', 'User to impersonate'),
   'as-group': list('GROUP', 'Group to impersonate; repeatable'),
   'request-timeout': text('TIME', 'Timeout of a single request, such as 10s; 0 means no timeout'),
+  server: text('URL', 'Address of the API server'),
+  'tls-server-name': text(
+    'NAME',
+    'Name in the certificate of that server, if it is not the host of the address',
+  ),
+  'certificate-authority': text('FILE', 'Authority that has signed that certificate'),
+  'insecure-skip-tls-verify': toggle('Do not check that certificate'),
+  token: text('TOKEN', 'Bearer token for the API server'),
+  'client-certificate': text('FILE', 'Certificate to log in with'),
+  'client-key': text('FILE', 'Key of that certificate'),
 } as const satisfies Record<string, FlagSpec>;
 
 export type FlagName = keyof typeof FLAGS;
+
+const OVERRIDING: readonly (keyof Overrides)[] = [
+  'server',
+  'tls-server-name',
+  'certificate-authority',
+  'insecure-skip-tls-verify',
+  'token',
+  'client-certificate',
+  'client-key',
+];
 
 /** Connection flags, which every command accepts. */
 export const CONNECTION_FLAGS: readonly FlagName[] = [
@@ -154,6 +170,7 @@ export const CONNECTION_FLAGS: readonly FlagName[] = [
   'as',
   'as-group',
   'request-timeout',
+  ...OVERRIDING,
 ];
 
 type CamelCase<Name> = Name extends `${infer First}-${infer Rest}`
@@ -183,6 +200,7 @@ interface Converted {
   shippedRules: boolean;
   headers: boolean;
   asGroups: string[];
+  overrides: Overrides;
   requestTimeoutMs: number | undefined;
   timeoutMs: number | undefined;
   forMs: number | undefined;
@@ -210,9 +228,10 @@ export type Flags = Omit<Given, keyof Converted> & Converted;
 
 /**
  * Reads the flags that yargs parsed. If a flag is repeated, the last value counts, as in kubectl.
+ * @param own the flags of the command, which can give a connection flag another meaning
  * @throws CliProblem if a value is invalid
  */
-export function readFlags(parsed: Readonly<Record<string, unknown>>): Flags {
+export function readFlags(parsed: Readonly<Record<string, unknown>>, own: readonly FlagName[] = []): Flags {
   const given = givenIn(parsed);
   const onOrOff = (name: FlagName): boolean | undefined =>
     parsed[name] === undefined ? undefined : isOn(parsed[name]);
@@ -231,6 +250,7 @@ export function readFlags(parsed: Readonly<Record<string, unknown>>): Flags {
     shippedRules: !given.noShippedRules,
     headers: !given.noHeaders,
     asGroups: given.asGroup,
+    overrides: overridesIn(parsed, own),
     requestTimeoutMs: requestTimeout(given.requestTimeout),
     timeoutMs: timeout(given.timeout),
     forMs: period('for', given.for),
@@ -251,6 +271,11 @@ export function readFlags(parsed: Readonly<Record<string, unknown>>): Flags {
     rollback: onOrOff('rollback'),
     prune: onOrOff('prune'),
   };
+}
+
+function overridesIn(parsed: Readonly<Record<string, unknown>>, own: readonly FlagName[]): Overrides {
+  const values = OVERRIDING.map((name) => [name, [parsed[name]].flat().at(-1)] as const);
+  return Object.fromEntries(values.filter(([name, value]) => Boolean(value) && !own.includes(name)));
 }
 
 function givenIn(parsed: Readonly<Record<string, unknown>>): Given {

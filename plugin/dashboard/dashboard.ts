@@ -86,7 +86,7 @@ async function pathOf(session: Session, wanted: string | undefined): Promise<str
 /** The name of the context says more than an address. */
 async function clusterName({ flags, io }: Invocation, { server }: Session): Promise<string> {
   const { currentContext } = await import('../../client/session/session.ts');
-  return flags.context ?? (await currentContext(flags, io.env)) ?? new URL(server).host;
+  return (await currentContext(flags, io.env)) ?? new URL(server).host;
 }
 
 function sshHint({ io }: Invocation, port: number): string[] {

@@ -15,7 +15,7 @@ import type { Invocation } from '../cli/command.ts';
 import { explain } from '../../client/base/explain.ts';
 import { CliProblem } from '../../client/base/problem.ts';
 import { previewRelease } from '../../client/diff/diffRelease.ts';
-import { type Session, withSession } from '../../client/session/session.ts';
+import { inContext, type Session, withSession } from '../../client/session/session.ts';
 import { withTarget } from '../../client/session/target.ts';
 import { differencesIn, type Running, runningIn } from './differences.ts';
 
@@ -71,7 +71,7 @@ export class Verifier {
     const { targetContext: context } = flags;
     if (release.spec.clusterRef === undefined || context === undefined)
       return await withTarget(session, release, use);
-    return await withSession({ ...flags, context, cluster: undefined, user: undefined }, io.env, use);
+    return await withSession(inContext(flags, context), io.env, use);
   }
 }
 

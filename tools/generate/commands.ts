@@ -28,7 +28,7 @@ const INTRODUCTION = `<!-- Generated from the help of the plugin by \`node tools
 # \`kubectl convoy\`
 
 [Install the plugin](../operation/install.md#the-plugin) first. Each command has a \`--help\` page with its flags and examples.
-The common flags are those of kubectl (\`-n\`, \`-A\`, \`-o\`, \`--context\` …).
+The common flags are those of kubectl (\`-n\`, \`-A\`, \`-o\`, \`--context\`, \`--server\`, \`--token\` …).
 `;
 
 /** What no help text says. */

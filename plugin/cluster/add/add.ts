@@ -10,7 +10,13 @@ import { interruptible } from '../../cli/live.ts';
 import { CliProblem, usageProblem } from '../../../client/base/problem.ts';
 import { askGrant } from '../../install/askGrant.ts';
 import { Steps } from '../../install/steps.ts';
-import { connectionOf, type Session, withConnection, withSession } from '../../../client/session/session.ts';
+import {
+  connectionOf,
+  inContext,
+  type Session,
+  withConnection,
+  withSession,
+} from '../../../client/session/session.ts';
 import { span } from '../../../client/text/span.ts';
 import { type Access, ACCOUNT_NAMESPACE, accountName, GRANT_NOTE } from './access.ts';
 import { labelsOf, requireHomeRights, requireTargetRights, requireUsable, seesController } from './checks.ts';
@@ -47,7 +53,7 @@ export const clusterAdd: Command = async (call) => {
   const labels = labelsOf(flags.labels);
   if (flags.server !== undefined) requireHttps(flags.server, '--server');
   // These flags select the identity on the cluster of the controller.
-  const theirs = { ...flags, context, cluster: undefined, user: undefined, as: undefined, asGroups: [] };
+  const theirs = { ...inContext(flags, context), as: undefined, asGroups: [] };
   return await withSession(flags, io.env, async (session) => {
     const config = await onTarget(call, () => connectionOf(theirs, io.env));
     return await withConnection(config, { options: theirs, env: io.env }, async (there) => {

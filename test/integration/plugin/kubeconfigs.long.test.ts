@@ -199,8 +199,57 @@ const CASES: Record<string, (around: Around) => Case> = {
     flags: ['--as-group=b'],
   }),
   'flags with empty values': () => ({
-    flags: ['--context=', '--kubeconfig=', '--user=', '--cluster=', '--as='],
+    flags: ['--context=', '--kubeconfig=', '--user=', '--cluster=', '--as=', '--server=', '--token='],
   }),
+  '--token': () => ({ flags: ['--token=given'] }),
+  '--token, and a token file': () => ({ user: { tokenFile: 'token' }, flags: ['--token=given'] }),
+  '--token, and a login plugin': () => ({ user: exec(), flags: ['--token=given'] }),
+  '--token, and OIDC': ({ port }) => ({ user: oidc(port, jwt(2000), 'revoked'), flags: ['--token=given'] }),
+  '--token, and a certificate': () => ({
+    user: { 'client-certificate': 'ana.crt', 'client-key': 'ana.key' },
+    flags: ['--token=given'],
+  }),
+  '--token, and a server without TLS': ({ plain }) => ({
+    flags: ['--token=given', `--server=http://127.0.0.1:${plain}`],
+  }),
+  '--server, and a name for TLS in the file': ({ port, plain }) => ({
+    cluster: { server: `https://127.0.0.1:${plain}`, 'tls-server-name': 'other.test' },
+    flags: ['--server', `https://127.0.0.1:${port}`],
+  }),
+  'a wrong --tls-server-name': () => ({ flags: ['--tls-server-name=other.test'], fails: true }),
+  '--certificate-authority, and another one as data': ({ folder, files }) => ({
+    cluster: { ...NO_CA, 'certificate-authority-data': btoa(files['ana.crt']) },
+    flags: [`--certificate-authority=${folder}/ca.crt`],
+  }),
+  'a wrong --certificate-authority, and a file that skips the check': ({ folder }) => ({
+    cluster: { ...NO_CA, 'insecure-skip-tls-verify': true },
+    flags: [`--certificate-authority=${folder}/ana.crt`],
+    fails: true,
+  }),
+  '--insecure-skip-tls-verify, and a wrong CA': () => ({
+    cluster: { 'certificate-authority': 'ana.crt' },
+    flags: ['--insecure-skip-tls-verify'],
+  }),
+  '--insecure-skip-tls-verify and --certificate-authority': ({ folder }) => ({
+    flags: ['--insecure-skip-tls-verify', `--certificate-authority=${folder}/ca.crt`],
+    fails: true,
+  }),
+  '--client-certificate and --client-key': ({ folder }) => ({
+    flags: [`--client-certificate=${folder}/ana.crt`, `--client-key=${folder}/ana.key`],
+  }),
+  ...Object.fromEntries(
+    ['', '/dev/null', '/no/such/file'].map((KUBECONFIG) => [
+      `only flags, and KUBECONFIG=${KUBECONFIG}`,
+      ({ folder, port }: Around) => ({
+        env: { KUBECONFIG },
+        flags: [
+          `--server=https://127.0.0.1:${port}`,
+          '--token=given',
+          `--certificate-authority=${folder}/ca.crt`,
+        ],
+      }),
+    ]),
+  ),
   'a valid token of OIDC': ({ port }) => ({ user: oidc(port, jwt(2100)) }),
   'an expired token of OIDC': ({ port }) => ({
     user: oidc(port, jwt(2000)),

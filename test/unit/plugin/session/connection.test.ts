@@ -3,7 +3,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { stringify } from 'yaml';
-import { type ConnectionOptions, connectionOf } from '../../../../client/session/session.ts';
+import {
+  type ConnectionOptions,
+  connectionOf,
+  inContext,
+  withSession,
+} from '../../../../client/session/session.ts';
+import { readFlags } from '../../../../plugin/cli/flags.ts';
 
 const CONFIG = {
   apiVersion: 'v1',
@@ -75,6 +81,22 @@ describe('the connection', () => {
     [{ kubeconfig: '/does/not/exist' }, /\/does\/not\/exist.*ENOENT/],
   ])('cannot be determined with %j', async (flags, message) => {
     await expect(connection(flags)).rejects.toThrow(message);
+  });
+
+  const GIVEN = { server: 'https://given:6443', token: 'hunter2', 'insecure-skip-tls-verify': true };
+
+  it('needs no kubeconfig with --server, and has the token in no flag that is shown', async () => {
+    const session = await withSession(readFlags(GIVEN), { HOME: '/nowhere' }, (one) => Promise.resolve(one));
+    expect(session.config).toEqual({ server: GIVEN.server, token: 'hunter2', insecure: true });
+    expect(session.kubectlFlags).toEqual([`--server=${GIVEN.server}`, '--insecure-skip-tls-verify=true']);
+  });
+
+  it('to another context gets none of these flags', async () => {
+    expect(await connection(inContext(readFlags(GIVEN), 'nobody'))).toEqual({ server: 'https://one:6443' });
+  });
+
+  it('ignores --server if the command gives it a meaning of its own', async () => {
+    expect(await connection(readFlags(GIVEN, ['server']))).toMatchObject({ server: 'https://one:6443' });
   });
 
   it('is read from the same files as in kubectl', async () => {
