@@ -46,10 +46,16 @@ export async function connectionOf(
   const files = kubeconfigFiles(options.kubeconfig, env, { mayBeMissing: hasServer });
   const config = await readKubeconfigFiles(files);
   const isInPod = config.clusters.size === 0 && (env['KUBERNETES_SERVICE_HOST'] ?? '') !== '';
-  if (!hasServer && (files.length === 0 || isInPod))
-    return impersonated(await withoutFiles(options, env), options);
   const trust = { allowExec: true, allowFiles: true, files };
-  return impersonated(await contextConnection(select(config, options), trust), options);
+  const connection =
+    !hasServer && (files.length === 0 || isInPod)
+      ? await withoutFiles(options, env)
+      : await contextConnection(select(config, options), trust);
+  if (/[^\t -~\x80-\xff]/.test(connection.token?.trim() ?? ''))
+    throw new ConfigError(
+      'the token contains a line break, or another character that cannot be sent: copy it again',
+    );
+  return impersonated(connection, options);
 }
 
 /** The context that names the cluster; undefined without a kubeconfig, or with `--server`. */

@@ -78,6 +78,8 @@ describe('the connection', () => {
     [{ user: 'u3' }, /no user "u3"; it has u1, u2/],
     [{ context: 'broken' }, /no cluster "gone"/],
     [{ asGroups: ['dev'] }, /--as-group requires --as/],
+    [{ overrides: { token: 'hun\nter2' } }, /^the token contains a line break/],
+    [{ overrides: { token: '“hunter2”' } }, /^the token contains/],
     [{ kubeconfig: '/does/not/exist' }, /\/does\/not\/exist.*ENOENT/],
   ])('cannot be determined with %j', async (flags, message) => {
     await expect(connection(flags)).rejects.toThrow(message);
