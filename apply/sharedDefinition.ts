@@ -1,4 +1,5 @@
 import type { KubeObject } from '../api/object.ts';
+import { labelledOwner } from '../api/ownership.ts';
 import { decideDefinition, versionsServedAgain } from '../engine/drift/definitions.ts';
 import { REPAIR_MANAGER } from '../engine/drift/takeOver.ts';
 import { canonicalJson } from '../engine/objects/canonical.ts';
@@ -17,17 +18,20 @@ export async function asShared(
   cluster: TargetCluster,
   { object, shared }: PlannedObject,
   body: string,
-  { isGoingBack = false, signal }: { isGoingBack?: boolean; signal: AbortSignal },
+  options: SendOptions & { isGoingBack?: boolean },
 ): Promise<string | Sent> {
+  const { isGoingBack = false, signal } = options;
   if (shared === undefined) return body;
   const { resource, live } = await liveOf(cluster, object, signal);
   if (live === undefined) return body;
-  const decision = decideDefinition(parseJson(body) as KubeObject, live, { ...shared, isGoingBack });
+  const wanted = parseJson(body) as KubeObject;
+  const decision = decideDefinition(wanted, live, { ...shared, isGoingBack });
   if ('apply' in decision) return canonicalJson(decision.apply);
   const { notice, isNewer } = decision;
   const notRestored = 'it stays as it is: its objects would lose fields';
+  const isOwn = labelledOwner(live) === labelledOwner(wanted);
   return {
-    object: live,
+    object: isGoingBack && isOwn ? await servedAgain(cluster, { resource, live, wanted }, options) : live,
     resource,
     created: false,
     isLeft: true,

@@ -60,6 +60,54 @@ test('Two Releases share a CRD, which gains fields and loses none', async () => 
   });
 });
 
+test(
+  'A pin serves the version of its own CRD again that a later chart has switched off',
+  LONG_ONLY,
+  async () => {
+    const group = `${releases.namespace}.example`;
+    const path = `/apis/apiextensions.k8s.io/v1/customresourcedefinitions/orders.${group}`;
+    onTestFinished(() => releases.cluster.api.must('DELETE', path).then(() => undefined));
+    const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } };
+    const chartOf = (latest: string, ...earlier: string[]) => {
+      const versions = [...earlier, latest].map((name) => ({
+        name,
+        schema,
+        served: name === latest,
+        storage: name === latest,
+      }));
+      const crd = {
+        apiVersion: 'apiextensions.k8s.io/v1',
+        kind: 'CustomResourceDefinition',
+        metadata: { name: `orders.${group}` },
+        spec: { group, names: { kind: 'Order', plural: 'orders' }, scope: 'Namespaced', versions },
+      };
+      const order = {
+        apiVersion: `${group}/${latest}`,
+        kind: 'Order',
+        metadata: { name: 'a' },
+        spec: { of: latest },
+      };
+      const chart = tarGzOf([
+        { path: 'shop/Chart.yaml', content: 'apiVersion: v2\nname: shop\nversion: 1.0.0\n' },
+        { path: 'shop/crds/a.yaml', content: JSON.stringify(crd) },
+        { path: 'shop/templates/a.yaml', content: JSON.stringify(order) },
+      ]);
+      return { binaryData: { 'chart.tgz': chart.toString('base64') } };
+    };
+    await releases.createConfigMap('first', chartOf('v1'));
+    await releases.createConfigMap('second', chartOf('v2', 'v1'));
+    await releases.create({ source: { configMap: { name: 'first' } }, content: { type: 'helm' } });
+    await releases.ready('Applied');
+    await releases.patch({ spec: { source: { configMap: { name: 'second' } } } });
+    await releases.ready('Applied');
+
+    await releases.patch({ spec: { pin: { history: 1 } } });
+
+    await releases.ready('Pinned');
+    expect((await releases.find('orders/a', `/apis/${group}/v2`))?.['spec']).toEqual({ of: 'v1' });
+  },
+);
+
 test('What a hook writes into an empty value stays, until the chart has a value', async () => {
   await create([
     'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: web}\n' +
