@@ -37,7 +37,7 @@ const entry = object('One object that the Release has applied or is about to app
   ),
   unproven: optional(
     boolean(
-      'If true, the object existed before, and no render with it was healthy. A prune leaves its data.',
+      'If true, the object existed before, and no earlier render with it was healthy. Unless its own render is, a prune leaves its data.',
     ),
   ),
   kept: optional(boolean('If true, its manifest says that the object is never deleted.')),

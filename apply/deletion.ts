@@ -14,7 +14,7 @@ import type { KubeClient } from '../kube/client.ts';
 import { NAMESPACES } from '../kube/resource.ts';
 import { isForbidden, unless } from '../kube/transport/errors.ts';
 import { CONCURRENCY, type TargetCluster } from './cluster.ts';
-import { entryKey } from './inventory.ts';
+import { entryKey, isUnproven } from './inventory.ts';
 import { type Deletable, LiveObjects, outlineOf } from './liveObjects.ts';
 import { type Instances, instancesLeft, instancesText, keptInside } from './takenAlong.ts';
 import { wantedNamespace } from './targetNamespace.ts';
@@ -89,7 +89,7 @@ async function decide(
   const { live, resource } = found;
   if (keptUids.has(live.metadata.uid ?? '')) return { entry, action: 'moved' };
   const isPruned = release.metadata.deletionTimestamp === undefined;
-  const isTakenBack = goingBack === 'Pin' || (isPruned && entry.unproven === true);
+  const isTakenBack = goingBack === 'Pin' || (isPruned && isUnproven(entry, release.status));
   const sparesAdopted = goingBack === 'Rollback' || (isTakenBack && mayHoldData(entryKey(entry)));
   const why = reasonToLeave(live, release, entry, home, sparesAdopted);
   if (why !== undefined) return { entry, action: 'leave', why };

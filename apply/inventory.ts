@@ -1,6 +1,6 @@
 import type { InventoryEntry } from '../api/inventory.ts';
 import { keyString, type ObjectKey } from '../api/object.ts';
-import type { JobRecord } from '../api/release.ts';
+import type { JobRecord, ReleaseStatus } from '../api/release.ts';
 import { omit } from '../engine/objects/value.ts';
 
 /** How a Job has ended, as far as it is known. */
@@ -9,6 +9,17 @@ type JobResult = Exclude<JobRecord['result'], 'Due'>;
 /** The object that an entry lists. */
 export function entryKey(entry: ObjectKey): ObjectKey {
   return { group: entry.group, kind: entry.kind, namespace: entry.namespace, name: entry.name };
+}
+
+/** Whether the object was adopted, and no render with it was healthy. Without healthAssessment, it has to be applied whole. */
+export function isUnproven(
+  entry: InventoryEntry,
+  { lastHealthy, lastSuccessful }: ReleaseStatus = {},
+): boolean {
+  return (
+    entry.unproven === true &&
+    [lastHealthy, lastSuccessful].some((last) => last?.renderRef !== entry.renderRef)
+  );
 }
 
 /**
@@ -72,10 +83,11 @@ export class Inventory {
     if (entry !== undefined) this.set({ ...entry, existedBefore: true, unproven: true });
   }
 
-  /** Records that a render with the object is healthy, so that adopting it was no mistake. */
-  proven(key: ObjectKey): void {
-    const entry = this.get(key);
-    if (entry?.unproven !== undefined) this.set(omit(entry, 'unproven'));
+  /** Records which adoptions have proven to be no mistake, before a later render becomes the last healthy one. */
+  confirmAdoptions(status: ReleaseStatus | undefined, next: string): void {
+    for (const entry of this.#entries.values())
+      if (entry.unproven === true && entry.renderRef !== next && !isUnproven(entry, status))
+        this.set(omit(entry, 'unproven'));
   }
 
   /** Records how healthy the object is. */

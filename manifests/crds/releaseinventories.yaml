@@ -150,7 +150,7 @@ spec:
                         description: If true, the object existed before the Release applied it, so a rollback does not delete it. Such a Namespace is never deleted.
                       unproven:
                         type: boolean
-                        description: If true, the object existed before, and no render with it was healthy. A prune leaves its data.
+                        description: If true, the object existed before, and no earlier render with it was healthy. Unless its own render is, a prune leaves its data.
                       kept:
                         type: boolean
                         description: If true, its manifest says that the object is never deleted.

@@ -131,11 +131,9 @@ export function assess(
   isApplied: boolean,
 ): Pick<Found, 'health' | 'healthy'> {
   const render = { renderRef: rendered.renderRef, revision };
-  const health = healthOf && recordHealth(inventory, plan, render.renderRef, healthOf);
-  if (health !== undefined && health.reason !== 'AllHealthy') return { health };
-  if (health === undefined && !isApplied) return { healthy: render };
-  for (const { key } of objectsOfPlan(plan)) inventory.proven(key);
-  return { healthy: render, health: health ?? 'NotAssessed' };
+  if (healthOf === undefined) return { healthy: render, ...(isApplied ? { health: 'NotAssessed' } : {}) };
+  const health = recordHealth(inventory, plan, render.renderRef, healthOf);
+  return { health, ...(health.reason === 'AllHealthy' ? { healthy: render } : {}) };
 }
 
 /** Writes the changes of this reconcile to the inventory. */

@@ -17,6 +17,7 @@ import { keptBy } from '../../../engine/objects/helmAnnotations.ts';
  */
 export async function listObjects(run: ReleaseRun, current: CurrentRender): Promise<void> {
   const { plan, rendered, inventory, store } = current;
+  inventory.confirmAdoptions(run.release.status, rendered.renderRef);
   listBeforeApply(inventory, plan, rendered.renderRef, await existingNamespaces(run, current));
   // Objects with a purge-order have done their work for this render before.
   if (current.purpose === 'Rollback')

@@ -1,8 +1,10 @@
 // What a version that was never healthy leaves behind must not harm the next one.
 import { expect, test } from 'vitest';
 import { timestamp } from '../../../../engine/status/conditions.ts';
+import { LONG_ONLY } from '../../../support/size.ts';
 import { claimOf, configMapIn, deploymentIn, type Fate, sourceOf } from '../../../support/wavedObjects.ts';
-import { useReleases } from '../fixture.ts';
+import { documents, rolloutIs, useReleases } from '../fixture.ts';
+import { hookYaml } from '../hookObjects.ts';
 
 const releases = useReleases();
 
@@ -13,6 +15,11 @@ function database(fate: Fate = {}): object {
 
 const gated = (fate?: Fate) =>
   sourceOf(database(fate), configMapIn({ wave: 1, strategy: 'waitForHealthy' }, 'front'));
+const web = (fate?: Fate) => deploymentIn({ wave: 0 }, 'web', fate);
+const ignored = (name: string) => ({
+  ...claimOf(name),
+  metadata: { name, annotations: { 'convoy.kumodo.io/health': 'ignore' } },
+});
 const BROKEN = { fail: 'image-pull' } as const;
 
 async function untilBroken(): Promise<void> {
@@ -62,11 +69,6 @@ test('A revert leaves a claim that only a bad version has adopted, but not one t
   const claims = `/api/v1/namespaces/${releases.namespace}/persistentvolumeclaims`;
   await releases.cluster.api.must('POST', claims, claimOf('of-good'));
   const { metadata } = await releases.cluster.api.must('POST', claims, claimOf('of-bad'));
-  const web = (fate?: Fate) => deploymentIn({ wave: 0 }, 'web', fate);
-  const ignored = (name: string) => ({
-    ...claimOf(name),
-    metadata: { name, annotations: { 'convoy.kumodo.io/health': 'ignore' } },
-  });
   const spec = { healthAssessment: {}, syncPolicy: { prune: { orphaned: true } } };
   await releases.create({ source: { inline: sourceOf(web()) }, ...spec });
   await releases.ready('Applied');
@@ -105,3 +107,38 @@ test('A fix leaves the unready pod of a StatefulSet that is older than the Relea
   const after = (await releases.find('pods/db-0'))?.metadata;
   expect([after?.uid, after?.['deletionTimestamp']]).toEqual([before?.metadata.uid, undefined]);
 });
+
+test.each(['hook fails', 'pods crash'])(
+  'A revert leaves an adopted claim if the version looked healthy, but then its %s',
+  LONG_ONLY,
+  async (failure) => {
+    const claims = `/api/v1/namespaces/${releases.namespace}/persistentvolumeclaims`;
+    const { metadata } = await releases.cluster.api.must('POST', claims, claimOf('data'));
+    const isHook = failure === 'hook fails';
+    await releases.create({
+      source: { inline: sourceOf(web()) },
+      healthAssessment: { deadline: '10m' },
+      failurePolicy: { rollback: isHook ? 'Never' : 'OnReleaseFailure', postSync: 'FailRollout' },
+      syncPolicy: { prune: { orphaned: true } },
+    });
+    await releases.ready('Applied');
+    await expect.poll(() => timestamp(new Date())).not.toBe(metadata.creationTimestamp);
+    if (isHook) {
+      await releases.inline(
+        documents(sourceOf(web(), ignored('data')), hookYaml('check', 'postSync', { fail: 'exit' })),
+      );
+      await releases.until(rolloutIs('Failed'));
+    } else {
+      await releases.inline(sourceOf(web({ fail: 'crash-later' }), ignored('data')));
+      await expect
+        .poll(async () => JSON.stringify(await releases.find('pods')))
+        .toMatch(/"restartCount":[2-9]/);
+    }
+
+    await releases.inline(sourceOf(web()));
+
+    await releases.ready('Applied');
+    await releases.until(({ status }) => status?.inventory?.entries === 1);
+    expect((await releases.findAt(`${claims}/data`))?.metadata.uid).toBe(metadata.uid);
+  },
+);
