@@ -114,7 +114,7 @@ export interface Standing {
   changedAt: number;
   /** Short reason why the Release is not applied or not healthy; otherwise empty. */
   why: string;
-  /** It was healthy until an outage of the cluster, and has not been reconciled since. */
+  /** It was healthy until an outage of the cluster, and still reports that, or that its Cluster is paused. */
   isCutOff?: true;
   inputs?: InputStanding;
   /** See ClusterWavePlace. */
@@ -131,7 +131,8 @@ export function standingOf(release: Release): Standing | undefined {
   const inputs = followsInputs(release.spec) ? inputStandingOf(release) : undefined;
   const changedAt = conditionOf(release, 'Applied')?.lastTransitionTime ?? creationTimestamp;
   const why = whyNot(release);
-  const isCutOff = why === 'ClusterUnavailable' && wasHealthyBeforeOutage(release.status);
+  const isPaused = why === 'Suspended' && release.spec.suspend !== true;
+  const isCutOff = (why === 'ClusterUnavailable' || isPaused) && wasHealthyBeforeOutage(release.status);
   return {
     name,
     wave: placeOf(release).wave,

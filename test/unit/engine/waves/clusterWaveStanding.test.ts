@@ -89,3 +89,22 @@ describe('The state of a Release for those with higher waves is correct if it is
     expect(standingOf(releaseOf('a'))?.changedAt).toBe(Date.parse(CREATED));
   });
 });
+
+test.each([
+  ['ClusterUnavailable', false, true],
+  ['Suspended', false, true],
+  ['Suspended', true, undefined],
+  ['RenderFailed', false, undefined],
+])(
+  'After an outage, a Release that says %s, with suspend: %s, is cut off: %s',
+  (reason, suspend, isCutOff) => {
+    const found = conditions([
+      `Ready False ${reason}`,
+      'Applied True Applied',
+      'Healthy Unknown AssessmentUnknown',
+    ]);
+    const { spec, ...rest } = releaseOf('a', {});
+    const status = { conditions: found, health: { healthy: 1, progressing: 0, degraded: 0, unknown: 0 } };
+    expect(standingOf({ ...rest, spec: { ...spec, suspend }, status })?.isCutOff).toBe(isCutOff);
+  },
+);
