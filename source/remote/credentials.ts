@@ -64,7 +64,7 @@ export function credentialsOf(
   );
 }
 
-/** Those of these fields that the Secret has. @throws SourceError if its client certificate cannot be used */
+/** Those of these fields that the Secret has. @throws SourceError if it has only a client certificate that cannot be used */
 export function credentialsIfAny(
   secret: SourceSecret,
   read: readonly (keyof SourceCredentials)[],
@@ -78,13 +78,20 @@ export function credentialsIfAny(
   if (cert.trim() === '' || key.trim() === '') return others;
   const problem = problemOfPair(cert, key);
   if (problem === undefined) return { ...others, cert, key };
+  // The Secret may be that of the server, and be named only for its authority.
+  if (secret.values.size > 2) return others;
   throw new SourceError(`Secret ${secret.name} (from secretRef): ${problem}: correct it`);
 }
+
+const CLIENT_AUTH = '1.3.6.1.5.5.7.3.2';
 
 function problemOfPair(cert: string, key: string): string | undefined {
   let problem = 'tls.crt is not a certificate in PEM';
   try {
     const certificate = new X509Certificate(cert);
+    // Despite its type, it is undefined if the certificate is for any purpose.
+    const purposes = certificate.keyUsage as string[] | undefined;
+    if (purposes?.includes(CLIENT_AUTH) === false) return 'tls.crt is not a certificate for clients';
     problem = 'tls.key is not a private key in PEM without a passphrase';
     return certificate.checkPrivateKey(createPrivateKey(key))
       ? undefined

@@ -20,7 +20,7 @@ const OF_BUCKETS: Readonly<Record<number, string>> = {
 };
 
 const CLIENT_CERTIFICATE =
-  'put a client certificate that it accepts into the Secret of secretRef as tls.crt and tls.key';
+  'put a client certificate that it accepts into the Secret of secretRef as tls.crt and tls.key, a matching pair in PEM without a passphrase';
 
 /** By what OpenSSL, GnuTLS and undici report. A server that wants a client certificate may just close the connection. */
 const OF_TLS: readonly (readonly [RegExp, string])[] = [

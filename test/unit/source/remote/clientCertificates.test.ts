@@ -3,6 +3,7 @@ import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { chartRemote } from '../../../../source/remote/chart.ts';
+import { credentialsOf } from '../../../../source/remote/credentials.ts';
 import { gitRemote } from '../../../../source/remote/git.ts';
 import { httpRemote } from '../../../../source/remote/http.ts';
 import { ociRemote } from '../../../../source/remote/oci.ts';
@@ -97,9 +98,10 @@ test('A Secret of type tls that only has an authority, or half a pair, needs no 
   expect(await fetch({ 'tls.crt': cert })).toEqual(FILES);
 });
 
-test('A pair that cannot be used is named, without its content', async () => {
-  const { fetch, cert, key } = await demanding('Git');
-  const other = await (await testAuthority()).issueClient('other', []);
+test('A pair that cannot be used is left out, or named without its content if the Secret has nothing else', async () => {
+  const ca = await testAuthority();
+  const { cert, key } = await ca.issueClient('robot', []);
+  const other = await ca.issueServer(['git.example'], []);
   const locked = createPrivateKey(key).export({
     type: 'pkcs8',
     format: 'pem',
@@ -110,10 +112,14 @@ test('A pair that cannot be used is named, without its content', async () => {
     [[cert, other.key], 'tls.key is not the key of tls.crt'],
     [['hunter2', key], 'tls.crt is not a certificate in PEM'],
     [[cert, locked], 'tls.key is not a private key in PEM without a passphrase'],
-  ] as const)
-    await expect(fetch({ 'tls.crt': pair[0], 'tls.key': pair[1] })).rejects.toThrow(
+    [[other.cert, other.key], 'tls.crt is not a certificate for clients'],
+  ] as const) {
+    const keys = { 'tls.crt': pair[0], 'tls.key': pair[1] };
+    expect(credentialsOf(secretWith({ ...keys, 'ca.crt': ca.pem }))).toEqual({ ca: ca.pem });
+    expect(() => credentialsOf(secretWith(keys))).toThrow(
       new RegExp(`^Secret login \\(from secretRef\\): ${problem}: correct it$`),
     );
+  }
 });
 
 test('The key does not stay on the disk after git has used it', async () => {
