@@ -1,6 +1,6 @@
 import { RESOURCES } from '../api/group.ts';
 import { KubeError } from '../kube/transport/errors.ts';
-import { CONNECTION_FLAGS, type FlagName, FLAGS, type FlagSpec, readFlags } from './cli/flags.ts';
+import { connectionFlagsBeside, type FlagName, FLAGS, type FlagSpec, readFlags } from './cli/flags.ts';
 import type { Io } from './cli/io.ts';
 import { CliProblem } from '../client/base/problem.ts';
 import { commandLine, resolve, wordsAfter } from './commandLine.ts';
@@ -51,8 +51,12 @@ async function wordsFor(before: readonly string[], word: string, io: Io): Promis
 }
 
 function flagsOf(verb: Verb | undefined): string[] {
-  const own: readonly FlagName[] = [...(verb?.flags ?? []), 'color', ...CONNECTION_FLAGS];
-  return ['--help', ...new Set(own.map((name) => `--${name}`))];
+  const own: readonly FlagName[] = [
+    ...(verb?.flags ?? []),
+    'color',
+    ...connectionFlagsBeside(verb?.flags ?? []),
+  ];
+  return ['--help', ...own.map((name) => `--${name}`)];
 }
 
 /** @returns the flag that the next word is the value of */

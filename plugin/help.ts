@@ -1,4 +1,4 @@
-import { CONNECTION_FLAGS, FLAGS, type FlagSpec, type FlagName } from './cli/flags.ts';
+import { connectionFlagsBeside, FLAGS, type FlagSpec, type FlagName } from './cli/flags.ts';
 import { textOf } from './cli/io.ts';
 import { joinSections } from './page/page.ts';
 import { pad, wrap } from '../client/text/text.ts';
@@ -60,7 +60,7 @@ function verbHelp(verb: Verb, width: number): string[] {
     names.map(
       (name) => [flagText(name, FLAGS[name]), verb.flagTexts?.[name] ?? FLAGS[name].description] as const,
     );
-  const common = CONNECTION_FLAGS.filter((name) => !verb.flags.includes(name));
+  const common = connectionFlagsBeside(verb.flags);
   return joinSections([
     [`${verb.summary}.`],
     ['Usage:', `  ${usage.join(' ')}`],

@@ -278,6 +278,12 @@ function overridesIn(parsed: Readonly<Record<string, unknown>>, own: readonly Fl
   return Object.fromEntries(values.filter(([name, value]) => Boolean(value) && !own.includes(name)));
 }
 
+/** Those to offer for a command. One with a `--server` of its own takes all else from the kubeconfig. */
+export function connectionFlagsBeside(own: readonly FlagName[]): readonly FlagName[] {
+  const left: readonly FlagName[] = own.includes('server') ? OVERRIDING : [];
+  return CONNECTION_FLAGS.filter((name) => !left.includes(name));
+}
+
 function givenIn(parsed: Readonly<Record<string, unknown>>): Given {
   const entries = Object.entries<FlagSpec>(FLAGS).map(([name, { type, array }]) => {
     const texts = [parsed[name]].flat().filter((item) => typeof item === 'string');

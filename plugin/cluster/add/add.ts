@@ -50,6 +50,12 @@ export const clusterAdd: Command = async (call) => {
       'cluster add requires --target-context',
       'name the context of the cluster to add. To list them: kubectl config get-contexts',
     );
+  const [unclear] = Object.keys(flags.overrides);
+  if (unclear !== undefined)
+    throw usageProblem(
+      `cluster add connects to two clusters, and --${unclear} could be for either`,
+      'set it in the kubeconfig instead, and select the contexts with --context and --target-context',
+    );
   const labels = labelsOf(flags.labels);
   if (flags.server !== undefined) requireHttps(flags.server, '--server');
   // These flags select the identity on the cluster of the controller.

@@ -1,6 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import type { Cluster } from '../../../../api/cluster.ts';
 import { API_VERSION } from '../../../../api/group.ts';
+import type { Invocation } from '../../../../plugin/cli/command.ts';
+import { readFlags } from '../../../../plugin/cli/flags.ts';
+import { processIo } from '../../../../plugin/cli/io.ts';
+import { clusterAdd } from '../../../../plugin/cluster/add/add.ts';
 import { untrustedConnection } from '../../../../kube/config/contextConnection.ts';
 import { accountName } from '../../../../plugin/cluster/add/access.ts';
 import { requireUsable } from '../../../../plugin/cluster/add/checks.ts';
@@ -75,6 +79,14 @@ describe('cluster add', () => {
   ])('needs --force for %s', (_, before, isManaged) => {
     expect(check(before, isManaged, false)).toThrow('Cluster prod cannot be added in apps');
     expect(check(before, isManaged, true)).not.toThrow();
+  });
+
+  it('sends a token to neither cluster, since it could be that of the other', async () => {
+    const flags = readFlags({ 'target-context': 'prod', token: 'hunter2' });
+    const io = { ...processIo(), env: { HOME: '/nowhere' } };
+    await expect(clusterAdd({ flags, io } as unknown as Invocation)).rejects.toThrow(
+      '--token could be for either',
+    );
   });
 
   it.each([
