@@ -70,6 +70,7 @@ test.each(['helm', 'kubectl-client-side-apply'])(
       spec,
     });
     await createCrd(group);
+    await expect.poll(() => releases.findAt(boats)).toBeDefined();
     await api.must(
       'POST',
       `${boats}?fieldManager=${manager}`,
