@@ -133,7 +133,8 @@ async function mayWrite({ client, discovery }: TargetCluster, key: ObjectKey): P
   return (await tried.catch(unless(isForbidden, isNotFound))) !== undefined;
 }
 
-async function readLive(
+/** @returns undefined if the object or its type does not exist */
+export async function readLive(
   { client, discovery }: TargetCluster,
   key: ObjectKey,
 ): Promise<KubeObject | undefined> {

@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { keyString, type KubeObject, type ObjectKey } from '../../api/object.ts';
+import { keyString, type ObjectKey } from '../../api/object.ts';
 import { type ApplyError, applyErrorOf, keepsVanishing } from '../../apply/applyError.ts';
 import type { Sent } from '../../apply/object.ts';
 import { parametersFor } from '../../apply/policyParameters.ts';
@@ -7,6 +7,7 @@ import { sendObject } from '../../apply/updatePolicy.ts';
 import { isJob } from '../../engine/health/workloads.ts';
 import { isExcusedRefusal } from '../../engine/plan/existence.ts';
 import { objectsOfPlan, type PlannedObject } from '../../engine/plan/plan.ts';
+import { isFromBefore } from '../../engine/status/attempt.ts';
 import { isOfEndingNamespace } from '../../kube/refusal.ts';
 import { ApiError } from '../../kube/transport/errors.ts';
 import type { ReleaseObjects } from '../observer/observer.ts';
@@ -135,7 +136,8 @@ export class ObjectApplier {
       const { object, resource, created, notRestored, notice, isLeft, isFilled } =
         await this.#oncePolicyKnows(planned, () => sendObject(services.target, planned, body, options));
       inventory.applied(key, object.metadata.uid ?? '', created);
-      if (knownUid === undefined && !created && this.#isFromBefore(object)) inventory.adopted(key);
+      if (knownUid === undefined && !created && isFromBefore(object, this.#run.stored.release))
+        inventory.adopted(key);
       this.#prerequisites.observe(object);
       if (tracked !== undefined) await services.observer.applied(tracked, resource, object, sent);
       this.changes.push({
@@ -154,17 +156,6 @@ export class ObjectApplier {
         error instanceof ApiError && isExcusedRefusal(error.serverMessage, planned, objectsOfPlan(plan));
       errors.push(applyErrorOf(key, error, { sent: planned.object, comes }));
     }
-  }
-
-  /**
-   * Whether a rollback would have to leave an object that the Release has not applied before. A younger one is from a reconcile that
-   * was interrupted. Namespaces are looked up before they are listed.
-   */
-  #isFromBefore({ kind, metadata }: KubeObject): boolean {
-    const { attempt, lastHealthy } = this.#run.stored.release.status ?? {};
-    if (lastHealthy === undefined || kind === 'Namespace') return false;
-    // The time of creation is rounded down to a second.
-    return Date.parse(metadata.creationTimestamp ?? '') + 1000 <= Date.parse(attempt?.startedAt ?? '');
   }
 
   /** An admission policy learns of its parameter a moment after that is applied, and no event reports when. */

@@ -1,3 +1,4 @@
+import type { KubeObject } from '../../api/object.ts';
 import type { Attempt, Release } from '../../api/release.ts';
 import type { SyncRequest } from '../../api/syncRequest.ts';
 import { objectsOfWave, type Plan } from '../plan/plan.ts';
@@ -81,4 +82,14 @@ export function isUnpinned({ spec, status }: Release): boolean {
 function attemptAt(now: string, renderRef: string, isNew: boolean): Attempt {
   const attempt = { renderRef, kind: 'Sync', startedAt: now } as const;
   return isNew ? { ...attempt, dryRunPassed: false } : { ...attempt, dryRunPassed: true, waves: [] };
+}
+
+/**
+ * Whether a rollback would have to leave an object that the Release has not applied before. A younger one is from a reconcile that
+ * was interrupted. Namespaces have a rule of their own.
+ */
+export function isFromBefore({ kind, metadata }: KubeObject, { status = {} }: Release): boolean {
+  if (status.lastHealthy === undefined || kind === 'Namespace') return false;
+  // The time of creation is rounded down to a second.
+  return Date.parse(metadata.creationTimestamp ?? '') + 1000 <= Date.parse(status.attempt?.startedAt ?? '');
 }

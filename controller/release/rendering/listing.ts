@@ -1,13 +1,18 @@
+import pMap from 'p-map';
 import { DEFAULT_DELETE_ORDER, DEFAULT_SYNC_STRATEGY } from '../../../api/annotations.ts';
 import { formatDuration } from '../../../api/duration.ts';
 import type { InventoryEntry } from '../../../api/inventory.ts';
 import { isNamespace, keyString, type ObjectKey, versionOf } from '../../../api/object.ts';
 import { isOwnedBy } from '../../../api/ownership.ts';
 import type { Release } from '../../../api/release.ts';
+import { CONCURRENCY } from '../../../apply/cluster.ts';
 import type { Inventory } from '../../../apply/inventory.ts';
+import { readLive } from '../../../apply/ownership.ts';
+import { mayHoldData } from '../../../engine/plan/deletion.ts';
 import { objectsOfPlan, type Plan } from '../../../engine/plan/plan.ts';
+import { isFromBefore } from '../../../engine/status/attempt.ts';
 import { NAMESPACES } from '../../../kube/resource.ts';
-import { isForbidden, isNotFound } from '../../../kube/transport/errors.ts';
+import { isForbidden, isNotFound, KubeError } from '../../../kube/transport/errors.ts';
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
 import { keptBy } from '../../../engine/objects/helmAnnotations.ts';
 
@@ -18,7 +23,9 @@ import { keptBy } from '../../../engine/objects/helmAnnotations.ts';
 export async function listObjects(run: ReleaseRun, current: CurrentRender): Promise<void> {
   const { plan, rendered, inventory, store } = current;
   inventory.confirmAdoptions(run.release.status, rendered.renderRef);
+  const adopted = await existingData(run, current);
   listBeforeApply(inventory, plan, rendered.renderRef, await existingNamespaces(run, current));
+  for (const key of adopted) inventory.adopted(key);
   // Objects with a purge-order have done their work for this render before.
   if (current.purpose === 'Rollback')
     for (const { key, purgeOrder } of objectsOfPlan(plan))
@@ -87,6 +94,31 @@ export async function existingNamespaces(
   };
   await Promise.all(unapplied.map(look));
   return (key) => existing.has(keyString(key));
+}
+
+/**
+ * Finds the objects with data that a later version is about to adopt. The answer to their apply would say so too, but is lost if the
+ * reconcile is interrupted. One that cannot be read counts as existing, until an apply creates it.
+ */
+async function existingData(
+  { services, stored: { release }, signal }: ReleaseRun,
+  { plan, inventory, purpose }: CurrentRender,
+): Promise<ObjectKey[]> {
+  const { lastHealthy, attempt } = release.status ?? {};
+  if (lastHealthy === undefined || attempt === undefined || purpose === 'Rollback') return [];
+  const fresh = objectsOfPlan(plan).filter(
+    ({ key }) => mayHoldData(key) && !isNamespace(key) && inventory.get(key) === undefined,
+  );
+  const ifExisting = async ({ key }: { key: ObjectKey }): Promise<ObjectKey[]> => {
+    try {
+      const live = await readLive(services.target, key);
+      return live !== undefined && isFromBefore(live, release) ? [key] : [];
+    } catch (error) {
+      if (error instanceof KubeError) return [key];
+      throw error;
+    }
+  };
+  return (await pMap(fresh, ifExisting, { concurrency: CONCURRENCY, signal })).flat();
 }
 
 /** Entries of objects that the render no longer has. */

@@ -1,12 +1,15 @@
 // What a version that was never healthy leaves behind must not harm the next one.
 import { expect, test } from 'vitest';
+import { FIELD_MANAGER } from '../../../../api/group.ts';
 import { timestamp } from '../../../../engine/status/conditions.ts';
 import { LONG_ONLY } from '../../../support/size.ts';
 import { claimOf, configMapIn, deploymentIn, type Fate, sourceOf } from '../../../support/wavedObjects.ts';
+import { useClient } from '../../kube/clientFixture.ts';
 import { documents, rolloutIs, useReleases } from '../fixture.ts';
 import { hookYaml } from '../hookObjects.ts';
 
 const releases = useReleases();
+const admin = useClient(releases.cluster);
 
 function database(fate: Fate = {}): object {
   const { spec } = deploymentIn({ wave: 0 }, 'db', fate) as { spec: object };
@@ -138,6 +141,41 @@ test.each(['hook fails', 'pods crash'])(
     await releases.inline(sourceOf(web()));
 
     await releases.ready('Applied');
+    await releases.until(({ status }) => status?.inventory?.entries === 1);
+    expect((await releases.findAt(`${claims}/data`))?.metadata.uid).toBe(metadata.uid);
+  },
+);
+
+test(
+  'A revert leaves an adopted claim although the answer to its apply never arrived',
+  LONG_ONLY,
+  async () => {
+    const { namespace, cluster } = releases;
+    const claims = `/api/v1/namespaces/${namespace}/persistentvolumeclaims`;
+    const { metadata } = await cluster.api.must('POST', claims, claimOf('data'));
+    const spec = { healthAssessment: {}, syncPolicy: { prune: { orphaned: true } } };
+    await releases.create({ source: { inline: sourceOf(web()) }, ...spec });
+    await releases.ready('Applied');
+    await expect.poll(() => timestamp(new Date())).not.toBe(metadata.creationTimestamp);
+    const later = configMapIn({ wave: 1, strategy: 'waitForHealthy' }, 'data') as { metadata: object };
+    await releases.inline(sourceOf(web(BROKEN), { ...claimOf('data'), metadata: later.metadata }));
+    await releases.ready('WaitingForWaveHealth');
+    // The gate holds the claim back, so the test can apply it as an interrupted reconcile would have.
+    const labels = (await releases.find('deployments/web', '/apis/apps/v1'))?.metadata['labels'] as Record<
+      string,
+      string
+    >;
+    const claim = {
+      apiVersion: 'v1',
+      kind: 'PersistentVolumeClaim',
+      metadata: { name: 'data', namespace, labels },
+    };
+    await admin().client.apply(await admin().resource('', claim.kind), claim, {
+      fieldManager: FIELD_MANAGER,
+    });
+
+    await releases.inline(sourceOf(web()));
+
     await releases.until(({ status }) => status?.inventory?.entries === 1);
     expect((await releases.findAt(`${claims}/data`))?.metadata.uid).toBe(metadata.uid);
   },
