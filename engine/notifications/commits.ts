@@ -67,6 +67,8 @@ export function commitsOfRelease(release: Release, before: readonly StoredCommit
   const isReady = ready.status === 'True' && lastSuccessful?.renderRef === renderRef;
   const isWaiting = ready.reason === 'WaitingForSync';
   const state = isReady ? 'Succeeded' : !isWaiting && isFailing(standing, status) ? 'Failed' : 'Pending';
+  // The source is still being read, as after a restart: a new attempt would have cleared the failure.
+  if (state === 'Pending' && ready.reason === 'Progressing' && failure !== undefined) return before;
   // The summary changes with each object that becomes healthy.
   const isUnderWay = state === 'Pending' && !isWaiting;
   const description = isUnderWay ? 'It is being rolled out.' : standing.summary;

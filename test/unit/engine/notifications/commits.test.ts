@@ -76,6 +76,19 @@ test.for([
   },
 );
 
+test.for([
+  ['a 1 RenderFailed b', 'Render'],
+  ['a 1 DryRunFailed', 'DryRun'],
+] as const)(
+  'A commit stays failed after %s while a new controller still reads the source',
+  ([step, stage]) => {
+    const failed = commitsOfRelease(releaseAt(step), []);
+    const reading = releaseAt(step.replace(/\w+Failed/, 'Progressing'));
+    Object.assign(reading.status?.lastAttempted ?? {}, { failure: { stage } });
+    expect(commitsOfRelease(reading, failed)).toMatchObject([{ state: 'Failed' }]);
+  },
+);
+
 test('The commit of the values stays pending while a new chart cannot be fetched whole', () => {
   const pending = commitsOfRelease(releaseAt('a 1 Progressing'), []);
   const { spec, status, ...release } = releaseAt('a 1 SourceFailed');
