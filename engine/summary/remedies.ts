@@ -15,9 +15,13 @@ export interface Patient {
   isLocal?: boolean;
   /** It is in manual mode, and no sync request is active. */
   needsRequest?: boolean;
+  /** Its ServiceAccount may not read the source, or does not exist. */
+  lacksSourceRights?: boolean;
   /** Its Cluster, unless the Release is suspended itself. */
   cluster?: string | undefined;
 }
+
+const NO_RIGHTS = /cannot be read: (?:.* cannot (?:get|list) resource |.*ServiceAccount \S+ does not exist)/;
 
 export function patientOf({ metadata, spec, status }: Release): Patient {
   const rollback = status?.rollout?.state === 'RolledBack' ? 'Rollback' : undefined;
@@ -32,6 +36,7 @@ export function patientOf({ metadata, spec, status }: Release): Patient {
       spec.syncPolicy?.mode === 'Manual' &&
       goesBackBy === undefined &&
       status?.attempt?.request === undefined,
+    lacksSourceRights: NO_RIGHTS.test(status?.lastAttempted?.failure?.message ?? ''),
     ...(status?.local && { isLocal: true }),
   };
 }
@@ -79,6 +84,7 @@ function inspectHooks(
     cluster === undefined ? heading : heading.replace(/:$/, `, with the context of the Cluster ${cluster}:`);
   return commands.length === 0 ? [] : [where, ...commands];
 }
+const CREATE_DEPLOYER = 'To create the ServiceAccount `deployer` of this namespace with the usual rights:';
 const CONTINUES = 'No action is needed in Convoy. It continues automatically.';
 
 /**
@@ -173,7 +179,7 @@ const REMEDIES: Readonly<Record<ReadyReason, Remedy>> = {
   ],
   AccessDenied: (release) => [
     'Grant the missing rights to the user named above, or remove the objects from the source.',
-    'To create the ServiceAccount `deployer` of this namespace with the usual rights:',
+    CREATE_DEPLOYER,
     release.cluster === undefined
       ? `kubectl convoy install --grant edit --team ${release.namespace}`
       : `kubectl convoy cluster add ${release.cluster} -n ${release.namespace} --target-context CONTEXT`,
@@ -184,10 +190,14 @@ const REMEDIES: Readonly<Record<ReadyReason, Remedy>> = {
     'The Release is deleted automatically when the objects listed above are gone.',
     'A finalizer is removed by the controller that owns it. Check that this controller is running.',
   ],
-  SourceFailed: (release) => [
-    'Applied objects stay. Fix the source, or spec.source of the Release:',
-    ...edit(release),
-  ],
+  SourceFailed: (release) =>
+    release.lacksSourceRights === true
+      ? [
+          'Applied objects stay. The ServiceAccount of the Release must exist in this cluster, and be allowed to read the source.',
+          CREATE_DEPLOYER,
+          `kubectl convoy install --grant edit --team ${release.namespace}`,
+        ]
+      : ['Applied objects stay. Fix the source, or spec.source of the Release:', ...edit(release)],
   RenderFailed: () => ['Nothing was changed. Fix the source.', ...plan],
   OrderInvalid: () => ['Nothing was changed. Fix the annotations as the message says.', ...plan],
   ClusterUnavailable: (release) =>

@@ -1,4 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { UnknownUser } from '../../../../kube/refusal.ts';
+import { ApiError } from '../../../../kube/transport/errors.ts';
+import { unreadable } from '../../../../source/read/unreadable.ts';
 import { type ReasonDoc, REASONS } from '../../../../api/conditions.ts';
 import { patientOf, remedyFor } from '../../../../engine/summary/remedies.ts';
 import { summaryOf } from '../../../../engine/summary/standing.ts';
@@ -94,4 +97,24 @@ describe('After a failure in manual mode', () => {
   ])('nothing is asked for if %s', (_, spec, attempt) => {
     expect(remedy('WaveFailed', spec, attempt).join()).not.toContain('manual mode');
   });
+});
+
+it.each([
+  new UnknownUser('ServiceAccount deployer does not exist in namespace apps'),
+  new ApiError({
+    status: 403,
+    reason: 'Forbidden',
+    serverMessage: 'User "x" cannot get resource "secrets"',
+    request: 'get',
+  }),
+])('A source that lacks rights gets advice on rights: $serverMessage', (error) => {
+  const failure = { stage: 'Source', message: unreadable(error, 'Secret values').message };
+  const release = {
+    metadata: RELEASE,
+    spec: { clusterRef: { name: 'prod' } },
+    status: { lastAttempted: { failure } },
+  };
+  const remedy = remedyFor('SourceFailed', patientOf(release as never));
+  expect(remedy).toContain('kubectl convoy install --grant edit --team apps');
+  expect(remedy.join('\n')).not.toContain('Fix the source');
 });
