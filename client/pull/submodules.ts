@@ -4,7 +4,7 @@ import { SourceError } from '../../engine/source/fetched.ts';
 import { unfetchedSubmodule } from '../../engine/source/gaps.ts';
 import { entryFor } from '../../source/kustomize/unfetched.ts';
 import type { SourceTree } from '../../source/read/tree.ts';
-import { withUrls } from '../../source/remote/gitModules.ts';
+import { LIST_MODULES, withUrls } from '../../source/remote/gitModules.ts';
 import type { Checkout } from './checkout.ts';
 import { type Commit, filesOf, SubmoduleError } from './commit.ts';
 
@@ -54,11 +54,10 @@ export async function readWithSubmodules<T>(
 async function urlOf(path: string, parts: readonly Part[]): Promise<string | undefined> {
   const part = parts.findLast(({ folder }) => path.startsWith(folder));
   if (part?.commit.has('.gitmodules') !== true) return undefined;
-  const config = await part.commit.git.run([
-    'config',
-    '--list',
-    '-z',
-    `--blob=${part.commit.id}:.gitmodules`,
-  ]);
+  const { git, id } = part.commit;
+  const config = await git.run(
+    [...LIST_MODULES, '-'],
+    await git.run(['cat-file', 'blob', `${id}:.gitmodules`]),
+  );
   return withUrls([{ path: path.slice(part.folder.length), commit: '' }], config, part.url)[0]?.url;
 }

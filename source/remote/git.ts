@@ -13,7 +13,7 @@ import { Tunnel } from '../../runtime/web/tunnel.ts';
 import { trustedCertificates } from '../../runtime/web/trust.ts';
 import { parseGitUrl } from '../../engine/source/gitUrl.ts';
 import { appLogin } from './githubApp.ts';
-import { submodulesIn, withUrls } from './gitModules.ts';
+import { LIST_MODULES, submodulesIn, withUrls } from './gitModules.ts';
 import type { Submodule } from '../../engine/source/files.ts';
 
 export type GitSource = NonNullable<Release['spec']['source']['git']>;
@@ -202,7 +202,9 @@ class GitFetch {
     const found = submodulesIn(await this.#git(['ls-tree', '-r', '-d', '-z', commit], env));
     if (found.length === 0) return found;
     try {
-      const config = await this.#git(['config', '--list', '-z', `--blob=${commit}:.gitmodules`], env);
+      const file = join(this.#repository, 'gitmodules');
+      await writeFile(file, await this.#git(['cat-file', 'blob', `${commit}:.gitmodules`], env));
+      const config = await this.#git([...LIST_MODULES, file], env);
       return withUrls(found, config, this.#source.url);
     } catch (error) {
       // The file is missing or invalid. That is reported by a render that reads one of them.

@@ -1,5 +1,8 @@
 import type { Submodule } from '../../engine/source/files.ts';
 
+/** The arguments of git that list a `.gitmodules`, before its path. With `--blob`, git refuses a byte order mark. */
+export const LIST_MODULES = ['config', '--list', '-z', '--no-includes', '--file'];
+
 /** The submodules in the output of `git ls-tree -r -d -z`, without their URLs. */
 export function submodulesIn(listing: string): Submodule[] {
   return listing.split('\0').flatMap((entry) => {

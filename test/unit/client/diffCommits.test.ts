@@ -309,7 +309,8 @@ test('A submodule that moves shows its objects, or the remote that has to be per
   };
   const { changes, releases } = await pull(
     {
-      '.gitmodules': `[submodule "v"]\npath = vendor\nurl = ${server.url}/shop.git/.git\n`,
+      // Editors on Windows write a byte order mark.
+      '.gitmodules': `\ufeff[submodule "v"]\npath = vendor\nurl = ${server.url}/shop.git/.git\n`,
       'a.yaml': release('a', { type: 'kustomize', remotes: [{ url: `${server.url}/` }] }),
       'b.yaml': release('b', { type: 'kustomize', path: 'a' }),
       'a/kustomization.yaml': 'resources: [../vendor]',

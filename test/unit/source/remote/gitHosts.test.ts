@@ -196,3 +196,19 @@ test('An ssh server with another key says that its key has changed', async () =>
     /cannot be fetched: Host key for .* has changed.*known_hosts/,
   );
 });
+
+test('A .gitmodules may start with a byte order mark, as for git', async () => {
+  const repository = await Repository.create();
+  await repository.commit({ ...FILES, 'db/db.yaml': '' });
+  await repository.moveToSubmodule('db', 'db.git');
+  await repository.commit({
+    '.gitmodules': '\ufeff[submodule "db"]\r\npath = db\r\nurl = https://git.example/db\r\n',
+  });
+  await repository.git('submodule', 'sync');
+  const ca = await testAuthority();
+  const url = `${(await GitServer.start(repository.root, { ca })).url}/shop.git/.git`;
+  const { archives } = await gitRemote({ url }, secretWith({ 'ca.crt': ca.pem })).fetch(await fetchOptions());
+  expect(archives[0]?.submodules).toMatchObject([
+    { url: await repository.git('config', 'submodule.db.url') },
+  ]);
+});
