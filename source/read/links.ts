@@ -17,19 +17,21 @@ export interface Linked {
   /** Where each file is stored. */
   files: Map<string, string>;
   gaps: Gap[];
+  /** The links to the root. They add no files, since each would repeat the whole source. */
+  roots: Set<string>;
   /** A path without links; the same one if it leads nowhere. */
   realPath: (path: string) => string;
 }
 
 /** As on Linux. */
-const MAX_HOPS = 40;
+export const MAX_HOPS = 40;
 
 /**
  * Follows the links as a file system would.
  * @param spend is called for each entry that is added, and throws if there are too many
  */
 export function followLinks(entries: Entries, spend: () => void): Linked {
-  const linked: Linked = { files: new Map(), gaps: [], realPath: (path) => path };
+  const linked: Linked = { files: new Map(), gaps: [], roots: new Set(), realPath: (path) => path };
   const { files, links, gaps } = entries;
   if (links.size === 0) return linked;
   const sorted = [...files, ...links.keys(), ...gaps.keys()].sort();
@@ -48,7 +50,8 @@ export function followLinks(entries: Entries, spend: () => void): Linked {
         mayBeFolder: gap.mayBeFolder && (!links.has(entry) || mayBeFolder(path)),
       });
     else if (files.has(real)) linked.files.set(path, real);
-    else if (real !== '' && !open.includes(real))
+    else if (real === '') linked.roots.add(path);
+    else if (!open.includes(real))
       for (const rest of pathsBelow(sorted, real)) add(path + rest, real + rest, [...open, real]);
   };
   for (const path of links.keys()) add(path, path, []);

@@ -1,11 +1,12 @@
+import { posix } from 'node:path';
 import { type Files, SourceError } from '../../engine/source/fetched.ts';
 import { isKustomizationFile } from '../../engine/render/kustomization.ts';
 import { withRealReferences } from '../../engine/render/linkedKustomization.ts';
 import type { SourceFile } from '../../engine/source/files.ts';
 import { type Gap, refusePointers } from '../../engine/source/gaps.ts';
-import { pathsBelow, withFoldersAbove } from '../../engine/source/paths.ts';
+import { pathsBelow, relativePath, withFoldersAbove } from '../../engine/source/paths.ts';
 import { type Listing, passingRoom, sourceRoom } from './archive.ts';
-import type { Linked } from './links.ts';
+import { type Linked, MAX_HOPS } from './links.ts';
 import { layoutOf, listingOf, unpacked } from './unpack.ts';
 
 /** Where the files of a source are: in archives, or on a disk. Paths are relative to the root, which is `.`. */
@@ -87,7 +88,7 @@ export async function treeOf(source: Files): Promise<SourceTree> {
 /** @param all the files by their paths, with those behind links */
 export function treeWith(
   all: ReadonlyMap<string, unknown>,
-  { gaps, realPath }: Omit<Linked, 'files'>,
+  { gaps, roots, realPath }: Omit<Linked, 'files'>,
   load: Storage['load'],
 ): SourceTree {
   const sorted = [...all.keys()].sort();
@@ -96,7 +97,7 @@ export function treeWith(
   const below = (paths: string[], folder: string): string[] =>
     folder === '.' ? paths : pathsBelow(paths, folder).map((rest) => folder + rest);
   const isFolder = (path: string): boolean => below(sorted, path).length + below(gapPaths, path).length > 0;
-  return new SourceTree({
+  const storage: Storage = {
     load,
     realPath,
     kindOf: (path) => (all.has(path) ? 'file' : isFolder(path) ? 'folder' : undefined),
@@ -106,7 +107,41 @@ export function treeWith(
       files: below(sorted, folder),
       gaps: below(gapPaths, folder).flatMap((path) => gapsByPath.get(path) ?? []),
     }),
-  });
+  };
+  return new SourceTree(roots.size === 0 ? storage : throughRoots(storage, roots));
+}
+
+/** Follows a link to the root if a path names it. The list of a folder above the link does not enter it. */
+function throughRoots(storage: Storage, roots: Linked['roots']): Storage {
+  const direct = (path: string): string => {
+    let [rest, hops] = ['.', 0];
+    for (const part of path.split('/')) {
+      rest = rest === '.' ? part : `${rest}/${part}`;
+      if (roots.has(rest) && ++hops <= MAX_HOPS) rest = '.';
+    }
+    return hops === 0 ? path : rest;
+  };
+  // Such links give a file any number of paths, so a circle of references may never repeat one.
+  const indirect = new Set<string>();
+  return {
+    realPath: storage.realPath,
+    kindOf: (path) => storage.kindOf(direct(path)),
+    gapAt: (path) => storage.gapAt(direct(path)),
+    list: (folder) => {
+      const real = direct(folder);
+      const { files, gaps } = storage.list(real);
+      const named = (path: string): string =>
+        real === folder ? path : posix.join(folder, relativePath(real, path));
+      return { files: files.map(named), gaps: gaps.map((gap) => ({ ...gap, path: named(gap.path) })) };
+    },
+    load: async (paths) => {
+      for (const path of paths) if (direct(path) !== path) indirect.add(path);
+      if (indirect.size > sourceRoom().files && paths.some((path) => indirect.has(path)))
+        throw new SourceError('too many files are read through links to the root: use their own paths');
+      const read = Map.groupBy(await storage.load([...new Set(paths.map(direct))]), ({ path }) => path);
+      return paths.flatMap((path) => read.get(direct(path))?.map((file) => ({ ...file, path })) ?? []);
+    },
+  };
 }
 
 /** Reads the archives again for each call. Kustomizations, which name the other files, come with the first pass, as far as there is room. */

@@ -228,9 +228,43 @@ test.each<[string, ArchiveEntry[], Content, RegExp]>([
     { type: 'helm' },
     /^a$/,
   ],
+
+  ['a path through a link to the root', [...PLAIN, link('all', '.')], { path: 'all/app' }, /^a$/],
+  ['a path that is a link to the root', [file('a.yaml', configMap('a')), link('app', '.')], {}, /^a$/],
+  ['a link to the root that nothing names', [...PLAIN, link('app/root', '..')], {}, /^a$/],
+  [
+    'a submodule behind a link to the root',
+    [...PLAIN, ...submodule('app/db'), link('all', '.')],
+    { path: 'all/app' },
+    /empty Git submodule/,
+  ],
+  [
+    'bases behind links to the root',
+    [
+      file('app/kustomization.yaml', 'resources: [root/base]'),
+      file('base/kustomization.yaml', 'resources: [root/a.yaml, ../b.yaml]'),
+      ...['a', 'b'].map((name) => file(`${name}.yaml`, configMap(name))),
+      ...['app/root', 'base/root'].map((path) => link(path, '..')),
+    ],
+    { type: 'kustomize' },
+    /^a,b$/,
+  ],
 ])('An archive and a folder on disk agree about %s', async (_, entries, content, outcome) => {
   expect(await fromArchive(entries, content)).toMatch(outcome);
   expect(await offline(entries, content).then(({ names }) => names, String)).toMatch(outcome);
+});
+
+test.each([
+  [1, /is not in the source/],
+  [12, /too many files are read through links/],
+])('A kustomization that names itself through %i links to the root fails', async (length, why) => {
+  const names = Array.from({ length }, (_, index) => `root${index}`);
+  const own = file(
+    'app/kustomization.yaml',
+    JSON.stringify({ resources: names.map((name) => `${name}/app`) }),
+  );
+  const links = names.map((name) => link(`app/${name}`, '..'));
+  expect(await fromArchive([own, ...links], { type: 'kustomize' })).toMatch(why);
 });
 
 test.each(['app/./b.yaml', 'app//b.yaml', './/app/b.yaml'])('%s in an archive is in app', async (path) => {
