@@ -17,6 +17,8 @@ export interface Finding {
 
 interface Ledger {
   read: Set<string>;
+  /** The maps and lists that are known, although not all in them may be. */
+  opened: Set<string>;
   findings: Finding[];
 }
 
@@ -34,6 +36,9 @@ const FREE_TEXT: ReadonlySet<string> = new Set([
   'failed',
   'inProgress',
 ]);
+/** Known maps that are read only together with other settings. Otherwise, what is empty in them says nothing. */
+const SOMETIMES_READ =
+  /\.(?:source|helm|kustomize|managedNamespaceMetadata|template|chart\.(?:metadata|spec\.(?:sourceRef|verify)))$/;
 const MAX_PATH = 300;
 const UNKNOWN = 'Convoy has no such setting';
 
@@ -45,13 +50,14 @@ export class Fields {
 
   /** @param findings receives those of this map and all below it */
   static of(value: unknown, path: string, findings: Finding[]): Fields {
-    return new Fields(value, path, { read: new Set(), findings });
+    return new Fields(value, path, { read: new Set(), opened: new Set(), findings });
   }
 
   private constructor(value: unknown, path: string, ledger: Ledger) {
     this.#map = isMap(value) ? value : {};
     this.path = path;
     this.#ledger = ledger;
+    ledger.opened.add(path);
   }
 
   has(name: string): boolean {
@@ -63,6 +69,7 @@ export class Fields {
   }
 
   list(name: string): Fields[] {
+    this.#ledger.opened.add(`${this.path}.${name}`);
     return this.#items(name).map(
       (item, index) => new Fields(item, `${this.path}.${name}[${index}]`, this.#ledger),
     );
@@ -124,13 +131,19 @@ export class Fields {
 
   /** Reports the fields below this map that nothing has read. */
   reportRest(): void {
-    const visit = (value: unknown, path: string): void => {
+    const visit = (value: unknown, path: string, isInUnused = false): void => {
       if (value === null || this.#ledger.read.has(path)) return;
+      const isOpened = this.#ledger.opened.has(path);
+      const isUnused = isInUnused || (!isOpened && SOMETIMES_READ.test(path));
       if (path.length > this.path.length + MAX_PATH)
         this.#ledger.findings.push({ field: `${path.slice(0, MAX_PATH)}…`, fate: 'edit', why: UNKNOWN });
-      else if (Array.isArray(value)) value.forEach((item, index) => visit(item, `${path}[${index}]`));
+      else if (isEmpty(value) && !isOpened && !isUnused)
+        // It may switch something on, but has no content that the Release would lack.
+        this.#ledger.findings.push({ field: path, fate: 'differs', why: UNKNOWN });
+      else if (Array.isArray(value))
+        value.forEach((item, index) => visit(item, `${path}[${index}]`, isUnused));
       else if (isMap(value))
-        for (const [name, field] of Object.entries(value)) visit(field, `${path}.${name}`);
+        for (const [name, field] of Object.entries(value)) visit(field, `${path}.${name}`, isUnused);
       else this.#ledger.findings.push({ field: path, fate: 'edit', why: UNKNOWN });
     };
     visit(this.#map, this.path);
@@ -152,6 +165,10 @@ export class Fields {
     this.report('edit', name, `it is longer than ${MAX_TEXT} characters`);
     return false;
   }
+}
+
+function isEmpty(value: unknown): boolean {
+  return (Array.isArray(value) || isMap(value)) && Object.keys(value).length === 0;
 }
 
 function scalarText(value: unknown): string | undefined {

@@ -153,3 +153,29 @@ test.each([...new Set(FIELDS.map(({ kind }) => kind))].filter((kind) => !(kind i
     );
   },
 );
+
+/** What is reported as unknown in a field with this value. */
+function unknownWith(kind: string, field: string, value: unknown): string[] {
+  const unknownIn = (objects: unknown[]) =>
+    imported(objects as KubeObject[]).findings.flatMap((one) =>
+      one.why.includes('no such setting') ? one.field : [],
+    );
+  return (BASES[kind] ?? []).flatMap(([first, ...others]) =>
+    unknownIn([withField(first, `spec.${field}`.split(/\.|(?=\[\])/), value), ...others]).filter((path) =>
+      path.replaceAll('[0]', '[]').includes(`spec.${field}`),
+    ),
+  );
+}
+
+test.each([[{}], [[]], [{ a: [{}] }]])('An unknown field with the value %j is named', (value) => {
+  expect(Object.keys(BASES).filter((kind) => unknownWith(kind, 'future', value).length === 0)).toEqual([]);
+});
+
+test('A known map or list may be empty', () => {
+  const reported = FIELDS.flatMap(({ kind, field, type }) =>
+    [...(type === 'map' || type === 'object' ? `${field}.` : field).matchAll(/[.[]/g)].flatMap(
+      ({ 0: next, index }) => unknownWith(kind, field.slice(0, index), next === '.' ? {} : []),
+    ),
+  );
+  expect([...new Set(reported)]).toEqual([]);
+});
