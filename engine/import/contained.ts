@@ -1,7 +1,7 @@
 import { describe, groupOf, keyOf, type KubeObject, type ObjectKey } from '../../api/object.ts';
 import { firstLines, count } from '../../api/text.ts';
 import { textAt } from '../objects/pointer.ts';
-import { parseParts } from '../yaml/yaml.ts';
+import { parseKustomizeParts } from '../yaml/yaml.ts';
 import { isKindOf, type Tool } from '../render/otherTools.ts';
 import { Fields, type Finding } from './fields.ts';
 import { withoutRelease, type Foreign, type Imported } from './imported.ts';
@@ -125,7 +125,7 @@ export function dropPatchesOfTool({ from, release }: Imported): void {
 }
 
 function kindIn(document: string): Pick<ObjectKey, 'group' | 'kind'> {
-  const [value] = [...parseParts(document, 'patch')].flatMap((part) =>
+  const [value] = parseKustomizeParts(document, 'patch').flatMap((part) =>
     'documents' in part ? part.documents : [],
   );
   return {

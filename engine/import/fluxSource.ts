@@ -13,7 +13,7 @@ import {
   type Surroundings,
 } from './imported.ts';
 import { textsOf } from './kustomizeSettings.ts';
-import { parseParts } from '../yaml/yaml.ts';
+import { parseKustomizeParts } from '../yaml/yaml.ts';
 
 /** A source of Flux as that of a Release. */
 export interface FluxSource {
@@ -177,7 +177,7 @@ function instanceIn(object: KubeObject): Fields {
   if (object.kind === 'FluxInstance') return spec;
   const text = Fields.of(object['data'], '', []).text('values.yaml') ?? '';
   if (!/^instance:/m.test(text)) return spec.at('values').at('instance');
-  const [part] = parseParts(text.replace(/^---\n/m, ''), 'values.yaml');
+  const [part] = parseKustomizeParts(text.replace(/^---\n/m, ''), 'values.yaml');
   return Fields.of(part && 'documents' in part ? part.documents[0]?.value : undefined, '', []).at('instance');
 }
 

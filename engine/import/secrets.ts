@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../api/object.ts';
 import { firstLines } from '../../api/text.ts';
 import { isMap } from '../objects/value.ts';
-import { parseParts } from '../yaml/yaml.ts';
+import { parseKustomizeParts } from '../yaml/yaml.ts';
 
 import { hasCredentials } from '../source/gitUrl.ts';
 import { publicUrl } from '../source/urlSecrets.ts';
@@ -147,7 +147,7 @@ function shown(
     return isSecret(name.split('.').at(-1) ?? '', value, secrecy) ? `${name}=${HIDDEN}` : text;
   }
   if (key !== 'patch') return isSecret(called, text, secrecy) ? HIDDEN : text;
-  const patches = [...parseParts(text, 'patch')]
+  const patches = parseKustomizeParts(text, 'patch')
     .flatMap((part) => ('documents' in part ? part.documents : []))
     .map(({ value }) => value);
   const paths = secretsIn(patches, secrecy);

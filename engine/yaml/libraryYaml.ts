@@ -21,6 +21,8 @@ import { numberKey, resolvePlain, type Scalar } from './scalar.ts';
 export type DocumentLimits = Pick<RenderLimits, 'depth' | 'document' | 'aliasText'> & {
   /** Reads keys as Helm does: the last of repeated ones counts, and booleans become strings. */
   isLenient?: boolean;
+  /** Reads keys such as `y` and `on` as kustomize does: as they are written. */
+  keepsKeys?: boolean;
 };
 
 /** The end of library messages that quote the source, which may contain a password. */
@@ -203,6 +205,7 @@ class NodeReader {
     // As a key, even `.inf` has a form in JSON.
     const key = this.read(node, depth, true);
     if (typeof key === 'string') return key;
+    if (this.limits.keepsKeys === true && typeof key === 'boolean' && isScalar(target)) return textOf(target);
     if (this.limits.isLenient === true && typeof key === 'boolean') return String(key);
     const name =
       isNumber(key) && isScalar(target) ? numberKey(textOf(target), target.tag === `${TAG}float`) : undefined;

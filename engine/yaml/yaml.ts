@@ -72,6 +72,11 @@ export function* parseParts(
   }
 }
 
+/** Same as parseParts, for objects and patches that are written for kustomize. @throws RenderError */
+export function parseKustomizeParts(text: string, file: string): ParsedPart[] {
+  return [...parseParts(text, file, { ...RENDER_LIMITS, keepsKeys: true })];
+}
+
 /** Normalises line endings, and removes byte order marks, which concatenated files also have in the middle. */
 function plainText(text: string): string {
   const unix = text.includes('\r') ? text.replaceAll(/\r\n?/g, '\n') : text;

@@ -7,7 +7,7 @@ import { Problems } from '../../engine/objects/errors.ts';
 import { isMap } from '../../engine/objects/value.ts';
 import { KUSTOMIZATION_NAMES } from '../../engine/render/kustomization.ts';
 import { unfold } from '../../engine/render/toObjects.ts';
-import { parseParts } from '../../engine/yaml/yaml.ts';
+import { parseKustomizeParts } from '../../engine/yaml/yaml.ts';
 import type { TextFile } from '../../engine/source/files.ts';
 
 const MAY_BE_FOREIGN = /argoproj\.io\/|fluxcd\.(?:controlplane\.)?io\//;
@@ -21,7 +21,7 @@ export function objectsIn(files: readonly TextFile[], unreadable: Imported[] = [
   return files
     .filter(({ text }) => MAY_BE_FOREIGN.test(text) || /ConfigMap|part-of/.test(text))
     .flatMap(({ path, text }) =>
-      [...parseParts(text, path)].flatMap((part) => {
+      parseKustomizeParts(text, path).flatMap((part) => {
         if (!('problem' in part))
           return part.documents
             .flatMap(({ value }) => [...unfold(value, path, new Problems(), 0)].map(({ object }) => object))

@@ -5,6 +5,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { parseAllDocuments, stringify } from 'yaml';
 import type { KubeObject } from '../../../api/object.ts';
 import type { Release } from '../../../api/release.ts';
+import { parseYaml } from '../../../engine/yaml/yaml.ts';
 import { processIo } from '../../../plugin/cli/io.ts';
 import { run } from '../../../plugin/run.ts';
 import { ensurePrograms } from '../../../tools/programs/go.ts';
@@ -538,4 +539,25 @@ test('A source is not taken from another namespace without a word', async () => 
     'apps/a.yaml': map('a'),
   });
   expect(summary).toContain('1 to edit');
+});
+
+test('Keys such as y are imported from a file as kustomize builds them', async () => {
+  const files = { ...CHART, 'cluster/web.yaml': hr('web', 'values: {y: 1, on: 2, N: 3}') };
+  const built = { ...files, 'cluster/kustomization.yaml': 'resources: [source.yaml, web.yaml]' };
+  for (const one of [built, files]) {
+    const { summary, stdout } = await imported(one);
+    expect(summary).toContain('0 not imported');
+    expect(parseYaml(stdout, 'output')[0]?.value).toHaveProperty('spec.content.helm.values', {
+      y: 1,
+      on: 2,
+      N: 3,
+    });
+  }
+});
+
+test('A password in a patch with the key y is hidden', async () => {
+  const patch = JSON.stringify('{kind: Secret, metadata: {name: a}, stringData: {y: hunter2-hunter2}}');
+  const { stdout } = await imported({ 'cluster/apps.yaml': ks('apps', `patches: [{patch: ${patch}}]`) });
+  expect(stdout).toContain('stringData');
+  expect(stdout).not.toContain('hunter2');
 });
