@@ -17,11 +17,20 @@ export function repositoryPath(text: string): string | undefined {
 }
 
 function plain(path: string): string {
-  const segments = path.toLowerCase().replaceAll('%20', ' ').split('/');
+  const segments = path
+    .replaceAll(/%[2-7][\da-f]/gi, decoded)
+    .toLowerCase()
+    .split('/');
   return segments
     .filter((segment) => segment !== '')
     .join('/')
     .replace(/(?:\.git)?\/\.git$|\.git$|\/index\.yaml$/, '');
+}
+
+/** Other characters stay encoded, because the path of a repository cannot have them. */
+function decoded(escape: string): string {
+  const character = decodeURIComponent(escape);
+  return /[\w.~@+ /-]/.test(character) ? character : escape;
 }
 
 /** A server may have a prefix of its own, such as `/scm`. @param url of Git, also in the form of scp, of a registry or of a file */
