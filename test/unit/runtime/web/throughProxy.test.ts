@@ -5,6 +5,7 @@ import { afterEach, beforeAll, beforeEach, describe, expect, onTestFinished, tes
 import { PrometheusClient } from '../../../../controller/fleet/prometheus.ts';
 import { connect } from '../../../../kube/config/config.ts';
 import { AllowedNetworks } from '../../../../runtime/web/allowedNetworks.ts';
+import { rulesOf } from '../../../../api/notifications.ts';
 import { Outbox } from '../../../../runtime/web/outbox.ts';
 import { chartRemote } from '../../../../source/remote/chart.ts';
 import { gitRemote } from '../../../../source/remote/git.ts';
@@ -172,4 +173,20 @@ test('Messages wait as long as their receiver asks, and keep their order', async
   await Promise.all([[1], [2]].map((message) => outbox.post(`https://${host}/hook`, message)));
   expect(received.map(({ body }) => body)).toEqual(['[1]', '[1]', '[2]']);
   expect((received[1]?.atMs ?? 0) - (received[0]?.atMs ?? 0)).toBeGreaterThan(1_900);
+});
+
+test('GitLab has a pending status only if its 400 says that the commit is running already', async () => {
+  let message = 'Cannot transition status via :run from :running';
+  const host = await standIn(ca, (_, response) => {
+    response.writeHead(400).end(JSON.stringify({ message }));
+  });
+  const outbox = new Outbox(EVERYWHERE);
+  onTestFinished(() => outbox.stop());
+  const post = rulesOf('GitLab').commit?.(
+    { commit: 'a', state: 'Pending', description: '' },
+    { context: 'a', token: 'a' },
+  );
+  await outbox.post(`https://${host}/statuses/a`, {}, post);
+  message = 'name is too long';
+  await expect(outbox.post(`https://${host}/statuses/a`, {}, post)).rejects.toThrow('answers 400');
 });
