@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import type { ConnectionConfig, Credentials } from '../transport/connection.ts';
 import { isRecord, listOf, textOf } from '../transport/errors.ts';
-import { ConfigError } from './kubeconfig.ts';
+import { ConfigError, parseKubeconfigYaml } from './kubeconfig.ts';
 
 type Entry = Record<string, unknown>;
 
@@ -26,7 +26,8 @@ export async function execConnection(
   exec: Entry,
   cluster: Entry,
 ): Promise<ConnectionConfig> {
-  const run = async (): Promise<Login> => loginIn(await outputOf(exec, clusterInfo(config, cluster)), exec);
+  const run = async (): Promise<Login> =>
+    loginIn(await answerIn(await outputOf(exec, clusterInfo(config, cluster))), exec);
   let login = await run();
   let running: Promise<Login> | undefined;
   // Requests at the same time share one login, so that the user is asked once.
@@ -97,8 +98,8 @@ function notStarted(exec: Entry, cause: NodeJS.ErrnoException): ConfigError {
   return failed(exec, `it is not installed: ${hint === '' ? 'install it, or add it to the PATH' : hint}`);
 }
 
-function loginIn(output: string, exec: Entry): Login {
-  const status = statusIn(output);
+function loginIn(answer: unknown, exec: Entry): Login {
+  const status = isRecord(answer) && isRecord(answer['status']) ? answer['status'] : {};
   const [token, certPem, keyPem, expires] = [
     'token',
     'clientCertificateData',
@@ -110,14 +111,13 @@ function loginIn(output: string, exec: Entry): Login {
   return { token, certPem, keyPem, expiresMs: expires === '' ? Infinity : Date.parse(expires) };
 }
 
-function statusIn(output: string): Entry {
+/** kubectl also accepts YAML. JSON comes first, because it needs no library. */
+async function answerIn(output: string): Promise<unknown> {
   try {
-    const answer: unknown = JSON.parse(output);
-    return isRecord(answer) && isRecord(answer['status']) ? answer['status'] : {};
-  } catch (error) {
-    // Its message would quote the output, which may contain a token.
-    if (!(error instanceof SyntaxError)) throw error;
-    return {};
+    return JSON.parse(output) as unknown;
+  } catch {
+    // The caller reports invalid output without quoting it, since it may contain a token.
+    return await parseKubeconfigYaml(output).catch(() => undefined);
   }
 }
 

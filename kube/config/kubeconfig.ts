@@ -112,7 +112,7 @@ export function selectContext(config: Kubeconfig, name = config.currentContext):
 }
 
 /** Loads the YAML library on demand, to keep the start-up of short-lived commands fast. */
-async function parseKubeconfigYaml(text: string): Promise<unknown> {
+export async function parseKubeconfigYaml(text: string): Promise<unknown> {
   const { parseAllDocuments } = await import('yaml');
   try {
     // kubectl reads only the first document, and of a repeated key the last value.

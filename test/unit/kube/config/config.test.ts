@@ -233,6 +233,24 @@ echo '{"apiVersion":"client.authentication.k8s.io/v1","kind":"ExecCredential","s
     expect(sent).toEqual(['Bearer token-1', 'Bearer token-2', 'Bearer token-2']);
   });
 
+  it('may print YAML', async () => {
+    const output =
+      'apiVersion: client.authentication.k8s.io/v1\nkind: ExecCredential\nstatus:\n  token: abc\n  expirationTimestamp: 2999-01-01T00:00:00Z';
+    const path = await pluginConfig(`#!/bin/sh\necho '${output}'`);
+    const { credentials } = await loadConfig({ kubeconfig: path, allowExec: true });
+    expect(await credentials?.authorization()).toBe('Bearer abc');
+  });
+
+  it.each(['status: {token: s3cret', 'status: *s3cret', 's3cret'])(
+    'is not quoted if it prints %j',
+    async (output) => {
+      const path = await pluginConfig(`#!/bin/sh\necho '${output}'`);
+      await expect(loadConfig({ kubeconfig: path, allowExec: true })).rejects.toThrow(
+        /^(?!.*s3cret).*printed no ExecCredential/s,
+      );
+    },
+  );
+
   it('is named in the error if it fails', async () => {
     const error = await errorOf(
       loadConfig({
