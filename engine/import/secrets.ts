@@ -1,5 +1,6 @@
 import type { KubeObject } from '../../api/object.ts';
 import { firstLines } from '../../api/text.ts';
+import { textAt } from '../objects/pointer.ts';
 import { isMap } from '../objects/value.ts';
 import { parseKustomizeParts } from '../yaml/yaml.ts';
 
@@ -39,6 +40,8 @@ interface Secrecy {
   showsSecrets: boolean;
   /** Texts that are secret wherever they occur. */
   secretTexts?: readonly string[] | undefined;
+  /** The value is a patch whose target is a Secret. */
+  isForSecret?: boolean;
 }
 
 /** The secret values of variables, unless they are so short that other texts have them by chance. */
@@ -66,12 +69,16 @@ export function secretsIn(value: unknown, secrecy: Secrecy, key = ''): Path[] {
   // As in the `env` of a container, or in a JSON patch.
   const name = [value['name'], value['path']].find((one) => typeof one === 'string') ?? key;
   const isData = key === 'stringData';
+  const isOfSecret = value['kind'] === 'Secret' || secrecy.isForSecret === true;
+  const [, top, entry] = /^\/(stringData|data)(\/.+)?$/.exec(name) ?? [];
+  const setsData = top === 'stringData' || (top === 'data' && isOfSecret);
+  const valueName = setsData ? (entry === undefined ? 'stringData' : 'password') : name;
   return Object.entries(value).flatMap(([field, below]) => {
     const called = isData
       ? 'password'
       : field === 'value'
-        ? name
-        : field === 'data' && value['kind'] === 'Secret'
+        ? valueName
+        : field === 'data' && isOfSecret
           ? 'stringData'
           : field;
     // `secretKeyRef: {name, key}` and its like only name a Secret.
@@ -97,13 +104,13 @@ export function withoutSecrets(
   const kind = made?.kind ?? 'Release';
   const hidden: string[] = [];
   const findings: Finding[] = [];
-  const visit = (value: unknown, path: string, key: string): unknown => {
+  const visit = (value: unknown, path: string, key: string, parent?: unknown): unknown => {
     // It was a Release before.
     if (path === 'spec.template') return value;
     if (Array.isArray(value)) return value.map((item, index) => visit(item, `${path}[${index}]`, key));
     if (isMap(value))
       return Object.fromEntries(
-        Object.entries(value).map(([name, below]) => [name, visit(below, `${path}.${name}`, name)]),
+        Object.entries(value).map(([name, below]) => [name, visit(below, `${path}.${name}`, name, value)]),
       );
     if (typeof value !== 'string' || (made !== undefined && /^<< [^>]* >>$/.test(value))) return value;
     if (
@@ -118,7 +125,8 @@ export function withoutSecrets(
     const name = fillsSecret(key) ? 'password' : key.replace(/.*[./]/, '');
     const isByName = BY_NAME.test(path);
     const secretTexts = isByName || key === 'patch' ? one.from.secretTexts : [];
-    const text = shown(value, { key, name: isByName ? name : '', showsSecrets, secretTexts });
+    const isForSecret = textAt(parent, '/target/kind') === 'Secret';
+    const text = shown(value, { key, name: isByName ? name : '', showsSecrets, secretTexts, isForSecret });
     if (text !== value) hidden.push(path);
     return text;
   };
@@ -147,7 +155,10 @@ function shown(
     return isSecret(name.split('.').at(-1) ?? '', value, secrecy) ? `${name}=${HIDDEN}` : text;
   }
   if (key !== 'patch') return isSecret(called, text, secrecy) ? HIDDEN : text;
-  const patches = parseKustomizeParts(text, 'patch')
+  const parts = parseKustomizeParts(text, 'patch');
+  // What cannot be parsed cannot be hidden value by value.
+  if (parts.some((part) => 'problem' in part) && mayHaveSecret(text, secrecy)) return HIDDEN;
+  const patches = parts
     .flatMap((part) => ('documents' in part ? part.documents : []))
     .map(({ value }) => value);
   const paths = secretsIn(patches, secrecy);
@@ -155,6 +166,12 @@ function shown(
   return (withValuesAt(patches, paths, () => HIDDEN) as unknown[])
     .map((patch) => JSON.stringify(patch))
     .join('\n---\n');
+}
+
+function mayHaveSecret(patch: string, { showsSecrets, isForSecret = false }: Secrecy): boolean {
+  const isTelling = (word: string): boolean =>
+    isPasswordKey(word) || word === 'Secret' || word === 'stringData';
+  return !showsSecrets && (isForSecret || patch.split(/[^\w-]+/).some(isTelling));
 }
 
 /** A copy with other values at some places. Where `made` returns undefined, a field is left out. */

@@ -561,3 +561,19 @@ test('A password in a patch with the key y is hidden', async () => {
   expect(stdout).toContain('stringData');
   expect(stdout).not.toContain('hunter2');
 });
+
+test.each([
+  'kind: Secret\nmetadata: {name: a}\nstringData: {a: hunter2, a: hunter2}',
+  'kind: Deployment\nenv: [{name: DB_PASSWORD, value: hunter2}',
+  '[{op: add, path: /stringData/login, value: hunter2}]',
+  '[{op: add, path: /stringData, value: {login: hunter2}}]',
+  '[{op: add, path: /data/login, value: hunter2}]',
+  'kind: any\nmetadata: {name: any}\ndata: {login: hunter2}',
+])('The secret value of the patch %j is hidden', async (patch) => {
+  const patches = JSON.stringify([
+    { patch, target: { kind: patch.includes('env') ? 'Deployment' : 'Secret' } },
+  ]);
+  const result = await imported({ 'cluster/apps.yaml': ks('apps', `patches: ${patches}`) });
+  expect(JSON.stringify(result)).not.toContain('hunter2');
+  expect(result.stdout).toContain('HIDDEN');
+});
