@@ -25,8 +25,8 @@ export interface Post {
   path?: string;
   headers?: Record<string, string>;
   body: object;
-  /** An HTTP status that only says that the receiver knows this already. */
-  known?: number;
+  /** An answer that only says that the receiver knows this already. */
+  known?: { status: number; text: string };
 }
 
 /** A format announces events, or keeps the status of commits. */
@@ -78,7 +78,7 @@ export const FORMATS = {
         headers: { 'private-token': token },
         body: { state: states[state], name: context, description },
         // It refuses to go from running to running.
-        ...(state === 'Pending' && { known: 400 }),
+        ...(state === 'Pending' && { known: { status: 400, text: 'Cannot transition status' } }),
       };
     },
   },

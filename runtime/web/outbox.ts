@@ -14,8 +14,6 @@ const PATIENCE_MS = 30 * 60_000;
 const AT_ONCE = 10;
 /** More messages for one receiver wait only if it hangs. */
 const MAX_WAITING = 1_000;
-/** GitLab answers invalid requests with the same HTTP status, so only this text tells them apart. */
-const SAME_STATE = 'Cannot transition status';
 
 /** Its message contains no URL, which is a secret for most receivers. */
 export class NotDelivered extends Error {
@@ -24,8 +22,8 @@ export class NotDelivered extends Error {
 
 interface PostOptions {
   headers?: Record<string, string>;
-  /** An HTTP status that counts as delivered if the body says that the receiver has this state already. */
-  known?: number;
+  /** An answer that counts as delivered: its HTTP status, and a part of its body. */
+  known?: { status: number; text: string };
 }
 
 type Request = PostOptions & { body: Buffer };
@@ -95,7 +93,7 @@ export class Outbox {
         headers: { 'content-type': 'application/json', ...(authorization && { authorization }), ...own },
       });
       const { status, headers } = answer;
-      if (status < 300 || (status === known && answer.body.includes(SAME_STATE))) return undefined;
+      if (status < 300 || (status === known?.status && answer.body.includes(known.text))) return undefined;
       return { why: whyRefused(answer), pauseMs: retryAfterMs(headers['retry-after']) };
     } catch (error) {
       if (!(error instanceof NoResponse || signal.aborted)) throw error;
