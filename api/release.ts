@@ -31,6 +31,7 @@ export type WaveStatus = NonNullable<ReleaseStatus['waves']>[number];
 /** A wave during a reconcile; `completedAt` is set once all its objects are applied. */
 export type WaveProgress = NonNullable<Attempt['waves']>[number] & { completedAt?: string };
 export type RolloutStatus = NonNullable<ReleaseStatus['rollout']>;
+export type Stranded = NonNullable<ReleaseStatus['stranded']>;
 export type HistoryEntry = NonNullable<ReleaseStatus['history']>[number];
 export type Unfinished = NonNullable<ReleaseStatus['unfinished']>[number];
 export type AllowedDrift = NonNullable<ReleaseStatus['allowedDrift']>[number];

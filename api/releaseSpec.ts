@@ -85,6 +85,13 @@ const failurePolicy = object(
         ['Ignore', 'FailRollout'] as const,
       ),
     ),
+    stranded: optional(
+      oneOf(
+        'For a version whose rollout is open when the source fails, or when the next version waits or is rejected. With RollBack and a rollback policy, it goes back if it is unhealthy at its own deadline, or if it has been stranded for that long with waves or postSync hooks left. Running hooks end first. A rollback that has hooks needs a pin instead.',
+        ['Keep', 'RollBack'] as const,
+        { documentedDefault: 'Keep' },
+      ),
+    ),
   },
 );
 

@@ -54,6 +54,12 @@ const actor = (description: string) => string(description, MAX_ACTOR);
 
 const record = { renderRef: renderRef(), revision: revision(), at: time('When.') };
 
+const rolloutProgress = {
+  startedAt: time('When the rollout started, moved by the time in which it was paused.'),
+  pausedAt: optional(time('Since when it only waits for a paused workload.')),
+  message: optional(message('Details of the state.')),
+};
+
 const failure = object('Why the reconcile failed.', {
   stage: oneOf('The step that failed.', FAILURE_STAGES),
   message: message('What failed and what to do.'),
@@ -428,13 +434,24 @@ export const releaseStatus = object('Observed state of the Release; written only
     object('The rollout of the current render; only with spec.failurePolicy.', {
       state: oneOf('State of the rollout.', ROLLOUT_STATES),
       renderRef: renderRef(),
-      startedAt: time('When the rollout started, moved by the time in which it was paused.'),
-      pausedAt: optional(time('Since when it only waits for a paused workload.')),
+      ...rolloutProgress,
       hasDefaultRules: optional(
         boolean('Absent if it was begun by a version that used no rule sets without a selector.'),
       ),
-      message: optional(message('Details of the state.')),
     }),
+  ),
+  stranded: optional(
+    object(
+      'With a rollback policy: the rollout that was open when the source failed, or the next render waited or was rejected. It only advances with spec.failurePolicy.stranded: RollBack.',
+      {
+        state: oneOf('State of the rollout.', [...ROLLOUT_STATES, 'RollingBack'] as const),
+        renderRef: renderRef(),
+        revision: revision(),
+        ...rolloutProgress,
+        since: time('Since when nothing applies it.'),
+        hasPassedHooks: optional(boolean('Its postSync hooks have passed.')),
+      },
+    ),
   ),
   pin: optional(
     object('The pin that is applied; absent if spec.pin is not set.', {

@@ -40,6 +40,7 @@ import { takeOver } from './start/takeOver.ts';
  *    waves are applied, objects that the render no longer has are pruned, and the postSync hooks run.
  * 5. The rollout is decided again by the health of the applied objects. If it has failed, the last healthy render is applied in one step.
  * 6. If the render is not applied, the status still says which objects of other Releases it wants, and how healthy the running one is.
+ *    With `failurePolicy.stranded`, that one is still rolled back at its own deadline.
  *
  * Each step returns what it has found, and the status follows from that alone (engine/status). A step that cannot continue throws or
  * returns a Halt: it has the reason for the status, and says what continues the Release. That is an event that is watched for, a retry
@@ -64,22 +65,12 @@ export async function reconcile(
   if (stop !== undefined) return await finish(run, read, { stop });
 
   const { current, ...rendered } = await renderRelease(run, request);
-  if (current === undefined)
-    return await finish(run, read, {
-      ...rendered.found,
-      ...(await whileUnapplied(rendered.run, current, rendered.found)),
-    });
-
-  const done = await rollOut(rendered, current, request).catch((error: unknown): Found =>
-    stopped(error, run.signal),
-  );
-  const meanwhile = await whileUnapplied(rendered.run, current, done);
-  return await finish(run, read, {
-    ...rendered.found,
-    ...done,
-    ...meanwhile,
-    stop: done.stop ?? rendered.outage,
-  });
+  const done =
+    current &&
+    (await rollOut(rendered, current, request).catch((error: unknown): Found => stopped(error, run.signal)));
+  const tried = { ...rendered.found, ...done };
+  const found = merged(tried, await whileUnapplied(rendered.run, current, tried));
+  return await finish(run, read, { ...found, stop: found.stop ?? rendered.outage });
 }
 
 /** Decides what to apply, and applies it: the render, nothing, or the last healthy render if the rollout has failed. */

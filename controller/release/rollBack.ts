@@ -85,20 +85,29 @@ async function applyLastHealthy(
 ): Promise<Applied> {
   if (to === undefined) throw new RenderUnreadable('status.lastHealthy does not exist any more');
   const earlier = await loadEarlier(run, failed, to);
-  const { current, obstacles } = await withoutForeign(run, { ...earlier, purpose: 'Rollback' });
-  await hooks.rollBackTo(current, 'preRollback');
-  const applied = await applyRender(run, current, { before: [], wasRefused: false, jobs });
+  const applied = await applyEarlier(run, earlier, jobs, () => hooks.rollBackTo(earlier, 'preRollback'));
   if (applied.stop !== undefined) return applied;
-  if (obstacles.length > 0) {
-    const { applied: _, ...partly } = applied;
-    const message = [...firstLines(obstacles, NAMED), 'the other objects have gone back'].join('\n');
-    return { ...partly, stop: haltOf(new OwnershipConflict(message)) };
-  }
   const isHealthy = typeof applied.health !== 'object' || applied.health.reason === 'AllHealthy';
   return {
     ...applied,
-    stop: await stopOf(hooks.rollBackTo(current, 'postRollback', { isHealthy }), run.signal),
+    stop: await stopOf(hooks.rollBackTo(earlier, 'postRollback', { isHealthy }), run.signal),
   };
+}
+
+/** Applies a render in place of a failed one, in one step. @param prepare runs just before the first object */
+export async function applyEarlier(
+  run: ReleaseRun,
+  earlier: CurrentRender,
+  jobs: readonly JobRecord[],
+  prepare?: () => Promise<void>,
+): Promise<Applied> {
+  const { current, obstacles } = await withoutForeign(run, { ...earlier, purpose: 'Rollback' });
+  await prepare?.();
+  const applied = await applyRender(run, current, { before: [], wasRefused: false, jobs });
+  if (applied.stop !== undefined || obstacles.length === 0) return applied;
+  const { applied: _, ...partly } = applied;
+  const message = [...firstLines(obstacles, NAMED), 'the other objects have gone back'].join('\n');
+  return { ...partly, stop: haltOf(new OwnershipConflict(message)) };
 }
 
 /** Leaves out the objects that belong to somebody else by now: one of them must not keep the failed version running. */
@@ -120,7 +129,7 @@ async function withoutForeign(
   }
 }
 
-function asHalt(error: unknown): Halt {
+export function asHalt(error: unknown): Halt {
   if (!(error instanceof RenderUnreadable)) return haltOf(error);
   return new Halt(error.message, { reason: 'ApplyFailed', stage: 'Apply', resume: 'change', cause: error });
 }

@@ -6,12 +6,12 @@ import { objectsOfPlan } from '../../engine/plan/plan.ts';
 import { KubeError } from '../../kube/transport/errors.ts';
 import { haltOf } from '../base/haltOf.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
-import { InventoryStore } from '../store/inventory.ts';
 import { assess, writeInventory } from './applying/apply.ts';
 import { compareRender } from './drift.ts';
 import { healthReader, isAssessed } from './health/health.ts';
 import type { Findings, Found } from './outcome/found.ts';
-import { lastApplied } from './rendering/render.ts';
+import { lastApplied, recordsOf } from './rendering/render.ts';
+import { settleStranded } from './stranded.ts';
 
 type Unapplied = Findings<'awaited' | 'health' | 'isOfEarlier' | 'inventory' | 'writeAt'>;
 
@@ -23,8 +23,9 @@ type Unapplied = Findings<'awaited' | 'health' | 'isOfEarlier' | 'inventory' | '
 export async function whileUnapplied(
   run: ReleaseRun,
   current: CurrentRender | undefined,
-  { stop, health, applied }: Found,
-): Promise<Unapplied> {
+  found: Found,
+): Promise<Found> {
+  const { stop, health, applied } = found;
   if (stop === undefined || stop.stage === 'Cluster' || applied !== undefined) return {};
   const unlessFailed = (error: unknown): Unapplied => {
     run.signal.throwIfAborted();
@@ -42,7 +43,8 @@ export async function whileUnapplied(
         ...unlessFailed(error),
         awaited: before,
       })))),
-    ...(!isKnown && (await runningHealth(run, current).catch(unlessFailed))),
+    ...((await settleStranded(run, current, found)) ??
+      (!isKnown && (await runningHealth(run, current).catch(unlessFailed)))),
   };
 }
 
@@ -67,13 +69,12 @@ async function wanted(
 }
 
 async function runningHealth(run: ReleaseRun, current: CurrentRender | undefined): Promise<Unapplied> {
-  const { services, release } = run;
+  const { release } = run;
   if (release.status?.lastSuccessful === undefined) return {};
   const { probation, lastSuccessful } = release.status;
   // Its workloads look healthy between two crashes.
   if (probation?.hasFailed === true && probation.renderRef === lastSuccessful.renderRef) return {};
-  const store = current?.store ?? new InventoryStore(services.home.client, release, services.inventories);
-  const last = await lastApplied(run, current ?? { store, inventory: await store.read(), purpose: 'Sync' });
+  const last = await lastApplied(run, await recordsOf(run, current));
   if (last === undefined) return {};
   await compareRender(run, last, objectsOfPlan(last.plan), release.status.jobs ?? []);
   const { health } = assess(last, healthReader(run, last), true);

@@ -36,6 +36,8 @@ export interface CurrentRender {
   revision: string;
   store: InventoryStore;
   inventory: Inventory;
+  /** Another render, whose objects are not pruned: its hooks need them. */
+  spared?: string | undefined;
   /** What its postSync hooks say about it now. */
   postSync?: () => PostSyncVerdict;
   /** The health of workloads whose pods keep crashing, by key. It replaces what their own status says. */

@@ -3,6 +3,7 @@ import { MAX_ANNOUNCED } from '../../api/limits.ts';
 import type { AllowedDrift, Notified, Release, ReleaseEvent, ReleaseStatus } from '../../api/release.ts';
 import { excuseText, fieldsText } from '../status/allowances.ts';
 import { conditionOf, timestamp } from '../status/conditions.ts';
+import { hasStrandedFailure } from '../status/stranded.ts';
 import { patientOf, remedyFor } from '../summary/remedies.ts';
 import { detailsIn, isFailing, isOver, type Standing, standingOf, STATES } from '../summary/standing.ts';
 import { commitsOfRelease, wantsCommits } from './commits.ts';
@@ -38,11 +39,15 @@ export function withNews(
   const release = { metadata, spec, status } as Release;
   const standing = standingOf(release, { reason: ready.reason as ReadyReason, message: ready.message });
   const known = before ?? { failures: [], failing: false };
+  const failure = [
+    ...(isFailing(standing, status) ? [failureId(status, standing)] : []),
+    ...(hasStrandedFailure(release) ? [`after ${status.stranded?.renderRef.slice(7, 19) ?? ''}`] : []),
+  ];
   const { notified, events, ...due } =
     ready.status === 'True'
       ? afterSuccess(known, status)
-      : isFailing(standing, status)
-        ? afterFailure(known, failureId(status, standing), now)
+      : failure.length > 0
+        ? afterFailure(known, failure.join(' '), now)
         : { notified: known, events: [] };
   const news = events.map((event) => ({ event, ...told(release, standing, ready.message) }));
   const commits = wantsCommits(spec) ? [...commitsOfRelease(release, stored)] : [];

@@ -11,6 +11,7 @@ export function rendersToKeep({ spec }: Pick<Release, 'spec'>, status: ReleaseSt
     status.probation?.previous,
     lastSuccessful,
     rollout,
+    status.stranded,
     pin,
     ...history,
     ...unfinished,

@@ -1,4 +1,11 @@
-import type { Attempt, JobRecord, LastAttempted, ReleaseStatus, WaveProgress } from '../../api/release.ts';
+import type {
+  Attempt,
+  JobRecord,
+  LastAttempted,
+  ReleaseStatus,
+  Stranded,
+  WaveProgress,
+} from '../../api/release.ts';
 import type { HookRecord } from '../hooks/sync.ts';
 import type { Plan } from '../plan/plan.ts';
 import type { Rollout } from '../rollout/rollout.ts';
@@ -45,13 +52,14 @@ export interface Progress {
   attempt?: Attempt | undefined;
   hooks?: HookRecord;
   rollout?: Rollout | undefined;
+  stranded?: Stranded;
   /** A render whose objects are all healthy. */
   healthy?: RenderId | undefined;
   /** Whether the render has pods that have to keep running; absent if the reconcile has not come to its objects. */
   hasPods?: boolean;
   /** `NotAssessed`: there is no spec.healthAssessment. */
   health?: RenderHealth | 'NotAssessed';
-  /** The health is that of the render before, so it says nothing about a new generation. */
+  /** The health, and what is applied, are those of an earlier render, so they say nothing about a new generation. */
   isOfEarlier?: true;
   /** See `status.awaited`. */
   awaited?: readonly string[];

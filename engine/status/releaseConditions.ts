@@ -14,6 +14,7 @@ import { objectsOfPlan, type Plan } from '../plan/plan.ts';
 import { conditionOf, type Observation, withCondition } from './conditions.ts';
 import type { Progress } from './progress.ts';
 import { newTypesNote } from './chartStatus.ts';
+import { strandedLines } from './stranded.ts';
 import { rollsBack } from '../rollout/rollout.ts';
 
 /**
@@ -32,14 +33,17 @@ export function conditionsOf(release: Release, progress: Progress, now: string):
     ['RolloutSucceeded', rolloutObservation(progress)],
     ['RollbackReady', isTested ? progress.rollbackReady : undefined],
   ];
-  const earlier = { now, generation: conditionOf(before, 'Healthy')?.observedGeneration ?? 0 };
-  const contextOf = (type: ConditionType): typeof context =>
-    type === 'Healthy' && (progress.isOfEarlier === true || isHealthLost(before, progress))
-      ? earlier
+  const isOfEarlier = (type: ConditionType, { status }: Observation): boolean =>
+    type === 'Healthy'
+      ? progress.isOfEarlier === true || isHealthLost(before, progress)
+      : type === 'Applied' && status === 'True' && progress.isOfEarlier === true;
+  const contextOf = (type: ConditionType, observation: Observation): typeof context =>
+    isOfEarlier(type, observation)
+      ? { now, generation: conditionOf(before, type)?.observedGeneration ?? 0 }
       : context;
   const conditions = observed.reduce(
     (all, [type, observation]) =>
-      observation === undefined ? all : withCondition(all, type, observation, contextOf(type)),
+      observation === undefined ? all : withCondition(all, type, observation, contextOf(type, observation)),
     before,
   );
   const ready = readyObservation(release, conditions, progress);
@@ -53,7 +57,7 @@ export function conditionsOf(release: Release, progress: Progress, now: string):
 /** Undefined leaves the condition as it is: most failures say nothing about objects that are applied already. */
 export function appliedObservation(
   { metadata, spec, status = {} }: Release,
-  { applied, stop, drift, chart, rolloutFailure = '' }: Progress,
+  { applied, stop, drift, chart, rolloutFailure = status.stranded?.message ?? '' }: Progress,
 ): Observation | undefined {
   if (stop !== undefined) {
     const { reason, message, stage, isNotApplied } = stop;
@@ -113,16 +117,19 @@ function rolloutObservation({ rollout }: Progress): Observation | undefined {
 }
 
 function readyObservation(
-  { status = {} }: Release,
+  release: Release,
   conditions: readonly Condition[],
   { ready, stop, drift }: Progress,
 ): Observation | undefined {
   if (ready !== undefined) return ready === 'unchanged' ? undefined : ready;
-  if (stop !== undefined) {
-    const { reason, message, summary } = stop;
-    return { status: 'False', reason, message, summary };
-  }
+  const { status = {} } = release;
   const healthy = conditionOf(conditions, 'Healthy');
+  if (stop !== undefined) {
+    const { reason, summary, stage } = stop;
+    const isIdle = stage === 'Cluster' || ['Suspended', 'Deleting', 'WaitingForHook'].includes(reason);
+    const stranded = isIdle ? [] : strandedLines(release, healthy?.status === 'True');
+    return { status: 'False', reason, message: [stop.message, ...stranded].join('\n'), summary };
+  }
   const applied = conditionOf(conditions, 'Applied');
   if (healthy === undefined || applied === undefined) return undefined;
   if (healthy.status !== 'True') {

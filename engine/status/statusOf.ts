@@ -18,6 +18,8 @@ import { chartStatusOf, withSuperseded } from './chartStatus.ts';
 import { cut, timestamp } from './conditions.ts';
 import type { Progress, RenderId } from './progress.ts';
 import { appliedObservation, conditionsOf } from './releaseConditions.ts';
+import { writtenRollout } from './rolloutRecord.ts';
+import { strandedOf } from './stranded.ts';
 import { finishRequests, type Requests, requestsAfterStop, withoutRequest } from './syncRequests.ts';
 import { unfinishedOf } from './unfinished.ts';
 
@@ -61,9 +63,11 @@ export function statusOf(release: Release, progress: Progress, at: Date): Releas
     ...(progress.hooks === undefined ? {} : hooksOf(progress.hooks)),
   };
   const after = defined(records);
+  const probation = probationOf(release, after, { hasPods: progress.hasPods === true, now: at });
   const status = defined({
     ...records,
-    probation: probationOf(release, after, { hasPods: progress.hasPods === true, now: at }),
+    probation,
+    stranded: strandedOf(release, defined({ ...records, probation }), progress, at),
     unfinished: unfinishedOf(before, after, progress, now),
   });
   const next = { ...release, status };
@@ -169,14 +173,8 @@ function rolloutOf(
   before: RolloutStatus | undefined,
 ): RolloutStatus | undefined {
   if (rollout === undefined) return undefined;
-  const { state, renderRef, startedAt, pausedAt } = rollout;
-  const message = cut(rollout.message);
-  return {
-    ...{ state, renderRef, startedAt: new Date(startedAt).toISOString() },
-    ...(pausedAt === undefined ? {} : { pausedAt: new Date(pausedAt).toISOString() }),
-    ...((before?.renderRef !== renderRef || before.hasDefaultRules === true) && { hasDefaultRules: true }),
-    ...(message === '' ? {} : { message }),
-  };
+  const hasDefaultRules = before?.renderRef !== rollout.renderRef || before.hasDefaultRules === true;
+  return { ...writtenRollout(rollout), ...(hasDefaultRules && { hasDefaultRules }) };
 }
 
 /** The same status with the hooks as they are now. */

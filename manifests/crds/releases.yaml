@@ -1749,6 +1749,12 @@ spec:
                         - Ignore
                         - FailRollout
                       description: With FailRollout, a render is healthy only after its postSync hooks have passed, and one that fails ends the rollout at once. If absent, that holds for the hooks of a chart with a rollback policy.
+                    stranded:
+                      type: string
+                      enum:
+                        - Keep
+                        - RollBack
+                      description: "For a version whose rollout is open when the source fails, or when the next version waits or is rejected. With RollBack and a rollback policy, it goes back if it is unhealthy at its own deadline, or if it has been stranded for that long with waves or postSync hooks left. Running hooks end first. A rollback that has hooks needs a pin instead. Default: Keep."
                   description: What to do if a new render does not become healthy. If absent, rollouts are not tracked.
                 syncPolicy:
                   type: object
@@ -2783,14 +2789,64 @@ spec:
                       description: Since when it only waits for a paused workload.
                       format: date-time
                       maxLength: 64
-                    hasDefaultRules:
-                      type: boolean
-                      description: Absent if it was begun by a version that used no rule sets without a selector.
                     message:
                       type: string
                       description: Details of the state.
                       maxLength: 32768
+                    hasDefaultRules:
+                      type: boolean
+                      description: Absent if it was begun by a version that used no rule sets without a selector.
                   description: The rollout of the current render; only with spec.failurePolicy.
+                stranded:
+                  type: object
+                  required:
+                    - state
+                    - renderRef
+                    - revision
+                    - startedAt
+                    - since
+                  properties:
+                    state:
+                      type: string
+                      enum:
+                        - Progressing
+                        - Succeeded
+                        - Failed
+                        - RolledBack
+                        - RollingBack
+                      description: State of the rollout.
+                    renderRef:
+                      type: string
+                      description: Digest of the render.
+                      pattern: ^sha256:[0-9a-f]{64}$
+                      maxLength: 71
+                    revision:
+                      type: string
+                      description: The revision of the source.
+                      maxLength: 1024
+                    startedAt:
+                      type: string
+                      description: When the rollout started, moved by the time in which it was paused.
+                      format: date-time
+                      maxLength: 64
+                    pausedAt:
+                      type: string
+                      description: Since when it only waits for a paused workload.
+                      format: date-time
+                      maxLength: 64
+                    message:
+                      type: string
+                      description: Details of the state.
+                      maxLength: 32768
+                    since:
+                      type: string
+                      description: Since when nothing applies it.
+                      format: date-time
+                      maxLength: 64
+                    hasPassedHooks:
+                      type: boolean
+                      description: Its postSync hooks have passed.
+                  description: "With a rollback policy: the rollout that was open when the source failed, or the next render waited or was rejected. It only advances with spec.failurePolicy.stranded: RollBack."
                 pin:
                   type: object
                   required:

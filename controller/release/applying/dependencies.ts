@@ -1,6 +1,7 @@
 import { RESOURCES } from '../../../api/group.ts';
 import { storeKey } from '../../../api/object.ts';
 import type { JobRecord, Release } from '../../../api/release.ts';
+import { isTakenBack, judgesStranded } from '../../../engine/status/stranded.ts';
 import type { newRenderOf } from '../../../engine/waves/clusterWave.ts';
 import {
   dependenciesOf,
@@ -84,6 +85,8 @@ export async function keepLastApplied(
   jobs: readonly JobRecord[],
 ): Promise<Observed & Pick<Applied, 'notRestored'>> {
   const { spec, status = {} } = run.release;
+  // The rollback does that, by its own rules for adopted objects and Jobs.
+  if (judgesStranded(run.release) && isTakenBack(status.stranded)) return {};
   const last = spec.syncPolicy?.mode === 'Manual' ? undefined : await lastApplied(run, current);
   if (last === undefined) return {};
   const before = waveProgress(status.waves === undefined ? {} : { waves: status.waves });

@@ -21,11 +21,13 @@ const WAIT_MS = 10_000;
  */
 export async function prune(
   run: ReleaseRun,
-  { inventory, plan, purpose }: CurrentRender,
+  { inventory, plan, purpose, spared }: CurrentRender,
   { isRollingOut = false }: { isRollingOut?: boolean } = {},
 ): Promise<Halt | undefined> {
   for (const key of keysOfHooks(plan)) inventory.drop(key);
-  const entries = redundantEntries(inventory, plan).filter((entry) => !(isRollingOut && isReadByPods(entry)));
+  const entries = redundantEntries(inventory, plan).filter(
+    (entry) => entry.renderRef !== spared && !(isRollingOut && isReadByPods(entry)),
+  );
   if (entries.length === 0) return undefined;
   if (!(run.release.spec.syncPolicy?.prune?.orphaned ?? DEFAULTS.pruneOrphaned)) {
     for (const entry of entries) inventory.drop(entryKey(entry));

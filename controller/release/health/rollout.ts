@@ -13,6 +13,7 @@ import {
 import { wasHealthyByEdits } from '../../../engine/status/allowances.ts';
 import { isRollingBack, isUnpinned } from '../../../engine/status/attempt.ts';
 import { healthOfRender } from '../../../engine/status/renderHealth.ts';
+import { readRollout } from '../../../engine/status/rolloutRecord.ts';
 import { Halt } from '../../base/halt.ts';
 import type { LifecycleHooks } from '../../hooks/lifecycleHooks.ts';
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
@@ -53,7 +54,7 @@ type RolloutInput = Pick<Situation, 'before' | 'health' | 'isAuthorised' | 'last
  * Decides the rollout of the render, before it is applied and again after it (docs/reference/rollout.md, "States"). If the rollout fails now, its
  * message says why pods fail: a rollback would remove them.
  */
-async function decide(
+export async function decide(
   run: ReleaseRun,
   current: CurrentRender,
   input: RolloutInput,
@@ -176,15 +177,7 @@ export function restartDeadline(
 function storedRollout(release: Release, renderRef: string): Rollout | undefined {
   const { rollout } = release.status ?? {};
   if (rollout === undefined) return undefined;
-  const { message = '', startedAt, pausedAt } = rollout;
-  const state = isRollingBack(release, renderRef) ? 'RolledBack' : rollout.state;
-  return {
-    state,
-    renderRef: rollout.renderRef,
-    startedAt: Date.parse(startedAt),
-    message,
-    ...(pausedAt !== undefined && { pausedAt: Date.parse(pausedAt) }),
-  };
+  return readRollout(isRollingBack(release, renderRef) ? { ...rollout, state: 'RollingBack' } : rollout);
 }
 
 /** Why the rollout failed; undefined while it progresses, after a success and for a pin. */

@@ -1,7 +1,14 @@
 import { detailsIn } from '../../../engine/summary/standing.ts';
 import { SYNC } from '../../../api/annotations.ts';
 import { describe, storeKey } from '../../../api/object.ts';
-import type { Condition, HookStatus, Release, ReleaseStatus, RolloutStatus } from '../../../api/release.ts';
+import type {
+  Condition,
+  HookStatus,
+  Release,
+  ReleaseStatus,
+  RolloutStatus,
+  Stranded,
+} from '../../../api/release.ts';
 import { firstLines } from '../../../api/text.ts';
 import { ignoredGates } from '../../../engine/waves/waits.ts';
 import { isSameHook } from '../../../engine/hooks/hook.ts';
@@ -35,7 +42,9 @@ export function announce(
 ): void {
   announceRevision(services, release, status);
   announceWaves(services, release, status, stoppedAt);
-  announceRollout(services, release, status);
+  announceRollout(services, release, release.status?.rollout, status.rollout);
+  if (status.stranded?.renderRef !== status.rollout?.renderRef)
+    announceRollout(services, release, release.status?.stranded ?? release.status?.rollout, status.stranded);
   announceHooks(services, release, status);
   announceDrift(services, release, status);
   const before = conditionOf(release.status?.conditions, 'Ready');
@@ -74,9 +83,13 @@ const ROLLOUT_EVENTS: Readonly<Record<EndState, { type: 'Normal' | 'Warning'; re
 };
 
 /** Reports that a rollout has ended, or now ends in another way than before. */
-function announceRollout(services: Services, release: Release, { rollout: after }: ReleaseStatus): void {
-  const before = release.status?.rollout;
-  if (after === undefined || after.state === 'Progressing') return;
+function announceRollout(
+  services: Services,
+  release: Release,
+  before: RolloutStatus | Stranded | undefined,
+  after: RolloutStatus | Stranded | undefined,
+): void {
+  if (after === undefined || after.state === 'Progressing' || after.state === 'RollingBack') return;
   const { state, renderRef, startedAt, message = '' } = after;
   const isSame = before?.renderRef === renderRef && before.startedAt === startedAt;
   if (isSame && before.state === state) return;

@@ -19,6 +19,7 @@ import { Halt, renderFailed } from '../../base/halt.ts';
 import type { PreparedRender } from '../../render/rendered.ts';
 import { report } from '../../run/report.ts';
 import type { ReleaseRun, CurrentRender } from '../../run/run.ts';
+import { InventoryStore } from '../../store/inventory.ts';
 import { chartContextOf, currentChart, keepOutput } from './chart.ts';
 import { sourceInputs } from '../../../engine/waves/inputs.ts';
 import { isWhollyApplied } from './listing.ts';
@@ -82,7 +83,17 @@ export async function loadPinned(
   }
 }
 
-type Records = Pick<CurrentRender, 'store' | 'inventory' | 'purpose'>;
+export type Records = Pick<CurrentRender, 'store' | 'inventory' | 'purpose'>;
+
+/** The inventory, which is only read here if the reconcile has no render. */
+export async function recordsOf(
+  { services, release }: ReleaseRun,
+  current: Records | undefined,
+): Promise<Records> {
+  if (current !== undefined) return current;
+  const store = new InventoryStore(services.home.client, release, services.inventories);
+  return { store, inventory: await store.read(), purpose: 'Sync' };
+}
 
 /** Another stored render of the same Release. @throws RenderUnreadable */
 export async function loadEarlier(

@@ -191,6 +191,25 @@ test('A failed rollback hook stops the rollback, until the Release goes on witho
   expect(await releases.dataOf('web')).toEqual({ round: '1' });
 });
 
+test('A stranded version whose rollback has hooks asks for a pin, which runs them', LONG_ONLY, async () => {
+  const broken = '{{ if eq (int .Values.round) 3 }}{{ fail "typo" }}{{ end }}\n';
+  await create([ROUND, web({ unreadyIn: 2 }), hookJob('undo', 'pre-rollback'), broken], {
+    healthAssessment: { deadline: '1h' },
+    failurePolicy: { rollback: 'OnReleaseFailure', stranded: 'RollBack' },
+  });
+  const { renderRef = '' } = (await releases.ready('Applied')).status?.lastHealthy ?? {};
+  await setRound(releases, 2);
+  await releases.until(({ status }) => status?.history?.length === 2);
+  await setRound(releases, 3);
+  await releases.patch({ spec: { healthAssessment: { deadline: '1ms' } } });
+  await releases.until(says(`pin ${renderRef} to run them`));
+  expect(await releases.dataOf('web')).toEqual({ round: '2' });
+  await releases.patch({ spec: { pin: { renderRef } } });
+  await releases.ready('Pinned');
+  expect(await releases.dataOf('web')).toEqual({ round: '1' });
+  expect(await jobUid('undo')).toBeDefined();
+});
+
 test('A chart may have nothing but a hook', LONG_ONLY, async () => {
   await create([hookJob('migrate', 'post-install')], { healthAssessment: {} });
   await releases.ready('Applied');

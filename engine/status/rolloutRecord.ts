@@ -1,0 +1,25 @@
+import type { RolloutStatus, Stranded } from '../../api/release.ts';
+import type { Rollout } from '../rollout/rollout.ts';
+import { cut } from './conditions.ts';
+
+/** A rollout of the status, as decisions take it. One that is rolling back continues to. */
+export function readRollout(record: Omit<Stranded, 'revision' | 'since'>): Rollout {
+  const { state, renderRef, startedAt, pausedAt, message = '' } = record;
+  return {
+    state: state === 'RollingBack' ? 'RolledBack' : state,
+    renderRef,
+    startedAt: Date.parse(startedAt),
+    message,
+    ...(pausedAt !== undefined && { pausedAt: Date.parse(pausedAt) }),
+  };
+}
+
+export function writtenRollout({ state, renderRef, startedAt, pausedAt, message }: Rollout): RolloutStatus {
+  return {
+    state,
+    renderRef,
+    startedAt: new Date(startedAt).toISOString(),
+    ...(pausedAt !== undefined && { pausedAt: new Date(pausedAt).toISOString() }),
+    ...(message !== '' && { message: cut(message) }),
+  };
+}
