@@ -7,6 +7,7 @@ import { isDiscredited } from '../../engine/rollout/probation.ts';
 import { rendersToKeep } from '../../engine/rollout/renders.ts';
 import { deadlineMsOf, type PostSyncVerdict, type Rollout } from '../../engine/rollout/rollout.ts';
 import { cut } from '../../engine/status/conditions.ts';
+import { HAS_CRASHED, inDoubt } from '../../engine/status/renderHealth.ts';
 import { readRollout, writtenRollout } from '../../engine/status/rolloutRecord.ts';
 import { statusOf } from '../../engine/status/statusOf.ts';
 import { isTakenBack, judgesStranded } from '../../engine/status/stranded.ts';
@@ -138,7 +139,9 @@ async function judge(
   const isFailed = rollout.state === 'RolledBack';
   const { healthy } = seen;
   return {
-    ...(seen.health !== undefined && !(hasCrashed && healthy !== undefined) && { health: seen.health }),
+    ...(hasCrashed && healthy !== undefined
+      ? inDoubt(status, HAS_CRASHED)
+      : seen.health !== undefined && { health: seen.health }),
     ...(verdict === undefined && healthy && { healthy, hasPods: workloadsOf(current.plan).length > 0 }),
     ...(await writeInventory(run, current)),
     ...(hasNoRender && !isFailed && status.rollout?.renderRef === renderRef && { rollout }),

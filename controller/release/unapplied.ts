@@ -3,6 +3,7 @@ import { OwnershipConflict } from '../../apply/errors.ts';
 import { refuseOwned } from '../../apply/ownership.ts';
 import { mayHoldData } from '../../engine/plan/deletion.ts';
 import { objectsOfPlan } from '../../engine/plan/plan.ts';
+import { HAS_CRASHED, inDoubt } from '../../engine/status/renderHealth.ts';
 import { KubeError } from '../../kube/transport/errors.ts';
 import { haltOf } from '../base/haltOf.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
@@ -72,10 +73,16 @@ async function runningHealth(run: ReleaseRun, current: CurrentRender | undefined
   const { release } = run;
   if (release.status?.lastSuccessful === undefined) return {};
   const { probation, lastSuccessful } = release.status;
-  // Its workloads look healthy between two crashes.
-  if (probation?.hasFailed === true && probation.renderRef === lastSuccessful.renderRef) return {};
-  const last = await lastApplied(run, await recordsOf(run, current));
-  if (last === undefined) return {};
+  if (probation?.hasFailed === true && probation.renderRef === lastSuccessful.renderRef)
+    return inDoubt(release.status, HAS_CRASHED);
+  const records = await recordsOf(run, current);
+  const last = await lastApplied(run, records);
+  if (last === undefined) {
+    const isMixed = records.inventory
+      .entries()
+      .some(({ renderRef }) => renderRef !== lastSuccessful.renderRef);
+    return isMixed ? inDoubt(release.status, 'the apply of a version was interrupted') : {};
+  }
   await compareRender(run, last, objectsOfPlan(last.plan), release.status.jobs ?? []);
   const { health } = assess(last, healthReader(run, last), true);
   return { ...(health && { health }), isOfEarlier: true, ...(await writeInventory(run, last)) };

@@ -1,7 +1,9 @@
 import type { ObjectKey } from '../../api/object.ts';
+import type { ReleaseStatus } from '../../api/release.ts';
 import { type HealthSummary, summarise } from '../health/assessment.ts';
 import { objectsOfPlan, type Plan } from '../plan/plan.ts';
 import { nameUnhealthy, type ObjectHealth, type ObservedObject } from '../waves/gate.ts';
+import { conditionOf } from './conditions.ts';
 
 /** Health of an object for the render; undefined while it is not applied for it. */
 export type HealthOf = (key: ObjectKey) => ObjectHealth | undefined;
@@ -43,3 +45,19 @@ function messageOf(total: number, unhealthy: readonly ObservedObject[], missing:
     ? `${healthy}${waiting}`
     : `${healthy}${waiting}: ${nameUnhealthy(unhealthy)}`;
 }
+
+/** Replaces the stored health if it says that all is well, and nothing can confirm that now. A worse one stays. */
+export function inDoubt(
+  { conditions, health }: ReleaseStatus,
+  message: string,
+): { health?: RenderHealth; isOfEarlier?: true } {
+  if (conditionOf(conditions, 'Healthy')?.reason !== 'AllHealthy') return {};
+  const counts = { healthy: 0, progressing: 0, degraded: 0, unknown: health?.healthy ?? 0 };
+  return {
+    health: { reason: 'AssessmentUnknown', counts, missing: 0, unhealthy: '', message },
+    isOfEarlier: true,
+  };
+}
+
+/** Workloads look healthy between two crashes. */
+export const HAS_CRASHED = 'pods of the running version have kept crashing';

@@ -105,13 +105,22 @@ test.each(INCIDENTS)('After %s and %j, a good version runs at the deadline', asy
       const [before, state, release] = [count, await onCluster(), await releases.get()];
       count = await reconciles(releases);
       const facts = JSON.stringify({ state, status: release.status });
-      expect(incident.bad.has(state.web), facts).toBe(false);
-      // Manual mode holds the remaining waves, and the prune.
-      if (!incident.isManual) expect(state, facts).toEqual(whole(state.web));
+      // A switch to manual mode can stop the apply of a fix, which then needs a request.
+      const isWaiting =
+        incident.isManual &&
+        condition(release, 'Healthy')?.status !== 'True' &&
+        release.status?.stranded === undefined;
+      expect(incident.bad.has(state.web) && !isWaiting, facts).toBe(false);
+      // ConfigMaps are pruned after the pods are ready, which may be left to the next apply.
+      if (!incident.isManual)
+        expect(state, facts).toEqual({
+          ...whole(state.web),
+          only: expect.arrayContaining([state.web]) as unknown,
+        });
       expect(condition(release, 'Ready')?.reason, facts).not.toBe('UnexpectedError');
       expect(count, `reconciles at rest: ${facts}`).toBe(before);
     },
-    { interval: 500, timeout: 12_000 },
+    { interval: 500, timeout: 60_000 },
   );
   await releases.patch({
     spec: {

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { ReleaseSpec } from '../../../../api/release.ts';
 import type { ApiObject } from '../../../controlplane/apiAccess.ts';
 import { deploymentIn, type Fate, sourceOf } from '../../../support/wavedObjects.ts';
-import { rolloutIs, useReleases } from '../fixture.ts';
+import { condition, rolloutIs, useReleases } from '../fixture.ts';
 import { hook } from '../hookObjects.ts';
 
 const releases = useReleases();
@@ -141,4 +141,19 @@ test('After the controller is killed during a large rollback, the failed render 
   const done = await releases.until(rolloutIs('RolledBack'));
   expect(done.status?.rollout?.startedAt).toBe(status?.rollout?.startedAt);
   expect(await releases.dataOf('map-199')).toEqual({ version: '1' });
+});
+
+test('Healthy does not stay True if a broken source interrupts the apply of a bad version', async () => {
+  await releases.create({ healthAssessment: {}, syncPolicy: PRUNE, source: { inline: version(1) } });
+  await releases.ready('Applied');
+  await hold('only-1');
+  await releases.inline(version(2, { fail: 'crash' }));
+  await isPruned('only-1');
+
+  await releases.inline('kind: [');
+
+  const stuck = await releases.ready('RenderFailed');
+  await removeFinalizer('only-1');
+  expect(condition(stuck, 'Healthy')?.status).not.toBe('True');
+  expect(stuck.status?.health?.healthy).toBeLessThan(2);
 });

@@ -161,3 +161,19 @@ test('A version whose pods keep crashing does not become healthy when the next o
   await releases.inline('no: {yaml');
   expect(condition(await releases.ready('RenderFailed'), 'Healthy')?.status).toBe('False');
 });
+
+test.each(['Keep', 'RollBack'])(
+  'With stranded: %s, Healthy is not True for crashing pods behind a rejected version',
+  LONG_ONLY,
+  async (stranded) => {
+    await succeeds(web(1), true);
+    await succeeds(web(2));
+    await restart(2, JUST_STARTED);
+    const inline = sourceOf({ ...configMapIn({ wave: 0 }, 'typo'), typo: true });
+    await releases.patch({ spec: { source: { inline }, failurePolicy: { stranded } } });
+    expect(condition(await releases.ready('DryRunFailed'), 'Healthy')).toMatchObject({
+      status: 'Unknown',
+      message: expect.stringContaining('kept crashing') as unknown,
+    });
+  },
+);
