@@ -1,6 +1,6 @@
 import { limitText } from '../../api/duration.ts';
 import { DEFAULTS } from '../../api/limits.ts';
-import type { AllowedDrift, Release, RolloutStatus } from '../../api/release.ts';
+import type { AllowedDrift, Release, RolloutStatus, Stranded } from '../../api/release.ts';
 import { isMap } from '../../engine/objects/value.ts';
 import { probationEnd } from '../../engine/rollout/probation.ts';
 import { field, type Page } from '../page/page.ts';
@@ -9,6 +9,7 @@ import { span } from '../../client/text/span.ts';
 import { ageOf, ago, shortDigest } from '../../client/text/text.ts';
 import { excuseText, fieldsText } from '../../engine/status/allowances.ts';
 import { conditionOf, timestamp } from '../../engine/status/conditions.ts';
+import { judgesStranded } from '../../engine/status/stranded.ts';
 import { rollbackTarget, rollsBack, deadlineMsOf } from '../../engine/rollout/rollout.ts';
 
 /** Page fields for the suspension, the pin, the emergency edits and the rollout of a Release, as far as it has them. */
@@ -209,16 +210,32 @@ function leftRunning(release: Release, rollout: RolloutStatus): string[] {
   ];
 }
 
+/** Once it is decided, the message of Ready says how. */
+function strandedProgress(release: Release, { state, ...stranded }: Stranded, now: Date): string[] {
+  if (state !== 'Progressing') return [];
+  const rollout = { ...stranded, state };
+  const left = (deadlineOf(release, rollout) ?? 0) - now.getTime();
+  const time = `${span(Math.max(left, 0))} left of ${limitText(deadlineMsOf(release) ?? 0)}, then ${thenText(release, rollout)}`;
+  return [
+    `${shortDigest(rollout.renderRef)} runs meanwhile, and has not passed its rollout.`,
+    ...(left > 0 ? [time] : []),
+    ...goBack(release, rollout.renderRef),
+  ];
+}
+
 /** The remaining time and what happens when it is over. */
 function progress(release: Release, rollout: RolloutStatus, now: Date): string[] {
   if (release.spec.pin !== undefined) return ['The rollout is paused while the Release is pinned.'];
+  const { stranded } = release.status ?? {};
+  const { reason } = readinessOf(release);
+  if (stranded !== undefined && judgesStranded(release) && UNDECIDED[reason]?.mayPin !== false)
+    return strandedProgress(release, stranded, now);
   if (isHeld(release))
     return ['The deadline starts when the version is applied.', ...leftRunning(release, rollout)];
   const deadline = deadlineOf(release, rollout);
   const limit = deadlineMsOf(release);
   if (deadline === undefined || limit === undefined) return ['There is no deadline.'];
   const left = deadline - now.getTime();
-  const { reason } = readinessOf(release);
   // A controller that still has the files of the source decides in time.
   const obstacle = reason === 'SourceFailed' && left > 0 ? undefined : UNDECIDED[reason];
   if (obstacle !== undefined)

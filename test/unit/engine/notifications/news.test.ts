@@ -117,3 +117,22 @@ test('A message about a commit that cannot be rendered names that commit', () =>
   );
   expect(messages).toMatchObject([{ fields: { revision: 'b', renderRef: undefined } }]);
 });
+
+test.each([
+  ['WaitingForSync', [[], ['Failed'], []]],
+  ['DryRunFailed', [['Failed'], ['Failed'], []]],
+])('With %s, the failure of a stranded version is announced once', (reason, expected) => {
+  const spec = { ...release.spec, failurePolicy: { stranded: 'RollBack' as const } };
+  let before: ReleaseStatus = {};
+  const events = (['Progressing', 'RollingBack', 'RolledBack'] as const).map((state) => {
+    const stranded = { state, renderRef: digest('b'), revision: '', startedAt: '', since: '' };
+    const { status, news } = withNews(
+      { ...release, spec },
+      { ...before, ...statusOf('c', reason), stranded },
+      new Date(0),
+    );
+    before = status;
+    return news.map(({ event }) => event);
+  });
+  expect(events).toEqual(expected);
+});

@@ -224,3 +224,21 @@ describe('a rollout that is not decided', () => {
     expect(lines.join().includes('sha256:cccccccccccc')).toBe(isNamed);
   });
 });
+
+it.each(['DryRunFailed', 'RenderFailed'] as const)(
+  'With %s, a stranded version shows its own deadline',
+  (reason) => {
+    const base = shop({
+      state: 'Progressing',
+      status: { conditions: [condition('Ready', 'False', reason)] },
+    });
+    const stranded = { ...base.status?.rollout, revision: '', since: '' };
+    const spec = { ...base.spec, failurePolicy: { rollback: 'OnReleaseFailure', stranded: 'RollBack' } };
+    const shown = rolloutFields({ ...base, spec, status: { ...base.status, stranded } } as never, page).join(
+      '\n',
+    );
+    expect(shown).toContain('sha256:bbbbbbbbbbbb runs meanwhile');
+    expect(shown).toMatch(/left of 5m, then the Release is rolled back/);
+    expect(shown).not.toMatch(/not decided|not rolled back/);
+  },
+);
