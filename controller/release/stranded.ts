@@ -72,7 +72,11 @@ export async function settleStranded(
     run.signal.throwIfAborted();
     done.stop = asHalt(error);
   }
-  return await withoutStop(run, done);
+  const isUnread = done.stop !== undefined && (done.health ?? found.health) === undefined;
+  const doubt = isUnread
+    ? inDoubt(stored.release.status ?? {}, 'the running version is not assessed now')
+    : {};
+  return await withoutStop(run, { ...done, ...doubt });
 }
 
 /** The Release keeps the reason for which the wanted version is not applied. */

@@ -215,7 +215,8 @@ test.each([
   await releases.patch({ spec: OBSTACLES[obstacle] });
   await releases.ready(obstacle);
   await deadline('1ms');
-  await releases.ready(obstacle);
+  const held = await releases.ready(obstacle);
+  if (obstacle === 'RenderFailed') expect(condition(held, 'Healthy')?.status).toBe('Unknown');
   // A new render ends the hook. Without one, the rollback waits for it.
   expect(await running()).toBe(obstacle === 'RenderFailed' ? 2 : 1);
 
