@@ -1,11 +1,22 @@
 import { isDeepStrictEqual } from 'node:util';
+import type { ReadyReason } from '../../api/conditions.ts';
 import { storeKey } from '../../api/object.ts';
 import type { Release, Source } from '../../api/release.ts';
+import { conditionOf } from '../../engine/status/conditions.ts';
 import type { Reflector } from '../../kube/watch/reflector.ts';
 import { unlessAborted, within } from '../../runtime/time/clock.ts';
 
 /** How long a deletion of data waits until other Releases have said whether they want it (ms). */
 const SETTLED_WITHIN_MS = 10_000;
+
+/** With these reasons, a Release may be waiting for the one that waits for its objects. */
+export const WAITS_FOR_OTHERS: ReadonlySet<string | undefined> = new Set<ReadyReason>([
+  'WaitingForDependency',
+  'DependencyFailed',
+  'WaitingForClusterWave',
+  'ClusterWaveFailed',
+  'OwnershipConflict',
+]);
 
 /** The Releases that wait for objects of others (docs/reference/deletion.md, "Moving objects to another Release"). */
 export class Heirs {
@@ -21,7 +32,12 @@ export class Heirs {
     const learn = (release: Release): void => this.#learn(release, release.status?.awaited !== undefined);
     releases.addHandler({
       onAdd: learn,
-      onUpdate: learn,
+      onUpdate: (release, before) => {
+        learn(release);
+        if (new Set(stoppedBy(release)).isSubsetOf(new Set(stoppedBy(before)))) return;
+        for (const other of othersThan(release, releases.list()))
+          if (WAITS_FOR_OTHERS.has(reasonOf(other)) && areRelated(release, other)) wake(storeKey(other));
+      },
       onDelete: (release) => this.#learn(release, false),
     });
   }
@@ -34,16 +50,13 @@ export class Heirs {
   }
 
   /**
-   * The Releases that wait, as `namespace/name`, by the UIDs of the objects. Those of other namespaces count only on the cluster of
-   * the Releases: the server of a tenant's Cluster could send any UID.
+   * The Releases that wait, as `namespace/name`, by the UIDs of the objects.
+   * @param options `onlyStopped`: without those that could not apply the objects yet
    */
-  awaitedFrom(release: Release): Map<string, string> {
-    const isRelated = (other: Release): boolean =>
-      other.metadata.namespace === release.metadata.namespace ||
-      (other.spec.clusterRef ?? release.spec.clusterRef) === undefined;
+  awaitedFrom(release: Release, { onlyStopped = false } = {}): Map<string, string> {
     return new Map(
       othersThan(release, [...this.#waiting.values()])
-        .filter(isRelated)
+        .filter((other) => areRelated(release, other) && (!onlyStopped || stoppedBy(other).length > 0))
         .flatMap((other) => (other.status?.awaited ?? []).map((uid) => [uid, storeKey(other)] as const)),
     );
   }
@@ -82,6 +95,23 @@ export class Heirs {
   #latest(release: Release): Release {
     return this.#releases.get(storeKey(release)) ?? release;
   }
+}
+
+function reasonOf({ status }: Release): string | undefined {
+  return conditionOf(status?.conditions, 'Ready')?.reason;
+}
+
+/** UIDs of the objects of others that keep the Release from being applied. */
+function stoppedBy(release: Release): readonly string[] {
+  return reasonOf(release) === 'OwnershipConflict' ? (release.status?.awaited ?? []) : [];
+}
+
+/** Releases of two namespaces count only on their own cluster: the server of a tenant's Cluster could send any UID. */
+function areRelated(one: Release, other: Release): boolean {
+  return (
+    one.metadata.namespace === other.metadata.namespace ||
+    (one.spec.clusterRef ?? other.spec.clusterRef) === undefined
+  );
 }
 
 /** Whether two sources read the same ConfigMap, Secret or repository in different ways. */

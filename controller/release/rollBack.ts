@@ -5,13 +5,13 @@ import type { RenderId } from '../../engine/status/progress.ts';
 import { Halt } from '../base/halt.ts';
 import { haltOf, stopOf } from '../base/haltOf.ts';
 import { applyRender, type Applied } from './applying/apply.ts';
-import { testRender } from './applying/dryRun.ts';
+import { withoutForeign } from './applying/handOver.ts';
 import { type Found, type Findings } from './outcome/found.ts';
 import { loadEarlier } from './rendering/render.ts';
 import { failureOf, type Rolling } from './health/rollout.ts';
 import { OwnershipConflict } from '../../apply/errors.ts';
 import { firstLines } from '../../api/text.ts';
-import { inOneStep, withoutObjects } from '../../engine/rollout/renders.ts';
+import { inOneStep } from '../../engine/rollout/renders.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
 
 /** Maximum number of objects that a message names. */
@@ -101,32 +101,14 @@ export async function applyEarlier(
   jobs: readonly JobRecord[],
   prepare?: () => Promise<void>,
 ): Promise<Applied> {
-  const { current, obstacles } = await withoutForeign(run, { ...earlier, purpose: 'Rollback' });
+  const { own, obstacles } = await withoutForeign(run, { ...earlier, purpose: 'Rollback' });
+  const current = { ...own, plan: inOneStep(own.plan) };
   await prepare?.();
   const applied = await applyRender(run, current, { before: [], wasRefused: false, jobs });
   if (applied.stop !== undefined || obstacles.length === 0) return applied;
   const { applied: _, ...partly } = applied;
   const message = [...firstLines(obstacles, NAMED), 'the other objects have gone back'].join('\n');
   return { ...partly, stop: haltOf(new OwnershipConflict(message)) };
-}
-
-/** Leaves out the objects that belong to somebody else by now: one of them must not keep the failed version running. */
-async function withoutForeign(
-  run: ReleaseRun,
-  earlier: CurrentRender,
-): Promise<{ current: CurrentRender; obstacles: string[] }> {
-  const current = { ...earlier, plan: inOneStep(earlier.plan) };
-  try {
-    await testRender(run, current, { isForced: true, isSkipped: true });
-    return { current, obstacles: [] };
-  } catch (error) {
-    if (!(error instanceof OwnershipConflict)) throw error;
-    const rest = await withoutForeign(run, {
-      ...earlier,
-      plan: withoutObjects(earlier.plan, error.obstacles),
-    });
-    return { ...rest, obstacles: [...error.obstacles.values(), ...rest.obstacles] };
-  }
 }
 
 export function asHalt(error: unknown): Halt {

@@ -6,8 +6,10 @@ import { objectsOfPlan } from '../../engine/plan/plan.ts';
 import { HAS_CRASHED, inDoubt } from '../../engine/status/renderHealth.ts';
 import { KubeError } from '../../kube/transport/errors.ts';
 import { haltOf } from '../base/haltOf.ts';
+import { WAITS_FOR_OTHERS } from '../observer/heirs.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
 import { assess, writeInventory } from './applying/apply.ts';
+import { handOver } from './applying/handOver.ts';
 import { compareRender } from './drift.ts';
 import { healthReader, isAssessed } from './health/health.ts';
 import type { Findings, Found } from './outcome/found.ts';
@@ -46,6 +48,7 @@ export async function whileUnapplied(
       })))),
     ...((await settleStranded(run, current, found)) ??
       (!isKnown && (await runningHealth(run, current).catch(unlessFailed)))),
+    ...(current && WAITS_FOR_OTHERS.has(stop.reason) && (await handOver(run, current))),
   };
 }
 

@@ -15,7 +15,9 @@ import { findLive } from '../../../kube/find.ts';
 import { isForbidden } from '../../../kube/transport/errors.ts';
 import { Halt } from '../../base/halt.ts';
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
-import { applyRender, type Applied, type Observed } from './apply.ts';
+import { applyRender, type Observed } from './apply.ts';
+import { withoutForeign, withoutHandedOver } from './handOver.ts';
+import type { Findings } from '../outcome/found.ts';
 import { lastApplied } from '../rendering/render.ts';
 
 /** Releases that are read to explain a wait, besides the own dependencies. */
@@ -83,14 +85,18 @@ export async function keepLastApplied(
   run: ReleaseRun,
   current: CurrentRender,
   jobs: readonly JobRecord[],
-): Promise<Observed & Pick<Applied, 'notRestored'>> {
+): Promise<Observed & Findings<'notRestored' | 'isOfEarlier'>> {
   const { spec, status = {} } = run.release;
   // The rollback does that, by its own rules for adopted objects and Jobs.
   if (judgesStranded(run.release) && isTakenBack(status.stranded)) return {};
   const last = spec.syncPolicy?.mode === 'Manual' ? undefined : await lastApplied(run, current);
   if (last === undefined) return {};
   const before = waveProgress(status.waves === undefined ? {} : { waves: status.waves });
-  const kept = await applyRender(run, last, { before, wasRefused: false, jobs });
+  const { own } = await withoutForeign(run, withoutHandedOver(last, current));
+  const kept = {
+    ...(await applyRender(run, own, { before, wasRefused: false, jobs })),
+    isOfEarlier: true,
+  } as const;
   // These are about the new render.
   for (const field of ['applied', 'waves', 'stoppedAt'] as const) Reflect.deleteProperty(kept, field);
   return kept.stop?.stage === undefined ? { ...kept, stop: undefined } : kept;

@@ -1,0 +1,92 @@
+// An object moves to a Release that its former one has to wait for, as when a database gets a Release of its own.
+import { expect, test } from 'vitest';
+import { ADOPTION_POLICY, RELEASE_LABEL } from '../../../../api/annotations.ts';
+import { sourceOf } from '../../../support/wavedObjects.ts';
+import { useReleases } from '../fixture.ts';
+import { hook } from '../hookObjects.ts';
+
+const releases = useReleases();
+
+const syncPolicy = { prune: { orphaned: true } };
+const map = (name: string, metadata = {}, by = 'app') => ({
+  apiVersion: 'v1',
+  kind: 'ConfigMap',
+  metadata: { name, ...metadata },
+  data: { by },
+});
+
+const WAITS = {
+  'a dependency': { source: { inline: sourceOf(map('web')) }, syncPolicy: { dependsOn: [{ name: 'heir' }] } },
+  'a cluster wave': { source: { inline: sourceOf(map('web')) }, syncPolicy: { waveStrategy: { wave: 1 } } },
+  'an object in exchange': { source: { inline: sourceOf(map('web'), map('other')) } },
+};
+
+async function install(...objects: object[]) {
+  await releases.create({
+    source: { inline: sourceOf(map('web'), ...objects) },
+    syncPolicy,
+    healthAssessment: {},
+  });
+  await releases.create({ source: { inline: sourceOf(map('other')) }, syncPolicy }, { name: 'heir' });
+  await Promise.all(['app', 'heir'].map((name) => releases.ready('Applied', name)));
+}
+
+test.each(
+  (Object.keys(WAITS) as (keyof typeof WAITS)[]).flatMap((wait) =>
+    (['app', 'heir'] as const).map((first) => [wait, first] as const),
+  ),
+)('It is handed over although its Release waits for %s, if %s changes first', async (wait, first) => {
+  await install(map('db'));
+  const { uid } = (await releases.find('configmaps/db'))?.metadata ?? {};
+  await releases.suspend('heir');
+  const heir = { spec: { source: { inline: sourceOf(map('db', {}, 'heir')) }, suspend: null } };
+
+  for (const name of first === 'app' ? ['app', 'heir'] : ['heir', 'app']) {
+    const { metadata } = await releases.patch(name === 'app' ? { spec: WAITS[wait] } : heir, name);
+    await releases.until(({ status }) => status?.observedGeneration === metadata.generation, name);
+  }
+
+  await Promise.all(['app', 'heir'].map((name) => releases.ready('Applied', name)));
+  expect(await releases.find('configmaps/db')).toMatchObject({
+    metadata: { uid, labels: { [RELEASE_LABEL]: 'heir' } },
+    data: { by: 'heir' },
+  });
+});
+
+test('It stays, with its Namespace, if the former Release prunes before the new one has applied it', async () => {
+  const namespace = `${releases.namespace}-data`;
+  await install(
+    { apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace } },
+    map('db', { namespace }),
+  );
+  const lifecycleHooks = { preSync: [hook('slow', { delay: '1h' })] };
+  await releases.patch(
+    { spec: { source: { inline: sourceOf(map('db', { namespace })) }, lifecycleHooks } },
+    'heir',
+  );
+  await releases.patch({ spec: WAITS['a dependency'] });
+  await releases.ready('WaitingForHook', 'heir');
+
+  await releases.patch({ spec: { syncPolicy: { dependsOn: null } } });
+  await releases.ready('Applied');
+
+  expect((await releases.findAt(`/api/v1/namespaces/${namespace}`))?.['status']).toEqual({ phase: 'Active' });
+  expect(await releases.findAt(`/api/v1/namespaces/${namespace}/configmaps/db`)).toBeDefined();
+});
+
+test('A Release that waits does not take back what another one has taken by force', async () => {
+  await install(map('db'));
+  await releases.patch({
+    spec: { ...WAITS['a dependency'], syncPolicy: { dependsOn: [{ name: 'missing' }] } },
+  });
+  await releases.ready('WaitingForDependency');
+
+  await releases.inline(
+    sourceOf(map('db', { annotations: { [ADOPTION_POLICY]: 'Always' } }, 'heir')),
+    'heir',
+  );
+  await releases.ready('Applied', 'heir');
+
+  await releases.until(({ status }) => status?.inventory?.entries === 1);
+  expect(await releases.dataOf('db')).toEqual({ by: 'heir' });
+});
