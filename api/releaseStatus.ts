@@ -187,6 +187,9 @@ const hookSync = object('The sync that the hooks in status.hooks belong to.', {
       at: time('When.'),
     }),
   ),
+  unchecked: optional(
+    digest('The render that ran when this sync began, if its postSync hooks had not passed.'),
+  ),
   ended: optional(
     boolean('If true, the next sync starts as soon as the running hooks of this one are deleted.'),
   ),
@@ -438,6 +441,11 @@ export const releaseStatus = object('Observed state of the Release; written only
       hasDefaultRules: optional(
         boolean('Absent if it was begun by a version that used no rule sets without a selector.'),
       ),
+    }),
+  ),
+  running: optional(
+    object('The render that the condition Healthy is about, while the last attempted one is not applied.', {
+      renderRef: renderRef(),
     }),
   ),
   stranded: optional(

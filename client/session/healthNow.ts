@@ -14,7 +14,7 @@ import type { ApiResource } from '../../kube/resource.ts';
 import { KubeError } from '../../kube/transport/errors.ts';
 import { lastRunText, withHealthNow } from '../state/betweenCommands.ts';
 import { withoutController } from '../state/liveness.ts';
-import { currentRender } from '../state/waveStates.ts';
+import { runningRender } from '../state/waveStates.ts';
 import { readInventory, shownInventories } from './inventory.ts';
 import { ruleSetsFor } from './ruleSets.ts';
 import type { Session } from './session.ts';
@@ -73,7 +73,7 @@ export class HealthNow {
       ? (this.#ruleSets ??= ruleSetsFor(client, []))
       : ruleSetsFor(client, [release]));
     const rules = [...localRules(own), ...selectedSets(sets, globalRuleSetSelector).flatMap(rulesOfSet)];
-    const renderRef = currentRender(release);
+    const renderRef = runningRender(release);
     const applied = inventory.filter(
       (entry) => entry.renderRef === renderRef && entry.uid !== undefined && entry.purged !== true,
     );

@@ -27,7 +27,7 @@ export type WaveStanding =
 
 export type ClosedWave = Exclude<GateDecision, { gate: 'open' }>;
 
-/** A wave of the current render of a Release. */
+/** A wave of the running render of a Release. */
 export interface WaveState {
   number: number;
   objects: number;
@@ -52,7 +52,7 @@ export interface WaveState {
  * @returns an empty list if nothing is known about the render; the Ready condition then says why
  */
 export function waveStates(release: Release, entries: readonly InventoryEntry[], now: Date): WaveState[] {
-  const renderRef = currentRender(release);
+  const renderRef = runningRender(release);
   const current = entries.filter((entry) => entry.renderRef === renderRef);
   const waves = wavesOf(isAllHealthy(release) ? current.map(asHealthy) : current);
   if (waves.length === 0) return withoutObjects(release);
@@ -99,6 +99,11 @@ function withoutObjects(release: Release): WaveState[] {
 export function currentRender(release: Release): string | undefined {
   const { lastHealthy, lastAttempted } = release.status ?? {};
   return (isRolledBack(release) ? lastHealthy : lastAttempted)?.renderRef;
+}
+
+/** The render whose objects are on the cluster: an earlier one while the current one waits or is rejected. */
+export function runningRender(release: Release): string | undefined {
+  return release.status?.running?.renderRef ?? currentRender(release);
 }
 
 function isRolledBack({ status = {} }: Release): boolean {

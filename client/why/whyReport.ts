@@ -12,7 +12,7 @@ import type { InventoryView } from '../session/inventory.ts';
 import { type Readiness, readinessOf } from '../state/readiness.ts';
 import {
   type ClosedWave,
-  currentRender,
+  runningRender,
   observedOf,
   type WaveState,
   waveStates,
@@ -92,13 +92,6 @@ export interface WhyReport {
 /** Reasons that are caused by a gate. */
 const CAUSED_BY_GATE: ReadonlySet<string> = new Set(['WaitingForWaveHealth', 'WaveFailed', 'RolloutFailed']);
 
-/** With these, the health of the version before is still assessed. */
-const KEEPS_RUNNING: ReadonlySet<string> = new Set([
-  'WaitingForSync',
-  'WaitingForDependency',
-  'DependencyFailed',
-]);
-
 /** Finds the gate that blocks a Release and the objects that keep it closed, or else all objects that are not healthy. */
 export function whyReport(release: Release, inventory: InventoryView, now: Date): WhyReport {
   const entries = 'unreadable' in inventory ? [] : inventory;
@@ -139,13 +132,13 @@ function unhealthyOf(
   entries: readonly InventoryEntry[],
   waves: readonly WaveState[],
 ): ObservedObject[] {
-  const current = currentRender(release);
-  const isWaiting =
-    KEEPS_RUNNING.has(readinessOf(release).reason) && !entries.some((entry) => entry.renderRef === current);
-  const renderRef = isWaiting ? release.status?.lastSuccessful?.renderRef : current;
+  const renderRef = runningRender(release);
   const begun = new Set(waves.filter(({ startedAt }) => startedAt !== undefined).map(({ number }) => number));
   return entries
-    .filter((entry) => entry.renderRef === renderRef && (isWaiting || begun.has(entry.wave)))
+    .filter(
+      (entry) =>
+        entry.renderRef === renderRef && (entry.health?.renderRef === renderRef || begun.has(entry.wave)),
+    )
     .map((entry) => observedOf(entry, renderRef))
     .filter(({ health }) => health?.state !== 'Healthy');
 }

@@ -11,6 +11,7 @@ import {
   nextHook,
   pass,
   skipRemoved,
+  uncheckedIn,
   waveFixed,
   withHook,
   type HookRecord,
@@ -133,7 +134,7 @@ export class LifecycleHooks {
     this.#hasBegun = true;
     this.#runner.record = beginSync(
       this.#runner.hooks.filter((hook) => this.#isWanted(hook)),
-      this.#wanted,
+      { ...this.#wanted, unchecked: uncheckedIn(this.record, this.#wanted.lastSuccessful) },
       this.#runner.now,
     );
   }
@@ -178,7 +179,8 @@ export class LifecycleHooks {
    */
   async postSync(objects: { isHealthy: boolean }): Promise<boolean> {
     const isHealthy = this.#mayFollow(objects);
-    this.#runner.record = waveFixed(pass(this.#runner.record, 'apply'));
+    this.#runner.record =
+      this.record.hooks.length === 0 ? { sync: undefined, hooks: [] } : waveFixed(pass(this.record, 'apply'));
     const hasBegun = this.record.hooks.some(
       ({ phase, state, object }) => phase === 'postSync' && object !== undefined && state !== 'Pending',
     );
@@ -187,6 +189,20 @@ export class LifecycleHooks {
     if (!(await runRollbackPhase(this.#runner, 'postRollback', isHealthy))) return false;
     if (!isFailing(this.#runner.record)) this.#runner.skip(['syncFailed'], 'the sync did not fail');
     return true;
+  }
+
+  /**
+   * Why the last sync of the render has not passed its postSync hooks. Starts none.
+   * @returns `pending` if one has yet to start
+   */
+  unfinished(): Halt | 'pending' | undefined {
+    const { record, hooks } = this.#runner;
+    if (uncheckedIn(record, this.#wanted.renderRef) === undefined) return undefined;
+    if (isNewSync(record.sync, this.#wanted) || !hasPassed(record, 'apply')) return 'pending';
+    const due = nextHook(record, hooks, 'postSync');
+    if (due.next === 'failed') return this.#failureOf('postSync', due.status);
+    if (due.next === 'wait') return this.#runner.waitFor(due.status, due.hook);
+    return due.next === 'start' ? 'pending' : undefined;
   }
 
   /** The sync stopped: starts the syncFailed hooks if this is a failure that they are for. */

@@ -29,7 +29,7 @@ import { markEndedJobs, recordJobs } from './applying/renderJobs.ts';
 import { DRIFTED } from './outcome/events.ts';
 import { type Findings, merged, stopped } from './outcome/found.ts';
 import { healthReader, isAssessed } from './health/health.ts';
-import { existingNamespaces, isWhollyApplied, listBeforeApply } from './rendering/listing.ts';
+import { appliedObjects, existingNamespaces, isWhollyApplied, listBeforeApply } from './rendering/listing.ts';
 import { lastApplied } from './rendering/render.ts';
 import { decideAgain, type Decided, type Rolling } from './health/rollout.ts';
 
@@ -47,12 +47,12 @@ type Inspected = Observed & Findings<'drifted' | 'drift' | 'waves' | 'applied'>;
  */
 export async function checkDrift(rolling: Rolling, decided: Decided): Promise<Inspected & Decided> {
   const { run, current, hooks } = rolling;
-  const { plan, rendered, revision, inventory } = current;
+  const { plan, rendered, revision } = current;
   const { renderRef } = rendered;
   await hooks.continueFailed();
   const failure = failureBefore(run.release, renderRef);
   const isApplied = isWhollyApplied(run.release, current);
-  const begun = objectsOfPlan(plan).filter(({ key }) => inventory.get(key)?.health?.renderRef === renderRef);
+  const begun = appliedObjects(run.release, current);
   const refusal = !isApplied && failure?.stage === 'Apply' ? failure : undefined;
   let seen: Inspected = {};
   try {
@@ -71,7 +71,8 @@ export async function checkDrift(rolling: Rolling, decided: Decided): Promise<In
     const judged = await decideAgain(rolling, decided, { ...seen, isAuthorised: false, stop: refusal });
     const found = merged(merged(decided, seen), judged);
     if (isApplied ? judged.apply !== 'nothing' : judged.apply === 'lastHealthy') return found;
-    return { ...found, stop: failure ?? (isApplied ? undefined : waitsForSync(run.release, renderRef)) };
+    const stop = failure ?? (isApplied ? hooks.unfinished() : 'pending');
+    return { ...found, stop: stop === 'pending' ? waitsForSync(run.release, renderRef, seen.drift) : stop };
   } catch (error) {
     return { ...decided, ...seen, ...stopped(error, run.signal) };
   }

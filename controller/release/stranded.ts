@@ -2,7 +2,6 @@ import type { Stranded } from '../../api/release.ts';
 import { RenderUnreadable } from '../../api/storedRender.ts';
 import { hooksOf, isRollbackPhase } from '../../engine/hooks/hook.ts';
 import type { HookRecord } from '../../engine/hooks/sync.ts';
-import { objectsOfPlan } from '../../engine/plan/plan.ts';
 import { isDiscredited } from '../../engine/rollout/probation.ts';
 import { rendersToKeep } from '../../engine/rollout/renders.ts';
 import { deadlineMsOf, type PostSyncVerdict, type Rollout } from '../../engine/rollout/rollout.ts';
@@ -21,7 +20,7 @@ import { healthReader, rolloutHealth } from './health/health.ts';
 import { judgePods, workloadsOf } from './health/probation.ts';
 import { decide } from './health/rollout.ts';
 import { earliest, type Found, merged } from './outcome/found.ts';
-import { isWhollyApplied } from './rendering/listing.ts';
+import { appliedObjects, isWhollyApplied } from './rendering/listing.ts';
 import { loadEarlier, type Records, recordsOf } from './rendering/render.ts';
 import { applyEarlier, asHalt } from './rollBack.ts';
 
@@ -167,12 +166,7 @@ async function observe(
   rollout: Rollout,
 ): Promise<{ run: ReleaseRun; current: CurrentRender }> {
   const { release } = given.stored;
-  const { plan, inventory } = current;
-  const isWhole = isWhollyApplied(release, current);
-  const applied = objectsOfPlan(plan).filter(
-    ({ key }) => isWhole || inventory.get(key)?.health?.renderRef === rollout.renderRef,
-  );
-  await compareRender(given, current, applied, release.status?.jobs ?? []);
+  await compareRender(given, current, appliedObjects(release, current), release.status?.jobs ?? []);
   const status = { ...release.status, rollout: writtenRollout(rollout) };
   const judged = await judgePods({ ...given, release: { ...release, status } }, current);
   return { run: { ...given, release: given.stored.release }, current: judged.current };

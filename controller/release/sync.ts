@@ -1,5 +1,4 @@
 import { isDeepStrictEqual } from 'node:util';
-import { storeKey } from '../../api/object.ts';
 import type { Release, Attempt } from '../../api/release.ts';
 import { count, firstLines } from '../../api/text.ts';
 import { objectsOfPlan } from '../../engine/plan/plan.ts';
@@ -14,12 +13,12 @@ import { Halt } from '../base/halt.ts';
 import { haltOf, stopOf } from '../base/haltOf.ts';
 import type { LifecycleHooks } from '../hooks/lifecycleHooks.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
-import { followingOf } from '../run/following.ts';
+import { compareRender } from './drift.ts';
 import { applyRender, assess, writeInventory, type Applied, type Observed } from './applying/apply.ts';
 import { testBeforeHooks, testRender } from './applying/dryRun.ts';
 import { type Ending, type Findings, merged, stopped } from './outcome/found.ts';
 import { healthReader, isAssessed } from './health/health.ts';
-import { isWhollyApplied } from './rendering/listing.ts';
+import { appliedObjects, isWhollyApplied } from './rendering/listing.ts';
 import { testRollback } from './applying/rollbackReady.ts';
 import {
   asRolloutFailure,
@@ -123,7 +122,7 @@ async function waitForOthers(
   const unmet = await unmetDependencies(run, render);
   if (unmet !== undefined) return merged({ stop: unmet }, await keepLastApplied(run, current, jobs));
   const closed = closedClusterWave(run, render);
-  return closed && { ...(await assessApplied(run, current)), stop: closed };
+  return closed && { ...(await assessApplied(run, current, jobs)), stop: closed };
 }
 
 /** Applies the waves, and decides the rollout again by what has come of it. */
@@ -205,11 +204,14 @@ function closedClusterWave(
 }
 
 /** Health of the objects that are already applied, which is reported while the Release waits. */
-async function assessApplied(run: ReleaseRun, current: CurrentRender): Promise<Observed> {
-  const { services, release, signal } = run;
-  const { rendered, inventory } = current;
-  if (!isAssessed(release) || !inventory.isListedFor(rendered.renderRef)) return {};
-  await services.observer.follow(storeKey(release), followingOf(run, current, true), signal);
+async function assessApplied(
+  run: ReleaseRun,
+  current: CurrentRender,
+  jobs: Rolling['jobs'],
+): Promise<Observed> {
+  const applied = isAssessed(run.release) ? appliedObjects(run.release, current) : [];
+  if (applied.length === 0) return {};
+  await compareRender(run, current, applied, jobs);
   const { healthy, ...health } = assess(current, healthReader(run, current), false);
   const isProven = healthy !== undefined && current.postSync?.() === undefined;
   return { ...health, ...(isProven && { healthy }), ...(await writeInventory(run, current)) };

@@ -1,10 +1,12 @@
 import { storeKey } from '../../api/object.ts';
+import { RenderUnreadable } from '../../api/storedRender.ts';
 import { OwnershipConflict } from '../../apply/errors.ts';
 import { refuseOwned } from '../../apply/ownership.ts';
 import { mayHoldData } from '../../engine/plan/deletion.ts';
 import { objectsOfPlan } from '../../engine/plan/plan.ts';
+import { rendersToKeep } from '../../engine/rollout/renders.ts';
 import { HAS_CRASHED, inDoubt } from '../../engine/status/renderHealth.ts';
-import { KubeError } from '../../kube/transport/errors.ts';
+import { KubeError, unless } from '../../kube/transport/errors.ts';
 import { haltOf } from '../base/haltOf.ts';
 import { WAITS_FOR_OTHERS } from '../observer/heirs.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
@@ -13,14 +15,15 @@ import { handOver } from './applying/handOver.ts';
 import { compareRender } from './drift.ts';
 import { healthReader, isAssessed } from './health/health.ts';
 import type { Findings, Found } from './outcome/found.ts';
-import { lastApplied, recordsOf } from './rendering/render.ts';
+import { appliedObjects } from './rendering/listing.ts';
+import { lastApplied, loadEarlier, type Records, recordsOf } from './rendering/render.ts';
 import { settleStranded } from './stranded.ts';
 
 type Unapplied = Findings<'awaited' | 'health' | 'isOfEarlier' | 'inventory' | 'writeAt'>;
 
 /**
- * What other Releases have to know about one whose new version waits or is rejected: which of their objects it wants, and how healthy
- * the version is that still runs. The status keeps the reason of the stop, so a failure here only leaves these as they were.
+ * What other Releases have to know about one whose new version waits or is rejected: which objects it wants or gives up, and how healthy
+ * the version is that still runs. The status keeps the reason of the stop, so a failed read only leaves these as they were.
  * @param current undefined if there is no render
  */
 export async function whileUnapplied(
@@ -38,8 +41,7 @@ export async function whileUnapplied(
   };
   const { awaited: before = [] } = run.release.status ?? {};
   const isChecked = current === undefined || stop.awaited !== undefined;
-  // Hooks may be changing the objects.
-  const isKnown = health !== undefined || !isAssessed(run.release) || stop.reason === 'WaitingForHook';
+  const isKnown = health !== undefined || !isAssessed(run.release);
   return {
     ...(!isChecked &&
       (await wanted(run, current, stop.reason === 'OwnershipConflict').catch((error: unknown) => ({
@@ -74,19 +76,29 @@ async function wanted(
 
 async function runningHealth(run: ReleaseRun, current: CurrentRender | undefined): Promise<Unapplied> {
   const { release } = run;
-  if (release.status?.lastSuccessful === undefined) return {};
-  const { probation, lastSuccessful } = release.status;
-  if (probation?.hasFailed === true && probation.renderRef === lastSuccessful.renderRef)
-    return inDoubt(release.status, HAS_CRASHED);
+  const { status = {} } = release;
+  const { probation, lastSuccessful, inventory, jobs = [] } = status;
+  if ((lastSuccessful ?? inventory) === undefined) return {};
+  if (probation?.hasFailed === true && probation.renderRef === lastSuccessful?.renderRef)
+    return inDoubt(status, HAS_CRASHED);
   const records = await recordsOf(run, current);
-  const last = await lastApplied(run, records);
-  if (last === undefined) {
-    const isMixed = records.inventory
-      .entries()
-      .some(({ renderRef }) => renderRef !== lastSuccessful.renderRef);
-    return isMixed ? inDoubt(release.status, 'the apply of a version was interrupted') : {};
+  const running = (await lastApplied(run, records)) ?? (await partlyApplied(run, records));
+  if (running === undefined)
+    return inDoubt(status, 'the running version is not stored, or its apply was interrupted');
+  await compareRender(run, running, appliedObjects(release, running), jobs);
+  const { health } = assess(running, healthReader(run, running), true);
+  return { ...(health && { health }), isOfEarlier: true, ...(await writeInventory(run, running)) };
+}
+
+/** The render that has stopped half-way, as at a gate. */
+async function partlyApplied(run: ReleaseRun, records: Records): Promise<CurrentRender | undefined> {
+  const { release } = run;
+  for (const renderRef of rendersToKeep(release, release.status ?? {})) {
+    if (!records.inventory.isListedFor(renderRef)) continue;
+    const version = await loadEarlier(run, records, { renderRef, revision: '' }).catch(
+      unless((error) => error instanceof RenderUnreadable),
+    );
+    if (version !== undefined && appliedObjects(release, version).length > 0) return version;
   }
-  await compareRender(run, last, objectsOfPlan(last.plan), release.status.jobs ?? []);
-  const { health } = assess(last, healthReader(run, last), true);
-  return { ...(health && { health }), isOfEarlier: true, ...(await writeInventory(run, last)) };
+  return undefined;
 }

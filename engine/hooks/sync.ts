@@ -40,11 +40,23 @@ export function isNewSync(recorded: HookSync | undefined, wanted: WantedSync): b
 /** Returns the initial record of a new sync. Later changes to the hooks of the Release do not affect this sync. */
 export function beginSync(
   hooks: readonly Hook[],
-  { renderRef, request }: Pick<WantedSync, 'renderRef' | 'request'>,
+  {
+    renderRef,
+    request,
+    unchecked,
+  }: Pick<WantedSync, 'renderRef' | 'request'> & { unchecked?: string | undefined },
   now: string,
 ): HookRecord {
-  if (hooks.length === 0) return { sync: undefined, hooks: [] };
-  return { sync: defined({ renderRef, request, startedAt: now }), hooks: hooks.map(pending) };
+  if (hooks.length === 0 && unchecked === undefined) return { sync: undefined, hooks: [] };
+  return { sync: defined({ renderRef, request, unchecked, startedAt: now }), hooks: hooks.map(pending) };
+}
+
+/** The applied render, if its postSync hooks have not passed. A sync that applies nothing must not make a return to it look complete. */
+export function uncheckedIn(record: HookRecord, lastSuccessful: string | undefined): string | undefined {
+  const { sync, hooks } = record;
+  const isOpen = hooks.some(({ phase }) => phase === 'postSync') && !hasPassed(record, 'postSync');
+  const renderRef = hasPassed(record, 'apply') ? (isOpen ? sync?.renderRef : undefined) : sync?.unchecked;
+  return renderRef === lastSuccessful ? renderRef : undefined;
 }
 
 export function pending({ phase, name, namespace, chart }: Hook): HookStatus {

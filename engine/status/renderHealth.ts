@@ -10,6 +10,8 @@ export type HealthOf = (key: ObjectKey) => ObjectHealth | undefined;
 
 /** How healthy the objects of a render are. */
 export interface RenderHealth extends HealthSummary {
+  /** Absent if the health of its objects is not recorded. */
+  renderRef?: string;
   /** Objects without a state, since they are not applied for this render. */
   missing: number;
   /** Names the objects that are not Healthy; empty if all are. */

@@ -19,7 +19,7 @@ import { cut, timestamp } from './conditions.ts';
 import type { Progress, RenderId } from './progress.ts';
 import { appliedObservation, conditionsOf } from './releaseConditions.ts';
 import { writtenRollout } from './rolloutRecord.ts';
-import { strandedOf } from './stranded.ts';
+import { isApplying, strandedOf } from './stranded.ts';
 import { finishRequests, type Requests, requestsAfterStop, withoutRequest } from './syncRequests.ts';
 import { unfinishedOf } from './unfinished.ts';
 
@@ -67,6 +67,7 @@ export function statusOf(release: Release, progress: Progress, at: Date): Releas
   const status = defined({
     ...records,
     probation,
+    running: runningOf(release, after, progress),
     stranded: strandedOf(release, defined({ ...records, probation }), progress, at),
     unfinished: unfinishedOf(before, after, progress, now),
   });
@@ -86,6 +87,18 @@ function provenOf(before: ReleaseStatus, { healthy, render }: Progress): RenderI
   // An emergency edit may be all that keeps the render healthy.
   if (healthy === undefined || before.allowedDrift !== undefined) return undefined;
   return isDiscredited(before, healthy.renderRef, render?.renderRef) ? undefined : healthy;
+}
+
+function runningOf(
+  { spec }: Release,
+  { running, lastAttempted }: ReleaseStatus,
+  progress: Progress,
+): ReleaseStatus['running'] {
+  const { health, applied, isOfEarlier = false } = progress;
+  if (spec.healthAssessment === undefined || (applied !== undefined && !isOfEarlier)) return undefined;
+  const assessed = health === 'NotAssessed' ? undefined : health?.renderRef;
+  const renderRef = assessed ?? (isApplying(progress) ? undefined : running?.renderRef);
+  return renderRef === undefined || renderRef === lastAttempted?.renderRef ? undefined : { renderRef };
 }
 
 function someOf(items: readonly string[] = [], most: number): string[] | undefined {

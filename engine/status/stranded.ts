@@ -32,7 +32,7 @@ export function strandedOf(
     : { ...stranded, state: 'Succeeded' };
 }
 
-function isApplying({ applied, attempt }: Progress): boolean {
+export function isApplying({ applied, attempt }: Progress): boolean {
   return applied !== undefined || attempt?.kind === 'Rollback' || attempt?.waves !== undefined;
 }
 

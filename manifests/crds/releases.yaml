@@ -2797,6 +2797,17 @@ spec:
                       type: boolean
                       description: Absent if it was begun by a version that used no rule sets without a selector.
                   description: The rollout of the current render; only with spec.failurePolicy.
+                running:
+                  type: object
+                  required:
+                    - renderRef
+                  properties:
+                    renderRef:
+                      type: string
+                      description: Digest of the render.
+                      pattern: ^sha256:[0-9a-f]{64}$
+                      maxLength: 71
+                  description: The render that the condition Healthy is about, while the last attempted one is not applied.
                 stranded:
                   type: object
                   required:
@@ -3114,6 +3125,11 @@ spec:
                           format: date-time
                           maxLength: 64
                       description: The last failure that started syncFailed hooks.
+                    unchecked:
+                      type: string
+                      description: The render that ran when this sync began, if its postSync hooks had not passed.
+                      pattern: ^sha256:[0-9a-f]{64}$
+                      maxLength: 71
                     ended:
                       type: boolean
                       description: If true, the next sync starts as soon as the running hooks of this one are deleted.

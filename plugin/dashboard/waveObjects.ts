@@ -10,7 +10,7 @@ import { hasPods, labelSelectorText, workloadOf } from '../../kube/find.ts';
 import { ApiError, isForbidden, unless } from '../../kube/transport/errors.ts';
 import pMap from 'p-map';
 import type { Session } from '../../client/session/session.ts';
-import { currentRender, observedOf, type WaveState } from '../../client/state/waveStates.ts';
+import { runningRender, observedOf, type WaveState } from '../../client/state/waveStates.ts';
 import { printable } from '../../client/text/text.ts';
 import type { Pods, WaveObject } from './protocol.ts';
 import { type Hide, hidingFor } from '../../client/pods/hiding.ts';
@@ -29,7 +29,7 @@ export async function readWaveObjects(
   entries: readonly InventoryEntry[],
   hide: Hide,
 ): Promise<(wave: WaveState) => WaveObject[]> {
-  const renderRef = currentRender(release);
+  const renderRef = runningRender(release);
   const current = entries.filter((entry) => entry.renderRef === renderRef);
   const isLocal = release.spec.clusterRef === undefined;
   const images = isLocal ? await readImages(session, release, current) : new Map<string, string[]>();

@@ -5,7 +5,7 @@ import { closest } from '../../api/text.ts';
 import { CliProblem, usageProblem } from '../../client/base/problem.ts';
 import { objectsOf, StoredRenders } from '../../client/history/stored.ts';
 import type { Session } from '../../client/session/session.ts';
-import { currentRender } from '../../client/state/waveStates.ts';
+import { runningRender } from '../../client/state/waveStates.ts';
 import type { StoredRender } from '../../api/storedRender.ts';
 import { keysOf, escapedKey } from '../../engine/objects/pointer.ts';
 
@@ -38,7 +38,7 @@ export async function checkPaths(
   let stored: StoredRender;
   try {
     const store = await StoredRenders.of(session, release);
-    stored = await store.read({ renderRef: currentRender(release) ?? '', number: undefined });
+    stored = await store.read({ renderRef: runningRender(release) ?? '', number: undefined });
   } catch (error) {
     if (error instanceof CliProblem) return error.message;
     throw error;

@@ -10,7 +10,7 @@ import { statusLine, READY_WORDS } from '../page/readiness.ts';
 import { type Column, table } from '../page/table.ts';
 import type { InventoryView } from '../../client/session/inventory.ts';
 import { conditionOf, readinessOf, reasonOf, toneOf } from '../../client/state/readiness.ts';
-import { currentRender, waveStates } from '../../client/state/waveStates.ts';
+import { runningRender, waveStates } from '../../client/state/waveStates.ts';
 import { ageOf, ago, shortDigest, type Tone } from '../../client/text/text.ts';
 import { waveTable } from '../waves/page.ts';
 import { hookTable } from './hookTable.ts';
@@ -20,7 +20,7 @@ import { sourceText } from '../../source/read/kinds.ts';
 export interface InventorySectionOptions extends Page {
   /** Show every object, not only those that are not healthy or not applied. */
   wide: boolean;
-  /** The current render of the Release: health that was assessed for another render is ignored. */
+  /** The running render of the Release: health that was assessed for another render is ignored. */
   renderRef: string | undefined;
   /** `status.health`, shown if the user may not read the inventory. */
   counts?: HealthCounts | undefined;
@@ -62,7 +62,7 @@ export function inventorySection(inventory: InventoryView, page: InventorySectio
 /** An inventory entry as the page shows it. */
 interface ObjectView {
   entry: InventoryEntry;
-  /** Health for the current render; undefined if it was not assessed yet. */
+  /** Health for the running render; undefined if it was not assessed yet. */
   health: InventoryEntry['health'];
   isApplied: boolean;
   needsAttention: boolean;
@@ -163,7 +163,7 @@ export function releasePage(release: Release, options: ReleasePageOptions): stri
     hookTable(release.status?.hooks ?? [], options),
     inventorySection(options.inventory, {
       ...options,
-      renderRef: currentRender(release),
+      renderRef: runningRender(release),
       counts: release.status?.health,
     }),
     history(release, options),

@@ -77,9 +77,9 @@ export function waitsFor(release: Release): string {
   return reason === '-' ? message : `${reason}: ${message}`;
 }
 
-/** Until the controller takes a request up, the waves are those of the version before. */
+/** Until the new version is being applied, the waves are those of the version before. */
 function wavesOf(release: Release, inventory: InventoryView, now: Date): WaveState[] {
-  if (readinessOf(release).reason === 'WaitingForSync') return [];
+  if (readinessOf(release).reason === 'WaitingForSync' || release.status?.running !== undefined) return [];
   return waveStates(release, 'unreadable' in inventory ? [] : inventory, now);
 }
 

@@ -67,7 +67,7 @@ export function recordHealth(
     const health = healthOf(key);
     if (health !== undefined) inventory.assessed(key, toRecord(health, renderRef));
   }
-  return healthOfRender(plan, healthOf);
+  return { ...healthOfRender(plan, healthOf), renderRef };
 }
 
 /** The health that decides the rollout. Without spec.healthAssessment, every render is healthy. */

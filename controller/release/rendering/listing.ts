@@ -9,7 +9,7 @@ import { CONCURRENCY } from '../../../apply/cluster.ts';
 import type { Inventory } from '../../../apply/inventory.ts';
 import { readLive } from '../../../apply/ownership.ts';
 import { mayHoldData } from '../../../engine/plan/deletion.ts';
-import { objectsOfPlan, type Plan } from '../../../engine/plan/plan.ts';
+import { objectsOfPlan, type Plan, type PlannedObject } from '../../../engine/plan/plan.ts';
 import { isFromBefore } from '../../../engine/status/attempt.ts';
 import { NAMESPACES } from '../../../kube/resource.ts';
 import { isForbidden, isNotFound, KubeError } from '../../../kube/transport/errors.ts';
@@ -128,8 +128,20 @@ export function redundantEntries(inventory: Inventory, plan: Plan): InventoryEnt
 }
 
 /** Whether all objects of the render were applied, and nothing else since. */
-export function isWhollyApplied({ status }: Release, { plan, rendered, inventory }: CurrentRender): boolean {
-  const { renderRef } = rendered;
-  if (status?.lastSuccessful?.renderRef !== renderRef) return false;
-  return objectsOfPlan(plan).every(({ key }) => (inventory.get(key)?.renderRef ?? renderRef) === renderRef);
+export function isWhollyApplied({ status }: Release, current: CurrentRender): boolean {
+  return status?.lastSuccessful?.renderRef === current.rendered.renderRef && !isReplaced(current);
+}
+
+/** The objects that the render has applied. None if another render has followed it, although some may not be pruned. */
+export function appliedObjects(release: Release, current: CurrentRender): readonly PlannedObject[] {
+  const { plan, rendered, inventory } = current;
+  if (isWhollyApplied(release, current)) return objectsOfPlan(plan);
+  if (isReplaced(current)) return [];
+  return objectsOfPlan(plan).filter(
+    ({ key }) => inventory.get(key)?.health?.renderRef === rendered.renderRef,
+  );
+}
+
+function isReplaced({ plan, rendered: { renderRef }, inventory }: CurrentRender): boolean {
+  return objectsOfPlan(plan).some(({ key }) => (inventory.get(key)?.renderRef ?? renderRef) !== renderRef);
 }

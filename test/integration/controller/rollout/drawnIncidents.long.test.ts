@@ -2,78 +2,13 @@
 import fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { repeats, SEED } from '../../../support/size.ts';
-import { configMapIn, deploymentIn, sourceOf } from '../../../support/wavedObjects.ts';
 import { reconciles } from '../drift/reconcileRequests.ts';
-import { condition, documents, useReleases } from '../fixture.ts';
-import { hookYaml } from '../hookObjects.ts';
+import { condition, useReleases } from '../fixture.ts';
+import { Incident, STEPS, whole } from './incident.ts';
 
 const releases = useReleases();
 
-class Incident {
-  readonly sources: string[] = [];
-  readonly bad = new Set<number>();
-  isManual = false;
-  requests = 0;
-
-  version({ isBad = false, isGated = false, more = [] as string[] } = {}) {
-    const number = this.sources.length + 1;
-    if (isBad) this.bad.add(number);
-    const objects = sourceOf(
-      deploymentIn({ wave: 0 }, 'web', { delay: `${number}ms`, ...(isBad && { fail: 'unready' }) }),
-      configMapIn({ wave: 0 }, `only-${number}`),
-      {
-        ...configMapIn(isGated ? { wave: 1, strategy: 'waitForHealthy' } : { wave: 0 }, 'front'),
-        data: { version: String(number) },
-      },
-    );
-    const text = documents(objects, ...more);
-    this.sources.push(text);
-    return text;
-  }
-}
-
-const observed = () =>
-  releases.until(({ metadata, status }) => status?.observedGeneration === metadata.generation);
-const deadline = (time: string) => releases.patch({ spec: { healthAssessment: { deadline: time } } });
-const TYPO = sourceOf({ ...configMapIn({ wave: 0 }, 'typo'), typo: true });
-
-const STEPS = {
-  good: (one) => releases.inline(one.version()),
-  goodGated: (one) => releases.inline(one.version({ isGated: true })),
-  bad: (one) => releases.inline(one.version({ isBad: true })),
-  badGated: (one) => releases.inline(one.version({ isBad: true, isGated: true })),
-  rejected: (one) => releases.inline(one.version({ more: [TYPO] })),
-  failingHook: (one) =>
-    releases.inline(one.version({ more: [hookYaml('migrate', 'preSync', { fail: 'exit' })] })),
-  noRender: () => releases.inline('kind: ['),
-  latest: (one) => releases.inline(one.sources.at(-1) ?? ''),
-  revert: (one) => releases.inline(one.sources.at(-2) ?? ''),
-  mode: (one) => {
-    one.isManual = !one.isManual;
-    return releases.patch({ spec: { syncPolicy: { mode: one.isManual ? 'Manual' : 'Automatic' } } });
-  },
-  dependency: () => releases.patch({ spec: { syncPolicy: { dependsOn: [{ name: 'missing' }] } } }),
-  sync: (one) => releases.requestSync(`request-${++one.requests}`),
-  kill: () => releases.restartController(),
-  deadline: async () => {
-    await deadline('1ms');
-    await observed();
-    await deadline('10m');
-  },
-} satisfies Record<string, (one: Incident) => Promise<unknown>>;
 type Step = keyof typeof STEPS;
-
-async function onCluster() {
-  const live = await releases.find('deployments/web', '/apis/apps/v1');
-  const maps = JSON.stringify(await releases.find('configmaps'));
-  return {
-    web: Number(/test-delay":"(\d+)ms/.exec(JSON.stringify(live?.['spec']))?.[1]),
-    front: Number(/"version":"(\d+)"/.exec(maps)?.[1]),
-    only: [...maps.matchAll(/"name":"only-(\d+)"/g)].map(([, number]) => Number(number)),
-  };
-}
-
-const whole = (number: number) => ({ web: number, front: number, only: [number] });
 
 const INCIDENTS = fc.sample(
   fc.tuple(
@@ -84,7 +19,7 @@ const INCIDENTS = fc.sample(
 );
 
 test.each(INCIDENTS)('After %s and %j, a good version runs at the deadline', async (first, steps) => {
-  const incident = new Incident();
+  const incident = new Incident(releases);
   await releases.create({
     source: { inline: incident.version() },
     healthAssessment: { deadline: '10m' },
@@ -94,15 +29,15 @@ test.each(INCIDENTS)('After %s and %j, a good version runs at the deadline', asy
   await releases.ready('Applied');
   for (const step of [first, ...steps]) {
     await STEPS[step](incident);
-    await observed();
+    await incident.observed();
   }
 
-  await deadline('1ms');
+  await incident.deadline('1ms');
 
   let count = 0;
   await vi.waitFor(
     async () => {
-      const [before, state, release] = [count, await onCluster(), await releases.get()];
+      const [before, state, release] = [count, await incident.onCluster(), await releases.get()];
       count = await reconciles(releases);
       const facts = JSON.stringify({ state, status: release.status });
       // A switch to manual mode can stop the apply of a fix, which then needs a request.
@@ -122,13 +57,5 @@ test.each(INCIDENTS)('After %s and %j, a good version runs at the deadline', asy
     },
     { interval: 500, timeout: 60_000 },
   );
-  await releases.patch({
-    spec: {
-      source: { inline: incident.version() },
-      healthAssessment: { deadline: '10m' },
-      syncPolicy: { mode: null, dependsOn: null },
-    },
-  });
-  await releases.ready('Applied');
-  await expect.poll(onCluster).toEqual(whole(incident.sources.length));
+  await incident.end();
 });
