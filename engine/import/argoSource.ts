@@ -110,6 +110,9 @@ function typeOf(source: Fields, { object }: Foreign, found: ContentType | undefi
   return known ?? 'kustomize';
 }
 
+export const RANGE = /[*<>=~^|]|^v?[0-9]+([.][0-9]+)?[.]x/;
+export const COMMIT = /^[0-9a-f]{40}$/;
+
 export function sourceOf(source: Fields): Source {
   const [url = '', chart, revision = 'HEAD'] = [
     source.text('repoURL'),
@@ -118,7 +121,7 @@ export function sourceOf(source: Fields): Source {
   ];
   source.note('edit', 'tagPrefix', 'a range of versions has no prefix: name one tag');
   if (chart !== undefined) return chartSource(url, chart, revision === 'HEAD' ? '*' : revision);
-  const isRange = /[*<>=~^|]|^v?\d+(?:\.\d+)?\.x/.test(revision);
+  const isRange = RANGE.test(revision);
   if (url.startsWith('oci://'))
     return {
       oci: {
@@ -130,7 +133,7 @@ export function sourceOf(source: Fields): Source {
             : { tag: revision }),
       },
     };
-  if (/^[\da-f]{40}$/.test(revision)) return { git: { url, commit: revision } };
+  if (COMMIT.test(revision)) return { git: { url, commit: revision } };
   if (/^[\da-f]{7,39}$/.test(revision))
     source.report(
       'edit',

@@ -10,6 +10,7 @@ import { deleteStep, type Foreign, type Imported, type Surroundings } from '../i
 import { withoutSecrets } from '../secrets.ts';
 import { type Dialect, NO_GENERATORS, SERVER_ANNOTATION, type Translated, translated } from './generators.ts';
 import { Placeholders, TOKEN } from './placeholders.ts';
+import { withAnyRevision } from './revision.ts';
 
 /** Each one becomes a set with the whole template. */
 const MAX_GENERATORS = 20;
@@ -195,6 +196,10 @@ function templateOf({ metadata, spec }: Release, { object }: Foreign, { placehol
     spec.content?.type === 'kustomize' && !hasTool
       ? { ...spec.content, type: 'auto', exclude: ['*/*'] }
       : withWholeImages(spec.content, placeholders);
+  const { helm } = spec.content ?? {};
+  const ofValues = helm?.valuesSource && {
+    helm: { ...helm, valuesSource: withAnyRevision(helm.valuesSource, placeholders) },
+  };
   const { chart } = spec.source;
   const url =
     chart?.url.startsWith('oci://zq') === true
@@ -202,7 +207,7 @@ function templateOf({ metadata, spec }: Release, { object }: Foreign, { placehol
       : undefined;
   const source =
     url === undefined
-      ? spec.source
+      ? withAnyRevision(spec.source, placeholders)
       : {
           chart: { ...chart, url: placeholders.word(`${url}.contains('://') ? ${url} : 'oci://' + ${url}`) },
         };
@@ -211,7 +216,7 @@ function templateOf({ metadata, spec }: Release, { object }: Foreign, { placehol
   const { labels } = object.metadata;
   return {
     metadata: { name, ...(labels && { labels }), ...(annotations && { annotations }) },
-    spec: { targetNamespace: namespace, ...others, source, content },
+    spec: { targetNamespace: namespace, ...others, source, content: { ...content, ...ofValues } },
   };
 }
 
@@ -265,8 +270,8 @@ function stepsOf({ object: { metadata } }: Foreign): Imported['steps'] {
 
 /** A Cluster for a cluster Secret of Argo CD, without its credentials; none for any other Secret. */
 export function importClusterSecret(from: Foreign): Imported[] {
-  const { labels = {}, annotations = {}, namespace = '' } = from.object.metadata;
-  if (labels['argocd.argoproj.io/secret-type'] !== 'cluster') return [];
+  const { labels, annotations = {}, namespace = '' } = from.object.metadata;
+  if (labels?.['argocd.argoproj.io/secret-type'] !== 'cluster') return [];
   const fields = Fields.of(from.object, '', []);
   const read = (key: string): string =>
     fields.at('stringData').text(key) ?? Buffer.from(fields.at('data').text(key) ?? '', 'base64').toString();

@@ -4,6 +4,7 @@ import { sourceOf } from '../argoSource.ts';
 import { Fields } from '../fields.ts';
 import { celOf, type Parameters, quoted, type Text } from './goTemplate.ts';
 import type { Placeholders } from './placeholders.ts';
+import { withAnyRevision } from './revision.ts';
 import { conditionOf } from './selector.ts';
 
 export const SERVER_ANNOTATION = 'argocd.argoproj.io/server';
@@ -13,6 +14,8 @@ export interface Translated {
   generators: SetGenerator[];
   where: string[];
   values: Record<string, string>;
+  /** The key in `values` of each parameter that is overridden. */
+  names: ReadonlyMap<string, string>;
   overrides: { when: string; values: Record<string, string> }[];
   parameters: Parameters;
 }
@@ -27,6 +30,7 @@ export const NO_GENERATORS: Translated = {
   generators: [],
   where: [],
   values: {},
+  names: new Map(),
   overrides: [],
   parameters: () => undefined,
 };
@@ -89,7 +93,7 @@ const KINDS: Readonly<Record<string, Translate>> = {
         .filter((one) => (one.flag('exclude') === true) === isExcluded)
         .flatMap((one) => patternsOf(mark(one.text('path')), isFiles));
     const paths = {
-      source,
+      source: withAnyRevision(source, dialect.placeholders),
       include: patterns(false),
       ...(patterns(true).length > 0 && { exclude: patterns(true) }),
     };
@@ -133,7 +137,22 @@ export function translated(generator: Fields, before: Translated, dialect: Diale
   }
   const next = translate(generator.at(kind), before, dialect);
   const where = conditionOf(generator.take('selector'), (key) => next.parameters(key.split('.'), true));
-  return where === 'true' ? next : { ...next, where: [...next.where, where] };
+  return where === 'true' ? next : { ...next, where: [...next.where, inlined(where, next, dialect)] };
+}
+
+/** A use of `values`, or a quoted text that may look like one. */
+const VALUE_OR_TEXT = /(?<![\w.])values(?:\.(\w+)|\['([^']*)'\])|'(?:\\.|[^'\\])*'/g;
+
+/** `where` is evaluated before the values of a set, so it gets their overrides as conditions. */
+function inlined(where: string, { values, overrides }: Translated, { placeholders }: Dialect): string {
+  return where.replaceAll(VALUE_OR_TEXT, (found, plain?: string, inQuotes?: string) => {
+    const key = plain ?? inQuotes;
+    if (key === undefined) return found;
+    const choices = overrides
+      .filter((one) => Object.hasOwn(one.values, key))
+      .map((one) => `${one.when} ? ${placeholders.celOf(one.values[key] ?? '')} : `);
+    return `(${choices.toReversed().join('')}${placeholders.celOf(values[key] ?? '')})`;
+  });
 }
 
 function added(
@@ -276,11 +295,18 @@ function overridden(
       'only a list, or clusters by their name or server, can override values: write spec.overrides',
     );
 
-  const nameOf = (key: string): string => key.replace(/^values\./, '');
   const textOf = (text: Text | undefined): string =>
     text === undefined ? '' : 'constant' in text ? text.constant : dialect.placeholders.word(text.cel);
   const isChange = ([key, text]: [string, string]): boolean => textOf(parameter(key)) !== text;
   const changed = new Set(changes.flatMap(({ values }) => values.filter(isChange).map(([key]) => key)));
+  // `size` and `values.size` are two parameters, of which the first gets the short name.
+  const names = new Map(before.names);
+  for (const key of changed.difference(before.names)) {
+    const short = key.replace(/^values\./, '');
+    const other = short === key ? `values.${key}` : short;
+    names.set(key, names.has(other) ? `values.${short}` : short);
+  }
+  const nameOf = (key: string): string => names.get(key) ?? key;
   const overrides = changes
     .map(({ when, values }) => ({
       when,
@@ -295,6 +321,7 @@ function overridden(
       ...Object.fromEntries([...changed].map((key) => [nameOf(key), textOf(parameter(key))])),
       ...before.values,
     },
+    names,
     overrides: [...before.overrides, ...overrides],
     parameters: (path, isOptional) => {
       const text = before.parameters(path, isOptional);

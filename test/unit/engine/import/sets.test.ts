@@ -214,3 +214,42 @@ ${template('shop-{{name}}', 'path: a').replace('"}', '", labels: null, annotatio
   const set = all.find(({ made }) => made?.kind === 'ReleaseSet')?.made as ReleaseSet;
   expect(Object.values(set.spec.template.metadata)).not.toContain(null);
 });
+
+test.for([
+  ['https', 'main', { branch: 'main' }],
+  ['https', 'a1'.repeat(20), { commit: 'a1'.repeat(20) }],
+  ['https', '1.2.x', { semver: '1.2.x' }],
+  ['https', '>=1.2', { semver: '>=1.2' }],
+  ['oci', '1.2.0', { tag: '1.2.0' }],
+  ['oci', '1.*', { semver: '1.*' }],
+  ['oci', `sha256:${'a'.repeat(64)}`, { digest: `sha256:${'a'.repeat(64)}` }],
+] as const)('A placeholder for the revision of an %s source may be "%s"', async ([scheme, at, version]) => {
+  const url = `${scheme}://git.example/a`;
+  const source = `repoURL: "${url}", targetRevision: "{{at}}"`;
+  const sources = `sources: [{${source}, path: a, helm: {valueFiles: [$own/a.yaml]}}, {${source}, ref: own}]`;
+  const [release] = await releasesOf(listed(`at: "${at}"`).replace(/source: .*/, sources));
+  const expected = { [scheme === 'oci' ? 'oci' : 'git']: { url, ...version } };
+  expect([release?.spec.source, release?.spec.content?.helm?.valuesSource]).toEqual([expected, expected]);
+});
+
+const MERGE = `merge: {mergeKeys: [name], generators: [
+        {clusters: {values: {size: small}}},
+        {list: {elements: [{name: eu, values.size: medium, add-on: values.size}]}},
+        {clusters: {selector: {matchLabels: {env: prod}}, values: {size: "large-{{name}}"}}}]}`;
+
+test.for([
+  ['matchLabels: {values.size: small}', 'test-small'],
+  ['matchLabels: {values.size: large-eu}', 'eu-large-eu'],
+  ['matchLabels: {add-on: values.size}', 'eu-large-eu'],
+  ['matchExpressions: [{key: add-on, operator: DoesNotExist}]', 'test-small'],
+] as const)('The selector %s sees what a merge has overridden', async ([selector, name]) => {
+  const releases = await releasesOf(`
+  generators: [{${MERGE}, selector: {${selector}}}]${template('{{name}}-{{values.size}}', 'path: a')}`);
+  expect(releases.map(({ metadata }) => metadata.name)).toEqual([name]);
+});
+
+test('A merge keeps the parameters size and values.size apart', async () => {
+  const releases = await releasesOf(`
+  generators: [{${MERGE.replace('add-on: values.size', 'size: own')}}]${template('{{name}}-{{size}}-{{values.size}}', 'path: a')}`);
+  expect(releases[0]?.metadata.name).toBe('eu-own-large-eu');
+});
