@@ -9,10 +9,11 @@ import { importKustomization, withoutLineBreaks } from '../../engine/import/flux
 import type { Foreign, Imported } from '../../engine/import/imported.ts';
 import { secretTextsOf } from '../../engine/import/secrets.ts';
 import { textAt } from '../../engine/objects/pointer.ts';
-import { isMap } from '../../engine/objects/value.ts';
+import { isMap, omit } from '../../engine/objects/value.ts';
 import { KUSTOMIZATION_NAMES } from '../../engine/render/kustomization.ts';
 import { isOf } from '../../engine/render/otherTools.ts';
 import { CIPHERTEXT } from '../../engine/source/encrypted.ts';
+import { SECRET_FIELDS } from '../../engine/source/secretObject.ts';
 import { isA } from '../offline/diskTree.ts';
 import { type Built, builtAt, realPathOf, type Variables } from './build.ts';
 import type { Checkouts } from './checkouts.ts';
@@ -47,8 +48,10 @@ export async function followed(
 ): Promise<{ all: Foreign[]; unbuilt: Imported[] }> {
   const walk = new Walk(following);
   for (const input of inputs) await walk.begin(input);
-  // A source or a ConfigMap may come from a Kustomization that is built later.
-  for (let isOpen = true; isOpen;) isOpen = (await walk.step(true)) || (await walk.step(false));
+  // A source, a ConfigMap or a Secret may come from a Kustomization that is built later.
+  for (let isOpen = true; isOpen;)
+    isOpen =
+      (await walk.step(['ConfigMap', 'Secret'])) || (await walk.step(['ConfigMap'])) || (await walk.step([]));
   return walk.result();
 }
 
@@ -101,21 +104,27 @@ class Walk {
   }
 
   /**
-   * @param isStrict builds all whose ConfigMaps are known; otherwise one whose ConfigMaps are not
+   * @param awaited builds all whose objects with variables of these kinds are known; without kinds, only one
    * @returns whether it has built any
    */
-  async step(isStrict: boolean): Promise<boolean> {
+  async step(awaited: readonly string[]): Promise<boolean> {
     let hasBuilt = false;
     for (const one of this.#waiting) {
       const place = this.#placeOf(one);
-      const maps = place === undefined ? [] : this.#configMapsOf(one.object, place.content);
-      if (place === undefined || (isStrict && maps.includes(undefined))) continue;
+      if (place === undefined) continue;
+      const maps = this.#holdersOf(one.object, place.content);
+      if (
+        place.content.variablesFrom?.some(
+          ({ kind }, at) => awaited.includes(kind) && maps[at] === undefined,
+        ) === true
+      )
+        continue;
       this.#waiting.delete(one);
       this.#done.add(idOf(one));
       for (const name of maps.flatMap((map) => Object.keys(dataOf(map)))) this.#names.add(name);
       const variables = variablesOf(place.content, maps, this.#following.given);
       this.#take(one, place, await builtAt(place.root, place.content, variables), variables);
-      if (!isStrict) return true;
+      if (awaited.length === 0) return true;
       hasBuilt = true;
     }
     return hasBuilt;
@@ -214,18 +223,17 @@ class Walk {
       : { root, at: resolve(root, path), content };
   }
 
-  #configMapsOf({ metadata }: KubeObject, { variablesFrom = [] }: Content): (KubeObject | undefined)[] {
-    return variablesFrom
-      .filter(({ kind }) => kind === 'ConfigMap')
-      .map(
-        ({ name }) =>
-          this.#all.find(
-            ({ object }) =>
-              object.kind === 'ConfigMap' &&
-              object.metadata.name === name &&
-              object.metadata.namespace === metadata.namespace,
-          )?.object,
-      );
+  /** The object for each entry of `variablesFrom`. */
+  #holdersOf({ metadata }: KubeObject, { variablesFrom = [] }: Content): (KubeObject | undefined)[] {
+    return variablesFrom.map(
+      ({ kind, name }) =>
+        this.#all.find(
+          ({ object }) =>
+            object.kind === kind &&
+            object.metadata.name === name &&
+            object.metadata.namespace === metadata.namespace,
+        )?.object,
+    );
   }
 }
 
@@ -273,7 +281,13 @@ function withVariables(one: Foreign, given: Following['given']): Foreign {
 }
 
 function dataOf(map: KubeObject | undefined): Record<string, string> {
-  return Fields.of(map, '', []).textMap('data') ?? {};
+  return map?.kind === 'ConfigMap' ? (Fields.of(map, '', []).textMap('data') ?? {}) : {};
+}
+
+/** A key of a Secret overrides earlier ConfigMaps, with a value that is not known here. */
+function merged(before: Record<string, string>, map: KubeObject | undefined): Record<string, string> {
+  const keys = SECRET_FIELDS.flatMap((field) => Object.keys(map?.[field] ?? {}));
+  return { ...omit(before, ...keys), ...dataOf(map) };
 }
 
 /** Values of Secrets are left out, since they would be printed, and so are encrypted ones. */
@@ -282,14 +296,15 @@ function variablesOf(
   maps: readonly (KubeObject | undefined)[],
   given: Following['given'],
 ): Variables | undefined {
-  const { variables = {}, variablesFrom = [] } = content;
+  const { variables = {} } = content;
   const all = new Map(
-    [given, ...maps.map(dataOf), variables].flatMap((data) => Object.entries(withoutLineBreaks(data) ?? {})),
+    [given, maps.reduce(merged, {}), variables].flatMap((data) =>
+      Object.entries(withoutLineBreaks(data) ?? {}),
+    ),
   );
   const values = new Map([...all].filter(([, value]) => !value.includes(CIPHERTEXT)));
   const areAll =
-    maps.length === variablesFrom.length &&
-    !maps.includes(undefined) &&
+    maps.every((map) => map?.kind === 'ConfigMap') &&
     values.size === all.size &&
     Object.keys(given).length === 0;
   return areAll && values.size === 0 && content.substitute !== 'Always' ? undefined : { values, areAll };

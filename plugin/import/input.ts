@@ -13,13 +13,13 @@ import type { TextFile } from '../../engine/source/files.ts';
 const MAY_BE_FOREIGN = /argoproj\.io\/|fluxcd\.(?:controlplane\.)?io\//;
 
 /**
- * The objects of Argo CD and Flux in files, and the ConfigMaps with their settings. A repository also has templates and other YAML, so
+ * The objects of Argo CD and Flux in files, and the ConfigMaps and Secrets with their settings. A repository also has templates and other YAML, so
  * what cannot be read is no error.
  * @param unreadable receives the applications among that
  */
 export function objectsIn(files: readonly TextFile[], unreadable: Imported[] = []): KubeObject[] {
   return files
-    .filter(({ text }) => MAY_BE_FOREIGN.test(text) || /ConfigMap|part-of/.test(text))
+    .filter(({ text }) => MAY_BE_FOREIGN.test(text) || /ConfigMap|kind["' :]+Secret|part-of/.test(text))
     .flatMap(({ path, text }) =>
       parseKustomizeParts(text, path).flatMap((part) => {
         if (!('problem' in part))
@@ -66,9 +66,8 @@ function isForeign(value: unknown): value is KubeObject {
     return false;
   const { name, namespace = '', labels } = value['metadata'];
   const isPart = isMap(labels) && ['flux', 'argocd'].includes(labels['app.kubernetes.io/part-of'] as string);
-  const isCluster = isMap(labels) && labels['argocd.argoproj.io/secret-type'] === 'cluster';
   return (
-    (MAY_BE_FOREIGN.test(value['apiVersion']) || isCluster || value['kind'] === 'ConfigMap' || isPart) &&
+    (MAY_BE_FOREIGN.test(value['apiVersion']) || ['ConfigMap', 'Secret'].includes(value['kind']) || isPart) &&
     typeof name === 'string' &&
     typeof namespace === 'string'
   );

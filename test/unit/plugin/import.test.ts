@@ -577,3 +577,22 @@ test.each([
   expect(JSON.stringify(result)).not.toContain('hunter2');
   expect(result.stdout).toContain('HIDDEN');
 });
+
+test.for([
+  ['ConfigMap', 'Secret', 'data: {HOST: LWI=}', 'a${HOST}', 1],
+  ['ConfigMap', 'Secret', 'stringData: {HOST: "ENC[AES256_GCM,data:a]"}', 'a${HOST}', 1],
+  ['ConfigMap', 'Secret', 'stringData: {OTHER: b}', 'a-map', 0],
+  ['Secret', 'ConfigMap', 'stringData: {HOST: b}', 'a-map', 0],
+] as const)(
+  'Of a %s and a %s, the later has the variable: %s',
+  async ([first, second, data, host, edits]) => {
+    const postBuild = `postBuild: {substituteFrom: [{kind: ${first}, name: a}, {kind: ${second}, name: a}]}`;
+    const { releases, summary } = await imported({
+      'cluster/all.yaml': ks('apps', postBuild) + ks('secrets') + map('a', 'HOST: -map'),
+      'secrets/a.yaml': map('a').replace('ConfigMap', 'Secret').replace('data: {}', data),
+      ...WITH_HOST,
+    });
+    expect(releases.get('web')?.spec.content?.helm?.values).toEqual({ host });
+    expect(summary).toContain(`${edits} to edit`);
+  },
+);
