@@ -4,6 +4,7 @@ import { parseDuration } from '../../api/duration.ts';
 import { PARENT } from './family.ts';
 import { Fields, type Finding } from './fields.ts';
 import { assessmentOf, commonOf, healthRulesIn, ignoredIn, isPatch } from './flux.ts';
+import { driftExemptionIn } from './fluxDrift.ts';
 import { type Consumer, type FluxSource, fluxSourceOf } from './fluxSource.ts';
 import {
   copySecretsStep,
@@ -78,6 +79,8 @@ export function importHelmRelease(from: Foreign, around: Surroundings): Imported
   );
   drift.note(drift.text('mode') === 'enabled' ? 'same' : 'differs', 'mode', 'Convoy always corrects drift');
   upgrade.note(upgrade.text('crds') === 'CreateReplace' ? 'same' : 'differs', 'crds', 'Convoy updates CRDs');
+  for (const field of ['values', 'postRenderers', 'commonMetadata'])
+    findings.push(...driftExemptionIn(`spec.${field}`, spec.peek(field)));
   noteTheRest(spec);
   const stored = spec.text('storageNamespace') ?? namespace;
   spec.reportRest();

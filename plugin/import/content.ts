@@ -2,6 +2,7 @@ import { posix } from 'node:path';
 import { keyOf } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import type { Finding } from '../../engine/import/fields.ts';
+import { driftExemptionIn } from '../../engine/import/fluxDrift.ts';
 import type { Imported } from '../../engine/import/imported.ts';
 import { RenderError } from '../../engine/objects/errors.ts';
 import { textOf } from '../../engine/chart/chart.ts';
@@ -28,6 +29,8 @@ interface Needs {
   problems: string[];
   /** Its manifests, as they are written. */
   files?: readonly SourceFile[];
+  /** The templates and values of a chart that Flux installs. */
+  texts?: string[];
 }
 
 /** Adds `content.remotes`, and what keeps the content from being rendered, if it is at hand. */
@@ -61,7 +64,7 @@ export async function withContent(one: Imported, checkouts: Checkouts): Promise<
       remotes.length === 0
         ? release
         : { ...release, spec: { ...release.spec, content: { ...content, remotes } } },
-    findings: [...one.findings, ...findings],
+    findings: [...one.findings, ...findings, ...driftExemptionIn('its content', needs.texts)],
   };
 }
 
@@ -77,7 +80,7 @@ const NEEDS: Readonly<
       return { remotes: [], problems: ['Convoy does not run Jsonnet: render it in your pipeline'] };
     return { remotes: [], problems: [], files: await plainFilesIn(tree, content) };
   },
-  helm: async (tree, path, { spec: { content: { overrideFiles = [], helm } = {} } }) => {
+  helm: async (tree, path, { spec: { content: { overrideFiles = [], helm, leaveOut = [] } = {} } }) => {
     const overrides = await tree.read(overrideFiles.map((name) => posix.join(path, name)));
     const { values } = helmOverridesIn(
       overrides.map((file) => ({ path: file.path, text: textOf(file) })),
@@ -86,7 +89,12 @@ const NEEDS: Readonly<
     const files = await tree.read(
       tree.below(path, NONE_IS_READ).filter((file) => /(?:Chart|requirements)\.(?:yaml|lock)$/.test(file)),
     );
+    const paths = leaveOut.includes('Flux') ? tree.below(path, NONE_IS_READ) : [];
+    const texts = await tree.readWithPointers(
+      paths.filter((file) => /(?:templates\/.*|values)\.(?:ya?ml|tpl)$/.test(file)),
+    );
     return {
+      texts: texts.map(textOf),
       remotes: missingDependencies(files, path).map((wanted) => addressOf(wanted) && wanted.repository),
       problems: values.length > (helm?.values === undefined ? 1 : 0) ? [SEVERAL_VALUES] : [],
     };

@@ -2,6 +2,7 @@ import { groupOf, type KubeObject, type ObjectKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { inventoryOf } from '../../engine/import/contained.ts';
 import type { Finding } from '../../engine/import/fields.ts';
+import { driftExemptionIn } from '../../engine/import/fluxDrift.ts';
 import type { Imported, StandIn } from '../../engine/import/imported.ts';
 import { valuesAt } from '../../engine/import/secretValues.ts';
 import { textAt, valueAt } from '../../engine/objects/pointer.ts';
@@ -47,11 +48,9 @@ export class Verifier {
         const running = await runningOf(live, release, target);
         if (running === undefined) return [unverified('the other tool has not applied it yet')];
         const input = { release, local: undefined, notes: [] };
-        return differencesIn(
-          await previewRelease({ session, target }, input, () => undefined),
-          release,
-          running,
-        );
+        const preview = await previewRelease({ session, target }, input, () => undefined);
+        const marks = running.manifests.map(({ metadata }) => metadata);
+        return [...differencesIn(preview, release, running), ...driftExemptionIn('on the cluster', marks)];
       });
     } catch (error) {
       if (!(error instanceof CliProblem || error instanceof ApiError)) throw error;

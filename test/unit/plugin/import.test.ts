@@ -596,3 +596,24 @@ test.for([
     expect(summary).toContain(`${edits} to edit`);
   },
 );
+
+const NO_DRIFT = 'annotations: {helm.toolkit.fluxcd.io/driftDetection: disabled}';
+
+test.for([
+  ['values', `values: {${NO_DRIFT}}`, '', true],
+  [
+    'a post-renderer',
+    `postRenderers: [{kustomize: {patches: [{target: {kind: A}, patch: "- op: add\\n  path: /metadata/labels/helm.toolkit.fluxcd.io~1driftDetection\\n  value: disabled"}]}}]`,
+    '',
+    true,
+  ],
+  ['a template', '', NO_DRIFT, true],
+  ['nothing', `values: {${NO_DRIFT.replace('disabled', 'enabled')}, a: disabled}`, '', false],
+] as const)('An exemption from drift detection is reported for %s', async ([, spec, marks, differs]) => {
+  const { stderr } = await imported({
+    ...CHART,
+    'cluster/all.yaml': hr('web', `driftDetection: {mode: enabled}, ${spec}`),
+    'chart/templates/a.yaml': map('a').replace('namespace: flux-system', marks),
+  });
+  expect(/differs: .*driftDetection: disabled.*ignoreFields/.test(stderr)).toBe(differs);
+});
