@@ -15,6 +15,7 @@ import { toObjects, tooMany } from './toObjects.ts';
 import { type SourceObject } from '../objects/kubeObject.ts';
 import type { Variables } from './expansion.ts';
 import { adoptArgo, ignoredArgoAnnotations } from './argoObjects.ts';
+import { refuseInvalidKeys } from './dataKeys.ts';
 import { hookNamer } from './markHook.ts';
 import { adoptFlux } from './fluxObjects.ts';
 import { CIPHERTEXT, isEncrypted, withoutKey } from '../source/encrypted.ts';
@@ -72,6 +73,7 @@ export function renderTexts(texts: readonly TextFile[], options: RenderOptions):
   const mayBeEmpty = options.allowEmpty === true || own.length < found.length || all.some(isSyncHookOfChart);
   const read = withoutRepeated(adoptCharts(all, warnings), run);
   const sources = mutated(read, run);
+  if (texts.some(({ madeBy }) => madeBy === 'kustomize')) refuseInvalidKeys(sources, problems);
   refuseCiphertext(
     sources,
     final.some(({ text }) => text.includes(CIPHERTEXT)),

@@ -73,10 +73,15 @@ export async function kustomize(
     } catch (error) {
       if (!(error instanceof ProgramFailed)) throw error;
       if (error.limit !== undefined) throw new OverBudget(path, error.message, error.limit);
-      // It quotes the literals of a generator, or a line of its env file, which may be those of a Secret.
+      // It quotes the literals of a generator, a line of its env file or a whole object, which may be those of a Secret.
       const why = stage
         .named(reasonOf(error, scratch))
         .replace(/literal sources \[.*/s, 'a literal is not KEY=VALUE, or repeats a key')
+        .replace(
+          /configmap (\S+) illegally repeats the key `(?![A-Z_]+`).*/s,
+          'the generator $1 repeats a key, or has a value of several lines in an env file',
+        )
+        .replace(/map\[string\]interface \{\}\{"apiVersion".*/s, withoutValues)
         .replace(/line \[[\d ]*.*/s, 'a line is not valid UTF-8');
       const remedy = why.includes('external plugins disabled')
         ? 'Convoy runs no plugins: use content.type: helm, mutations, or content.decryption'
@@ -86,4 +91,11 @@ export async function kustomize(
       throw problem(path, `kustomize failed: ${why}`, remedy);
     }
   });
+}
+
+/** @param dump an object in the syntax of Go, which may be cut off */
+function withoutValues(dump: string): string {
+  const [, kind = 'an', name = 'object'] =
+    /"kind":"(\w+)", "metadata":.*?"name":"([\w.-]+)"/.exec(dump) ?? [];
+  return `${kind} ${name} is not valid as JSON, as when a key is a number`;
 }

@@ -617,3 +617,37 @@ test.for([
   });
   expect(/differs: .*driftDetection: disabled.*ignoreFields/.test(stderr)).toBe(differs);
 });
+
+const PRIVATE_KEY =
+  '"-----BEGIN PRIVATE KEY-----\nhunter2a\nhunter2+/b\nhunter2c==\n-----END PRIVATE KEY-----"\n';
+
+async function renderedEnv(text: string, more = '') {
+  const { render } = await imported({
+    'cluster/all.yaml': ks('apps', more),
+    'apps/kustomization.yaml': 'secretGenerator: [{name: a, envs: [a.env]}]',
+    'apps/a.env': text,
+  });
+  return await render('apps');
+}
+
+test.for([
+  ['a private key', `A=${PRIVATE_KEY}`, ''],
+  ['one in a Secret that is mutated', `A=${PRIVATE_KEY}`, 'commonMetadata: {labels: {a: b}}'],
+  ['two with an equal line', `A=${PRIVATE_KEY}B=${PRIVATE_KEY}`, ''],
+  ['JSON', 'A={\n  "password": "hunter2"\n}\n', ''],
+] as const)('The lines of a value in an env file are not shown as keys: %s', async ([, text, more]) => {
+  const { stdout, stderr } = await renderedEnv(text, more);
+  expect(stdout + stderr).not.toContain('hunter2');
+  expect(stderr).toContain('several lines');
+});
+
+test('A key in an env file may have a variable, or no value', async () => {
+  const { objects } = await renderedEnv('EMPTY\n${A}.b=c\n', 'postBuild: {substitute: {A: a}}');
+  expect(Object.keys(objects[0]?.['data'] ?? {})).toEqual(['a.b', 'EMPTY']);
+});
+
+test.for([1, 300, 2000])('A Secret with a number as a key is not quoted in the error: %i', async (times) => {
+  const { stderr } = await renderedEnv(`A=${'secret'.repeat(times)}\n1=a\n`);
+  expect(stderr).not.toContain(btoa('secret'));
+  expect(stderr).toMatch(times === 1 ? /Secret a-\w+ is not valid as JSON/ : /kustomize failed/);
+});
