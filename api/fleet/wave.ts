@@ -39,7 +39,9 @@ const member = object('One member.', {
     }),
   ),
   failedBefore: optional(boolean('It has had a failure since before its update, which does not count.')),
-  mustRecover: optional(boolean('That failure is not from a completed version, so it has to go.')),
+  mustRecover: optional(
+    boolean('Its failure has to go: it was left behind, or its version never completed.'),
+  ),
   failedIn: optional(integer('The attempt in which it was last seen failing, if it has not passed since.')),
   lapse: optional(
     object('In the canary: when it last passed again after it had got worse.', {

@@ -5,7 +5,8 @@ import { firstLines, sentence, count } from '../../api/text.ts';
 import { type Observation, timestamp, withCondition } from '../status/conditions.ts';
 import { declaresAnother } from './state/edits.ts';
 import { isNew, lacks, type Member, runs } from './members/member.ts';
-import { exceptions } from './rollout/running.ts';
+import { isAway } from './evidence/budget.ts';
+import { isStillBehind } from './members/updates.ts';
 import { currentRollout, type Situation } from './state/situation.ts';
 
 // The condition Converged of a Fleet.
@@ -39,7 +40,7 @@ export function convergedOf(situation: Situation): Observation | undefined {
   if (state !== 'Completed')
     return said(state === 'Superseded' ? 'Running' : state, conditions?.[0]?.message ?? '');
   const others = divergedIn(situation, rollout);
-  if (others.length === 0) return said('Completed', completedText(rollout, situation.members));
+  if (others.length === 0) return said('Completed', completedText(situation, rollout));
   const names = firstLines(others, NAMED, ({ key, detail }) => (detail === '' ? key : `${key} (${detail})`));
   const verb = others.length === 1 ? 'does' : 'do';
   return said(
@@ -57,19 +58,29 @@ export function divergedIn({ members, updateOf, memory, now }: Situation, { spec
     // A member that restarts or scales has pods of the same version.
     const hasRun =
       (memory.get(member.key)?.ran ?? (state === 'Converged' ? spec.version : '')) === spec.version;
-    const isBehind = member.pods === 'Old' && !hasRun && !isNew(member, now);
+    const isInDoubt = member.pods === 'Old' || member.failure !== undefined || member.isHealthy === false;
+    const isBehind = isInDoubt && !hasRun && !isNew(member, now);
     return lacks(member, spec.version) || isBehind || member.failure?.reason === 'RolledBack';
   });
 }
 
-/** Members that were left out get the version when they return, so those that are left out now are named. */
-function completedText({ spec, status = {} }: FleetRollout, members: readonly Member[]): string {
-  const others = exceptions({ waves: (status.waves ?? []).map((wave) => ({ ...wave, skipped: 0 })) });
-  const out = members.filter(
-    (member) => member.skippedBy !== undefined && (!runs(member, spec.version) || member.isHealthy === false),
+/** Members recover, return and are deleted after their rollout, so the exceptions are those of this moment. */
+function completedText({ members, updateOf }: Situation, { spec: { version } }: FleetRollout): string {
+  const groups = Map.groupBy(members, (member) => {
+    if (member.skippedBy !== undefined)
+      return !runs(member, version) || member.isHealthy === false ? 'left out' : undefined;
+    const update = updateOf.get(member.uid);
+    if (update === undefined) return undefined;
+    if (isAway(update) && !member.isReachable) return 'whose Cluster does not answer';
+    if (!isStillBehind(update.record, member, version)) return undefined;
+    return update.record.state === 'Failed' || member.failure !== undefined
+      ? 'whose update failed'
+      : 'not ready with it';
+  });
+  const nameOf = ({ key, skippedBy }: Member): string =>
+    skippedBy === undefined ? key : `${key} (${skippedBy})`;
+  const parts = [...groups].flatMap(([why, those]) =>
+    why === undefined ? [] : `${those.length} ${why}: ${firstLines(those, NAMED, nameOf).join(', ')}`,
   );
-  const names = firstLines(out, NAMED, ({ key, skippedBy = '' }) => `${key} (${skippedBy})`).join(', ');
-  const left =
-    out.length === 0 ? '' : `${others === '' ? ', except for' : ' and'} ${out.length} left out: ${names}`;
-  return `all members run ${spec.version}${others}${left}`;
+  return `all members run ${version}${parts.length === 0 ? '' : `, except for ${parts.join('; ')}`}`;
 }

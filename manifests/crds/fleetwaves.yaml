@@ -136,7 +136,7 @@ spec:
                         description: It has had a failure since before its update, which does not count.
                       mustRecover:
                         type: boolean
-                        description: That failure is not from a completed version, so it has to go.
+                        description: "Its failure has to go: it was left behind, or its version never completed."
                       failedIn:
                         type: integer
                         description: The attempt in which it was last seen failing, if it has not passed since.

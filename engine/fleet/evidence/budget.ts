@@ -1,7 +1,7 @@
 import type { FleetSpec } from '../../../api/fleet/fleet.ts';
 import { FLEET_DEFAULTS } from '../../../api/limits.ts';
 import { count } from '../../../api/text.ts';
-import { isDue, type LiveUpdate } from '../members/updates.ts';
+import { isDue, type LiveUpdate, type Update } from '../members/updates.ts';
 
 /** A number of members, or a percentage of them such as `5%`. */
 export type Budget = number | string;
@@ -44,8 +44,8 @@ function isUnrecovered(record: LiveUpdate['record'], attempt: number): boolean {
 }
 
 /** True if the member was updated, and its Cluster does not answer. */
-export function isAway({ record, member }: LiveUpdate): boolean {
-  return record.state === 'Unreachable' || (record.state === 'Converged' && !member.isReachable);
+export function isAway({ record, member }: Update): boolean {
+  return record.state === 'Unreachable' || (record.state === 'Converged' && member?.isReachable === false);
 }
 
 export function areTooManyUnreachable({ unreachable, maxUnreachable }: Behind): boolean {

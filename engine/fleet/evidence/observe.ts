@@ -3,7 +3,7 @@ import { beforeUpdate } from './baseline.ts';
 import { type Clock, sinceMs } from '../members/clock.ts';
 import { runs } from '../members/member.ts';
 import { isLongDegraded, isLongTroubled, type Memory } from './memory.ts';
-import { attemptId, isDue, isLive, type LiveUpdate, type Update } from '../members/updates.ts';
+import { attemptId, isCarried, isDue, isLive, type LiveUpdate, type Update } from '../members/updates.ts';
 
 export interface Attempt {
   rollout: string;
@@ -24,6 +24,7 @@ export function observeUpdates(
   upMs: number,
 ): Update[] {
   return updates.map((update) => {
+    if (isCarried(update.record)) return update;
     if (!isLive(update)) return withVersionByHand(update, attempt);
     if (isDue(update.record, attempt.number)) return update;
     const seen = withoutOldFailure(update);

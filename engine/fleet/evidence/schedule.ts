@@ -247,7 +247,7 @@ export function ranItBefore(
   { rollout, completed, gating, memory }: Schedule,
 ): FleetWaveMember | undefined {
   const { version, completedBefore } = rollout.spec;
-  const isNew = record.state === 'Waiting' && record.attempt === undefined;
+  const isNew = record.state === 'Waiting' && record.attempt === undefined && record.mustRecover !== true;
   if (
     !isNew ||
     !runs(member, version) ||

@@ -2,7 +2,7 @@ import type { FleetRollout } from '../../../api/fleet/rollout.ts';
 import type { FleetWave, FleetWaveMember } from '../../../api/fleet/wave.ts';
 import { MAX_REQUEST_ID } from '../../../api/limits.ts';
 import { shortened } from '../../../api/ownership.ts';
-import type { Member } from './member.ts';
+import { isWell, type Member, runs } from './member.ts';
 
 /** The update of one member in a rollout. */
 export interface Update {
@@ -14,16 +14,32 @@ export interface Update {
   member: Member | undefined;
 }
 
-/** An update whose member exists and is not left out. */
+/** An update whose member exists, and is neither left out nor carried. */
 export type LiveUpdate = Update & { member: Member };
 
 export function isLive(update: Update): update is LiveUpdate {
-  return update.member !== undefined && update.member.skippedBy === undefined;
+  return update.member !== undefined && update.member.skippedBy === undefined && !isCarried(update.record);
+}
+
+export function isGivenUp({ state }: FleetWaveMember): boolean {
+  return state === 'Failed' || state === 'Unreachable';
+}
+
+/** True if an earlier rollout has left the member behind, and this one only keeps it on record. */
+export function isCarried(record: FleetWaveMember): boolean {
+  return record.attempt === undefined && isGivenUp(record);
+}
+
+/** True if the member was left behind, and has not recovered since. */
+export function isStillBehind(record: FleetWaveMember | undefined, member: Member, version: string): boolean {
+  if (record?.uid !== member.uid || !(isGivenUp(record) || record.mustRecover === true)) return false;
+  const isSound = member.isReachable && member.failure === undefined && (member.isEmpty || isWell(member));
+  return !isSound || !runs(member, version);
 }
 
 /** True if the member is being updated, whether its Cluster answers or not. */
-export function isUnderWay({ record: { state } }: Update): boolean {
-  return state === 'Scheduled' || state === 'Unreachable';
+export function isUnderWay({ record }: Update): boolean {
+  return record.state === 'Scheduled' || (record.state === 'Unreachable' && !isCarried(record));
 }
 
 /** `<rollout>-<wave>-<part>` */

@@ -10,7 +10,7 @@ import type { Schedule } from '../evidence/schedule.ts';
 import type { Gating } from '../evidence/signals.ts';
 import type { Situation } from '../state/situation.ts';
 import { isMeasured, levelsOf } from '../evidence/judge.ts';
-import { isDue, isLive, type LiveUpdate, type Update } from '../members/updates.ts';
+import { isDue, isGivenUp, isLive, type LiveUpdate, type Update } from '../members/updates.ts';
 import { controlOf } from '../evidence/baseline.ts';
 import { type Canary, canaryOf, isProven } from '../evidence/canary.ts';
 import type { Hold } from '../members/hold.ts';
@@ -51,9 +51,9 @@ export function lookAt(situation: Situation, rollout: FleetRollout): Look {
   const gate = judgeUpdates(accepted, rollout, { spec, memory, gating, control, ...waves });
   const live = gate.updates.filter(isLive);
   const behind = leftBehind(live, spec, attempt);
-  const isGivenUp = observed.some((update, index) => isNewlyBehind(update, updates[index]));
+  const hasGivenUp = observed.some((update, index) => isNewlyBehind(update, updates[index]));
   const isWithinBudgets = !haveTooManyFailed(behind) && !areTooManyUnreachable(behind);
-  const clock = isGivenUp && isWithinBudgets ? { ...passed, deadlineFrom: passed.now } : passed;
+  const clock = hasGivenUp && isWithinBudgets ? { ...passed, deadlineFrom: passed.now } : passed;
   const next =
     status.mode === 'Expedited' ? live.find(({ record }) => isDue(record, attempt))?.wave : undefined;
   return {
@@ -99,8 +99,7 @@ function attemptOf({ metadata, spec, status }: FleetRollout, { pace }: FleetSpec
 
 /** The deadline of a wave starts again when the rollout gives a member up. */
 function isNewlyBehind({ record }: Update, before: Update | undefined): boolean {
-  const isBehind = record.state === 'Failed' || record.state === 'Unreachable';
-  return isBehind && record.state !== before?.record.state;
+  return isGivenUp(record) && record.state !== before?.record.state;
 }
 
 /** True if this controller has just started and has not heard from every updated member yet. */

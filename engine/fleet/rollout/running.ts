@@ -194,7 +194,7 @@ export function withReady(
 }
 
 /** The members that the rollout has left behind. */
-export function exceptions({ waves = [], following = 0 }: FleetRolloutStatus): string {
+function exceptions({ waves = [], following = 0 }: FleetRolloutStatus): string {
   const sum = (field: 'failed' | 'unreachable' | 'skipped'): number =>
     waves.reduce((total, { [field]: members = 0 }) => total + members, 0);
   const parts = [
@@ -220,7 +220,7 @@ function countsOf(
   for (const update of updates) {
     const counts = waves[update.wave];
     if (counts === undefined || update.member === undefined) continue;
-    if (!isLive(update)) {
+    if (update.member.skippedBy !== undefined) {
       if (!runs(update.member, spec.version)) counts.skipped = (counts.skipped ?? 0) + 1;
       continue;
     }

@@ -9,10 +9,10 @@ import { nextName, numberOf } from './names.ts';
 import { withReady } from './running.ts';
 import { statusWrites } from '../state/news.ts';
 import { isActive, type Situation, type Write } from '../state/situation.ts';
-import { partsOf, updatesOf } from '../members/updates.ts';
+import { isCarried, partsOf, updatesOf } from '../members/updates.ts';
 import { type Account, type PlannedWave, planWaves } from '../members/waves.ts';
 import { firstCanary } from '../evidence/canary.ts';
-import { inheritedBy, isJoining, wavesOfLatecomers } from '../state/latecomers.ts';
+import { carriedBy, inheritedBy, isJoining, wavesOfLatecomers } from '../state/latecomers.ts';
 import { lastRecorded, partsWith, recorderOf, ownRecord } from '../state/records.ts';
 
 type Planning = Pick<Situation, 'fleet' | 'rollouts' | 'members'>;
@@ -49,13 +49,14 @@ export function recordRollout(situation: Situation): Write[] | undefined {
   }
   const parts = partsOf(recorded, situation.waves);
   const recordOf = recorderOf(situation);
+  const carried = Map.groupBy(joining ? carriedBy(situation) : [], ({ wave }) =>
+    Math.min(wave, waves.length - 1),
+  );
   const planned = waves.flatMap(({ number, accounts }) =>
-    partsWith(
-      recorded,
-      number,
-      0,
-      accounts.flatMap((account) => account.members.map(recordOf)),
-    ),
+    partsWith(recorded, number, 0, [
+      ...accounts.flatMap((account) => account.members.map(recordOf)),
+      ...(carried.get(number) ?? []).map(({ record }) => record),
+    ]),
   );
   const missing = planned.filter(
     ({ metadata }) => !parts.some((part) => part.metadata.name === metadata.name),
@@ -116,9 +117,11 @@ function sizesOf(waves: FleetRollout['spec']['waves']): string {
 
 function isPlanned({ metadata, spec }: FleetWave, planned: readonly FleetWave[]): boolean {
   const wanted = planned.find((part) => part.metadata.name === metadata.name);
-  // What a member keeps depends on what it runs, which changes all the time.
+  // What a member keeps, and whether it is still behind, depends on what it runs, which changes all the time.
   const stable = (records: readonly FleetWaveMember[] = []): object[] =>
-    records.map((record) => ({ ...record, kept: undefined }));
+    records.flatMap((record) =>
+      isCarried(record) ? [] : { ...record, kept: undefined, mustRecover: undefined },
+    );
   return isDeepStrictEqual(stable(wanted?.spec.members), stable(spec.members));
 }
 
@@ -130,8 +133,11 @@ function started(
   const { name: lastAction, mode = 'Progressive' } = fleet.status?.lastAction ?? {};
   const { completedBefore, version } = rollout.spec;
   const at = timestamp(now);
+  const updates = updatesOf(rollout, waves, members);
   const isDone =
-    completedBefore && members.every((member) => runs(member, version) && (member.isEmpty || isWell(member)));
+    completedBefore &&
+    !updates.some(({ record }) => record.mustRecover === true || isCarried(record)) &&
+    members.every((member) => runs(member, version) && (member.isEmpty || isWell(member)));
   const { skipCanary, expedite, mayBypass } =
     actions.find(({ metadata }) => metadata.name === lastAction)?.spec ?? {};
   const none = { failed: 0, exempt: 0, failing: 0 };
@@ -149,7 +155,7 @@ function started(
     attempt: 1,
     wave: 0,
     ...(isDone ? { endedAt: at, waves: converged } : { step: 'Waiting' }),
-    ...(!completedBefore && { canary: { ...firstCanary(updatesOf(rollout, waves, members)), ...skipped } }),
+    ...(!completedBefore && { canary: { ...firstCanary(updates), ...skipped } }),
     ...(expedite === true && mayBypass === true && { bypassesWindows: true }),
     startedAt: at,
     waveStartedAt: at,

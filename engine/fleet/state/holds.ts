@@ -36,7 +36,7 @@ export function firstUnapproved(situation: Situation, rollout: FleetRollout): nu
         one.wave === wave &&
         isLive(one) &&
         isDue(one.record, status.attempt ?? 1) &&
-        !(spec.completedBefore && runs(one.member, spec.version)),
+        !(spec.completedBefore && runs(one.member, spec.version) && one.record.mustRecover !== true),
     ),
   );
   return first ?? Infinity;

@@ -1,8 +1,10 @@
 import type { FleetRolloutStatus } from '../../../api/fleet/rollout.ts';
 import { firstLines } from '../../../api/text.ts';
 import { MAX_REASON } from '../../../api/limits.ts';
+import { omit } from '../../objects/value.ts';
 import { ownAction } from './edits.ts';
 import { isNew, type Member } from '../members/member.ts';
+import { isGivenUp, isStillBehind, type Update, updatesOf } from '../members/updates.ts';
 import { lastRecorded, updatesByKey } from './records.ts';
 import { currentRollout, type Situation, type Write } from './situation.ts';
 import { accountsOf, type PlannedWave } from '../members/waves.ts';
@@ -43,16 +45,29 @@ export function wavesOfLatecomers(planned: readonly PlannedWave[], situation: Si
   const { fleet, rollouts, waves } = situation;
   const last = lastRecorded(rollouts);
   const before = updatesByKey(last?.spec.waves.length === planned.length ? last : undefined, waves);
+  const carried = new Set(carriedBy(situation).map(({ record }) => record.uid));
   const late = planned.flatMap(({ number, accounts }) =>
     accounts
       .flatMap(({ members }) => members)
-      .filter(({ version }) => version !== fleet.status?.version)
+      .filter(({ version, uid }) => version !== fleet.status?.version && !carried.has(uid))
       .map((member) => ({ member, wave: before.get(member.key)?.wave ?? number })),
   );
   return planned.map((wave) => ({
     ...wave,
     accounts: accountsOf(late.flatMap(({ member, wave: its }) => (its === wave.number ? [member] : []))),
   }));
+}
+
+/** The members that the last rollout has left behind. Their records move on without an attempt, since old ones are deleted. */
+export function carriedBy({ rollouts, waves, members }: Situation): Pick<Update, 'wave' | 'record'>[] {
+  const last = lastRecorded(rollouts);
+  if (last === undefined) return [];
+  return updatesOf(last, waves, members).flatMap(({ wave, record, member }) => {
+    if (member === undefined || !isGivenUp(record) || !isStillBehind(record, member, last.spec.version))
+      return [];
+    const isLate = record.state !== 'Failed' && member.version !== last.spec.version;
+    return isLate ? [] : { wave, record: omit(record, 'attempt', 'clock', 'failedIn', 'lapse', 'exempt') };
+  });
 }
 
 /** What was decided about the last rollout holds for the members that it was decided for. */

@@ -7,7 +7,7 @@ import { ownedBy } from '../../../api/ownership.ts';
 import { keptOf } from '../evidence/baseline.ts';
 import type { Member } from '../members/member.ts';
 import type { Situation } from './situation.ts';
-import { partName, type Update, updatesOf } from '../members/updates.ts';
+import { isStillBehind, partName, type Update, updatesOf } from '../members/updates.ts';
 import { isLater } from './versions.ts';
 import { storeKey } from '../../../api/object.ts';
 
@@ -49,9 +49,14 @@ export function recorderOf(
       version !== undefined &&
       !known.has(version) &&
       isLater(version, wanted);
+    const isRetry =
+      rollout?.spec.version === wanted &&
+      completedVersions.includes(wanted) &&
+      isStillBehind(record, member, wanted);
     return {
       ...{ namespace, name, uid, account, ...(version !== undefined && { from: version }), state: 'Waiting' },
       ...(kept && { kept }),
+      ...(isRetry && { mustRecover: true }),
       ...(isDowngrade && { laterIn: attempt }),
     };
   };

@@ -4,7 +4,7 @@ import { windowOf } from './holds.ts';
 import { isNew, type Member } from '../members/member.ts';
 import type { Memory, Remembered } from '../evidence/memory.ts';
 import { currentRollout, isActive, type Situation, type Write } from './situation.ts';
-import { attemptId, isUnderWay, type Update } from '../members/updates.ts';
+import { attemptId, isCarried, isUnderWay, type Update } from '../members/updates.ts';
 import { Versions } from './versions.ts';
 
 /** Members that are written in one tick. */
@@ -28,6 +28,7 @@ export function writeMembers(situation: Situation): { writes: Write[]; memory: M
     const known = situation.memory.get(member.key);
     if (member.skippedBy !== undefined || writes.length >= MAX_WRITES || known === undefined) continue;
     const update = updateOf.get(member.uid);
+    if (update !== undefined && isCarried(update.record)) continue;
     const begun = open && update && beginOf(member, update, open);
     if (begun !== undefined) {
       writes.push(begun);
@@ -67,11 +68,10 @@ function beginOf(member: Member, update: Update, rollout: FleetRollout): Write |
   if (state !== 'Running' || update.record.attempt !== attempt || !isUnreached(update, rollout))
     return undefined;
   const id = attemptId(rollout.metadata.name, attempt);
-  return {
-    do: 'updateMember',
-    member,
-    change: { version: rollout.spec.version, attempt: { id, isForced: attempt > 1 } },
-  };
+  const { version } = rollout.spec;
+  // A Release that has failed with the same render starts over only if it is forced.
+  const isForced = attempt > 1 || (member.version === version && member.failure !== undefined);
+  return { do: 'updateMember', member, change: { version, attempt: { id, isForced } } };
 }
 
 /** Pods are looked at only if the member was broken before, or a user has expedited, so that other updates need no right to them. */

@@ -48,7 +48,7 @@ export interface SimulatedMember {
   /** Undefined if no pod answers. */
   reports: boolean;
   /** All versions that were written to it, with their attempts. */
-  history: { version: string; attempt: string | undefined; at: number }[];
+  history: { version: string; attempt: string | undefined; isForced?: boolean; at: number }[];
 }
 
 interface Options {
@@ -116,7 +116,12 @@ export class World extends FleetServer {
     const member = this.members.get(name);
     if (member === undefined) return;
     this.onUpdate?.(member, version);
-    member.history.push({ version, attempt: attempt?.id, at: this.nowMs });
+    member.history.push({
+      version,
+      attempt: attempt?.id,
+      ...(attempt?.isForced === true && { isForced: true }),
+      at: this.nowMs,
+    });
     if (member.version !== version) member.failure = undefined;
     member.version = version;
     member.writtenAt = this.nowMs;
