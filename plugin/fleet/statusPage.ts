@@ -137,7 +137,7 @@ function details(state: FleetState, { metadata, spec, status = {} }: FleetRollou
 /** Members that are named; the others are counted. */
 const MAX_NAMED = 5;
 
-function leftBehind({ members }: FleetState): string {
+export function leftBehind({ members }: FleetState): string {
   const behind = members.filter(({ state }) => state === 'Failed' || state === 'Unreachable');
   const names = behind.slice(0, MAX_NAMED).map((one) => `${storeKey(one)} (${one.state.toLowerCase()})`);
   return named(names, behind.length);

@@ -4,7 +4,7 @@ import { count } from '../../api/text.ts';
 import { type Signal, signalsOf } from '../../engine/fleet/evidence/signals.ts';
 import { remedyForError } from '../../engine/summary/remedies.ts';
 import { field, headline, joinSections, type Page, paragraph } from '../page/page.ts';
-import { endText, leftOutText } from './statusPage.ts';
+import { endText, leftBehind, leftOutText } from './statusPage.ts';
 import { ageOf } from '../../client/text/text.ts';
 import { type FleetState, type Causes, MAX_NAMED } from '../../client/fleet/read.ts';
 import { conditionOf } from './table.ts';
@@ -51,14 +51,16 @@ export function whyPage(state: FleetState & { causes: Causes }, page: Page): str
         `kubectl convoy fleet clear-hold ${name} -n ${namespace} --reason "…"`,
       ),
     ];
+  const behind = leftBehind(state);
   if (isOver)
     return [
       ...headline(
         page,
         subject,
         ` waits for nothing: ${rollout.metadata.name} is ${phase ?? 'not started'}`,
-        'good',
+        phase === 'Completed' && behind === '' ? 'good' : 'warn',
       ),
+      ...(behind === '' ? [] : field(page, 'Left behind', behind)),
       ...leftOut,
     ];
   return joinSections([

@@ -2,6 +2,8 @@ import { expect, test } from 'vitest';
 import type { FleetSpec } from '../../../../api/fleet/fleet.ts';
 import { stateOf } from '../../../../client/fleet/read.ts';
 import { conditionOf } from '../../../../engine/status/conditions.ts';
+import { whyPage } from '../../../../plugin/fleet/whyPage.ts';
+import { plain } from '../../../../plugin/cli/paint.ts';
 import { type Behaviour, HOUR, MINUTE, type SimulatedMember, World } from './world.ts';
 
 // Members that a completed rollout has left behind.
@@ -108,6 +110,14 @@ test('A member that fails when its Cluster answers again is said to have failed'
   member.isReachable = true;
   world.run(MINUTE);
   expect(converged(world)?.message).toContain('1 whose update failed: a0003/a0003-0');
+});
+
+test('fleet why names a member that was left behind', () => {
+  const [world, { name }] = completedWith('cannot be applied');
+  const state = stateOf(world.fleet, world.rollouts, world.list('FleetWave'));
+  expect(
+    whyPage({ ...state, causes: new Map() }, { now: new Date(), width: Infinity, paint: plain }).join(),
+  ).toContain(name);
 });
 
 test('A new member that cannot apply the completed version is not said to run it', () => {
