@@ -68,9 +68,10 @@ function beginOf(member: Member, update: Update, rollout: FleetRollout): Write |
   if (state !== 'Running' || update.record.attempt !== attempt || !isUnreached(update, rollout))
     return undefined;
   const id = attemptId(rollout.metadata.name, attempt);
-  const { version } = rollout.spec;
+  const { version, sourceVersion } = rollout.spec;
   // A Release that has failed with the same render starts over only if it is forced.
-  const isForced = attempt > 1 || (member.version === version && member.failure !== undefined);
+  const isRetry = sourceVersion === version && member.version === version && member.failure !== undefined;
+  const isForced = attempt > 1 || isRetry;
   return { do: 'updateMember', member, change: { version, attempt: { id, isForced } } };
 }
 
