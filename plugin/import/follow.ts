@@ -113,12 +113,11 @@ class Walk {
       const place = this.#placeOf(one);
       if (place === undefined) continue;
       const maps = this.#holdersOf(one.object, place.content);
-      if (
-        place.content.variablesFrom?.some(
-          ({ kind }, at) => awaited.includes(kind) && maps[at] === undefined,
-        ) === true
-      )
-        continue;
+      // Secrets are often not in the checkout, and the Kustomization of the folder has to stay the first.
+      const isFirst = this.#written.get(one) === place.at;
+      const isAwaited = (kind: string): boolean => awaited.includes(kind) && !(isFirst && kind === 'Secret');
+      const { variablesFrom = [] } = place.content;
+      if (variablesFrom.some(({ kind }, at) => isAwaited(kind) && maps[at] === undefined)) continue;
       this.#waiting.delete(one);
       this.#done.add(idOf(one));
       for (const name of maps.flatMap((map) => Object.keys(dataOf(map)))) this.#names.add(name);

@@ -651,3 +651,12 @@ test.for([1, 300, 2000])('A Secret with a number as a key is not quoted in the e
   expect(stderr).not.toContain(btoa('secret'));
   expect(stderr).toMatch(times === 1 ? /Secret a-\w+ is not valid as JSON/ : /kustomize failed/);
 });
+
+test('A Secret that is not in the checkout does not keep the root from patching its children first', async () => {
+  const patch = JSON.stringify([
+    { op: 'add', path: '/spec/postBuild', value: { substitute: { HOST: '-root' } } },
+  ]);
+  const root = `postBuild: {substituteFrom: [{kind: Secret, name: a}]}, patches: [{target: {name: apps}, patch: '${patch}'}]`;
+  const { releases } = await imported({ 'cluster/all.yaml': ks('cluster', root) + ks('apps'), ...WITH_HOST });
+  expect(releases.get('web')?.spec.content?.helm?.values).toEqual({ host: 'a-root' });
+});
