@@ -137,7 +137,10 @@ function details(state: FleetState, { metadata, spec, status = {} }: FleetRollou
 /** Members that are named; the others are counted. */
 const MAX_NAMED = 5;
 
-export function leftBehind({ members }: FleetState): string {
+export function leftBehind({ fleet, members }: FleetState): string {
+  // The records end with their rollout. The condition says whether any exception is left.
+  const { reason, message = '' } = conditionOf(fleet, 'Converged') ?? {};
+  if (reason === 'Completed' && !message.includes(', except for ')) return '';
   const behind = members.filter(({ state }) => state === 'Failed' || state === 'Unreachable');
   const names = behind.slice(0, MAX_NAMED).map((one) => `${storeKey(one)} (${one.state.toLowerCase()})`);
   return named(names, behind.length);

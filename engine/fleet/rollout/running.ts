@@ -13,7 +13,7 @@ import { breachOf, paused, reasonToPause, waveDeadlineOf } from './pause.ts';
 import { statusWrites } from '../state/news.ts';
 import type { Situation, Write } from '../state/situation.ts';
 import { scheduleBroken } from '../evidence/schedule.ts';
-import { isUnreached } from '../state/write.ts';
+import { isRetry, isUnreached } from '../state/write.ts';
 import { windowOf } from '../state/holds.ts';
 import { endAdopted, expedite, STEPS } from './steps.ts';
 import { lateMembers, withoutBaseline } from './late.ts';
@@ -153,7 +153,8 @@ function withoutUnreached(updates: readonly Update[], rollout: FleetRollout): Up
         record: { ...record, state: 'Failed', attempt: (record.attempt ?? 1) - 1 },
       };
     const waiting = omit(record, 'attempt', 'clock', 'exempt', 'baseline', 'failedBefore', 'mustRecover');
-    return { ...update, record: { ...waiting, state: 'Waiting' } };
+    const mustRecover = rollout.spec.completedBefore && isRetry(member, rollout);
+    return { ...update, record: { ...waiting, state: 'Waiting', ...(mustRecover && { mustRecover }) } };
   });
 }
 

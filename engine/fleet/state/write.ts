@@ -68,11 +68,22 @@ function beginOf(member: Member, update: Update, rollout: FleetRollout): Write |
   if (state !== 'Running' || update.record.attempt !== attempt || !isUnreached(update, rollout))
     return undefined;
   const id = attemptId(rollout.metadata.name, attempt);
-  const { version, sourceVersion } = rollout.spec;
-  // A Release that has failed with the same render starts over only if it is forced.
-  const isRetry = sourceVersion === version && member.version === version && member.failure !== undefined;
-  const isForced = attempt > 1 || isRetry;
+  const { version } = rollout.spec;
+  const isForced = attempt > 1 || (isRetry(member, rollout) && NEEDS_FORCE.has(member.failure?.reason));
   return { do: 'updateMember', member, change: { version, attempt: { id, isForced } } };
+}
+
+/** After these, a Release starts over with the same render only if it is forced, which skips its dry run. */
+const NEEDS_FORCE: ReadonlySet<string | undefined> = new Set([
+  'WaveFailed',
+  'RolloutFailed',
+  'Failed',
+  'RolledBack',
+]);
+
+/** True if the rollout repeats the version that the member has already. */
+export function isRetry({ version }: Member, { spec }: FleetRollout): boolean {
+  return spec.sourceVersion === spec.version && version === spec.version;
 }
 
 /** Pods are looked at only if the member was broken before, or a user has expedited, so that other updates need no right to them. */

@@ -112,12 +112,32 @@ test('A member that fails when its Cluster answers again is said to have failed'
   expect(converged(world)?.message).toContain('1 whose update failed: a0003/a0003-0');
 });
 
-test('fleet why names a member that was left behind', () => {
+test('fleet why names a member that was left behind, while it exists', () => {
   const [world, { name }] = completedWith('cannot be applied');
-  const state = stateOf(world.fleet, world.rollouts, world.list('FleetWave'));
-  expect(
-    whyPage({ ...state, causes: new Map() }, { now: new Date(), width: Infinity, paint: plain }).join(),
-  ).toContain(name);
+  const page = () => {
+    const state = stateOf(world.fleet, world.rollouts, world.list('FleetWave'));
+    return whyPage(
+      { ...state, causes: new Map() },
+      { now: new Date(), width: Infinity, paint: plain },
+    ).join();
+  };
+  expect(page()).toContain(name);
+  world.members.delete(name);
+  world.run(MINUTE);
+  expect(page()).not.toContain(name);
+});
+
+test('set-version does not skip the dry run that has rejected a member', () => {
+  const world = World.running('1.0.0', { spec: { pace: { maxFailed: 1 } } });
+  world.behaviour = ({ name }) => (name === 'a0003-0' ? { fails: 'DryRunFailed' } : {});
+  world.edit({ version: '1.1.0' });
+  toEnd(world);
+  world.act('SetVersion', { version: '1.1.0' });
+  toEnd(world);
+  expect(world.members.get('a0003-0')?.history.map(({ isForced }) => isForced)).toEqual([
+    undefined,
+    undefined,
+  ]);
 });
 
 test('A new member that cannot apply the completed version is not said to run it', () => {
