@@ -35,6 +35,9 @@ const entry = object('One object that the Release has applied or is about to app
       'If true, the object existed before the Release applied it, so a rollback does not delete it. Such a Namespace is never deleted.',
     ),
   ),
+  handedOver: optional(
+    boolean('If true, another Release may adopt the object, and this one never deletes it.'),
+  ),
   unproven: optional(
     boolean(
       'If true, the object existed before, and no earlier render with it was healthy. Unless its own render is, a prune leaves its data.',

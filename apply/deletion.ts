@@ -95,6 +95,8 @@ async function decide(
   if (why !== undefined) return { entry, action: 'leave', why };
   const heir = awaited?.get(live.metadata.uid ?? '');
   if (heir !== undefined) return { entry, action: 'leave', why: `it is handed over to the Release ${heir}` };
+  if (entry.handedOver === true)
+    return { entry, action: 'leave', why: 'it is handed over to another Release' };
   if (isPruned && contentTypeOf(release.spec, release.status) === 'helm' && isLastingHook(live))
     return { entry, action: 'leave', why: 'it is a hook of the chart, which Helm would keep' };
   const target = { key: entryKey(entry), resource, live: outlineOf(live) };

@@ -168,6 +168,7 @@ function sameEntry(a: InventoryEntry, b: InventoryEntry): boolean {
     a.renderRef === b.renderRef &&
     a.existedBefore === b.existedBefore &&
     a.unproven === b.unproven &&
+    a.handedOver === b.handedOver &&
     a.kept === b.kept &&
     a.purged === b.purged &&
     sameHealth(a.health, b.health)

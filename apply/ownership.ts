@@ -120,7 +120,9 @@ async function readOtherOwners(
     items.flatMap(({ metadata, spec }) => {
       const owner = metadata.ownerReferences?.find(isOther);
       if (owner === undefined) return [];
-      return spec.entries.map((entry) => [keyString(entry), `${owner.name} in ${namespace}`] as const);
+      return spec.entries
+        .filter(({ handedOver }) => handedOver !== true)
+        .map((entry) => [keyString(entry), `${owner.name} in ${namespace}`] as const);
     }),
   );
 }

@@ -175,8 +175,10 @@ async function runsDeleteHooks({ services, release, store, signal }: Removal): P
   if (hasDeleteHooks(release)) return true;
   await services.heirs.settled(release, signal);
   const awaited = services.heirs.awaitedFrom(release);
+  const entries = (await store.read()).entries();
+  if (entries.some(({ handedOver }) => handedOver === true)) return false;
   const objects = new LiveObjects(services.target, signal);
-  const found = await pMap((await store.read()).entries(), (entry) => objects.find(entry), {
+  const found = await pMap(entries, (entry) => objects.find(entry), {
     concurrency: CONCURRENCY,
   });
   return !found.some(

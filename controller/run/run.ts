@@ -36,7 +36,7 @@ export interface CurrentRender {
   revision: string;
   store: InventoryStore;
   inventory: Inventory;
-  /** Another render, whose objects are not pruned: its hooks need them. */
+  /** A render whose objects are not pruned: its hooks need them, or the plan is only a part of it. */
   spared?: string | undefined;
   /** What its postSync hooks say about it now. */
   postSync?: () => PostSyncVerdict;

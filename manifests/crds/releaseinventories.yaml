@@ -148,6 +148,9 @@ spec:
                       existedBefore:
                         type: boolean
                         description: If true, the object existed before the Release applied it, so a rollback does not delete it. Such a Namespace is never deleted.
+                      handedOver:
+                        type: boolean
+                        description: If true, another Release may adopt the object, and this one never deletes it.
                       unproven:
                         type: boolean
                         description: If true, the object existed before, and no earlier render with it was healthy. Unless its own render is, a prune leaves its data.

@@ -16,7 +16,7 @@ import { isForbidden } from '../../../kube/transport/errors.ts';
 import { Halt } from '../../base/halt.ts';
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
 import { applyRender, type Observed } from './apply.ts';
-import { withoutForeign, withoutHandedOver } from './handOver.ts';
+import { withoutForeign } from './handOver.ts';
 import type { Findings } from '../outcome/found.ts';
 import { lastApplied } from '../rendering/render.ts';
 
@@ -92,7 +92,7 @@ export async function keepLastApplied(
   const last = spec.syncPolicy?.mode === 'Manual' ? undefined : await lastApplied(run, current);
   if (last === undefined) return {};
   const before = waveProgress(status.waves === undefined ? {} : { waves: status.waves });
-  const { own } = await withoutForeign(run, withoutHandedOver(last, current));
+  const { own } = await withoutForeign(run, { ...last, spared: last.rendered.renderRef });
   const kept = {
     ...(await applyRender(run, own, { before, wasRefused: false, jobs })),
     isOfEarlier: true,

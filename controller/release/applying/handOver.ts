@@ -1,9 +1,6 @@
-import { describe, keyString } from '../../../api/object.ts';
+import { describe } from '../../../api/object.ts';
 import { firstLines } from '../../../api/text.ts';
 import { OwnershipConflict } from '../../../apply/errors.ts';
-import { entryKey } from '../../../apply/inventory.ts';
-import { namespacesInUse } from '../../../engine/plan/deletion.ts';
-import { objectsOfPlan } from '../../../engine/plan/plan.ts';
 import { withoutObjects } from '../../../engine/rollout/renders.ts';
 import { report } from '../../run/report.ts';
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
@@ -24,31 +21,18 @@ export async function handOver(
   const { inventory, plan } = current;
   const heirs = services.heirs.awaitedFrom(release, { onlyStopped: true });
   const redundant = heirs.size === 0 ? [] : redundantEntries(inventory, plan);
-  const moving = redundant.filter(({ uid = '' }) => heirs.has(uid));
+  const moving = redundant.filter(({ uid = '', handedOver }) => heirs.has(uid) && handedOver !== true);
   if (moving.length === 0) return {};
-  const homes = namespacesInUse(redundant, moving);
-  for (const entry of [...moving, ...homes]) inventory.drop(entryKey(entry));
+  for (const entry of moving) inventory.set({ ...entry, handedOver: true });
   const written = await writeInventory(run, current);
-  const lines = firstLines([...new Set([...moving, ...homes])], 10, (entry) => {
-    const heir = heirs.get(entry.uid ?? '');
-    return `${describe(entry)} ${heir === undefined ? 'stays' : `is handed over to the Release ${heir}`}`;
-  });
-  report(services, release, {
-    type: 'Warning',
-    reason: 'LeftBehind',
-    action: 'Prune',
-    message: lines.join('; '),
-  });
+  const message = firstLines(
+    moving,
+    10,
+    (entry) => `${describe(entry)} is handed over to the Release ${heirs.get(entry.uid ?? '') ?? ''}`,
+  ).join('; ');
+  report(services, release, { type: 'Warning', reason: 'LeftBehind', action: 'Prune', message });
   services.heirs.wakeFor(release);
   return written;
-}
-
-/** An earlier render without what was handed over for the wanted one, which its heir may not have applied yet. */
-export function withoutHandedOver(earlier: CurrentRender, { plan, inventory }: CurrentRender): CurrentRender {
-  const wanted = new Set(objectsOfPlan(plan).map(({ key }) => keyString(key)));
-  const unlisted = objectsOfPlan(earlier.plan).filter(({ key }) => inventory.get(key) === undefined);
-  const gone = new Set(unlisted.map(({ key }) => keyString(key))).difference(wanted);
-  return gone.size === 0 ? earlier : { ...earlier, plan: withoutObjects(earlier.plan, gone) };
 }
 
 /** Follows the objects of an earlier render, but leaves out those that belong to somebody else by now: one must not stop all others. */

@@ -26,7 +26,10 @@ export async function prune(
 ): Promise<Halt | undefined> {
   for (const key of keysOfHooks(plan)) inventory.drop(key);
   const entries = redundantEntries(inventory, plan).filter(
-    (entry) => entry.renderRef !== spared && !(isRollingOut && isReadByPods(entry)),
+    (entry) =>
+      entry.renderRef !== spared &&
+      !(purpose === 'Rollback' && entry.handedOver === true) &&
+      !(isRollingOut && isReadByPods(entry)),
   );
   if (entries.length === 0) return undefined;
   if (!(run.release.spec.syncPolicy?.prune?.orphaned ?? DEFAULTS.pruneOrphaned)) {

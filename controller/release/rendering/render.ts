@@ -1,5 +1,5 @@
 import type { SyncStrategy } from '../../../api/annotations.ts';
-import { type KubeObject, storeKey } from '../../../api/object.ts';
+import { keyString, type KubeObject, storeKey } from '../../../api/object.ts';
 import type { Pin, Release, ReleaseStatus } from '../../../api/release.ts';
 import { RenderUnreadable } from '../../../api/storedRender.ts';
 import type { SyncRequest } from '../../../api/syncRequest.ts';
@@ -8,10 +8,10 @@ import { fetchValues, fetchVariables } from '../../../source/read/read.ts';
 import { RenderError } from '../../../engine/objects/errors.ts';
 import { renderHookProblems } from '../../../engine/hooks/problems.ts';
 import { orderProblems, recordProblem } from '../../../engine/plan/order.ts';
-import { type Plan, planOf } from '../../../engine/plan/plan.ts';
+import { objectsOfPlan, type Plan, planOf } from '../../../engine/plan/plan.ts';
 import { planFor } from '../../../engine/plan/chartPlan.ts';
 import type { ReleaseRender } from '../../../engine/render/releaseRender.ts';
-import { notHeld, rendersToKeep, resolvePin } from '../../../engine/rollout/renders.ts';
+import { notHeld, rendersToKeep, resolvePin, withoutObjects } from '../../../engine/rollout/renders.ts';
 import type { WholeSource } from '../../../source/pipeline/fetch.ts';
 import { secretValues } from '../../../engine/source/variables.ts';
 import type { CurrentChart } from '../../../engine/status/chartStatus.ts';
@@ -95,14 +95,18 @@ export async function recordsOf(
   return { store, inventory: await store.read(), purpose: 'Sync' };
 }
 
-/** Another stored render of the same Release. @throws RenderUnreadable */
+/** Another stored render of the same Release, without the objects that it has handed over since. @throws RenderUnreadable */
 export async function loadEarlier(
   { services, release }: ReleaseRun,
   { store, inventory, purpose }: Records,
   { renderRef, revision }: RenderId,
 ): Promise<CurrentRender> {
   const rendered = await services.renders.load(services.target, release, renderRef);
-  return { purpose, plan: planRender(rendered, release), rendered, revision, store, inventory };
+  const whole = planRender(rendered, release);
+  const gone = objectsOfPlan(whole).filter(({ key }) => inventory.get(key)?.handedOver === true);
+  const plan =
+    gone.length === 0 ? whole : withoutObjects(whole, new Set(gone.map(({ key }) => keyString(key))));
+  return { purpose, plan, rendered, revision, store, inventory };
 }
 
 /** The render that runs while a new one waits, if all of it is applied and the store still has it. */

@@ -2,6 +2,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { RELEASE_LABEL } from '../../../../api/annotations.ts';
+import type { KubeObject } from '../../../../api/object.ts';
 import { repeats, SEED } from '../../../support/size.ts';
 import { sourceOf } from '../../../support/wavedObjects.ts';
 import { condition, useReleases } from '../fixture.ts';
@@ -47,7 +48,7 @@ async function settled(owners: string) {
   ];
   await expect.poll(() => Promise.all(NAMES.map(stateOf))).toEqual(NAMES.map(() => ['Applied', { owners }]));
   const objects = await live();
-  expect(objects.map((one) => one?.metadata.labels?.[RELEASE_LABEL]).join('')).toBe(owners);
+  expect(objects.map((one) => (one as KubeObject).metadata.labels?.[RELEASE_LABEL]).join('')).toBe(owners);
   expect(await releases.listed()).toHaveLength(NAMES.length + OBJECTS.length);
   return objects.slice(0, -1).map((one) => one?.metadata.uid);
 }

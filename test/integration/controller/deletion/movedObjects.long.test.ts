@@ -53,25 +53,64 @@ test.each(
   });
 });
 
-test('It stays, with its Namespace, if the former Release prunes before the new one has applied it', async () => {
-  const namespace = `${releases.namespace}-data`;
-  await install(
-    { apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace } },
-    map('db', { namespace }),
-  );
-  const lifecycleHooks = { preSync: [hook('slow', { delay: '1h' })] };
-  await releases.patch(
-    { spec: { source: { inline: sourceOf(map('db', { namespace })) }, lifecycleHooks } },
-    'heir',
-  );
+const ENDS = {
+  prunes: async () => {
+    await releases.patch({
+      spec: { source: { inline: sourceOf(map('web')) }, syncPolicy: { dependsOn: null } },
+    });
+    await releases.ready('Applied');
+  },
+  'prunes in manual mode': async () => {
+    await releases.patch({
+      spec: { source: { inline: sourceOf(map('web')) }, syncPolicy: { dependsOn: null, mode: 'Manual' } },
+    });
+    await releases.ready('WaitingForSync');
+    await releases.sync();
+  },
+  'is deleted': () => releases.deleteAndWait(),
+};
+
+test.each(Object.entries(ENDS))(
+  'It stays, with its Namespace, if the former Release %s before the new one has applied it',
+  async (_, end) => {
+    const namespace = `${releases.namespace}-data`;
+    const home = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace } };
+    await install(home, map('db', { namespace }));
+    const lifecycleHooks = { preSync: [hook('slow', { delay: '1h' })] };
+    await releases.patch(
+      { spec: { source: { inline: sourceOf(map('db', { namespace })) }, lifecycleHooks } },
+      'heir',
+    );
+    await releases.patch({
+      spec: { ...WAITS['a dependency'], source: { inline: sourceOf(map('web'), home) } },
+    });
+    await releases.ready('WaitingForHook', 'heir');
+
+    await end();
+
+    expect((await releases.findAt(`/api/v1/namespaces/${namespace}`))?.['status']).toEqual({
+      phase: 'Active',
+    });
+    expect(await releases.findAt(`/api/v1/namespaces/${namespace}/configmaps/db`)).toBeDefined();
+  },
+);
+
+test('An inventory that is deleted during the wait gets all running objects back', async () => {
+  await install(map('db'));
+  await releases.suspend('heir');
   await releases.patch({ spec: WAITS['a dependency'] });
-  await releases.ready('WaitingForHook', 'heir');
+  const { metadata } = await releases.ready('WaitingForDependency');
 
-  await releases.patch({ spec: { syncPolicy: { dependsOn: null } } });
-  await releases.ready('Applied');
+  await releases.cluster.kubectl(
+    'delete',
+    'releaseinventory',
+    '--wait=false',
+    `${metadata.uid ?? ''}-0`,
+    '-n',
+    releases.namespace,
+  );
 
-  expect((await releases.findAt(`/api/v1/namespaces/${namespace}`))?.['status']).toEqual({ phase: 'Active' });
-  expect(await releases.findAt(`/api/v1/namespaces/${namespace}/configmaps/db`)).toBeDefined();
+  await expect.poll(() => releases.listed()).toContain('db');
 });
 
 test('A Release that waits does not take back what another one has taken by force', async () => {
@@ -87,6 +126,6 @@ test('A Release that waits does not take back what another one has taken by forc
   );
   await releases.ready('Applied', 'heir');
 
-  await releases.until(({ status }) => status?.inventory?.entries === 1);
+  await releases.until(({ status }) => status?.health?.healthy === 1);
   expect(await releases.dataOf('db')).toEqual({ by: 'heir' });
 });

@@ -2,6 +2,7 @@
 import fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import type { ReleaseInventorySpec } from '../../../../api/inventory.ts';
+import type { KubeObject } from '../../../../api/object.ts';
 import type { Release } from '../../../../api/release.ts';
 import { entriesOf } from '../../../../apply/inventoryShards.ts';
 import { whyReport } from '../../../../client/why/whyReport.ts';
@@ -19,6 +20,15 @@ const releases = useReleases();
 const patch = (spec: object) => releases.patch({ spec });
 const kubectl = (...args: string[]) => releases.cluster.kubectl(...args, '-n', releases.namespace);
 
+async function markPods(fate: string | null) {
+  const { items } = (await releases.find('pods?labelSelector=app')) as unknown as { items: KubeObject[] };
+  const metadata = { annotations: { 'convoy.kumodo.io/test-fail': fate } };
+  for (const pod of items) {
+    const path = `/api/v1/namespaces/${releases.namespace}/pods/${pod.metadata.name}`;
+    expect([200, 404]).toContain((await releases.cluster.api.request('PATCH', path, { metadata })).status);
+  }
+}
+
 const ALL_STEPS = {
   ...STEPS,
   failingCheck: (one) =>
@@ -34,9 +44,9 @@ const ALL_STEPS = {
     await patch({ suspend: null });
   },
   force: (one) => releases.requestSync(`request-${++one.requests}`, { force: true }),
-  podsFail: () => kubectl('annotate', 'pods', '--all', '--overwrite', 'convoy.kumodo.io/test-fail=unready'),
-  podsRecover: () => kubectl('annotate', 'pods', '--all', 'convoy.kumodo.io/test-fail-'),
-  deletion: () => kubectl('delete', 'deployment', 'web', '--ignore-not-found'),
+  podsFail: () => markPods('unready'),
+  podsRecover: () => markPods(null),
+  deletion: () => kubectl('delete', 'deployment', 'web', '--ignore-not-found', '--wait=false'),
 } satisfies Record<string, (one: Incident) => Promise<unknown>>;
 type Step = keyof typeof ALL_STEPS;
 

@@ -38,6 +38,7 @@ describe('release why', () => {
       conditions: [condition('Ready', 'False', 'WaitingForSync')],
       health: { healthy: 1, progressing: 1, degraded: 0, unknown: 0 },
       lastSuccessful: { renderRef: lastAttempted?.renderRef ?? '', revision: 'r', at: before(900) },
+      running: { renderRef: lastAttempted?.renderRef ?? '' },
       lastAttempted: { renderRef: digest('c'), revision: 's', at: before(60) },
     };
     const page = why({ ...held, status }, entries);
