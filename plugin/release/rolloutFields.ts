@@ -151,11 +151,13 @@ const HELD: ReadonlySet<string> = new Set([
   'WaitingForClusterWave',
   'ClusterWaveFailed',
   'DryRunFailed',
+  'OwnershipConflict',
 ]);
 
 /** Whether nothing of the version is applied yet. */
 function isHeld(release: Release): boolean {
   const { reason } = readinessOf(release);
+  if (release.status?.lastAttempted?.failure?.stage === 'DryRun') return true;
   if (reason !== 'WaitingForHook' && reason !== 'HookFailed') return HELD.has(reason);
   const begun = release.status?.hooks?.filter(({ state }) => state === 'Running' || state === 'Failed') ?? [];
   return begun.length > 0 && begun.every(({ phase }) => phase === 'preSync' || phase === 'syncFailed');

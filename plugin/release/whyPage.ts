@@ -168,7 +168,7 @@ function objectsHeading({ release, objects, gate, waves }: WhyReport): string[] 
   const are = objects.length === 1 ? 'is' : 'are';
   const which =
     gate === undefined || total === undefined
-      ? count(objects.length, 'object')
+      ? `${count(objects.length, 'object')}${release.status?.running === undefined ? '' : ' of the running version'}`
       : `${objects.length} of ${count(total, 'object')} of wave ${gate.after}`;
   const { clusterRef } = release.spec;
   if (clusterRef === undefined) return [`${which} ${are} not healthy:`];

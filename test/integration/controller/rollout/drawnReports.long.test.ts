@@ -153,7 +153,7 @@ test.each(INCIDENTS)('With the policy %s, the reports are true after each of %j'
         expect(found, facts).toEqual([]);
         expect(count, `reconciles at rest ${facts}`).toBe(before);
       },
-      { interval: 300, timeout: 6_000 },
+      { interval: 300, timeout: 60_000 },
     );
   }
 

@@ -85,6 +85,7 @@ describe('the rollout field', () => {
         'WaitingForClusterWave',
         'ClusterWaveFailed',
         'DryRunFailed',
+        'OwnershipConflict',
       ] as const
     ).map((reason): [string, Story, string[]] => [
       `shows no countdown during ${reason}`,

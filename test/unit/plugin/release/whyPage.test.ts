@@ -43,6 +43,7 @@ describe('release why', () => {
     };
     const page = why({ ...held, status }, entries);
     expect(page[0]).toContain('Updating (WaitingForSync');
+    expect(page).toContain('1 object of the running version is not healthy:');
     expect(page).toContain('apps/Deployment web in apps: Progressing for 90s');
   });
 
