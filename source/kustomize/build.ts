@@ -76,6 +76,8 @@ export async function kustomize(
       // It quotes the literals of a generator, a line of its env file or a whole object, which may be those of a Secret.
       const why = stage
         .named(reasonOf(error, scratch))
+        // An address in memory would make each retry a new error.
+        .replace(/ &\{0x[\da-f]+ [^}]*\}/g, '')
         .replace(/literal sources \[.*/s, 'a literal is not KEY=VALUE, or repeats a key')
         .replace(
           /configmap (\S+) illegally repeats the key `(?![A-Z_]+`).*/s,

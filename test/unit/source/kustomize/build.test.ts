@@ -156,3 +156,11 @@ test.each([
     expect(await built(files, { substitute }, { variables })).toContain(line);
   },
 );
+
+test.each(['secretGenerator', 'configMapGenerator'])(
+  'The error of a %s is the same each time',
+  async (field) => {
+    const files = { 'kustomization.yaml': { [field]: [{ name: 'a', behavior: 'merge' }] } };
+    await expect(built(files, {})).rejects.toThrow(/merging from generator: id .* does not exist/);
+  },
+);
