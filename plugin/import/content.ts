@@ -3,6 +3,7 @@ import { keyOf } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import type { Finding } from '../../engine/import/fields.ts';
 import { driftExemptionIn } from '../../engine/import/fluxDrift.ts';
+import { keptUnlikeFlux } from '../../engine/import/fluxKept.ts';
 import type { Imported } from '../../engine/import/imported.ts';
 import { RenderError } from '../../engine/objects/errors.ts';
 import { textOf } from '../../engine/chart/chart.ts';
@@ -29,8 +30,8 @@ interface Needs {
   problems: string[];
   /** Its manifests, as they are written. */
   files?: readonly SourceFile[];
-  /** The templates and values of a chart that Flux installs. */
-  texts?: string[];
+  /** What Flux does differently with its objects. */
+  findings?: Finding[];
 }
 
 /** Adds `content.remotes`, and what keeps the content from being rendered, if it is at hand. */
@@ -64,7 +65,7 @@ export async function withContent(one: Imported, checkouts: Checkouts): Promise<
       remotes.length === 0
         ? release
         : { ...release, spec: { ...release.spec, content: { ...content, remotes } } },
-    findings: [...one.findings, ...findings, ...driftExemptionIn('its content', needs.texts)],
+    findings: [...one.findings, ...findings, ...(needs.findings ?? [])],
   };
 }
 
@@ -94,12 +95,13 @@ const NEEDS: Readonly<
       paths.filter((file) => /(?:templates\/.*|values)\.(?:ya?ml|tpl)$/.test(file)),
     );
     return {
-      texts: texts.map(textOf),
+      findings: driftExemptionIn('its content', texts.map(textOf)),
       remotes: missingDependencies(files, path).map((wanted) => addressOf(wanted) && wanted.repository),
       problems: values.length > (helm?.values === undefined ? 1 : 0) ? [SEVERAL_VALUES] : [],
     };
   },
-  kustomize: async (tree, _, { spec: { content = {} } }) => {
+  kustomize: async (tree, _, release) => {
+    const { content = {} } = release.spec;
     const stage = await Stage.of(tree, { content, bases: [], prepare: (file) => file });
     const files = await stage.files();
     const sealed = files.filter(
@@ -113,7 +115,9 @@ const NEEDS: Readonly<
         ? ': set content.decryption'
         : ', but not for an age key: add one with sops rotate --add-age';
     const problems = problemsOf(stage).filter((text) => !text.includes('spec.content.remotes'));
+    const manifests = files.filter(({ field }) => !field.endsWith('generator'));
     return {
+      findings: keptUnlikeFlux(release, [...stage.kustomizations, ...manifests].map(textOf)),
       files: files.filter(({ field }) => field === 'resources'),
       remotes: stage.missing.map(entryUrlFor),
       problems: [...problems, ...(locked ? [`${locked.label} is encrypted with SOPS${remedy}`] : [])],

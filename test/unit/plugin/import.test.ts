@@ -660,3 +660,24 @@ test('A Secret that is not in the checkout does not keep the root from patching 
   const { releases } = await imported({ 'cluster/all.yaml': ks('cluster', root) + ks('apps'), ...WITH_HOST });
   expect(releases.get('web')?.spec.content?.helm?.values).toEqual({ host: 'a-root' });
 });
+
+test.for(['helm.sh/resource-policy: keep', 'kustomize.toolkit.fluxcd.io/ssa: IfNotPresent'])(
+  'An object with %s is reported if Flux would delete it',
+  async (mark) => {
+    const annotations = `annotations: {${mark}}`;
+    const marked = map('a').replace('name: a', `name: a, ${annotations}`);
+    const isReported = async (spec: string, text: string) => {
+      const { stderr } = await imported({
+        ...CHART,
+        'cluster/all.yaml': ks('apps', spec),
+        'apps/a.yaml': text,
+      });
+      return new RegExp(`differs: .*${mark}`).test(stderr);
+    };
+    expect(await isReported('prune: true', marked)).toBe(true);
+    expect(await isReported('deletionPolicy: Delete', marked)).toBe(true);
+    expect(await isReported(`prune: true, commonMetadata: {${annotations}}`, map('a'))).toBe(true);
+    expect(await isReported('prune: false', marked)).toBe(false);
+    expect(await isReported('prune: true', map('a') + hr('web', `values: {${annotations}}`))).toBe(false);
+  },
+);
