@@ -77,7 +77,7 @@ interface Known {
   latest: { content: RemoteContent; folder: string } | undefined;
   /** When the last successful fetch began. */
   askedMs: number;
-  running: { startedMs: number; done: Promise<void> } | undefined;
+  running: Promise<void> | undefined;
   /** The error of the last fetch. */
   failure: { problem: SourceError; startedMs: number; endedMs: number } | undefined;
   /** Wakes a Release when the content becomes too old for it. */
@@ -132,7 +132,7 @@ export class RemoteSources {
       reader.request !== undefined || (reader.lacks !== undefined && known.askedMs < requestedMs);
     while (!this.#isAnswered(known, reader, requestedMs)) {
       const running = known.running ?? this.#start(known, reader.namespace);
-      const isLate = await this.#isLate(known, running.done, reader, signal);
+      const isLate = await this.#isLate(known, running, reader, signal);
       if (isLate && (known.latest === undefined || needsAnswer))
         throw new Halt(`fetching ${remote.label}`, {
           reason: 'Progressing',
@@ -163,11 +163,11 @@ export class RemoteSources {
     const waitMs = Math.max(push.atMs + PUSH_MS, pausedUntilMs) - performance.now();
     if (waitMs > 0) await delay(waitMs, undefined, { ref: false });
     // A fetch that has begun before may not see the push.
-    await known.running?.done;
+    await known.running;
     known.push = { atMs: performance.now(), isDue: false };
     if (this.#stopped.signal.aborted || known.releases.size === 0) return;
     const before = known.latest?.content;
-    await (known.running ?? this.#start(known, known.namespace)).done;
+    await (known.running ?? this.#start(known, known.namespace));
     // After a failure, the Releases try again by themselves.
     if (known.latest?.content !== before || known.failure !== undefined || failure !== undefined)
       for (const release of known.releases.keys()) this.#options.wake(release);
@@ -200,7 +200,7 @@ export class RemoteSources {
   }
 
   #running(): Promise<void>[] {
-    return [...this.#known.values()].flatMap(({ running }) => running?.done ?? []);
+    return [...this.#known.values()].flatMap(({ running }) => running ?? []);
   }
 
   #follow(remote: Remote, { release, maxAgeMs, namespace }: Reader): Known {
@@ -255,10 +255,10 @@ export class RemoteSources {
     }
   }
 
-  #start(known: Known, group: string): NonNullable<Known['running']> {
+  #start(known: Known, group: string): Promise<void> {
     const startedMs = performance.now();
     const { signal } = this.#stopped;
-    const done = this.#turns
+    known.running = this.#turns
       .run({ group, signal }, async () => {
         const limit = AbortSignal.timeout(TIMEOUT_MS);
         return await this.#fetch(known, AbortSignal.any([signal, limit]));
@@ -271,7 +271,6 @@ export class RemoteSources {
         },
       )
       .finally(() => (known.running = undefined));
-    known.running = { startedMs, done };
     return known.running;
   }
 

@@ -47,10 +47,9 @@ const COMPARED = new Set(['const', 'enum']);
 const FILES = 'x-convoy-files';
 const MAX_DEPTH = 200;
 
-/** A schema, the JSON pointer to it in the bundle, and what its references are relative to. */
+/** A schema, and what its references are relative to. */
 interface Place {
   schema: Schema;
-  pointer: string;
   /** The address of its file, and the one that `$id` gives it. */
   bases: readonly [file: string, id: string];
 }
@@ -74,7 +73,7 @@ export function bundled(root: Schema, path: string, files: readonly SourceFile[]
     if (namesAny(schema['default'])) delete schema['default'];
     if (namesAny(schema['examples'])) delete schema['examples'];
     const bases = [file, own ?? base] as const;
-    places.push({ schema, pointer, bases });
+    places.push({ schema, bases });
     for (const [keyword, value] of Object.entries(schema).filter(([name]) => !COMPARED.has(name))) {
       const named = BY_NAME.has(keyword) && isMap(value) ? Object.entries(value) : undefined;
       const below = `${pointer}/${escaped(keyword)}`;

@@ -10,10 +10,7 @@ export type ScopeLookup = (group: string, kind: string) => Scope | undefined;
 export interface CustomType {
   group: string;
   kind: string;
-  plural: string;
   scope: Scope;
-  /** Only served versions. */
-  versions: string[];
   /** The CustomResourceDefinition that defines the type. */
   definition: KubeObject;
 }
@@ -35,20 +32,11 @@ export function typesOf(objects: Iterable<KubeObject>): CustomType[] {
 function typeOf(definition: KubeObject): CustomType | undefined {
   const { spec } = definition;
   if (!isMap(spec) || !isMap(spec['names'])) return undefined;
-  const { group, scope, versions } = spec;
+  const { group, scope } = spec;
   const { kind, plural } = spec['names'];
   if (typeof group !== 'string' || typeof kind !== 'string' || typeof plural !== 'string') return undefined;
   if (scope !== 'Namespaced' && scope !== 'Cluster') return undefined;
-  return { group, kind, plural, scope, versions: servedVersions(versions), definition };
-}
-
-function servedVersions(versions: unknown): string[] {
-  if (!Array.isArray(versions)) return [];
-  return versions
-    .filter(isMap)
-    .filter((version) => version['served'] !== false)
-    .map((version) => version['name'])
-    .filter((name) => typeof name === 'string');
+  return { group, kind, scope, definition };
 }
 
 /** Extends a lookup with the types that the render itself defines. */

@@ -26,8 +26,6 @@ export interface Answer {
   body: Buffer;
   /** Digest of the body: `sha256:<hex>`. */
   digest: string;
-  /** Length of the body, in bytes. */
-  size: number;
   /** True if the body was longer than `maxBytes`. */
   isCut: boolean;
 }
@@ -76,7 +74,7 @@ async function readBody(
   body: AsyncIterable<Buffer>,
   maxBytes: number,
   keep: (part: Buffer) => Promise<unknown>,
-): Promise<Pick<Answer, 'digest' | 'size' | 'isCut'>> {
+): Promise<Pick<Answer, 'digest' | 'isCut'>> {
   const hash = createHash('sha256');
   let size = 0;
   for await (const part of body) {
@@ -86,7 +84,7 @@ async function readBody(
     hash.update(part);
     await keep(part);
   }
-  return { digest: `sha256:${hash.digest('hex')}`, size, isCut: size > maxBytes };
+  return { digest: `sha256:${hash.digest('hex')}`, isCut: size > maxBytes };
 }
 
 const MAX_REDIRECTS = 10;
