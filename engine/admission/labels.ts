@@ -1,3 +1,5 @@
+import { quote } from '../objects/syntax.ts';
+
 const NAME = /^[A-Za-z0-9](?:[-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$/;
 const PREFIX = /^(?=.{1,253}$)[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*$/;
 const MAX_QUOTED = 80;
@@ -16,16 +18,12 @@ export function keyProblem(key: string): string | undefined {
   const name = parts.pop() ?? '';
   const [prefix, ...more] = parts;
   const good = NAME.test(name) && more.length === 0 && (prefix === undefined || PREFIX.test(prefix));
-  return good ? undefined : `${quoted(key)} is not a valid key: write ${KEY}`;
+  return good ? undefined : `${quote(key, MAX_QUOTED)} is not a valid key: write ${KEY}`;
 }
 
 /** Checks a label value like the API server (`validation.IsValidLabelValue`). @returns the error, if any */
 export function labelValueProblem(value: string): string | undefined {
   return value === '' || NAME.test(value)
     ? undefined
-    : `${quoted(value)} is not a valid label value: write ${VALUE}`;
-}
-
-function quoted(text: string): string {
-  return JSON.stringify(text.length > MAX_QUOTED ? `${text.slice(0, MAX_QUOTED)}…` : text);
+    : `${quote(value, MAX_QUOTED)} is not a valid label value: write ${VALUE}`;
 }

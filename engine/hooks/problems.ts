@@ -1,7 +1,8 @@
 import { HOOK } from '../../api/annotations.ts';
 import { MAX_HOOKS } from '../../api/limits.ts';
-import { describe, groupOf, keyOf, type KubeObject } from '../../api/object.ts';
+import { describe, keyOf } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
+import { isJob } from '../health/workloads.ts';
 import type { Plan } from '../plan/plan.ts';
 import { hookId, hooksOf } from './hook.ts';
 
@@ -16,16 +17,12 @@ export function hookProblems(release: Release, plan: Pick<Plan, 'hooks'>): strin
 /** Rejects hooks that are not Jobs, because no other kind completes. */
 export function renderHookProblems({ hooks }: Pick<Plan, 'hooks'>): string[] {
   return hooks
-    .filter(({ object, ofChart }) => ofChart === undefined && !isJob(object))
+    .filter(({ object, ofChart }) => ofChart === undefined && !isJob(keyOf(object)))
     .map(
       ({ object, phase }) =>
         `${describe(keyOf(object))}: annotation ${HOOK}: ${phase}: only a Job (batch/v1) can be a hook: ` +
         'remove the annotation to apply the object as a resource, or use a Job',
     );
-}
-
-function isJob({ apiVersion, kind }: KubeObject): boolean {
-  return groupOf(apiVersion) === 'batch' && kind === 'Job';
 }
 
 /** Rejects hooks with the same name, which `status.hooks` could not distinguish. */

@@ -33,8 +33,8 @@ export function checkKey(taken: boolean, key: string, offset: number): void {
 const SHOWN = 60;
 
 /** Shortens and escapes part of a source for use in a message. */
-export function quote(text: string): string {
-  return JSON.stringify(text.length > SHOWN ? `${text.slice(0, SHOWN)}…` : text);
+export function quote(text: string, max = SHOWN): string {
+  return JSON.stringify(text.length > max ? `${text.slice(0, max)}…` : text);
 }
 
 /** Counts the line breaks between two offsets. */
