@@ -23,9 +23,12 @@ export async function labelledObjects(
   return await objectsOf(api, `?labelSelector=${selector}`, ['ReleaseInventory', 'Endpoints']);
 }
 
+/** Kubernetes creates these some time after their Namespace. */
+const IN_EVERY_NAMESPACE = /^\|(ConfigMap\|.+\|kube-root-ca\.crt|ServiceAccount\|.+\|default)$/;
+
 /** Every object of any type, except those that Kubernetes itself creates and deletes. */
 export async function allObjects(api: ApiAccess): Promise<Identities> {
-  return await objectsOf(api, '', [
+  const found = await objectsOf(api, '', [
     'Event',
     'Lease',
     'Endpoints',
@@ -33,6 +36,7 @@ export async function allObjects(api: ApiAccess): Promise<Identities> {
     'APIService',
     'IPAddress',
   ]);
+  return new Map(found.entries().filter(([key]) => !IN_EVERY_NAMESPACE.test(key)));
 }
 
 async function objectsOf(api: ApiAccess, query: string, ignored: readonly string[]): Promise<Identities> {
