@@ -25,6 +25,7 @@ import type { ReleaseObjects } from '../observer/observer.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
 import { followingOf } from '../run/following.ts';
 import { assess, writeInventory, type Observed } from './applying/apply.ts';
+import { unpruned } from './applying/prune.ts';
 import { markEndedJobs, recordJobs } from './applying/renderJobs.ts';
 import { DRIFTED } from './outcome/events.ts';
 import { type Findings, merged, stopped } from './outcome/found.ts';
@@ -71,7 +72,7 @@ export async function checkDrift(rolling: Rolling, decided: Decided): Promise<In
     const judged = await decideAgain(rolling, decided, { ...seen, isAuthorised: false, stop: refusal });
     const found = merged(merged(decided, seen), judged);
     if (isApplied ? judged.apply !== 'nothing' : judged.apply === 'lastHealthy') return found;
-    const stop = failure ?? (isApplied ? hooks.unfinished() : 'pending');
+    const stop = failure ?? (isApplied ? (hooks.unfinished() ?? waitsForPrune(rolling, seen)) : 'pending');
     return { ...found, stop: stop === 'pending' ? waitsForSync(run.release, renderRef, seen.drift) : stop };
   } catch (error) {
     return { ...decided, ...seen, ...stopped(error, run.signal) };
@@ -206,6 +207,15 @@ function waitsForSync({ metadata }: Release, renderRef: string, drift?: string):
   const { name, namespace = '' } = metadata;
   const message = `render ${renderRef} waits for a sync request, since spec.syncPolicy.mode is Manual: kubectl convoy release sync ${name} -n ${namespace}`;
   return new Halt(withDrift(drift, message), { reason: 'WaitingForSync', resume: 'change' });
+}
+
+/** The failure of a prune does not outlast a suspension or a broken source, but the inventory does. Bad health comes first. */
+function waitsForPrune({ run, current }: Rolling, { health, drift }: Inspected): Halt | undefined {
+  const left = unpruned(run, current);
+  if (left.length === 0 || (typeof health === 'object' && health.reason !== 'AllHealthy')) return undefined;
+  const halt = waitsForSync(run.release, current.rendered.renderRef, drift);
+  halt.reword((text) => `${text}\nnot pruned yet: ${firstLines(left, NAMED, describe).join(', ')}`);
+  return halt;
 }
 
 /** Stages whose failure is the result of a sync request. */

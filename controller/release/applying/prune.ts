@@ -1,9 +1,11 @@
 import type { InventoryEntry } from '../../../api/inventory.ts';
 import { DEFAULTS } from '../../../api/limits.ts';
 import { describe } from '../../../api/object.ts';
+import type { Release } from '../../../api/release.ts';
 import { firstLines } from '../../../api/text.ts';
 import { entryKey } from '../../../apply/inventory.ts';
-import { keysOfHooks } from '../../../engine/plan/plan.ts';
+import { namespacesInUse } from '../../../engine/plan/deletion.ts';
+import { keysOfHooks, objectsOfPlan } from '../../../engine/plan/plan.ts';
 import { Halt } from '../../base/halt.ts';
 import { report } from '../../run/report.ts';
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
@@ -32,7 +34,7 @@ export async function prune(
       !(isRollingOut && isReadByPods(entry)),
   );
   if (entries.length === 0) return undefined;
-  if (!(run.release.spec.syncPolicy?.prune?.orphaned ?? DEFAULTS.pruneOrphaned)) {
+  if (!prunes(run.release)) {
     for (const entry of entries) inventory.drop(entryKey(entry));
     const names = firstLines(entries.map(entryKey).map(describe), 10).join(', ');
     const message = `no longer in the source, but left: ${names} – delete what is not needed; with spec.syncPolicy.prune.orphaned: true, Convoy does that from then on`;
@@ -48,6 +50,23 @@ export async function prune(
   });
   if (obstacle === undefined) return undefined;
   return new Halt(obstacle.message, { reason: 'PruneFailed', stage: 'Prune', resume: obstacle.resume });
+}
+
+function prunes({ spec }: Release): boolean {
+  return spec.syncPolicy?.prune?.orphaned ?? DEFAULTS.pruneOrphaned;
+}
+
+/** What the prune of an applied render has yet to deal with. */
+export function unpruned({ release }: ReleaseRun, { inventory, plan }: CurrentRender): InventoryEntry[] {
+  const entries = prunes(release) ? redundantEntries(inventory, plan) : [];
+  const inUse = namespacesInUse(
+    entries,
+    objectsOfPlan(plan).map(({ key }) => key),
+  );
+  return entries.filter(
+    (entry) =>
+      entry.uid !== undefined && entry.purged !== true && entry.handedOver !== true && !inUse.includes(entry),
+  );
 }
 
 /** A pod of the old version that is rescheduled could not start without these, and no rollback brings the data of a claim back. */

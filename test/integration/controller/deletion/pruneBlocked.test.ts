@@ -47,6 +47,24 @@ describe('A prune', () => {
     await releases.ready('Applied');
   });
 
+  test('that has failed in manual mode is not forgotten over a suspension', LONG_ONLY, async () => {
+    await releases.create({ source: { inline: documents(KEEP, configMapYaml('old')) }, syncPolicy: PRUNE });
+    await releases.ready('Applied');
+    await releases.patchConfigMap('old', { metadata: { finalizers: [HOLD] } });
+    await releases.inline(KEEP);
+    await releases.ready('PruneFailed');
+    await releases.suspend();
+
+    const { metadata } = await releases.patch({ spec: { suspend: null, syncPolicy: { mode: 'Manual' } } });
+
+    const resumed = await releases.until(({ status }) => status?.observedGeneration === metadata.generation);
+    expect(condition(resumed, 'Ready')).toMatchObject({ status: 'False', reason: 'WaitingForSync' });
+    expect(readyMessage(resumed)).toContain(`not pruned yet: ConfigMap old in ${releases.namespace}`);
+    await releases.patchConfigMap('old', { metadata: { finalizers: null } });
+    await releases.sync();
+    await releases.ready('Applied');
+  });
+
   test('keeps a CRD that has instances of another user, lists them, and ends as soon as they are deleted', async () => {
     const group = `${releases.namespace}.convoy.kumodo.io`;
     const boats = `/apis/${group}/v1/namespaces/${releases.namespace}/boats`;
