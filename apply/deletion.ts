@@ -104,15 +104,13 @@ async function decide(
 }
 
 /** A Namespace takes along everything in it, a CustomResourceDefinition all its instances. */
-async function withoutLosses(
-  { cluster, release, signal, deletedBefore = new Set() }: DeletionScope,
-  decision: DeletionDecision,
-): Promise<DeletionDecision> {
+async function withoutLosses(scope: DeletionScope, decision: DeletionDecision): Promise<DeletionDecision> {
+  const { cluster, release, signal, deletedBefore = new Set() } = scope;
   if (decision.action !== 'delete') return decision;
   const { entry, target } = decision;
   // One that is being deleted already takes them along anyway.
   if (target.live.metadata.deletionTimestamp !== undefined) return decision;
-  const { disabled: kept, ofOthers } = await keptInside(cluster, target.live, { release, signal });
+  const { disabled: kept, ofOthers } = await keptInside(cluster, target.live, scope);
   if (ofOthers.length > 0)
     return { entry, action: 'leave', why: `${firstOf(ofOthers)} in it is of another Release` };
   if (kept.length > 0)

@@ -3,7 +3,7 @@ import { RELEASE_LABEL, RELEASE_NAMESPACE_LABEL } from '../api/annotations.ts';
 import { RESOURCES } from '../api/group.ts';
 import type { ReleaseInventory } from '../api/inventory.ts';
 import { describe, keyString, type KubeObject, type ObjectKey } from '../api/object.ts';
-import { isOwnedBy, labelValue } from '../api/ownership.ts';
+import { isOwnedBy, isOwnedByAnother, labelValue } from '../api/ownership.ts';
 import type { Release } from '../api/release.ts';
 import { firstLines } from '../api/text.ts';
 import { adoptionObstacle } from '../engine/plan/existence.ts';
@@ -42,21 +42,32 @@ const NAMED = 10;
  * @throws OwnershipConflict that names each object, its owner and what to do
  */
 export async function refuseOwned(scope: OwnershipScope, objects: readonly PlannedObject[]): Promise<void> {
+  const { awaited, obstacles } = await claimsTo(scope, objects);
+  if (obstacles.size === 0) return;
+  const message = `${firstLines([...obstacles.values()], NAMED).join('\n')}\nnothing was applied`;
+  throw Object.assign(new OwnershipConflict(message), { awaited, obstacles });
+}
+
+/** An object that its Release has given up is no obstacle. It is awaited until it is applied, or it could go with its Namespace. */
+export async function claimsTo(
+  scope: OwnershipScope,
+  objects: readonly PlannedObject[],
+): Promise<Pick<OwnershipConflict, 'awaited' | 'obstacles'>> {
   const awaited: string[] = [];
   const obstacleTo = async (planned: PlannedObject): Promise<[key: string, line: string] | undefined> => {
     const live = await readLive(scope.target, planned.key);
     if (live === undefined) return undefined;
     const { obstacle } = await ownershipOf(scope, planned, live);
-    if (obstacle === undefined) return undefined;
+    const isGivenUp = planned.shared === undefined && isOwnedByAnother(live, scope.release);
+    if (obstacle === undefined && !isGivenUp) return undefined;
     if (planned.adoptionPolicy !== 'Never' && (await mayWrite(scope.target, planned.key)))
       awaited.push(live.metadata.uid ?? '');
-    return [keyString(planned.key), `${describe(planned.key)} ${obstacle}`];
+    return obstacle === undefined
+      ? undefined
+      : [keyString(planned.key), `${describe(planned.key)} ${obstacle}`];
   };
   const found = await pMap(objects, obstacleTo, { concurrency: CONCURRENCY });
-  const obstacles = new Map(found.filter((one) => one !== undefined));
-  if (obstacles.size === 0) return;
-  const message = `${firstLines([...obstacles.values()], NAMED).join('\n')}\nnothing was applied`;
-  throw Object.assign(new OwnershipConflict(message), { awaited: awaited.sort(), obstacles });
+  return { awaited: awaited.sort(), obstacles: new Map(found.filter((one) => one !== undefined)) };
 }
 
 /**

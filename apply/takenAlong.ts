@@ -64,14 +64,18 @@ export function instancesText({ found, more }: Instances): string {
 }
 
 /**
- * Objects in a Namespace that another Release has applied, or that are annotated `prune: disabled`, even if no inventory lists them any
+ * Objects in a Namespace that another Release has applied or waits for, or that are annotated `prune: disabled`, even if no inventory lists them any
  * more: they would be deleted with the Namespace. None for any other kind, and for a Namespace that is being deleted already.
  * @throws ApiError, ConnectionError, DiscoveryIncomplete: objects that cannot be read are never taken for absent
  */
 export async function keptInside(
   { client, discovery }: TargetCluster,
   object: KubeObject,
-  { release, signal }: { release: Release; signal: AbortSignal },
+  {
+    release,
+    awaited,
+    signal,
+  }: { release: Release; awaited?: ReadonlyMap<string, string>; signal: AbortSignal },
 ): Promise<{ disabled: ObjectKey[]; ofOthers: ObjectKey[] }> {
   const { name, deletionTimestamp } = object.metadata;
   if (!isNamespace(keyOf(object)) || deletionTimestamp !== undefined) return { disabled: [], ofOthers: [] };
@@ -82,9 +86,11 @@ export async function keptInside(
     client.listAll(resource, options).catch(unless(isNotFound, isForbidden));
   const pages = await pMap(onePerType(resources), list, { concurrency: CONCURRENCY });
   const found = pages.flatMap((page) => page?.items ?? []);
+  const isOfAnother = (live: KubeObject): boolean =>
+    isOwnedByAnother(live, release) || awaited?.has(live.metadata.uid ?? '') === true;
   return {
     disabled: found.filter((live) => isKept(live, release)).map(keyOf),
-    ofOthers: found.filter((live) => isOwnedByAnother(live, release) && !isLeftover(live)).map(keyOf),
+    ofOthers: found.filter((live) => isOfAnother(live) && !isLeftover(live)).map(keyOf),
   };
 }
 

@@ -1,7 +1,6 @@
 import { storeKey } from '../../api/object.ts';
 import { RenderUnreadable } from '../../api/storedRender.ts';
-import { OwnershipConflict } from '../../apply/errors.ts';
-import { refuseOwned } from '../../apply/ownership.ts';
+import { claimsTo } from '../../apply/ownership.ts';
 import { mayHoldData } from '../../engine/plan/deletion.ts';
 import { objectsOfPlan } from '../../engine/plan/plan.ts';
 import { rendersToKeep } from '../../engine/rollout/renders.ts';
@@ -11,6 +10,7 @@ import { haltOf } from '../base/haltOf.ts';
 import { WAITS_FOR_OTHERS } from '../observer/heirs.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
 import { assess, writeInventory } from './applying/apply.ts';
+import { labelledForOthers } from './applying/dryRun.ts';
 import { handOver } from './applying/handOver.ts';
 import { compareRender } from './drift.ts';
 import { healthReader, isAssessed } from './health/health.ts';
@@ -54,24 +54,21 @@ export async function whileUnapplied(
   };
 }
 
-/** Each object costs a read, so only those with data count, unless a conflict is known. */
-async function wanted(
-  { services, release }: ReleaseRun,
-  { plan, inventory }: CurrentRender,
-  hasConflict: boolean,
-): Promise<Unapplied> {
-  const fresh = objectsOfPlan(plan).filter(
-    ({ key }) => inventory.get(key) === undefined && (hasConflict || mayHoldData(key)),
-  );
+/** Each object costs a read, so only those with data count, unless a conflict or another owner is known. */
+async function wanted(run: ReleaseRun, current: CurrentRender, hasConflict: boolean): Promise<Unapplied> {
+  const { services, release } = run;
+  const { plan, inventory } = current;
+  const ofOthers = new Set(labelledForOthers(run, current));
+  const fresh = objectsOfPlan(plan).filter((planned) => {
+    const entry = inventory.get(planned.key);
+    if (entry?.uid !== undefined) return false;
+    return ofOthers.has(planned) || (entry === undefined && (hasConflict || mayHoldData(planned.key)));
+  });
   if (fresh.length === 0) return {};
   const { target, home } = services;
-  try {
-    await refuseOwned({ target, home: home.client, release, inventory, known: inventory.uids() }, fresh);
-    return {};
-  } catch (error) {
-    if (error instanceof OwnershipConflict) return { awaited: error.awaited };
-    throw error;
-  }
+  const scope = { target, home: home.client, release, inventory, known: inventory.uids() };
+  const { awaited } = await claimsTo(scope, fresh);
+  return { awaited };
 }
 
 async function runningHealth(run: ReleaseRun, current: CurrentRender | undefined): Promise<Unapplied> {

@@ -119,7 +119,10 @@ async function foreignObjects(
 }
 
 /** Objects whose labels name another Release: it may have taken them over, or created them at the same time. */
-function labelledForOthers({ services, release }: ReleaseRun, { plan }: CurrentRender): PlannedObject[] {
+export function labelledForOthers(
+  { services, release }: ReleaseRun,
+  { plan }: CurrentRender,
+): PlannedObject[] {
   const observer = services.observer.of(release);
   const own = labelledOwner({ metadata: { name: '', labels: ownerLabels(release) } });
   return objectsOfPlan(plan).filter(({ key, shared }) => {

@@ -1,7 +1,8 @@
 // An object moves to a Release that its former one has to wait for, as when a database gets a Release of its own.
 import { expect, test } from 'vitest';
 import { ADOPTION_POLICY, RELEASE_LABEL } from '../../../../api/annotations.ts';
-import { sourceOf } from '../../../support/wavedObjects.ts';
+import type { ReleaseSpec } from '../../../../api/release.ts';
+import { configMapIn, deploymentIn, sourceOf } from '../../../support/wavedObjects.ts';
 import { useReleases } from '../fixture.ts';
 import { hook } from '../hookObjects.ts';
 
@@ -92,6 +93,55 @@ test.each(Object.entries(ENDS))(
       phase: 'Active',
     });
     expect(await releases.findAt(`/api/v1/namespaces/${namespace}/configmaps/db`)).toBeDefined();
+  },
+);
+
+const claim = (namespace: string) => ({
+  apiVersion: 'v1',
+  kind: 'PersistentVolumeClaim',
+  metadata: { ...configMapIn({ wave: 1, strategy: 'waitForHealthy' }, 'db').metadata, namespace },
+  spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
+});
+
+const DELAYS = {
+  WaitingForHook: { lifecycleHooks: { preSync: [hook('slow', { delay: '1h' })] } },
+  WaitingForSync: { syncPolicy: { mode: 'Manual' } },
+  WaitingForDependency: { syncPolicy: { dependsOn: [{ name: 'missing' }] } },
+  WaitingForWaveHealth: { healthAssessment: {} },
+};
+
+test.each(
+  Object.entries(DELAYS).flatMap(([reason, delay]) =>
+    [true, false].map((orphaned) => ({ reason, delay, orphaned })),
+  ),
+)(
+  'A claim that has left its Release (prune: $orphaned) keeps its Namespace while the new one is $reason',
+  async ({ reason, delay, orphaned }) => {
+    const namespace = `${releases.namespace}-data`;
+    const home = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace } };
+    const first = deploymentIn({ wave: 0 }, 'first', { fail: 'unready' });
+    await releases.create({
+      source: { inline: sourceOf(home, claim(namespace)) },
+      syncPolicy: { prune: { orphaned } },
+    });
+    await releases.ready('Applied');
+    const want = async () => {
+      const spec = { source: { inline: sourceOf(first, claim(namespace)) }, ...delay };
+      await releases.create(spec as ReleaseSpec, { name: 'heir' });
+      await releases.until(({ status }) => status?.observedGeneration === 1, 'heir');
+    };
+    if (orphaned) await want();
+    await releases.inline(sourceOf(home));
+    await releases.ready('Applied');
+    if (!orphaned) await want();
+    await releases.patch({ spec: { historyLimit: 3 } }, 'heir');
+    await releases.ready(reason, 'heir');
+
+    await releases.deleteAndWait();
+
+    expect((await releases.findAt(`/api/v1/namespaces/${namespace}`))?.['status']).toEqual({
+      phase: 'Active',
+    });
   },
 );
 
