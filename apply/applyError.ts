@@ -1,6 +1,7 @@
 import { firstLines } from '../api/text.ts';
 import { UPDATE_POLICY } from '../api/annotations.ts';
 import { describe, type KubeObject, type ObjectKey } from '../api/object.ts';
+import { dependsOnOthers } from '../engine/plan/denials.ts';
 import { withoutSecretValues } from '../engine/source/secretObject.ts';
 import { DiscoveryIncomplete } from '../kube/discovery/discovery.ts';
 import {
@@ -124,6 +125,11 @@ const REMEDIES: readonly Advice[] = [
     advice: 'that webhook does not answer: look at the pods behind its Service',
   },
   { applies: says(/exceeded quota/), advice: 'raise the ResourceQuota, or ask for less' },
+  {
+    applies: ({ serverMessage }) => dependsOnOthers(serverMessage),
+    advice:
+      'an admission webhook rejects it: change the object, or create or delete what the webhook names and sync again; if an earlier wave or a hook does that, sync with --force',
+  },
   {
     applies: says(/denied the request/),
     advice: 'an admission webhook rejects it: change the object, or ask the owner of the webhook',

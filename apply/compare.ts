@@ -2,7 +2,10 @@ import type { KubeObject } from '../api/object.ts';
 import type { PlannedObject } from '../engine/plan/plan.ts';
 import type { ApiResource } from '../kube/resource.ts';
 import { groupOf, versionOf } from '../api/object.ts';
+import { isWithin } from '../engine/drift/comparable.ts';
 import { sameContent } from '../engine/drift/sameContent.ts';
+import { omit } from '../engine/objects/value.ts';
+import { deniesDryRuns } from '../engine/plan/denials.ts';
 import { withoutSecretValues } from '../engine/source/secretObject.ts';
 import { findLive } from '../kube/find.ts';
 import { refusalWords } from '../kube/refusal.ts';
@@ -44,6 +47,8 @@ export async function compareObject(
   if (live === undefined) return MISSING;
   if (wanted === undefined) return found(resource, live, undefined);
   if ('refusal' in wanted) {
+    if (deniesDryRuns(wanted.refusal))
+      return found(resource, live, isWithin(omit(object, 'status'), live) ? undefined : 'changed');
     const words = withoutSecretValues(wanted.refusal, [object, live]);
     return found(resource, live, `an apply would be rejected: ${words}`);
   }

@@ -1,16 +1,18 @@
 import pMap from 'p-map';
 import { isNamespace, keyOf, keyString, type KubeObject, type ObjectKey } from '../api/object.ts';
 import { isDefinition, typesOf } from '../engine/objects/types.ts';
+import { deniesDryRuns } from '../engine/plan/denials.ts';
 import { isExcusedRefusal, rulesFor } from '../engine/plan/existence.ts';
 import { objectsOfPlan, type Plan, type PlannedObject } from '../engine/plan/plan.ts';
 import type { Body } from '../engine/render/job.ts';
 import { isOfEndingNamespace } from '../kube/refusal.ts';
 import { CUSTOM_RESOURCE_DEFINITIONS } from '../kube/resource.ts';
 import { ApiError, unlessGone } from '../kube/transport/errors.ts';
-import { type ApplyError, applyErrorOf, DryRunRefused } from './applyError.ts';
+import { applyErrorOf, DryRunRefused } from './applyError.ts';
 import { CONCURRENCY, partition, type TargetCluster } from './cluster.ts';
+import { withoutEarlyDenials } from './earlyDenials.ts';
 import { NotServed } from './errors.ts';
-import type { Sent } from './object.ts';
+import type { TestedObject } from './objectPreview.ts';
 import { parametersFor } from './policyParameters.ts';
 import { sendObject } from './updatePolicy.ts';
 import { compareObject } from './compare.ts';
@@ -33,15 +35,6 @@ export interface DryRunInput {
   isUnchanged?: (planned: PlannedObject) => boolean;
   /** Called for each object that was sent. */
   onTested?: () => void;
-}
-
-/** What the API server says about one object. */
-export interface TestedObject {
-  planned: PlannedObject;
-  /** The object as an apply would leave it. */
-  sent?: Sent;
-  /** Why it would be rejected. Without `sent` and `error`, the object can be tested only when others of the render are applied. */
-  error?: ApplyError;
 }
 
 /**
@@ -71,6 +64,10 @@ export async function dryRun(input: DryRunInput): Promise<{
  * changes, are not sent: the API server would reject them only for now.
  */
 export async function testObjects(input: DryRunInput): Promise<TestedObject[]> {
+  return await withoutEarlyDenials(input, await testInOrder(input));
+}
+
+async function testInOrder(input: DryRunInput): Promise<TestedObject[]> {
   const objects = objectsOfPlan(input.plan).filter(({ key }) => !input.unknown.has(keyString(key)));
   const [unchanged, due] = partition(objects, (planned) => input.isUnchanged?.(planned) === true);
   const [namespaces, others] = partition(due, ({ key }) => isNamespace(key));
@@ -133,6 +130,7 @@ async function testAll(
   const isOfHook = (key: ObjectKey): boolean =>
     types.some(({ group, kind }) => group === key.group && kind === key.kind);
   const isExcused = async (refusal: string, planned: PlannedObject): Promise<boolean> =>
+    deniesDryRuns(refusal) ||
     isExcusedRefusal(refusal, planned, render) ||
     (await input.isSolvable?.(refusal)) === true ||
     (await isRuleChanged(input, rulesFor(refusal, planned, all))) ||

@@ -1,7 +1,8 @@
 import type { KubeObject, ObjectKey } from '../api/object.ts';
-import type { Plan } from '../engine/plan/plan.ts';
+import type { Plan, PlannedObject } from '../engine/plan/plan.ts';
 import type { ReleaseRender } from '../engine/render/releaseRender.ts';
 import type { ApplyError } from './applyError.ts';
+import type { Sent } from './object.ts';
 import type { OwnershipScope } from './ownership.ts';
 
 /**
@@ -33,4 +34,13 @@ export interface PreviewScope extends OwnershipScope {
   signal: AbortSignal;
   /** Called for each object that was tested. */
   onTested?: () => void;
+}
+
+/** What the API server says about one object. */
+export interface TestedObject {
+  planned: PlannedObject;
+  /** The object as an apply would leave it. */
+  sent?: Sent;
+  /** Why it would be rejected. Without `sent` and `error`, the object can be tested only when others of the render are applied. */
+  error?: ApplyError;
 }

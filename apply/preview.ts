@@ -11,13 +11,13 @@ import { planFor } from '../engine/plan/chartPlan.ts';
 import { findLive } from '../kube/find.ts';
 import { ApiError, isUnserved, unless } from '../kube/transport/errors.ts';
 import { applyErrorOf, type ApplyError, DryRunRefused } from './applyError.ts';
-import type { ObjectPreview, PreviewScope, PreviewAction } from './objectPreview.ts';
+import type { ObjectPreview, PreviewScope, PreviewAction, TestedObject } from './objectPreview.ts';
 import { previewDeletions } from './previewDeletions.ts';
 import { CONCURRENCY } from './cluster.ts';
-import { testObjects, type TestedObject } from './dryRun.ts';
+import { testObjects } from './dryRun.ts';
 import { ownershipOf } from './ownership.ts';
 import { createNamespace } from './targetNamespace.ts';
-import { holdersOf } from './holders.ts';
+import { holdersOf, prunesHolders } from './holders.ts';
 import { recordsOf } from '../engine/plan/jobRecord.ts';
 
 /**
@@ -29,12 +29,11 @@ import { recordsOf } from '../engine/plan/jobRecord.ts';
 export async function previewSync(scope: PreviewScope): Promise<ObjectPreview[]> {
   const { target: cluster, render, plan, signal, onTested } = scope;
   const { bodies, unknown } = render;
-  const { orphaned, after } = scope.release.spec.syncPolicy?.prune ?? {};
   const tested = await testObjects({
     cluster,
     plan: planFor(plan, scope.release),
     isSolvable: async (refusal) =>
-      orphaned === true && after !== 'Healthy' && (await holdersOf(scope, refusal)).length > 0,
+      prunesHolders(scope.release) && (await holdersOf(scope, refusal)).length > 0,
     isGoingBack: scope.isGoingBack,
     isChange: true,
     bodies,

@@ -1,10 +1,9 @@
-import { setTimeout as delay } from 'node:timers/promises';
 import { keyString, type ObjectKey } from '../../api/object.ts';
 import { type ApplyError, applyErrorOf, keepsVanishing } from '../../apply/applyError.ts';
-import type { Sent } from '../../apply/object.ts';
 import { parametersFor } from '../../apply/policyParameters.ts';
 import { sendObject } from '../../apply/updatePolicy.ts';
 import { isJob } from '../../engine/health/workloads.ts';
+import { dependsOnOthers } from '../../engine/plan/denials.ts';
 import { isExcusedRefusal } from '../../engine/plan/existence.ts';
 import { objectsOfPlan, type PlannedObject } from '../../engine/plan/plan.ts';
 import { isFromBefore } from '../../engine/status/attempt.ts';
@@ -14,9 +13,6 @@ import type { ReleaseObjects } from '../observer/observer.ts';
 import { type SentApply, type TrackedObject } from '../observer/trackedObject.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
 import type { Prerequisites } from './prerequisites.ts';
-
-const FIRST_WAIT_MS = 50;
-const SETTLE_MS = 2_000;
 
 /** An object that now matches the render, and what was needed for that. */
 export interface Change {
@@ -41,8 +37,6 @@ export class ObjectApplier {
   readonly #current: CurrentRender;
   readonly #prerequisites: Prerequisites;
   readonly #observer: ReleaseObjects;
-  /** Ends when admission policies have had time to learn of their parameters. */
-  #settling: AbortSignal | undefined;
 
   constructor(run: ReleaseRun, current: CurrentRender, prerequisites: Prerequisites) {
     this.#run = run;
@@ -51,13 +45,17 @@ export class ObjectApplier {
     this.#observer = run.services.observer.of(run.release);
   }
 
-  /** Sends an object that differs or may differ; an unchanged one costs no request. */
-  async apply(planned: PlannedObject): Promise<void> {
-    if (this.keeps(planned)) return;
+  /**
+   * Sends an object that differs or may differ; an unchanged one costs no request.
+   * @returns false if `mayRetry`, and it is rejected for a reason that may pass in a moment
+   */
+  async apply(planned: PlannedObject, { mayRetry = false } = {}): Promise<boolean> {
+    if (this.keeps(planned)) return true;
     const backoffMs =
       (this.#observer.get(planned.key)?.backoffUntil ?? 0) - this.#run.services.now().getTime();
-    if (backoffMs > 0) this.errors.push(keepsVanishing(planned.key, backoffMs));
-    else await this.#send(planned);
+    if (backoffMs <= 0) return await this.#send(planned, mayRetry);
+    this.errors.push(keepsVanishing(planned.key, backoffMs));
+    return true;
   }
 
   /** Records an object as applied if it needs no request. @returns whether that is so */
@@ -108,7 +106,7 @@ export class ObjectApplier {
     );
   }
 
-  async #send(planned: PlannedObject): Promise<void> {
+  async #send(planned: PlannedObject, mayRetry: boolean): Promise<boolean> {
     const { key, wave } = planned;
     const { services, signal } = this.#run;
     const { inventory, plan, rendered } = this.#current;
@@ -133,8 +131,15 @@ export class ObjectApplier {
         isEditedByKubectl,
         signal,
       };
-      const { object, resource, created, notRestored, notice, isLeft, isFilled } =
-        await this.#oncePolicyKnows(planned, () => sendObject(services.target, planned, body, options));
+      const answer = await sendObject(services.target, planned, body, options).catch(
+        async (error: unknown) => {
+          if (!mayRetry || !(error instanceof ApiError) || !(await this.#mayLearn(planned, error)))
+            throw error;
+          tracked?.failed();
+        },
+      );
+      if (answer === undefined) return false;
+      const { object, resource, created, notRestored, notice, isLeft, isFilled } = answer;
       inventory.applied(key, object.metadata.uid ?? '', created);
       if (knownUid === undefined && !created && isFromBefore(object, this.#run.stored.release))
         inventory.adopted(key);
@@ -150,28 +155,20 @@ export class ObjectApplier {
       });
     } catch (error) {
       tracked?.failed();
-      if (signal.aborted) return;
+      if (signal.aborted) return true;
       const errors = isOfEndingNamespace(error) ? this.inTerminatingNamespace : this.errors;
       const comes =
         error instanceof ApiError && isExcusedRefusal(error.serverMessage, planned, objectsOfPlan(plan));
       errors.push(applyErrorOf(key, error, { sent: planned.object, comes }));
     }
+    return true;
   }
 
-  /** An admission policy learns of its parameter a moment after that is applied, and no event reports when. */
-  async #oncePolicyKnows(refused: PlannedObject, send: () => Promise<Sent>): Promise<Sent> {
+  /** Policies and webhooks learn of other objects a moment after these are applied, and no event reports when. */
+  async #mayLearn(refused: PlannedObject, { serverMessage: refusal }: ApiError): Promise<boolean> {
+    if (dependsOnOthers(refusal)) return true;
     const { services, signal } = this.#run;
-    for (let waitMs = FIRST_WAIT_MS; ; waitMs *= 2) {
-      try {
-        return await send();
-      } catch (error) {
-        if (!(error instanceof ApiError) || this.#settling?.aborted === true) throw error;
-        const about = { refusal: error.serverMessage, refused };
-        const render = objectsOfPlan(this.#current.plan);
-        if ((await parametersFor(services.target, about, render, signal)).length === 0) throw error;
-        this.#settling ??= AbortSignal.timeout(SETTLE_MS);
-        await delay(waitMs, undefined, { signal });
-      }
-    }
+    const render = objectsOfPlan(this.#current.plan);
+    return (await parametersFor(services.target, { refusal, refused }, render, signal)).length > 0;
   }
 }

@@ -1,4 +1,5 @@
-import pLimit from 'p-limit';
+import { setTimeout as delay } from 'node:timers/promises';
+import pLimit, { type LimitFunction } from 'p-limit';
 import pMap from 'p-map';
 import { describe, keyString, type ObjectKey } from '../../api/object.ts';
 import { applyErrorOf } from '../../apply/applyError.ts';
@@ -33,6 +34,8 @@ const HEAD_START_MS = 5_000;
 const OTHER_CRDS_AT_ONCE = 2;
 /** How long to wait until a CRD is served before the next one is applied, in milliseconds. */
 const SERVED_WITHIN_MS = 10_000;
+/** The pauses before an object is sent again that admission has rejected because of another one, in milliseconds. */
+const RETRIES_MS = [50, 200, 750, 2_000];
 
 /** What the objects of a render wait for. */
 export interface Waits {
@@ -91,15 +94,18 @@ export class WaveApplier {
   async apply(wave: PlannedWave): Promise<WaitingObject[]> {
     const isGated = this.#gate.healthOf !== undefined && isStaged(wave, this.#current.plan.defaultStrategy);
     this.#limitMs = gateOf(objectsOfWave(wave))?.limitMs;
-    if (!isGated) this.#followUp(instancesOf(wave));
+    const stages = Promise.withResolvers<undefined>();
+    if (!isGated) this.#followUp(instancesOf(wave), stages.promise);
     try {
       for (const stage of wave.stages.filter(({ name }) => isGated || name !== 'Instances')) {
         await this.#applyStage(isGated ? await this.#admitted(stage, wave) : stage.objects);
         if (this.#isBlocked(wave)) break;
       }
+      stages.resolve(undefined);
       await this.#settle();
       this.#holdUnknown(wave);
     } finally {
+      stages.resolve(undefined);
       this.#giveUp.abort();
       await Promise.all(this.#followers);
     }
@@ -127,10 +133,30 @@ export class WaveApplier {
     await within(served, HEAD_START_MS);
     const [bindings, rest] = partition(others, ({ key }) => isRoleBinding(key));
     for (const group of [rest, bindings])
-      await this.#stageLimit.map(
+      await this.#applyAll(
         group.filter((planned) => !this.objects.keeps(planned)),
-        (planned) => this.objects.apply(planned),
+        this.#stageLimit,
       );
+  }
+
+  /**
+   * Rejected objects are sent again after the others, for as long as that gets any of them in.
+   * @param before what else they may need
+   */
+  async #applyAll(
+    objects: readonly PlannedObject[],
+    limit: LimitFunction,
+    before?: Promise<unknown>,
+  ): Promise<void> {
+    for (let left = objects, inVain = 0; ;) {
+      const mayRetry = inVain < RETRIES_MS.length;
+      const done = await limit.map(left, (planned) => this.objects.apply(planned, { mayRetry }));
+      left = left.filter((_, index) => done[index] === false);
+      if (left.length === 0) return;
+      if (left.length < done.length) inVain = 0;
+      await before;
+      await delay(RETRIES_MS[inVain++]);
+    }
   }
 
   /** The objects of a stage that do not wait for the health of earlier ones: those that were applied before, if any is unhealthy. */
@@ -161,8 +187,8 @@ export class WaveApplier {
   }
 
   /** Applies each object as soon as its prerequisites are ready. */
-  #followUp(objects: readonly PlannedObject[]): void {
-    for (const planned of objects) this.#followers.push(this.#follow(planned));
+  #followUp(objects: readonly PlannedObject[], stages?: Promise<unknown>): void {
+    for (const planned of objects) this.#followers.push(this.#follow(planned, stages));
   }
 
   /** Objects of unknown types wait until the gate times out: an operator that was just applied may install their CRDs. */
@@ -185,7 +211,7 @@ export class WaveApplier {
     return this.#gate.startedAt(wave) + (this.#limitMs ?? timeoutMs);
   }
 
-  async #follow(planned: PlannedObject): Promise<void> {
+  async #follow(planned: PlannedObject, stages: Promise<unknown> | undefined): Promise<void> {
     const { prerequisites, backends } = this.#waits;
     const until = this.#untilOf(planned);
     const services = this.#gate.wasApplied(planned.key) ? [] : planned.backends;
@@ -205,7 +231,7 @@ export class WaveApplier {
       return;
     }
     this.#waiting.delete(planned);
-    await this.#followerLimit(() => this.objects.apply(planned));
+    await this.#applyAll([planned], this.#followerLimit, stages);
   }
 
   /**

@@ -42,3 +42,14 @@ export function cutTo(wanted: unknown, live: unknown): unknown {
   }
   return live;
 }
+
+/** Whether the live object has each value that the desired one sets. The API server may drop empty ones. */
+export function isWithin(wanted: unknown, live: unknown): boolean {
+  if (isMap(wanted))
+    return Object.entries(wanted).every(([field, value]) =>
+      isWithin(value, isMap(live) ? live[field] : undefined),
+    );
+  if (!Array.isArray(wanted)) return wanted === null || wanted === live || (live === undefined && !wanted);
+  const items: unknown[] = Array.isArray(live) ? live : [];
+  return items.length === wanted.length && wanted.every((item, index) => isWithin(item, items[index]));
+}

@@ -93,7 +93,11 @@ const hasStatus =
   (error: unknown): error is ApiError =>
     error instanceof ApiError && error.status === status;
 
-export const isNotFound = hasStatus(404);
+/** An admission webhook can answer with this code too, but about another object. */
+export function isNotFound(error: unknown): error is ApiError {
+  return hasStatus(404)(error) && !error.serverMessage.startsWith('admission webhook ');
+}
+
 /**
  * Whether the API server does not serve the type. It answers 404 as for a missing object, but without the
  * name of an object.

@@ -5,9 +5,20 @@ import type { AddressInfo } from 'node:net';
 import { networkInterfaces, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
+import type { KubeObject } from '../../api/object.ts';
 import { CertificateAuthority } from '../controlplane/certificates.ts';
 
-/** The backend of a webhook behind a Service, which denies objects named `bad` and allows all others. */
+/** @returns why the request is denied */
+export type Guard = (request: {
+  name: string;
+  object: KubeObject | null;
+  dryRun: boolean;
+}) => { code: number; message: string } | undefined;
+
+const BY_NAME: Guard = ({ name }) =>
+  name === 'bad' ? { code: 403, message: 'the guard refuses it' } : undefined;
+
+/** The backend of a webhook behind a Service. By default, it denies objects named `bad` and allows all others. */
 export class ServiceWebhook {
   readonly #server: Server;
   readonly #port: number;
@@ -28,16 +39,16 @@ export class ServiceWebhook {
   }
 
   /** @param host `service.namespace.svc`, the name in its certificate */
-  static async start(host: string): Promise<ServiceWebhook> {
+  static async start(host: string, guard = BY_NAME): Promise<ServiceWebhook> {
     const folder = await mkdtemp(join(tmpdir(), 'convoy-webhook-'));
     const authority = await CertificateAuthority.create(folder);
-    const { cert, key } = await authority.issueServer([host], []);
+    const { cert, key } = await authority.issueServer([host], [outerAddress()]);
     await rm(folder, { recursive: true });
     const server = createServer({ cert, key }, (request, response) => {
       void json(request).then((review) => {
-        const { uid, name } = (review as { request: { uid: string; name: string } }).request;
-        const refused = { allowed: false, status: { code: 403, message: 'the guard refuses it' } };
-        const answer = { uid, ...(name === 'bad' ? refused : { allowed: true }) };
+        const { uid, ...asked } = (review as { request: { uid: string } & Parameters<Guard>[0] }).request;
+        const status = guard(asked);
+        const answer = { uid, allowed: status === undefined, status };
         response.setHeader('content-type', 'application/json');
         // Over an open connection, an older API server would still reach this webhook after its Service is gone.
         response.setHeader('connection', 'close');

@@ -98,7 +98,7 @@ async function foreignObjects(
     signal,
     isUnchanged,
     isSolvable: async (refusal) =>
-      (await holdersOf({ ...current, target: services.target, signal }, refusal)).length > 0,
+      (await holdersOf({ ...current, target: services.target, release, signal }, refusal)).length > 0,
     isGoingBack: current.purpose !== 'Sync',
   });
   const foreign = found.existing.filter(({ uid = '' }) => !known.has(uid));

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { ADOPTION_POLICY, RELEASE_LABEL } from '../../../../api/annotations.ts';
 import type { ReleaseSpec } from '../../../../api/release.ts';
-import { configMapIn, deploymentIn, sourceOf } from '../../../support/wavedObjects.ts';
+import { deploymentIn, sourceOf } from '../../../support/wavedObjects.ts';
 import { useReleases } from '../fixture.ts';
 import { hook } from '../hookObjects.ts';
 
@@ -99,7 +99,11 @@ test.each(Object.entries(ENDS))(
 const claim = (namespace: string) => ({
   apiVersion: 'v1',
   kind: 'PersistentVolumeClaim',
-  metadata: { ...configMapIn({ wave: 1, strategy: 'waitForHealthy' }, 'db').metadata, namespace },
+  metadata: {
+    name: 'db',
+    namespace,
+    annotations: { 'convoy.kumodo.io/sync-wave': '1', 'convoy.kumodo.io/sync-strategy': 'waitForHealthy' },
+  },
   spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
 });
 

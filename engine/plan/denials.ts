@@ -1,0 +1,61 @@
+import type { ObjectKey } from '../../api/object.ts';
+
+// Admission webhooks may look at other objects, and only their words say so (docs/reference/applying.md, "Before anything is applied").
+
+const MISSING =
+  /not (?:be )?found|(?:not|n't|must) exist|no such|non-?existent|(?:not|n't|unable to|failed to) (?:find|get|fetch|load)/i;
+const TAKEN = /already|overlap|conflict|duplicate|in use/i;
+const NO_DRY_RUN =
+  /admission webhook "[^"]+" .*(?:not support dry.?run|denied in dry.?run| dry.?run (?:is )?not (?:supported|allowed))/i;
+
+/** Whether a webhook denies every dry run, whatever the object. */
+export function deniesDryRuns(message: string): boolean {
+  return NO_DRY_RUN.test(message);
+}
+
+function reasonIn(message: string): string {
+  return /admission webhook "[^"]+" denied the request:(.*)/s.exec(message)?.[1] ?? '';
+}
+
+/** Whether the webhook may answer differently once it has seen a change of another object. */
+export function dependsOnOthers(message: string): boolean {
+  const reason = reasonIn(message);
+  return MISSING.test(reason) || TAKEN.test(reason);
+}
+
+/** Whether the denial says that this object has something that the rejected one needs for itself, such as a host. */
+export function blamesHolder(message: string, key: ObjectKey): boolean {
+  const reason = reasonIn(message);
+  return reason.includes(key.name) && TAKEN.test(reason) && namesWithKind(reason, key);
+}
+
+/** Whether the denial says that this object, or something in it, is missing. */
+export function blamesMissing(message: string, key: ObjectKey, refused: ObjectKey): boolean {
+  const reason = reasonIn(message);
+  if (!reason.includes(key.name) || !MISSING.test(reason)) return false;
+  // The objects of a chart share a name, and most denials repeat that of the rejected one.
+  const isPlain = key.name !== refused.name && mentionsOf(reason, key).some(({ isMarked }) => isMarked);
+  return isPlain || namesWithKind(reason, key);
+}
+
+function namesWithKind(reason: string, key: ObjectKey): boolean {
+  const kind = key.kind.toLowerCase();
+  const words = [kind, `${kind}s`, `${kind}es`, ...(kind === 'horizontalpodautoscaler' ? ['hpa'] : [])];
+  return mentionsOf(reason, key).some(({ after }) => words.includes(after));
+}
+
+interface Mention {
+  /** The word before it, in lower case and without an API group. */
+  after: string;
+  /** It is in quotes, or has its namespace. */
+  isMarked: boolean;
+}
+
+function mentionsOf(reason: string, { name, namespace }: ObjectKey): Mention[] {
+  const words = [...reason.matchAll(/(["'`]?)(\w(?:[\w./-]*\w)?)/g)];
+  return words.flatMap(([, quote, word], index) => {
+    if (word !== name && word !== `${namespace}/${name}`) return [];
+    const [after = ''] = (words[index - 1]?.[2] ?? '').toLowerCase().split('.');
+    return { after, isMarked: quote !== '' || word !== name };
+  });
+}
