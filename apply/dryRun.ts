@@ -2,7 +2,7 @@ import pMap from 'p-map';
 import { isNamespace, keyOf, keyString, type KubeObject, type ObjectKey } from '../api/object.ts';
 import { isDefinition, typesOf } from '../engine/objects/types.ts';
 import { deniesDryRuns } from '../engine/plan/denials.ts';
-import { isExcusedRefusal, rulesFor } from '../engine/plan/existence.ts';
+import { isExcusedRefusal } from '../engine/plan/existence.ts';
 import { objectsOfPlan, type Plan, type PlannedObject } from '../engine/plan/plan.ts';
 import type { Body } from '../engine/render/job.ts';
 import { isOfEndingNamespace } from '../kube/refusal.ts';
@@ -10,12 +10,10 @@ import { CUSTOM_RESOURCE_DEFINITIONS } from '../kube/resource.ts';
 import { ApiError, unlessGone } from '../kube/transport/errors.ts';
 import { applyErrorOf, DryRunRefused } from './applyError.ts';
 import { CONCURRENCY, partition, type TargetCluster } from './cluster.ts';
-import { withoutEarlyDenials } from './earlyDenials.ts';
+import { withoutEarlyRefusals } from './earlyRefusals.ts';
 import { NotServed } from './errors.ts';
 import type { TestedObject } from './objectPreview.ts';
-import { parametersFor } from './policyParameters.ts';
 import { sendObject } from './updatePolicy.ts';
-import { compareObject } from './compare.ts';
 
 /** What a dry run sends, and where. */
 export interface DryRunInput {
@@ -64,7 +62,7 @@ export async function dryRun(input: DryRunInput): Promise<{
  * changes, are not sent: the API server would reject them only for now.
  */
 export async function testObjects(input: DryRunInput): Promise<TestedObject[]> {
-  return await withoutEarlyDenials(input, await testInOrder(input));
+  return await withoutEarlyRefusals(input, await testInOrder(input));
 }
 
 async function testInOrder(input: DryRunInput): Promise<TestedObject[]> {
@@ -132,13 +130,7 @@ async function testAll(
   const isExcused = async (refusal: string, planned: PlannedObject): Promise<boolean> =>
     deniesDryRuns(refusal) ||
     isExcusedRefusal(refusal, planned, render) ||
-    (await input.isSolvable?.(refusal)) === true ||
-    (await isRuleChanged(input, rulesFor(refusal, planned, all))) ||
-    (await isRuleChanged(
-      input,
-      await parametersFor(cluster, { refusal, refused: planned }, all, signal),
-      true,
-    ));
+    (await input.isSolvable?.(refusal)) === true;
   const test = async (planned: PlannedObject): Promise<TestedObject> => {
     try {
       const body = bodies.get(keyString(planned.key))?.text ?? '';
@@ -158,23 +150,6 @@ async function testAll(
     }
   };
   return await pMap(objects, test, { concurrency: CONCURRENCY });
-}
-
-/**
- * Whether the render changes one of these objects, so that what they reject now says nothing.
- * @param orMissing a new one counts too
- */
-async function isRuleChanged(
-  { cluster, bodies, signal }: DryRunInput,
-  rules: readonly PlannedObject[],
-  orMissing = false,
-): Promise<boolean> {
-  for (const rule of rules) {
-    const body = bodies.get(keyString(rule.key))?.text ?? '';
-    const { live, difference } = await compareObject(cluster, rule, body, { isSeenAs: () => false, signal });
-    if (difference === 'changed' || (orMissing && live === undefined)) return true;
-  }
-  return false;
 }
 
 /**

@@ -1,10 +1,11 @@
 import type { InventoryEntry } from '../api/inventory.ts';
-import { keyString } from '../api/object.ts';
+import type { KubeObject } from '../api/object.ts';
 import type { Release } from '../api/release.ts';
-import { blamesHolder, dependsOnOthers } from '../engine/plan/denials.ts';
-import { objectsOfPlan, type Plan } from '../engine/plan/plan.ts';
+import { isNamedRule, rulesIn } from '../engine/plan/admissionRules.ts';
+import { blamesHolder, isDenial } from '../engine/plan/denials.ts';
+import type { Plan } from '../engine/plan/plan.ts';
 import type { TargetCluster } from './cluster.ts';
-import type { Inventory } from './inventory.ts';
+import { type Inventory, redundantEntries } from './inventory.ts';
 import { LiveObjects } from './liveObjects.ts';
 
 const TAKEN =
@@ -22,40 +23,38 @@ export interface HolderSearch {
   inventory: Inventory | undefined;
   plan: Plan;
   release: Release;
+  purpose?: 'Sync' | 'Pin' | 'Rollback';
   signal: AbortSignal;
 }
 
-/** Whether an object that is in the way may go before the new ones are applied. */
-export function prunesHolders({ spec }: Release): boolean {
-  const { orphaned = false, after } = spec.syncPolicy?.prune ?? {};
-  return orphaned && after !== 'Healthy';
+/** The objects that have left the source and cause a refusal, by whether they are pruned before the new ones are applied. */
+export async function holdersOf(
+  search: HolderSearch,
+  refusal: string,
+): Promise<Record<'pruned' | 'staying', InventoryEntry[]>> {
+  const { target, inventory, plan, release, purpose, signal } = search;
+  const { orphaned = false, after } = release.spec.syncPolicy?.prune ?? {};
+  const taken = Array.from(refusal.matchAll(TAKEN), ([, port, address]) => port ?? address);
+  const found: Record<'pruned' | 'staying', InventoryEntry[]> = { pruned: [], staying: [] };
+  if (taken.length === 0 && !isDenial(refusal) && !/quota: |failed calling webhook/.test(refusal))
+    return found;
+  const objects = new LiveObjects(target, signal);
+  for (const entry of inventory === undefined ? [] : redundantEntries(inventory, plan)) {
+    const type = `${entry.group}/${entry.kind}`;
+    const isBlamed = REPLACEABLE.has(type) && blamesHolder(refusal, entry);
+    const mayHold = type === '/Service' ? taken.length > 0 : rulesIn(refusal, entry).length > 0;
+    const live = isBlamed || mayHold ? (await objects.find(entry))?.live : undefined;
+    if (live === undefined) continue;
+    const isRule = isNamedRule(refusal, live);
+    if (!isBlamed && !isRule && !addressesOf(live).some((one) => taken.includes(one))) continue;
+    // No running pod needs a rule.
+    const isDue = after !== 'Healthy' || purpose === 'Rollback' || isRule;
+    found[orphaned && isDue ? 'pruned' : 'staying'].push(entry);
+  }
+  return found;
 }
 
-/** The objects that have left the source and hold what a refusal names: a port, an address, or what a webhook allows only once. */
-export async function holdersOf(
-  { target, inventory, plan, release, signal }: HolderSearch,
-  refusal: string,
-): Promise<InventoryEntry[]> {
-  const taken = Array.from(refusal.matchAll(TAKEN), ([, port, address]) => port ?? address);
-  if (taken.length === 0 && !dependsOnOthers(refusal)) return [];
-  const wanted = new Set(objectsOfPlan(plan).map(({ key }) => keyString(key)));
-  const objects = new LiveObjects(target, signal);
-  const holders: InventoryEntry[] = [];
-  for (const entry of inventory?.entries() ?? []) {
-    if (wanted.has(keyString(entry))) continue;
-    if (
-      REPLACEABLE.has(`${entry.group}/${entry.kind}`) &&
-      prunesHolders(release) &&
-      blamesHolder(refusal, entry)
-    )
-      holders.push(entry);
-    if (taken.length === 0 || entry.group !== '' || entry.kind !== 'Service') continue;
-    const spec = ((await objects.find(entry))?.live['spec'] ?? {}) as {
-      ports?: { nodePort?: number }[];
-      clusterIPs?: string[];
-    };
-    const held = [...(spec.ports ?? []).map(({ nodePort }) => String(nodePort)), ...(spec.clusterIPs ?? [])];
-    if (held.some((one) => taken.includes(one))) holders.push(entry);
-  }
-  return holders;
+function addressesOf({ spec = {} }: KubeObject): string[] {
+  const { ports = [], clusterIPs = [] } = spec as { ports?: { nodePort?: number }[]; clusterIPs?: string[] };
+  return [...ports.map(({ nodePort }) => String(nodePort)), ...clusterIPs];
 }

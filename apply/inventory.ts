@@ -2,6 +2,7 @@ import type { InventoryEntry } from '../api/inventory.ts';
 import { keyString, type ObjectKey } from '../api/object.ts';
 import type { JobRecord, ReleaseStatus } from '../api/release.ts';
 import { omit } from '../engine/objects/value.ts';
+import { objectsOfPlan, type Plan } from '../engine/plan/plan.ts';
 
 /** How a Job has ended, as far as it is known. */
 type JobResult = Exclude<JobRecord['result'], 'Due'>;
@@ -193,4 +194,10 @@ export function shardName(uid: string, index: number): string {
 /** UID of the Release that a shard of this name belongs to; undefined for any other name. */
 export function uidOfShard(name: string): string | undefined {
   return /^(.+)-\d+$/.exec(name)?.[1];
+}
+
+/** Entries of objects that the render no longer has. */
+export function redundantEntries(inventory: Inventory, plan: Plan): InventoryEntry[] {
+  const wanted = new Set(objectsOfPlan(plan).map((planned) => keyString(planned.key)));
+  return inventory.entries().filter((entry) => !wanted.has(keyString(entry)));
 }

@@ -1,6 +1,6 @@
 import { groupOf, type KubeObject } from '../api/object.ts';
 import { type Selector, selects } from '../engine/mutations/target.ts';
-import { ADMISSION, compareOrder } from '../engine/plan/existence.ts';
+import { ADMISSION } from '../engine/plan/existence.ts';
 import type { PlannedObject } from '../engine/plan/plan.ts';
 import { builtIn } from '../kube/resource.ts';
 import { isForbidden, isNotFound, unless } from '../kube/transport/errors.ts';
@@ -23,7 +23,7 @@ interface PolicyOrBinding extends KubeObject {
 }
 
 /**
- * The objects of the render that are parameters of the admission policy that has rejected an object, and are not applied after it.
+ * The objects of the render that are parameters of the admission policy that has rejected an object.
  * There are none if the Release may not read the policy, so that the refusal stands.
  * @throws ApiError, ConnectionError
  */
@@ -49,7 +49,6 @@ export async function parametersFor(
       one.key.kind === type.kind &&
       one.key.group === groupOf(type.apiVersion) &&
       [namespace, ''].includes(one.key.namespace) &&
-      (name === undefined ? selects(selector, one.object.metadata.labels ?? {}) : one.key.name === name) &&
-      compareOrder(one, refused) <= 0,
+      (name === undefined ? selects(selector, one.object.metadata.labels ?? {}) : one.key.name === name),
   );
 }

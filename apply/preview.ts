@@ -17,7 +17,7 @@ import { CONCURRENCY } from './cluster.ts';
 import { testObjects } from './dryRun.ts';
 import { ownershipOf } from './ownership.ts';
 import { createNamespace } from './targetNamespace.ts';
-import { holdersOf, prunesHolders } from './holders.ts';
+import { holdersOf } from './holders.ts';
 import { recordsOf } from '../engine/plan/jobRecord.ts';
 
 /**
@@ -32,8 +32,7 @@ export async function previewSync(scope: PreviewScope): Promise<ObjectPreview[]>
   const tested = await testObjects({
     cluster,
     plan: planFor(plan, scope.release),
-    isSolvable: async (refusal) =>
-      prunesHolders(scope.release) && (await holdersOf(scope, refusal)).length > 0,
+    isSolvable: async (refusal) => (await holdersOf(scope, refusal)).pruned.length > 0,
     isGoingBack: scope.isGoingBack,
     isChange: true,
     bodies,

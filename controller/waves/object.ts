@@ -1,14 +1,14 @@
 import { keyString, type ObjectKey } from '../../api/object.ts';
 import { type ApplyError, applyErrorOf, keepsVanishing } from '../../apply/applyError.ts';
-import { parametersFor } from '../../apply/policyParameters.ts';
 import { sendObject } from '../../apply/updatePolicy.ts';
 import { isJob } from '../../engine/health/workloads.ts';
-import { dependsOnOthers } from '../../engine/plan/denials.ts';
-import { isExcusedRefusal } from '../../engine/plan/existence.ts';
+import { rulesFor } from '../../engine/plan/admissionRules.ts';
+import { isDenial } from '../../engine/plan/denials.ts';
+import { compareOrder, isExcusedRefusal } from '../../engine/plan/existence.ts';
 import { objectsOfPlan, type PlannedObject } from '../../engine/plan/plan.ts';
 import { isFromBefore } from '../../engine/status/attempt.ts';
 import { isOfEndingNamespace } from '../../kube/refusal.ts';
-import { ApiError } from '../../kube/transport/errors.ts';
+import { ApiError, isRetryable } from '../../kube/transport/errors.ts';
 import type { ReleaseObjects } from '../observer/observer.ts';
 import { type SentApply, type TrackedObject } from '../observer/trackedObject.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
@@ -37,6 +37,8 @@ export class ObjectApplier {
   readonly #current: CurrentRender;
   readonly #prerequisites: Prerequisites;
   readonly #observer: ReleaseObjects;
+  /** Objects that were applied before their stage. */
+  readonly #ahead = new Map<PlannedObject, Promise<boolean>>();
 
   constructor(run: ReleaseRun, current: CurrentRender, prerequisites: Prerequisites) {
     this.#run = run;
@@ -60,6 +62,7 @@ export class ObjectApplier {
 
   /** Records an object as applied if it needs no request. @returns whether that is so */
   keeps(planned: PlannedObject): boolean {
+    if (this.#ahead.has(planned)) return true;
     const { key, wave } = planned;
     const { inventory } = this.#current;
     const sent = this.#sentFor(planned);
@@ -133,7 +136,7 @@ export class ObjectApplier {
       };
       const answer = await sendObject(services.target, planned, body, options).catch(
         async (error: unknown) => {
-          if (!mayRetry || !(error instanceof ApiError) || !(await this.#mayLearn(planned, error)))
+          if (!mayRetry || !(error instanceof ApiError) || !(await this.#makeWay(planned, error)))
             throw error;
           tracked?.failed();
         },
@@ -164,11 +167,16 @@ export class ObjectApplier {
     return true;
   }
 
-  /** Policies and webhooks learn of other objects a moment after these are applied, and no event reports when. */
-  async #mayLearn(refused: PlannedObject, { serverMessage: refusal }: ApiError): Promise<boolean> {
-    if (dependsOnOthers(refusal)) return true;
-    const { services, signal } = this.#run;
-    const render = objectsOfPlan(this.#current.plan);
-    return (await parametersFor(services.target, { refusal, refused }, render, signal)).length > 0;
+  /**
+   * Applies a webhook or policy ahead of its stage if it rejects an object of its wave, or a version that repairs it would never get to it.
+   * @returns whether to try again: admission learns of other objects a moment after these change, and no event reports when
+   */
+  async #makeWay(refused: PlannedObject, error: ApiError): Promise<boolean> {
+    const { plan, inventory } = this.#current;
+    const rules = rulesFor(error.serverMessage, refused, objectsOfPlan(plan));
+    for (const rule of rules)
+      if (compareOrder(rule, refused) > 0 && inventory.get(rule.key)?.uid !== undefined)
+        await this.#ahead.getOrInsertComputed(rule, () => this.apply(rule));
+    return isDenial(error.serverMessage) || (rules.length > 0 && !isRetryable(error));
   }
 }

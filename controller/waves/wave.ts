@@ -34,7 +34,7 @@ const HEAD_START_MS = 5_000;
 const OTHER_CRDS_AT_ONCE = 2;
 /** How long to wait until a CRD is served before the next one is applied, in milliseconds. */
 const SERVED_WITHIN_MS = 10_000;
-/** The pauses before an object is sent again that admission has rejected because of another one, in milliseconds. */
+/** The pauses before an object is sent again that admission has rejected, in milliseconds. */
 const RETRIES_MS = [50, 200, 750, 2_000];
 
 /** What the objects of a render wait for. */

@@ -8,6 +8,13 @@ const TAKEN = /already|overlap|conflict|duplicate|in use/i;
 const NO_DRY_RUN =
   /admission webhook "[^"]+" .*(?:not support dry.?run|denied in dry.?run| dry.?run (?:is )?not (?:supported|allowed))/i;
 
+/** Whether an admission webhook or policy has rejected the request. */
+export function isDenial(message: string): boolean {
+  return /admission webhook "[^"]+" denied the request|ValidatingAdmissionPolicy '.* denied request/.test(
+    message,
+  );
+}
+
 /** Whether a webhook denies every dry run, whatever the object. */
 export function deniesDryRuns(message: string): boolean {
   return NO_DRY_RUN.test(message);

@@ -100,33 +100,6 @@ const EXCUSES: readonly Excuse[] = [
   { kinds: ['Namespace'], scope: 'cluster', pattern: /namespaces "([^"]+)" not found/ },
 ];
 
-/** The kinds of objects whose rules a refusal is by. The first group is the name of one, if the message has it. */
-const RULES_OF_ADMISSION: readonly (readonly [RegExp, readonly string[]])[] = [
-  [/(?:exceeded|failed) quota: ([^\s,:]+)/, ['ResourceQuota']],
-  [/usage per (?:Container|Pod|PersistentVolumeClaim) is|limit to request ratio per/, ['LimitRange']],
-  [/violates PodSecurity/, ['Namespace']],
-  [/ValidatingAdmissionPolicy '([^']+)'/, ['ValidatingAdmissionPolicy']],
-  [/with binding '([^']+)'/, ['ValidatingAdmissionPolicyBinding']],
-];
-
-/** The objects of the render that are applied before a rejected one, and hold the rule that rejects it. */
-export function rulesFor(
-  message: string,
-  refused: PlannedObject,
-  render: readonly PlannedObject[],
-): PlannedObject[] {
-  const { namespace } = refused.key;
-  return RULES_OF_ADMISSION.flatMap(([pattern, kinds]) => {
-    const found = pattern.exec(message);
-    if (found === null) return [];
-    return render.filter((rule) => {
-      const { kind, name, namespace: home } = rule.key;
-      const isHere = kind === 'Namespace' ? name === namespace : home === '' || home === namespace;
-      return kinds.includes(kind) && isHere && name === (found[1] ?? name) && compareOrder(rule, refused) < 0;
-    });
-  });
-}
-
 /** Negative if `a` is applied before `b`, and 0 if they are applied together. */
 export function compareOrder(a: PlannedObject, b: PlannedObject): number {
   return a.wave - b.wave || STAGE_ORDER.indexOf(a.stage) - STAGE_ORDER.indexOf(b.stage);

@@ -97,8 +97,12 @@ async function foreignObjects(
     unknown,
     signal,
     isUnchanged,
-    isSolvable: async (refusal) =>
-      (await holdersOf({ ...current, target: services.target, release, signal }, refusal)).length > 0,
+    isSolvable: async (refusal) => {
+      const search = { ...current, target: services.target, release, signal };
+      const { pruned, staying } = await holdersOf(search, refusal);
+      // The apply names the Service, which the API server does not.
+      return pruned.length > 0 || staying.some(({ kind }) => kind === 'Service');
+    },
     isGoingBack: current.purpose !== 'Sync',
   });
   const foreign = found.existing.filter(({ uid = '' }) => !known.has(uid));

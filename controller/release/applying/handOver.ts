@@ -5,7 +5,7 @@ import { withoutObjects } from '../../../engine/rollout/renders.ts';
 import { report } from '../../run/report.ts';
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
 import type { Findings } from '../outcome/found.ts';
-import { redundantEntries } from '../rendering/listing.ts';
+import { redundantEntries } from '../../../apply/inventory.ts';
 import { writeInventory } from './apply.ts';
 import { testRender } from './dryRun.ts';
 

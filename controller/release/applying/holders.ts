@@ -1,6 +1,5 @@
 import { describe } from '../../../api/object.ts';
-import { entryKey } from '../../../apply/inventory.ts';
-import { holdersOf, prunesHolders } from '../../../apply/holders.ts';
+import { holdersOf } from '../../../apply/holders.ts';
 import { Halt } from '../../base/halt.ts';
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
 import { deleteObjects } from '../../waves/deleteObjects.ts';
@@ -8,33 +7,41 @@ import { deleteObjects } from '../../waves/deleteObjects.ts';
 const WAIT_MS = 10_000;
 
 /**
- * If an object that has left the source holds what a new one needs, prunes it first, or else names it.
+ * If an object that has left the source holds what a new one needs, or the rule that rejects it, prunes it first, or else names it.
  * @returns the stop with what was found
  */
 export async function clearHolders(run: ReleaseRun, current: CurrentRender, stop: Halt): Promise<Halt> {
-  const search = { ...current, target: run.services.target, release: run.release, signal: run.signal };
-  const holders =
-    stop.reason === 'ApplyFailed' || stop.reason === 'Retrying' ? await holdersOf(search, stop.message) : [];
-  if (holders.length === 0) return stop;
-  const names = holders.map((entry) => describe(entryKey(entry))).join(', ');
-  if (prunesHolders(run.release)) {
-    const { inventory } = current;
+  if (stop.reason !== 'ApplyFailed' && stop.reason !== 'Retrying') return stop;
+  const { services, release, signal } = run;
+  const { inventory, purpose } = current;
+  const { pruned, staying } = await holdersOf(
+    { ...current, target: services.target, release, signal },
+    stop.message,
+  );
+  if (pruned.length > 0) {
     const obstacle = await deleteObjects(run, {
       cause: 'Prune',
       inventory,
-      entries: holders,
+      entries: pruned,
       waitMs: WAIT_MS,
+      goingBack: purpose === 'Sync' ? undefined : purpose,
     });
     const message =
       obstacle?.message ??
-      `${names} has left the source and is pruned first: it is in the way of a new object`;
+      `${pruned.map(describe).join(', ')} has left the source and is in the way, so it is pruned first`;
     return new Halt(message, { reason: 'Retrying', stage: 'Apply', resume: 'retry' });
   }
+  const [first] = staying;
+  if (first === undefined) return stop;
   // After a rollback, a deleted one would come back at once.
   const advice =
-    run.release.spec.syncPolicy?.prune?.orphaned === true
-      ? 'first apply a version with neither Service'
+    release.spec.syncPolicy?.prune?.orphaned === true
+      ? `first apply a version with neither ${first.kind}`
       : 'delete it';
-  const message = `${stop.message}\n${names} holds it, and has left the source – ${advice}, or choose another one`;
-  return new Halt(message, { reason: 'ApplyFailed', stage: 'Apply', resume: 'retry', cause: stop });
+  const what =
+    first.kind === 'Service'
+      ? `holds it, and has left the source – ${advice}, or choose another one`
+      : `is in the way, and has left the source – ${advice}`;
+  const message = `${stop.message}\n${staying.map(describe).join(', ')} ${what}`;
+  return new Halt(message, { reason: stop.reason, stage: 'Apply', resume: 'retry', cause: stop });
 }

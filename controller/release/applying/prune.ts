@@ -3,14 +3,13 @@ import { DEFAULTS } from '../../../api/limits.ts';
 import { describe } from '../../../api/object.ts';
 import type { Release } from '../../../api/release.ts';
 import { firstLines } from '../../../api/text.ts';
-import { entryKey } from '../../../apply/inventory.ts';
+import { entryKey, redundantEntries } from '../../../apply/inventory.ts';
 import { namespacesInUse } from '../../../engine/plan/deletion.ts';
 import { keysOfHooks, objectsOfPlan } from '../../../engine/plan/plan.ts';
 import { Halt } from '../../base/halt.ts';
 import { report } from '../../run/report.ts';
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
 import { deleteObjects } from '../../waves/deleteObjects.ts';
-import { redundantEntries } from '../rendering/listing.ts';
 
 /** How long to wait for deletions before the reconcile ends: the next one applies the whole render again (ms). */
 const WAIT_MS = 10_000;

@@ -121,12 +121,6 @@ async function existingData(
   return (await pMap(fresh, ifExisting, { concurrency: CONCURRENCY, signal })).flat();
 }
 
-/** Entries of objects that the render no longer has. */
-export function redundantEntries(inventory: Inventory, plan: Plan): InventoryEntry[] {
-  const wanted = new Set(objectsOfPlan(plan).map((planned) => keyString(planned.key)));
-  return inventory.entries().filter((entry) => !wanted.has(keyString(entry)));
-}
-
 /** Whether all objects of the render were applied, and nothing else since. */
 export function isWhollyApplied({ status }: Release, current: CurrentRender): boolean {
   return status?.lastSuccessful?.renderRef === current.rendered.renderRef && !isReplaced(current);

@@ -145,7 +145,15 @@ test.each([
 test.each([
   ['needs a Secret that nothing creates', [ingress('a', 'a', { needs: 'key' })], {}],
   ['needs a Secret of a later wave', [ingress('a', 'a', { needs: 'key' }), secret('key', inWave(1))], {}],
-  ['repeats a host', [ingress('a', 'shop'), ingress('old', 'shop', { version: '2' }), secret('old')], {}],
+  [
+    'repeats a host',
+    [
+      ingress('a', 'shop'),
+      { ...ingress('old', 'shop'), metadata: { name: 'old', labels: { chart: 'shop-2' } } },
+      secret('old'),
+    ],
+    {},
+  ],
   ['is renamed without a prune', [ingress('new', 'shop')], { orphaned: false }],
   ['is renamed with a late prune', [ingress('new', 'shop')], { after: 'Healthy' }],
 ])('Nothing is applied if an object %s', async (_, objects, prune) => {

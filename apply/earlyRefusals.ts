@@ -1,0 +1,99 @@
+import pMap from 'p-map';
+import { RELEASE_LABEL, RELEASE_NAMESPACE_LABEL } from '../api/annotations.ts';
+import { keyOf, type KubeObject, type ObjectKey } from '../api/object.ts';
+import { isWithin } from '../engine/drift/comparable.ts';
+import { omit, sameJson } from '../engine/objects/value.ts';
+import { isException, rulesFor } from '../engine/plan/admissionRules.ts';
+import { blamesHolder, blamesMissing, dependsOnOthers } from '../engine/plan/denials.ts';
+import { compareOrder } from '../engine/plan/existence.ts';
+import type { Plan, PlannedObject } from '../engine/plan/plan.ts';
+import { ApiError, isForbidden, isUnserved, unless } from '../kube/transport/errors.ts';
+import { CONCURRENCY, type TargetCluster } from './cluster.ts';
+import type { TestedObject } from './objectPreview.ts';
+import { readLive } from './ownership.ts';
+import { parametersFor } from './policyParameters.ts';
+
+interface Scope {
+  cluster: TargetCluster;
+  plan: Plan;
+  signal: AbortSignal;
+}
+
+type Change = 'created' | 'changed' | undefined;
+
+/**
+ * In a dry run, admission sees the cluster without the render. If it rejects an object because of another one that the render creates or
+ * changes in time, the object counts as untested.
+ */
+export async function withoutEarlyRefusals(scope: Scope, tested: TestedObject[]): Promise<TestedObject[]> {
+  if (tested.every(({ error }) => error === undefined)) return tested;
+  const { cluster, plan } = scope;
+  const results = new Map(tested.map((one) => [one.planned, one]));
+  const render = [...results.keys()];
+  const hooks = plan.hooks.filter(({ phase }) => phase === 'preSync').map(({ object }) => keyOf(object));
+  const known = new Map<PlannedObject, Promise<Change>>();
+  const changeTo = (planned: PlannedObject): Promise<Change> =>
+    known.getOrInsertComputed(planned, () => changeOf(cluster, results.get(planned) ?? { planned }));
+  const judge = async (one: TestedObject): Promise<TestedObject> => {
+    const { planned, error } = one;
+    if (!(error?.cause instanceof ApiError)) return one;
+    const refusal = error.cause.serverMessage;
+    const { needed, inTheWay } = await causesOf(scope, { refusal, refused: planned }, render);
+    const isEarly =
+      hooks.some((key) => blamesMissing(refusal, key, planned.key)) ||
+      (await Promise.all(needed.map(changeTo))).some((change) => change !== undefined) ||
+      (await Promise.all(inTheWay.map(changeTo))).includes('changed');
+    return isEarly ? { planned } : one;
+  };
+  return await pMap(tested, judge, { concurrency: CONCURRENCY });
+}
+
+/** The objects that a refusal depends on. Those in the way have to change; the needed ones may also be new. */
+async function causesOf(
+  { cluster, signal }: Scope,
+  about: { refusal: string; refused: PlannedObject },
+  render: readonly PlannedObject[],
+): Promise<Record<'needed' | 'inTheWay', PlannedObject[]>> {
+  const { refusal, refused } = about;
+  const inTime = render.filter((other) => other !== refused && compareOrder(other, refused) <= 0);
+  const blamed = (blames: (text: string, key: ObjectKey, by: ObjectKey) => boolean): PlannedObject[] =>
+    dependsOnOthers(refusal) ? inTime.filter(({ key }) => blames(refusal, key, refused.key)) : [];
+  return {
+    needed: [
+      ...blamed(blamesMissing),
+      ...inTime.filter((other) => isException(refusal, other)),
+      ...(await parametersFor(cluster, about, inTime, signal)),
+    ],
+    inTheWay: [...blamed(blamesHolder), ...rulesFor(refusal, refused, render)],
+  };
+}
+
+async function changeOf(cluster: TargetCluster, { planned, sent, error }: TestedObject): Promise<Change> {
+  if (sent?.created === true) return 'created';
+  if ((sent?.isRecreated ?? sent?.isRepaired) === true) return 'changed';
+  const live = await readLive(cluster, planned.key).catch(unless(isForbidden, isUnserved));
+  if (live === undefined) return sent === undefined ? 'created' : undefined;
+  // Two that are rejected because of each other would both pass.
+  if (error !== undefined) return undefined;
+  const isSame =
+    sent === undefined
+      ? isWithin(contentOf(planned.object), contentOf(live))
+      : sameJson(contentOf(sent.object), contentOf(live));
+  return isSame ? undefined : 'changed';
+}
+
+/** These change on all objects at once, with a version or an adoption. */
+const IDLE_LABELS = [
+  'helm.sh/chart',
+  'chart',
+  'app.kubernetes.io/version',
+  RELEASE_LABEL,
+  RELEASE_NAMESPACE_LABEL,
+];
+
+function contentOf({ metadata: { labels = {}, annotations = {} }, ...rest }: KubeObject): object {
+  return {
+    ...omit(rest, 'apiVersion', 'status'),
+    metadata: { labels: omit(labels, ...IDLE_LABELS), annotations },
+  };
+}
