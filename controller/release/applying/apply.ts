@@ -17,7 +17,7 @@ import { describe } from '../../../api/object.ts';
 import { Halt } from '../../base/halt.ts';
 import type { Change } from '../../waves/object.ts';
 import { replaceStuckPods } from './stuckPods.ts';
-import { clearHolders } from './holders.ts';
+import { clearForInventory, clearHolders } from './holders.ts';
 
 export interface ApplyInput extends Omit<ApplyOptions, 'healthOf'> {
   jobs: readonly JobRecord[];
@@ -42,7 +42,7 @@ export async function applyRender(
   const healthOf = isAssessed(run.release) ? healthReader(run, current) : undefined;
   markEndedJobs(run, current, input.jobs);
   const unstopped = await stopReplacedJobs(run, current);
-  await listObjects(run, current);
+  await listObjects(run, current).catch((error: unknown) => clearForInventory(run, current, error));
   const requeueAt = current.purpose === 'Rollback' ? undefined : await keepRender(run, current.rendered);
   const [ended] = await Promise.allSettled([applyAndPrune(run, current, { ...input, healthOf })]);
   const done = ended.status === 'fulfilled' ? ended.value : {};

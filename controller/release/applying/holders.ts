@@ -1,5 +1,9 @@
-import { describe } from '../../../api/object.ts';
+import { describe, keyString } from '../../../api/object.ts';
 import { holdersOf } from '../../../apply/holders.ts';
+import { sendObject } from '../../../apply/updatePolicy.ts';
+import { isNamedRule } from '../../../engine/plan/admissionRules.ts';
+import { objectsOfPlan } from '../../../engine/plan/plan.ts';
+import { ApiError } from '../../../kube/transport/errors.ts';
 import { Halt } from '../../base/halt.ts';
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
 import { deleteObjects } from '../../waves/deleteObjects.ts';
@@ -44,4 +48,33 @@ export async function clearHolders(run: ReleaseRun, current: CurrentRender, stop
       : `is in the way, and has left the source – ${advice}`;
   const message = `${stop.message}\n${staying.map(describe).join(', ')} ${what}`;
   return new Halt(message, { reason: stop.reason, stage: 'Apply', resume: 'retry', cause: stop });
+}
+
+/**
+ * A bad version can bring a rule that rejects the inventory too, which is written before anything goes back. The stored one lists that
+ * rule, so it is restored or pruned without a write.
+ * @throws the error in any case: the next reconcile writes again
+ */
+export async function clearForInventory(
+  run: ReleaseRun,
+  current: CurrentRender,
+  error: unknown,
+): Promise<never> {
+  const {
+    services: { target },
+    release,
+    signal,
+  } = run;
+  const { plan, rendered, inventory, purpose } = current;
+  const isGoingBack = purpose !== 'Sync';
+  const isProven = rendered.renderRef === release.status?.lastHealthy?.renderRef;
+  if (!(error instanceof ApiError) || !target.isHome || !(isGoingBack || isProven)) throw error;
+  for (const rule of objectsOfPlan(plan)) {
+    const knownUid = inventory.get(rule.key)?.uid;
+    if (knownUid === undefined || !isNamedRule(error.serverMessage, rule.object)) continue;
+    const body = rendered.bodies.get(keyString(rule.key))?.text ?? '';
+    await sendObject(target, rule, body, { knownUid, isGoingBack, signal });
+  }
+  await clearHolders(run, current, new Halt(error.serverMessage, { reason: 'Retrying', resume: 'retry' }));
+  throw error;
 }

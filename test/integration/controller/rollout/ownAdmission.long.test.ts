@@ -16,7 +16,7 @@ const settings = (version: string) => ({
 });
 
 const GUARDS = {
-  webhook: (name: string, isStrict: boolean) => [
+  webhook: (name: string, isStrict: boolean, more = {}) => [
     {
       ...{ apiVersion, kind: 'MutatingWebhookConfiguration', metadata: { name } },
       webhooks: [
@@ -28,6 +28,7 @@ const GUARDS = {
           clientConfig: { service: { name: 'missing', namespace: name } },
           objectSelector: { matchLabels: { guarded: name } },
           rules: RULES,
+          ...more,
         },
       ],
     },
@@ -47,6 +48,17 @@ const GUARDS = {
   ],
 };
 
+const failing = () => [settings('2'), deploymentIn({ wave: 0 }, 'web', { fail: 'unready' })];
+const install = async (inline: string, deadline = '10m') => {
+  await releases.create({
+    source: { inline },
+    healthAssessment: { deadline },
+    failurePolicy: { rollback: 'OnReleaseFailure' },
+    syncPolicy: { prune: { orphaned: true, after: 'Healthy' } },
+  });
+  await releases.ready('Applied');
+};
+
 const WAYS_BACK = {
   RolledBack: () => ({ healthAssessment: { deadline: '1ms' } }),
   Pinned: () => ({ pin: { history: 1 } }),
@@ -62,15 +74,8 @@ test.each(
 )('After a version that $how a $guard, the one before is $reason', async ({ make, how, reason, back }) => {
   const { namespace, cluster } = releases;
   const good = sourceOf(settings('1'), ...(how === 'adds' ? [] : make(namespace, false)));
-  await releases.create({
-    source: { inline: good },
-    healthAssessment: { deadline: '10m' },
-    failurePolicy: { rollback: 'OnReleaseFailure' },
-    syncPolicy: { prune: { orphaned: true, after: 'Healthy' } },
-  });
-  await releases.ready('Applied');
-  const web = deploymentIn({ wave: 0 }, 'web', { fail: 'unready' });
-  await releases.inline(sourceOf(settings('2'), web, ...make(namespace, true)));
+  await install(good);
+  await releases.inline(sourceOf(...failing(), ...make(namespace, true)));
   const path = `/api/v1/namespaces/${namespace}/configmaps/settings?dryRun=All`;
   await expect
     .poll(async () => (await cluster.api.request('PATCH', path, settings('1'))).status)
@@ -81,3 +86,22 @@ test.each(
   await releases.ready(reason);
   expect(await releases.dataOf('settings')).toEqual({ version: '1' });
 });
+
+test.each(['adds', 'tightens'])(
+  'A version that %s a webhook for the records of Convoy is rolled back',
+  async (how) => {
+    const { namespace } = releases;
+    const guard = (isStrict: boolean) =>
+      GUARDS.webhook(namespace, isStrict, {
+        objectSelector: {},
+        namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': namespace } },
+        rules: [{ apiGroups: ['*'], apiVersions: ['*'], resources: ['*'], operations: ['CREATE', 'UPDATE'] }],
+      });
+    await install(sourceOf(settings('1'), ...(how === 'adds' ? [] : guard(false))), '3s');
+
+    await releases.inline(sourceOf(...failing(), ...guard(true)));
+
+    await releases.ready('RolledBack');
+    expect(await releases.dataOf('settings')).toEqual({ version: '1' });
+  },
+);
