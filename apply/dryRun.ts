@@ -24,7 +24,7 @@ export interface DryRunInput {
   unknown: ReadonlySet<string>;
   signal: AbortSignal;
   /** Whether the apply deals with this refusal itself. */
-  isSolvable?: (refusal: string) => Promise<boolean>;
+  isSolvable?: (refusal: string, refused: ObjectKey) => Promise<boolean>;
   /** The render is an earlier one. */
   isGoingBack?: boolean;
   /** Also show leftovers that an apply would replace, which costs a read for each object that may have some. */
@@ -130,7 +130,7 @@ async function testAll(
   const isExcused = async (refusal: string, planned: PlannedObject): Promise<boolean> =>
     deniesDryRuns(refusal) ||
     isExcusedRefusal(refusal, planned, render) ||
-    (await input.isSolvable?.(refusal)) === true;
+    (await input.isSolvable?.(refusal, planned.key)) === true;
   const test = async (planned: PlannedObject): Promise<TestedObject> => {
     try {
       const body = bodies.get(keyString(planned.key))?.text ?? '';

@@ -1,9 +1,8 @@
 import pMap from 'p-map';
-import { RELEASE_LABEL, RELEASE_NAMESPACE_LABEL } from '../api/annotations.ts';
-import { keyOf, type KubeObject, type ObjectKey } from '../api/object.ts';
+import { keyOf } from '../api/object.ts';
 import { isWithin } from '../engine/drift/comparable.ts';
-import { omit, sameJson } from '../engine/objects/value.ts';
-import { isException, rulesFor } from '../engine/plan/admissionRules.ts';
+import { sameJson } from '../engine/objects/value.ts';
+import { isException, mayBeRule, rulesFor, substanceOf } from '../engine/plan/admissionRules.ts';
 import { blamesHolder, blamesMissing, dependsOnOthers } from '../engine/plan/denials.ts';
 import { compareOrder } from '../engine/plan/existence.ts';
 import type { Plan, PlannedObject } from '../engine/plan/plan.ts';
@@ -30,6 +29,7 @@ export async function withoutEarlyRefusals(scope: Scope, tested: TestedObject[])
   const { cluster, plan } = scope;
   const results = new Map(tested.map((one) => [one.planned, one]));
   const render = [...results.keys()];
+  const rules = render.filter(({ key }) => mayBeRule(key));
   const hooks = plan.hooks.filter(({ phase }) => phase === 'preSync').map(({ object }) => keyOf(object));
   const known = new Map<PlannedObject, Promise<Change>>();
   const changeTo = (planned: PlannedObject): Promise<Change> =>
@@ -38,7 +38,7 @@ export async function withoutEarlyRefusals(scope: Scope, tested: TestedObject[])
     const { planned, error } = one;
     if (!(error?.cause instanceof ApiError)) return one;
     const refusal = error.cause.serverMessage;
-    const { needed, inTheWay } = await causesOf(scope, { refusal, refused: planned }, render);
+    const { needed, inTheWay } = await causesOf(scope, { refusal, refused: planned }, { render, rules });
     const isEarly =
       hooks.some((key) => blamesMissing(refusal, key, planned.key)) ||
       (await Promise.all(needed.map(changeTo))).some((change) => change !== undefined) ||
@@ -52,19 +52,22 @@ export async function withoutEarlyRefusals(scope: Scope, tested: TestedObject[])
 async function causesOf(
   { cluster, signal }: Scope,
   about: { refusal: string; refused: PlannedObject },
-  render: readonly PlannedObject[],
+  { render, rules }: Record<'render' | 'rules', readonly PlannedObject[]>,
 ): Promise<Record<'needed' | 'inTheWay', PlannedObject[]>> {
   const { refusal, refused } = about;
-  const inTime = render.filter((other) => other !== refused && compareOrder(other, refused) <= 0);
-  const blamed = (blames: (text: string, key: ObjectKey, by: ObjectKey) => boolean): PlannedObject[] =>
-    dependsOnOthers(refusal) ? inTime.filter(({ key }) => blames(refusal, key, refused.key)) : [];
+  const inTime = (others: PlannedObject[]): PlannedObject[] =>
+    others.filter((other) => other !== refused && compareOrder(other, refused) <= 0);
+  const named = dependsOnOthers(refusal) ? render.filter(({ key }) => refusal.includes(key.name)) : [];
   return {
-    needed: [
-      ...blamed(blamesMissing),
-      ...inTime.filter((other) => isException(refusal, other)),
-      ...(await parametersFor(cluster, about, inTime, signal)),
+    needed: inTime([
+      ...named.filter(({ key }) => blamesMissing(refusal, key, refused.key)),
+      ...rules.filter((rule) => isException(refusal, rule)),
+      ...(await parametersFor(cluster, about, render, signal)),
+    ]),
+    inTheWay: [
+      ...inTime(named.filter(({ key }) => blamesHolder(refusal, key, refused.key))),
+      ...rulesFor(refusal, refused, rules),
     ],
-    inTheWay: [...blamed(blamesHolder), ...rulesFor(refusal, refused, render)],
   };
 }
 
@@ -77,23 +80,7 @@ async function changeOf(cluster: TargetCluster, { planned, sent, error }: Tested
   if (error !== undefined) return undefined;
   const isSame =
     sent === undefined
-      ? isWithin(contentOf(planned.object), contentOf(live))
-      : sameJson(contentOf(sent.object), contentOf(live));
+      ? isWithin(substanceOf(planned.object), substanceOf(live))
+      : sameJson(substanceOf(sent.object), substanceOf(live));
   return isSame ? undefined : 'changed';
-}
-
-/** These change on all objects at once, with a version or an adoption. */
-const IDLE_LABELS = [
-  'helm.sh/chart',
-  'chart',
-  'app.kubernetes.io/version',
-  RELEASE_LABEL,
-  RELEASE_NAMESPACE_LABEL,
-];
-
-function contentOf({ metadata: { labels = {}, annotations = {} }, ...rest }: KubeObject): object {
-  return {
-    ...omit(rest, 'apiVersion', 'status'),
-    metadata: { labels: omit(labels, ...IDLE_LABELS), annotations },
-  };
 }

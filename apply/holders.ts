@@ -1,12 +1,14 @@
 import type { InventoryEntry } from '../api/inventory.ts';
-import type { KubeObject } from '../api/object.ts';
+import type { KubeObject, ObjectKey } from '../api/object.ts';
 import type { Release } from '../api/release.ts';
-import { isNamedRule, rulesIn } from '../engine/plan/admissionRules.ts';
-import { blamesHolder, isDenial } from '../engine/plan/denials.ts';
-import type { Plan } from '../engine/plan/plan.ts';
+import { isNamedRule, mayBeRule, rulesIn } from '../engine/plan/admissionRules.ts';
+import { reasonToLeave } from '../engine/plan/deletion.ts';
+import { blamesHolder } from '../engine/plan/denials.ts';
+import { objectsOfPlan, type Plan, type PlannedObject } from '../engine/plan/plan.ts';
+import { rollsBack } from '../engine/rollout/rollout.ts';
 import type { TargetCluster } from './cluster.ts';
 import { type Inventory, redundantEntries } from './inventory.ts';
-import { LiveObjects } from './liveObjects.ts';
+import { type LiveObject, LiveObjects } from './liveObjects.ts';
 
 const TAKEN =
   /(\d+): provided port is already allocated|allocate IP (\S+): provided IP is already allocated/g;
@@ -23,35 +25,79 @@ export interface HolderSearch {
   inventory: Inventory | undefined;
   plan: Plan;
   release: Release;
-  purpose?: 'Sync' | 'Pin' | 'Rollback';
+  renderRef: string;
+  purpose: 'Sync' | 'Pin' | 'Rollback';
   signal: AbortSignal;
 }
 
-/** The objects that have left the source and cause a refusal, by whether they are pruned before the new ones are applied. */
-export async function holdersOf(
+export interface Holder {
+  entry: InventoryEntry;
+  /** It is deleted before the rejected object is applied. */
+  isPruned: boolean;
+}
+
+/** Whether the render has been healthy before, or a user has chosen it from the history. */
+export function isWayBack({ purpose, renderRef, release }: HolderSearch): boolean {
+  return purpose !== 'Sync' || renderRef === release.status?.lastHealthy?.renderRef;
+}
+
+/** Returns a function that finds the objects which have left the source and cause a refusal. It reads each of them once. */
+export function holderFinder(
   search: HolderSearch,
-  refusal: string,
-): Promise<Record<'pruned' | 'staying', InventoryEntry[]>> {
-  const { target, inventory, plan, release, purpose, signal } = search;
-  const { orphaned = false, after } = release.spec.syncPolicy?.prune ?? {};
-  const taken = Array.from(refusal.matchAll(TAKEN), ([, port, address]) => port ?? address);
-  const found: Record<'pruned' | 'staying', InventoryEntry[]> = { pruned: [], staying: [] };
-  if (taken.length === 0 && !isDenial(refusal) && !/quota: |failed calling webhook/.test(refusal))
-    return found;
+): (refusal: string, refused: Pick<ObjectKey, 'namespace'>) => Promise<Holder[]> {
+  const { target, inventory, plan, signal } = search;
   const objects = new LiveObjects(target, signal);
-  for (const entry of inventory === undefined ? [] : redundantEntries(inventory, plan)) {
-    const type = `${entry.group}/${entry.kind}`;
-    const isBlamed = REPLACEABLE.has(type) && blamesHolder(refusal, entry);
-    const mayHold = type === '/Service' ? taken.length > 0 : rulesIn(refusal, entry).length > 0;
-    const live = isBlamed || mayHold ? (await objects.find(entry))?.live : undefined;
-    if (live === undefined) continue;
-    const isRule = isNamedRule(refusal, live);
-    if (!isBlamed && !isRule && !addressesOf(live).some((one) => taken.includes(one))) continue;
-    // No running pod needs a rule.
-    const isDue = after !== 'Healthy' || purpose === 'Rollback' || isRule;
-    found[orphaned && isDue ? 'pruned' : 'staying'].push(entry);
-  }
-  return found;
+  const read = new Map<InventoryEntry, Promise<LiveObject | undefined>>();
+  let candidates: InventoryEntry[] | undefined;
+  return async (refusal, { namespace }) => {
+    candidates ??= (inventory ? redundantEntries(inventory, plan) : []).filter(
+      (entry) => isService(entry) || isReplaceable(entry) || mayBeRule(entry),
+    );
+    const taken = Array.from(refusal.matchAll(TAKEN), ([, port, address]) => port ?? address);
+    const mayHold = (entry: InventoryEntry): boolean => {
+      if (isService(entry)) return taken.length > 0;
+      if (isReplaceable(entry)) return blamesHolder(refusal, entry, { namespace });
+      return ['', namespace].includes(entry.namespace) && rulesIn(refusal, entry).length > 0;
+    };
+    const holders: Holder[] = [];
+    for (const entry of candidates.filter(mayHold)) {
+      const live = (await read.getOrInsertComputed(entry, () => objects.find(entry)))?.live;
+      if (live === undefined) continue;
+      if (
+        isReplaceable(entry) ||
+        isNamedRule(refusal, live) ||
+        addressesOf(live).some((one) => taken.includes(one))
+      )
+        holders.push({ entry, isPruned: isPrunedFirst(search, entry, live) });
+    }
+    return holders;
+  };
+}
+
+function isPrunedFirst(search: HolderSearch, entry: InventoryEntry, live: KubeObject): boolean {
+  const { release, purpose, plan, inventory } = search;
+  const { syncPolicy, failurePolicy, content } = release.spec;
+  const { orphaned = false, after } = syncPolicy?.prune ?? {};
+  const home = { name: release.metadata.namespace ?? '', uid: undefined };
+  const whyKept = reasonToLeave(live, release, entry, home, purpose === 'Rollback');
+  if (!orphaned || whyKept !== undefined || entry.handedOver === true) return false;
+  // A rule that is only renamed must go on rejecting until its successor does.
+  const isSuccessor = ({ key }: PlannedObject): boolean =>
+    key.kind === entry.kind && inventory?.get(key)?.uid === undefined;
+  if (mayBeRule(entry)) return isWayBack(search) || !objectsOfPlan(plan).some(isSuccessor);
+  if (after === 'Healthy' && purpose !== 'Rollback') return false;
+  // The webhook may have a second objection, and then neither object exists. Argo CD takes that risk too.
+  const isRiskTaken =
+    rollsBack(failurePolicy?.rollback) || content?.compatibility?.includes('ArgoCD') === true;
+  return isService(entry) || isWayBack(search) || isRiskTaken;
+}
+
+function isService({ group, kind }: ObjectKey): boolean {
+  return group === '' && kind === 'Service';
+}
+
+function isReplaceable({ group, kind }: ObjectKey): boolean {
+  return REPLACEABLE.has(`${group}/${kind}`);
 }
 
 function addressesOf({ spec = {} }: KubeObject): string[] {

@@ -17,7 +17,7 @@ import { CONCURRENCY } from './cluster.ts';
 import { testObjects } from './dryRun.ts';
 import { ownershipOf } from './ownership.ts';
 import { createNamespace } from './targetNamespace.ts';
-import { holdersOf } from './holders.ts';
+import { holderFinder } from './holders.ts';
 import { recordsOf } from '../engine/plan/jobRecord.ts';
 
 /**
@@ -29,10 +29,12 @@ import { recordsOf } from '../engine/plan/jobRecord.ts';
 export async function previewSync(scope: PreviewScope): Promise<ObjectPreview[]> {
   const { target: cluster, render, plan, signal, onTested } = scope;
   const { bodies, unknown } = render;
+  const purpose = scope.isGoingBack ? 'Pin' : 'Sync';
+  const holdersOf = holderFinder({ ...scope, renderRef: render.renderRef, purpose });
   const tested = await testObjects({
     cluster,
     plan: planFor(plan, scope.release),
-    isSolvable: async (refusal) => (await holdersOf(scope, refusal)).pruned.length > 0,
+    isSolvable: async (refusal, key) => (await holdersOf(refusal, key)).some(({ isPruned }) => isPruned),
     isGoingBack: scope.isGoingBack,
     isChange: true,
     bodies,

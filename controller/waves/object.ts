@@ -2,7 +2,7 @@ import { keyString, type ObjectKey } from '../../api/object.ts';
 import { type ApplyError, applyErrorOf, keepsVanishing } from '../../apply/applyError.ts';
 import { sendObject } from '../../apply/updatePolicy.ts';
 import { isJob } from '../../engine/health/workloads.ts';
-import { rulesFor } from '../../engine/plan/admissionRules.ts';
+import { mayBeRule, rulesFor } from '../../engine/plan/admissionRules.ts';
 import { isDenial } from '../../engine/plan/denials.ts';
 import { compareOrder, isExcusedRefusal } from '../../engine/plan/existence.ts';
 import { objectsOfPlan, type PlannedObject } from '../../engine/plan/plan.ts';
@@ -39,8 +39,17 @@ export class ObjectApplier {
   readonly #observer: ReleaseObjects;
   /** Objects that were applied before their stage. */
   readonly #ahead = new Map<PlannedObject, Promise<boolean>>();
+  readonly #isServed: (rule: PlannedObject) => Promise<boolean>;
+  #rules: PlannedObject[] | undefined;
 
-  constructor(run: ReleaseRun, current: CurrentRender, prerequisites: Prerequisites) {
+  /** @param isServed whether a webhook no longer has to wait for its Service */
+  constructor(
+    run: ReleaseRun,
+    current: CurrentRender,
+    prerequisites: Prerequisites,
+    isServed: (rule: PlannedObject) => Promise<boolean>,
+  ) {
+    this.#isServed = isServed;
     this.#run = run;
     this.#current = current;
     this.#prerequisites = prerequisites;
@@ -173,9 +182,14 @@ export class ObjectApplier {
    */
   async #makeWay(refused: PlannedObject, error: ApiError): Promise<boolean> {
     const { plan, inventory } = this.#current;
-    const rules = rulesFor(error.serverMessage, refused, objectsOfPlan(plan));
+    this.#rules ??= objectsOfPlan(plan).filter(({ key }) => mayBeRule(key));
+    const rules = rulesFor(error.serverMessage, refused, this.#rules);
     for (const rule of rules)
-      if (compareOrder(rule, refused) > 0 && inventory.get(rule.key)?.uid !== undefined)
+      if (
+        compareOrder(rule, refused) > 0 &&
+        inventory.get(rule.key)?.uid !== undefined &&
+        (await this.#isServed(rule))
+      )
         await this.#ahead.getOrInsertComputed(rule, () => this.apply(rule));
     return isDenial(error.serverMessage) || (rules.length > 0 && !isRetryable(error));
   }

@@ -34,6 +34,8 @@ const HEAD_START_MS = 5_000;
 const OTHER_CRDS_AT_ONCE = 2;
 /** How long to wait until a CRD is served before the next one is applied, in milliseconds. */
 const SERVED_WITHIN_MS = 10_000;
+/** How long it may take to find a Service ready, in milliseconds. */
+const LOOK_MS = 1_000;
 /** The pauses before an object is sent again that admission has rejected, in milliseconds. */
 const RETRIES_MS = [50, 200, 750, 2_000];
 
@@ -84,7 +86,7 @@ export class WaveApplier {
     this.#current = current;
     this.#gate = gate;
     this.#waits = waits;
-    this.objects = new ObjectApplier(run, current, waits.prerequisites);
+    this.objects = new ObjectApplier(run, current, waits.prerequisites, (rule) => this.#isServed(rule));
   }
 
   /**
@@ -200,6 +202,11 @@ export class WaveApplier {
       if (this.#gate.now() < dueAt) this.#waiting.set(planned, { planned, why, isUnknown: true, dueAt });
       else this.objects.errors.push(applyErrorOf(key, new NotServed(object)));
     }
+  }
+
+  async #isServed(planned: PlannedObject): Promise<boolean> {
+    if (planned.backends.length === 0 || this.#gate.now() >= this.#untilOf(planned)) return true;
+    return await within(this.#waits.backends.ready(planned.backends, this.#giveUp.signal), LOOK_MS);
   }
 
   #isUnknown({ key }: PlannedObject): boolean {

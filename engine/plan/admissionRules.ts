@@ -1,6 +1,8 @@
+import { RELEASE_LABEL, RELEASE_NAMESPACE_LABEL } from '../../api/annotations.ts';
 import { keyOf, type KubeObject, type ObjectKey } from '../../api/object.ts';
 import { listAt } from '../objects/podSpec.ts';
 import { textAt } from '../objects/pointer.ts';
+import { isMap, omit } from '../objects/value.ts';
 import { isDenial } from './denials.ts';
 import { ADMISSION, compareOrder, webhooksOf } from './existence.ts';
 import type { PlannedObject } from './plan.ts';
@@ -17,8 +19,19 @@ const OF_WEBHOOKS = /(?:admission|failed calling) webhook "([^"]+)"/g;
 const OF_KYVERNO = /(?:\s|Policy )([a-z\d.-]+)(?::\s| failed)/g;
 const OF_GATEKEEPER = /\[([a-z\d.-]+)\]/g;
 
+const GATEKEEPER = 'constraints.gatekeeper.sh';
+
 const isOfKyverno = ({ group }: ObjectKey): boolean =>
   group === 'kyverno.io' || group === 'policies.kyverno.io';
+
+/** Spares a search through all objects for each one that is rejected. */
+export function mayBeRule(key: ObjectKey): boolean {
+  return (
+    [ADMISSION, GATEKEEPER].includes(key.group) ||
+    isOfKyverno(key) ||
+    ['Namespace', 'StorageClass', 'LimitRange', 'ResourceQuota'].includes(key.kind)
+  );
+}
 
 /** The names that a refusal gives to rules of this object's kind. */
 export function rulesIn(message: string, key: ObjectKey): string[] {
@@ -29,8 +42,7 @@ export function rulesIn(message: string, key: ObjectKey): string[] {
 function patternFor(message: string, key: ObjectKey): RegExp | undefined {
   if (isWebhookConfiguration(key)) return OF_WEBHOOKS;
   if (key.group === '' || key.group === ADMISSION) return NAMED.get(key.kind);
-  if (key.group === 'constraints.gatekeeper.sh')
-    return message.includes('gatekeeper') ? OF_GATEKEEPER : undefined;
+  if (key.group === GATEKEEPER) return message.includes('gatekeeper') ? OF_GATEKEEPER : undefined;
   return isOfKyverno(key) && key.kind.endsWith('Policy') && message.includes('kyverno')
     ? OF_KYVERNO
     : undefined;
@@ -83,4 +95,25 @@ export function rulesFor(
     if (rule === refused || !isInTime || !['', namespace].includes(key.namespace)) return false;
     return isUnnamedRule(key) || isNamedRule(message, rule.object);
   });
+}
+
+/** These appear on all objects at once. */
+const IDLE_LABELS = [
+  'helm.sh/chart',
+  'chart',
+  'app.kubernetes.io/version',
+  RELEASE_LABEL,
+  RELEASE_NAMESPACE_LABEL,
+];
+
+/** What admission may decide by, without what changes with any version: annotations, certificates, and labels such as a commit. */
+export function substanceOf(object: KubeObject): object {
+  const labels = Object.entries(omit(object.metadata.labels ?? {}, ...IDLE_LABELS)).map(
+    ([name, value]) =>
+      [name, /\d/.test(String(value)) && !name.startsWith('pod-security.') ? 'any' : value] as const,
+  );
+  const webhooks = listAt(object, ['webhooks'])
+    .filter(isMap)
+    .map((webhook) => omit(webhook, 'clientConfig'));
+  return { ...omit(object, 'apiVersion', 'status'), metadata: Object.fromEntries(labels), webhooks };
 }

@@ -1,10 +1,12 @@
 import type { ObjectKey } from '../../api/object.ts';
+import { isBuiltInGroup } from '../objects/builtIn.ts';
 
 // Admission webhooks may look at other objects, and only their words say so (docs/reference/applying.md, "Before anything is applied").
 
 const MISSING =
   /not (?:be )?found|(?:not|n't|must) exist|no such|non-?existent|(?:not|n't|unable to|failed to) (?:find|get|fetch|load)/i;
 const TAKEN = /already|overlap|conflict|duplicate|in use/i;
+const COMMON_KINDS = /^(?:secret|configmap|service|serviceaccount|deployment|namespace|\w+class)(?:e?s)?$/;
 const NO_DRY_RUN =
   /admission webhook "[^"]+" .*(?:not support dry.?run|denied in dry.?run| dry.?run (?:is )?not (?:supported|allowed))/i;
 
@@ -31,17 +33,29 @@ export function dependsOnOthers(message: string): boolean {
 }
 
 /** Whether the denial says that this object has something that the rejected one needs for itself, such as a host. */
-export function blamesHolder(message: string, key: ObjectKey): boolean {
+export function blamesHolder(
+  message: string,
+  key: ObjectKey,
+  refused: Pick<ObjectKey, 'namespace'>,
+): boolean {
   const reason = reasonIn(message);
-  return reason.includes(key.name) && TAKEN.test(reason) && namesWithKind(reason, key);
+  const isNear = ['', refused.namespace].includes(key.namespace);
+  return (
+    reason.includes(isNear ? key.name : `${key.namespace}/${key.name}`) &&
+    TAKEN.test(reason) &&
+    namesWithKind(reason, key)
+  );
 }
 
 /** Whether the denial says that this object, or something in it, is missing. */
 export function blamesMissing(message: string, key: ObjectKey, refused: ObjectKey): boolean {
   const reason = reasonIn(message);
   if (!reason.includes(key.name) || !MISSING.test(reason)) return false;
+  // A custom resource may stand for the Secret that its operator makes of it.
+  const mayMeanIt = ({ isMarked, after }: Mention): boolean =>
+    isMarked && !(isBuiltInGroup(key.group) && COMMON_KINDS.test(after));
   // The objects of a chart share a name, and most denials repeat that of the rejected one.
-  const isPlain = key.name !== refused.name && mentionsOf(reason, key).some(({ isMarked }) => isMarked);
+  const isPlain = key.name !== refused.name && mentionsOf(reason, key).some(mayMeanIt);
   return isPlain || namesWithKind(reason, key);
 }
 

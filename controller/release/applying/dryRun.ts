@@ -9,7 +9,8 @@ import { followingOf } from '../../run/following.ts';
 import { isNamespace, keyString, storeKey } from '../../../api/object.ts';
 import { blockers } from '../../../apply/gone.ts';
 import { Halt } from '../../base/halt.ts';
-import { holdersOf } from '../../../apply/holders.ts';
+import { holderFinder } from '../../../apply/holders.ts';
+import { searchOf } from './holders.ts';
 
 export interface DryRunOptions {
   /** Skips the dry run: it has passed before, or a user has forced the sync. Ownership is always checked. */
@@ -90,6 +91,7 @@ async function foreignObjects(
     const { digest = '' } = bodies.get(keyString(planned.key)) ?? {};
     return tracked?.isEnding === false && tracked.isUnchanged(digest, planned.allowed);
   };
+  const holdersOf = holderFinder(searchOf(run, current));
   const found = await dryRun({
     cluster: services.target,
     plan,
@@ -97,12 +99,9 @@ async function foreignObjects(
     unknown,
     signal,
     isUnchanged,
-    isSolvable: async (refusal) => {
-      const search = { ...current, target: services.target, release, signal };
-      const { pruned, staying } = await holdersOf(search, refusal);
-      // The apply names the Service, which the API server does not.
-      return pruned.length > 0 || staying.some(({ kind }) => kind === 'Service');
-    },
+    // The apply names a Service that stays, which the API server does not.
+    isSolvable: async (refusal, key) =>
+      (await holdersOf(refusal, key)).some(({ isPruned, entry }) => isPruned || entry.kind === 'Service'),
     isGoingBack: current.purpose !== 'Sync',
   });
   const foreign = found.existing.filter(({ uid = '' }) => !known.has(uid));

@@ -1,14 +1,20 @@
+import type { InventoryEntry } from '../../../api/inventory.ts';
 import { describe, keyString } from '../../../api/object.ts';
-import { holdersOf } from '../../../apply/holders.ts';
+import { firstLines } from '../../../api/text.ts';
+import { type Holder, holderFinder, type HolderSearch, isWayBack } from '../../../apply/holders.ts';
 import { sendObject } from '../../../apply/updatePolicy.ts';
 import { isNamedRule } from '../../../engine/plan/admissionRules.ts';
 import { objectsOfPlan } from '../../../engine/plan/plan.ts';
-import { ApiError } from '../../../kube/transport/errors.ts';
+import { ApiError, isRetryable } from '../../../kube/transport/errors.ts';
 import { Halt } from '../../base/halt.ts';
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
-import { deleteObjects } from '../../waves/deleteObjects.ts';
+import { deleteObjects, type Obstacle } from '../../waves/deleteObjects.ts';
 
 const WAIT_MS = 10_000;
+
+export function searchOf({ services, release, signal }: ReleaseRun, current: CurrentRender): HolderSearch {
+  return { ...current, target: services.target, release, renderRef: current.rendered.renderRef, signal };
+}
 
 /**
  * If an object that has left the source holds what a new one needs, or the rule that rejects it, prunes it first, or else names it.
@@ -16,38 +22,46 @@ const WAIT_MS = 10_000;
  */
 export async function clearHolders(run: ReleaseRun, current: CurrentRender, stop: Halt): Promise<Halt> {
   if (stop.reason !== 'ApplyFailed' && stop.reason !== 'Retrying') return stop;
-  const { services, release, signal } = run;
-  const { inventory, purpose } = current;
-  const { pruned, staying } = await holdersOf(
-    { ...current, target: services.target, release, signal },
-    stop.message,
-  );
-  if (pruned.length > 0) {
-    const obstacle = await deleteObjects(run, {
-      cause: 'Prune',
-      inventory,
-      entries: pruned,
-      waitMs: WAIT_MS,
-      goingBack: purpose === 'Sync' ? undefined : purpose,
-    });
+  const { release } = run;
+  const search = searchOf(run, current);
+  const holdersOf = holderFinder(search);
+  const errors: unknown[] = stop.cause instanceof AggregateError ? stop.cause.errors : [];
+  const ofEach: Holder[][] = [];
+  for (const [index, key] of stop.refused.entries()) {
+    const error = errors[index];
+    ofEach.push(error instanceof ApiError ? await holdersOf(error.serverMessage, key) : []);
+  }
+  const [pruned, staying] = [entriesOf(ofEach.flat(), true), entriesOf(ofEach.flat(), false)];
+  // Nothing is given up for a new version that fails anyway.
+  const isOfUse =
+    isWayBack(search) ||
+    ofEach.every((holders, index) => holders.some(({ isPruned }) => isPruned) || isRetryable(errors[index]));
+  if (pruned.length > 0 && isOfUse) {
+    const obstacle = await pruneFirst(run, current, pruned);
     const message =
       obstacle?.message ??
-      `${pruned.map(describe).join(', ')} has left the source and is in the way, so it is pruned first`;
+      `${firstLines(pruned, 10, describe).join(', ')} has left the source and is in the way, so it is pruned first`;
     return new Halt(message, { reason: 'Retrying', stage: 'Apply', resume: 'retry' });
   }
   const [first] = staying;
   if (first === undefined) return stop;
   // After a rollback, a deleted one would come back at once.
   const advice =
-    release.spec.syncPolicy?.prune?.orphaned === true
+    release.spec.syncPolicy?.prune?.orphaned === true && current.purpose !== 'Rollback' && first.kept !== true
       ? `first apply a version with neither ${first.kind}`
       : 'delete it';
   const what =
     first.kind === 'Service'
       ? `holds it, and has left the source – ${advice}, or choose another one`
       : `is in the way, and has left the source – ${advice}`;
-  const message = `${stop.message}\n${staying.map(describe).join(', ')} ${what}`;
-  return new Halt(message, { reason: stop.reason, stage: 'Apply', resume: 'retry', cause: stop });
+  const message = `${stop.message}\n${firstLines(staying, 10, describe).join(', ')} ${what}`;
+  return new Halt(message, {
+    reason: stop.reason,
+    stage: 'Apply',
+    resume: 'retry',
+    cause: stop,
+    refused: stop.refused,
+  });
 }
 
 /**
@@ -60,21 +74,32 @@ export async function clearForInventory(
   current: CurrentRender,
   error: unknown,
 ): Promise<never> {
-  const {
-    services: { target },
-    release,
-    signal,
-  } = run;
+  const search = searchOf(run, current);
+  const { target, release, signal } = search;
   const { plan, rendered, inventory, purpose } = current;
-  const isGoingBack = purpose !== 'Sync';
-  const isProven = rendered.renderRef === release.status?.lastHealthy?.renderRef;
-  if (!(error instanceof ApiError) || !target.isHome || !(isGoingBack || isProven)) throw error;
+  if (!(error instanceof ApiError) || !target.isHome || !isWayBack(search)) throw error;
   for (const rule of objectsOfPlan(plan)) {
     const knownUid = inventory.get(rule.key)?.uid;
     if (knownUid === undefined || !isNamedRule(error.serverMessage, rule.object)) continue;
     const body = rendered.bodies.get(keyString(rule.key))?.text ?? '';
-    await sendObject(target, rule, body, { knownUid, isGoingBack, signal });
+    await sendObject(target, rule, body, { knownUid, isGoingBack: purpose !== 'Sync', signal });
   }
-  await clearHolders(run, current, new Halt(error.serverMessage, { reason: 'Retrying', resume: 'retry' }));
+  const holders = await holderFinder(search)(error.serverMessage, {
+    namespace: release.metadata.namespace ?? '',
+  });
+  await pruneFirst(run, current, entriesOf(holders, true));
   throw error;
+}
+
+function entriesOf(holders: readonly Holder[], isPruned: boolean): InventoryEntry[] {
+  return [...new Set(holders.filter((one) => one.isPruned === isPruned).map(({ entry }) => entry))];
+}
+
+function pruneFirst(
+  run: ReleaseRun,
+  { inventory, purpose }: CurrentRender,
+  entries: InventoryEntry[],
+): Promise<Obstacle | undefined> {
+  const goingBack = purpose === 'Sync' ? undefined : purpose;
+  return deleteObjects(run, { cause: 'Prune', inventory, entries, waitMs: WAIT_MS, goingBack });
 }

@@ -112,7 +112,12 @@ async function outcome() {
 }
 
 async function install(objects: object[], spec = {}) {
-  await releases.create({ source: { inline: sourceOf(...objects) }, syncPolicy, ...spec });
+  await releases.create({
+    source: { inline: sourceOf(...objects) },
+    syncPolicy,
+    content: { compatibility: ['ArgoCD'] },
+    ...spec,
+  });
   expect(await outcome()).toBe('Applied');
   await expect
     .poll(() => cached.filter(({ spec: is }) => is))
@@ -154,16 +159,21 @@ test.each([
     ],
     {},
   ],
-  ['is renamed without a prune', [ingress('new', 'shop')], { orphaned: false }],
-  ['is renamed with a late prune', [ingress('new', 'shop')], { after: 'Healthy' }],
-])('Nothing is applied if an object %s', async (_, objects, prune) => {
-  await install([ingress('old', 'shop')]);
+  ['is renamed without a prune', [ingress('new', 'shop')], { syncPolicy: null }],
+  ['is renamed with a late prune', [ingress('new', 'shop')], { syncPolicy: { prune: { after: 'Healthy' } } }],
+  ['is renamed, and nothing would bring the old one back', [ingress('new', 'shop')], { content: null }],
+  ['takes the host of one that is kept', [ingress('new', 'kept')], {}],
+])('Nothing is applied if an object %s', async (_, objects, spec) => {
+  await install([ingress('old', 'shop'), ingress('kept', 'kept', { 'convoy.kumodo.io/prune': 'disabled' })]);
 
   const inline = sourceOf(...objects, secret('other'));
-  await releases.patch({ spec: { source: { inline }, syncPolicy: { prune }, healthAssessment: {} } });
+  await releases.patch({ spec: { source: { inline }, ...spec, healthAssessment: {} } });
 
   expect(await outcome()).toBe('DryRunFailed');
-  expect([await hosts(), await releases.find('secrets/other')]).toEqual([{ old: 'shop' }, undefined]);
+  expect([await hosts(), await releases.find('secrets/other')]).toEqual([
+    { old: 'shop', kept: 'kept' },
+    undefined,
+  ]);
 });
 
 test.each([400, 404, 409, 422, 500])('A denial with the code %i means the same', async (status) => {
@@ -180,7 +190,11 @@ test.each([400, 404, 409, 422, 500])('A denial with the code %i means the same',
 test('A rollback takes a rename back', async () => {
   const well = { 'convoy.kumodo.io/health': 'ignore' };
   const failurePolicy = { rollback: 'OnReleaseFailure' };
-  await install([ingress('old', 'shop', well)], { healthAssessment: { deadline: '10m' }, failurePolicy });
+  await install([ingress('old', 'shop', well)], {
+    healthAssessment: { deadline: '10m' },
+    failurePolicy,
+    content: {},
+  });
   await releases.inline(
     sourceOf(ingress('new', 'shop', well), deploymentIn({ wave: 0 }, 'web', { fail: 'unready' })),
   );

@@ -59,6 +59,14 @@ const install = async (inline: string, deadline = '10m') => {
   await releases.ready('Applied');
 };
 
+async function untilGuarded() {
+  const { namespace, cluster } = releases;
+  const path = `/api/v1/namespaces/${namespace}/configmaps/settings?dryRun=All`;
+  await expect
+    .poll(async () => (await cluster.api.request('PATCH', path, settings('1'))).status)
+    .not.toBe(200);
+}
+
 const WAYS_BACK = {
   RolledBack: () => ({ healthAssessment: { deadline: '1ms' } }),
   Pinned: () => ({ pin: { history: 1 } }),
@@ -72,14 +80,11 @@ test.each(
     ),
   ),
 )('After a version that $how a $guard, the one before is $reason', async ({ make, how, reason, back }) => {
-  const { namespace, cluster } = releases;
+  const { namespace } = releases;
   const good = sourceOf(settings('1'), ...(how === 'adds' ? [] : make(namespace, false)));
   await install(good);
   await releases.inline(sourceOf(...failing(), ...make(namespace, true)));
-  const path = `/api/v1/namespaces/${namespace}/configmaps/settings?dryRun=All`;
-  await expect
-    .poll(async () => (await cluster.api.request('PATCH', path, settings('1'))).status)
-    .not.toBe(200);
+  await untilGuarded();
 
   await releases.patch({ spec: back(good) });
 
@@ -105,3 +110,37 @@ test.each(['adds', 'tightens'])(
     expect(await releases.dataOf('settings')).toEqual({ version: '1' });
   },
 );
+
+test('A policy that is only renamed goes on rejecting, and one that is removed does not', async () => {
+  const { namespace } = releases;
+  await install(sourceOf(settings('2'), ...GUARDS.policy(namespace, true)));
+  await untilGuarded();
+
+  await releases.inline(sourceOf(settings('3'), ...GUARDS.policy(`${namespace}-new`, true)));
+  await releases.ready('DryRunFailed');
+  await releases.inline(sourceOf(settings('3')));
+
+  await releases.ready('Applied');
+  expect(await releases.dataOf('settings')).toEqual({ version: '3' });
+});
+
+test('A fix of a webhook waits for its Service no longer than it would in its turn', async () => {
+  const service = {
+    apiVersion: 'v1',
+    kind: 'Service',
+    metadata: { name: 'missing' },
+    spec: { selector: { app: 'none' }, ports: [{ port: 443 }] },
+  };
+  const metadata = { name: releases.namespace, annotations: { 'convoy.kumodo.io/sync-timeout': '3s' } };
+  const guard = (isStrict: boolean) => ({
+    ...GUARDS.webhook(releases.namespace, isStrict, { timeoutSeconds: 1 })[0],
+    metadata,
+  });
+  await install(sourceOf(settings('2'), service, guard(true)));
+  await untilGuarded();
+
+  await releases.inline(sourceOf(settings('3'), service, guard(false)));
+
+  await releases.ready('Applied');
+  expect(await releases.dataOf('settings')).toEqual({ version: '3' });
+});

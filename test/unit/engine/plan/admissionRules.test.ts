@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { keyOf } from '../../../../api/object.ts';
-import { isException, isNamedRule } from '../../../../engine/plan/admissionRules.ts';
+import { isException, isNamedRule, substanceOf } from '../../../../engine/plan/admissionRules.ts';
 import type { PlannedObject } from '../../../../engine/plan/plan.ts';
 
 const denied = (webhook: string, reason: string) =>
@@ -38,4 +38,15 @@ test.each([
   const exception = object('kyverno.io', 'PolicyException', 'web', spec);
   const planned = { key: keyOf(exception), object: exception } as unknown as PlannedObject;
   expect(isException(KYVERNO, planned)).toBe(expected);
+});
+
+test.each([
+  ['an annotation', (v: string) => ({ metadata: { name: 'a', annotations: { commit: v } } }), false],
+  ['a commit', (v: string) => ({ metadata: { name: 'a', labels: { commit: `1${v}` } } }), false],
+  ['a certificate', (v: string) => ({ webhooks: [{ clientConfig: { caBundle: v } }] }), false],
+  ['a label', (v: string) => ({ metadata: { name: 'a', labels: { policy: v } } }), true],
+  ['a webhook', (v: string) => ({ webhooks: [{ failurePolicy: v }] }), true],
+])('Whether a change of %s matters to admission', (_, make, matters) => {
+  const [a, b] = ['a', 'b'].map((v) => JSON.stringify(substanceOf({ ...object('a', 'A', 'a'), ...make(v) })));
+  expect(a !== b).toBe(matters);
 });

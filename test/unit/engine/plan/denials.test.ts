@@ -4,7 +4,12 @@ import { blamesHolder, blamesMissing, deniesDryRuns } from '../../../../engine/p
 const denied = (reason: string) => `admission webhook "guard.example.com" denied the request: ${reason}`;
 const keyOf = (text: string) => {
   const [kind = '', name = ''] = text.split(' ');
-  return { group: '', kind, name, namespace: kind.endsWith('Class') ? '' : 'shop' };
+  return {
+    group: kind === 'ExternalSecret' ? 'example.com' : '',
+    kind,
+    name,
+    namespace: kind.endsWith('Class') ? '' : 'shop',
+  };
 };
 
 test.each([
@@ -15,6 +20,7 @@ test.each([
   ['could not load Secret shop/db.', 'Secret db', true],
   ['secrets "db" not found', 'ExternalSecret db', true],
   ['spec.cluster: Not found: bank/db', 'DatabaseCluster db', false],
+  ['secret "db" not found', 'Service db', false],
   ['secrets "db-admin" not found', 'Secret db', false],
   ['secret "db" is of the wrong type', 'Secret db', false],
   ['Thing "web" is invalid: spec.zone: Not found', 'Service web', false],
@@ -36,7 +42,7 @@ test.each([
   ['host "a" and path "/" is already defined in ingress shop/web', 'Service web', false],
   ['ingress shop/web has a forbidden annotation', 'Ingress web', false],
 ])('%s has the holder %s: %s', (reason, key, expected) => {
-  expect(blamesHolder(denied(reason), keyOf(key))).toBe(expected);
+  expect(blamesHolder(denied(reason), keyOf(key), { namespace: 'shop' })).toBe(expected);
 });
 
 test.each([
@@ -46,4 +52,12 @@ test.each([
   ['Invalid value: "denied in dry-run"', false],
 ])('%s is about all dry runs: %s', (message, expected) => {
   expect(deniesDryRuns(message)).toBe(expected);
+});
+
+test.each([
+  ['web', false],
+  ['shop/web', true],
+])('For an object of another namespace, %s names the holder: %s', (name, expected) => {
+  const message = denied(`already defined in ingress ${name}`);
+  expect(blamesHolder(message, keyOf('Ingress web'), { namespace: 'bank' })).toBe(expected);
 });
