@@ -119,9 +119,9 @@ function collect(stream: NodeJS.ReadableStream, maxBytes: number, exceeded?: () 
   const parts: Buffer[] = [];
   let size = 0;
   stream.on('data', (part: Buffer) => {
+    if (size < maxBytes) parts.push(part.subarray(0, maxBytes - size));
     size += part.length;
-    if (size <= maxBytes) parts.push(part);
-    else exceeded?.();
+    if (size > maxBytes) exceeded?.();
   });
   return parts;
 }

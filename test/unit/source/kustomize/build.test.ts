@@ -164,3 +164,10 @@ test.each(['secretGenerator', 'configMapGenerator'])(
     await expect(built(files, {})).rejects.toThrow(/merging from generator: id .* does not exist/);
   },
 );
+
+test('A very long error keeps its start', async () => {
+  const secretGenerator = [{ name: 'a', literals: ['x'.repeat(20_000)] }];
+  await expect(built({ 'kustomization.yaml': { secretGenerator } }, {})).rejects.toThrow(
+    /a literal is not KEY=VALUE[^x]*$/,
+  );
+});
