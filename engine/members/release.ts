@@ -49,7 +49,7 @@ export function readRelease(
     running: said ?? (isRunning && (isByReport || !reports) ? version : undefined),
     // The version of a chart or a commit is not the one that pods report.
     isAskedForVersion: reports && isByReport && !versionPath.startsWith('/spec/source/'),
-    failure: isTaken ? failureOf(release) : undefined,
+    failure: isTaken || id === undefined ? failureOf(release) : undefined,
     isHealthy: hasUnexpectedError(status.conditions) ? false : isHealthy,
     isDegraded: health?.reason === 'Degraded',
     heldBy: spec.suspend === true ? 'suspended' : spec.pin === undefined ? undefined : 'pinned',
