@@ -3,7 +3,13 @@ import { keyOf } from '../api/object.ts';
 import { isWithin } from '../engine/drift/comparable.ts';
 import { sameJson } from '../engine/objects/value.ts';
 import { isException, mayBeRule, rulesFor, substanceOf } from '../engine/plan/admissionRules.ts';
-import { blamesHolder, blamesMissing, dependsOnOthers } from '../engine/plan/denials.ts';
+import {
+  addressesIn,
+  blamesHolder,
+  blamesMissing,
+  dependsOnOthers,
+  holdsAddress,
+} from '../engine/plan/denials.ts';
 import { compareOrder } from '../engine/plan/existence.ts';
 import type { Plan, PlannedObject } from '../engine/plan/plan.ts';
 import { ApiError, isForbidden, isUnserved, unless } from '../kube/transport/errors.ts';
@@ -40,6 +46,7 @@ export async function withoutEarlyRefusals(scope: Scope, tested: TestedObject[])
     const refusal = error.cause.serverMessage;
     const { needed, inTheWay } = await causesOf(scope, { refusal, refused: planned }, { render, rules });
     const isEarly =
+      (await isFreed(cluster, { refusal, refused: planned }, tested)) ||
       hooks.some((key) => blamesMissing(refusal, key, planned.key)) ||
       (await Promise.all(needed.map(changeTo))).some((change) => change !== undefined) ||
       (await Promise.all(inTheWay.map(changeTo))).includes('changed');
@@ -69,6 +76,22 @@ async function causesOf(
       ...rulesFor(refusal, refused, rules),
     ],
   };
+}
+
+/** Whether a Service of the render gives up the node port in time. */
+async function isFreed(
+  cluster: TargetCluster,
+  { refusal, refused }: { refusal: string; refused: PlannedObject },
+  tested: readonly TestedObject[],
+): Promise<boolean> {
+  if (addressesIn(refusal).length === 0) return false;
+  for (const { planned, sent } of tested) {
+    if (planned.key.kind !== 'Service' || sent?.created !== false || compareOrder(planned, refused) > 0)
+      continue;
+    const live = await readLive(cluster, planned.key).catch(unless(isForbidden));
+    if (live !== undefined && holdsAddress(refusal, live)) return !holdsAddress(refusal, sent.object);
+  }
+  return false;
 }
 
 async function changeOf(cluster: TargetCluster, { planned, sent, error }: TestedObject): Promise<Change> {

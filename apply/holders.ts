@@ -3,21 +3,19 @@ import type { KubeObject, ObjectKey } from '../api/object.ts';
 import type { Release } from '../api/release.ts';
 import { isNamedRule, mayBeRule, rulesIn } from '../engine/plan/admissionRules.ts';
 import { reasonToLeave } from '../engine/plan/deletion.ts';
-import { blamesHolder } from '../engine/plan/denials.ts';
+import { addressesIn, blamesHolder, holdsAddress } from '../engine/plan/denials.ts';
 import { objectsOfPlan, type Plan, type PlannedObject } from '../engine/plan/plan.ts';
 import { rollsBack } from '../engine/rollout/rollout.ts';
 import type { TargetCluster } from './cluster.ts';
 import { type Inventory, redundantEntries } from './inventory.ts';
 import { type LiveObject, LiveObjects } from './liveObjects.ts';
 
-const TAKEN =
-  /(\d+): provided port is already allocated|allocate IP (\S+): provided IP is already allocated/g;
-
-/** On the word of a webhook, only kinds are deleted that have neither data nor pods. */
+/** On the word of admission, only kinds are deleted that have neither data nor pods. */
 const REPLACEABLE: ReadonlySet<string> = new Set([
   'networking.k8s.io/Ingress',
   'autoscaling/HorizontalPodAutoscaler',
   'keda.sh/ScaledObject',
+  'scheduling.k8s.io/PriorityClass',
 ]);
 
 export interface HolderSearch {
@@ -53,9 +51,8 @@ export function holderFinder(
     candidates ??= (inventory ? redundantEntries(inventory, plan) : []).filter(
       (entry) => isService(entry) || isReplaceable(entry) || mayBeRule(entry),
     );
-    const taken = Array.from(refusal.matchAll(TAKEN), ([, port, address]) => port ?? address);
     const mayHold = (entry: InventoryEntry): boolean => {
-      if (isService(entry)) return taken.length > 0;
+      if (isService(entry)) return addressesIn(refusal).length > 0;
       if (isReplaceable(entry)) return blamesHolder(refusal, entry, { namespace });
       return ['', namespace].includes(entry.namespace) && rulesIn(refusal, entry).length > 0;
     };
@@ -63,11 +60,7 @@ export function holderFinder(
     for (const entry of candidates.filter(mayHold)) {
       const live = (await read.getOrInsertComputed(entry, () => objects.find(entry)))?.live;
       if (live === undefined) continue;
-      if (
-        isReplaceable(entry) ||
-        isNamedRule(refusal, live) ||
-        addressesOf(live).some((one) => taken.includes(one))
-      )
+      if (isReplaceable(entry) || isNamedRule(refusal, live) || holdsAddress(refusal, live))
         holders.push({ entry, isPruned: isPrunedFirst(search, entry, live) });
     }
     return holders;
@@ -89,7 +82,7 @@ function isPrunedFirst(search: HolderSearch, entry: InventoryEntry, live: KubeOb
   // The webhook may have a second objection, and then neither object exists. Argo CD takes that risk too.
   const isRiskTaken =
     rollsBack(failurePolicy?.rollback) || content?.compatibility?.includes('ArgoCD') === true;
-  return isService(entry) || isWayBack(search) || isRiskTaken;
+  return isService(entry) || entry.kind === 'PriorityClass' || isWayBack(search) || isRiskTaken;
 }
 
 function isService({ group, kind }: ObjectKey): boolean {
@@ -98,9 +91,4 @@ function isService({ group, kind }: ObjectKey): boolean {
 
 function isReplaceable({ group, kind }: ObjectKey): boolean {
   return REPLACEABLE.has(`${group}/${kind}`);
-}
-
-function addressesOf({ spec = {} }: KubeObject): string[] {
-  const { ports = [], clusterIPs = [] } = spec as { ports?: { nodePort?: number }[]; clusterIPs?: string[] };
-  return [...ports.map(({ nodePort }) => String(nodePort)), ...clusterIPs];
 }

@@ -1,6 +1,6 @@
 import { FIELD_MANAGER } from '../api/group.ts';
 import type { KubeObject } from '../api/object.ts';
-import { LAST_APPLIED, takenOver, withoutShared, withUndoTaken } from '../engine/drift/takeOver.ts';
+import { isOfOnce, LAST_APPLIED, takenOver, withoutShared, withUndoTaken } from '../engine/drift/takeOver.ts';
 import type { ManagedFields } from '../engine/drift/mark.ts';
 import { withIgnoredSpared } from '../engine/drift/spared.ts';
 import { escapedKey } from '../engine/objects/pointer.ts';
@@ -38,6 +38,18 @@ export async function takeOverUndone(
 ): Promise<boolean> {
   const ownersOf = (live: KubeObject): ManagedFields[] | undefined =>
     withUndoTaken(withIgnoredSpared(live, ignored), FIELD_MANAGER);
+  return await take(client, { resource, applied, ownersOf }, signal);
+}
+
+/** The same for the fields with which `update-policy: Once` has created it, after that policy has ended. */
+export async function takeOverCreated(
+  client: KubeClient,
+  { resource, object: applied }: Sent,
+  ignored: readonly string[] | undefined,
+  signal: AbortSignal,
+): Promise<boolean> {
+  const ownersOf = (live: KubeObject): ManagedFields[] | undefined =>
+    takenOver(withIgnoredSpared(live, ignored), FIELD_MANAGER, true, isOfOnce);
   return await take(client, { resource, applied, ownersOf }, signal);
 }
 

@@ -23,7 +23,7 @@ import {
 } from './object.ts';
 import { getsNewImage } from './podImages.ts';
 import { asShared, servedAgain } from './sharedDefinition.ts';
-import { endSharing, takeOverFields, takeOverUndone } from './takeOver.ts';
+import { endSharing, takeOverCreated, takeOverFields, takeOverUndone } from './takeOver.ts';
 import { instancesLeft, instancesText } from './takenAlong.ts';
 import { applyOrRepair, proveCreatable } from './repair.ts';
 import {
@@ -237,7 +237,8 @@ async function sendBody(
     return sent;
   if (sent.object.metadata.uid === knownUid) {
     const isUndone = template !== undefined && !sameJson(template, valueAt(sent.object, TEMPLATE));
-    if (isUndone && (await takeOverUndone(cluster.client, sent, planned.yielded, signal)))
+    const take = isUndone ? takeOverUndone : options.isChange === true ? takeOverCreated : undefined;
+    if (await take?.(cluster.client, sent, planned.yielded, signal))
       return { ...sent, ...(await send(cluster, sendable, options)) };
     await endSharing(cluster.client, sent.resource, sent.object, signal);
     return sent;

@@ -39,7 +39,11 @@ export async function withoutYielded(
   const whole = parseJson(body) as KubeObject;
   if (mayKeep) replaceLeftovers(whole, live, FIELD_MANAGER);
   const unfilled = withoutFilled(whole, live, placeholders ?? [], FIELD_MANAGER);
-  const manifest = yieldedManifest(unfilled, live, yielded ?? [], FIELD_MANAGER) as KubeObject;
+  // A 0 that the source drops does not stay: an autoscaler never scales from it.
+  const isUnparked =
+    options.isChange === true && valueAt(live, REPLICAS) === 0 && valueAt(whole, REPLICAS) === undefined;
+  const paths = (yielded ?? []).filter((path) => !isUnparked || path !== REPLICAS);
+  const manifest = yieldedManifest(unfilled, live, paths, FIELD_MANAGER) as KubeObject;
   if (allowed === undefined) return { ...sendable(manifest), isFilled: !sameJson(unfilled, whole) };
   // Says which manifest the object has had, also after a restart. A dry run must not show it as a change.
   const digest = createHash('sha256').update(body).digest('hex').slice(0, 16);

@@ -3,7 +3,7 @@ import { type ApplyError, applyErrorOf, keepsVanishing } from '../../apply/apply
 import { sendObject } from '../../apply/updatePolicy.ts';
 import { isJob } from '../../engine/health/workloads.ts';
 import { mayBeRule, rulesFor } from '../../engine/plan/admissionRules.ts';
-import { isDenial } from '../../engine/plan/denials.ts';
+import { isDenial, isTaken } from '../../engine/plan/denials.ts';
 import { compareOrder, isExcusedRefusal } from '../../engine/plan/existence.ts';
 import { objectsOfPlan, type PlannedObject } from '../../engine/plan/plan.ts';
 import { isFromBefore } from '../../engine/status/attempt.ts';
@@ -191,6 +191,10 @@ export class ObjectApplier {
         (await this.#isServed(rule))
       )
         await this.#ahead.getOrInsertComputed(rule, () => this.apply(rule));
-    return isDenial(error.serverMessage) || (rules.length > 0 && !isRetryable(error));
+    return (
+      isDenial(error.serverMessage) ||
+      isTaken(error.serverMessage) ||
+      (rules.length > 0 && !isRetryable(error))
+    );
   }
 }

@@ -1,4 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
+import { RELEASE_LABEL } from '../../api/annotations.ts';
+import { FIELD_MANAGER } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { type FieldSet, isLeaf, minus, union, within, without } from './fieldSet.ts';
 import { type ManagedFields, managedFieldsOf } from './mark.ts';
@@ -51,12 +53,13 @@ export function takenOver(
   object: KubeObject,
   manager: string,
   sparesKubectl = false,
+  isTaken = (entry: ManagedFields): boolean => !sparesKubectl || isOfTool(entry),
 ): ManagedFields[] | undefined {
   const entries = managedFieldsOf(object);
   const own = entries.find((entry) => isOwn(entry, manager));
   if (own === undefined) return undefined;
   const predecessors = entries.flatMap((entry) => {
-    const found = sparesKubectl && !isOfTool(entry) ? undefined : predecessorOf(entry);
+    const found = isTaken(entry) ? predecessorOf(entry) : undefined;
     const handed = found === undefined ? undefined : handedOver(entry, found, object);
     return handed === undefined ? [] : [{ entry, handed }];
   });
@@ -219,7 +222,27 @@ function isOwn(entry: ManagedFields, manager: string): boolean {
   return entry.manager === manager && entry.operation === 'Apply' && !entry.subresource;
 }
 
-export function predecessorOf({ manager, operation, subresource }: ManagedFields): Predecessor | undefined {
+/** Programs that contain Helm write under their own names, some with their version. Before 3.7, Helm had the name of any Go program. */
+function isOfHelmLibrary(entry: ManagedFields): boolean {
+  const { manager = '' } = entry;
+  if (manager === 'Go-http-client') return ownsKey(entry, 'annotations', 'meta.helm.sh/release-name');
+  return manager === 'fleetagent' || manager.startsWith('terraform-provider-helm');
+}
+
+/** `update-policy: Once` creates an object without an apply, so its fields have a manager of their own. */
+export function isOfOnce(entry: ManagedFields): boolean {
+  return (
+    entry.manager === FIELD_MANAGER && entry.operation === 'Update' && ownsKey(entry, 'labels', RELEASE_LABEL)
+  );
+}
+
+function ownsKey({ fieldsV1 }: ManagedFields, map: string, name: string): boolean {
+  return fieldsV1?.['f:metadata']?.[`f:${map}`]?.[`f:${name}`] !== undefined;
+}
+
+export function predecessorOf(entry: ManagedFields): Predecessor | undefined {
+  const { manager = '', operation, subresource } = entry;
+  if (!subresource && (isOfHelmLibrary(entry) || isOfOnce(entry))) return { manager, fields: 'manifest' };
   const found = subresource ? undefined : PREDECESSORS.find((predecessor) => predecessor.manager === manager);
   return operation === 'Update' || found?.fields === 'manifest' ? found : undefined;
 }

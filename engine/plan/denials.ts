@@ -1,4 +1,4 @@
-import type { ObjectKey } from '../../api/object.ts';
+import type { KubeObject, ObjectKey } from '../../api/object.ts';
 import { isBuiltInGroup } from '../objects/builtIn.ts';
 
 // Admission webhooks may look at other objects, and only their words say so (docs/reference/applying.md, "Before anything is applied").
@@ -7,8 +7,29 @@ const MISSING =
   /not (?:be )?found|(?:not|n't|must) exist|no such|non-?existent|(?:not|n't|unable to|failed to) (?:find|get|fetch|load)/i;
 const TAKEN = /already|overlap|conflict|duplicate|in use/i;
 const COMMON_KINDS = /^(?:secret|configmap|service|serviceaccount|deployment|namespace|\w+class)(?:e?s)?$/;
+const SECOND_DEFAULT = /PriorityClass \S+ is already marked as default/;
 const NO_DRY_RUN =
   /admission webhook "[^"]+" .*(?:not support dry.?run|denied in dry.?run| dry.?run (?:is )?not (?:supported|allowed))/i;
+
+const ALLOCATED =
+  /(\d+): provided port is already allocated|allocate IP (\S+): provided IP is already allocated/g;
+
+/** The node ports and cluster IPs that another Service has. */
+export function addressesIn(message: string): string[] {
+  return Array.from(message.matchAll(ALLOCATED), ([, port, address = '']) => port ?? address);
+}
+
+/** Whether this Service has one of them. */
+export function holdsAddress(message: string, { spec = {} }: KubeObject): boolean {
+  const { ports = [], clusterIPs = [] } = spec as { ports?: { nodePort?: number }[]; clusterIPs?: string[] };
+  const own = [...ports.map(({ nodePort }) => String(nodePort)), ...clusterIPs];
+  return addressesIn(message).some((one) => own.includes(one));
+}
+
+/** Whether another object has something that only one can have. */
+export function isTaken(message: string): boolean {
+  return addressesIn(message).length > 0 || SECOND_DEFAULT.test(message);
+}
 
 /** Whether an admission webhook or policy has rejected the request. */
 export function isDenial(message: string): boolean {
@@ -23,7 +44,11 @@ export function deniesDryRuns(message: string): boolean {
 }
 
 function reasonIn(message: string): string {
-  return /admission webhook "[^"]+" denied the request:(.*)/s.exec(message)?.[1] ?? '';
+  return (
+    /admission webhook "[^"]+" denied the request:(.*)/s.exec(message)?.[1] ??
+    SECOND_DEFAULT.exec(message)?.[0] ??
+    ''
+  );
 }
 
 /** Whether the webhook may answer differently once it has seen a change of another object. */
