@@ -2,7 +2,6 @@ import pMap from 'p-map';
 import { PRUNE, PRUNE_DISABLED } from '../api/annotations.ts';
 import type { InventoryEntry } from '../api/inventory.ts';
 import { describe, isNamespace, type ObjectKey } from '../api/object.ts';
-import type { Release } from '../api/release.ts';
 import {
   deletionRankOf,
   type HomeNamespace,
@@ -10,47 +9,18 @@ import {
   namespacesInUse,
   reasonToLeave,
 } from '../engine/plan/deletion.ts';
-import type { KubeClient } from '../kube/client.ts';
+import { reasonToStay } from '../engine/plan/successors.ts';
 import { NAMESPACES } from '../kube/resource.ts';
 import { isForbidden, unless } from '../kube/transport/errors.ts';
-import { CONCURRENCY, type TargetCluster } from './cluster.ts';
+import { CONCURRENCY } from './cluster.ts';
+import type { DeletionDecision, DeletionScope } from './deletionScope.ts';
 import { entryKey, isUnproven } from './inventory.ts';
-import { type Deletable, LiveObjects, outlineOf } from './liveObjects.ts';
-import { type Instances, instancesLeft, instancesText, keptInside } from './takenAlong.ts';
+import { LiveObjects, outlineOf } from './liveObjects.ts';
+import { instancesLeft, instancesText, keptInside } from './takenAlong.ts';
 import { wantedNamespace } from './targetNamespace.ts';
+import { withTies } from './ties.ts';
 import { isLastingHook } from '../engine/render/chartObjects.ts';
 import { contentTypeOf } from '../engine/source/contentType.ts';
-
-/** What a deletion has to know to decide about an object. */
-export interface DeletionScope {
-  cluster: TargetCluster;
-  /** The cluster that the Release is on. */
-  home: KubeClient;
-  release: Release;
-  /** UIDs of objects that stay in the inventory. */
-  keptUids: ReadonlySet<string>;
-  /** Objects that the same deletion has left in place so far. */
-  left: readonly ObjectKey[];
-  /** The other Releases that wait for objects, by the UIDs of these. */
-  awaited?: ReadonlyMap<string, string>;
-  /** UIDs of objects that are deleted earlier: a preview still finds them. */
-  deletedBefore?: ReadonlySet<string>;
-  /** How an earlier version is applied again. Objects that a later one has adopted stay: after a pin, those that may hold data. */
-  goingBack?: 'Rollback' | 'Pin' | undefined;
-  signal: AbortSignal;
-}
-
-export type DeletionDecision = { entry: InventoryEntry } & (
-  | { action: 'gone' }
-  /** The object is listed under another key too, because its type has moved to another API group. */
-  | { action: 'moved' }
-  /** It must not be deleted: it stays, and leaves the inventory. */
-  | { action: 'leave'; why: string }
-  /** A CustomResourceDefinition that is deleted when these instances are gone. */
-  | { action: 'wait'; target: Deletable; instances: Instances }
-  /** Within a stage, higher ranks go first. */
-  | { action: 'delete'; target: Deletable; rank: number }
-);
 
 /**
  * Decides what to do with the objects of one stage of a deletion (docs/reference/deletion.md, "Prune and deletion"). An object stays if another
@@ -69,11 +39,11 @@ export async function decideDeletions(
   });
   const checked: DeletionDecision[] = [];
   for (const decision of decisions) checked.push(await withoutLosses(scope, decision));
-  return checked;
+  return await withTies(scope, checked);
 }
 
 async function decide(
-  { release, keptUids, left, awaited, goingBack }: DeletionScope,
+  { release, keptUids, manifests, left, awaited, goingBack }: DeletionScope,
   home: HomeNamespace,
   objects: LiveObjects,
   entry: InventoryEntry,
@@ -91,7 +61,8 @@ async function decide(
   const isPruned = release.metadata.deletionTimestamp === undefined;
   const isTakenBack = goingBack === 'Pin' || (isPruned && isUnproven(entry, release.status));
   const sparesAdopted = goingBack === 'Rollback' || (isTakenBack && mayHoldData(entryKey(entry)));
-  const why = reasonToLeave(live, release, entry, home, sparesAdopted);
+  const why =
+    reasonToLeave(live, release, entry, home, sparesAdopted) ?? reasonToStay(live, { keptUids, manifests });
   if (why !== undefined) return { entry, action: 'leave', why };
   const heir = awaited?.get(live.metadata.uid ?? '');
   if (heir !== undefined) return { entry, action: 'leave', why: `it is handed over to the Release ${heir}` };
@@ -122,10 +93,12 @@ async function withoutLosses(scope: DeletionScope, decision: DeletionDecision): 
   const { found, more } = await instancesLeft(cluster, target.live, signal);
   const instances = { found: found.filter(({ live }) => !deletedBefore.has(live.metadata.uid ?? '')), more };
   if (instances.found.length === 0) return decision;
+  const why = instancesText(instances);
+  const advice = `delete them, or annotate the CRD ${PRUNE}: ${PRUNE_DISABLED}`;
   // When the Release itself is deleted, nothing can wait for the instances.
   return release.metadata.deletionTimestamp === undefined
-    ? { entry, action: 'wait', target, instances }
-    : { entry, action: 'leave', why: instancesText(instances) };
+    ? { entry, action: 'wait', why, advice, awaited: instances.found }
+    : { entry, action: 'leave', why };
 }
 
 /** The Namespace of the Release is read only if a Namespace is to be deleted. */

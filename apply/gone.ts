@@ -87,7 +87,10 @@ export function blockers(objects: KubeObject[]): string {
 
 function holder(object: KubeObject): string {
   const finalizers = object.metadata.finalizers ?? [];
-  if (finalizers.length > 0) return `held by its finalizers ${finalizers.join(', ')}`;
+  const hint = finalizers.includes('kubernetes.io/pvc-protection')
+    ? ' – a pod still mounts it, perhaps a finished one: see "Used By" in kubectl describe'
+    : '';
+  if (finalizers.length > 0) return `held by its finalizers ${finalizers.join(', ')}${hint}`;
   const { conditions = [] } = (object['status'] ?? {}) as NamespaceStatus;
   const remaining = conditions
     .filter(({ status, message }) => status === 'True' && message !== undefined)

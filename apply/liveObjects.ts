@@ -74,10 +74,10 @@ const OUTLINE = ['namespace', 'uid', 'resourceVersion', 'deletionTimestamp', 'fi
 
 /**
  * Reduces an object to what a deletion needs: its identity and what blocks it. Thousands of whole objects would fill the memory. A
- * CustomResourceDefinition stays whole, since it says where its instances are.
+ * CustomResourceDefinition stays whole, since it says where its instances are, and so does a volume, which names its claim.
  */
 export function outlineOf(object: KubeObject): KubeObject {
-  if (isDefinition(object)) return object;
+  if (isDefinition(object) || object.kind === 'PersistentVolume') return object;
   const { apiVersion, kind, metadata } = object;
 
   const { conditions } = (object['status'] ?? {}) as { conditions?: unknown };

@@ -2,17 +2,18 @@ import pMap from 'p-map';
 import { RELEASE_LABEL, RELEASE_NAMESPACE_LABEL } from '../api/annotations.ts';
 import { RESOURCES } from '../api/group.ts';
 import type { ReleaseInventory } from '../api/inventory.ts';
-import { describe, keyString, type KubeObject, type ObjectKey } from '../api/object.ts';
-import { isOwnedBy, isOwnedByAnother, labelValue } from '../api/ownership.ts';
+import { describe, keyString, type KubeObject, type ObjectKey, storeKey } from '../api/object.ts';
+import { isOwnedBy, isOwnedByAnother, labelledOwner, labelValue } from '../api/ownership.ts';
 import type { Release } from '../api/release.ts';
 import { firstLines } from '../api/text.ts';
+import { keptBy } from '../engine/objects/helmAnnotations.ts';
 import { adoptionObstacle } from '../engine/plan/existence.ts';
-import type { PlannedObject } from '../engine/plan/plan.ts';
+import type { Plan, PlannedObject } from '../engine/plan/plan.ts';
 import type { KubeClient } from '../kube/client.ts';
 import { isForbidden, isNotFound, unless, unlessGone } from '../kube/transport/errors.ts';
 import { CONCURRENCY, type TargetCluster } from './cluster.ts';
 import { OwnershipConflict } from './errors.ts';
-import type { Inventory } from './inventory.ts';
+import { type Inventory, prunedReleases } from './inventory.ts';
 
 /** What decides whose an object is. */
 export interface OwnershipScope {
@@ -24,6 +25,8 @@ export interface OwnershipScope {
   inventory: Inventory | undefined;
   /** UIDs of the objects that the inventory lists. */
   known: ReadonlySet<string>;
+  /** The render that is about to be applied. */
+  plan?: Plan;
 }
 
 /** Whose a live object is. */
@@ -84,8 +87,32 @@ export async function ownershipOf(
   const isKnown = known.has(live.metadata.uid ?? '');
   const isOurs = isKnown || (isListed && isOwnedBy(live, release));
   const isFree = shared !== undefined || (isKnown && isOwnedBy(live, release));
-  const owner = isFree ? undefined : await otherOwner(scope, { key, live });
+  const other = isFree ? undefined : await otherOwner(scope, { key, live });
+  const owner = other !== undefined && (await isPrunedAlong(scope, other)) ? undefined : other;
   return { isOurs, obstacle: adoptionObstacle({ adoptionPolicy, live, isOurs, owner }) };
+}
+
+const prunedAlong = new WeakMap<OwnershipScope, Map<string, Promise<boolean>>>();
+
+/** Whether the render prunes this Release, or one that has applied it. That would never happen while its objects are in the way. */
+function isPrunedAlong(scope: OwnershipScope, owner: string): Promise<boolean> {
+  const { home, target, release, inventory, plan } = scope;
+  const find = async (): Promise<boolean> => {
+    const pruned = target.isHome && inventory && plan ? prunedReleases(release, inventory, plan) : [];
+    if (pruned.length === 0) return false;
+    const line = new Set([owner.split(' in ').reverse().join('/')]);
+    for (const id of line) {
+      const [namespace = '', name = ''] = id.split('/');
+      const live = await home
+        .get(RESOURCES.Release, { namespace, name })
+        .catch(unless(isNotFound, isForbidden));
+      if (live === undefined || keptBy(live) !== undefined) return false;
+      if (isOwnedBy(live, release)) return pruned.some((entry) => storeKey(entry) === id);
+      line.add(labelledOwner(live) || id);
+    }
+    return false;
+  };
+  return prunedAlong.getOrInsertComputed(scope, () => new Map()).getOrInsertComputed(owner, find);
 }
 
 /**

@@ -3,14 +3,14 @@ import type { InventoryEntry } from '../api/inventory.ts';
 import { DEFAULTS } from '../api/limits.ts';
 import { keyString, type ObjectKey } from '../api/object.ts';
 import { planDeletion } from '../engine/plan/deletion.ts';
-import { keysOfHooks, objectsOfPlan } from '../engine/plan/plan.ts';
+import { keysOfHooks, objectsOfPlan, type Plan } from '../engine/plan/plan.ts';
 import { ApiError } from '../kube/transport/errors.ts';
 import { applyErrorOf } from './applyError.ts';
 import { CONCURRENCY, partition } from './cluster.ts';
-import { decideDeletions, type DeletionDecision, type DeletionScope } from './deletion.ts';
+import { decideDeletions } from './deletion.ts';
+import type { DeletionDecision, DeletionScope } from './deletionScope.ts';
 import { entryKey } from './inventory.ts';
 import type { ObjectPreview, PreviewScope } from './objectPreview.ts';
-import { instancesText } from './takenAlong.ts';
 
 /** Finds out what a sync does with the objects that the inventory lists and the render no longer has, in the order of the sync. */
 export async function previewDeletions(scope: PreviewScope): Promise<ObjectPreview[]> {
@@ -37,18 +37,32 @@ async function preview(
     release,
     inventory,
     signal,
+    plan,
     isGoingBack = false,
-  }: RemovalScope & { signal: AbortSignal; isGoingBack?: boolean },
+  }: RemovalScope & { plan?: Plan; signal: AbortSignal; isGoingBack?: boolean },
   staying: readonly ObjectKey[],
   isPruned: boolean,
 ): Promise<ObjectPreview[]> {
   const wanted = new Set(staying.map(keyString));
-  const [kept, redundant] = partition(inventory?.entries() ?? [], (entry) => wanted.has(keyString(entry)));
+  const listed = inventory?.entries() ?? [];
+  const manifests = plan ? objectsOfPlan(plan).map(({ object }) => object) : [];
+  const [kept, redundant] = partition(listed, (entry) => wanted.has(keyString(entry)));
   const left: ObjectKey[] = [];
   const deletedBefore = new Set<string>();
   const keptUids = new Set(kept.flatMap(({ uid }) => uid ?? []));
   const goingBack = isGoingBack ? ('Pin' as const) : undefined;
-  const deletion = { cluster, home, release, keptUids, left, deletedBefore, goingBack, signal };
+  const deletion = {
+    cluster,
+    home,
+    release,
+    listed,
+    manifests,
+    keptUids,
+    left,
+    deletedBefore,
+    goingBack,
+    signal,
+  };
 
   const stages = planDeletion(redundant, staying).flatMap((wave) => wave.stages);
   const previews: ObjectPreview[] = [];
@@ -93,10 +107,11 @@ function previewOf(decision: DeletionDecision | Unread, isPruned: boolean): Obje
   const about = { key: entryKey(entry), wave: entry.wave };
   if (action === 'gone' || action === 'moved') return [];
   if (!isPruned) return [leave(entry, 'set spec.syncPolicy.prune.orphaned to true to have it deleted')];
-  if (action === 'leave') return [leave(entry, decision.why)];
+  if (action === 'leave')
+    return [leave(entry, decision.why + (decision.isForNow ? ', unless that is deleted too' : ''))];
   if (action === 'delete') return [{ ...about, action, remarks: [] }];
   if (action === 'wait') {
-    const why = `${instancesText(decision.instances)}: a sync deletes it when they are gone`;
+    const why = `${decision.why} – ${decision.advice}`;
     return [{ ...about, action: 'refused', remarks: [why] }];
   }
   const error = applyErrorOf(about.key, decision.error, {});

@@ -6,6 +6,7 @@ import { keptBy } from '../engine/objects/helmAnnotations.ts';
 import { keptByTool } from '../engine/objects/otherAnnotations.ts';
 import { isDefinition } from '../engine/objects/types.ts';
 import { existence } from '../engine/plan/existence.ts';
+import { CLAIM } from '../engine/plan/successors.ts';
 import { crdResources } from '../kube/discovery/crdResources.ts';
 import { type Discovery, DiscoveryIncomplete } from '../kube/discovery/discovery.ts';
 import type { ApiResource } from '../kube/resource.ts';
@@ -19,7 +20,7 @@ import type { Release } from '../api/release.ts';
 const LIMIT = 500;
 
 /** Instances that would be deleted with their CRD. */
-export interface Instances {
+interface Instances {
   found: Deletable[];
   /** There are more than were found. */
   more: boolean;
@@ -80,10 +81,12 @@ export async function keptInside(
   const { name, deletionTimestamp } = object.metadata;
   if (!isNamespace(keyOf(object)) || deletionTimestamp !== undefined) return { disabled: [], ofOthers: [] };
   const resources = await allTypes(discovery);
-  const options = { namespace: name, labelSelector: RELEASE_LABEL, metadataOnly: true, signal };
+  const options = { namespace: name, metadataOnly: true, signal };
+  // The claims of a StatefulSet get their annotations from the source, but no labels from Convoy.
+  const selectorOf = ({ kind }: ApiResource) => (kind === CLAIM.kind ? {} : { labelSelector: RELEASE_LABEL });
   // A type that is gone has no objects. Types that may not be listed are ignored, since they would block the Namespace forever.
   const list = (resource: ApiResource) =>
-    client.listAll(resource, options).catch(unless(isNotFound, isForbidden));
+    client.listAll(resource, { ...options, ...selectorOf(resource) }).catch(unless(isNotFound, isForbidden));
   const pages = await pMap(onePerType(resources), list, { concurrency: CONCURRENCY });
   const found = pages.flatMap((page) => page?.items ?? []);
   const isOfAnother = (live: KubeObject): boolean =>
@@ -111,7 +114,7 @@ function onePerType(resources: readonly ApiResource[]): ApiResource[] {
   return [...byType.values()].flatMap(([first]) => first ?? []);
 }
 
-function isKept(live: KubeObject, { spec }: Release): boolean {
+export function isKept(live: KubeObject, { spec }: Release): boolean {
   return (keptBy(live) ?? keptByTool(live, spec.content)) !== undefined;
 }
 

@@ -6,6 +6,7 @@ import type { Release } from '../../api/release.ts';
 import { entryKey } from '../../apply/inventory.ts';
 import { KindFactsCache } from '../../apply/kindFacts.ts';
 import { assess } from '../../engine/health/assess.ts';
+import { OF_ITSELF } from '../../engine/health/assessment.ts';
 import { localRules, type Rule, rulesOfSet, selectedSets } from '../../engine/health/rule.ts';
 import { timestamp } from '../../engine/status/conditions.ts';
 import { Discovery } from '../../kube/discovery/discovery.ts';
@@ -132,6 +133,7 @@ export class HealthNow {
         const live: KubeObject | undefined =
           listed.get(keyString(key)) ?? (await findLive(client, type, key));
         if (live === undefined) return [entry, ofMissing(entry, release)];
+        if (live.metadata.uid === release.metadata.uid) return [entry, OF_ITSELF];
         const { state, message } = assess(live, new Date(), facts, rules);
         return [entry, { state, message: state === 'Healthy' ? message : (await hiding())(message) }];
       };

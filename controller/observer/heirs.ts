@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { ReadyReason } from '../../api/conditions.ts';
 import { storeKey } from '../../api/object.ts';
+import { labelledOwner } from '../../api/ownership.ts';
 import type { Release, Source } from '../../api/release.ts';
 import { conditionOf } from '../../engine/status/conditions.ts';
 import type { Reflector } from '../../kube/watch/reflector.ts';
@@ -20,26 +21,39 @@ export const WAITS_FOR_OTHERS: ReadonlySet<string | undefined> = new Set<ReadyRe
 
 /** The Releases that wait for objects of others (docs/reference/deletion.md, "Moving objects to another Release"). */
 export class Heirs {
-  readonly #releases: Reflector<Release>;
+  readonly releases: Reflector<Release>;
   readonly #wake: (release: string) => void;
   /** Those that wait, by their UIDs: there are few among thousands. */
   readonly #waiting = new Map<string | undefined, Release>();
   #changed = Promise.withResolvers<undefined>();
 
   constructor(releases: Reflector<Release>, wake: (release: string) => void) {
-    this.#releases = releases;
+    this.releases = releases;
     this.#wake = wake;
     const learn = (release: Release): void => this.#learn(release, release.status?.awaited !== undefined);
     releases.addHandler({
       onAdd: learn,
       onUpdate: (release, before) => {
         learn(release);
+        if (reasonOf(release) !== reasonOf(before)) this.#wakeParentsOf(release);
         if (new Set(stoppedBy(release)).isSubsetOf(new Set(stoppedBy(before)))) return;
         for (const other of othersThan(release, releases.list()))
           if (WAITS_FOR_OTHERS.has(reasonOf(other)) && areRelated(release, other)) wake(storeKey(other));
       },
       onDelete: (release) => this.#learn(release, false),
     });
+  }
+
+  /** The Releases that have applied this one may wait for it with their prune or a gate. */
+  #wakeParentsOf(release: Release): void {
+    const line = new Set([release]);
+    for (const child of line) {
+      const parent = this.releases.get(labelledOwner(child));
+      if (parent === undefined || line.has(parent)) return;
+      line.add(parent);
+      if (reasonOf(parent) === 'WaitingForStage' || stoppedBy(release).length > 0)
+        this.#wake(storeKey(parent));
+    }
   }
 
   #learn(release: Release, isWaiting: boolean): void {
@@ -88,12 +102,12 @@ export class Heirs {
         isRecent && status?.awaited === undefined && isOtherPart(spec.source, release.spec.source);
       return status?.observedGeneration !== metadata.generation || isTesting || hasOldRevision || mayBeNext;
     };
-    while (neighboursOf(release, this.#releases.list()).some(isBehind) && performance.now() < until)
+    while (neighboursOf(release, this.releases.list()).some(isBehind) && performance.now() < until)
       await unlessAborted(within(this.#changed.promise, until - performance.now()), signal);
   }
 
   #latest(release: Release): Release {
-    return this.#releases.get(storeKey(release)) ?? release;
+    return this.releases.get(storeKey(release)) ?? release;
   }
 }
 

@@ -77,6 +77,8 @@ export class TrackedObject {
   /** The last seen state when the current apply was sent. */
   #seenBefore: Seen | undefined;
   #applies = 0;
+  /** The resourceVersion in the answer to the last apply. */
+  appliedVersion: string | undefined;
   #editor = '';
   #edited = '';
   #owner = '';
@@ -270,6 +272,7 @@ export class TrackedObject {
     const { uid = '', resourceVersion = '' } = observed.metadata;
     const before = this.#seenBefore;
     this.#applies += 1;
+    this.appliedVersion = resourceVersion;
     this.#losses.applied(now);
     this.#endSending();
     this.#sent = sent;

@@ -28,6 +28,8 @@ import {
   type Rolling,
 } from './health/rollout.ts';
 import { createNamespace, wantedNamespace } from '../../apply/targetNamespace.ts';
+import { childrenOf } from './applying/children.ts';
+import { handOver } from './applying/handOver.ts';
 import { applyAhead } from './applying/ahead.ts';
 import { keepLastApplied, unmetDependencies } from './applying/dependencies.ts';
 
@@ -138,6 +140,8 @@ async function applyAndJudge(rolling: Rolling, prepared: Prepared & Decided): Pr
   // A rollout that is still undecided after its deadline had no controller, or nothing unhealthy.
   const endsAt = (prepared.rollout?.startedAt ?? Infinity) + (deadlineMsOf(run.release) ?? Infinity);
   const isLate = run.services.now().getTime() >= endsAt && !isWhollyApplied(run.release, current);
+  // A Release of the render that waits for objects would never get through its gate.
+  if (childrenOf(run, current).length > 0) await handOver(run, current);
   const applied = await applyRender(run, current, { before, wasRefused, jobs }).catch(
     (error: unknown): Applied => stopped(error, run.signal),
   );

@@ -1,14 +1,14 @@
 import pMap from 'p-map';
-import { PRUNE, PRUNE_DISABLED } from '../../api/annotations.ts';
 import type { InventoryEntry } from '../../api/inventory.ts';
 import { describe, keyString, type ObjectKey, storeKey } from '../../api/object.ts';
 import { type ApplyError, applyErrorLines, applyErrorOf } from '../../apply/applyError.ts';
 import { CONCURRENCY } from '../../apply/cluster.ts';
-import { decideDeletions, type DeletionDecision, type DeletionScope } from '../../apply/deletion.ts';
+import { decideDeletions } from '../../apply/deletion.ts';
+import type { DeletionDecision, DeletionScope } from '../../apply/deletionScope.ts';
+import { freeClaims } from '../../apply/finishedPods.ts';
 import { awaitChange, awaitGone, blockers } from '../../apply/gone.ts';
 import { entryKey, type Inventory } from '../../apply/inventory.ts';
 import type { Deletable } from '../../apply/liveObjects.ts';
-import { instancesText } from '../../apply/takenAlong.ts';
 import { type DeletionStage, mayHoldData, planDeletion } from '../../engine/plan/deletion.ts';
 import { ADMISSION, webhooksOf } from '../../engine/plan/existence.ts';
 import { isConflict, unlessGone } from '../../kube/transport/errors.ts';
@@ -37,6 +37,8 @@ export interface DeletionOptions {
   /** How long to wait in each stage until its objects are deleted, before the reconcile ends (ms). */
   waitMs: number;
   goingBack?: DeletionScope['goingBack'];
+  /** Those of the render, which may go on with the objects. */
+  manifests?: DeletionScope['manifests'];
 }
 
 /** What blocks a deletion. */
@@ -77,6 +79,8 @@ class Deletion {
   readonly #kept: readonly InventoryEntry[];
   /** Objects that are kept on purpose. */
   readonly #left: ObjectKey[] = [];
+  /** Objects that are decided again at the end; undefined from then on. */
+  #putOff: Set<InventoryEntry> | undefined = new Set();
 
   constructor(run: DeletionRun, options: DeletionOptions) {
     const { inventory, entries } = options;
@@ -95,6 +99,10 @@ class Deletion {
         if (obstacle !== undefined) return obstacle;
       }
     }
+    const putOff = [...(this.#putOff ?? [])];
+    this.#putOff = undefined;
+    const last = putOff.length === 0 ? undefined : await this.#deleteAll(await this.#decide(putOff));
+    if (last !== undefined) return last;
     // Only now: if this is interrupted, the inventory still knows why a Namespace stays.
     for (const key of this.#left) this.#drop(key);
     return undefined;
@@ -139,6 +147,10 @@ class Deletion {
     const targets = decisions.flatMap((decision) => (decision.action === 'delete' ? [decision.target] : []));
     const results = await pMap(targets, (target) => this.#delete(target), { concurrency: CONCURRENCY });
     const going = results.flatMap(({ going: target }) => target ?? []);
+    await freeClaims(
+      this.#scope(),
+      going.map(({ key }) => key),
+    );
     const limit = AbortSignal.any([signal, AbortSignal.timeout(this.#options.waitMs)]);
     const remaining = await awaitGone(services.target, going, limit);
     signal.throwIfAborted();
@@ -150,26 +162,30 @@ class Deletion {
     );
   }
 
+  #scope(): DeletionScope {
+    const { services, release, signal } = this.#run;
+    return {
+      cluster: services.target,
+      home: services.home.client,
+      release,
+      listed: [...this.#kept, ...this.#options.entries],
+      manifests: this.#options.manifests ?? [],
+      keptUids: new Set(this.#kept.flatMap(({ uid }) => uid ?? [])),
+      left: this.#left,
+      awaited: services.heirs.awaitedFrom(release),
+      goingBack: this.#options.goingBack,
+      signal,
+    };
+  }
+
   /** Decides which objects to delete, and records those that need no deletion. */
   async #decide(entries: readonly InventoryEntry[]): Promise<DeletionDecision[]> {
-    const { services, release, signal } = this.#run;
-    const decisions = await decideDeletions(
-      {
-        cluster: services.target,
-        home: services.home.client,
-        release,
-        keptUids: new Set(this.#kept.flatMap(({ uid }) => uid ?? [])),
-        left: this.#left,
-        awaited: services.heirs.awaitedFrom(release),
-        goingBack: this.#options.goingBack,
-        signal,
-      },
-      entries,
-    );
+    const decisions = await decideDeletions(this.#scope(), entries);
     for (const decision of decisions) {
       const key = entryKey(decision.entry);
       if (decision.action === 'gone') this.#isGone(key);
       else if (decision.action === 'moved') this.#drop(key);
+      else if ('isForNow' in decision && this.#putOff !== undefined) this.#putOff.add(decision.entry);
       else if (decision.action === 'leave') this.#leave(key, decision.why);
     }
     return decisions;
@@ -212,14 +228,11 @@ class Deletion {
   ): Obstacle | undefined {
     const lines = [
       ...(errors.length === 0 ? [] : [applyErrorLines(errors)]),
-      ...waiting.map(
-        ({ target, instances }) =>
-          `${describe(target.key)} is kept: ${instancesText(instances)} – delete them, or annotate the CRD ${PRUNE}: ${PRUNE_DISABLED}`,
-      ),
+      ...waiting.map(({ entry, why, advice }) => `${describe(entry)} is kept: ${why} – ${advice}`),
       ...(remaining.length === 0 ? [] : [blockers(remaining.map(({ live }) => live))]),
     ];
     if (lines.length === 0) return undefined;
-    const awaited = [...remaining, ...waiting.flatMap(({ instances }) => instances.found)];
+    const awaited = [...remaining, ...waiting.flatMap((one) => one.awaited)];
     if (awaited.length > 0) this.#wakeOnChange(awaited);
     return {
       message: lines.join('\n'),

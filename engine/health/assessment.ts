@@ -146,3 +146,6 @@ export function summarise(assessments: Iterable<Pick<Assessment, 'state'>>): Hea
   const worst = FROM_WORST.find(([state]) => counts[state] > 0);
   return { counts, reason: worst?.[1] ?? 'AllHealthy' };
 }
+
+/** A Release that is in its own source would wait for its own health. */
+export const OF_ITSELF = { state: 'Healthy', message: 'it is this Release itself' } as const;

@@ -1,24 +1,11 @@
 import { isNamespace, type KubeObject } from '../../api/object.ts';
 import { listAt } from '../objects/podSpec.ts';
+import { referencesIn } from '../objects/references.ts';
 import { isDefinition } from '../objects/types.ts';
 import { isMap } from '../objects/value.ts';
 import { readAnnotations } from '../plan/annotations.ts';
 import { isRoleBinding, type PlannedObject } from '../plan/plan.ts';
 import type { Hook } from './hook.ts';
-
-/** The fields of a pod that name other objects: their kind, and the field below that has the name, if any. */
-const REFERENCES: Readonly<Record<string, readonly [kind: string, ...path: string[]]>> = {
-  serviceAccountName: ['ServiceAccount'],
-  priorityClassName: ['PriorityClass'],
-  configMap: ['ConfigMap', 'name'],
-  configMapRef: ['ConfigMap', 'name'],
-  configMapKeyRef: ['ConfigMap', 'name'],
-  secret: ['Secret', 'secretName', 'name'],
-  secretRef: ['Secret', 'name'],
-  secretKeyRef: ['Secret', 'name'],
-  imagePullSecrets: ['Secret', 'name'],
-  persistentVolumeClaim: ['PersistentVolumeClaim', 'claimName'],
-};
 
 /**
  * The objects of a render without which hooks cannot run (docs/reference/hooks.md, "What a hook needs"). Hooks of a chart get only what Helm
@@ -61,17 +48,4 @@ function subjectsOf(binding: KubeObject): string[] {
     .map(({ kind, namespace = binding.metadata.namespace, name }) =>
       idOf(String(kind), String(namespace), String(name)),
     );
-}
-
-function referencesIn(value: unknown): (readonly [kind: string, name: string])[] {
-  if (Array.isArray(value)) return value.flatMap(referencesIn);
-  if (!isMap(value)) return [];
-  return Object.entries(value).flatMap(([field, below]) => {
-    const [kind, ...fields] = (Object.hasOwn(REFERENCES, field) ? REFERENCES[field] : undefined) ?? [];
-    if (kind === undefined) return referencesIn(below);
-    return [below]
-      .flat()
-      .flatMap((one) => (isMap(one) ? fields.map((name) => one[name]) : [one]))
-      .flatMap((name) => (typeof name === 'string' ? [[kind, name] as const] : []));
-  });
 }

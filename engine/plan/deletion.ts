@@ -1,6 +1,6 @@
 import { FIELD_MANAGER, RESOURCES } from '../../api/group.ts';
 import type { InventoryEntry, StageName } from '../../api/inventory.ts';
-import { groupOf, isNamespace, keyOf, type KubeObject, type ObjectKey } from '../../api/object.ts';
+import { isNamespace, keyOf, type KubeObject, type ObjectKey } from '../../api/object.ts';
 import { isOwnedBy, isOwnedByAnother } from '../../api/ownership.ts';
 import type { Release } from '../../api/release.ts';
 import { compareKeys } from '../objects/canonical.ts';
@@ -106,6 +106,7 @@ const WITH_DATA: ReadonlySet<string> = new Set([
   'PersistentVolume',
   'StatefulSet',
   'Namespace',
+  'Release',
 ]);
 
 /** Whether more than its manifest may be lost with an object. A custom resource can stand for a database. */
@@ -115,10 +116,13 @@ export function mayHoldData({ group, kind }: ObjectKey): boolean {
 
 /** Within a stage, higher ranks are deleted first: custom resources, and then Releases from the highest cluster wave down. */
 export function deletionRankOf(live: KubeObject): number {
-  const isRelease = live.kind === 'Release' && groupOf(live.apiVersion) === RESOURCES.Release.group;
-  return isRelease
+  return isRelease(keyOf(live))
     ? ((live as unknown as Release).spec.syncPolicy?.waveStrategy?.wave ?? DEFAULTS.clusterWave)
     : Number.MAX_SAFE_INTEGER;
+}
+
+export function isRelease({ group, kind }: ObjectKey): boolean {
+  return group === RESOURCES.Release.group && kind === 'Release';
 }
 
 function isDefinition({ group, kind }: ObjectKey): boolean {
@@ -192,6 +196,6 @@ function reasonToLeaveNamespace({ metadata }: KubeObject, home: HomeNamespace): 
  * Only the API server writes managedFields, so a copy of an object with all its labels does not count as applied by
  * Convoy.
  */
-function isApplied({ metadata }: KubeObject): boolean {
+export function isApplied({ metadata }: KubeObject): boolean {
   return (metadata.managedFields ?? []).some(({ manager }) => manager === FIELD_MANAGER);
 }

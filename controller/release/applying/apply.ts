@@ -1,8 +1,9 @@
+import type { InventoryEntry } from '../../../api/inventory.ts';
 import type { JobRecord } from '../../../api/release.ts';
 import { objectsOfPlan } from '../../../engine/plan/plan.ts';
+import { rollsOut, stillNeeded } from '../../../engine/plan/stillNeeded.ts';
 import { type HealthOf, healthOfRender } from '../../../engine/status/renderHealth.ts';
 import { withHealth } from '../../../engine/status/waveEntries.ts';
-import { hasPods } from '../../../kube/find.ts';
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
 import { type ApplyOptions, applyWaves } from '../../waves/applyWaves.ts';
 import { markEndedJobs, recordJobs, stopReplacedJobs } from './renderJobs.ts';
@@ -13,7 +14,7 @@ import { redundantEntries } from '../../../apply/inventory.ts';
 import { listObjects } from '../rendering/listing.ts';
 import { prune } from './prune.ts';
 import { keepRender } from '../rendering/render.ts';
-import { describe } from '../../../api/object.ts';
+import { describe, keyString } from '../../../api/object.ts';
 import { Halt } from '../../base/halt.ts';
 import type { Change } from '../../waves/object.ts';
 import { replaceStuckPods } from './stuckPods.ts';
@@ -88,8 +89,9 @@ async function finishAround(
   { refused }: Halt,
   healthOf: HealthOf | undefined,
 ): Promise<void> {
-  if (refused.length > 0 && !refused.some(hasPods))
-    await prune(run, current, { isRollingOut: areOldPodsRunning(run, current, healthOf) });
+  const keys = new Set(refused.map(keyString));
+  const isRunning = objectsOfPlan(current.plan).some((one) => keys.has(keyString(one.key)) && rollsOut(one));
+  if (keys.size > 0 && !isRunning) await prune(run, current, neededNow(run, current, healthOf));
 }
 
 /** An object that was not sent again is as it was in the last reconcile. */
@@ -116,11 +118,12 @@ async function pruneInTime(
     redundantEntries(current.inventory, current.plan).length > 0;
   const health = isHeld && healthOf !== undefined ? healthOfRender(current.plan, healthOf) : undefined;
   if (health === undefined || health.reason === 'AllHealthy') {
-    const isRollingOut = areOldPodsRunning(run, current, healthOf);
-    const stop = await prune(run, current, { isRollingOut });
+    const needed = neededNow(run, current, healthOf);
+    const stop = await prune(run, current, needed);
     // The pods may have become ready meanwhile, and then this reconcile reports that all is done.
-    const isOver = stop === undefined && isRollingOut && !areOldPodsRunning(run, current, healthOf);
-    return isOver ? await prune(run, current) : stop;
+    if (stop !== undefined || needed.size === 0) return stop;
+    const rest = neededNow(run, current, healthOf);
+    return rest.size < needed.size ? await prune(run, current, rest) : undefined;
   }
   return mode === 'Manual' ? new Halt(health.message, { reason: health.reason, resume: 'event' }) : undefined;
 }
@@ -147,11 +150,12 @@ export async function writeInventory(
 }
 
 /** In manual mode, no later reconcile would prune what is left now. */
-function areOldPodsRunning(
+function neededNow(
   { release }: ReleaseRun,
-  { plan }: CurrentRender,
+  { plan, inventory }: CurrentRender,
   healthOf: HealthOf | undefined,
-): boolean {
-  if (healthOf === undefined || release.spec.syncPolicy?.mode === 'Manual') return false;
-  return objectsOfPlan(plan).some(({ key }) => hasPods(key) && healthOf(key)?.state !== 'Healthy');
+): Set<InventoryEntry> {
+  if (healthOf === undefined || release.spec.syncPolicy?.mode === 'Manual') return new Set();
+  const unhealthy = objectsOfPlan(plan).filter(({ key }) => healthOf(key)?.state !== 'Healthy');
+  return stillNeeded(unhealthy.length === 0 ? [] : redundantEntries(inventory, plan), unhealthy);
 }

@@ -30,12 +30,12 @@ export async function testRender(
   options: DryRunOptions,
 ): Promise<void> {
   const { home, target, observer } = run.services;
-  const { inventory } = current;
+  const { inventory, plan } = current;
   const known = inventory.uids();
   const key = storeKey(run.release);
   const refuse = async (objects: readonly PlannedObject[]): Promise<void> => {
     if (objects.length > 0)
-      await refuseOwned({ target, home: home.client, release: run.release, inventory, known }, objects);
+      await refuseOwned({ target, home: home.client, release: run.release, inventory, known, plan }, objects);
   };
   if (!options.isSkipped || options.isForced) {
     const [foreign] = await Promise.all([

@@ -10,6 +10,7 @@ import { Halt } from '../../base/halt.ts';
 import { report } from '../../run/report.ts';
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
 import { deleteObjects } from '../../waves/deleteObjects.ts';
+import { waitForChildren } from './children.ts';
 
 /** How long to wait for deletions before the reconcile ends: the next one applies the whole render again (ms). */
 const WAIT_MS = 10_000;
@@ -17,20 +18,21 @@ const WAIT_MS = 10_000;
 /**
  * Deletes the objects that the inventory lists and the render no longer has, after all waves are applied (docs/reference/deletion.md, "Prune and
  * deletion"). With `prune.orphaned: false`, they stay on the cluster and leave the inventory.
- * @param options `isRollingOut`: keeps what running pods of the previous version may need
+ * @param needed objects that are kept for now
  * @returns Halt `PruneFailed` if an object cannot be deleted; it stays in the inventory
  */
 export async function prune(
   run: ReleaseRun,
-  { inventory, plan, purpose, spared }: CurrentRender,
-  { isRollingOut = false }: { isRollingOut?: boolean } = {},
+  current: CurrentRender,
+  needed: ReadonlySet<InventoryEntry>,
 ): Promise<Halt | undefined> {
+  const { inventory, plan, purpose, spared } = current;
   for (const key of keysOfHooks(plan)) inventory.drop(key);
   const entries = redundantEntries(inventory, plan).filter(
     (entry) =>
       entry.renderRef !== spared &&
       !(purpose === 'Rollback' && entry.handedOver === true) &&
-      !(isRollingOut && isReadByPods(entry)),
+      !needed.has(entry),
   );
   if (entries.length === 0) return undefined;
   if (!prunes(run.release)) {
@@ -40,10 +42,13 @@ export async function prune(
     report(run.services, run.release, { type: 'Warning', reason: 'LeftBehind', action: 'Prune', message });
     return undefined;
   }
+  const waiting = await waitForChildren(run, current, entries);
+  if (waiting !== undefined) return waiting;
   const obstacle = await deleteObjects(run, {
     cause: 'Prune',
     inventory,
     entries,
+    manifests: objectsOfPlan(plan).map(({ object }) => object),
     waitMs: WAIT_MS,
     goingBack: purpose === 'Sync' ? undefined : purpose,
   });
@@ -66,9 +71,4 @@ export function unpruned({ release }: ReleaseRun, { inventory, plan }: CurrentRe
     (entry) =>
       entry.uid !== undefined && entry.purged !== true && entry.handedOver !== true && !inUse.includes(entry),
   );
-}
-
-/** A pod of the old version that is rescheduled could not start without these, and no rollback brings the data of a claim back. */
-function isReadByPods({ group, kind }: InventoryEntry): boolean {
-  return group === '' && ['ConfigMap', 'Secret', 'PersistentVolumeClaim', 'PersistentVolume'].includes(kind);
 }

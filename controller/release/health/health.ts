@@ -1,6 +1,7 @@
 import { keyString, type ObjectKey, storeKey } from '../../../api/object.ts';
 import type { Release } from '../../../api/release.ts';
 import type { Inventory } from '../../../apply/inventory.ts';
+import { OF_ITSELF } from '../../../engine/health/assessment.ts';
 import { objectsOfPlan, type Plan } from '../../../engine/plan/plan.ts';
 import type { RolloutHealth } from '../../../engine/rollout/rollout.ts';
 import { type HealthOf, healthOfRender, type RenderHealth } from '../../../engine/status/renderHealth.ts';
@@ -35,7 +36,9 @@ export function healthReader(
     const since = Date.parse(entry?.health?.since ?? '') || 0;
     if (end !== undefined) return { ...REMOVED_JOBS[end], since };
     if (entry?.purged === true) return { state: 'Healthy', message: 'purged', since };
-    return crashing?.get(keyString(key)) ?? observer.get(key)?.healthFor(rendered.renderRef);
+    const health = crashing?.get(keyString(key)) ?? observer.get(key)?.healthFor(rendered.renderRef);
+    const isItself = health !== undefined && entry?.uid !== undefined && entry.uid === release.metadata.uid;
+    return isItself ? { ...OF_ITSELF, since: since || health.since } : health;
   };
   return (key) => {
     const health = read(key);

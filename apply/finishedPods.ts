@@ -1,0 +1,45 @@
+import { groupOf, keyOf, type KubeObject, type ObjectKey } from '../api/object.ts';
+import { isOwnedBy } from '../api/ownership.ts';
+import { claimsIn, isClaim } from '../engine/plan/successors.ts';
+import { PODS } from '../kube/resource.ts';
+import { isConflict, isForbidden, isNotFound, unless } from '../kube/transport/errors.ts';
+import type { DeletionScope } from './deletionScope.ts';
+import { readLive } from './ownership.ts';
+
+const FINISHED = 'status.phase!=Pending,status.phase!=Running,status.phase!=Unknown';
+
+/**
+ * Deletes the finished pods of the Release's hooks, Jobs and CronJobs that mount a deleted claim, which Kubernetes would keep for them.
+ * Without the rights for that, the status goes on naming the claim.
+ */
+export async function freeClaims(scope: DeletionScope, deleted: readonly ObjectKey[]): Promise<void> {
+  const { cluster, keptUids, signal } = scope;
+  for (const [namespace, claims] of Map.groupBy(deleted.filter(isClaim), (key) => key.namespace)) {
+    const finished = await cluster.client
+      .listAll(PODS, { namespace, fieldSelector: FINISHED, signal })
+      .catch(unless(isForbidden));
+    for (const pod of finished?.items ?? []) {
+      const { uid = '' } = pod.metadata;
+      const holds = claims.some(({ name }) => claimsIn(pod).includes(name));
+      if (!holds || keptUids.has(uid) || !(await isOfRelease(scope, pod, ['Job', 'CronJob']))) continue;
+      await cluster.client
+        .delete(PODS, keyOf(pod), { uid, signal })
+        .catch(unless(isForbidden, isNotFound, isConflict));
+    }
+  }
+}
+
+async function isOfRelease(
+  scope: DeletionScope,
+  live: KubeObject,
+  [kind, ...above]: readonly string[],
+): Promise<boolean> {
+  if (isOwnedBy(live, scope.release)) return true;
+  const owner = live.metadata.ownerReferences?.find(
+    (one) => one.kind === kind && groupOf(one.apiVersion) === 'batch',
+  );
+  if (owner === undefined) return false;
+  const key = { ...keyOf(live), group: 'batch', kind: owner.kind, name: owner.name };
+  const found = await readLive(scope.cluster, key).catch(unless(isForbidden));
+  return found?.metadata.uid === owner.uid && (await isOfRelease(scope, found, above));
+}

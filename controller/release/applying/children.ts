@@ -1,0 +1,82 @@
+import pMap from 'p-map';
+import { RESOURCES } from '../../../api/group.ts';
+import type { InventoryEntry } from '../../../api/inventory.ts';
+import { describe, type ObjectKey, storeKey } from '../../../api/object.ts';
+import type { ReleaseStatus } from '../../../api/release.ts';
+import type { ReleaseSet } from '../../../api/set.ts';
+import { firstLines } from '../../../api/text.ts';
+import { CONCURRENCY, partition } from '../../../apply/cluster.ts';
+import { LiveObjects } from '../../../apply/liveObjects.ts';
+import { isSet, undecidedOf } from '../../../engine/status/children.ts';
+import { isRelease, mayHoldData } from '../../../engine/plan/deletion.ts';
+import { objectsOfPlan } from '../../../engine/plan/plan.ts';
+import { unlessGone } from '../../../kube/transport/errors.ts';
+import { isOlderVersion } from '../../../kube/watch/watchTimes.ts';
+import { Halt } from '../../base/halt.ts';
+import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
+
+/** The Releases and sets of a render that this controller sees, without the Release itself. */
+export function childrenOf({ services, release }: ReleaseRun, { plan }: CurrentRender): ObjectKey[] {
+  const { target, home, command } = services;
+  if (!target.isHome || command !== undefined) return [];
+  return objectsOfPlan(plan)
+    .map(({ key }) => key)
+    .filter((key) => isSet(key) || (isRelease(key) && storeKey(key) !== storeKey(release)))
+    .filter(({ namespace }) => namespace === (home.onlyNamespace ?? namespace));
+}
+
+/** @returns why the objects are not pruned yet: a Release of the render may want them */
+export async function waitForChildren(
+  run: ReleaseRun,
+  current: CurrentRender,
+  entries: readonly InventoryEntry[],
+): Promise<Halt | undefined> {
+  const { services, release, signal } = run;
+  const observed = services.observer.of(release);
+  const wanted = childrenOf(run, current).filter((key) => current.inventory.get(key)?.purged !== true);
+  if (wanted.length === 0) return undefined;
+  const [setKeys, keys] = partition(wanted, isSet);
+  const read = async (key: ObjectKey): Promise<ReleaseSet | []> =>
+    (await services.home.client.get<ReleaseSet>(RESOURCES.ReleaseSet, key, { signal }).catch(unlessGone)) ??
+    [];
+  const sets = (await pMap(setKeys, read, { concurrency: CONCURRENCY })).flat();
+  const { releases } = services.heirs;
+  const [behind, known] = partition(keys, (key) => {
+    const { resourceVersion, deletionTimestamp } = releases.get(storeKey(key))?.metadata ?? {};
+    // One that an earlier prune is still deleting comes back.
+    if (resourceVersion === undefined || deletionTimestamp !== undefined) return true;
+    return isOlderVersion(resourceVersion, observed.get(key)?.appliedVersion);
+  });
+  const children = known.flatMap((key) => releases.get(storeKey(key)) ?? []);
+  const since = leftAt(run.stored.release.status ?? {}, entries);
+  const hasData = entries.some(mayHoldData);
+  const undecided = [
+    ...behind,
+    ...undecidedOf({ parent: release, children, sets, all: releases.list(), since, hasData }),
+  ];
+  const first = undecided.length === 0 ? undefined : await firstExisting(run, entries);
+  if (first === undefined) return undefined;
+  const names = firstLines(undecided, 5, (key) => describe({ ...key, group: '' })).join(', ');
+  const message = `${describe(first)} has left the source, and nothing is pruned until it is known whether ${names} takes it over – check that one, or delete the old object yourself`;
+  return new Halt(message, { reason: 'WaitingForStage', resume: 'retry' });
+}
+
+/** The second after the last render with the objects was applied, or that in which this attempt has begun, if that is earlier. */
+function leftAt({ attempt, history = [] }: ReleaseStatus, entries: readonly InventoryEntry[]): number {
+  const renders = new Set(entries.map(({ renderRef }) => renderRef));
+  const ends = Array.from(renders, (renderRef) => {
+    const { appliedAt = '' } = history.find((one) => one.renderRef === renderRef) ?? {};
+    return Date.parse(appliedAt) + 1000 || 0;
+  });
+  const begun = Math.floor(Date.parse(attempt?.startedAt ?? '') / 1000) * 1000 || Infinity;
+  return attempt?.kind === 'Rollback' ? begun : Math.min(begun, ...ends);
+}
+
+async function firstExisting(
+  { services, signal }: ReleaseRun,
+  entries: readonly InventoryEntry[],
+): Promise<InventoryEntry | undefined> {
+  const objects = new LiveObjects(services.target, signal);
+  for (const entry of entries) if ((await objects.find(entry)) !== undefined) return entry;
+  return undefined;
+}

@@ -1,0 +1,28 @@
+import { isMap } from './value.ts';
+
+/** The fields of a pod that name other objects: their kind, and the field below that has the name, if any. */
+const REFERENCES: Readonly<Record<string, readonly [kind: string, ...path: string[]]>> = {
+  serviceAccountName: ['ServiceAccount'],
+  priorityClassName: ['PriorityClass'],
+  configMap: ['ConfigMap', 'name'],
+  configMapRef: ['ConfigMap', 'name'],
+  configMapKeyRef: ['ConfigMap', 'name'],
+  secret: ['Secret', 'secretName', 'name'],
+  secretRef: ['Secret', 'name'],
+  secretKeyRef: ['Secret', 'name'],
+  imagePullSecrets: ['Secret', 'name'],
+  persistentVolumeClaim: ['PersistentVolumeClaim', 'claimName'],
+};
+
+export function referencesIn(value: unknown): (readonly [kind: string, name: string])[] {
+  if (Array.isArray(value)) return value.flatMap(referencesIn);
+  if (!isMap(value)) return [];
+  return Object.entries(value).flatMap(([field, below]) => {
+    const [kind, ...fields] = (Object.hasOwn(REFERENCES, field) ? REFERENCES[field] : undefined) ?? [];
+    if (kind === undefined) return referencesIn(below);
+    return [below]
+      .flat()
+      .flatMap((one) => (isMap(one) ? fields.map((name) => one[name]) : [one]))
+      .flatMap((name) => (typeof name === 'string' ? [[kind, name] as const] : []));
+  });
+}

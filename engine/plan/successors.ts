@@ -1,0 +1,73 @@
+import { GROUP } from '../../api/group.ts';
+import { describe, groupKindOf, keyOf, type KubeObject, type ObjectKey } from '../../api/object.ts';
+import { referencesIn } from '../objects/references.ts';
+import { listAt } from '../objects/podSpec.ts';
+import { textAt } from '../objects/pointer.ts';
+import { isOfSet } from '../revisions/revision.ts';
+
+// An object can leave the source because another one takes it over (docs/reference/deletion.md, "What is never deleted").
+
+export const CLAIM = { group: '', kind: 'PersistentVolumeClaim' };
+
+export function isClaim({ group, kind }: ObjectKey): boolean {
+  return group === CLAIM.group && kind === CLAIM.kind;
+}
+
+export function isVolume({ group, kind }: ObjectKey): boolean {
+  return group === '' && kind === 'PersistentVolume';
+}
+
+/** What a Release goes on with. */
+export interface Staying {
+  keptUids: ReadonlySet<string>;
+  /** The manifests of its render. */
+  manifests: readonly KubeObject[];
+}
+
+/** @returns undefined if nothing that stays goes on with the object */
+export function reasonToStay(live: KubeObject, { keptUids, manifests }: Staying): string | undefined {
+  const key = keyOf(live);
+  if (groupKindOf(live) === `${GROUP}/Release`) {
+    const set = manifests.find(
+      (one) => groupKindOf(one) === `${GROUP}/ReleaseSet` && isOfSet(live, one.metadata.name),
+    );
+    return set && `the ReleaseSet ${set.metadata.name} has taken it over`;
+  }
+  // Operators also put owners on objects of other kinds that remain the user's.
+  if (!isClaim(key) && !isVolume(key) && groupKindOf(live) !== 'apps/StatefulSet') return undefined;
+  const owner = live.metadata.ownerReferences?.find(({ uid }) => keptUids.has(uid));
+  if (owner !== undefined) return `${owner.kind} ${owner.name} has taken it over`;
+  const user = userOf(key, manifests);
+  return user && `${describe(keyOf(user))} still mounts it`;
+}
+
+/** The first manifest that mounts a claim; undefined for other kinds. */
+export function userOf(key: ObjectKey, manifests: readonly KubeObject[]): KubeObject | undefined {
+  if (!isClaim(key)) return undefined;
+  return manifests.find(
+    (one) =>
+      one.metadata.namespace === key.namespace &&
+      (claimsIn(one).includes(key.name) || hasTemplateFor(one, key.name)),
+  );
+}
+
+const mounted = new WeakMap<KubeObject, string[]>();
+
+/** The names of the claims in the volumes of an object, at any depth. */
+export function claimsIn(object: KubeObject): string[] {
+  return mounted.getOrInsertComputed(object, () =>
+    referencesIn(object['spec']).flatMap(([kind, name]) => (kind === CLAIM.kind ? name : [])),
+  );
+}
+
+function hasTemplateFor(set: KubeObject, claim: string): boolean {
+  return listAt(set, ['spec', 'volumeClaimTemplates']).some((template) => {
+    const [, stem, ordinal] = /^(.*)-(\d+)$/.exec(claim) ?? [];
+    const { replicas, ordinals } = set['spec'] as { replicas?: number; ordinals?: { start?: number } };
+    // One that is stopped or autoscaled may need any.
+    const end = (ordinals?.start ?? 0) + (replicas === undefined || replicas === 0 ? Infinity : replicas);
+    return (
+      stem === `${textAt(template, '/metadata/name') ?? ''}-${set.metadata.name}` && Number(ordinal) < end
+    );
+  });
+}

@@ -1,0 +1,197 @@
+// A Release whose source has Releases is rearranged. The UIDs of the application's objects tell whether anything was lost.
+import { setTimeout as delay } from 'node:timers/promises';
+import { expect, test } from 'vitest';
+import { API_VERSION } from '../../../../api/group.ts';
+import { valueAt } from '../../../../engine/objects/pointer.ts';
+import { readyMessage } from '../../../support/releases.ts';
+import { claimOf, configMapIn, deploymentIn, sourceOf } from '../../../support/wavedObjects.ts';
+import { useReleases } from '../fixture.ts';
+import { useSet } from '../sets/fixture.ts';
+
+const releases = useReleases();
+useSet(releases);
+
+const syncPolicy = { prune: { orphaned: true } };
+const APP = [deploymentIn({ wave: 0 }, 'web'), claimOf('data')];
+const ALWAYS = { 'convoy.kumodo.io/adoption-policy': 'Always' };
+const specOf = (objects: object[]) => ({ source: { inline: sourceOf(...objects) }, syncPolicy });
+const child = (name: string, spec: object = specOf(APP), annotations = {}) => ({
+  ...{ apiVersion: API_VERSION, kind: 'Release', metadata: { name, annotations } },
+  spec,
+});
+const setOf = (name: string, annotations: object = ALWAYS) => ({
+  ...{ apiVersion: API_VERSION, kind: 'ReleaseSet', metadata: { name: 'apps' } },
+  spec: {
+    generators: [{ as: 'one', list: [{ name }] }],
+    template: { metadata: { name: '<< one.name >>', annotations }, spec: specOf(APP) },
+  },
+});
+
+async function application() {
+  const found = [
+    await releases.find('persistentvolumeclaims/data'),
+    await releases.find('deployments/web', '/apis/apps/v1'),
+  ].map((one) => (one?.metadata.deletionTimestamp === undefined ? one?.metadata : undefined));
+  return {
+    uids: found.map((one) => one?.uid),
+    owners: found.map((one) => valueAt(one, '/labels/convoy.kumodo.io~1release')),
+  };
+}
+
+/** @returns the UIDs */
+async function untilOwnedBy(owner: string) {
+  await expect.poll(application).toMatchObject({ owners: [owner, owner] });
+  await releases.ready('Applied', owner);
+  return (await application()).uids;
+}
+
+async function install(objects: object[], owner: string, more = {}) {
+  await releases.create({ ...specOf(objects), ...more });
+  await releases.ready('Applied');
+  return await untilOwnedBy(owner);
+}
+
+const other = configMapIn({ wave: 0 }, 'other');
+const LAYOUTS = {
+  'the parent': { owner: 'app', objects: APP },
+  'the parent of another': { owner: 'app', objects: [...APP, child('b', specOf([other]))] },
+  'a child': { owner: 'a', objects: [child('a')] },
+  'another child': { owner: 'b', objects: [child('b')] },
+  'a grandchild': { owner: 'c', objects: [child('team', specOf([child('c')]))] },
+  'the same child one level down': { owner: 'a', objects: [child('group', specOf([child('a')]))] },
+  'a set with the same name': { owner: 'a', objects: [setOf('a')] },
+  'a set with another name': { owner: 'd', objects: [setOf('d')] },
+};
+const TARGETS = Object.entries(LAYOUTS).slice(3);
+
+test.each(
+  (['the parent', 'the parent of another', 'a child'] as const).flatMap((from) =>
+    TARGETS.map(([to, layout]) => ({ from, to, layout })),
+  ),
+)('An application moves from $from to $to', async ({ from, layout }) => {
+  const before = await install(LAYOUTS[from].objects, LAYOUTS[from].owner);
+
+  await releases.inline(sourceOf(...layout.objects));
+
+  await releases.ready('Applied');
+  expect(await untilOwnedBy(layout.owner)).toEqual(before);
+});
+
+test.each([
+  ['prunes when healthy', { syncPolicy: { prune: { orphaned: true, after: 'Healthy' } } }, []],
+  ['has a gate', {}, [configMapIn({ wave: 1, strategy: 'waitForHealthy' }, 'later')]],
+])('It moves to a child although the parent %s', async (_, more, later) => {
+  const before = await install(APP, 'app', { healthAssessment: {}, ...more });
+
+  const gated = { 'convoy.kumodo.io/sync-strategy': 'waitForHealthy' };
+  await releases.inline(sourceOf(child('b', specOf(APP), gated), ...later));
+
+  await releases.ready('Applied');
+  expect(await untilOwnedBy('b')).toEqual(before);
+});
+
+const unread = { source: { configMap: { name: 'source' } } };
+const publish = (...objects: object[]) =>
+  releases.createConfigMap('source', { data: { 'all.yaml': sourceOf(...objects) } });
+
+test.each(['the parent', 'a child'] as const)(
+  'It stays in %s until the new child can read its source',
+  async (from) => {
+    const before = await install(LAYOUTS[from].objects, LAYOUTS[from].owner);
+
+    await releases.inline(sourceOf(child('b', unread)));
+    expect(readyMessage(await releases.ready('WaitingForStage'))).toContain('Release b');
+    await releases.until(({ status }) => status?.lastAttempted?.failure !== undefined, 'b');
+    await releases.restartController();
+    await publish(...APP);
+
+    await releases.ready('Applied');
+    expect(await untilOwnedBy('b')).toEqual(before);
+  },
+);
+
+test('A child that was broken before does not hold up a prune', async () => {
+  await install([child('a'), child('b', unread)], 'a');
+  // The time of creation has whole seconds.
+  await delay(1000);
+
+  await releases.inline(sourceOf(child('b', unread)));
+
+  await releases.ready('Applied');
+  expect(await application()).toMatchObject({ uids: [undefined, undefined] });
+});
+
+test('It stays until a set may adopt its Release', async () => {
+  const before = await install([child('a')], 'a');
+
+  await releases.inline(sourceOf(setOf('a', {})));
+  expect(readyMessage(await releases.ready('WaitingForStage'))).toContain('ReleaseSet apps');
+  await releases.inline(sourceOf(setOf('a')));
+
+  await releases.ready('Applied');
+  expect(await untilOwnedBy('a')).toEqual(before);
+});
+
+test('A revert waits for a child that is still being deleted', async () => {
+  const before = await install([child('a')], 'a');
+  const { finalizers = [] } = (await releases.get('a')).metadata;
+  await releases.patch({ metadata: { finalizers: [...finalizers, 'example.com/slow'] } }, 'a');
+  await releases.inline(sourceOf(child('b')));
+  await untilOwnedBy('b');
+
+  await releases.inline(sourceOf(child('a')));
+  await releases.ready('WaitingForStage');
+  await releases.patch({ metadata: { finalizers: null } }, 'a');
+
+  expect(await untilOwnedBy('a')).toEqual(before);
+});
+
+const WAYS_BACK = {
+  RolledBack: () => ({ healthAssessment: { deadline: '1ms' } }),
+  Pinned: () => ({ pin: { history: 1 } }),
+  Applied: specOf,
+};
+
+test.each(
+  (['the parent', 'a child'] as const).flatMap((from) =>
+    TARGETS.slice(0, 3).flatMap(([to, layout]) =>
+      Object.entries(WAYS_BACK).map(([reason, back]) => ({ from, to, layout, reason, back })),
+    ),
+  ),
+)('After a move from $from to $to, the version before is $reason', async ({ from, layout, reason, back }) => {
+  const { objects, owner } = LAYOUTS[from];
+  const policy = { healthAssessment: { deadline: '10m' }, failurePolicy: { rollback: 'OnReleaseFailure' } };
+  const before = await install(objects, owner, policy);
+  await releases.inline(sourceOf(...layout.objects, deploymentIn({ wave: 0 }, 'bad', { fail: 'unready' })));
+  await untilOwnedBy(layout.owner);
+
+  await releases.patch({ spec: back(objects) });
+
+  await releases.ready(reason);
+  await expect.poll(application).toEqual({ uids: before, owners: [owner, owner] });
+});
+
+test.each([
+  ['a', 'b'],
+  ['b', 'a'],
+])('One commit moves a Release from the team %s to %s', async (from, to) => {
+  const teams = (owner: string) =>
+    ['a', 'b'].map((name) =>
+      child(name, specOf([configMapIn({ wave: 0 }, name), ...(name === owner ? [child('c')] : [])])),
+    );
+  const before = await install(teams(from), 'c');
+
+  await releases.inline(sourceOf(...teams(to)));
+
+  for (const name of ['app', 'a', 'b']) await releases.ready('Applied', name);
+  expect(await untilOwnedBy('c')).toEqual(before);
+});
+
+test('A Release that is in its own source does not wait for its own health', async () => {
+  const spec = { ...unread, healthAssessment: {} };
+  await publish(child('app', spec), ...APP);
+
+  await releases.create(spec);
+
+  expect((await releases.ready('Applied')).status?.health).toMatchObject({ healthy: 3 });
+});
