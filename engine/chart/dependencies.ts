@@ -114,15 +114,15 @@ export function remoteFor<Entry extends { url: string }>(
   remotes: readonly Entry[],
   address: URL,
 ): Entry | undefined {
-  // A server may decode these, and so leave the folder.
-  if (/%2f|%5c|;/i.test(address.pathname)) return undefined;
   const folderOf = ({ protocol, host, pathname }: URL): string =>
     `${protocol}//${host.toLowerCase()}${pathname.replace(/\/*$/, '/')}`;
   const above = remotes.flatMap((entry) => {
     const url = URL.parse(entry.url);
     return url !== null && folderOf(address).startsWith(folderOf(url)) ? [{ entry, at: folderOf(url) }] : [];
   });
-  return above.sort((a, b) => b.at.length - a.at.length)[0]?.entry;
+  const [nearest] = above.sort((a, b) => b.at.length - a.at.length);
+  // A server may decode these, and so leave the folder.
+  return /%2f|%5c|;/i.test(folderOf(address).slice(nearest?.at.length)) ? undefined : nearest?.entry;
 }
 
 /** The error for a dependency that is neither in the source nor fetched. */

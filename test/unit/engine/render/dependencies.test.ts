@@ -63,3 +63,16 @@ test('A lock file that the chart has left behind is refused', () => {
     /^Chart.lock: .* locked at 1.1.0.*helm dependency update/,
   );
 });
+
+test.each([
+  ['team%2Fshop', true],
+  ['team%2Fshop/packages/helm/stable', true],
+  ['team%2Fshop%2F..%2Fother', false],
+  ['team%2Fshop/..%2Fother', false],
+  ['team%2Fshop/..%5cother', false],
+  ['team%2Fshop/..;/other', false],
+  ['team%2Fshop/%2e%2e/other', false],
+])('An entry with an encoded slash permits %s: %s', (path, isPermitted) => {
+  const remotes = [{ url: 'https://a.example/team%2Fshop' }];
+  expect(remoteFor(remotes, new URL(path, 'https://a.example')) !== undefined).toBe(isPermitted);
+});
