@@ -100,6 +100,11 @@ export function localFolder({ repository }: Dependency, folder: string): string 
   return path.startsWith('/') ? path : posix.join(folder, path, '.');
 }
 
+/** The name of a local chart in `charts/`, where helm skips one that begins with `_` or a dot. */
+export function subchartFolder(name: string): string {
+  return name.replace(/^[_.]/, 'local$&');
+}
+
 /** The address that an entry of `content.remotes` has to be above; undefined if it cannot be fetched. */
 export function addressOf({ name, repository }: Dependency): URL | undefined {
   const url = URL.parse(repository);

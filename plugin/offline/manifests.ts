@@ -245,7 +245,7 @@ export async function chartAt(
   );
   for (const file of [...(await valuesFilesIn(diskTree(root), values)), ...rules])
     files.set(file.path, file.content);
-  const { dependenciesOf, localFolder } = await import('../../engine/chart/dependencies.ts');
+  const { dependenciesOf, localFolder, subchartFolder } = await import('../../engine/chart/dependencies.ts');
   for (const dependency of dependenciesOf(own, '.')) {
     const folder = localFolder(dependency, path);
     if (folder === undefined || isAbsolute(folder) || !existsSync(join(root, folder, 'Chart.yaml'))) continue;
@@ -253,7 +253,7 @@ export async function chartAt(
     const isAbove = leadsUp(folder);
     const isVendored = own.some((file) => file.path.startsWith(`charts/${dependency.name}`));
     if (isAbove && isVendored) continue;
-    const to = isAbove ? join(path, 'charts', basename(resolve(root, folder))) : folder;
+    const to = isAbove ? join(path, 'charts', subchartFolder(basename(resolve(root, folder)))) : folder;
     for (const file of await chartFiles(join(root, folder))) files.set(join(to, file.path), file.content);
   }
   return { files: Array.from(files, ([file, content]) => ({ path: file, content })), path };

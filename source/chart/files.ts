@@ -15,6 +15,7 @@ import {
   missingDependencies,
   notAvailable,
   refuseOtherVersion,
+  subchartFolder,
 } from '../../engine/chart/dependencies.ts';
 import type { ChartParts, Files } from '../../engine/source/fetched.ts';
 import { sourceRoom } from '../read/archive.ts';
@@ -187,7 +188,7 @@ async function localChart(tree: SourceTree, wanted: Dependency, folder: string):
   const local = localFolder(wanted, folder);
   if (local === undefined || tree.kindOf(posix.join(local, 'Chart.yaml')) !== 'file') return [];
   return (await filesOfChart(tree, local)).map(({ path, content }) => ({
-    path: posix.join(posix.basename(local), relativePath(local, path)),
+    path: posix.join(subchartFolder(posix.basename(local)), relativePath(local, path)),
     content,
   }));
 }

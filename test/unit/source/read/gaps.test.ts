@@ -29,10 +29,10 @@ const SUBCHART = [
   file('lib/Chart.yaml', 'apiVersion: v2\nname: lib\nversion: 2.0.0\n'),
   file('lib/templates/a.yaml', configMap('lib')),
 ];
-const dependingOn = (range: string): ArchiveEntry[] => [
+const dependingOn = (range: string, folder = '../lib'): ArchiveEntry[] => [
   file(
     'app/Chart.yaml',
-    `{apiVersion: v2, name: a, version: 1.0.0, dependencies: [{name: lib, version: ${range}, repository: "file://../lib", condition: hasLib}]}`,
+    `{apiVersion: v2, name: a, version: 1.0.0, dependencies: [{name: lib, version: ${range}, repository: "file://${folder}", condition: hasLib}]}`,
   ),
   file('app/values.yaml', 'hasLib: false'),
   file('app/templates/a.yaml', configMap('a')),
@@ -58,7 +58,7 @@ async function fromArchive(
     .catch(String);
 }
 
-async function offline(entries: readonly ArchiveEntry[], content: Content) {
+async function offline(entries: readonly ArchiveEntry[], content: Content, named = '.') {
   const root = await testFolder();
   for (const { path, content: text = '', type, linkpath } of entries) {
     await mkdir(type === 'Directory' ? join(root, path) : dirname(join(root, path)), { recursive: true });
@@ -72,7 +72,11 @@ async function offline(entries: readonly ArchiveEntry[], content: Content) {
     metadata: { name: 'shop' },
     spec,
   });
-  const { texts, notes } = await readManifests(['-', root], Readable.from([Buffer.from(release)]), 'shop');
+  const { texts, notes } = await readManifests(
+    ['-', join(root, named)],
+    Readable.from([Buffer.from(release)]),
+    'shop',
+  );
   return { names: namesIn(texts.slice(1)), notes };
 }
 
@@ -364,4 +368,14 @@ describe('Ciphertext of SOPS', async () => {
       await fromArchive([file('app/s.json', text.replace('"key"', '"other"'))], { decryption }, true),
     ).toContain('changed or moved');
   });
+});
+
+test.each(['_common', '.helm', '.'])('A local chart can be in the folder %s', async (folder) => {
+  const entries = [
+    ...dependingOn('2.x', join('..', folder)).filter(({ path }) => path !== 'app/values.yaml'),
+    ...SUBCHART.map((entry) => ({ ...entry, path: join(entry.path.replace('lib', folder)) })),
+  ];
+  expect(await fromArchive(entries, { type: 'helm' })).toBe('a,lib');
+  expect((await offline(entries, { type: 'helm' })).names).toBe('a,lib');
+  expect((await offline(entries, { type: 'helm', path: '.' }, 'app')).names).toBe('a,lib');
 });
