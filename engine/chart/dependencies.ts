@@ -37,8 +37,10 @@ function namedIn(files: readonly SourceFile[], folder: string): { asked: string;
   return listed('Chart.yaml', 'requirements.yaml').map((wanted) => {
     // A chart can be there several times, with aliases. Both files have them in the same order.
     const at = locked.findIndex(({ name }) => name === wanted.name);
-    const range = (at === -1 ? wanted : locked.splice(at, 1)[0])?.range ?? wanted.range;
-    return { asked: wanted.range, locked: { ...wanted, range } };
+    const [found = wanted] = at === -1 ? [] : locked.splice(at, 1);
+    // Only the lock file has the URL for a name from `helm repo add`.
+    const { repository } = /^(?:@|alias:)/.test(wanted.repository) ? found : wanted;
+    return { asked: wanted.range, locked: { ...found, repository } };
   });
 }
 

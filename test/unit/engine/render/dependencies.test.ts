@@ -76,3 +76,15 @@ test.each([
   const remotes = [{ url: 'https://a.example/team%2Fshop' }];
   expect(remoteFor(remotes, new URL(path, 'https://a.example')) !== undefined).toBe(isPermitted);
 });
+
+test.each([
+  ['@stable', 'https://a'],
+  ['alias:stable', 'https://a'],
+  ['https://b', 'https://b'],
+])('With a lock file, the repository %s is %s', (named, repository) => {
+  const source = [
+    { path: 'Chart.yaml', content: listing('^1').replace('https://a', named) },
+    { path: 'Chart.lock', content: listing('1.1.0') },
+  ];
+  expect(missingDependencies(source, '.')).toEqual([{ name: 'db', repository, range: '1.1.0' }]);
+});
