@@ -8,15 +8,22 @@ import { SourceError } from './fetched.ts';
 export function newest(range: string, tags: readonly string[]): string | undefined {
   const shortened = shortenerOf([range, ...tags]);
   const alternatives = range.split('||').map((text) => alternativeOf(shortened(text), range));
+  const same = tags.find((tag) => tag === range);
+  // A lock file with 24.04 does not mean 24.04.1.
+  if (same !== undefined && range.match(LEADING_ZEROS) !== null) return same;
   const versions = tags.flatMap((tag) => {
     const version = versionOf(shortened(tag));
     return version !== null && alternatives.some((allows) => allows(version)) ? [{ tag, version }] : [];
   });
-  return versions.sort((a, b) => semver.compareBuild(b.version, a.version))[0]?.tag;
+  return (
+    versions.sort((a, b) => semver.compareBuild(b.version, a.version))[0]?.tag ??
+    (/^v?\d+$/.test(range) ? same : undefined)
+  );
 }
 
 /** Whether a version is certainly not in a range. Helm accepts more forms of both, such as `1` or `2024.01.05`. */
 export function isOutside(version: string, range: string): boolean {
+  if (range.match(LEADING_ZEROS) !== null) return false;
   try {
     return range !== '*' && semver.valid(version) !== null && newest(range, [version]) === undefined;
   } catch (error) {
@@ -25,6 +32,7 @@ export function isOutside(version: string, range: string): boolean {
   }
 }
 
+const LEADING_ZEROS = /(?<=(?<![\w.+*-])v?(?:\d+\.){0,2})0+(?=\d)/g;
 const LONG_NUMBER = /\b[1-9]\d{15,19}\b/g;
 
 /** Go compares numbers of 64 bits, such as times, and the library only up to 2^53. They are replaced with smaller ones of the same order. */
@@ -55,6 +63,7 @@ function completed(_: string, version: string): string {
 function alternativeOf(text: string, range: string): (version: SemVer) => boolean {
   const plain = text
     .replaceAll(',', ' ')
+    .replaceAll(LEADING_ZEROS, '')
     .replaceAll(/=([<>])/g, '$1=')
     .replaceAll(BEFORE_PRERELEASE, completed);
   const options = { includePrerelease: PRERELEASE.test(plain) };

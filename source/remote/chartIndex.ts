@@ -61,7 +61,7 @@ function chosen(
       `${label} has more than ${MAX_VERSIONS} versions of ${name}: remove old ones from it`,
     );
   const versions = listed.map((one) => one.version);
-  const best = version === undefined ? newest(semver, versions) : sameAs(version, versions);
+  const best = version === undefined ? newestIn(semver, versions) : sameAs(version, versions);
   const entry = listed.find((one) => one.version === best)?.read();
   if (best === undefined || !isMap(entry)) {
     const what = version === undefined ? `in the range ${semver}` : version;
@@ -76,6 +76,12 @@ function chosen(
     throw new SourceError(`${label} has no valid entry for this version of ${name}: use another version`);
   const [, hex] = /^(?:sha256:)?([0-9a-f]{64})$/.exec(typeof digest === 'string' ? digest : '') ?? [];
   return { version: best, url, digest: hex && `sha256:${hex}` };
+}
+
+/** Unlike a tag, a single number in an index is a version. It counts if no other is in the range. */
+function newestIn(range: string, versions: readonly string[]): string | undefined {
+  const numbers = versions.filter((one) => /^v?\d+$/.test(one)).map((one) => `${one}.0`);
+  return newest(range, versions) ?? newest(range, numbers)?.replace('.0', '');
 }
 
 /** Prefers the same spelling, then another one, then one with build metadata. */

@@ -111,3 +111,14 @@ test.each([
     url,
   });
 });
+
+test.each([
+  ['>=41', '42'],
+  ['<42, >2', 'v41'],
+  ['*', '1.0.0'],
+])('A single number is a version if no other is in the range %s', (semver, version) => {
+  const web = ['42', 'v41', '1.0.0'].map((one) => entry('web', one));
+  expect(findChart(JSON.stringify({ entries: { web } }), { name: 'web', semver }, 'it').version).toBe(
+    version,
+  );
+});
