@@ -115,14 +115,15 @@ class GitFetch {
     }
   }
 
-  async #target(env: Record<string, string>): Promise<Target> {
+  async #target(env: Record<string, string>, prefix: '' | 'refs/' = ''): Promise<Target> {
     const { url, branch, tag, semver, commit } = this.#source;
     if (commit !== undefined) return { name: commit, ref: commit, commit };
     if ((branch ?? tag ?? semver ?? 'HEAD') === 'HEAD') return await this.#defaultBranch(env);
     // Kustomize and Argo CD have one field for both, so a tag can stand for a branch.
     const tags = `refs/tags/${branch ?? tag ?? '*'}`;
+    const full = prefix + (branch ?? '');
     const heads =
-      branch === undefined ? [] : [`refs/heads/${branch}`, ...(branch.startsWith('refs/') ? [branch] : [])];
+      branch === undefined ? [] : [`refs/heads/${branch}`, ...(full.startsWith('refs/') ? [full] : [])];
     const patterns = [tags, ...heads].flatMap((pattern) => [pattern, `${pattern}^{}`]);
     // Without these options, the server also lists the refs of all pull requests.
     const kinds = branch === undefined ? ['--tags'] : heads.length === 1 ? ['--heads', '--tags'] : [];
@@ -141,6 +142,8 @@ class GitFetch {
     // An annotated tag is an object of its own, and its commit is listed separately.
     const id = refs.get(`${ref}^{}`) ?? refs.get(ref);
     if (name !== undefined && id !== undefined) return { name, ref, commit: id };
+    // Git also takes `tags/v1` and `pull/1/head`.
+    if (full.includes('/') && !full.startsWith('refs/')) return await this.#target(env, 'refs/');
     const wanted =
       semver === undefined
         ? branch === undefined

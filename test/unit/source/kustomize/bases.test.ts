@@ -49,8 +49,13 @@ test('A remote base is fetched at its ref, and only below an entry of remotes', 
   expect(server.received).toEqual([]);
   expect(namesIn(await build(['base?ref=v1', 'base']))).toEqual(['new', 'old']);
   await repository.git('update-ref', 'refs/pull/1/head', 'v1');
-  for (const ref of ['refs/tags/v1', 'refs/pull/1/head'])
+  for (const ref of ['refs/tags/v1', 'refs/pull/1/head', 'tags/v1', 'pull/1/head'])
     expect(namesIn(await build([`base?ref=${ref}`]))).toEqual(['old']);
+  await repository.git('branch', 'tags/v1');
+  await repository.git('tag', 'pull/1/head');
+  for (const ref of ['heads/main', 'tags/v1', 'pull/1/head'])
+    expect(namesIn(await build([`base?ref=${ref}`]))).toEqual(['new']);
+  await expect(build(['base?ref=pull/2/head'])).rejects.toThrow('has no branch pull/2/head');
   await expect(build(['loop?ref=v1', 'out?ref=v1', 'none?ref=v1'])).rejects.toThrow(
     /it refers to itself.*but outside of it.*none\?ref=v1" is not in the source/s,
   );
