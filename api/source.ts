@@ -118,7 +118,7 @@ const chart = object(
       pattern: '^(https?|oci)://[^/]+.*$',
       expected: 'an http://, https:// or oci:// URL',
     }),
-    name: string('Name of the chart.', 253, { pattern: '^[A-Za-z0-9][A-Za-z0-9._-]*$' }),
+    name: string('Name of the chart.', 253, { pattern: '^[A-Za-z0-9]([A-Za-z0-9._-]|/[A-Za-z0-9])*$' }),
     version: optional(string('The exact version.', 128, { pattern: '^[A-Za-z0-9][A-Za-z0-9_.+-]*$' })),
     semver: optional(semver()),
     digest: optional(digest('The digest of the archive, in place of an outdated one in index.yaml.')),

@@ -267,7 +267,7 @@ function valuesFilesOf(source: Fields, all: readonly Fields[], expand: Expand): 
   if (others.length > 0 || files.some((file) => file.includes('://')))
     helm.report('edit', 'valueFiles', 'the values files of a Release are in one source, and have no URL');
   const optional = helm.flag('ignoreMissingValueFiles') === true || undefined;
-  const folder = source.text('chart') ?? pathOf(source.text('path')) ?? '.';
+  const folder = source.text('chart')?.split('/').at(-1) ?? pathOf(source.text('path')) ?? '.';
   const valuesFiles = files.map((file) => {
     const inSource = holderOf(file) === undefined ? file : file.replace(/^[^/]*/, '');
     return { ...valuesFileOf(expand(inSource, helm, 'valueFiles'), folder), optional };

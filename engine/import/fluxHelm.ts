@@ -160,7 +160,10 @@ function valuesFilesOf(spec: Fields, { source }: FluxSource): object {
   const optional = chart.flag('ignoreMissingValuesFiles') === true || undefined;
   const paths = [chart.text('valuesFile') ?? [], chart.texts('valuesFiles')].flat();
   return {
-    valuesFiles: paths.map((path) => ({ path: posix.join(source.chart?.name ?? '.', path), optional })),
+    valuesFiles: paths.map((path) => ({
+      path: posix.join(posix.basename(source.chart?.name ?? '.'), path),
+      optional,
+    })),
     replaceDefaults: paths.length > 0 || undefined,
   };
 }

@@ -100,7 +100,7 @@ function defined(value: unknown): unknown {
 export function chartSource(url: string, name: string, version = '*', secretRef?: { name: string }): Source {
   const which = EXACT_VERSION.test(version) ? { version } : { semver: version };
   // In a registry, the name can have folders.
-  const folders = name.split('/');
+  const folders = /^https?:/.test(url) ? [name] : name.split('/');
   const base = url.includes('://') ? url : `oci://${url}`;
   const address = folders.length === 1 ? base : [base.replace(/\/$/, ''), ...folders.slice(0, -1)].join('/');
   return { chart: { url: address, name: folders.at(-1) ?? '', ...which, ...(secretRef && { secretRef }) } };

@@ -310,7 +310,7 @@ spec:
                         name:
                           type: string
                           description: Name of the chart.
-                          pattern: ^[A-Za-z0-9][A-Za-z0-9._-]*$
+                          pattern: ^[A-Za-z0-9]([A-Za-z0-9._-]|/[A-Za-z0-9])*$
                           maxLength: 253
                         version:
                           type: string
@@ -659,7 +659,7 @@ spec:
                                 name:
                                   type: string
                                   description: Name of the chart.
-                                  pattern: ^[A-Za-z0-9][A-Za-z0-9._-]*$
+                                  pattern: ^[A-Za-z0-9]([A-Za-z0-9._-]|/[A-Za-z0-9])*$
                                   maxLength: 253
                                 version:
                                   type: string

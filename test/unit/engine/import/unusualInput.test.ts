@@ -101,3 +101,36 @@ test.each([
 ])('The import of %s needs an edit', (_, object, why) => {
   expect(imported([object]).flatMap(lossesOf).join('\n')).toMatch(new RegExp(`needs an edit: .*${why}`));
 });
+
+test.each([
+  ['https://a.example', { url: 'https://a.example', name: 'team/db' }],
+  ['oci://a.example', { url: 'oci://a.example/team', name: 'db' }],
+])('A chart of %s can have a slash in its name', (url, chart) => {
+  const flux = `[{apiVersion: helm.toolkit.fluxcd.io/v2, kind: HelmRelease, ${METADATA}, spec: {
+    chart: {spec: {chart: team/db, valuesFiles: [a.yaml], sourceRef: {kind: HelmRepository, name: a}}}}},
+    ${source('HelmRepository', '').replace('https://a.example', url)}]`;
+  const argo = application({
+    repoURL: url,
+    path: undefined,
+    chart: 'team/db',
+    helm: { valueFiles: ['a.yaml'] },
+  });
+  for (const objects of [parse(flux) as unknown[], [argo]])
+    expect(imported(objects)[0]?.release?.spec).toMatchObject({
+      source: { chart },
+      content: { helm: { valuesFiles: [{ path: 'db/a.yaml' }] } },
+    });
+});
+
+test.each([
+  ['team/a/db', 0],
+  ['team/../db', 1],
+  ['team//db', 1],
+  ['/db', 1],
+  ['db/', 1],
+])('The chart name %s has %i problems', async (chart, count) => {
+  const releases = imported([application({ path: undefined, chart })]).flatMap(
+    ({ release }) => release ?? [],
+  );
+  expect((await Promise.all(releases.map((release) => validate(release)))).flat()).toHaveLength(count);
+});
