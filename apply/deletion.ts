@@ -16,6 +16,7 @@ import { CONCURRENCY } from './cluster.ts';
 import type { DeletionDecision, DeletionScope } from './deletionScope.ts';
 import { entryKey, isUnproven } from './inventory.ts';
 import { LiveObjects, outlineOf } from './liveObjects.ts';
+import { otherOwner, type OwnerSearch } from './ownership.ts';
 import { instancesLeft, instancesText, keptInside } from './takenAlong.ts';
 import { wantedNamespace } from './targetNamespace.ts';
 import { withTies } from './ties.ts';
@@ -81,6 +82,8 @@ async function withoutLosses(scope: DeletionScope, decision: DeletionDecision): 
   const { entry, target } = decision;
   // One that is being deleted already takes them along anyway.
   if (target.live.metadata.deletionTimestamp !== undefined) return decision;
+  const parent = mayHoldData(entry) ? await parentWith(scope, entry) : undefined;
+  if (parent !== undefined) return { entry, action: 'leave', why: `the Release ${parent} takes it over` };
   const { disabled: kept, ofOthers } = await keptInside(cluster, target.live, scope);
   if (ofOthers.length > 0)
     return { entry, action: 'leave', why: `${firstOf(ofOthers)} in it is of another Release` };
@@ -100,6 +103,15 @@ async function withoutLosses(scope: DeletionScope, decision: DeletionDecision): 
     ? { entry, action: 'wait', why, advice, awaited: instances.found }
     : { entry, action: 'leave', why };
 }
+
+/** The Release that has applied this one lists an object before it takes it back. */
+function parentWith(scope: DeletionScope, key: ObjectKey): Promise<string | undefined> | undefined {
+  const { cluster: target, home, release } = scope;
+  const search = searches.getOrInsert(scope, { home, target, release });
+  return target.isHome ? otherOwner(search, { key, live: release }).catch(unless(isForbidden)) : undefined;
+}
+
+const searches = new WeakMap<DeletionScope, OwnerSearch>();
 
 /** The Namespace of the Release is read only if a Namespace is to be deleted. */
 async function homeOf(

@@ -1,8 +1,7 @@
 import type { InventoryEntry } from '../api/inventory.ts';
 import { keyString, type ObjectKey } from '../api/object.ts';
-import type { JobRecord, Release, ReleaseStatus } from '../api/release.ts';
+import type { JobRecord, ReleaseStatus } from '../api/release.ts';
 import { omit } from '../engine/objects/value.ts';
-import { isRelease } from '../engine/plan/deletion.ts';
 import { objectsOfPlan, type Plan } from '../engine/plan/plan.ts';
 
 /** How a Job has ended, as far as it is known. */
@@ -201,10 +200,4 @@ export function uidOfShard(name: string): string | undefined {
 export function redundantEntries(inventory: Inventory, plan: Plan): InventoryEntry[] {
   const wanted = new Set(objectsOfPlan(plan).map((planned) => keyString(planned.key)));
   return inventory.entries().filter((entry) => !wanted.has(keyString(entry)));
-}
-
-/** The Releases that the prune after this render deletes. */
-export function prunedReleases({ spec }: Release, inventory: Inventory, plan: Plan): InventoryEntry[] {
-  const entries = spec.syncPolicy?.prune?.orphaned === true ? redundantEntries(inventory, plan) : [];
-  return entries.filter((entry) => isRelease(entry) && entry.kept !== true && entry.handedOver !== true);
 }

@@ -2,18 +2,20 @@ import pMap from 'p-map';
 import { RELEASE_LABEL, RELEASE_NAMESPACE_LABEL } from '../api/annotations.ts';
 import { RESOURCES } from '../api/group.ts';
 import type { ReleaseInventory } from '../api/inventory.ts';
-import { describe, keyString, type KubeObject, type ObjectKey, storeKey } from '../api/object.ts';
+import { describe, keyOf, keyString, type KubeObject, type ObjectKey } from '../api/object.ts';
 import { isOwnedBy, isOwnedByAnother, labelledOwner, labelValue } from '../api/ownership.ts';
 import type { Release } from '../api/release.ts';
 import { firstLines } from '../api/text.ts';
+import { isWithin } from '../engine/drift/comparable.ts';
 import { keptBy } from '../engine/objects/helmAnnotations.ts';
+import { isRelease } from '../engine/plan/deletion.ts';
 import { adoptionObstacle } from '../engine/plan/existence.ts';
-import type { Plan, PlannedObject } from '../engine/plan/plan.ts';
+import { objectsOfPlan, type Plan, type PlannedObject } from '../engine/plan/plan.ts';
 import type { KubeClient } from '../kube/client.ts';
 import { isForbidden, isNotFound, unless, unlessGone } from '../kube/transport/errors.ts';
 import { CONCURRENCY, type TargetCluster } from './cluster.ts';
 import { OwnershipConflict } from './errors.ts';
-import { type Inventory, prunedReleases } from './inventory.ts';
+import type { Inventory } from './inventory.ts';
 
 /** What decides whose an object is. */
 export interface OwnershipScope {
@@ -27,6 +29,8 @@ export interface OwnershipScope {
   known: ReadonlySet<string>;
   /** The render that is about to be applied. */
   plan?: Plan;
+  /** It was applied before. */
+  isGoingBack?: boolean;
 }
 
 /** Whose a live object is. */
@@ -88,31 +92,38 @@ export async function ownershipOf(
   const isOurs = isKnown || (isListed && isOwnedBy(live, release));
   const isFree = shared !== undefined || (isKnown && isOwnedBy(live, release));
   const other = isFree ? undefined : await otherOwner(scope, { key, live });
-  const owner = other !== undefined && (await isPrunedAlong(scope, other)) ? undefined : other;
+  const owner = other !== undefined && (await givesUp(scope, other)) ? undefined : other;
   return { isOurs, obstacle: adoptionObstacle({ adoptionPolicy, live, isOurs, owner }) };
 }
 
-const prunedAlong = new WeakMap<OwnershipScope, Map<string, Promise<boolean>>>();
+const givenUp = new WeakMap<OwnershipScope, Map<string, Promise<boolean>>>();
 
-/** Whether the render prunes this Release, or one that has applied it. That would never happen while its objects are in the way. */
-function isPrunedAlong(scope: OwnershipScope, owner: string): Promise<boolean> {
-  const { home, target, release, inventory, plan } = scope;
+/**
+ * Whether the render prunes this Release or one that has applied it, or takes its spec back. That would never happen while its objects
+ * are in the way.
+ */
+function givesUp(scope: OwnershipScope, owner: string): Promise<boolean> {
+  const { home, target, release, inventory, plan, isGoingBack = false } = scope;
   const find = async (): Promise<boolean> => {
-    const pruned = target.isHome && inventory && plan ? prunedReleases(release, inventory, plan) : [];
-    if (pruned.length === 0) return false;
+    if (!target.isHome || plan === undefined || inventory?.entries().some(isRelease) !== true) return false;
     const line = new Set([owner.split(' in ').reverse().join('/')]);
     for (const id of line) {
       const [namespace = '', name = ''] = id.split('/');
       const live = await home
         .get(RESOURCES.Release, { namespace, name })
         .catch(unless(isNotFound, isForbidden));
-      if (live === undefined || keptBy(live) !== undefined) return false;
-      if (isOwnedBy(live, release)) return pruned.some((entry) => storeKey(entry) === id);
+      if (live === undefined) return false;
       line.add(labelledOwner(live) || id);
+      const entry = isOwnedBy(live, release) ? inventory.get(keyOf(live)) : undefined;
+      if (entry === undefined) continue;
+      const wanted = objectsOfPlan(plan).find(({ key }) => keyString(key) === keyString(entry))?.object;
+      if (wanted !== undefined) return isGoingBack && !isWithin(wanted['spec'], live['spec']);
+      const stays = (entry.kept ?? entry.handedOver ?? keptBy(live)) !== undefined;
+      return !stays && release.spec.syncPolicy?.prune?.orphaned === true;
     }
     return false;
   };
-  return prunedAlong.getOrInsertComputed(scope, () => new Map()).getOrInsertComputed(owner, find);
+  return givenUp.getOrInsertComputed(scope, () => new Map()).getOrInsertComputed(owner, find);
 }
 
 /**
@@ -136,7 +147,7 @@ export async function otherOwner(
   return (await owners).get(keyString(key));
 }
 
-type OwnerSearch = Pick<OwnershipScope, 'home' | 'target' | 'release'>;
+export type OwnerSearch = Pick<OwnershipScope, 'home' | 'target' | 'release'>;
 /** `NAME in NAMESPACE` of Releases, by the keys of their objects. */
 type Owners = ReadonlyMap<string, string>;
 

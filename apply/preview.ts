@@ -166,7 +166,9 @@ async function compare(
     };
   const before = comparable(live);
   const adopted = withIgnoredSpared(sent.object, planned.yielded);
-  const isTakenOver = !isOurs && sent.isFilled !== true && takenOver(adopted, FIELD_MANAGER) !== undefined;
+  const isFirstApply = !isOurs || live.metadata.annotations?.[UPDATE_POLICY] === 'Once';
+  const isTakenOver =
+    isFirstApply && sent.isFilled !== true && takenOver(adopted, FIELD_MANAGER) !== undefined;
   const after = comparable(
     isTakenOver ? await withDefaults(scope, afterTakeOver(adopted), sent.object) : sent.object,
   );

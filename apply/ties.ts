@@ -68,12 +68,14 @@ async function dataNear(scope: DeletionScope, targets: readonly Deletable[]): Pr
   const [near, nearCustom] = [owners, owners.filter(isCustom)].map(
     (some) => new Set(some.map(({ namespace }) => namespace)),
   );
+  const spared = listed.flatMap(({ uid, kept, handedOver }) =>
+    (kept ?? handedOver) === true ? (uid ?? []) : [],
+  );
+  const staying = new Set([...keptUids, ...spared, ...(awaited?.keys() ?? [])]);
   const entries = listed.filter((entry) => {
     const { namespace, uid = '', kept = false, existedBefore = false } = entry;
     const places = isCustom(entry) ? (kept || existedBefore ? nearCustom : undefined) : near;
-    return (
-      (kept || keptUids.has(uid)) && mayHoldData(entry) && ['', namespace].some((one) => places?.has(one))
-    );
+    return staying.has(uid) && mayHoldData(entry) && ['', namespace].some((one) => places?.has(one));
   });
   const claims = owners
     .filter((key) => key.namespace !== '' && (isCustom(key) || key.kind === 'StatefulSet'))
@@ -89,8 +91,7 @@ async function dataNear(scope: DeletionScope, targets: readonly Deletable[]): Pr
     live.metadata.ownerReferences?.some(({ controller }) => controller === true || !isCustom(keyOf(live))) ===
     true;
   const stays = (live: KubeObject): boolean =>
-    keptUids.has(uidOf(live)) ||
-    awaited?.has(uidOf(live)) === true ||
+    staying.has(uidOf(live)) ||
     (isApplied(live) && (isKept(live, release) || isOwnedByAnother(live, release))) ||
     userOf(keyOf(live), manifests) !== undefined;
   const found = await pMap(types.values(), list, { concurrency: CONCURRENCY });

@@ -172,6 +172,8 @@ interface PolicyOptions extends YieldOptions {
   isGoingBack?: boolean;
   /** The object was being deleted when it was last seen. If it still is, it is not written to. */
   wasEnding?: boolean;
+  /** Until now, its update-policy was `Once`. */
+  wasOnce?: boolean;
   /** The apply corrects drift that `kubectl rollout undo` may have caused. */
   isEditedByKubectl?: boolean;
 }
@@ -237,7 +239,7 @@ async function sendBody(
     return sent;
   if (sent.object.metadata.uid === knownUid) {
     const isUndone = template !== undefined && !sameJson(template, valueAt(sent.object, TEMPLATE));
-    const take = isUndone ? takeOverUndone : options.isChange === true ? takeOverCreated : undefined;
+    const take = isUndone ? takeOverUndone : options.wasOnce === true ? takeOverCreated : undefined;
     if (await take?.(cluster.client, sent, planned.yielded, signal))
       return { ...sent, ...(await send(cluster, sendable, options)) };
     await endSharing(cluster.client, sent.resource, sent.object, signal);

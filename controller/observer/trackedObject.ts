@@ -187,6 +187,10 @@ export class TrackedObject {
     return this.#recheckAt;
   }
 
+  get wasOnce(): boolean {
+    return this.#sent?.isOnce === true;
+  }
+
   /** The render that it was last applied for. */
   get renderRef(): string | undefined {
     return this.#sent?.renderRef;

@@ -39,6 +39,8 @@ export interface DeletionOptions {
   goingBack?: DeletionScope['goingBack'];
   /** Those of the render, which may go on with the objects. */
   manifests?: DeletionScope['manifests'];
+  /** Objects that a later prune deletes. */
+  later?: ReadonlySet<InventoryEntry>;
 }
 
 /** What blocks a deletion. */
@@ -170,7 +172,9 @@ class Deletion {
       release,
       listed: [...this.#kept, ...this.#options.entries],
       manifests: this.#options.manifests ?? [],
-      keptUids: new Set(this.#kept.flatMap(({ uid }) => uid ?? [])),
+      keptUids: new Set(
+        this.#kept.flatMap((entry) => (this.#options.later?.has(entry) === true ? [] : (entry.uid ?? []))),
+      ),
       left: this.#left,
       awaited: services.heirs.awaitedFrom(release),
       goingBack: this.#options.goingBack,

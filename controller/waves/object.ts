@@ -140,6 +140,7 @@ export class ObjectApplier {
         isChange: knownUid !== undefined && this.#run.stored.release.status?.attempt !== undefined,
         isGoingBack: this.#current.purpose !== 'Sync',
         wasEnding: tracked?.isEnding === true,
+        wasOnce: tracked?.wasOnce === true,
         isEditedByKubectl,
         signal,
       };

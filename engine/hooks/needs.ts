@@ -11,7 +11,10 @@ import type { Hook } from './hook.ts';
  * The objects of a render without which hooks cannot run (docs/reference/hooks.md, "What a hook needs"). Hooks of a chart get only what Helm
  * would give them.
  */
-export function neededByHooks(hooks: readonly Hook[], objects: readonly PlannedObject[]): PlannedObject[] {
+export function neededByHooks(
+  hooks: readonly (Pick<Hook, 'chart' | 'namespace'> & { spec: unknown })[],
+  objects: readonly PlannedObject[],
+): PlannedObject[] {
   const isOfChart = hooks.some(({ chart }) => chart !== undefined);
   const named = new Set(
     hooks

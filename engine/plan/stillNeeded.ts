@@ -22,11 +22,6 @@ export function stillNeeded<Key extends ObjectKey>(
 ): Set<Key> {
   const isRollingOut = unhealthy.some(rollsOut);
   if (!isRollingOut && unhealthy.every(({ key }) => isBuiltInGroup(key.group))) return new Set();
-  // Rights that are only revoked do not wait.
-  const hasAccount = leaving.some(({ group, kind }) => group === '' && kind === 'ServiceAccount');
-  const isForPods = ({ group, kind }: Key): boolean =>
-    group === ''
-      ? ['ConfigMap', 'Secret', 'ServiceAccount'].includes(kind)
-      : hasAccount && group === 'rbac.authorization.k8s.io';
+  const isForPods = ({ group, kind }: Key): boolean => group === '' && ['ConfigMap', 'Secret'].includes(kind);
   return new Set(leaving.filter((key) => isClaim(key) || isVolume(key) || (isRollingOut && isForPods(key))));
 }

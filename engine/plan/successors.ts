@@ -44,14 +44,18 @@ export function reasonToStay(live: KubeObject, { keptUids, manifests }: Staying)
 /** The first manifest that mounts a claim; undefined for other kinds. */
 export function userOf(key: ObjectKey, manifests: readonly KubeObject[]): KubeObject | undefined {
   if (!isClaim(key)) return undefined;
-  return manifests.find(
-    (one) =>
-      one.metadata.namespace === key.namespace &&
-      (claimsIn(one).includes(key.name) || hasTemplateFor(one, key.name)),
-  );
+  const users = usersIn.getOrInsertComputed(manifests, () => {
+    const some = manifests.filter((one) => claimsIn(one).length + templatesOf(one).length > 0);
+    return Map.groupBy(some, ({ metadata }) => metadata.namespace);
+  });
+  return users
+    .get(key.namespace)
+    ?.find((one) => claimsIn(one).includes(key.name) || hasTemplateFor(one, key.name));
 }
 
+const usersIn = new WeakMap<object, Map<string | undefined, KubeObject[]>>();
 const mounted = new WeakMap<KubeObject, string[]>();
+const templatesOf = (set: KubeObject): readonly unknown[] => listAt(set, ['spec', 'volumeClaimTemplates']);
 
 /** The names of the claims in the volumes of an object, at any depth. */
 export function claimsIn(object: KubeObject): string[] {
@@ -61,7 +65,7 @@ export function claimsIn(object: KubeObject): string[] {
 }
 
 function hasTemplateFor(set: KubeObject, claim: string): boolean {
-  return listAt(set, ['spec', 'volumeClaimTemplates']).some((template) => {
+  return templatesOf(set).some((template) => {
     const [, stem, ordinal] = /^(.*)-(\d+)$/.exec(claim) ?? [];
     const { replicas, ordinals } = set['spec'] as { replicas?: number; ordinals?: { start?: number } };
     // One that is stopped or autoscaled may need any.

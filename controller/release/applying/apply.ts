@@ -1,7 +1,6 @@
-import type { InventoryEntry } from '../../../api/inventory.ts';
 import type { JobRecord } from '../../../api/release.ts';
 import { objectsOfPlan } from '../../../engine/plan/plan.ts';
-import { rollsOut, stillNeeded } from '../../../engine/plan/stillNeeded.ts';
+import { rollsOut } from '../../../engine/plan/stillNeeded.ts';
 import { type HealthOf, healthOfRender } from '../../../engine/status/renderHealth.ts';
 import { withHealth } from '../../../engine/status/waveEntries.ts';
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
@@ -12,7 +11,7 @@ import { type Found, type Findings, stopped } from '../outcome/found.ts';
 import { healthReader, isAssessed, recordHealth } from '../health/health.ts';
 import { redundantEntries } from '../../../apply/inventory.ts';
 import { listObjects } from '../rendering/listing.ts';
-import { prune } from './prune.ts';
+import { neededNow, prune } from './prune.ts';
 import { keepRender } from '../rendering/render.ts';
 import { describe, keyString } from '../../../api/object.ts';
 import { Halt } from '../../base/halt.ts';
@@ -91,7 +90,7 @@ async function finishAround(
 ): Promise<void> {
   const keys = new Set(refused.map(keyString));
   const isRunning = objectsOfPlan(current.plan).some((one) => keys.has(keyString(one.key)) && rollsOut(one));
-  if (keys.size > 0 && !isRunning) await prune(run, current, neededNow(run, current, healthOf));
+  if (keys.size > 0 && !isRunning) await prune(run, current, await neededNow(run, current, healthOf));
 }
 
 /** An object that was not sent again is as it was in the last reconcile. */
@@ -118,11 +117,11 @@ async function pruneInTime(
     redundantEntries(current.inventory, current.plan).length > 0;
   const health = isHeld && healthOf !== undefined ? healthOfRender(current.plan, healthOf) : undefined;
   if (health === undefined || health.reason === 'AllHealthy') {
-    const needed = neededNow(run, current, healthOf);
+    const needed = await neededNow(run, current, healthOf);
     const stop = await prune(run, current, needed);
     // The pods may have become ready meanwhile, and then this reconcile reports that all is done.
     if (stop !== undefined || needed.size === 0) return stop;
-    const rest = neededNow(run, current, healthOf);
+    const rest = await neededNow(run, current, healthOf);
     return rest.size < needed.size ? await prune(run, current, rest) : undefined;
   }
   return mode === 'Manual' ? new Halt(health.message, { reason: health.reason, resume: 'event' }) : undefined;
@@ -147,15 +146,4 @@ export async function writeInventory(
 ): Promise<Pick<Found, 'inventory' | 'writeAt'>> {
   const writeAt = await store.writeInTime(inventory, services.now().getTime());
   return { writeAt, inventory: { entries: inventory.size, shards: store.shards } };
-}
-
-/** In manual mode, no later reconcile would prune what is left now. */
-function neededNow(
-  { release }: ReleaseRun,
-  { plan, inventory }: CurrentRender,
-  healthOf: HealthOf | undefined,
-): Set<InventoryEntry> {
-  if (healthOf === undefined || release.spec.syncPolicy?.mode === 'Manual') return new Set();
-  const unhealthy = objectsOfPlan(plan).filter(({ key }) => healthOf(key)?.state !== 'Healthy');
-  return stillNeeded(unhealthy.length === 0 ? [] : redundantEntries(inventory, plan), unhealthy);
 }

@@ -2,13 +2,12 @@ import pMap from 'p-map';
 import { RESOURCES } from '../../../api/group.ts';
 import type { InventoryEntry } from '../../../api/inventory.ts';
 import { describe, type ObjectKey, storeKey } from '../../../api/object.ts';
-import type { ReleaseStatus } from '../../../api/release.ts';
 import type { ReleaseSet } from '../../../api/set.ts';
 import { firstLines } from '../../../api/text.ts';
 import { CONCURRENCY, partition } from '../../../apply/cluster.ts';
 import { LiveObjects } from '../../../apply/liveObjects.ts';
 import { isSet, undecidedOf } from '../../../engine/status/children.ts';
-import { isRelease, mayHoldData } from '../../../engine/plan/deletion.ts';
+import { isRelease } from '../../../engine/plan/deletion.ts';
 import { objectsOfPlan } from '../../../engine/plan/plan.ts';
 import { unlessGone } from '../../../kube/transport/errors.ts';
 import { isOlderVersion } from '../../../kube/watch/watchTimes.ts';
@@ -48,28 +47,13 @@ export async function waitForChildren(
     return isOlderVersion(resourceVersion, observed.get(key)?.appliedVersion);
   });
   const children = known.flatMap((key) => releases.get(storeKey(key)) ?? []);
-  const since = leftAt(run.stored.release.status ?? {}, entries);
-  const hasData = entries.some(mayHoldData);
-  const undecided = [
-    ...behind,
-    ...undecidedOf({ parent: release, children, sets, all: releases.list(), since, hasData }),
-  ];
+  const family = { parent: run.stored.release, children, sets, all: releases.list(), leaving: entries };
+  const undecided = [...behind, ...undecidedOf(family)];
   const first = undecided.length === 0 ? undefined : await firstExisting(run, entries);
   if (first === undefined) return undefined;
   const names = firstLines(undecided, 5, (key) => describe({ ...key, group: '' })).join(', ');
   const message = `${describe(first)} has left the source, and nothing is pruned until it is known whether ${names} takes it over – check that one, or delete the old object yourself`;
   return new Halt(message, { reason: 'WaitingForStage', resume: 'retry' });
-}
-
-/** The second after the last render with the objects was applied, or that in which this attempt has begun, if that is earlier. */
-function leftAt({ attempt, history = [] }: ReleaseStatus, entries: readonly InventoryEntry[]): number {
-  const renders = new Set(entries.map(({ renderRef }) => renderRef));
-  const ends = Array.from(renders, (renderRef) => {
-    const { appliedAt = '' } = history.find((one) => one.renderRef === renderRef) ?? {};
-    return Date.parse(appliedAt) + 1000 || 0;
-  });
-  const begun = Math.floor(Date.parse(attempt?.startedAt ?? '') / 1000) * 1000 || Infinity;
-  return attempt?.kind === 'Rollback' ? begun : Math.min(begun, ...ends);
 }
 
 async function firstExisting(

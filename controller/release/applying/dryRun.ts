@@ -10,6 +10,7 @@ import { isNamespace, keyString, storeKey } from '../../../api/object.ts';
 import { blockers } from '../../../apply/gone.ts';
 import { Halt } from '../../base/halt.ts';
 import { holderFinder } from '../../../apply/holders.ts';
+import { isWhollyApplied } from '../rendering/listing.ts';
 import { searchOf } from './holders.ts';
 
 export interface DryRunOptions {
@@ -33,9 +34,14 @@ export async function testRender(
   const { inventory, plan } = current;
   const known = inventory.uids();
   const key = storeKey(run.release);
+  const { release } = run;
+  const isEarlier =
+    current.purpose !== 'Sync' ||
+    release.status?.history?.some((one) => one.renderRef === current.rendered.renderRef) === true;
+  const isGoingBack = isEarlier && !isWhollyApplied(release, current);
   const refuse = async (objects: readonly PlannedObject[]): Promise<void> => {
     if (objects.length > 0)
-      await refuseOwned({ target, home: home.client, release: run.release, inventory, known, plan }, objects);
+      await refuseOwned({ target, home: home.client, release, inventory, known, plan, isGoingBack }, objects);
   };
   if (!options.isSkipped || options.isForced) {
     const [foreign] = await Promise.all([

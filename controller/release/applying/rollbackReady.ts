@@ -4,7 +4,7 @@ import { firstLines } from '../../../api/text.ts';
 import { testObjects } from '../../../apply/dryRun.ts';
 import { OwnershipConflict } from '../../../apply/errors.ts';
 import { refuseOwned } from '../../../apply/ownership.ts';
-import { objectsOfPlan, type PlannedObject, planOf } from '../../../engine/plan/plan.ts';
+import { objectsOfPlan, type Plan, type PlannedObject, planOf } from '../../../engine/plan/plan.ts';
 import { planFor } from '../../../engine/plan/chartPlan.ts';
 import { rollsBack } from '../../../engine/rollout/rollout.ts';
 import type { Observation } from '../../../engine/status/conditions.ts';
@@ -48,7 +48,8 @@ async function dryRunOf(run: ReleaseRun, current: CurrentRender, to: string): Pr
   const { rendered } = current;
   const earlier = await services.renders.load(services.target, release, to);
   const { bodies, unknown } = earlier;
-  const differing = objectsOfPlan(planRender(earlier, release)).filter(
+  const whole = planRender(earlier, release);
+  const differing = objectsOfPlan(whole).filter(
     ({ key, purgeOrder }) =>
       purgeOrder === undefined &&
       bodies.get(keyString(key))?.digest !== rendered.bodies.get(keyString(key))?.digest,
@@ -66,7 +67,7 @@ async function dryRunOf(run: ReleaseRun, current: CurrentRender, to: string): Pr
     const why = error?.why ?? sent?.notRestored;
     return why === undefined ? [] : [`${describe(planned.key)}: ${why}`];
   });
-  lines.push(...(await ofOthers(run, current, differing)));
+  lines.push(...(await ofOthers(run, current, whole, differing)));
   if (lines.length === 0)
     return {
       status: 'True',
@@ -85,12 +86,16 @@ async function dryRunOf(run: ReleaseRun, current: CurrentRender, to: string): Pr
 async function ofOthers(
   { services, release }: ReleaseRun,
   { rendered, inventory }: CurrentRender,
+  plan: Plan,
   earlier: readonly PlannedObject[],
 ): Promise<string[]> {
   const { target, home } = services;
   const removed = earlier.filter(({ key }) => !rendered.bodies.has(keyString(key)));
   try {
-    await refuseOwned({ target, home: home.client, release, inventory, known: inventory.uids() }, removed);
+    await refuseOwned(
+      { target, home: home.client, release, inventory, known: inventory.uids(), plan, isGoingBack: true },
+      removed,
+    );
     return [];
   } catch (error) {
     if (!(error instanceof OwnershipConflict)) throw error;

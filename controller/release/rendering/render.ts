@@ -8,7 +8,7 @@ import { fetchValues, fetchVariables } from '../../../source/read/read.ts';
 import { RenderError } from '../../../engine/objects/errors.ts';
 import { renderHookProblems } from '../../../engine/hooks/problems.ts';
 import { orderProblems, recordProblem } from '../../../engine/plan/order.ts';
-import { prunedReleases } from '../../../apply/inventory.ts';
+import { isRelease } from '../../../engine/plan/deletion.ts';
 import { objectsOfPlan, type Plan, planOf } from '../../../engine/plan/plan.ts';
 import { planFor } from '../../../engine/plan/chartPlan.ts';
 import type { ReleaseRender } from '../../../engine/render/releaseRender.ts';
@@ -105,8 +105,10 @@ export async function loadEarlier(
   const rendered = await services.renders.load(services.target, release, renderRef);
   const whole = planRender(rendered, release);
   const gone = objectsOfPlan(whole).filter(({ key }) => inventory.get(key)?.handedOver === true);
-  // They may have gone to a Release that this render prunes.
-  const isWhole = gone.length === 0 || prunedReleases(release, inventory, whole).length > 0;
+  // They may have gone to a Release that a later render has added or changed.
+  const isWhole =
+    gone.length === 0 ||
+    inventory.entries().some((entry) => isRelease(entry) && entry.renderRef !== renderRef);
   const plan = isWhole ? whole : withoutObjects(whole, new Set(gone.map(({ key }) => keyString(key))));
   return { purpose, plan, rendered, revision, store, inventory };
 }

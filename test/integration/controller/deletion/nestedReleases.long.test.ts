@@ -94,8 +94,8 @@ const unread = { source: { configMap: { name: 'source' } } };
 const publish = (...objects: object[]) =>
   releases.createConfigMap('source', { data: { 'all.yaml': sourceOf(...objects) } });
 
-test.each(['the parent', 'a child'] as const)(
-  'It stays in %s until the new child can read its source',
+test.each(['the parent', 'the parent of another', 'a child'] as const)(
+  'It stays in %s until the child can read its source',
   async (from) => {
     const before = await install(LAYOUTS[from].objects, LAYOUTS[from].owner);
 
@@ -112,7 +112,8 @@ test.each(['the parent', 'a child'] as const)(
 
 test('A child that was broken before does not hold up a prune', async () => {
   await install([child('a'), child('b', unread)], 'a');
-  // The time of creation has whole seconds.
+  await releases.until(({ status }) => status?.lastAttempted?.failure !== undefined, 'b');
+  // These times have whole seconds.
   await delay(1000);
 
   await releases.inline(sourceOf(child('b', unread)));
@@ -153,7 +154,7 @@ const WAYS_BACK = {
 };
 
 test.each(
-  (['the parent', 'a child'] as const).flatMap((from) =>
+  (['the parent', 'the parent of another', 'a child'] as const).flatMap((from) =>
     TARGETS.slice(0, 3).flatMap(([to, layout]) =>
       Object.entries(WAYS_BACK).map(([reason, back]) => ({ from, to, layout, reason, back })),
     ),

@@ -137,11 +137,11 @@ test.each([
   ['a volume', workload('Deployment', { template: pod(mount('data-db-0')) })],
   ['a template', stateful()],
   ['a custom resource', database('db', { spec: mount('data-db-0') })],
-])('A claim that leaves the source stays if %s still names it', async (_, user) => {
+])('A claim that leaves the source stays if %s still names it', async (_, successor) => {
   await install([claimOf('data-db-0'), claimOf('data-db-old')]);
   const before = await uidOf('data-db-0');
 
-  await change([user]);
+  await change([successor]);
 
   expect([await uidOf('data-db-0'), await uidOf('data-db-old')]).toEqual([before, undefined]);
 });
@@ -228,14 +228,23 @@ test('Neither does that of a hook, but that of somebody else does', async () => 
   await expect.poll(liveVolume).toBeUndefined();
 });
 
-const account = { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'old' } };
-const role = { apiVersion: 'rbac.authorization.k8s.io/v1', kind: 'Role', metadata: { name: 'old' } };
-const failing = deploymentIn({ wave: 0 }, 'web', { fail: 'unready' });
+const RBAC = 'rbac.authorization.k8s.io';
+const access = [
+  { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'old' } },
+  { apiVersion: `${RBAC}/v1`, kind: 'Role', metadata: { name: 'old' } },
+  {
+    ...{ apiVersion: `${RBAC}/v1`, kind: 'RoleBinding', metadata: { name: 'old' } },
+    roleRef: { apiGroup: RBAC, kind: 'Role', name: 'old' },
+    subjects: [{ kind: 'ServiceAccount', name: 'old' }],
+  },
+];
+const user = workload('Deployment', { template: pod({ serviceAccountName: 'old' }) });
+const failing = (name: string) => deploymentIn({ wave: 0 }, name, { fail: 'unready' });
 const waiting = (spec: object) => database('db', { spec, status: { phase: 'Pending' } });
 
 test.each([
-  ['An account and its role wait for a workload', [account, role], failing, 2],
-  ['A role alone does not', [role], failing, 0],
+  ['An account and its role wait for their workload', [...access, user], failing('db'), 3],
+  ['They do not wait for another one', [...access, user], failing('web'), 0],
   ['Settings wait for a custom workload', [configMapIn({ wave: 0 }, 'old')], waiting({ template: pod() }), 1],
   ['They do not wait for what may replace them', [configMapIn({ wave: 0 }, 'old')], waiting({}), 0],
 ])('%s', async (_, old, unhealthy, left) => {
@@ -245,4 +254,13 @@ test.each([
   await releases.until(({ status }) => status?.history?.length === 2);
 
   expect((await releases.listed()).filter((name) => name === 'old')).toHaveLength(left);
+});
+
+test('A claim that only waits for a rollout does not fail the prune of its owner', async () => {
+  await install([database(), claimOf('data')], { healthAssessment: {} });
+  await own('pvc/data', 'db');
+
+  await releases.inline(sourceOf(other, failing('web')));
+
+  await expect.poll(() => kubectl('get', 'databases', '-o=name')).toBe('');
 });
