@@ -17,6 +17,7 @@ import {
   isTypedPatchError,
   unless,
 } from '../kube/transport/errors.ts';
+import { asAdmitted } from './admitted.ts';
 import type { TargetCluster } from './cluster.ts';
 import { applyObject, liveOf, type Sendable, type SendOptions, type Sent } from './object.ts';
 import { takeOverPatch } from './takeOver.ts';
@@ -34,6 +35,9 @@ export async function applyOrRepair(
   try {
     return await applyObject(cluster, sendable, options);
   } catch (error) {
+    const admitted =
+      immutableFields(error).length > 0 && (await asAdmitted(cluster, sendable, options.signal));
+    if (admitted) return await applyObject(cluster, admitted, options);
     if (
       !(error instanceof ApiError) ||
       !(isOfMerge(error) || isOfOldVersion(error) || isTypedLiveError(error))

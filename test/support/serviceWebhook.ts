@@ -8,12 +8,12 @@ import { json } from 'node:stream/consumers';
 import type { KubeObject } from '../../api/object.ts';
 import { CertificateAuthority } from '../controlplane/certificates.ts';
 
-/** @returns why the request is denied */
+/** @returns why the request is denied, or a JSON patch */
 export type Guard = (request: {
   name: string;
   object: KubeObject | null;
   dryRun: boolean;
-}) => { code: number; message: string } | undefined;
+}) => { code: number; message: string } | object[] | undefined;
 
 const BY_NAME: Guard = ({ name }) =>
   name === 'bad' ? { code: 403, message: 'the guard refuses it' } : undefined;
@@ -48,7 +48,9 @@ export class ServiceWebhook {
       void json(request).then((review) => {
         const { uid, ...asked } = (review as { request: { uid: string } & Parameters<Guard>[0] }).request;
         const status = guard(asked);
-        const answer = { uid, allowed: status === undefined, status };
+        const answer = Array.isArray(status)
+          ? { uid, allowed: true, patchType: 'JSONPatch', patch: btoa(JSON.stringify(status)) }
+          : { uid, allowed: status === undefined, status };
         response.setHeader('content-type', 'application/json');
         // Over an open connection, an older API server would still reach this webhook after its Service is gone.
         response.setHeader('connection', 'close');
