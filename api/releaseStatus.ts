@@ -472,6 +472,7 @@ export const releaseStatus = object('Observed state of the Release; written only
       maxItems: MAX_NOT_RESTORED,
     }),
   ),
+  bringsReleases: optional(boolean('If true, its render has Releases or sets that are not applied yet.')),
   awaited: optional(
     list(
       'UIDs of objects of other Releases that this one waits for; those hand them over instead of deleting them.',

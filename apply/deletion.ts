@@ -82,8 +82,10 @@ async function withoutLosses(scope: DeletionScope, decision: DeletionDecision): 
   const { entry, target } = decision;
   // One that is being deleted already takes them along anyway.
   if (target.live.metadata.deletionTimestamp !== undefined) return decision;
-  const parent = mayHoldData(entry) ? await parentWith(scope, entry) : undefined;
-  if (parent !== undefined) return { entry, action: 'leave', why: `the Release ${parent} takes it over` };
+  const other = mayHoldData(entry)
+    ? ((await parentWith(scope, entry)) ?? scope.rivalFor?.(entry))
+    : undefined;
+  if (other !== undefined) return { entry, action: 'leave', why: `the Release ${other} takes it over` };
   const { disabled: kept, ofOthers } = await keptInside(cluster, target.live, scope);
   if (ofOthers.length > 0)
     return { entry, action: 'leave', why: `${firstOf(ofOthers)} in it is of another Release` };

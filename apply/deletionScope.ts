@@ -18,6 +18,8 @@ export interface DeletionScope extends Staying {
   left: readonly ObjectKey[];
   /** The other Releases that wait for objects, by the UIDs of these. */
   awaited?: ReadonlyMap<string, string>;
+  /** Another Release that applies the object too. If both have taken it at once, that one does not wait for it yet. */
+  rivalFor?: (key: ObjectKey) => string | undefined;
   /** UIDs of objects that are deleted earlier: a preview still finds them. */
   deletedBefore?: ReadonlySet<string>;
   /** How an earlier version is applied again. Objects that a later one has adopted stay: after a pin, those that may hold data. */

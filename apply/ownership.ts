@@ -8,7 +8,7 @@ import type { Release } from '../api/release.ts';
 import { firstLines } from '../api/text.ts';
 import { isWithin } from '../engine/drift/comparable.ts';
 import { keptBy } from '../engine/objects/helmAnnotations.ts';
-import { isRelease } from '../engine/plan/deletion.ts';
+import { isRelease, mayHoldData } from '../engine/plan/deletion.ts';
 import { adoptionObstacle } from '../engine/plan/existence.ts';
 import { objectsOfPlan, type Plan, type PlannedObject } from '../engine/plan/plan.ts';
 import type { KubeClient } from '../kube/client.ts';
@@ -64,8 +64,10 @@ export async function claimsTo(
   const obstacleTo = async (planned: PlannedObject): Promise<[key: string, line: string] | undefined> => {
     const live = await readLive(scope.target, planned.key);
     if (live === undefined) return undefined;
-    const { obstacle } = await ownershipOf(scope, planned, live);
-    const isGivenUp = planned.shared === undefined && isOwnedByAnother(live, scope.release);
+    const { obstacle, isOurs } = await ownershipOf(scope, planned, live);
+    // Data may also be from an earlier Release of the same name.
+    const isOfNamesake = !isOurs && mayHoldData(planned.key) && isOwnedBy(live, scope.release);
+    const isGivenUp = planned.shared === undefined && (isOfNamesake || isOwnedByAnother(live, scope.release));
     if (obstacle === undefined && !isGivenUp) return undefined;
     if (planned.adoptionPolicy !== 'Never' && (await mayWrite(scope.target, planned.key)))
       awaited.push(live.metadata.uid ?? '');

@@ -186,6 +186,14 @@ export class Observer {
     };
   }
 
+  /** Another Release of the same namespace that follows an object. */
+  neighbourWith(release: KubeObject, key: ObjectKey): string | undefined {
+    const all = this.#objects.get(keyString(key))?.map((tracked) => tracked.release);
+    return all?.find(
+      (one) => one !== storeKey(release) && one.startsWith(`${release.metadata.namespace ?? ''}/`),
+    );
+  }
+
   stop(): void {
     this.#rechecks.clear();
     this.#polls.stop();

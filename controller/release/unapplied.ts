@@ -10,6 +10,7 @@ import { haltOf } from '../base/haltOf.ts';
 import { WAITS_FOR_OTHERS } from '../observer/heirs.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
 import { assess, writeInventory } from './applying/apply.ts';
+import { childrenOf } from './applying/children.ts';
 import { labelledForOthers } from './applying/dryRun.ts';
 import { handOver } from './applying/handOver.ts';
 import { compareRender } from './drift.ts';
@@ -42,7 +43,10 @@ export async function whileUnapplied(
   const { awaited: before = [] } = run.release.status ?? {};
   const isChecked = current === undefined || stop.awaited !== undefined;
   const isKnown = health !== undefined || !isAssessed(run.release);
+  const bringsReleases =
+    current && childrenOf(run, current).some((key) => current.inventory.get(key)?.uid === undefined);
   return {
+    ...(bringsReleases === true && { bringsReleases }),
     ...(!isChecked &&
       (await wanted(run, current, stop.reason === 'OwnershipConflict').catch((error: unknown) => ({
         ...unlessFailed(error),

@@ -177,6 +177,7 @@ class Deletion {
       ),
       left: this.#left,
       awaited: services.heirs.awaitedFrom(release),
+      rivalFor: (key) => services.observer.neighbourWith(release, key),
       goingBack: this.#options.goingBack,
       signal,
     };

@@ -38,13 +38,16 @@ export function undecidedOf({ parent, children, sets, all, leaving }: Family): O
     (hasData && isNew(set) && membersOf(set).length < (set.status?.releases?.total ?? Infinity));
   const isUndecided = (release: Release): boolean => {
     const { uid, deletionTimestamp } = release.metadata;
-    const { attempt, conditions, lastAttempted } = release.status ?? {};
+    const { attempt, conditions, lastAttempted, bringsReleases = false } = release.status ?? {};
     const { renderRef, failure, at = '' } = lastAttempted ?? {};
     if (deletionTimestamp !== undefined || uid === parent.metadata.uid) return false;
-    const isAtWork = attempt !== undefined && conditionOf(conditions, 'Ready')?.reason === 'Progressing';
+    const { reason } = conditionOf(conditions, 'Ready') ?? {};
+    const isAtWork = attempt !== undefined && reason === 'Progressing';
     if (isUnseen(release) || (isAtWork && (!attempt.dryRunPassed || added.has(release)))) return true;
     const hasBroken = ['Source', 'Render'].includes(failure?.stage ?? '') && Date.parse(at) >= begunAt;
-    return hasData && (hasBroken || (added.has(release) && renderRef === undefined));
+    // A conflict may only end with the prune.
+    const isUnknown = renderRef === undefined || (bringsReleases && reason !== 'OwnershipConflict');
+    return hasData && (hasBroken || (added.has(release) && isUnknown));
   };
   const below = new Set([...children, ...sets.flatMap(membersOf), ...added]);
   return [...sets.filter(isIncomplete), ...[...below].filter(isUndecided)].map(keyOf);

@@ -63,6 +63,7 @@ export interface Progress {
   isOfEarlier?: true;
   /** See `status.awaited`. */
   awaited?: readonly string[];
+  bringsReleases?: true;
   waves?: readonly WaveProgress[] | undefined;
   jobs?: readonly JobRecord[];
   inventory?: { entries: number; shards: number };

@@ -58,6 +58,7 @@ export function statusOf(release: Release, progress: Progress, at: Date): Releas
     notRestored: someOf(progress.notRestored ?? before.notRestored, MAX_NOT_RESTORED),
     inFleet: 'inFleet' in progress ? progress.inFleet : before.inFleet,
     awaited: awaitedOf(before, progress),
+    bringsReleases: progress.bringsReleases ?? (hasSeenObjects(progress) ? undefined : before.bringsReleases),
     sync: requests.sync,
     inventory,
     ...(progress.hooks === undefined ? {} : hooksOf(progress.hooks)),
@@ -106,12 +107,13 @@ function someOf(items: readonly string[] = [], most: number): string[] | undefin
 }
 
 /** A reconcile that has not come to its objects says nothing about them. */
-function awaitedOf(
-  { awaited }: ReleaseStatus,
-  { stop, render, ready, awaited: found }: Progress,
-): string[] | undefined {
-  const isUnknown = ready !== undefined || (render === undefined && stop?.reason !== 'Deleting');
-  return someOf(stop?.awaited ?? found ?? (isUnknown ? awaited : []), MAX_AWAITED);
+function hasSeenObjects({ stop, render, ready }: Progress): boolean {
+  return ready === undefined && (render !== undefined || stop?.reason === 'Deleting');
+}
+
+function awaitedOf({ awaited }: ReleaseStatus, progress: Progress): string[] | undefined {
+  const { stop, awaited: found } = progress;
+  return someOf(stop?.awaited ?? found ?? (hasSeenObjects(progress) ? [] : awaited), MAX_AWAITED);
 }
 
 function requestsOf(before: ReleaseStatus, progress: Progress): Requests {

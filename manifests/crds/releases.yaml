@@ -2884,6 +2884,9 @@ spec:
                   description: Objects that a rollback or a pin has left as they were, and why.
                   maxItems: 10
                   x-kubernetes-list-type: atomic
+                bringsReleases:
+                  type: boolean
+                  description: If true, its render has Releases or sets that are not applied yet.
                 awaited:
                   type: array
                   items:

@@ -1,11 +1,14 @@
 // A Release whose source has Releases is rearranged. The UIDs of the application's objects tell whether anything was lost.
 import { setTimeout as delay } from 'node:timers/promises';
+import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { API_VERSION } from '../../../../api/group.ts';
+import type { Release } from '../../../../api/release.ts';
 import { valueAt } from '../../../../engine/objects/pointer.ts';
 import { readyMessage } from '../../../support/releases.ts';
+import { repeats, SEED } from '../../../support/size.ts';
 import { claimOf, configMapIn, deploymentIn, sourceOf } from '../../../support/wavedObjects.ts';
-import { useReleases } from '../fixture.ts';
+import { condition, useReleases } from '../fixture.ts';
 import { useSet } from '../sets/fixture.ts';
 
 const releases = useReleases();
@@ -110,6 +113,26 @@ test.each(['the parent', 'the parent of another', 'a child'] as const)(
   },
 );
 
+test('It stays until a new child in manual mode has brought its own', async () => {
+  const before = await install(APP, 'app');
+
+  await releases.inline(sourceOf(child('team', { ...specOf([child('c')]), syncPolicy: { mode: 'Manual' } })));
+  await releases.ready('WaitingForSync', 'team');
+  await releases.restartController();
+  await releases.sync('now', 'team');
+
+  expect(await untilOwnedBy('c')).toEqual(before);
+});
+
+test('A renamed child takes over the Releases of the old one', async () => {
+  const before = await install([child('old', specOf([child('c')]))], 'c');
+
+  await releases.inline(sourceOf(child('new', specOf([child('c')]))));
+
+  for (const name of ['app', 'new']) await releases.ready('Applied', name);
+  expect(await untilOwnedBy('c')).toEqual(before);
+});
+
 test('A child that was broken before does not hold up a prune', async () => {
   await install([child('a'), child('b', unread)], 'a');
   await releases.until(({ status }) => status?.lastAttempted?.failure !== undefined, 'b');
@@ -195,4 +218,34 @@ test('A Release that is in its own source does not wait for its own health', asy
   await releases.create(spec);
 
   expect((await releases.ready('Applied')).status?.health).toMatchObject({ healthy: 3 });
+});
+
+const reasonNow = (release: Release) =>
+  release.status?.observedGeneration === release.metadata.generation
+    ? (condition(release, 'Ready')?.reason ?? '')
+    : '';
+const commit = fc.tuple(
+  fc.constantFrom('the parent', 'a child', 'another child', 'a grandchild', 'the same child one level down'),
+  fc.constantFrom('settle', 'kill', 20, 100, 250),
+);
+const DRAWN = fc.sample(fc.array(commit, { minLength: 5, maxLength: 5 }), {
+  seed: SEED,
+  numRuns: repeats({ short: 1, long: 6 }),
+  unbiased: true,
+});
+
+test.each(DRAWN.map((commits) => [commits]))('The claim outlasts %j', async (commits) => {
+  const [before] = await install([child('a')], 'a');
+
+  for (const [name, then] of [...commits, ['a child', 'settle'] as const]) {
+    await releases.inline(sourceOf(...LAYOUTS[name].objects));
+    if (typeof then === 'number') {
+      await delay(then);
+      continue;
+    }
+    if (then === 'kill') await delay(100).then(() => releases.restartController());
+    // A Release that is handed over just as its heir leaves the source stays behind, and is in the way of later ones.
+    await releases.until((release) => /^(Applied|OwnershipConflict)$/.test(reasonNow(release)));
+    expect((await application()).uids[0], name).toBe(before);
+  }
 });
