@@ -30,6 +30,9 @@ export const SYNC_REQUESTED_BY = `${PREFIX}sync-requested-by`;
 /** On a Release: the emergency edits that it allows. On an object: a digest of the manifest that was last applied beside them. */
 export const ALLOWED_DRIFT = `${PREFIX}allowed-drift`;
 
+/** On a Release that is pruned because the one that has applied it goes back. */
+export const TAKEN_BACK = `${PREFIX}taken-back`;
+
 /** The last update of a member by its Fleet, `<rollout>/<attempt>`. */
 export const FLEET_ATTEMPT = `${PREFIX}fleet-attempt`;
 /** Leaves a member of any kind out of its Fleet, so that a user can set its version. */
@@ -213,6 +216,11 @@ const ON_RELEASES: readonly Row[] = [
     name: SYNC_REQUESTED_BY,
     values: 'a user name',
     meaning: 'who requested the sync; set by the webhook, which overwrites any value from a client',
+  },
+  {
+    name: TAKEN_BACK,
+    values: '`Rollback` or `Pin`',
+    meaning: 'set by a Release that prunes this one when going back, so that adopted objects stay',
   },
   {
     name: ALLOWED_DRIFT,

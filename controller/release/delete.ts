@@ -6,6 +6,7 @@ import { describe, storeKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { RenderUnreadable } from '../../api/storedRender.ts';
 import { entryKey, Inventory } from '../../apply/inventory.ts';
+import { isAdoptedInVain, takenBackBy } from '../../engine/plan/deletion.ts';
 import { rendersToKeep } from '../../engine/rollout/renders.ts';
 import { Redaction } from '../../engine/source/redaction.ts';
 import { conditionOf } from '../../engine/status/conditions.ts';
@@ -183,7 +184,10 @@ async function runsDeleteHooks({ services, release, store, signal }: Removal): P
   });
   return !found.some(
     (one) =>
-      one !== undefined && (isOwnedByAnother(one.live, release) || awaited.has(one.live.metadata.uid ?? '')),
+      one !== undefined &&
+      (isOwnedByAnother(one.live, release) ||
+        isAdoptedInVain(one.live, release) ||
+        awaited.has(one.live.metadata.uid ?? '')),
   );
 }
 
@@ -235,7 +239,8 @@ async function removeObjects(
   for (const entry of inventory.entries()) if (entry.namespace === ending) inventory.drop(entryKey(entry));
   const entries = inventory.entries().filter(({ namespace }) => only === undefined || namespace === only);
   try {
-    return await deleteObjects(removal, { cause: 'Delete', inventory, entries, waitMs: WAIT_MS });
+    const goingBack = takenBackBy(release);
+    return await deleteObjects(removal, { cause: 'Delete', inventory, entries, waitMs: WAIT_MS, goingBack });
   } finally {
     if (!signal.aborted) await store.write(inventory, services.now().getTime());
   }

@@ -1,4 +1,5 @@
 import pMap from 'p-map';
+import { TAKEN_BACK } from '../../api/annotations.ts';
 import type { InventoryEntry } from '../../api/inventory.ts';
 import { describe, keyString, type ObjectKey, storeKey } from '../../api/object.ts';
 import { type ApplyError, applyErrorLines, applyErrorOf } from '../../apply/applyError.ts';
@@ -9,7 +10,7 @@ import { freeClaims } from '../../apply/finishedPods.ts';
 import { awaitChange, awaitGone, blockers } from '../../apply/gone.ts';
 import { entryKey, type Inventory } from '../../apply/inventory.ts';
 import type { Deletable } from '../../apply/liveObjects.ts';
-import { type DeletionStage, mayHoldData, planDeletion } from '../../engine/plan/deletion.ts';
+import { type DeletionStage, isRelease, mayHoldData, planDeletion } from '../../engine/plan/deletion.ts';
 import { ADMISSION, webhooksOf } from '../../engine/plan/existence.ts';
 import { isConflict, unlessGone } from '../../kube/transport/errors.ts';
 import { report } from '../run/report.ts';
@@ -203,6 +204,7 @@ class Deletion {
     const { uid, deletionTimestamp } = live.metadata;
     if (deletionTimestamp !== undefined) return { going: target };
     try {
+      await this.#markTakenBack(target);
       const options = { uid, propagationPolicy: 'Background', signal } as const;
       const rest = await services.target.client.delete(resource, key, options).catch(unlessGone);
       if (rest !== undefined) return { going: { ...target, live: rest } };
@@ -217,6 +219,15 @@ class Deletion {
       }
       return { error: applyErrorOf(key, error, { sent: live }) };
     }
+  }
+
+  /** A Release deletes its objects itself, so it has to know that nobody has asked for that. */
+  async #markTakenBack({ key, resource }: Deletable): Promise<void> {
+    const { services, signal } = this.#run;
+    const { goingBack } = this.#options;
+    if (goingBack === undefined || !isRelease(key)) return;
+    const patch = { metadata: { annotations: { [TAKEN_BACK]: goingBack } } };
+    await services.target.client.patch(resource, key, { type: 'merge', patch }, { signal }).catch(unlessGone);
   }
 
   /** Reads the object again, because a conflict alone is no proof: webhooks and Namespaces answer with it, too. */

@@ -1,3 +1,4 @@
+import { TAKEN_BACK } from '../../api/annotations.ts';
 import { FIELD_MANAGER, RESOURCES } from '../../api/group.ts';
 import type { InventoryEntry, StageName } from '../../api/inventory.ts';
 import { isNamespace, keyOf, type KubeObject, type ObjectKey } from '../../api/object.ts';
@@ -151,7 +152,7 @@ export function reasonToLeave(
   if (live.metadata.uid === release.metadata.uid) return 'it is this Release itself';
   const ofNamespace = isNamespace(keyOf(live)) ? reasonToLeaveNamespace(live, home) : undefined;
   if (ofNamespace !== undefined) return ofNamespace;
-  if (existedBefore && (sparesAdopted || isNamespace(keyOf(live))))
+  if ((existedBefore || isAdoptedInVain(live, release)) && (sparesAdopted || isNamespace(keyOf(live))))
     return 'it existed before this Release applied it';
   if (isOwnedByAnother(live, release)) return 'its labels name another Release';
   const isKnown = live.metadata.uid === uid;
@@ -161,6 +162,18 @@ export function reasonToLeave(
   const tool = keptByTool(live, release.spec.content);
   if (tool !== undefined) return `it is marked so that ${tool} would keep it`;
   return kept ? 'its manifest says that it is kept' : undefined;
+}
+
+/** How the parent of a deleted Release goes back, if that is why it is deleted. */
+export function takenBackBy({ metadata }: Release): 'Rollback' | 'Pin' | undefined {
+  const value = metadata.deletionTimestamp && metadata.annotations?.[TAKEN_BACK];
+  return value === 'Rollback' || value === 'Pin' ? value : undefined;
+}
+
+/** Whether such a Release has adopted the object. The inventory does not record that for a first version. */
+export function isAdoptedInVain(live: KubeObject, release: Release): boolean {
+  const timeOf = ({ metadata }: KubeObject): number => Date.parse(metadata.creationTimestamp ?? '');
+  return takenBackBy(release) !== undefined && timeOf(live) < timeOf(release);
 }
 
 function reasonNotOurs(isKnown: boolean, uid: string): string {

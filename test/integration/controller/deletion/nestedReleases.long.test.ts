@@ -170,6 +170,10 @@ test('A revert waits for a child that is still being deleted', async () => {
   expect(await untilOwnedBy('a')).toEqual(before);
 });
 
+const ROLLS_BACK = {
+  healthAssessment: { deadline: '10m' },
+  failurePolicy: { rollback: 'OnReleaseFailure' },
+} as const;
 const WAYS_BACK = {
   RolledBack: () => ({ healthAssessment: { deadline: '1ms' } }),
   Pinned: () => ({ pin: { history: 1 } }),
@@ -184,8 +188,7 @@ test.each(
   ),
 )('After a move from $from to $to, the version before is $reason', async ({ from, layout, reason, back }) => {
   const { objects, owner } = LAYOUTS[from];
-  const policy = { healthAssessment: { deadline: '10m' }, failurePolicy: { rollback: 'OnReleaseFailure' } };
-  const before = await install(objects, owner, policy);
+  const before = await install(objects, owner, ROLLS_BACK);
   await releases.inline(sourceOf(...layout.objects, deploymentIn({ wave: 0 }, 'bad', { fail: 'unready' })));
   await untilOwnedBy(layout.owner);
 
@@ -218,6 +221,27 @@ test('A Release that is in its own source does not wait for its own health', asy
   await releases.create(spec);
 
   expect((await releases.ready('Applied')).status?.health).toMatchObject({ healthy: 3 });
+});
+
+test.each([
+  ['RolledBack', 'a child'],
+  ['RolledBack', 'a grandchild'],
+  ['Pinned', 'a child'],
+] as const)('A parent that is %s spares the claim that %s has adopted', async (reason, name) => {
+  const { objects, owner } = LAYOUTS[name];
+  const path = `/api/v1/namespaces/${releases.namespace}/persistentvolumeclaims`;
+  const { metadata } = await releases.cluster.api.must('POST', path, claimOf('data'));
+  await releases.create({ ...specOf([other]), ...ROLLS_BACK });
+  await releases.ready('Applied');
+  // The time of creation has whole seconds.
+  await delay(1000);
+  await releases.inline(sourceOf(...objects, deploymentIn({ wave: 0 }, 'bad', { fail: 'unready' })));
+  await untilOwnedBy(owner);
+
+  await releases.patch({ spec: WAYS_BACK[reason]() });
+
+  await releases.ready(reason);
+  expect((await application()).uids).toEqual([metadata.uid, undefined]);
 });
 
 const reasonNow = (release: Release) =>
