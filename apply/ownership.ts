@@ -6,7 +6,7 @@ import { describe, keyOf, keyString, type KubeObject, type ObjectKey } from '../
 import { isOwnedBy, isOwnedByAnother, labelledOwner, labelValue } from '../api/ownership.ts';
 import type { Release } from '../api/release.ts';
 import { firstLines } from '../api/text.ts';
-import { isWithin } from '../engine/drift/comparable.ts';
+import { changesSpec } from '../engine/drift/comparable.ts';
 import { keptBy } from '../engine/objects/helmAnnotations.ts';
 import { isRelease, mayHoldData } from '../engine/plan/deletion.ts';
 import { adoptionObstacle } from '../engine/plan/existence.ts';
@@ -119,9 +119,9 @@ function givesUp(scope: OwnershipScope, owner: string): Promise<boolean> {
       const entry = isOwnedBy(live, release) ? inventory.get(keyOf(live)) : undefined;
       if (entry === undefined) continue;
       const wanted = objectsOfPlan(plan).find(({ key }) => keyString(key) === keyString(entry))?.object;
-      if (wanted !== undefined) return isGoingBack && !isWithin(wanted['spec'], live['spec']);
+      if (wanted !== undefined) return isGoingBack && changesSpec(wanted, live);
       const stays = (entry.kept ?? entry.handedOver ?? keptBy(live)) !== undefined;
-      return !stays && release.spec.syncPolicy?.prune?.orphaned === true;
+      return !stays && (isGoingBack || release.spec.syncPolicy?.prune?.orphaned === true);
     }
     return false;
   };

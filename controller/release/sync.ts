@@ -2,8 +2,9 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Release, Attempt } from '../../api/release.ts';
 import { count, firstLines } from '../../api/text.ts';
 import { objectsOfPlan } from '../../engine/plan/plan.ts';
-import { deadlineMsOf } from '../../engine/rollout/rollout.ts';
+import { deadlineMsOf, rollsBack } from '../../engine/rollout/rollout.ts';
 import { startClocks, syncAttempt } from '../../engine/status/attempt.ts';
+import { isSet } from '../../engine/status/children.ts';
 import { conditionOf, type Observation, timestamp } from '../../engine/status/conditions.ts';
 import { healthOfRender } from '../../engine/status/renderHealth.ts';
 import { clusterWaveMessage, newRenderOf, placeOf } from '../../engine/waves/clusterWave.ts';
@@ -140,8 +141,10 @@ async function applyAndJudge(rolling: Rolling, prepared: Prepared & Decided): Pr
   // A rollout that is still undecided after its deadline had no controller, or nothing unhealthy.
   const endsAt = (prepared.rollout?.startedAt ?? Infinity) + (deadlineMsOf(run.release) ?? Infinity);
   const isLate = run.services.now().getTime() >= endsAt && !isWhollyApplied(run.release, current);
-  // A Release of the render that waits for objects would never get through its gate.
-  if (childrenOf(run, current).length > 0) await handOver(run, current);
+  // A Release of the render that waits for objects would never get through its gate. A rollback takes nothing back from a set.
+  const children = childrenOf(run, current);
+  const isForGood = rollsBack(run.release.spec.failurePolicy?.rollback) && children.some(isSet);
+  if (children.length > 0 && !isForGood) await handOver(run, current);
   const applied = await applyRender(run, current, { before, wasRefused, jobs }).catch(
     (error: unknown): Applied => stopped(error, run.signal),
   );

@@ -1,6 +1,9 @@
+import { FIELD_MANAGER } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';
+import { within } from './fieldSet.ts';
+import { managedFieldsOf } from './mark.ts';
 import { LAST_APPLIED } from './takeOver.ts';
-import { isMap } from '../objects/value.ts';
+import { isMap, sameJson } from '../objects/value.ts';
 
 /** Metadata that the API server sets, which would make every comparison differ. */
 const OF_THE_SERVER = [
@@ -52,4 +55,11 @@ export function isWithin(wanted: unknown, live: unknown): boolean {
   if (!Array.isArray(wanted)) return wanted === null || wanted === live || (live === undefined && !wanted);
   const items: unknown[] = Array.isArray(live) ? live : [];
   return items.length === wanted.length && wanted.every((item, index) => isWithin(item, items[index]));
+}
+
+/** Whether an apply would set or remove a field of the spec. */
+export function changesSpec({ spec }: KubeObject, live: KubeObject): boolean {
+  const own = managedFieldsOf(live).find((one) => one.manager === FIELD_MANAGER && one.operation === 'Apply');
+  const applied = own?.fieldsV1?.['f:spec'] ?? {};
+  return !isWithin(spec, live['spec']) || !sameJson(within(applied, spec), applied);
 }

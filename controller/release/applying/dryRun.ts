@@ -38,7 +38,8 @@ export async function testRender(
   const isEarlier =
     current.purpose !== 'Sync' ||
     release.status?.history?.some((one) => one.renderRef === current.rendered.renderRef) === true;
-  const isGoingBack = isEarlier && !isWhollyApplied(release, current);
+  const isUnderWay = run.stored.release.status?.attempt !== undefined || !isWhollyApplied(release, current);
+  const isGoingBack = isEarlier && isUnderWay;
   const refuse = async (objects: readonly PlannedObject[]): Promise<void> => {
     if (objects.length > 0)
       await refuseOwned({ target, home: home.client, release, inventory, known, plan, isGoingBack }, objects);

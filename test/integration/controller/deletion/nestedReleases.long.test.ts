@@ -244,6 +244,38 @@ test.each([
   expect((await application()).uids).toEqual([metadata.uid, undefined]);
 });
 
+test('A rollback takes it back from a child that only got another field', async () => {
+  await publish(deploymentIn({ wave: 0 }, `\${web:=spare}`), claimOf(`\${claim:=spare}`));
+  const spec = (more = {}) => ({ ...unread, syncPolicy, content: { variables: { a: 'b', ...more } } });
+  const before = await install([...APP, child('b', spec())], 'app', ROLLS_BACK);
+  const bad = deploymentIn({ wave: 0 }, 'bad', { fail: 'unready' });
+  await releases.inline(sourceOf(child('b', spec({ web: 'web', claim: 'data' })), bad));
+  await untilOwnedBy('b');
+
+  await releases.patch({ spec: WAYS_BACK.RolledBack() });
+
+  await releases.ready('RolledBack');
+  await releases.ready('Applied', 'b');
+  expect(await application()).toEqual({ uids: before, owners: ['app', 'app'] });
+});
+
+test('So does a rollback that does not prune', async () => {
+  const before = await install(APP, 'app', { ...ROLLS_BACK, syncPolicy: {} });
+  await releases.inline(
+    sourceOf(
+      child('b'),
+      deploymentIn({ wave: 0 }, 'bad', { fail: 'unready' }),
+      configMapIn({ wave: 1, strategy: 'waitForHealthy' }, 'later'),
+    ),
+  );
+  await untilOwnedBy('b');
+
+  await releases.patch({ spec: WAYS_BACK.RolledBack() });
+
+  await releases.ready('RolledBack');
+  expect(await application()).toEqual({ uids: before, owners: ['app', 'app'] });
+});
+
 const reasonNow = (release: Release) =>
   release.status?.observedGeneration === release.metadata.generation
     ? (condition(release, 'Ready')?.reason ?? '')
