@@ -109,7 +109,7 @@ async function withoutLosses(scope: DeletionScope, decision: DeletionDecision): 
 /** The Release that has applied this one lists an object before it takes it back. */
 function parentWith(scope: DeletionScope, key: ObjectKey): Promise<string | undefined> | undefined {
   const { cluster: target, home, release } = scope;
-  const search = searches.getOrInsert(scope, { home, target, release });
+  const search = searches.getOrInsertComputed(scope, () => ({ home, target, release }));
   return target.isHome ? otherOwner(search, { key, live: release }).catch(unless(isForbidden)) : undefined;
 }
 

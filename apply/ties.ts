@@ -31,7 +31,7 @@ export async function withTies(
   const losses = new Map<string, ObjectKey[]>();
   for (const live of await dataNear(scope, targets))
     for (const uid of (await causesOfEnd(scope, going, live)) ?? [])
-      losses.getOrInsert(uid, []).push(keyOf(live));
+      losses.getOrInsertComputed(uid, () => []).push(keyOf(live));
   for (const uid of losses.keys()) going.delete(uid);
   const revise = async (decision: DeletionDecision): Promise<DeletionDecision> => {
     const { entry } = decision;
