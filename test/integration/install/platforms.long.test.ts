@@ -18,7 +18,11 @@ const LIMIT = { timeout: 300_000 };
 const cluster = useEmptyCluster();
 
 const PODS = {
-  namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': 'convoy-system' } },
+  namespaceSelector: {
+    matchExpressions: [
+      { key: 'kubernetes.io/metadata.name', operator: 'In', values: ['convoy-system', 'kube-public'] },
+    ],
+  },
   resourceRules: [{ apiGroups: [''], apiVersions: ['*'], operations: ['CREATE'], resources: ['pods'] }],
 };
 const of = (group: string, resource: string) => ({
@@ -187,6 +191,16 @@ test('Install, upgrade and doctor pass under the rules of OpenShift, Autopilot a
     "object.webhooks.all(one, one.rules.all(rule, !('*' in rule.resources)))",
     'wildcard rules are not allowed',
   );
+  // The API server loads policies up to a second later, and each of the two kinds by itself.
+  const probe = (securityContext: object) =>
+    api.request('POST', '/api/v1/namespaces/kube-public/pods?dryRun=All', {
+      metadata: { name: 'probe' },
+      spec: { securityContext, containers: [{ name: 'main', image: 'main' }] },
+    });
+  await expect
+    .poll(() => probe({}))
+    .toMatchObject({ body: { spec: { securityContext: { runAsUser: USER } } } });
+  await expect.poll(() => probe({ runAsUser: 1 })).toMatchObject({ status: 422 });
   expect(await works('install', '--grant', 'edit', '--webhook-port', '10250')).toMatch(
     /sync-wave webhook is left out.*wildcard rules/,
   );
