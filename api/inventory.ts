@@ -44,6 +44,7 @@ const entry = object('One object that the Release has applied or is about to app
     ),
   ),
   kept: optional(boolean('If true, its manifest says that the object is never deleted.')),
+  ahead: optional(boolean('If true, the object was only applied for preSync hooks so far.')),
   purged: optional(boolean('If true, the object was deleted because of its purge-order.')),
   health: optional(
     object('The health of the object.', {

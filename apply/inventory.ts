@@ -171,6 +171,7 @@ function sameEntry(a: InventoryEntry, b: InventoryEntry): boolean {
     a.unproven === b.unproven &&
     a.handedOver === b.handedOver &&
     a.kept === b.kept &&
+    a.ahead === b.ahead &&
     a.purged === b.purged &&
     sameHealth(a.health, b.health)
   );

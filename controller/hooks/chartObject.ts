@@ -29,7 +29,7 @@ const GONE_WITHIN_MS = 2_000;
  */
 export async function createChartObject(
   { services, release, signal }: ReleaseRun,
-  { isReplaced }: ChartHook,
+  { isReplaced, isAwaited }: ChartHook,
   object: KubeObject,
 ): Promise<HookObject> {
   const { target, home } = services;
@@ -44,10 +44,19 @@ export async function createChartObject(
     if (owner !== undefined) return { refused, isRetryable: false };
   }
   const isKept = live !== undefined && keptBy(live) !== undefined && !runsToEnd(key);
-  const obstacle = live && isReplaced && !isKept ? reasonToSpare(live, object, release) : undefined;
+  const isRunning =
+    live !== undefined &&
+    isAwaited &&
+    outcomeOf(live, { ...UNTIMED, now: services.now().getTime() }).state === 'Running';
+  const obstacle =
+    live && isReplaced && !isKept ? reasonToSpare({ live, isRunning }, object, release) : undefined;
   if (obstacle !== undefined) return obstacle;
   if (live !== undefined && ((isReplaced && !isKept) || live.metadata.deletionTimestamp !== undefined)) {
-    const rest = await deleteLive(services, resource, live);
+    // Two runs must not overlap. Another deletion would remove the finalizer that waits for the pods.
+    const rest =
+      live.metadata.deletionTimestamp === undefined
+        ? await deleteLive(services, resource, live, isRunning ? 'Foreground' : 'Background')
+        : live;
     const limit = AbortSignal.any([signal, AbortSignal.timeout(GONE_WITHIN_MS)]);
     const left = rest === undefined ? [] : await awaitGone(target, [{ key, resource, live: rest }], limit);
     if (left.length > 0) return { refused: blockers(left.map((one) => one.live)), isRetryable: true };
@@ -57,9 +66,12 @@ export async function createChartObject(
 }
 
 /** Why a hook must not delete the object that has its name. */
-function reasonToSpare(live: KubeObject, hook: KubeObject, release: Release): HookObject | undefined {
+function reasonToSpare(
+  { live, isRunning }: { live: KubeObject; isRunning: boolean },
+  hook: KubeObject,
+  release: Release,
+): HookObject | undefined {
   if (isOwnedBy(live, release) || live.metadata.deletionTimestamp !== undefined) return undefined;
-  const isRunning = runsToEnd(keyOf(live)) && outcomeOf(live, UNTIMED).state === 'Running';
   if (isRunning && isOwnedByAnother(live, release)) {
     const [namespace, name] = labelledOwner(live).split('/');
     const refused = `the Release ${name ?? ''} in ${namespace ?? ''} is running a hook with this name: wait, or rename one of the two`;
@@ -70,7 +82,7 @@ function reasonToSpare(live: KubeObject, hook: KubeObject, release: Release): Ho
   return { refused, isRetryable: false };
 }
 
-const UNTIMED = { startedAt: 0, now: 0, timeoutMs: Infinity };
+const UNTIMED = { startedAt: 0, timeoutMs: Infinity };
 
 /** Deletes the object of a hook that has ended. One with another UID is not the hook's. */
 export async function deleteChartObject(services: Services, status: HookStatus): Promise<void> {
@@ -85,9 +97,10 @@ async function deleteLive(
   { target }: Services,
   resource: ApiResource,
   { metadata }: Pick<KubeObject, 'metadata'>,
+  propagationPolicy: 'Foreground' | 'Background' = 'Background',
 ): Promise<KubeObject | undefined> {
   const { uid = '' } = metadata;
   return await target.client
-    .delete(resource, metadata, { uid, propagationPolicy: 'Background' })
+    .delete(resource, metadata, { uid, propagationPolicy })
     .catch(unless(isNotFound, isConflict));
 }

@@ -13,7 +13,7 @@ import type { ReleaseRun } from '../run/run.ts';
 import type { Services } from '../run/services.ts';
 import { isOwnedBy } from '../../api/ownership.ts';
 import { NotServed } from '../../apply/errors.ts';
-import { hookKey, isSpent } from '../../engine/hooks/chartHook.ts';
+import { hookKey, isSpent, isWork } from '../../engine/hooks/chartHook.ts';
 import { runsToEnd } from '../../engine/objects/helmAnnotations.ts';
 import { createChartObject, deleteChartObject, type HookObject } from './chartObject.ts';
 
@@ -40,8 +40,9 @@ export async function endHooks(
 
 async function isGone(services: Services, release: Release, hook: HookStatus, why: string): Promise<boolean> {
   const key = hookKey(hook);
-  if (key.name === '' || !runsToEnd(key)) return true;
-  const resource = runnerOf(hook);
+  if (key.name === '' || !(runsToEnd(key) || (isWork(key) && hook.uid !== undefined))) return true;
+  const resource = await runnerOf(services, hook);
+  if (resource === undefined) return true;
   const { client } = services.target;
   // A hook that was refused has no Job, and may be in a place that the Release cannot even read.
   const wasRefused = hook.uid === undefined && hook.state !== 'Running';
@@ -113,13 +114,16 @@ export interface HookContext {
  * @returns the new status, without a UID if the API server rejects the Job for now
  */
 export async function lookAtHook(status: HookStatus, context: HookContext): Promise<HookStatus> {
+  const { services, release } = context.run;
   const found = status.uid === undefined ? await makeJob(status, context) : await findJob(status, context);
   const clock = {
     startedAt: Date.parse(status.startedAt ?? ''),
     timeoutMs:
       context.hook?.timeoutMs ??
-      (status.object === undefined ? NO_LIMIT_MS : chartTimeoutMs('job' in found ? found.job : undefined)),
-    now: context.run.services.now().getTime(),
+      (status.object === undefined
+        ? NO_LIMIT_MS
+        : chartTimeoutMs('job' in found ? found.job : undefined, release.spec)),
+    now: services.now().getTime(),
   };
   if ('refused' in found) {
     const message = found.refused;
@@ -130,11 +134,17 @@ export async function lookAtHook(status: HookStatus, context: HookContext): Prom
     return withOutcome(status, { state: isTriedAgain ? 'Running' : 'Failed', message }, context);
   }
   const { job } = found;
-  const outcome = outcomeOf(job, clock);
+  const isDone = status.uid === undefined && context.hook?.chart?.isAwaited === false;
+  const outcome = isDone ? EXISTS : outcomeOf(job, clock, services.rules.rulesOf(storeKey(release)));
   const { uid = status.uid } = job?.metadata ?? {};
   const known = uid === undefined ? status : { ...status, uid };
+  const resource = outcome.state === 'Running' ? await runnerOf(services, status) : undefined;
+  if (uid !== undefined && resource !== undefined)
+    services.hookJobs.follow({ release: storeKey(release), resource, ...hookKey(status), uid });
   return withOutcome(known, outcome, context);
 }
+
+const EXISTS: HookOutcome = { state: 'Succeeded', message: '' };
 
 /** The status goes with the Release, so only an event remains. */
 function skipped(status: HookStatus, why: string, { run }: HookContext): HookStatus {
@@ -144,7 +154,7 @@ function skipped(status: HookStatus, why: string, { run }: HookContext): HookSta
 }
 
 function withOutcome(status: HookStatus, { state, message }: HookOutcome, { run }: HookContext): HookStatus {
-  const { services, release, redaction } = run;
+  const { services, redaction } = run;
   const { message: _, ...rest } = status;
   const said = redaction.apply(message);
   if (state !== 'Running')
@@ -154,8 +164,6 @@ function withOutcome(status: HookStatus, { state, message }: HookOutcome, { run 
       completedAt: services.now().toISOString(),
       ...(said !== '' && { message: said }),
     };
-  const job = { release: storeKey(release), resource: runnerOf(status), ...hookKey(status) };
-  if (status.uid !== undefined) services.hookJobs.follow({ ...job, uid: status.uid });
   return { ...status, message: said };
 }
 
@@ -187,11 +195,14 @@ async function makeJob(status: HookStatus, { run, hook, sync, occasion }: HookCo
 async function findJob(status: HookStatus, { run }: HookContext): Promise<HookObject> {
   const { services, signal } = run;
   const { uid = '' } = status;
-  const job = await findLive(services.target.client, runnerOf(status), hookKey(status), { signal });
+  const resource = await runnerOf(services, status);
+  const job = resource && (await findLive(services.target.client, resource, hookKey(status), { signal }));
   return { job: job?.metadata.uid === uid ? job : services.hookJobs.lastSeen(uid) };
 }
 
-/** The type of a hook that is running. */
-function runnerOf({ object }: HookStatus): ApiResource {
-  return object?.kind === 'Pod' ? PODS : JOBS;
+/** The type of a hook that is running; undefined if it is no longer served. */
+async function runnerOf({ target }: Services, status: HookStatus): Promise<ApiResource | undefined> {
+  const { group, kind } = hookKey(status);
+  if (!runsToEnd({ group, kind })) return await target.discovery.resourceFor(group, kind);
+  return kind === 'Pod' ? PODS : JOBS;
 }

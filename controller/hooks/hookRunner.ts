@@ -75,7 +75,7 @@ export class HookRunner {
         await this.start(due.status, due.hook);
         continue;
       }
-      await this.deleteSpent(phase);
+      await this.deleteSpent(phase, { isOver: phase !== 'preSync' && phase !== 'postSync' });
       if (due.next === 'passed') this.record = pass(this.record, phase);
       return due;
     }
@@ -107,8 +107,10 @@ export class HookRunner {
   /** Ends the reconcile until a running hook changes or times out. */
   waitFor(status: HookStatus, hook: Hook | undefined): Halt {
     const startedAt = Date.parse(status.startedAt ?? this.now);
-    // The hook of a chart that is gone from the render is awaited for the usual time, or until Kubernetes ends it.
-    const usualAt = status.object === undefined ? Infinity : startedAt + chartTimeoutMs(undefined);
+    // If the hook of a chart is gone from the render, its object has the timeout, as soon as the watch has seen it.
+    const live = this.#run.services.hookJobs.lastSeen(status.uid ?? '');
+    const usualAt =
+      status.object === undefined ? Infinity : startedAt + chartTimeoutMs(live, this.#run.release.spec);
     const dueAt =
       hook === undefined ? (usualAt > Date.parse(this.now) ? usualAt : Infinity) : startedAt + hook.timeoutMs;
     const how = status.message === undefined ? '' : `: ${status.message}`;
@@ -159,11 +161,13 @@ export class HookRunner {
       .catch(unlessGone);
   }
 
-  /** At the end of a phase, since later hooks may need the objects of earlier ones. */
-  async deleteSpent(phase: HookStatus['phase']): Promise<void> {
+  /** At the end of a phase, since later hooks may need the objects of earlier ones. `isOver`: no other phase follows. */
+  async deleteSpent(phase: HookStatus['phase'], { isOver } = { isOver: true }): Promise<void> {
     const own = this.record.hooks.filter((status) => status.phase === phase);
     if (own.some(({ state }) => state === 'Running')) return;
     for (const status of own.filter(isSpent).toReversed()) {
+      const { chart } = this.hooks.find((hook) => isSameHook(hook, status)) ?? {};
+      if (!isOver && chart?.outlastsPhase === true) continue;
       await deleteChartObject(this.#run.services, status);
       const { object } = status;
       if (object !== undefined)

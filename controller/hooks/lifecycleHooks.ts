@@ -18,7 +18,7 @@ import {
   type WantedSync,
 } from '../../engine/hooks/sync.ts';
 import { isUnpinned } from '../../engine/status/attempt.ts';
-import { passedFor } from '../../engine/status/chartStatus.ts';
+import { lacksPostInstall, passedFor } from '../../engine/status/chartStatus.ts';
 import { Halt, renderFailed } from '../base/halt.ts';
 import type { CurrentRender, ReleaseRun } from '../run/run.ts';
 import { endHooks } from './hookJob.ts';
@@ -117,7 +117,13 @@ export class LifecycleHooks {
     }
     const running = hooks.find(isRunningChartHook);
     if (running !== undefined && sync?.ended !== true) throw this.#awaitEnd(running);
-    const { services, release } = this.#run;
+    const { services, release, stored } = this.#run;
+    if (lacksPostInstall(stored.release.status, this.#current.rendered.chart))
+      throw this.#runner.wait(
+        'a post-install hook has failed, and runs again with this upgrade',
+        [],
+        services.now().getTime(),
+      );
     const why = `replaced by another sync (render ${this.#wanted.renderRef})`;
     const left = await endHooks(services, release, hooks, why);
     if (left.length > 0 && sync !== undefined) {
@@ -187,7 +193,10 @@ export class LifecycleHooks {
     if (!(await this.#runPhase('postSync', ({ chart }) => chart === undefined || isHealthy || hasBegun)))
       return false;
     if (!(await runRollbackPhase(this.#runner, 'postRollback', isHealthy))) return false;
-    if (!isFailing(this.#runner.record)) this.#runner.skip(['syncFailed'], 'the sync did not fail');
+    if (isFailing(this.record)) return true;
+    this.#runner.skip(['syncFailed'], 'the sync did not fail');
+    if (objects.isHealthy)
+      for (const phase of ['postSync', 'preSync'] as const) await this.#runner.deleteSpent(phase);
     return true;
   }
 
@@ -206,7 +215,7 @@ export class LifecycleHooks {
   }
 
   /** The sync stopped: starts the syncFailed hooks if this is a failure that they are for. */
-  async failed({ reason }: Halt): Promise<void> {
+  async failed({ reason }: Pick<Halt, 'reason'>): Promise<void> {
     if (reason === 'WaitingForWaveHealth') this.#runner.record = waveFixed(this.#runner.record);
     this.#runner.record = beginFailure(this.#runner.record, reason, this.#runner.now);
     await this.continueFailed();

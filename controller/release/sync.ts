@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Release, Attempt } from '../../api/release.ts';
 import { count, firstLines } from '../../api/text.ts';
+import { hasSyncJobFailed, isOfArgo } from '../../engine/hooks/argoHooks.ts';
 import { objectsOfPlan } from '../../engine/plan/plan.ts';
 import { deadlineMsOf, rollsBack } from '../../engine/rollout/rollout.ts';
 import { startClocks, syncAttempt } from '../../engine/status/attempt.ts';
@@ -170,11 +171,14 @@ async function applyAndJudge(rolling: Rolling, prepared: Prepared & Decided): Pr
 
 /** Runs the postSync hooks if everything is applied, and continues the syncFailed hooks of an earlier failure. */
 async function afterApply(
-  { run, hooks }: Rolling,
+  { run, hooks, current, jobs }: Rolling,
   applied: Applied,
   { apply, rollout }: Decided,
 ): Promise<Ending> {
   if (apply === 'lastHealthy') return { stop: await stopOf(hooks.continueFailed(), run.signal) };
+  const render = { plan: current.plan, renderRef: current.rendered.renderRef };
+  if (isOfArgo(run.release.spec) && hasSyncJobFailed(render, jobs, applied.jobs ?? []))
+    await hooks.failed({ reason: 'HookFailed' });
   if (applied.stop !== undefined) return { stop: asRolloutFailure(applied.stop, rollout) };
   const before = hooks.verdict;
   const failure = await stopOf(postSync(run, hooks, applied), run.signal);

@@ -37,7 +37,7 @@ export function assess(
   }
 }
 
-function isIgnored(object: KubeObject): boolean {
+export function isIgnored(object: KubeObject): boolean {
   return new Fields(object, '').map('metadata').map('annotations').text(HEALTH) === HEALTH_IGNORE;
 }
 

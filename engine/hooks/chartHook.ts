@@ -1,6 +1,7 @@
 import { groupOf, keyOf, type KubeObject, type ObjectKey } from '../../api/object.ts';
 import type { HookStatus } from '../../api/release.ts';
 import { deletePoliciesOf, keptBy, runsToEnd } from '../objects/helmAnnotations.ts';
+import { valueAt } from '../objects/pointer.ts';
 
 type Result = 'Succeeded' | 'Failed';
 
@@ -9,7 +10,11 @@ export interface ChartHook {
   object: KubeObject;
   /** Whether an object with its name is deleted first; otherwise it is updated. */
   isReplaced: boolean;
+  /** If not, it has succeeded when it exists. */
+  isAwaited: boolean;
   deleteIf: Result[];
+  /** Whether it is only deleted at the end of the sync, since later phases may use it. */
+  outlastsPhase: boolean;
 }
 
 /** Kinds that take data along. */
@@ -19,20 +24,40 @@ const WITH_DATA: ReadonlySet<string> = new Set(['Namespace', 'PersistentVolume',
  * Reads `helm.sh/hook-delete-policy` (docs/reference/content-helm.md, "Hooks").
  * @param options `isShared`: the render also applies an object with this name
  */
-export function chartHookOf(object: KubeObject, { isShared }: { isShared: boolean }): ChartHook {
+export function chartHookOf(
+  object: KubeObject,
+  { isShared, isArgo = false }: { isShared: boolean; isArgo?: boolean },
+): ChartHook {
   const key = keyOf(object);
   const isKept = isShared || key.kind === 'CustomResourceDefinition' || keptBy(object) !== undefined;
   const given = deletePoliciesOf(object);
   const standard = key.group === '' && WITH_DATA.has(key.kind) ? [] : ['before-hook-creation'];
   const policies = isKept ? [] : given.length > 0 ? given : standard;
+  const isAwaited = runsToEnd(key) || (isArgo && hasResult(object));
   return {
     object,
+    isAwaited,
+    outlastsPhase: isArgo && !(isAwaited && isWork(key)),
     // A Job that exists would not run again.
-    isReplaced: runsToEnd(key) || policies.includes('before-hook-creation'),
+    isReplaced:
+      runsToEnd(key) || (isAwaited && isWork(key) && !isKept) || policies.includes('before-hook-creation'),
     deleteIf: (['Succeeded', 'Failed'] as const).filter((result) =>
       policies.includes(`hook-${result.toLowerCase()}`),
     ),
   };
+}
+
+const WORK = /(?<!Cron|Scheduled|Scaled|Recurring|Test(?=Workflow))(Job|Run|Workflow)$/;
+
+/** Whether an object of the kind is one run of some work, and holds no data. */
+export function isWork(key: Pick<ObjectKey, 'group' | 'kind'>): boolean {
+  return runsToEnd(key) || WORK.test(key.kind);
+}
+
+/** Whether a hook has only succeeded when its status says so. */
+export function hasResult(object: KubeObject): boolean {
+  const isBackup = /(?<!Scheduled)(Backup|Restore)$/.test(object.kind);
+  return (isWork(keyOf(object)) || isBackup) && valueAt(object, '/spec/schedule') === undefined;
 }
 
 /** The object that runs a hook. */

@@ -12,6 +12,7 @@ import type { HookStatus, LifecycleHook, Release } from '../../api/release.ts';
 import { valueAt } from '../objects/pointer.ts';
 import { isMap } from '../objects/value.ts';
 import type { Plan, PlannedHook } from '../plan/plan.ts';
+import { inArgoOrder, isOfArgo } from './argoHooks.ts';
 import { type ChartHook, chartHookOf } from './chartHook.ts';
 
 /** A lifecycle hook, either from the spec of a Release or from its render. */
@@ -40,18 +41,18 @@ const DEFAULT_TIMEOUT_MS = parseDuration(DEFAULTS.hookTimeout) ?? NaN;
  * Returns all hooks of a Release in the order in which they run: by phase, hooks of the spec before those of the
  * render (docs/reference/hooks.md, "Lifecycle hooks").
  */
-export function hooksOf(release: Release, { hooks: planned }: Pick<Plan, 'hooks'>): Hook[] {
+export function hooksOf(release: Release, { hooks }: Pick<Plan, 'hooks'>): Hook[] {
   const { spec, metadata } = release;
   const namespace = spec.targetNamespace ?? metadata.namespace ?? '';
   const ofSpec: Partial<Record<HookPhase, readonly LifecycleHook[]>> = spec.lifecycleHooks ?? {};
-  const { rollbackHooks = true, hookTimeout = '' } = spec.content?.helm ?? {};
+  const { rollbackHooks = true } = spec.content?.helm ?? {};
   const phases = ALL_PHASES.filter((phase) =>
     isDeletePhase(phase) ? wantsDeleteHooks(spec) : rollbackHooks || !isRollbackPhase(phase),
   );
-  const ofChartMs = parsePositiveDuration(hookTimeout) ?? DEFAULT_TIMEOUT_MS;
+  const planned = isOfArgo(spec) ? inArgoOrder(hooks) : hooks;
   return phases.flatMap((phase) => [
     ...(ofSpec[phase] ?? []).map((hook) => hookOfSpec(hook, phase, namespace)),
-    ...planned.filter((hook) => hook.phase === phase).map((hook) => hookOfRender(hook, namespace, ofChartMs)),
+    ...planned.filter((hook) => hook.phase === phase).map((hook) => hookOfRender(hook, namespace, spec)),
   ]);
 }
 
@@ -79,9 +80,14 @@ export function isRollbackPhase(phase: string): boolean {
 }
 
 /** Convoy waits for the hook of a chart for as long as its Job or Pod allows itself. */
-export function chartTimeoutMs(object: KubeObject | undefined, leastMs = DEFAULT_TIMEOUT_MS): number {
+export function chartTimeoutMs(object: KubeObject | undefined, { content }: Release['spec']): number {
+  const leastMs = parsePositiveDuration(content?.helm?.hookTimeout ?? '') ?? DEFAULT_TIMEOUT_MS;
   const seconds = valueAt(object, '/spec/activeDeadlineSeconds');
-  return Math.max(leastMs, typeof seconds === 'number' ? seconds * 1000 : 0);
+  return ownTimeoutMs(object) ?? Math.max(leastMs, typeof seconds === 'number' ? seconds * 1000 : 0);
+}
+
+function ownTimeoutMs(object: KubeObject | undefined): number | undefined {
+  return parsePositiveDuration(object?.metadata.annotations?.[SYNC_TIMEOUT] ?? '');
 }
 
 function hookOfSpec(
@@ -93,7 +99,11 @@ function hookOfSpec(
   return { phase, name, namespace, metadata: {}, spec: job, timeoutMs, isRequired: onFailure === 'Fail' };
 }
 
-function hookOfRender({ object, phase, ofChart }: PlannedHook, fallback: string, ofChartMs: number): Hook {
+function hookOfRender(
+  { object, phase, ofChart }: PlannedHook,
+  fallback: string,
+  ofRelease: Release['spec'],
+): Hook {
   const {
     name,
     namespace = ofChart ? '' : fallback,
@@ -101,15 +111,15 @@ function hookOfRender({ object, phase, ofChart }: PlannedHook, fallback: string,
     annotations = {},
     finalizers = [],
   } = object.metadata;
-  const timeoutMs =
-    parsePositiveDuration(annotations[SYNC_TIMEOUT] ?? '') ??
-    (ofChart ? chartTimeoutMs(object, ofChartMs) : DEFAULT_TIMEOUT_MS);
+  const timeoutMs = ofChart
+    ? chartTimeoutMs(object, ofRelease)
+    : (ownTimeoutMs(object) ?? DEFAULT_TIMEOUT_MS);
   const { spec } = object;
   return {
     ...{ phase, name, namespace, timeoutMs },
     metadata: { labels, annotations, finalizers },
     spec: isMap(spec) ? spec : {},
     isRequired: true,
-    ...(ofChart && { chart: chartHookOf(object, ofChart) }),
+    ...(ofChart && { chart: chartHookOf(object, { ...ofChart, isArgo: isOfArgo(ofRelease) }) }),
   };
 }

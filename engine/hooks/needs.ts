@@ -1,7 +1,7 @@
-import { isNamespace, type KubeObject } from '../../api/object.ts';
+import { groupKindOf, isNamespace, type KubeObject } from '../../api/object.ts';
 import { listAt } from '../objects/podSpec.ts';
 import { referencesIn } from '../objects/references.ts';
-import { isDefinition } from '../objects/types.ts';
+import { isDefinition, typesOf } from '../objects/types.ts';
 import { isMap } from '../objects/value.ts';
 import { readAnnotations } from '../plan/annotations.ts';
 import { isRoleBinding, type PlannedObject } from '../plan/plan.ts';
@@ -9,7 +9,7 @@ import type { Hook } from './hook.ts';
 
 /**
  * The objects of a render without which hooks cannot run (docs/reference/hooks.md, "What a hook needs"). Hooks of a chart get only what Helm
- * would give them.
+ * would give them, and their own types.
  */
 export function neededByHooks(
   hooks: readonly (Pick<Hook, 'chart' | 'namespace'> & { spec: unknown })[],
@@ -32,9 +32,11 @@ export function neededByHooks(
       .add(idOf(key.kind, key.namespace, key.name))
       .add(idOf(kind, kind === 'Role' ? key.namespace : '', name));
   }
+  const kinds = new Set(hooks.flatMap(({ chart }) => (chart ? groupKindOf(chart.object) : [])));
   const needed = objects.filter(({ key, object }) =>
     isDefinition(object)
-      ? isOfChart && readAnnotations(object).pruneDisabled
+      ? (isOfChart && readAnnotations(object).pruneDisabled) ||
+        typesOf([object]).some(({ group, kind }) => kinds.has(`${group}/${kind}`))
       : named.has(idOf(key.kind, key.namespace, key.name)),
   );
   const namespaces = new Set([...hooks, ...needed.map(({ key }) => key)].map(({ namespace }) => namespace));

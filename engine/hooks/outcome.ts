@@ -1,10 +1,12 @@
+import { HEALTH, HEALTH_IGNORE, SYNC_TIMEOUT } from '../../api/annotations.ts';
 import { formatDuration } from '../../api/duration.ts';
 import { keyOf, type KubeObject } from '../../api/object.ts';
+import { assess, isIgnored, type OwnRule } from '../health/assess.ts';
 import { conditionOf, explain, isTrue } from '../health/conditions.ts';
 import { Fields } from '../health/subject.ts';
-import { textAt } from '../objects/pointer.ts';
-import { deadlineSeconds } from './job.ts';
-import { runsToEnd } from '../objects/helmAnnotations.ts';
+import { textAt, valueAt } from '../objects/pointer.ts';
+import { deadlineSeconds, HOOK_RUN } from './job.ts';
+import { deletePoliciesOf, runsToEnd } from '../objects/helmAnnotations.ts';
 
 /** Finalizers that Kubernetes removes itself when the dependents of the object are deleted. */
 const GARBAGE_COLLECTION: ReadonlySet<string> = new Set(['foregroundDeletion', 'orphan']);
@@ -27,12 +29,17 @@ export interface HookClock {
  * Determines the state of a hook from its Job. A completed Job counts even if it is being deleted or blocked by a
  * finalizer.
  * @param job undefined if the Job was deleted before its result was seen
+ * @param rules of health, for other kinds than Jobs and Pods
  * @throws ShapeError if the Job is malformed
  */
-export function outcomeOf(job: KubeObject | undefined, clock: HookClock): HookOutcome {
+export function outcomeOf(
+  job: KubeObject | undefined,
+  clock: HookClock,
+  rules: readonly OwnRule[] = [],
+): HookOutcome {
   if (job === undefined)
     return { state: 'Failed', message: 'its Job was deleted before its result was seen' };
-  if (!runsToEnd(keyOf(job))) return { state: 'Succeeded', message: '' };
+  if (!runsToEnd(keyOf(job))) return outcomeByHealth(job, clock, rules);
   if (job.kind === 'Pod') return outcomeOfPod(job, clock);
   const status = new Fields(job, '').map('status');
   if (isTrue(conditionOf(status, 'Complete'))) return { state: 'Succeeded', message: '' };
@@ -45,7 +52,7 @@ export function outcomeOf(job: KubeObject | undefined, clock: HookClock): HookOu
     return { state: 'Failed', message: `its Job was deleted before it finished${heldText(job)}` };
   if (clock.now < clock.startedAt + clock.timeoutMs) return { state: 'Running', message: progressOf(status) };
   const hasPods = ['active', 'succeeded', 'failed', 'terminating'].some((field) => status.count(field) > 0);
-  const why = hasPods ? '' : ', and has no pod: `kubectl describe job` says why';
+  const why = hasPods ? runsOn(job) : ', and has no pod: `kubectl describe job` says why';
   return { state: 'Failed', message: tooLong(clock) + why };
 }
 
@@ -56,8 +63,37 @@ function outcomeOfPod(pod: KubeObject, clock: HookClock): HookOutcome {
     return { state: 'Failed', message: textAt(pod, '/status/message') ?? 'its Pod has failed' };
   if (pod.metadata.deletionTimestamp !== undefined)
     return { state: 'Failed', message: 'its Pod was deleted before it finished' };
-  if (clock.now >= clock.startedAt + clock.timeoutMs) return { state: 'Failed', message: tooLong(clock) };
+  if (clock.now >= clock.startedAt + clock.timeoutMs)
+    return { state: 'Failed', message: tooLong(clock) + runsOn(pod) };
   return { state: 'Running', message: phase };
+}
+
+function outcomeByHealth(object: KubeObject, clock: HookClock, rules: readonly OwnRule[]): HookOutcome {
+  const { deletionTimestamp, ...metadata } = object.metadata;
+  const {
+    state,
+    message,
+    isAssumed = false,
+  } = assess({ ...object, metadata }, new Date(clock.now), {}, rules);
+  if (isIgnored(object) || (state === 'Healthy' && !isAssumed)) return { state: 'Succeeded', message: '' };
+  if (state === 'Degraded') return { state: 'Failed', message };
+  if (deletionTimestamp !== undefined)
+    return { state: 'Failed', message: 'it was deleted before it finished' };
+  const silent = `its status says nothing: check its controller, or give it the annotation ${HEALTH}: ${HEALTH_IGNORE}`;
+  if (clock.now < clock.startedAt + clock.timeoutMs)
+    return { state: 'Running', message: isAssumed ? 'no result yet' : message };
+  return { state: 'Failed', message: `${tooLong(clock)}: ${isAssumed ? silent : message + runsOn(object)}` };
+}
+
+/** Whoever requests the next sync has to know that it interrupts the work. */
+function runsOn(object: KubeObject): string {
+  const isOfChart = object.metadata.annotations?.[HOOK_RUN] !== undefined;
+  const isStopped =
+    deletePoliciesOf(object).includes('hook-failed') ||
+    valueAt(object, '/spec/activeDeadlineSeconds') !== undefined;
+  return isOfChart && !isStopped
+    ? `; it was not stopped, so let it end before the next sync replaces it (the annotation ${SYNC_TIMEOUT} gives it more time)`
+    : '';
 }
 
 /** Returns the finalizers that block a deletion, except those of Kubernetes itself. */

@@ -217,17 +217,20 @@ function toHooks(sorted: readonly Annotated[]): PlannedHook[] {
     .sort((a, b) => a.wave - b.wave);
 }
 
+/** Orders hooks so that each comes after the kinds that it may need. */
+export function kindRank(key: ObjectKey): number {
+  return 2 * STAGE_ORDER.indexOf(stageOf(key)) + Number(isRoleBinding(key) || runsToEnd(key));
+}
+
 /** In the order of Helm: by weight, then by name, and a Job after what it needs. */
 function toChartHooks(sorted: readonly Annotated[], resources: ReadonlyMap<string, number>): PlannedHook[] {
-  const rank = (key: ObjectKey): number =>
-    2 * STAGE_ORDER.indexOf(stageOf(key)) + Number(isRoleBinding(key) || runsToEnd(key));
   return sorted
     .filter(({ annotations }) => annotations.hook === undefined && annotations.chartPhases !== undefined)
     .sort(
       (a, b) =>
         weightOf(a.object) - weightOf(b.object) ||
         compareText(a.key.name, b.key.name) ||
-        rank(a.key) - rank(b.key),
+        kindRank(a.key) - kindRank(b.key),
     )
     .flatMap(({ object, key, annotations: { chartPhases = [] } }) =>
       chartPhases.map((phase) => ({

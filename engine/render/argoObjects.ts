@@ -4,6 +4,7 @@ import {
   HOOK,
   ORDER_MAX,
   PRUNE,
+  PURGE_ORDER,
   SYNC_STRATEGY,
   SYNC_WAVE,
   UPDATE_POLICY,
@@ -11,6 +12,7 @@ import {
 import { describe, keyOf, type KubeObject } from '../../api/object.ts';
 import { firstLines } from '../../api/text.ts';
 import { isKeepingOption } from '../objects/otherAnnotations.ts';
+import { referencesIn } from '../objects/references.ts';
 import type { SourceObject } from '../objects/kubeObject.ts';
 import { annotate, markHook } from './markHook.ts';
 import { helmPhasesOf, runsToEnd, listIn } from '../objects/helmAnnotations.ts';
@@ -84,7 +86,22 @@ export function adoptArgo(sources: readonly SourceObject[], warnings: string[]):
     return true;
   });
   adoptWaves(resources);
+  warnings.push(...notRepeated(resources));
   return kept;
+}
+
+/** Argo CD repeats a Sync hook at each sync, so it also runs when only its settings change. */
+function notRepeated(objects: readonly KubeObject[]): string[] {
+  const isThere = ([kind, name]: readonly string[]): boolean =>
+    (kind === 'ConfigMap' || kind === 'Secret') &&
+    objects.some((one) => one.kind === kind && one.metadata.name === name);
+  return objects
+    .filter((one) => listIn(one, `${ARGO}hook`).length > 0 && listIn(one, PURGE_ORDER).length === 0)
+    .filter((one) => runsToEnd(keyOf(one)) && referencesIn(one['spec']).some(isThere))
+    .map(
+      (one) =>
+        `${describe(keyOf(one))}: a Sync hook does not run again if only its settings change: to run it for each version, add the annotation ${PURGE_ORDER}: "${waveOf(one)}"`,
+    );
 }
 
 function adoptWaves(objects: readonly KubeObject[]): void {

@@ -7,7 +7,7 @@ import { problem, Problems, tooLarge } from '../objects/errors.ts';
 import { RENDER_LIMITS, type RenderLimits } from '../objects/limits.ts';
 import { chartPhasesOf, readAnnotations } from '../plan/annotations.ts';
 import type { TextFile } from '../source/files.ts';
-import { adoptCharts, isSyncHookOfChart, passHookToItems } from './chartObjects.ts';
+import { adoptCharts, misplacedHooks, isSyncHookOfChart, passHookToItems } from './chartObjects.ts';
 import { type NamespaceOptions, placeInNamespaces } from './namespace.ts';
 import { normalise } from './normalise.ts';
 import { withoutNulls } from './nulls.ts';
@@ -132,7 +132,8 @@ function adopted(texts: readonly TextFile[], run: Run): SourceObject[] {
     warnings.push(`${path}: skipped: it is not a manifest with apiVersion, kind and metadata`);
   const manifests = texts.filter((text) => !skipped.includes(text));
   const read = readObjects(manifests, isArgo, run);
-  if (!isArgo) warnings.push(...ignoredArgoAnnotations(read.map(({ object }) => object)));
+  if (!isArgo)
+    warnings.push(...ignoredArgoAnnotations(read.map(({ object }) => object)), ...misplacedHooks(read));
   const sources = isArgo ? adoptArgo(read, warnings) : read;
   if (compatibility.includes('Flux')) adoptFlux(sources, warnings);
   return sources;

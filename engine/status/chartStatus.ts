@@ -115,6 +115,14 @@ export function nextOccasion(
 
 const FORMAT = 4;
 
+/** Whether an upgrade was rendered while a hook after the install was running, which has failed since. */
+export function lacksPostInstall(
+  status: ReleaseStatus | undefined,
+  render: ChartRender | undefined,
+): boolean {
+  return render?.hooks === 'Upgrade' && status?.lastSuccessful !== undefined && owesPostInstall(status);
+}
+
 /** Whether the hooks after the install have failed, or have never begun because its objects were not healthy. */
 function owesPostInstall(status: ReleaseStatus): boolean {
   const { chart, hookSync, hooks = [] } = status;

@@ -157,6 +157,9 @@ spec:
                       kept:
                         type: boolean
                         description: If true, its manifest says that the object is never deleted.
+                      ahead:
+                        type: boolean
+                        description: If true, the object was only applied for preSync hooks so far.
                       purged:
                         type: boolean
                         description: If true, the object was deleted because of its purge-order.

@@ -4,7 +4,7 @@ import type { ChartOutput } from '../../engine/chart/chart.ts';
 import { problem } from '../../engine/objects/errors.ts';
 import type { ChartParts, Files } from '../../engine/source/fetched.ts';
 import type { Occasion } from '../../engine/objects/kubeObject.ts';
-import { nextOccasion } from '../../engine/status/chartStatus.ts';
+import { lacksPostInstall, nextOccasion } from '../../engine/status/chartStatus.ts';
 import { answer, asIfOfHelm, type ChartCluster, MAX_ANSWERS, objectsOn } from './cluster.ts';
 import { helmRecordOf } from './helmRecords.ts';
 import type { ChartWork } from './files.ts';
@@ -61,8 +61,10 @@ export async function buildChart(
   const known = status.chart?.renders.find((render) => [input, formerInput].includes(render.input));
   const helm =
     record && isSame !== undefined ? { ...record, isSame: isSame && rerender === undefined } : undefined;
+  const recorded: Occasion | undefined =
+    known && lacksPostInstall(status, known) ? { ...known, hooks: 'UpgradeAndPostInstall' } : known;
   const { revision, hooks, format } =
-    blind ?? (known?.superseded === true ? undefined : known) ?? nextOccasion(status, helm);
+    blind ?? (known?.superseded === true ? undefined : recorded) ?? nextOccasion(status, helm);
   const render = { input, revision, ...(hooks && { hooks }), ...(format !== undefined && { format }) };
   if (known?.output !== undefined && blind === undefined) {
     const same = withOutput(render, known.output, known.missingTypes);

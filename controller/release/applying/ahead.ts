@@ -10,7 +10,7 @@ import { listObjects } from '../rendering/listing.ts';
 
 /**
  * Creates what the preSync hooks need of their own render.
- * Objects that the Release has already stay as they are until the hooks have passed.
+ * Objects of an earlier apply stay as they are until the hooks have passed.
  * @throws Halt
  */
 export async function applyAhead(
@@ -19,11 +19,11 @@ export async function applyAhead(
   hooks: readonly Hook[],
 ): Promise<void> {
   const missing = neededByHooks(hooks, objectsOfPlan(current.plan)).filter(
-    ({ key }) => current.inventory.get(key)?.uid === undefined,
+    ({ key }) => current.inventory.get(key)?.uid === undefined || current.inventory.get(key)?.ahead === true,
   );
   if (missing.length === 0) return;
   const part = { ...current, plan: planFor(planOf(missing.map(({ object }) => object)), run.release) };
-  await listObjects(run, part);
+  await listObjects(run, part, { isAhead: true });
   const applied = await applyWaves(run, part, { healthOf: undefined, before: [], wasRefused: false });
   reportChanges(run, current.rendered.renderRef, applied);
   await writeInventory(run, part);

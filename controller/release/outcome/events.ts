@@ -22,9 +22,8 @@ import type { ReleaseRun } from '../../run/run.ts';
 import type { Services } from '../../run/services.ts';
 import type { AppliedWaves, StoppedAt } from '../../waves/applyWaves.ts';
 import { announceWaves } from './waveEvents.ts';
-import { hookKey } from '../../../engine/hooks/chartHook.ts';
+import { hookKey, isWork } from '../../../engine/hooks/chartHook.ts';
 import { idleDeleteHooks } from '../../../engine/hooks/idleHooks.ts';
-import { runsToEnd } from '../../../engine/objects/helmAnnotations.ts';
 import { hasOwnRevisions } from '../../../engine/source/place.ts';
 
 /** Starts the line of a status message that names objects which differ from the applied render. */
@@ -115,7 +114,7 @@ function announceHooks(services: Services, release: Release, after: ReleaseStatu
     const known = isSameSync ? before.find((other) => isSameHook(other, hook)) : undefined;
     if (!hasEnded(state) || (known?.state === state && known.job === job)) continue;
     // The ServiceAccount of a hook, and the like, has done nothing by succeeding.
-    if (state === 'Succeeded' && !runsToEnd(hookKey(hook))) continue;
+    if (state === 'Succeeded' && !isWork(hookKey(hook))) continue;
     services.metrics.hooks.inc({ phase, outcome: state });
     const text = `${phase} hook ${name} ${HOOK_ENDS[state]}${message === undefined ? '' : `: ${message}`}`;
     if (state === 'Skipped') {

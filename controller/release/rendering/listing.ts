@@ -20,12 +20,19 @@ import { keptBy } from '../../../engine/objects/helmAnnotations.ts';
  * Lists every object of the render in the inventory and writes it. This happens before the first apply, so that a controller that is
  * killed never loses track of an object. It also restores an inventory that a user has edited or deleted.
  */
-export async function listObjects(run: ReleaseRun, current: CurrentRender): Promise<void> {
+export async function listObjects(
+  run: ReleaseRun,
+  current: CurrentRender,
+  { isAhead = false } = {},
+): Promise<void> {
   const { plan, rendered, inventory, store } = current;
   inventory.confirmAdoptions(run.release.status, rendered.renderRef);
   const adopted = await existingData(run, current);
   listBeforeApply(inventory, plan, rendered.renderRef, await existingNamespaces(run, current));
   for (const key of adopted) inventory.adopted(key);
+  if (isAhead)
+    for (const entry of objectsOfPlan(plan).flatMap(({ key }) => inventory.get(key) ?? []))
+      inventory.set({ ...entry, ahead: true });
   // Objects with a purge-order have done their work for this render before.
   if (current.purpose === 'Rollback')
     for (const { key, purgeOrder } of objectsOfPlan(plan))

@@ -149,3 +149,12 @@ test.each([
 ])('A damaged manifest with %j is not skipped, since a prune would follow', (text) => {
   expect(() => beside(text)).toThrow('other.yaml');
 });
+
+test.each([
+  ['pre-delete', 1],
+  ['post-rollback', 1],
+  ['pre-install,pre-rollback', 0],
+])('Outside a chart, helm.sh/hook: %s causes %i warnings, and none with the compatibility', (hook, count) => {
+  expect(rendered({ 'helm.sh/hook': hook }, { isArgo: false }).warnings).toHaveLength(count);
+  expect(rendered({ 'helm.sh/hook': hook }).warnings).toEqual([]);
+});

@@ -1,0 +1,91 @@
+// What users do next when a hook fails or takes long.
+import { expect, test } from 'vitest';
+import { createChart, hookJob, ROUND, setRound } from '../../../sources/chart.ts';
+import { configMapYaml } from '../../../support/releases.ts';
+import { condition, documents, useReleases } from '../fixture.ts';
+import { hook, hookNamed, hookStates, podsOf, untilJobExists } from '../hookObjects.ts';
+
+const releases = useReleases();
+
+const heldInRound1 = (job: string) =>
+  job.replace('backoffLimit: 0', 'backoffLimit: 0, suspend: {{ eq (int .Values.round) 1 }}');
+const patch = (what: string, content: object) =>
+  releases.cluster.kubectl(
+    'patch',
+    '-n',
+    releases.namespace,
+    what,
+    '--type=merge',
+    '-p',
+    JSON.stringify(content),
+  );
+const untilAwaited = () =>
+  releases.until((release) => condition(release, 'Ready')?.message?.includes('previous sync') === true);
+
+test.each([
+  ['fails', 1, ['postSync seed Succeeded']],
+  ['succeeds', -1, []],
+])('A post-install hook that %s while the next values wait succeeds once', async (_, failsIn, hooks) => {
+  await createChart(releases, documents(ROUND, heldInRound1(hookJob('seed', 'post-install', { failsIn }))));
+  await untilJobExists(releases, 'seed');
+  await setRound(releases, 2);
+  await untilAwaited();
+  await patch('job/seed', { spec: { suspend: false } });
+  expect(hookStates(await releases.ready('Applied'))).toEqual(hooks);
+});
+
+test.each([
+  ['hookTimeout', { hookTimeout: '6s' }, ''],
+  ['sync-timeout', {}, 'convoy.kumodo.io/sync-timeout: 6s'],
+])('A hook keeps its %s if the next version has another name for it', async (_, helm, annotations) => {
+  const job = hookJob('"migrate-{{ .Values.round }}"', 'pre-install', { annotations });
+  const content = { type: 'helm' as const, helm: { values: { round: 1 }, ...helm } };
+  await createChart(releases, documents(ROUND, heldInRound1(job)), { content });
+  await untilJobExists(releases, 'migrate-1');
+  await setRound(releases, 2);
+  expect(hookStates(await releases.ready('Applied'))).toEqual(['preSync migrate-2 Succeeded']);
+});
+
+test('A hook that outlasts its timeout is only replaced when its pod is gone', async () => {
+  const job = hookJob('migrate', 'pre-install').replace(
+    'metadata: {annotations: {',
+    'metadata: {annotations: { {{ if eq (int .Values.round) 1 }}convoy.kumodo.io/test-delay: 1h{{ end }}',
+  );
+  const content = { type: 'helm' as const, helm: { values: { round: 1 }, hookTimeout: '2s' } };
+  await createChart(releases, documents(ROUND, job), { content });
+  const failed = await releases.ready('HookFailed');
+  const { api } = releases.cluster;
+  const { name } = (await api.waitFor(`/api/v1/namespaces/${releases.namespace}/pods`, () => true)).metadata;
+  await patch(`pod/${name}`, { metadata: { finalizers: ['example.com/slow'] } });
+  await releases.patch({ spec: { content: { helm: { values: { round: 2 }, hookTimeout: '1h' } } } });
+  await releases.until(
+    ({ status }) => status?.observedGeneration === 2 && status.hooks?.[0]?.message !== undefined,
+  );
+  expect(await podsOf(releases, 'migrate')).toEqual([name]);
+  await patch(`pod/${name}`, { metadata: { finalizers: null } });
+  await releases.ready('Applied');
+  expect(hookNamed(failed, 'migrate').message).toContain('it was not stopped');
+});
+
+test('A hook gets corrected settings that only it has used, and those of a running version stay', async () => {
+  const version = (host: string, fail?: 'exit') => {
+    const text = JSON.stringify(hook('migrate', fail && { fail }));
+    const reading = text.replace('"image"', '"envFrom": [{"configMapRef": {"name": "db"}}], "image"');
+    return {
+      source: { inline: configMapYaml('db', { host }) },
+      lifecycleHooks: { preSync: [JSON.parse(reading) as ReturnType<typeof hook>] },
+    };
+  };
+  await releases.create(version('typo', 'exit'));
+  await releases.ready('HookFailed');
+  await releases.restartController();
+  for (const [host, fail, seen] of [
+    ['second', 'exit', 'second'],
+    ['right', undefined, 'right'],
+    ['next', 'exit', 'right'],
+  ] as const) {
+    await releases.patch({ spec: version(host, fail) });
+    await releases.ready(fail ? 'HookFailed' : 'Applied');
+    expect(await releases.dataOf('db')).toEqual({ host: seen });
+  }
+});
