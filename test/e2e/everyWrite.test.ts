@@ -27,6 +27,9 @@ beforeAll(async () => {
 afterAll(() => cutter.close());
 afterEach(() => controller?.kill());
 
+/** Each new controller also writes for what other files have left on the cluster. */
+const ownWrites = () => new RegExp(`/namespaces/${releases.namespace}/`);
+
 interface Scenario {
   name: string;
   spec: Partial<ReleaseSpec>;
@@ -113,7 +116,7 @@ test('A chart ends with the password that its pods got, no matter after which wr
   for (let after = first, isCut = true; isCut && after <= last; after++) {
     cutter.join();
     controller = await ControllerProcess.start(kubeconfig, ['--act-as-controller']);
-    const cut = cutter.cutAfter(after);
+    const cut = cutter.cutAfter(after, ownWrites());
     await createChart(releases, template);
     isCut = await Promise.race([cut.then(() => true), releases.ready('Applied').then(() => false)]);
     await controller.kill();
@@ -141,7 +144,7 @@ async function play(
   await releases.create({ source: { inline: version(1) }, ...spec });
   if (spec.syncPolicy?.mode === 'Manual') await sync('first', false)();
   await releases.until((release) => isDone(release) && condition(release, 'Ready')?.status === 'True');
-  const cut = cutter.cutAfter(killAfter);
+  const cut = cutter.cutAfter(killAfter, ownWrites());
   const acted = Promise.resolve(act());
   if (killAfter !== Infinity) {
     // The number of writes can vary by one.
