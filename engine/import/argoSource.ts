@@ -3,6 +3,7 @@ import { RenderError } from '../objects/errors.ts';
 import { isMap } from '../objects/value.ts';
 import { assignmentOf, imageOf, valuesFileOf } from '../render/argoSettings.ts';
 import { merge } from '../chart/helmRecord.ts';
+import { MAX_PATTERNS, withoutBraces } from '../source/pathPatterns.ts';
 import { parseValues } from '../yaml/yaml.ts';
 import { type Expand, variablesOf } from './argoVariables.ts';
 import { Fields } from './fields.ts';
@@ -144,21 +145,6 @@ export function sourceOf(source: Fields): Source {
   return {
     git: { url, ...(isRange ? { semver: revision } : { branch: revision.replace(/^refs\/heads\//, '') }) },
   };
-}
-
-const BRACES = /\{([^{}]*)\}/;
-const MAX_PATTERNS = 31;
-
-/** A pattern for each choice in braces, which may be in each other. It stops when there are too many. */
-function withoutBraces(pattern: string): string[] {
-  const choicesOf = (one: string): string[] =>
-    BRACES.exec(one)?.[1]
-      ?.split(',')
-      .map((choice) => one.replace(BRACES, () => choice)) ?? [one];
-  let all = [pattern];
-  while (all.length <= MAX_PATTERNS && all.some((one) => BRACES.test(one)))
-    all = [...new Set(all.flatMap(choicesOf))];
-  return all;
 }
 
 function filesOf(directory: Fields): object {

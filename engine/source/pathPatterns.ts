@@ -58,3 +58,18 @@ export function prefixesMatching(pattern: string): (parts: readonly string[]) =>
   });
   return (parts) => endsOf(steps, parts);
 }
+
+const BRACES = /\{([^{}]*)\}/;
+export const MAX_PATTERNS = 31;
+
+/** A pattern for each choice in braces, which may be in each other. It stops when there are too many. */
+export function withoutBraces(pattern: string): string[] {
+  const choicesOf = (one: string): string[] =>
+    BRACES.exec(one)?.[1]
+      ?.split(',')
+      .map((choice) => one.replace(BRACES, () => choice)) ?? [one];
+  let all = [pattern];
+  while (all.length <= MAX_PATTERNS && all.some((one) => BRACES.test(one)))
+    all = [...new Set(all.flatMap(choicesOf))];
+  return all;
+}

@@ -1,6 +1,8 @@
 import { createHash } from 'node:crypto';
 import { posix } from 'node:path';
 import type { Content } from '../../api/release.ts';
+import { chartFolder, textOf } from '../../engine/chart/chart.ts';
+import { helmOverridesIn, overriddenKustomize } from '../../engine/render/argoSettings.ts';
 import { dependenciesOf, localFolder } from '../../engine/chart/dependencies.ts';
 import {
   entriesOf,
@@ -51,21 +53,33 @@ export async function digestOfReads(tree: SourceTree, reads: Reads): Promise<str
 
 /** Some may be there twice. @throws SourceError, RenderError */
 export async function filesRead(tree: SourceTree, { content, valuesFiles }: Reads): Promise<SourceFile[]> {
-  const values = valuesFiles.flatMap(({ path, glob }) =>
+  const values = valuesPaths(tree, valuesFiles);
+  return [...(await tree.readWithPointers(values)), ...(content ? await contentFiles(tree, content) : [])];
+}
+
+function valuesPaths(tree: SourceTree, valuesFiles: Reads['valuesFiles']): string[] {
+  return valuesFiles.flatMap(({ path, glob }) =>
     glob === true ? tree.below(folderOf(path.replace(/[^/]*[*?[].*$/s, ''))) : folderOf(path),
   );
-  return [...(await tree.readWithPointers(values)), ...(content ? await contentFiles(tree, content) : [])];
 }
 
 async function contentFiles(tree: SourceTree, content: NonNullable<Reads['content']>): Promise<SourceFile[]> {
   const { path = '.', type = 'yaml', overrideFiles = [], sourceIgnore, kustomize = {} } = content;
-  const folder = folderOf(path);
+  let folder = folderOf(path);
   if (tree.kindOf(folder) === undefined) return [];
   const found = type === 'auto' ? typeAt(tree, folder) : type;
   if (found === 'yaml') return await plainFilesIn(tree, content);
+  if (found === 'helm' && tree.kindOf(posix.join(folder, 'Chart.yaml')) === undefined)
+    folder = chartFolder(tree.below(folder, NONE_IS_READ), folder);
   const paths = new Set(overrideFiles.map((name) => posix.join(folder, name)));
-  if (found === 'helm') await addChart(tree, folder, paths);
-  else for (const start of [folder, ...referred(kustomize, folder)]) await addKustomized(tree, start, paths);
+  const overrides = (await tree.read([...paths])).map((file) => ({ path: file.path, text: textOf(file) }));
+  if (found === 'helm') {
+    await addChart(tree, folder, paths);
+    for (const one of valuesPaths(tree, helmOverridesIn(overrides, folder).valuesFiles ?? [])) paths.add(one);
+  } else {
+    const named = referred(overriddenKustomize(kustomize, overrides) ?? {}, folder);
+    for (const start of [folder, ...named]) await addKustomized(tree, start, paths);
+  }
   const files = [...paths].filter((one) => tree.kindOf(one) === 'file').sort();
   return [
     ...(await tree.readWithPointers(files)),
@@ -101,6 +115,7 @@ async function addChart(tree: SourceTree, folder: string, paths: Set<string>): P
 }
 
 async function addKustomized(tree: SourceTree, path: string, paths: Set<string>): Promise<void> {
+  if (path.includes('${')) throw new SourceError(`${path} has a variable, and may be any file`);
   const kind = tree.kindOf(path);
   if (paths.has(path) || kind === undefined) return;
   paths.add(path);

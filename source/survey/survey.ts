@@ -6,6 +6,7 @@ import { leadsInto, pathMatcher, soughtIn } from '../../engine/sets/paths.ts';
 import type { KnownType } from '../../engine/source/contentType.ts';
 import { manifestText } from '../../engine/source/encoding.ts';
 import { type Files, SourceError } from '../../engine/source/fetched.ts';
+import { MAX_PATTERNS, withoutBraces } from '../../engine/source/pathPatterns.ts';
 import { withFoldersAbove } from '../../engine/source/paths.ts';
 import { parseYaml } from '../../engine/yaml/yaml.ts';
 import { type SourceTree, treeOf } from '../read/tree.ts';
@@ -55,7 +56,8 @@ async function anyAnswerTo(tree: SourceTree, question: Question): Promise<Answer
     for (const reads of question.reads) digests.push(await digestOfReads(tree, reads).catch(unknownReads));
     return digests;
   }
-  const { include, exclude = [] } = 'folders' in question ? question.folders : question.files;
+  const given = 'folders' in question ? question.folders : question.files;
+  const [include, exclude] = [given.include.flatMap(choicesOf), given.exclude?.flatMap(choicesOf) ?? []];
   const [isIncluded, isExcluded] = [pathMatcher(include), pathMatcher(exclude)];
   const isWanted = (path: string): boolean => isIncluded(path) && !isExcluded(path);
   const unread: string[] = [];
@@ -73,6 +75,13 @@ async function anyAnswerTo(tree: SourceTree, question: Question): Promise<Answer
   const folders = new Set(files.flatMap((path) => withFoldersAbove(posix.dirname(path))));
   const wanted = [...folders].filter((path) => !/(?:^|\/)\./.test(path) && isWanted(path));
   return { elements: wanted.sort().map(elementAt), unread };
+}
+
+function choicesOf(pattern: string): string[] {
+  const all = pattern.includes(',') ? withoutBraces(pattern) : [pattern];
+  if (all.length > MAX_PATTERNS)
+    throw new SourceError(`${pattern} stands for more than ${MAX_PATTERNS} patterns: split it`);
+  return all;
 }
 
 /** The Release itself reports what is wrong with its files. */

@@ -89,7 +89,7 @@ test.each([
   expect(read.includes('chart/config/app.yaml')).toBe(counts);
 });
 
-test.each(['resources: [', 'generators: [a.yaml]'])(
+test.each(['resources: [', 'generators: [a.yaml]', 'resources: ["${env}.yaml"]'])(
   'With the kustomization %j, it is not known what is read',
   async (text) => {
     expect(await survey(sourceOf({ 'a/kustomization.yaml': text }), { reads: [at('a')] })).toEqual(['']);
@@ -149,4 +149,34 @@ test.each([
     String,
   );
   expect(found).toContain(expected);
+});
+
+test.each<[string, Reads['content'], Record<string, string>, string]>([
+  [
+    'a chart one folder down',
+    { path: 'a', type: 'helm' },
+    { 'a/b/Chart.yaml': 'name: a' },
+    'a/b/templates/a.yaml',
+  ],
+  ['the only chart of a repository', { type: 'auto' }, { 'b/Chart.yaml': 'name: a' }, 'b/values.yaml'],
+  [
+    'values that an override file names',
+    { path: 'a', type: 'helm', overrideFiles: ['.o.yaml'] },
+    { 'a/Chart.yaml': 'name: a', 'a/.o.yaml': 'helm: {valueFiles: [../env/prod.yaml]}' },
+    'env/prod.yaml',
+  ],
+  [
+    'a component that an override file names',
+    { path: 'a', type: 'kustomize', overrideFiles: ['.o.yaml'] },
+    { 'a/kustomization.yaml': 'resources: []', 'a/.o.yaml': 'kustomize: {components: [../tls]}' },
+    'tls/kustomization.yaml',
+  ],
+])('A digest covers %s', async (_, content = {}, files, path) => {
+  expect(await readBy({ content, valuesFiles: [] }, { ...files, [path]: 'resources: []' })).toContain(path);
+});
+
+test('Braces in the patterns of a generator give choices', async () => {
+  const folders = { include: ['{app/*,plain}'], exclude: ['app/{base,staging}'] };
+  const { elements } = await survey(sourceOf(FILES), { folders });
+  expect(elements.map(({ path }) => path)).toEqual(['app/prod', 'plain']);
 });
