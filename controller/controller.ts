@@ -16,6 +16,7 @@ import { Fleets } from './fleet/fleets.ts';
 import { RuleCatalogue } from './health/ruleCatalogue.ts';
 import { RuleSetStatuses } from './health/ruleSetStatuses.ts';
 import { ClusterWaves } from './observer/clusterWaves.ts';
+import { SetRevisions } from './store/revisions.ts';
 import { Heirs } from './observer/heirs.ts';
 import { HookJobs } from './observer/hookJobs.ts';
 import { Observer } from './observer/observer.ts';
@@ -222,6 +223,7 @@ export class Controller {
       clusterWaves: new ClusterWaves((key, delayMs) => this.#queue.add(key, delayMs)),
       dependents: manager.add(watchDependencies(this.#releases, wake), remembering),
       heirs: new Heirs(this.#releases, wake),
+      revisions: new SetRevisions(home.client, log),
       renderTurns: new RenderTurns(),
       sourceReader: home.client.limitedTo(MAX_SOURCE_VALUES),
       remoteSources: manager.add(remoteSources, remembering),

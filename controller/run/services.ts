@@ -22,6 +22,7 @@ import type { SourceWatches } from '../source/watches.ts';
 import type { KnownInventories } from '../store/inventory.ts';
 import type { ChartOutputs } from '../store/outputs.ts';
 import type { Renders } from '../store/renders.ts';
+import type { SetRevisions } from '../store/revisions.ts';
 import type { ServiceAccounts } from './serviceAccounts.ts';
 import type { Heirs } from '../observer/heirs.ts';
 import type { Notifier } from '../base/notifier.ts';
@@ -56,6 +57,7 @@ export interface Services {
   renderer: Renderer;
   renderTurns: RenderTurns;
   renders: Renders;
+  revisions: SetRevisions;
   outputs: ChartOutputs;
   reports: Reports;
   sources: SourceWatches;

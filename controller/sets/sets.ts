@@ -25,7 +25,7 @@ import { ServiceAccounts } from '../run/serviceAccounts.ts';
 import type { Services } from '../run/services.ts';
 import { RemoteSources } from '../source/remoteSources.ts';
 import { Expansions } from './expansions.ts';
-import { SetRevisions } from './revisions.ts';
+import type { SetRevisions } from '../store/revisions.ts';
 import { Rejected, SetWriter } from './writes.ts';
 
 const BACKOFF = { baseMs: 200, maxMs: 30_000 };
@@ -78,7 +78,7 @@ export class Sets {
     const onLeftover = (err: unknown): void => log.warn({ err }, 'deleting the files of a source failed');
     this.#sources = new RemoteSources({ networks: options.networks, wake, onLeftover });
     this.#expansions = new Expansions(this.#sources, services.renderer);
-    this.#revisions = new SetRevisions(home.client, log);
+    this.#revisions = services.revisions;
     this.#notifier = new Notifier({
       sender: options.sender,
       messageOf: setMessage,

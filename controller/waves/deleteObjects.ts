@@ -42,6 +42,8 @@ export interface DeletionOptions {
   manifests?: DeletionScope['manifests'];
   /** Objects that a later prune deletes. */
   later?: ReadonlySet<InventoryEntry>;
+  /** Releases that have not asked for objects yet but will, by the UIDs of these. */
+  heirs?: ReadonlyMap<string, string>;
 }
 
 /** What blocks a deletion. */
@@ -177,7 +179,7 @@ class Deletion {
         this.#kept.flatMap((entry) => (this.#options.later?.has(entry) === true ? [] : (entry.uid ?? []))),
       ),
       left: this.#left,
-      awaited: services.heirs.awaitedFrom(release),
+      awaited: new Map([...(this.#options.heirs ?? []), ...services.heirs.awaitedFrom(release)]),
       rivalFor: (key) => services.observer.neighbourWith(release, key),
       goingBack: this.#options.goingBack,
       signal,

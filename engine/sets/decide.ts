@@ -19,6 +19,7 @@ import {
   revisionNameOf,
   written,
 } from '../revisions/revision.ts';
+import { hasClaimed } from './siblings.ts';
 import { agrees, type Choice, type Latest, latestRevision, targetOf } from './target.ts';
 
 export interface SetSituation {
@@ -69,6 +70,9 @@ export function decideSet(situation: SetSituation): SetDecision {
   const pruning = decidePrune(set, {
     members,
     orphans: free,
+    undecided: members.filter(
+      (one) => free.length > 0 && !hasClaimed(one, latest.releases.get(one.metadata.name)),
+    ),
     isSettled: isSettled && isQuiet,
     isUnsure,
     now,

@@ -1,10 +1,12 @@
 import { createHash } from 'node:crypto';
-import { APPROVE_PRUNE } from '../../api/annotations.ts';
+import { APPROVE_PRUNE, PRUNE, PRUNE_DISABLED } from '../../api/annotations.ts';
 import { DEFAULTS } from '../../api/limits.ts';
 import type { Release } from '../../api/release.ts';
 import type { ReleaseSet, ReleaseSetStatus } from '../../api/set.ts';
 import { allowed } from '../fleet/evidence/budget.ts';
 import { conditionOf, timestamp } from '../status/conditions.ts';
+import { homeOf, isOtherApplication } from './siblings.ts';
+import { closureAt } from '../time/windows.ts';
 
 const HOUR_MS = 3_600_000;
 
@@ -14,14 +16,18 @@ export interface Pruning {
   status: Pick<ReleaseSetStatus, 'prunes' | 'pruneApproval'>;
   /** When the oldest deletion stops counting, in milliseconds since the epoch. */
   requeueAt?: number;
-  /** The Releases that hold all deletions back, because they have not begun to apply. */
+  /** The Releases that hold deletions back, because they have not begun to apply. */
   heldBy?: string[];
+  /** Why a window of the Fleet holds them back. */
+  closure?: string;
 }
 
 export interface PruneInput {
   /** The Releases of the set that are still generated, and those that are not. */
   members: readonly Release[];
   orphans: readonly Release[];
+  /** The members that have not said yet which objects they take with the latest revision. */
+  undecided?: readonly Release[];
   /** No rollout is under way, and no Release is missing. */
   isSettled: boolean;
   /** An orphan may only seem to be one, so every deletion needs approval. */
@@ -42,7 +48,7 @@ const idOf = ({ metadata: { uid = '' } }: Release): string => uid.slice(0, 13);
 /** The only place that decides to delete a Release of a set (docs/reference/sets.md, "Deleting"). */
 export function decidePrune(
   { metadata, spec, status = {} }: ReleaseSet,
-  { members, orphans, isSettled, isUnsure = false, now }: PruneInput,
+  { members, orphans, undecided = [], isSettled, isUnsure = false, now }: PruneInput,
 ): Pruning {
   const prunes = (status.prunes ?? []).filter(({ at }) => now.getTime() - Date.parse(at) < HOUR_MS);
   const [oldest] = prunes;
@@ -60,6 +66,18 @@ export function decidePrune(
   if (heldBy.length > 0) return { ...kept, heldBy };
   const recorded = new Set(prunes.flatMap(({ uids }) => uids));
   const going = orphans.filter((one) => !isProtected(one) && one.metadata.deletionTimestamp === undefined);
+  const closure = going.length === 0 ? undefined : closureAt(spec.fleet?.windows, now.getTime());
+  if (closure !== undefined)
+    return {
+      ...kept,
+      closure: closure.why,
+      requeueAt: Math.min(closure.until ?? Infinity, kept.requeueAt ?? Infinity),
+    };
+  const byHome = Map.groupBy(going, (one) => homeOf(one, spec.fleet));
+  const heirs = undecided.filter((one) =>
+    byHome.get(homeOf(one, spec.fleet))?.some((orphan) => isOtherApplication(one, orphan)),
+  );
+  if (heirs.length > 0) return { ...kept, heldBy: heirs.map((one) => one.metadata.name) };
   const deletions = going.filter((one) => recorded.has(idOf(one)));
   const uids = going
     .map(idOf)
@@ -79,8 +97,9 @@ export function decidePrune(
 }
 
 /** Only the status says that a paused Cluster suspends a Release. */
-function isProtected({ spec, status }: Release): boolean {
+function isProtected({ metadata, spec, status }: Release): boolean {
   return (
+    metadata.annotations?.[PRUNE] === PRUNE_DISABLED ||
     spec.suspend === true ||
     spec.pin !== undefined ||
     conditionOf(status?.conditions, 'Ready')?.reason === 'Suspended'

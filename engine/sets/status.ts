@@ -112,10 +112,14 @@ function verdictOf(
       : '';
   if (stopped !== undefined)
     return ['RolloutStopped', `${stopped}${waiting}\nkubectl convoy fleet why ${name} -n ${namespace}`];
+  const { heldBy, closure } = pruning;
+  const before = heldBy
+    ? `Convoy begins to apply ${named(heldBy.toSorted())}`
+    : closure && `the windows of the Fleet allow it (${closure})`;
   const held =
-    pruning.heldBy === undefined || orphaned.length === 0
+    before === undefined || orphaned.length === 0
       ? ''
-      : `\nno longer generated: ${named(orphaned)}, not deleted before Convoy begins to apply ${named(pruning.heldBy.toSorted())}; delete one that is in the way yourself`;
+      : `\nno longer generated: ${named(orphaned)}, not deleted before ${before}; delete one that is in the way yourself`;
   const failed =
     those('failed').length > 0 ? `failed: ${named(those('failed'))}${waiting}${held}` : undefined;
   const { unread = [] } = latest;
@@ -148,7 +152,7 @@ function verdictOf(
   const kept = behind.length === 0 ? '' : `; pinned or held: ${named(behind)}`;
   return [
     'ReleasesReady',
-    `${count(latest.releases.size - behind.length, 'Release')} ready at revision ${target.version}${kept}${left}`,
+    `${count(latest.releases.size - behind.length, 'Release')} ready at revision ${target.version}${kept}${held || left}`,
   ];
 }
 

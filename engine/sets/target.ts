@@ -3,6 +3,7 @@ import type { FleetSpec } from '../../api/fleet/fleet.ts';
 import type { Release } from '../../api/release.ts';
 import { placeOf } from '../fleet/members/member.ts';
 import { planWaves } from '../fleet/members/waves.ts';
+import { homeOf } from './siblings.ts';
 import type { Revisions } from './members.ts';
 import {
   applicationOf,
@@ -95,8 +96,25 @@ export function targetOf(spec: FleetSpec, choice: Choice): Revision {
   const first = members.find((member) => !waiting.has(member) && isAffected(member, choice));
   return (
     known.find((revision) => givesSame(revision.releases, releases, members)) ??
-    revisionOf(releases, originOf(latest, first))
+    revisionOf(releases, originOf(latest, first), laterBeside(releases, spec, choice))
   );
+}
+
+/** It keeps a revision within its size. */
+const MAX_LATER = 1_000;
+
+/** What a revision lacks of the latest one, in the accounts that it changes. */
+function laterBeside(
+  releases: Revision['releases'],
+  spec: FleetSpec,
+  { latest, members }: Choice,
+): Revision['releases'] {
+  const changed = members.filter((one) => digestOf(one) !== digestOf(releases.get(one.metadata.name) ?? one));
+  const homes = new Set(changed.map((one) => homeOf(one, spec)));
+  const later = latest.releases
+    .entries()
+    .filter(([name, one]) => digestOf(one) !== digestOf(releases.get(name)) && homes.has(homeOf(one, spec)));
+  return new Map(later.take(MAX_LATER));
 }
 
 function isAffected(member: Release, { latest, proven }: Choice): boolean {
@@ -112,10 +130,13 @@ function withoutCanary(spec: FleetSpec, choice: Choice): Release[] {
     const wanted = choice.latest.releases.get(member.metadata.name) ?? member;
     return { ...placeOf(member, spec), member, application: applicationOf(wanted) };
   });
+  // A canary that is left out after it has got a change does not pass that change on to others.
+  const isTrying = (member: Release): boolean =>
+    digestOf(member) === digestOf(choice.latest.releases.get(member.metadata.name));
   // With fewer accounts, a percentage takes fewer of them.
   for (let before = Infinity; placed.length < before;) {
     before = placed.length;
-    const able = placed.filter(({ member }) => !isLeftOut(member));
+    const able = placed.filter(({ member }) => !isLeftOut(member) || isTrying(member));
     const first = planWaves(spec, able, ({ members }) =>
       members.some(({ member }) => isUnproven(member, choice.proven)),
     ).find(({ accounts }) => accounts.length > 0);

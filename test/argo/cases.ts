@@ -43,7 +43,7 @@ export const settings = core('ConfigMap');
 const account = core('ServiceAccount');
 
 /** Its pod waits for the world to start it. */
-export function job(name: string, work: Work): Manifest {
+function job(name: string, work: Work): Manifest {
   const annotations = { work: name, ...(work.fails === true && { 'convoy.kumodo.io/test-fail': 'exit' }) };
   const spec = {
     restartPolicy: 'Never',
@@ -61,7 +61,7 @@ export function job(name: string, work: Work): Manifest {
   };
 }
 
-export const workflow = (name: string, work: Work): Manifest => ({
+const workflow = (name: string, work: Work): Manifest => ({
   apiVersion: 'argoproj.io/v1alpha1',
   kind: 'Workflow',
   metadata: metadataOf(name, work),

@@ -17,6 +17,7 @@ import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
 import { deleteObjects } from '../../waves/deleteObjects.ts';
 import { loadEarlier } from '../rendering/render.ts';
 import { waitForChildren } from './children.ts';
+import { movesInSet } from './siblings.ts';
 
 /** How long to wait for deletions before the reconcile ends: the next one applies the whole render again (ms). */
 const WAIT_MS = 10_000;
@@ -50,10 +51,13 @@ export async function prune(
   }
   const waiting = await waitForChildren(run, current, entries);
   if (waiting !== undefined) return waiting;
+  const due = new Set(entries).intersection(new Set(unpruned(run, current)));
+  const { heirs, undecided } = await movesInSet(run, [...due]);
   const obstacle = await deleteObjects(run, {
     cause: 'Prune',
     inventory,
-    entries,
+    entries: [...new Set(entries).difference(new Set(undecided))],
+    heirs,
     manifests: objectsOfPlan(plan).map(({ object }) => object),
     later: needed,
     waitMs: WAIT_MS,

@@ -40,6 +40,7 @@ export async function renderSource(
   run: ReleaseRun,
   source: WholeSource,
   request: SyncRequest | undefined,
+  { isKept = true } = {},
 ): Promise<WantedRender> {
   const { services, release, redaction, signal } = run;
   const inputs = sourceInputs(release.spec, source);
@@ -48,7 +49,13 @@ export async function renderSource(
   const values = await fetchValues(services.sourceReader, release, seen);
   redaction.hide([...secretValues(variables), ...values.hidden]);
   const chart = await chartContextOf(run, source, request);
-  const input = { source, variables, values, chart, keep: keepOutput.bind(undefined, run) };
+  const input = {
+    source,
+    variables,
+    values,
+    chart,
+    keep: isKept ? keepOutput.bind(undefined, run) : () => Promise.resolve(),
+  };
   try {
     const rendered = await services.renderer.render(services.target, release, input, signal);
     const current = rendered.chart && currentChart(rendered.chart, source, chart);

@@ -1,7 +1,9 @@
 import { storeKey } from '../../../api/object.ts';
+import type { Release } from '../../../api/release.ts';
 import type { SyncRequest } from '../../../api/syncRequest.ts';
 import type { Fetched, SourceError } from '../../../engine/source/fetched.ts';
 import { type Fetcher, fetchWhole, type WholeSource } from '../../../source/pipeline/fetch.ts';
+import { Halt } from '../../base/halt.ts';
 import type { ReleaseRun } from '../../run/run.ts';
 import { intervalMs } from '../outcome/result.ts';
 import { fetchKeys } from '../../../source/sops/keys.ts';
@@ -15,11 +17,12 @@ export interface ReadSource {
 
 /** Reads the sources; changes after this call reconcile the Release again. @throws SourceError, Halt */
 export async function readSource(
-  { services, release, signal }: ReleaseRun,
+  run: ReleaseRun,
   request: SyncRequest | undefined,
   onOwn: (own: Fetched) => void,
 ): Promise<ReadSource> {
-  const { sources, remoteSources, renderer } = services;
+  const { services, release, signal } = run;
+  const { sources, remoteSources } = services;
   const key = storeKey(release);
   await sources.follow(key, release, signal);
   const { namespace = '' } = release.metadata;
@@ -27,21 +30,46 @@ export async function readSource(
   const parts = new Set<string>();
   let problem: SourceError | undefined;
   const fetcher: Fetcher = {
-    client: services.sourceReader,
+    ...stepsFor(run, release),
     download: async (remote, part, lacks) => {
       parts.add(part);
       const read = await remoteSources.read(remote, { ...reader, part, lacks }, signal);
       problem ??= read.problem;
       return read.content;
     },
+  };
+  const recorded = request?.rerender === true ? [] : (release.status?.chart?.dependencies ?? []);
+  const content = await fetchWhole(release, fetcher, { recorded, onOwn });
+  remoteSources.forget(key, parts);
+  return { content, problem };
+}
+
+/** Reads the sources of another Release once. The next reconcile forgets them, so a slow fetch is awaited. @throws SourceError, Halt */
+export async function readSourceOf(run: ReleaseRun, other: Release): Promise<WholeSource> {
+  const { services, release, signal } = run;
+  const { namespace = '', name } = other.metadata;
+  const reader = { release: storeKey(release), namespace, maxAgeMs: intervalMs(other), request: undefined };
+  const download: Fetcher['download'] = async (remote, part, lacks) => {
+    try {
+      return (
+        await services.remoteSources.read(remote, { ...reader, part: `${part} of ${name}`, lacks }, signal)
+      ).content;
+    } catch (error) {
+      if (error instanceof Halt) return await download(remote, part, lacks);
+      throw error;
+    }
+  };
+  return await fetchWhole(other, { ...stepsFor(run, other), download }, { recorded: [] });
+}
+
+function stepsFor({ services, signal }: ReleaseRun, release: Release): Omit<Fetcher, 'download'> {
+  const { renderer } = services;
+  return {
+    client: services.sourceReader,
     search: (step) => renderer.search(release, step, signal),
     typeIn: (source) => renderer.survey(release, source, { type: release.spec.content?.path ?? '.' }, signal),
     missingIn: (source) => renderer.missingIn(release, source, signal),
     missingBases: (source, bases) => renderer.missingBases(release, { source, bases }, signal),
     keys: () => fetchKeys(services.sourceReader, release),
   };
-  const recorded = request?.rerender === true ? [] : (release.status?.chart?.dependencies ?? []);
-  const content = await fetchWhole(release, fetcher, { recorded, onOwn });
-  remoteSources.forget(key, parts);
-  return { content, problem };
 }
