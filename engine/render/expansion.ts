@@ -19,7 +19,7 @@ export interface ExpandOptions {
   maxLength: number;
 }
 
-const REFERENCE = /^\$\{(#?)([A-Za-z_]\w*)(:[=-]|[=-]|:|\^\^?|,,?|##?|%%?|\/[/#%]?|)(.*)\}$/s;
+const REFERENCE = /^\$\{(#?)(\w+)(:[=?+-]|[=-]|:|\^\^?|,,?|##?|%%?|\/[/#%]?|)(.*)\}$/s;
 /** References in the arguments of references. */
 const MAX_DEPTH = 8;
 /** Trying a pattern on each part of a longer value would take too long. */
@@ -48,8 +48,9 @@ export function expand(
 ): string | Unexpanded {
   const [, length, name, operator = '', rest = ''] = REFERENCE.exec(reference) ?? [];
   if (name === undefined || depth > MAX_DEPTH || (operator === '' ? rest : length) !== '') return {};
+  if (!options.isFlux && (/^\d/.test(name) || /[?+]/.test(operator))) return {};
   const value = variables.get(name);
-  const isDefault = /[=-]$/.test(operator);
+  const isDefault = /[=?+-]$/.test(operator);
   const replacesEmpty = operator === ':-' || options.isFlux;
   if (isDefault && value !== undefined && !(value === '' && replacesEmpty)) return value;
   const argument = expandAll(rest, variables, options, depth + 1);

@@ -74,8 +74,16 @@ function periodOf(window: FleetWindow, at: number): { start: number; end: number
   return start === undefined ? NEVER : { start, end: Math.max(start + ms, at + 1) };
 }
 
+/** The highest value of each field of a schedule. */
+const LAST = [59, 23, 31, 12, 6];
+
 function cronOf({ schedule = '', timeZone = 'UTC' }: FleetWindow): Cron {
-  return new Cron(schedule, { timezone: timeZone, mode: '5-part' });
+  // The library wants a range before a step.
+  const fields = schedule
+    .trim()
+    .split(/\s+/)
+    .map((field, at) => field.replaceAll(/(^|,)(\d+)\//g, `$1$2-${LAST[at] ?? ''}/`));
+  return new Cron(fields.join(' '), { timezone: timeZone, mode: '5-part' });
 }
 
 /** What is wrong with a window that the schema accepts. */

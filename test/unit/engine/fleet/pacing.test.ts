@@ -299,3 +299,8 @@ test.for([
     expect(world.state).toBe(state);
   },
 );
+
+test('A step in a schedule may begin at a number, as in a CronJob', () => {
+  const windows = [{ kind: 'Allow', schedule: '5/20 1,10/6 * * *', duration: '1m' }] as const;
+  expect(closureAt(windows, Date.parse('2026-01-01T16:10Z'))?.until).toBe(Date.parse('2026-01-01T16:25Z'));
+});

@@ -119,3 +119,16 @@ test('References are only replaced if the Release defines variables', () => {
   expect(textOf()).toEqual({ text: '${name} $$' });
   expect(textOf(VALUES)).toEqual({ text: 'web $' });
 });
+
+// The results are those of fluxcd/pkg/envsubst 1.10.0.
+test.each([
+  ['${name:?need}', 'web'],
+  ['${name:+x}', 'web'],
+  ['${other:?need}', 'need'],
+  ['${other:+x}', 'x'],
+  ['${1}', ''],
+  ['${1:-x}', 'x'],
+])('Only for Flux, %s is valid, and gives %j', (text, result) => {
+  expect(replaced(text, true)).toBe(result);
+  expect(problemsOf(text)).toHaveLength(1);
+});
