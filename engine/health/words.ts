@@ -98,6 +98,7 @@ export const WORDS: Readonly<Record<HealthState, Readonly<Record<string, string>
     new: 'Backup of velero.io',
     'not started': 'HotBackup of hazelcast.com',
     pending: 'Pod',
+    'ready to start': 'Backup of velero.io',
     persisting: 'Map of hazelcast.com',
     planning: 'InstallPlan of operators.coreos.com',
     prepared: 'DataDownload of velero.io',

@@ -20,6 +20,9 @@ export interface ChartHook {
 /** Kinds that take data along. */
 const WITH_DATA: ReadonlySet<string> = new Set(['Namespace', 'PersistentVolume', 'PersistentVolumeClaim']);
 
+/** In other groups, a Job may be a lasting one, with state. */
+const OF_RUNS: ReadonlySet<string> = new Set(['argoproj.io', 'tekton.dev']);
+
 /**
  * Reads `helm.sh/hook-delete-policy` (docs/reference/content-helm.md, "Hooks").
  * @param options `isShared`: the render also applies an object with this name
@@ -34,13 +37,14 @@ export function chartHookOf(
   const standard = key.group === '' && WITH_DATA.has(key.kind) ? [] : ['before-hook-creation'];
   const policies = isKept ? [] : given.length > 0 ? given : standard;
   const isAwaited = runsToEnd(key) || (isArgo && hasResult(object));
+  const isRepeatable =
+    isWork(key) && !isKept && (OF_RUNS.has(key.group) || policies.includes('hook-succeeded'));
   return {
     object,
     isAwaited,
     outlastsPhase: isArgo && !(isAwaited && isWork(key)),
     // A Job that exists would not run again.
-    isReplaced:
-      runsToEnd(key) || (isAwaited && isWork(key) && !isKept) || policies.includes('before-hook-creation'),
+    isReplaced: runsToEnd(key) || (isAwaited && isRepeatable) || policies.includes('before-hook-creation'),
     deleteIf: (['Succeeded', 'Failed'] as const).filter((result) =>
       policies.includes(`hook-${result.toLowerCase()}`),
     ),
@@ -49,7 +53,7 @@ export function chartHookOf(
 
 const WORK = /(?<!Cron|Scheduled|Scaled|Recurring|Test(?=Workflow))(Job|Run|Workflow)$/;
 
-/** Whether an object of the kind is one run of some work, and holds no data. */
+/** Whether an object of the kind is one run of some work, by its name. */
 export function isWork(key: Pick<ObjectKey, 'group' | 'kind'>): boolean {
   return runsToEnd(key) || WORK.test(key.kind);
 }

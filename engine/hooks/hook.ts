@@ -7,13 +7,14 @@ import {
 } from '../../api/annotations.ts';
 import { parseDuration, parsePositiveDuration } from '../../api/duration.ts';
 import { DEFAULTS } from '../../api/limits.ts';
-import type { KubeObject } from '../../api/object.ts';
+import { keyOf, type KubeObject } from '../../api/object.ts';
 import type { HookStatus, LifecycleHook, Release } from '../../api/release.ts';
+import { runsToEnd } from '../objects/helmAnnotations.ts';
 import { valueAt } from '../objects/pointer.ts';
 import { isMap } from '../objects/value.ts';
 import type { Plan, PlannedHook } from '../plan/plan.ts';
 import { inArgoOrder, isOfArgo } from './argoHooks.ts';
-import { type ChartHook, chartHookOf } from './chartHook.ts';
+import { type ChartHook, chartHookOf, hasResult } from './chartHook.ts';
 
 /** A lifecycle hook, either from the spec of a Release or from its render. */
 export interface Hook {
@@ -36,6 +37,8 @@ export interface Hook {
 type HookId = Pick<HookStatus, 'phase' | 'namespace' | 'name' | 'object'> & Pick<Hook, 'chart'>;
 
 const DEFAULT_TIMEOUT_MS = parseDuration(DEFAULTS.hookTimeout) ?? NaN;
+/** Workflows and backups take longer, and their manifests for Argo CD name no limit. */
+const CUSTOM_TIMEOUT_MS = 3_600_000;
 
 /**
  * Returns all hooks of a Release in the order in which they run: by phase, hooks of the spec before those of the
@@ -80,8 +83,11 @@ export function isRollbackPhase(phase: string): boolean {
 }
 
 /** Convoy waits for the hook of a chart for as long as its Job or Pod allows itself. */
-export function chartTimeoutMs(object: KubeObject | undefined, { content }: Release['spec']): number {
-  const leastMs = parsePositiveDuration(content?.helm?.hookTimeout ?? '') ?? DEFAULT_TIMEOUT_MS;
+export function chartTimeoutMs(object: KubeObject | undefined, spec: Release['spec']): number {
+  const isCustom = object !== undefined && !runsToEnd(keyOf(object)) && isOfArgo(spec) && hasResult(object);
+  const leastMs =
+    parsePositiveDuration(spec.content?.helm?.hookTimeout ?? '') ??
+    (isCustom ? CUSTOM_TIMEOUT_MS : DEFAULT_TIMEOUT_MS);
   const seconds = valueAt(object, '/spec/activeDeadlineSeconds');
   return ownTimeoutMs(object) ?? Math.max(leastMs, typeof seconds === 'number' ? seconds * 1000 : 0);
 }

@@ -79,9 +79,9 @@ function outcomeByHealth(object: KubeObject, clock: HookClock, rules: readonly O
   if (state === 'Degraded') return { state: 'Failed', message };
   if (deletionTimestamp !== undefined)
     return { state: 'Failed', message: 'it was deleted before it finished' };
-  const silent = `its status says nothing: check its controller, or give it the annotation ${HEALTH}: ${HEALTH_IGNORE}`;
+  const silent = `its status has no result yet: if that stays so, check its controller, or give it the annotation ${HEALTH}: ${HEALTH_IGNORE}`;
   if (clock.now < clock.startedAt + clock.timeoutMs)
-    return { state: 'Running', message: isAssumed ? 'no result yet' : message };
+    return { state: 'Running', message: isAssumed ? silent : message };
   return { state: 'Failed', message: `${tooLong(clock)}: ${isAssumed ? silent : message + runsOn(object)}` };
 }
 

@@ -3,7 +3,7 @@ import { chartHookOf } from '../../../../engine/hooks/chartHook.ts';
 import { outcomeOf } from '../../../../engine/hooks/outcome.ts';
 
 const objectOf = (kind: string, rest: object = {}) => ({
-  apiVersion: 'example.com/v1',
+  apiVersion: kind === 'Workflow' ? 'argoproj.io/v1alpha1' : 'example.com/v1',
   kind,
   metadata: { name: 'a' },
   ...rest,
@@ -36,6 +36,7 @@ test.each<[string, object, string]>([
   ['PyTorchJob', said('Created', 'True', 'JobCreated'), 'Running'],
   ['TestRun', { stage: 'started' }, 'Running'],
   ['TestRun', { stage: 'finished' }, 'Succeeded'],
+  ['Backup', { phase: 'ReadyToStart' }, 'Running'],
   ['Backup', { phase: 'InProgress' }, 'Running'],
   ['Backup', { phase: 'completed' }, 'Succeeded'],
   ['Backup', { phase: 'PartiallyFailed' }, 'Failed'],
@@ -54,6 +55,7 @@ test('A hook whose status never says anything fails with advice that works', () 
 
 test.each([
   ['Workflow', {}, true, true],
+  ['FlinkSessionJob', {}, true, false],
   ['Restore', {}, true, false],
   ['Backup', { schedule: {} }, false, false],
   ['CronWorkflow', {}, false, false],
