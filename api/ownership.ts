@@ -4,7 +4,7 @@ import { DEFAULTS } from './limits.ts';
 import type { KubeObject, ObjectMeta, OwnerReference } from './object.ts';
 import type { Release } from './release.ts';
 
-export const MAX_LABEL = 63;
+const MAX_LABEL = 63;
 const HASH_DIGITS = 8;
 
 /**

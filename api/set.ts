@@ -136,6 +136,7 @@ const status = object('Observed state of the set; written only by the controller
   ...commonStatus,
   ...leaseStatus,
   revision: optional(fleetVersion('The revision that the Releases have, or are getting.')),
+  generated: optional(string('The revision that the generators and the template gave last.', 253)),
   revisions: optional(list('The stored revisions.', fleetVersion('A revision.'), { maxItems: MAX_ELEMENTS })),
   releases: optional(
     object('The generated Releases by state.', {

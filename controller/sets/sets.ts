@@ -6,7 +6,7 @@ import type { ReleaseSet, ReleaseSetStatus } from '../../api/set.ts';
 import { replaced } from '../../engine/notifications/commits.ts';
 import { setMessage, setNews } from '../../engine/notifications/messages.ts';
 import { withCommits } from '../../engine/sets/commits.ts';
-import { decideSet, type SetSituation } from '../../engine/sets/decide.ts';
+import { decideSet, type SetDecision, type SetSituation } from '../../engine/sets/decide.ts';
 import { type Revisions, versionsInUse } from '../../engine/sets/members.ts';
 import { isOfSet } from '../../engine/revisions/revision.ts';
 import { setStatusOf, type Verdict, withVerdict } from '../../engine/sets/status.ts';
@@ -192,6 +192,7 @@ export class Sets {
     const fleet = this.#options.fleets.get(storeKey(set));
     const versions = [
       set.status?.revision,
+      set.status?.generated,
       ...versionsInUse(
         fleet,
         near.filter((release) => isOfSet(release, name)),
@@ -204,17 +205,31 @@ export class Sets {
 
   /** @returns the time until the next reconcile is due (ms) */
   async #carryOut(situation: SetSituation): Promise<number> {
-    const { set, revisions, now } = situation;
+    const { revisions, now } = situation;
+    let { set } = situation;
     const { writer } = this.#knownOf(set);
     const client = this.#clientOf(set);
     const decision = decideSet(situation);
     if (decision.conflicts.length === 0) await writer.test(client, situation, decision);
     for (const revision of decision.store) await this.#revisions.put(set, revision);
+    if (decision.conflicts.length === 0) set = await this.#withGenerated(set, decision);
     await writer.write(client, situation, decision);
     const stored = [...revisions.keys(), ...decision.store.map(({ version }) => version)].sort();
     await this.#writeStatus(set, { ...setStatusOf(situation, decision), revisions: stored });
     await this.#revisions.keepOnly(set, stored);
     return decision.requeueAt - now.getTime();
+  }
+
+  /** A Release reads that revision before it prunes, to see what the others will take. */
+  async #withGenerated(set: ReleaseSet, { generated }: SetDecision): Promise<ReleaseSet> {
+    const { client } = this.#services.home;
+    if (set.status === undefined || set.status.generated === generated) return set;
+    const after = await writeStatus<ReleaseSetStatus, ReleaseSet>(client, RESOURCES.ReleaseSet, set, {
+      ...set.status,
+      generated,
+    });
+    if (after !== undefined) this.#knownOf(set).written.wrote(after);
+    return after ?? set;
   }
 
   /** @param latest the Releases that are to blame */

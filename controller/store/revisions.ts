@@ -1,8 +1,9 @@
 import { LRUCache } from 'lru-cache';
+import type { Release } from '../../api/release.ts';
 import type { ReleaseSet } from '../../api/set.ts';
 import { packRender, RENDER_SECRET_TYPE, RenderUnreadable, unpackRender } from '../../api/storedRender.ts';
 import type { Revisions } from '../../engine/sets/members.ts';
-import { isStoredAs, parseRevision, renderOf, type Revision } from '../../engine/revisions/revision.ts';
+import { isStoredAs, renderOf, type Revision } from '../../engine/revisions/revision.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { memoryToParse } from '../../kube/transport/jsonSize.ts';
 import type { Log } from '../../runtime/program/log.ts';
@@ -23,7 +24,7 @@ export class SetRevisions {
   readonly #log: Log;
   /** By UID of the set. */
   readonly #stored = new Map<string, Promise<Stored>>();
-  readonly #latest = new LRUCache<string, Revision, { set: ReleaseSet; version: string }>({
+  readonly #ofMembers = new LRUCache<string, Revision, { set: ReleaseSet; version: string }>({
     ...{ max: 8, ttl: 60_000, ttlAutopurge: true, ignoreFetchAbort: true },
     fetchMethod: async (_, __, { context: { set, version } }) =>
       await this.#read(set, { held: new Set(await this.#store.held(set)), loaded: new Map() }, version),
@@ -49,13 +50,13 @@ export class SetRevisions {
   }
 
   /** For the members of a set, whose revisions another shard may write. It stays in memory for a minute. */
-  async latest(set: ReleaseSet, version: string): Promise<Revision | undefined> {
-    return await this.#latest.fetch(`${set.metadata.uid ?? ''} ${version}`, { context: { set, version } });
+  async forMember(set: ReleaseSet, version: string): Promise<Revision | undefined> {
+    return await this.#ofMembers.fetch(`${set.metadata.uid ?? ''} ${version}`, { context: { set, version } });
   }
 
   async put(set: ReleaseSet, revision: Revision): Promise<void> {
     const { held, loaded } = await this.#of(set);
-    const { renderRef, text } = renderOf(revision.releases, revision.later);
+    const { renderRef, text } = renderOf(revision.releases);
     await this.#store.put(set, packRender(renderRef, { text, hidden: [] }));
     held.add(renderRef);
     loaded.set(revision.version, revision);
@@ -96,7 +97,10 @@ export class SetRevisions {
     try {
       const { text } = await this.#store.get(set, renderRef, (packed) => unpackRender(packed));
       if (memoryToParse(Buffer.from(text)) > MAX_MEMORY) throw new RenderUnreadable('it is too large');
-      const revision = parseRevision(version, text);
+      const revision = {
+        version,
+        releases: new Map((JSON.parse(text) as Release[]).map((one) => [one.metadata.name, one])),
+      };
       loaded.set(version, revision);
       return revision;
     } catch (error) {

@@ -7,7 +7,6 @@ import {
   SET_LABEL,
   SET_REVISION,
 } from '../../api/annotations.ts';
-import { FLEET_DEFAULTS } from '../../api/limits.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { labelValue } from '../../api/ownership.ts';
 import type { Release } from '../../api/release.ts';
@@ -22,8 +21,6 @@ export interface Revision {
   /** Its origin for people, and the start of the digest of its text: `4e8d206-1a2b3c4d5e6f`. */
   version: string;
   releases: ReadonlyMap<string, Release>;
-  /** Releases of the same commits that wait for a later rollout, and may then take objects from the others. */
-  later?: ReadonlyMap<string, Release>;
 }
 
 const ID_LENGTH = 12;
@@ -60,31 +57,15 @@ export function isOfSet({ metadata }: KubeObject, set: string): boolean {
 }
 
 /** The stored form: a render whose objects are Releases. */
-export function renderOf(
-  releases: Revision['releases'],
-  later: Revision['later'] = new Map(),
-): { renderRef: string; text: string } {
-  const sorted = (some: Revision['releases']): (Release | undefined)[] =>
-    [...some.keys()].sort().map((name) => some.get(name));
-  const text = canonicalJson([...sorted(releases), ...sorted(later).map((one) => ({ ...one, later: true }))]);
+export function renderOf(releases: Revision['releases']): { renderRef: string; text: string } {
+  const text = canonicalJson([...releases.keys()].sort().map((name) => releases.get(name)));
   return { renderRef: `sha256:${hash('sha256', text)}`, text };
 }
 
-export function parseRevision(version: string, text: string): Revision {
-  const revision = { version, releases: new Map<string, Release>(), later: new Map<string, Release>() };
-  for (const { later, ...one } of JSON.parse(text) as (Release & { later?: true })[])
-    (later ? revision.later : revision.releases).set(one.metadata.name, one);
-  return revision;
-}
-
 /** @param origin such as a commit */
-export function revisionOf(
-  releases: Revision['releases'],
-  origin: string,
-  later: Revision['later'] = new Map(),
-): Revision {
-  const id = renderOf(releases, later).renderRef.slice('sha256:'.length).slice(0, ID_LENGTH);
-  return { version: `${origin.replaceAll(/[^\w.+-]|^[.+-]/g, '_').slice(0, 100)}-${id}`, releases, later };
+export function revisionOf(releases: Revision['releases'], origin: string): Revision {
+  const id = renderOf(releases).renderRef.slice('sha256:'.length).slice(0, ID_LENGTH);
+  return { version: `${origin.replaceAll(/[^\w.+-]|^[.+-]/g, '_').slice(0, 100)}-${id}`, releases };
 }
 
 export function isStoredAs(version: string, renderRef: string): boolean {
@@ -167,15 +148,12 @@ function withoutNulls(value: unknown): unknown {
   );
 }
 
-/** Releases are of one application if they read the same folder or chart, or its variant for their environment. */
-export function applicationOf({ metadata, spec: { source, content, clusterRef } }: Release): string {
-  const places = [metadata.labels?.[FLEET_DEFAULTS.accountLabel], clusterRef?.name];
+/** Releases are of one application if they read the same folder or chart. */
+export function applicationOf({ spec: { source, content } }: Release): string {
   const { git, oci, http, chart, configMap, flux } = source;
   return JSON.stringify([
     (git ?? oci ?? http ?? chart)?.url,
     (chart ?? configMap ?? flux)?.name,
-    content?.path
-      ?.split('/')
-      .map((part, at, all) => (places.includes(part) || all[at - 1] === 'overlays' ? '*' : part)),
+    content?.path,
   ]);
 }

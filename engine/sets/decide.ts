@@ -6,11 +6,11 @@ import type { Release } from '../../api/release.ts';
 import type { ReleaseSet } from '../../api/set.ts';
 import { canonicalJson } from '../objects/canonical.ts';
 import { conditionOf } from '../status/conditions.ts';
+import { applicationsIn } from './applications.ts';
 import { provenBy, type Revisions } from './members.ts';
 import { siteOf, type Waiting, waitingForCanary } from './newcomers.ts';
 import { decidePrune, type Pruning } from './prune.ts';
 import {
-  applicationOf,
   digestOf,
   isEdited,
   isOfSet,
@@ -39,6 +39,8 @@ export interface SetDecision {
   conflicts: string[];
   /** The revision that the Releases have or are getting. */
   target: Revision;
+  /** The version of the latest revision, which they may get later. It is in the status before any other write. */
+  generated: string;
   store: Revision[];
   /** Those without a resourceVersion are created. */
   releases: Release[];
@@ -78,8 +80,17 @@ export function decideSet(situation: SetSituation): SetDecision {
     now,
   });
   const requeueAt = Math.min(pruning.requeueAt ?? Infinity, waiting?.requeueAt ?? Infinity);
-  const store = [...new Set(next.store)].filter(({ version }) => !revisions.has(version));
-  const all = { target: next.target, conflicts, pruning, members, orphans, requeueAt };
+  const whole = latestRevision(choice);
+  const store = [...new Set([...next.store, whole])].filter(({ version }) => !revisions.has(version));
+  const all = {
+    target: next.target,
+    generated: whole.version,
+    conflicts,
+    pruning,
+    members,
+    orphans,
+    requeueAt,
+  };
   return conflicts.length > 0 ? { ...all, store: [], releases: [] } : { ...next, ...all, store };
 }
 
@@ -194,6 +205,7 @@ function provenFor({ latest, members, revisions, proven }: Choice): (name: strin
   return (name) => {
     const wanted = latest.releases.get(name);
     if (wanted === undefined || !isLater(name)) return proven.current;
+    const applicationOf = applicationsIn(latest.releases);
     byApplication ??= new Map(
       members
         .filter((member) => isLater(member.metadata.name) && !isUnproven(member, proven))

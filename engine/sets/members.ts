@@ -1,13 +1,7 @@
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import type { KubeObject } from '../../api/object.ts';
-import {
-  applicationOf,
-  digestOf,
-  isUnproven,
-  type Proven,
-  type Revision,
-  revisionNameOf,
-} from '../revisions/revision.ts';
+import { digestOf, isUnproven, type Proven, type Revision, revisionNameOf } from '../revisions/revision.ts';
+import { applicationsIn } from './applications.ts';
 
 /** The stored revisions of a set, by version. */
 export type Revisions = ReadonlyMap<string, Revision>;
@@ -42,6 +36,7 @@ export function affectedBy(wanted: Revision, releases: readonly KubeObject[], pr
   );
   const versionOf = (release: KubeObject): string | undefined =>
     [wanted, proven.current].find((revision) => has(release, revision))?.version ?? revisionNameOf(release);
+  const applicationOf = applicationsIn(wanted.releases);
   // A Fleet without members would never record that its rollout is over.
   return new Map(
     (affected.length > 0 ? affected : known).map((release) => {

@@ -5,7 +5,7 @@ import type { Release } from '../../api/release.ts';
 import { placeOf } from '../fleet/members/member.ts';
 import { planWaves } from '../fleet/members/waves.ts';
 import { conditionOf } from '../status/conditions.ts';
-import { applicationOf } from '../revisions/revision.ts';
+import { applicationsIn } from './applications.ts';
 import { type Choice, isLeftOut } from './target.ts';
 
 export interface Waiting {
@@ -36,7 +36,7 @@ export function waitingForCanary(
   if (members.length === latest.releases.size) return waiting;
   const live = new Map(members.map((member) => [member.metadata.name, member]));
   const soakMs = parseDuration(spec.canary?.soak ?? FLEET_DEFAULTS.canarySoak) ?? 0;
-  for (const alike of Map.groupBy(latest.releases.values(), applicationOf).values()) {
+  for (const alike of Map.groupBy(latest.releases.values(), applicationsIn(latest.releases)).values()) {
     const existing = alike.flatMap(({ metadata }) => live.get(metadata.name) ?? []);
     if (existing.length === alike.length) continue;
     const placed = alike.map((release) => ({ ...placeOf(release, spec), release }));

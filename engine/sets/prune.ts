@@ -64,26 +64,28 @@ export function decidePrune(
     .filter((one) => !hasTried(one) && !(isNeeded && BEHIND_OTHERS.has(reasonOf(one))))
     .map((one) => one.metadata.name);
   if (heldBy.length > 0) return { ...kept, heldBy };
-  const recorded = new Set(prunes.flatMap(({ uids }) => uids));
-  const going = orphans.filter((one) => !isProtected(one) && one.metadata.deletionTimestamp === undefined);
-  const closure = going.length === 0 ? undefined : closureAt(spec.fleet?.windows, now.getTime());
+  const due = orphans.filter((one) => !isProtected(one) && one.metadata.deletionTimestamp === undefined);
+  const closure = due.length === 0 ? undefined : closureAt(spec.fleet?.windows, now.getTime());
   if (closure !== undefined)
     return {
       ...kept,
       closure: closure.why,
       requeueAt: Math.min(closure.until ?? Infinity, kept.requeueAt ?? Infinity),
     };
-  const byHome = Map.groupBy(going, (one) => homeOf(one, spec.fleet));
-  const heirs = undecided.filter((one) =>
-    byHome.get(homeOf(one, spec.fleet))?.some((orphan) => isOtherApplication(one, orphan)),
+  const byHome = Map.groupBy(undecided, (one) => homeOf(one, spec.fleet));
+  const heirs = due.map((orphan) =>
+    byHome.get(homeOf(orphan, spec.fleet))?.find((one) => isOtherApplication(one, orphan)),
   );
-  if (heirs.length > 0) return { ...kept, heldBy: heirs.map((one) => one.metadata.name) };
+  const going = due.filter((_, at) => heirs[at] === undefined);
+  if (going.length < due.length) kept.heldBy = [...new Set(heirs.flatMap((one) => one?.metadata.name ?? []))];
+  const recorded = new Set(prunes.flatMap(({ uids }) => uids));
   const deletions = going.filter((one) => recorded.has(idOf(one)));
-  const uids = going
+  // Those that are held count too, or the first ones of a mass deletion would pass the limit.
+  const uids = due
     .map(idOf)
     .filter((uid) => !recorded.has(uid))
     .sort();
-  if (uids.length === 0) return { ...kept, deletions };
+  if (deletions.length === going.length) return { ...kept, deletions };
   const all = new Set([...[...members, ...orphans].map(idOf), ...recorded]).size;
   const most = isUnsure ? 0 : Math.max(1, allowed(spec.prune.max ?? DEFAULTS.maxPruned, all, 'down'));
   const pruneApproval = createHash('sha256').update(uids.join()).digest('hex').slice(0, 16);

@@ -49,10 +49,12 @@ export function setStatusOf(situation: SetSituation, decision: SetDecision): Rel
   const notReady = (['failed', 'progressing', 'missing', 'outdated'] as const).flatMap(those);
   const orphaned = orphans.map(({ metadata }) => metadata.name).sort();
   const { conditions = [], hasFailed, revisions } = set.status ?? {};
+  const generated = decision.conflicts.length === 0 ? decision.generated : set.status?.generated;
   const status: ReleaseSetStatus = {
     conditions,
     ...(hasFailed !== undefined && { hasFailed }),
     ...(revisions && { revisions }),
+    ...(generated !== undefined && { generated }),
     revision: target.version,
     releases: {
       total: latest.releases.size,

@@ -3,10 +3,9 @@ import type { FleetSpec } from '../../api/fleet/fleet.ts';
 import type { Release } from '../../api/release.ts';
 import { placeOf } from '../fleet/members/member.ts';
 import { planWaves } from '../fleet/members/waves.ts';
-import { homeOf } from './siblings.ts';
+import { applicationsIn } from './applications.ts';
 import type { Revisions } from './members.ts';
 import {
-  applicationOf,
   digestOf,
   isUnproven,
   type Proven,
@@ -96,25 +95,8 @@ export function targetOf(spec: FleetSpec, choice: Choice): Revision {
   const first = members.find((member) => !waiting.has(member) && isAffected(member, choice));
   return (
     known.find((revision) => givesSame(revision.releases, releases, members)) ??
-    revisionOf(releases, originOf(latest, first), laterBeside(releases, spec, choice))
+    revisionOf(releases, originOf(latest, first))
   );
-}
-
-/** It keeps a revision within its size. */
-const MAX_LATER = 1_000;
-
-/** What a revision lacks of the latest one, in the accounts that it changes. */
-function laterBeside(
-  releases: Revision['releases'],
-  spec: FleetSpec,
-  { latest, members }: Choice,
-): Revision['releases'] {
-  const changed = members.filter((one) => digestOf(one) !== digestOf(releases.get(one.metadata.name) ?? one));
-  const homes = new Set(changed.map((one) => homeOf(one, spec)));
-  const later = latest.releases
-    .entries()
-    .filter(([name, one]) => digestOf(one) !== digestOf(releases.get(name)) && homes.has(homeOf(one, spec)));
-  return new Map(later.take(MAX_LATER));
 }
 
 function isAffected(member: Release, { latest, proven }: Choice): boolean {
@@ -126,23 +108,22 @@ function isAffected(member: Release, { latest, proven }: Choice): boolean {
 /** The affected members of the applications that have no member in the first wave. */
 function withoutCanary(spec: FleetSpec, choice: Choice): Release[] {
   const affected = choice.members.filter((member) => isAffected(member, choice));
+  const applicationOf = applicationsIn(choice.latest.releases);
   let placed = affected.map((member) => {
     const wanted = choice.latest.releases.get(member.metadata.name) ?? member;
     return { ...placeOf(member, spec), member, application: applicationOf(wanted) };
   });
-  // A canary that is left out after it has got a change does not pass that change on to others.
-  const isTrying = (member: Release): boolean =>
-    digestOf(member) === digestOf(choice.latest.releases.get(member.metadata.name));
   // With fewer accounts, a percentage takes fewer of them.
   for (let before = Infinity; placed.length < before;) {
     before = placed.length;
-    const able = placed.filter(({ member }) => !isLeftOut(member) || isTrying(member));
+    // A canary that is left out after it has got a change does not pass that change on to a later wave.
+    const able = placed.filter(({ member }) => !isLeftOut(member) || isUnproven(member, choice.proven));
     const first = planWaves(spec, able, ({ members }) =>
       members.some(({ member }) => isUnproven(member, choice.proven)),
     ).find(({ accounts }) => accounts.length > 0);
-    const tried = new Set(
-      first?.accounts.flatMap(({ members }) => members.map(({ application }) => application)),
-    );
+    const canary = first?.accounts.flatMap(({ members }) => members) ?? [];
+    const active = canary.filter(({ member }) => !isLeftOut(member));
+    const tried = new Set((active.length > 0 ? active : canary).map(({ application }) => application));
     if (tried.size > 0) placed = placed.filter(({ application }) => tried.has(application));
   }
   const taken = new Set(placed.map(({ member }) => member));

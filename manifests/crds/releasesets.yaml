@@ -953,6 +953,10 @@ spec:
                   minLength: 1
                   pattern: ^[A-Za-z0-9_][A-Za-z0-9_.+-]{0,127}$
                   maxLength: 128
+                generated:
+                  type: string
+                  description: The revision that the generators and the template gave last.
+                  maxLength: 253
                 revisions:
                   type: array
                   items:

@@ -3,16 +3,13 @@ import { SET_LABEL } from '../../../api/annotations.ts';
 import { RESOURCES } from '../../../api/group.ts';
 import type { InventoryEntry } from '../../../api/inventory.ts';
 import { describe, keyOf, keyString, storeKey } from '../../../api/object.ts';
-import { MAX_LABEL } from '../../../api/ownership.ts';
 import type { Release } from '../../../api/release.ts';
 import type { ReleaseSet } from '../../../api/set.ts';
 import { firstLines } from '../../../api/text.ts';
 import { mayHoldData } from '../../../engine/plan/deletion.ts';
 import { digestOf, isOfSet, revisionNameOf } from '../../../engine/revisions/revision.ts';
-import { siblingsOf } from '../../../engine/sets/siblings.ts';
-import { isLeftOut } from '../../../engine/sets/target.ts';
+import { MAX_SIBLINGS, siblingsOf } from '../../../engine/sets/siblings.ts';
 import { asType } from '../../../engine/source/contentType.ts';
-import { conditionOf } from '../../../engine/status/conditions.ts';
 import { haltOf } from '../../base/haltOf.ts';
 import { report } from '../../run/report.ts';
 import type { ReleaseRun } from '../../run/run.ts';
@@ -34,52 +31,72 @@ const RENAMED: ReadonlySet<string> = new Set(['ConfigMap', 'Secret', 'Job']);
 /** Finds which of the objects that leave a member of a set go to another member, by rendering those that are not that far yet. */
 export async function movesInSet(run: ReleaseRun, leaving: readonly InventoryEntry[]): Promise<Moves> {
   const { services, release } = run;
-  const { namespace = '', labels: { [SET_LABEL]: name } = {} } = release.metadata;
+  const name = release.metadata.labels?.[SET_LABEL];
   if (name === undefined || services.command !== undefined || leaving.every(({ kind }) => RENAMED.has(kind)))
     return NO_MOVES;
-  const set = await setOf(run, name);
-  // The set writes its status after its Releases.
-  const own = revisionNameOf(release) ?? '';
-  const status = set?.status?.revisions?.includes(own) === true ? set.status : undefined;
-  const revision = set && (await services.revisions.latest(set, status?.revision ?? own));
-  if (set === undefined || revision === undefined) return NO_MOVES;
-
-  const liveOf = (one: string): Release | undefined =>
-    services.heirs.releases.get(storeKey({ namespace, name: one }));
-  const namespaces = new Set(leaving.map((entry) => entry.namespace));
-  const heirs = new Map(services.heirs.awaitedFrom(release));
-  const unknown: Release[] = [];
-  // Then the revision may still have a Release that a later commit has removed or corrected.
-  const isOver = conditionOf(status?.conditions, 'Ready')?.status === 'True';
-  for (const sibling of siblingsOf(release, namespaces, { set, revision, liveOf })) {
+  const { next, present, isComplete } = await siblingsFor(run);
+  const heirs = services.heirs.awaitedFrom(release);
+  const unknown = new Set(next);
+  for (const sibling of new Set([next, present].flatMap((some) => some.slice(0, MAX_SIBLINGS)))) {
     const keys = await keysOf(run, sibling);
-    if (keys === undefined && (!isOver || isLeftOut(liveOf(sibling.metadata.name) ?? sibling)))
-      unknown.push(sibling);
+    if (keys === undefined) continue;
+    unknown.delete(sibling);
     for (const entry of leaving)
-      if (keys?.has(keyString(entry)) === true) heirs.set(entry.uid ?? '', storeKey(sibling));
+      if (keys.has(keyString(entry))) heirs.set(entry.uid ?? '', storeKey(sibling));
   }
-  const undecided = leaving.filter((entry) => mayHoldData(entry) && !heirs.has(entry.uid ?? ''));
-  if (unknown.length === 0 || undecided.length === 0) return { heirs, undecided: [] };
-  for (const sibling of unknown) services.dependents.add(storeKey(release), storeKey(sibling));
-  const names = firstLines(unknown, 3, ({ metadata }) => metadata.name).join(', ');
-  const message = `not pruned yet: ${firstLines(undecided, 5, describe).join(', ')}: the Release ${names} of its set may take that over, but cannot be rendered – correct that one, or delete the objects yourself`;
-  report(services, release, { type: 'Warning', reason: 'LeftBehind', action: 'Prune', message });
+  const isKnown = isComplete && unknown.size === 0;
+  const undecided = leaving.filter((entry) => !isKnown && mayHoldData(entry) && !heirs.has(entry.uid ?? ''));
+  if (undecided.length > 0) waitFor(run, [...unknown], undecided);
   return { heirs, undecided };
 }
 
-/** @param label shortens a long name */
-async function setOf(
-  { services, release, signal }: ReleaseRun,
-  label: string,
-): Promise<ReleaseSet | undefined> {
+function waitFor(
+  { services, release }: ReleaseRun,
+  siblings: readonly Release[],
+  undecided: readonly InventoryEntry[],
+): void {
+  for (const sibling of siblings.slice(0, MAX_SIBLINGS))
+    services.dependents.add(storeKey(release), storeKey(sibling));
+  const names = firstLines(siblings, 3, ({ metadata }) => metadata.name).join(', ');
+  const who = names === '' ? 'another Release' : `the Release ${names}`;
+  const message = `not pruned yet: ${firstLines(undecided, 5, describe).join(', ')}: ${who} may take that over, and is not rendered yet – check that one, or delete the objects yourself`;
+  report(services, release, { type: 'Warning', reason: 'LeftBehind', action: 'Prune', message });
+}
+
+interface Siblings {
+  /** As its set, and other sets of its repository, generate them now. */
+  next: Release[];
+  /** Those of its own revision, to which the Fleet may be going back. */
+  present: Release[];
+  /** False if a revision cannot be read. */
+  isComplete: boolean;
+}
+
+async function siblingsFor({ services, release, signal }: ReleaseRun): Promise<Siblings> {
   const { namespace = '' } = release.metadata;
-  const named = label.length < MAX_LABEL && { fieldSelector: `metadata.name=${label}` };
+  const { url } = release.spec.source.git ?? {};
+  const liveOf = (name: string): Release | undefined =>
+    services.heirs.releases.get(storeKey({ namespace, name }));
+  const siblingsIn = async (set: ReleaseSet, version = ''): Promise<Release[] | undefined> => {
+    const revision = await services.revisions.forMember(set, version);
+    return revision && siblingsOf(release, { set, revision, liveOf });
+  };
+  const found: Siblings = { next: [], present: [], isComplete: true };
   const { items } = await services.home.client.listAll<ReleaseSet>(RESOURCES.ReleaseSet, {
     namespace,
-    ...named,
     signal,
   });
-  return items.find(({ metadata }) => isOfSet(release, metadata.name));
+  for (const set of items) {
+    const { generated, releases, revision } = set.status ?? {};
+    const isOwn = isOfSet(release, set.metadata.name);
+    const isAtRest = generated === revision && releases?.ready === releases?.total;
+    if (generated === undefined || (!isOwn && (url === undefined || isAtRest))) continue;
+    const next = await siblingsIn(set, generated);
+    found.isComplete &&= next !== undefined;
+    found.next = found.next.concat(next?.filter(({ spec }) => isOwn || spec.source.git?.url === url) ?? []);
+    if (isOwn) found.present = (await siblingsIn(set, revisionNameOf(release))) ?? [];
+  }
+  return found;
 }
 
 /** The members of an account ask at about the same time, and a prune may take many reconciles. */
@@ -97,7 +114,9 @@ async function keysOf(run: ReleaseRun, sibling: Release): Promise<Set<string> | 
     try {
       const source = await readSourceOf(run, sibling);
       const ahead = { ...run, release: asType(sibling, source.type) };
-      const { rendered } = await renderSource(ahead, source, undefined, { isKept: false });
+      const { rendered } = await services.renderTurns.take(release.metadata.namespace ?? '', signal, () =>
+        renderSource(ahead, source, undefined, { isKept: false }),
+      );
       return { keys: new Set(rendered.objects.map((object) => keyString(keyOf(object)))) };
     } catch (error) {
       signal.throwIfAborted();
@@ -109,8 +128,7 @@ async function keysOf(run: ReleaseRun, sibling: Release): Promise<Set<string> | 
       return {};
     }
   };
-  const found =
-    known.get(id) ?? (await services.renderTurns.take(release.metadata.namespace ?? '', signal, render));
+  const found = known.get(id) ?? (await render());
   known.set(id, found, { noUpdateTTL: known.has(id) });
   return found.keys;
 }

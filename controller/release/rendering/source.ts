@@ -44,18 +44,21 @@ export async function readSource(
   return { content, problem };
 }
 
-/** Reads the sources of another Release once. The next reconcile forgets them, so a slow fetch is awaited. @throws SourceError, Halt */
+const AWAITED_MS = 5_000;
+
+/** Reads the sources of another Release once. The next reconcile forgets them, so a slow fetch is awaited for a while. @throws SourceError, Halt */
 export async function readSourceOf(run: ReleaseRun, other: Release): Promise<WholeSource> {
   const { services, release, signal } = run;
   const { namespace = '', name } = other.metadata;
   const reader = { release: storeKey(release), namespace, maxAgeMs: intervalMs(other), request: undefined };
+  const until = performance.now() + AWAITED_MS;
   const download: Fetcher['download'] = async (remote, part, lacks) => {
     try {
       return (
         await services.remoteSources.read(remote, { ...reader, part: `${part} of ${name}`, lacks }, signal)
       ).content;
     } catch (error) {
-      if (error instanceof Halt) return await download(remote, part, lacks);
+      if (error instanceof Halt && performance.now() < until) return await download(remote, part, lacks);
       throw error;
     }
   };

@@ -6,11 +6,13 @@ import { Repository } from '../../../sources/repository.ts';
 import { serveRepository } from '../../../sources/servedRepository.ts';
 import { configMapYaml } from '../../../support/releases.ts';
 import { claimOf, deploymentIn, sourceOf } from '../../../support/wavedObjects.ts';
+import { useConvoy } from '../../plugin/plugin.ts';
 import { useReleases } from '../fixture.ts';
-import { useSet } from './fixture.ts';
+import { SET, useSet } from './fixture.ts';
 
 const releases = useReleases(['--allow-loopback-sources']);
 const set = useSet(releases);
+const convoy = useConvoy(releases.cluster);
 
 const DATABASE = sourceOf(claimOf('data'), deploymentIn({ wave: 0 }, 'db'));
 const FLEET = { canary: { soak: '1s' }, waves: [{ soak: '1s' }], pace: { maxConcurrent: 1 } };
@@ -38,7 +40,7 @@ async function installed(more: Record<string, string>, fleet?: object) {
     ...more,
   });
   const { git } = await serveRepository(releases, repository);
-  await set.create({
+  const { apiVersion, kind, spec } = await set.create({
     interval: '1s',
     generators: [{ as: 'app', folders: { source: { git }, include: ['apps/*'] } }],
     template: {
@@ -59,6 +61,12 @@ async function installed(more: Record<string, string>, fleet?: object) {
   await set.until('ReleasesReady');
   const before = await uids();
   return {
+    /** Another set for the same repository, for the folders in `others`. */
+    addSet: () =>
+      releases.cluster.api.must('POST', set.path('releasesets'), {
+        ...{ apiVersion, kind, metadata: { name: 'others' } },
+        spec: JSON.parse(JSON.stringify(spec).replace('apps/*', 'others/*')) as unknown,
+      }),
     /** Replaces all files. */
     push: async (files: Record<string, string>) => {
       await rm(join(repository.folder, 'apps'), { recursive: true });
@@ -94,7 +102,7 @@ test.each([
 test('Data waits for a new folder that has a typo, also over a restart and another commit', async () => {
   const { push, expectMoved } = await installed({});
   await push({ ...own('shop'), ...AS_FILES, ...TYPO });
-  await releases.event('Warning', 'LeftBehind', 'the Release store of its set may take that over');
+  await releases.event('Warning', 'LeftBehind', 'the Release store may take that over');
   await releases.restartController();
   await untilShopHas(await push({ ...own('shop', '2'), ...AS_FILES, ...TYPO }));
   await push({ ...own('shop', '2'), ...AS_FILES });
@@ -134,5 +142,42 @@ test('A folder is merged into one that has a typo at first', async () => {
   await push({ ...own('store'), ...AS_FILES, ...TYPO });
   await set.until('ReleasesFailed', 'begins to apply 1 Release (store)');
   await push({ ...own('store'), ...AS_FILES });
+  await expectMoved();
+});
+
+test('A database moves out of a folder, which is then as in an earlier revision', async () => {
+  const { push } = await installed({}, FLEET);
+  for (const files of [{}, { 'apps/shop/db.yaml': DATABASE }]) {
+    const commit = await push({ ...own('shop'), ...files });
+    await set.until('ReleasesReady', commit.slice(0, 7));
+  }
+  const before = await uids();
+  await push({ ...own('shop'), ...AS_FILES });
+  await releases.ready('Applied', 'store');
+  expect(await uids()).toEqual(before);
+});
+
+test('A database moves back with `fleet set-version`', async () => {
+  const { push, expectMoved } = await installed(own('store'), FLEET);
+  const [before, { version = '' }] = [await uids(), (await set.fleet()).spec];
+  await push({ ...own('shop'), ...own('store'), ...AS_FILES });
+  await expectMoved();
+  await releases.suspend('shop');
+  const words = ['fleet', 'set-version', SET, version, '--expedite', '--reason', 'test'];
+  expect(await convoy([...words, '-n', releases.namespace])).toMatchObject({ code: 0 });
+  await releases.until(({ status }) => status?.inventory?.entries === 1, 'store');
+  expect(await uids()).toEqual(before);
+});
+
+test('A database moves to another set, which has seen the commit and waits', async () => {
+  const { push, addSet, expectMoved } = await installed({ 'others/store/own.yaml': configMapYaml('store') });
+  await addSet();
+  await releases.ready('Applied', 'store');
+  for (const name of ['shop', 'store']) await releases.suspend(name);
+  const commit = await push({ ...own('shop'), 'others/store/db.yaml': DATABASE });
+  await releases.until(({ spec }) => spec.source.git?.commit === commit, 'store');
+  await releases.patch({ spec: { suspend: null } }, 'shop');
+  await untilShopHas(commit);
+  await releases.patch({ spec: { suspend: null } }, 'store');
   await expectMoved();
 });

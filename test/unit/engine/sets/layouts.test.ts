@@ -64,6 +64,8 @@ function worldOf(path: string, { annotations = {}, fleet = {} } = {}) {
 }
 
 const RECOGNIZED = [
+  'overlays/<< app.name >>',
+  'staging/<< app.name >>',
   '<< app.name >>',
   '<< app.name >>/<< c.name >>',
   'envs/<< c.name >>/<< app.name >>',
@@ -85,6 +87,7 @@ test.each(
     await push('good');
     await push('bad');
     edit('shop.staging', spec);
+    await push('untried');
     expect(commits()).toEqual(['bad', 'good', 'good']);
     edit('shop.staging', { pin: undefined, suspend: undefined });
     await push('fix');
@@ -126,7 +129,7 @@ test('A Release stays while another application of its account has yet to get th
   await push('good', ['shop', 'db']);
   edit('shop.us', { suspend: true });
   await push('next');
-  expect(world.releases.has('db.us')).toBe(true);
+  expect([...world.releases.keys()].filter((name) => name.startsWith('db'))).toEqual(['db.us']);
   edit('shop.us', { suspend: undefined });
   expect(world.releases.size).toBe(3);
 });

@@ -55,7 +55,11 @@ export class SetWorld {
   reconcile(): boolean {
     const { set, latest, server } = this;
     if (latest === undefined) return false;
-    const versions = [set.status?.revision, ...versionsInUse(server?.fleet, [...this.releases.values()])];
+    const versions = [
+      set.status?.revision,
+      set.status?.generated,
+      ...versionsInUse(server?.fleet, [...this.releases.values()]),
+    ];
     const revisions = new Map([...this.store].filter(([version]) => versions.includes(version)));
     const situation = {
       set,
