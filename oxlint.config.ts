@@ -48,6 +48,13 @@ const ALSO = [
   'typescript/use-unknown-in-catch-callback-variable',
 ];
 
+/** The plugin runs on Node 20, and with `--local` so does the controller. */
+const TOO_NEW = {
+  selector:
+    'CallExpression[callee.property.name=/^(union|intersection|difference|symmetricDifference|isSubsetOf|isSupersetOf|isDisjointFrom|getOrInsert|fromAsync|toArray)$/]',
+  message: 'Node 20 lacks this method, and so does plugin/bundle/olderNode.ts.',
+};
+
 export default defineConfig({
   plugins: ['typescript'],
   // ESLint's own rules, for the one that oxlint does not have.
@@ -57,6 +64,7 @@ export default defineConfig({
   ignorePatterns: ['node_modules', 'dist', '**/*.js', '**/*.cjs'],
   rules: {
     ...Object.fromEntries(ALSO.map((rule) => [rule, 'error'])),
+    'eslint-js/no-restricted-syntax': ['error', TOO_NEW],
     'typescript/no-confusing-void-expression': ['error', { ignoreArrowShorthand: true }],
     'typescript/restrict-plus-operands': [
       'error',
@@ -96,6 +104,7 @@ export default defineConfig({
         ],
         'eslint-js/no-restricted-syntax': [
           'error',
+          TOO_NEW,
           { selector: "NewExpression[callee.name='Date'][arguments.length=0]", message: PURE },
         ],
       },
@@ -116,7 +125,7 @@ export default defineConfig({
     {
       // Programs that people read in a terminal.
       files: ['test/**', 'tools/**'],
-      rules: { 'no-console': 'off' },
+      rules: { 'no-console': 'off', 'eslint-js/no-restricted-syntax': 'off' },
     },
   ],
 });

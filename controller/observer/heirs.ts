@@ -36,7 +36,8 @@ export class Heirs {
       onUpdate: (release, before) => {
         learn(release);
         if (reasonOf(release) !== reasonOf(before)) this.#wakeParentsOf(release);
-        if (new Set(stoppedBy(release)).isSubsetOf(new Set(stoppedBy(before)))) return;
+        const known = new Set(stoppedBy(before));
+        if (stoppedBy(release).every((uid) => known.has(uid))) return;
         for (const other of othersThan(release, releases.list()))
           if (WAITS_FOR_OTHERS.has(reasonOf(other)) && areRelated(release, other)) wake(storeKey(other));
       },

@@ -51,12 +51,16 @@ export async function prune(
   }
   const waiting = await waitForChildren(run, current, entries);
   if (waiting !== undefined) return waiting;
-  const due = new Set(entries).intersection(new Set(unpruned(run, current)));
-  const { heirs, undecided } = await movesInSet(run, [...due]);
+  const due = new Set(unpruned(run, current));
+  const { heirs, undecided } = await movesInSet(
+    run,
+    entries.filter((entry) => due.has(entry)),
+  );
+  const held = new Set(undecided);
   const obstacle = await deleteObjects(run, {
     cause: 'Prune',
     inventory,
-    entries: [...new Set(entries).difference(new Set(undecided))],
+    entries: entries.filter((entry) => !held.has(entry)),
     heirs,
     manifests: objectsOfPlan(plan).map(({ object }) => object),
     later: needed,

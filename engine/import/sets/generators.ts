@@ -301,7 +301,8 @@ function overridden(
   const changed = new Set(changes.flatMap(({ values }) => values.filter(isChange).map(([key]) => key)));
   // `size` and `values.size` are two parameters, of which the first gets the short name.
   const names = new Map(before.names);
-  for (const key of changed.difference(before.names)) {
+  for (const key of changed) {
+    if (names.has(key)) continue;
     const short = key.replace(/^values\./, '');
     const other = short === key ? `values.${key}` : short;
     names.set(key, names.has(other) ? `values.${short}` : short);
