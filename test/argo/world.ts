@@ -3,7 +3,7 @@ import type { ApiAccess, ApiObject } from '../controlplane/apiAccess.ts';
 import { sourceOf } from '../support/wavedObjects.ts';
 import { type Manifest, settings } from './cases.ts';
 
-/** Long enough for a tool that does not wait to go on. */
+/** How long the simulated work takes, so that a tool that does not wait for it gets ahead. */
 const WORK_MS = 300;
 
 interface Spec {
@@ -40,8 +40,7 @@ export async function play(
     const { volumes = [], fails, work = (metadata['annotations'] as Spec).work } = object['spec'] as Spec;
     await delay(WORK_MS);
     for (const name of volumes.flatMap(({ configMap }) => configMap?.name ?? []))
-      while (!(await versions()).some((one) => one.startsWith(`${name} `)))
-        await delay(WORK_MS, undefined, stop);
+      await api.waitForNamed(`${core}/configmaps`, name, () => true);
     const line = `${work} runs: ${(await versions()).join(', ')}`;
     const { status } = await (kind === 'Pod'
       ? api.request('PATCH', `${core}/pods/${metadata.name}`, { spec: { schedulingGates: null } })
