@@ -3,6 +3,7 @@ import { RESOURCES } from '../../api/group.ts';
 import type { Release } from '../../api/release.ts';
 import type { ReleaseSet } from '../../api/set.ts';
 import { decideSet } from '../../engine/sets/decide.ts';
+import { isProtected } from '../../engine/sets/prune.ts';
 import { digestOf } from '../../engine/revisions/revision.ts';
 import { ExpansionError } from '../../engine/sets/template.ts';
 import { KubeClient } from '../../kube/client.ts';
@@ -49,8 +50,7 @@ export async function planSet(session: Session, set: ReleaseSet): Promise<SetPla
   const changed = names
     .flatMap((name) => releases.get(name) ?? [])
     .filter((live) => digestOf(live) !== digestOf(latest.releases.get(live.metadata.name)));
-  const isPruned = ({ spec }: Release): boolean =>
-    set.spec.prune?.orphaned === true && spec.suspend !== true && spec.pin === undefined;
+  const isPruned = (orphan: Release): boolean => set.spec.prune?.orphaned === true && !isProtected(orphan);
   return {
     created,
     changed: changed.map(nameOf),

@@ -99,7 +99,7 @@ export function decidePrune(
 }
 
 /** Only the status says that a paused Cluster suspends a Release. */
-function isProtected({ metadata, spec, status }: Release): boolean {
+export function isProtected({ metadata, spec, status }: Release): boolean {
   return (
     metadata.annotations?.[PRUNE] === PRUNE_DISABLED ||
     spec.suspend === true ||

@@ -171,3 +171,12 @@ test('A bad commit stops at the canary, a revert repairs only that, and a commit
   const why = async () => (await convoy(['fleet', 'why', SET, '-n', releases.namespace])).stdout;
   await expect.poll(why, { timeout: 30_000 }).toMatch(/is held at[^]*kubectl convoy fleet clear-hold/);
 });
+
+test('`set plan` does not announce the deletion of a Release that says prune: disabled', async () => {
+  await set.create({ generators: listOf('a', 'b'), template: template(), prune: { orphaned: true } });
+  await set.until('ReleasesReady');
+  await releases.patch({ metadata: { annotations: { 'convoy.kumodo.io/prune': 'disabled' } } }, 'b');
+  await set.edit({ generators: listOf('a'), suspend: true });
+  const { stdout } = await run('plan', SET, '-o', 'json');
+  expect(JSON.parse(stdout)).toMatchObject({ pruned: [], left: ['b'] });
+});
