@@ -29,7 +29,8 @@ const OF_TLS: readonly (readonly [RegExp, string])[] = [
     CLIENT_CERTIFICATE,
   ],
   [
-    /TLS fatal alert|alert handshake failure|non-properly terminated|closed by the other side|connection reset|closed while sending/i,
+    // The words of git depend on the call that meets the closed connection, so every end without an HTTP status counts.
+    /unable to access '.*': (?!.*(?:returned error|certificate))|alert handshake failure|closed by the other side|connection reset|closed while sending/i,
     `check the URL and the network; if the server asks for it, ${CLIENT_CERTIFICATE}`,
   ],
   [

@@ -7,6 +7,7 @@ import { credentialsOf } from '../../../../source/remote/credentials.ts';
 import { gitRemote } from '../../../../source/remote/git.ts';
 import { httpRemote } from '../../../../source/remote/http.ts';
 import { ociRemote } from '../../../../source/remote/oci.ts';
+import { tlsRemedy } from '../../../../source/remote/refusals.ts';
 import { searchIndex } from '../../../../source/remote/searchIndex.ts';
 import { GitServer } from '../../../sources/gitServer.ts';
 import { Repository } from '../../../sources/repository.ts';
@@ -82,6 +83,24 @@ describe.each(Object.keys(SERVED) as (keyof typeof SERVED)[])('%s', (kind) => {
     expect(await fetch({ 'tls.crt': cert, 'tls.key': key })).toEqual(FILES);
     await expect(fetch({})).rejects.toThrow(/tls\.crt and tls\.key/);
   });
+});
+
+test.each(['Git', 'HTTP'] as const)('%s over TLS 1.2 without a certificate names its keys', async (kind) => {
+  const { fetch } = await demanding(kind, { maxVersion: 'TLSv1.2' });
+  await expect(fetch({})).rejects.toThrow(/tls\.crt and tls\.key/);
+});
+
+test.each([
+  ['getpeername() failed with errno 107: Transport endpoint is not connected', /tls\.crt and tls\.key/],
+  ['Send failure: Broken pipe', /tls\.crt and tls\.key/],
+  ['Empty reply from server', /tls\.crt and tls\.key/],
+  ['server certificate verification failed. CAfile: ca.crt', /as ca\.crt$/],
+  ["SSL: certificate subject name (a) does not match target host name 'b'", /^none$/],
+  ['The requested URL returned error: 403', /^none$/],
+])('The remedy for "%s" of git does not depend on when the connection ends', (reported, remedy) => {
+  expect(tlsRemedy(`fatal: unable to access 'https://git.example/a/': ${reported}\n`) ?? 'none').toMatch(
+    remedy,
+  );
 });
 
 test.each([
