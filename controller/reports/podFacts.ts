@@ -3,8 +3,8 @@ import { imageVersion } from '../../engine/reports/imageVersion.ts';
 import { isRecord, listOf, textOf } from '../../kube/transport/errors.ts';
 
 interface Pod extends KubeObject {
-  spec?: { containers?: { image?: unknown }[] };
-  status?: { podIP?: unknown; conditions?: unknown };
+  spec?: { containers?: unknown };
+  status?: { podIP?: unknown; phase?: unknown; conditions?: unknown };
 }
 
 /** The parts of a pod that are kept in memory. */
@@ -13,15 +13,20 @@ export interface PodFacts extends KubeObject {
   ip: string;
   labels: Readonly<Record<string, string>>;
   isReady: boolean;
-  /** It is being deleted, so it no longer counts. */
+  /** It is being deleted, was evicted or has ended, so it no longer counts. */
   isGoing: boolean;
   imageVersion: string | undefined;
 }
+
+/** Service meshes may inject their proxy before the application. */
+const PROXIES = new Set(['istio-proxy', 'linkerd-proxy', 'kuma-sidecar', 'consul-dataplane']);
 
 /** Does not throw, whatever the API server of a Cluster sends: the watch would keep its object in place of the facts. */
 export function podFactsOf({ apiVersion, kind, metadata, spec, status }: KubeObject & Pod): PodFacts {
   const { name, namespace = '', resourceVersion = '', deletionTimestamp, labels } = metadata;
   const uid = textOf(metadata.uid);
+  const containers = listOf(spec?.containers).filter(isRecord);
+  const main = containers.find((one) => !PROXIES.has(textOf(one['name']))) ?? containers[0];
   return {
     apiVersion,
     kind,
@@ -32,7 +37,7 @@ export function podFactsOf({ apiVersion, kind, metadata, spec, status }: KubeObj
     isReady: listOf(status?.conditions).some(
       (one) => isRecord(one) && one['type'] === 'Ready' && one['status'] === 'True',
     ),
-    isGoing: deletionTimestamp !== undefined,
-    imageVersion: imageVersion(textOf(spec?.containers?.[0]?.image)),
+    isGoing: deletionTimestamp !== undefined || status?.phase === 'Failed' || status?.phase === 'Succeeded',
+    imageVersion: imageVersion(textOf(main?.['image'])),
   };
 }

@@ -24,9 +24,12 @@ export function fieldSlotOf(
 
 type Versioned = Pick<VersionSlot, 'version' | 'prefix'>;
 
-/** The text of a field, or its tag if it is an image. No version has a colon. */
+/** The text of a field, or its tag if it is an image. No version has a colon, but a digest may follow a bare tag. */
 export function versionAt(object: KubeObject, path: string): Versioned {
   const text = textAt(object, path);
+  const [, tag] = /^([^:/@]+)@/.exec(text ?? '') ?? [];
+  if (tag !== undefined && !isImageField(path) && (/(tag|version)$/i.test(path) || /^v?\d/.test(tag)))
+    return { version: tag, prefix: '' };
   const isImage = text !== undefined && (text.includes(':') || (isImageField(path) && /\/|^\D+$/.test(text)));
   return isImage ? tagOf(text) : { version: text, prefix: '' };
 }

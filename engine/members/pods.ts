@@ -105,11 +105,14 @@ function aboutPods(workloads: readonly RenderedWorkload[], version: string | und
   const replaced = running.find((one) => isReplaced(one, version));
   const old = running.find(({ live }) => live?.isUpdated !== true);
   const edited = running.find(({ live, edits }) => edits === 'Kept' && live?.isEdited === true);
+  // Charts put the version into the labels of all their pods, also those of a database.
+  const withImage = workloads.filter(({ object }) => imagesOf(object).some((image) => names(image, version)));
+  const main = withImage.length > 0 ? withImage : workloads;
   return (
     said('Replaced', 'was edited, and does not have the version', replaced) ??
     said('Old', 'has not updated all its pods', old) ??
     said('Edited', 'was edited', edited) ??
-    said('None', 'has no pods', running.length === 0 ? workloads[0] : undefined) ??
+    said('None', 'has no pods', main.some((one) => running.includes(one)) ? undefined : main[0]) ??
     {}
   );
 }

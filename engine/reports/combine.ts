@@ -118,7 +118,8 @@ function fieldsOf(
     const key = fieldKey(field);
     const values = reports.flatMap(({ fields }) => fields[key] ?? []);
     const total = before?.fields?.[key];
-    if (!field.isCounter) return values.length === 0 ? [] : [[key, combineField(values, field)]];
+    const level = combineField(values, field);
+    if (!field.isCounter) return level === undefined ? [] : [[key, level]];
     // What has happened before somebody wants to know does not count.
     if (total === undefined) return values.length === 0 ? [] : [[key, 0]];
     const known = new Map(before?.counters?.map(({ pod, fields = {} }) => [pod, fields[key]]));

@@ -9,6 +9,7 @@ export type PodField = NonNullable<FleetSignal['pods']> & { isCounter: boolean }
 export type FieldValue = number | string;
 
 const MAX_TEXT = 128;
+const UNLISTED = '';
 const GROWTH = 'Growth';
 
 export function podFieldOf({ pods, type }: FleetSignal): PodField | undefined {
@@ -31,17 +32,19 @@ export function fieldsIn(answer: object, wanted: readonly PodField[]): Record<st
   return Object.fromEntries(found.filter((entry): entry is [string, FieldValue] => entry[1] !== undefined));
 }
 
-function read(value: unknown, { over, equals, levels }: PodField): FieldValue | undefined {
+function read(value: unknown, { over, equals, levels, isCounter }: PodField): FieldValue | undefined {
   if (typeof value === 'boolean') return Number(value);
   if (typeof value === 'number') return Number.isFinite(value) ? value : undefined;
   if (typeof value !== 'string') return undefined;
   if (equals !== undefined) return Number(value === equals);
-  if (levels !== undefined) return levels.includes(value) ? levels.indexOf(value) : undefined;
+  if (levels?.includes(value) === true) return levels.indexOf(value);
+  if (levels !== undefined) return isCounter ? undefined : UNLISTED;
   return over === 'Distinct' && value.length <= MAX_TEXT ? value : undefined;
 }
 
-/** One number for all pods. */
-export function combineField(values: readonly FieldValue[], { over }: PodField): number {
+/** One number for all pods; undefined if one has a level that is not listed, since that may be the worst. */
+export function combineField(values: readonly FieldValue[], { over, levels }: PodField): number | undefined {
+  if (values.length === 0 || (levels !== undefined && values.includes(UNLISTED))) return undefined;
   if (over === 'Distinct') return new Set(values).size;
   const numbers = values.filter((value) => typeof value === 'number');
   if (over === 'Min') return Math.min(...numbers);

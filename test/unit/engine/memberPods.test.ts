@@ -76,3 +76,10 @@ test.for([
 ] as const)('%s names %s: %s', ([text, version, isNamed]) => {
   expect(names(text, version)).toBe(isNamed);
 });
+
+test('A database that has the version in a label does not stand in for an application without pods', () => {
+  const database = workload('db:16');
+  const object = { ...database.object, spec: { template: { metadata: { labels: { version: '1.1' } } } } };
+  const workloads = [{ ...database, object }, workload('shop:1.1', { replicas: 0 })];
+  expect(doubtsAbout(workloads, { version: '1.1', isNamed: true })).toMatchObject({ pods: 'None' });
+});

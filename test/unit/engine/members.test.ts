@@ -186,3 +186,18 @@ test.each([
     expect(adapterOf(DATABASES).read(object, DATABASES, byRule).isHealthy).toBe(isHealthy);
   },
 );
+
+test.for([
+  ['tag', '1.0@sha256:00', '1.0', '2'],
+  ['imageTag', 'stable@sha256:00', 'stable', '2'],
+  ['release', 'v1.0@sha256:00', 'v1.0', '2'],
+  ['imageName', 'cache@sha256:00', undefined, 'cache:2'],
+  ['image', '3proxy@sha256:00', undefined, '3proxy:2'],
+] as const)('A member with %s: %s has %s, and gets %s', ([field, text, version, next]) => {
+  const members = { ...DATABASES, versionPath: `/spec/${field}` };
+  const object = { ...members, metadata: { name: 'a' }, spec: { [field]: text } };
+  expect(read(members, object)).toMatchObject({ version });
+  expect(adapterOf(members).patch(object, members, { version: '2' })).toMatchObject({
+    patch: { spec: { [field]: next } },
+  });
+});

@@ -181,3 +181,14 @@ describe('Signals of a Fleet', () => {
     expect(podReportOf({ error: 'not found' }, fields)).toBeUndefined();
   });
 });
+
+it.each([
+  ['slow', [1]],
+  ['down', []],
+])('does not hide the level %s of one pod behind the others', (word, values) => {
+  const wanted: PodField[] = [{ field: '/db', levels: ['ok', 'slow'], over: 'Max', isCounter: false }];
+  const pods = ['ok', word].map((db) =>
+    pod(db, {}, { sample: { report: podReportOf({ ...ANSWER, db }, wanted) as PodReport, at: ago(1) } }),
+  );
+  expect(Object.values(combineReports(pods, undefined, { now: NOW, wanted }).fields ?? {})).toEqual(values);
+});
