@@ -136,6 +136,9 @@ const status = object('Progress of the rollout; written only by the controller.'
   approved: optional(list('The waves that were approved.', waveNumber, { maxItems: MAX_WAVES })),
   bypassesWindows: optional(boolean('Whether it was expedited by a user who may bypass the windows.')),
   lastFailed: optional(object('The member that last made the soak of this wave start over.', failing)),
+  idleWave: optional(
+    integer('The wave that has paused for lack of traffic. A resume passes it, unless it is the canary.'),
+  ),
   late: optional(
     list(
       'The first members that do not run the version yet, although it is their turn.',

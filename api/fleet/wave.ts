@@ -43,6 +43,9 @@ const member = object('One member.', {
     boolean('Its failure has to go: it was left behind, or its version never completed.'),
   ),
   failedIn: optional(integer('The attempt in which it was last seen failing, if it has not passed since.')),
+  failedSignal: optional(
+    string('The signal of the Fleet that it has failed, if it has not passed since.', 63),
+  ),
   lapse: optional(
     object('In the canary: when it last passed again after it had got worse.', {
       attempt: integer('The attempt in which it failed.'),

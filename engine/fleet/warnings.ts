@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Fleet, FleetSpec } from '../../api/fleet/fleet.ts';
+import type { FleetSignal } from '../../api/fleet/signal.ts';
 import { firstLines } from '../../api/text.ts';
 import { missingAccounts } from './members/waves.ts';
 import { conditionOf } from '../status/conditions.ts';
@@ -20,12 +21,31 @@ export function lateEdits({ spec }: Fleet, before: Fleet | undefined): string[] 
     ...changed.map(
       (field) => `spec.${field}: the change applies from the next rollout on, except for an added approval`,
     ),
+    ...remeasured(spec, before.spec).map(
+      (name) =>
+        `spec.gate.signals[${name}]: updated members keep the baselines of its earlier source: rename it if its unit has changed`,
+    ),
     ...(hasFewer
       ? [
           'an approval that is removed still holds the present rollout if that began with it: kubectl convoy fleet approve',
         ]
       : []),
   ];
+}
+
+/** The signals with a baseline that measure something else now. */
+function remeasured({ gate }: FleetSpec, before: FleetSpec): string[] {
+  const sources = new Map(before.gate?.signals?.map((signal) => [signal.name, sourceOf(signal)]));
+  return (gate?.signals ?? [])
+    .filter(
+      (one) =>
+        one.tolerance !== undefined && sources.has(one.name) && sources.get(one.name) !== sourceOf(one),
+    )
+    .map(({ name }) => name);
+}
+
+function sourceOf({ pods, member, prometheus }: FleetSignal): string | undefined {
+  return pods?.field ?? member ?? prometheus?.query;
 }
 
 function planned({

@@ -400,6 +400,12 @@ spec:
                       type: number
                       description: Its value before the update.
                   description: The member that last made the soak of this wave start over.
+                idleWave:
+                  type: integer
+                  description: The wave that has paused for lack of traffic. A resume passes it, unless it is the canary.
+                  format: int64
+                  minimum: 0
+                  maximum: 9007199254740991
                 late:
                   type: array
                   items:

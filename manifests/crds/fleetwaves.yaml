@@ -143,6 +143,10 @@ spec:
                         format: int64
                         minimum: 0
                         maximum: 9007199254740991
+                      failedSignal:
+                        type: string
+                        description: The signal of the Fleet that it has failed, if it has not passed since.
+                        maxLength: 63
                       lapse:
                         type: object
                         required:

@@ -69,7 +69,7 @@ export function judgeUpdates(updates: readonly Update[], rollout: FleetRollout, 
     if (!isLive(update) || isAway(update) || update.member.isEmpty) continue;
     if (update.record.state === 'Waiting' && !hasBegunWithIt(update, rollout)) continue;
     const verdict = update.record.state === 'Converged' ? verdictOf(update, rollout, judging) : undefined;
-    const record = markedBy(verdict, update, rollout, judging);
+    const record = withFailedSignal(markedBy(verdict, update, rollout, judging), verdict);
     if (record !== update.record) marked.set(update, { ...update, record });
     if (verdict === undefined) continue;
     // The member that has proven the version by recovering is not exempt any more.
@@ -112,7 +112,7 @@ function markedBy(
   { gating: { signals }, firstWave }: Judging,
 ): Update['record'] {
   const { record, member } = update;
-  const { failedIn, ...clear } = record;
+  const { failedIn, failedSignal: _, ...clear } = record;
   if (verdict?.is === 'passing') {
     if (record.passed !== true) return { ...clear, passed: true };
     if (failedIn === undefined) return record;
@@ -137,17 +137,29 @@ function markedBy(
   return isFailing ? { ...record, failedIn: attempt } : record;
 }
 
+function withFailedSignal(record: Update['record'], verdict: Verdict | undefined): Update['record'] {
+  const isFirst = record.failedIn !== undefined && record.failedSignal === undefined;
+  return isFirst && verdict?.is === 'failing' && verdict.signal.needsTraffic === true
+    ? { ...record, failedSignal: verdict.signal.name }
+    : record;
+}
+
 function verdictOf(
   { record, member }: LiveUpdate,
-  { spec }: FleetRollout,
+  { spec, status }: FleetRollout,
   { gating, memory, control }: Judging,
 ): Verdict {
   if (lacks(member, spec.version)) return { is: 'unmeasured', signal: 'version', lacks: 'version' };
   const { report, reportBefore, grown } = memory.get(member.key) ?? {};
-  const { baseline, passed } = record;
+  const { baseline, passed, failedIn, failedSignal = '' } = record;
   const before = reportBefore ?? (passed === true ? report : undefined);
   const drift = control && driftOf(control, record, gating);
-  return judge(member, { ...gating, baseline, before, counted: grown?.from, drift });
+  const verdict = judge(member, { ...gating, baseline, before, counted: grown?.from, drift });
+  // A bad version can drive the users away, which is no recovery.
+  const isDeserted = failedIn === (status?.attempt ?? 1) && member.idle.has(failedSignal);
+  return verdict.is === 'passing' && isDeserted
+    ? { is: 'unmeasured', signal: failedSignal, lacks: 'traffic' }
+    : verdict;
 }
 
 /** What the control group had changed before the member was scheduled is in its baseline already. */

@@ -9,7 +9,7 @@ export type Baseline = NonNullable<FleetWaveMember['baseline']>;
 /** Whether a member passes the gate. Missing data never passes. */
 export type Verdict =
   | { is: 'passing' }
-  | { is: 'unmeasured'; signal?: string; lacks?: 'baseline' | 'version' }
+  | { is: 'unmeasured'; signal?: string; lacks?: 'baseline' | 'version' | 'traffic' }
   | Breach;
 
 const PASSING: Verdict = { is: 'passing' };

@@ -18,6 +18,7 @@ export interface Signal extends Pick<FleetSignal, 'name' | 'min' | 'max' | 'tole
   isLowerWorse?: boolean;
   /** All members have the same value, so none can be a control for another. */
   isShared?: boolean;
+  needsTraffic?: boolean;
   onBreach?: FleetSignal['onBreach'];
   /** Whether it is one of `spec.gate.signals`. */
   isOwn?: boolean;
@@ -112,6 +113,7 @@ function ownSignal(signal: FleetSignal): Signal {
     isOwn: true,
     isLowerWorse: worse === 'Lower',
     isShared: signal.prometheus?.scope === 'Fleet',
+    needsTraffic: signal.prometheus?.traffic !== undefined,
     isCounter: signal.type === 'Counter',
     of: ({ values, sample }) => (key === undefined ? values[name] : sample && inReport(sample.report)),
     ...(field?.isCounter === true && { inReport }),

@@ -1,5 +1,5 @@
 import type { FleetRolloutStatus } from '../../../api/fleet/rollout.ts';
-import { isMeasured } from '../evidence/judge.ts';
+import { isMeasured, type Verdict } from '../evidence/judge.ts';
 import type { Look } from './look.ts';
 import { isCandidate } from '../evidence/schedule.ts';
 import { lacks } from '../members/member.ts';
@@ -30,14 +30,19 @@ export function whyLate({ record, member }: LiveUpdate, { rollout, schedule, gat
   if (verdict === undefined)
     return lacks(member, version) ? `does not run ${version} any more` : 'is not ready';
   if (verdict.is === 'unmeasured' && verdict.lacks !== undefined)
-    return verdict.lacks === 'version' ? `does not run ${version} any more` : withoutBaseline(verdict.signal);
+    return whyUnjudged(verdict) ?? `does not run ${version} any more`;
   return verdict.is === 'failing'
     ? `fails ${verdict.signal.name}`
     : `has no data for ${verdict.signal ?? 'the gate'}`;
 }
 
-export function withoutBaseline(signal = ''): string {
-  return `had no ${signal} before the update: resume with --accept-levels if it is normal`;
+/** Why the gate cannot judge a member that runs the version and has data. */
+export function whyUnjudged(verdict: Verdict): string | undefined {
+  if (verdict.is !== 'unmeasured') return undefined;
+  const { signal = '' } = verdict;
+  if (verdict.lacks === 'baseline')
+    return `had no ${signal} before the update: resume with --accept-levels if it is normal`;
+  return verdict.lacks === 'traffic' ? `has had too little traffic since it failed ${signal}` : undefined;
 }
 
 /** The first members that were updated and do not run the version, and those that cannot be updated yet. */

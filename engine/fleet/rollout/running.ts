@@ -16,7 +16,7 @@ import { scheduleBroken } from '../evidence/schedule.ts';
 import { isRetry, isUnreached } from '../state/write.ts';
 import { windowOf } from '../state/holds.ts';
 import { endAdopted, expedite, STEPS } from './steps.ts';
-import { lateMembers, withoutBaseline } from './late.ts';
+import { lateMembers, whyUnjudged } from './late.ts';
 import { soakMsOf } from './soak.ts';
 import type { Step } from './wave.ts';
 import { parseDuration } from '../../../api/duration.ts';
@@ -253,11 +253,11 @@ function worst(
     .map((one) => {
       const breach = breachOf(one);
       const same = known.find(({ member, signal }) => member === breach.member && signal === breach.signal);
-      const lacksBaseline = one.verdict.is === 'unmeasured' && one.verdict.lacks === 'baseline';
+      const why = whyUnjudged(one.verdict);
       return {
         ...breach,
         since: same?.since ?? now,
-        ...(lacksBaseline && { why: withoutBaseline(breach.signal) }),
+        ...(why !== undefined && { why }),
       };
     });
   return entries.length === 0 ? undefined : entries;

@@ -54,8 +54,12 @@ function endSoak(look: Look, witnesses: readonly LiveUpdate[] | undefined): Step
   const members = witnesses ?? live.filter((update) => update.wave === wave);
   const checked = situation.gating.signals.filter(({ onBreach }) => onBreach !== 'Observe');
   const busy = members.find(({ member }) => checked.every(({ name }) => !member.idle.has(name)));
-  if (members.length > 0 && busy === undefined && !rollout.spec.completedBefore)
-    return { status: paused(look, inconclusive(`no member of wave ${wave} has enough traffic`)) };
+  const isExcused =
+    rollout.spec.completedBefore || (witnesses === undefined && look.status.idleWave === wave);
+  if (members.length > 0 && busy === undefined && !isExcused) {
+    const reason = inconclusive(`no member of wave ${wave} has enough traffic`);
+    return { status: { ...paused(look, reason), idleWave: wave } };
+  }
   return completeWave(look, witnesses && busy && { wave, provenBy: busy.member.key });
 }
 

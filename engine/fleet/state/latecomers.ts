@@ -66,7 +66,9 @@ export function carriedBy({ rollouts, waves, members }: Situation): Pick<Update,
     if (member === undefined || !isGivenUp(record) || !isStillBehind(record, member, last.spec.version))
       return [];
     const isLate = record.state !== 'Failed' && member.version !== last.spec.version;
-    return isLate ? [] : { wave, record: omit(record, 'attempt', 'clock', 'failedIn', 'lapse', 'exempt') };
+    return isLate
+      ? []
+      : { wave, record: omit(record, 'attempt', 'clock', 'failedIn', 'failedSignal', 'lapse', 'exempt') };
   });
 }
 

@@ -96,3 +96,53 @@ test('a member without a value before the update is not said to have no data', (
     'own/own-0: had no lag before the update: resume with --accept-levels if it is normal',
   ]);
 });
+
+const WITH_TRAFFIC: FleetSignal[] = [
+  {
+    name: 'lag',
+    prometheus: { server: 'main', query: '…', join: {}, traffic: { query: '…', atLeast: 100 } },
+    max: 1,
+  },
+];
+const IDLE: Behaviour = { idle: ['lag'] };
+
+test.for<[string, Behaviour, Behaviour, string]>([
+  ['loses its traffic after it has failed the signal', values(5), IDLE, 'Paused'],
+  ['recovers with traffic', values(5), values(0), 'Completed'],
+  ['has no traffic, and is unhealthy for a while', { ...IDLE, healthy: false }, IDLE, 'Completed'],
+])('a member that %s', ([, first, then, state]) => {
+  const world = World.running('1.0.0', {
+    spec: { gate: { signals: WITH_TRAFFIC } },
+    behaviour: () => values(0),
+  });
+  world.add('own', { name: 'own-1', version: '1.0.0' });
+  let now = first;
+  world.behaviour = ({ name }, version) => (name === 'own-1' && version === '1.1.0' ? now : values(0));
+  world.edit({ version: '1.1.0' });
+  world.run(HOUR, () => world.rollout.status?.failing?.[0]?.value !== undefined);
+  now = then;
+  world.restart();
+  world.run(3 * HOUR);
+  expect(world.state).toBe(state);
+  if (state !== 'Paused') return;
+  expect(world.rollout.status?.failing?.map((one) => failingText(one, []))).toEqual([
+    expect.stringContaining('has had too little traffic since it failed lag'),
+  ]);
+  world.act('Resume');
+  world.run(3 * HOUR);
+  expect(world.state).toBe('Completed');
+});
+
+test.for([
+  ['a0001-0', 'Completed'],
+  ['own-0', 'Paused'],
+])('a resume passes a wave without traffic, unless it is the canary: %s', ([dormant, state]) => {
+  const world = World.running('1.0.0', { spec: { gate: { signals: WITH_TRAFFIC } } });
+  world.behaviour = ({ name }) => (name === dormant ? IDLE : values(0));
+  world.edit({ version: '1.1.0' });
+  world.run(3 * HOUR, () => world.state === 'Paused');
+  expect(world.rollout.status?.pause?.signal).toBe('Inconclusive');
+  world.act('Resume');
+  world.run(3 * HOUR);
+  expect(world.state).toBe(state);
+});

@@ -40,3 +40,19 @@ test('An own account that no member has is named', () => {
     'spec.ownAccounts: no member has the account onw',
   ]);
 });
+
+test.for<[object, number]>([
+  [{ member: 'status.ms / 1000' }, 1],
+  [{ member: 'status.ms / 1000', name: 'b' }, 0],
+  [{ max: 2 }, 0],
+])('During a rollout, the edit %j of a signal with a baseline gets %i warnings', ([edit, warnings]) => {
+  const specOf = (more: object) => ({
+    ...BASE,
+    gate: { signals: [{ ...signal, tolerance: { percent: 1 }, ...more }] },
+  });
+  const before = {
+    spec: specOf({}),
+    status: { conditions: [{ type: 'Converged', reason: 'Paused' }] },
+  } as Fleet;
+  expect(lateEdits({ ...before, spec: specOf(edit) }, before)).toHaveLength(warnings);
+});
