@@ -10,6 +10,7 @@ import {
   unknown,
 } from './assessment.ts';
 import { readConditions } from './conditions.ts';
+import { presentAncestors } from './gateway.ts';
 import { saidByConditions, setbacksIn } from './saidByConditions.ts';
 import { NOT_NOW, saidByFields } from './saidByFields.ts';
 import { isSeldomWritten } from './seldomWritten.ts';
@@ -54,14 +55,18 @@ function read(subject: Subject): Assessment | undefined {
       const isNext = depth === decided.depth + 1;
       below.push(...level.flatMap((part) => setbacksOf(subject, part, isNext)));
     }
-    level = level.flatMap(partsOf).slice(0, MAX_PARTS);
+    level = level.flatMap((part) => partsOf(subject, part)).slice(0, MAX_PARTS);
   }
   return decided && mostUrgent([decided.found, ...below]);
 }
 
 /** @param isNext whether the part is directly below the level that has decided */
 function setbacksOf(subject: Subject, part: Fields, isNext: boolean): Assessment[] {
-  const failures = isNext ? findingsIn(subject, part, false).filter(({ state }) => state === 'Degraded') : [];
+  // A job of Flink that keeps failing is restarted, while its resource stays STABLE.
+  const setbacks = part.value('state') === 'RESTARTING' ? ['Degraded', 'Progressing'] : ['Degraded'];
+  const failures = isNext
+    ? findingsIn(subject, part, false).filter(({ state }) => setbacks.includes(state))
+    : [];
   if (!Array.isArray(part.value('conditions'))) return failures;
   try {
     return [...failures, ...setbacksIn(subject, readConditions(part))];
@@ -84,11 +89,12 @@ function mostUrgent(findings: readonly Assessment[]): Assessment | undefined {
 }
 
 /** Returns the maps in the fields of a part of the status, and in their lists. */
-function partsOf(part: Fields): Fields[] {
+function partsOf(subject: Subject, part: Fields): Fields[] {
   const parts: Fields[] = [];
   for (const name of part.names) {
     if (parts.length >= MAX_PARTS) break;
-    if (!NOT_NOW.test(name)) parts.push(...part.parts(name).filter((one) => one.value('dryRun') !== true));
+    const all = NOT_NOW.test(name) ? [] : part.parts(name).filter((one) => one.value('dryRun') !== true);
+    parts.push(...(name === 'ancestors' ? presentAncestors(subject, all) : all));
   }
   return parts;
 }
@@ -110,7 +116,8 @@ function needsReady({ spec, status }: Subject): boolean {
 }
 
 /** Health of an object whose status says nothing about it, maybe because it is not written yet. */
-function silent({ object, status, metadata, facts, now, kindEnds }: Subject): Assessment {
+function silent(subject: Subject): Assessment {
+  const { object, status, metadata, facts, now, kindEnds } = subject;
   const message = status.value('message');
   if (typeof message === 'string' && tellsFailure(message)) return degraded(message);
   const isWritten = status.names.some(
@@ -123,12 +130,21 @@ function silent({ object, status, metadata, facts, now, kindEnds }: Subject): As
     !isSeldomWritten(groupOf(object.text('apiVersion')), object.text('kind'));
   const age = Math.max(0, now.getTime() - (metadata.time('creationTimestamp') ?? now.getTime()));
   const leftMs = isExpected ? (facts.statusWithinMs ?? 0) - age : 0;
-  if (leftMs > 0)
-    return { ...progressing('its controller has not written its status yet'), recheckAfterMs: leftMs };
+  if (leftMs > 0) return { ...progressing(NOT_WRITTEN), recheckAfterMs: leftMs };
+  if (isExpected && isAlwaysWritten(subject)) return progressing(`${NOT_WRITTEN}: check that it runs`);
   const assumed = isWritten
     ? healthy('exists; its status says nothing about health')
     : healthyByItself('exists');
   return { ...assumed, isAssumed: true };
+}
+
+const NOT_WRITTEN = 'its controller has not written its status yet';
+
+/** Flux and Crossplane answer every object, except an OCI HelmRepository. */
+function isAlwaysWritten(subject: Subject): boolean {
+  const { facts, status, spec, isSuspended } = subject;
+  if (facts.statusWithinMs === undefined || isSuspended || spec.value('type') === 'oci') return false;
+  return status.value('observedGeneration') === -1 || needsReady(subject);
 }
 
 function isBlank(value: unknown): boolean {

@@ -54,12 +54,11 @@ export const route: HealthCheck = (subject) => {
   const own = subject.metadata.text('namespace');
   const wanted = new Set(refs.map((ref) => refKey(ref, own)));
   // Controllers may keep the status of parents that the route no longer refers to.
-  const answers = parents.filter(
-    (parent) =>
-      wanted.has(refKey(parent.map('parentRef'), own)) ||
-      readConditions(parent).some((condition) => !isStale(condition, subject)),
+  const parentOf = (entry: Fields): string => refKey(entry.map('parentRef'), own);
+  const answers = withoutSuperseded(subject, parents, parentOf).filter(
+    (parent) => wanted.has(parentOf(parent)) || isCurrent(subject, parent),
   );
-  const answered = new Set(answers.map((parent) => refKey(parent.map('parentRef'), own)));
+  const answered = new Set(answers.map(parentOf));
   const responded = refs.filter((ref) => answered.has(refKey(ref, own))).length;
   const silent =
     responded < refs.length
@@ -70,10 +69,31 @@ export const route: HealthCheck = (subject) => {
 
 /** Health of Gateway API policies. Without an ancestor in the status, no controller has processed the policy yet. */
 export const policy: HealthCheck = (subject) => {
-  const ancestors = subject.status.list('ancestors');
+  const ancestors = presentAncestors(subject, subject.status.list('ancestors'));
   if (ancestors.length === 0) return progressing('no controller has processed it yet');
   return decisive(accepted(subject, ancestors, 'ancestorRef').filter(found)) ?? healthy('accepted');
 };
+
+/** A controller writes all its answers at once, so an older one is about a former ancestor. */
+export function presentAncestors(subject: Subject, ancestors: readonly Fields[]): Fields[] {
+  return withoutSuperseded(subject, ancestors, (entry) => entry.value('controllerName') ?? entry);
+}
+
+/** Drops answers to an earlier generation if a current one has the same key: nobody removes those of an uninstalled controller. */
+function withoutSuperseded(
+  subject: Subject,
+  entries: readonly Fields[],
+  keyOf: (entry: Fields) => unknown,
+): Fields[] {
+  const current = new Set(entries.filter((entry) => isCurrent(subject, entry)).map(keyOf));
+  return entries.filter(
+    (entry) => !current.has(keyOf(entry)) || isCurrent(subject, entry) || readConditions(entry).length === 0,
+  );
+}
+
+function isCurrent(subject: Subject, entry: Fields): boolean {
+  return readConditions(entry).some((condition) => !isStale(condition, subject));
+}
 
 function accepted(
   subject: Subject,

@@ -10,6 +10,7 @@ import {
   unknown,
 } from './assessment.ts';
 import { conditionOf, conditionsOf, explain, isTrue } from './conditions.ts';
+import { setbacksIn } from './saidByConditions.ts';
 import { Fields, type HealthCheck, ShapeError, type Subject } from './subject.ts';
 
 export const customResourceDefinition: HealthCheck = ({ status }) => {
@@ -29,8 +30,11 @@ export const apiService: HealthCheck = ({ status }) => {
   return isTrue(available) ? healthy('available') : progressing(explain(available));
 };
 
-/** Endpoints are covered by the health of the workload; only a missing external address delays a Service. */
-export const service: HealthCheck = ({ spec, status }) => {
+/** Endpoints are covered by the health of the workload; only its external address can delay or fail a Service. */
+export const service: HealthCheck = (subject) => {
+  const { spec, status, now } = subject;
+  const failed = conditionsOf(status).find((one) => setbacksIn(subject, [one])[0]?.state === 'Degraded');
+  if (failed !== undefined) return degradedAfter(explain(failed), failed.since, now);
   if (spec.text('type') !== 'LoadBalancer') return healthyByItself('exists');
   const addresses = addressesOf(status);
   return addresses.length === 0

@@ -35,6 +35,7 @@ export function saidByFields(
     .flatMap((name) => {
       const value = part.value(name);
       const flag = flagOf(value);
+      if (flag === true && isSetting(subject, part, name)) return [];
       if (flag !== undefined)
         return flag || conditions.length === 0 ? said(part, name, byFlag(part, name, flag)) : [];
       if (typeof value === 'string') return byText(subject, part, name, isSummarized);
@@ -70,6 +71,14 @@ function flagOf(value: unknown): boolean | undefined {
 
 /** Flags that repeat a setting, or say whether something is used. */
 const NOT_HEALTH = /(enabled|active)$/i;
+
+const INSTRUCTION = /^(allow|auto|disable|enable|ignore|skip)[A-Z]|On(Failure|Error)s?$/;
+
+/** Whether a flag only has a failure in its name. Crossplane mirrors all settings of a resource in `atProvider`. */
+function isSetting({ spec }: Subject, { path }: Fields, name: string): boolean {
+  const isMirrored = path.startsWith('status.atProvider') || spec.value(name) === true;
+  return meaningOf(name) === 'Degraded' && (isMirrored || (INSTRUCTION.test(name) && !name.endsWith('ed')));
+}
 
 function byFlag(part: Fields, name: string, flag: boolean): HealthState | undefined {
   if (NOT_HEALTH.test(name)) return undefined;
@@ -121,6 +130,9 @@ const TOTALS = ['size', 'total', 'desired', 'desiredHealthy', 'desiredNumberSche
 
 /** Compares `readyReplicas` with `replicas` in the spec or the status, and `ready` with `size`. */
 function byCount({ spec }: Subject, part: Fields, name: string, count: number): Assessment[] {
+  // The count of ready pods is often omitted if it is 0, and includes old ones.
+  if (count > 0 && /^(unavailableReplicas|unreadyReplicas|numberUnavailable)$/.test(name))
+    return [{ state: 'Progressing', message: `${name} is ${count}`, by: `${part.path}.${name}` }];
   const match = READY_COUNT.exec(name);
   if (match === null) return [];
   const [, ofReady, noun = ofReady ?? ''] = match;

@@ -66,14 +66,18 @@ function oldReplicas(old: number, { ready, all }: { ready: number; all: number }
   return ready < all ? `${count(all - ready, 'replica')} not ready, ${left}` : left;
 }
 
+export const KUEUE_QUEUE = 'kueue.x-k8s.io/queue-name';
+
 /** A Job is Healthy only when it is complete, whereas kstatus treats a running Job as current. */
-export const job: HealthCheck = ({ spec, status }) => {
+export const job: HealthCheck = ({ metadata, spec, status }) => {
   const failed = conditionOf(status, 'Failed');
   if (isTrue(failed)) return degraded(explain(failed));
   if (isTrue(conditionOf(status, 'Complete'))) return healthy('complete');
   const failing = conditionOf(status, 'FailureTarget');
   if (isTrue(failing))
     return progressing(phrases('failing, its pods are being terminated', explain(failing)));
+  const queue = metadata.map('labels').text(KUEUE_QUEUE);
+  if (spec.flag('suspend') && queue !== '') return progressing(`waiting in the queue ${queue} of Kueue`);
   if (spec.flag('suspend')) return healthyByItself('suspended: set spec.suspend to false to run it');
 
   const succeeded = status.count('succeeded');

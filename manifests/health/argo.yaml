@@ -8,7 +8,7 @@ metadata:
 spec:
   rules:
     # Healthy: Argo CD says Healthy and, if it syncs automatically, Synced; Suspended counts as Healthy, with a
-    #  message.
+    #  message. It must have compared the revision that the spec names.
     # Source: checked against argoproj/argo-cd at 37ee009 (2026-08-22): pkg/apis/application/v1alpha1/types.go,
     #  controller/appcontroller.go.
     - target: { group: argoproj.io, kind: Application }
@@ -23,7 +23,13 @@ spec:
         && has(status.operationState.phase) && status.operationState.phase in ['Running', 'Terminating']
         || has(spec.syncPolicy) && has(spec.syncPolicy.automated) && (!has(spec.syncPolicy.automated.enabled)
         || spec.syncPolicy.automated.enabled) && (!has(status.sync) || !has(status.sync.status)
-        || status.sync.status != 'Synced')
+        || status.sync.status != 'Synced') || has(status.sync) && has(status.sync.comparedTo)
+        && (has(spec.sources) && has(status.sync.comparedTo.sources)
+        ? spec.sources.map(s, has(s.targetRevision) ? s.targetRevision : '')
+        != status.sync.comparedTo.sources.map(s, has(s.targetRevision) ? s.targetRevision : '')
+        : has(spec.source) && has(spec.source.targetRevision) && has(status.sync.comparedTo.source)
+        && has(status.sync.comparedTo.source.targetRevision)
+        && spec.source.targetRevision != status.sync.comparedTo.source.targetRevision)
       healthy: >-
         status.health.status in ['Healthy', 'Suspended']
       message: >-
