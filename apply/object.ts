@@ -22,6 +22,8 @@ export interface Sendable {
   ignored?: readonly string[] | undefined;
   /** Others have filled a placeholder in it. */
   isFilled?: boolean;
+  /** It has values of the live object with this resourceVersion, and conflicts with a later one. */
+  onlyAt?: string;
 }
 
 export interface Sent {
@@ -62,12 +64,13 @@ const SETTLE_MS = [5, 10, 20, 40, 80, 160, 320, 640, 1280];
  */
 export async function applyObject(
   cluster: TargetCluster,
-  { object, body }: Sendable,
-  options: SendOptions,
+  { object, body: plain, onlyAt }: Sendable,
+  options: SendOptions & { manager?: string },
 ): Promise<Sent> {
+  const body = onlyAt === undefined ? plain : withVersion(plain, onlyAt);
   const resource = await resourceOf(cluster, object);
   const apply = {
-    fieldManager: FIELD_MANAGER,
+    fieldManager: options.manager ?? FIELD_MANAGER,
     force: true,
     dryRun: options.dryRun ?? false,
     // It would only search for repeated fields, with a second parse. Convoy writes the JSON itself.
@@ -86,6 +89,11 @@ export async function applyObject(
     if (accepted === body) throw error;
     return await send(accepted);
   }
+}
+
+function withVersion(body: string, resourceVersion: string): string {
+  const { metadata, ...rest } = parseJson(body) as KubeObject;
+  return canonicalJson({ ...rest, metadata: { ...metadata, resourceVersion } });
 }
 
 /** Charts often repeat a variable to override it, which a create accepts and an apply does not. */

@@ -19,6 +19,7 @@ import {
 } from '../kube/transport/errors.ts';
 import { asAdmitted } from './admitted.ts';
 import type { TargetCluster } from './cluster.ts';
+import { applyEmptying } from './emptied.ts';
 import { applyObject, liveOf, type Sendable, type SendOptions, type Sent } from './object.ts';
 import { takeOverPatch } from './takeOver.ts';
 
@@ -33,7 +34,7 @@ export async function applyOrRepair(
   options: SendOptions,
 ): Promise<Sent> {
   try {
-    return await applyObject(cluster, sendable, options);
+    return await applyEmptying(cluster, sendable, options);
   } catch (error) {
     const admitted =
       immutableFields(error).length > 0 && (await asAdmitted(cluster, sendable, options.signal));

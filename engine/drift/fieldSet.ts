@@ -79,7 +79,7 @@ export function without(value: unknown, set: FieldSet, kept: FieldSet): unknown 
     if (found === undefined) return rest;
     const keptBelow = kept[element];
     if (keptBelow === undefined) return replaced(rest, element, found, undefined);
-    return isLeaf(keptBelow) ? rest : replaced(rest, element, found, without(found, below, keptBelow));
+    return isLeaf(below) ? rest : replaced(rest, element, found, without(found, below, keptBelow));
   }, value);
 }
 

@@ -92,7 +92,7 @@ function cleanList(list: readonly unknown[], name: string, rules: NullRules): un
  * Returns a value without the fields at these paths that are null.
  * @param paths as the API server names them, such as `spec.ports[0].name`
  */
-export function withoutNullsAt(value: unknown, paths: ReadonlySet<string>, at = ''): unknown {
+export function withoutNullsAt(value: unknown, paths: { has: (path: string) => boolean }, at = ''): unknown {
   if (Array.isArray(value)) return value.map((item, index) => withoutNullsAt(item, paths, `${at}[${index}]`));
   if (!isMap(value)) return value;
   const fields = Object.entries(value).flatMap(([field, part]) => {
