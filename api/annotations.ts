@@ -30,6 +30,9 @@ export const SYNC_REQUESTED_BY = `${PREFIX}sync-requested-by`;
 /** On a Release: the emergency edits that it allows. On an object: a digest of the manifest that was last applied beside them. */
 export const ALLOWED_DRIFT = `${PREFIX}allowed-drift`;
 
+/** On an object: the paths of `ignoreFields` whose values Convoy sends on behalf of others. */
+export const KEPT_KEYS = `${PREFIX}kept-keys`;
+
 /** On a Release that is pruned because the one that has applied it goes back. */
 export const TAKEN_BACK = `${PREFIX}taken-back`;
 

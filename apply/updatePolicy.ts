@@ -8,7 +8,14 @@ import type { PlannedObject } from '../engine/plan/plan.ts';
 import { findLive } from '../kube/find.ts';
 import { immutableFields } from '../kube/refusal.ts';
 import type { ApiResource } from '../kube/resource.ts';
-import { isAlreadyExists, isForbidden, isInvalid, unless, unlessGone } from '../kube/transport/errors.ts';
+import {
+  despiteConflicts,
+  isAlreadyExists,
+  isForbidden,
+  isInvalid,
+  unless,
+  unlessGone,
+} from '../kube/transport/errors.ts';
 import type { TargetCluster } from './cluster.ts';
 import { BeingRecreated, RecreateRefused } from './errors.ts';
 import { awaitGone, blockers } from './gone.ts';
@@ -28,6 +35,7 @@ import { instancesLeft, instancesText } from './takenAlong.ts';
 import { applyOrRepair, proveCreatable } from './repair.ts';
 import {
   applyBesideEdits,
+  ATTEMPTS,
   refuseAtomic,
   withoutYielded,
   type YieldOptions,
@@ -197,7 +205,9 @@ export async function sendObject(
   options: PolicyOptions,
 ): Promise<Sent> {
   const shared = await asShared(cluster, planned, body, options);
-  return typeof shared === 'string' ? await sendBody(cluster, planned, shared, options) : shared;
+  if (typeof shared !== 'string') return shared;
+  const tries = planned.steered === undefined ? 1 : ATTEMPTS;
+  return await despiteConflicts(() => sendBody(cluster, planned, shared, options), tries);
 }
 
 async function sendBody(

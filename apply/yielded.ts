@@ -4,6 +4,7 @@ import { FIELD_MANAGER } from '../api/group.ts';
 import type { KubeObject } from '../api/object.ts';
 import { besideEdits } from '../engine/drift/besideEdits.ts';
 import { mayKeepLeftovers, replaceLeftovers } from '../engine/drift/leftovers.ts';
+import { withIgnoredKeys, withSteered } from '../engine/drift/steered.ts';
 import { pathIntoAtomic, withoutFilled, yieldedManifest, REPLICAS } from '../engine/drift/yielded.ts';
 import { canonicalJson } from '../engine/objects/canonical.ts';
 import { sameJson } from '../engine/objects/value.ts';
@@ -23,12 +24,12 @@ import { valueAt } from '../engine/objects/pointer.ts';
  */
 export async function withoutYielded(
   cluster: TargetCluster,
-  { object, yielded, allowed, placeholders }: PlannedObject,
+  { object, yielded, steered, isSteered, allowed, placeholders }: PlannedObject,
   body: string,
   options: YieldOptions,
 ): Promise<Sendable & { readAt?: string }> {
   const mayKeep = options.isChange === true && mayKeepLeftovers(object);
-  const isShared = (yielded ?? allowed ?? placeholders) !== undefined;
+  const isShared = (yielded ?? steered ?? allowed ?? placeholders) !== undefined;
   if (!isShared && !mayKeep) return { object, body };
   // The right to patch is enough to apply a workload.
   const { live } =
@@ -43,8 +44,16 @@ export async function withoutYielded(
   const isUnparked =
     options.isChange === true && valueAt(live, REPLICAS) === 0 && valueAt(whole, REPLICAS) === undefined;
   const paths = (yielded ?? []).filter((path) => !isUnparked || path !== REPLICAS);
-  const manifest = yieldedManifest(unfilled, live, paths, FIELD_MANAGER) as KubeObject;
-  if (allowed === undefined) return { ...sendable(manifest), isFilled: !sameJson(unfilled, whole) };
+  const steering = isSteered?.(live) === false ? undefined : steered;
+  const asSteered = withSteered(
+    withIgnoredKeys(unfilled as KubeObject, live, paths, options.dryRun),
+    live,
+    steering ?? [],
+  );
+  const manifest = yieldedManifest(asSteered, live, paths, FIELD_MANAGER) as KubeObject;
+  const readAt = live.metadata.resourceVersion ?? '';
+  const guard = steered !== undefined && options.dryRun !== true && { onlyAt: readAt };
+  if (allowed === undefined) return { ...sendable(manifest), ...guard, isFilled: !sameJson(unfilled, whole) };
   // Says which manifest the object has had, also after a restart. A dry run must not show it as a change.
   const digest = createHash('sha256').update(body).digest('hex').slice(0, 16);
   const had = live.metadata.annotations?.[ALLOWED_DRIFT];
@@ -53,7 +62,6 @@ export async function withoutYielded(
   const mark = options.dryRun === true ? had : digest;
   const marked =
     mark === undefined ? {} : { annotations: { ...metadata.annotations, [ALLOWED_DRIFT]: mark } };
-  const readAt = live.metadata.resourceVersion ?? '';
   return { ...sendable({ ...rest, metadata: { ...metadata, ...marked } }), readAt };
 }
 
@@ -103,7 +111,7 @@ export async function applyInPlaceOf(
 }
 
 /** The controller of an object may write its status several times in a row. */
-const ATTEMPTS = 10;
+export const ATTEMPTS = 10;
 
 /**
  * Applies an object whose emergency edits are allowed, unless it has changed since it was read: that may be the next edit.
@@ -117,11 +125,9 @@ export async function applyBesideEdits(
   options: YieldOptions,
 ): Promise<Sent | undefined> {
   return await despiteConflicts(async () => {
-    const { readAt, body: text } = await withoutYielded(cluster, planned, body, options);
+    const { readAt, ...beside } = await withoutYielded(cluster, planned, body, options);
     if (readAt === undefined) return undefined;
-    const { metadata, ...rest } = parseJson(text) as KubeObject;
-    const object = sendable({ ...rest, metadata: { ...metadata, resourceVersion: readAt } });
-    return await applyObject(cluster, object, options).catch(unless(isInvalid));
+    return await applyObject(cluster, { ...beside, onlyAt: readAt }, options).catch(unless(isInvalid));
   }, ATTEMPTS);
 }
 

@@ -280,6 +280,11 @@ export class Observer {
     this.#report(tracked, tracked.applied(seenBy(observed, tracked.release), sent, this.#now()));
   }
 
+  /** The status of an object may be outdated until this time. */
+  distrust(tracked: TrackedObject, until: number): void {
+    this.#report(tracked, tracked.distrust(until, this.#now()));
+  }
+
   /** Records the result of a dry run for an object that is not applied. */
   async compared(tracked: TrackedObject, { live, difference }: Comparison, sent: SentApply): Promise<void> {
     const observed = live && (await this.#watches.judge(tracked, live.resource, live.object));

@@ -19,7 +19,7 @@ export interface SentApply {
   renderRef: string;
   /** The object is only created, never updated, so edits are not drift. */
   isOnce?: boolean;
-  /** The fields whose emergency edits were left alone. */
+  /** The fields that were left alone, see sparedIn. */
   allowed?: readonly string[] | undefined;
 }
 
@@ -45,6 +45,7 @@ interface Seen {
  */
 const CONFIRMED_AFTER_MS = 2_000;
 const UNCONFIRMED = 'applied; its controller may not have looked at it yet';
+const UNNOTICED = 'its controller may not have noticed the change of its workload yet';
 /** Stands for the resourceVersion of an object that does not exist. */
 const GONE_VERSION = 'gone';
 
@@ -67,6 +68,7 @@ export class TrackedObject {
   #seen: Seen | undefined;
   #health: ObjectHealth | undefined;
   #recheckAt: number | undefined;
+  #distrustedUntil = 0;
   /** A Healthy assessment that is not confirmed yet. */
   #pending: Assessment | undefined;
   /** The difference to the render that the last dry run found. */
@@ -345,6 +347,14 @@ export class TrackedObject {
     return this.#healthySince === undefined ? undefined : this.confirmPending(now);
   }
 
+  /** Makes it Progressing until this time, since its status may be about the workload as it was before. */
+  distrust(until: number, now: number): ObjectChange | undefined {
+    if (until <= Math.max(now, this.#distrustedUntil)) return undefined;
+    this.#distrustedUntil = until;
+    if (this.#health === undefined || this.#health.state === 'Progressing') return undefined;
+    return this.#changeToReport(this.#setHealth(this.#health, now));
+  }
+
   #endSending(): void {
     this.#sending?.resolve(undefined);
     this.#sending = undefined;
@@ -389,6 +399,11 @@ export class TrackedObject {
   }
 
   #setHealth(assessment: Assessment, now: number): 'state' | 'message' | undefined {
+    if (now < this.#distrustedUntil && assessment.state !== 'Progressing')
+      return this.#setHealth(
+        { state: 'Progressing', message: UNNOTICED, recheckAfterMs: this.#distrustedUntil - now },
+        now,
+      );
     const before = this.#health;
     const isRecovering = assessment.state === 'Healthy' && before?.state !== 'Healthy';
     const healthySince = this.#healthySince ?? now;

@@ -15,7 +15,7 @@ import { CONCURRENCY } from '../../apply/cluster.ts';
 import { otherOwner } from '../../apply/ownership.ts';
 import { compareObject } from '../../apply/compare.ts';
 import { NotServed } from '../../apply/errors.ts';
-import { objectsOfPlan, type PlannedObject } from '../../engine/plan/plan.ts';
+import { objectsOfPlan, type PlannedObject, sparedIn } from '../../engine/plan/plan.ts';
 import { conditionOf, hasUnexpectedError } from '../../engine/status/conditions.ts';
 import { withDrift } from '../../engine/status/releaseConditions.ts';
 import { withHealth } from '../../engine/status/waveEntries.ts';
@@ -164,7 +164,8 @@ async function compare(
   observer: ReleaseObjects,
   planned: PlannedObject,
 ): Promise<void> {
-  const { key, updatePolicy, allowed } = planned;
+  const { key, updatePolicy } = planned;
+  const allowed = sparedIn(planned);
   const { text = '', digest = '' } = rendered.bodies.get(keyString(key)) ?? {};
   const sent = { digest, renderRef: rendered.renderRef, isOnce: updatePolicy === 'Once', allowed };
   const tracked = observer.get(key);

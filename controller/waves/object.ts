@@ -1,11 +1,13 @@
-import { keyString, type ObjectKey } from '../../api/object.ts';
+import { FIELD_MANAGER } from '../../api/group.ts';
+import { keyString, type KubeObject, type ObjectKey } from '../../api/object.ts';
 import { type ApplyError, applyErrorOf, keepsVanishing } from '../../apply/applyError.ts';
 import { sendObject } from '../../apply/updatePolicy.ts';
+import { appliedAt } from '../../engine/drift/mark.ts';
 import { isJob } from '../../engine/health/workloads.ts';
 import { mayBeRule, rulesFor } from '../../engine/plan/admissionRules.ts';
 import { isDenial, isTaken } from '../../engine/plan/denials.ts';
 import { compareOrder, isExcusedRefusal } from '../../engine/plan/existence.ts';
-import { objectsOfPlan, type PlannedObject } from '../../engine/plan/plan.ts';
+import { objectsOfPlan, type PlannedObject, sparedIn } from '../../engine/plan/plan.ts';
 import { isFromBefore } from '../../engine/status/attempt.ts';
 import { isOfEndingNamespace } from '../../kube/refusal.ts';
 import { ApiError, isRetryable } from '../../kube/transport/errors.ts';
@@ -88,13 +90,14 @@ export class ObjectApplier {
     return true;
   }
 
-  #sentFor({ key, updatePolicy, allowed }: PlannedObject): SentApply {
+  #sentFor(planned: PlannedObject): SentApply {
+    const { key, updatePolicy } = planned;
     const { bodies, renderRef } = this.#current.rendered;
     return {
       digest: bodies.get(keyString(key))?.digest ?? '',
       renderRef,
       isOnce: updatePolicy === 'Once',
-      allowed,
+      allowed: sparedIn(planned),
     };
   }
 
@@ -127,8 +130,7 @@ export class ObjectApplier {
     const tracked = this.#observer.get(key);
     const isApplied = tracked?.renderRef === sent.renderRef;
     // A field that is left to others is not reverted.
-    const reverted =
-      isApplied && (planned.yielded ?? planned.allowed) === undefined ? tracked.drift : undefined;
+    const reverted = isApplied && sent.allowed === undefined ? tracked.drift : undefined;
     const isEditedByKubectl = tracked?.drift !== undefined && tracked.editor === 'kubectl';
     tracked?.beginApply();
     try {
@@ -157,6 +159,7 @@ export class ObjectApplier {
       if (knownUid === undefined && !created && isFromBefore(object, this.#run.stored.release))
         inventory.adopted(key);
       this.#prerequisites.observe(object);
+      if (!created && tracked?.wasSent(sent.digest) === false) this.#awaitFollowers(planned, tracked, object);
       if (tracked !== undefined) await services.observer.applied(tracked, resource, object, sent);
       this.changes.push({
         key,
@@ -175,6 +178,17 @@ export class ObjectApplier {
       errors.push(applyErrorOf(key, error, { sent: planned.object, comes }));
     }
     return true;
+  }
+
+  /** After a restart, only the live object says when Convoy last changed it. */
+  #awaitFollowers({ followers = [] }: PlannedObject, tracked: TrackedObject, live: KubeObject): void {
+    const { services } = this.#run;
+    for (const { key, lagMs } of followers) {
+      const now = services.now().getTime();
+      const changedAt = tracked.renderRef === undefined ? Math.min(appliedAt(live, FIELD_MANAGER), now) : now;
+      const follower = this.#observer.get(key);
+      if (follower !== undefined) services.observer.distrust(follower, changedAt + lagMs);
+    }
   }
 
   /**

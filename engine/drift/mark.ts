@@ -24,12 +24,21 @@ export function managedFieldsOf(object: KubeObject): readonly ManagedFields[] {
  * @returns `''` if the manager owns no fields
  */
 export function appliedMark(object: KubeObject, manager: string): string {
-  const own = managedFieldsOf(object).find(
-    (entry) => entry.manager === manager && entry.operation === 'Apply' && !entry.subresource,
-  );
+  const own = appliedBy(object, manager);
   if (own === undefined) return '';
   const text = JSON.stringify([own.time, own.fieldsV1]);
   return hash('sha256', text, 'base64').slice(0, 24);
+}
+
+/** When an apply of a manager last changed the object, in epoch milliseconds; 0 if none has. */
+export function appliedAt(object: KubeObject, manager: string): number {
+  return Date.parse(appliedBy(object, manager)?.time ?? '') || 0;
+}
+
+function appliedBy(object: KubeObject, manager: string): ManagedFields | undefined {
+  return managedFieldsOf(object).find(
+    (entry) => entry.manager === manager && entry.operation === 'Apply' && !entry.subresource,
+  );
 }
 
 /**

@@ -1,4 +1,4 @@
-import { groupKindOf, type KubeObject } from '../../api/object.ts';
+import type { KubeObject } from '../../api/object.ts';
 import { keysOf, valueAt } from '../objects/pointer.ts';
 import { isMap } from '../objects/value.ts';
 import { isLeaf, type FieldSet } from './fieldSet.ts';
@@ -8,20 +8,6 @@ import { isOfTool } from './takeOver.ts';
 // Fields that Convoy sends only until another manager takes them (docs/reference/drift.md, "Fields of others").
 
 export const REPLICAS = '/spec/replicas';
-
-/** The workloads that autoscalers among these objects scale, as `kind/namespace/name`. */
-export function scaledIn(objects: readonly KubeObject[]): Set<string> {
-  const targets = objects.flatMap((object) => {
-    const type = groupKindOf(object);
-    if (type !== 'autoscaling/HorizontalPodAutoscaler' && type !== 'keda.sh/ScaledObject') return [];
-    const { kind = 'Deployment', name } = (valueAt(object, '/spec/scaleTargetRef') ?? {}) as Record<
-      string,
-      string
-    >;
-    return [`${kind}/${object.metadata.namespace ?? ''}/${name ?? ''}`];
-  });
-  return new Set(targets);
-}
 
 /** The manifest without those of the fields that only others own now. Replicas that it lacks keep their number until then. */
 export function yieldedManifest(

@@ -1,5 +1,6 @@
 import { healthyByItself } from './assessment.ts';
 import { anyKind } from './anyKind.ts';
+import { argoRollout } from './argoRollout.ts';
 import { gateway, gatewayClass, policy, route } from './gateway.ts';
 import {
   apiService,
@@ -51,6 +52,7 @@ const RULES: Readonly<Record<string, KindRule>> = {
   'policy/PodDisruptionBudget': { judge: podDisruptionBudget, observes: true },
   'apiextensions.k8s.io/CustomResourceDefinition': { judge: customResourceDefinition },
   'apiregistration.k8s.io/APIService': { judge: apiService },
+  'argoproj.io/Rollout': { judge: argoRollout, isUnknown: true },
   [`${GATEWAY}/GatewayClass`]: { judge: gatewayClass },
   [`${GATEWAY}/Gateway`]: { judge: gateway },
   [`${GATEWAY}/ListenerSet`]: { judge: gateway },

@@ -77,7 +77,7 @@ const INSTRUCTION = /^(allow|auto|disable|enable|ignore|skip)[A-Z]|On(Failure|Er
 /** Whether a flag only has a failure in its name. Crossplane mirrors all settings of a resource in `atProvider`. */
 function isSetting({ spec }: Subject, { path }: Fields, name: string): boolean {
   const isMirrored = path.startsWith('status.atProvider') || spec.value(name) === true;
-  return meaningOf(name) === 'Degraded' && (isMirrored || (INSTRUCTION.test(name) && !name.endsWith('ed')));
+  return meaningOf(name) === 'Degraded' && !name.endsWith('ed') && (isMirrored || INSTRUCTION.test(name));
 }
 
 function byFlag(part: Fields, name: string, flag: boolean): HealthState | undefined {

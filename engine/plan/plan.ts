@@ -23,7 +23,7 @@ import { isMap } from '../objects/value.ts';
 import { type InvalidAnnotation, type ObjectAnnotations, readAnnotations } from './annotations.ts';
 import { runsToEnd, weightOf } from '../objects/helmAnnotations.ts';
 import type { Release } from '../../api/release.ts';
-import { REPLICAS, scaledIn } from '../drift/yielded.ts';
+import { type Operated, operatedIn } from './operators.ts';
 import { targets } from '../mutations/target.ts';
 import type { Sharing } from '../drift/definitions.ts';
 import { ALL_FIELDS } from '../drift/besideEdits.ts';
@@ -96,7 +96,7 @@ export class NeedsIndex {
   }
 }
 
-export interface PlannedObject {
+export interface PlannedObject extends Operated {
   key: ObjectKey;
   object: KubeObject;
   wave: number;
@@ -113,8 +113,6 @@ export interface PlannedObject {
   needs: ObjectKey[];
   /** Services in the same render that must be ready before a webhook configuration or an APIService is applied. */
   backends: ObjectKey[];
-  /** JSON pointers to fields that are left to other managers as soon as they take them. */
-  yielded?: string[];
   /** JSON pointers to fields whose emergency edits are allowed now. */
   allowed?: string[];
   /** JSON pointers to the empty strings of a chart, which others may fill. */
@@ -175,14 +173,21 @@ export function planOf(objects: readonly KubeObject[], defaultStrategy?: SyncStr
   );
   const index = new NeedsIndex(resources.map(({ object }) => object));
   const waves = new Map(resources.map(({ key, annotations }) => [keyString(key), annotations.wave]));
-  const scaled = scaledIn(objects);
+  const operated = operatedIn(objects);
   const planned = resources.map((entry) => {
     const { kind, namespace, name } = entry.key;
     const made = plannedObject(entry, strategy, index, waves);
-    return scaled.has(`${kind}/${namespace}/${name}`) ? { ...made, yielded: [REPLICAS] } : made;
+    return Object.assign(made, operated.get(`${kind}/${namespace}/${name}`));
   });
   const hooks = [...toHooks(sorted), ...toChartHooks(sorted, waves)];
   return { waves: toWaves(planned), hooks, defaultStrategy: strategy, invalid };
+}
+
+/** The fields of an object that an apply leaves alone. If they change, it has to be applied again. */
+export function sparedIn({ allowed, yielded, steered }: PlannedObject): string[] | undefined {
+  return (
+    (allowed ?? yielded ?? steered) && [allowed, yielded, steered].map((paths) => JSON.stringify(paths ?? []))
+  );
 }
 
 /** The plan with the fields of `spec.syncPolicy.ignoreFields` and of `status.allowedDrift`. */

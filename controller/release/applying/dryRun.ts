@@ -3,7 +3,7 @@ import { DryRunRefused } from '../../../apply/applyError.ts';
 import { immutableFields } from '../../../kube/refusal.ts';
 import { dryRun } from '../../../apply/dryRun.ts';
 import { refuseOwned } from '../../../apply/ownership.ts';
-import { objectsOfPlan, type PlannedObject } from '../../../engine/plan/plan.ts';
+import { objectsOfPlan, type PlannedObject, sparedIn } from '../../../engine/plan/plan.ts';
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
 import { followingOf } from '../../run/following.ts';
 import { isNamespace, keyString, storeKey } from '../../../api/object.ts';
@@ -96,7 +96,7 @@ async function foreignObjects(
   const isUnchanged = (planned: PlannedObject): boolean => {
     const tracked = isApplied(planned) && observed.isWatched(planned) ? observed.get(planned.key) : undefined;
     const { digest = '' } = bodies.get(keyString(planned.key)) ?? {};
-    return tracked?.isEnding === false && tracked.isUnchanged(digest, planned.allowed);
+    return tracked?.isEnding === false && tracked.isUnchanged(digest, sparedIn(planned));
   };
   const holdersOf = holderFinder(searchOf(run, current));
   const found = await dryRun({

@@ -46,7 +46,7 @@ describe('A custom resource', () => {
     ],
     [
       'a part has failed',
-      { status: { conditions, plan: { backupFailed: true } } },
+      { status: { conditions, atProvider: { backupFailed: true } } },
       'Degraded',
       'backupFailed',
     ],
@@ -128,5 +128,25 @@ describe.each([
   decides(apiVersion, kind, [
     ['its controller has kept a former ancestor', of('envoy'), 'Healthy', 'ccepted'],
     ['another controller has not answered again', of('istio'), 'Progressing', 'earlier generation'],
+  ]);
+});
+
+describe('A Rollout of Argo', () => {
+  const of = (phase: string, availableReplicas = 2, more: object[] = []) => ({
+    spec: { replicas: 2 },
+    status: {
+      ...{ phase, availableReplicas, replicas: 4, updatedReplicas: 2, observedGeneration: '2' },
+      conditions: [
+        condition('Available', 'True'),
+        condition('Healthy', 'False', { reason: 'RolloutHealthy' }),
+        ...more,
+      ],
+    },
+  });
+  decides('argoproj.io/v1alpha1', 'Rollout', [
+    ['it waits to be promoted', of('Paused'), 'Unknown', 'paused until'],
+    ['pods crash meanwhile', of('Paused', 1), 'Progressing', 'RolloutHealthy'],
+    ['it is promoted, and keeps the old pods', of('Healthy'), 'Healthy', '2 of 2'],
+    ['its spec is invalid', of('Paused', 2, [condition('InvalidSpec', 'True')]), 'Degraded', 'InvalidSpec'],
   ]);
 });
