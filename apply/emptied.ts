@@ -1,42 +1,61 @@
 import { groupOf } from '../api/object.ts';
-import { lacksEmpty, patchLikeApply } from '../engine/drift/emptied.ts';
-import { REPAIR_MANAGER } from '../engine/drift/takeOver.ts';
+import { differsInBlanks, likeApply, MERGE_MANAGER } from '../engine/drift/emptied.ts';
 import { isBuiltInGroup } from '../engine/objects/builtIn.ts';
 import { canonicalJson } from '../engine/objects/canonical.ts';
 import { withoutNullsAt } from '../engine/render/nulls.ts';
 import { parseJson } from '../engine/yaml/json.ts';
-import { despiteConflicts, isInvalid } from '../kube/transport/errors.ts';
+import { ApiError, despiteConflicts, isInvalid, isRetryable, unless } from '../kube/transport/errors.ts';
 import type { TargetCluster } from './cluster.ts';
-import { applyObject, type Sendable, type SendOptions, type Sent } from './object.ts';
-
-/** It only makes dry runs, so it owns nothing that its apply would remove. */
-const MERGE_MANAGER = 'convoy-merge';
+import { applyObject, type Sendable, type Sent } from './object.ts';
+import { withOwners } from './takeOver.ts';
+import { ATTEMPTS, type YieldOptions } from './yielded.ts';
 
 /** Applies an object, also if that empties a map or a list of a custom resource. @throws as applyObject */
 export async function applyEmptying(
   cluster: TargetCluster,
   sendable: Sendable,
-  options: SendOptions,
+  options: YieldOptions,
+): Promise<Sent> {
+  const { object } = sendable;
+  if (isBuiltInGroup(groupOf(object.apiVersion))) return await applyObject(cluster, sendable, options);
+  // If the patch is refused, the answer to the apply stands: it is about what the user has written.
+  const patch = (): Promise<Sent | undefined> =>
+    despiteConflicts(() => applyByPatch(cluster, sendable, options), ATTEMPTS).catch(
+      unless((error) => error instanceof ApiError && !isRetryable(error, { conflict: true })),
+    );
+  let sent: Sent;
+  try {
+    sent = await applyObject(cluster, sendable, options);
+  } catch (error) {
+    const patched = isInvalid(error) && /"null"|Required value/.test(error.serverMessage) && (await patch());
+    if (patched) return patched;
+    throw error;
+  }
+  const isAmiss = options.isChange === true && !sent.created && differsInBlanks(sent.object, object);
+  return (isAmiss ? await patch() : undefined) ?? sent;
+}
+
+async function applyByPatch(
+  cluster: TargetCluster,
+  sendable: Sendable,
+  options: YieldOptions,
 ): Promise<Sent> {
   const { object, body } = sendable;
   const { dryRun = false, signal } = options;
-  if (isBuiltInGroup(groupOf(object.apiVersion))) return await applyObject(cluster, sendable, options);
-  try {
-    const sent = await applyObject(cluster, sendable, options);
-    if (dryRun || sent.created || !lacksEmpty(sent.object, object)) return sent;
-  } catch (error) {
-    if (!isInvalid(error) || !error.serverMessage.includes('"null"')) throw error;
-    // A map may be empty because its fields are null, which a merge would take for "as it is".
-    const has = (path: string): boolean =>
-      (error.details?.causes ?? []).some(({ field = '' }) => path.startsWith(`${field}.`));
-    const wanted = { ...sendable, body: canonicalJson(withoutNullsAt(parseJson(body), { has })) };
-    const patched = await despiteConflicts(async () => {
-      const merged = await applyObject(cluster, wanted, { dryRun: true, manager: MERGE_MANAGER, signal });
-      const patch = { type: 'json', patch: patchLikeApply(merged.object) } as const;
-      const as = { fieldManager: REPAIR_MANAGER, dryRun, signal };
-      return { ...merged, object: await cluster.client.patch(merged.resource, object.metadata, patch, as) };
-    });
-    if (dryRun) return patched;
-  }
+  // A merge takes null for "as it is".
+  const wanted = { ...sendable, body: canonicalJson(withoutNullsAt(parseJson(body), { has: () => true })) };
+  const merged = await applyObject(cluster, wanted, { dryRun: true, manager: MERGE_MANAGER, signal });
+  const send = (patch: object[]) =>
+    cluster.client.patch(
+      merged.resource,
+      object.metadata,
+      { type: 'json', patch },
+      { fieldManager: MERGE_MANAGER, dryRun, signal },
+    );
+  const { patch, owners } = likeApply(merged.object, object);
+  const patched = await send(patch);
+  if (dryRun)
+    return { ...merged, object: { ...patched, metadata: { ...patched.metadata, managedFields: owners } } };
+  await send(withOwners(patched, owners));
   return await applyObject(cluster, { object, body }, options);
 }

@@ -98,7 +98,7 @@ export async function endSharing(
     .catch(unless(isConflict));
 }
 
-function withOwners({ metadata }: KubeObject, managedFields: object[]): object[] {
+export function withOwners({ metadata }: KubeObject, managedFields: object[]): object[] {
   return [
     { op: 'replace', path: '/metadata/managedFields', value: managedFields },
     { op: 'replace', path: '/metadata/resourceVersion', value: metadata.resourceVersion },

@@ -186,7 +186,7 @@ interface PolicyOptions extends YieldOptions {
   isEditedByKubectl?: boolean;
 }
 
-type Send = (cluster: TargetCluster, sendable: Sendable, options: SendOptions) => Promise<Sent>;
+type Send = (cluster: TargetCluster, sendable: Sendable, options: YieldOptions) => Promise<Sent>;
 
 const POLICIES: Readonly<Record<UpdatePolicy, Send>> = {
   Apply: applyOrRepair,
@@ -261,7 +261,7 @@ async function sendBody(
     ? { ...sendable, ...(await withoutYielded(cluster, planned, body, { ...options, isChange: true })) }
     : sendable;
   const isDone = !isHandedOver && sameJson(own.object, sendable.object);
-  return isDone ? sent : { ...sent, ...(await send(cluster, own, options)) };
+  return isDone ? sent : { ...sent, ...(await send(cluster, own, { ...options, isChange: true })) };
 }
 
 const TEMPLATE = '/spec/template';

@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import { MERGE_MANAGER } from './emptied.ts';
 import { RELEASE_LABEL } from '../../api/annotations.ts';
 import { FIELD_MANAGER } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';
@@ -189,7 +190,9 @@ export function withoutShared(object: KubeObject, manager: string): ManagedField
 
 function isByHand({ manager = '', operation, subresource }: ManagedFields): boolean {
   return (
-    operation === 'Update' && !subresource && (manager.startsWith('kubectl') || manager === REPAIR_MANAGER)
+    operation === 'Update' &&
+    !subresource &&
+    (manager.startsWith('kubectl') || manager === REPAIR_MANAGER || manager === MERGE_MANAGER)
   );
 }
 
