@@ -12,6 +12,7 @@ const cluster = useCluster();
 const namespace = useNamespace(cluster);
 const admin = useClient(cluster);
 
+const RUNS = repeats({ short: 20, long: 200 });
 const GROUP = 'changes.example.com';
 const TEXT = { type: 'string' };
 const MAP = { type: 'object', additionalProperties: TEXT };
@@ -67,6 +68,7 @@ const widget = (spec: object) => ({
 
 test.each(['apply', 'createAsHelm'] as const)(
   'A custom resource follows every change after %s',
+  { timeout: RUNS * 2000 },
   async (create) => {
     const histories = fc.asyncProperty(
       specs,
@@ -85,6 +87,6 @@ test.each(['apply', 'createAsHelm'] as const)(
         }
       },
     );
-    await fc.assert(histories, { numRuns: repeats({ short: 20, long: 200 }), seed: SEED });
+    await fc.assert(histories, { numRuns: RUNS, seed: SEED });
   },
 );
