@@ -159,7 +159,9 @@ test('A kubeconfig with the authority of another cluster is named as the cause',
   const other = await readFile(kubeconfigPath, 'utf8');
   await addCluster('prod', other.replace((await readCredentials(kubeconfigPath)).url, url));
   await releases.create({ ...ON_PROD, source: { inline: sourceOf(configMap('default')) } });
-  expect(readyMessage(await releases.ready('ClusterUnavailable'))).toContain('replace the kubeconfig');
+  // The controller may hear of the Release before its Cluster, and then first says that this is missing.
+  const release = await releases.until((one) => readyMessage(one).includes('replace the kubeconfig'));
+  expect(condition(release, 'Ready')?.reason).toBe('ClusterUnavailable');
 });
 
 test('An object is handed over to a Release that reaches it through another Cluster', async () => {
