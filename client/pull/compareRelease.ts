@@ -1,4 +1,5 @@
 import { describe, keyOf, keyString, byKey, type KubeObject } from '../../api/object.ts';
+import { PRUNE, PRUNE_DISABLED } from '../../api/annotations.ts';
 import type { Release } from '../../api/release.ts';
 import type { ReleaseSet } from '../../api/set.ts';
 import { ChartRejected } from '../../engine/chart/chart.ts';
@@ -102,6 +103,8 @@ function whyAllStays({ release, set }: Declared, { others }: Declarations): stri
   if (set !== undefined && now === undefined) return 'deleting a set leaves its Releases and their objects';
   if (now !== undefined && now.spec.prune?.orphaned !== true)
     return 'without prune.orphaned in its set, the Release stays with its objects';
+  if (now !== undefined && release.metadata.annotations?.[PRUNE] === PRUNE_DISABLED)
+    return 'with prune: disabled, the Release stays with its objects';
   return release.spec.syncPolicy?.deletionPolicy === 'Orphan'
     ? 'with deletionPolicy: Orphan, its objects stay'
     : undefined;

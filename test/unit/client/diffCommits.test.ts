@@ -452,6 +452,17 @@ test.for([
   [{ ...OF_SET, 'set.json': set(undefined, {}) }, 'us.json', 'without prune.orphaned in its set'],
   [
     {
+      ...OF_SET,
+      'set.json': OF_SET['set.json'].replace(
+        '"template":{"metadata":{',
+        '$&"annotations":{"convoy.kumodo.io/prune":"disabled"},',
+      ),
+    },
+    'us.json',
+    'with prune: disabled',
+  ],
+  [
+    {
       ...PLAIN,
       'a.yaml': release('a').replace('"source"', '"syncPolicy":{"deletionPolicy":"Orphan"},"source"'),
     },
