@@ -10,6 +10,9 @@ import { applyObject, type Sendable, type Sent } from './object.ts';
 import { withOwners } from './takeOver.ts';
 import { ATTEMPTS, type YieldOptions } from './yielded.ts';
 
+const NOT_CORRECTED =
+  'an empty field is not stored as written, and the API server refuses the correction – compare the object with the source, and omit that field';
+
 /** Applies an object, also if that empties a map or a list of a custom resource. @throws as applyObject */
 export async function applyEmptying(
   cluster: TargetCluster,
@@ -18,9 +21,11 @@ export async function applyEmptying(
 ): Promise<Sent> {
   const { object } = sendable;
   if (isBuiltInGroup(groupOf(object.apiVersion))) return await applyObject(cluster, sendable, options);
+  // Only the caller can read the live values again.
+  const tries = sendable.onlyAt === undefined ? ATTEMPTS : 1;
   // If the patch is refused, the answer to the apply stands: it is about what the user has written.
   const patch = (): Promise<Sent | undefined> =>
-    despiteConflicts(() => applyByPatch(cluster, sendable, options), ATTEMPTS).catch(
+    despiteConflicts(() => applyByPatch(cluster, sendable, options), tries).catch(
       unless((error) => error instanceof ApiError && !isRetryable(error, { conflict: true })),
     );
   let sent: Sent;
@@ -32,7 +37,7 @@ export async function applyEmptying(
     throw error;
   }
   const isAmiss = options.isChange === true && !sent.created && differsInBlanks(sent.object, object);
-  return (isAmiss ? await patch() : undefined) ?? sent;
+  return isAmiss ? ((await patch()) ?? { ...sent, notice: NOT_CORRECTED }) : sent;
 }
 
 async function applyByPatch(

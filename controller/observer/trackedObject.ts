@@ -20,7 +20,7 @@ export interface SentApply {
   /** The object is only created, never updated, so edits are not drift. */
   isOnce?: boolean;
   /** The fields that were left alone, see sparedIn. */
-  allowed?: readonly string[] | undefined;
+  spared?: readonly string[] | undefined;
 }
 
 /** The object, and the Release that tracks it. */
@@ -204,19 +204,19 @@ export class TrackedObject {
   }
 
   /** True if an apply of this body would change nothing: it was the last one sent, and no applied field has changed since. */
-  isUnchanged(digest: string, allowed?: readonly string[]): boolean {
-    return this.#isLastSent(digest, allowed) && this.#difference === undefined && !this.#mayDiffer();
+  isUnchanged(digest: string, spared?: readonly string[]): boolean {
+    return this.#isLastSent(digest, spared) && this.#difference === undefined && !this.#mayDiffer();
   }
 
   /** True if the difference between this body and the live object is known without a dry run. */
-  isCompared(digest: string, allowed?: readonly string[]): boolean {
-    if (this.#difference === undefined) return this.isUnchanged(digest, allowed);
+  isCompared(digest: string, spared?: readonly string[]): boolean {
+    if (this.#difference === undefined) return this.isUnchanged(digest, spared);
     const at = this.#seen && versionOf(this.#seen);
-    return this.#isLastSent(digest, allowed) && this.#difference.at === at;
+    return this.#isLastSent(digest, spared) && this.#difference.at === at;
   }
 
-  #isLastSent(digest: string, allowed: readonly string[] | undefined): boolean {
-    return this.#sent?.digest === digest && this.#sent.allowed?.join() === allowed?.join();
+  #isLastSent(digest: string, spared: readonly string[] | undefined): boolean {
+    return this.#sent?.digest === digest && this.#sent.spared?.join() === spared?.join();
   }
 
   /** True if the answer of a dry run equals the last seen state, so that an apply would change nothing. */

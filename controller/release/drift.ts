@@ -165,11 +165,11 @@ async function compare(
   planned: PlannedObject,
 ): Promise<void> {
   const { key, updatePolicy } = planned;
-  const allowed = sparedIn(planned);
+  const spared = sparedIn(planned);
   const { text = '', digest = '' } = rendered.bodies.get(keyString(key)) ?? {};
-  const sent = { digest, renderRef: rendered.renderRef, isOnce: updatePolicy === 'Once', allowed };
+  const sent = { digest, renderRef: rendered.renderRef, isOnce: updatePolicy === 'Once', spared };
   const tracked = observer.get(key);
-  if (observer.isWatched(planned) && tracked?.isCompared(digest, allowed) === true) {
+  if (observer.isWatched(planned) && tracked?.isCompared(digest, spared) === true) {
     tracked.confirm(sent);
     return;
   }

@@ -97,7 +97,7 @@ export class ObjectApplier {
       digest: bodies.get(keyString(key))?.digest ?? '',
       renderRef,
       isOnce: updatePolicy === 'Once',
-      allowed: sparedIn(planned),
+      spared: sparedIn(planned),
     };
   }
 
@@ -113,7 +113,7 @@ export class ObjectApplier {
   /** True if the object needs no apply. Objects that others need are applied until they are known to be ready. */
   #isAsWanted(planned: PlannedObject, tracked: TrackedObject, sent: SentApply): boolean {
     const { key } = planned;
-    if (!this.#observer.isWatched(planned) || !tracked.isUnchanged(sent.digest, sent.allowed)) return false;
+    if (!this.#observer.isWatched(planned) || !tracked.isUnchanged(sent.digest, sent.spared)) return false;
     return (
       !this.#prerequisites.isNeeded(key) ||
       this.#prerequisites.isUsable(key) ||
@@ -130,7 +130,7 @@ export class ObjectApplier {
     const tracked = this.#observer.get(key);
     const isApplied = tracked?.renderRef === sent.renderRef;
     // A field that is left to others is not reverted.
-    const reverted = isApplied && sent.allowed === undefined ? tracked.drift : undefined;
+    const reverted = isApplied && sent.spared === undefined ? tracked.drift : undefined;
     const isEditedByKubectl = tracked?.drift !== undefined && tracked.editor === 'kubectl';
     tracked?.beginApply();
     try {
