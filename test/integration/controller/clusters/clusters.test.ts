@@ -189,14 +189,12 @@ spec: {type: LoadBalancer, ports: [{port: 80}]}
   const spec = onProd(documents(source(namespace), balanced));
   await releases.create({ ...spec, healthAssessment: {} });
   await releases.until((release) => condition(release, 'Healthy')?.reason === 'Progressing');
-  const before = await clusterIs('Connected');
   const data = { value: Buffer.from(await renewedKubeconfig()).toString('base64') };
   await releases.cluster.api.must('PATCH', `${secretsPath()}/prod`, { data });
-  // The new connection works.
-  await releases.cluster.api.waitForNamed(
-    clustersPath(),
-    'prod',
-    ({ metadata }) => metadata['resourceVersion'] !== before.metadata.resourceVersion,
+  // The status of the Cluster does not show the new connection: it can be the same as before.
+  await target().audit.waitFor(
+    ({ verb, user, objectRef }) =>
+      verb === 'watch' && user.username.endsWith(':rotator') && objectRef?.resource === 'services',
   );
   const at = `/api/v1/namespaces/${namespace}`;
   await target().api.must('PATCH', `${at}/services/front/status`, {
