@@ -1,4 +1,6 @@
+import { expect } from 'vitest';
 import type { ApiAccess } from '../controlplane/apiAccess.ts';
+import { mayDo } from './mayDo.ts';
 
 const RELEASES = { apiGroups: ['core.convoy.kumodo.io'], resources: ['releases'] };
 
@@ -17,6 +19,9 @@ export async function syncToken(
     roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'Role', name: account },
     subjects: [{ kind: 'ServiceAccount', name: account, namespace }],
   });
+  const user = `system:serviceaccount:${namespace}:${account}`;
+  const releases = { group: 'core.convoy.kumodo.io', resource: 'releases', namespace };
+  for (const verb of verbs) await expect.poll(() => mayDo(api, user, { ...releases, verb })).toBe(true);
   const path = `/api/v1/namespaces/${namespace}/serviceaccounts/${account}/token`;
   const answer = await api.must('POST', path, { spec: { expirationSeconds: 600 } });
   return (answer as unknown as { status: { token: string } }).status.token;

@@ -68,6 +68,11 @@ export class Releases {
     return await this.patch({ spec: { source: { inline: text, configMap: null } } }, name);
   }
 
+  /** Sets an inline source with its deadline: a long one if it should succeed. */
+  async inlineWithin(deadline: string, inline: string): Promise<Release> {
+    return await this.patch({ spec: { source: { inline }, healthAssessment: { deadline } } });
+  }
+
   /** Requests a sync, which sends all objects again, and waits until they are applied. */
   async sync(id = 'again', name = NAME): Promise<Release> {
     await this.requestSync(id, {}, name);

@@ -7,7 +7,8 @@ import type { Releases } from './fixture.ts';
 export interface HookFate {
   /** Time until they succeed. */
   delay?: string;
-  fail?: 'exit';
+  /** `unready`: they run until `healPod`. */
+  fail?: 'exit' | 'unready';
 }
 
 /** The spec of a Job whose pods behave like this. */

@@ -114,6 +114,7 @@ describe('KubeClient.watch', () => {
     await client.create(configMaps, configMap(namespace(), 'a', { key: 'ü' }));
     for await (const { type, object } of client.watch(configMaps, {
       namespace: namespace(),
+      fieldSelector: 'metadata.name!=kube-root-ca.crt',
       resourceVersion,
     })) {
       seen.push(`${type} ${object.metadata.name}`);

@@ -27,16 +27,9 @@ test('a reflector reports changes in order', async () => {
   await update('a', 2);
   await remove('a');
   await create('a');
-  await story.until('add a');
-  expect(story.lines).toEqual([
-    'add before',
-    'add a',
-    'update a 1',
-    'update before 1',
-    'update a 2',
-    'delete a',
-    'add a',
-  ]);
+  await expect
+    .poll(() => story.lines)
+    .toEqual(['add before', 'add a', 'update a 1', 'update before 1', 'update a 2', 'delete a', 'add a']);
   expect(story.requests).toMatchObject({ lists: 1, watches: 1 });
   expect(story.faults).toEqual([]);
 });

@@ -1,5 +1,5 @@
 import { setTimeout as elapse } from 'node:timers/promises';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { WriteTurns } from '../../../controller/reports/writeTurns.ts';
 
 test('10,000 members whose outbox changes at every sample cause at most 1 status write/s, longest outdated first', async () => {
@@ -10,7 +10,9 @@ test('10,000 members whose outbox changes at every sample cause at most 1 status
     for (const member of members) turns.enter(member, () => written.push(member.number));
   };
   const started = performance.now();
+  const clock = vi.spyOn(performance, 'now').mockReturnValue(started);
   sample();
+  clock.mockRestore();
   const burst = written.length;
   for (let round = 0; round < 6; round += 1) {
     await elapse(500);

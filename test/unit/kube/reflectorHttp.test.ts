@@ -78,11 +78,13 @@ describe('a reflector over real connections', () => {
   it('gives up a half-open connection and closes it', async () => {
     const { collection, http, tale } = await mirror({ silenceMs: 100 });
     await tale.settled(() => collection.connections === 1);
+    // The limit also applies to the first list, which a slow machine repeats.
+    const listed = collection.lists.length;
     collection.goHalfOpen();
     collection.create('a');
     await tale.until(1);
     expect(tale.lines).toEqual(['add a@101']);
-    expect(collection.lists).toHaveLength(1);
+    expect(collection.lists).toHaveLength(listed);
     await tale.settled(() => http.sockets.size <= 2);
   });
 

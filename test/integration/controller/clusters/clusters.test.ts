@@ -124,10 +124,14 @@ test('A Cluster that does not answer is reported, does not affect other Releases
   await expect.poll(() => readyOf(seen.at(-1)?.status)?.reason).toBe('Connected');
   enough.abort();
   await following;
-  const versions = new Set(
-    seen.map(({ metadata, status }) => `${readyOf(status)?.reason} ${metadata.resourceVersion}`),
+  // A server that stops or starts can fail in several ways. Only another way is written.
+  const down = seen.filter(({ status }) => readyOf(status)?.reason === 'Unreachable');
+  const writes = new Map(
+    down.map(({ metadata, status }) => [metadata.resourceVersion, readyOf(status)?.message]),
   );
-  expect([...versions].filter((version) => version.startsWith('Unreachable'))).toHaveLength(1);
+  const messages = [...writes.values()];
+  expect(messages).not.toEqual([]);
+  expect(messages.filter((message, index) => message === messages[index - 1])).toEqual([]);
   const found = await target().api.must('GET', `/api/v1/namespaces/${namespace}/configmaps/web`);
   expect(found).toMatchObject({ data: { key: 'two' } });
 });

@@ -78,7 +78,7 @@ test('A version that became healthy during an outage is not rolled back after it
 
   await reconnect(proxy);
 
-  const { status } = await releases.until((release) => !rolloutIs('Progressing')(release));
+  const { status } = await releases.until(({ status: now }) => now?.rollout?.state !== 'Progressing');
   expect(status?.rollout?.state).toBe('Succeeded');
 });
 

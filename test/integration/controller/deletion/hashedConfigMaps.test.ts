@@ -56,11 +56,12 @@ test('With a gated wave, the previous ConfigMap is deleted after the wave that u
     syncPolicy: PRUNE,
   });
   await releases.ready('Applied');
-  await releases.inline(version('bbb', { delay: '3s' }, GATED));
+  await releases.inline(version('bbb', { fail: 'unready' }, GATED));
   const held = await releases.ready('WaitingForWaveHealth');
   expect(condition(held, 'Applied')).toMatchObject({ status: 'False' });
   for (const name of ['settings-aaa', 'settings-bbb', 'after-aaa']) expect(await isThere(name)).toBe(true);
   expect(await listed()).toContain('settings-aaa');
+  await releases.healPod();
   const deployment = await deploymentAtDeletionOf('settings-aaa');
   expect(deployment?.['status']).toMatchObject({ updatedReplicas: 1, readyReplicas: 1, replicas: 1 });
   await releases.ready('Applied');
@@ -69,7 +70,7 @@ test('With a gated wave, the previous ConfigMap is deleted after the wave that u
 
 test('If the wave that uses the new ConfigMap never becomes healthy, the previous one is kept for the running pods', async () => {
   await releases.create({
-    source: { inline: version('aaa', {}, BOUNDED) },
+    source: { inline: version('aaa', {}, GATED) },
     healthAssessment: {},
     syncPolicy: PRUNE,
   });
@@ -79,14 +80,14 @@ test('If the wave that uses the new ConfigMap never becomes healthy, the previou
   for (const name of ['settings-aaa', 'after-aaa']) expect(await isThere(name)).toBe(true);
   expect(await listed()).toEqual(['after-aaa', 'after-bbb', 'settings-aaa', 'settings-bbb', 'web']);
   // The next version that works deletes both.
-  await releases.inline(version('ccc', {}, BOUNDED));
+  await releases.inline(version('ccc', {}, GATED));
   await releases.ready('Applied');
   expect(await listed()).toEqual(['after-ccc', 'settings-ccc', 'web']);
 });
 
 test('After a rollback, the previous ConfigMap is still the same object', async () => {
   await releases.create({
-    source: { inline: version('aaa', {}, BOUNDED) },
+    source: { inline: version('aaa', {}, GATED) },
     healthAssessment: { deadline: '1m' },
     failurePolicy: { rollback: 'OnWaveFailure' },
     syncPolicy: PRUNE,
@@ -109,9 +110,10 @@ test('With a single wave, the previous ConfigMap is kept until no old pod needs 
     version(hash, fate).split('---\n').slice(0, 2).join('---\n');
   await releases.create({ source: { inline: only('aaa') }, healthAssessment: {}, syncPolicy: PRUNE });
   await releases.ready('Applied');
-  await releases.inline(only('bbb', { delay: '3s' }));
+  await releases.inline(only('bbb', { fail: 'unready' }));
   await releases.until((release) => condition(release, 'Healthy')?.reason === 'Progressing');
   expect(await isThere('settings-aaa')).toBe(true);
+  await releases.healPod();
   const deployment = await deploymentAtDeletionOf('settings-aaa');
   expect(deployment?.['status']).toMatchObject({ updatedReplicas: 1, readyReplicas: 1, replicas: 1 });
 });

@@ -85,6 +85,7 @@ async function lists(): Promise<string[]> {
 
 test('A wave waits until a custom resource is healthy according to a GlobalHealthRuleSet', async () => {
   await createSet([AFLOAT]);
+  await ruleSetReady('RulesValid');
   await releases.create(withShip());
   const waiting = await releases.ready('WaitingForWaveHealth');
   expect(readyMessage(waiting)).toContain('Ship ark');

@@ -15,7 +15,7 @@ test('The preSync hooks run one after another before anything is applied, and th
       inline: documents(
         configMapYaml('web'),
         hookYaml('second', 'preSync', { wave: 5 }),
-        hookYaml('first', 'preSync', { wave: -1, delay: '1s' }),
+        hookYaml('first', 'preSync', { wave: -1, fail: 'unready' }),
       ),
     },
     lifecycleHooks: { postSync: [hook('tell')], syncFailed: [hook('alarm')] },
@@ -31,6 +31,7 @@ test('The preSync hooks run one after another before anything is applied, and th
   ]);
   expect(await releases.find('configmaps/web')).toBeUndefined();
 
+  await releases.healPod();
   const done = await releases.ready('Applied');
   expect(hookStates(done)).toEqual([
     'preSync first Succeeded',

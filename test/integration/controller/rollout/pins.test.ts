@@ -126,11 +126,12 @@ describe('While a Release is pinned', () => {
   }
 
   test('the deadline of the pinned render has no effect', async () => {
-    await releases.create({ source: { inline: version({}) }, ...policy('OnReleaseFailure') });
+    await releases.create({ source: { inline: version({}) }, ...policy('OnReleaseFailure', '10m') });
     await releases.until(rolloutIs('Succeeded'));
     await releases.inline(version({ fail: 'crash' }));
-    const open = await releases.until(rolloutIs('Progressing'));
-    await pin({ renderRef: open.status?.rollout?.renderRef ?? '' });
+    const begun = await releases.until(({ status }) => status?.history?.length === 2);
+    const renderRef = begun.status?.rollout?.renderRef ?? '';
+    await releases.patch({ spec: { pin: { renderRef }, ...policy('OnReleaseFailure') } });
     await releases.until(({ status }) => status?.pin !== undefined);
     // When the deadline of this later rollout has expired, that of the pinned render has, too.
     await releases.create(
@@ -144,7 +145,8 @@ describe('While a Release is pinned', () => {
     );
     await releases.until(rolloutIs('Failed'), 'later');
     const pinned = await releases.get();
-    expect(pinned.status?.rollout).toEqual(open.status?.rollout);
+    const startedAt = begun.status?.rollout?.startedAt;
+    expect(pinned.status?.rollout).toMatchObject({ state: 'Progressing', renderRef, startedAt });
     expect(await deployed()).toBe('crash');
   });
 

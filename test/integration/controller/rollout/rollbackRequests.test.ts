@@ -32,12 +32,12 @@ const version = (text: string, fate: Fate, front: Place): string =>
 test('A rollback applies everything in one step, without a dry run and without a history entry, and keeps the stored renders', async () => {
   await releases.create({
     source: { inline: version('one', { delay: '3s' }, GATED) },
-    healthAssessment: { deadline: '5s' },
+    healthAssessment: { deadline: '10m' },
     failurePolicy: { rollback: 'OnReleaseFailure' },
     historyLimit: 1,
   });
   const first = await releases.until(({ status }) => status?.rollout?.state === 'Succeeded');
-  await releases.inline(version('two', { fail: 'unready' }, { wave: 0 }));
+  await releases.inlineWithin('5s', version('two', { fail: 'unready' }, { wave: 0 }));
   const second = await releases.until(
     ({ status }) =>
       status?.rollout?.state === 'Progressing' &&

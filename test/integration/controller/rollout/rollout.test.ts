@@ -254,7 +254,7 @@ describe('A Release that is rolled back', () => {
 
   test('applies a new render', async () => {
     await rolledBack();
-    await releases.inline(version(3));
+    await releases.inlineWithin(LONG, version(3));
     const done = await releases.until(rolloutIs('Succeeded'));
     expect(done.status?.lastHealthy?.renderRef).toBe(done.status?.lastAttempted?.renderRef);
     expect(done.status?.history?.map(({ number }) => number)).toEqual([3, 2, 1]);

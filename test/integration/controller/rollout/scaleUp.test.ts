@@ -74,13 +74,16 @@ test('Scaling up while a wave waits for health does not restart its timeout', as
 
 test('Scaling up after a rollout does not start a new one, and does not fail', async () => {
   await releases.create({
-    source: { inline: source({ delay: '1s' }) },
+    source: { inline: source({ fail: 'unready' }) },
     healthAssessment: { deadline: '2s' },
     failurePolicy: { rollback: 'OnReleaseFailure' },
   });
+  await releases.healPod();
   const done = await releases.until(({ status }) => status?.rollout?.state === 'Succeeded');
   await scaleTo(3);
   await releases.until((release) => condition(release, 'Healthy')?.status === 'False');
+  await releases.healPod();
+  await releases.healPod();
   const scaled = await releases.until((release) => condition(release, 'Healthy')?.status === 'True');
   expect(scaled.status?.rollout).toEqual(done.status?.rollout);
   expect(scaled.status?.history).toEqual(done.status?.history);

@@ -1,3 +1,4 @@
+import { setTimeout as delay } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { SYNC } from '../../../../api/annotations.ts';
 import type { Release } from '../../../../api/release.ts';
@@ -44,8 +45,9 @@ async function post(token: string): Promise<string> {
     const response = await fetch(url, { method: 'POST', headers: { authorization: `Bearer ${token}` } });
     const { id, error } = (await response.json()) as { id?: string; error?: string };
     if (response.status === 202 && id !== undefined) return id;
-    // The authorizer may not know a new permission yet, and conflicts with the other clients are retried.
-    if (![403, 409, 503].includes(response.status)) throw new Error(`${response.status}: ${error ?? ''}`);
+    // Conflicts with the other clients are retried, which can use up the caller's budget.
+    if (response.status === 429) await delay(1_000 * Number(response.headers.get('retry-after')));
+    else if (![409, 503].includes(response.status)) throw new Error(`${response.status}: ${error ?? ''}`);
   }
 }
 

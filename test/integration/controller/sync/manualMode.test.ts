@@ -120,6 +120,7 @@ describe('In manual mode, a render', () => {
     await releases.until(rolloutIs('Failed'), 'later');
     expect((await releases.get()).status?.rollout).toEqual(open.status?.rollout);
     await releases.deleteAndWait('later');
+    await releases.patch({ spec: { healthAssessment: { deadline: '10m' } } });
     await releases.requestSyncAndWait('go');
     const done = await releases.until(rolloutIs('Succeeded'));
     expect(Date.parse(done.status?.rollout?.startedAt ?? '')).toBeGreaterThan(

@@ -1,6 +1,8 @@
+import { expect } from 'vitest';
 import type { Release } from '../../../../api/release.ts';
 import type { ApiAccess } from '../../../controlplane/apiAccess.ts';
 import { createNamespace } from '../../../controlplane/fixture.ts';
+import { mayDo } from '../../../support/mayDo.ts';
 import { readyMessage } from '../../../support/releases.ts';
 import type { Releases } from '../fixture.ts';
 
@@ -52,7 +54,11 @@ export async function createRole(
 
 /** Revokes the permissions that `createTenant` granted. */
 export async function takeRights({ cluster: { api }, namespace }: Place, name: string): Promise<void> {
-  await api.must('DELETE', `${RBAC}/namespaces/${namespace}/rolebindings/${name}`);
+  const path = `${RBAC}/namespaces/${namespace}/rolebindings/${name}`;
+  const [account] = (await api.must('GET', path))['subjects'] as [{ namespace: string; name: string }];
+  await api.must('DELETE', path);
+  const user = `system:serviceaccount:${account.namespace}:${account.name}`;
+  await expect.poll(() => mayDo(api, user, { verb: 'get', resource: 'configmaps', namespace })).toBe(false);
 }
 
 /** Grants them again. */

@@ -55,7 +55,7 @@ async function firstWrites(resource: string, name: string): Promise<{ dryRun: nu
 }
 
 test('A Release waits until the Releases of lower waves are healthy, names them, and gets no dry run before', async () => {
-  await createDatabase({ delay: '3s' });
+  await createDatabase({ fail: 'unready' });
   await createFront(HEALTHY);
   const held = await releases.ready('WaitingForClusterWave', FRONT);
   expect(readyMessage(held)).toMatch(
@@ -64,6 +64,7 @@ test('A Release waits until the Releases of lower waves are healthy, names them,
   expect(condition(held, 'Applied')).toMatchObject({ status: 'False', reason: 'WaitingForClusterWave' });
   expect(held.status?.lastAttempted?.failure).toBeUndefined();
   expect(held.status?.inventory).toBeUndefined();
+  await releases.healPod();
   await releases.ready('Applied', FRONT);
   const available = firstAvailable(await audit.events()).get(`${releases.namespace}/${DATABASE}`);
   const { dryRun, apply } = await firstWrites('configmaps', FRONT);
@@ -110,10 +111,11 @@ test('A Release waits again when a Release of a lower wave is updated', async ()
   await createDatabase({});
   await createFront(HEALTHY);
   await releases.ready('Applied', FRONT);
-  await releases.inline(database({ delay: '3s' }), DATABASE);
+  await releases.inline(database({ fail: 'unready' }), DATABASE);
   await releases.ready('WaitingForClusterWave', FRONT);
   await releases.patch({ spec: { source: { inline: sourceOf(configMapIn({ wave: 0 }, 'second')) } } }, FRONT);
   await releases.ready('WaitingForClusterWave', FRONT);
+  await releases.healPod();
   await releases.ready('Applied', FRONT);
   const { apply } = await firstWrites('configmaps', 'second');
   const events = await audit.events();

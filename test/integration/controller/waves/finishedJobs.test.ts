@@ -195,6 +195,7 @@ test('A forced sync does not make a pin repeat a purged Job', LONG_ONLY, async (
 test('A Job that is deleted while it runs has an unknown result, and runs again in a forced sync', async () => {
   await create(jobYaml({ delay: '1h' }), configMapYaml('web'));
   await healthIs('Progressing');
+  await expect.poll(runs).toBe(1);
   await releases.cluster.api.must('DELETE', `${JOBS}/namespaces/${releases.namespace}/jobs/migrate`, {
     propagationPolicy: 'Background',
   });

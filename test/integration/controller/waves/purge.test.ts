@@ -36,13 +36,14 @@ async function entryOfJob() {
 }
 
 test('An object is purged at the end of its purge wave, after its own wave is healthy, and is not created again', async () => {
-  await releases.create({ source: { inline: source('one', { delay: '2s' }) }, ...ASSESSED });
+  await releases.create({ source: { inline: source('one', { fail: 'unready' }) }, ...ASSESSED });
   const held = await releases.ready('WaitingForStage');
   expect(readyMessage(held)).toMatch(
     /^batch\/Job migrate in \S+: purged when its wave is healthy: .*Progressing/,
   );
   expect(await releases.find('configmaps/after')).toBeUndefined();
 
+  await releases.healPod();
   const done = await releases.ready('Applied');
   await releases.untilGone('jobs', 'migrate');
   expect(await entryOfJob()).toMatchObject({ purged: true, health: { state: 'Healthy', message: 'purged' } });

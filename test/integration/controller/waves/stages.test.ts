@@ -75,7 +75,7 @@ test('In a gated wave, custom resources wait until all other objects of the wave
   const source = documents(
     boatCrdYaml(group),
     boatYaml(group, 'ferry'),
-    sourceOf(deploymentIn({ wave: 0 }, 'yard', { delay: '3s' })),
+    sourceOf(deploymentIn({ wave: 0 }, 'yard', { fail: 'unready' })),
   );
   await releases.create({
     source: { inline: source },
@@ -89,6 +89,7 @@ test('In a gated wave, custom resources wait until all other objects of the wave
   expect(held.status?.waves).toEqual([]);
   const [begun] = held.status?.attempt?.waves ?? [];
   expect(begun).toMatchObject({ number: 0, resources: 3, applied: 2, healthy: false });
+  await releases.healPod();
   const done = await releases.ready('Applied');
   expect(condition(done, 'Healthy')).toMatchObject({ status: 'True' });
   expect(done.status?.waves?.[0]?.startedAt).toBe(begun?.startedAt);

@@ -52,11 +52,22 @@ function imageOf(deployment: ApiObject | undefined): string | undefined {
   return template.spec.containers[0]?.image;
 }
 
+/** The API server learns of a changed webhook late, and can miss it until the next change. */
+async function answerToUpdate(): Promise<string> {
+  const { namespace, cluster } = releases;
+  const touch = { metadata: { annotations: { asked: String(Date.now()) } } };
+  const configurations = '/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations';
+  await cluster.api.must('PATCH', `${configurations}/${namespace}`, touch);
+  const boat = `/apis/${namespace}.convoy.kumodo.io/v1/namespaces/${namespace}/boats/titanic`;
+  return JSON.stringify((await cluster.api.request('PATCH', `${boat}?dryRun=All`, touch)).body);
+}
+
 test('A webhook of the render that is down blocks neither the dry run nor the update that fixes it', async () => {
   await releases.create({ source: { inline: operator('one', { masts: 1, failurePolicy: 'Ignore' }) } });
   await releases.ready('Applied');
   await releases.inline(operator('one', { masts: 1, failurePolicy: 'Fail' }));
   await releases.ready('Applied');
+  await expect.poll(answerToUpdate).toContain('failed calling webhook');
 
   await releases.inline(operator('two', { masts: 2, failurePolicy: 'Fail' }));
   const failed = await releases.ready('Retrying');

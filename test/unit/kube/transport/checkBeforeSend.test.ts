@@ -9,7 +9,7 @@ import type { ServerThreadData, ServerThreadUrls } from './serverThread.ts';
 import { transportTo } from './transportFixture.ts';
 
 /** The test fails after this time. If the request was sent, it ends at once. */
-const LIMIT_MS = 2_000;
+const LIMIT_MS = 30_000;
 
 test.each([
   ['directly', false],

@@ -1,6 +1,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { KubeObject } from '../../../../api/object.ts';
 import { Reflector, type ReflectorFault, type ReflectorOptions } from '../../../../kube/watch/reflector.ts';
+import { WAIT_LIMIT_MS } from '../../../controlplane/limits.ts';
 import { CollectionServer } from '../reflectorServer.ts';
 import { ManualClock } from '../../runtime/time/manualClock.ts';
 
@@ -31,9 +32,9 @@ export class Tale {
     return this.settled(() => this.lines.length >= count);
   }
 
-  /** Waits until `condition` is true; at most 4 seconds. */
+  /** Waits until `condition` is true. */
   async settled(condition: () => boolean): Promise<void> {
-    const deadline = performance.now() + 4000;
+    const deadline = performance.now() + WAIT_LIMIT_MS;
     while (!condition()) {
       if (performance.now() > deadline) throw new Error(`timed out; calls so far: ${this.lines.join(', ')}`);
       await nextTurn();

@@ -58,17 +58,17 @@ test('a job ends with its signal, whether it runs or waits', async () => {
 });
 
 test('a group is sure of a quarter of the places, and the time limit begins with the work', async () => {
-  const made = sandboxes({ timeoutMs: 3_000 });
+  const made = sandboxes({ timeoutMs: 6_000 });
   const order: string[] = [];
   const run = async (group: string, ms: number): Promise<void> => {
     await made.run({ do: 'wait', ms }, { group, signal: never });
     order.push(group);
   };
-  const slow = Array.from({ length: 9 }, () => run('slow', 1_500));
+  const slow = Array.from({ length: 21 }, () => run('slow', 1_500));
   await run('quick', 0);
   await Promise.all(slow);
   expect(order.indexOf('quick')).toBeLessThan(5);
-}, 30_000);
+});
 
 test('a job can neither write files nor start connections', async () => {
   const server = createServer((_, response) => response.end());
@@ -98,7 +98,7 @@ test('short jobs wait for a process instead of starting more', async () => {
 
 test('only the last process lingers, and takes the next job', async () => {
   const made = sandboxes({ idleMs: 0, lingerMs: 600_000 });
-  const pids = await Promise.all([pidOf(made, 'one', 1_000), pidOf(made, 'other')]);
+  const pids = await Promise.all([pidOf(made, 'one', 4_000), pidOf(made, 'other')]);
   expect(new Set(pids).size).toBe(2);
   await expect.poll(() => pids.filter(isAlive), { timeout: WAIT_LIMIT_MS }).toHaveLength(1);
   expect([await pidOf(made)]).toEqual(pids.filter(isAlive));
