@@ -30,8 +30,9 @@ demo: install build ## a shop applied on a real Kubernetes, live (KEEP=1 leaves 
 demo-fleet: install build ## a version rolled out to 40 Releases in waves, and a bad one that is stopped
 	@node test/demo/fleet.ts $(DEMO_FLAGS)
 
+test test-long: export CONVOY_TEST_LAG = $(LAG)
 test: export CONVOY_TEST_CONDA = $(if $(PINNED),,1)
-test: install build $(TEST_NEEDS) ## the whole suite (TESTS=path narrows it, PINNED=1 takes nothing from conda-forge)
+test: install build $(TEST_NEEDS) ## the whole suite (TESTS=path narrows it, LAG=watches,answers,tests provokes races, PINNED=1 takes nothing from conda-forge)
 	@node test/run/main.ts $(TESTS)
 
 test-long: install build controlplane ## slow tests, and the long forms of those that draw their cases or repeat faults (RESUME=1 continues the last run, REPEAT=10 draws more)

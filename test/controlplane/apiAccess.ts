@@ -2,6 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { createSecureContext } from 'node:tls';
 import { Agent, request } from 'undici';
 import type { Dispatcher } from 'undici';
+import { hesitate } from '../support/lag.ts';
 import { WAIT_LIMIT_MS } from './limits.ts';
 import { readCredentials } from './kubeconfig.ts';
 import type { Credentials } from './kubeconfig.ts';
@@ -104,7 +105,7 @@ export class ApiAccess {
       throw new Error('timed out');
     } catch (error) {
       if (!timeout.aborted) throw error;
-      const seen = last === undefined ? 'no object' : JSON.stringify(last, withoutManagedFields, 1);
+      const seen = last === undefined ? 'no object' : described(last);
       throw new Error(
         `${collection}: the expected state was not reached within ${timeoutMs} ms; last state: ${seen}`,
         {
@@ -161,12 +162,9 @@ export class ApiAccess {
       }
     } catch (error) {
       if (!timeout.aborted) throw error;
-      throw new Error(
-        `${collection}/${name} still exists after ${timeoutMs} ms: ${JSON.stringify(last, null, 1)}`,
-        {
-          cause: error,
-        },
-      );
+      throw new Error(`${collection}/${name} still exists after ${timeoutMs} ms: ${described(last)}`, {
+        cause: error,
+      });
     }
   }
 
@@ -201,6 +199,7 @@ export class ApiAccess {
    * new CRD.
    */
   async #send(method: Dispatcher.HttpMethod, path: string, body: unknown, signal: AbortSignal | undefined) {
+    await hesitate();
     for (let attempt = 1; ; attempt++) {
       const response = await this.#sendOnce(method, path, body, signal);
       if (response.statusCode !== 429 || attempt === BUSY_ATTEMPTS) return response;
@@ -231,6 +230,12 @@ async function replyOf(response: Dispatcher.ResponseData): Promise<Reply> {
     status: response.statusCode,
     body: (text.startsWith('{') ? JSON.parse(text) : { text }) as ApiObject,
   };
+}
+
+/** The status comes first, and on one line: the summary of a run shows no more. */
+function described(object: ApiObject | undefined): string {
+  const { status = {}, ...rest } = { ...object };
+  return `${JSON.stringify(status)}\n${JSON.stringify(rest, withoutManagedFields, 1)}`;
 }
 
 /** Omits managedFields, which are long and irrelevant in error messages. */

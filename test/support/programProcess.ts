@@ -5,6 +5,7 @@ import { createInterface } from 'node:readline';
 import { WAIT_LIMIT_MS } from '../controlplane/limits.ts';
 import { tied } from '../controlplane/processes.ts';
 import { refuseCanary } from './canary.ts';
+import { lagVariables } from './lag.ts';
 
 /** Number of log lines in an error message. */
 const SHOWN_LINES = 30;
@@ -14,6 +15,7 @@ const IMAGE = join(import.meta.dirname, '..', '..', 'dist', 'image');
 /** The bundle runs with the Node.js on the PATH. */
 const environment = (): NodeJS.ProcessEnv => ({
   ...process.env,
+  ...lagVariables(),
   PATH: `${dirname(process.execPath)}${delimiter}${process.env['PATH'] ?? ''}`,
 });
 
