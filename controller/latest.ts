@@ -12,12 +12,7 @@ export class LatestReleases {
     this.#written.set(key, release);
   }
 
-  /** Forgets what was written if the watch has caught up with it. */
-  seen(key: string, release: Release | undefined): void {
-    this.of(key, release);
-  }
-
-  /** @returns the newer one of `seen`, which comes from the watch, and of what was written */
+  /** @returns the newer one of `seen`, which comes from the watch, and of what was written, which is forgotten once it is seen */
   of(key: string, seen: Release | undefined): Release | undefined {
     const written = this.#written.get(key);
     const isBehind =

@@ -142,7 +142,6 @@ export class ReleaseLoop {
 
   #change(release: Release, previous: Release): void {
     const key = storeKey(release);
-    this.#latest.seen(key, release);
     if (supersedes(release, previous)) this.#queue.supersede(key);
     if (concerns(release, previous)) this.#enqueue(key);
     this.#learn(release);
@@ -169,7 +168,13 @@ export class ReleaseLoop {
 
   #learn(release: Release): void {
     this.#services.rules.learn(storeKey(release), release);
-    this.#services.clusterWaves.learn(storeKey(release), release);
+    this.#learnStanding(storeKey(release));
+  }
+
+  /** Higher waves must not go on by a status that this process has already replaced. */
+  #learnStanding(key: string): void {
+    const latest = this.#latest.of(key, this.#releases.get(key));
+    if (latest !== undefined) this.#services.clusterWaves.learn(key, latest);
   }
 
   #addToCount(change: number): void {
@@ -254,7 +259,7 @@ export class ReleaseLoop {
       this.#services.command?.onReconciled(next.release ?? release);
       return next;
     } finally {
-      this.#latest.seen(key, this.#releases.get(key));
+      this.#learnStanding(key);
     }
   }
 
@@ -265,7 +270,7 @@ export class ReleaseLoop {
     if (written === undefined) return;
     const key = storeKey(release);
     this.#latest.written(key, written);
-    this.#latest.seen(key, this.#releases.get(key));
+    this.#learnStanding(key);
     this.#services.notifier.send(written, failure.news());
     this.#services.notifier.sendCommits(written, written.status?.commits);
     this.#services.command?.onReconciled(written);

@@ -217,6 +217,7 @@ export class Fleets {
 
   async #reconcile(fleet: Fleet, { key, signal }: Turn): Promise<Requeue> {
     const known = this.#knownOf(key, fleet);
+    const { hasCaughtUp = false, lastMs } = known;
     const source = this.#hasLists() && known.written.areSeen ? await this.#sources.of(fleet) : undefined;
     const seen =
       source &&
@@ -224,7 +225,20 @@ export class Fleets {
         ? { members: [], obstacle: source }
         : await this.#see(fleet, known, source, signal));
     if (seen === undefined) return { isPostponed: true, requeueAfterMs: APART_MS };
-    await this.#write(fleet, known, this.#tick(fleet, known, seen));
+    const decision = this.#tick(fleet, known, seen);
+    known.hasCaughtUp = false;
+    if (decision.passesWave === true && !hasCaughtUp) {
+      // The next tick decides again, and counts the time of this one.
+      known.lastMs = lastMs;
+      await Promise.all([
+        known.source?.catchUp(signal),
+        this.#fleets.catchUp('Fleets', signal),
+        this.#actions.catchUp('FleetActions', signal),
+      ]);
+      known.hasCaughtUp = true;
+      return { isPostponed: true, requeueAfterMs: 0 };
+    }
+    await this.#write(fleet, known, decision);
     const ms = Math.min(
       this.#nextTickMs(key, known),
       seen.obstacle === undefined ? Infinity : AGAIN_MS.blocked,

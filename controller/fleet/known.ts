@@ -26,6 +26,8 @@ export interface Known {
   lastMs: number;
   /** When the status of the Fleet was last written. */
   summarizedMs: number;
+  /** Its watches have caught up since the last tick. */
+  hasCaughtUp?: boolean;
   /** Whether the last tick has written something, so that the next one follows at once. */
   isBusy: boolean;
   /** Members whose update was refused, and when. */

@@ -1,7 +1,7 @@
 import { type KubeObject, type ObjectMeta, storeKey } from '../../api/object.ts';
 import { isOlderVersion } from '../../kube/watch/watchTimes.ts';
 
-/** A watch that lags for longer is restarted, and reads everything again (ms). */
+/** After this time, a write that the watch has not shown is no longer waited for (ms). */
 const PATIENCE_MS = 10_000;
 
 /**

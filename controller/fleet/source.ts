@@ -14,6 +14,8 @@ export interface MemberSource {
   list: () => readonly KubeObject[];
   /** By the key of a member. */
   get: (key: string) => KubeObject | undefined;
+  /** Waits until `list` has all changes so far. */
+  catchUp: (signal: AbortSignal) => Promise<void>;
   sampleOf: (object: KubeObject, fleet: Fleet) => Sample | undefined;
   isOnPausedCluster: (object: KubeObject) => boolean;
   /** Whether its Cluster answers. */
@@ -35,6 +37,7 @@ export function releaseSource(
     resource: RESOURCES.Release,
     list: () => releases.list(),
     get: (key) => releases.get(key),
+    catchUp: (signal) => releases.catchUp('Releases', signal),
     sampleOf: (object) => samples.of(object as Release),
     isOnPausedCluster: (object) => isPaused(object as Release),
     isReachable: (object) => isReachable(object as Release),

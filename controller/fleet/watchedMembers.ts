@@ -68,6 +68,10 @@ export class WatchedMembers implements MemberSource {
     return this.#watch.get(key);
   }
 
+  catchUp(signal: AbortSignal): Promise<void> {
+    return this.#watch.catchUp(this.resource.plural, signal);
+  }
+
   isOnPausedCluster(): boolean {
     return false;
   }

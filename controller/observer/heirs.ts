@@ -81,11 +81,17 @@ export class Heirs {
     for (const key of new Set(this.awaitedFrom(release).values())) this.#wake(key);
   }
 
-  /** Waits for Releases that have changed at the same time: one commit can move an object. */
+  /**
+   * Waits for Releases that have changed at the same time: one commit can move an object.
+   * @param release as it was last written, which the watch may not show yet
+   * @throws ConnectionError if it cannot be known what the others want
+   */
   async settled(release: Release, signal: AbortSignal): Promise<void> {
-    const until = performance.now() + SETTLED_WITHIN_MS;
-    const startedAt = Date.parse(this.#latest(release).status?.attempt?.startedAt ?? '');
+    const startedAt = Date.parse(release.status?.attempt?.startedAt ?? '');
     const isRecent = Date.now() - startedAt < SETTLED_WITHIN_MS;
+    // A deletion has come by the same watch as all changes before it.
+    if (release.metadata.deletionTimestamp === undefined) await this.releases.catchUp('Releases', signal);
+    const until = performance.now() + SETTLED_WITHIN_MS;
     const isBehind = (other: Release): boolean => {
       const { metadata, spec, status } = other;
       if (spec.suspend === true || spec.pin !== undefined) return false;
@@ -97,7 +103,7 @@ export class Heirs {
         release.metadata.deletionTimestamp === undefined &&
         isDeepStrictEqual(spec.source, release.spec.source) &&
         (isUnread ? status.lastAttempted : status?.source)?.revision !==
-          (this.#latest(release).status?.source?.revision ?? '');
+          (release.status?.source?.revision ?? '');
       // Its revision cannot be compared, so it only gets time.
       const mayBeNext =
         isRecent && status?.awaited === undefined && isOtherPart(spec.source, release.spec.source);
@@ -105,10 +111,7 @@ export class Heirs {
     };
     while (neighboursOf(release, this.releases.list()).some(isBehind) && performance.now() < until)
       await unlessAborted(within(this.#changed.promise, until - performance.now()), signal);
-  }
-
-  #latest(release: Release): Release {
-    return this.releases.get(storeKey(release)) ?? release;
+    if (performance.now() >= until) await this.releases.catchUp('Releases', signal);
   }
 }
 

@@ -125,7 +125,6 @@ function reachCluster(clusters: Clusters, release: Release): ReachedCluster {
 
 interface Removal extends DeletionRun {
   store: InventoryStore;
-  stored: StoredRelease;
   /** Set if the objects stay. */
   whyKept: string | undefined;
 }

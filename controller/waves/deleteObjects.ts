@@ -61,7 +61,7 @@ export interface Obstacle {
   isForGood?: boolean;
 }
 
-export type DeletionRun = Pick<ReleaseRun, 'services' | 'release' | 'signal'>;
+export type DeletionRun = Pick<ReleaseRun, 'services' | 'release' | 'stored' | 'signal'>;
 
 /**
  * Deletes objects in delete waves, and in each wave in the reverse order of the stages (docs/reference/deletion.md, "Prune and deletion"). The
@@ -73,8 +73,6 @@ export async function deleteObjects(
   run: DeletionRun,
   options: DeletionOptions,
 ): Promise<Obstacle | undefined> {
-  const { services, release, signal } = run;
-  if (options.entries.some(mayHoldData)) await services.heirs.settled(release, signal);
   return await new Deletion(run, options).run();
 }
 
@@ -96,7 +94,12 @@ class Deletion {
   }
 
   async run(): Promise<Obstacle | undefined> {
-    for (const wave of planDeletion(this.#options.entries, this.#kept.map(entryKey))) {
+    const { services, release, stored, signal } = this.#run;
+    const waves = planDeletion(this.#options.entries, this.#kept.map(entryKey));
+    const leaving = waves.flatMap(({ stages }) => stages).flatMap(({ entries }) => entries);
+    if (leaving.some(mayHoldData))
+      await services.heirs.settled({ ...stored.release, metadata: release.metadata }, signal);
+    for (const wave of waves) {
       for (const stage of wave.stages) {
         let obstacle = await this.#deleteStage(stage);
         if (obstacle !== undefined && (await this.#deleteOwnWebhooks(obstacle)))

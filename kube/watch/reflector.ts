@@ -4,6 +4,7 @@ import { Backoff, type BackoffLimits } from '../../runtime/time/backoff.ts';
 import { type Clock, pause, type Random, systemClock, unlessAborted } from '../../runtime/time/clock.ts';
 import type { ApiResource } from '../resource.ts';
 import { ApiError, ConnectionError, isGone, isRetryable } from '../transport/errors.ts';
+import { BRIEF_WATCH_S, CatchUps } from './catchUp.ts';
 import { ListCheck } from './listCheck.ts';
 import { listAll, watchEvents, listWatchOf, type Exchange, type ListWatch } from './listWatch.ts';
 import { mayBlameVersion, mustRelist, retryAfterMs, wasConnected } from './resume.ts';
@@ -59,7 +60,7 @@ const MAX_UNREACHABLE_BACKOFF_MS = 8_000;
  */
 const MAX_FAILED_RESUMES = 5;
 
-/** Aborts a watch that has missed events. */
+/** Aborts a watch that has missed events, or may have. */
 class MissedEvents extends Error {
   override name = 'MissedEvents';
 }
@@ -75,6 +76,7 @@ export class Reflector<T extends KubeObject> {
   readonly #clock: Clock;
   readonly #random: Random;
   readonly #backoff: Backoff;
+  readonly #catchUps: CatchUps;
   readonly #store = new ObjectStore<T>((error) => this.#failed('handler', error));
   readonly #synced = Promise.withResolvers<undefined>();
   readonly #first = Promise.withResolvers<undefined>();
@@ -96,7 +98,7 @@ export class Reflector<T extends KubeObject> {
     this.#options = options;
     this.#clock = options.clock ?? systemClock;
     this.#random = options.random ?? Math.random;
-
+    this.#catchUps = new CatchUps(this.#clock);
     this.#backoff = new Backoff(
       options.backoff ?? DEFAULT_BACKOFF,
       BACKOFF_RESET_MS,
@@ -186,6 +188,17 @@ export class Reflector<T extends KubeObject> {
   }
 
   /**
+   * Waits until the mirror has what happened before this call, which takes a second. It is for decisions that cannot be taken back: a
+   * broken connection looks like a quiet one for half a minute.
+   * @param what names the objects in the error
+   * @throws ConnectionError if the server does not answer; the reason of the signal
+   */
+  async catchUp(what: string, signal: AbortSignal): Promise<void> {
+    if (!this.#catchUps.areWanted) this.#watching.abort(new MissedEvents());
+    await this.#catchUps.wait(what, signal);
+  }
+
+  /**
    * Mirrors the collection until `signal` aborts. Errors of the server, handlers and transforms are reported,
    * not thrown. Can only be called once.
    */
@@ -210,7 +223,7 @@ export class Reflector<T extends KubeObject> {
     try {
       const from = this.#resourceVersion ?? (await this.#relist(signal));
       began = this.#clock.now();
-      await this.#watch(from, signal);
+      await (this.#catchUps.areWanted ? this.#watchBriefly(from, signal) : this.#watch(from, signal));
       return this.#clock.now() - began < SHORT_WATCH_MS ? this.#backoff.next() : 0;
     } catch (error) {
       if (error instanceof MissedEvents) return 0;
@@ -221,6 +234,7 @@ export class Reflector<T extends KubeObject> {
 
   /** @returns the resourceVersion of the list */
   async #relist(signal: AbortSignal): Promise<string> {
+    const caughtUp = this.#catchUps.begin();
     const pages = { pageSize: this.#options.pageSize, keep: (object: T) => this.#trim(object) };
     const { items, resourceVersion } = await listAll(this.#listWatch, pages, this.#exchange(signal));
     this.#store.replace(items);
@@ -229,14 +243,31 @@ export class Reflector<T extends KubeObject> {
     this.#hasSynced = true;
     this.#isRejected = false;
     this.#synced.resolve(undefined);
+    caughtUp();
     return resourceVersion;
   }
 
-  async #watch(resourceVersion: string, signal: AbortSignal): Promise<void> {
-    const seconds = watchSeconds(this.#random, this.#options.crowd?.());
+  /** If it fails, or the server ends it early, a list takes its place. */
+  async #watchBriefly(resourceVersion: string, signal: AbortSignal): Promise<void> {
+    const [began, caughtUp] = [this.#clock.now(), this.#catchUps.begin()];
+    try {
+      await this.#watch(resourceVersion, signal, BRIEF_WATCH_S);
+    } catch (error) {
+      this.#isOutdated ||= !(error instanceof MissedEvents);
+      throw error;
+    }
+    if (this.#clock.now() - began >= SHORT_WATCH_MS) caughtUp();
+    else this.#isOutdated = true;
+  }
+
+  async #watch(resourceVersion: string, signal: AbortSignal, briefS?: number): Promise<void> {
+    const seconds = briefS ?? watchSeconds(this.#random, this.#options.crowd?.());
     this.#watching = new AbortController();
     const either = AbortSignal.any([signal, this.#watching.signal]);
-    const exchange = this.#exchange(either, Math.max(SILENCE_MS, silenceMs(seconds)));
+    const exchange = this.#exchange(
+      either,
+      Math.max(briefS === undefined ? SILENCE_MS : 0, silenceMs(seconds)),
+    );
     const options = { allowWatchBookmarks: true, timeoutSeconds: seconds, resourceVersion };
     for await (const event of watchEvents(this.#listWatch, options, exchange)) {
       this.#backoff.reset();

@@ -22,6 +22,8 @@ export class StormyProxy {
   readonly #server: Server = createServer((incoming, response) => this.#answer(incoming, response));
   readonly #credentials: Credentials;
   readonly #agent: Agent;
+  /** The answers to open watches, with their URLs. */
+  readonly #watches = new Map<IncomingMessage, string>();
   #received = 0;
 
   private constructor(credentials: Credentials) {
@@ -55,6 +57,13 @@ export class StormyProxy {
   calm(): void {
     this.isStorming = false;
     this.stormsFrom = () => false;
+  }
+
+  /** The open watches of a type stay open, and send nothing more, as behind a load balancer that has lost them. @returns their number */
+  silence(plural: string): number {
+    const chosen = [...this.#watches].filter(([, url]) => url.includes(`/${plural}?`));
+    for (const [answer] of chosen) answer.unpipe();
+    return chosen.length;
   }
 
   close(): void {
@@ -93,6 +102,8 @@ export class StormyProxy {
       response.flushHeaders();
       answer.on('error', () => response.destroy());
       answer.pipe(response);
+      if (incoming.url?.includes('watch=') === true) this.#watches.set(answer, incoming.url);
+      response.on('close', () => this.#watches.delete(answer));
     });
     // The client sees that its connection is closed.
     outgoing.on('error', () => response.destroy());

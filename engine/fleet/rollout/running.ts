@@ -27,7 +27,7 @@ import { runs } from '../members/member.ts';
 export function continueRollout(
   situation: Situation,
   rollout: FleetRollout,
-): { writes: Write[]; unstoredMs: number; verdicts: Verdicts } {
+): { writes: Write[]; unstoredMs: number; verdicts: Verdicts; passesWave?: boolean } {
   const look = lookAt(situation, rollout);
   const { verdicts } = look.gate;
   // Nothing is written before the reports are known, so that a controller that keeps dying gets further.
@@ -39,7 +39,9 @@ export function continueRollout(
   // While the rollout waits for the first reports, its clock stands still.
   const isStanding = change.clock === undefined;
   const unstoredMs = isStanding ? situation.unstoredMs : sinceMs(look.clock, rollout.status?.clock?.now);
-  return { writes, verdicts, unstoredMs: writes.length > 0 ? 0 : unstoredMs };
+  const { wave, mode } = look.status;
+  const passesWave = status.state === 'Completed' || status.wave !== wave || status.mode !== mode;
+  return { writes, verdicts, passesWave, unstoredMs: writes.length > 0 ? 0 : unstoredMs };
 }
 
 /** In a large Fleet, some member changes at nearly every tick. */

@@ -16,7 +16,11 @@ test.each([
   [{ revision: 'old', failure: { stage: 'Source' } }, false],
 ])('A Release with the same source at %j has said what it wants: %s', async (attempted, isSettled) => {
   const [own, other] = [releaseOf('own', { revision: 'new' }), releaseOf('other', attempted)];
-  const releases = { addHandler: () => undefined, get: () => own, list: () => [own, other] };
+  const releases = {
+    addHandler: () => undefined,
+    catchUp: () => Promise.resolve(),
+    list: () => [own, other],
+  };
   const end = new AbortController();
   const settled = new Heirs(releases as never, () => undefined).settled(own, end.signal);
   expect(await Promise.race([settled.then(() => true), turn(false)])).toBe(isSettled);
@@ -39,7 +43,11 @@ test.each([
       metadata: { namespace, uid: 'new', generation: 1 },
       spec: { ...spec, clusterRef: { name: 'prod-eu' } },
     };
-    const releases = { addHandler: () => undefined, get: () => own, list: () => [own, other] };
+    const releases = {
+      addHandler: () => undefined,
+      catchUp: () => Promise.resolve(),
+      list: () => [own, other],
+    };
     const end = new AbortController();
     const settled = new Heirs(releases as never, () => undefined).settled(own as Release, end.signal);
     expect(await Promise.race([settled.then(() => true), turn(false)])).toBe(isSettled);

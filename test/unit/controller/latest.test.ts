@@ -40,8 +40,8 @@ test('a Release that was never written is returned as the watch has it', () => {
 
 test('what was written is kept only until the watch has seen it', () => {
   const releases = latest(release('10'));
-  releases.seen(KEY, release('9'));
+  releases.of(KEY, release('9'));
   expect(releases.of(KEY, release('9'))).toEqual(release('10'));
-  releases.seen(KEY, release('10'));
+  releases.of(KEY, release('10'));
   expect(releases.of(KEY, release('9'))).toEqual(release('9'));
 });
