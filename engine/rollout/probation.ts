@@ -71,7 +71,8 @@ function trialOf(probation: Probation, { lastHealthy, rollout }: ReleaseStatus, 
     dueAt: Math.min(until, now),
     isLast: now >= until,
   };
-  if (replacedAt === undefined || rollout?.state === 'RolledBack') return trial;
+  const isAlone = rollout?.state === 'RolledBack' || rollout?.renderRef === renderRef;
+  if (replacedAt === undefined || isAlone) return trial;
   // The times of pods have whole seconds.
   return {
     ...trial,
