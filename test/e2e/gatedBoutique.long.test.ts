@@ -130,7 +130,7 @@ describe('Online Boutique in gated waves', NEEDS_DATA, () => {
 
   /** Expects from the audit log that nothing was applied before the previous wave was available. */
   function expectOrder(events: readonly AuditEvent[]): void {
-    const sent = firstWrites(writesOfConvoy(events));
+    const sent = firstWrites(writesOfConvoy(events).filter((write) => write.namespace === namespace()));
     const available = firstAvailable(events);
     for (const [wave, names] of WAVES.entries()) {
       const begin = Math.min(...names.map((name) => sent.get(name) ?? NaN));

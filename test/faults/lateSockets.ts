@@ -10,6 +10,9 @@ import { type Lag, lagOf } from '../support/lag.ts';
 // The sandboxes that it starts may not read this file.
 delete process.env['NODE_OPTIONS'];
 
+/** The sender waits if more is on its way. */
+const MAX_BYTES = 1024 ** 2;
+
 const carried = new WeakMap<Socket, Lag>();
 
 subscribe('undici:client:sendHeaders', (message) => {
@@ -21,11 +24,15 @@ subscribe('undici:client:sendHeaders', (message) => {
 function makeLate(socket: Socket): void {
   const push = socket.push.bind(socket);
   let delivered: Promise<unknown> = Promise.resolve();
-  socket.push = (chunk: unknown): boolean => {
+  let bytes = 0;
+  socket.push = (chunk: Buffer | null): boolean => {
+    const size = chunk?.length ?? 0;
+    bytes += size;
     const ms = lagOf(carried.get(socket) ?? 'answers');
-    delivered = Promise.all([delivered, ms > 0 ? delay(ms) : Promise.resolve()]).then(
-      () => !socket.destroyed && push(chunk),
-    );
-    return true;
+    delivered = Promise.all([delivered, ms > 0 ? delay(ms) : Promise.resolve()]).then(() => {
+      bytes -= size;
+      return !socket.destroyed && push(chunk);
+    });
+    return bytes + socket.readableLength < MAX_BYTES;
   };
 }

@@ -111,6 +111,9 @@ test('certificates and authorities are renewed without a failed request', LONG_O
   );
   const webhook = await admission.start(['--certificate-lifetime', LIFETIME, '--log-level', 'trace']);
   await admission.register(webhook);
+  const readiness = async () =>
+    exchange(`${await webhook.url}/readyz`, await admission.bundle(), { method: 'GET' });
+  await expect.poll(readiness).toMatchObject({ status: 200 });
 
   const seen = new Set<string>();
   const authorities = new Set<string>();

@@ -10,7 +10,7 @@ import { FaultyProxy } from '../../../support/faultyProxy.ts';
 import { readyMessage } from '../../../support/releases.ts';
 import { LONG_ONLY } from '../../../support/size.ts';
 import { sourceOf } from '../../../support/wavedObjects.ts';
-import { condition, rolloutIs, useReleases } from '../fixture.ts';
+import { condition, useReleases } from '../fixture.ts';
 
 const releases = useReleases(['--allow-loopback-clusters']);
 const target = useControlPlane({ kwok: false });
