@@ -173,8 +173,9 @@ export class ReleaseLoop {
 
   /** Higher waves must not go on by a status that this process has already replaced. */
   #learnStanding(key: string): void {
-    const latest = this.#latest.of(key, this.#releases.get(key));
-    if (latest !== undefined) this.#services.clusterWaves.learn(key, latest);
+    const seen = this.#releases.get(key);
+    const latest = this.#latest.of(key, seen);
+    if (seen !== undefined) this.#services.clusterWaves.learn(key, seen, latest);
   }
 
   #addToCount(change: number): void {

@@ -18,6 +18,7 @@ import { ServiceAccounts } from '../run/serviceAccounts.ts';
 import type { Services } from '../run/services.ts';
 import type { FleetCatalogue } from './catalogue.ts';
 import { MemberExpressions } from './expressions.ts';
+import { Freshness } from './freshness.ts';
 import { MemberRules } from './memberRules.ts';
 import { type Members, membersOf } from './members.ts';
 import { isWaiting, type Known, learn, refusalOf } from './known.ts';
@@ -217,7 +218,7 @@ export class Fleets {
 
   async #reconcile(fleet: Fleet, { key, signal }: Turn): Promise<Requeue> {
     const known = this.#knownOf(key, fleet);
-    const { hasCaughtUp = false, lastMs } = known;
+    const [{ lastMs }, { isFresh }] = [known, known.freshness];
     const source = this.#hasLists() && known.written.areSeen ? await this.#sources.of(fleet) : undefined;
     const seen =
       source &&
@@ -226,17 +227,11 @@ export class Fleets {
         : await this.#see(fleet, known, source, signal));
     if (seen === undefined) return { isPostponed: true, requeueAfterMs: APART_MS };
     const decision = this.#tick(fleet, known, seen);
-    known.hasCaughtUp = false;
-    if (decision.passesWave === true && !hasCaughtUp) {
+    if (decision.isFinal === true && !isFresh) {
       // The next tick decides again, and counts the time of this one.
       known.lastMs = lastMs;
-      await Promise.all([
-        known.source?.catchUp(signal),
-        this.#fleets.catchUp('Fleets', signal),
-        this.#actions.catchUp('FleetActions', signal),
-      ]);
-      known.hasCaughtUp = true;
-      return { isPostponed: true, requeueAfterMs: 0 };
+      known.freshness.renew(() => this.#catchUp(known, signal));
+      return { isPostponed: true };
     }
     await this.#write(fleet, known, decision);
     const ms = Math.min(
@@ -244,6 +239,14 @@ export class Fleets {
       seen.obstacle === undefined ? Infinity : AGAIN_MS.blocked,
     );
     return ms === Infinity ? {} : { requeueAfterMs: ms };
+  }
+
+  #catchUp({ source }: Known, signal: AbortSignal): Promise<unknown> {
+    return Promise.all([
+      source?.catchUp(signal),
+      this.#fleets.catchUp('Fleets', signal),
+      this.#actions.catchUp('FleetActions', signal),
+    ]);
   }
 
   /** @returns undefined if it is not known yet for all members whether they are left out or have failed */
@@ -386,6 +389,7 @@ export class Fleets {
       ...{ uid, memory: new Map(), unstoredMs: 0, firstMs: nowMs, lastMs: nowMs, isBusy: true },
       summarizedMs: -Infinity,
       refused: new Map(),
+      freshness: new Freshness(() => this.#loop.add(key)),
       view: { members: [], verdicts: undefined, tickedAt: this.#services.now() },
       written: new OwnWrites((kind, object) =>
         (kind === MEMBER ? created.source : this.#cacheOf(kind))?.get(object),

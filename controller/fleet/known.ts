@@ -3,6 +3,7 @@ import type { FleetView } from '../base/fleetMetrics.ts';
 import type { Memory } from '../../engine/fleet/evidence/memory.ts';
 import type { Obstacle, Write } from '../../engine/fleet/state/situation.ts';
 import type { Decision } from '../../engine/fleet/tick.ts';
+import type { Freshness } from './freshness.ts';
 import type { OwnWrites } from './ownWrites.ts';
 import type { Refusal } from './writer.ts';
 import type { MemberSource } from './source.ts';
@@ -18,6 +19,7 @@ export interface Known {
   view: Pick<FleetView, 'members' | 'verdicts' | 'tickedAt'>;
   uid: string;
   written: OwnWrites;
+  freshness: Freshness;
   /** Where its members were found last. */
   source?: MemberSource;
   memory: Memory;
@@ -26,8 +28,6 @@ export interface Known {
   lastMs: number;
   /** When the status of the Fleet was last written. */
   summarizedMs: number;
-  /** Its watches have caught up since the last tick. */
-  hasCaughtUp?: boolean;
   /** Whether the last tick has written something, so that the next one follows at once. */
   isBusy: boolean;
   /** Members whose update was refused, and when. */

@@ -44,9 +44,9 @@ export class ClusterOrder {
   }
 
   /** @returns true if others may be affected; call `changes` to find out which */
-  learn(key: string, release: Release): boolean {
+  learn(key: string, release: Release, written: Release = release): boolean {
     this.#enter(key, placeOf(release));
-    return this.#setStanding(key, standingOf(release));
+    return this.#setStanding(key, worseStanding(release, written));
   }
 
   /** Removes a deleted Release. @returns like `learn` */
@@ -126,13 +126,13 @@ export class ClusterWaves {
     this.#wake = wake;
   }
 
-  /** Handles a new or changed Release. */
-  learn(key: string, release: Release): void {
+  /** Handles a new or changed Release. @param written a later state that the watch has not shown yet */
+  learn(key: string, release: Release, written?: Release): void {
     const cluster = clusterOf(release);
     if (this.#clusters.get(key) !== cluster) this.forget(key);
     this.#clusters.set(key, cluster);
     const order = this.#orders.getOrInsertComputed(cluster, () => new ClusterOrder());
-    if (order.learn(key, release)) this.#hasChanged(cluster);
+    if (order.learn(key, release, written)) this.#hasChanged(cluster);
   }
 
   /** Handles a deleted Release. */
@@ -184,6 +184,15 @@ export class ClusterWaves {
       for (const { news, releases } of this.#orders.get(cluster)?.changes() ?? [])
         for (const release of releases) this.#wake(release, delayOf(news, releases.size));
   }
+}
+
+/** A write closes gates at once, but opens them only when the watch shows it, and with it all earlier changes of other Releases. */
+function worseStanding(seen: Release, written: Release): Standing | undefined {
+  const [before, after] = [standingOf(seen), written === seen ? undefined : standingOf(written)];
+  if (before === undefined || after === undefined) return before;
+  const [isApplied, isHealthy] = [before.isApplied && after.isApplied, before.isHealthy && after.isHealthy];
+  const isWorse = isApplied !== before.isApplied || isHealthy !== before.isHealthy;
+  return isWorse ? { ...after, isApplied, isHealthy } : before;
 }
 
 function delayOf(news: 'gate' | 'names', waiting: number): number {

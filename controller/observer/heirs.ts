@@ -89,8 +89,9 @@ export class Heirs {
   async settled(release: Release, signal: AbortSignal): Promise<void> {
     const startedAt = Date.parse(release.status?.attempt?.startedAt ?? '');
     const isRecent = Date.now() - startedAt < SETTLED_WITHIN_MS;
-    // A deletion has come by the same watch as all changes before it.
-    if (release.metadata.deletionTimestamp === undefined) await this.releases.catchUp('Releases', signal);
+    // A deletion that begins has just come by the same watch as all changes before it.
+    if (release.metadata.deletionTimestamp === undefined || reasonOf(release) === 'Deleting')
+      await this.releases.catchUp('Releases', signal);
     const until = performance.now() + SETTLED_WITHIN_MS;
     const isBehind = (other: Release): boolean => {
       const { metadata, spec, status } = other;
@@ -109,6 +110,10 @@ export class Heirs {
         isRecent && status?.awaited === undefined && isOtherPart(spec.source, release.spec.source);
       return status?.observedGeneration !== metadata.generation || isTesting || hasOldRevision || mayBeNext;
     };
+    // The watch of their source may be late, too.
+    for (const other of neighboursOf(release, this.releases.list()))
+      if ((other.spec.source.configMap ?? other.spec.source.secret) && isBehind(other))
+        this.#wake(storeKey(other));
     while (neighboursOf(release, this.releases.list()).some(isBehind) && performance.now() < until)
       await unlessAborted(within(this.#changed.promise, until - performance.now()), signal);
     if (performance.now() >= until) await this.releases.catchUp('Releases', signal);

@@ -158,7 +158,8 @@ export class Sets {
     });
   }
 
-  async #reconcile(set: ReleaseSet, { key, signal }: Turn): Promise<Requeue> {
+  async #reconcile(set: ReleaseSet, turn: Turn, { isSecond = false } = {}): Promise<Requeue> {
+    const { key, signal } = turn;
     if (set.spec.suspend === true) {
       this.#expansions.forget(key);
       return await this.#stop(set, ['Suspended', 'suspended by spec.suspend'], {});
@@ -174,9 +175,13 @@ export class Sets {
           { requeueAfterMs },
         );
       latest = result;
-      return {
-        requeueAfterMs: Math.min(requeueAfterMs, await this.#carryOut(await this.#situationOf(set, result))),
-      };
+      const situation = await this.#situationOf(set, result);
+      const decision = decideSet(situation);
+      if (isSecond || decision.pruning.deletions.length === 0)
+        return { requeueAfterMs: Math.min(requeueAfterMs, await this.#carryOut(situation, decision)) };
+      // A watch that is late must not decide what is deleted.
+      this.#expansions.outdate(key, { clusters: true });
+      return await this.#reconcile(set, turn, { isSecond: true });
     } catch (error) {
       if (error instanceof Rejected)
         return await this.#stop(set, ['Rejected', error.message], { retry: true }, latest);
@@ -204,12 +209,11 @@ export class Sets {
   }
 
   /** @returns the time until the next reconcile is due (ms) */
-  async #carryOut(situation: SetSituation): Promise<number> {
+  async #carryOut(situation: SetSituation, decision: SetDecision): Promise<number> {
     const { revisions, now } = situation;
     let { set } = situation;
     const { writer } = this.#knownOf(set);
     const client = this.#clientOf(set);
-    const decision = decideSet(situation);
     if (decision.conflicts.length === 0) await writer.test(client, situation, decision);
     for (const revision of decision.store) await this.#revisions.put(set, revision);
     if (decision.conflicts.length === 0) set = await this.#withGenerated(set, decision);

@@ -32,8 +32,8 @@ export interface Decision {
   unstoredMs: number;
   /** What the gate says about updated members; undefined if no rollout is active. */
   verdicts?: Verdicts;
-  /** The writes declare a wave good, so the observation must not be outdated. */
-  passesWave?: boolean;
+  /** The writes cannot be taken back, so the observation must not be outdated. */
+  isFinal?: boolean;
 }
 
 /**

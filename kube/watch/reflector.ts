@@ -84,7 +84,7 @@ export class Reflector<T extends KubeObject> {
   /** Where the next watch resumes; undefined before the first list and after a 410. */
   #resourceVersion: string | undefined;
   #failedResumes = 0;
-  /** Aborts the current watch. */
+  /** Aborts the current watch, or the pause before the next one. */
   #watching = new AbortController();
   #check: ListCheck | undefined;
   /** The mirror has missed events, so list again before the next watch. */
@@ -207,7 +207,8 @@ export class Reflector<T extends KubeObject> {
     this.#started = true;
     while (!signal.aborted) {
       const waitMs = await this.#attempt(signal);
-      if (waitMs > 0) await pause(this.#clock, waitMs, signal);
+      this.#watching = new AbortController();
+      if (waitMs > 0) await pause(this.#clock, waitMs, AbortSignal.any([signal, this.#watching.signal]));
     }
     this.#synced.reject(signal.reason);
   }
@@ -247,13 +248,13 @@ export class Reflector<T extends KubeObject> {
     return resourceVersion;
   }
 
-  /** If it fails, or the server ends it early, a list takes its place. */
+  /** If it is rejected, stays silent or ends early, a list takes its place. */
   async #watchBriefly(resourceVersion: string, signal: AbortSignal): Promise<void> {
     const [began, caughtUp] = [this.#clock.now(), this.#catchUps.begin()];
     try {
       await this.#watch(resourceVersion, signal, BRIEF_WATCH_S);
     } catch (error) {
-      this.#isOutdated ||= !(error instanceof MissedEvents);
+      this.#isOutdated ||= !(error instanceof MissedEvents || isRetryable(error));
       throw error;
     }
     if (this.#clock.now() - began >= SHORT_WATCH_MS) caughtUp();

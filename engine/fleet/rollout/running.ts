@@ -27,7 +27,7 @@ import { runs } from '../members/member.ts';
 export function continueRollout(
   situation: Situation,
   rollout: FleetRollout,
-): { writes: Write[]; unstoredMs: number; verdicts: Verdicts; passesWave?: boolean } {
+): { writes: Write[]; unstoredMs: number; verdicts: Verdicts; isFinal?: boolean } {
   const look = lookAt(situation, rollout);
   const { verdicts } = look.gate;
   // Nothing is written before the reports are known, so that a controller that keeps dying gets further.
@@ -39,9 +39,17 @@ export function continueRollout(
   // While the rollout waits for the first reports, its clock stands still.
   const isStanding = change.clock === undefined;
   const unstoredMs = isStanding ? situation.unstoredMs : sinceMs(look.clock, rollout.status?.clock?.now);
-  const { wave, mode } = look.status;
-  const passesWave = status.state === 'Completed' || status.wave !== wave || status.mode !== mode;
-  return { writes, verdicts, passesWave, unstoredMs: writes.length > 0 ? 0 : unstoredMs };
+  return { writes, verdicts, isFinal: isFinal(look, status), unstoredMs: writes.length > 0 ? 0 : unstoredMs };
+}
+
+/** Whether the rollout completes, or a version that is new to the Fleet ends or begins a wave. */
+function isFinal(
+  { rollout, status: before }: Look,
+  { state, mode, wave, step }: FleetRolloutStatus,
+): boolean {
+  const begins = step === 'Updating' && (before.step ?? 'Waiting') === 'Waiting';
+  const goesOn = begins || wave !== before.wave || mode !== before.mode;
+  return state === 'Completed' || (goesOn && !rollout.spec.completedBefore);
 }
 
 /** In a large Fleet, some member changes at nearly every tick. */

@@ -1,15 +1,17 @@
 // One watch of the controller falls silent, which it notices only after half a minute. All other requests work.
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { APPROVE_PRUNE } from '../../../../api/annotations.ts';
 import { API_VERSION } from '../../../../api/group.ts';
 import { valueAt } from '../../../../engine/objects/pointer.ts';
 import { useAuditedCluster } from '../../../controlplane/fixture.ts';
 import { CacheOperator, CACHES, cachesPath } from '../../../support/caches.ts';
-import { readyMessage } from '../../../support/releases.ts';
+import { readyMessage, releasesPath } from '../../../support/releases.ts';
 import { StormyProxy } from '../../../support/stormyProxy.ts';
 import { claimOf, configMapIn, deploymentIn, sourceOf } from '../../../support/wavedObjects.ts';
 import { condition, releasesOn } from '../fixture.ts';
 import { Fleets } from '../fleet/fixture.ts';
 import { hook } from '../hookObjects.ts';
+import { SET, useSet } from '../sets/fixture.ts';
 
 const cluster = useAuditedCluster();
 let through: Awaited<ReturnType<typeof StormyProxy.start>>;
@@ -43,6 +45,63 @@ test.each(['exists', 'is new'])('A claim that moves keeps its UID if its next Re
   await releases.until(({ status }) => status?.inventory?.entries === 2, 'heir');
   await releases.ready('Applied', 'heir');
   expect(await releases.find('persistentvolumeclaims/data')).toMatchObject({ metadata: { uid } });
+});
+
+test('A claim that moves keeps its UID if only its old Release has read the source', async () => {
+  await releases.createConfigMap('repository', {
+    data: { old: sourceOf(own('old'), claimOf('data')), heir: sourceOf(own('heir')) },
+  });
+  await releases.create({ source: key('old'), syncPolicy: { prune: { orphaned: true } } });
+  await releases.create({ source: key('heir') }, { name: 'heir' });
+  await releases.ready('Applied');
+  await releases.ready('Applied', 'heir');
+  const { uid } = (await releases.find('persistentvolumeclaims/data'))?.metadata ?? {};
+
+  await silence('configmaps');
+  await commit({ old: sourceOf(own('old')), heir: sourceOf(own('heir'), claimOf('data')) });
+  await releases.sync();
+
+  expect(await releases.find('persistentvolumeclaims/data')).toMatchObject({ metadata: { uid } });
+});
+
+test('A deletion that was blocked spares a claim once its policy is Orphan', async () => {
+  const annotations = { 'convoy.kumodo.io/delete-order': '-1' };
+  const first = {
+    ...own('first'),
+    metadata: { name: 'first', annotations, finalizers: ['example.com/hold'] },
+  };
+  await releases.create({ source: { inline: sourceOf(first, claimOf('data')) } });
+  await releases.ready('Applied');
+  await releases.delete();
+  await releases.ready('Deleting');
+
+  await silence('releases');
+  await releases.patch({ spec: { syncPolicy: { deletionPolicy: 'Orphan' } } });
+  await releases.patchConfigMap('first', { metadata: { finalizers: null } });
+
+  await cluster.api.waitForGone(releasesPath(releases.namespace), 'app');
+  expect(await releases.find('persistentvolumeclaims/data')).toBeDefined();
+});
+
+test('A Release waits for one of a lower wave that was added before another became healthy', async () => {
+  const unready = (name: string) => ({
+    source: { inline: sourceOf(deploymentIn({ wave: 0 }, name, { fail: 'unready' })) },
+    healthAssessment: {},
+  });
+  await releases.create(unready('base'), { name: 'base' });
+  await releases.create({
+    source: { inline: sourceOf(own('one')) },
+    healthAssessment: {},
+    syncPolicy: { waveStrategy: { wave: 1, strategy: 'waitForHealthy' } },
+  });
+  await releases.ready('WaitingForClusterWave');
+
+  await silence('releases');
+  await releases.create(unready('later'), { name: 'later' });
+  await releases.healPod();
+
+  await releases.until((release) => readyMessage(release).includes('later'));
+  expect(await releases.find('configmaps/one')).toBeUndefined();
 });
 
 test('A Release waits for one of a lower wave that has just failed', async () => {
@@ -109,6 +168,44 @@ test('A hook that has succeeded and is removed has not failed', async () => {
     ['Applied', 'HookFailed'].includes(condition(release, 'Ready')?.reason ?? ''),
   );
   expect(condition(ended, 'Ready')?.reason, readyMessage(ended)).toBe('Applied');
+});
+
+describe('A ReleaseSet', () => {
+  const set = useSet(releases);
+  const label = (name: string, addons: string) =>
+    cluster.api.must('PATCH', `${set.path('clusters')}/${name}`, { metadata: { labels: { addons } } });
+
+  test('does not delete the Release of a Cluster that has its label again', async () => {
+    for (const name of ['a', 'b', 'c']) await set.addCluster(name, { addons: 'yes' });
+    await set.create({
+      generators: [{ as: 'cluster', clusters: { selector: { matchLabels: { addons: 'yes' } } } }],
+      template: {
+        metadata: { name: '<< cluster.name >>' },
+        spec: { source: { inline: sourceOf(own('<< cluster.name >>')) } },
+      },
+      prune: { orphaned: true, max: 1 },
+    });
+    await releases.ready('Applied', 'a');
+    const { uid } = (await releases.ready('Applied', 'b')).metadata;
+    await label('a', 'no');
+    await cluster.api.waitForGone(set.path('releases'), 'a');
+    await label('b', 'no');
+    const approvalOf = (object: object) => valueAt(object, '/status/pruneApproval');
+    const held = await cluster.api.waitForNamed(
+      set.path('releasesets'),
+      SET,
+      (one) => approvalOf(one) !== undefined,
+    );
+
+    await silence('clusters');
+    await label('b', 'yes');
+    await set.addCluster('last', { addons: 'yes' });
+    const annotations = { [APPROVE_PRUNE]: approvalOf(held) };
+    await cluster.api.must('PATCH', `${set.path('releasesets')}/${SET}`, { metadata: { annotations } });
+
+    await releases.ready('Applied', 'last');
+    expect((await releases.ready('Applied', 'b')).metadata.uid).toBe(uid);
+  });
 });
 
 describe('A Fleet', () => {

@@ -61,6 +61,18 @@ test.each([
   expect([answers, server.lists.length]).toEqual([[1], 2]);
 });
 
+test('a question ends a long back-off, and a busy server gets no list', async () => {
+  const { server, clock, answers, ask, endWatchAfter } = await outdated();
+  server.watchFaults.push(...Array.from({ length: 7 }, () => refusal(429)));
+  while (server.watchFaults.length > 0) await clock.advance(1_000);
+  await ask();
+  await endWatchAfter(1_000);
+  server.watchFaults.push(refusal(429));
+  await ask();
+  await clock.advance(3_000);
+  expect([answers, server.lists.length]).toEqual([[1], 1]);
+});
+
 test('without an answer, the error names the watch', async () => {
   const { server, clock, answers, ask } = await outdated();
   server.watchFaults.push('hang');
