@@ -65,8 +65,13 @@ export const FORMATS = {
       const states = { Pending: 'pending', Succeeded: 'success', Failed: 'failure', Replaced: 'error' };
       return {
         path: `/statuses/${commit}`,
-        headers: { authorization: `Bearer ${token}`, 'user-agent': 'convoy' },
-        body: { state: states[state], context, description },
+        headers: { authorization: `Bearer ${token}` },
+        // It rejects characters of four bytes, such as emoji.
+        body: {
+          state: states[state],
+          context,
+          description: description.replaceAll(/[\u{10000}-\u{10ffff}\p{Cs}]/gu, '?'),
+        },
       };
     },
   },

@@ -60,13 +60,13 @@ export class Notifier<T extends WithReceivers, News> {
 
   #sendCommit(object: T, receiver: Receiver, status: CommitStatus, failures: number): void {
     const { sender, onError } = this.#options;
-    const { namespace = '', name, uid } = object.metadata;
+    const { namespace = '', name, uid = '' } = object.metadata;
     const path = [namespace, ...(object.kind === 'Release' ? [] : [object.kind.toLowerCase()]), name].join(
       '/',
     );
     const { commit: postOf } = rulesOf(receiver.format);
-    const key = [uid, receiver.format, receiver.secretRef.name, status.commit].join(' ');
-    const said = status.state === 'Pending' ? status.description : status.state;
+    const key = [path, receiver.format, receiver.secretRef.name, status.commit].join(' ');
+    const said = `${uid} ${status.state === 'Pending' ? status.description : status.state}`;
     if (postOf === undefined || this.#told.get(key) === said) return;
     this.#told.set(key, said);
     sender.send(

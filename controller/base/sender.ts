@@ -47,14 +47,8 @@ export class Sender {
     const sending = this.#inOrder(() => receiverAt(to))
       .then(({ url, token, uid }) => {
         // The Secret is another one in each cluster.
-        const {
-          path = '',
-          body,
-          ...options
-        } = postOf({ token, installation: this.#installation ?? uid.slice(0, 8) });
-        const target = new URL(url);
-        if (path !== '') target.pathname = target.pathname.replace(/\/$/, '') + path;
-        return this.#outbox.post(target.href, body, options);
+        const { body, ...options } = postOf({ token, installation: this.#installation ?? uid.slice(0, 8) });
+        return this.#outbox.post(url, body, options);
       })
       .catch((error: unknown) => {
         // The URL is a secret, and the message of another error may contain it.

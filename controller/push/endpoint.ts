@@ -22,6 +22,7 @@ const MAX_HELD = 16 * MAX_BODY;
 /** Of those who know the secret, together. Others cannot use it up. */
 const RATE = { burst: 200, perMinute: 600 };
 
+const ACCEPTED = { status: 202, text: 'accepted' };
 const TOO_LARGE = { status: 413, text: 'the body is larger than 5 MiB' };
 const TOO_MANY = { status: 429, text: 'too many pushes: try again later' };
 const UNAUTHORISED = {
@@ -47,7 +48,9 @@ export class PushEndpoint {
     if (request.method !== 'POST') return { status: 405, text: 'use POST' };
     const secret = secretOf();
     if (secret === undefined) return { status: 503, text: 'Convoy has no secret: run kubectl convoy doctor' };
-    const { authorization = '', 'x-gitlab-token': token, 'x-hub-signature-256': signature } = request.headers;
+    const { authorization = '', 'x-gitlab-token': token, 'x-github-event': event } = request.headers;
+    // Bitbucket has the same signature under the older name.
+    const signature = request.headers['x-hub-signature-256'] ?? request.headers['x-hub-signature'];
     const hasToken = [token, /^Bearer +(.+)$/i.exec(authorization)?.[1]].some((one) => isSame(one, secret));
     if (!hasToken && signature === undefined) return UNAUTHORISED;
     if (Number(request.headers['content-length']) > MAX_BODY) return TOO_LARGE;
@@ -59,11 +62,12 @@ export class PushEndpoint {
       isSame(signature, `sha256=${createHmac('sha256', secret).update(signed).digest('hex')}`);
     if (!hasToken && !isSigned(body) && !isSigned(payload)) return UNAUTHORISED;
     const path = given === '/' ? pathInPayload(payload.toString()) : repositoryPath(given);
+    if (path === undefined && event === 'ping') return ACCEPTED;
     if (path === undefined)
       return { status: 400, text: 'no repository is named: use /push/OWNER/REPOSITORY' };
     if (!this.#budget.take('', now())) return TOO_MANY;
     await relay(path);
-    return { status: 202, text: 'accepted' };
+    return ACCEPTED;
   }
 
   async #read(request: IncomingMessage): Promise<Buffer | PushAnswer> {

@@ -17,6 +17,14 @@ export interface StoredCommit extends CommitStatus {
   of: string;
 }
 
+/** With these reasons of Ready, nothing new is known about any commit. */
+const SAYS_NOTHING: ReadonlySet<string | undefined> = new Set<ReadyReason>([
+  'Suspended',
+  'ClusterUnavailable',
+  'Deleting',
+]);
+const RUNS_DEGRADED = 'It was ready, and has become degraded.';
+
 export function wantsCommits({
   notifications = [],
 }: {
@@ -50,11 +58,31 @@ export function withCurrent(before: readonly StoredCommit[], now: StoredCommit):
 
 /** `status.commits` of a Release with its new status. */
 export function commitsOfRelease(release: Release, before: readonly StoredCommit[]): readonly StoredCommit[] {
-  const { spec, status = {} } = release;
+  if (release.spec.pin !== undefined) return replaced(before, 'The Release was pinned');
+  const { reason } = conditionOf(release.status?.conditions, 'Ready') ?? {};
+  return SAYS_NOTHING.has(reason) ? before : withRunning(release, withLatest(release, before));
+}
+
+/** A commit that has succeeded goes on running while a later one waits or is rejected. */
+function withRunning({ status = {} }: Release, commits: readonly StoredCommit[]): readonly StoredCommit[] {
+  const index = commits.findIndex(({ of }) => of === (status.running ?? status.lastAttempted)?.renderRef);
+  const running = commits[index];
+  // Its objects may still show what the later one has done.
+  const isGoingBack =
+    status.attempt?.kind === 'Rollback' || conditionOf(status.conditions, 'Applied')?.reason === 'RolledBack';
+  if (running === undefined || index === 0 || isGoingBack) return commits;
+  const { reason } = conditionOf(status.conditions, 'Healthy') ?? {};
+  if (reason === 'Degraded' && running.state === 'Succeeded')
+    return commits.with(index, { ...running, state: 'Failed', description: RUNS_DEGRADED });
+  if (reason === 'AllHealthy' && running.description === RUNS_DEGRADED)
+    return commits.with(index, { ...running, state: 'Succeeded', description: 'It is healthy again.' });
+  return commits;
+}
+
+function withLatest(release: Release, before: readonly StoredCommit[]): readonly StoredCommit[] {
+  const { status = {} } = release;
   const { lastAttempted: { renderRef = '', revision, failure } = {}, lastSuccessful, source } = status;
   const ready = conditionOf(status.conditions, 'Ready');
-  if (spec.pin !== undefined) return replaced(before, 'The Release was pinned');
-  if (ready?.reason === 'Suspended') return before;
   const [rendered, fetched] = [revision, source?.revision].map((text) => commitIn(text, release));
   if (ready === undefined) return before;
   // A server that is down says nothing about the commit that runs.

@@ -69,11 +69,14 @@ const STATE_AFTER: Readonly<Record<RolloutEvent, CommitStatus['state']>> = {
 /** Only a Fleet whose version is the id of a commit has one. */
 export function fleetCommits({ reason, message, rollout: { spec } }: FleetNews): CommitStatus[] {
   if (!Object.hasOwn(STATE_AFTER, reason) || !/^(?:[\da-f]{40}|[\da-f]{64})$/.test(spec.version)) return [];
+  const state = STATE_AFTER[reason as RolloutEvent];
+  // The other members run it already.
+  if (spec.joining === true && (state === 'Pending' || state === 'Replaced')) return [];
   const description = withoutControls(message.replaceAll(spec.version, spec.version.slice(0, 7))).slice(
     0,
     MAX_DESCRIPTION,
   );
-  return [{ commit: spec.version, state: STATE_AFTER[reason as RolloutEvent], description }];
+  return [{ commit: spec.version, state, description }];
 }
 
 export function fleetMessage({ metadata }: Fleet, { reason, message, rollout }: FleetNews): Message {

@@ -6,7 +6,10 @@ import type { SetSituation } from './decide.ts';
 import { digestOf } from '../revisions/revision.ts';
 import type { Latest } from './target.ts';
 
-type Expanded = Pick<SetSituation, 'set' | 'latest' | 'fleet'>;
+interface Expanded extends Pick<SetSituation, 'set' | 'latest' | 'fleet'> {
+  /** A Release that has got the latest revision, and is pinned to something else. */
+  pinned?: string | undefined;
+}
 
 /** The new status of a set, with the statuses of its commits if a receiver wants them. */
 export function withCommits(situation: Expanded, status: ReleaseSetStatus): ReleaseSetStatus {
@@ -15,7 +18,7 @@ export function withCommits(situation: Expanded, status: ReleaseSetStatus): Rele
 }
 
 function commitsOfSet(
-  { set, latest, fleet }: Expanded,
+  { set, latest, fleet, pinned }: Expanded,
   { conditions, revision, releases }: ReleaseSetStatus,
 ): readonly StoredCommit[] {
   const before = set.status?.commits ?? [];
@@ -32,6 +35,11 @@ function commitsOfSet(
       ? !isNew && !isRolling && releases?.outdated === 0
       : ['RolloutStopped', 'Conflict', 'Rejected'].includes(reason ?? '');
   const state = reason === 'ReleasesReady' ? 'Succeeded' : hasFailed ? 'Failed' : 'Pending';
+  if (pinned !== undefined && !hasFailed) {
+    if (!isNew && before[0]?.state !== 'Pending') return before;
+    const description = `It does not run in Release ${pinned}, which is pinned.`;
+    if (state === 'Succeeded') return withCurrent(before, { commit, of, state: 'Replaced', description });
+  }
   const wave = fleet?.status?.version === revision && isRolling ? fleet?.status?.wave : undefined;
   const pending = wave === undefined ? 'It is being rolled out.' : `It is being rolled out: wave ${wave}.`;
   const waiting = reason === 'WaitingForApproval' ? 'Its deletions wait for an approval.' : pending;

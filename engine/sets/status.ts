@@ -8,7 +8,7 @@ import { conditionOf, timestamp, withCondition } from '../status/conditions.ts';
 import { standingOf } from '../summary/standing.ts';
 import { withCommits } from './commits.ts';
 import { isOwnFleet, type SetDecision, type SetSituation } from './decide.ts';
-import { digestOf } from '../revisions/revision.ts';
+import { digestOf, revisionNameOf } from '../revisions/revision.ts';
 import { isLeftOut } from './target.ts';
 
 export type Verdict = readonly [reason: SetReason, message: string];
@@ -69,7 +69,8 @@ export function setStatusOf(situation: SetSituation, decision: SetDecision): Rel
     ...pruning.status,
   };
   const judged = withVerdict(set, status, verdictOf(situation, decision, { those, notReady, orphaned }), now);
-  return withCommits(situation, judged);
+  const pinned = members.find((one) => one.spec.pin !== undefined && revisionNameOf(one) === generated);
+  return withCommits({ ...situation, pinned: pinned?.metadata.name }, judged);
 }
 
 function stateOf(live: Release | undefined, wanted: Release | undefined): State {
@@ -138,10 +139,8 @@ function verdictOf(
   if (notReady.length > 0)
     return ['Progressing', `revision ${target.version}: waiting for ${named(notReady)}${waiting}${held}`];
   const converged = conditionOf(own?.status?.conditions, 'Converged');
-  if (
-    decision.fleet !== undefined ||
-    (own !== undefined && latest.releases.size > 0 && converged?.status !== 'True')
-  )
+  const isConverged = converged?.status === 'True' && own?.status?.version === own?.spec.version;
+  if (decision.fleet !== undefined || (own !== undefined && latest.releases.size > 0 && !isConverged))
     return [
       'Progressing',
       `revision ${target.version}: ${converged?.status === 'False' ? converged.message : 'its rollout begins'}`,

@@ -1,4 +1,5 @@
 import { setTimeout as elapse } from 'node:timers/promises';
+import { LRUCache } from 'lru-cache';
 import pLimit from 'p-limit';
 import { WebAgent } from './agent.ts';
 import { type AllowedNetworks, RefusedAddressError } from './allowedNetworks.ts';
@@ -21,12 +22,16 @@ export class NotDelivered extends Error {
 }
 
 interface PostOptions {
+  /** Added to the path of the URL. */
+  path?: string;
   headers?: Record<string, string>;
   /** An answer that counts as delivered: its HTTP status, and a part of its body. */
   known?: { status: number; text: string };
 }
 
-type Request = PostOptions & { body: Buffer };
+/** `account` identifies whose requests a rate limit counts. */
+type Request = PostOptions & { body: Buffer; account: string };
+type Refusal = { why: string; pauseMs?: number | undefined };
 
 /** Posts JSON messages. Those for one URL are sent one after another, and wait as long as its server asks. */
 export class Outbox {
@@ -35,6 +40,8 @@ export class Outbox {
   readonly #limit = pLimit(AT_ONCE);
   readonly #end = new AbortController();
   readonly #queues = new Map<string, ReturnType<typeof pLimit>>();
+  /** By account. */
+  readonly #pauses = new LRUCache<string, { why: string; untilMs: number }>({ max: 1_000 });
 
   /** @param networks where receivers may be */
   constructor(networks: AllowedNetworks) {
@@ -42,22 +49,25 @@ export class Outbox {
   }
 
   /** Also resolves if the outbox is stopped. @throws NotDelivered */
-  async post(url: string, message: object, options: PostOptions = {}): Promise<void> {
-    const queue = this.#queues.get(url) ?? pLimit(1);
+  async post(receiver: string, message: object, options: PostOptions = {}): Promise<void> {
+    const url = new URL(receiver);
+    if (options.path !== undefined) url.pathname = url.pathname.replace(/\/$/, '') + options.path;
+    const account = JSON.stringify([receiver, options.headers]);
+    const queue = this.#queues.get(url.href) ?? pLimit(1);
     if (queue.pendingCount >= MAX_WAITING) throw new NotDelivered('too many messages wait for its receiver');
-    this.#queues.set(url, queue);
+    this.#queues.set(url.href, queue);
     const untilMs = performance.now() + PATIENCE_MS;
     await queue(async () => {
       try {
         await this.#deliver(
-          new URL(url),
-          { ...options, body: Buffer.from(JSON.stringify(message)) },
+          url,
+          { ...options, account, body: Buffer.from(JSON.stringify(message)) },
           untilMs,
         );
       } catch (error) {
         if (!this.#end.signal.aborted) throw error;
       } finally {
-        if (queue.pendingCount === 0) this.#queues.delete(url);
+        if (queue.pendingCount === 0) this.#queues.delete(url.href);
       }
     });
   }
@@ -78,11 +88,11 @@ export class Outbox {
     }
   }
 
-  async #send(
-    url: URL,
-    { body, headers: own, known }: Request,
-  ): Promise<{ why: string; pauseMs?: number | undefined } | undefined> {
+  async #send(url: URL, { body, headers: own, known, account }: Request): Promise<Refusal | undefined> {
     this.#end.signal.throwIfAborted();
+    const pause = this.#pauses.get(account);
+    if (pause !== undefined && pause.untilMs > performance.now())
+      return { why: pause.why, pauseMs: pause.untilMs - performance.now() };
     const signal = AbortSignal.any([this.#end.signal, AbortSignal.timeout(TIMEOUT_MS)]);
     const message = { method: 'POST', url, body, signal, maxBytes: 64 * 1024 } as const;
     try {
@@ -90,16 +100,33 @@ export class Outbox {
       const authorization = basicLoginOf(url);
       const answer = await exchange(this.#agent, {
         ...message,
-        headers: { 'content-type': 'application/json', ...(authorization && { authorization }), ...own },
+        headers: {
+          'content-type': 'application/json',
+          'user-agent': 'convoy',
+          ...(authorization && { authorization }),
+          ...own,
+        },
       });
       const { status, headers } = answer;
       if (status < 300 || (status === known?.status && answer.body.includes(known.text))) return undefined;
-      return { why: whyRefused(answer), pauseMs: retryAfterMs(headers['retry-after']) };
+      const pauseMs = pauseIn(headers);
+      if (pauseMs === undefined) return { why: whyRefused(answer) };
+      const why = `its receiver answers ${status} – it asks for a pause of ${Math.ceil(pauseMs / 1000)} s`;
+      this.#pauses.set(account, { why, untilMs: performance.now() + pauseMs });
+      return { why, pauseMs };
     } catch (error) {
       if (!(error instanceof NoResponse || signal.aborted)) throw error;
       return { why: whyUnanswered((error as Error).cause) };
     }
   }
+}
+
+/** When its hourly limit is used up, GitHub only names the end of the hour. */
+function pauseIn(headers: Answer['headers']): number | undefined {
+  const leftS = Math.ceil(Number(headers['x-ratelimit-reset']) - Date.now() / 1000);
+  return retryAfterMs(
+    headers['retry-after'] ?? (headers['x-ratelimit-remaining'] === '0' ? String(leftS) : undefined),
+  );
 }
 
 /** Repeats only a code such as Slack's `channel_is_archived`, since another text may quote the URL. */

@@ -16,6 +16,9 @@ const FORM = `payload=${encodeURIComponent(GITHUB)}`;
 const signed = (body: string, key = SECRET) => ({
   'x-hub-signature-256': `sha256=${createHmac('sha256', key).update(body).digest('hex')}`,
 });
+const asBitbucket = (headers: ReturnType<typeof signed>) => ({
+  'x-hub-signature': headers['x-hub-signature-256'],
+});
 
 function endpoint(secret: string | undefined) {
   const relayed: string[] = [];
@@ -42,6 +45,18 @@ test.for<[string, string, object, string, number, string?]>([
   ['a path with any body', '/push/Acme/chart.git?a=b', BEARER, GITHUB, 202, 'acme/chart'],
   ['an encoded path', '/push/acme%2Fmy%20shop%2B', BEARER, '', 202, 'acme/my shop+'],
   ['a path that stays encoded', '/push/a/%C3%A4%28%252F%0A', BEARER, '', 202, 'a/%c3%a4%28%252f%0a'],
+  ['a signature of Bitbucket', '/push', asBitbucket(signed(GITHUB)), GITHUB, 202, 'acme/shop'],
+  ['a wrong key of Bitbucket', '/push', asBitbucket(signed(GITHUB, 'guess')), GITHUB, 401],
+  [
+    'both signatures of GitHub',
+    '/push',
+    { ...signed(GITHUB), 'x-hub-signature': 'sha1=0' },
+    GITHUB,
+    202,
+    'acme/shop',
+  ],
+  ['the ping of an organization', '/push', { ...signed('{}'), 'x-github-event': 'ping' }, '{}', 202],
+  ['a ping with a wrong key', '/push', { ...signed('{}', 'guess'), 'x-github-event': 'ping' }, '{}', 401],
   ['no secret', '/push/a/b', {}, '', 401],
   ['a wrong token', '/push/a/b', { 'x-gitlab-token': 'guess' }, '', 401],
   ['a wrong key', '/push', signed(GITHUB, 'guess'), GITHUB, 401],

@@ -12,12 +12,15 @@ import { fleetMessage, type FleetNews } from '../../../../engine/notifications/m
 import type { KubeClient } from '../../../../kube/client.ts';
 import { ConnectionError } from '../../../../kube/transport/errors.ts';
 import { AllowedNetworks } from '../../../../runtime/web/allowedNetworks.ts';
+import { Outbox } from '../../../../runtime/web/outbox.ts';
 import { CertificateAuthority } from '../../../controlplane/certificates.ts';
 import { Sender } from '../../../../controller/base/sender.ts';
 
 const received: string[] = [];
 let answers: number[] = [];
 let authorization: string | undefined;
+let agent: string | undefined;
+let limits: Record<string, string> = {};
 let server: Server;
 let folder = '';
 const senders: Sender[] = [];
@@ -29,9 +32,11 @@ beforeAll(async () => {
   server = createServer(await authority.issueServer([], ['127.0.0.1']), (request, response) => {
     void text(request).then((body) => {
       received.push(body);
-      ({ authorization } = request.headers);
+      ({ authorization, 'user-agent': agent } = request.headers);
       const status = answers.shift() ?? 200;
-      response.writeHead(status).end(status === 410 ? 'channel_is_archived' : `no ${request.url ?? ''}`);
+      response
+        .writeHead(status, limits)
+        .end(status === 410 ? 'channel_is_archived' : `no ${request.url ?? ''}`);
     });
   });
   server.listen(0, '127.0.0.1');
@@ -119,9 +124,30 @@ test('A refusal repeats the code of the receiver', async () => {
   expect(await notify(address())).toContain('answers 410 (channel_is_archived)');
 });
 
-test('A login in the URL is sent', async () => {
+test('A login in the URL is sent, and a User-Agent, without which firewalls refuse a request', async () => {
   void notify(address().replace('//', '//robot:p%40ss@'));
   await expect.poll(() => authorization).toBe(`Basic ${btoa('robot:p@ss')}`);
+  expect(agent).toBe('convoy');
+});
+
+test.for<Record<string, string>>([
+  { 'retry-after': '3000' },
+  { 'x-ratelimit-remaining': '0', 'x-ratelimit-reset': '9999999999' },
+])('After %j, no commit of the repository is tried with that token', async (headers) => {
+  const outbox = new Outbox(new AllowedNetworks({ local: true }));
+  [received.length, answers, limits] = [0, [403], headers];
+  onTestFinished(() => {
+    limits = {};
+    return outbox.stop();
+  });
+  const post = (path: string, token: string) =>
+    outbox.post(address(), { path }, { path, headers: { token } });
+
+  await expect(post('/a', 'one')).rejects.toThrow('answers 403 – it asks for a pause');
+  await expect(post('/b', 'one')).rejects.toThrow('answers 403 – it asks for a pause');
+  await post('/c', 'another');
+
+  expect(received).toEqual(['{"path":"/a"}', '{"path":"/c"}']);
 });
 
 test('A message outlasts one failed read of its Secret, and a lasting failure is not blamed on the Secret', async () => {
@@ -170,31 +196,40 @@ test('A receiver of a Fleet hears only of the events that it names, and by defau
   ]);
 });
 
-test('A status that was not delivered is sent again by itself, unless a later one has replaced it', () => {
-  vi.useFakeTimers();
-  onTestFinished(() => void vi.useRealTimers());
-  const send = vi.fn<Sender['send']>();
-  const notifier = new Notifier({
-    messageOf: fleetMessage,
-    clientOf: () => ({}) as unknown as KubeClient,
-    sender: { send } as unknown as Sender,
-    onError: () => undefined,
-  });
-  const notifications: Fleet['spec']['notifications'] = [{ format: 'GitHub', secretRef: { name: 'git' } }];
-  const tell = (state: 'Pending' | 'Succeeded') =>
-    notifier.sendCommits({ ...fleet, kind: 'Fleet', spec: { ...fleet.spec, notifications } }, [
-      { commit: 'a', state, description: '' },
-    ]);
-  const fail = () => send.mock.lastCall?.[2]('its receiver answers 502');
-  tell('Pending');
-  fail();
-  tell('Succeeded');
-  fail();
-  vi.runAllTimers();
-  tell('Succeeded');
-  expect(
-    send.mock.calls.map(
-      ([, postOf]) => (postOf({ installation: '', token: () => '' }).body as { state: string }).state,
-    ),
-  ).toEqual(['pending', 'success', 'success']);
-});
+test.each(['old', 'new'])(
+  'A status that was not delivered is sent again by itself, unless a later one of the %s object has replaced it',
+  (later) => {
+    vi.useFakeTimers();
+    onTestFinished(() => void vi.useRealTimers());
+    const send = vi.fn<Sender['send']>();
+    const notifier = new Notifier({
+      messageOf: fleetMessage,
+      clientOf: () => ({}) as unknown as KubeClient,
+      sender: { send } as unknown as Sender,
+      onError: () => undefined,
+    });
+    const notifications: Fleet['spec']['notifications'] = [{ format: 'GitHub', secretRef: { name: 'git' } }];
+    const tell = (state: 'Pending' | 'Succeeded', uid = later) =>
+      notifier.sendCommits(
+        {
+          ...fleet,
+          kind: 'Fleet',
+          metadata: { ...fleet.metadata, uid },
+          spec: { ...fleet.spec, notifications },
+        },
+        [{ commit: 'a', state, description: '' }],
+      );
+    const fail = () => send.mock.lastCall?.[2]('its receiver answers 502');
+    tell('Pending', 'old');
+    fail();
+    tell('Succeeded');
+    fail();
+    vi.runAllTimers();
+    tell('Succeeded');
+    expect(
+      send.mock.calls.map(
+        ([, postOf]) => (postOf({ installation: '', token: () => '' }).body as { state: string }).state,
+      ),
+    ).toEqual(['pending', 'success', 'success']);
+  },
+);

@@ -148,6 +148,23 @@ test('A Fleet has a status only if its version is a commit', () => {
   ]);
 });
 
+test.for([
+  ['RolloutStarted', []],
+  ['RolloutSuperseded', []],
+  ['RolloutPaused', ['Failed']],
+  ['RolloutCompleted', ['Succeeded']],
+] as const)('%s for members that have joined gives the commit %j', ([reason, states]) => {
+  const rollout = { spec: { version: 'a'.repeat(40), joining: true } };
+  expect(fleetCommits({ reason, message: '', rollout } as FleetNews).map(({ state }) => state)).toEqual(
+    states,
+  );
+});
+
+test('GitHub gets no characters of four bytes, nor halves of them', () => {
+  const status = { commit: 'a', state: 'Failed', description: 'ü 🔥 火 🔥'.slice(0, -1) } as const;
+  expect(FORMATS.GitHub.commit(status, { context: '', token: '' }).body.description).toBe('ü ? 火 ?');
+});
+
 test('Teams gets each line as plain text', () => {
   const { body } = FORMATS.Teams.event({ event: 'Failed', text: 'title\n[a](b) <at>all</at>', fields: {} });
   expect(body.attachments[0]?.content.body.map(({ inlines }) => inlines)).toEqual([

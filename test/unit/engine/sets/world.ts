@@ -97,8 +97,12 @@ export class SetWorld {
         if (round > 500) throw new Error('the set does not settle');
       if (this.server === undefined) return;
       this.server.nowMs += 10_000;
-      for (const release of this.releases.values()) this.#apply(release);
+      this.applyAll();
     }
+  }
+
+  applyAll(): void {
+    for (const release of this.releases.values()) this.#apply(release);
   }
 
   put(release: Release, isByUser = false): void {
