@@ -208,9 +208,14 @@ export class Controller {
     );
     const observer = manager.add(this.#observe(home, fault), remembering);
     const accounts = manager.add(new ServiceAccounts(home.client, { wake, fault }), remembering);
+    const heirs = new Heirs(this.#releases, wake);
+    const readAgain = (key: string): void => {
+      heirs.unread.changed(key);
+      wake(key);
+    };
     const remoteSources = new RemoteSources({
       networks: this.#options.sourceNetworks,
-      wake,
+      wake: readAgain,
       onLeftover: (error) => log.warn({ err: error }, 'deleting the files of a source failed'),
     });
     return {
@@ -222,13 +227,13 @@ export class Controller {
       notifier: this.#notifier(),
       clusterWaves: new ClusterWaves((key, delayMs) => this.#queue.add(key, delayMs)),
       dependents: manager.add(watchDependencies(this.#releases, wake), remembering),
-      heirs: new Heirs(this.#releases, wake),
+      heirs,
       revisions: new SetRevisions(home.client, log),
       renderTurns: new RenderTurns(),
       sourceReader: home.client.limitedTo(MAX_SOURCE_VALUES),
       remoteSources: manager.add(remoteSources, remembering),
       reports: manager.add(this.#reports(), remembering),
-      sources: manager.add(new SourceWatches(home, { wake, fault }), remembering),
+      sources: manager.add(new SourceWatches(home, { wake: readAgain, fault }), remembering),
       hookJobs: manager.add(new HookJobs(home.client, { wake, fault }), remembering),
       wakeups: manager.add(new Wakeups(wake, log), remembering),
     };

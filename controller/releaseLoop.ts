@@ -98,6 +98,7 @@ export class ReleaseLoop {
       weightOf: (key) => (this.#light.has(key) ? LIGHT_WEIGHT : 1),
       find: (key) => this.#find(key),
       forget: (key) => {
+        this.#services.heirs.unread.forget(key);
         this.#light.delete(key);
         this.#changedMs.delete(key);
       },
@@ -252,11 +253,13 @@ export class ReleaseLoop {
     this.#changedMs.delete(key);
     try {
       if (!this.#clusters.isKnown(release)) return { isPostponed: true };
+      this.#services.heirs.unread.reading(key);
       const next = await reconcile(this.#services, this.#clusters, release, { signal, redaction, changedMs });
       this.#services.metrics.reconciles.inc({ result: next.retry ? 'failed' : 'done' });
       if (next.isLight === true) this.#light.add(key);
       else if (next.isLight === false) this.#light.delete(key);
       if (next.release !== undefined) this.#latest.written(key, next.release);
+      this.#services.heirs.hasRead(next.release ?? release);
       this.#services.command?.onReconciled(next.release ?? release);
       return next;
     } finally {

@@ -6,6 +6,7 @@ import type { Release, Source } from '../../api/release.ts';
 import { conditionOf } from '../../engine/status/conditions.ts';
 import type { Reflector } from '../../kube/watch/reflector.ts';
 import { unlessAborted, within } from '../../runtime/time/clock.ts';
+import { UnreadSources } from './unreadSources.ts';
 
 /** How long a deletion of data waits until other Releases have said whether they want it (ms). */
 const SETTLED_WITHIN_MS = 10_000;
@@ -22,6 +23,7 @@ export const WAITS_FOR_OTHERS: ReadonlySet<string | undefined> = new Set<ReadyRe
 /** The Releases that wait for objects of others (docs/reference/deletion.md, "Moving objects to another Release"). */
 export class Heirs {
   readonly releases: Reflector<Release>;
+  readonly unread = new UnreadSources();
   readonly #wake: (release: string) => void;
   /** Those that wait, by their UIDs: there are few among thousands. */
   readonly #waiting = new Map<string | undefined, Release>();
@@ -60,6 +62,15 @@ export class Heirs {
   #learn(release: Release, isWaiting: boolean): void {
     if (isWaiting) this.#waiting.set(release.metadata.uid, release);
     else this.#waiting.delete(release.metadata.uid);
+    this.#announce();
+  }
+
+  /** Call this when a Release has said what it wants, which may need no write. */
+  hasRead(written: Release): void {
+    if (this.unread.read(written)) this.#announce();
+  }
+
+  #announce(): void {
     this.#changed.resolve(undefined);
     this.#changed = Promise.withResolvers();
   }
@@ -87,6 +98,8 @@ export class Heirs {
    * @throws ConnectionError if it cannot be known what the others want
    */
   async settled(release: Release, signal: AbortSignal): Promise<void> {
+    // Two Releases that prune must not wait for each other.
+    this.hasRead(release);
     const startedAt = Date.parse(release.status?.attempt?.startedAt ?? '');
     const isRecent = Date.now() - startedAt < SETTLED_WITHIN_MS;
     // A deletion that begins has just come by the same watch as all changes before it.
@@ -96,6 +109,7 @@ export class Heirs {
     const isBehind = (other: Release): boolean => {
       const { metadata, spec, status } = other;
       if (spec.suspend === true || spec.pin !== undefined) return false;
+      if (this.unread.has(other)) return true;
       const isTesting =
         status?.attempt?.dryRunPassed === false && status.lastAttempted?.failure === undefined;
       // It may have the revision, but not yet what that needs.
@@ -112,7 +126,11 @@ export class Heirs {
     };
     // The watch of their source may be late, too.
     for (const other of neighboursOf(release, this.releases.list()))
-      if ((other.spec.source.configMap ?? other.spec.source.secret) && isBehind(other))
+      if (
+        (other.spec.source.configMap ?? other.spec.source.secret) &&
+        !this.unread.has(other) &&
+        isBehind(other)
+      )
         this.#wake(storeKey(other));
     while (neighboursOf(release, this.releases.list()).some(isBehind) && performance.now() < until)
       await unlessAborted(within(this.#changed.promise, until - performance.now()), signal);

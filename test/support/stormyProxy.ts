@@ -18,6 +18,8 @@ export class StormyProxy {
   isStorming = false;
   /** The storm begins with the first request for which this is true. */
   stormsFrom: (request: Received) => boolean = () => false;
+  /** How long a request is held back (ms). */
+  delayOf: (request: Received) => number = () => 0;
   readonly rejected: Received[] = [];
   readonly #server: Server = createServer((incoming, response) => this.#answer(incoming, response));
   readonly #credentials: Credentials;
@@ -76,7 +78,9 @@ export class StormyProxy {
     if (this.stormsFrom(incoming)) this.storm();
     const status = this.isStorming ? STORM[this.#received++ % STORM.length] : undefined;
     if (status === undefined) {
-      this.#forward(incoming, response);
+      const delayMs = this.delayOf(incoming);
+      if (delayMs === 0) this.#forward(incoming, response);
+      else setTimeout(() => this.#forward(incoming, response), delayMs);
       return;
     }
     this.rejected.push({ method: incoming.method, url: incoming.url });

@@ -17,7 +17,10 @@ const cluster = useAuditedCluster();
 let through: Awaited<ReturnType<typeof StormyProxy.start>>;
 beforeAll(async () => (through = await StormyProxy.start(cluster.kubeconfigPath)));
 const releases = releasesOn(cluster, ['--kubeconfig', () => through.kubeconfig]);
-afterEach(() => releases.restartController());
+afterEach(() => {
+  through.proxy.delayOf = () => 0;
+  return releases.restartController();
+});
 afterAll(() => through.proxy.close());
 
 const silence = (plural: string) => expect.poll(() => through.proxy.silence(plural)).toBeGreaterThan(0);
@@ -63,6 +66,33 @@ test('A claim that moves keeps its UID if only its old Release has read the sour
 
   expect(await releases.find('persistentvolumeclaims/data')).toMatchObject({ metadata: { uid } });
 });
+
+test.each(['pruned', 'deleted'])(
+  'A claim is not %s while its next Release is slow to read a source of its own',
+  async (how) => {
+    await releases.createConfigMap('repository', { data: { old: sourceOf(own('old'), claimOf('data')) } });
+    await releases.createConfigMap('other', { data: { 'app.yaml': sourceOf(own('heir')) } });
+    await releases.create({ source: key('old'), syncPolicy: { prune: { orphaned: true } } });
+    await releases.create({ source: { configMap: { name: 'other' } } }, { name: 'heir' });
+    await releases.ready('Applied');
+    await releases.ready('Applied', 'heir');
+    const { uid } = (await releases.find('persistentvolumeclaims/data'))?.metadata ?? {};
+
+    const reading = Promise.withResolvers<undefined>();
+    through.proxy.delayOf = ({ url = '' }) => {
+      if (!url.includes('/configmaps/other')) return 0;
+      reading.resolve(undefined);
+      return 3_000;
+    };
+    await releases.patchConfigMap('other', { data: { 'app.yaml': sourceOf(own('heir'), claimOf('data')) } });
+    await reading.promise;
+    await (how === 'pruned' ? commit({ old: sourceOf(own('old')) }) : releases.delete());
+
+    await releases.until(({ status }) => status?.inventory?.entries === 2, 'heir');
+    await releases.ready('Applied', 'heir');
+    expect(await releases.find('persistentvolumeclaims/data')).toMatchObject({ metadata: { uid } });
+  },
+);
 
 test('A deletion that was blocked spares a claim once its policy is Orphan', async () => {
   const annotations = { 'convoy.kumodo.io/delete-order': '-1' };
