@@ -1,5 +1,6 @@
 import { firstLines } from '../api/text.ts';
 import { describe, keyOf, type KubeObject } from '../api/object.ts';
+import { selectorOfName } from '../kube/resource.ts';
 import { followObjects } from '../kube/watch/followObjects.ts';
 import type { TargetCluster } from './cluster.ts';
 import { type Deletable, outlineOf } from './liveObjects.ts';
@@ -56,7 +57,7 @@ async function awaitGroup(
     client,
     resource,
     ...(key.namespace === '' ? {} : { namespace: key.namespace }),
-    ...(group.length === 1 ? { fieldSelector: `metadata.name=${key.name}` } : {}),
+    ...(group.length === 1 ? { fieldSelector: selectorOfName(key.name) } : {}),
     names: () => group.filter((target) => remaining.has(target)).map((target) => target.key.name),
     seen: (name, object) => {
       const target = byName.get(name);

@@ -81,3 +81,8 @@ function segment(name: string): string {
   }
   return encodeURIComponent(name);
 }
+
+/** The field selector for one object. The name of a Role or its binding can have the signs of a selector. */
+export function selectorOfName(name: string): string {
+  return `metadata.name=${name.replaceAll(/[\\,=]/g, '\\$&')}`;
+}

@@ -1,6 +1,6 @@
 import type { KubeObject } from '../../api/object.ts';
 import type { KubeClient } from '../../kube/client.ts';
-import { type ApiResource, JOBS } from '../../kube/resource.ts';
+import { type ApiResource, JOBS, selectorOfName } from '../../kube/resource.ts';
 import { followObjects } from '../../kube/watch/followObjects.ts';
 import type { ReleaseCallbacks } from '../base/wakeups.ts';
 
@@ -80,7 +80,7 @@ export class HookJobs {
         client: this.#client,
         resource,
         namespace,
-        fieldSelector: `metadata.name=${name}`,
+        fieldSelector: selectorOfName(name),
         names: () => (followed.isGone ? [] : [name]),
         seen: (_, object) => this.#handle(followed, object),
         signal: stop.signal,

@@ -363,7 +363,7 @@ export class Observer {
 
   /** Assesses an object again whose health may have changed without an event. */
   #recheck(id: string): void {
-    const [release = '', key = ''] = id.split(' ', 2);
+    const [release = '', key = ''] = id.split(/ (.*)/s);
     const tracked = this.#find(key, release);
     if (tracked?.recheckAt === undefined) return;
     if (tracked.recheckAt > this.#now()) {
@@ -411,7 +411,7 @@ export class Observer {
   }
 }
 
-/** A unique string for an object and the Release that tracks it. Neither part can contain a space. */
+/** A unique string for an object and the Release that tracks it. Only the object can have a space in its name. */
 function idOf({ release, key }: TrackedObject): string {
   return `${release} ${keyString(key)}`;
 }

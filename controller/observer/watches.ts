@@ -5,7 +5,7 @@ import { KindFactsCache } from '../../apply/kindFacts.ts';
 import type { PlannedObject } from '../../engine/plan/plan.ts';
 import type { KubeClient, WatchScope } from '../../kube/client.ts';
 import type { Discovery } from '../../kube/discovery/discovery.ts';
-import { type ApiResource, resourceApiVersion } from '../../kube/resource.ts';
+import { type ApiResource, resourceApiVersion, selectorOfName } from '../../kube/resource.ts';
 import type { ReflectorFault } from '../../kube/watch/reflector.ts';
 import type { Observed } from './observed.ts';
 import { TypeWatch, type TypeWatchHooks } from './typeWatch.ts';
@@ -156,7 +156,7 @@ export class Watches {
     if (isLabelled || this.#single.has(id)) return;
     const { name, namespace } = metadata;
     const scope = {
-      fieldSelector: `metadata.name=${name}`,
+      fieldSelector: selectorOfName(name),
       ...(namespace === undefined ? {} : { namespace }),
     };
     this.#single.set(id, this.#open(resource, scope));

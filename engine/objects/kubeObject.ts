@@ -8,6 +8,8 @@ const KIND = /^[A-Za-z][A-Za-z0-9]*$/;
 const NAMESPACE = /^[a-z0-9](?:[-a-z0-9]{0,61}[a-z0-9])?$/;
 /** Accepts every name that is valid in an API path; the API server checks the specific rules of each kind. */
 const NAME = /^(?!\.{1,2}$)[^/%\s\u0000-\u001f]{1,253}$/;
+/** Roles and their bindings are often named after groups of users, which have spaces. */
+const RBAC_NAME = /^(?!\.{1,2}$)(?:[^/%\s\u0000-\u001f]| ){1,253}$/;
 
 type ObjectFinding = readonly [what: string, remedy: string];
 
@@ -31,19 +33,20 @@ function* checkObject(value: unknown): Generator<ObjectFinding> {
   if (metadata === undefined || metadata === null) {
     yield ['metadata.name is missing', 'add a name'];
   } else if (isMap(metadata)) {
-    yield* checkMetadata(metadata);
+    const isRbac = typeof apiVersion === 'string' && apiVersion.startsWith('rbac.authorization.k8s.io/');
+    yield* checkMetadata(metadata, isRbac ? RBAC_NAME : NAME);
   } else {
     yield ['metadata is not a map', 'write name, namespace, labels and annotations as its fields'];
   }
 }
 
-function* checkMetadata(metadata: Record<string, unknown>): Generator<ObjectFinding> {
+function* checkMetadata(metadata: Record<string, unknown>, names: RegExp): Generator<ObjectFinding> {
   const { generateName, name, namespace } = metadata;
   // The API server ignores generateName if there is a name, as in objects that were exported from a cluster.
   if (isSet(generateName) && !isSet(name)) {
     yield ['metadata.generateName would create a new object with each apply', 'use metadata.name instead'];
   } else {
-    yield* checkText('metadata.name', name, NAME);
+    yield* checkText('metadata.name', name, names);
   }
   if (isSet(namespace)) {
     yield* checkText('metadata.namespace', namespace, NAMESPACE);
