@@ -1,9 +1,11 @@
 import { posix } from 'node:path';
 import type { PackedRender } from '../../api/storedRender.ts';
 import { problem, RenderError } from '../objects/errors.ts';
+import { isInCrds } from '../objects/helmAnnotations.ts';
 import type { SourceFile, TextFile } from '../source/files.ts';
 
 const CHART_FILE = 'Chart.yaml';
+const HEADER = /^\s*# Source: (.+)/;
 
 /** Returns the folder of the chart: the given one, or the only folder in it, as in the archives of `helm package`. @throws RenderError */
 export function chartFolder(paths: readonly string[], path: string): string {
@@ -24,17 +26,36 @@ export class ChartRejected extends RenderError {
   }
 }
 
-/** Splits the output of `helm template` by the templates that it names. */
-export function splitByTemplate(output: string): TextFile[] {
-  const files = new Map<string, string[]>();
+/**
+ * Splits the output of `helm template` by the templates that it names.
+ * @param chart its files. Of one in `crds/`, helm only names the first document, and the others may have such a comment of their own
+ */
+export function splitByTemplate(output: string, chart: readonly SourceFile[] = []): TextFile[] {
+  const crds = chart
+    .filter((file) => /(?:^|\/)crds\//.test(file.path))
+    .flatMap((file) => documentsIn(textOf(file)));
+  const copied = new Set(crds.filter((document) => HEADER.test(document)).map((document) => document.trim()));
+  const files = new Map<string, { path: string; formerPath?: string; documents: string[] }>();
   let path = 'helm template';
-  for (const document of output.split(/^---[ \t]*$/m)) {
-    if (document.trim() === '') continue;
-    // Of a file in `crds/`, only the first document is named.
-    path = /^\s*# Source: (\S+)$/m.exec(document)?.[1] ?? path;
-    files.getOrInsertComputed(path, () => []).push(document);
+  let formerPath = path;
+  for (const document of documentsIn(output)) {
+    if (!isInCrds(path) || !copied.has(document.trim())) path = HEADER.exec(document)?.[1] ?? path;
+    formerPath = /^\s*# Source: (\S+)$/m.exec(document)?.[1] ?? formerPath;
+    const names = { path, ...(isInCrds(formerPath) !== isInCrds(path) && { formerPath }) };
+    files
+      .getOrInsertComputed(JSON.stringify(names), () => ({ ...names, documents: [] }))
+      .documents.push(document);
   }
-  return [...files].map(([path, documents]) => ({ path, text: documents.join('---\n'), madeBy: 'helm' }));
+  if (files.size === 0) return [{ path, text: '', madeBy: 'helm' }];
+  return Array.from(files.values(), ({ documents, ...names }) => ({
+    ...names,
+    text: documents.join('---\n'),
+    madeBy: 'helm',
+  }));
+}
+
+function documentsIn(text: string): string[] {
+  return text.split(/^---[ \t]*$/m).filter((document) => document.trim() !== '');
 }
 
 export function textOf(file: SourceFile | undefined): string {

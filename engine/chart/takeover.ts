@@ -51,10 +51,12 @@ export class Takeover {
     this.#texts = texts;
     this.#namespace = namespace;
     this.#documents = texts.map(({ text }) => documentsIn(text));
-    const others = new Map(second.map(({ path, text }) => [path, text]));
-    this.#rendered = texts.flatMap(({ path, text }, at) => {
+    const idOf = ({ path, formerPath = '' }: TextFile): string => `${path}\n${formerPath}`;
+    const others = new Map(second.map((file) => [idOf(file), file.text]));
+    this.#rendered = texts.flatMap((file, at) => {
+      const [{ text }, other = ''] = [file, others.get(idOf(file))];
       const own = objectsAmong(this.#documents[at]);
-      const twins = others.get(path) === text ? own : objectsAmong(documentsIn(others.get(path) ?? ''));
+      const twins = other === text ? own : objectsAmong(documentsIn(other));
       return own.map((document, index) => {
         const twin = twins.find((one) => this.#isSame(one, document)) ?? twins[index] ?? document;
         return { document, object: readable(document), twin: readable(twin) };

@@ -38,3 +38,9 @@ export function listIn({ metadata }: KubeObject, name: string): string[] {
   const words = (metadata.annotations?.[name] ?? '').split(',');
   return words.map((word) => word.trim()).filter((word) => word !== '');
 }
+
+const IN_CRDS = /^(?:[^/]+\/)?(?:charts\/[^/]+\/)*crds\//;
+
+export function isInCrds(path: string): boolean {
+  return IN_CRDS.test(path);
+}

@@ -10,6 +10,7 @@ import { describe, isNamespace, keyOf, keyString, type KubeObject } from '../../
 import {
   deletePoliciesOf,
   helmPhasesOf,
+  isInCrds,
   RESOURCE_POLICY,
   runsToEnd,
   weightOf,
@@ -36,12 +37,6 @@ const AT_SYNC: Readonly<Record<NonNullable<Occasion['hooks']>, Due>> = {
   UpgradeAndPostInstall: { preSync: ['pre-upgrade'], postSync: ['post-install', 'post-upgrade'] },
   None: {},
 };
-
-const IN_CRDS = /^(?:[^/]+\/)?(?:charts\/[^/]+\/)*crds\//;
-
-export function isInCrds(path: string): boolean {
-  return IN_CRDS.test(path);
-}
 
 /**
  * Translates the hooks and policies of Helm in the objects of a chart (docs/reference/content-helm.md, "Hooks"). Modifies the objects.
@@ -86,7 +81,7 @@ export function misplacedHooks(sources: readonly SourceObject[]): string[] {
 
 /** Several subcharts can have the same object in `crds/`. Of a CRD, the copy with the most fields stays. */
 function oneOfEach(sources: readonly SourceObject[]): SourceObject[] {
-  const inCrds = sources.filter(({ where }) => IN_CRDS.test(where));
+  const inCrds = sources.filter(({ where }) => isInCrds(where));
   const copies = [...Map.groupBy(inCrds, ({ object }) => keyString(keyOf(object))).values()];
   const spare = new Set(
     copies.flatMap((all) =>
@@ -100,12 +95,11 @@ function oneOfEach(sources: readonly SourceObject[]): SourceObject[] {
 function withoutSecondCopies(sources: readonly SourceObject[]): SourceObject[] {
   const templated = new Map(
     sources
-      .filter(({ object, where }) => isDefinition(object) && !IN_CRDS.test(where))
+      .filter(({ object, where }) => isDefinition(object) && !isInCrds(where))
       .map(({ object }) => [object.metadata.name, object]),
   );
   return sources.filter(({ object, where }) => {
-    const copy =
-      isDefinition(object) && IN_CRDS.test(where) ? templated.get(object.metadata.name) : undefined;
+    const copy = isDefinition(object) && isInCrds(where) ? templated.get(object.metadata.name) : undefined;
     if (copy !== undefined) annotate(copy, { [PRUNE]: 'disabled' });
     return copy === undefined;
   });
@@ -115,7 +109,7 @@ function withoutSecondCopies(sources: readonly SourceObject[]): SourceObject[] {
 function adopt({ object, where, occasion }: SourceObject): boolean {
   const phases = helmPhasesOf(object);
   const isSync = phases.some((phase) => SYNC.includes(phase));
-  if (IN_CRDS.test(where) || (isSync && isForOthers(object))) annotate(object, { [PRUNE]: 'disabled' });
+  if (isInCrds(where) || (isSync && isForOthers(object))) annotate(object, { [PRUNE]: 'disabled' });
   else if (phases.length > 0)
     return markPhases(object, {
       ...AT_SYNC[occasion?.hooks ?? 'None'],

@@ -190,7 +190,9 @@ function readObjects(texts: readonly TextFile[], isArgo: boolean, run: Run): Sou
   const nameHook = hookNamer({ isArgo });
   let characters = 0;
   const sources: SourceObject[] = [];
-  for (const { path, text, madeBy, occasion } of texts) {
+  for (const { path: own, formerPath = own, text, madeBy, occasion } of texts) {
+    // What was rendered in an earlier format must give the same objects.
+    const path = occasion?.format === undefined ? formerPath : own;
     characters += text.length;
     if (characters > limits.text) {
       throw tooLarge(

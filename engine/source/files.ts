@@ -49,6 +49,8 @@ export interface TextFile {
   madeBy?: 'kustomize' | 'helm' | 'sops';
   /** Set for the output of helm. */
   occasion?: Occasion;
+  /** The template that this output was taken for before format 4, if that is another one. */
+  formerPath?: string;
 }
 
 export const YAML_FILE = /\.(?:ya?ml|json)$/i;

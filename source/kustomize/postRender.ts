@@ -2,11 +2,12 @@ import { keyOf, keyString, type KubeObject } from '../../api/object.ts';
 import type { Content } from '../../api/release.ts';
 import { jsonAsYaml } from '../../engine/objects/canonical.ts';
 import { Problems } from '../../engine/objects/errors.ts';
-import { helmPhasesOf } from '../../engine/objects/helmAnnotations.ts';
+import { helmPhasesOf, isInCrds } from '../../engine/objects/helmAnnotations.ts';
 import { objectFindings } from '../../engine/objects/kubeObject.ts';
 import { RENDER_LIMITS } from '../../engine/objects/limits.ts';
-import { isInCrds, passHookToItems } from '../../engine/render/chartObjects.ts';
+import { passHookToItems } from '../../engine/render/chartObjects.ts';
 import { unfold } from '../../engine/render/toObjects.ts';
+import { resolvePlain } from '../../engine/yaml/scalar.ts';
 import { parseYaml } from '../../engine/yaml/yaml.ts';
 import type { TextFile } from '../../engine/source/files.ts';
 import { kustomize, type KustomizeCall } from './build.ts';
@@ -19,7 +20,10 @@ export async function postRendered(
   renderers: PostRenderers,
   call: KustomizeCall,
 ): Promise<TextFile[]> {
-  const { patched, others } = sorted(texts.filter(({ path }) => !isInCrds(path)).flatMap(objectsIn));
+  const written = new Map(texts.filter(({ path }) => !isInCrds(path)).flatMap(withTheirTexts));
+  const asText = (objects: readonly unknown[]): string =>
+    objects.map((one) => `---\n${written.get(one) ?? ''}\n`).join('');
+  const { patched, others } = sorted([...written.keys()]);
   if (patched.length === 0) return [...texts];
   let text = asText(patched);
   for (const [index, settings] of renderers.entries()) {
@@ -34,6 +38,18 @@ export async function postRendered(
     madeBy: 'helm',
   }));
   return [...texts.filter(({ path }) => isInCrds(path)), ...made];
+}
+
+/** A field with a word or a percentage, in YAML without quotes and in JSON. */
+const PLAIN_FIELD = /(?<![\w./-])[\w./-]+: +(?:\d+%|[a-z][\w.-]*)(?![^\s,}])/gi;
+const JSON_FIELD = /(?<=[{,])"([\w./-]+)":"([\w.%-]+)"/g;
+
+/** A patched value keeps the quotes of the one that it replaces: `0` in place of `"25%"` is a string. So words get none that they lack. */
+function withTheirTexts(file: TextFile): [object: unknown, text: string][] {
+  const plain = new Set(file.text.match(PLAIN_FIELD)?.map((field) => field.replaceAll(' ', '')));
+  const asWritten = (field: string, key: string, word: string): string =>
+    plain.has(`${key}:${word}`) && resolvePlain(word) === word ? `"${key}": ${word}` : field;
+  return objectsIn(file).map((object) => [object, jsonAsYaml(object).replaceAll(JSON_FIELD, asWritten)]);
 }
 
 function objectsIn({ path, text }: TextFile): unknown[] {
@@ -54,8 +70,4 @@ function sorted(all: readonly unknown[]): { patched: unknown[]; others: unknown[
     copies.map((same) => same.find((one) => helmPhasesOf(one).length === 0) ?? same[0]),
   );
   return { patched: [...patched], others: all.filter((one) => !patched.has(one)) };
-}
-
-function asText(objects: readonly unknown[]): string {
-  return objects.map((object) => `---\n${jsonAsYaml(object)}\n`).join('');
 }

@@ -55,7 +55,7 @@ export async function helmTemplate(
       ...apiVersionFlags(apiVersions),
     ];
     try {
-      return { texts: splitByTemplate(await runHelm(scratch, { program, signal }, args)) };
+      return { texts: splitByTemplate(await runHelm(scratch, { program, signal }, args), chart) };
     } catch (error) {
       if (!(error instanceof ProgramFailed)) throw error;
       const failure = paths.reduce(
