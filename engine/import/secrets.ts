@@ -15,14 +15,22 @@ const HIDDEN = 'HIDDEN';
 /** Without its comma, which is escaped in an assignment. */
 const CIPHERTEXT = /ENC\[AES256_GCM/;
 const PASSWORD_KEY =
-  /(?:passw(?:or)?d|passphrase|[_-]pass|pwd|token|(?:api|access|secret|private|license|encryption|master|signing|auth|app)[_-]?key|(?:client|app|jwt|cookie|session|shared|webhook)[_-]?secret|dsn|connection[_-]?string)$/i;
+  /(?:passw(?:or)?d|passphrase|[_-]pass|pwd|token|(?:api|access|secret|private|license|encryption|master|signing|auth|app)[_-]?key|(?:client|app|jwt|cookie|session|shared|webhook)[_-]?secret|secret[_-]?key[_-]?base|dsn|connection[_-]?string)$/i;
 /** Not `bypass`, or the `proxyPass` of a web server. */
 const PASS_KEY = /^(?:pass|PASS)$|[a-z\d](?<![pP]roxy|[bB]y)Pass$/;
 /** These keys have a password or the name of a Secret. */
 const AMBIGUOUS_KEY = /(?:secret|credentials?)$/i;
-const NAMING_KEY = /^(?:existing|automount|(?:use|create|enable)(?![a-z]))|(?:Secret|Password|Token)Key$/;
+const NAMING_KEY = /^(?:existing|automount|(?:use|create|enable)(?![a-z]))/;
+/** These keys have a password, or the name of a key in a Secret: words with few digits. */
+const KEY_OF_SECRET = /(?:Secret|Password|Token)Key$/;
+const WORDS = /^[a-z_.-]+(?:\d{1,3}[a-z_.-]*)?$/i;
+/** A setting in a flag, a variable, a connection string or a file. It only looks ahead, since a value can have further settings. */
+const SETTING = /(?<![\w-])-*(\w[\w-]*)["']?(?: *= *|: +|(?<="):)(?=["']?([^\s"';,&]{1,64}))/g;
+/** Such a value is filled in later, or is on the next lines. */
+const PLACEHOLDER = /^[${[<%|>!*#=\\]/;
 const SECRET_TEXT =
   /:\/\/[^/\s:@]*:(?!\$\w+@)(?:(?!\$[{(]|\{\{)[^/\s@])+@|PRIVATE KEY-----|\b(?:gh[pousr]_|github_pat_|glpat-|xox[abp]-|AKIA|AGE-SECRET-KEY-)[\w-]{12}|hooks\.slack\.com\/services\/\w|\/api\/webhooks\/\d+\/\w/;
+const LOGIN_HEADER = /authorization["']?[:=] *["']?(?:bearer|basic|token) +[\w+/]/i;
 const TOKEN_IN_QUERY = /[?&][\w-]*(?:token|sig|signature|key|password|secret)=[^&\s${]{8}/i;
 /** A template, a variable or a file stands for the value. */
 const REFERENCE =
@@ -42,6 +50,8 @@ interface Secrecy {
   secretTexts?: readonly string[] | undefined;
   /** The value is a patch whose target is a Secret. */
   isForSecret?: boolean;
+  /** False for a text that is searched field by field, or is a name or an expression. */
+  hasSettings?: boolean;
 }
 
 /** The secret values of variables, unless they are so short that other texts have them by chance. */
@@ -51,20 +61,49 @@ export function secretTextsOf(variables: ReadonlyMap<string, string>): string[] 
   );
 }
 
-function isSecret(key: string, value: unknown, { showsSecrets, secretTexts = [] }: Secrecy): boolean {
+function isSecret(
+  key: string,
+  value: unknown,
+  { showsSecrets, secretTexts = [], hasSettings = true }: Secrecy,
+): boolean {
   const text = typeof value === 'string' || typeof value === 'number' ? String(value) : '';
   // SOPS has the encrypted data key in `enc`.
   if (CIPHERTEXT.test(text) || (key === 'enc' && text.length > 40)) return true;
   if (showsSecrets || text === '') return false;
   if (looksSecret(text) || secretTexts.some((secret) => text.includes(secret))) return true;
+  return (
+    isNamedSecret(key, text) ||
+    LOGIN_HEADER.test(`${key}: ${text}`) ||
+    (hasSettings && hasSecretSetting(text))
+  );
+}
+
+function isNamedSecret(key: string, text: string): boolean {
   if (REFERENCE.test(text) || NAMING_KEY.test(key)) return false;
+  if (KEY_OF_SECRET.test(key)) return !WORDS.test(text);
   return isPasswordKey(key) || (AMBIGUOUS_KEY.test(key) && !/^[a-z][a-z\d.-]*$/.test(text));
+}
+
+function hasSecretSetting(text: string): boolean {
+  for (const [, key = '', value = ''] of text.matchAll(SETTING))
+    if (isPasswordKey(key) && !PLACEHOLDER.test(value) && isNamedSecret(key, value)) return true;
+  return false;
+}
+
+/** The flag whose argument an item of a list is. */
+function flagBefore(items: readonly unknown[], index: number): string | undefined {
+  const [before, item] = [items[index - 1], items[index]];
+  return typeof before === 'string' && typeof item === 'string' && !item.startsWith('-')
+    ? /^--([\w-]+)$/.exec(before)?.[1]
+    : undefined;
 }
 
 /** The places of the secret values below one. @param key what the value is called */
 export function secretsIn(value: unknown, secrecy: Secrecy, key = ''): Path[] {
   if (Array.isArray(value))
-    return value.flatMap((item, index) => secretsIn(item, secrecy, key).map((path) => [index, ...path]));
+    return value.flatMap((item, index) =>
+      secretsIn(item, secrecy, flagBefore(value, index) ?? key).map((path) => [index, ...path]),
+    );
   if (!isMap(value)) return isSecret(key, value, secrecy) ? [[]] : [];
   // As in the `env` of a container, or in a JSON patch.
   const name = [value['name'], value['path']].find((one) => typeof one === 'string') ?? key;
@@ -107,7 +146,8 @@ export function withoutSecrets(
   const visit = (value: unknown, path: string, key: string, parent?: unknown): unknown => {
     // It was a Release before.
     if (path === 'spec.template') return value;
-    if (Array.isArray(value)) return value.map((item, index) => visit(item, `${path}[${index}]`, key));
+    if (Array.isArray(value))
+      return value.map((item, index) => visit(item, `${path}[${index}]`, key, parent));
     if (isMap(value))
       return Object.fromEntries(
         Object.entries(value).map(([name, below]) => [name, visit(below, `${path}.${name}`, name, value)]),
@@ -126,7 +166,14 @@ export function withoutSecrets(
     const isByName = BY_NAME.test(path);
     const secretTexts = isByName || key === 'patch' ? one.from.secretTexts : [];
     const isForSecret = textAt(parent, '/target/kind') === 'Secret';
-    const text = shown(value, { key, name: isByName ? name : '', showsSecrets, secretTexts, isForSecret });
+    const text = shown(value, {
+      key,
+      name: isByName ? name : '',
+      parent,
+      showsSecrets,
+      secretTexts,
+      isForSecret,
+    });
     if (text !== value) hidden.push(path);
     return text;
   };
@@ -148,13 +195,14 @@ export function withoutSecrets(
 
 function shown(
   text: string,
-  { key, name: called, ...secrecy }: { key: string; name: string } & Secrecy,
+  { key, name: called, parent, ...secrecy }: { key: string; name: string; parent: unknown } & Secrecy,
 ): string {
   if (key === 'set' || key === 'setString') {
     const [name = '', value] = text.split(/=(.*)/s);
-    return isSecret(name.split('.').at(-1) ?? '', value, secrecy) ? `${name}=${HIDDEN}` : text;
+    return isSecret(parameterName(name, parent), value, secrecy) ? `${name}=${HIDDEN}` : text;
   }
-  if (key !== 'patch') return isSecret(called, text, secrecy) ? HIDDEN : text;
+  if (key !== 'patch')
+    return isSecret(called, text, { ...secrecy, hasSettings: called !== '' }) ? HIDDEN : text;
   const parts = parseKustomizeParts(text, 'patch');
   // What cannot be parsed cannot be hidden value by value.
   if (parts.some((part) => 'problem' in part) && mayHaveSecret(text, secrecy)) return HIDDEN;
@@ -162,10 +210,24 @@ function shown(
     .flatMap((part) => ('documents' in part ? part.documents : []))
     .map(({ value }) => value);
   const paths = secretsIn(patches, secrecy);
-  if (paths.length === 0) return isSecret('', text, secrecy) ? HIDDEN : text;
+  if (paths.length === 0) return isSecret('', text, { ...secrecy, hasSettings: false }) ? HIDDEN : text;
   return (withValuesAt(patches, paths, () => HIDDEN) as unknown[])
     .map((patch) => JSON.stringify(patch))
     .join('\n---\n');
+}
+
+/** What an assigned value is called. `env[0].value` has its name in another assignment. */
+function parameterName(path: string, helm: unknown): string {
+  const [last = '', above = ''] = path.split('.').reverse();
+  if (last !== 'value') return last;
+  const start = path.replace(/value$/, 'name=');
+  const all = isMap(helm) ? [helm['set'], helm['setString']].flat() : [];
+  return (
+    all
+      .map(String)
+      .find((one) => one.startsWith(start))
+      ?.slice(start.length) ?? above
+  );
 }
 
 function mayHaveSecret(patch: string, { showsSecrets, isForSecret = false }: Secrecy): boolean {

@@ -74,8 +74,7 @@ export async function kustomize(
       if (!(error instanceof ProgramFailed)) throw error;
       if (error.limit !== undefined) throw new OverBudget(path, error.message, error.limit);
       // It quotes the literals of a generator, a line of its env file or a whole object, which may be those of a Secret.
-      const why = stage
-        .named(reasonOf(error, scratch))
+      const why = withoutPatches(stage.named(reasonOf(error, scratch)))
         // An address in memory would make each retry a new error.
         .replace(/ &\{0x[\da-f]+ [^}]*\}/g, '')
         .replace(/literal sources \[.*/s, 'a literal is not KEY=VALUE, or repeats a key')
@@ -93,6 +92,18 @@ export async function kustomize(
       throw problem(path, `kustomize failed: ${why}`, remedy);
     }
   });
+}
+
+/** Leaves out the text of inline patches. */
+function withoutPatches(message: string): string {
+  return message
+    .replace(/ with config: ` (?:options:.*? )?(?:patch: |jsonOp: |paths:.*? - [|'"])(?:.* `(?=: )|.*)/s, '')
+    .replace(/\[patch: ".*/s, '[an inline patch]')
+    .replace(
+      /(?<=PatchStrategicMergeTransformer: )evalsymlink failure.*/s,
+      'an inline patch needs apiVersion, kind and metadata.name',
+    )
+    .replace(/(?<=can't be set at the same time).*/s, '');
 }
 
 /** @param dump an object in the syntax of Go, which may be cut off */

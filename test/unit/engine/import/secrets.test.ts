@@ -56,6 +56,38 @@ test.for([
     kustomization({ commonMetadata: { annotations: { password: 'canary' } } }),
     false,
   ],
+  [
+    'the secret key of a service',
+    chart({ s3SecretKey: 'A1/canary', jwtSecretKey: '3f9a7c2canary81be' }),
+    true,
+  ],
+  ['a flag', chart({ args: ['--db-password=canary'] }), true],
+  ['a flag and its argument', chart({ args: ['--token', 'canary'] }), true],
+  ['a variable in a list', chart({ env: ['DB_PASSWORD=canary'] }), true],
+  [
+    'a file in a value',
+    chart({ a: 'db:\n  password: canary\n', b: '{"apiKey": "canary"}', c: 'pwd = canary' }),
+    true,
+  ],
+  ['a connection', chart({ db: 'Server=x;Password=canary' }), true],
+  ['a header', chart({ headers: { Authorization: 'Bearer canary' }, secretKeyBase: 'canary' }), true],
+  [
+    'a parameter below a password',
+    application({ helm: { parameters: [{ name: 'auth.password.value', value: 'canary' }] } }),
+    false,
+  ],
+  [
+    'a variable in two parameters',
+    application({
+      helm: {
+        parameters: [
+          { name: 'env[0].name', value: 'DB_PASSWORD' },
+          { name: 'env[0].value', value: 'canary', forceString: true },
+        ],
+      },
+    }),
+    false,
+  ],
   ['an encrypted value', chart({ host: CIPHER }), true],
   ['a variable of a container', chart({ env: [{ name: 'API_TOKEN', value: 'canary' }] }), true],
   ['an address with a password', chart({ db: 'postgres://shop:canary@db/shop' }), true],
@@ -98,6 +130,10 @@ test.for([
   { usePassword: 'canary', password: '/run/canary', token: '$(CANARY)', dsn: 'pg://u:${CANARY}@h' },
   { db: 'pg://u:$CANARY@h', feed: 'https://a.example/?token=${CANARY_TOKEN}&page=canary1234' },
   { bypass: 'canary', proxyPass: 'http://canary' },
+  { adminPasswordKey: 'admin-password', s3SecretKey: 'S3_SECRET_KEY', oidcSecretKey: 'oauth2ClientSecret' },
+  { args: ['--password-file=/run/a', '--token=$(TOKEN)', '--password', '--verbose', '--use-token=yes'] },
+  { config: 'password: {{ .Values.a }}\ntoken: ${A}\napiKey: ""\nsecretKey:\n  name: a\npwd = $__env{A}' },
+  { image: 'example/refresh-token:1.2', url: 'http://token:8080', authorization: 'rbac' },
   { tolerations: [{ key: 'canary' }] },
 ])('%j only names a secret, and stays', async (values) => {
   expect((await imported(chart(values))).release?.spec.content?.helm?.values).toEqual(values);

@@ -75,6 +75,31 @@ test.each<[Texts, Content, string]>([
   await expect(built({ ...FILES, ...files }, { path: 'app', ...content })).rejects.toThrow(message);
 });
 
+const NAMELESS = 'kind: Secret\nstringData: {a: "`: canary"}\n';
+
+test.each([
+  { patches: [{ patch: NAMELESS }] },
+  { patches: [{ path: 'patch.yaml' }] },
+  { patchesStrategicMerge: [NAMELESS] },
+  { patchesStrategicMerge: ['patch.yaml'] },
+  { patches: [{ patch: '- {op: add, path: /data/a, value: canary}' }] },
+  { patches: [{ patch: '- {op: add, path: /data/a, value: canary}', path: 'patch.yaml' }] },
+  { patches: [{ patch: '- {op: put, path: /data/a, value: canary}', target: { name: 'a' } }] },
+  { patchesJson6902: [{ patch: '- {op: add, path: /data/a, value: canary}', target: {} }] },
+  { patches: [{ patch: NAMELESS, options: { allowNameChange: true } }] },
+  { patchesStrategicMerge: ['a.yaml', NAMELESS] },
+  { resources: ['patch.yaml'] },
+])('The error for %j does not quote the patch', async (fields) => {
+  const files = {
+    'a.yaml': configMap('a'),
+    'patch.yaml': NAMELESS,
+    'kustomization.yaml': { resources: ['a.yaml'], ...fields },
+  };
+  const said = await built(files, {}).catch(String);
+  expect(said).toContain('kustomize failed');
+  expect(said).not.toContain('canary');
+});
+
 const PLAIN = {
   'live/a.yaml': configMap('a'),
   'live/more/b.yml': configMap('b'),
