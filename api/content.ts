@@ -198,7 +198,7 @@ export const content = object('How the source is rendered into objects.', {
   ),
   type: optional(
     oneOf(
-      'The format of the content. auto: a chart if the folder has a Chart.yaml, a kustomization if it has one, otherwise plain YAML.',
+      'The format of the content. auto: a kustomization if the folder has one, a chart if it has a Chart.yaml, otherwise plain YAML.',
       CONTENT_TYPES,
       { documentedDefault: DEFAULTS.contentType },
     ),

@@ -35,7 +35,9 @@ type Rendered = { source: Source; content: object } & Partial<Pick<SplitValues, 
 /** `spec.source` and `spec.content` for an Application; undefined if it has no source that a Release can have. */
 export function argoContent(spec: Fields, application: Application): Rendered | undefined {
   const all = spec.has('sources') ? spec.list('sources') : [spec.at('source')];
-  const [main, ...others] = all.filter((one) => one.has('path') || one.has('chart') || !one.has('ref'));
+  const [main, ...others] = all.filter(
+    (one) => (one.text('path') ?? one.text('chart')) !== undefined || !one.has('ref'),
+  );
   if (spec.has('sourceHydrator'))
     spec.note(
       'edit',
@@ -69,12 +71,12 @@ function contentOf(
   const { helm, ...needs } =
     type === 'helm' ? helmOf(main, all, { ...application, expand }) : { helm: undefined };
   const content = {
-    ...{ path, type: type === 'yaml' || main.has('chart') ? undefined : type, helm },
+    ...{ path, type: type === 'yaml' || isSet(main.peek('chart')) ? undefined : type, helm },
     ...(type === 'yaml' && filesOf(main.at('directory'))),
     ...(type === 'kustomize' && { kustomize: kustomizeOf(main.at('kustomize'), expand) }),
     // If the folder turns out to have no kustomization, Argo CD has not read its subfolders.
     ...(type === 'kustomize' && main.has('directory') && { exclude: ['*/*'] }),
-    overrideFiles: type === 'yaml' || main.has('chart') ? undefined : overrideFilesOf(from),
+    overrideFiles: type === 'yaml' || isSet(main.peek('chart')) ? undefined : overrideFilesOf(from),
     ...{ compatibility: ['ArgoCD'], leaveOut: ['ArgoCD'] },
   };
   return { source: sourceOf(main), content, ...needs };
@@ -94,7 +96,7 @@ function isSet(value: unknown): boolean {
 }
 
 function typeOf(source: Fields, { object }: Foreign, found: ContentType | undefined): ContentType {
-  if (source.has('chart') || isSet(source.peek('helm'))) return 'helm';
+  if (isSet(source.peek('chart')) || isSet(source.peek('helm'))) return 'helm';
   if (isSet(source.peek('kustomize'))) return 'kustomize';
   if (isSet(source.peek('directory'))) return 'yaml';
   const named = source.has('helm') ? 'helm' : source.has('kustomize') ? 'kustomize' : undefined;
@@ -111,7 +113,7 @@ function typeOf(source: Fields, { object }: Foreign, found: ContentType | undefi
   return known ?? 'kustomize';
 }
 
-export const RANGE = /[*<>=~^|]|^v?[0-9]+([.][0-9]+)?[.]x/;
+export const RANGE = /[*<>=~^|]|^v?[0-9]+([.][0-9]+)?([.]x)+(-0)?($|[ ,])/;
 export const COMMIT = /^[0-9a-f]{40}$/;
 
 export function sourceOf(source: Fields): Source {
@@ -140,6 +142,12 @@ export function sourceOf(source: Fields): Source {
       'edit',
       'targetRevision',
       'if this is a commit, write all of its id into source.git.commit',
+    );
+  if (isRange && /^[\w.-]+$/.test(revision))
+    source.report(
+      'note',
+      'targetRevision',
+      'it is taken for a range of tags: if it is a branch, write it into source.git.branch',
     );
   if (revision.startsWith('refs/tags/')) return { git: { url, tag: revision.slice('refs/tags/'.length) } };
   return {
@@ -249,8 +257,14 @@ function valuesFilesOf(source: Fields, all: readonly Fields[], expand: Expand): 
   const holderOf = (file: string): Fields | undefined =>
     all.find((one) => file.startsWith(`$${one.text('ref') ?? ''}/`));
   const files = helm.texts('valueFiles');
-  const [holder, ...others] = new Set(files.map((file) => holderOf(file) ?? source));
-  if (others.length > 0 || files.some((file) => file.includes('://')))
+  const holders = new Set(files.map((file) => holderOf(file) ?? source));
+  const places = new Set(
+    [...holders].map((one) =>
+      [one.text('repoURL'), one.text('targetRevision') ?? 'HEAD', one.text('chart')].join(' '),
+    ),
+  );
+  const [holder] = places.size === 1 && holders.has(source) ? [source] : holders;
+  if (places.size > 1 || files.some((file) => file.includes('://')))
     helm.report('edit', 'valueFiles', 'the values files of a Release are in one source, and have no URL');
   const optional = helm.flag('ignoreMissingValueFiles') === true || undefined;
   const folder = source.text('chart')?.split('/').at(-1) ?? pathOf(source.text('path')) ?? '.';

@@ -384,7 +384,7 @@ spec:
                         - kustomize
                         - helm
                         - auto
-                      description: "The format of the content. auto: a chart if the folder has a Chart.yaml, a kustomization if it has one, otherwise plain YAML. Default: yaml."
+                      description: "The format of the content. auto: a kustomization if the folder has one, a chart if it has a Chart.yaml, otherwise plain YAML. Default: yaml."
                     include:
                       type: array
                       items:

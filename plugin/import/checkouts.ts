@@ -53,7 +53,7 @@ export class Checkouts {
     const root = this.rootOf(from, path, url);
     if (root === undefined) return undefined;
     const has = (name: string): boolean => isA('file', join(root, path, name));
-    return has('Chart.yaml') ? 'helm' : KUSTOMIZATION_NAMES.some(has) ? 'kustomize' : 'yaml';
+    return KUSTOMIZATION_NAMES.some(has) ? 'kustomize' : has('Chart.yaml') ? 'helm' : 'yaml';
   };
 }
 

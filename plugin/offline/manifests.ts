@@ -196,6 +196,11 @@ export async function placeOf(root: string, spec: Release['spec'] | undefined): 
     const isMistake = content.type === undefined && (!isArchive(root) || (await hasChart(root)));
     return { root, path, type: 'yaml', ...(isMistake && { note }) };
   }
+  const hasKustomization = Object.keys(MARKS).some(
+    (name) => MARKS[name] === 'kustomize' && existsSync(join(root, path, name)),
+  );
+  if (hasKustomization && (content.type === 'kustomize' || content.type === 'auto'))
+    return { root, path, type: 'kustomize' };
   // With this type, a plain folder is built, too.
   return { root, path, type: marked === 'yaml' && content.type === 'kustomize' ? 'kustomize' : marked };
 }

@@ -18,7 +18,7 @@ import {
   withSettings,
 } from '../../engine/render/kustomization.ts';
 import type { FetchedBase } from '../../engine/source/fetched.ts';
-import { safePath, type SourceFile } from '../../engine/source/files.ts';
+import { safePath, type SourceFile, YAML_FILE } from '../../engine/source/files.ts';
 import { baseText, isSameBase, type RemoteBase, remoteBaseOf } from '../../engine/source/remoteBase.ts';
 import { isSelected, maySelect } from '../../engine/source/selection.ts';
 import { NONE_IS_READ, type SourceTree, treeOf } from '../read/tree.ts';
@@ -197,7 +197,9 @@ export class Stage {
       const resources = isTop ? await this.#resourcesIn(folder) : [];
       const file = { path: posix.join(folder, KUSTOMIZATION_NAMES[0]), content: '' };
       this.isGenerated ||= isTop;
-      if (resources.length > 0)
+      const keeper = isTop && resources.length === 0 ? this.#keeperOf(folder) : undefined;
+      if (keeper !== undefined) this.ownPaths.add(keeper);
+      if (resources.length > 0 || keeper !== undefined)
         return { file, kustomization: withSettings({ resources }, settings, content), isChanged: true };
       const isChart = origin.tree.kindOf(posix.join(folder, 'Chart.yaml')) === 'file';
       const remedy = isChart
@@ -216,15 +218,28 @@ export class Stage {
     try {
       const file = prepare(read);
       const value = parseKustomization(textOf(file), origin.label + file.path);
+      // With all entries commented out, kustomize calls it empty and fails. The render decides whether it may be.
+      const isEmptied =
+        isTop &&
+        value['resources'] === null &&
+        content.compatibility?.includes('Flux') === true &&
+        referencesOf(value).length === 0;
       return {
         file,
-        kustomization: withSettings(value, settings, content),
-        isChanged: settings !== undefined,
+        kustomization: withSettings(isEmptied ? { ...value, resources: [] } : value, settings, content),
+        isChanged: settings !== undefined || isEmptied,
       };
     } catch (error) {
       this.problems.absorb(error);
       return undefined;
     }
+  }
+
+  /** A file such as `.gitkeep`, if the folder has no manifests. Flux builds nothing of it. */
+  #keeperOf(folder: string): string | undefined {
+    const paths = this.#own.tree.below(folder, NONE_IS_READ);
+    const isFlux = this.#input.content.compatibility?.includes('Flux') === true;
+    return isFlux && !paths.some((path) => YAML_FILE.test(path)) ? paths[0] : undefined;
   }
 
   /** `content.kustomize`, as it applies to this source. */

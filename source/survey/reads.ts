@@ -37,8 +37,8 @@ const folderOf = (path: string): string => safePath(path) || '.';
 export function typeAt(tree: SourceTree, path: string): KnownType {
   const folder = folderOf(path);
   const has = (name: string): boolean => tree.kindOf(posix.join(folder, name)) === 'file';
-  if (has('Chart.yaml')) return 'helm';
   if (KUSTOMIZATION_NAMES.some(has)) return 'kustomize';
+  if (has('Chart.yaml')) return 'helm';
   const tops = new Set(folder === '.' ? tree.below('.', NONE_IS_READ).map((one) => one.split('/')[0]) : []);
   return tops.size === 1 && has(`${[...tops].join()}/Chart.yaml`) ? 'helm' : 'yaml';
 }

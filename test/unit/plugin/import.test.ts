@@ -263,6 +263,65 @@ test('The values files of Flux replace the defaults, and kustomize runs its post
   });
 });
 
+const KUSTOMIZED = {
+  'chart/kustomization.yaml': 'resources: [a.yaml]\nnamePrefix: built-',
+  'chart/a.yaml': map('a'),
+};
+
+test.for([
+  ['a kustomization beside a chart', 'path: chart', { ...CHART, ...KUSTOMIZED }, 'built-a'],
+  ['a kustomization and an empty chart field', 'path: chart, chart: ""', KUSTOMIZED, 'built-a'],
+  ['a chart and an empty chart field', 'path: chart, chart: ""', CHART, 'web'],
+] as const)('An Application with %s is rendered as by Argo CD', async ([, source, files, name]) => {
+  const { render } = await imported({ 'cluster/app.yaml': app(source), ...files });
+  expect((await render('web')).objects.map(({ metadata }) => metadata.name)).toEqual([name]);
+});
+
+test.for([
+  ['path: ""', true],
+  ['targetRevision: HEAD', true],
+  ['targetRevision: other', false],
+] as const)(
+  'Values files of the chart and of its repository with %s need no edit: %s',
+  async ([more, isReady]) => {
+    const main = 'path: chart, helm: {valueFiles: [own.yaml, $v/shared.yaml]}';
+    const both = app(`${main}}, {repoURL: "https://git.example/team/repo", ref: v, ${more}`);
+    const { summary, valuesOf } = await imported({
+      'cluster/app.yaml': both.replace(/source: (.*)\}$/, 'sources: [$1]}'),
+      ...{ ...CHART, 'chart/own.yaml': 'a: own', 'shared.yaml': 'b: shared' },
+    });
+    expect(summary).toContain(`${Number(isReady)} ready`);
+    expect(await valuesOf('web')).toEqual({ a: 'own', b: 'shared' });
+  },
+);
+
+test.for([
+  ['1.x-maintenance', 'branch', false],
+  ['2.x', 'semver', true],
+  ['2.x.x-0', 'semver', true],
+  ['2.*', 'semver', false],
+] as const)('The revision %s becomes a %s', async ([revision, field, isAmbiguous]) => {
+  const { releases, stdout } = await imported({
+    'cluster/app.yaml': app(`path: chart, targetRevision: "${revision}"`),
+    ...CHART,
+  });
+  expect(releases.get('web')?.spec.source.git).toMatchObject({ [field]: revision });
+  expect(stdout.includes('source.git.branch')).toBe(isAmbiguous);
+});
+
+test.for([
+  ['a kustomization', ks('web'), { 'web/kustomization.yaml': 'kind: Kustomization\nresources:\n# - a.yaml' }],
+  ['a folder', ks('web'), { 'web/.gitkeep': '', 'web/README.md': 'none' }],
+  ['a chart', hr('web'), { ...CHART, 'chart/templates/all.yaml': '{{ if false }}a{{ end }}' }],
+] as const)('If %s has no objects left, the error names allow-empty', async ([, object, files]) => {
+  const { render, releases } = await imported({ 'cluster/all.yaml': object, ...files });
+  expect((await render('web')).stderr).toContain('allow-empty');
+  Object.assign(releases.get('web')?.metadata ?? {}, {
+    annotations: { 'convoy.kumodo.io/allow-empty': 'true' },
+  });
+  expect(await render('web')).toMatchObject({ code: 0, objects: [] });
+});
+
 test('An Application has its variables, patterns and parameters, and follows .argocd-source.yaml', async () => {
   const helm =
     'valueFiles: ["env/**/*.yaml", "$ARGOCD_APP_NAME.yaml"], parameters: [{name: c, value: "x,y"}]';
