@@ -270,7 +270,10 @@ export class ReleaseLoop {
   async #failed(release: Release, error: unknown, report: ReportError<Release>): Promise<void> {
     this.#services.metrics.reconciles.inc({ result: 'error' });
     const failure = failureOf(this.#services, release, error);
-    const { written } = (await report(failure)) ?? {};
+    const reported = await report(failure);
+    const { written } = reported ?? {};
+    // An error that lasts must not delay each deletion of its neighbours.
+    if (reported !== undefined) this.#services.heirs.hasRead(written ?? release);
     if (written === undefined) return;
     const key = storeKey(release);
     this.#latest.written(key, written);

@@ -113,7 +113,7 @@ function typeOf(source: Fields, { object }: Foreign, found: ContentType | undefi
   return known ?? 'kustomize';
 }
 
-export const RANGE = /[*<>=~^|]|^v?[0-9]+([.][0-9]+)?([.]x)+(-0)?($|[ ,])/;
+export const RANGE = /[*<>=~^|]|^v?[0-9]+([.][0-9]+)?([.]x)+(-(0|alpha|beta|rc)[0-9.]*)?($|[ ,])/;
 export const COMMIT = /^[0-9a-f]{40}$/;
 
 export function sourceOf(source: Fields): Source {

@@ -23,11 +23,13 @@ const AMBIGUOUS_KEY = /(?:secret|credentials?)$/i;
 const NAMING_KEY = /^(?:existing|automount|(?:use|create|enable)(?![a-z]))/;
 /** These keys have a password, or the name of a key in a Secret: words with few digits. */
 const KEY_OF_SECRET = /(?:Secret|Password|Token)Key$/;
-const WORDS = /^[a-z_.-]+(?:\d{1,3}[a-z_.-]*)?$/i;
+const WORDS = /^[_.-]?(?:[a-z]+(?:\d{1,3}[a-z]*)?(?:[_.-]+|$)|\d{1,3}(?:[_.-]+|$))+$/i;
 /** A setting in a flag, a variable, a connection string or a file. It only looks ahead, since a value can have further settings. */
-const SETTING = /(?<![\w-])-*(\w[\w-]*)["']?(?: *= *|: +|(?<="):)(?=["']?([^\s"';,&]{1,64}))/g;
-/** Such a value is filled in later, or is on the next lines. */
-const PLACEHOLDER = /^[${[<%|>!*#=\\]/;
+const SETTING =
+  /(?<![\w-])-*(\w[\w-]*)["']?(?: *= *|: (?<!\w [\w-]+: ) *|(?<="):)(?=["']?([^\s"';,&}]{1,64}))/g;
+/** Such a value is filled in later, is on the next lines, or is a switch. */
+const PLACEHOLDER =
+  /^(?:[${[<%|>!*#=\\`~]|[\w.]+[([]|os\.environ|process\.env|vault:|(?:none|yes|no|on|off|0|1)$)/i;
 const SECRET_TEXT =
   /:\/\/[^/\s:@]*:(?!\$\w+@)(?:(?!\$[{(]|\{\{)[^/\s@])+@|PRIVATE KEY-----|\b(?:gh[pousr]_|github_pat_|glpat-|xox[abp]-|AKIA|AGE-SECRET-KEY-)[\w-]{12}|hooks\.slack\.com\/services\/\w|\/api\/webhooks\/\d+\/\w/;
 const LOGIN_HEADER = /authorization["']?[:=] *["']?(?:bearer|basic|token) +[\w+/]/i;
@@ -85,17 +87,19 @@ function isNamedSecret(key: string, text: string): boolean {
 }
 
 function hasSecretSetting(text: string): boolean {
-  for (const [, key = '', value = ''] of text.matchAll(SETTING))
+  for (const [, key = '', value = ''] of text.matchAll(SETTING)) {
+    // As in an ExternalSecret.
+    if (key === 'secretKey' && WORDS.test(value)) continue;
     if (isPasswordKey(key) && !PLACEHOLDER.test(value) && isNamedSecret(key, value)) return true;
+  }
   return false;
 }
 
-/** The flag whose argument an item of a list is. */
+/** The flag for a password, if an item of a list is its argument. */
 function flagBefore(items: readonly unknown[], index: number): string | undefined {
   const [before, item] = [items[index - 1], items[index]];
-  return typeof before === 'string' && typeof item === 'string' && !item.startsWith('-')
-    ? /^--([\w-]+)$/.exec(before)?.[1]
-    : undefined;
+  if (typeof before !== 'string' || typeof item !== 'string' || item.startsWith('-')) return undefined;
+  return /^--(?!no-)[\w-]+$/.test(before) && isPasswordKey(before) ? before.slice(2) : undefined;
 }
 
 /** The places of the secret values below one. @param key what the value is called */

@@ -40,13 +40,15 @@ export async function postRendered(
   return [...texts.filter(({ path }) => isInCrds(path)), ...made];
 }
 
-/** A field with a word or a percentage, in YAML without quotes and in JSON. */
+/** A field with a word or a percentage, in YAML without quotes and with them, and in JSON. */
 const PLAIN_FIELD = /(?<![\w./-])[\w./-]+: +(?:\d+%|[a-z][\w.-]*)(?![^\s,}])/gi;
+const QUOTED_FIELD = /(?<![\w./-])[\w./-]+: +["'][\w.%-]+["']/g;
 const JSON_FIELD = /(?<=[{,])"([\w./-]+)":"([\w.%-]+)"/g;
 
 /** A patched value keeps the quotes of the one that it replaces: `0` in place of `"25%"` is a string. So words get none that they lack. */
 function withTheirTexts(file: TextFile): [object: unknown, text: string][] {
   const plain = new Set(file.text.match(PLAIN_FIELD)?.map((field) => field.replaceAll(' ', '')));
+  for (const field of file.text.match(QUOTED_FIELD) ?? []) plain.delete(field.replaceAll(/[ "']/g, ''));
   const asWritten = (field: string, key: string, word: string): string =>
     plain.has(`${key}:${word}`) && resolvePlain(word) === word ? `"${key}": ${word}` : field;
   return objectsIn(file).map((object) => [object, jsonAsYaml(object).replaceAll(JSON_FIELD, asWritten)]);

@@ -299,6 +299,7 @@ test.for([
   ['1.x-maintenance', 'branch', false],
   ['2.x', 'semver', true],
   ['2.x.x-0', 'semver', true],
+  ['1.2.x-rc.0', 'semver', true],
   ['2.*', 'semver', false],
 ] as const)('The revision %s becomes a %s', async ([revision, field, isAmbiguous]) => {
   const { releases, stdout } = await imported({

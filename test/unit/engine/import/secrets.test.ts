@@ -134,6 +134,21 @@ test.for([
   { args: ['--password-file=/run/a', '--token=$(TOKEN)', '--password', '--verbose', '--use-token=yes'] },
   { config: 'password: {{ .Values.a }}\ntoken: ${A}\napiKey: ""\nsecretKey:\n  name: a\npwd = $__env{A}' },
   { image: 'example/refresh-token:1.2', url: 'http://token:8080', authorization: 'rbac' },
+  {
+    a: 'password = sys.env("PW")',
+    b: 'api_key: os.environ/KEY',
+    c: 'password: vault:a/b#c',
+    d: 'TOKEN=`cat a`',
+  },
+  {
+    a: 'password: ~',
+    b: 'PASSWORD = None',
+    c: '--pass-access-token=1',
+    d: '{"id_token":true}',
+    e: '- secretKey: db-user',
+  },
+  { script: 'echo "Waiting for token: retrying"', clientSecretKey: 'oauth2-k8s-secret' },
+  { args: ['--no-password', 'shop', '--tls-secret', 'kube-system/tls', '--credentials', './creds.json'] },
   { tolerations: [{ key: 'canary' }] },
 ])('%j only names a secret, and stays', async (values) => {
   expect((await imported(chart(values))).release?.spec.content?.helm?.values).toEqual(values);

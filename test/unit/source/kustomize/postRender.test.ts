@@ -11,6 +11,7 @@ test.each([
   ['rolling: {limit: 25%, surge: 10%}', 'rolling: {limit: 0}'],
   ['tls: auto', 'tls: false'],
   ['value: "info"', 'value: 2'],
+  ['env: {a: {value: info}, b: {value: "info"}}', 'env: {b: {value: 2}}'],
   ['limit: 1', 'limit: 50%'],
   ['value: info', 'value: "2"'],
   ['both: [{a: true}, {a: "true"}, {b: null}, {b: "null"}]', 'other: 1'],
