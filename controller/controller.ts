@@ -208,7 +208,7 @@ export class Controller {
     );
     const observer = manager.add(this.#observe(home, fault), remembering);
     const accounts = manager.add(new ServiceAccounts(home.client, { wake, fault }), remembering);
-    const heirs = new Heirs(this.#releases, wake);
+    const heirs = new Heirs(this.#releases, wake, (key) => this.#queue.supersede(key));
     const readAgain = (key: string): void => {
       heirs.unread.changed(key);
       wake(key);
@@ -216,6 +216,7 @@ export class Controller {
     const remoteSources = new RemoteSources({
       networks: this.#options.sourceNetworks,
       wake: readAgain,
+      onDue: wake,
       onLeftover: (error) => log.warn({ err: error }, 'deleting the files of a source failed'),
     });
     return {

@@ -25,13 +25,20 @@ export class Heirs {
   readonly releases: Reflector<Release>;
   readonly unread = new UnreadSources();
   readonly #wake: (release: string) => void;
+  /** Aborts the reconcile of a Release. */
+  readonly #supersede: (release: string) => void;
   /** Those that wait, by their UIDs: there are few among thousands. */
   readonly #waiting = new Map<string | undefined, Release>();
   #changed = Promise.withResolvers<undefined>();
 
-  constructor(releases: Reflector<Release>, wake: (release: string) => void) {
+  constructor(
+    releases: Reflector<Release>,
+    wake: (release: string) => void,
+    supersede: (release: string) => void,
+  ) {
     this.releases = releases;
     this.#wake = wake;
+    this.#supersede = supersede;
     const learn = (release: Release): void => this.#learn(release, release.status?.awaited !== undefined);
     releases.addHandler({
       onAdd: learn,
@@ -135,6 +142,10 @@ export class Heirs {
     while (neighboursOf(release, this.releases.list()).some(isBehind) && performance.now() < until)
       await unlessAborted(within(this.#changed.promise, until - performance.now()), signal);
     if (performance.now() >= until) await this.releases.catchUp('Releases', signal);
+    // The others have answered for the newer source, in which the objects may be back. Its change has queued the next reconcile.
+    if (release.metadata.deletionTimestamp === undefined && this.unread.hasChanged(storeKey(release)))
+      this.#supersede(storeKey(release));
+    signal.throwIfAborted();
   }
 }
 

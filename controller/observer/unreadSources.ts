@@ -11,6 +11,11 @@ export class UnreadSources {
     this.#states.set(key, 'changed');
   }
 
+  /** Whether that has happened since its last reconcile began. */
+  hasChanged(key: string): boolean {
+    return this.#states.get(key) === 'changed';
+  }
+
   reading(key: string): void {
     if (this.#states.get(key) === 'changed') this.#states.set(key, 'reading');
   }

@@ -17,6 +17,8 @@ export interface RemoteSourcesOptions {
   networks: AllowedNetworks;
   /** Called for each Release that should read its source again: it has changed, or a slow fetch has ended. */
   wake: (release: string) => void;
+  /** Called instead if only its interval is over. */
+  onDue?: (release: string) => void;
   /** Called if the files of an earlier fetch cannot be deleted. */
   onLeftover: (error: unknown) => void;
 }
@@ -294,7 +296,8 @@ export class RemoteSources {
     const [first] = [...known.releases].sort(([, a], [, b]) => a - b);
     if (first === undefined) return;
     const [release, maxAgeMs] = first;
-    known.timer = setTimeout(() => this.#options.wake(release), maxAgeMs).unref();
+    const { wake, onDue = wake } = this.#options;
+    known.timer = setTimeout(() => onDue(releaseOf(release)), maxAgeMs).unref();
   }
 
   async #fetch({ remote, latest }: Known, signal: AbortSignal): Promise<NonNullable<Known['latest']>> {

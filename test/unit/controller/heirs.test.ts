@@ -22,7 +22,11 @@ test.each([
     list: () => [own, other],
   };
   const end = new AbortController();
-  const settled = new Heirs(releases as never, () => undefined).settled(own, end.signal);
+  const settled = new Heirs(
+    releases as never,
+    () => undefined,
+    () => undefined,
+  ).settled(own, end.signal);
   expect(await Promise.race([settled.then(() => true), turn(false)])).toBe(isSettled);
   end.abort();
 });
@@ -49,7 +53,11 @@ test.each([
       list: () => [own, other],
     };
     const end = new AbortController();
-    const settled = new Heirs(releases as never, () => undefined).settled(own as Release, end.signal);
+    const settled = new Heirs(
+      releases as never,
+      () => undefined,
+      () => undefined,
+    ).settled(own as Release, end.signal);
     expect(await Promise.race([settled.then(() => true), turn(false)])).toBe(isSettled);
     end.abort();
   },

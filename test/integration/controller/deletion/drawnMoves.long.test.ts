@@ -89,3 +89,21 @@ test.each(CASES)(
     }
   },
 );
+
+test('A claim stays if it returns to the source while its prune waits for another Release', async () => {
+  await releases.createConfigMap('files', filesOf('abbb'));
+  for (const name of ['a', 'b']) {
+    const source = { configMap: { name: 'files', key: `${name}.yaml` } };
+    await releases.create({ source, syncPolicy: { prune: { orphaned: true } } }, { name });
+    await releases.ready('Applied', name);
+  }
+  const [before] = await live();
+
+  for (const owners of ['cbbb', 'abbb']) {
+    await releases.patchConfigMap('files', filesOf(owners));
+    await expect.poll(() => releases.dataOf('a')).toEqual({ owners });
+  }
+
+  await releases.ready('Applied', 'a');
+  expect((await live())[0]?.metadata.uid).toBe(before?.metadata.uid);
+});
