@@ -233,9 +233,10 @@ const ABOUT_HEALTH: ReadonlySet<string> = new Set([
   'WaitingForHook',
 ]);
 
-/** Remedies are shown only if the objects above do not already come with a command. */
+/** Remedies are shown only if the objects above do not already come with a command, or if a rollback has not helped. */
 function advice(report: WhyReport, page: Page): string[] {
-  if (report.objects.length > 0 && ABOUT_HEALTH.has(report.readiness.reason)) return [];
+  const isExplained = report.objects.length > 0 && ABOUT_HEALTH.has(report.readiness.reason);
+  if (isExplained && patientOf(report.release).goesBackBy !== 'Rollback') return [];
   return whatToDo(page, report.readiness.status, remediesOf(report));
 }
 

@@ -114,8 +114,10 @@ test('A rollback that does not become healthy says so, and looks beyond the sour
   await releases.patchConfigMap('a', { data: { migrated: 'yes' } });
   await soon(sourceOf(map('a', '2')));
   const release = await releases.until(rolloutIs('RolledBack'));
-  const { stdout } = await plugin('release', 'why', release.metadata.name);
-  expect(stdout).toContain('the cause is outside the source');
+  const why = async () => (await plugin('release', 'why', release.metadata.name)).stdout;
+  // The health of each object is written after the status.
+  await expect.poll(why).toContain('describe configmap a');
+  expect(await why()).toContain('the cause is outside the source');
 });
 
 test('In manual mode, an apply that has failed for good is rolled back at the deadline', async () => {

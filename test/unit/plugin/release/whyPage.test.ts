@@ -204,3 +204,14 @@ it.each(['RenderFailed', 'Suspended', 'AccessDenied'] as const)(
     expect(why({ ...held, status: { ...held.status, conditions } }, entries)).toContain('What to do');
   },
 );
+
+it.each(['Progressing', 'Degraded'] as const)(
+  'A rollback that is %s gets its advice beside the objects',
+  (reason) => {
+    const rollout = { state: 'RolledBack', renderRef: digest('c'), message: '', startedAt: before(60) };
+    const status = { ...held.status, conditions: [condition('Ready', 'False', reason)], rollout };
+    const page = why({ ...held, status } as Release, entries);
+    expect(page).toContain('1 object is not healthy:');
+    expect(page.join(' ').replace(/ +/g, ' ')).toContain('the cause is outside the source');
+  },
+);
