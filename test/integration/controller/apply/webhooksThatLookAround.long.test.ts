@@ -59,6 +59,7 @@ function objection({ name, object, dryRun }: Parameters<Guard>[0]) {
 beforeEach(async () => {
   const { cluster, namespace } = releases;
   code = 403;
+  cached = [];
   const webhook = await ServiceWebhook.start('guard', guard);
   const ended = new AbortController();
   const caching = (async () => {
