@@ -17,6 +17,7 @@ import { RuleCatalogue } from './health/ruleCatalogue.ts';
 import { RuleSetStatuses } from './health/ruleSetStatuses.ts';
 import { ClusterWaves } from './observer/clusterWaves.ts';
 import { SetRevisions } from './store/revisions.ts';
+import { Neighbours } from './observer/neighbours.ts';
 import { Heirs } from './observer/heirs.ts';
 import { HookJobs } from './observer/hookJobs.ts';
 import { Observer } from './observer/observer.ts';
@@ -208,9 +209,16 @@ export class Controller {
     );
     const observer = manager.add(this.#observe(home, fault), remembering);
     const accounts = manager.add(new ServiceAccounts(home.client, { wake, fault }), remembering);
-    const heirs = new Heirs(this.#releases, wake, (key) => this.#queue.supersede(key));
+    const neighbours = new Neighbours(this.#releases, {
+      requeue: (key) => {
+        this.#queue.supersede(key);
+        wake(key);
+      },
+      catchUp: (keys, signal) => this.#services.sources.catchUp(keys, signal),
+      isFetching: (key) => this.#services.remoteSources.isFetchingFor(key),
+    });
     const readAgain = (key: string): void => {
-      heirs.unread.changed(key);
+      neighbours.unread.changed(key);
       wake(key);
     };
     const remoteSources = new RemoteSources({
@@ -228,7 +236,8 @@ export class Controller {
       notifier: this.#notifier(),
       clusterWaves: new ClusterWaves((key, delayMs) => this.#queue.add(key, delayMs)),
       dependents: manager.add(watchDependencies(this.#releases, wake), remembering),
-      heirs,
+      heirs: new Heirs(this.#releases, wake),
+      neighbours,
       revisions: new SetRevisions(home.client, log),
       renderTurns: new RenderTurns(),
       sourceReader: home.client.limitedTo(MAX_SOURCE_VALUES),

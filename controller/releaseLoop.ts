@@ -98,7 +98,7 @@ export class ReleaseLoop {
       weightOf: (key) => (this.#light.has(key) ? LIGHT_WEIGHT : 1),
       find: (key) => this.#find(key),
       forget: (key) => {
-        this.#services.heirs.unread.forget(key);
+        this.#services.neighbours.forget(key);
         this.#light.delete(key);
         this.#changedMs.delete(key);
       },
@@ -137,13 +137,17 @@ export class ReleaseLoop {
 
   #add(release: Release): void {
     this.#addToCount(1);
+    this.#services.neighbours.unread.changed(storeKey(release));
     this.#enqueue(storeKey(release));
     this.#learn(release);
   }
 
   #change(release: Release, previous: Release): void {
     const key = storeKey(release);
-    if (supersedes(release, previous)) this.#queue.supersede(key);
+    if (supersedes(release, previous)) {
+      this.#queue.supersede(key);
+      this.#services.neighbours.unread.changed(key);
+    }
     if (concerns(release, previous)) this.#enqueue(key);
     this.#learn(release);
   }
@@ -253,13 +257,13 @@ export class ReleaseLoop {
     this.#changedMs.delete(key);
     try {
       if (!this.#clusters.isKnown(release)) return { isPostponed: true };
-      this.#services.heirs.unread.reading(key);
+      this.#services.neighbours.unread.reading(key);
       const next = await reconcile(this.#services, this.#clusters, release, { signal, redaction, changedMs });
       this.#services.metrics.reconciles.inc({ result: next.retry ? 'failed' : 'done' });
       if (next.isLight === true) this.#light.add(key);
       else if (next.isLight === false) this.#light.delete(key);
       if (next.release !== undefined) this.#latest.written(key, next.release);
-      this.#services.heirs.hasRead(next.release ?? release);
+      this.#services.neighbours.reconciled(next.release ?? release);
       this.#services.command?.onReconciled(next.release ?? release);
       return next;
     } finally {
@@ -273,7 +277,7 @@ export class ReleaseLoop {
     const reported = await report(failure);
     const { written } = reported ?? {};
     // An error that lasts must not delay each deletion of its neighbours.
-    if (reported !== undefined) this.#services.heirs.hasRead(written ?? release);
+    if (reported !== undefined) this.#services.neighbours.reconciled(written ?? release);
     if (written === undefined) return;
     const key = storeKey(release);
     this.#latest.written(key, written);

@@ -2,7 +2,7 @@ import { storeKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { isOlderVersion } from '../../kube/watch/watchTimes.ts';
 
-/** The Releases whose source may have changed since their status was written. Unlike a new spec, that does not show in a Release. */
+/** The Releases of this shard whose spec or source may have changed since their status was written; after a start, all of them. */
 export class UnreadSources {
   /** By key; after the reconcile, the resourceVersion that has its result. */
   readonly #states = new Map<string, 'changed' | 'reading' | { version: string | undefined }>();

@@ -173,7 +173,7 @@ async function runsDeleteHooks({ services, release, store, signal }: Removal): P
   if (!wantsDeleteHooks(release.spec) || isForced(release)) return false;
   if (await isNamespaceEnding(services, release)) return false;
   if (hasDeleteHooks(release)) return true;
-  await services.heirs.settled(release, signal);
+  await services.neighbours.settled(release, signal);
   const awaited = services.heirs.awaitedFrom(release);
   const entries = (await store.read()).entries();
   if (entries.some(({ handedOver }) => handedOver === true)) return false;

@@ -24,6 +24,7 @@ import type { ChartOutputs } from '../store/outputs.ts';
 import type { Renders } from '../store/renders.ts';
 import type { SetRevisions } from '../store/revisions.ts';
 import type { ServiceAccounts } from './serviceAccounts.ts';
+import type { Neighbours } from '../observer/neighbours.ts';
 import type { Heirs } from '../observer/heirs.ts';
 import type { Notifier } from '../base/notifier.ts';
 import { commandLeaseOf } from '../../api/ownership.ts';
@@ -54,6 +55,7 @@ export interface Services {
   /** The Releases that wait for others. */
   dependents: Uses;
   heirs: Heirs;
+  neighbours: Neighbours;
   renderer: Renderer;
   renderTurns: RenderTurns;
   renders: Renders;

@@ -152,6 +152,14 @@ export class RemoteSources {
     throw failure?.problem ?? new SourceError(`${remote.label} has no content`, { retryable: true });
   }
 
+  /** Whether a source of the Release is being fetched for the first time. */
+  isFetchingFor(release: string): boolean {
+    return [...this.#parts.usedBy(release)].some((part) => {
+      const known = this.#known.get(this.#ofRelease.get(`${release} ${part}`) ?? '');
+      return known?.running !== undefined && (known.latest ?? known.failure) === undefined;
+    });
+  }
+
   /** Fetches the sources of a repository again, and wakes their Releases if there is news. */
   pushed(path: string): void {
     for (const known of this.#known.values())

@@ -1,3 +1,4 @@
+import pMap from 'p-map';
 import type { KubeObject } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import type { TargetCluster } from '../../apply/cluster.ts';
@@ -19,7 +20,11 @@ interface WatchedSource extends WatchScope {
   type: ApiResource;
 }
 
+/** More watches than this are checked with one list for each type. */
+const CHECKED_SINGLY = 8;
+
 interface Watch {
+  place: WatchedSource;
   reflector: Reflector<KubeObject>;
   stop: AbortController;
 }
@@ -56,6 +61,41 @@ export class SourceWatches {
     }
   }
 
+  /**
+   * Resolves once the Releases are woken for each change of their sources so far, even if a watch has fallen silent.
+   * @throws ApiError, ConnectionError
+   */
+  async catchUp(keys: readonly string[], signal: AbortSignal): Promise<void> {
+    const ids = new Set(keys.flatMap((key) => [...this.#readers.usedBy(key)]));
+    const watches = [...ids]
+      .flatMap((id) => this.#watches.get(id) ?? [])
+      .filter(({ reflector }) => reflector.isFollowing);
+    const lists = new Map<string, Promise<Map<string, KubeObject>>>();
+    const listed = async (place: WatchedSource): Promise<KubeObject[]> => {
+      const { fieldSelector, ...whole } = place;
+      const asked = watches.length > CHECKED_SINGLY ? whole : place;
+      const list = lists.get(JSON.stringify(asked)) ?? this.#list(asked, signal);
+      lists.set(JSON.stringify(asked), list);
+      const found = await list;
+      return fieldSelector === undefined ? [...found.values()] : [found.get(fieldSelector) ?? []].flat();
+    };
+    const check = async ({ place, reflector, stop }: Watch): Promise<void> => {
+      if (versionsOf(await listed(place)) === versionsOf(reflector.list())) return;
+      try {
+        await reflector.catchUp(place.type.plural, AbortSignal.any([signal, stop.signal]));
+      } catch (error) {
+        if (!stop.signal.aborted) throw error;
+      }
+    };
+    await pMap(watches, check, { concurrency: CHECKED_SINGLY });
+  }
+
+  /** The metadata of objects, by the field selector of each. */
+  async #list({ type, ...scope }: WatchedSource, signal: AbortSignal): Promise<Map<string, KubeObject>> {
+    const { items } = await this.#home.client.listAll(type, { ...scope, metadataOnly: true, signal });
+    return new Map(items.map((object) => [named(object.metadata.name), object]));
+  }
+
   forget(key: string): void {
     for (const id of this.#readers.usedBy(key)) this.#leave(key, id);
   }
@@ -84,12 +124,13 @@ export class SourceWatches {
     for (const key of this.#readers.releases()) this.forget(key);
   }
 
-  #open(id: string, { type, ...scope }: WatchedSource): Watch {
+  #open(id: string, place: WatchedSource): Watch {
+    const { type, ...scope } = place;
     const reflector = versionReflector(this.#home.client, type, scope, {
       onFault: this.#on.fault,
       crowd: () => this.#watches.size,
     });
-    const watch: Watch = { reflector, stop: new AbortController() };
+    const watch: Watch = { place, reflector, stop: new AbortController() };
     const wakeReaders = (): void => {
       for (const key of this.#readers.usersOf(id)) this.#on.wake(key);
     };
@@ -105,6 +146,17 @@ export class SourceWatches {
     void reflector.run(watch.stop.signal);
     return watch;
   }
+}
+
+function named(name: string): string {
+  return `metadata.name=${name}`;
+}
+
+function versionsOf(objects: readonly KubeObject[]): string {
+  return objects
+    .map(({ metadata }) => metadata.resourceVersion ?? '')
+    .sort()
+    .join();
 }
 
 function watchFailed(error: unknown): Halt {
@@ -128,6 +180,6 @@ function placesOf({ metadata, spec }: Release): WatchedSource[] {
   return all.map(({ type, ...which }) => ({
     type,
     namespace,
-    ...('name' in which ? { fieldSelector: `metadata.name=${which.name}` } : which),
+    ...('name' in which ? { fieldSelector: named(which.name) } : which),
   }));
 }

@@ -98,7 +98,7 @@ class Deletion {
     const waves = planDeletion(this.#options.entries, this.#kept.map(entryKey));
     const leaving = waves.flatMap(({ stages }) => stages).flatMap(({ entries }) => entries);
     if (leaving.some(mayHoldData))
-      await services.heirs.settled({ ...stored.release, metadata: release.metadata }, signal);
+      await services.neighbours.settled({ ...stored.release, metadata: release.metadata }, signal);
     for (const wave of waves) {
       for (const stage of wave.stages) {
         let obstacle = await this.#deleteStage(stage);

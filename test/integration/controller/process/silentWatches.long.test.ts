@@ -67,6 +67,39 @@ test('A claim that moves keeps its UID if only its old Release has read the sour
   expect(await releases.find('persistentvolumeclaims/data')).toMatchObject({ metadata: { uid } });
 });
 
+test.each([
+  ['pruned', 'name', { name: 'other' }],
+  ['deleted', 'name', { name: 'other' }],
+  ['pruned', 'name, among many,', { name: 'other' }],
+  ['pruned', 'label', { selector: { matchLabels: { of: 'heir' } } }],
+])(
+  'A claim is not %s if the source that its next Release finds by %s has changed unseen',
+  async (how, by, configMap) => {
+    for (const name of by.includes('many') ? 'abcdefghi' : '') {
+      await releases.create({ source: { configMap: { name } } }, { name });
+      await releases.ready('SourceFailed', name);
+    }
+    await releases.createConfigMap('other', { data: { 'app.yaml': sourceOf(own('heir')) } });
+    await releases.patchConfigMap('other', { metadata: { labels: { of: 'heir' } } });
+    await releases.create({
+      source: { inline: sourceOf(own('old'), claimOf('data')) },
+      syncPolicy: { prune: { orphaned: true } },
+    });
+    await releases.create({ source: { configMap } }, { name: 'heir' });
+    await releases.ready('Applied');
+    await releases.ready('Applied', 'heir');
+    const { uid } = (await releases.find('persistentvolumeclaims/data'))?.metadata ?? {};
+
+    await silence('configmaps');
+    await releases.patchConfigMap('other', { data: { 'app.yaml': sourceOf(own('heir'), claimOf('data')) } });
+    await (how === 'pruned' ? releases.inline(sourceOf(own('old'))) : releases.delete());
+
+    await releases.until(({ status }) => status?.inventory?.entries === 2, 'heir');
+    await releases.ready('Applied', 'heir');
+    expect(await releases.find('persistentvolumeclaims/data')).toMatchObject({ metadata: { uid } });
+  },
+);
+
 test.each(['pruned', 'deleted'])(
   'A claim is not %s while its next Release is slow to read a source of its own',
   async (how) => {

@@ -1,7 +1,10 @@
 import { setImmediate as turn } from 'node:timers/promises';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { storeKey } from '../../../api/object.ts';
 import type { Release } from '../../../api/release.ts';
-import { Heirs } from '../../../controller/observer/heirs.ts';
+import { Neighbours } from '../../../controller/observer/neighbours.ts';
+
+const IDLE = { requeue: () => undefined, catchUp: () => Promise.resolve(), isFetching: () => false };
 
 const releaseOf = (name: string, lastAttempted: object) =>
   ({
@@ -17,16 +20,12 @@ test.each([
 ])('A Release with the same source at %j has said what it wants: %s', async (attempted, isSettled) => {
   const [own, other] = [releaseOf('own', { revision: 'new' }), releaseOf('other', attempted)];
   const releases = {
-    addHandler: () => undefined,
+    onChange: () => undefined,
     catchUp: () => Promise.resolve(),
     list: () => [own, other],
   };
   const end = new AbortController();
-  const settled = new Heirs(
-    releases as never,
-    () => undefined,
-    () => undefined,
-  ).settled(own, end.signal);
+  const settled = new Neighbours(releases as never, IDLE).settled(own, end.signal);
   expect(await Promise.race([settled.then(() => true), turn(false)])).toBe(isSettled);
   end.abort();
 });
@@ -48,17 +47,47 @@ test.each([
       spec: { ...spec, clusterRef: { name: 'prod-eu' } },
     };
     const releases = {
-      addHandler: () => undefined,
+      onChange: () => undefined,
       catchUp: () => Promise.resolve(),
       list: () => [own, other],
     };
     const end = new AbortController();
-    const settled = new Heirs(
-      releases as never,
-      () => undefined,
-      () => undefined,
-    ).settled(own as Release, end.signal);
+    const settled = new Neighbours(releases as never, IDLE).settled(own as Release, end.signal);
     expect(await Promise.race([settled.then(() => true), turn(false)])).toBe(isSettled);
     end.abort();
+  },
+);
+
+test.each(['queued', 'reading', 'fetching'])(
+  'A deletion is put off for a Release that stays %s, but not forever',
+  async (state) => {
+    vi.useFakeTimers();
+    onTestFinished(() => void vi.useRealTimers());
+    const [own, other] = [releaseOf('own', {}), releaseOf('other', {})];
+    const releases = {
+      onChange: () => undefined,
+      catchUp: () => Promise.resolve(),
+      list: () => [own, other],
+    };
+    let reconcile = new AbortController();
+    const neighbours = new Neighbours(releases as never, {
+      ...IDLE,
+      requeue: () => reconcile.abort(),
+      isFetching: () => state === 'fetching',
+    });
+    if (state !== 'fetching') neighbours.unread.changed(storeKey(other));
+    if (state === 'reading') neighbours.unread.reading(storeKey(other));
+    const mayDelete = async () => {
+      reconcile = new AbortController();
+      const [{ status }] = await Promise.allSettled([
+        neighbours.settled(own, reconcile.signal),
+        vi.advanceTimersByTimeAsync(70_000),
+      ]);
+      return status === 'fulfilled';
+    };
+
+    expect([await mayDelete(), await mayDelete(), await mayDelete()]).toEqual([false, false, true]);
+    neighbours.reconciled(own);
+    expect(await mayDelete()).toBe(false);
   },
 );
