@@ -18,6 +18,7 @@ import { RuleSetStatuses } from './health/ruleSetStatuses.ts';
 import { ClusterWaves } from './observer/clusterWaves.ts';
 import { SetRevisions } from './store/revisions.ts';
 import { Neighbours } from './observer/neighbours.ts';
+import { StaleStatuses } from './observer/staleStatuses.ts';
 import { Heirs } from './observer/heirs.ts';
 import { HookJobs } from './observer/hookJobs.ts';
 import { Observer } from './observer/observer.ts';
@@ -238,6 +239,7 @@ export class Controller {
       dependents: manager.add(watchDependencies(this.#releases, wake), remembering),
       heirs: new Heirs(this.#releases, wake),
       neighbours,
+      stale: new StaleStatuses(),
       revisions: new SetRevisions(home.client, log),
       renderTurns: new RenderTurns(),
       sourceReader: home.client.limitedTo(MAX_SOURCE_VALUES),
@@ -302,6 +304,8 @@ export class Controller {
       isOwn: (release) => holdsRelease(shard, release),
       isPaused: (release) => clusters.isPaused(release),
       isReachable: (release) => clusters.isReachable(release),
+      isStale: (release) => this.#services.stale.health.has(release),
+      observerOf: (key) => clusters.observerOf(key),
     });
     return this.#manager.add(fleets, running);
   }

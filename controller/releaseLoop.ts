@@ -99,6 +99,7 @@ export class ReleaseLoop {
       find: (key) => this.#find(key),
       forget: (key) => {
         this.#services.neighbours.forget(key);
+        this.#services.stale.forget(key);
         this.#light.delete(key);
         this.#changedMs.delete(key);
       },
@@ -137,6 +138,7 @@ export class ReleaseLoop {
 
   #add(release: Release): void {
     this.#addToCount(1);
+    this.#services.stale.add(release);
     this.#services.neighbours.unread.changed(storeKey(release));
     this.#enqueue(storeKey(release));
     this.#learn(release);
@@ -192,6 +194,7 @@ export class ReleaseLoop {
     const release = this.#releases.get(object.release);
     // Nothing follows from health that is not assessed.
     if (release !== undefined && !isAssessed(release) && object.isAsApplied) return;
+    if (CHANGE_DELAY_MS[change] === 0) this.#services.stale.health.changed(object.release);
     this.#queue.add(object.release, CHANGE_DELAY_MS[change]);
     // In manual mode drift is not corrected, so there is no fight.
     if (change === 'fight' && release !== undefined && release.spec.syncPolicy?.mode !== 'Manual')
@@ -258,12 +261,13 @@ export class ReleaseLoop {
     try {
       if (!this.#clusters.isKnown(release)) return { isPostponed: true };
       this.#services.neighbours.unread.reading(key);
+      this.#services.stale.health.reading(key);
       const next = await reconcile(this.#services, this.#clusters, release, { signal, redaction, changedMs });
       this.#services.metrics.reconciles.inc({ result: next.retry ? 'failed' : 'done' });
       if (next.isLight === true) this.#light.add(key);
       else if (next.isLight === false) this.#light.delete(key);
       if (next.release !== undefined) this.#latest.written(key, next.release);
-      this.#services.neighbours.reconciled(next.release ?? release);
+      this.#reconciled(next.release ?? release);
       this.#services.command?.onReconciled(next.release ?? release);
       return next;
     } finally {
@@ -271,13 +275,22 @@ export class ReleaseLoop {
     }
   }
 
+  #reconciled(written: Release): void {
+    const { neighbours, stale, remoteSources, dependents } = this.#services;
+    const key = storeKey(written);
+    neighbours.reconciled(written);
+    // The end of the fetch brings the next reconcile.
+    if (remoteSources.isFetchingFor(key)) return;
+    if (stale.reconciled(written)) for (const other of dependents.usersOf(key)) this.#queue.add(other);
+  }
+
   async #failed(release: Release, error: unknown, report: ReportError<Release>): Promise<void> {
     this.#services.metrics.reconciles.inc({ result: 'error' });
     const failure = failureOf(this.#services, release, error);
     const reported = await report(failure);
     const { written } = reported ?? {};
-    // An error that lasts must not delay each deletion of its neighbours.
-    if (reported !== undefined) this.#services.neighbours.reconciled(written ?? release);
+    // An error that lasts must not hold up those that wait for its turn.
+    if (reported !== undefined) this.#reconciled(written ?? release);
     if (written === undefined) return;
     const key = storeKey(release);
     this.#latest.written(key, written);

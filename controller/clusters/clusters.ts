@@ -117,6 +117,13 @@ export class Clusters {
     this.#clusters.addHandler({ onAdd: changed, onUpdate, onDelete: changed });
   }
 
+  /** What watches the objects of a Release; undefined if its cluster is not connected. */
+  observerOf(release: string): Services['observer'] | undefined {
+    const [cluster] = this.#users.usedBy(release);
+    const isRemote = this.#clusters.get(cluster ?? '')?.spec?.kubeconfig !== undefined;
+    return (isRemote ? this.#links.get(cluster ?? '')?.connection?.services : this.#home)?.observer;
+  }
+
   /** Forgets a deleted Release. */
   forget(release: string): void {
     const [cluster] = this.#users.forget(release);

@@ -27,7 +27,7 @@ import { type SetsOfFleets, setViewOf } from './ofSet.ts';
 import { OwnWrites } from './ownWrites.ts';
 import { Queries } from './queries.ts';
 import { ofFleet, ofFormer } from './records.ts';
-import { type MemberSource, type ReleaseMembers, releaseSource } from './source.ts';
+import { type MemberSource, type ReleaseMembers, releaseSource, witnessesOf } from './source.ts';
 import { MemberSources } from './sources.ts';
 import type { Promoting } from '../../engine/fleet/members/promotion.ts';
 import { areReleases } from '../../api/fleet/memberKind.ts';
@@ -227,11 +227,10 @@ export class Fleets {
         : await this.#see(fleet, known, source, signal));
     if (seen === undefined) return { isPostponed: true, requeueAfterMs: APART_MS };
     const decision = this.#tick(fleet, known, seen);
-    if (decision.isFinal === true && !isFresh) {
+    if (decision.isFinal === true && !this.#isSure(fleet, known, { isFresh, signal })) {
       // The next tick decides again, and counts the time of this one.
       known.lastMs = lastMs;
-      known.freshness.renew(() => this.#catchUp(known, signal));
-      return { isPostponed: true };
+      return { isPostponed: true, requeueAfterMs: APART_MS };
     }
     await this.#write(fleet, known, decision);
     const ms = Math.min(
@@ -241,12 +240,23 @@ export class Fleets {
     return ms === Infinity ? {} : { requeueAfterMs: ms };
   }
 
-  #catchUp({ source }: Known, signal: AbortSignal): Promise<unknown> {
-    return Promise.all([
-      source?.catchUp(signal),
-      this.#fleets.catchUp('Fleets', signal),
-      this.#actions.catchUp('FleetActions', signal),
-    ]);
+  /** Whether the last tick has seen all that had happened. If not, the watches catch up. */
+  #isSure(
+    fleet: Fleet,
+    { source, view, freshness }: Known,
+    { isFresh, signal }: { isFresh: boolean; signal: AbortSignal },
+  ): boolean {
+    const witnesses = witnessesOf(this.#rolloutOf(fleet)?.spec.version, view.members);
+    if (witnesses.some((key) => source?.isStale?.(key) === true)) return false;
+    if (!isFresh)
+      freshness.renew(() =>
+        Promise.all([
+          source?.catchUp(signal, witnesses),
+          this.#fleets.catchUp('Fleets', signal),
+          this.#actions.catchUp('FleetActions', signal),
+        ]),
+      );
+    return isFresh;
   }
 
   /** @returns undefined if it is not known yet for all members whether they are left out or have failed */

@@ -6,6 +6,7 @@ import {
   clusterWaveMessage,
   type ClusterWavePlace,
   judgeClusterWave,
+  lowerThan,
   placeOf,
   type Standing,
   standingOf,
@@ -164,6 +165,13 @@ export class ClusterWaves {
     )
       this.#forInputs.set(cluster, (this.#forInputs.get(cluster) ?? new Set<string>()).add(key));
     return verdict;
+  }
+
+  /** Keys of the Releases that this one needs. */
+  below(release: Release): string[] {
+    const { namespace = '' } = release.metadata;
+    const standings = this.#orders.get(clusterOf(release))?.standings ?? [];
+    return lowerThan(placeOf(release), standings).map(({ name }) => `${namespace}/${name}`);
   }
 
   /** Collects changes until the next tick: a list may report thousands at once. */

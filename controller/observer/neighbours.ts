@@ -4,7 +4,7 @@ import type { Release, Source } from '../../api/release.ts';
 import type { Reflector } from '../../kube/watch/reflector.ts';
 import { unlessAborted, within } from '../../runtime/time/clock.ts';
 import { othersThan, reasonOf } from './heirs.ts';
-import { UnreadSources } from './unreadSources.ts';
+import { UnreadChanges } from './unreadChanges.ts';
 
 /** How long one reconcile waits until other Releases have said whether they want its data (ms). */
 const SETTLED_WITHIN_MS = 10_000;
@@ -22,7 +22,8 @@ export interface NeighboursOptions {
 
 /** Holds a deletion of data back until the other Releases of its namespace have said what they want: one commit can move an object. */
 export class Neighbours {
-  readonly unread = new UnreadSources();
+  /** The changes of specs and sources in this shard. After a start, each may have changed. */
+  readonly unread = new UnreadChanges();
   readonly #releases: Reflector<Release>;
   readonly #options: NeighboursOptions;
   /** When the deletion of a Release was first put off. */

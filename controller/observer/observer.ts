@@ -156,6 +156,13 @@ export class Observer {
     await pMap(chosen, read, { concurrency: CONCURRENCY, signal });
   }
 
+  /** The watches that tell the health of a Release. */
+  healthWatchesOf(release: string): TypeWatch[] {
+    return this.#followedBy(release)
+      .filter((tracked) => hasHealth(tracked.key) || this.#ruleFor(tracked) !== undefined)
+      .flatMap(({ key, apiVersion }) => this.#watches.of(key, apiVersion) ?? []);
+  }
+
   /** Stops tracking the objects of a deleted Release. */
   forget(release: string): void {
     for (const id of this.#byRelease.get(release) ?? []) this.#drop(id, release);

@@ -7,6 +7,7 @@ import type { ApiResource } from '../../kube/resource.ts';
 import { unlessAborted } from '../../runtime/time/clock.ts';
 import { ConnectionError, isForbidden } from '../../kube/transport/errors.ts';
 import { SilenceError } from '../../kube/transport/watchdog.ts';
+import { catchUpWhileOpen } from '../base/catchUp.ts';
 import { reflectorOf, type ReflectorFault, type Reflector } from '../../kube/watch/reflector.ts';
 import { type Judge, observe, type Observed } from './observed.ts';
 import type { TrackedObject } from './trackedObject.ts';
@@ -167,6 +168,11 @@ export class TypeWatch {
     } catch (error) {
       if (!this.#stop.signal.aborted) this.#hooks.fault({ during: 'list', error });
     }
+  }
+
+  /** Waits until all changes so far are reported. @throws ConnectionError */
+  async catchUp(signal: AbortSignal): Promise<void> {
+    await catchUpWhileOpen(this.#reflector, this.resource.plural, { signal, closed: this.#stop.signal });
   }
 
   /** The last seen state of an object. */

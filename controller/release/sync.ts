@@ -33,6 +33,7 @@ import { createNamespace, wantedNamespace } from '../../apply/targetNamespace.ts
 import { childrenOf } from './applying/children.ts';
 import { handOver } from './applying/handOver.ts';
 import { applyAhead } from './applying/ahead.ts';
+import { uncheckedBefore, untilChecked } from './applying/unchecked.ts';
 import { keepLastApplied, unmetDependencies } from './applying/dependencies.ts';
 
 /** A dry run that takes longer is reported in the status (ms). */
@@ -123,9 +124,11 @@ async function waitForOthers(
   attempt: Attempt | undefined,
 ): Promise<Observed | undefined> {
   const render = newRenderOf({ attempt, inputs, lastSuccessful: run.release.status?.lastSuccessful });
+  // Before their statuses are read.
+  const unchecked = render.since === undefined ? undefined : uncheckedBefore(run);
   const unmet = await unmetDependencies(run, render);
   if (unmet !== undefined) return merged({ stop: unmet }, await keepLastApplied(run, current, jobs));
-  const closed = closedClusterWave(run, render);
+  const closed = closedClusterWave(run, render) ?? (unchecked && untilChecked(run, unchecked));
   return closed && { ...(await assessApplied(run, current, jobs)), stop: closed };
 }
 

@@ -25,6 +25,7 @@ import type { Renders } from '../store/renders.ts';
 import type { SetRevisions } from '../store/revisions.ts';
 import type { ServiceAccounts } from './serviceAccounts.ts';
 import type { Neighbours } from '../observer/neighbours.ts';
+import type { StaleStatuses } from '../observer/staleStatuses.ts';
 import type { Heirs } from '../observer/heirs.ts';
 import type { Notifier } from '../base/notifier.ts';
 import { commandLeaseOf } from '../../api/ownership.ts';
@@ -54,6 +55,7 @@ export interface Services {
   clusterWaves: ClusterWaves;
   /** The Releases that wait for others. */
   dependents: Uses;
+  stale: StaleStatuses;
   heirs: Heirs;
   neighbours: Neighbours;
   renderer: Renderer;

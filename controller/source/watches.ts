@@ -8,6 +8,7 @@ import { type ApiResource, CONFIG_MAPS, SECRETS } from '../../kube/resource.ts';
 import { unlessAborted } from '../../runtime/time/clock.ts';
 import type { Reflector } from '../../kube/watch/reflector.ts';
 import { versionReflector } from '../../kube/watch/versionWatch.ts';
+import { catchUpWhileOpen } from '../base/catchUp.ts';
 import { Halt } from '../base/halt.ts';
 import { Uses } from '../base/uses.ts';
 import { isUnserved } from '../../kube/transport/errors.ts';
@@ -81,11 +82,7 @@ export class SourceWatches {
     };
     const check = async ({ place, reflector, stop }: Watch): Promise<void> => {
       if (versionsOf(await listed(place)) === versionsOf(reflector.list())) return;
-      try {
-        await reflector.catchUp(place.type.plural, AbortSignal.any([signal, stop.signal]));
-      } catch (error) {
-        if (!stop.signal.aborted) throw error;
-      }
+      await catchUpWhileOpen(reflector, place.type.plural, { signal, closed: stop.signal });
     };
     await pMap(watches, check, { concurrency: CHECKED_SINGLY });
   }

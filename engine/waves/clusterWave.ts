@@ -201,27 +201,30 @@ export function judgeClusterWave(
   others: Iterable<Standing>,
   now: number,
 ): ClusterVerdict {
-  const all = [...others];
-  const ancestors = ancestorsOf(place, all);
-  const failing = all
-    .filter((other) => other.wave < place.wave && !ancestors.has(other))
-    .flatMap((other) => {
-      if (!passes(place, other)) return [other];
-      if (!lagsBehind(other.inputs, place.inputs ?? {})) return [];
-      return [
-        {
-          ...other,
-          why: 'it does not run the new version of a common input',
-          changedAt: Math.max(other.changedAt, place.since ?? 0),
-        },
-      ];
-    });
+  const failing = lowerThan(place, others).flatMap((other) => {
+    if (!passes(place, other)) return [other];
+    if (!lagsBehind(other.inputs, place.inputs ?? {})) return [];
+    return [
+      {
+        ...other,
+        why: 'it does not run the new version of a common input',
+        changedAt: Math.max(other.changedAt, place.since ?? 0),
+      },
+    ];
+  });
   if (failing.length === 0) return { gate: 'open' };
   failing.sort(byWave);
   const since = failing.reduce((latest, { changedAt }) => Math.max(latest, changedAt), 0);
   if (place.limitMs === undefined) return { gate: 'hold', failing, since };
   const until = since + place.limitMs;
   return { gate: now >= until ? 'failed' : 'hold', failing, since, until };
+}
+
+/** The Releases that one in this place waits for. */
+export function lowerThan(place: ClusterWavePlace, others: Iterable<Standing>): Standing[] {
+  const all = [...others];
+  const ancestors = ancestorsOf(place, all);
+  return all.filter((other) => other.wave < place.wave && !ancestors.has(other));
 }
 
 function passes({ strategy }: ClusterWavePlace, { isApplied, isHealthy }: Standing): boolean {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Release } from '../../../api/release.ts';
-import { UnreadSources } from '../../../controller/observer/unreadSources.ts';
+import { UnreadChanges } from '../../../controller/observer/unreadChanges.ts';
 
 const at = (resourceVersion: string) =>
   ({ metadata: { namespace: 'a', name: 'b', resourceVersion } }) as Release;
@@ -17,7 +17,7 @@ test.for([
 ] as const)(
   'After %j, which writes version 10, the source of version %s is unread: %s',
   ([steps, seen, expected]) => {
-    const unread = new UnreadSources();
+    const unread = new UnreadChanges();
     for (const step of steps)
       if (step === 'read') unread.read(at('10'));
       else unread[step]('a/b');

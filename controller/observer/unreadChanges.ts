@@ -2,8 +2,8 @@ import { storeKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { isOlderVersion } from '../../kube/watch/watchTimes.ts';
 
-/** The Releases of this shard whose spec or source may have changed since their status was written; after a start, all of them. */
-export class UnreadSources {
+/** The Releases with a change that their status does not show yet. */
+export class UnreadChanges {
   /** By key; after the reconcile, the resourceVersion that has its result. */
   readonly #states = new Map<string, 'changed' | 'reading' | { version: string | undefined }>();
 
