@@ -17,6 +17,7 @@ import {
   withReferences,
   withSettings,
 } from '../../engine/render/kustomization.ts';
+import { asReadByFlux } from '../../engine/render/fluxReading.ts';
 import type { FetchedBase } from '../../engine/source/fetched.ts';
 import { safePath, type SourceFile, YAML_FILE } from '../../engine/source/files.ts';
 import { baseText, isSameBase, type RemoteBase, remoteBaseOf } from '../../engine/source/remoteBase.ts';
@@ -217,17 +218,20 @@ export class Stage {
     if (origin === this.#own) this.ownPaths.add(read.path);
     try {
       const file = prepare(read);
-      const value = parseKustomization(textOf(file), origin.label + file.path);
+      const written = parseKustomization(textOf(file), origin.label + file.path);
+      const isOfFlux = isTop && content.compatibility?.includes('Flux') === true;
+      const value = isOfFlux ? asReadByFlux(written) : written;
+      const isRewritten = isOfFlux && jsonAsYaml(value) !== jsonAsYaml(written);
       // With all entries commented out, kustomize calls it empty and fails. The render decides whether it may be.
       const isEmptied =
-        isTop &&
-        value['resources'] === null &&
-        content.compatibility?.includes('Flux') === true &&
+        isOfFlux &&
+        (value['resources'] === null ||
+          Object.keys(written).every((field) => /^(?:apiVersion|kind)$/.test(field))) &&
         referencesOf(value).length === 0;
       return {
         file,
         kustomization: withSettings(isEmptied ? { ...value, resources: [] } : value, settings, content),
-        isChanged: settings !== undefined || isEmptied,
+        isChanged: settings !== undefined || isEmptied || isRewritten,
       };
     } catch (error) {
       this.problems.absorb(error);

@@ -312,6 +312,11 @@ test.for([
 
 test.for([
   ['a kustomization', ks('web'), { 'web/kustomization.yaml': 'kind: Kustomization\nresources:\n# - a.yaml' }],
+  [
+    'a bare kustomization',
+    ks('web'),
+    { 'web/kustomization.yaml': 'kind: Kustomization\n# resources: [a.yaml]' },
+  ],
   ['a folder', ks('web'), { 'web/.gitkeep': '', 'web/README.md': 'none' }],
   ['a chart', hr('web'), { ...CHART, 'chart/templates/all.yaml': '{{ if false }}a{{ end }}' }],
 ] as const)('If %s has no objects left, the error names allow-empty', async ([, object, files]) => {
