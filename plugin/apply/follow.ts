@@ -10,13 +10,12 @@ import { showProgress } from '../page/progress.ts';
 import { doneText, syncLines, syncPage, type SyncView } from '../release/syncPage.ts';
 import { type Followed, followReleases } from '../../client/session/follow.ts';
 import type { Session } from '../../client/session/session.ts';
-import { readinessOf } from '../../client/state/readiness.ts';
 import type { Run } from './drive.ts';
+import { isOver, withoutHopeless } from './hopeless.ts';
 import { verdictOn, type Written } from './verdict.ts';
 
 /** For a controller that nobody has seen. */
 const PATIENCE_MS = 15_000;
-const WAITS_FOR_OTHERS: ReadonlySet<string> = new Set(['WaitingForDependency', 'WaitingForClusterWave']);
 
 /** Thrown if no controller has reacted. */
 export class Unanswered extends CliProblem {
@@ -62,10 +61,6 @@ export async function followRollouts(
   );
 }
 
-function isOver({ phase }: SyncState): boolean {
-  return phase === 'done' || phase === 'failed';
-}
-
 function linesOf(views: readonly SyncView[], now: Date): Map<string, string> {
   return new Map(
     views
@@ -77,20 +72,6 @@ function linesOf(views: readonly SyncView[], now: Date): Map<string, string> {
             [views.length === 1 ? about : `${view.release.metadata.name}: ${about}`, text] as const,
         ),
       ),
-  );
-}
-
-/** If all that have not ended wait for other Releases, and one has failed, they would wait in vain. */
-function withoutHopeless(views: readonly SyncView[]): SyncView[] {
-  const waits = ({ release, state }: SyncView): boolean =>
-    state.phase === 'running' && WAITS_FOR_OTHERS.has(readinessOf(release).reason);
-  const isStuck =
-    views.some(({ state }) => state.phase === 'failed') &&
-    views.every((view) => isOver(view.state) || waits(view));
-  return views.map((view) =>
-    isStuck && waits(view)
-      ? { ...view, state: { phase: 'failed', why: readinessOf(view.release).message } }
-      : view,
   );
 }
 

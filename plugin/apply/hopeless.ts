@@ -1,0 +1,39 @@
+import { storeKey } from '../../api/object.ts';
+import type { Release } from '../../api/release.ts';
+import type { SyncState } from '../../client/act/sync.ts';
+import { readinessOf } from '../../client/state/readiness.ts';
+import { clusterOf, placeOf } from '../../engine/waves/clusterWave.ts';
+import { dependenciesOf } from '../../engine/waves/dependencies.ts';
+import type { SyncView } from '../release/syncPage.ts';
+
+const WAITS_FOR_OTHERS: ReadonlySet<string> = new Set(['WaitingForDependency', 'WaitingForClusterWave']);
+
+export function isOver({ phase }: SyncState): boolean {
+  return phase === 'done' || phase === 'failed';
+}
+
+/** If all that have not ended wait for other Releases, and one has failed, they would wait in vain. */
+export function withoutHopeless(views: readonly SyncView[]): SyncView[] {
+  const waits = ({ release, state }: SyncView): boolean =>
+    state.phase === 'running' && WAITS_FOR_OTHERS.has(readinessOf(release).reason) && !isNext(release, views);
+  const isStuck =
+    views.some(({ state }) => state.phase === 'failed') &&
+    views.every((view) => isOver(view.state) || waits(view));
+  return views.map((view) =>
+    isStuck && waits(view)
+      ? { ...view, state: { phase: 'failed', why: readinessOf(view.release).message } }
+      : view,
+  );
+}
+
+/** Whether those that a Release waits for have just succeeded, which its status does not show yet. */
+function isNext(release: Release, views: readonly SyncView[]): boolean {
+  const { reason } = readinessOf(release);
+  const needed = views.filter(({ release: other }) =>
+    reason === 'WaitingForClusterWave'
+      ? clusterOf(other) === clusterOf(release) && placeOf(other).wave < placeOf(release).wave
+      : reason === 'WaitingForDependency' &&
+        dependenciesOf(release).some(({ key }) => key === storeKey(other)),
+  );
+  return needed.length > 0 && needed.every(({ state }) => state.phase === 'done');
+}
