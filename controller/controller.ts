@@ -211,12 +211,9 @@ export class Controller {
     const observer = manager.add(this.#observe(home, fault), remembering);
     const accounts = manager.add(new ServiceAccounts(home.client, { wake, fault }), remembering);
     const neighbours = new Neighbours(this.#releases, {
-      requeue: (key) => {
-        this.#queue.supersede(key);
-        wake(key);
-      },
+      wake,
+      supersede: (key) => this.#queue.supersede(key),
       catchUp: (keys, signal) => this.#services.sources.catchUp(keys, signal),
-      isFetching: (key) => this.#services.remoteSources.isFetchingFor(key),
     });
     const readAgain = (key: string): void => {
       neighbours.unread.changed(key);
@@ -304,7 +301,7 @@ export class Controller {
       isOwn: (release) => holdsRelease(shard, release),
       isPaused: (release) => clusters.isPaused(release),
       isReachable: (release) => clusters.isReachable(release),
-      isStale: (release) => this.#services.stale.health.has(release),
+      stale: this.#services.stale,
       observerOf: (key) => clusters.observerOf(key),
     });
     return this.#manager.add(fleets, running);

@@ -2,7 +2,7 @@ import { FINALIZER } from '../api/annotations.ts';
 import { storeKey } from '../api/object.ts';
 import type { Release } from '../api/release.ts';
 import { type ControllerShard, holdsRelease, holdsTheRest } from '../engine/shards/shard.ts';
-import { conditionOf } from '../engine/status/conditions.ts';
+import { conditionOf, hasUnexpectedError } from '../engine/status/conditions.ts';
 import { ConnectionError } from '../kube/transport/errors.ts';
 import type { Reflector } from '../kube/watch/reflector.ts';
 import type { SteadyTime } from '../runtime/time/steadyTime.ts';
@@ -278,9 +278,9 @@ export class ReleaseLoop {
   #reconciled(written: Release): void {
     const { neighbours, stale, remoteSources, dependents } = this.#services;
     const key = storeKey(written);
-    neighbours.reconciled(written);
     // The end of the fetch brings the next reconcile.
     if (remoteSources.isFetchingFor(key)) return;
+    neighbours.reconciled(written);
     if (stale.reconciled(written)) for (const other of dependents.usersOf(key)) this.#queue.add(other);
   }
 
@@ -290,7 +290,8 @@ export class ReleaseLoop {
     const reported = await report(failure);
     const { written } = reported ?? {};
     // An error that lasts must not hold up those that wait for its turn.
-    if (reported !== undefined) this.#reconciled(written ?? release);
+    const isShown = written !== undefined || hasUnexpectedError(release.status?.conditions);
+    if (reported !== undefined && isShown) this.#reconciled(written ?? release);
     if (written === undefined) return;
     const key = storeKey(release);
     this.#latest.written(key, written);

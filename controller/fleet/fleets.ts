@@ -27,12 +27,14 @@ import { type SetsOfFleets, setViewOf } from './ofSet.ts';
 import { OwnWrites } from './ownWrites.ts';
 import { Queries } from './queries.ts';
 import { ofFleet, ofFormer } from './records.ts';
-import { type MemberSource, type ReleaseMembers, releaseSource, witnessesOf } from './source.ts';
+import { type MemberSource, type ReleaseMembers, releaseSource } from './source.ts';
 import { MemberSources } from './sources.ts';
 import type { Promoting } from '../../engine/fleet/members/promotion.ts';
 import { areReleases } from '../../api/fleet/memberKind.ts';
 import { Samples } from './samples.ts';
 import { signalValues } from './values.ts';
+import { Bell } from '../base/bell.ts';
+import { asLastSeen, awaitHealth } from './currentHealth.ts';
 import { makeWrites, MEMBER } from './writer.ts';
 import type { PrometheusServer } from './prometheus.ts';
 
@@ -227,10 +229,11 @@ export class Fleets {
         : await this.#see(fleet, known, source, signal));
     if (seen === undefined) return { isPostponed: true, requeueAfterMs: APART_MS };
     const decision = this.#tick(fleet, known, seen);
-    if (decision.isFinal === true && !this.#isSure(fleet, known, { isFresh, signal })) {
+    if (decision.isFinal === true && !isFresh) {
       // The next tick decides again, and counts the time of this one.
       known.lastMs = lastMs;
-      return { isPostponed: true, requeueAfterMs: APART_MS };
+      known.freshness.renew(() => this.#catchUp(fleet, known, signal));
+      return { isPostponed: true };
     }
     await this.#write(fleet, known, decision);
     const ms = Math.min(
@@ -240,23 +243,15 @@ export class Fleets {
     return ms === Infinity ? {} : { requeueAfterMs: ms };
   }
 
-  /** Whether the last tick has seen all that had happened. If not, the watches catch up. */
-  #isSure(
-    fleet: Fleet,
-    { source, view, freshness }: Known,
-    { isFresh, signal }: { isFresh: boolean; signal: AbortSignal },
-  ): boolean {
-    const witnesses = witnessesOf(this.#rolloutOf(fleet)?.spec.version, view.members);
-    if (witnesses.some((key) => source?.isStale?.(key) === true)) return false;
-    if (!isFresh)
-      freshness.renew(() =>
-        Promise.all([
-          source?.catchUp(signal, witnesses),
-          this.#fleets.catchUp('Fleets', signal),
-          this.#actions.catchUp('FleetActions', signal),
-        ]),
-      );
-    return isFresh;
+  #catchUp(fleet: Fleet, own: Known, signal: AbortSignal): Promise<unknown> {
+    const required = (fleet.spec.requires ?? []).flatMap(
+      ({ fleet: name = '' }) => this.#known.get(storeKey({ ...fleet.metadata, name })) ?? [],
+    );
+    return Promise.all([
+      awaitHealth(this.#rolloutOf(fleet), { own, required }, signal),
+      this.#fleets.catchUp('Fleets', signal),
+      this.#actions.catchUp('FleetActions', signal),
+    ]);
   }
 
   /** @returns undefined if it is not known yet for all members whether they are left out or have failed */
@@ -330,6 +325,8 @@ export class Fleets {
     });
     this.#services.metrics.fleets.ticked(performance.now() - nowMs);
     known.view = { members, verdicts: decision.verdicts, tickedAt: this.#services.now() };
+    known.hasTicked = true;
+    known.ticked.ring();
     return decision;
   }
 
@@ -366,7 +363,9 @@ export class Fleets {
     return new Map(
       requires.flatMap(({ fleet: name = '' }) => {
         const fleet = this.#fleets.get(storeKey({ namespace, name }));
-        return fleet === undefined ? [] : [[name, { fleet, rollouts: this.#rolloutsOf(fleet) }] as const];
+        if (fleet === undefined) return [];
+        const stored = { fleet, rollouts: this.#rolloutsOf(fleet) };
+        return [[name, asLastSeen(stored, this.#known.get(storeKey(fleet)))] as const];
       }),
     );
   }
@@ -399,7 +398,9 @@ export class Fleets {
       ...{ uid, memory: new Map(), unstoredMs: 0, firstMs: nowMs, lastMs: nowMs, isBusy: true },
       summarizedMs: -Infinity,
       refused: new Map(),
-      freshness: new Freshness(() => this.#loop.add(key)),
+      wake: () => this.#loop.add(key),
+      freshness: new Freshness(() => created.wake()),
+      ticked: new Bell(),
       view: { members: [], verdicts: undefined, tickedAt: this.#services.now() },
       written: new OwnWrites((kind, object) =>
         (kind === MEMBER ? created.source : this.#cacheOf(kind))?.get(object),

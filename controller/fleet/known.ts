@@ -3,6 +3,7 @@ import type { FleetView } from '../base/fleetMetrics.ts';
 import type { Memory } from '../../engine/fleet/evidence/memory.ts';
 import type { Obstacle, Write } from '../../engine/fleet/state/situation.ts';
 import type { Decision } from '../../engine/fleet/tick.ts';
+import type { Bell } from '../base/bell.ts';
 import type { Freshness } from './freshness.ts';
 import type { OwnWrites } from './ownWrites.ts';
 import type { Refusal } from './writer.ts';
@@ -15,11 +16,15 @@ const REFUSED_MS = 30_000;
 export interface Known {
   /** Those of its ReleaseSet. */
   revisions?: Revisions | undefined;
-  /** For the metrics. */
+  /** What the last tick has seen. */
   view: Pick<FleetView, 'members' | 'verdicts' | 'tickedAt'>;
   uid: string;
   written: OwnWrites;
   freshness: Freshness;
+  /** Queues a tick. */
+  wake: () => void;
+  ticked: Bell;
+  hasTicked?: true;
   /** Where its members were found last. */
   source?: MemberSource;
   memory: Memory;

@@ -3,10 +3,11 @@ import type { Fleet } from '../../api/fleet/fleet.ts';
 import { RESOURCES } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
-import type { Member, Sample } from '../../engine/fleet/members/member.ts';
+import type { Sample } from '../../engine/fleet/members/member.ts';
 import type { ApiResource } from '../../kube/resource.ts';
 import type { Reflector } from '../../kube/watch/reflector.ts';
 import type { Observer } from '../observer/observer.ts';
+import type { StaleStatuses } from '../observer/staleStatuses.ts';
 import type { Samples } from './samples.ts';
 
 /** Where the controller has the members of a Fleet from. */
@@ -16,10 +17,8 @@ export interface MemberSource {
   list: () => readonly KubeObject[];
   /** By the key of a member. */
   get: (key: string) => KubeObject | undefined;
-  /** Waits until `list` has all changes so far, and `isStale` all changes of the objects of these members. */
+  /** Waits until `list` has all changes so far, also those of the objects of these members. */
   catchUp: (signal: AbortSignal, members: readonly string[]) => Promise<void>;
-  /** Whether the status of a member is known to be behind its objects. */
-  isStale?: (member: string) => boolean;
   sampleOf: (object: KubeObject, fleet: Fleet) => Sample | undefined;
   isOnPausedCluster: (object: KubeObject) => boolean;
   /** Whether its Cluster answers. */
@@ -31,23 +30,15 @@ export interface ReleaseMembers {
   releases: Reflector<Release>;
   isPaused: (release: Release) => boolean;
   isReachable: (release: Release) => boolean;
-  isStale: (release: Release) => boolean;
+  stale: StaleStatuses;
   observerOf: (release: string) => Observer | undefined;
 }
 
-/** Watches that catch up at the same time. Each takes a second, and replaces a request that is open anyway. */
-const CATCHING_UP = 512;
-
-/** Keys of the members whose health speaks for a version. */
-export function witnessesOf(version: string | undefined, members: readonly Member[]): string[] {
-  return members
-    .filter((member) => member.version === version && member.isHealthy === true)
-    .filter(({ skippedBy, isReachable }) => skippedBy === undefined && isReachable)
-    .map(({ key }) => key);
-}
+/** Clusters whose watches catch up at the same time, which takes a second. */
+const CATCHING_UP = 256;
 
 export function releaseSource(
-  { releases, isPaused, isReachable, isStale, observerOf }: ReleaseMembers,
+  { releases, isPaused, isReachable, stale, observerOf }: ReleaseMembers,
   samples: Samples,
 ): MemberSource {
   return {
@@ -55,15 +46,14 @@ export function releaseSource(
     list: () => releases.list(),
     get: (key) => releases.get(key),
     catchUp: async (signal, members) => {
-      const watches = new Set(members.flatMap((key) => observerOf(key)?.healthWatchesOf(key) ?? []));
+      const byCluster = Map.groupBy(members, observerOf);
       await Promise.all([
         releases.catchUp('Releases', signal),
-        pMap(watches, (watch) => watch.catchUp(signal), { concurrency: CATCHING_UP }),
+        pMap(byCluster, ([observer, keys]) => observer?.catchUp(keys, signal), { concurrency: CATCHING_UP }),
       ]);
-    },
-    isStale: (key) => {
-      const release = releases.get(key);
-      return release !== undefined && isStale(release);
+      await stale.hadTurns(members, signal);
+      const seen = members.flatMap((key) => releases.get(key) ?? []);
+      if (seen.some((release) => stale.health.has(release))) await releases.catchUp('Releases', signal);
     },
     sampleOf: (object) => samples.of(object as Release),
     isOnPausedCluster: (object) => isPaused(object as Release),

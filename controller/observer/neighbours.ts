@@ -1,23 +1,34 @@
 import { isDeepStrictEqual } from 'node:util';
+import { FORCE_FINALIZE } from '../../api/annotations.ts';
 import { storeKey } from '../../api/object.ts';
 import type { Release, Source } from '../../api/release.ts';
 import type { Reflector } from '../../kube/watch/reflector.ts';
-import { unlessAborted, within } from '../../runtime/time/clock.ts';
+import { Bell } from '../base/bell.ts';
 import { othersThan, reasonOf } from './heirs.ts';
 import { UnreadChanges } from './unreadChanges.ts';
 
-/** How long one reconcile waits until other Releases have said whether they want its data (ms). */
+/** How long a reconcile waits for the turns of others, before it leaves its worker to them (ms). */
+const TURNS_MS = 2_000;
+/** How long it waits for those that only seem to be behind (ms). */
 const SETTLED_WITHIN_MS = 10_000;
-/** How long it is repeated while this process knows that they have not. Longer than a fetch can take (ms). */
-const PUT_OFF_MS = 120_000;
 
 /** Releases are named by their keys. */
 export interface NeighboursOptions {
-  /** Aborts the reconcile of a Release, and puts it at the end of the queue. */
-  requeue: (release: string) => void;
+  wake: (release: string) => void;
+  /** Aborts the reconcile of a Release. */
+  supersede: (release: string) => void;
   /** Resolves once `unread` has all changes of the sources of these Releases in the cluster. */
   catchUp: (releases: readonly string[], signal: AbortSignal) => Promise<void>;
-  isFetching: (release: string) => boolean;
+}
+
+/** A deletion that waits for the turn of another Release. */
+interface Wait {
+  for: string;
+  /** The version that deletes, and the last change of others that it waits for. */
+  of: string;
+  upTo: number;
+  /** Whether the running reconcile has come to it. */
+  isRenewed: boolean;
 }
 
 /** Holds a deletion of data back until the other Releases of its namespace have said what they want: one commit can move an object. */
@@ -26,87 +37,92 @@ export class Neighbours {
   readonly unread = new UnreadChanges();
   readonly #releases: Reflector<Release>;
   readonly #options: NeighboursOptions;
-  /** When the deletion of a Release was first put off. */
-  readonly #putOffMs = new Map<string, number>();
-  #changed = Promise.withResolvers<undefined>();
+  readonly #waits = new Map<string, Wait>();
+  readonly #changed = new Bell();
 
   constructor(releases: Reflector<Release>, options: NeighboursOptions) {
     this.#releases = releases;
     this.#options = options;
-    releases.onChange(() => this.#announce());
+    releases.onChange((one) => (followsSource(one) ? this.#changed.ring() : this.#hadTurn(storeKey(one))));
   }
 
   /** Call this when a reconcile has ended, which may need no write. */
   reconciled(written: Release): void {
-    this.#putOffMs.delete(storeKey(written));
-    this.#hasRead(written);
+    const key = storeKey(written);
+    const wait = this.#waits.get(key);
+    if (wait?.isRenewed === true) wait.isRenewed = false;
+    else this.#waits.delete(key);
+    if (this.unread.read(written)) this.#hadTurn(key);
   }
 
   forget(key: string): void {
-    this.#putOffMs.delete(key);
+    this.#waits.delete(key);
     this.unread.forget(key);
+    this.#hadTurn(key);
   }
 
   /**
-   * Resolves when data may be deleted. Until then it can abort the reconcile, whose worker the others may need.
    * @param release as it was last written, which the watch may not show yet
+   * @returns why no data may be deleted yet; the Release is woken when that has changed
    * @throws ConnectionError, ApiError if it cannot be known what the others want; the reason of the signal
    */
-  async settled(release: Release, signal: AbortSignal): Promise<void> {
+  async objection(release: Release, signal: AbortSignal): Promise<string | undefined> {
     const key = storeKey(release);
     const isDeleted = release.metadata.deletionTimestamp !== undefined;
     // Two Releases that prune must not wait for each other.
-    this.#hasRead(release);
+    if (this.unread.read(release)) this.#hadTurn(key);
     const isRecent = Date.now() - Date.parse(release.status?.attempt?.startedAt ?? '') < SETTLED_WITHIN_MS;
     await Promise.all([
-      this.#options.catchUp(this.#of(release).map(storeKey), signal),
+      this.#options.catchUp([key, ...this.#of(release).map(storeKey)], signal),
       // A deletion that begins has just come by the same watch as all changes before it.
       isDeleted && reasonOf(release) !== 'Deleting' ? undefined : this.#releases.catchUp('Releases', signal),
     ]);
-    const isQueued = (other: Release): boolean => this.unread.hasChanged(storeKey(other));
-    if (!this.#putOffMs.has(key) && this.#of(release).some(isQueued)) this.#putOff(key, signal);
+    const isForced = isDeleted && release.metadata.annotations?.[FORCE_FINALIZE] === 'true';
+    const due = isForced ? undefined : await this.#stillDue(release, signal);
+    if (due !== undefined)
+      return `nothing is deleted until the Release ${due} has read its source, since it may take objects over – if that lasts, check or suspend it`;
 
-    const until = performance.now() + SETTLED_WITHIN_MS;
-    const isAwaited = (other: Release): boolean =>
-      this.#isDue(other) || seemsBehind(other, release, isRecent);
-    while (this.#of(release).some(isAwaited) && performance.now() < until)
-      await unlessAborted(within(this.#changed.promise, until - performance.now()), signal);
-    if (performance.now() >= until) await this.#releases.catchUp('Releases', signal);
-    if (this.#of(release).some((other) => this.#isDue(other))) this.#putOff(key, signal);
-    // The others have answered for the newer source, in which the objects may be back.
-    if (!isDeleted && this.unread.hasChanged(key)) this.#options.requeue(key);
+    const isBehind = (other: Release): boolean =>
+      this.unread.has(other) || seemsBehind(other, release, isRecent);
+    if (!(await this.#changed.until(() => !this.#of(release).some(isBehind), SETTLED_WITHIN_MS, signal)))
+      await this.#releases.catchUp('Releases', signal);
+    // The others have answered for the newer source, in which the objects may be back. Its change has queued the next reconcile.
+    if (!isDeleted && this.unread.hasChanged(key)) this.#options.supersede(key);
     signal.throwIfAborted();
+    return undefined;
   }
 
-  /** Not forever: in a busy namespace, one Release or another is always due. */
-  #putOff(key: string, signal: AbortSignal): void {
-    const sinceMs = this.#putOffMs.get(key) ?? performance.now();
-    this.#putOffMs.set(key, sinceMs);
-    if (performance.now() - sinceMs < PUT_OFF_MS) this.#options.requeue(key);
-    signal.throwIfAborted();
-  }
-
-  /** Whether this process is still to find out what the Release wants. */
-  #isDue(release: Release): boolean {
-    return this.unread.has(release) || this.#options.isFetching(storeKey(release));
+  /** The last of the Releases that had changed when this deletion first asked, and have not had their turn. */
+  async #stillDue(release: Release, signal: AbortSignal): Promise<string | undefined> {
+    const key = storeKey(release);
+    const of = release.metadata.deletionTimestamp ?? release.status?.lastAttempted?.renderRef ?? '';
+    const before = this.#waits.get(key);
+    const upTo = before?.of === of ? before.upTo : this.unread.latest;
+    const last = (): string | undefined =>
+      this.#of(release)
+        .map(storeKey)
+        .findLast((other) => this.unread.isDue(other, upTo));
+    await this.#changed.until(() => last() === undefined, TURNS_MS, signal);
+    const due = last();
+    if (due !== undefined) this.#waits.set(key, { for: due, of, upTo, isRenewed: true });
+    return due;
   }
 
   /** Whichever Cluster they have: two can lead to the same cluster. */
   #of(release: Release): Release[] {
     return othersThan(release, this.#releases.list()).filter(
-      ({ metadata, spec }) =>
-        metadata.namespace === release.metadata.namespace && spec.suspend !== true && spec.pin === undefined,
+      (other) => other.metadata.namespace === release.metadata.namespace && followsSource(other),
     );
   }
 
-  #hasRead(written: Release): void {
-    if (this.unread.read(written)) this.#announce();
+  #hadTurn(key: string): void {
+    this.#changed.ring();
+    for (const [waiting, wait] of this.#waits) if (wait.for === key) this.#options.wake(waiting);
   }
+}
 
-  #announce(): void {
-    this.#changed.resolve(undefined);
-    this.#changed = Promise.withResolvers();
-  }
+function followsSource({ metadata, spec }: Release): boolean {
+  return metadata.deletionTimestamp === undefined && spec.suspend !== true && spec.pin === undefined;
 }
 
 /** Judges by the status, which is all that is known of other shards. @param isRecent whether the own version has just come */

@@ -156,11 +156,20 @@ export class Observer {
     await pMap(chosen, read, { concurrency: CONCURRENCY, signal });
   }
 
-  /** The watches that tell the health of a Release. */
-  healthWatchesOf(release: string): TypeWatch[] {
-    return this.#followedBy(release)
+  /** Waits until all changes so far of the health of these Releases are reported. @throws ConnectionError */
+  async catchUp(releases: readonly string[], signal: AbortSignal): Promise<void> {
+    const watches = releases
+      .flatMap((release) => this.#followedBy(release))
       .filter((tracked) => hasHealth(tracked.key) || this.#ruleFor(tracked) !== undefined)
       .flatMap(({ key, apiVersion }) => this.#watches.of(key, apiVersion) ?? []);
+    await pMap(new Set(watches), (watch) =>
+      watch.catchUp(signal).catch(async (error: unknown) => {
+        signal.throwIfAborted();
+        // A type that is broken concerns only its Releases, whose reconciles report it.
+        this.#options.onFault({ during: 'watch', error });
+        for (const release of releases) await this.reread(release, (_, its) => its === watch, signal);
+      }),
+    );
   }
 
   /** Stops tracking the objects of a deleted Release. */

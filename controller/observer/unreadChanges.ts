@@ -2,39 +2,69 @@ import { storeKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { isOlderVersion } from '../../kube/watch/watchTimes.ts';
 
-/** The Releases with a change that their status does not show yet. */
+interface Changes {
+  /** The number of the first change since the last reconcile began. */
+  queued?: number | undefined;
+  /** The number of the first change that a reconcile has begun with. */
+  reading?: number | undefined;
+  /** The resourceVersion that has the last result. */
+  version?: string | undefined;
+}
+
+/**
+ * The Releases with a change that their status does not show yet. Among thousands there is always one, so changes are numbered: a wait
+ * for those up to `latest` ends after one turn of each.
+ */
 export class UnreadChanges {
-  /** By key; after the reconcile, the resourceVersion that has its result. */
-  readonly #states = new Map<string, 'changed' | 'reading' | { version: string | undefined }>();
+  readonly #changes = new Map<string, Changes>();
+  #latest = 0;
+
+  get latest(): number {
+    return this.#latest;
+  }
 
   changed(key: string): void {
-    this.#states.set(key, 'changed');
+    this.#latest += 1;
+    this.#changes.getOrInsertComputed(key, () => ({})).queued ??= this.#latest;
   }
 
   /** Whether that has happened since its last reconcile began. */
   hasChanged(key: string): boolean {
-    return this.#states.get(key) === 'changed';
+    return this.#changes.get(key)?.queued !== undefined;
   }
 
   reading(key: string): void {
-    if (this.#states.get(key) === 'changed') this.#states.set(key, 'reading');
+    const changes = this.#changes.get(key);
+    if (changes === undefined) return;
+    changes.reading ??= changes.queued;
+    changes.queued = undefined;
   }
 
   /** @param written the Release with what the reconcile has found. @returns whether that was due */
   read(written: Release): boolean {
-    const key = storeKey(written);
-    if (this.#states.get(key) !== 'reading') return false;
-    this.#states.set(key, { version: written.metadata.resourceVersion });
+    const changes = this.#changes.get(storeKey(written));
+    if (changes?.reading === undefined) return false;
+    changes.reading = undefined;
+    changes.version = written.metadata.resourceVersion;
     return true;
+  }
+
+  /** Whether a change up to this number still needs a reconcile. */
+  isDue(key: string, upTo: number): boolean {
+    const { reading, queued = Infinity } = this.#changes.get(key) ?? {};
+    return (reading ?? queued) <= upTo;
   }
 
   /** @param seen the Release as the watch has it */
   has(seen: Release): boolean {
-    const state = this.#states.get(storeKey(seen));
-    return typeof state === 'string' || isOlderVersion(seen.metadata.resourceVersion, state?.version);
+    const key = storeKey(seen);
+    return (
+      this.isDue(key, this.#latest) ||
+      isOlderVersion(seen.metadata.resourceVersion, this.#changes.get(key)?.version)
+    );
   }
 
   forget(key: string): void {
-    this.#states.delete(key);
+    this.#changes.delete(key);
   }
 }

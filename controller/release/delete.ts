@@ -159,6 +159,7 @@ async function unlessAnswered(
 async function removeHooksAndObjects(removal: Removal): Promise<Obstacle | undefined> {
   const { services, release, whyKept } = removal;
   const hasHooks = whyKept === undefined && (await runsDeleteHooks(removal));
+  if (typeof hasHooks === 'object') return hasHooks;
   if (!hasHooks || !hasDeleteHooks(release)) {
     await endHooks(services, release, release.status?.hooks ?? [], 'the Release is deleted');
     services.hookJobs.forget(storeKey(release));
@@ -169,11 +170,12 @@ async function removeHooksAndObjects(removal: Removal): Promise<Obstacle | undef
 }
 
 /** Delete hooks can destroy data, so they need consent, and never run if another Release goes on with the objects. */
-async function runsDeleteHooks({ services, release, store, signal }: Removal): Promise<boolean> {
+async function runsDeleteHooks({ services, release, store, signal }: Removal): Promise<boolean | Obstacle> {
   if (!wantsDeleteHooks(release.spec) || isForced(release)) return false;
   if (await isNamespaceEnding(services, release)) return false;
   if (hasDeleteHooks(release)) return true;
-  await services.neighbours.settled(release, signal);
+  const message = await services.neighbours.objection(release, signal);
+  if (message !== undefined) return { message, resume: 'event', isWaiting: true };
   const awaited = services.heirs.awaitedFrom(release);
   const entries = (await store.read()).entries();
   if (entries.some(({ handedOver }) => handedOver === true)) return false;

@@ -57,6 +57,8 @@ export interface Obstacle {
   isDenied?: boolean;
   /** Missing rights are all that blocks. */
   isOnlyDenied?: boolean;
+  /** Nothing has failed. */
+  isWaiting?: boolean;
   /** Retrying cannot help. */
   isForGood?: boolean;
 }
@@ -97,8 +99,13 @@ class Deletion {
     const { services, release, stored, signal } = this.#run;
     const waves = planDeletion(this.#options.entries, this.#kept.map(entryKey));
     const leaving = waves.flatMap(({ stages }) => stages).flatMap(({ entries }) => entries);
-    if (leaving.some(mayHoldData))
-      await services.neighbours.settled({ ...stored.release, metadata: release.metadata }, signal);
+    if (leaving.some(mayHoldData)) {
+      const message = await services.neighbours.objection(
+        { ...stored.release, metadata: release.metadata },
+        signal,
+      );
+      if (message !== undefined) return { message, resume: 'event', isWaiting: true };
+    }
     for (const wave of waves) {
       for (const stage of wave.stages) {
         let obstacle = await this.#deleteStage(stage);

@@ -41,9 +41,11 @@ export async function waitForChildren(
   const sets = (await pMap(setKeys, read, { concurrency: CONCURRENCY })).flat();
   const { releases } = services.heirs;
   const [behind, known] = partition(keys, (key) => {
-    const { resourceVersion, deletionTimestamp } = releases.get(storeKey(key))?.metadata ?? {};
+    const child = releases.get(storeKey(key));
+    const { resourceVersion, deletionTimestamp } = child?.metadata ?? {};
     // One that an earlier prune is still deleting comes back.
     if (resourceVersion === undefined || deletionTimestamp !== undefined) return true;
+    if (child !== undefined && services.neighbours.unread.has(child)) return true;
     return isOlderVersion(resourceVersion, observed.get(key)?.appliedVersion);
   });
   const children = known.flatMap((key) => releases.get(storeKey(key)) ?? []);

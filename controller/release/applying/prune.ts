@@ -68,6 +68,8 @@ export async function prune(
     goingBack: purpose === 'Sync' ? undefined : purpose,
   });
   if (obstacle === undefined) return undefined;
+  if (obstacle.isWaiting === true)
+    return new Halt(obstacle.message, { reason: 'WaitingForStage', resume: 'event' });
   return new Halt(obstacle.message, { reason: 'PruneFailed', stage: 'Prune', resume: obstacle.resume });
 }
 

@@ -4,7 +4,7 @@ import { storeKey } from '../../../api/object.ts';
 import type { Release } from '../../../api/release.ts';
 import { Neighbours } from '../../../controller/observer/neighbours.ts';
 
-const IDLE = { requeue: () => undefined, catchUp: () => Promise.resolve(), isFetching: () => false };
+const IDLE = { wake: () => undefined, supersede: () => undefined, catchUp: () => Promise.resolve() };
 
 const releaseOf = (name: string, lastAttempted: object) =>
   ({
@@ -25,7 +25,7 @@ test.each([
     list: () => [own, other],
   };
   const end = new AbortController();
-  const settled = new Neighbours(releases as never, IDLE).settled(own, end.signal);
+  const settled = new Neighbours(releases as never, IDLE).objection(own, end.signal);
   expect(await Promise.race([settled.then(() => true), turn(false)])).toBe(isSettled);
   end.abort();
 });
@@ -52,42 +52,58 @@ test.each([
       list: () => [own, other],
     };
     const end = new AbortController();
-    const settled = new Neighbours(releases as never, IDLE).settled(own as Release, end.signal);
+    const settled = new Neighbours(releases as never, IDLE).objection(own as Release, end.signal);
     expect(await Promise.race([settled.then(() => true), turn(false)])).toBe(isSettled);
     end.abort();
   },
 );
 
-test.each(['queued', 'reading', 'fetching'])(
-  'A deletion is put off for a Release that stays %s, but not forever',
-  async (state) => {
-    vi.useFakeTimers();
-    onTestFinished(() => void vi.useRealTimers());
-    const [own, other] = [releaseOf('own', {}), releaseOf('other', {})];
-    const releases = {
-      onChange: () => undefined,
-      catchUp: () => Promise.resolve(),
-      list: () => [own, other],
-    };
-    let reconcile = new AbortController();
-    const neighbours = new Neighbours(releases as never, {
-      ...IDLE,
-      requeue: () => reconcile.abort(),
-      isFetching: () => state === 'fetching',
-    });
-    if (state !== 'fetching') neighbours.unread.changed(storeKey(other));
-    if (state === 'reading') neighbours.unread.reading(storeKey(other));
-    const mayDelete = async () => {
-      reconcile = new AbortController();
-      const [{ status }] = await Promise.allSettled([
-        neighbours.settled(own, reconcile.signal),
-        vi.advanceTimersByTimeAsync(70_000),
-      ]);
-      return status === 'fulfilled';
-    };
-
-    expect([await mayDelete(), await mayDelete(), await mayDelete()]).toEqual([false, false, true]);
+test('A deletion waits for one turn of a changed Release however long, and not for its later changes', async () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const [own, other] = [releaseOf('own', {}), releaseOf('other', {})];
+  const releases = { onChange: () => undefined, catchUp: () => Promise.resolve(), list: () => [own, other] };
+  const woken: string[] = [];
+  const neighbours = new Neighbours(releases as never, { ...IDLE, wake: (key) => void woken.push(key) });
+  const reconcile = async () => {
+    const [objection] = await Promise.all([
+      neighbours.objection(own, new AbortController().signal),
+      vi.advanceTimersByTimeAsync(3_600_000),
+    ]);
     neighbours.reconciled(own);
-    expect(await mayDelete()).toBe(false);
-  },
-);
+    return objection;
+  };
+
+  neighbours.unread.changed(storeKey(other));
+  expect(await reconcile()).toContain('other has read its source');
+  neighbours.unread.reading(storeKey(other));
+  neighbours.unread.changed(storeKey(other));
+  expect([await reconcile(), woken]).toEqual([expect.any(String), []]);
+  neighbours.reconciled(other);
+  expect([await reconcile(), woken]).toEqual([undefined, [storeKey(own)]]);
+  // The next deletion asks anew.
+  expect(await reconcile()).toBeDefined();
+});
+
+test('Suspending the Release that a deletion waits for ends the wait', async () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const [own, other] = [releaseOf('own', {}), releaseOf('other', {})];
+  const handlers: ((release: Release) => void)[] = [];
+  const releases = {
+    onChange: handlers.push.bind(handlers),
+    catchUp: () => Promise.resolve(),
+    list: () => [own, other],
+  };
+  const woken: string[] = [];
+  const neighbours = new Neighbours(releases as never, { ...IDLE, wake: (key) => void woken.push(key) });
+  const { signal } = new AbortController();
+  neighbours.unread.changed(storeKey(other));
+  const [objection] = await Promise.all([neighbours.objection(own, signal), vi.runAllTimersAsync()]);
+  expect(objection).toContain('suspend it');
+
+  other.spec.suspend = true;
+  for (const handler of handlers) handler(other);
+
+  expect([woken, await neighbours.objection(own, signal)]).toEqual([[storeKey(own)], undefined]);
+});

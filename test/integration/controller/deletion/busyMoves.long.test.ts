@@ -1,6 +1,7 @@
 // The Release that wants a claim next is behind the old one in the queue, or slow.
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { useCluster } from '../../../controlplane/fixture.ts';
+import { readyMessage } from '../../../support/releases.ts';
 import { StormyProxy } from '../../../support/stormyProxy.ts';
 import { claimOf, configMapIn, sourceOf } from '../../../support/wavedObjects.ts';
 import { releasesOn } from '../fixture.ts';
@@ -55,20 +56,6 @@ test.each([
   }),
 );
 
-test('A claim keeps its UID if its next Release needs more than 10 seconds', () =>
-  expectMove(async () => {
-    const reading = Promise.withResolvers<undefined>();
-    through.proxy.delayOf = ({ url = '' }) => {
-      if (!url.includes('/configmaps/of-heir')) return 0;
-      through.proxy.delayOf = () => 0;
-      reading.resolve(undefined);
-      return 16_000;
-    };
-    await inSource();
-    await reading.promise;
-    await commit('app');
-  }));
-
 test('Releases that all prune a claim after a restart do not wait for each other', async () => {
   const names = ['a', 'b', 'c'];
   for (const name of names) await install(name, claimOf(name));
@@ -78,4 +65,41 @@ test('Releases that all prune a claim after a restart do not wait for each other
 
   for (const name of names) await releases.until(({ status }) => status?.inventory?.entries === 1, name);
   expect(await releases.find('persistentvolumeclaims')).toMatchObject({ items: [] });
+});
+
+/** Resolves when the heir has begun to read the change, which takes it 16 seconds. */
+async function changeSlowly(change: () => Promise<unknown>) {
+  const reading = Promise.withResolvers<undefined>();
+  through.proxy.delayOf = ({ url = '' }) => {
+    if (!url.includes('/configmaps/of-heir')) return 0;
+    through.proxy.delayOf = () => 0;
+    reading.resolve(undefined);
+    return 16_000;
+  };
+  await change();
+  await reading.promise;
+}
+
+test('A claim keeps its UID if its next Release needs more than 10 seconds', () =>
+  expectMove(async () => {
+    await changeSlowly(inSource);
+    await commit('app');
+    expect(readyMessage(await releases.ready('WaitingForStage'))).toContain('heir has read its source');
+  }));
+
+test('A healthy version is not rolled back while its prune waits for a slow Release', async () => {
+  await install('app', claimOf('data'));
+  await install('heir');
+  await releases.patch({
+    spec: { healthAssessment: { deadline: '6s' }, failurePolicy: { rollback: 'OnReleaseFailure' } },
+  });
+  await releases.ready('Applied');
+
+  await changeSlowly(() => commit('heir', configMapIn({ wave: 0 }, 'more')));
+  await commit('app');
+
+  const { status } = await releases.until(
+    ({ status: now }) => now?.inventory?.entries === 1 || now?.rollout?.state === 'RolledBack',
+  );
+  expect(status?.rollout?.state).toBe('Succeeded');
 });

@@ -7,7 +7,7 @@ import { readyMessage } from '../../../support/releases.ts';
 import { StormyProxy } from '../../../support/stormyProxy.ts';
 import { configMapIn, deploymentIn, sourceOf } from '../../../support/wavedObjects.ts';
 import { condition, releasesOn } from '../fixture.ts';
-import { Fleets } from '../fleet/fixture.ts';
+import { Fleets, stateOf } from '../fleet/fixture.ts';
 
 const cluster = useCluster();
 let through: Awaited<ReturnType<typeof StormyProxy.start>>;
@@ -132,6 +132,41 @@ describe('A Fleet of Releases', () => {
       (at) => at('wave') !== 0 || at('state') !== 'Running' || at('failing/0') !== undefined,
     );
     expect(decided.status).toMatchObject({ wave: 0 });
+  });
+
+  test.each([
+    ['does not promote a version that has failed', true, 'Requirement'],
+    ['promotes a version that has stayed healthy', false, 'Soak'],
+  ])('%s while the controller was down', async (_, fails, waitsFor) => {
+    const path = `/apis/${API_VERSION}/namespaces/${releases.namespace}`;
+    await install('prod');
+    await fleet.patchMember('prod', { metadata: { labels: { app: 'prod' } } });
+    const members = { apiVersion: API_VERSION, kind: 'Release', selector: { matchLabels: { app: 'prod' } } };
+    await cluster.api.must('POST', `${path}/fleets`, {
+      apiVersion: API_VERSION,
+      kind: 'Fleet',
+      metadata: { name: 'prod' },
+      spec: { version: '1.0.0', members },
+    });
+    await cluster.api.waitForNamed(
+      `${path}/fleetrollouts`,
+      'prod-1',
+      (one) => valueAt(one, '/status/state') === 'Completed',
+    );
+    await fleet.until((one) => stateOf(one) === 'Completed');
+
+    await releases.controller.kill();
+    await cluster.api.must('PATCH', `${path}/fleets/prod`, {
+      spec: { version: '1.1.0', requires: [{ fleet: 'kura' }] },
+    });
+    if (fails) await fail('own');
+    slowDown('own', 12_000);
+    await releases.startController();
+
+    const { status } = await cluster.api.waitForNamed(`${path}/fleetrollouts`, 'prod-2', (one) =>
+      /"Soak"|must run 1.1.0/.test(JSON.stringify(valueAt(one, '/status/waiting') ?? '')),
+    );
+    expect(status).toMatchObject({ waiting: { for: waitsFor } });
   });
 
   test('completes after a restart if all are healthy', async () => {
