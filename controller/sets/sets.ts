@@ -205,7 +205,8 @@ export class Sets {
     ];
     const revisions = await this.#revisions.load(set, versions);
     const releases = new Map(near.map((release) => [release.metadata.name, release]));
-    return { set, latest, releases, fleet, revisions, now: this.#services.now() };
+    const isStale = (release: Release): boolean => this.#services.stale.health.has(release);
+    return { set, latest, releases, fleet, revisions, isStale, now: this.#services.now() };
   }
 
   /** @returns the time until the next reconcile is due (ms) */

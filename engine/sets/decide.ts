@@ -30,6 +30,8 @@ export interface SetSituation {
   /** The Fleet of its name. */
   fleet: Fleet | undefined;
   revisions: Revisions;
+  /** Whether the status of a Release may be behind its objects, as after a restart. */
+  isStale?: (release: Release) => boolean;
   now: Date;
 }
 
@@ -144,7 +146,10 @@ function corrected(member: Release, { revisions, latest }: Choice): Release[] {
     : [];
 }
 
-function inWaves({ set, latest, releases: live, fleet, now }: SetSituation, choice: Choice): Next {
+function inWaves(
+  { set, latest, releases: live, fleet, now, isStale = () => false }: SetSituation,
+  choice: Choice,
+): Next {
   const { name } = set.metadata;
   const spec = fleetSpecOf(set, fleet?.spec.version);
   const target = targetOf(spec, choice);
@@ -157,7 +162,7 @@ function inWaves({ set, latest, releases: live, fleet, now }: SetSituation, choi
 
   const isSettled = agrees(target, choice) && (fleet === undefined || hasCompleted(fleet, target));
   const from = isSettled ? () => latestRevision(choice) : provenFor(choice);
-  const waiting = fleet && waitingForCanary(spec, choice, { now, isSettled });
+  const waiting = fleet && waitingForCanary(spec, choice, { now, isSettled, isStale });
   const created = [...latest.releases.keys()].flatMap((one) => {
     const isProven =
       fleet !== undefined ||

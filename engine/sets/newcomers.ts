@@ -8,6 +8,9 @@ import { conditionOf } from '../status/conditions.ts';
 import { applicationsIn } from './applications.ts';
 import { type Choice, isLeftOut } from './target.ts';
 
+/** When to look again at a status that may be out of date (ms). If it proves right, nothing is written, and no event comes. */
+const STALE_MS = 5_000;
+
 export interface Waiting {
   /** The Releases that are not created yet, by name. */
   releases: Map<string, Release>;
@@ -30,12 +33,14 @@ export function siteOf(
 export function waitingForCanary(
   spec: FleetSpec,
   { latest, members }: Choice,
-  { now, isSettled }: { now: Date; isSettled: boolean },
+  { now, isSettled, isStale }: { now: Date; isSettled: boolean; isStale: (release: Release) => boolean },
 ): Waiting {
   const waiting: Waiting = { releases: new Map(), requeueAt: Infinity };
   if (members.length === latest.releases.size) return waiting;
   const live = new Map(members.map((member) => [member.metadata.name, member]));
   const soakMs = parseDuration(spec.canary?.soak ?? FLEET_DEFAULTS.canarySoak) ?? 0;
+  const provesAt = (release: Release): number =>
+    Math.max(readySince(release) + soakMs, isStale(release) ? now.getTime() + STALE_MS : 0);
   for (const alike of Map.groupBy(latest.releases.values(), applicationsIn(latest.releases)).values()) {
     const existing = alike.flatMap(({ metadata }) => live.get(metadata.name) ?? []);
     if (existing.length === alike.length) continue;
@@ -49,7 +54,7 @@ export function waitingForCanary(
     );
     const beyond = placed.filter(({ release }) => !sites.has(siteOf(release, spec)));
     // During a rollout, the canary may be ready with something else than the others would get.
-    const provenAt = isSettled ? Math.min(...existing.map(readySince)) + soakMs : Infinity;
+    const provenAt = isSettled ? Math.min(...existing.map(provesAt)) : Infinity;
     if (beyond.some(isTried) || provenAt <= now.getTime()) continue;
     waiting.requeueAt = Math.min(waiting.requeueAt, provenAt);
     for (const { release } of beyond) waiting.releases.set(release.metadata.name, release);

@@ -31,6 +31,8 @@ export interface Watcher {
 
 /** An API server with one ReleaseSet, its Releases and its Fleet, and the controllers of all three. */
 export class SetWorld {
+  /** Names of the Releases whose status may be out of date. */
+  readonly stale = new Set<string>();
   readonly releases = new Map<string, Release>();
   readonly store = new Map<string, Revision>();
   readonly watcher: Watcher;
@@ -67,6 +69,7 @@ export class SetWorld {
       releases: new Map(this.releases),
       fleet: server?.fleet,
       revisions,
+      isStale: ({ metadata }: Release) => this.stale.has(metadata.name),
       now: new Date(START + this.nowMs),
     };
     const decision = decideSet(situation);
