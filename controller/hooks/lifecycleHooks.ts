@@ -138,11 +138,18 @@ export class LifecycleHooks {
       );
     }
     this.#hasBegun = true;
+    const unchecked = uncheckedIn(this.record, this.#wanted.lastSuccessful) ?? this.#uncheckedFallback;
     this.#runner.record = beginSync(
       this.#runner.hooks.filter((hook) => this.#isWanted(hook)),
-      { ...this.#wanted, unchecked: uncheckedIn(this.record, this.#wanted.lastSuccessful) },
+      { ...this.#wanted, unchecked },
       this.#runner.now,
     );
+  }
+
+  /** The render that a rollback would apply, if its postSync hooks have not passed. A revert to it must run them. */
+  get #uncheckedFallback(): string | undefined {
+    const { renderRef } = this.#run.release.status?.lastHealthy ?? {};
+    return renderRef === this.#wanted.renderRef ? undefined : uncheckedIn(this.record, renderRef);
   }
 
   /** True if a hook before the apply has not started yet. */
@@ -185,8 +192,9 @@ export class LifecycleHooks {
    */
   async postSync(objects: { isHealthy: boolean }): Promise<boolean> {
     const isHealthy = this.#mayFollow(objects);
-    this.#runner.record =
-      this.record.hooks.length === 0 ? { sync: undefined, hooks: [] } : waveFixed(pass(this.record, 'apply'));
+    if (this.record.hooks.length > 0) this.#runner.record = waveFixed(pass(this.record, 'apply'));
+    else if (objects.isHealthy || this.#uncheckedFallback === undefined)
+      this.#runner.record = { sync: undefined, hooks: [] };
     const hasBegun = this.record.hooks.some(
       ({ phase, state, object }) => phase === 'postSync' && object !== undefined && state !== 'Pending',
     );
