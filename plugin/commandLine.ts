@@ -1,6 +1,7 @@
 import parser from 'yargs-parser';
 import { closest } from '../api/text.ts';
 import { CONNECTION_FLAGS, type FlagName, FLAGS, type FlagSpec } from './cli/flags.ts';
+import { withPlainSwitch } from './cli/switches.ts';
 import { CliProblem, usageProblem } from '../client/base/problem.ts';
 import { CHART_FLAGS, equivalentsOf, OTHER_SWITCHES, otherWords, withoutTool } from './otherTools.ts';
 import { NOUNS, type Verb, VERBS } from './verbs.ts';
@@ -73,7 +74,7 @@ const WITH_VALUE = new Map(
 function splitShortFlags(args: readonly string[]): string[] {
   const end = args.indexOf('--');
   const own = end < 0 ? args : args.slice(0, end);
-  return [...own.flatMap(expandShort), ...args.slice(own.length)];
+  return [...own.map(withPlainSwitch).flatMap(expandShort), ...args.slice(own.length)];
 }
 
 function expandShort(arg: string): string[] {

@@ -234,3 +234,19 @@ describe('flags', () => {
     expect(call(line).flags).toMatchObject(expected);
   });
 });
+
+describe('the value of a switch', () => {
+  it.each([
+    ['delete shop --dry-run=server', { dryRun: true }],
+    ['install --dry-run=client', { dryRun: true }],
+    ['apply shop --dry-run=none', { dryRun: false }],
+    ['apply shop --rollback=True --prune=1 --health=no', { rollback: true, prune: true, health: false }],
+    ['waves status -w=false -A=true', { watch: false, allNamespaces: true }],
+  ])('is understood in %s', (line, flags) => {
+    expect(call(line).flags).toMatchObject(flags);
+  });
+
+  it.each(['--dry-run=sever', '--prune=client'])('is rejected in %s', (flag) => {
+    expect(problem(`apply shop ${flag}`).message).toContain('invalid value');
+  });
+});
