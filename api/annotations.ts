@@ -206,7 +206,7 @@ const ON_RELEASES: readonly Row[] = [
   },
   {
     name: ROLLBACK_PIN,
-    values: 'a number or a digest',
+    values: 'a number or a digest, with `,held` if `apply` must not end the pin',
     meaning: 'the version to which `kubectl convoy rollback` has pinned the Release; set by that command',
   },
   {

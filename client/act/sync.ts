@@ -46,7 +46,7 @@ export async function requestSync(
 }
 
 /** Ids of the requests that the controller has handled. */
-function handledIds({ status }: Release): string[] {
+export function handledIds({ status }: Release): string[] {
   return (status?.sync?.recent ?? []).map(({ id }) => id);
 }
 

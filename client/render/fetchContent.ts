@@ -5,6 +5,7 @@ import type { Release } from '../../api/release.ts';
 import { asType } from '../../engine/source/contentType.ts';
 import type { Files } from '../../engine/source/fetched.ts';
 import type { SourceFile } from '../../engine/source/files.ts';
+import { sourceInputs } from '../../engine/waves/inputs.ts';
 import { temporaryFolder } from '../../runtime/sandbox/temporary.ts';
 import { AllowedNetworks } from '../../runtime/web/allowedNetworks.ts';
 import { type Fetcher, fetchWhole } from '../../source/pipeline/fetch.ts';
@@ -65,6 +66,7 @@ export async function fetchContent(
       release: asType(release, type),
       ...(await inMemory({ files: own.files, archives: own.archives })),
       parts,
+      inputs: sourceInputs(release.spec, { own, ...(values && { values }) }),
     };
   });
 }

@@ -18,6 +18,8 @@ export interface Content {
   files: SourceFile[];
   archives?: SourceArchive[];
   parts?: ChartParts;
+  /** The versions of the sources. */
+  inputs?: Record<string, string>;
 }
 
 export interface ContentInput extends Pick<ChartContext, 'cluster' | 'hide' | 'repeatable'> {

@@ -70,6 +70,8 @@ export interface LiveRender {
   source?: readonly KubeObject[];
   /** What the user should know about hidden values. */
   notes?: string[];
+  /** What it was made from, as in `status.inputs`. */
+  inputs?: Record<string, string>;
 }
 
 /**
@@ -83,12 +85,14 @@ export async function renderRelease(
   local?: LocalSource,
 ): Promise<LiveRender> {
   const wanted = local?.contents ?? [{ release, files: undefined }];
+  const inputs: Record<string, string> = {};
+  const seen = (object: string, version: string): void => void (inputs[object] = version);
   const [contents, variables, values, { resources: served }] = await Promise.all([
     withoutValues([], () =>
       explained(release, Promise.all(wanted.map((one) => fetchContent(session, one.release, one.files)))),
     ),
-    explained(release, fetchVariables(session.client, release)),
-    explained(release, fetchValues(session.client, release)),
+    explained(release, fetchVariables(session.client, release, seen)),
+    explained(release, fetchValues(session.client, release, seen)),
     discovery.all(),
   ]);
   const hasChart = contents.some((content) => contentTypeOf(content.release.spec) === 'helm');
@@ -129,6 +133,7 @@ export async function renderRelease(
     render: releaseRenderOf(result),
     blind: 'refused' in blind ? undefined : releaseRenderOf(blind),
     secrets,
+    inputs: { ...inputs, ...contents[0]?.inputs },
     listed: secretValuesOf({ text: result.canonical, hidden: [] }),
     notes: [...(local?.notes ?? []), ...made.flatMap(({ notes }) => notes)],
   };

@@ -7,6 +7,7 @@ import type { Release } from '../../api/release.ts';
 import { compareText } from '../../engine/objects/canonical.ts';
 import type { WatchScope } from '../../kube/client.ts';
 import type { ApiResource } from '../../kube/resource.ts';
+import { isForbidden, unless } from '../../kube/transport/errors.ts';
 import { reflectorOf, type Reflector } from '../../kube/watch/reflector.ts';
 import { Bell } from '../../runtime/time/bell.ts';
 import type { Warn } from '../base/problem.ts';
@@ -35,6 +36,8 @@ export interface Following {
 export interface FollowScope {
   /** Undefined for all namespaces. */
   namespace: string | undefined;
+  /** Watched one by one instead, if you may not watch all namespaces. */
+  namespaces?: readonly string[];
   /** Undefined for all Releases in the scope. */
   name: string | undefined;
   /** The caller runs the controller itself, so nobody has to ask whether one runs. */
@@ -48,19 +51,26 @@ export interface FollowScope {
  */
 export async function followReleases<T>(
   session: Session,
-  { namespace, name, isAsStored = false }: FollowScope,
+  { namespace, namespaces = [], name, isAsStored = false }: FollowScope,
   options: Following,
   use: (followed: Followed) => Promise<T>,
 ): Promise<T> {
-  const where = namespace === undefined ? {} : { namespace };
+  const isApart = namespaces.length > 1 && !(await mayListAll(session, options.signal));
+  const places = (isApart ? namespaces : [namespace]).map((one) =>
+    one === undefined ? {} : { namespace: one },
+  );
   const named = name === undefined ? {} : { fieldSelector: `metadata.name=${name}` };
   const ofNamed = name === undefined ? {} : { labelSelector: `${RELEASE_LABEL}=${labelValue(name)}` };
   return await withMirrors(session, options, async (mirror, changed, controllers) => {
-    const releases = mirror<Release>(RESOURCES.Release, { ...where, ...named });
-    const shards = mirror<ReleaseInventory>(RESOURCES.ReleaseInventory, { ...where, ...ofNamed });
-    await releases.first;
+    const releases = joined(
+      places.map((where) => mirror<Release>(RESOURCES.Release, { ...where, ...named })),
+    );
+    const shards = joined(
+      places.map((where) => mirror<ReleaseInventory>(RESOURCES.ReleaseInventory, { ...where, ...ofNamed })),
+    );
+    await releases.first();
     if (!isAsStored) await controllers.learn(releases.list());
-    const refusal = await orUnreadable(() => shards.first);
+    const refusal = await orUnreadable(shards.first);
     return await use({
       releases: () =>
         releases
@@ -71,6 +81,21 @@ export async function followReleases<T>(
       changed,
     });
   });
+}
+
+async function mayListAll({ client }: Session, signal: AbortSignal): Promise<boolean> {
+  return (
+    (await client.list(RESOURCES.Release, { limit: 1, signal }).catch(unless(isForbidden))) !== undefined
+  );
+}
+
+function joined<T extends KubeObject>(
+  mirrors: Reflector<T>[],
+): { first: () => Promise<void>; list: () => T[] } {
+  return {
+    first: async () => void (await Promise.all(mirrors.map(({ first }) => first))),
+    list: () => mirrors.flatMap((mirror) => mirror.list()),
+  };
 }
 
 type StartMirror = <T extends KubeObject>(resource: ApiResource, scope: WatchScope) => Reflector<T>;

@@ -82,12 +82,12 @@ export async function namespaceOfContext(
   return typeof namespace === 'string' && namespace !== '' ? namespace : context && 'default';
 }
 
-/** Without a kubeconfig, a pod uses its own service account, like kubectl. */
+/** Without a kubeconfig, a pod uses its own service account, like kubectl, unless the flags name something else. */
 async function withoutFiles(
-  { overrides = {} }: ConnectionOptions,
+  { overrides = {}, context, cluster, user }: ConnectionOptions,
   env: NodeJS.ProcessEnv,
 ): Promise<ConnectionConfig> {
-  if ((env['KUBERNETES_SERVICE_HOST'] ?? '') === '')
+  if ((env['KUBERNETES_SERVICE_HOST'] ?? '') === '' || (context ?? cluster ?? user) !== undefined)
     throw new ConfigError('no kubeconfig found: set --kubeconfig or $KUBECONFIG, or create ~/.kube/config');
   const { inClusterConnection } = await import('../../kube/config/inCluster.ts');
   const { server, caPem = '', tokenFile, namespace = '', ...route } = await inClusterConnection(env);

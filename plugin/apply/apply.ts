@@ -14,11 +14,12 @@ import { check, type Checked } from './check.ts';
 import { Driver, inOrder, type Run } from './drive.ts';
 import { type Named, readNamed } from './files.ts';
 import { followRollouts, reportRollouts, Unanswered } from './follow.ts';
-import { refuseManaged } from './manager.ts';
+import { refuseManaged, refuseNesting } from './manager.ts';
 import { withStability } from './settings.ts';
 import type { Written } from './verdict.ts';
 import { isRollbackPin, type Wanted, wantedOf } from './wanted.ts';
-import { isSameSpec, requestIfNeeded, store } from './write.ts';
+import { isSameSpec } from './write.ts';
+import { storeAndRequest } from './request.ts';
 import { typeInGit } from './remote.ts';
 import type { Invocation } from '../cli/command.ts';
 
@@ -44,6 +45,9 @@ export const apply = async (call: Invocation): Promise<number> => {
       missingNamespaces(call, driver, wanted),
       driver.readAheadFor(releases),
     ]);
+    for (const [index, { live }] of wanted.entries())
+      if (live !== undefined && !flags.force)
+        await refuseNesting(driver.session, live, checked[index]?.written ?? []);
     const work = {
       releases,
       written: checked.flatMap(({ written }) => written),
@@ -189,9 +193,12 @@ async function rollOut(
   const { session } = driver;
   const written: Written[] = [];
   for (const [index, planned] of wanted.entries()) {
-    const { renderRef, warnings = [], untested } = checked[index] ?? {};
+    const { renderRef, inputs, warnings = [], untested } = checked[index] ?? {};
     const one = stabilized(call.flags.local ? await afterOthers(call, driver, planned) : planned, untested);
-    const stored = await store(session.client, one);
+    const known = { renderRef, inputs, isFresh: call.flags.local, retries: call.flags.retry };
+    const result = await storeAndRequest(session, one, known);
+    written.push(result);
+    const stored = result.release;
     const { name, namespace = '' } = stored.metadata;
     const what = one.live === undefined ? 'created' : isSameSpec(stored, one.live) ? 'unchanged' : 'updated';
     call.io.stdout.write(
@@ -199,11 +206,6 @@ async function rollOut(
     );
     for (const warning of what === 'unchanged' ? [] : warnings)
       call.io.stderr.write(`Warning: ${printable(warning)}\n`);
-    const isHeld = stored.spec.suspend === true || stored.spec.pin !== undefined;
-    const known = { renderRef, isFresh: call.flags.local, retries: call.flags.retry };
-    written.push(
-      isHeld ? { release: stored } : await requestIfNeeded(session, { stored, live: one.live }, known),
-    );
   }
   const held = written.flatMap(({ release }) => heldView(release, call));
   const others = written.filter(({ release }) => !held.some((view) => view.release === release));

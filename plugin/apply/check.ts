@@ -5,6 +5,7 @@ import { reviewRelease } from '../../engine/admission/release.ts';
 import { isReadyAtStart } from '../../engine/pods/workload.ts';
 import { contentTypeOf } from '../../engine/source/contentType.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
+import type { Inputs } from '../../engine/waves/inputs.ts';
 import { findProgram } from '../../source/programs/find.ts';
 import { CliProblem } from '../../client/base/problem.ts';
 import { Secrecy } from '../../client/compare/secrecy.ts';
@@ -20,6 +21,7 @@ import { validateOnce } from '../../api/validation/validate.ts';
 export interface Checked {
   /** Undefined if only the controller can render it. */
   renderRef: string | undefined;
+  inputs?: Inputs | undefined;
   written: ObjectKey[];
   deleted: ObjectKey[];
   warnings: string[];
@@ -75,6 +77,7 @@ export async function check(
     const prunes = spec.syncPolicy?.prune?.orphaned ?? DEFAULTS.pruneOrphaned;
     return {
       renderRef,
+      inputs: made.inputs,
       written,
       deleted: applied.filter((key) => prunes && !staying.has(keyString(key))),
       warnings,

@@ -13,7 +13,7 @@ import type { Invocation } from '../cli/command.ts';
 import { CliProblem, usageProblem } from '../../client/base/problem.ts';
 import { isA } from '../offline/diskTree.ts';
 import { chartAt, kustomizationAt, type Place, placeOf, plainFilesAt } from '../offline/manifests.ts';
-import { readFiles } from '../offline/readFiles.ts';
+import { readFiles, STDIN } from '../offline/readFiles.ts';
 import { checkRelease, releasesIn } from '../offline/input.ts';
 
 /** What `-f` and `--values` name. Folders are read later, since the Release can say which of their files count. */
@@ -40,6 +40,7 @@ export async function readNamed({ flags, io, name }: Invocation): Promise<Named>
     filenames.filter((one) => !folders.includes(one)),
     io.stdin,
   );
+  [...values, ...texts].forEach(refuseEmptyPipe);
   const isOfReleases = name === undefined && texts.length === 0;
   const all = isOfReleases
     ? await readFiles(
@@ -63,6 +64,19 @@ export async function readNamed({ flags, io, name }: Invocation): Promise<Named>
       'kubectl convoy apply NAME -f FOLDER',
     );
   return { releases, texts: others, folders: isOfReleases ? [] : folders, values };
+}
+
+export function isPipe(path: string): boolean {
+  return /^\/(?:dev|proc)\//.test(path);
+}
+
+/** The shell does not tell if the command that writes into a pipe has failed. */
+function refuseEmptyPipe({ path, text }: TextFile): void {
+  if (text.trim() !== '' || path === '/dev/null' || !(path === STDIN || isPipe(path))) return;
+  throw new CliProblem(`${path} is empty, so nothing was changed`, {
+    why: ['the command that writes it may have failed, and what it has written before would be removed'],
+    hints: ["check that command. If it may be empty, let it write a comment: echo '#'"],
+  });
 }
 
 /** Files to upload, and what they are. */
@@ -133,7 +147,7 @@ async function plainContent(
   );
   // A pipe has another number each time.
   const named = texts.map(({ path, text }, index) => ({
-    path: resolve(asManifest(/^\/(?:dev|proc)\//.test(path) ? `pipe-${index}` : path)),
+    path: resolve(asManifest(isPipe(path) ? `pipe-${index}` : path)),
     content: text,
   }));
   const all = new Map([...inFolders.flat(), ...named].map((file) => [file.path, file.content]));

@@ -35,8 +35,10 @@ export async function followRollouts(
   const { io } = call;
   const { bell, signal } = run;
   const sole = <T>(values: T[]): T | undefined => (new Set(values).size === 1 ? values[0] : undefined);
+  const namespaces = [...new Set(written.map(({ release }) => release.metadata.namespace ?? ''))];
   const scope = {
-    namespace: sole(written.map(({ release }) => release.metadata.namespace)),
+    namespace: sole(namespaces),
+    namespaces,
     name: sole(written.map(({ release }) => release.metadata.name)),
     isAsStored: run.controller !== undefined,
   };

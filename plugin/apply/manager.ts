@@ -1,7 +1,11 @@
+import type { ObjectKey } from '../../api/object.ts';
 import { labelledOwner } from '../../api/ownership.ts';
 import type { Release, Source } from '../../api/release.ts';
 import { sourceText } from '../../source/read/kinds.ts';
 import { CliProblem } from '../../client/base/problem.ts';
+import { readInventory } from '../../client/session/inventory.ts';
+import type { Session } from '../../client/session/session.ts';
+import { isRelease } from '../../engine/plan/deletion.ts';
 
 /** Labels and annotations by which other tools mark what they apply. */
 const TOOLS: Readonly<Record<string, string>> = {
@@ -47,4 +51,27 @@ export function refuseManaged(release: Release, next: Source = release.spec.sour
         'to take the Release from Git, so that it ignores new commits: add --force',
       ],
     });
+}
+
+/**
+ * Files with only Releases become the source of another one if the command names that, too.
+ * @param next the objects of its new render
+ * @throws CliProblem if they would replace all that it has
+ */
+export async function refuseNesting(
+  session: Session,
+  live: Release,
+  next: readonly ObjectKey[],
+): Promise<void> {
+  if (next.length === 0 || !next.every(isRelease)) return;
+  const applied = await readInventory(session, live);
+  if ('unreadable' in applied || applied.length === 0 || applied.some(isRelease)) return;
+  const { name, namespace = '' } = live.metadata;
+  throw new CliProblem(`Release ${name} in ${namespace} would lose all its objects, so nothing was changed`, {
+    why: [`its new source has only other Releases, such as ${next[0]?.name ?? ''}`],
+    hints: [
+      'to apply those by themselves: kubectl convoy apply -f FILE, without a NAME or other files',
+      `to let ${name} manage them instead of its objects: add --force`,
+    ],
+  });
 }

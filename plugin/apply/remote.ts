@@ -7,19 +7,20 @@ import { usageProblem } from '../../client/base/problem.ts';
 import { fetchContent } from '../../client/render/fetchContent.ts';
 import type { Session } from '../../client/session/session.ts';
 
-/** The source after `--chart`, `--git` and the flags that refine them. What they do not name stays, if the address does. */
+/** The source after `--chart`, `--git` and the flags that refine them. What they do not name stays, if the address does. A mirror keeps only the version. */
 export function remoteSource(flags: Flags, before: Source): Source {
   const { chart, git, version, branch, secretRef } = flags;
   const secret = secretRef === undefined ? {} : { secretRef: { name: secretRef } };
   const isExact = version !== undefined && /^v?\d+\.\d+\.\d+(?:[-+][\w.+-]+)?$/.test(version);
   if (chart !== undefined || (git === undefined && before.chart !== undefined)) {
     if (branch !== undefined) throw usageProblem('a chart has no branch', 'use --version');
-    const { version: exact, semver: range = '*', ...kept } = chartAt(chart, before.chart);
+    const { version: exact, semver: range = '*', digest, ...kept } = chartAt(chart, before.chart);
     const old = exact === undefined ? { semver: range } : { version: exact };
     const wanted = version === undefined ? old : isExact ? { version } : { semver: version };
-    return { chart: { ...kept, ...wanted, ...secret } };
+    const pinned = digest !== undefined && (version ?? exact) === exact && { digest };
+    return { chart: { ...kept, ...wanted, ...pinned, ...secret } };
   }
-  const repository = git === undefined || git === before.git?.url ? before.git : { url: git };
+  const repository = git === undefined || git === before.git?.url ? before.git : gitAt(git, before.git);
   if (repository === undefined) {
     if ((version ?? branch ?? secretRef) !== undefined)
       throw usageProblem(
@@ -56,7 +57,26 @@ function chartAt(address: string | undefined, before: Source['chart']): NonNulla
       'invalid value for --chart',
       'use the address of the repository and the name of the chart, as in https://charts.example/stable/shop, and --version. For a folder or an archive, use -f',
     );
-  return url === before?.url && name === before.name ? before : { url, name };
+  if (name !== before?.name) return { url, name };
+  return url === before.url ? before : { url, name, ...versionIn(before) };
+}
+
+function gitAt(url: string, before: Source['git']): NonNullable<Source['git']> {
+  const nameIn = (address: string): string => posix.basename(address.replace(':', '/'), '.git');
+  return before !== undefined && nameIn(url) === nameIn(before.url) ? { url, ...versionIn(before) } : { url };
+}
+
+const VERSION_FIELDS: ReadonlySet<string> = new Set([
+  'version',
+  'semver',
+  'branch',
+  'tag',
+  'commit',
+  'digest',
+]);
+
+function versionIn(source: object): object {
+  return Object.fromEntries(Object.entries(source).filter(([field]) => VERSION_FIELDS.has(field)));
 }
 
 /** What the folder of a Release in Git contains. @throws SourceError */

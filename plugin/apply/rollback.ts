@@ -23,6 +23,9 @@ import { isRollbackPin } from './wanted.ts';
 import { writeRelease } from './write.ts';
 import type { Invocation } from '../cli/command.ts';
 
+/** Ends the mark of a pin that replaces one of `release pin`, so that no `apply` ends it either. */
+const HELD = ',held';
+
 /** `rollback NAME`: pins a Release to an earlier version, shows what changes, and waits. */
 export const rollback = async (call: Invocation): Promise<number> => {
   const { flags, io, name = '' } = call;
@@ -43,9 +46,10 @@ export const rollback = async (call: Invocation): Promise<number> => {
       await showChanges(call, session, parseReference(to, '--to'));
       io.stdout.write('\n');
       const pin = pinOf(named, flags.reason ?? live.spec.pin?.reason ?? 'kubectl convoy rollback');
+      const mark = live.spec.pin === undefined || isRollbackPin(live) ? to : to + HELD;
       const metadata = {
         ...live.metadata,
-        annotations: { ...live.metadata.annotations, [ROLLBACK_PIN]: to },
+        annotations: { ...live.metadata.annotations, [ROLLBACK_PIN]: mark },
       };
       const release = await writeRelease(
         session.client,
@@ -78,7 +82,7 @@ function refuseSuspended({ metadata: { name, namespace = '' }, spec }: Release):
 /** A second rollback goes further back, never forth to the version that the first one has left. One that is not complete is continued. */
 function versionBefore(release: Release): Reference {
   const { pin } = release.spec;
-  if (isRollbackPin(release) && readinessOf(release).status !== 'True')
+  if ((isRollbackPin(release) || isRollbackPin(release, HELD)) && readinessOf(release).status !== 'True')
     return parseReference(String(pin?.history ?? pin?.renderRef), 'spec.pin');
   const versions = versionsOf(release);
   const pinned = release.status?.pin;
@@ -97,9 +101,11 @@ function historyCommand({ metadata: { name, namespace = '' } }: Release): string
   return `kubectl convoy release history ${name} -n ${namespace}`;
 }
 
-function wayBack({ metadata: { name, namespace = '' } }: Release, { flags }: Invocation): string {
+function wayBack(release: Release, { flags }: Invocation): string {
+  const { name, namespace = '' } = release.metadata;
+  const end = isRollbackPin(release) ? ' `apply` with a changed input ends that.' : '';
   const then = flags.local ? `  kubectl convoy apply ${name} -n ${namespace} --local\n` : '';
-  return `It is pinned, and ignores its source, also new commits. \`apply\` with a changed input ends that. To return to the source as it is:
+  return `It is pinned, and ignores its source, also new commits.${end} To return to the source as it is:
   kubectl convoy release unpin ${name} -n ${namespace}\n${then}`;
 }
 

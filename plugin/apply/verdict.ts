@@ -1,5 +1,6 @@
 import { parseDuration } from '../../api/duration.ts';
 import type { Release } from '../../api/release.ts';
+import { sameJson } from '../../engine/objects/value.ts';
 import { ROLLBACK_AHEAD } from '../../engine/rollout/decide.ts';
 import { rollsBack } from '../../engine/rollout/rollout.ts';
 import { hasFailedJob, type SyncState } from '../../client/act/sync.ts';
@@ -10,6 +11,8 @@ export interface Written {
   release: Release;
   /** Id of its sync request, if it has made one. */
   request?: string | undefined;
+  /** The command has read a newer version of an input than that in the status. */
+  hasUnreadInput?: boolean;
 }
 
 const RUNNING = { phase: 'running' } as const;
@@ -26,7 +29,11 @@ export function verdictOn(release: Release, written: Written, rolledBackMs: numb
     return failed('the Release was deleted');
   if ((metadata.generation ?? 0) > generation)
     return failed('Superseded: somebody else has changed the Release meanwhile');
-  if ((status.observedGeneration ?? 0) < generation || isBeforeRequest(release, written))
+  if (
+    (status.observedGeneration ?? 0) < generation ||
+    isBeforeRequest(release, written) ||
+    isBeforeInput(release, written)
+  )
     return { phase: 'queued' };
   if (status.hooks?.some(({ state }) => state === 'Running') === true && !isRefused(release)) return RUNNING;
   const { status: ready, reason, message } = readinessOf(release);
@@ -57,6 +64,14 @@ function isBeforeRequest(release: Release, { release: before, request }: Written
   if (taken === undefined) return true;
   const ready = (one: Release): string => JSON.stringify(conditionOf(one, 'Ready'));
   return taken.result === undefined && ready(release) === ready(before);
+}
+
+function isBeforeInput({ status }: Release, { release: before, hasUnreadInput }: Written): boolean {
+  return (
+    hasUnreadInput === true &&
+    sameJson(status?.inputs, before.status?.inputs) &&
+    sameJson(status?.conditions, before.status?.conditions)
+  );
 }
 
 /** A reconcile that ends before its render does not look at hooks, so they would stay Running. */

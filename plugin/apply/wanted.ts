@@ -1,19 +1,22 @@
 import { basename } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { ROLLBACK_PIN } from '../../api/annotations.ts';
+import { ROLLBACK_PIN, SYNC } from '../../api/annotations.ts';
 import { API_VERSION } from '../../api/group.ts';
 import type { KubeObject, ObjectMeta } from '../../api/object.ts';
 import type { Content, Release, ReleaseSpec } from '../../api/release.ts';
 import { refuseEncryptedValues } from '../../engine/render/ciphertext.ts';
 import { merge, merged } from '../../engine/chart/helmRecord.ts';
+import { managedFieldsOf } from '../../engine/drift/mark.ts';
 import { contentTypeOf } from '../../engine/source/contentType.ts';
 import type { TextFile } from '../../engine/source/files.ts';
 import type { Flags } from '../cli/flags.ts';
 import { CliProblem, usageProblem } from '../../client/base/problem.ts';
-import { type Named, readContent } from './files.ts';
+import { isPipe, type Named, readContent } from './files.ts';
 import { remoteSource } from './remote.ts';
 import { withSettings } from './settings.ts';
 import { secretsOf, uploadNames } from './uploads.ts';
+
+export const APPLY_MANAGER = 'kubectl-convoy';
 
 /** A Release as the command line wants it. */
 export interface Wanted {
@@ -77,10 +80,16 @@ export async function wantedOf(wish: Wish): Promise<Wanted> {
   return endsPin(wanted) ? unpinned(wanted) : wanted;
 }
 
+/** A file replaces the labels and annotations of the file before. Those of others stay. */
 function metadataOf({ metadata, written, live }: Wish): ObjectMeta {
+  const own = written && live && managedFieldsOf(live).find(({ manager }) => manager === APPLY_MANAGER);
   const both = (field: 'labels' | 'annotations'): object => {
-    const all = { ...live?.metadata[field], ...written?.metadata[field] };
-    return Object.keys(all).length === 0 ? {} : { [field]: all };
+    const before = own?.fieldsV1?.['f:metadata']?.[`f:${field}`] ?? {};
+    const kept = Object.entries(live?.metadata[field] ?? {}).filter(
+      ([key]) => key === ROLLBACK_PIN || key === SYNC || before[`f:${key}`] === undefined,
+    );
+    const all = { ...Object.fromEntries(kept), ...written?.metadata[field] };
+    return Object.keys({ ...live?.metadata[field], ...all }).length === 0 ? {} : { [field]: all };
   };
   return { ...live?.metadata, ...metadata, ...both('labels'), ...both('annotations') };
 }
@@ -171,7 +180,7 @@ function withValues(
         hints: ['put them into that file, use --set, or add --reset-values'],
       });
     const files = named.values.map(({ path, text }, index) => ({
-      path: `${index + 1}-${/^\/(?:dev|proc)\//.test(path) ? 'pipe' : basename(path)}`,
+      path: `${index + 1}-${isPipe(path) ? 'pipe' : basename(path)}`,
       content: text,
     }));
     uploads = secretsOf(release, files);
@@ -192,9 +201,10 @@ function inline(files: readonly TextFile[]): Record<string, unknown> {
   return merged(files.map(({ text }) => text));
 }
 
-/** Whether `rollback` has set the pin of a Release. */
-export function isRollbackPin({ metadata, spec: { pin } }: Release): boolean {
-  return pin !== undefined && metadata.annotations?.[ROLLBACK_PIN] === String(pin.history ?? pin.renderRef);
+/** Whether `rollback` has set the pin of a Release. @param suffix what its mark has after the version */
+export function isRollbackPin({ metadata, spec: { pin } }: Release, suffix = ''): boolean {
+  const mark = metadata.annotations?.[ROLLBACK_PIN];
+  return pin !== undefined && mark === String(pin.history ?? pin.renderRef) + suffix;
 }
 
 /** The user has gone back from one input, and now gives another. */

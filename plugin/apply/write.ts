@@ -4,18 +4,13 @@ import { sameJson } from '../../engine/objects/value.ts';
 import type { KubeClient } from '../../kube/client.ts';
 import { ApiError, isAlreadyExists, isConflict } from '../../kube/transport/errors.ts';
 import { CliProblem } from '../../client/base/problem.ts';
-import { requestSync } from '../../client/act/sync.ts';
-import type { Session } from '../../client/session/session.ts';
-import { isFailure, readinessOf } from '../../client/state/readiness.ts';
 import { findUploads, removeUploads, settleUploads, upload, uploadNames } from './uploads.ts';
-import type { Written } from './verdict.ts';
-import type { Wanted } from './wanted.ts';
+import { APPLY_MANAGER, type Wanted } from './wanted.ts';
 import { explain } from '../../client/base/explain.ts';
-import { hasAddress } from '../../engine/source/place.ts';
 
 /** The controller writes the status often, and each time can cause a conflict. */
 const MAX_TRIES = 20;
-const WRITE = { fieldManager: 'kubectl-convoy' };
+const WRITE = { fieldManager: APPLY_MANAGER };
 
 /** Uploads the files, and then writes the Release. @returns it as it is stored */
 export async function store(client: KubeClient, { release, live, uploads }: Wanted): Promise<Release> {
@@ -103,34 +98,4 @@ async function update(client: KubeClient, { metadata, spec }: Release, read: Rel
 
 export function isSameSpec(one: Release | undefined, other: Release | undefined): boolean {
   return one?.metadata.uid === other?.metadata.uid && one?.metadata.generation === other?.metadata.generation;
-}
-
-/** A request does not change these. */
-const STAYS_FAILED: ReadonlySet<string> = new Set(['RolledBack', 'RolloutFailed', 'WaveFailed', 'Deleting']);
-
-/**
- * Requests a sync if the controller would do nothing without one. Otherwise it does not, since a request runs the hooks again.
- * @param known `renderRef`: of the source now, if that is known; `isFresh`: the controller starts now, and so fetches the source
- */
-export async function requestIfNeeded(
-  session: Session,
-  { stored, live }: { stored: Release; live: Release | undefined },
-  { renderRef, isFresh, retries }: { renderRef: string | undefined; isFresh: boolean; retries: boolean },
-): Promise<Written> {
-  const { metadata, spec, status = {} } = stored;
-  const isSame = isSameSpec(stored, live);
-  const { reason } = readinessOf(live ?? stored);
-  const isOtherRender = renderRef !== status.lastAttempted?.renderRef;
-  const isManual =
-    spec.syncPolicy?.mode === 'Manual' && (!isSame || isOtherRender || reason === 'WaitingForSync');
-  const hasFailed = isFailure(reason) && !STAYS_FAILED.has(reason) && (isSame || !isOtherRender);
-  const isBehind = isSame && isOtherRender && !isFresh && hasAddress(spec.source);
-  const force = retries && live !== undefined;
-  if (!force && !isManual && !hasFailed && !isBehind) return { release: stored };
-  const { release, request } = await requestSync(
-    { ...session, namespace: metadata.namespace ?? '' },
-    metadata.name,
-    { force },
-  );
-  return { release, request: request.id };
 }

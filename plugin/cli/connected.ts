@@ -7,5 +7,14 @@ export async function whileConnected(
   { flags, io }: Invocation,
   run: (session: Session, interrupted: AbortSignal) => Promise<number>,
 ): Promise<number> {
-  return await interruptible(io, (signal) => withSession(flags, io.env, (session) => run(session, signal)));
+  // Other commands have a result to wait for.
+  const unread = flags.watch && io.stdout.closed !== undefined ? [io.stdout.closed] : [];
+  try {
+    return await interruptible(io, (signal) =>
+      withSession(flags, io.env, (session) => run(session, AbortSignal.any([signal, ...unread]))),
+    );
+  } catch (error) {
+    if (unread.some(({ reason }) => reason === error)) return 0;
+    throw error;
+  }
 }

@@ -7,6 +7,8 @@ export interface Sink {
   /** Current size of the terminal; undefined if the output is not a terminal. */
   readonly columns: number | undefined;
   readonly rows: number | undefined;
+  /** Aborted when a write finds that nobody reads any more. */
+  closed?: AbortSignal;
 }
 
 /** A signal that asks the process to end, and the exit code that shells use for it. */
@@ -82,13 +84,16 @@ function onKey(run: (key: string) => void): () => void {
 const READER_IS_GONE: ReadonlySet<string | undefined> = new Set(['EPIPE', 'ERR_STREAM_DESTROYED']);
 
 function sinkOf(stream: NodeJS.WriteStream): Sink {
+  const closed = new AbortController();
   stream.on('error', (error: NodeJS.ErrnoException) => {
     if (!READER_IS_GONE.has(error.code)) throw error;
+    closed.abort();
   });
   const isTTY = (stream as { isTTY?: boolean }).isTTY ?? false;
   return {
     write: (text) => void stream.write(text),
     isTTY,
+    closed: closed.signal,
     get columns() {
       return isTTY ? stream.columns : undefined;
     },

@@ -1,9 +1,11 @@
-import { readdir, readFile, stat } from 'node:fs/promises';
+import { statSync } from 'node:fs';
+import { readdir, readFile, realpath, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { objectsOfFile } from '../../engine/render/toObjects.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { manifestText } from '../../engine/source/encoding.ts';
 import type { TextFile } from '../../engine/source/files.ts';
+import { unlessFileError } from '../../runtime/files/errors.ts';
 import { CliProblem } from '../../client/base/problem.ts';
 import type { Invocation } from '../cli/command.ts';
 
@@ -19,8 +21,8 @@ const MAX_DEPTH = 50;
 const SKIPPED: ReadonlySet<string> = new Set(['.git', 'node_modules']);
 
 /**
- * Reads the files that `-f` names: a file, a folder with all its subfolders, or `-` for stdin. Symbolic links in a folder are
- * ignored.
+ * Reads the files that `-f` names: a file, a folder with all its subfolders, or `-` for stdin. As with kubectl, links in a folder
+ * count if they lead to files.
  * @throws CliProblem with the path that cannot be read
  */
 export async function readFiles(
@@ -45,7 +47,7 @@ export async function readFiles(
 async function readPath(name: string, budget: ReadLimits): Promise<TextFile[]> {
   try {
     if (!(await stat(name)).isDirectory()) return [await readOne(name, budget)];
-    const paths = (await listFolder(name, 0)).sort();
+    const paths = (await eachFileOnce(await listFolder(name, 0))).sort();
     if (paths.length === 0) throw noManifests(name);
     const files: TextFile[] = [];
     for (const path of paths) files.push(await readOne(path, budget));
@@ -60,16 +62,32 @@ async function readPath(name: string, budget: ReadLimits): Promise<TextFile[]> {
   }
 }
 
+interface Listed {
+  path: string;
+  isLink: boolean;
+}
+
 /** Lists the manifests in a folder and its subfolders. */
-async function listFolder(folder: string, depth: number): Promise<string[]> {
+async function listFolder(folder: string, depth: number): Promise<Listed[]> {
   if (depth > MAX_DEPTH) throw new CliProblem(`${folder} is nested more than ${MAX_DEPTH} folders deep`);
-  const found: string[] = [];
+  const found: Listed[] = [];
   for (const entry of await readdir(folder, { withFileTypes: true })) {
     const path = join(folder, entry.name);
     if (entry.isDirectory() && !SKIPPED.has(entry.name)) found.push(...(await listFolder(path, depth + 1)));
-    else if (entry.isFile() && YAML_FILE.test(entry.name)) found.push(path);
+    else if (YAML_FILE.test(entry.name) && (entry.isFile() || unlessFileError(() => statSync(path).isFile())))
+      found.push({ path, isLink: entry.isSymbolicLink() });
   }
   return found;
+}
+
+async function eachFileOnce(listed: Listed[]): Promise<string[]> {
+  if (!listed.some(({ isLink }) => isLink)) return listed.map(({ path }) => path);
+  const paths = new Map<string, string>();
+  for (const { path, isLink } of listed) {
+    const real = await realpath(path);
+    if (!isLink || !paths.has(real)) paths.set(real, path);
+  }
+  return [...paths.values()];
 }
 
 async function readOne(path: string, budget: ReadLimits): Promise<TextFile> {

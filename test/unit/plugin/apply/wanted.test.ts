@@ -10,6 +10,7 @@ import type { KubeClient } from '../../../../kube/client.ts';
 import { fetchSecrets } from '../../../../source/read/secrets.ts';
 import { filesOf } from '../../../../source/read/unpack.ts';
 import { chartWith, folderWith } from '../../../integration/apply/fixture.ts';
+import { bytes } from '../cli/io.ts';
 import { release } from '../release.ts';
 
 async function wanted(args: readonly string[], spec?: ReleaseSpec) {
@@ -166,4 +167,42 @@ test.for<[Partial<Release['metadata']>, string]>([
 ])('The manager of a Release is named: %j', ([marks, manager]) => {
   const managed = release(undefined, { metadata: { name: 'podinfo', ...marks } });
   expect(() => refuseManaged(managed)).toThrow(`is managed by ${manager}`);
+});
+
+const secretRef = { name: 's' };
+
+test.for<[string, ReleaseSpec['source'], object]>([
+  [
+    '--chart oci://mirror.example/shop',
+    { chart: { ...CHART, version: '1.0.0', secretRef } },
+    { chart: { url: 'oci://mirror.example', name: 'shop', version: '1.0.0' } },
+  ],
+  [
+    '--chart oci://mirror.example/blog',
+    { chart: { ...CHART, version: '1.0.0' } },
+    { chart: { url: 'oci://mirror.example', name: 'blog', semver: '*' } },
+  ],
+  [
+    '--version 2.0.0',
+    { chart: { ...CHART, version: '1.0.0', digest: 'sha256:1' } },
+    { chart: { ...CHART, version: '2.0.0' } },
+  ],
+  [
+    '--git git@mirror.example:shop',
+    { git: { ...GIT, tag: 'v1', secretRef } },
+    { git: { url: 'git@mirror.example:shop', tag: 'v1' } },
+  ],
+])('%s keeps only what still holds of the source', async ([line, source, after]) => {
+  expect((await wanted(line.split(' '), { source })).release.spec.source).toEqual(after);
+});
+
+test.for(['filename', 'values'])('An empty pipe for --%s is refused, and a comment is not', async (flag) => {
+  const read = (text: string) =>
+    readNamed({
+      flags: readFlags({ [flag]: '-' }),
+      name: 'shop',
+      io: { stdin: bytes(text) },
+    } as unknown as Invocation);
+  await expect(read('\n')).rejects.toThrow('stdin is empty');
+  await expect(read('#\n')).resolves.toHaveProperty('releases', []);
 });

@@ -35,6 +35,13 @@ describe('readFiles', () => {
     ]);
   });
 
+  it('reads a link to a file in another folder, and skips a broken one', async () => {
+    const folder = await folderWith({ 'prod/a.yaml': 'a', 'common/b.yaml': 'b' });
+    await symlink('../common/b.yaml', join(folder, 'prod/b.yaml'));
+    await symlink('nowhere', join(folder, 'prod/.#a.yaml'));
+    expect((await readFiles([join(folder, 'prod')], bytes())).map(({ text }) => text)).toEqual(['a', 'b']);
+  });
+
   it('reads a file with any name, and stdin', async () => {
     const folder = await folderWith({ manifests: 'one' });
     const files = await readFiles([join(folder, 'manifests'), '-'], bytes('tw', 'o'));

@@ -112,3 +112,8 @@ describe('the connection', () => {
     await expect(connectionOf(NONE, { HOME: '/nowhere' })).rejects.toThrow(/no kubeconfig found/);
   });
 });
+
+it('does not take the cluster of a pod for a context that it lacks', async () => {
+  const env = { HOME: '/nonexistent', KUBERNETES_SERVICE_HOST: '127.0.0.1', KUBERNETES_SERVICE_PORT: '1' };
+  await expect(connectionOf({ ...NONE, context: 'prod' }, env)).rejects.toThrow('no kubeconfig found');
+});

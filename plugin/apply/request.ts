@@ -1,0 +1,75 @@
+import { randomUUID } from 'node:crypto';
+import { SYNC } from '../../api/annotations.ts';
+import type { Release } from '../../api/release.ts';
+import { formatSyncRequest, joinOrReplace } from '../../api/syncRequest.ts';
+import { handledIds, requestSync } from '../../client/act/sync.ts';
+import type { Session } from '../../client/session/session.ts';
+import { isFailure, readinessOf } from '../../client/state/readiness.ts';
+import { sameJson } from '../../engine/objects/value.ts';
+import { hasAddress } from '../../engine/source/place.ts';
+import type { Inputs } from '../../engine/waves/inputs.ts';
+import type { Written } from './verdict.ts';
+import type { Wanted } from './wanted.ts';
+import { isSameSpec, store } from './write.ts';
+
+/** What the command knows about the source as it is now. */
+interface Known {
+  renderRef: string | undefined;
+  inputs: Inputs | undefined;
+  /** The controller starts now, and so reads the source. */
+  isFresh: boolean;
+  retries: boolean;
+}
+
+/** A request does not change these. */
+const STAYS_FAILED: ReadonlySet<string> = new Set(['RolledBack', 'RolloutFailed', 'WaveFailed', 'Deleting']);
+
+/** Stores a Release. Requests a sync only if the controller would not apply the present source without one, since that runs the hooks again. */
+export async function storeAndRequest(session: Session, wanted: Wanted, known: Known): Promise<Written> {
+  const { release, live } = wanted;
+  const { metadata, spec } = release;
+  if (spec.suspend === true || spec.pin !== undefined)
+    return { release: await store(session.client, wanted) };
+  const wish = { id: randomUUID(), force: known.retries && live !== undefined };
+  const decision = joinOrReplace(live?.metadata.annotations?.[SYNC], handledIds(release), wish);
+  if ('join' in decision || sameJson(spec, live?.spec) || !needsFetch(release, known))
+    return await requestIfNeeded(session, { stored: await store(session.client, wanted), live }, known);
+  // In the same write, or the new spec is applied with an old revision first.
+  const annotations = { ...metadata.annotations, [SYNC]: formatSyncRequest(decision.write) };
+  const requested = { ...release, metadata: { ...metadata, annotations } };
+  return { release: await store(session.client, { ...wanted, release: requested }), request: wish.id };
+}
+
+/** Whether the controller may have a revision from before the last push, also for another Release. */
+function needsFetch({ spec, status }: Release, { renderRef, isFresh }: Known): boolean {
+  const sources = [spec.source, spec.content?.helm?.valuesSource ?? {}];
+  const isKnown = renderRef !== undefined && renderRef === status?.lastAttempted?.renderRef;
+  return !isFresh && !isKnown && sources.some(hasAddress);
+}
+
+async function requestIfNeeded(
+  session: Session,
+  { stored, live }: { stored: Release; live: Release | undefined },
+  known: Known,
+): Promise<Written> {
+  const { metadata, spec, status = {} } = stored;
+  const isSame = isSameSpec(stored, live);
+  const { reason } = readinessOf(live ?? stored);
+  const isOtherRender = known.renderRef !== status.lastAttempted?.renderRef;
+  const isManual =
+    spec.syncPolicy?.mode === 'Manual' && (!isSame || isOtherRender || reason === 'WaitingForSync');
+  const hasFailed = isFailure(reason) && !STAYS_FAILED.has(reason) && (isSame || !isOtherRender);
+  const force = known.retries && live !== undefined;
+  if (!force && !isManual && !hasFailed && !(isSame && needsFetch(stored, known)))
+    return { release: stored, hasUnreadInput: isSame && isOtherRender && hasOtherInputs(stored, known) };
+  const { release, request } = await requestSync(
+    { ...session, namespace: metadata.namespace ?? '' },
+    metadata.name,
+    { force },
+  );
+  return { release, request: request.id };
+}
+
+function hasOtherInputs({ status }: Release, { inputs = {} }: Known): boolean {
+  return Object.entries(inputs).some(([name, version]) => (status?.inputs?.[name] ?? version) !== version);
+}

@@ -1,0 +1,118 @@
+// What scripts and people in a hurry do with `apply`.
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { API_VERSION } from '../../../api/group.ts';
+import { PLUGIN_FILE } from '../../../tools/plugin/build.ts';
+import { Repository } from '../../sources/repository.ts';
+import { serveRepository } from '../../sources/servedRepository.ts';
+import { configMapYaml } from '../../support/releases.ts';
+import { sourceOf } from '../../support/wavedObjects.ts';
+import { useReleases } from '../controller/fixture.ts';
+import { useConvoy } from '../plugin/plugin.ts';
+import { ends, folderWith } from './fixture.ts';
+
+const releases = useReleases(['--act-as-controller', '--allow-loopback-sources']);
+const convoy = useConvoy(releases.cluster);
+const run = (...args: string[]) => convoy([...args, '-n', releases.namespace]);
+const fileWith = async (text: string) => join(await folderWith({ 'a.yaml': text }), 'a.yaml');
+const apply = async (text: string, ...flags: string[]) =>
+  await run('apply', 'app', '-f', await fileWith(text), ...flags);
+const release = (metadata: object, object = 'web') => ({
+  ...{ apiVersion: API_VERSION, kind: 'Release', metadata },
+  spec: { source: { inline: configMapYaml(object) } },
+});
+
+test('New values and a new Release get the commit that was just pushed', async () => {
+  const repository = await Repository.create();
+  const commit = (at: string) =>
+    repository.commit({
+      'Chart.yaml': 'apiVersion: v2\nname: shop\nversion: 1.0.0\n',
+      'templates/a.yaml': configMapYaml('of-{{ .Release.Name }}', { at, tag: 'v{{ .Values.tag }}' }),
+    });
+  await commit('one');
+  const { git } = await serveRepository(releases, repository);
+  const flags = ['--git', git.url, '--secret-ref', git.secretRef.name];
+  await ends(0, run('apply', 'app', ...flags, '--set', 'tag=1'));
+  await commit('two');
+  await ends(0, run('apply', 'app', '--set', 'tag=2'));
+  expect(await releases.dataOf('of-app')).toEqual({ at: 'two', tag: 'v2' });
+  expect((await releases.get()).status?.history).toHaveLength(2);
+  await commit('three');
+  await ends(0, run('apply', 'other', ...flags, '--set', 'tag=3'));
+  expect(await releases.dataOf('of-other')).toEqual({ at: 'three', tag: 'v3' });
+});
+
+test.each([
+  ['source', { 'a.yaml': configMapYaml('Invalid') }],
+  ['variables', { name: 'Invalid' }],
+])('A change of the %s that the controller has yet to read decides the exit code', async (name, data) => {
+  await releases.createConfigMap('source', { data: { 'a.yaml': configMapYaml('of-${name}') } });
+  await releases.createConfigMap('variables', { data: { name: 'web' } });
+  await releases.create({
+    source: { configMap: { name: 'source' } },
+    content: { variablesFrom: [{ kind: 'ConfigMap', name: 'variables' }] },
+  });
+  await releases.ready('Applied');
+  const { pid } = releases.controller;
+  process.kill(pid, 'SIGSTOP');
+  try {
+    await releases.patchConfigMap(name, { data });
+    expect((await run('apply', 'app', '--timeout', '2s')).code).not.toBe(0);
+  } finally {
+    process.kill(pid, 'SIGCONT');
+  }
+  expect(await ends(1, run('apply', 'app'))).toContain('DryRunFailed');
+});
+
+test('Another Release replaces all objects only with --force', async () => {
+  await ends(0, apply(configMapYaml('web')));
+  const other = sourceOf(release({ name: 'staging' }, 'other'));
+  expect(await ends(1, apply(other))).toContain('would lose all its objects');
+  expect(await releases.listed()).toEqual(['web']);
+  await ends(0, apply(other, '--force'));
+  await ends(0, apply(other));
+  expect((await releases.listed()).toSorted()).toEqual(['other', 'staging']);
+});
+
+test('Labels and annotations that leave the file are removed, and those of others stay', async () => {
+  await ends(
+    0,
+    apply(sourceOf(release({ name: 'app', labels: { ring: 'canary' }, annotations: { a: 'b' } }))),
+  );
+  await releases.patch({ metadata: { labels: { by: 'hand' } } });
+  await ends(0, run('apply', 'app'));
+  expect((await releases.get()).metadata.labels).toEqual({ ring: 'canary', by: 'hand' });
+  await ends(0, apply(sourceOf(release({ name: 'app' }))));
+  const { labels, annotations = {} } = (await releases.get()).metadata;
+  expect([labels, annotations]).toEqual([{ by: 'hand' }, {}]);
+});
+
+test('A pin by hand outlasts a rollback and the next input', async () => {
+  for (const name of ['one', 'two', 'three']) await ends(0, apply(configMapYaml(name)));
+  await ends(0, run('release', 'pin', 'app', '--to', '2', '--reason', 'incident'));
+  expect(await ends(0, run('rollback', 'app', '--to', '1'))).not.toContain('ends that');
+  expect(await ends(1, apply(configMapYaml('four')))).toContain('Pinned (incident)');
+});
+
+test('Releases in two namespaces need rights only there', async () => {
+  const namespaces = [releases.namespace, `${releases.namespace}-b`];
+  const kubectl = (line: string) => releases.cluster.kubectl(...line.split(' '));
+  await kubectl(`create namespace ${releases.namespace}-b`);
+  for (const name of namespaces)
+    await kubectl(`-n ${name} create rolebinding team --clusterrole=cluster-admin --user=team`);
+  const file = await fileWith(
+    sourceOf(...namespaces.map((namespace) => release({ name: 'app', namespace }))),
+  );
+  expect((await ends(0, convoy(['apply', '-f', file, '--as=team']))).match(/is ready/g)).toHaveLength(2);
+});
+
+test('--watch ends when nobody reads its output any more', async () => {
+  await ends(0, apply(configMapYaml('one')));
+  const args = ['waves', 'status', '--watch', '-n', releases.namespace];
+  const child = spawn(PLUGIN_FILE, args, { env: convoy.environment() });
+  onTestFinished(() => void child.kill());
+  child.stdout.destroy();
+  expect(await once(child, 'exit')).toEqual([0, null]);
+});
