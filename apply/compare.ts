@@ -11,7 +11,7 @@ import { findLive } from '../kube/find.ts';
 import { refusalWords } from '../kube/refusal.ts';
 import { ApiError, isRetryable } from '../kube/transport/errors.ts';
 import type { TargetCluster } from './cluster.ts';
-import type { Sent } from './object.ts';
+import { asManifest, type Sent } from './object.ts';
 import { applyOrRepair } from './repair.ts';
 import { asShared } from './sharedDefinition.ts';
 import { withoutYielded } from './yielded.ts';
@@ -31,10 +31,11 @@ const MISSING: Comparison = { live: undefined, difference: 'it does not exist' }
  */
 export async function compareObject(
   cluster: TargetCluster,
-  planned: PlannedObject,
-  body: string,
+  rendered: PlannedObject,
+  text: string,
   { isSeenAs, signal }: CompareOptions,
 ): Promise<Comparison> {
+  const { planned, body } = asManifest(rendered, text);
   const { object, updatePolicy } = planned;
   const { apiVersion, kind, metadata } = object;
   const resource = await cluster.discovery.resourceFor(groupOf(apiVersion), kind, versionOf(apiVersion));

@@ -1,6 +1,8 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { FIELD_MANAGER } from '../api/group.ts';
 import { groupOf, type KubeObject, versionOf } from '../api/object.ts';
+import { withoutExported } from '../engine/drift/exported.ts';
+import type { PlannedObject } from '../engine/plan/plan.ts';
 import { removeRepeats } from '../engine/objects/repeats.ts';
 import { canonicalJson } from '../engine/objects/canonical.ts';
 import { parseJson } from '../engine/yaml/json.ts';
@@ -58,6 +60,9 @@ export interface SendOptions {
  */
 const SETTLE_MS = [5, 10, 20, 40, 80, 160, 320, 640, 1280];
 
+/** How often an object is sent again without fields that mean nothing. */
+const MAX_REPEATS = 20;
+
 /**
  * Applies one object with server-side apply, as field manager `convoy`, with force.
  * @throws ApiError, ConnectionError, NotServed
@@ -77,18 +82,27 @@ export async function applyObject(
     strict: false,
     signal: options.signal,
   };
-  const send = (text: string): Promise<Sent> =>
-    whenServed(cluster, { object, resource }, options, async () => ({
-      ...(await cluster.client.apply(resource, object, { ...apply, body: text })),
-      resource,
-    }));
-  try {
-    return await send(body);
-  } catch (error) {
-    const accepted = withoutRejectedNulls(withoutRepeats(body, error), error);
-    if (accepted === body) throw error;
-    return await send(accepted);
-  }
+  const send = async (text: string, repeats = 0): Promise<Sent> => {
+    try {
+      return { ...(await cluster.client.apply(resource, object, { ...apply, body: text })), resource };
+    } catch (error) {
+      // The API server does not name all such fields at once.
+      const accepted = withoutUnknownNulls(withoutRejectedNulls(withoutRepeats(text, error), error), error);
+      if (accepted === text || repeats === MAX_REPEATS) throw error;
+      return await send(accepted, repeats + 1);
+    }
+  };
+  return await whenServed(cluster, { object, resource }, options, () => send(body));
+}
+
+/** An object of a render and its JSON text, without what was copied from a live object. */
+export function asManifest(planned: PlannedObject, body: string): { planned: PlannedObject; body: string } {
+  const object = withoutExported(planned.object);
+  if (object === planned.object) return { planned, body };
+  return {
+    planned: { ...planned, object },
+    body: canonicalJson(withoutExported(parseJson(body) as KubeObject)),
+  };
 }
 
 function withVersion(body: string, resourceVersion: string): string {
@@ -114,6 +128,17 @@ function withoutRejectedNulls(body: string, error: unknown): string {
     message?.includes('"null"') === true ? (field ?? []) : [],
   );
   return paths.length === 0 ? body : canonicalJson(withoutNullsAt(parseJson(body), new Set(paths)));
+}
+
+/** Templates often leave a field empty that the CRD does not have. Other fields that it lacks stay an error, since they would be lost. */
+function withoutUnknownNulls(body: string, error: unknown): string {
+  if (!isTypedPatchError(error)) return body;
+  // The message names items of lists by their keys.
+  const inAnyItem = (path: string): string => path.replaceAll(/\[[^[\]]*\]/g, '[]');
+  const message = inAnyItem(String(error));
+  const has = (path: string): boolean =>
+    message.includes(` .${inAnyItem(path)}: field not declared in schema`);
+  return canonicalJson(withoutNullsAt(parseJson(body), { has }));
 }
 
 /** Sends a request for an object, again if its type is not served yet. @throws as applyObject */

@@ -5,6 +5,8 @@ import { keyOf, keyString, type KubeObject, versionOf } from '../api/object.ts';
 import { comparable, cutTo } from '../engine/drift/comparable.ts';
 import { FIELD_MANAGER } from '../api/group.ts';
 import { afterTakeOver, LAST_APPLIED, takenOver } from '../engine/drift/takeOver.ts';
+import { withoutExported } from '../engine/drift/exported.ts';
+import { appliedBy } from '../engine/drift/mark.ts';
 import { sameJson } from '../engine/objects/value.ts';
 import { objectsOfPlan, type PlannedObject } from '../engine/plan/plan.ts';
 import { planFor } from '../engine/plan/chartPlan.ts';
@@ -196,10 +198,12 @@ async function withDefaults(
   return { ...reduced, ...Object.fromEntries(fields.map((field) => [field, filled[field]])) };
 }
 
-/** Compares the fields of the source alone, if the API server cannot say what it would make of them. */
+/** Compares only the fields that the source has or had, if the API server cannot say what it would make of them. */
 function asRendered(planned: PlannedObject, live: KubeObject): ObjectPreview {
-  const after = planned.object;
-  const before = cutTo(after, comparable(live)) as KubeObject;
+  const after = withoutExported(planned.object);
+  const before = cutTo(after, comparable(live), [
+    appliedBy(live, FIELD_MANAGER)?.fieldsV1 ?? {},
+  ]) as KubeObject;
   const action = sameJson(before, after) ? 'unchanged' : 'change';
   return { ...preview(planned, action), before, after };
 }

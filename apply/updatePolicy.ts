@@ -21,6 +21,7 @@ import { BeingRecreated, RecreateRefused } from './errors.ts';
 import { awaitGone, blockers } from './gone.ts';
 import {
   applyObject,
+  asManifest,
   resourceOf,
   whenServed,
   liveOf,
@@ -182,8 +183,8 @@ interface PolicyOptions extends YieldOptions {
   wasEnding?: boolean;
   /** Until now, its update-policy was `Once`. */
   wasOnce?: boolean;
-  /** The apply corrects drift that `kubectl rollout undo` may have caused. */
-  isEditedByKubectl?: boolean;
+  /** It has fields of `kubectl rollout undo`, which go if the apply changes its template. */
+  wasUndone?: boolean;
 }
 
 type Send = (cluster: TargetCluster, sendable: Sendable, options: YieldOptions) => Promise<Sent>;
@@ -200,10 +201,11 @@ const POLICIES: Readonly<Record<UpdatePolicy, Send>> = {
  */
 export async function sendObject(
   cluster: TargetCluster,
-  planned: PlannedObject,
-  body: string,
+  rendered: PlannedObject,
+  text: string,
   options: PolicyOptions,
 ): Promise<Sent> {
+  const { planned, body } = asManifest(rendered, text);
   const shared = await asShared(cluster, planned, body, options);
   if (typeof shared !== 'string') return shared;
   const tries = planned.steered === undefined ? 1 : ATTEMPTS;
@@ -232,8 +234,7 @@ async function sendBody(
     whole,
     ignored: planned.yielded,
   };
-  const template =
-    options.isEditedByKubectl === true ? await templateOf(cluster, sendable, signal) : undefined;
+  const template = options.wasUndone === true ? await templateOf(cluster, sendable, signal) : undefined;
   const headless = isGoingBack ? await stillHeadless(cluster, sendable, signal) : undefined;
   const send = POLICIES[updatePolicy === 'Apply' && wasRecreated(headless) ? 'Recreate' : updatePolicy];
   const { isFilled = false } = sendable;

@@ -2,6 +2,7 @@ import { FIELD_MANAGER } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { labelledOwner } from '../../api/ownership.ts';
 import { appliedMark, lastOtherFields, lastOtherManager } from '../../engine/drift/mark.ts';
+import { hasUndoneFields } from '../../engine/drift/takeOver.ts';
 import { assess, type OwnRule } from '../../engine/health/assess.ts';
 import type { Assessment } from '../../engine/health/assessment.ts';
 import type { KindFacts } from '../../engine/health/subject.ts';
@@ -31,6 +32,8 @@ export interface Observed extends KubeObject, Judgement {
   editor: string;
   /** The first fields owned by `editor`; '' if there are none. */
   edited: string;
+  /** See hasUndoneFields. */
+  isUndone?: true;
 }
 
 /** The number of changed fields that a message names. */
@@ -77,6 +80,7 @@ export function observe(object: KubeObject, judging: Judging): Observed {
     owner,
     editor: lastOtherManager(object, FIELD_MANAGER),
     edited: lastOtherFields(object, FIELD_MANAGER, NAMED_FIELDS).join(', '),
+    ...(hasUndoneFields(object) && { isUndone: true }),
   };
 }
 

@@ -36,6 +36,7 @@ interface Seen {
   mark: string;
   isGone: boolean;
   isEnding?: boolean;
+  isUndone?: boolean | undefined;
   pods?: Observed['pods'];
 }
 
@@ -148,6 +149,16 @@ export class TrackedObject {
   /** True if it was being deleted when it was last seen. */
   get isEnding(): boolean {
     return this.#seen?.isEnding === true;
+  }
+
+  /** True if it had fields of `kubectl rollout undo` when it was last seen. */
+  get isUndone(): boolean {
+    return this.#seen?.isUndone === true;
+  }
+
+  /** True if it was last seen in any state but Healthy. */
+  get isUnhealthy(): boolean {
+    return this.#health !== undefined && this.#health.state !== 'Healthy';
   }
 
   /** True if nothing but its health can be news: it is as it was applied, and neither ends nor has ended. */
@@ -420,9 +431,17 @@ export class TrackedObject {
   }
 }
 
-function seenOf({ metadata, mark, pods }: Observed): Seen {
+function seenOf({ metadata, mark, pods, isUndone }: Observed): Seen {
   const { uid = '', resourceVersion = '', deletionTimestamp } = metadata;
-  return { uid, resourceVersion, mark, pods, isGone: false, isEnding: deletionTimestamp !== undefined };
+  return {
+    uid,
+    resourceVersion,
+    mark,
+    pods,
+    isUndone,
+    isGone: false,
+    isEnding: deletionTimestamp !== undefined,
+  };
 }
 
 function versionOf({ isGone, resourceVersion }: Seen): string {

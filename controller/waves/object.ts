@@ -131,7 +131,6 @@ export class ObjectApplier {
     const isApplied = tracked?.renderRef === sent.renderRef;
     // A field that is left to others is not reverted.
     const reverted = isApplied && sent.spared === undefined ? tracked.drift : undefined;
-    const isEditedByKubectl = tracked?.drift !== undefined && tracked.editor === 'kubectl';
     tracked?.beginApply();
     try {
       const knownUid = inventory.get(key)?.uid;
@@ -143,7 +142,7 @@ export class ObjectApplier {
         isGoingBack: this.#current.purpose !== 'Sync',
         wasEnding: tracked?.isEnding === true,
         wasOnce: tracked?.wasOnce === true,
-        isEditedByKubectl,
+        wasUndone: tracked?.isUndone === true,
         signal,
       };
       const answer = await sendObject(services.target, planned, body, options).catch(

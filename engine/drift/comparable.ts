@@ -1,8 +1,9 @@
 import { FIELD_MANAGER } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';
-import { within } from './fieldSet.ts';
+import { type FieldSet, isLeaf, within } from './fieldSet.ts';
 import { managedFieldsOf } from './mark.ts';
 import { LAST_APPLIED } from './takeOver.ts';
+import { childrenOf, isKeyOf } from './yielded.ts';
 import { isMap, sameJson } from '../objects/value.ts';
 
 /** Metadata that the API server sets, which would make every comparison differ. */
@@ -34,16 +35,27 @@ export function comparable(object: KubeObject): KubeObject {
 /**
  * Reduces a live object to the fields that the desired object sets. Approximates the result of a dry run if the API server
  * cannot be asked for one.
+ * @param owned fields that stay, too, since an apply removes them
  */
-export function cutTo(wanted: unknown, live: unknown): unknown {
+export function cutTo(wanted: unknown, live: unknown, owned: readonly FieldSet[] = []): unknown {
   if (isMap(wanted) && isMap(live)) {
-    const fields = Object.keys(wanted).filter((field) => Object.hasOwn(live, field));
-    return Object.fromEntries(fields.map((field) => [field, cutTo(wanted[field], live[field])]));
+    const fields = Object.entries(live).flatMap(([field, value]) => {
+      const below = childrenOf(owned, (element) => element === `f:${field}`);
+      if (Object.hasOwn(wanted, field)) return [[field, cutTo(wanted[field], value, below)] as const];
+      return below.length === 0
+        ? []
+        : [[field, below.every(isLeaf) ? value : cutTo({}, value, below)] as const];
+    });
+    return Object.fromEntries(fields);
   }
-  if (Array.isArray(wanted) && Array.isArray(live)) {
-    return live.map((item: unknown, index) => (index < wanted.length ? cutTo(wanted[index], item) : item));
-  }
-  return live;
+  if (!Array.isArray(wanted) || !Array.isArray(live)) return live;
+  return live.map((item: unknown, index) =>
+    cutTo(
+      wanted[index],
+      item,
+      childrenOf(owned, (element) => isKeyOf(item, element)),
+    ),
+  );
 }
 
 /** Whether the live object has each value that the desired one sets. The API server may drop empty ones. */

@@ -1,5 +1,7 @@
 import { hash } from 'node:crypto';
 import type { KubeObject } from '../../api/object.ts';
+import { listAt, podSpecPath } from '../objects/podSpec.ts';
+import { textAt } from '../objects/pointer.ts';
 import { fieldPaths, type FieldSet } from './fieldSet.ts';
 
 /** An entry of an object's managedFields. */
@@ -26,8 +28,23 @@ export function managedFieldsOf(object: KubeObject): readonly ManagedFields[] {
 export function appliedMark(object: KubeObject, manager: string): string {
   const own = appliedBy(object, manager);
   if (own === undefined) return '';
-  const text = JSON.stringify([own.time, own.fieldsV1]);
+  const text = JSON.stringify([own.time, own.fieldsV1, orderIn(object, own.fieldsV1 ?? {})]);
   return hash('sha256', text, 'base64').slice(0, 24);
+}
+
+/** The names of the own containers and their variables. Their order has a meaning, but no owner. */
+function orderIn(object: KubeObject, own: FieldSet): unknown[] {
+  const namesAt = (value: unknown, set: FieldSet, path: readonly string[]): unknown[] => {
+    const items = path.reduce<FieldSet | undefined>((above, field) => above?.[`f:${field}`], set);
+    return (items === undefined ? [] : listAt(value, path)).flatMap((item) => {
+      const name = textAt(item, '/name');
+      const fields = items?.[`k:${JSON.stringify({ name })}`];
+      return fields === undefined ? [] : [name, ...namesAt(item, fields, ['env'])];
+    });
+  };
+  return ['initContainers', 'containers'].flatMap((list) =>
+    namesAt(object, own, [...podSpecPath(object), list]),
+  );
 }
 
 /** When an apply of a manager last changed the object, in epoch milliseconds; 0 if none has. */
@@ -35,7 +52,7 @@ export function appliedAt(object: KubeObject, manager: string): number {
   return Date.parse(appliedBy(object, manager)?.time ?? '') || 0;
 }
 
-function appliedBy(object: KubeObject, manager: string): ManagedFields | undefined {
+export function appliedBy(object: KubeObject, manager: string): ManagedFields | undefined {
   return managedFieldsOf(object).find(
     (entry) => entry.manager === manager && entry.operation === 'Apply' && !entry.subresource,
   );

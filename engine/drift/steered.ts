@@ -2,10 +2,10 @@ import { KEPT_KEYS } from '../../api/annotations.ts';
 import { FIELD_MANAGER } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { listAt } from '../objects/podSpec.ts';
-import { keysOf, textAt, valueAt } from '../objects/pointer.ts';
-import { isMap } from '../objects/value.ts';
-import { type FieldSet, isLeaf } from './fieldSet.ts';
-import { childrenOf, ownersOf } from './yielded.ts';
+import { escapedKey, keysOf, textAt } from '../objects/pointer.ts';
+import { isMap, sameJson } from '../objects/value.ts';
+import { isLeaf } from './fieldSet.ts';
+import { childrenOf, isKeyOf, type Owners, ownersOf } from './yielded.ts';
 
 // Parts of a selector or a list of routes cannot have an owner of their own. So Convoy sends those that others set as they are live.
 
@@ -28,11 +28,12 @@ export function withIgnoredKeys(
   isDryRun = false,
 ): unknown {
   const had = live.metadata.annotations?.[KEPT_KEYS];
-  const kept = ignored.filter((path) => {
-    const value = textAt(live, path);
-    if (value === undefined || value === valueAt(manifest, path)) return false;
-    return had?.split(' ').includes(path) === true || isInMapOfOthers(live, path);
-  });
+  const owners = ownersOf(live, FIELD_MANAGER);
+  const kept = ignored
+    .flatMap((path) => placesOf(live, keysOf(path), { path: '', owners, isInMapOfOthers: false }))
+    .filter(({ path, isInMapOfOthers }) => isInMapOfOthers || had?.split(' ').includes(path) === true)
+    .map(({ path }) => path)
+    .filter((path) => !sameJson(withSteered(manifest, live, [path]), manifest));
   const mark = isDryRun ? (had ?? '') : kept.join(' ');
   const metadata = {
     ...manifest.metadata,
@@ -41,12 +42,29 @@ export function withIgnoredKeys(
   return withSteered(mark === '' ? manifest : { ...manifest, metadata }, live, kept);
 }
 
-function isInMapOfOthers(live: KubeObject, path: string): boolean {
-  const steps = keysOf(path).slice(0, -1);
-  const ofMap = (all: readonly FieldSet[]): readonly FieldSet[] =>
-    steps.reduce((sets, step) => childrenOf(sets, (element) => element === `f:${step}`), all);
-  const { own, others } = ownersOf(live, FIELD_MANAGER);
-  return ofMap(others).length > 0 && ofMap([...own, ...others]).every(isLeaf);
+interface Place {
+  /** As withSteered takes it. */
+  path: string;
+  owners: Owners;
+  isInMapOfOthers: boolean;
+}
+
+/** The fields of a live object that the steps of an ignored path lead to. */
+function placesOf(live: unknown, [step, ...rest]: readonly string[], at: Place): Place[] {
+  if (step === undefined) return [at];
+  const { own, others } = at.owners;
+  const isList = Array.isArray(live);
+  const isInMapOfOthers =
+    !isList && (at.isInMapOfOthers || (others.length > 0 && [...own, ...others].every(isLeaf)));
+  const parts: [string, unknown][] = isList || isMap(live) ? Object.entries(live) : [];
+  return parts
+    .filter(([name]) => step === '*' || step === name)
+    .flatMap(([name, part]) => {
+      const isIt = (element: string): boolean => (isList ? isKeyOf(part, element) : element === `f:${name}`);
+      const owners = { own: childrenOf(own, isIt), others: childrenOf(others, isIt) };
+      const path = `${at.path}/${escapedKey(isList ? nameOf(part) : name)}`;
+      return placesOf(part, rest, { path, owners, isInMapOfOthers });
+    });
 }
 
 function copy(value: unknown, live: unknown, [step, ...rest]: readonly string[]): unknown {

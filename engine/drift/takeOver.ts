@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { MERGE_MANAGER } from './emptied.ts';
 import { RELEASE_LABEL } from '../../api/annotations.ts';
 import { FIELD_MANAGER } from '../../api/group.ts';
-import type { KubeObject } from '../../api/object.ts';
+import { groupKindOf, type KubeObject } from '../../api/object.ts';
 import { type FieldSet, isLeaf, minus, union, within, without } from './fieldSet.ts';
 import { type ManagedFields, managedFieldsOf } from './mark.ts';
 import { jsonIn } from '../../api/json.ts';
@@ -71,7 +71,7 @@ export function takenOver(
   return entries
     .filter((entry) => !gone.has(entry))
     .map((entry) => (entry === own ? { ...own, fieldsV1: fields } : entry))
-    .concat(predecessors.flatMap(({ entry }) => restOf(entry)));
+    .concat(predecessors.flatMap(({ entry }) => restOf(entry, object)));
 }
 
 /** The same before the manager's first apply; undefined after it. */
@@ -137,6 +137,13 @@ export function isOfUndo(entry: ManagedFields): boolean {
   return entry.manager === 'kubectl' && isByHand(entry);
 }
 
+/** Whether `kubectl rollout undo` has fields of the pod template. */
+export function hasUndoneFields(live: KubeObject): boolean {
+  return managedFieldsOf(live).some(
+    (entry) => isOfUndo(entry) && entry.fieldsV1?.['f:spec']?.['f:template'] !== undefined,
+  );
+}
+
 function partAt(set: FieldSet, [field, ...rest]: readonly string[]): FieldSet | undefined {
   if (field === undefined) return set;
   const below = set[`f:${field}`];
@@ -144,11 +151,24 @@ function partAt(set: FieldSet, [field, ...rest]: readonly string[]): FieldSet | 
   return part && { [`f:${field}`]: part };
 }
 
+/**
+ * What ties a claim to its data. A restore sets it by hand, and a manifest without it accepts any value. It cannot be removed: the API
+ * server would refuse, `Recreate` would delete the claim, and a volume would be free for the next one.
+ */
+const BINDING: ReadonlyMap<string, readonly string[]> = new Map([
+  ['/PersistentVolumeClaim', ['volumeName', 'storageClassName', 'selector', 'dataSource', 'dataSourceRef']],
+  ['/PersistentVolume', ['claimRef', 'nodeAffinity']],
+]);
+const OF_BINDING = /^\/f:metadata\/f:annotations\/f:(?:pv|volume|volume\.beta)\.kubernetes\.io\//;
+
 /** The fields that stay with a predecessor. A finalizer is a promise to someone else, and replicas may be an autoscaler's. */
-function restOf(entry: ManagedFields): ManagedFields[] {
+function restOf(entry: ManagedFields, object: KubeObject): ManagedFields[] {
   const isTool = predecessorOf(entry)?.fields === 'manifest';
+  const binding = BINDING.get(groupKindOf(object))?.map((field) => `/f:spec/f:${field}`);
   const stays = (path: string): boolean =>
-    path === '/f:metadata/f:finalizers' || (isTool && path === '/f:spec/f:replicas');
+    (binding !== undefined && (binding.includes(path) || OF_BINDING.test(path))) ||
+    path === '/f:metadata/f:finalizers' ||
+    (isTool && path === '/f:spec/f:replicas');
   const pick = (set: FieldSet, path: string): FieldSet | undefined => {
     const parts = Object.entries(set).flatMap(([element, below]) => {
       const at = `${path}/${element}`;
@@ -188,12 +208,14 @@ export function withoutShared(object: KubeObject, manager: string): ManagedField
   );
 }
 
+/** With what people edit objects, besides kubectl. Lens writes as `node-fetch`, and a console in a browser as `Mozilla`. */
+const EDITORS: ReadonlySet<string> = new Set([
+  ...['node-fetch', 'Mozilla', 'k9s', 'oc', 'dashboard', 'GoogleCloudConsole', 'argocd-server'],
+  ...[REPAIR_MANAGER, MERGE_MANAGER],
+]);
+
 function isByHand({ manager = '', operation, subresource }: ManagedFields): boolean {
-  return (
-    operation === 'Update' &&
-    !subresource &&
-    (manager.startsWith('kubectl') || manager === REPAIR_MANAGER || manager === MERGE_MANAGER)
-  );
+  return operation === 'Update' && !subresource && (manager.startsWith('kubectl') || EDITORS.has(manager));
 }
 
 /**
@@ -212,7 +234,7 @@ export function afterTakeOver(object: KubeObject): KubeObject {
       operation === 'Apply' ? fieldsV1 : (within(fieldsV1, sent) ?? {}),
     );
   const kept = entries
-    .flatMap((entry) => (isHanded(entry) ? restOf(entry) : [entry]))
+    .flatMap((entry) => (isHanded(entry) ? restOf(entry, object) : [entry]))
     .map(({ fieldsV1 = {} }) => fieldsV1);
   return without(object, handed.reduce(union, {}), kept.reduce(union, {})) as KubeObject;
 }
@@ -253,7 +275,7 @@ export function predecessorOf(entry: ManagedFields): Predecessor | undefined {
 function handedOver(entry: ManagedFields, { fields }: Predecessor, object: KubeObject): FieldSet | undefined {
   const { fieldsV1 = {} } = entry;
   const all = fields === 'last-applied' ? within(fieldsV1, lastApplied(object)) : fieldsV1;
-  const rest = restOf(entry)[0]?.fieldsV1;
+  const rest = restOf(entry, object)[0]?.fieldsV1;
   return all === undefined || rest === undefined ? all : minus(all, rest);
 }
 

@@ -92,7 +92,7 @@ export function childrenOf(sets: readonly FieldSet[], isIt: (element: string) =>
   );
 }
 
-function isKeyOf(item: unknown, element: string): boolean {
+export function isKeyOf(item: unknown, element: string): boolean {
   if (element.startsWith('v:')) return element.slice(2) === JSON.stringify(item);
   if (!element.startsWith('k:') || !isMap(item)) return false;
   const keys = Object.entries(JSON.parse(element.slice(2)) as Record<string, unknown>);

@@ -1,0 +1,176 @@
+// Objects that people have exported, restored or edited, and parts of objects that platforms change.
+import { afterEach, describe, expect, test } from 'vitest';
+import { valueAt } from '../../../../engine/objects/pointer.ts';
+import { crdOf } from '../../../support/crd.ts';
+import { readyMessage } from '../../../support/releases.ts';
+import { claimOf, deploymentIn, sourceOf } from '../../../support/wavedObjects.ts';
+import { useReleases } from '../fixture.ts';
+
+const releases = useReleases();
+afterEach(() => releases.deleteAndWait());
+
+const kubectl = (...args: string[]) => releases.cluster.kubectl('-n', releases.namespace, ...args);
+const at = async (object: string, path: string) =>
+  valueAt(JSON.parse(await kubectl('get', object, '-o', 'json')), path);
+const edit = (object: string, manager: string, change: object) =>
+  kubectl('patch', object, `--field-manager=${manager}`, '--type=json', '-p', JSON.stringify([change]));
+
+async function install(inline: string, rest: object = {}) {
+  await releases.create({ source: { inline }, ...rest });
+  await releases.ready('Applied');
+}
+
+async function upgrade(inline: string) {
+  await releases.inline(inline);
+  await releases.ready('Applied');
+}
+
+const POD = '/spec/template/spec';
+
+function web(container: object, pod: object = {}) {
+  const { spec, ...rest } = deploymentIn({ wave: 0 }, 'web') as { spec: { template: object } };
+  const containers = [{ name: 'main', image: 'app:1', ...container }];
+  return sourceOf({
+    ...rest,
+    spec: { ...spec, template: { ...spec.template, spec: { containers, ...pod } } },
+  });
+}
+
+describe.each(['Apply', 'Recreate'])('With the policy %s, adoption keeps a claim', (policy) => {
+  test.each([
+    ['its volume', { volumeName: 'restored', storageClassName: '' }, {}],
+    ['a source', { dataSource: { kind: 'PersistentVolumeClaim', name: 'old' } }, {}],
+    ['a selector', { selector: { matchLabels: { disk: 'a' } } }, {}],
+    ['an annotated class', {}, { 'volume.beta.kubernetes.io/storage-class': 'fast' }],
+  ])('that was restored with %s', async (_, binding, annotations) => {
+    const claim = claimOf('data') as { spec: object };
+    const path = `/api/v1/namespaces/${releases.namespace}/persistentvolumeclaims?fieldManager=kubectl-create`;
+    await releases.cluster.api.must('POST', path, {
+      ...claim,
+      metadata: { name: 'data', annotations, labels: { dropped: 'yes' } },
+      spec: { ...claim.spec, ...binding },
+    });
+    const uid = await at('pvc/data', '/metadata/uid');
+
+    const metadata = { name: 'data', annotations: { 'convoy.kumodo.io/update-policy': policy } };
+    await install(sourceOf({ ...claim, metadata }));
+    await releases.sync();
+
+    const live = await releases.find('persistentvolumeclaims/data');
+    expect(live).toMatchObject({ metadata: { uid, annotations }, spec: binding });
+    expect(live).not.toHaveProperty('metadata.labels.dropped');
+  });
+});
+
+test('The output of kubectl get is a source that can be changed, and created again', async () => {
+  await kubectl('create', 'deployment', 'web', '--image=app:1');
+  await kubectl('rollout', 'status', 'deployment/web');
+  const exported = await kubectl('get', 'deployment/web', '-o', 'yaml', '--show-managed-fields');
+  await install(exported, { healthAssessment: {} });
+  await upgrade(exported.replace('app:1', 'app:2'));
+  const generation = await at('deployment/web', '/metadata/generation');
+  await releases.sync();
+  expect(await at('deployment/web', '/metadata')).toMatchObject({
+    generation,
+    annotations: { 'deployment.kubernetes.io/revision': '2' },
+  });
+
+  await kubectl('delete', 'deployment/web', '--wait=false');
+  await releases.event('Normal', 'DriftCorrected', 'deleted');
+  expect(await at('deployment/web', `${POD}/containers/0/image`)).toBe('app:2');
+});
+
+test.each([
+  [
+    'in manual mode',
+    () => releases.patch({ spec: { syncPolicy: { mode: 'Manual' } } }).then(() => releases.ready('Applied')),
+    () => releases.event('Warning', 'Drifted', 'web'),
+  ],
+  ['while the controller is down', () => releases.controller.kill(), () => releases.startController()],
+])('A sync leaves nothing of `kubectl rollout undo` %s', async (_, before, after) => {
+  await install(web({ args: ['--old'] }), { healthAssessment: {} });
+  await upgrade(web({ image: 'app:2' }));
+  await before();
+  await kubectl('rollout', 'undo', 'deployment/web');
+  await kubectl('annotate', 'deployment/web', 'incident=7');
+  await after();
+  await releases.requestSyncAndWait('after-undo');
+  const container = await at('deployment/web', `${POD}/containers/0`);
+  expect(container).toHaveProperty('image', 'app:2');
+  expect(container).not.toHaveProperty('args');
+});
+
+test.each(['containers/0/env', 'initContainers'])('Another order of %s is corrected', async (list) => {
+  const names = ['a', 'b'];
+  const initContainers = names.map((name) => ({ name, image: 'app:1' }));
+  await install(web({ env: names.map((name) => ({ name, value: '1' })) }, { initContainers }));
+  const path = `${POD}/${list}`;
+  await edit('deployment/web', 'kubectl-edit', { op: 'move', from: `${path}/1`, path: `${path}/0` });
+  await expect.poll(() => at('deployment/web', `${path}/0/name`)).toBe('a');
+});
+
+describe.each(['node-fetch', 'Mozilla'])('After an edit as %s', (manager) => {
+  test('a variable that the source has had since can be removed', async () => {
+    const [path, env] = [`${POD}/containers/0/env`, [{ name: 'DEBUG', value: 'yes' }]];
+    await install(web({}));
+    await edit('deployment/web', manager, { op: 'add', path, value: env });
+    await upgrade(web({ env }));
+    await upgrade(web({}));
+    expect(await at('deployment/web', path)).toBeUndefined();
+  });
+
+  test('a port without a name is corrected', async () => {
+    const spec = { ports: [{ port: 80 }] };
+    await install(sourceOf({ apiVersion: 'v1', kind: 'Service', metadata: { name: 'web' }, spec }));
+    await edit('service/web', manager, { op: 'replace', path: '/spec/ports/0/port', value: 81 });
+    await expect.poll(() => at('service/web', '/spec')).toMatchObject(spec);
+  });
+});
+
+test.each(['*', '0'])('The ignored expressions in the selector of webhook %s stay', async (item) => {
+  const [kind, name] = ['ValidatingWebhookConfiguration', releases.namespace];
+  const own = { key: 'own', operator: 'Exists' };
+  const source = (team: string) =>
+    sourceOf({
+      ...{ apiVersion: 'admissionregistration.k8s.io/v1', kind, metadata: { name } },
+      webhooks: [
+        {
+          ...{ name: 'a.example.org', sideEffects: 'None', admissionReviewVersions: ['v1'] },
+          clientConfig: { url: 'https://127.0.0.1:1' },
+          namespaceSelector: { matchLabels: { team }, matchExpressions: [own] },
+        },
+      ],
+    });
+  const paths = [`/webhooks/${item}/namespaceSelector/matchExpressions`];
+  await install(source('a'), { syncPolicy: { ignoreFields: [{ target: { kind }, paths }] } });
+  const value = { key: 'control-plane', operator: 'DoesNotExist' };
+  const path = '/webhooks/0/namespaceSelector';
+  await edit(`${kind}/${name}`, 'admissionsenforcer', {
+    op: 'add',
+    path: `${path}/matchExpressions/-`,
+    value,
+  });
+  await upgrade(source('b'));
+  await releases.sync();
+  expect(await at(`${kind}/${name}`, path)).toEqual({
+    matchLabels: { team: 'b' },
+    matchExpressions: [own, value],
+  });
+});
+
+test('Empty fields that a CRD lacks are not sent, and one with a value is an error', async () => {
+  const object = (properties: object) => ({ type: 'object', properties });
+  const keyed = { 'x-kubernetes-list-type': 'map', 'x-kubernetes-list-map-keys': ['name'] };
+  const items = { ...object({ name: { type: 'string' } }), required: ['name'] };
+  const lists = { crew: { type: 'array', items, ...keyed }, stops: { type: 'array', items } };
+  const crd = crdOf({ group: 'boats.example.org', kind: 'Boat', schema: object({ spec: object(lists) }) });
+  const source = (b: unknown) =>
+    sourceOf(crd, {
+      ...{ apiVersion: 'boats.example.org/v1', kind: 'Boat', metadata: { name: 'ferry' } },
+      spec: { a: null, b, crew: [{ name: 'x', c: null }], stops: [{ name: 'y', d: null }] },
+    });
+  await install(source(null));
+  expect(await at('boat/ferry', '/spec')).toEqual({ crew: [{ name: 'x' }], stops: [{ name: 'y' }] });
+  await releases.inline(source(1));
+  expect(readyMessage(await releases.ready('DryRunFailed'))).toContain('.spec.b: field not declared');
+});
