@@ -3,6 +3,7 @@ import { storeKey } from '../api/object.ts';
 import type { Release } from '../api/release.ts';
 import { type ControllerShard, holdsRelease, holdsTheRest } from '../engine/shards/shard.ts';
 import { conditionOf, hasUnexpectedError } from '../engine/status/conditions.ts';
+import { standingOf } from '../engine/waves/clusterWave.ts';
 import { ConnectionError } from '../kube/transport/errors.ts';
 import type { Reflector } from '../kube/watch/reflector.ts';
 import type { SteadyTime } from '../runtime/time/steadyTime.ts';
@@ -138,7 +139,7 @@ export class ReleaseLoop {
 
   #add(release: Release): void {
     this.#addToCount(1);
-    this.#services.stale.add(release);
+    if (release.status?.conditions !== undefined) this.#services.stale.doubt(storeKey(release), 'inherited');
     this.#services.neighbours.unread.changed(storeKey(release));
     this.#enqueue(storeKey(release));
     this.#learn(release);
@@ -194,11 +195,20 @@ export class ReleaseLoop {
     const release = this.#releases.get(object.release);
     // Nothing follows from health that is not assessed.
     if (release !== undefined && !isAssessed(release) && object.isAsApplied) return;
-    if (CHANGE_DELAY_MS[change] === 0) this.#services.stale.health.changed(object.release);
+    if (CHANGE_DELAY_MS[change] === 0) this.#markStale(object);
     this.#queue.add(object.release, CHANGE_DELAY_MS[change]);
     // In manual mode drift is not corrected, so there is no fight.
     if (change === 'fight' && release !== undefined && release.spec.syncPolicy?.mode !== 'Manual')
       warnOfFight(this.#services, release, object);
+  }
+
+  #markStale({ release: key, isUnhealthy }: TrackedObject): void {
+    const { stale } = this.#services;
+    const release = this.#latest.of(key, this.#releases.get(key));
+    const saysHealthy =
+      release !== undefined && isAssessed(release) && standingOf(release)?.isHealthy === true;
+    if (isUnhealthy && saysHealthy) stale.doubt(key, 'contradicted');
+    else stale.health.changed(key);
   }
 
   /** Reconciles a Release whose inventory was edited. One that is being deleted deletes its inventory itself. */

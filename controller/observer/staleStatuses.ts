@@ -5,32 +5,39 @@ import { UnreadChanges } from './unreadChanges.ts';
 
 const TURN_MS = 120_000;
 
+/** An earlier process has written the status, or it says healthy and an object is not. */
+export type Doubt = 'inherited' | 'contradicted';
+
 /** The Releases of this shard whose status may say healthy only because they have not had their turn. No gate may open on it. */
 export class StaleStatuses {
   /** The changes of their objects. */
   readonly health = new UnreadChanges();
   readonly #turned = new Bell();
-  readonly #inherited = new Set<string>();
+  /** With the number of the change that a reconcile has to read. */
+  readonly #doubts = new Map<string, { doubt: Doubt; change: number }>();
 
-  /** Keys of those whose status an earlier process has written. */
-  get inherited(): ReadonlySet<string> {
-    return this.#inherited;
+  get hasDoubts(): boolean {
+    return this.#doubts.size > 0;
   }
 
-  add(release: Release): void {
-    if (release.status?.conditions === undefined) return;
-    this.#inherited.add(storeKey(release));
-    this.health.changed(storeKey(release));
+  doubtOf(key: string): Doubt | undefined {
+    return this.#doubts.get(key)?.doubt;
   }
 
-  /** @returns whether the status was inherited */
+  doubt(key: string, doubt: Doubt): void {
+    this.health.changed(key);
+    this.#doubts.set(key, { doubt: this.doubtOf(key) ?? doubt, change: this.health.latest });
+  }
+
+  /** @returns whether that has ended a doubt */
   reconciled(written: Release): boolean {
+    const key = storeKey(written);
     if (this.health.read(written)) this.#turned.ring();
-    return this.#inherited.delete(storeKey(written));
+    return !this.health.isDue(key, this.#doubts.get(key)?.change ?? 0) && this.#doubts.delete(key);
   }
 
   forget(key: string): void {
-    this.#inherited.delete(key);
+    this.#doubts.delete(key);
     this.health.forget(key);
     this.#turned.ring();
   }

@@ -44,12 +44,39 @@ function slowDown(name: string, ms: number) {
   };
 }
 
-describe.each([
+const version = (name: string) => sourceOf(configMapIn({ wave: 0 }, name));
+const NEEDS = [
   ['its dependency', { dependsOn: [{ name: 'base' }] }],
   ['a lower wave', { waveStrategy: { wave: 1, strategy: 'waitForHealthy' as const } }],
-])('After a restart, a new version that needs %s', (_, syncPolicy) => {
-  const version = (name: string) => sourceOf(configMapIn({ wave: 0 }, name));
+] satisfies [string, object][];
 
+const decided = () =>
+  releases.until(
+    (release) =>
+      release.status?.observedGeneration === release.metadata.generation &&
+      (readyMessage(release).includes('Degraded') || condition(release, 'Ready')?.status === 'True'),
+  );
+
+test.each(NEEDS)(
+  'A new version waits while %s has a failure that it has yet to report',
+  async (_, syncPolicy) => {
+    await install('base');
+    await releases.create({ source: { inline: version('one') }, healthAssessment: {}, syncPolicy });
+    await releases.ready('Applied');
+
+    slowDown('base', 5_000);
+    await fail('base');
+    await releases.inline(version('two'));
+    await decided();
+    expect(await releases.find('configmaps/two')).toBeUndefined();
+
+    await cluster.kubectl('label', '-n', releases.namespace, 'deployment/base', 'broken-');
+    await releases.ready('Applied');
+    expect(await releases.find('configmaps/two')).toBeDefined();
+  },
+);
+
+describe.each(NEEDS)('After a restart, a new version that needs %s', (_, syncPolicy) => {
   beforeEach(async () => {
     await install('base');
     await releases.create({ source: { inline: version('one') }, healthAssessment: {}, syncPolicy });
@@ -62,11 +89,7 @@ describe.each([
   test('is not applied if that has failed meanwhile', async () => {
     await fail('base');
     await releases.startController();
-    await releases.until(
-      (release) =>
-        release.status?.observedGeneration === release.metadata.generation &&
-        (readyMessage(release).includes('Degraded') || condition(release, 'Ready')?.status === 'True'),
-    );
+    await decided();
     expect(await releases.find('configmaps/two')).toBeUndefined();
   });
 
@@ -128,10 +151,10 @@ describe('A Fleet of Releases', () => {
     ],
   ])('does not pass a canary that has failed %s', async (_, act) => {
     await act();
-    const decided = await rollout(
+    const next = await rollout(
       (at) => at('wave') !== 0 || at('state') !== 'Running' || at('failing/0') !== undefined,
     );
-    expect(decided.status).toMatchObject({ wave: 0 });
+    expect(next.status).toMatchObject({ wave: 0 });
   });
 
   test.each([
