@@ -1,6 +1,7 @@
 import type { KubeObject } from '../../api/object.ts';
+import { LAST_APPLIED } from '../../engine/drift/takeOver.ts';
 import { isMap, isRawNumber, sameJson } from '../../engine/objects/value.ts';
-import { SECRET_FIELDS } from '../../engine/source/secretObject.ts';
+import { SECRET_FIELDS, withoutSecretValues } from '../../engine/source/secretObject.ts';
 
 /** Replaces a secret value, without revealing its length. */
 const HIDDEN = '(hidden)';
@@ -153,11 +154,19 @@ export function maskSecretObject(masked: Pair, { before, after }: Pair, rendered
     if (!isMap(metadata) || !isMap(own)) return object;
     const kept = Object.entries(own).map(([name, value]) => [
       name,
-      value === rendered.metadata.annotations?.[name] ? value : fieldOf(annotations[side], name),
+      value === plainAnnotation(rendered, name) ? value : fieldOf(annotations[side], name),
     ]);
     return { ...object, metadata: { ...metadata, annotations: Object.fromEntries(kept) as object } };
   };
   return { before: hidden('before'), after: hidden('after') };
+}
+
+/** An exported Secret has its values in annotations too, also earlier ones. */
+function plainAnnotation(secret: KubeObject, name: string): string | undefined {
+  const text = secret.metadata.annotations?.[name];
+  if (typeof text !== 'string' || name === LAST_APPLIED || /"(?:data|stringData)":/.test(text))
+    return undefined;
+  return withoutSecretValues(text, [secret]) === text ? text : undefined;
 }
 
 function fieldOf(object: unknown, field: string): unknown {

@@ -1,7 +1,6 @@
 import { describe, keyOf, byKey, type KubeObject } from '../../api/object.ts';
-import { LAST_APPLIED } from '../../engine/drift/takeOver.ts';
 import { sameJson } from '../../engine/objects/value.ts';
-import { isSecretObject, withoutSecretValues } from '../../engine/source/secretObject.ts';
+import { isSecretObject } from '../../engine/source/secretObject.ts';
 import { secretValuesOf } from '../../engine/source/secretValues.ts';
 import { type FieldChange, fieldChanges } from '../compare/compare.ts';
 import type { Pair } from '../compare/mask.ts';
@@ -29,7 +28,7 @@ export function changesBetween(
     const [was, would] = [before.get(id), after.get(id)];
     const object = would ?? was;
     if (object === undefined || sameJson(was, would)) return [];
-    const pair = secrecy.mask(id, { before: was, after: would }, withoutCopies(object));
+    const pair = secrecy.mask(id, { before: was, after: would }, object);
     const paths = fieldChanges(was, would).map(({ path }) => path);
     const fields = fieldChanges(pair.before, pair.after);
     return {
@@ -40,15 +39,6 @@ export function changesBetween(
       pair,
     };
   });
-}
-
-/** An exported Secret has its values in annotations too. Those that are left out here are hidden. */
-function withoutCopies(object: KubeObject): KubeObject {
-  if (!isSecretObject(object)) return object;
-  const kept = Object.entries(object.metadata.annotations ?? {}).filter(
-    ([name, text]) => name !== LAST_APPLIED && withoutSecretValues(text, [object]) === text,
-  );
-  return { ...object, metadata: { ...object.metadata, annotations: Object.fromEntries(kept) } };
 }
 
 /** The values of Secrets that no other object may show: those that none has in its own render, and those that the commit changes. */

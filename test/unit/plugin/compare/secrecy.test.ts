@@ -161,3 +161,17 @@ test('values of Secrets are hidden wherever the render uses them', () => {
     }),
   );
 });
+
+test('the annotations of an exported Secret show neither its values nor earlier ones', () => {
+  const copy = JSON.stringify({ stringData: { password: 'hunter1' } });
+  const annotations = {
+    'kubectl.kubernetes.io/last-applied-configuration': copy,
+    'kapp.k14s.io/original': copy,
+    note: `is ${PASSWORD}`,
+    team: 'payments',
+  };
+  const after = secret({ password: btoa(PASSWORD) }, annotations);
+  const shown = JSON.stringify(masked({ before: undefined, after, values: [] }));
+  expect(shown).not.toContain('hunter');
+  expect(shown).toContain('payments');
+});
