@@ -1,6 +1,9 @@
 import { isDeepStrictEqual } from 'node:util';
 import { ROLLBACK_PIN } from '../../api/annotations.ts';
-import { RESOURCES } from '../../api/group.ts';
+import { FIELD_MANAGER, RESOURCES } from '../../api/group.ts';
+import { labelledOwner } from '../../api/ownership.ts';
+import { managedFieldsOf } from '../../engine/drift/mark.ts';
+import { isOfTool } from '../../engine/drift/takeOver.ts';
 import type { Pin, Release } from '../../api/release.ts';
 import { CliProblem } from '../base/problem.ts';
 import {
@@ -18,6 +21,8 @@ export interface Changed {
   release: Release;
   /** It was like this before. */
   wasAlready: boolean;
+  /** Who applies the changed field, and so will undo the change. */
+  rival?: string | undefined;
 }
 
 /** Pins a Release to a stored render. @throws CliProblem if that is not stored any more */
@@ -32,13 +37,23 @@ export async function pinRelease(
   if (isDeepStrictEqual(pin, release.spec.pin) && release.metadata.annotations?.[ROLLBACK_PIN] === undefined)
     return { release, named, wasAlready: true };
   const change = { pin: { history: null, renderRef: null, ...pin } };
-  return { release: await changeRelease(session, release, change), named, wasAlready: false };
+  return {
+    release: await changeRelease(session, release, change),
+    named,
+    wasAlready: false,
+    rival: applierOf(release, 'pin'),
+  };
 }
 
 export async function unpinRelease(session: Session, name: string): Promise<Changed> {
   const release = await getRelease(session, name);
   const wasAlready = release.spec.pin === undefined;
-  return { release: wasAlready ? release : await changeRelease(session, release, { pin: null }), wasAlready };
+  if (wasAlready) return { release, wasAlready };
+  return {
+    release: await changeRelease(session, release, { pin: null }),
+    wasAlready,
+    rival: applierOf(release, 'pin'),
+  };
 }
 
 export async function setSuspended(
@@ -51,7 +66,20 @@ export async function setSuspended(
   if (wasAlready && (reason === undefined || reason === release.spec.suspendReason))
     return { release, wasAlready };
   const change = { suspend: suspend ? true : null, suspendReason: reason ?? null };
-  return { release: await changeRelease(session, release, change), wasAlready };
+  const rival = wasAlready ? undefined : applierOf(release, 'suspend');
+  return { release: await changeRelease(session, release, change), wasAlready, rival };
+}
+
+/** The controller whose manifest of the Release has this field of the spec. */
+function applierOf(release: Release, field: string): string | undefined {
+  const { manager } =
+    managedFieldsOf(release).find(
+      (entry) =>
+        ((entry.manager === FIELD_MANAGER && entry.operation === 'Apply') || isOfTool(entry)) &&
+        entry.fieldsV1?.['f:spec']?.[`f:${field}`] !== undefined,
+    ) ?? {};
+  const parent = labelledOwner(release);
+  return manager === FIELD_MANAGER && parent !== '' ? `the Release ${parent}` : manager;
 }
 
 export function rejectDeleted({ metadata: { name, namespace = '', deletionTimestamp } }: Release): void {

@@ -91,9 +91,9 @@ async function mayListAll({ client }: Session, signal: AbortSignal): Promise<boo
 
 function joined<T extends KubeObject>(
   mirrors: Reflector<T>[],
-): { first: () => Promise<void>; list: () => T[] } {
+): { first: () => Promise<undefined>; list: () => T[] } {
   return {
-    first: async () => void (await Promise.all(mirrors.map(({ first }) => first))),
+    first: () => Promise.all(mirrors.map(({ first }) => first)).then(() => undefined),
     list: () => mirrors.flatMap((mirror) => mirror.list()),
   };
 }

@@ -44,12 +44,14 @@ export function pinnedLines({
   release: { metadata, spec },
   named,
   wasAlready,
+  rival,
 }: Changed & { named: Named }): string[] {
   const { renderRef, number } = named;
   const { name, namespace = '' } = metadata;
   const which = `render ${shortDigest(renderRef)}${number === undefined ? '' : ` (history ${number})`}`;
   return [
     `Release ${name} in ${namespace} is ${wasAlready ? 'already ' : ''}pinned to ${which}. Changes of its source are not applied.`,
+    ...rivalLines(rival),
     ...(spec.suspend === true
       ? [
           `The Release is suspended. To apply the pinned version, resume it with: kubectl convoy release resume ${name} -n ${namespace}`,
@@ -59,11 +61,12 @@ export function pinnedLines({
   ];
 }
 
-export function unpinnedLines({ release, wasAlready }: Changed): string[] {
+export function unpinnedLines({ release, wasAlready, rival }: Changed): string[] {
   const { name, namespace = '' } = release.metadata;
   if (wasAlready) return [`Release ${name} in ${namespace} is not pinned.`];
   return [
     `Release ${name} in ${namespace} is unpinned. ${afterUnpin(release)}`,
+    ...rivalLines(rival),
     ...rolledBackBefore(release),
     `Follow it with: kubectl convoy release status ${name} -n ${namespace} --watch`,
   ];
@@ -80,19 +83,28 @@ function rolledBackBefore({ metadata, status = {} }: Release): string[] {
   ];
 }
 
-export function suspendedLines({ release: { metadata, spec }, wasAlready }: Changed): string[] {
+export function suspendedLines({ release: { metadata, spec }, wasAlready, rival }: Changed): string[] {
   const { name, namespace = '' } = metadata;
   return [
     `Release ${name} in ${namespace} is ${wasAlready ? 'already ' : ''}suspended. Changes are not applied, and drift is not corrected.`,
+    ...rivalLines(rival),
     ...(spec.suspendReason === undefined ? [] : [`Its reason is now: ${printable(spec.suspendReason)}`]),
     `Resume it with: kubectl convoy release resume ${name} -n ${namespace}`,
   ];
 }
 
-export function resumedLines({ release, wasAlready }: Changed): string[] {
+export function resumedLines({ release, wasAlready, rival }: Changed): string[] {
   const { name, namespace = '' } = release.metadata;
   return [
     `Release ${name} in ${namespace} is ${wasAlready ? 'not suspended' : 'resumed'}. ${afterResume(release)}`,
+    ...rivalLines(rival),
     `Follow it with: kubectl convoy release status ${name} -n ${namespace} --watch`,
+  ];
+}
+
+function rivalLines(rival: string | undefined): string[] {
+  if (rival === undefined) return [];
+  return [
+    `Warning: ${printable(rival)} sets this field too, and can undo this at once. Suspend that or change its manifest, and repeat this command.`,
   ];
 }

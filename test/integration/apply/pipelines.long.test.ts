@@ -116,3 +116,15 @@ test('--watch ends when nobody reads its output any more', async () => {
   child.stdout.destroy();
   expect(await once(child, 'exit')).toEqual([0, null]);
 });
+
+test('A suspension that the parent undoes has a warning, whose advice works', async () => {
+  const { spec, ...child } = release({ name: 'child' });
+  await ends(0, apply(sourceOf({ ...child, spec: { ...spec, suspend: false } })));
+  expect(await ends(0, run('release', 'suspend', 'child'))).toContain(
+    `Warning: the Release ${releases.namespace}/app`,
+  );
+  await releases.until((one) => one.spec.suspend === false, 'child');
+  expect(await ends(0, run('release', 'suspend', 'app'))).not.toContain('Warning');
+  await ends(0, run('release', 'suspend', 'child'));
+  await releases.ready('Suspended', 'child');
+});
