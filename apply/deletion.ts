@@ -5,6 +5,7 @@ import { describe, isNamespace, type ObjectKey } from '../api/object.ts';
 import {
   deletionRankOf,
   type HomeNamespace,
+  mayBeFilled,
   mayHoldData,
   namespacesInUse,
   reasonToLeave,
@@ -61,7 +62,8 @@ async function decide(
   if (keptUids.has(live.metadata.uid ?? '')) return { entry, action: 'moved' };
   const isPruned = release.metadata.deletionTimestamp === undefined;
   const isTakenBack = goingBack === 'Pin' || (isPruned && isUnproven(entry, release.status));
-  const sparesAdopted = goingBack === 'Rollback' || (isTakenBack && mayHoldData(entryKey(entry)));
+  const sparesAdopted =
+    goingBack === 'Rollback' || (isTakenBack && (mayHoldData(entryKey(entry)) || mayBeFilled(entry)));
   const why =
     reasonToLeave(live, release, entry, home, sparesAdopted) ?? reasonToStay(live, { keptUids, manifests });
   if (why !== undefined) return { entry, action: 'leave', why };

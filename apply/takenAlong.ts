@@ -5,6 +5,7 @@ import { count } from '../api/text.ts';
 import { keptBy } from '../engine/objects/helmAnnotations.ts';
 import { keptByTool } from '../engine/objects/otherAnnotations.ts';
 import { isDefinition } from '../engine/objects/types.ts';
+import { isApplied, mayBeFilled } from '../engine/plan/deletion.ts';
 import { existence } from '../engine/plan/existence.ts';
 import { CLAIM } from '../engine/plan/successors.ts';
 import { crdResources } from '../kube/discovery/crdResources.ts';
@@ -12,6 +13,8 @@ import { type Discovery, DiscoveryIncomplete } from '../kube/discovery/discovery
 import type { ApiResource } from '../kube/resource.ts';
 import { isForbidden, isNotFound, unless } from '../kube/transport/errors.ts';
 import { CONCURRENCY, type TargetCluster } from './cluster.ts';
+import type { DeletionScope } from './deletionScope.ts';
+import { otherOwner, type OwnerSearch } from './ownership.ts';
 import type { Deletable } from './liveObjects.ts';
 import { isOwnedByAnother } from '../api/ownership.ts';
 import type { Release } from '../api/release.ts';
@@ -70,16 +73,13 @@ export function instancesText({ found, more }: Instances): string {
  * @throws ApiError, ConnectionError, DiscoveryIncomplete: objects that cannot be read are never taken for absent
  */
 export async function keptInside(
-  { client, discovery }: TargetCluster,
+  target: TargetCluster,
   object: KubeObject,
-  {
-    release,
-    awaited,
-    signal,
-  }: { release: Release; awaited?: ReadonlyMap<string, string>; signal: AbortSignal },
+  { home, release, awaited, signal }: DeletionScope,
 ): Promise<{ disabled: ObjectKey[]; ofOthers: ObjectKey[] }> {
   const { name, deletionTimestamp } = object.metadata;
   if (!isNamespace(keyOf(object)) || deletionTimestamp !== undefined) return { disabled: [], ofOthers: [] };
+  const { client, discovery } = target;
   const resources = await allTypes(discovery);
   const options = { namespace: name, metadataOnly: true, signal };
   // The claims of a StatefulSet get their annotations from the source, but no labels from Convoy.
@@ -89,12 +89,21 @@ export async function keptInside(
     client.listAll(resource, { ...options, ...selectorOf(resource) }).catch(unless(isNotFound, isForbidden));
   const pages = await pMap(onePerType(resources), list, { concurrency: CONCURRENCY });
   const found = pages.flatMap((page) => page?.items ?? []);
-  const isOfAnother = (live: KubeObject): boolean =>
-    isOwnedByAnother(live, release) || awaited?.has(live.metadata.uid ?? '') === true;
-  return {
-    disabled: found.filter((live) => isKept(live, release)).map(keyOf),
-    ofOthers: found.filter((live) => isOfAnother(live) && !isLeftover(live)).map(keyOf),
-  };
+  const search = { home, target, release };
+  const isOfAnother = async (live: KubeObject): Promise<boolean> =>
+    awaited?.has(live.metadata.uid ?? '') === true ||
+    (isOwnedByAnother(live, release) && !(await isCopy(search, live)));
+  const ofOthers: ObjectKey[] = [];
+  for (const live of found) if (!isLeftover(live) && (await isOfAnother(live))) ofOthers.push(keyOf(live));
+  return { disabled: found.filter((live) => isKept(live, release)).map(keyOf), ofOthers };
+}
+
+/** Policies copy Secrets and ConfigMaps into each Namespace, with their labels. */
+async function isCopy(search: OwnerSearch, live: KubeObject): Promise<boolean> {
+  const key = keyOf(live);
+  if (!mayBeFilled(key) || isApplied(live)) return false;
+  const isUnlisted = otherOwner(search, { key, live }).then((owner) => owner === undefined);
+  return (await isUnlisted.catch(unless(isForbidden))) ?? false;
 }
 
 /** Asks again for groups whose server did not answer the last time. */

@@ -4,7 +4,7 @@ import { isOwnedByAnother } from '../api/ownership.ts';
 import { firstLines } from '../api/text.ts';
 import { isBuiltInGroup } from '../engine/objects/builtIn.ts';
 import { textAt } from '../engine/objects/pointer.ts';
-import { isApplied, mayHoldData } from '../engine/plan/deletion.ts';
+import { isApplied, mayBeFilled, mayHoldData } from '../engine/plan/deletion.ts';
 import { CLAIM, isVolume, userOf } from '../engine/plan/successors.ts';
 import { isForbidden, isNotFound, isUnserved, unless } from '../kube/transport/errors.ts';
 import { CONCURRENCY } from './cluster.ts';
@@ -74,8 +74,10 @@ async function dataNear(scope: DeletionScope, targets: readonly Deletable[]): Pr
   const staying = new Set([...keptUids, ...spared, ...(awaited?.keys() ?? [])]);
   const entries = listed.filter((entry) => {
     const { namespace, uid = '', kept = false, existedBefore = false } = entry;
-    const places = isCustom(entry) ? (kept || existedBefore ? nearCustom : undefined) : near;
-    return staying.has(uid) && mayHoldData(entry) && ['', namespace].some((one) => places?.has(one));
+    const isWorthIt = mayHoldData(entry) || (kept && mayBeFilled(entry));
+    const places =
+      isCustom(entry) || mayBeFilled(entry) ? (kept || existedBefore ? nearCustom : undefined) : near;
+    return staying.has(uid) && isWorthIt && ['', namespace].some((one) => places?.has(one));
   });
   const claims = owners
     .filter((key) => key.namespace !== '' && (isCustom(key) || key.kind === 'StatefulSet'))

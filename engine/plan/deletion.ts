@@ -115,6 +115,11 @@ export function mayHoldData({ group, kind }: ObjectKey): boolean {
   return WITH_DATA.has(kind) || !isBuiltInGroup(group);
 }
 
+/** Whether people or operators may have filled it with what no source has. */
+export function mayBeFilled({ group, kind }: ObjectKey): boolean {
+  return group === '' && (kind === 'Secret' || kind === 'ConfigMap');
+}
+
 /** Within a stage, higher ranks are deleted first: custom resources, and then Releases from the highest cluster wave down. */
 export function deletionRankOf(live: KubeObject): number {
   return isRelease(keyOf(live))

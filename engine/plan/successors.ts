@@ -33,9 +33,13 @@ export function reasonToStay(live: KubeObject, { keptUids, manifests }: Staying)
     );
     return set && `the ReleaseSet ${set.metadata.name} has taken it over`;
   }
+  const isSecret = groupKindOf(live) === '/Secret';
   // Operators also put owners on objects of other kinds that remain the user's.
-  if (!isClaim(key) && !isVolume(key) && groupKindOf(live) !== 'apps/StatefulSet') return undefined;
-  const owner = live.metadata.ownerReferences?.find(({ uid }) => keptUids.has(uid));
+  if (!isSecret && !isClaim(key) && !isVolume(key) && groupKindOf(live) !== 'apps/StatefulSet')
+    return undefined;
+  const owner = live.metadata.ownerReferences?.find(
+    ({ uid, controller }) => keptUids.has(uid) && (!isSecret || controller === true),
+  );
   if (owner !== undefined) return `${owner.kind} ${owner.name} has taken it over`;
   const user = userOf(key, manifests);
   return user && `${describe(keyOf(user))} still mounts it`;

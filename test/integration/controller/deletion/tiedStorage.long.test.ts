@@ -1,4 +1,5 @@
 // Storage is tied to other objects by owners, mounts and bindings. The real garbage collector and the protection of volumes judge.
+import { setTimeout as delay } from 'node:timers/promises';
 import { beforeAll, expect, test } from 'vitest';
 import { ANY_SCHEMA, crdOf } from '../../../support/crd.ts';
 import { readyMessage } from '../../../support/releases.ts';
@@ -263,4 +264,57 @@ test('A claim that only waits for a rollout does not fail the prune of its owner
   await releases.inline(sourceOf(other, failing('web')));
 
   await expect.poll(() => kubectl('get', 'databases', '-o=name')).toBe('');
+});
+
+const secret = (annotations = {}) => ({
+  apiVersion: 'v1',
+  kind: 'Secret',
+  metadata: { name: 'key', annotations },
+});
+
+test('An owner does not take along a Secret that is kept', async () => {
+  await install([database(), secret(KEEP)]);
+  await own('secret/key', 'db');
+
+  expect(await change([secret(KEEP)], 'PruneFailed')).toContain('Secret key');
+});
+
+test.each([true, false])(
+  'A Secret is left to an owner in the source if that controls it: %s',
+  async (value) => {
+    await install([database(), secret()]);
+    await own('secret/key', 'db');
+    const patch = [{ op: 'add', path: '/metadata/ownerReferences/0/controller', value }];
+    await kubectl('patch', 'secret/key', '--type=json', '-p', JSON.stringify(patch));
+
+    await change([database()]);
+
+    expect((await releases.find('secrets/key')) !== undefined).toBe(value);
+  },
+);
+
+test('A pin spares a Secret that only a later version has adopted', async () => {
+  await releases.createSecret('key', { password: 'by hand' });
+  await install([], { healthAssessment: {} });
+  // Times of creation are in whole seconds.
+  await delay(1_000);
+  await change([secret()]);
+
+  await releases.patch({ spec: { pin: { history: 1, reason: 'incident' } } });
+  await releases.ready('Pinned');
+
+  expect(await releases.find('secrets/key')).toBeDefined();
+});
+
+test('A copy with the labels of another Release does not keep a Namespace', async () => {
+  const name = `${releases.namespace}-preview`;
+  await install([{ apiVersion: 'v1', kind: 'Namespace', metadata: { name } }]);
+  await releases.create({ source: { inline: sourceOf(secret()) } }, { name: 'platform' });
+  await releases.ready('Applied', 'platform');
+  const metadata = { name: 'key', labels: (await releases.find('secrets/key'))?.metadata['labels'] };
+  await releases.cluster.api.must('POST', `/api/v1/namespaces/${name}/secrets`, { metadata });
+
+  await change([]);
+
+  expect(await releases.findAt(`/api/v1/namespaces/${name}`)).toBeUndefined();
 });
