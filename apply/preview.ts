@@ -1,5 +1,7 @@
 import pMap from 'p-map';
-import { withIgnoredSpared } from '../engine/drift/spared.ts';
+import { withEditsSpared, withIgnoredSpared } from '../engine/drift/spared.ts';
+import { endsUndo, withoutUndone } from '../engine/drift/undo.ts';
+import { labelledOwner } from '../api/ownership.ts';
 import { UPDATE_POLICY } from '../api/annotations.ts';
 import { keyOf, keyString, type KubeObject, versionOf } from '../api/object.ts';
 import { comparable, cutTo } from '../engine/drift/comparable.ts';
@@ -167,12 +169,19 @@ async function compare(
       remarks: ['fields of others that contradict the source are removed'],
     };
   const before = comparable(live);
-  const adopted = withIgnoredSpared(sent.object, planned.yielded);
+  const adopted = withIgnoredSpared(
+    withEditsSpared(sent.object, labelledOwner(live) !== ''),
+    planned.yielded,
+  );
   const isFirstApply = !isOurs || live.metadata.annotations?.[UPDATE_POLICY] === 'Once';
   const isTakenOver =
     isFirstApply && sent.isFilled !== true && takenOver(adopted, FIELD_MANAGER) !== undefined;
+  const isCorrection = scope.render.renderRef === scope.release.status?.lastSuccessful?.renderRef;
+  const isUndone =
+    live.apiVersion === 'apps/v1' && endsUndo({ before: live, after: sent.object }, isCorrection);
+  const corrected = isUndone ? withoutUndone(adopted, FIELD_MANAGER) : sent.object;
   const after = comparable(
-    isTakenOver ? await withDefaults(scope, afterTakeOver(adopted), sent.object) : sent.object,
+    await withDefaults(scope, isTakenOver ? afterTakeOver(adopted) : corrected, sent.object),
   );
   const isHidden = isTakenOver && live.metadata.annotations?.[LAST_APPLIED] === undefined;
   const action = sameJson(before, after) ? 'unchanged' : 'change';

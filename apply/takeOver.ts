@@ -1,8 +1,9 @@
 import { FIELD_MANAGER } from '../api/group.ts';
 import type { KubeObject } from '../api/object.ts';
-import { isOfOnce, LAST_APPLIED, takenOver, withoutShared, withUndoTaken } from '../engine/drift/takeOver.ts';
+import { isOfOnce, LAST_APPLIED, takenOver, withoutShared } from '../engine/drift/takeOver.ts';
 import type { ManagedFields } from '../engine/drift/mark.ts';
-import { withIgnoredSpared } from '../engine/drift/spared.ts';
+import { withEditsSpared, withIgnoredSpared } from '../engine/drift/spared.ts';
+import { withUndoTaken } from '../engine/drift/undo.ts';
 import { escapedKey } from '../engine/objects/pointer.ts';
 import type { KubeClient } from '../kube/client.ts';
 import type { ApiResource } from '../kube/resource.ts';
@@ -22,17 +23,17 @@ export async function takeOverFields(
   client: KubeClient,
   { resource, object: applied, isFilled }: Sent,
   ignored: readonly string[] | undefined,
-  signal: AbortSignal,
+  { hadRelease = false, signal }: { hadRelease?: boolean; signal: AbortSignal },
 ): Promise<boolean> {
   const ownersOf = (live: KubeObject): ManagedFields[] | undefined =>
-    takenOver(withIgnoredSpared(live, ignored), FIELD_MANAGER, isFilled);
+    takenOver(withIgnoredSpared(withEditsSpared(live, hadRelease), ignored), FIELD_MANAGER, isFilled);
   return await take(client, { resource, applied, ownersOf }, signal);
 }
 
-/** The same for what `kubectl rollout undo` has brought back, after an apply that has corrected the template. */
+/** The same for what `kubectl rollout undo` has brought back. */
 export async function takeOverUndone(
   client: KubeClient,
-  { resource, object: applied }: Sent,
+  { resource, object: applied }: Pick<Sent, 'resource' | 'object'>,
   ignored: readonly string[] | undefined,
   signal: AbortSignal,
 ): Promise<boolean> {

@@ -31,7 +31,8 @@ import {
 } from './object.ts';
 import { getsNewImage } from './podImages.ts';
 import { asShared, servedAgain } from './sharedDefinition.ts';
-import { endSharing, takeOverCreated, takeOverFields, takeOverUndone } from './takeOver.ts';
+import { endSharing, takeOverCreated, takeOverFields } from './takeOver.ts';
+import { prepareEndOfUndo } from './undone.ts';
 import { instancesLeft, instancesText } from './takenAlong.ts';
 import { applyOrRepair, proveCreatable } from './repair.ts';
 import {
@@ -43,7 +44,7 @@ import {
   applyInPlaceOf,
 } from './yielded.ts';
 import { type Selector, selects } from '../engine/mutations/target.ts';
-import { textAt, valueAt } from '../engine/objects/pointer.ts';
+import { textAt } from '../engine/objects/pointer.ts';
 
 /**
  * `update-policy: Once`: creates an object, or leaves it as it is if it exists. An apply would change an object that another client
@@ -183,8 +184,12 @@ interface PolicyOptions extends YieldOptions {
   wasEnding?: boolean;
   /** Until now, its update-policy was `Once`. */
   wasOnce?: boolean;
-  /** It has fields of `kubectl rollout undo`, which go if the apply changes its template. */
+  /** It has fields of `kubectl rollout undo`. */
   wasUndone?: boolean;
+  /** It has drifted, or its manifest is the same. */
+  isCorrection?: boolean;
+  /** It had the labels of a Release when it was last seen. */
+  hadRelease?: boolean;
 }
 
 type Send = (cluster: TargetCluster, sendable: Sendable, options: YieldOptions) => Promise<Sent>;
@@ -234,7 +239,8 @@ async function sendBody(
     whole,
     ignored: planned.yielded,
   };
-  const template = options.wasUndone === true ? await templateOf(cluster, sendable, signal) : undefined;
+  if (options.wasUndone === true && updatePolicy !== 'Once' && knownUid !== undefined && !dryRun)
+    await prepareEndOfUndo(cluster, sendable, options);
   const headless = isGoingBack ? await stillHeadless(cluster, sendable, signal) : undefined;
   const send = POLICIES[updatePolicy === 'Apply' && wasRecreated(headless) ? 'Recreate' : updatePolicy];
   const { isFilled = false } = sendable;
@@ -249,33 +255,20 @@ async function sendBody(
   if (sent.created || updatePolicy === 'Once' || dryRun || isEnding || sent.notRestored !== undefined)
     return sent;
   if (sent.object.metadata.uid === knownUid) {
-    const isUndone = template !== undefined && !sameJson(template, valueAt(sent.object, TEMPLATE));
-    const take = isUndone ? takeOverUndone : options.wasOnce === true ? takeOverCreated : undefined;
-    if (await take?.(cluster.client, sent, planned.yielded, signal))
+    if (options.wasOnce === true && (await takeOverCreated(cluster.client, sent, planned.yielded, signal)))
       return { ...sent, ...(await send(cluster, sendable, options)) };
     await endSharing(cluster.client, sent.resource, sent.object, signal);
     return sent;
   }
-  const isHandedOver = await takeOverFields(cluster.client, sent, planned.yielded, signal);
+  const isHandedOver = await takeOverFields(cluster.client, sent, planned.yielded, options);
   // What the previous tool has left over is Convoy's own now.
   const own = mayKeepLeftovers(planned.object)
     ? { ...sendable, ...(await withoutYielded(cluster, planned, body, { ...options, isChange: true })) }
     : sendable;
   const isDone = !isHandedOver && sameJson(own.object, sendable.object);
-  return isDone ? sent : { ...sent, ...(await send(cluster, own, { ...options, isChange: true })) };
-}
-
-const TEMPLATE = '/spec/template';
-
-/** The pod template of the live workload. */
-async function templateOf(
-  cluster: TargetCluster,
-  { object }: Sendable,
-  signal: AbortSignal,
-): Promise<unknown> {
-  if (object.apiVersion !== 'apps/v1') return undefined;
-  const { live } = (await liveOf(cluster, object, signal).catch(unless(isForbidden))) ?? {};
-  return valueAt(live, TEMPLATE);
+  const adopted = isDone ? sent : { ...sent, ...(await send(cluster, own, { ...options, isChange: true })) };
+  await endSharing(cluster.client, adopted.resource, adopted.object, signal);
+  return adopted;
 }
 
 /** Changes that Kubernetes cannot undo, and with which the earlier version runs all the same. */

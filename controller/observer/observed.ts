@@ -2,7 +2,7 @@ import { FIELD_MANAGER } from '../../api/group.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { labelledOwner } from '../../api/ownership.ts';
 import { appliedMark, lastOtherFields, lastOtherManager } from '../../engine/drift/mark.ts';
-import { hasUndoneFields } from '../../engine/drift/takeOver.ts';
+import { hasUndoneFields } from '../../engine/drift/undo.ts';
 import { assess, type OwnRule } from '../../engine/health/assess.ts';
 import type { Assessment } from '../../engine/health/assessment.ts';
 import type { KindFacts } from '../../engine/health/subject.ts';

@@ -143,6 +143,8 @@ export class ObjectApplier {
         wasEnding: tracked?.isEnding === true,
         wasOnce: tracked?.wasOnce === true,
         wasUndone: tracked?.isUndone === true,
+        isCorrection: tracked !== undefined && (tracked.drift !== undefined || tracked.wasSent(sent.digest)),
+        hadRelease: (tracked?.owner ?? '') !== '',
         signal,
       };
       const answer = await sendObject(services.target, planned, body, options).catch(

@@ -1,8 +1,9 @@
-import type { KubeObject } from '../../api/object.ts';
+import { groupKindOf, type KubeObject } from '../../api/object.ts';
 import { keysOf } from '../objects/pointer.ts';
 import { minus, within } from './fieldSet.ts';
 import { type ManagedFields, managedFieldsOf } from './mark.ts';
-import { isOfUndo, predecessorOf } from './takeOver.ts';
+import { predecessorOf } from './takeOver.ts';
+import { isOfUndo } from './undo.ts';
 import { type Owners, REPLICAS, withParts } from './yielded.ts';
 
 /**
@@ -31,4 +32,17 @@ export function withIgnoredSpared(live: KubeObject, paths: readonly string[] = [
 
 function cut(value: unknown, steps: readonly string[], owners: Owners): unknown {
   return steps.length === 0 ? undefined : withParts(value, { steps, owners }, cut);
+}
+
+/**
+ * The object with another manager for the fields of `kubectl edit`, if they must outlast an adoption: nothing could restore those of a
+ * Secret, and an object that is only restored or moved has kept them in each sync so far.
+ * @param hadRelease whether a Release has applied it before
+ */
+export function withEditsSpared(live: KubeObject, hadRelease: boolean): KubeObject {
+  if (!hadRelease && groupKindOf(live) !== '/Secret') return live;
+  const managedFields = managedFieldsOf(live).map((entry) =>
+    entry.manager === 'kubectl-edit' ? { ...entry, manager: 'kubectl-edit-kept' } : entry,
+  );
+  return { ...live, metadata: { ...live.metadata, managedFields } };
 }

@@ -3,7 +3,7 @@ import { MERGE_MANAGER } from './emptied.ts';
 import { RELEASE_LABEL } from '../../api/annotations.ts';
 import { FIELD_MANAGER } from '../../api/group.ts';
 import { groupKindOf, type KubeObject } from '../../api/object.ts';
-import { type FieldSet, isLeaf, minus, union, within, without } from './fieldSet.ts';
+import { type FieldSet, minus, union, within, without } from './fieldSet.ts';
 import { type ManagedFields, managedFieldsOf } from './mark.ts';
 import { jsonIn } from '../../api/json.ts';
 
@@ -105,45 +105,6 @@ export function withEditsTaken(
   return withoutShared({ ...live, metadata: { ...live.metadata, managedFields } }, manager);
 }
 
-/**
- * Moves the fields of a template that `kubectl rollout undo` has brought back to the manager, whose own would be mixed with them.
- * Items that others have added, such as a sidecar, stay whole. @returns undefined if there are none
- */
-export function withUndoTaken(live: KubeObject, manager: string): ManagedFields[] | undefined {
-  const entries = managedFieldsOf(live);
-  const fieldsOf = (some: ManagedFields[]): FieldSet =>
-    some.reduce<FieldSet>((sum, { fieldsV1 = {} }) => union(sum, fieldsV1), {});
-  const own = fieldsOf(entries.filter((entry) => isOwn(entry, manager)));
-  const others = fieldsOf(entries.filter((entry) => !isOwn(entry, manager) && !isOfUndo(entry)));
-  return withEditsTaken(live, manager, [['spec', 'template']], (entry) =>
-    isOfUndo(entry) ? withoutItemsOf(others, entry.fieldsV1 ?? {}, own) : undefined,
-  );
-}
-
-/** Removes the list items that only `others` have, and not `own`. */
-function withoutItemsOf(others: FieldSet, set: FieldSet, own: FieldSet): FieldSet | undefined {
-  const rest = Object.entries(set).flatMap(([element, below]) => {
-    const theirs = others[element];
-    if (theirs !== undefined && element.startsWith('k:') && own[element] === undefined) return [];
-    const left =
-      theirs === undefined || isLeaf(below) ? below : withoutItemsOf(theirs, below, own[element] ?? {});
-    return left === undefined ? [] : [[element, left] as const];
-  });
-  return rest.length === 0 ? undefined : Object.fromEntries(rest);
-}
-
-/** Every other command that edits a template has a name of its own. */
-export function isOfUndo(entry: ManagedFields): boolean {
-  return entry.manager === 'kubectl' && isByHand(entry);
-}
-
-/** Whether `kubectl rollout undo` has fields of the pod template. */
-export function hasUndoneFields(live: KubeObject): boolean {
-  return managedFieldsOf(live).some(
-    (entry) => isOfUndo(entry) && entry.fieldsV1?.['f:spec']?.['f:template'] !== undefined,
-  );
-}
-
 function partAt(set: FieldSet, [field, ...rest]: readonly string[]): FieldSet | undefined {
   if (field === undefined) return set;
   const below = set[`f:${field}`];
@@ -152,21 +113,18 @@ function partAt(set: FieldSet, [field, ...rest]: readonly string[]): FieldSet | 
 }
 
 /**
- * What ties a claim to its data. A restore sets it by hand, and a manifest without it accepts any value. It cannot be removed: the API
+ * What ties storage to its data. A restore sets it by hand, and a manifest without it accepts any value. It cannot be removed: the API
  * server would refuse, `Recreate` would delete the claim, and a volume would be free for the next one.
  */
-const BINDING: ReadonlyMap<string, readonly string[]> = new Map([
-  ['/PersistentVolumeClaim', ['volumeName', 'storageClassName', 'selector', 'dataSource', 'dataSourceRef']],
-  ['/PersistentVolume', ['claimRef', 'nodeAffinity']],
-]);
-const OF_BINDING = /^\/f:metadata\/f:annotations\/f:(?:pv|volume|volume\.beta)\.kubernetes\.io\//;
+const OF_BINDING =
+  /^\/f:spec\/f:(?!mountOptions|volumeAttributesClassName)|^\/f:metadata\/f:annotations\/f:(?:pv|volume|volume\.beta)\.kubernetes\.io\//;
 
 /** The fields that stay with a predecessor. A finalizer is a promise to someone else, and replicas may be an autoscaler's. */
 function restOf(entry: ManagedFields, object: KubeObject): ManagedFields[] {
   const isTool = predecessorOf(entry)?.fields === 'manifest';
-  const binding = BINDING.get(groupKindOf(object))?.map((field) => `/f:spec/f:${field}`);
+  const isStorage = ['/PersistentVolumeClaim', '/PersistentVolume'].includes(groupKindOf(object));
   const stays = (path: string): boolean =>
-    (binding !== undefined && (binding.includes(path) || OF_BINDING.test(path))) ||
+    (isStorage && OF_BINDING.test(path)) ||
     path === '/f:metadata/f:finalizers' ||
     (isTool && path === '/f:spec/f:replicas');
   const pick = (set: FieldSet, path: string): FieldSet | undefined => {
@@ -214,7 +172,7 @@ const EDITORS: ReadonlySet<string> = new Set([
   ...[REPAIR_MANAGER, MERGE_MANAGER],
 ]);
 
-function isByHand({ manager = '', operation, subresource }: ManagedFields): boolean {
+export function isByHand({ manager = '', operation, subresource }: ManagedFields): boolean {
   return operation === 'Update' && !subresource && (manager.startsWith('kubectl') || EDITORS.has(manager));
 }
 
@@ -227,11 +185,11 @@ export function afterTakeOver(object: KubeObject): KubeObject {
   const entries = managedFieldsOf(object);
   const isHanded = (entry: ManagedFields): boolean => predecessorOf(entry) !== undefined;
   const sent = lastApplied(object);
-  // An entry of server-side apply has no defaults.
+  // An entry of server-side apply has no defaults, and an edit has few.
   const handed = entries
     .filter(isHanded)
-    .map(({ operation, fieldsV1 = {} }) =>
-      operation === 'Apply' ? fieldsV1 : (within(fieldsV1, sent) ?? {}),
+    .map(({ manager, operation, fieldsV1 = {} }) =>
+      operation === 'Apply' || manager === 'kubectl-edit' ? fieldsV1 : (within(fieldsV1, sent) ?? {}),
     );
   const kept = entries
     .flatMap((entry) => (isHanded(entry) ? restOf(entry, object) : [entry]))
@@ -243,7 +201,7 @@ export function isOfTool({ manager = '' }: ManagedFields): boolean {
   return TOOLS.includes(manager);
 }
 
-function isOwn(entry: ManagedFields, manager: string): boolean {
+export function isOwn(entry: ManagedFields, manager: string): boolean {
   return entry.manager === manager && entry.operation === 'Apply' && !entry.subresource;
 }
 

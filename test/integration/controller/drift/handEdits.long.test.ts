@@ -2,14 +2,17 @@
 import { afterEach, describe, expect, test } from 'vitest';
 import { valueAt } from '../../../../engine/objects/pointer.ts';
 import { crdOf } from '../../../support/crd.ts';
-import { readyMessage } from '../../../support/releases.ts';
+import { configMapYaml, readyMessage } from '../../../support/releases.ts';
 import { claimOf, deploymentIn, sourceOf } from '../../../support/wavedObjects.ts';
+import { useConvoy } from '../../plugin/plugin.ts';
 import { useReleases } from '../fixture.ts';
 
 const releases = useReleases();
 afterEach(() => releases.deleteAndWait());
 
 const kubectl = (...args: string[]) => releases.cluster.kubectl('-n', releases.namespace, ...args);
+const convoy = useConvoy(releases.cluster);
+const diff = async () => (await convoy(['release', 'diff', 'app', '-n', releases.namespace])).stdout;
 const at = async (object: string, path: string) =>
   valueAt(JSON.parse(await kubectl('get', object, '-o', 'json')), path);
 const edit = (object: string, manager: string, change: object) =>
@@ -40,6 +43,7 @@ describe.each(['Apply', 'Recreate'])('With the policy %s, adoption keeps a claim
   test.each([
     ['its volume', { volumeName: 'restored', storageClassName: '' }, {}],
     ['a source', { dataSource: { kind: 'PersistentVolumeClaim', name: 'old' } }, {}],
+    ['a mode', { volumeMode: 'Block' }, {}],
     ['a selector', { selector: { matchLabels: { disk: 'a' } } }, {}],
     ['an annotated class', {}, { 'volume.beta.kubernetes.io/storage-class': 'fast' }],
   ])('that was restored with %s', async (_, binding, annotations) => {
@@ -98,6 +102,59 @@ test.each([
   const container = await at('deployment/web', `${POD}/containers/0`);
   expect(container).toHaveProperty('image', 'app:2');
   expect(container).not.toHaveProperty('args');
+  // A mix of both versions would have a third one.
+  await kubectl('rollout', 'status', 'deployment/web');
+  expect(await at('replicasets', '/items')).toHaveLength(2);
+});
+
+test('A diff shows what a sync removes of `kubectl rollout undo`', async () => {
+  await install(web({ args: ['old'] }), { healthAssessment: {} });
+  await upgrade(web({ image: 'app:2' }));
+  await releases.suspend();
+  await kubectl('rollout', 'undo', 'deployment/web');
+  expect(await diff()).toMatch(/^- +- old$/m);
+});
+
+test('A limit by hand outlasts the undo of its edit, and the next version', async () => {
+  await install(web({}), { healthAssessment: {} });
+  for (const limit of ['64Mi', '16Mi']) {
+    await kubectl('set', 'resources', 'deployment/web', `--limits=memory=${limit}`);
+    await kubectl('rollout', 'status', 'deployment/web');
+  }
+  await kubectl('rollout', 'undo', 'deployment/web');
+  await upgrade(web({ image: 'app:2' }));
+  expect(await at('deployment/web', `${POD}/containers/0/resources/limits/memory`)).toBe('64Mi');
+});
+
+describe('A key from kubectl edit', () => {
+  const fill = (object: string, key = 'filled') =>
+    edit(object, 'kubectl-edit', { op: 'add', path: `/data/${key}`, value: 'eA==' });
+
+  test('stays in an adopted Secret, unless the source has had it since', async () => {
+    const secret = (data: object) =>
+      sourceOf({ apiVersion: 'v1', kind: 'Secret', metadata: { name: 'db' }, data });
+    await kubectl('create', 'secret', 'generic', 'db', '--from-literal=user=x');
+    await fill('secret/db');
+    await fill('secret/db', 'shared');
+    await install(secret({ user: 'eA==', shared: 'eA==' }));
+    await upgrade(secret({ user: 'eA==' }));
+    expect(await at('secret/db', '/data')).toEqual({ user: 'eA==', filled: 'eA==' });
+  });
+
+  test('stays if its Release is orphaned and created again', async () => {
+    await install(configMapYaml('web'), { syncPolicy: { deletionPolicy: 'Orphan' } });
+    await fill('configmap/web');
+    await releases.deleteAndWait();
+    await install(configMapYaml('web'));
+    expect(await releases.dataOf('web')).toHaveProperty('filled');
+  });
+
+  test('is in the diff if an adoption removes it', async () => {
+    await kubectl('create', 'configmap', 'web', '--from-literal=key=value', '--save-config');
+    await fill('configmap/web');
+    await releases.create({ source: { inline: configMapYaml('web') }, suspend: true });
+    expect(await diff()).toMatch(/^- +filled:/m);
+  });
 });
 
 test.each(['containers/0/env', 'initContainers'])('Another order of %s is corrected', async (list) => {
