@@ -2,6 +2,8 @@ import { createHash } from 'node:crypto';
 import { ALLOWED_DRIFT } from '../api/annotations.ts';
 import { FIELD_MANAGER } from '../api/group.ts';
 import type { KubeObject } from '../api/object.ts';
+import { jsonObjectIn } from '../api/json.ts';
+import { anchored } from '../engine/drift/anchors.ts';
 import { besideEdits } from '../engine/drift/besideEdits.ts';
 import { mayKeepLeftovers, replaceLeftovers } from '../engine/drift/leftovers.ts';
 import { withIgnoredKeys, withSteered } from '../engine/drift/steered.ts';
@@ -57,9 +59,12 @@ export async function withoutYielded(
   // Says which manifest the object has had, also after a restart. A dry run must not show it as a change.
   const digest = createHash('sha256').update(body).digest('hex').slice(0, 16);
   const had = live.metadata.annotations?.[ALLOWED_DRIFT];
-  const isApplied = had === digest || options.wasApplied === true;
-  const { metadata, ...rest } = besideEdits(manifest, live, { paths: allowed, isApplied });
-  const mark = options.dryRun === true ? had : digest;
+  const [hadDigest, recorded = ''] = had?.split(/ (.*)/s) ?? [];
+  const { paths: edited, anchors } = anchored(manifest, allowed, jsonObjectIn(recorded));
+  const isApplied = hadDigest === digest || options.wasApplied === true;
+  const { metadata, ...rest } = besideEdits(manifest, live, { paths: edited, isApplied });
+  const record = Object.keys(anchors).length === 0 ? digest : `${digest} ${JSON.stringify(anchors)}`;
+  const mark = options.dryRun === true ? had : record;
   const marked =
     mark === undefined ? {} : { annotations: { ...metadata.annotations, [ALLOWED_DRIFT]: mark } };
   return { ...sendable({ ...rest, metadata: { ...metadata, ...marked } }), readAt };

@@ -126,6 +126,21 @@ test('A limit by hand outlasts the undo of its edit, and the next version', asyn
   expect(await at('deployment/web', `${POD}/containers/0/resources/limits/memory`)).toBe('64Mi');
 });
 
+test('An emergency edit stays with its variable if a version adds one before it', async () => {
+  const [log, payments] = [
+    { name: 'LOG', value: 'info' },
+    { name: 'PAYMENTS', value: 'open' },
+  ];
+  const path = `${POD}/containers/0/env`;
+  await install(web({ env: [payments] }));
+  const words = `release allow-drift app deployment/web ${path}/0/value --for 1h --reason 7 -n ${releases.namespace}`;
+  expect(await convoy(words.split(' '))).toHaveProperty('code', 0);
+  await kubectl('set', 'env', 'deployment/web', 'PAYMENTS=closed');
+  await upgrade(web({ env: [log, payments] }));
+  await releases.sync();
+  expect(await at('deployment/web', path)).toEqual([log, { ...payments, value: 'closed' }]);
+});
+
 describe('A key from kubectl edit', () => {
   const fill = (object: string, key = 'filled') =>
     edit(object, 'kubectl-edit', { op: 'add', path: `/data/${key}`, value: 'eA==' });
