@@ -117,7 +117,7 @@ function partAt(set: FieldSet, [field, ...rest]: readonly string[]): FieldSet | 
  * server would refuse, `Recreate` would delete the claim, and a volume would be free for the next one.
  */
 const OF_BINDING =
-  /^\/f:spec\/f:(?!mountOptions|volumeAttributesClassName)|^\/f:metadata\/f:annotations\/f:(?:pv|volume|volume\.beta)\.kubernetes\.io\//;
+  /^\/f:spec\/f:(?!volumeMode|mountOptions|volumeAttributesClassName)|^\/f:metadata\/f:annotations\/f:(?:pv|volume|volume\.beta)\.kubernetes\.io\//;
 
 /** The fields that stay with a predecessor. A finalizer is a promise to someone else, and replicas may be an autoscaler's. */
 function restOf(entry: ManagedFields, object: KubeObject): ManagedFields[] {

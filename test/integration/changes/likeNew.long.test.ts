@@ -52,6 +52,14 @@ interface Change {
   to: Variant;
 }
 
+/** An adopted claim keeps its volume and class if the manifest names none (docs/reference/applying.md, "Objects that exist already"). */
+function withoutBinding(got: string | undefined, to: Variant) {
+  if (to.object.kind !== 'PersistentVolumeClaim') return got;
+  return got?.replaceAll(/"(volumeName|storageClassName)":"\w*",/g, (all, field: string) =>
+    to.text.includes(field) ? all : '',
+  );
+}
+
 async function faultOf({ history, from, to }: Change, isAsWanted: (got?: string) => boolean) {
   const live = await another(from.object);
   try {
@@ -65,7 +73,7 @@ async function faultOf({ history, from, to }: Change, isAsWanted: (got?: string)
     const again = refusal === undefined ? undefined : await live.apply(to.object, 'Recreate');
     if (again !== undefined) return `is not recreated: ${again}`;
     const got = await live.read();
-    return isAsWanted(got) ? undefined : `gives ${got}`;
+    return isAsWanted(history === 'applied' ? got : withoutBinding(got, to)) ? undefined : `gives ${got}`;
   } finally {
     await live.remove();
   }

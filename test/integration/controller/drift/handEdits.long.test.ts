@@ -43,7 +43,6 @@ describe.each(['Apply', 'Recreate'])('With the policy %s, adoption keeps a claim
   test.each([
     ['its volume', { volumeName: 'restored', storageClassName: '' }, {}],
     ['a source', { dataSource: { kind: 'PersistentVolumeClaim', name: 'old' } }, {}],
-    ['a mode', { volumeMode: 'Block' }, {}],
     ['a selector', { selector: { matchLabels: { disk: 'a' } } }, {}],
     ['an annotated class', {}, { 'volume.beta.kubernetes.io/storage-class': 'fast' }],
   ])('that was restored with %s', async (_, binding, annotations) => {
@@ -242,7 +241,10 @@ test('Empty fields that a CRD lacks are not sent, and one with a value is an err
       spec: { a: null, b, crew: [{ name: 'x', c: null }], stops: [{ name: 'y', d: null }] },
     });
   await install(source(null));
-  expect(await at('boat/ferry', '/spec')).toEqual({ crew: [{ name: 'x' }], stops: [{ name: 'y' }] });
+  expect(await at('boats.boats.example.org/ferry', '/spec')).toEqual({
+    crew: [{ name: 'x' }],
+    stops: [{ name: 'y' }],
+  });
   await releases.inline(source(1));
   expect(readyMessage(await releases.ready('DryRunFailed'))).toContain('.spec.b: field not declared');
 });
