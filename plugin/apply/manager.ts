@@ -70,7 +70,7 @@ export async function refuseNesting(
   throw new CliProblem(`Release ${name} in ${namespace} would lose all its objects, so nothing was changed`, {
     why: [`its new source has only other Releases, such as ${next[0]?.name ?? ''}`],
     hints: [
-      'to apply those by themselves: kubectl convoy apply -f FILE, without a NAME or other files',
+      'to apply those by themselves, give no NAME or other files: kubectl convoy apply -f FILE',
       `to let ${name} manage them instead of its objects: add --force`,
     ],
   });
