@@ -7,7 +7,7 @@ import { withUndoTaken } from '../engine/drift/undo.ts';
 import { escapedKey } from '../engine/objects/pointer.ts';
 import type { KubeClient } from '../kube/client.ts';
 import type { ApiResource } from '../kube/resource.ts';
-import { despiteConflicts, isConflict, unless } from '../kube/transport/errors.ts';
+import { despiteConflicts } from '../kube/transport/errors.ts';
 import type { Sent } from './object.ts';
 
 /** Attempts to write managedFields: other controllers may write the object at the same time. */
@@ -59,18 +59,19 @@ interface Taking {
   applied: KubeObject;
   /** The new owners of its fields; undefined if they stay. */
   ownersOf: (live: KubeObject) => ManagedFields[] | undefined;
+  patchOf?: (live: KubeObject, owners: ManagedFields[]) => object[];
 }
 
 async function take(
   client: KubeClient,
-  { resource, applied, ownersOf }: Taking,
+  { resource, applied, ownersOf, patchOf = takeOverPatch }: Taking,
   signal: AbortSignal,
 ): Promise<boolean> {
   return await despiteConflicts(async (isFirst) => {
     const live = isFirst ? applied : await client.get(resource, applied.metadata, { signal });
     const managedFields = ownersOf(live);
     if (managedFields === undefined) return !isFirst;
-    const patch = takeOverPatch(live, managedFields);
+    const patch = patchOf(live, managedFields);
     const options = { fieldManager: FIELD_MANAGER, signal };
     await client.patch(resource, live.metadata, { type: 'json', patch }, options);
     return true;
@@ -84,19 +85,14 @@ export function takeOverPatch(live: KubeObject, managedFields: ManagedFields[]):
   return [...patch, { op: 'remove', path: `/metadata/annotations/${escapedKey(LAST_APPLIED)}` }];
 }
 
-/** Removes kubectl's ownership of fields that the render has too. After a conflict, the next apply does it. */
+/** Removes kubectl's ownership of fields that the render has too. The next apply would be too late: it may be the one that drops them. */
 export async function endSharing(
   client: KubeClient,
-  resource: ApiResource,
-  applied: KubeObject,
+  { resource, object: applied }: Pick<Sent, 'resource' | 'object'>,
   signal: AbortSignal,
 ): Promise<void> {
-  const managedFields = withoutShared(applied, FIELD_MANAGER);
-  if (managedFields === undefined) return;
-  const patch = withOwners(applied, managedFields);
-  await client
-    .patch(resource, applied.metadata, { type: 'json', patch }, { fieldManager: FIELD_MANAGER, signal })
-    .catch(unless(isConflict));
+  const ownersOf = (live: KubeObject): ManagedFields[] | undefined => withoutShared(live, FIELD_MANAGER);
+  await take(client, { resource, applied, ownersOf, patchOf: withOwners }, signal);
 }
 
 export function withOwners({ metadata }: KubeObject, managedFields: object[]): object[] {

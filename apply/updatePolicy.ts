@@ -257,7 +257,7 @@ async function sendBody(
   if (sent.object.metadata.uid === knownUid) {
     if (options.wasOnce === true && (await takeOverCreated(cluster.client, sent, planned.yielded, signal)))
       return { ...sent, ...(await send(cluster, sendable, options)) };
-    await endSharing(cluster.client, sent.resource, sent.object, signal);
+    await endSharing(cluster.client, sent, signal);
     return sent;
   }
   const isHandedOver = await takeOverFields(cluster.client, sent, planned.yielded, options);
@@ -267,7 +267,7 @@ async function sendBody(
     : sendable;
   const isDone = !isHandedOver && sameJson(own.object, sendable.object);
   const adopted = isDone ? sent : { ...sent, ...(await send(cluster, own, { ...options, isChange: true })) };
-  await endSharing(cluster.client, adopted.resource, adopted.object, signal);
+  await endSharing(cluster.client, adopted, signal);
   return adopted;
 }
 
