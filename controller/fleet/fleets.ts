@@ -1,9 +1,6 @@
 import type { Fleet } from '../../api/fleet/fleet.ts';
-import type { FleetAction } from '../../api/fleet/action.ts';
-import type { FleetRollout } from '../../api/fleet/rollout.ts';
-import type { FleetWave } from '../../api/fleet/wave.ts';
 import { RESOURCES } from '../../api/group.ts';
-import { type KubeObject, storeKey } from '../../api/object.ts';
+import { storeKey } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { byAge } from '../../engine/fleet/members/membership.ts';
 import type { Observation, Obstacle, Write } from '../../engine/fleet/state/situation.ts';
@@ -12,7 +9,7 @@ import { fleetCommits, fleetMessage, type FleetNews } from '../../engine/notific
 import type { KubeClient } from '../../kube/client.ts';
 import { ReconcileLoop, type Reconciler, type Requeue, type Turn } from '../base/loop.ts';
 import type { Sender } from '../base/sender.ts';
-import { reflectorOf, type Reflector } from '../../kube/watch/reflector.ts';
+import type { Reflector } from '../../kube/watch/reflector.ts';
 import type { FleetView } from '../base/fleetMetrics.ts';
 import { ServiceAccounts } from '../run/serviceAccounts.ts';
 import type { Services } from '../run/services.ts';
@@ -26,7 +23,7 @@ import { Notifier } from '../base/notifier.ts';
 import { type SetsOfFleets, setViewOf } from './ofSet.ts';
 import { OwnWrites } from './ownWrites.ts';
 import { Queries } from './queries.ts';
-import { ofFleet, ofFormer } from './records.ts';
+import { RecordWatches } from './recordWatches.ts';
 import { type MemberSource, type ReleaseMembers, releaseSource } from './source.ts';
 import { MemberSources } from './sources.ts';
 import type { Promoting } from '../../engine/fleet/members/promotion.ts';
@@ -74,9 +71,7 @@ export class Fleets {
   readonly #accounts: ServiceAccounts;
   readonly #catalogue: FleetCatalogue;
   readonly #fleets: Reflector<Fleet>;
-  readonly #rollouts: Reflector<FleetRollout>;
-  readonly #waves: Reflector<FleetWave>;
-  readonly #actions: Reflector<FleetAction>;
+  readonly #records: RecordWatches;
   readonly #sources: MemberSources;
   readonly #samples: Samples;
   readonly #expressions: MemberExpressions;
@@ -123,20 +118,15 @@ export class Fleets {
       wake: (key) => this.#loop.add(key),
       fault: onFault,
     });
-    this.#rollouts = reflectorOf(home.client, RESOURCES.FleetRollout, { onFault });
-    this.#waves = reflectorOf(home.client, RESOURCES.FleetWave, { onFault });
-    this.#actions = reflectorOf(home.client, RESOURCES.FleetAction, { onFault });
+    this.#records = new RecordWatches(services, (key) => this.#wake(key));
     this.#wakeOnChanges();
   }
 
   async run(signal: AbortSignal): Promise<void> {
-    const watching = this.#records.map((watch) => watch.run(signal));
+    const records = [...this.#records.byKind.values()];
+    const watching = records.map((watch) => watch.run(signal));
     // If a list fails, the Fleets say so. Otherwise they would keep their last status.
-    const lists = [
-      this.#options.releases.synced,
-      this.#fleets.synced,
-      ...this.#records.map(({ first }) => first),
-    ];
+    const lists = [this.#options.releases.synced, this.#fleets.synced, ...records.map(({ first }) => first)];
     await Promise.allSettled([Promise.all(lists)]);
     await this.#loop.run(this.#reconciler, signal);
     this.#accounts.stop();
@@ -150,30 +140,16 @@ export class Fleets {
     for (const fleet of this.#catalogue.selecting(release)) this.#wake(storeKey(fleet));
   }
 
-  get #records(): Pick<Reflector<KubeObject>, 'run' | 'first' | 'fault' | 'hasSynced'>[] {
-    return [this.#rollouts, this.#waves, this.#actions];
-  }
-
   /** Whether the first lists are complete. @throws the error with which one of them fails */
   #hasLists(): boolean {
-    const hasRecords = this.#records.every(({ hasSynced }) => hasSynced);
-    const fault =
-      this.#records.find((one) => !one.hasSynced && one.fault)?.fault ?? this.#catalogue.listFault;
+    const records = [...this.#records.byKind.values()];
+    const hasRecords = records.every(({ hasSynced }) => hasSynced);
+    const fault = records.find((one) => !one.hasSynced && one.fault)?.fault ?? this.#catalogue.listFault;
     if (fault !== undefined) throw fault.error;
     return hasRecords && this.#catalogue.hasSynced && this.#options.releases.hasSynced;
   }
 
   #wakeOnChanges(): void {
-    const on = <T extends KubeObject>(
-      watch: Reflector<T>,
-      fleetOf: (object: T) => string | undefined,
-    ): void => {
-      const wake = (object: T): void => {
-        const name = fleetOf(object);
-        if (name !== undefined) this.#wake(storeKey({ ...object.metadata, name }));
-      };
-      watch.onChange(wake);
-    };
     const changed = (release: Release): void => this.releaseChanged(release);
     this.#options.releases.addHandler({
       onAdd: changed,
@@ -185,13 +161,7 @@ export class Fleets {
       },
     });
     this.#catalogue.onNamespace((fleet) => this.#wake(storeKey(fleet)));
-    on(this.#fleets, ({ metadata }) => metadata.name);
-    on(this.#rollouts, ({ spec }) => spec.fleet);
-    on(this.#actions, ({ spec }) => spec.fleet);
-    on(this.#waves, ({ metadata: { namespace = '', ownerReferences = [] } }) => {
-      const [owner] = ownerReferences;
-      return owner && this.#rollouts.get(storeKey({ namespace, name: owner.name }))?.spec.fleet;
-    });
+    this.#fleets.onChange((fleet) => this.#wake(storeKey(fleet)));
   }
 
   #wake(key: string): void {
@@ -248,9 +218,9 @@ export class Fleets {
       ({ fleet: name = '' }) => this.#known.get(storeKey({ ...fleet.metadata, name })) ?? [],
     );
     return Promise.all([
-      awaitHealth(this.#rolloutOf(fleet), { own, required }, signal),
+      awaitHealth(this.#records.rolloutOf(fleet), { own, required }, signal),
       this.#fleets.catchUp('Fleets', signal),
-      this.#actions.catchUp('FleetActions', signal),
+      this.#records.actions.catchUp('FleetActions', signal),
     ]);
   }
 
@@ -309,11 +279,8 @@ export class Fleets {
       serviceAccountName: fleet.spec.serviceAccountName ?? this.#options.defaultServiceAccount ?? '',
       ...seen,
       fleet,
-      rollouts: this.#rolloutsOf(fleet),
+      ...this.#records.of(fleet),
       others: this.#requiredBy(fleet),
-      waves: this.#waves.list().filter(({ metadata }) => metadata.namespace === fleet.metadata.namespace),
-      actions: ofFleet(fleet, this.#actions.list()).sort(byAge),
-      former: ofFormer(fleet, [...this.#rollouts.list(), ...this.#actions.list()]),
       memory: known.memory,
       lease: this.#services.lease,
       now: this.#services.now(),
@@ -355,16 +322,12 @@ export class Fleets {
       }
   }
 
-  #rolloutsOf(fleet: Fleet): FleetRollout[] {
-    return ofFleet(fleet, this.#rollouts.list()).sort((a, b) => a.spec.number - b.spec.number);
-  }
-
   #requiredBy({ metadata: { namespace = '' }, spec: { requires = [] } }: Fleet): Map<string, Promoting> {
     return new Map(
       requires.flatMap(({ fleet: name = '' }) => {
         const fleet = this.#fleets.get(storeKey({ namespace, name }));
         if (fleet === undefined) return [];
-        const stored = { fleet, rollouts: this.#rolloutsOf(fleet) };
+        const stored = { fleet, rollouts: this.#records.rolloutsOf(fleet) };
         return [[name, asLastSeen(stored, this.#known.get(storeKey(fleet)))] as const];
       }),
     );
@@ -373,18 +336,14 @@ export class Fleets {
   #views(): FleetView[] {
     return this.#fleets.list().flatMap((fleet) => {
       const view = this.#known.get(storeKey(fleet))?.view;
-      return view === undefined ? [] : [{ ...view, fleet, rollout: this.#rolloutOf(fleet) }];
+      return view === undefined ? [] : [{ ...view, fleet, rollout: this.#records.rolloutOf(fleet) }];
     });
-  }
-
-  #rolloutOf({ metadata, status }: Fleet): FleetRollout | undefined {
-    return this.#rollouts.get(storeKey({ ...metadata, name: status?.rollout ?? '' }));
   }
 
   /** After a write, the watches wake the Fleet, usually at once. */
   #nextTickMs(key: string, { isBusy }: Known): number {
     const fleet = this.#fleets.get(key);
-    const state = fleet && this.#rolloutOf(fleet)?.status?.state;
+    const state = fleet && this.#records.rolloutOf(fleet)?.status?.state;
     if (isBusy) return APART_MS;
     if (state === 'Running' || state === 'Paused') return AGAIN_MS[state];
     return fleet?.spec.gate?.baseline?.window === undefined ? Infinity : AGAIN_MS.sampling;
@@ -403,21 +362,16 @@ export class Fleets {
       ticked: new Bell(),
       view: { members: [], verdicts: undefined, tickedAt: this.#services.now() },
       written: new OwnWrites((kind, object) =>
-        (kind === MEMBER ? created.source : this.#cacheOf(kind))?.get(object),
+        (kind === MEMBER
+          ? created.source
+          : kind === 'Fleet'
+            ? this.#fleets
+            : this.#records.byKind.get(kind)
+        )?.get(object),
       ),
     };
     this.#known.set(key, created);
     return created;
-  }
-
-  #cacheOf(kind: string): Pick<Reflector<KubeObject>, 'get'> | undefined {
-    const caches: Partial<Record<string, Pick<Reflector<KubeObject>, 'get'>>> = {
-      Fleet: this.#fleets,
-      FleetRollout: this.#rollouts,
-      FleetWave: this.#waves,
-      FleetAction: this.#actions,
-    };
-    return caches[kind];
   }
 
   #clientOf(fleet: Fleet): KubeClient {
