@@ -112,7 +112,7 @@ const members = object(
     versionPath: optional(
       fieldPath(
         'spec',
-        'The field that Convoy writes the version to. Of an image, only the tag is changed.',
+        'The field that Convoy writes the version to. Of an image, only the tag is changed. An item of a list must exist.',
         FLEET_DEFAULTS.versionPath,
       ),
     ),

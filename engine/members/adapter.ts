@@ -58,7 +58,8 @@ export interface MemberChange {
 
 export type MemberPatch =
   | { type: 'merge' | 'strategic'; patch: Record<string, unknown> }
-  | { type: 'json'; patch: readonly object[] };
+  | { type: 'json'; patch: readonly object[] }
+  | { refused: string };
 
 /** Where an object has its version, for a JSON patch. */
 export interface VersionSlot {
@@ -69,6 +70,8 @@ export interface VersionSlot {
   below: readonly string[];
   /** What stands before the version in the field. */
   prefix: string;
+  /** Whether `path` is an item of a list. */
+  isItem?: boolean;
 }
 
 /** All that Fleets know about one kind of members. */
@@ -84,9 +87,5 @@ export interface MemberAdapter {
     members: Pick<MembersSpec, 'versionPath' | 'container'>,
   ) => VersionSlot | undefined;
   /** @returns why the object cannot be changed, or the patch */
-  patch: (
-    object: KubeObject,
-    members: MembersSpec,
-    change: MemberChange,
-  ) => MemberPatch | { refused: string };
+  patch: (object: KubeObject, members: MembersSpec, change: MemberChange) => MemberPatch;
 }

@@ -1,25 +1,62 @@
 import { FLEET_ATTEMPT } from '../../api/annotations.ts';
 import { FLEET_DEFAULTS } from '../../api/limits.ts';
-import type { KubeObject } from '../../api/object.ts';
-import { keysOf, textAt, valueAt } from '../objects/pointer.ts';
+import type { KubeObject, ObjectMeta } from '../../api/object.ts';
+import { escapedKey, keysOf, patchAt, textAt, valueAt } from '../objects/pointer.ts';
 import { isMap } from '../objects/value.ts';
-import type { MemberChange, MembersSpec, VersionSlot } from './adapter.ts';
+import type { MemberChange, MemberPatch, MembersSpec, VersionSlot } from './adapter.ts';
 
-/** The slot of a member that has its version at `versionPath`. */
+/** The slot of a member that has its version at `versionPath`; undefined if that leads to an item that the member does not have. */
 export function fieldSlotOf(
   object: KubeObject,
   { versionPath = FLEET_DEFAULTS.versionPath }: Pick<MembersSpec, 'versionPath'>,
-): VersionSlot {
+): VersionSlot | undefined {
   const parts = versionPath.split('/');
-  const { version, prefix } = versionAt(object, versionPath);
+  const at = (length: number): unknown => valueAt(object, parts.slice(0, length).join('/'));
   let length = 2;
-  while (length < parts.length && isMap(valueAt(object, parts.slice(0, length).join('/')))) length += 1;
-  return {
-    version,
-    path: parts.slice(0, length).join('/'),
-    below: keysOf(versionPath).slice(length - 1),
-    prefix,
-  };
+  while (length < parts.length && (isMap(at(length)) || Array.isArray(at(length)))) length += 1;
+  const below = keysOf(versionPath).slice(length - 1);
+  const isItem = Array.isArray(at(length - 1));
+  // A map in the place of a list would replace the defaults of a chart.
+  if ((isItem && at(length) === undefined) || below.some((key) => /^\d+$/.test(key))) return undefined;
+  const path = parts.slice(0, length).join('/');
+  return { ...versionAt(object, versionPath), path, below, ...(isItem && { isItem }) };
+}
+
+/** A JSON patch can add a field only to an object that exists, and adding to a list would insert. */
+export function slotPatch(
+  { path, below, prefix, isItem = false }: VersionSlot,
+  version: string,
+): { op: 'add' | 'replace'; path: string; value: unknown } {
+  const value = below.reduceRight<unknown>((inner, key) => ({ [key]: inner }), prefix + version);
+  return { op: isItem ? 'replace' : 'add', path, value };
+}
+
+/**
+ * Writes the version at `versionPath`, with some metadata.
+ * @param metadata its uid or resourceVersion is a precondition
+ */
+export function fieldPatch(
+  object: KubeObject,
+  { versionPath, version }: Record<'versionPath' | 'version', string>,
+  metadata: Partial<ObjectMeta>,
+): MemberPatch {
+  const slot = fieldSlotOf(object, { versionPath });
+  if (slot === undefined)
+    return {
+      refused: `it lacks the item of a list at ${versionPath}: add it, or correct spec.members.versionPath`,
+    };
+  const parts = versionPath.split('/');
+  if (!parts.some((_, length) => Array.isArray(valueAt(object, parts.slice(0, length).join('/')))))
+    return { type: 'merge', patch: { ...patchAt(versionPath, slot.prefix + version), metadata } };
+  // A merge patch would replace the whole list. Its items can move, so the object must be as it was read.
+  const { resourceVersion, annotations } = object.metadata;
+  const precondition = { op: 'replace', path: '/metadata/resourceVersion', value: resourceVersion };
+  const marks = Object.entries(metadata.annotations ?? {}).map(([key, value]) => ({
+    ...{ op: 'add', path: `/metadata/annotations/${escapedKey(key)}` },
+    value,
+  }));
+  const room = annotations === undefined ? [{ op: 'add', path: '/metadata/annotations', value: {} }] : [];
+  return { type: 'json', patch: [precondition, slotPatch(slot, version), ...room, ...marks] };
 }
 
 type Versioned = Pick<VersionSlot, 'version' | 'prefix'>;
@@ -48,7 +85,10 @@ export function tagOf(image: string): Versioned {
 }
 
 /** The metadata of a patch that marks the update, and fails if the object was created again. */
-export function markOf({ metadata: { uid } }: KubeObject, { attempt }: MemberChange): object {
+export function markOf(
+  { metadata: { uid = '' } }: KubeObject,
+  { attempt }: MemberChange,
+): Partial<ObjectMeta> {
   return { uid, ...(attempt !== undefined && { annotations: { [FLEET_ATTEMPT]: attempt.id } }) };
 }
 

@@ -3,10 +3,16 @@ import { FLEET_DEFAULTS, MAX_SUPERSEDED } from '../../api/limits.ts';
 import type { Release } from '../../api/release.ts';
 import { formatSyncRequest, type SyncRequest, unhandledRequest } from '../../api/syncRequest.ts';
 import { wasHealthyBeforeOutage } from '../health/outage.ts';
-import { patchAt } from '../objects/pointer.ts';
 import { conditionOf, hasUnexpectedError } from '../status/conditions.ts';
-import type { Failure, MemberAdapter, MemberChange, MembersSpec, MemberState } from './adapter.ts';
-import { fieldSlotOf, firstLineOf, versionAt } from './field.ts';
+import type {
+  Failure,
+  MemberAdapter,
+  MemberChange,
+  MemberPatch,
+  MembersSpec,
+  MemberState,
+} from './adapter.ts';
+import { fieldPatch, fieldSlotOf, firstLineOf, versionAt } from './field.ts';
 
 /** A Release of Convoy. */
 export const RELEASE_MEMBERS: MemberAdapter = {
@@ -17,7 +23,7 @@ export const RELEASE_MEMBERS: MemberAdapter = {
       versionAt(object, members.versionPath ?? FLEET_DEFAULTS.versionPath).version,
     ),
   slotOf: fieldSlotOf,
-  patch: (object, members, change) => ({ type: 'merge', patch: patchOf(object as Release, members, change) }),
+  patch: (object, members, change) => patchOf(object as Release, members, change),
 };
 
 export function readRelease(
@@ -118,12 +124,14 @@ function patchOf(
   release: Release,
   { versionPath = FLEET_DEFAULTS.versionPath }: MembersSpec,
   { version, attempt }: MemberChange,
-): Record<string, unknown> {
-  const { resourceVersion } = release.metadata;
-  const change = patchAt(versionPath, versionAt(release, versionPath).prefix + version);
-  if (attempt === undefined) return { ...change, metadata: { resourceVersion } };
-  const annotations = { [FLEET_ATTEMPT]: attempt.id, [SYNC]: requestFor(release, attempt) };
-  return { ...change, metadata: { resourceVersion, annotations } };
+): MemberPatch {
+  const { resourceVersion = '' } = release.metadata;
+  const annotations = attempt && { [FLEET_ATTEMPT]: attempt.id, [SYNC]: requestFor(release, attempt) };
+  return fieldPatch(
+    release,
+    { versionPath, version },
+    { resourceVersion, ...(annotations && { annotations }) },
+  );
 }
 
 export function requestFor(release: Release, { id, isForced }: NonNullable<MemberChange['attempt']>): string {

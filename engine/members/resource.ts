@@ -3,12 +3,12 @@ import type { KubeObject } from '../../api/object.ts';
 import { assess } from '../health/assess.ts';
 import type { Assessment } from '../health/assessment.ts';
 import { listAt } from '../objects/podSpec.ts';
-import { patchAt, valueAt } from '../objects/pointer.ts';
+import { valueAt } from '../objects/pointer.ts';
 import { isMap } from '../objects/value.ts';
 import type { Report } from '../reports/combine.ts';
 import { PRESSURES } from '../reports/podReport.ts';
 import type { MemberAdapter, MembersSpec, MemberState, VersionSlot } from './adapter.ts';
-import { fieldSlotOf, firstLineOf, isImageField, markOf, versionAt } from './field.ts';
+import { fieldPatch, fieldSlotOf, firstLineOf, isImageField, markOf, versionAt } from './field.ts';
 
 /** A custom resource whose operator runs the version. */
 export const RESOURCE_MEMBERS: MemberAdapter = {
@@ -36,18 +36,16 @@ export const RESOURCE_MEMBERS: MemberAdapter = {
   slotOf,
   patch: (object, members, change) => {
     const { versionPath = '' } = members;
-    const slot = slotOf(object, members);
-    if (slot === undefined)
+    if (slotOf(object, members) === undefined && isImageField(versionPath))
       return { refused: `it has no image at ${versionPath} whose tag could be changed: set one` };
-    const patch = { ...patchAt(versionPath, slot.prefix + change.version), metadata: markOf(object, change) };
-    return { type: 'merge', patch };
+    return fieldPatch(object, { versionPath, version: change.version }, markOf(object, change));
   },
 };
 
 /** The operator may have a default image, which a bare version would replace. */
 function slotOf(object: KubeObject, members: Pick<MembersSpec, 'versionPath'>): VersionSlot | undefined {
   const slot = fieldSlotOf(object, members);
-  const isMissing = (slot.version ?? '') === '' && slot.prefix === '';
+  const isMissing = (slot?.version ?? '') === '' && slot?.prefix === '';
   return isMissing && isImageField(members.versionPath ?? '') ? undefined : slot;
 }
 

@@ -41,15 +41,3 @@ export function slotsOf(
     }),
   );
 }
-
-/** A JSON patch can add a field only to an object that exists. */
-export function slotPatch(
-  { path, below, prefix }: VersionSlot,
-  version: string,
-): { op: 'add'; path: string; value: unknown } {
-  return {
-    op: 'add',
-    path,
-    value: below.reduceRight<unknown>((value, key) => ({ [key]: value }), prefix + version),
-  };
-}

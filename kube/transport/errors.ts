@@ -216,7 +216,7 @@ function detailsOf(value: unknown): StatusDetails | undefined {
 
 function textsIn(value: Record<string, unknown>, fields: readonly string[]): Record<string, string> {
   const texts = fields.filter((field) => typeof value[field] === 'string');
-  return Object.fromEntries(texts.map((field) => [field, clip(textOf(value[field]))]));
+  return Object.fromEntries(texts.map((field) => [field, clip(withoutObject(textOf(value[field])))]));
 }
 
 /** Parses `Retry-After` in seconds; the API server never sends a date. */
@@ -225,7 +225,12 @@ function secondsToMs(seconds: number | undefined): number | undefined {
 }
 
 function messageIn(status: Record<string, unknown>): string {
-  return clip(textOf(status['message'])) || 'the server sent no message';
+  return clip(withoutObject(textOf(status['message']))) || 'the server sent no message';
+}
+
+/** If the result of a patch cannot be decoded, the API server quotes the whole object, with any secret in it. */
+function withoutObject(message: string): string {
+  return message.replace(/(?<=(?:^|patch: )Invalid value): "(?:\{\\"|map\[)[^"\\]*(?:\\.[^"\\]*)*"/s, '');
 }
 
 export function withoutStatus(httpStatus: number): string {

@@ -6,7 +6,8 @@ import type { Access } from '../review/access.ts';
 import type { PatchOperation, WantedAnnotations } from '../review/jsonPatch.ts';
 import type { ReviewedRequest } from '../review/reviewRequest.ts';
 import { FLEET_MANAGER, RESOURCES } from '../../api/group.ts';
-import { placeKey, slotPatch } from '../../engine/members/versionPatch.ts';
+import { slotPatch } from '../../engine/members/field.ts';
+import { placeKey } from '../../engine/members/versionPatch.ts';
 import { type KubeObject, storeKey } from '../../api/object.ts';
 
 /** A request whose object is not necessarily reviewed. */

@@ -4,6 +4,7 @@ import { crdResources } from '../../../kube/discovery/crdResources.ts';
 import type { ApiResource } from '../../../kube/resource.ts';
 import {
   ApiError,
+  despiteConflicts,
   isConflict,
   isInvalid,
   isNotFound,
@@ -12,6 +13,7 @@ import {
 } from '../../../kube/transport/errors.ts';
 import { useCluster, useNamespace } from '../../controlplane/fixture.ts';
 import { boatCrd, isEstablished } from './boats.ts';
+import { fieldPatch } from '../../../engine/members/field.ts';
 import { configMap, errorOf, useClient } from './clientFixture.ts';
 
 const GROUP = 'apply.test.convoy.kumodo.io';
@@ -230,4 +232,29 @@ describe('KubeClient', () => {
     await client.apply(betaBoats, old, APPLY);
     expect(warnings).toEqual([`${GROUP}/v1beta1 Boat is deprecated; use ${GROUP}/v1 Boat`]);
   });
+});
+
+test('A version in a list is written in place, and the error for a wrong path does not quote the object', async () => {
+  const { client, resource } = admin();
+  const deployments = await resource('apps', 'Deployment');
+  const metadata = { name: 'web', namespace: namespace(), annotations: { password: 'hunter2' } };
+  await client.apply(deployments, { ...deployment({ replicas: 0 }), metadata }, APPLY);
+  const write = (field: string) =>
+    despiteConflicts(async () => {
+      const change = { versionPath: `/spec/template/spec/containers/0/${field}`, version: '2' };
+      const patch = fieldPatch(await client.get(deployments, metadata), change, {
+        annotations: { 'a/b': 'c' },
+      });
+      if ('refused' in patch) throw new Error(patch.refused);
+      return await client.patch(deployments, metadata, patch, APPLY);
+    });
+  expect(await write('image')).toMatchObject({
+    metadata: { annotations: { password: 'hunter2', 'a/b': 'c' } },
+    spec: { template: { spec: { containers: [{ name: 'web', image: 'example.org/web:2' }] } } },
+  });
+  for (const field of ['tag', 'ports']) {
+    const error = await errorOf(write(field));
+    expect(error.message).toContain(field);
+    expect(error.message + JSON.stringify(error)).not.toContain('hunter2');
+  }
 });

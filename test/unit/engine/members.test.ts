@@ -4,7 +4,7 @@ import type { KubeObject } from '../../../api/object.ts';
 import { memberOf, runs } from '../../../engine/fleet/members/member.ts';
 import { adapterOf } from '../../../engine/members/adapters.ts';
 import { reportIn } from '../../../engine/members/resource.ts';
-import { slotPatch } from '../../../engine/members/versionPatch.ts';
+import { slotPatch } from '../../../engine/members/field.ts';
 import type { Report } from '../../../engine/reports/combine.ts';
 
 const selector = { matchLabels: { app: 'a' } };
@@ -159,6 +159,24 @@ test.for([
 test('A custom resource that leaves the image to its operator is not given a bare version', () => {
   const object = { ...CACHES, metadata: { name: 'a' }, spec: {} };
   expect(adapterOf(CACHES).patch(object, CACHES, { version: '2' })).toHaveProperty('refused');
+});
+
+test.for([
+  ['/spec/workers/0/tag', { op: 'add', value: '2' }],
+  ['/spec/workers/1/image/tag', { op: 'add', path: '/spec/workers/1/image', value: { tag: '2' } }],
+  ['/spec/images/0', { op: 'replace', value: 'web:2' }],
+  ['/spec/workers/2/tag', undefined],
+  ['/spec/missing/0/tag', undefined],
+] as const)('The version at %s leaves the rest of the list alone', ([versionPath, change]) => {
+  const spec = { workers: [{ tag: '1' }, {}], images: ['web:1', 'db:1'] };
+  for (const members of [RELEASES, DATABASES]) {
+    const object = { ...members, metadata: { name: 'a', resourceVersion: '7' }, spec };
+    const made = adapterOf(members).patch(object, { ...members, versionPath }, { version: '2' });
+    const precondition = { op: 'replace', path: '/metadata/resourceVersion', value: '7' };
+    expect('refused' in made ? undefined : Object.values(made.patch).slice(0, 2)).toEqual(
+      change && [precondition, { path: versionPath, ...change }],
+    );
+  }
 });
 
 test('A workload without the container is not given one', () => {
