@@ -4,7 +4,7 @@ import type { Release } from '../../api/release.ts';
 import type { ReleaseSet } from '../../api/set.ts';
 import { decideSet } from '../../engine/sets/decide.ts';
 import { isProtected } from '../../engine/sets/prune.ts';
-import { digestOf } from '../../engine/revisions/revision.ts';
+import { digestOf, written } from '../../engine/revisions/revision.ts';
 import { ExpansionError } from '../../engine/sets/template.ts';
 import { KubeClient } from '../../kube/client.ts';
 import type { Transport } from '../../kube/transport/transport.ts';
@@ -58,7 +58,11 @@ export async function planSet(session: Session, set: ReleaseSet): Promise<SetPla
     conflicts,
     pruned: orphans.filter(isPruned).map(nameOf),
     left: orphans.filter((one) => !isPruned(one)).map(nameOf),
-    waves: wavesOfSet(set, changed, nameOf),
+    waves: wavesOfSet(
+      set,
+      changed.map((live) => written(live, latest.releases.get(live.metadata.name) ?? live, '')),
+      nameOf,
+    ),
   };
 }
 

@@ -1,5 +1,6 @@
 import type { Fleet } from '../../api/fleet/fleet.ts';
 import type { KubeObject } from '../../api/object.ts';
+import type { Release } from '../../api/release.ts';
 import { digestOf, isUnproven, type Proven, type Revision, revisionNameOf } from '../revisions/revision.ts';
 import { applicationsIn } from './applications.ts';
 
@@ -8,7 +9,7 @@ export type Revisions = ReadonlyMap<string, Revision>;
 
 export type Affected = ReadonlyMap<
   KubeObject,
-  { revision: string | undefined; application: string | undefined }
+  { revision: string | undefined; application: string | undefined; next: Release | undefined }
 >;
 
 export function provenBy(fleet: Fleet | undefined, revisions: Revisions): Proven {
@@ -41,7 +42,7 @@ export function affectedBy(wanted: Revision, releases: readonly KubeObject[], pr
   return new Map(
     (affected.length > 0 ? affected : known).map((release) => {
       const next = wanted.releases.get(release.metadata.name);
-      return [release, { revision: versionOf(release), application: next && applicationOf(next) }];
+      return [release, { revision: versionOf(release), application: next && applicationOf(next), next }];
     }),
   );
 }

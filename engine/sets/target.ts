@@ -111,7 +111,7 @@ function withoutCanary(spec: FleetSpec, choice: Choice): Release[] {
   const applicationOf = applicationsIn(choice.latest.releases);
   let placed = affected.map((member) => {
     const wanted = choice.latest.releases.get(member.metadata.name) ?? member;
-    return { ...placeOf(member, spec), member, application: applicationOf(wanted) };
+    return { ...placeOf(member, spec, wanted), member, application: applicationOf(wanted) };
   });
   // With fewer accounts, a percentage takes fewer of them.
   for (let before = Infinity; placed.length < before;) {

@@ -1,6 +1,8 @@
 import { FLEET_ATTEMPT, FLEET_HOLD } from '../../../api/annotations.ts';
 import type { FleetSpec } from '../../../api/fleet/fleet.ts';
 import { FLEET_DEFAULTS, VERSION_PATTERN } from '../../../api/limits.ts';
+import type { Release } from '../../../api/release.ts';
+import { written } from '../../revisions/revision.ts';
 import type { Assessment } from '../../health/assessment.ts';
 import type { MemberState } from '../../members/adapter.ts';
 import { adapterOf } from '../../members/adapters.ts';
@@ -56,6 +58,8 @@ export interface Circumstances extends Pick<Member, 'isReachable' | 'sample' | '
   /** The revision that a member of a ReleaseSet has. */
   revision?: string | undefined;
   application?: string | undefined;
+  /** What the revision makes of it. Its labels decide about the wave, since they change in the same write. */
+  next?: Release | undefined;
 }
 
 /** Reading thousands of objects at each tick takes long, and few of them change in between. */
@@ -77,6 +81,7 @@ function isAsBefore(before: Circumstances, now: Circumstances): boolean {
     before.byRule === now.byRule &&
     before.revision === now.revision &&
     before.application === now.application &&
+    before.next === now.next &&
     before.isReachable === now.isReachable &&
     before.sample?.report === now.sample?.report &&
     before.sample?.seenMs === now.sample?.seenMs &&
@@ -96,7 +101,7 @@ function readMember(object: KubeObject, spec: FleetSpec, now: Circumstances): Me
     creationTimestamp = '',
   } = object.metadata;
   const state = adapterOf(members).read(object, members, now.byRule, now.revision);
-  const { key, account, usage, labels } = placeOf(object, spec);
+  const { key, account, usage, labels } = placeOf(object, spec, now.next);
   const { isTaken, isHealthy, isDegraded, reports, isManual, isEmpty, pods, isStuck, unnamedIn, detail } =
     state;
   const { isReachable, sample, values, idle } = now;
@@ -162,11 +167,13 @@ export function accountOf(
   return metadata.labels?.[accountLabel ?? FLEET_DEFAULTS.accountLabel] ?? storeKey(metadata);
 }
 
-/** What decides about the wave of a member, read from its metadata. */
+/** What decides about the wave of a member, read from its metadata. @param next see Circumstances */
 export function placeOf(
-  object: KubeObject,
+  live: KubeObject,
   spec: FleetSpec,
+  next?: Release,
 ): Pick<Member, 'key' | 'account' | 'usage' | 'labels'> {
+  const object = next === undefined ? live : written(live as Release, next, '');
   const { labels = {}, annotations = {} } = object.metadata;
   return {
     key: storeKey(object.metadata),

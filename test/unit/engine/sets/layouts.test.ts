@@ -44,10 +44,16 @@ function worldOf(path: string, { annotations = {}, fleet = {} } = {}) {
     crashes: (release) => commitOf(release) === 'bad' || release.metadata.name.startsWith('bad'),
     ...{ onWrite: nothing, onDelete: nothing, onStatus: nothing },
   });
-  const push = async (commit: string, apps = ['shop']) => {
+  const push = async (
+    commit: string,
+    apps = ['shop'],
+    accountOf = (_: string, account: string) => account,
+  ) => {
     const steps = expand(setOf(apps));
     let step = steps.next([]);
     while (step.done !== true) step = steps.next([]);
+    for (const { labels = {}, name } of step.value.map(({ release }) => release.metadata))
+      labels['convoy.kumodo.io/account'] = accountOf(name, labels['convoy.kumodo.io/account'] ?? '');
     const fetched = { revision: `main@sha1:${commit}`, files: [], archives: [] };
     world.latest = await pinned(step.value, {
       fetch: () => Promise.resolve(fetched),
@@ -143,4 +149,13 @@ test('A Release stays while another application of its account has yet to get th
   expect([...world.releases.keys()].filter((name) => name.startsWith('db'))).toEqual(['db.us']);
   edit('shop.us', { suspend: undefined });
   expect(world.releases.size).toBe(3);
+});
+
+test('A Release that one change moves to a later wave is not the canary of that change', async () => {
+  const { world, push, commits } = worldOf('<< app.name >>');
+  await push('good');
+  const accounts: Record<string, string> = { 'shop.staging': 'eu', 'shop.eu': 'staging' };
+  await push('bad', ['shop'], (name, account) => accounts[name] ?? account);
+  expect([...world.releases.keys()]).toEqual(['shop.staging', 'shop.eu', 'shop.us']);
+  expect(commits()).toEqual(['good', 'bad', 'good']);
 });
