@@ -84,21 +84,26 @@ export async function openCheckout(options: CheckoutOptions): Promise<Checkout> 
     named !== undefined &&
     isOwn(named.url) &&
     (named.commit ?? named.tag ?? named.semver) === undefined &&
-    (merged === undefined || (named.branch ?? merged) === merged);
+    (merged === undefined || refsOf(named).some((one) => one === 'HEAD' || one === `refs/heads/${merged}`));
   const commitFor: Checkout['commitFor'] = async (source, side) => {
     if (source?.git === undefined || source.git.semver !== undefined) return undefined;
-    const { url: address, branch, tag, commit } = source.git;
     if (follows(source)) return { base, head }[side];
-    const wanted =
-      commit ??
-      (tag === undefined ? (branch === undefined ? 'HEAD' : `refs/heads/${branch}`) : `refs/tags/${tag}`);
-    const key = `${address} ${wanted}`;
+    const [address, wanted] = [source.git.url, refsOf(source.git)];
+    const key = `${address} ${wanted.join(' ')}`;
     return await others.getOrInsertComputed(key, () =>
       fetched({ address, wanted }, isOwn(address) ? git : undefined, options),
     );
   };
   const mentioning = await mentioningIn({ base, head }, files);
   return { git, base, head, changed: files.changed, branch: merged, mentioning, follows, commitFor };
+}
+
+/** What a source may mean, in the order in which the controller looks (source/remote/git.ts). */
+function refsOf({ branch = 'HEAD', tag, commit }: NonNullable<Source['git']>): string[] {
+  if (commit !== undefined) return [commit];
+  if (tag !== undefined) return [`refs/tags/${tag}`];
+  if (branch === 'HEAD' || branch.startsWith('refs/')) return [branch];
+  return [`refs/heads/${branch}`, `refs/tags/${branch}`, ...(branch.includes('/') ? [`refs/${branch}`] : [])];
 }
 
 /** Only HEAD is searched, and of the base what differs. */
@@ -148,15 +153,21 @@ async function idsOf(git: Git, ref: string): Promise<Record<Side, string>> {
 
 /** @param own the checkout, if it may have the commit */
 async function fetched(
-  { address, wanted }: { address: string; wanted: string },
+  { address, wanted }: { address: string; wanted: readonly string[] },
   own: Git | undefined,
   { env, temporary }: CheckoutOptions,
 ): Promise<Commit> {
-  const name = `${wanted.replace('refs/heads/', 'refs/remotes/origin/')}^{commit}`;
-  const local = await own?.find(['rev-parse', '--verify', '--quiet', '--end-of-options', name]);
-  if (own !== undefined && local !== undefined) return await commitOf(own, local.trim());
+  for (const ref of wanted) {
+    // The HEAD of the checkout is the pull request, not the default branch.
+    const name = `${ref.replace(/^(?:refs\/heads\/|(?=HEAD$))/, 'refs/remotes/origin/')}^{commit}`;
+    const local = await own?.find(['rev-parse', '--verify', '--quiet', '--end-of-options', name]);
+    if (own !== undefined && local !== undefined) return await commitOf(own, local.trim());
+  }
   const git = new Git(await mkdtemp(join(await temporary(), 'git-')), env);
   await git.run(['init', '--quiet', '--bare', '.']);
-  await git.run(['fetch', '--quiet', '--depth=1', '--no-tags', '--', address, wanted]);
+  const listed = wanted.length > 1 ? await git.run(['ls-remote', '--', address, ...wanted]) : '';
+  const [first = 'HEAD'] = wanted;
+  const ref = wanted.find((one) => listed.includes(`\t${one}\n`)) ?? first;
+  await git.run(['fetch', '--quiet', '--depth=1', '--no-tags', '--', address, ref]);
   return await commitOf(git, (await git.run(['rev-parse', 'FETCH_HEAD^{commit}'])).trim());
 }

@@ -33,6 +33,8 @@ export interface Declarations {
   problems: Map<string, string>;
   /** The makers whose Releases are not known. */
   failed: Set<string>;
+  /** The files that declare an object, or that a Release reads. */
+  used: Set<string>;
 }
 
 interface Found {
@@ -49,8 +51,12 @@ type Outcome =
   | { declared: Declared; file: string }
   /** A file whose objects only count as a parent renders them. */
   | { rendered: string }
+  /** A file that a Release reads, and whether it deletes what the file no longer gives it. */
+  | { read: string; isPruned: boolean }
   | { other: KubeObject }
   | { failed: string; problem?: readonly [where: string, why: string] };
+
+type Walked = Found & { outcomes: Outcome[] };
 
 interface Walk extends Surroundings {
   side: Side;
@@ -67,10 +73,29 @@ export async function declarationsOf(around: Surroundings): Promise<Record<Side,
   const [before, after] = await Promise.all([filesOf('base', around), filesOf('head', around)]);
   const check = checkOf([...before.found, ...after.found]);
   const [base, head] = await Promise.all([
-    declaredIn(before, { ...around, side: 'base', check }),
-    declaredIn(after, { ...around, side: 'head', check }),
+    walked(before, { ...around, side: 'base', check }),
+    walked(after, { ...around, side: 'head', check }),
   ]);
-  return { base, head };
+  const used = (all: readonly Walked[]): Set<string> =>
+    new Set([
+      ...all.flatMap(({ file, outcomes }) => (outcomes.length > 0 ? file : [])),
+      ...readsOf(all).map(({ read }) => read),
+    ]);
+  return {
+    base: { ...declaredIn(base, before), used: used(base) },
+    head: { ...declaredIn(withoutDropped(head, base), after), used: used(head) },
+  };
+}
+
+function readsOf(all: readonly Walked[]): Extract<Outcome, { read: string }>[] {
+  return all.flatMap(({ outcomes }) => outcomes.filter((one) => 'read' in one));
+}
+
+/** Leaves out the objects of files that stay, but that their parent no longer reads: it deletes them. */
+function withoutDropped(head: readonly Walked[], base: readonly Walked[]): Walked[] {
+  const dropped = new Set(readsOf(base).flatMap(({ read, isPruned }) => (isPruned ? read : [])));
+  for (const { read } of readsOf(head)) dropped.delete(read);
+  return head.filter(({ file }) => !dropped.has(file));
 }
 
 async function filesOf(side: Side, { checkout, namespace, given }: Surroundings): Promise<Files> {
@@ -86,17 +111,16 @@ async function filesOf(side: Side, { checkout, namespace, given }: Surroundings)
   return { found, problems };
 }
 
-async function declaredIn({ found, problems }: Files, given: Omit<Walk, 'clusters'>): Promise<Declarations> {
+async function walked({ found }: Files, given: Omit<Walk, 'clusters'>): Promise<Walked[]> {
   const clusters = found.flatMap(({ object }) => (object.kind === 'Cluster' ? (object as Cluster) : []));
   const walk = { ...given, clusters };
-  const outcomes = withoutRendered(
-    await Promise.all(
-      found.map(async (one) => ({
-        ...one,
-        outcomes: await outcomesOf(one, [one.file], walk),
-      })),
-    ),
+  return await Promise.all(
+    found.map(async (one) => ({ ...one, outcomes: await outcomesOf(one, [one.file], walk) })),
   );
+}
+
+function declaredIn(all: readonly Walked[], { problems }: Files): Omit<Declarations, 'used'> {
+  const outcomes = withoutRendered(all);
   const failures = outcomes.filter((one) => 'failed' in one);
   const failed = new Set([...problems.keys(), ...failures.map((one) => one.failed)]);
   const others = outcomes.flatMap((one) => ('other' in one ? [[nameOf(one.other), one.other] as const] : []));
@@ -122,7 +146,7 @@ function checkOf(all: readonly Found[]): typeof validate {
 }
 
 /** Leaves out the objects of files that another object renders. Of two that render each other, one stays. */
-function withoutRendered(all: readonly (Found & { outcomes: Outcome[] })[]): Outcome[] {
+function withoutRendered(all: readonly Walked[]): Outcome[] {
   const readers = Map.groupBy(
     all.flatMap((reader) => reader.outcomes.flatMap((one) => ('rendered' in one ? { ...one, reader } : []))),
     ({ rendered }) => rendered,
@@ -164,9 +188,12 @@ async function outcomesOf(
   const own = { declared: { release, makers: [...makers, key], ...(set && { set }) }, file };
   const made = await madeBy(release, walk.side, walk);
   if (made instanceof Error) return [own, { failed: name }];
+  const isPruned = release.spec.syncPolicy?.prune?.orphaned === true;
+  const reads = made.files.map((read) => ({ read, isPruned }));
+  if (made.objects === undefined) return [own, ...reads];
   const children = made.objects.filter(({ apiVersion }) => apiVersion === API_VERSION);
   const theirs = await below(children.map((one) => ({ object: one, file: name })));
-  return [own, ...made.files.map((rendered) => ({ rendered })), ...theirs];
+  return [own, ...reads, ...made.files.map((rendered) => ({ rendered })), ...theirs];
 }
 
 /** Whether a kustomization beside or above the file may patch with it. */

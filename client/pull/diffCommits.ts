@@ -115,6 +115,9 @@ function ofDeclarations(
   const sources = Array.from(head.releases.values(), ({ release }) => release.spec.source);
   const isFollowed = sources.some(checkout.follows) || !sources.some(({ git }) => git !== undefined);
   const names = [...new Set([...head.others.keys(), ...(problems.every(isOld) ? base.others.keys() : [])])];
+  const unused = checkout.changed.filter(
+    (path) => checkout.mentioning.head.has(path) && !head.used.has(path) && !head.problems.has(path),
+  );
   return {
     others: names
       .map((object) => ({ object, ...declarationChange(base.others.get(object), head.others.get(object)) }))
@@ -124,6 +127,10 @@ function ofDeclarations(
       ...problems.filter(isOld).map(({ where, error }) => ({
         where,
         note: `not compared, since the base has the same fault: ${error}`,
+      })),
+      ...unused.map((where) => ({
+        where,
+        note: 'not compared, since no Release renders this patch or template: name the Release that does with -f',
       })),
       ...(isFollowed
         ? []

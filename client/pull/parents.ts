@@ -6,13 +6,13 @@ import type { Side } from './checkout.ts';
 import { asResult, gitFilesOf, renderAlone } from './render.ts';
 import type { Surroundings } from './surroundings.ts';
 
-/** What a parent renders, and the files with objects of Convoy from which it does. */
+/** The files with objects of Convoy that a parent reads, and what it renders; nothing if it applies them as they are. */
 export interface Made {
-  objects: KubeObject[];
+  objects?: KubeObject[];
   files: string[];
 }
 
-const NOTHING: Made = { objects: [], files: [] };
+const NOTHING: Made = { files: [] };
 const few = pLimit(4);
 
 /** Renders a Release only if it reads objects of Convoy from the repository, and may change them. @returns an Error if that is not known */
@@ -26,7 +26,7 @@ export async function madeBy(release: Release, side: Side, around: Surroundings)
   if (files.length === 0) return NOTHING;
   const { type = 'yaml', path = '.', variables } = content;
   const isPlain = (type === 'auto' ? typeAt(checkout[side].tree, path) : type) === 'yaml';
-  if (isPlain && (variables ?? mutations) === undefined) return NOTHING;
+  if (isPlain && (variables ?? mutations) === undefined) return { files };
   return await few(() => renderAlone(release, read, around)).then(
     ({ objects }) => ({ objects, files }),
     asResult,

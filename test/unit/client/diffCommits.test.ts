@@ -107,6 +107,77 @@ test('Later commits of the base are no difference, a moved tag is, and links are
   expect(changes).toEqual(['create ConfigMap c in apps: apps/a']);
 });
 
+test.each(['HEAD', 'refs/heads/main', 'heads/main'])(
+  'The branch %s is the one of the base',
+  async (branch) => {
+    const { changes } = await pull(
+      { 'a.yaml': release('a', {}, { ...git, branch }), 'a/web.json': web('web:1') },
+      { 'a/web.json': web('web:2') },
+    );
+    expect(changes).toEqual(['restart apps/Deployment web in apps: apps/a']);
+  },
+);
+
+test('A tag can stand for a branch', async () => {
+  const { changes } = await pull(
+    { 'a.yaml': release('a', {}, { ...git, branch: 'v1' }), 'a/web.json': web('web:1') },
+    { 'a.yaml': release('a', {}, { ...git, branch: 'refs/tags/v2' }) },
+    async (repository) => {
+      await repository.commit({ 'a/web.json': web('web:2') });
+      await repository.git('tag', 'v2');
+    },
+  );
+  expect(changes).toEqual(['restart apps/Deployment web in apps: apps/a']);
+});
+
+const parent = (content: object) =>
+  convoy('Release', 'all', {
+    source: { git },
+    content: { path: 'all', ...content },
+    syncPolicy: { prune: { orphaned: true } },
+  });
+
+test.for<[string, Files, Files, boolean]>([
+  [
+    'is no longer listed',
+    { 'all.yaml': parent({ type: 'kustomize' }), 'all/kustomization.yaml': 'resources: [a.yaml, b.yaml]' },
+    { 'all/kustomization.yaml': 'resources: [b.yaml]' },
+    true,
+  ],
+  ['is excluded', { 'all.yaml': parent({}) }, { 'all.yaml': parent({ exclude: ['a.yaml'] }) }, true],
+  [
+    'is applied as it is from now on',
+    { 'all.yaml': parent({ variables: { a: 'b' } }) },
+    { 'all.yaml': parent({}) },
+    false,
+  ],
+])(
+  'A Release whose file stays, but %s, loses its objects if the parent deletes it',
+  async ([, before, after, isDeleted]) => {
+    const files = {
+      'all/a.yaml': release('a'),
+      'all/b.yaml': configMapYaml('b'),
+      'a/a.yaml': configMapYaml('a'),
+    };
+    const { changes } = await pull({ ...files, ...before }, after);
+    expect(changes.includes('delete ConfigMap a in apps: apps/a')).toBe(isDeleted);
+  },
+);
+
+test('A changed patch of a Release that nothing renders is named', async () => {
+  const patch = (path: string) => ({ 'prod/a.yaml': convoy('Release', 'a', { content: { path } }) });
+  const { doubts } = await pull(
+    {
+      'a.yaml': release('a'),
+      'a/a.yaml': configMapYaml('a'),
+      'prod/kustomization.yaml': 'patches: [{path: a.yaml}]',
+      ...patch('one'),
+    },
+    patch('two'),
+  );
+  expect(doubts.map(({ where }) => where)).toEqual(['prod/a.yaml']);
+});
+
 const set = (name = '<< app.name >>-<< cluster.name >>', more: object = { prune: { orphaned: true } }) =>
   convoy('ReleaseSet', 'addons', {
     generators: [
