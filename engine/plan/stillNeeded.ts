@@ -1,7 +1,9 @@
-import type { ObjectKey } from '../../api/object.ts';
+import type { KubeObject, ObjectKey } from '../../api/object.ts';
 import { isBuiltInGroup } from '../objects/builtIn.ts';
-import { containersOfAnyKind, hasContainers } from '../objects/podSpec.ts';
+import { containersOf, containersOfAnyKind, hasContainers, listAt, podSpecOf } from '../objects/podSpec.ts';
 import { valueAt } from '../objects/pointer.ts';
+import { referencesIn } from '../objects/references.ts';
+import { isMap } from '../objects/value.ts';
 import type { PlannedObject } from './plan.ts';
 import { isClaim, isVolume } from './successors.ts';
 
@@ -22,6 +24,57 @@ export function stillNeeded<Key extends ObjectKey>(
 ): Set<Key> {
   const isRollingOut = unhealthy.some(rollsOut);
   if (!isRollingOut && unhealthy.every(({ key }) => isBuiltInGroup(key.group))) return new Set();
-  const isForPods = ({ group, kind }: Key): boolean => group === '' && ['ConfigMap', 'Secret'].includes(kind);
   return new Set(leaving.filter((key) => isClaim(key) || isVolume(key) || (isRollingOut && isForPods(key))));
+}
+
+/** Whether it can be healthy while pods of its previous version run, or may start again. */
+export function keepsOldPods({ key, object }: PlannedObject): boolean {
+  if (key.group === 'batch') return key.kind === 'CronJob';
+  const { type, rollingUpdate } = (valueAt(object, '/spec/updateStrategy') ?? {}) as UpdateStrategy;
+  const isHeld = type === 'OnDelete' || Number(rollingUpdate?.partition) > 0;
+  return (
+    key.group === 'apps' && (isHeld || key.kind === 'ReplicaSet' || valueAt(object, '/spec/paused') === true)
+  );
+}
+
+interface UpdateStrategy {
+  type?: string;
+  rollingUpdate?: { partition?: number } | null;
+}
+
+/** The ConfigMaps and Secrets without which one of these pods could not start again. */
+export function namedByPods<Key extends ObjectKey>(
+  leaving: readonly Key[],
+  pods: readonly KubeObject[],
+): Key[] {
+  const named = new Set(
+    pods
+      .filter(({ metadata }) => metadata.deletionTimestamp === undefined)
+      .flatMap(({ metadata, spec }) =>
+        referencesIn(spec).map((one) => [metadata.namespace, ...one].join('/')),
+      ),
+  );
+  return leaving.filter((key) => isForPods(key) && named.has([key.namespace, key.kind, key.name].join('/')));
+}
+
+export function isForPods({ group, kind }: ObjectKey): boolean {
+  return group === '' && ['ConfigMap', 'Secret'].includes(kind);
+}
+
+/**
+ * Whether an object that has left the source may be what keeps pods from starting, so that its prune must not wait for their health.
+ * @param isGoingBack then the wanted version has run without it. Otherwise, old pods may need what a NetworkPolicy allows
+ */
+export function restrictsPods({ group, kind }: ObjectKey, isGoingBack: boolean): boolean {
+  if (group === '') return kind === 'ResourceQuota' || kind === 'LimitRange';
+  return isGoingBack && group === 'networking.k8s.io' && kind === 'NetworkPolicy';
+}
+
+/** The ports of a node that each pod of a workload takes, such as `TCP/9100`. */
+export function hostPortsOf(object: KubeObject): string[] {
+  const isOnHost = podSpecOf(object)['hostNetwork'] === true;
+  return containersOf(object)
+    .flatMap((container) => listAt(container, ['ports']).filter(isMap))
+    .map((port) => [port['protocol'] ?? 'TCP', port['hostPort'] ?? (isOnHost ? port['containerPort'] : 0)])
+    .flatMap(([protocol, port]) => (Number(port) > 0 ? `${String(protocol)}/${String(port)}` : []));
 }

@@ -11,7 +11,8 @@ import { type Found, type Findings, stopped } from '../outcome/found.ts';
 import { healthReader, isAssessed, recordHealth } from '../health/health.ts';
 import { redundantEntries } from '../../../apply/inventory.ts';
 import { listObjects } from '../rendering/listing.ts';
-import { neededNow, prune } from './prune.ts';
+import { heldForHealth, neededNow } from './needed.ts';
+import { prune } from './prune.ts';
 import { keepRender } from '../rendering/render.ts';
 import { describe, keyString } from '../../../api/object.ts';
 import { Halt } from '../../base/halt.ts';
@@ -124,7 +125,10 @@ async function pruneInTime(
     const rest = await neededNow(run, current, healthOf);
     return rest.size < needed.size ? await prune(run, current, rest) : undefined;
   }
-  return mode === 'Manual' ? new Halt(health.message, { reason: health.reason, resume: 'event' }) : undefined;
+  const held = healthOf && (await heldForHealth(run, current, healthOf));
+  const stop = held && (await prune(run, current, held));
+  if (stop !== undefined || mode !== 'Manual') return stop;
+  return new Halt(health.message, { reason: health.reason, resume: 'event' });
 }
 
 /** How healthy the render is; without spec.healthAssessment, it counts as healthy at once. */

@@ -1,21 +1,15 @@
 import type { InventoryEntry } from '../../../api/inventory.ts';
 import { DEFAULTS } from '../../../api/limits.ts';
-import { describe, keyString } from '../../../api/object.ts';
+import { describe } from '../../../api/object.ts';
 import type { Release } from '../../../api/release.ts';
-import { RenderUnreadable } from '../../../api/storedRender.ts';
 import { firstLines } from '../../../api/text.ts';
 import { entryKey, redundantEntries } from '../../../apply/inventory.ts';
-import { neededByHooks } from '../../../engine/hooks/needs.ts';
 import { namespacesInUse } from '../../../engine/plan/deletion.ts';
 import { keysOfHooks, objectsOfPlan } from '../../../engine/plan/plan.ts';
-import { rollsOut, stillNeeded } from '../../../engine/plan/stillNeeded.ts';
-import type { HealthOf } from '../../../engine/status/renderHealth.ts';
-import { unless } from '../../../kube/transport/errors.ts';
 import { Halt } from '../../base/halt.ts';
 import { report } from '../../run/report.ts';
 import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
 import { deleteObjects } from '../../waves/deleteObjects.ts';
-import { loadEarlier } from '../rendering/render.ts';
 import { waitForChildren } from './children.ts';
 import { movesInSet } from './siblings.ts';
 
@@ -73,7 +67,7 @@ export async function prune(
   return new Halt(obstacle.message, { reason: 'PruneFailed', stage: 'Prune', resume: obstacle.resume });
 }
 
-function prunes({ spec }: Release): boolean {
+export function prunes({ spec }: Release): boolean {
   return spec.syncPolicy?.prune?.orphaned ?? DEFAULTS.pruneOrphaned;
 }
 
@@ -88,32 +82,4 @@ export function unpruned({ release }: ReleaseRun, { inventory, plan }: CurrentRe
     (entry) =>
       entry.uid !== undefined && entry.purged !== true && entry.handedOver !== true && !inUse.includes(entry),
   );
-}
-
-/** The objects that have left the render, but stay while it is unhealthy. In manual mode, no later reconcile would prune them. */
-export async function neededNow(
-  run: ReleaseRun,
-  current: CurrentRender,
-  healthOf: HealthOf | undefined,
-): Promise<Set<InventoryEntry>> {
-  const { plan, inventory } = current;
-  if (healthOf === undefined || run.release.spec.syncPolicy?.mode === 'Manual') return new Set();
-  const unhealthy = objectsOfPlan(plan).filter(({ key }) => healthOf(key)?.state !== 'Healthy');
-  const leaving = unhealthy.length === 0 ? [] : redundantEntries(inventory, plan);
-  const needed = stillNeeded(leaving, unhealthy);
-  // An account and its rights wait only for the pods that have it, since they may be revoked on purpose.
-  const workloads = new Set(unhealthy.filter(rollsOut).map(({ key }) => keyString(key)));
-  const accounts = leaving.filter(({ kind }) => kind === 'ServiceAccount' && workloads.size > 0);
-  for (const renderRef of new Set(accounts.map((entry) => entry.renderRef))) {
-    const earlier = await loadEarlier(run, current, { renderRef, revision: '' }).catch(
-      unless((error) => error instanceof RenderUnreadable),
-    );
-    const objects = earlier ? objectsOfPlan(earlier.plan) : [];
-    const pods = objects
-      .filter(({ key }) => workloads.has(keyString(key)))
-      .map(({ key, object }) => ({ namespace: key.namespace, spec: object['spec'] }));
-    const used = new Set(neededByHooks(pods, objects).map(({ key }) => keyString(key)));
-    for (const entry of leaving) if (used.has(keyString(entry))) needed.add(entry);
-  }
-  return needed;
 }

@@ -1,0 +1,120 @@
+import type { InventoryEntry } from '../../../api/inventory.ts';
+import { keyString } from '../../../api/object.ts';
+import { RenderUnreadable } from '../../../api/storedRender.ts';
+import { redundantEntries } from '../../../apply/inventory.ts';
+import { neededByHooks } from '../../../engine/hooks/needs.ts';
+import { objectsOfPlan, type PlannedObject } from '../../../engine/plan/plan.ts';
+import {
+  hostPortsOf,
+  isForPods,
+  keepsOldPods,
+  namedByPods,
+  restrictsPods,
+  rollsOut,
+  stillNeeded,
+} from '../../../engine/plan/stillNeeded.ts';
+import type { HealthOf } from '../../../engine/status/renderHealth.ts';
+import { PODS } from '../../../kube/resource.ts';
+import { isForbidden, unless } from '../../../kube/transport/errors.ts';
+import type { CurrentRender, ReleaseRun } from '../../run/run.ts';
+import { loadEarlier } from '../rendering/render.ts';
+import { prunes } from './prune.ts';
+
+// Which of the objects that have left the render are not pruned yet (docs/reference/deletion.md, "Prune and deletion").
+
+const UNFINISHED = 'status.phase!=Succeeded,status.phase!=Failed';
+
+/** Those that old pods may need. In manual mode, no later reconcile would prune them. */
+export async function neededNow(
+  run: ReleaseRun,
+  current: CurrentRender,
+  healthOf: HealthOf | undefined,
+): Promise<Set<InventoryEntry>> {
+  const { plan, inventory } = current;
+  if (healthOf === undefined || run.release.spec.syncPolicy?.mode === 'Manual') return new Set();
+  const leaving = redundantEntries(inventory, plan);
+  if (leaving.length === 0) return new Set();
+  const unhealthy = unhealthyOf(current, healthOf);
+  const needed = stillNeeded(leaving, unhealthy);
+  // An account and its rights wait only for the pods that have it, since they may be revoked on purpose.
+  const workloads = new Set(unhealthy.filter(rollsOut).map(({ key }) => keyString(key)));
+  const accounts = leaving.filter(({ kind }) => kind === 'ServiceAccount' && workloads.size > 0);
+  for (const objects of await earlierObjects(run, current, accounts)) {
+    const pods = objects
+      .filter(({ key }) => workloads.has(keyString(key)))
+      .map(({ key, object }) => ({ namespace: key.namespace, spec: object['spec'] }));
+    const used = new Set(neededByHooks(pods, objects).map(({ key }) => keyString(key)));
+    for (const entry of leaving) if (used.has(keyString(entry))) needed.add(entry);
+  }
+  const rest = leaving.filter((entry) => isForPods(entry) && !needed.has(entry));
+  return new Set([...needed, ...(await ofOldPods(run, current, rest))]);
+}
+
+/** Health says nothing about these pods, so they are read. Without the right to list them, the objects go. */
+async function ofOldPods(
+  { services, release, signal }: ReleaseRun,
+  { plan }: CurrentRender,
+  settings: readonly InventoryEntry[],
+): Promise<InventoryEntry[]> {
+  if (settings.length === 0 || !prunes(release)) return [];
+  const namespaces = new Set(
+    objectsOfPlan(plan).flatMap((one) => (keepsOldPods(one) ? one.key.namespace : [])),
+  );
+  const found: InventoryEntry[] = [];
+  for (const namespace of new Set(
+    settings.map((one) => one.namespace).filter((one) => namespaces.has(one)),
+  )) {
+    const scope = { namespace, fieldSelector: UNFINISHED, signal };
+    const pods = await services.target.client.listAll(PODS, scope).catch(unless(isForbidden));
+    found.push(...namedByPods(settings, pods?.items ?? []));
+  }
+  return found;
+}
+
+/**
+ * With `prune.after: Healthy`, all but those that may be the reason why the render is not healthy.
+ * @returns undefined if that is all of them
+ */
+export async function heldForHealth(
+  run: ReleaseRun,
+  current: CurrentRender,
+  healthOf: HealthOf,
+): Promise<Set<InventoryEntry> | undefined> {
+  const leaving = redundantEntries(current.inventory, current.plan);
+  const unhealthy = unhealthyOf(current, healthOf).filter(rollsOut);
+  const isDaemon = ({ group, kind }: PlannedObject['key']): boolean =>
+    group === 'apps' && kind === 'DaemonSet';
+  // A renamed DaemonSet needs the ports of the old one on each node.
+  const ports = new Set(unhealthy.flatMap(({ key, object }) => (isDaemon(key) ? hostPortsOf(object) : [])));
+  const earlier = await earlierObjects(run, current, ports.size === 0 ? [] : leaving.filter(isDaemon));
+  const holders = earlier
+    .flat()
+    .filter(({ key, object }) => isDaemon(key) && hostPortsOf(object).some((port) => ports.has(port)))
+    .map(({ key }) => keyString(key));
+  const isInTheWay = (entry: InventoryEntry): boolean =>
+    holders.includes(keyString(entry)) ||
+    (restrictsPods(entry, current.purpose === 'Pin') &&
+      unhealthy.some(({ key }) => key.namespace === entry.namespace));
+  const held = leaving.filter((entry) => !isInTheWay(entry));
+  return held.length === leaving.length ? undefined : new Set(held);
+}
+
+function unhealthyOf({ plan }: CurrentRender, healthOf: HealthOf): PlannedObject[] {
+  return objectsOfPlan(plan).filter(({ key }) => healthOf(key)?.state !== 'Healthy');
+}
+
+/** The objects of each stored render that has applied one of the entries. */
+async function earlierObjects(
+  run: ReleaseRun,
+  current: CurrentRender,
+  entries: readonly InventoryEntry[],
+): Promise<PlannedObject[][]> {
+  const renders: PlannedObject[][] = [];
+  for (const renderRef of new Set(entries.map((entry) => entry.renderRef))) {
+    const earlier = await loadEarlier(run, current, { renderRef, revision: '' }).catch(
+      unless((error) => error instanceof RenderUnreadable),
+    );
+    if (earlier !== undefined) renders.push(objectsOfPlan(earlier.plan));
+  }
+  return renders;
+}
