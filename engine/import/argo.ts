@@ -86,6 +86,12 @@ export function importApplication(from: Foreign, around: Surroundings): Imported
       fate: 'differs',
       why: 'the sync-wave among Applications is not kept: use syncPolicy.dependsOn',
     });
+  if (Object.keys(metadata.annotations ?? {}).some((name) => name.startsWith('argocd-image-updater.')))
+    findings.push({
+      field: 'metadata.annotations',
+      fate: 'differs',
+      why: 'Argo CD Image Updater works on Applications, so it stops: let a pipeline commit the tags, or use a set with the generator images',
+    });
   spec.reportRest();
   const steps = {
     prepare: [...(clusterRef === undefined ? [] : [createNamespaceStep(home)]), ...prepare],
@@ -147,7 +153,9 @@ function clusterOf(destination: Fields): { name: string } | undefined {
   const [server, named] = [destination.text('server'), destination.text('name')];
   if (named === 'in-cluster' || /^https:\/\/kubernetes\.default(?:\.svc.*)?$/.test(server ?? ''))
     return undefined;
-  const name = (named ?? URL.parse(server ?? '')?.hostname ?? 'unknown')
+  const { hostname = 'unknown', pathname = '' } = URL.parse(server ?? '') ?? {};
+  // Behind a proxy such as Rancher, clusters differ only by their path.
+  const name = (named ?? hostname + pathname.replace(/\/+$/, ''))
     .toLowerCase()
     .replaceAll(/[^a-z\d.-]/g, '-');
   destination.report(

@@ -2,7 +2,7 @@ import { isMap } from '../objects/value.ts';
 import { assignment } from '../chart/assignments.ts';
 import type { HelmRecord, Recorded } from '../chart/helmRecord.ts';
 import { CIPHERTEXT } from '../source/encrypted.ts';
-import { isPasswordKey, looksSecret } from './secrets.ts';
+import { isPasswordKey, looksSecret, secretsIn } from './secrets.ts';
 import type { Finding } from './fields.ts';
 import { chartSource, forgetHelmStep, releaseWith, valuesSecretStep, type Imported } from './imported.ts';
 
@@ -31,7 +31,9 @@ export function importHelm(installed: InstalledChart): Imported {
   const manifests = [recorded.manifest ?? '', ...(recorded.hooks ?? []).map((hook) => hook.manifest)].join(
     '\n---\n',
   );
-  const isHidden = !showsSecrets && hasSecret(values, '', secretsIn(manifests));
+  const isHidden =
+    !showsSecrets &&
+    (secretsIn(values, { showsSecrets }).length > 0 || hasSecret(values, '', textOfSecrets(manifests)));
   const set = assignmentsFor(values, [], { manifests, isHidden });
   const helm = {
     ...(isHidden ? { valuesFrom: [{ kind: 'Secret', name: secret }] } : { values }),
@@ -85,7 +87,7 @@ function assignmentsFor(
   if (value === null) return isHidden ? [] : [assignment(path, 'null')];
   if (typeof value !== 'number' || !Number.isSafeInteger(value) || Math.abs(value) < 1e6) return [];
   const float = value.toExponential().replace(/\+(\d)$/, '+0$1');
-  const isSecret = isHidden && hasSecret(value, path.join(' '), secretsIn(manifests));
+  const isSecret = isHidden && hasSecret(value, path.join(' '), textOfSecrets(manifests));
   return isSecret || manifests.includes(float) || !manifests.includes(String(value))
     ? []
     : [assignment(path, String(value))];
@@ -94,7 +96,7 @@ function assignmentsFor(
 const SECRET_KEY = /passw|passphrase|secret|token|credential|key$|dsn|connectionstring/i;
 
 /** The text of the Secrets among the objects of a release, also decoded. */
-function secretsIn(manifest: string): string {
+function textOfSecrets(manifest: string): string {
   return manifest
     .split(/^---/m)
     .filter((document) => /^kind:\s*["']?Secret\b/m.test(document))
@@ -113,7 +115,12 @@ function hasSecret(value: unknown, key: string, secrets: string): boolean {
     // As in the `env` of a container.
     const named = (field: string): string =>
       field === 'value' ? `${key} ${String(value['name'])}` : `${SECRET_KEY.test(key) ? key : ''} ${field}`;
-    return Object.entries(value).some(([field, below]) => hasSecret(below, named(field), secrets));
+    // The key of a toleration or a selector is a name.
+    const isName = (field: string): boolean =>
+      field === 'topologyKey' || (field === 'key' && ('operator' in value || 'effect' in value));
+    return Object.entries(value).some(([field, below]) =>
+      hasSecret(below, isName(field) ? '' : named(field), secrets),
+    );
   }
   const text = typeof value === 'string' || typeof value === 'number' ? String(value) : '';
   if (text === '') return false;

@@ -1,4 +1,5 @@
 import { groupKindOf } from '../../api/object.ts';
+import { textAt } from '../objects/pointer.ts';
 import { isMap } from '../objects/value.ts';
 import { importApplication, importApplicationSet } from './argo.ts';
 import { dropPatchesOfTool, installsTool } from './contained.ts';
@@ -27,6 +28,12 @@ function importMember(from: Foreign, around: Surroundings): Imported[] {
       field: 'metadata.ownerReferences',
       fate: 'differs',
       why: `the handover deletes the ApplicationSet ${set.object.metadata.name}, and takes only those of its Applications that are in the input: add --sets to keep generating them`,
+    });
+  if (set !== undefined && textAt(set.object, '/spec/strategy/type') === 'RollingSync')
+    imported.findings.push({
+      field: 'metadata.ownerReferences',
+      fate: 'differs',
+      why: `the strategy RollingSync of the ApplicationSet ${set.object.metadata.name} syncs it, and nothing will after the handover: add --sets to keep its steps`,
     });
   return [imported];
 }

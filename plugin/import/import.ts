@@ -57,6 +57,12 @@ export const importCommand: Command = async (call) => {
   return made.length + sets.length === 0 || hasFailed ? 1 : 0;
 };
 
+const IMAGE_POLICY: Finding = {
+  field: 'its file',
+  fate: 'differs',
+  why: 'comments are not kept: copy those with $imagepolicy into the Release, or the image automation of Flux stops',
+};
+
 async function fromFiles({ flags, io }: Invocation, warn: (text: string) => void): Promise<Imported[]> {
   const { namespace, repo: repository, showSecrets: showsSecrets } = flags;
   const given = flags.variables === undefined ? {} : await variablesIn(flags.variables, io.stdin);
@@ -64,7 +70,10 @@ async function fromFiles({ flags, io }: Invocation, warn: (text: string) => void
   const inputs: Input[] = [];
   for (const name of flags.filenames) {
     const written = (await readFiles([name], io.stdin)).flatMap((file) =>
-      objectsIn([file], unreadable).map((object) => ({ object, file: name === '-' ? '' : file.path })),
+      objectsIn([file], unreadable).map((object) => ({
+        ...{ object, file: name === '-' ? '' : file.path },
+        ...(file.text.includes('"$imagepolicy"') && { findings: [IMAGE_POLICY] }),
+      })),
     );
     inputs.push({ folder: name !== '-' && isA('folder', name) ? name : undefined, written });
   }

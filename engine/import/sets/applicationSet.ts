@@ -74,6 +74,12 @@ export function importAsSets(from: Foreign, around: Surroundings): Imported[] {
       });
 
     if (imported.release === undefined) return { from, release: undefined, findings, steps: {} };
+    if (imported.release.spec.clusterRef !== undefined && made.generators.every(({ clusters }) => !clusters))
+      findings.push({
+        field: 'spec.template.spec.destination',
+        fate: 'differs',
+        why: 'create a Cluster for each clusterRef that `kubectl convoy render` shows, and in-cluster without a kubeconfig (docs/guides/clusters.md)',
+      });
     const { name, namespace = '' } = from.object.metadata;
     const metadata = {
       name: generators.length === 1 ? name : `${name}-${index + 1}`,
@@ -140,7 +146,8 @@ function settingsOf(spec: Fields): object {
     });
   const isRolling = strategy.text('type') === 'RollingSync' && waves.length > 0;
   return {
-    ...(isRolling && { fleet: { waves } }),
+    // Argo CD leaves the Applications that no step selects to be synced by hand.
+    ...(isRolling && { fleet: { waves: [...waves, { approval: 'Required' }] } }),
     ...(['sync', 'create-delete'].includes(policy) && { prune: { orphaned: true } }),
   };
 }
@@ -171,7 +178,8 @@ function applicationOf(
   if (target !== undefined && 'cel' in target) {
     const [, cluster] =
       new RegExp(`^(\\w+)\\.annotations\\['${SERVER_ANNOTATION}'\\]$`).exec(target.cel) ?? [];
-    const ofUrl = `(${target.cel}.contains('//kubernetes.default') ? 'in-cluster' : normalize(${target.cel}.split('/')[2].split(':')[0]))`;
+    const host = `${target.cel}.split('/')[2]`;
+    const ofUrl = `(${target.cel}.contains('//kubernetes.default') ? 'in-cluster' : normalize(${host}.split(':')[0] + ${target.cel}.trimPrefix('https://' + ${host})))`;
     spec['destination'] = {
       namespace: template.at('spec').at('destination').text('namespace'),
       name: placeholders.word(cluster === undefined ? ofUrl : `${cluster}.name`),
@@ -275,7 +283,8 @@ export function importClusterSecret(from: Foreign): Imported[] {
   const fields = Fields.of(from.object, '', []);
   const read = (key: string): string =>
     fields.at('stringData').text(key) ?? Buffer.from(fields.at('data').text(key) ?? '', 'base64').toString();
-  const server = URL.parse(read('server'))?.origin ?? '';
+  const { origin = '', pathname = '' } = URL.parse(read('server')) ?? {};
+  const server = origin + pathname.replace(/^\/$/, '');
   const given = read('name') || from.object.metadata.name;
   const name = given
     .toLowerCase()

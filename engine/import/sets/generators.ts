@@ -136,7 +136,11 @@ export function translated(generator: Fields, before: Translated, dialect: Diale
     return before;
   }
   const next = translate(generator.at(kind), before, dialect);
-  const where = conditionOf(generator.take('selector'), (key) => next.parameters(key.split('.'), true));
+  const { placeholders } = dialect;
+  const selector = placeholders.marked(generator.take('selector'), before.parameters);
+  const where = placeholders.inExpression(
+    conditionOf(selector, (key) => next.parameters(key.split('.'), true)),
+  );
   return where === 'true' ? next : { ...next, where: [...next.where, inlined(where, next, dialect)] };
 }
 
@@ -271,9 +275,11 @@ function overridden(
 ): Translated {
   const parameter = (key: string): Text | undefined => before.parameters(key.split('.'), true);
   const cluster = before.generators.find(({ clusters }) => clusters !== undefined)?.as;
+  // In a matrix, Argo CD fills the parameters of the first generator into the whole second one.
+  const marked = <T>(value: T): T => dialect.placeholders.marked(value, before.parameters);
   let changes: { when: string; values: [string, string][] }[] = [];
   if (other.has('list') && keys.every((key) => parameter(key) !== undefined))
-    changes = elementsOf(other.at('list')).map((element) => ({
+    changes = marked(elementsOf(other.at('list'))).map((element) => ({
       when: keys
         .map((key) => `${celOf(parameter(key) ?? { constant: '' })} == ${quoted(element[key] ?? '')}`)
         .join(' && '),
@@ -284,7 +290,7 @@ function overridden(
     cluster !== undefined &&
     keys.every((key) => /^(?:server|name|nameNormalized)$/.test(key))
   ) {
-    const when = conditionOf(other.at('clusters').take('selector'), (key) =>
+    const when = conditionOf(marked(other.at('clusters').take('selector')), (key) =>
       entry(`${cluster}.labels`, key, false),
     );
     changes = [{ when, values: valuesIn(other.at('clusters'), before, dialect) }];
@@ -310,7 +316,7 @@ function overridden(
   const nameOf = (key: string): string => names.get(key) ?? key;
   const overrides = changes
     .map(({ when, values }) => ({
-      when,
+      when: dialect.placeholders.inExpression(when),
       values: Object.fromEntries(
         values.flatMap(([key, text]) => (changed.has(key) ? [[nameOf(key), text] as const] : [])),
       ),

@@ -49,9 +49,13 @@ export class Placeholders {
     );
   }
 
-  /** A placeholder may stand for several folders, so `..` can only be resolved once it is filled in. */
+  /** A placeholder may stand for several folders, so `..` and a leading `/` can only be resolved once it is filled in. */
   fromRoot(folder: string, file: string): string {
     const text = this.textOf(`${folder}/${file}`);
+    if (/^zq\d+qz$/.test(file)) {
+      const own = this.celOf(file);
+      return `/${this.word(`cleanPath(${own}.startsWith('/') ? ${own}.trimPrefix('/') : ${celOf(text)})`)}`;
+    }
     const isClimbing = !/^[$/]|[*?[]/.test(file) && file.split('/').includes('..');
     return isClimbing && 'cel' in text ? `/${this.word(`cleanPath(${text.cel})`)}` : file;
   }
@@ -69,6 +73,13 @@ export class Placeholders {
 
   celOf(marked: string): string {
     return celOf(this.textOf(marked));
+  }
+
+  /** Replaces the words in the quoted texts of an expression by what they stand for. */
+  inExpression(cel: string): string {
+    return cel.replaceAll(/'(?:\\.|[^'\\])*'/g, (text) =>
+      text.search(TOKEN) < 0 ? text : `(${text.replaceAll(TOKEN, (word) => `' + ${this.celOf(word)} + '`)})`,
+    );
   }
 
   /** Replaces the words by expressions. */

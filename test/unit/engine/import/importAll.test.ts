@@ -280,3 +280,22 @@ test.each([
   expect(one?.release?.spec.source.chart?.secretRef).toEqual({ name });
   expect(JSON.stringify(one?.findings).includes('add the keys of tls to login')).toBe(differs);
 });
+
+test.each([
+  ['Image Updater', 'annotations: {argocd-image-updater.argoproj.io/image-list: web=example.com/web}'],
+  ['RollingSync', 'ownerReferences: [{kind: ApplicationSet, name: all}]'],
+])('An Application that only %s keeps up to date is reported', (tool, metadata) => {
+  const set = `{apiVersion: argoproj.io/v1alpha1, kind: ApplicationSet, metadata: {name: all, namespace: argocd}, spec: {generators: [{list: {elements: []}}], template: {}, strategy: {type: RollingSync}}}`;
+  const text = application(`source: {${GIT}}`).replace('namespace: argocd', `namespace: argocd, ${metadata}`);
+  expect(imported(`${text}\n---\n${set}`).flatMap(lossesOf)).toContainEqual(expect.stringContaining(tool));
+});
+
+test.each([
+  [{ args: ['--password=hunter2'] }, true],
+  [{ args: ['--password', 'hunter2'] }, true],
+  [{ header: 'Authorization: Bearer hunter2' }, true],
+  [{ config: 'host = db\npassword = hunter2' }, true],
+  [{ tolerations: [{ key: 'gpu', operator: 'Exists' }], topologyKey: 'zone' }, false],
+])('The values %j of a Helm release go into a Secret: %s', (config, isHidden) => {
+  expect(ofHelm(config, '').release?.spec.content?.helm?.values).toEqual(isHidden ? undefined : config);
+});

@@ -253,3 +253,49 @@ test('A merge keeps the parameters size and values.size apart', async () => {
   generators: [{${MERGE.replace('add-on: values.size', 'size: own')}}]${template('{{name}}-{{size}}-{{values.size}}', 'path: a')}`);
   expect(releases[0]?.metadata.name).toBe('eu-own-large-eu');
 });
+
+test('Clusters behind one proxy stay apart, and the set says that they have to be created', async () => {
+  const spec = `
+  generators: [{list: {elements: [{name: a, server: "https://proxy.example/c-dev"}, {name: b, server: "https://proxy.example:8443/c-prod/"}]}}]
+${template('{{name}}', 'path: a')}`;
+  const names = ['proxy.example-c-dev', 'proxy.example-c-prod'];
+  expect((await releasesOf(spec)).map((one) => one.spec.clusterRef?.name)).toEqual(names);
+  expect(imported(spec).map(({ release }) => release?.spec.clusterRef?.name)).toEqual(names);
+  expect(imported(spec, true).flatMap(lossesOf)).toContainEqual(expect.stringContaining('create a Cluster'));
+});
+
+test('A parameter of a matrix reaches the selectors and lists of the second generator', async () => {
+  const releases = await releasesOf(`
+  generators:
+    - matrix:
+        generators:
+          - list: {elements: [{env: prod, of: test}]}
+          - merge:
+              mergeKeys: [name]
+              generators:
+                - clusters: {values: {size: small}}
+                - clusters: {selector: {matchLabels: {env: "{{env}}"}}, values: {size: big}}
+                - list: {elements: [{name: "{{of}}", values.size: "like-{{env}}"}]}
+${template('{{name}}', 'path: "{{values.size}}"')}`);
+  expect(releases.map(({ spec }) => spec.content?.path)).toEqual(['big', 'like-prod']);
+});
+
+test('A values file that is a parameter may start at the root', async () => {
+  const releases = await releasesOf(`
+  generators: [{matrix: {generators: [{clusters: {selector: {matchLabels: {env: prod}}}}, {list: {elements: [{n: a, file: /envs/a.yaml}, {n: b, file: ../b.yaml}]}}]}}]
+${template('{{n}}', 'path: charts/shop, helm: {valueFiles: ["{{file}}"]}')}`);
+  expect(releases.map(({ spec }) => spec.content?.helm?.valuesFiles?.[0]?.path)).toEqual([
+    'envs/a.yaml',
+    'charts/b.yaml',
+  ]);
+});
+
+test('Applications that no step of RollingSync selects wait for a person', () => {
+  const [set] = imported(`
+  generators: [{clusters: {}}]
+  strategy: {type: RollingSync, rollingSync: {steps: [{matchExpressions: [{key: env, operator: In, values: [staging]}]}]}}
+${template('{{name}}', 'path: a')}`).flatMap(({ made }) =>
+    made?.kind === 'ReleaseSet' ? (made as ReleaseSet) : [],
+  );
+  expect(set?.spec.fleet?.waves?.at(-1)).toEqual({ approval: 'Required' });
+});
