@@ -5,6 +5,7 @@ import { FIELD_MANAGER } from '../../api/group.ts';
 import { groupKindOf, type KubeObject } from '../../api/object.ts';
 import { type FieldSet, minus, union, within, without } from './fieldSet.ts';
 import { type ManagedFields, managedFieldsOf } from './mark.ts';
+import { managersOfPartial } from '../objects/otherAnnotations.ts';
 import { jsonIn } from '../../api/json.ts';
 
 /** Annotation in which `kubectl apply` stores the last applied manifest. */
@@ -60,7 +61,7 @@ export function takenOver(
   const own = entries.find((entry) => isOwn(entry, manager));
   if (own === undefined) return undefined;
   const predecessors = entries.flatMap((entry) => {
-    const found = isTaken(entry) ? predecessorOf(entry) : undefined;
+    const found = isTaken(entry) ? predecessorIn(object, entry) : undefined;
     const handed = found === undefined ? undefined : handedOver(entry, found, object);
     return handed === undefined ? [] : [{ entry, handed }];
   });
@@ -183,7 +184,7 @@ export function isByHand({ manager = '', operation, subresource }: ManagedFields
  */
 export function afterTakeOver(object: KubeObject): KubeObject {
   const entries = managedFieldsOf(object);
-  const isHanded = (entry: ManagedFields): boolean => predecessorOf(entry) !== undefined;
+  const isHanded = (entry: ManagedFields): boolean => predecessorIn(object, entry) !== undefined;
   const sent = lastApplied(object);
   // An entry of server-side apply has no defaults, and an edit has few.
   const handed = entries
@@ -228,6 +229,11 @@ export function predecessorOf(entry: ManagedFields): Predecessor | undefined {
   if (!subresource && (isOfHelmLibrary(entry) || isOfOnce(entry))) return { manager, fields: 'manifest' };
   const found = subresource ? undefined : PREDECESSORS.find((predecessor) => predecessor.manager === manager);
   return operation === 'Update' || found?.fields === 'manifest' ? found : undefined;
+}
+
+function predecessorIn(object: KubeObject, entry: ManagedFields): Predecessor | undefined {
+  const only = managersOfPartial(object)?.concat(REPAIR_MANAGER, FIELD_MANAGER);
+  return only?.includes(entry.manager ?? '') === false ? undefined : predecessorOf(entry);
 }
 
 function handedOver(entry: ManagedFields, { fields }: Predecessor, object: KubeObject): FieldSet | undefined {

@@ -3,7 +3,7 @@ import type { KubeObject } from '../../api/object.ts';
 import type { Content } from '../../api/release.ts';
 import { listIn } from './helmAnnotations.ts';
 
-// What the annotations of Flux and Argo CD say about an object, in the source or on the cluster.
+// What the annotations of Flux, Argo CD and kapp say about an object, in the source or on the cluster.
 
 /** Flux reads annotations and labels alike. */
 export function fluxSays(
@@ -22,6 +22,26 @@ export function isLeftAloneByFlux(object: KubeObject): boolean {
 
 export function isKeptByFlux(object: KubeObject): boolean {
   return isLeftAloneByFlux(object) || fluxSays(object, 'prune', 'disabled');
+}
+
+/**
+ * If a manifest says that it has only some fields of its object: the field managers of the tool that has applied it.
+ * The other fields are not that tool's leftovers.
+ */
+export function managersOfPartial(object: KubeObject): string[] | undefined {
+  if (fluxSays(object, 'ssa', 'merge')) return ['kustomize-controller'];
+  if (listIn(object, 'argocd.argoproj.io/sync-options').includes('ServerSideApply=true'))
+    return ['argocd-controller', 'argocd-application-controller'];
+  return isAwaitedByKapp(object) ? [] : undefined;
+}
+
+/** kapp neither writes nor deletes such an object. */
+function isAwaitedByKapp({ metadata: { annotations = {} } }: KubeObject): boolean {
+  return ['exists', 'noop'].some((name) => `kapp.k14s.io/${name}` in annotations);
+}
+
+export function isKeptByKapp(object: KubeObject): boolean {
+  return isAwaitedByKapp(object) || listIn(object, 'kapp.k14s.io/delete-strategy').includes('orphan');
 }
 
 /** Whether one of Argo CD's `sync-options` forbids the deletion. */

@@ -14,6 +14,8 @@ import { firstLines } from '../../api/text.ts';
 import { isKeepingOption } from '../objects/otherAnnotations.ts';
 import { referencesIn } from '../objects/references.ts';
 import type { SourceObject } from '../objects/kubeObject.ts';
+import { NeedsIndex } from '../plan/plan.ts';
+import { isClaim, isVolume } from '../plan/successors.ts';
 import { annotate, markHook } from './markHook.ts';
 import { helmPhasesOf, runsToEnd, listIn } from '../objects/helmAnnotations.ts';
 
@@ -74,6 +76,10 @@ export function adoptArgo(sources: readonly SourceObject[], warnings: string[]):
           : ofHelm;
     if (own.length > 0) delete object.metadata.annotations?.['helm.sh/hook'];
     adoptOptions(object, warn);
+    if (own.includes('Skip') && [isClaim, isVolume].some((is) => is(keyOf(object))))
+      warn(
+        `it is left out, so unlike in Argo CD, a prune deletes it: to keep it, first apply it with ${PRUNE}: disabled`,
+      );
     if (phases.includes('Skip')) return false;
     const unknown = phases.filter((phase) => !(phase in PHASES) && phase !== 'Sync' && phase !== 'SyncFail');
     if (unknown.length > 0) warn(`${ARGO}hook: ${unknown.join(', ')} is not known`);
@@ -105,9 +111,18 @@ function notRepeated(objects: readonly KubeObject[]): string[] {
 }
 
 function adoptWaves(objects: readonly KubeObject[]): void {
-  const first = objects.reduce((lowest, object) => Math.min(lowest, waveOf(object)), Infinity);
-  for (const object of objects) {
-    const wave = waveOf(object);
+  const waves = new Map(objects.map((object) => [object, waveOf(object)]));
+  // As in Argo CD, a Namespace or a CRD moves ahead to the first object that needs it.
+  const needs = new NeedsIndex(objects);
+  const isOfArgo = (one: KubeObject | undefined): one is KubeObject =>
+    one !== undefined && listIn(one, SYNC_WAVE).length === 0;
+  for (const object of objects.filter(isOfArgo)) {
+    const { type, namespace } = needs.of(object);
+    for (const needed of [type, namespace].filter(isOfArgo))
+      waves.set(needed, Math.min(waves.get(needed) ?? 0, waveOf(object)));
+  }
+  const first = waves.values().reduce((lowest, wave) => Math.min(lowest, wave), Infinity);
+  for (const [object, wave] of waves) {
     if (wave !== 0) annotate(object, { [SYNC_WAVE]: String(wave), [DELETE_ORDER]: String(-wave) });
     if (wave > first) annotate(object, { [SYNC_STRATEGY]: 'waitForHealthy' });
   }
@@ -137,8 +152,9 @@ function adoptOptions(object: KubeObject, warn: (text: string) => void): void {
   const recreates = recreating.every((option) => options.includes(option));
   if (options.some(isKeepingOption)) annotate(object, { [PRUNE]: 'disabled' });
   if (recreates) annotate(object, { [UPDATE_POLICY]: 'Recreate' });
+  const followed = ['ServerSideApply=true', ...(recreates ? recreating : [])];
   const others = [
-    ...options.filter((option) => !isKeepingOption(option) && !(recreates && recreating.includes(option))),
+    ...options.filter((option) => !isKeepingOption(option) && !followed.includes(option)),
     ...listIn(object, `${ARGO}compare-options`),
   ];
   if (others.length > 0) warn(`these options of Argo CD have no effect: ${others.join(', ').slice(0, 200)}`);

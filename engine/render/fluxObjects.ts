@@ -1,8 +1,26 @@
 import { PRUNE, UPDATE_POLICY } from '../../api/annotations.ts';
-import { describe, keyOf } from '../../api/object.ts';
+import { describe, keyOf, type KubeObject } from '../../api/object.ts';
+import { firstLines } from '../../api/text.ts';
+import { isKeptByHelm } from '../objects/helmAnnotations.ts';
 import type { SourceObject } from '../objects/kubeObject.ts';
-import { fluxSays, isKeptByFlux, isLeftAloneByFlux } from '../objects/otherAnnotations.ts';
+import { fluxSays, isKeptByFlux, isKeptByKapp, isLeftAloneByFlux } from '../objects/otherAnnotations.ts';
 import { annotate } from './markHook.ts';
+
+/** The warning for objects that Flux or kapp would not delete, and Convoy would. Call it after the translation. */
+export function ignoredKeepMarks(objects: readonly KubeObject[]): string[] {
+  const marked = objects.filter(
+    (one) =>
+      (isKeptByFlux(one) || isKeptByKapp(one)) &&
+      one.metadata.annotations?.[PRUNE] === undefined &&
+      !isKeptByHelm(one),
+  );
+  if (marked.length === 0) return [];
+  const names = firstLines(marked, 3, (object) => describe(keyOf(object))).join(', ');
+  const flux = marked.some(isKeptByFlux) ? ', or set spec.content.compatibility: [Flux]' : '';
+  return [
+    `${names}: the marks of Flux and kapp do not keep Convoy from deleting an object: annotate it ${PRUNE}: disabled${flux}`,
+  ];
+}
 
 /**
  * Translates the annotations and labels of Flux (docs/guides/from-flux.md, "Annotations"). Those of Convoy are kept. Modifies the objects.

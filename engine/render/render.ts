@@ -17,7 +17,7 @@ import type { Variables } from './expansion.ts';
 import { adoptArgo, ignoredArgoAnnotations } from './argoObjects.ts';
 import { refuseInvalidKeys } from './dataKeys.ts';
 import { hookNamer } from './markHook.ts';
-import { adoptFlux } from './fluxObjects.ts';
+import { adoptFlux, ignoredKeepMarks } from './fluxObjects.ts';
 import { CIPHERTEXT, isEncrypted, withoutKey } from '../source/encrypted.ts';
 import { parseYaml } from '../yaml/yaml.ts';
 import { withoutTools, withStableNames } from './otherTools.ts';
@@ -136,6 +136,7 @@ function adopted(texts: readonly TextFile[], run: Run): SourceObject[] {
     warnings.push(...ignoredArgoAnnotations(read.map(({ object }) => object)), ...misplacedHooks(read));
   const sources = isArgo ? adoptArgo(read, warnings) : read;
   if (compatibility.includes('Flux')) adoptFlux(sources, warnings);
+  warnings.push(...ignoredKeepMarks(sources.map(({ object }) => object)));
   return sources;
 }
 

@@ -15,6 +15,7 @@ import { objectsOfPlan, planOf } from '../../engine/plan/plan.ts';
 import { objectsOfFile } from '../../engine/render/toObjects.ts';
 import { type SourceObject } from '../../engine/objects/kubeObject.ts';
 import type { TextFile } from '../../engine/source/files.ts';
+import { ignoredKeepMarks } from '../../engine/render/fluxObjects.ts';
 import { ignoredArgoAnnotations } from '../../engine/render/argoObjects.ts';
 
 /** An error or warning about a file. */
@@ -128,6 +129,7 @@ function reviewOther(object: KubeObject): Review {
       ...annotationNameWarnings(object.metadata, 'rendered object'),
       ...unknownKindWarnings([object]),
       ...ignoredArgoAnnotations([object]),
+      ...ignoredKeepMarks([object]),
     ],
   };
 }

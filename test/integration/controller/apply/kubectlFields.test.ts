@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { configMapYaml } from '../../../support/releases.ts';
+import { LONG_ONLY } from '../../../support/size.ts';
 import { deploymentIn, sourceOf } from '../../../support/wavedObjects.ts';
 import { useReleases } from '../fixture.ts';
 
@@ -170,4 +171,21 @@ test('Correcting `kubectl rollout undo` leaves a sidecar and a variable of other
   await releases.event('Normal', 'DriftCorrected', 'web');
   const template = JSON.stringify((await releases.find('deployments/web', '/apis/apps/v1'))?.['spec']);
   for (const text of ['2ms', 'side:1', '{"name":"TOKEN","value":"a"}']) expect(template).toContain(text);
+});
+
+test.each([
+  { 'kustomize.toolkit.fluxcd.io/ssa': 'Merge' },
+  { 'argocd.argoproj.io/sync-options': 'ServerSideApply=true' },
+  { 'kapp.k14s.io/exists': '' },
+])('A manifest with %j has only some fields, so the others stay', LONG_ONLY, async (annotations) => {
+  await kubectl('create', BOTH);
+  const partial = {
+    apiVersion: 'v1',
+    kind: 'ConfigMap',
+    metadata: { name: 'web', annotations },
+    data: { kept: '2' },
+  };
+  await releases.create({ source: { inline: sourceOf(partial) } });
+  await releases.ready('Applied');
+  expect(await releases.dataOf('web')).toEqual({ kept: '2', dropped: '1' });
 });

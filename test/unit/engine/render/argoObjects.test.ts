@@ -9,6 +9,7 @@ import {
   UPDATE_POLICY,
 } from '../../../../api/annotations.ts';
 import { type RenderedObjects, renderTexts } from '../../../../engine/render/render.ts';
+import { orderProblems } from '../../../../engine/plan/order.ts';
 import { render } from './renderFiles.ts';
 import { file, OPTIONS } from './support.ts';
 
@@ -158,3 +159,39 @@ test.each([
   expect(rendered({ 'helm.sh/hook': hook }, { isArgo: false }).warnings).toHaveLength(count);
   expect(rendered({ 'helm.sh/hook': hook }).warnings).toEqual([]);
 });
+
+test('A Namespace moves ahead to the first wave that needs it', () => {
+  const text = [
+    { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'db' } },
+    {
+      apiVersion: 'v1',
+      kind: 'ConfigMap',
+      metadata: { name: 'a', namespace: 'db', annotations: { [`${ARGO}sync-wave`]: '-2' } },
+    },
+  ].map((object) => JSON.stringify(object));
+  const { objects } = render(file(text.join('\n---\n')), {}, { ...OPTIONS, compatibility: ['ArgoCD'] });
+  expect(objects.map(({ metadata }) => metadata.annotations?.[SYNC_WAVE])).toEqual(['-2', '-2']);
+  expect(orderProblems(objects)).toEqual([]);
+});
+
+test.each([
+  [{ 'kustomize.toolkit.fluxcd.io/prune': 'disabled' }, [], 1],
+  [{ 'kustomize.toolkit.fluxcd.io/prune': 'disabled' }, ['Flux'], 0],
+  [{ 'kapp.k14s.io/delete-strategy': 'orphan' }, ['Flux'], 1],
+  [{ 'kapp.k14s.io/exists': '', [PRUNE]: 'disabled' }, [], 0],
+  [{ [`${ARGO}hook`]: 'Skip' }, ['ArgoCD'], 1],
+] as const)(
+  'A claim with %j, which its tool would keep, has with %j %i warnings',
+  (annotations, compatibility, number) => {
+    const text = [
+      { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'web' } },
+      { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: 'data', annotations } },
+    ].map((object) => JSON.stringify(object));
+    const { warnings } = render(
+      file(text.join('\n---\n')),
+      {},
+      { ...OPTIONS, compatibility: [...compatibility] },
+    );
+    expect(warnings.filter((warning) => warning.includes(`${PRUNE}: disabled`))).toHaveLength(number);
+  },
+);
