@@ -6,6 +6,7 @@ import { relativePath } from '../source/paths.ts';
 const CHART = String.raw`^(?:charts/[^/]+/)*`;
 const TEMPLATE = new RegExp(`${CHART}templates/`);
 const NOTES = new RegExp(`${CHART}templates/NOTES\\.txt$`);
+const CHART_FILE = new RegExp(`${CHART}Chart\\.yaml$`);
 const DEPENDENCY = new RegExp(`${CHART}charts/[^/]+$`);
 
 /** What a file is for helm. `data` is everything that templates only read: values, and files for `.Files`. */
@@ -91,9 +92,33 @@ export function mayBeRandom(text: string): boolean {
  * with the deepest path first.
  */
 export function revisionTemplate(chart: readonly SourceFile[], folder: string, revision: number): SourceFile {
-  const depth = chart.reduce((most, { path }) => Math.max(most, path.split('/').length), 0);
   return {
-    path: posix.join(folder, 'templates', 'c/'.repeat(depth), 'convoy-revision.yaml'),
+    path: posix.join(firstFolderIn(chart, folder), 'convoy-revision.yaml'),
     content: `{{- $_ := set .Release "Revision" ${revision} -}}`,
   };
+}
+
+/**
+ * Templates that leave only the types of the cluster in `.Capabilities.APIVersions`. `helm template` puts all that it has ever known
+ * before them, also removed ones. Each chart has its own `.Capabilities`.
+ * @param served the number of those types
+ */
+export function capabilityTemplates(
+  chart: readonly SourceFile[],
+  folder: string,
+  served: number,
+): SourceFile[] {
+  const own = `slice .APIVersions (sub (len .APIVersions) ${served} | int)`;
+  const content = `{{- with .Capabilities }}{{ $_ := set $ "Capabilities" (dict "KubeVersion" .KubeVersion "HelmVersion" .HelmVersion "APIVersions" (${own})) }}{{ end -}}`;
+  return chart
+    .filter(({ path }) => CHART_FILE.test(relativePath(folder, path)))
+    .map(({ path }) => ({
+      path: posix.join(firstFolderIn(chart, posix.dirname(path)), 'convoy-types.yaml'),
+      content,
+    }));
+}
+
+function firstFolderIn(chart: readonly SourceFile[], folder: string): string {
+  const depth = chart.reduce((most, { path }) => Math.max(most, path.split('/').length), 0);
+  return posix.join(folder, 'templates', 'c/'.repeat(depth));
 }

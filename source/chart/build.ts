@@ -71,9 +71,10 @@ export async function buildChart(
     return { output: await stored(known.output, context), render: same, isStored: true, notes, missingTypes };
   }
   const apiVersions = [...work.input.apiVersions, ...types];
-  const step = { source, work: { ...work, input: { ...work.input, apiVersions } }, revision };
+  const hasOnlyServed = hasCluster && format !== undefined;
+  const step = { source, work: { ...work, input: { ...work.input, apiVersions } }, revision, hasOnlyServed };
   const repeatable = helm === undefined && blind === undefined ? context.repeatable : undefined;
-  const id = JSON.stringify([input, revision, cluster?.version, apiVersions]);
+  const id = JSON.stringify([input, revision, cluster?.version, apiVersions, hasOnlyServed]);
   const made =
     repeatable?.get(id) ??
     (await answered(release, { ...step, record: rerender === undefined ? helm : undefined }, context));

@@ -8,6 +8,7 @@ import {
   withAnswers,
 } from '../../engine/chart/lookups.ts';
 import {
+  capabilityTemplates,
   mayBeRandom,
   partOfChart,
   revisionTemplate,
@@ -26,6 +27,8 @@ export interface ChartState {
   revision: number;
   /** Undefined without a cluster: then each `lookup` is empty. */
   answers: Answers | undefined;
+  /** Whether it sees only the types of the cluster. An input from before format 4 keeps its render, and so all of helm's. */
+  hasOnlyServed?: boolean;
 }
 
 /** Renders a chart, or returns the first `lookup` that has no answer yet. @throws RenderError */
@@ -148,13 +151,19 @@ function isCrd({ path }: SourceFile): boolean {
 
 async function run(
   { program, folder, files, input }: Chart,
-  { revision, answers }: ChartState,
+  { revision, answers, hasOnlyServed = false }: ChartState,
   signal: AbortSignal,
 ): Promise<HelmOutcome> {
   const answered =
     answers === undefined ? files : withAnswers(files, folder, { answers, values: givenIn(input) });
   const isUpgrade = revision > 1;
-  const all = isUpgrade ? [...answered, revisionTemplate(files, folder, revision)] : answered;
+  const asks =
+    hasOnlyServed && [...files.map(textOf), ...givenIn(input)].some((text) => text.includes('APIVersions'));
+  const all = [
+    ...answered,
+    ...(isUpgrade ? [revisionTemplate(files, folder, revision)] : []),
+    ...(asks ? capabilityTemplates(files, folder, input.apiVersions.length) : []),
+  ];
   return await helmTemplate(all, { program, path: folder, signal }, { ...input, isUpgrade });
 }
 

@@ -278,3 +278,28 @@ test.each([
     ]);
   },
 );
+
+test.each([
+  [true, 'false true'],
+  [false, 'true true'],
+])(
+  'With only the served types (%s), a chart and its dependency see a removed and a served one: %s',
+  async (hasOnlyServed, seen) => {
+    const asks =
+      'seen: {{ .Capabilities.APIVersions.Has "policy/v1beta1" }} {{ has "policy/v1" .Capabilities.APIVersions }} {{ .Capabilities.KubeVersion.Minor }}';
+    const chart = await chartOf(
+      {
+        'Chart.yaml':
+          'apiVersion: v2\nname: shop\nversion: 1.0.0\ndependencies: [{name: db, version: 1.0.0, alias: one}, {name: db, version: 1.0.0, alias: two}]',
+        'templates/a.yaml': asks,
+        'charts/db/Chart.yaml': 'apiVersion: v2\nname: db\nversion: 1.0.0',
+        'charts/db/templates/deep/a.yaml': asks,
+      },
+      { apiVersions: ['v1', 'policy/v1'], kubeVersion: 'v1.33.0' },
+    );
+    const outcome = await template(chart, { revision: 2, answers: new Map(), hasOnlyServed }, signal);
+    expect(JSON.stringify(outcome).match(/seen: [\w ]+/g)).toEqual(
+      Array.from({ length: 3 }, () => `seen: ${seen} 33`),
+    );
+  },
+);
