@@ -66,7 +66,8 @@ const helm = object('How the chart is rendered.', {
     }),
   ),
   values: optional(freeForm('Helm values; they override valuesFrom, except entries with targetPath.')),
-  set: assignments('Arguments of helm’s --set; they override `values`.'),
+  setJson: assignments('Arguments of helm’s --set-json; they override `values`.'),
+  set: assignments('Arguments of helm’s --set; they override `values` and `setJson`.'),
   setString: assignments('Arguments of helm’s --set-string; they override `set`.'),
   valuesSource: optional({
     ...source,

@@ -3,7 +3,14 @@ import { closest } from '../api/text.ts';
 import { CONNECTION_FLAGS, type FlagName, FLAGS, type FlagSpec } from './cli/flags.ts';
 import { withPlainSwitch } from './cli/switches.ts';
 import { CliProblem, usageProblem } from '../client/base/problem.ts';
-import { CHART_FLAGS, equivalentsOf, OTHER_SWITCHES, otherWords, withoutTool } from './otherTools.ts';
+import {
+  CHART_FLAGS,
+  equivalentsOf,
+  OTHER_SWITCHES,
+  otherWords,
+  withoutTool,
+  withOwnFlags,
+} from './otherTools.ts';
 import { NOUNS, type Verb, VERBS } from './verbs.ts';
 
 /** A command to run, or the words (of a verb, a noun, or none) whose help is requested. */
@@ -34,10 +41,11 @@ export function commandLine(args: readonly string[]): FoundVerb {
   if (wantsHelp) return { help: path };
   if (verb !== undefined) rejectOtherMeaning(verb, rest, argv);
   if (error instanceof Error) throw invalidArguments(valueMissing(error), path);
-  rejectUnknownFlags(args, argv, path);
+  const parsed = withOwnFlags(path.join(' '), argv);
+  rejectUnknownFlags(args, parsed, path);
   if (verb === undefined) return { help: path };
-  rejectUnsupportedFlags(argv, verb);
-  return { verb, ...positionals(verb, rest), parsed: argv };
+  rejectUnsupportedFlags(parsed, verb);
+  return { verb, ...positionals(verb, rest), parsed };
 }
 
 const NAMES = Object.keys(FLAGS) as FlagName[];

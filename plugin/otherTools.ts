@@ -1,3 +1,5 @@
+import type { FlagName } from './cli/flags.ts';
+
 /** A command of helm, flux, argocd or kubectl, and the command lines after `kubectl convoy` that do the same. */
 type Row = readonly [typed: string, instead: readonly string[]];
 
@@ -78,9 +80,39 @@ const TOOLS: readonly string[] = ['helm', 'flux', 'argocd'];
 
 /** Flags of the other tools that have no value. The parser would take the word after an unknown flag for its value. */
 export const OTHER_SWITCHES: readonly string[] = [
-  ...['install', 'i', 'atomic', 'debug', 'devel', 'generate-name', 'g', 'reuse-values', 'cleanup-on-fail'],
+  ...['install', 'i', 'atomic', 'debug', 'devel', 'generate-name', 'g', 'cleanup-on-fail'],
+  ...['rollback-on-failure', 'server-side', 'force-conflicts', 'recursive', 'R'],
   ...['keep-history', 'no-hooks', 'wait-for-jobs', 'with-source', 'verbose', 'grpc-web', 'core', 'insecure'],
 ];
+
+/** For each command, flags of helm and kubectl with our name for them, or null if the command does that anyway. */
+const SAME_FLAGS: Readonly<Record<string, Readonly<Record<string, FlagName | null>>>> = {
+  apply: {
+    ...{ atomic: 'rollback', 'rollback-on-failure': 'rollback', k: 'filename', kustomize: 'filename' },
+    ...{ install: null, i: null, wait: null, 'wait-for-jobs': null },
+    ...{ 'server-side': null, 'force-conflicts': null, recursive: null, R: null },
+  },
+  rollback: { wait: null, 'wait-for-jobs': null },
+  delete: { wait: null },
+};
+
+/** Gives such flags our names. One that is switched off stays, and is then rejected: it asks for something else. */
+export function withOwnFlags(
+  command: string,
+  parsed: Readonly<Record<string, unknown>>,
+): Record<string, unknown> {
+  const same = new Map<string, string | null>(
+    Object.entries({ 'kube-context': 'context', ...SAME_FLAGS[command] }),
+  );
+  const flags = new Map<string, unknown>();
+  for (const [given, value] of Object.entries(parsed)) {
+    const own = same.get(given);
+    if (own === null && value !== false) continue;
+    const name = own ?? given;
+    flags.set(name, flags.has(name) ? [flags.get(name), value].flat() : value);
+  }
+  return Object.fromEntries(flags);
+}
 
 /** With one of these flags, `install` and `upgrade` are meant as in helm, even without a NAME. */
 export const CHART_FLAGS: readonly string[] = [

@@ -63,9 +63,11 @@ export const VERBS: readonly Verb[] = [
     positional: '[NAME]',
     summary: 'Roll out files, a chart or a Git repository, and wait until it is healthy',
     flags: [
-      ...['namespace', 'filename', 'local', 'values', 'set', 'set-string', 'reset-values'],
+      ...['namespace', 'filename', 'local', 'values', 'reuse-values', 'reset-values'],
+      ...['set', 'set-string', 'set-json', 'set-literal', 'set-file'],
       ...['chart', 'version', 'git', 'path', 'branch', 'type', 'secret-ref', 'sops-secret', 'remote'],
       ...['health', 'deadline', 'stable-for', 'rollback', 'prune', 'create-namespace'],
+      ...['compatibility', 'delete-hooks', 'allow-empty'],
       ...['retry', 'force', 'timeout', 'dry-run', 'output'],
     ] as const,
     flagTexts: {
@@ -110,7 +112,7 @@ export const VERBS: readonly Verb[] = [
     path: ['delete'],
     positional: '<NAME>',
     summary: 'Delete a Release and its objects, dependent ones first',
-    flags: ['namespace', 'local', 'yes', 'force', 'timeout', 'dry-run'],
+    flags: ['namespace', 'local', 'yes', 'force', 'timeout', 'dry-run', 'ignore-not-found'],
     flagTexts: {
       force: 'Also delete a Release that another Release or another tool manages',
       timeout: 'Give up after this time (default 10m)',

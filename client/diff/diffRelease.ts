@@ -1,4 +1,6 @@
 import { keyString } from '../../api/object.ts';
+import type { Release } from '../../api/release.ts';
+import { hooksOf } from '../../engine/hooks/hook.ts';
 import { Inventory } from '../../apply/inventory.ts';
 import type { ObjectPreview } from '../../apply/objectPreview.ts';
 import { previewSync } from '../../apply/preview.ts';
@@ -36,14 +38,14 @@ export async function diffRelease(
   input: DiffInput,
   onProgress: OnProgress = () => undefined,
 ): Promise<DiffReport> {
-  const { previews, secrecy, notes, gaps } = await withTarget(session, input.release, (target) =>
+  const { previews, secrecy, hooks, notes, gaps } = await withTarget(session, input.release, (target) =>
     previewRelease({ session, target }, input, onProgress),
   );
   const { name, namespace = '' } = input.release.metadata;
   return {
     release: { namespace, name },
     objects: previews.map((preview) => asDiff(preview, secrecy)).sort(byWave),
-    ...{ notes, gaps },
+    ...{ hooks, notes, gaps },
     missing: previews.flatMap(({ error }) => missingRight(error?.cause) ?? []),
   };
 }
@@ -51,6 +53,7 @@ export async function diffRelease(
 /** The previews have the values of Secrets. */
 export interface ReleasePreview extends Pick<DiffReport, 'notes' | 'gaps'> {
   previews: ObjectPreview[];
+  hooks: string[];
   plan: Plan;
   secrecy: Secrecy;
 }
@@ -88,12 +91,20 @@ export async function previewRelease(
   const warnings = [...render.warnings, ...plan.invalid.map(invalidText)];
   return {
     ...{ previews, plan, secrecy },
+    hooks: stored === undefined ? dueHooks(release, render, plan).map((name) => secrecy.say(name)) : [],
     notes: [...notes, ...(live.notes ?? []), ...warnings.map((warning) => secrecy.say(warning))],
     gaps:
       'unreadable' in entries
         ? [`what would be deleted is not known: the inventory cannot be read: ${entries.unreadable}`]
         : [],
   };
+}
+
+/** A hook may be all that a commit changes. At a first sync, the objects tell the difference. */
+function dueHooks(release: Release, { renderRef }: { renderRef: string }, plan: Plan): string[] {
+  if ((release.status?.lastSuccessful?.renderRef ?? renderRef) === renderRef) return [];
+  const due = hooksOf(release, plan).filter(({ phase }) => phase === 'preSync' || phase === 'postSync');
+  return [...new Set(due.map(({ name }) => name))];
 }
 
 /** A preview without values of Secrets. If you lack a right, it is not known what a sync would do. */

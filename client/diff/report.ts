@@ -19,6 +19,8 @@ export interface DiffReport {
   release: { namespace: string; name: string };
   /** In order of wave, then key. */
   objects: ObjectDiff[];
+  /** The hooks that would run, since the render is another one. */
+  hooks?: string[];
   /** What to know about the Release or the render as a whole. */
   notes: string[];
   /** What could not be checked, apart from single objects. */
@@ -29,8 +31,8 @@ export interface DiffReport {
 /** Actions that change the cluster or the inventory. */
 const DIFFERENCES: ReadonlySet<DiffAction> = new Set(['create', 'change', 'recreate', 'delete', 'leave']);
 
-export function differs({ action }: ObjectDiff): boolean {
-  return DIFFERENCES.has(action);
+export function differs({ objects, hooks = [] }: DiffReport): boolean {
+  return hooks.length > 0 || objects.some(({ action }) => DIFFERENCES.has(action));
 }
 
 /** Whether a sync may do something other than the report says. */

@@ -1,7 +1,7 @@
 import type { Release } from '../../api/release.ts';
 import { OUTPUT_SECRET_TYPE, unpackRender } from '../../api/storedRender.ts';
 import { listChunks, readRender } from '../../apply/renderSecrets.ts';
-import { maskedValues } from '../../engine/render/chartValues.ts';
+import { maskedFlag, maskedValues } from '../../engine/render/chartValues.ts';
 import { masked } from '../../engine/render/job.ts';
 import type { SourceArchive, SourceFile, TextFile } from '../../engine/source/files.ts';
 import type { FetchedVariables } from '../../engine/source/variables.ts';
@@ -57,6 +57,9 @@ export async function manifestsFor(
       values: {
         ...values,
         texts: values.texts.map((text) => (values.secret.has(text) ? maskedValues(text) : text)),
+        flags: values.flags.map((one) =>
+          values.secret.has(one.flag) ? { ...one, flag: maskedFlag(one.flag) } : one,
+        ),
       },
       variables:
         variables.values &&

@@ -1,3 +1,4 @@
+import { jsonIn } from '../../api/json.ts';
 import { isMap } from '../objects/value.ts';
 
 // Arguments of helm's `--set`.
@@ -21,33 +22,90 @@ export function partsOfFlag(flag: string): [path: string, value: string] {
 /** The value of this flag is a text as it is written. */
 export const SET_LITERAL = '--set-literal=';
 
-const PLAIN = /^((?:\\.|[^=\\])+)=((?:\\.|[^{\\])(?:\\.|[^\\])*|)$/s;
+/** The fields of `content.helm` with such arguments, and their flags. helm reads them in this order. */
+export const SET_FLAGS = { setJson: '--set-json=', set: '--set=', setString: '--set-string=' } as const;
+type SetField = keyof typeof SET_FLAGS;
+export const SET_FIELDS = Object.keys(SET_FLAGS) as SetField[];
+
+export function flagsOf(helm: Partial<Record<SetField, readonly string[]>>): string[] {
+  return SET_FIELDS.flatMap((field) => (helm[field] ?? []).map((text) => SET_FLAGS[field] + text));
+}
+
+/** One of the assignments that commas separate in a flag. */
+interface Assignment {
+  /** As it is written. */
+  text: string;
+  path: string;
+  value: unknown;
+}
+
+const PATH = /^((?:\\.|[^=,\\])+)=/s;
+const VALUE = /^(?:\{((?:\\.|[^}\\])*)\}|(?!\{)(?:\\.|[^,\\])*)(?=,|$)/s;
+const JSON_TOKEN = /"(?:\\.|[^"\\])*"|[[\]{},]/gs;
 const WORDS: Readonly<Record<string, unknown>> = { true: true, false: false, null: null };
 
 /**
- * The values as helm records them after such arguments. Only to compare them: helm itself reads the arguments for a render.
- * @param flags such as `--set=a=1,b=2` or `--set-string=a=1`
- * @returns undefined for a list in braces
+ * @param flag such as `--set=a=1,b={2,3}`, `--set-json=a=[1]` or `--set-file=a=file`
+ * @returns undefined if helm would reject it
+ */
+export function assignmentsOf(flag: string): Assignment[] | undefined {
+  const [name = '', whole = ''] = flag.split(/(?<=^[^=]*=)/);
+  const isJson = name === SET_FLAGS.setJson;
+  if (isJson && whole.trimStart().startsWith('{')) return fieldsOf(jsonIn(whole), []);
+  if (name === SET_LITERAL) return [{ text: whole, path: partsOfFlag(flag)[0], value: partsOfFlag(flag)[1] }];
+  const scalar = (text: string): unknown =>
+    name === SET_FLAGS.set ? typed(unescaped(text)) : unescaped(text);
+  const found: Assignment[] = [];
+  for (let rest = whole; rest !== '';) {
+    const [start, path] = PATH.exec(rest) ?? [];
+    if (start === undefined || path === undefined) return undefined;
+    const [text, value] = isJson
+      ? firstJson(rest.slice(start.length))
+      : firstValue(rest.slice(start.length), scalar);
+    if (value === undefined) return undefined;
+    found.push({ text: start + text, path, value });
+    rest = rest.slice(start.length + text.length + 1);
+  }
+  return found;
+}
+
+function firstValue(rest: string, scalar: (text: string) => unknown): [text: string, value: unknown] {
+  const [text, items] = VALUE.exec(rest) ?? [];
+  if (text === undefined) return ['', undefined];
+  const list = items === undefined ? undefined : [...`${items},`.matchAll(/((?:\\.|[^,\\])*),/gs)];
+  return [text, list?.map(([, item = '']) => scalar(item)) ?? scalar(text)];
+}
+
+function firstJson(rest: string): [text: string, value: unknown] {
+  let depth = 0;
+  const comma = [...rest.matchAll(JSON_TOKEN)].find(([token]) => {
+    depth += Number('[{'.includes(token)) - Number(']}'.includes(token));
+    return token === ',' && depth === 0;
+  });
+  const text = rest.slice(0, comma?.index);
+  return [text, text.trim() === '' ? null : jsonIn(text)];
+}
+
+/** A whole object is merged as a values file is. */
+function fieldsOf(object: unknown, above: readonly string[]): Assignment[] | undefined {
+  if (!isMap(object)) return undefined;
+  return Object.entries(object).flatMap(([key, value]) => {
+    const below = fieldsOf(value, [...above, key]) ?? [];
+    const path = assignment([...above, key], '').slice(0, -1);
+    return below.length > 0 ? below : { text: `${path}=${JSON.stringify(value)}`, path, value };
+  });
+}
+
+/**
+ * The values as helm records them after such flags. Only to compare them: helm itself reads the flags for a render.
+ * @returns undefined if helm would reject one
  */
 export function withAssignments(values: unknown, flags: readonly string[]): unknown {
-  let result = values;
-  for (const flag of flags) {
-    if (flag.startsWith(SET_LITERAL)) {
-      const [path, text] = partsOfFlag(flag);
-      result = withValue(result, stepsOf(path), text);
-      continue;
-    }
-    for (const part of flag.slice(flag.indexOf('=') + 1).match(/(?:\\.|[^,\\])+/gs) ?? []) {
-      const [, path, text = ''] = PLAIN.exec(part) ?? [];
-      if (path === undefined) return undefined;
-      result = withValue(
-        result,
-        stepsOf(path),
-        flag.startsWith('--set=') ? typed(unescaped(text)) : unescaped(text),
-      );
-    }
-  }
-  return result;
+  const all = flags.map(assignmentsOf);
+  if (all.includes(undefined)) return undefined;
+  return all
+    .flatMap((one) => one ?? [])
+    .reduce((sum, { path, value }) => withValue(sum, stepsOf(path), value), values);
 }
 
 export function stepsOf(path: string): Step[] {

@@ -40,7 +40,7 @@ function flagFor(path: string, text: string): string | undefined {
   const [, , quoted] = /^(["'])(.*)\1$/s.exec(text) ?? [];
   const [set, given] = quoted === undefined ? ['--set', text] : ['--set-string', quoted];
   const values = withAssignments({}, [`${set}=value=${given}`]);
-  if (!isMap(values)) return /^\{.*\}$/s.test(given) ? `${set}=${path}=${given}` : undefined;
+  if (!isMap(values)) return undefined;
   const { value, ...others } = values;
   const isText = typeof value === 'string' && Object.keys(others).length === 0;
   return isText ? `${SET_LITERAL}${path}=${value}` : `${set}=${path}=${given}`;

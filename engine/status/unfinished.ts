@@ -31,8 +31,11 @@ export function unfinishedOf(
   const [last] = after.history ?? [];
   const isRetried =
     last?.number === newest.after && [last, applied].every((one) => one?.renderRef === newest.renderRef);
-  const hasSucceeded =
-    (isOpen || isRetried) && failed === undefined && after.lastHealthy?.renderRef === newest.renderRef;
+  const isNewest = (one: { renderRef?: string } | undefined): boolean => one?.renderRef === newest.renderRef;
+  // A version whose postSync hook has failed is still the last healthy one when the next one begins.
+  const isProven =
+    isNewest(after.lastHealthy) && (isNewest(after.lastAttempted) || !isNewest(before.lastHealthy));
+  const hasSucceeded = (isOpen || isRetried) && failed === undefined && isProven;
   const isFollowed = isOpen && applied !== undefined && applied.renderRef !== newest.renderRef;
   // A rollback from before this list existed is not news.
   const at =

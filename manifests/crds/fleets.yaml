@@ -210,7 +210,7 @@ spec:
                       maxLength: 253
                     versionPath:
                       type: string
-                      description: "The field that Convoy writes the version to. Of an image, only the tag is changed. Default: /spec/content/variables/version."
+                      description: "The field that Convoy writes the version to. Of an image, only the tag is changed. An item of a list must exist. Default: /spec/content/variables/version."
                       pattern: ^/spec(/[^/]+)+$
                       maxLength: 512
                     observedVersionPath:

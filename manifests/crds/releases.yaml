@@ -417,6 +417,16 @@ spec:
                           type: object
                           description: Helm values; they override valuesFrom, except entries with targetPath.
                           x-kubernetes-preserve-unknown-fields: true
+                        setJson:
+                          type: array
+                          items:
+                            type: string
+                            description: Such as image.tag=1.4.2.
+                            minLength: 1
+                            maxLength: 16384
+                          description: Arguments of helm’s --set-json; they override `values`.
+                          maxItems: 256
+                          x-kubernetes-list-type: atomic
                         set:
                           type: array
                           items:
@@ -424,7 +434,7 @@ spec:
                             description: Such as image.tag=1.4.2.
                             minLength: 1
                             maxLength: 16384
-                          description: Arguments of helm’s --set; they override `values`.
+                          description: Arguments of helm’s --set; they override `values` and `setJson`.
                           maxItems: 256
                           x-kubernetes-list-type: atomic
                         setString:

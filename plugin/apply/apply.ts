@@ -120,6 +120,7 @@ async function wantedAll(call: Invocation, driver: Driver, named: Named): Promis
         live,
         named,
         flags,
+        client: driver.session.client,
         typeOf: (release) => typeOf(driver, release),
       });
       if (live !== undefined && !flags.force && !flags.dryRun)

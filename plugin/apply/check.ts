@@ -1,7 +1,10 @@
 import { keyOf, keyString, type ObjectKey } from '../../api/object.ts';
+import { ALLOW_EMPTY } from '../../api/annotations.ts';
 import { DEFAULTS } from '../../api/limits.ts';
 import { entryKey } from '../../apply/inventory.ts';
 import { reviewRelease } from '../../engine/admission/release.ts';
+import { idleDeleteHooks } from '../../engine/hooks/idleHooks.ts';
+import { invalidText } from '../../engine/plan/annotations.ts';
 import { isReadyAtStart } from '../../engine/pods/workload.ts';
 import { contentTypeOf } from '../../engine/source/contentType.ts';
 import { SourceError } from '../../engine/source/fetched.ts';
@@ -71,7 +74,13 @@ export async function check(
     const { discovery, known } = driver;
     const made = await renderRelease({ session, target: driver.session, discovery, known }, release);
     const { objects, renderRef } = made.render;
-    checkedPlan(release, objects, new Secrecy(made));
+    const secrecy = new Secrecy(made);
+    const plan = checkedPlan(release, objects, secrecy);
+    const ofRender = [
+      ...made.render.warnings,
+      ...plan.invalid.map(invalidText),
+      ...idleDeleteHooks(plan, release),
+    ];
     const written = objects.map(keyOf);
     const staying = new Set(written.map(keyString));
     const prunes = spec.syncPolicy?.prune?.orphaned ?? DEFAULTS.pruneOrphaned;
@@ -80,7 +89,7 @@ export async function check(
       inputs: made.inputs,
       written,
       deleted: applied.filter((key) => prunes && !staying.has(keyString(key))),
-      warnings,
+      warnings: [...new Set([...warnings, ...ofRender.map((text) => secrecy.say(text))])],
       untested: objects.filter(isReadyAtStart).map(keyOf)[0],
     };
   } catch (error) {
@@ -92,7 +101,10 @@ export async function check(
     if (isOutOfReach || (waits && (source !== undefined || error.message === UNKNOWN_KINDS))) return unknown;
     const hints = error.hints
       .map((hint) => hint.replace(/:? ?a sync would fail with .*/, ''))
-      .filter((hint) => hint !== '');
+      .filter((hint) => hint !== '')
+      .concat(
+        error.why.some((why) => why.includes(ALLOW_EMPTY)) ? ['if it may be empty, add --allow-empty'] : [],
+      );
     throw new CliProblem(`${error.message}, so nothing was changed`, {
       why: error.why,
       hints,

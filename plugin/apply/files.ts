@@ -11,9 +11,11 @@ import {
 import { withoutStrays } from '../../source/chart/whole.ts';
 import type { Invocation } from '../cli/command.ts';
 import { CliProblem, usageProblem } from '../../client/base/problem.ts';
+import { filesOfFlag, type Literal, literalOf, readLiterals } from './literals.ts';
 import { isA } from '../offline/diskTree.ts';
 import { chartAt, kustomizationAt, type Place, placeOf, plainFilesAt } from '../offline/manifests.ts';
-import { readFiles, STDIN } from '../offline/readFiles.ts';
+import { readFiles } from '../offline/readFiles.ts';
+import { isPipe, refuseEmptyPipe } from './pipes.ts';
 import { checkRelease, releasesIn } from '../offline/input.ts';
 
 /** What `-f` and `--values` name. Folders are read later, since the Release can say which of their files count. */
@@ -24,23 +26,34 @@ export interface Named {
   /** Also archives. */
   folders: string[];
   values: TextFile[];
+  /** Of `--set-file` and `--set-literal`. */
+  literals: Literal[];
 }
 
 /** @throws CliProblem, RenderError */
 export async function readNamed({ flags, io, name }: Invocation): Promise<Named> {
   const { filenames, valuesFiles } = flags;
-  if (filenames.includes('-') && valuesFiles.includes('-'))
+  const ofFiles = flags.setFile.flatMap(filesOfFlag);
+  const fromStdin = [filenames, valuesFiles, ...ofFiles.map(({ text }) => [text])];
+  if (fromStdin.filter((names) => names.includes('-')).length > 1)
     throw usageProblem('stdin can be read only once', 'put the values into a file');
   const folders: string[] = [];
   for (const one of filenames) if (isArchive(one) || isA('folder', one)) folders.push(one);
   for (const one of valuesFiles)
     if (isA('folder', one)) throw usageProblem(`--values ${one} is a folder`, 'name a file in it');
   const values = await readFiles(valuesFiles, io.stdin);
+  const literals = [...(await readLiterals(ofFiles, io.stdin)), ...flags.setLiteral.map(literalOf)];
   const texts = await readFiles(
     filenames.filter((one) => !folders.includes(one)),
     io.stdin,
   );
   [...values, ...texts].forEach(refuseEmptyPipe);
+  // kubectl replaces such bytes in manifests, but helm rejects them: they may be part of a password.
+  const garbled = values.find(({ text }) => text.includes('\uFFFD'));
+  if (garbled !== undefined)
+    throw new CliProblem(`${garbled.path} is not a text in UTF-8, so nothing was changed`, {
+      hints: ['convert it, for example with iconv -f latin1 -t utf-8'],
+    });
   const isOfReleases = name === undefined && texts.length === 0;
   const all = isOfReleases
     ? await readFiles(
@@ -63,20 +76,7 @@ export async function readNamed({ flags, io, name }: Invocation): Promise<Named>
       'apply needs a NAME, unless -f names files with only Releases',
       'kubectl convoy apply NAME -f FOLDER',
     );
-  return { releases, texts: others, folders: isOfReleases ? [] : folders, values };
-}
-
-export function isPipe(path: string): boolean {
-  return /^\/(?:dev|proc)\//.test(path);
-}
-
-/** The shell does not tell if the command that writes into a pipe has failed. */
-function refuseEmptyPipe({ path, text }: TextFile): void {
-  if (text.trim() !== '' || path === '/dev/null' || !(path === STDIN || isPipe(path))) return;
-  throw new CliProblem(`${path} is empty, so nothing was changed`, {
-    why: ['the command that writes it may have failed, and what it has written before would be removed'],
-    hints: ["check that command. If it may be empty, let it write a comment: echo '#'"],
-  });
+  return { releases, texts: others, folders: isOfReleases ? [] : folders, values, literals };
 }
 
 /** Files to upload, and what they are. */

@@ -56,7 +56,7 @@ export async function printRelease(call: Invocation): Promise<number> {
 
 /** `apply --dry-run`: prints what `release diff` would after the Releases are written. @returns 1 if a sync would fail, or may */
 export async function printDifference(
-  { io, paint, width }: Invocation,
+  { io, paint, width, flags }: Invocation,
   home: Session,
   all: readonly Wanted[],
 ): Promise<number> {
@@ -71,7 +71,14 @@ export async function printDifference(
       ...wanted.notes,
       ...(await review(wanted)),
     ];
-    const report = await diffRelease(asIfUploaded(home, uploads), { release, local: undefined, notes });
+    const syncPolicy = { createNamespace: {}, ...release.spec.syncPolicy };
+    const makesNamespace = flags.createNamespace && release.spec.targetNamespace === undefined;
+    const previewed = makesNamespace ? { ...release, spec: { ...release.spec, syncPolicy } } : release;
+    const report = await diffRelease(asIfUploaded(home, uploads), {
+      release: previewed,
+      local: undefined,
+      notes,
+    });
     io.stdout.write(textOf(diffPage(report, { now: io.now(), width, paint })));
     if (isInDoubt(report)) code = 1;
   }

@@ -1,11 +1,23 @@
 import { formatDuration, parseDuration } from '../../api/duration.ts';
+import { ALLOW_EMPTY } from '../../api/annotations.ts';
+import type { ObjectMeta } from '../../api/object.ts';
+import { DEFAULTS } from '../../api/limits.ts';
+import { contentTypeOf } from '../../engine/source/contentType.ts';
 import type { HealthAssessment, ReleaseSpec } from '../../api/release.ts';
 import type { Flags } from '../cli/flags.ts';
 import { usageProblem } from '../../client/base/problem.ts';
 
 type Settings = Pick<
   Flags,
-  'health' | 'deadlineMs' | 'stableMs' | 'rollback' | 'prune' | 'sopsSecret' | 'remotes'
+  | 'health'
+  | 'deadlineMs'
+  | 'stableMs'
+  | 'rollback'
+  | 'prune'
+  | 'sopsSecret'
+  | 'remotes'
+  | 'compatibility'
+  | 'deleteHooks'
 >;
 
 const DEADLINE = '5m';
@@ -23,6 +35,25 @@ function withRoom(health: HealthAssessment): HealthAssessment {
   const deadlineMs = parseDuration(health.deadline ?? '') ?? Infinity;
   const isTooLong = (parseDuration(health.stableFor ?? '') ?? 0) >= deadlineMs;
   return isTooLong ? { ...health, stableFor: formatDuration(Math.floor(deadlineMs / 2000) * 1000) } : health;
+}
+
+export function withAllowEmpty(metadata: ObjectMeta, { allowEmpty }: Pick<Flags, 'allowEmpty'>): ObjectMeta {
+  if (allowEmpty === undefined) return metadata;
+  return { ...metadata, annotations: { ...metadata.annotations, [ALLOW_EMPTY]: String(allowEmpty) } };
+}
+
+/** A longer deadline also holds for the hooks of a chart, or a migration would be stopped halfway. */
+export function withHookTime(spec: ReleaseSpec, { deadlineMs = 0 }: Pick<Flags, 'deadlineMs'>): ReleaseSpec {
+  const { helm } = spec.content ?? {};
+  if (
+    contentTypeOf(spec) !== 'helm' ||
+    deadlineMs <= (parseDuration(helm?.hookTimeout ?? DEFAULTS.hookTimeout) ?? 0)
+  )
+    return spec;
+  return {
+    ...spec,
+    content: { ...spec.content, helm: { ...helm, hookTimeout: formatDuration(deadlineMs) } },
+  };
 }
 
 /**
@@ -65,6 +96,9 @@ export function withSettings(given: ReleaseSpec, flags: Settings, isNew: boolean
       ...spec.content,
       decryption: { sops: { ...spec.content?.decryption?.sops, secretRef: { name: sopsSecret } } },
     };
+  if (flags.compatibility.length > 0)
+    spec.content = { ...spec.content, compatibility: [...new Set(flags.compatibility)] };
+  if (flags.deleteHooks !== undefined) spec.content = { ...spec.content, deleteHooks: flags.deleteHooks };
   if (remotes.length > 0)
     spec.content = {
       ...spec.content,

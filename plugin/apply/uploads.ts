@@ -25,26 +25,52 @@ const WRITE = { fieldManager: 'kubectl-convoy' };
 type Named = Pick<Release, 'metadata'>;
 
 /** Files as Secrets, whose names follow from the content. */
-export function secretsOf(
-  { metadata: { name, namespace = '' } }: Named,
-  files: readonly SourceFile[],
-): KubeObject[] {
+export function secretsOf(release: Named, files: readonly SourceFile[]): KubeObject[] {
   const tar = Buffer.concat([
     ...files.toSorted((a, b) => (a.path < b.path ? -1 : 1)).flatMap(entryOf),
     Buffer.alloc(2 * BLOCK),
   ]);
   const packed = gzipSync(tar);
-  const prefix = `${shortened(name, 200)}-source-${hash('sha256', tar).slice(0, 16)}`;
+  const prefix = nameOf(release, 'source', tar);
   return Array.from({ length: Math.ceil(packed.length / PART_BYTES) }, (_, index) => {
     const part = packed.subarray(index * PART_BYTES, (index + 1) * PART_BYTES);
     // Another version of Node may compress in another way, and its parts must not be joined with these.
     const own = packed.length > PART_BYTES ? `${prefix}-${hash('sha256', part).slice(0, 8)}` : prefix;
-    const labels = { [MANAGED_BY_LABEL]: MANAGED_BY, [SOURCE_LABEL]: labelValue(name) };
-    return {
-      ...{ apiVersion: 'v1', kind: 'Secret', metadata: { name: own, namespace, labels } },
-      ...{ type: TYPE, immutable: true, data: { [KEY]: part.toString('base64') } },
-    };
+    return secretOf(release, own, { [KEY]: part });
   });
+}
+
+export function sourceOf(uploads: readonly KubeObject[]): Release['spec']['source'] {
+  return { secret: { names: uploads.map(({ metadata }) => metadata.name) } };
+}
+
+/** One value of a chart as a Secret, with the key `value`. */
+export function secretOfValue(release: Named, text: string): KubeObject {
+  const value = Buffer.from(text);
+  return secretOf(release, nameOf(release, 'value', value), { value });
+}
+
+export function isUploadedSource(name: string): boolean {
+  return /-source-[0-9a-f]{16}(?:-[0-9a-f]{8})?$/.test(name);
+}
+
+export function isUploadedValue({ kind, name }: { kind: string; name: string }): boolean {
+  return kind === 'Secret' && /-value-[0-9a-f]{16}$/.test(name);
+}
+
+function nameOf({ metadata }: Named, what: string, content: Buffer): string {
+  return `${shortened(metadata.name, 200)}-${what}-${hash('sha256', content).slice(0, 16)}`;
+}
+
+function secretOf({ metadata }: Named, name: string, keys: Record<string, Buffer>): KubeObject {
+  const labels = { [MANAGED_BY_LABEL]: MANAGED_BY, [SOURCE_LABEL]: labelValue(metadata.name) };
+  const data = Object.fromEntries(
+    Object.entries(keys).map(([key, bytes]) => [key, bytes.toString('base64')]),
+  );
+  return {
+    ...{ apiVersion: 'v1', kind: 'Secret', metadata: { name, namespace: metadata.namespace ?? '', labels } },
+    ...{ type: TYPE, immutable: true, data },
+  };
 }
 
 function entryOf({ path, content }: SourceFile): Buffer[] {
@@ -131,7 +157,11 @@ export async function settleUploads(
 }
 
 export function uploadNames({ spec }: Pick<Release, 'spec'>): string[] {
-  return [spec.source, spec.content?.helm?.valuesSource].flatMap((source) => source?.secret?.names ?? []);
+  const { valuesSource, valuesFrom = [] } = spec.content?.helm ?? {};
+  return [
+    ...[spec.source, valuesSource].flatMap((source) => source?.secret?.names ?? []),
+    ...valuesFrom.filter(isUploadedValue).map(({ name }) => name),
+  ];
 }
 
 export async function removeUploads(client: KubeClient, uploads: readonly KubeObject[]): Promise<void> {

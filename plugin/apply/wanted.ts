@@ -1,20 +1,16 @@
-import { basename } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { ROLLBACK_PIN, SYNC } from '../../api/annotations.ts';
 import { API_VERSION } from '../../api/group.ts';
 import type { KubeObject, ObjectMeta } from '../../api/object.ts';
 import type { Content, Release, ReleaseSpec } from '../../api/release.ts';
-import { refuseEncryptedValues } from '../../engine/render/ciphertext.ts';
-import { merge, merged } from '../../engine/chart/helmRecord.ts';
 import { managedFieldsOf } from '../../engine/drift/mark.ts';
 import { contentTypeOf } from '../../engine/source/contentType.ts';
-import type { TextFile } from '../../engine/source/files.ts';
-import type { Flags } from '../cli/flags.ts';
-import { CliProblem, usageProblem } from '../../client/base/problem.ts';
-import { isPipe, type Named, readContent } from './files.ts';
+import { usageProblem } from '../../client/base/problem.ts';
+import { readContent } from './files.ts';
 import { remoteSource } from './remote.ts';
-import { withSettings } from './settings.ts';
-import { secretsOf, uploadNames } from './uploads.ts';
+import { withAllowEmpty, withHookTime, withSettings } from './settings.ts';
+import { secretsOf, sourceOf, uploadNames } from './uploads.ts';
+import { namesValues, valuesOfHelm, type ValuesWish, withValues } from './values.ts';
 
 export const APPLY_MANAGER = 'kubectl-convoy';
 
@@ -32,44 +28,39 @@ export interface Wanted {
   again: (live: Release | undefined) => Promise<Wanted>;
 }
 
-export interface Wish {
+export interface Wish extends ValuesWish {
   metadata: Pick<ObjectMeta, 'name' | 'namespace'>;
-  /** The Release in the files. */
-  written: Release | undefined;
   live: Release | undefined;
-  named: Named;
-  flags: Flags;
   /** Finds out what a folder in Git is. */
   typeOf: (release: Release) => Promise<NonNullable<Content['type']>>;
 }
 
-type Helm = NonNullable<Content['helm']>;
-
 /** @throws CliProblem, RenderError */
 export async function wantedOf(wish: Wish): Promise<Wanted> {
   const { written, live, named, flags } = wish;
-  const metadata = metadataOf(wish);
+  const metadata = withAllowEmpty(metadataOf(wish), flags);
   const base: Release = { apiVersion: API_VERSION, kind: 'Release', ...live, metadata, spec: startOf(wish) };
   const isNew = (written ?? live) === undefined;
   const set = { ...base, spec: withSettings(base.spec, flags, isNew) };
-  const { spec: valued, uploads: ofValues, notes } = withValues(set, wish);
+  const { spec: valued, uploads: ofValues, notes } = await withValues(set, wish);
   const hasFiles = named.texts.length + named.folders.length > 0;
-  const { spec, uploads } = hasFiles
-    ? await withFiles({ ...set, spec: valued }, wish)
-    : await withRemote({ ...set, spec: valued }, wish);
+  const { spec, uploads } = await (hasFiles ? withFiles : withRemote)({ ...set, spec: valued }, wish);
   if (Object.keys(spec.source).length === 0)
     throw usageProblem(
       `Release ${metadata.name} does not exist, and has nothing to apply`,
       'add -f, --chart or --git',
     );
-  if (namesValues(flags) && contentTypeOf(spec) !== 'helm')
+  if (namesValues(wish) && contentTypeOf(spec) !== 'helm')
     throw usageProblem(
-      '--values, --set and --set-string need a chart',
+      '--values, --set and the like need a chart',
       'remove them, or name a folder with a Chart.yaml',
     );
+  const ofHelm = isNew && contentTypeOf(spec) === 'helm' ? await valuesOfHelm(metadata, wish) : undefined;
+  if (ofHelm !== undefined)
+    return await wantedOf({ ...wish, named: { ...named, values: [ofHelm, ...named.values] } });
   const again = (other: Release | undefined): Promise<Wanted> => wantedOf({ ...wish, live: other });
   const wanted = {
-    release: { ...base, spec },
+    release: { ...base, spec: withHookTime(spec, flags) },
     live,
     again,
     isNew,
@@ -123,10 +114,6 @@ async function withFiles(
   return { spec, uploads };
 }
 
-function sourceOf(uploads: readonly KubeObject[]): ReleaseSpec['source'] {
-  return { secret: { names: uploads.map(({ metadata }) => metadata.name) } };
-}
-
 async function withRemote(
   release: Release,
   { flags, typeOf }: Wish,
@@ -146,59 +133,6 @@ async function withRemote(
     spec: Object.keys(all).length === 0 && before.content === undefined ? rest : { ...rest, content: all },
     uploads: [],
   };
-}
-
-function namesValues({ valuesFiles, set, setString }: Flags): boolean {
-  return valuesFiles.length + set.length + setString.length > 0;
-}
-
-/** Values replace those of an earlier command, and are added to those of a Release in the files. */
-function withValues(
-  release: Release,
-  { flags, named, written }: Wish,
-): { spec: ReleaseSpec; uploads: KubeObject[]; notes: string[] } {
-  const { spec } = release;
-  const { values, valuesFiles, valuesSource: _, set, setString, ...others } = spec.content?.helm ?? {};
-  const hasValues = (values ?? valuesFiles ?? set ?? setString) !== undefined;
-  if (!namesValues(flags) && !(flags.resetValues && hasValues))
-    return {
-      spec,
-      uploads: [],
-      notes:
-        hasValues && written === undefined
-          ? ['it keeps its earlier values; --reset-values removes them']
-          : [],
-    };
-  const helm: Helm = written === undefined || flags.resetValues ? others : { ...spec.content?.helm };
-  let uploads: KubeObject[] = [];
-  const notes: string[] = [];
-  if (named.values.length > 0 && flags.output !== 'table')
-    helm.values = merge(helm.values ?? {}, inline(named.values));
-  else if (named.values.length > 0) {
-    if ((helm.values ?? helm.valuesFiles ?? helm.valuesSource) !== undefined)
-      throw new CliProblem('--values cannot be added to a Release whose file has values', {
-        hints: ['put them into that file, use --set, or add --reset-values'],
-      });
-    const files = named.values.map(({ path, text }, index) => ({
-      path: `${index + 1}-${isPipe(path) ? 'pipe' : basename(path)}`,
-      content: text,
-    }));
-    uploads = secretsOf(release, files);
-    Object.assign(helm, {
-      valuesSource: sourceOf(uploads),
-      valuesFiles: files.map(({ path }) => ({ path })),
-    });
-    if (helm.valuesFrom !== undefined) notes.push('its spec.content.helm.valuesFrom overrides --values');
-  }
-  if (flags.set.length > 0) helm.set = [...(helm.set ?? []), ...flags.set];
-  if (flags.setString.length > 0) helm.setString = [...(helm.setString ?? []), ...flags.setString];
-  return { spec: { ...spec, content: { ...spec.content, helm } }, uploads, notes };
-}
-
-/** @throws RenderError */
-function inline(files: readonly TextFile[]): Record<string, unknown> {
-  for (const { path, text } of files) refuseEncryptedValues(path, text);
-  return merged(files.map(({ text }) => text));
 }
 
 /** Whether `rollback` has set the pin of a Release. @param suffix what its mark has after the version */

@@ -9,6 +9,7 @@ export const COLOURS = ['auto', 'always', 'never'] as const;
 export type Colour = (typeof COLOURS)[number];
 
 const CONTENT_TYPES = ['yaml', 'kustomize', 'helm'] as const;
+const TOOLS = ['ArgoCD', 'Flux'] as const;
 
 /** One flag. Names and letters are the same as in kubectl. */
 export interface FlagSpec {
@@ -101,6 +102,11 @@ export const FLAGS = {
   values: list('FILE', 'Values file for the chart; repeatable'),
   set: list('KEY=VALUE', 'Value for the chart, as in helm; repeatable'),
   'set-string': list('KEY=VALUE', 'The same, always as a string'),
+  'set-json': list('KEY=JSON', 'The same, with a value in JSON'),
+  'set-literal': list('KEY=TEXT', 'The same, with any text, which is stored in a Secret'),
+  'set-file': list('KEY=FILE', 'The same, with the text of a file'),
+  'reuse-values': toggle('Add to the values that the Release has, instead of replacing them'),
+  'ignore-not-found': toggle('Succeed if the Release does not exist'),
   'reset-values': toggle('Remove the values that the Release has'),
   chart: text('URL/NAME', 'Chart in a Helm repository or an OCI registry'),
   git: text('URL', 'Git repository'),
@@ -121,6 +127,12 @@ export const FLAGS = {
   ),
   rollback: toggle('Take a version back that is not healthy in time (default true)'),
   prune: toggle('Delete old objects when the new version is healthy (default true)'),
+  compatibility: {
+    ...list('TOOL', `Follow the annotations of ${TOOLS.join(' or ')}; repeatable`),
+    choices: TOOLS,
+  },
+  'delete-hooks': toggle('Run the delete hooks when the Release is deleted'),
+  'allow-empty': toggle('Accept a source without objects; a prune then deletes all'),
   retry: toggle('Try a version again that has failed or was rolled back'),
   'create-namespace': toggle('Create the namespace if it does not exist'),
   yes: { ...toggle('Do not ask'), alias: 'y' },
@@ -214,6 +226,7 @@ interface Converted {
   webhookPort: number | undefined;
   port: number | undefined;
   type: (typeof CONTENT_TYPES)[number] | undefined;
+  compatibility: (typeof TOOLS)[number][];
   /** For the rest, undefined leaves things as they are. */
   receivePushes: boolean | undefined;
   health: boolean | undefined;
@@ -221,6 +234,8 @@ interface Converted {
   stableMs: number | undefined;
   rollback: boolean | undefined;
   prune: boolean | undefined;
+  deleteHooks: boolean | undefined;
+  allowEmpty: boolean | undefined;
 }
 
 /** Parsed flags. Flags that were not given are undefined or have their default. */
@@ -243,7 +258,10 @@ export function readFlags(parsed: Readonly<Record<string, unknown>>, own: readon
     color: choice('color', given.color, COLOURS, 'auto'),
     filenames: given.filename,
     teams: given.team,
-    valuesFiles: given.values,
+    // As in helm, commas separate files, and an empty variable of a script says nothing.
+    valuesFiles: given.values.flatMap((names) => names.split(',')).filter((name) => name !== ''),
+    ...{ set: nonEmpty(given.set), setString: nonEmpty(given.setString), setJson: nonEmpty(given.setJson) },
+    version: given.version === '' && given.chart !== undefined ? undefined : given.version,
     remotes: given.remote,
     labels: given.label,
     imagePullSecrets: given.imagePullSecret,
@@ -270,6 +288,9 @@ export function readFlags(parsed: Readonly<Record<string, unknown>>, own: readon
     stableMs: period('stable-for', given.stableFor),
     rollback: onOrOff('rollback'),
     prune: onOrOff('prune'),
+    deleteHooks: onOrOff('delete-hooks'),
+    allowEmpty: onOrOff('allow-empty'),
+    compatibility: given.compatibility.map((tool) => choice('compatibility', tool, TOOLS, 'Flux')),
   };
 }
 
@@ -306,6 +327,10 @@ const EMPTY_IS_UNSET: ReadonlySet<string> = new Set([
   'user',
   'as',
 ]);
+
+function nonEmpty(texts: readonly string[]): string[] {
+  return texts.filter((one) => one !== '');
+}
 
 function isOn(value: unknown): boolean {
   return [value].flat().at(-1) === true;

@@ -4,10 +4,12 @@ import { FLAGS, type FlagSpec } from './flags.ts';
 const ON = /^(?:true|t|1|yes|y|on)$/i;
 const OFF = /^(?:false|f|0|no|n|off|)$/i;
 /** The words of kubectl and helm. */
-const DRY_RUNS: ReadonlyMap<string, string> = new Map([
-  ['client', 'true'],
-  ['server', 'true'],
-  ['none', 'false'],
+const WORDS: ReadonlyMap<string, string> = new Map([
+  ['--dry-run=client', 'true'],
+  ['--dry-run=server', 'true'],
+  ['--dry-run=none', 'false'],
+  ['--wait=watcher', 'true'],
+  ['--wait=legacy', 'true'],
 ]);
 
 const SWITCHES: ReadonlyMap<string, string> = new Map(
@@ -26,7 +28,7 @@ export function withPlainSwitch(arg: string): string {
   const [flag = '', given] = arg.split(/=(.*)/s);
   const name = SWITCHES.get(flag);
   if (name === undefined || given === undefined) return arg;
-  const value = (name === 'dry-run' ? DRY_RUNS.get(given) : undefined) ?? given;
+  const value = WORDS.get(arg) ?? given;
   if (ON.test(value) || OFF.test(value)) return `--${name}=${ON.test(value)}`;
   throw usageProblem(`invalid value ${JSON.stringify(given)} for --${name}`, 'use true or false');
 }

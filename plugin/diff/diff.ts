@@ -30,7 +30,7 @@ async function diff(invocation: Invocation): Promise<number> {
       : textOf(diffPage(report, { now: io.now(), width, paint })),
   );
   if (isInDoubt(report)) throw doubt(report);
-  return report.objects.some(differs) ? 1 : 0;
+  return differs(report) ? 1 : 0;
 }
 
 function refuseConflictingFlags({ flags }: Invocation): void {

@@ -1,5 +1,5 @@
 import { describe } from '../../api/object.ts';
-import { count } from '../../api/text.ts';
+import { count, firstLines } from '../../api/text.ts';
 import { fieldChanges } from '../../client/compare/compare.ts';
 import { diffLines } from '../page/diffLines.ts';
 import { headline, joinSections, type Page } from '../page/page.ts';
@@ -7,13 +7,15 @@ import { printable, wrap, type Tone } from '../../client/text/text.ts';
 import { type DiffAction, differs, type DiffReport, type ObjectDiff } from '../../client/diff/report.ts';
 
 /** What `release diff -o json` prints. */
-export function diffData({ release, objects, notes, gaps }: DiffReport): unknown {
+export function diffData(report: DiffReport): unknown {
+  const { release, objects, hooks = [], notes, gaps } = report;
   const items = objects.filter(({ action }) => action !== 'unchanged');
   return {
     release,
-    differs: objects.some(differs),
+    differs: differs(report),
     items: items.map(objectData),
     unchanged: objects.length - items.length,
+    ...(hooks.length > 0 && { hooks }),
     notes: [...notes, ...gaps],
   };
 }
@@ -88,12 +90,19 @@ function noteLines(note: string, { width, paint }: Page): string[] {
 }
 
 /** The summary, such as `1 would be created, 2 would change; 4 objects would not change`. */
-function closing({ objects, gaps }: DiffReport, { paint }: Page): string[] {
+function closing({ objects, gaps, hooks = [] }: DiffReport, { paint }: Page): string[] {
   const same = objects.filter(({ action }) => action === 'unchanged').length;
   const counts = Object.entries(ACTIONS).flatMap(([action, { counted, tone }]) => {
     const number = objects.filter((object) => object.action === action).length;
     return number === 0 || action === 'unchanged' ? [] : [paint(`${number} ${counted}`, tone)];
   });
+  if (hooks.length > 0)
+    counts.push(
+      paint(
+        `${count(hooks.length, 'hook')} would run (${printable(firstLines(hooks, 3).join(', '))})`,
+        'warn',
+      ),
+    );
   if (counts.length === 0 && gaps.length === 0)
     return [`${paint('no difference', 'good')}: a sync would change none of ${count(same, 'object')}`];
   const rest =

@@ -29,7 +29,8 @@ export async function buildDiscreetly(
     if (!(error instanceof ChartRejected) || seen.length === 0 || context.blind !== undefined) throw error;
     const texts = work.input.values.map((text) => (values.secret.has(text) ? maskedValues(text) : text));
     const flags = (work.flags ?? []).map((flag) => (values.secret.has(flag) ? maskedFlag(flag) : flag));
-    const other = { source, work: { ...work, flags, input: { ...work.input, values: texts } } };
+    const passwords = work.passwords && ('masked' as const);
+    const other = { source, work: { ...work, flags, passwords, input: { ...work.input, values: texts } } };
     const again = await buildChart(release, other, { ...context, hide: () => undefined, isBlind: true }).then(
       () => undefined,
       rejectionIn,

@@ -29,6 +29,7 @@ import { ignoredInSource } from '../read/ignored.ts';
 import { type ValuesFiles, valuesFilesIn } from './values.ts';
 import { relativePath } from '../../engine/source/paths.ts';
 import { manifestText, utf16Of } from '../../engine/source/encoding.ts';
+import { passwordsIn } from './passwords.ts';
 import { refuseEncryptedValues } from '../../engine/render/ciphertext.ts';
 
 /** How a chart is rendered, as plain data that can be sent to another process. */
@@ -47,6 +48,8 @@ export interface ChartWork {
   isOfGit?: boolean;
   /** For the entries of `valuesFrom` with `targetPath`. As in Flux, they win over `helm.values`. */
   flags?: readonly string[];
+  /** Set if the values files are from a Secret: whether the templates see what looks like a password, or other text. */
+  passwords?: 'real' | 'masked' | undefined;
   input: ChartInput;
 }
 
@@ -88,7 +91,12 @@ export async function chartIn(
   const { valuesFiles, input } = overridden(work, own);
   const values: string[] = [];
   const read = await valuesFilesIn(elsewhere === undefined ? tree : await treeOf(elsewhere), valuesFiles);
-  for (const file of read) values.push(valuesText(await decryption.of(file)));
+  for (const file of read) {
+    const text = valuesText(await decryption.of(file));
+    const { passwords, masked } = passwordsIn(work.passwords === undefined ? '' : text);
+    decryption.secrets.push(...passwords);
+    values.push(work.passwords === 'masked' && passwords.length > 0 ? masked() : text);
+  }
   const valueNames = [...read.map((file) => file.path), ...input.valueNames];
   for (const [index, text] of [...values, ...input.values].entries())
     refuseEncryptedValues(valueNames[index] ?? '', text);

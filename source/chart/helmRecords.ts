@@ -14,7 +14,7 @@ type Found = Omit<HelmRecord, 'isElsewhere'> & { resource: string };
  */
 export async function helmRecordOf(
   { client }: { client: KubeClient },
-  { releaseName: name, namespace }: ChartInput,
+  { releaseName: name, namespace }: Pick<ChartInput, 'releaseName' | 'namespace'>,
   home = namespace,
 ): Promise<HelmRecord | undefined> {
   for (const place of new Set([namespace, home])) {

@@ -76,9 +76,10 @@ export function withoutStrays(
     (file) => !isInChart(file) || !isIgnored(file.path) || hiddenName(file) === '.helmignore',
   );
   const readers = loaded.filter((file) => hiddenName(file) === undefined);
+  const quoted = readers.flatMap((file) => [...textOf(file).matchAll(QUOTED)]);
   const isNamed = (name: string): boolean =>
     name === '.helmignore' ||
-    readers.some((file) => new RegExp(`["'\`]${name.replaceAll(/\W/g, '\\$&')}["'\`/*]`).test(textOf(file)));
+    quoted.some(([, start = '', end = '']) => (/["'`/]/.test(end) ? name === start : name.startsWith(start)));
   const names = new Set([...new Set(loaded.flatMap((file) => hiddenName(file) ?? []))].filter(isNamed));
   return loaded.filter((file) => {
     const name = hiddenName(file);
@@ -86,6 +87,8 @@ export function withoutStrays(
   });
 }
 
+/** The name of a hidden file, or its start in a pattern or a format. */
+const QUOTED = /["'`](\.[^\s"'`/*?[{%]+)(["'`/*?[{%])/g;
 const HIDDEN = /^(?:charts\/[^/]+\/)*(\.[^./][^/]*)/;
 
 /**

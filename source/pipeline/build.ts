@@ -1,6 +1,7 @@
 import { DEFAULTS } from '../../api/limits.ts';
 import type { Content, Release } from '../../api/release.ts';
 import type { PackedRender } from '../../api/storedRender.ts';
+import { flagsOf } from '../../engine/chart/assignments.ts';
 import { jsonAsYaml } from '../../engine/objects/canonical.ts';
 import { isReplaced } from '../../engine/render/chartValues.ts';
 import { problem } from '../../engine/objects/errors.ts';
@@ -48,10 +49,7 @@ export async function build(
       'charts do not use variables',
       'set spec.content.helm.values or valuesFrom instead',
     );
-  const assignments = [
-    ...(helm.set ?? []).map((text) => `--set=${text}`),
-    ...(helm.setString ?? []).map((text) => `--set-string=${text}`),
-  ];
+  const assignments = flagsOf(helm);
   const input = {
     ...(assignments.length > 0 && { assignments }),
     releaseName: helm.releaseName ?? metadata.name,
@@ -70,6 +68,8 @@ export async function build(
     overrideFiles: content.overrideFiles,
     sourceIgnore: content.sourceIgnore,
     remotes: content.remotes,
+    passwords:
+      helm.valuesSource?.secret && (context.blind === undefined ? ('real' as const) : ('masked' as const)),
     isOfGit: spec.source.git !== undefined || spec.source.flux?.kind === 'GitRepository',
     // As in Flux, a later entry replaces such a value, unless that has replaced one of `helm.values`.
     flags: values.flags.flatMap(({ flag, after }) =>

@@ -10,6 +10,7 @@ import { serveRepository } from '../../sources/servedRepository.ts';
 import { configMapYaml } from '../../support/releases.ts';
 import { sourceOf } from '../../support/wavedObjects.ts';
 import { useReleases } from '../controller/fixture.ts';
+import { hookYaml } from '../controller/hookObjects.ts';
 import { useConvoy } from '../plugin/plugin.ts';
 import { ends, folderWith } from './fixture.ts';
 
@@ -127,4 +128,39 @@ test('A suspension that the parent undoes has a warning, whose advice works', as
   expect(await ends(0, run('release', 'suspend', 'app'))).not.toContain('Warning');
   await ends(0, run('release', 'suspend', 'child'));
   await releases.ready('Suspended', 'child');
+});
+
+test('A version that only changes a hook is a difference', async () => {
+  const version = (name: string) => `${configMapYaml('web')}\n---\n${hookYaml(name, 'preSync')}`;
+  await ends(0, apply(version('one')));
+  expect(await ends(0, run('release', 'diff', 'app'))).toContain('no difference');
+  expect(await ends(1, run('release', 'diff', 'app', '-f', await fileWith(version('two'))))).toContain(
+    '1 hook would run (two)',
+  );
+});
+
+test('rollback skips the versions whose postSync hook has failed', async () => {
+  const version = (number: number, fate = {}) =>
+    `${configMapYaml('web', { number: String(number) })}\n---\n${hookYaml('smoke', 'postSync', fate)}`;
+  await ends(0, apply(version(1)));
+  for (const number of [2, 3]) await ends(1, apply(version(number, { fail: 'exit' })));
+  await ends(0, run('rollback', 'app'));
+  expect(await releases.dataOf('web')).toEqual({ number: '1' });
+});
+
+test('apply warns of annotations that it ignores, and its flags are the remedy', async () => {
+  const metadata = { name: 'web', annotations: { 'kustomize.toolkit.fluxcd.io/prune': 'disabled' } };
+  const text = sourceOf({ apiVersion: 'v1', kind: 'ConfigMap', metadata });
+  expect(await ends(0, apply(text))).toContain('compatibility: [Flux]');
+  expect(await ends(0, apply(text, '--compatibility', 'Flux'))).not.toContain('Warning');
+  expect(await ends(1, apply('# nothing'))).toContain('--allow-empty');
+  await ends(0, apply('# nothing', '--allow-empty'));
+  expect(await releases.find('configmaps/web')).toBeDefined();
+});
+
+test('A dry run knows that the namespace would be created', async () => {
+  const flags = ['-f', await fileWith(configMapYaml('web')), '--create-namespace', '--dry-run'];
+  expect(await ends(0, convoy(['apply', 'app', '-n', `${releases.namespace}-new`, ...flags]))).toContain(
+    '2 would be created',
+  );
 });

@@ -22,6 +22,20 @@ function problem(line: string): CliProblem {
 
 describe('a command line', () => {
   it.each([
+    ['apply a -f b --install --wait --atomic --kube-context c', 'apply a -f b --rollback --context c'],
+    ['apply --rollback-on-failure a -i --wait=watcher --wait-for-jobs', 'apply a --rollback'],
+    ['apply --server-side --force-conflicts -R a -f b -k c', 'apply a -f b -f c'],
+    ['rollback --wait a', 'rollback a'],
+    ['delete a --wait', 'delete a'],
+  ])('reads %s as %s', (given, own) => {
+    expect(call(given)).toEqual(call(own));
+  });
+
+  it('does not wait if it is asked not to', () => {
+    expect(problem('apply a --wait=false').message).toBe('apply does not support --wait');
+  });
+
+  it.each([
     ['--act-as-controller=true', '--act-as-controller'],
     ['--act-as-controller=false', '--act-as-controller-'],
     ['--prometheus=main=http://prometheus?dedup=true', '--prometheus=main=http://prometheus?dedup=true'],

@@ -134,7 +134,8 @@ test('A number from --set stays, and objects that the chart has dropped are name
 test.each([
   [['--set=a.b=10,c=null'], { a: { b: 10, x: 1 }, c: null }],
   [['--set=a\\.b=x\\,y', '--set-string=l[1].n=1'], { a: { x: 1 }, 'a.b': 'x,y', l: [null, { n: '1' }] }],
-  [['--set=a={1,2}'], undefined],
+  [['--set=a={1,2}'], { a: [1, 2] }],
+  [['--set=a={1'], undefined],
 ])('After %j, helm records %j', (flags, expected) => {
   expect(withAssignments({ a: { x: 1 } }, flags)).toEqual(expected);
 });

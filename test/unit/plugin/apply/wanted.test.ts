@@ -89,6 +89,19 @@ describe('Only what the render reads is uploaded', () => {
   });
 });
 
+test.each(['.Files.Glob ".env.*"', '.Files.Get (printf ".env.%s" .Values.env)'])(
+  'A hidden file for %s is uploaded',
+  async (call) => {
+    const chart = await chartWith(`{{ ${call} }}`, { '.env.prod': '', '.envrc': '', '.secret': '' });
+    expect(await uploaded(['-f', chart])).toEqual(['.env.prod', 'Chart.yaml', 'templates/all.yaml']);
+  },
+);
+
+test('A values file in another encoding is refused, as by helm', async () => {
+  const folder = await folderWith({ 'a.yaml': Buffer.from('password: grün', 'latin1') });
+  await expect(wanted(['-f', await chartWith(''), '--values', `${folder}/a.yaml`])).rejects.toThrow('UTF-8');
+});
+
 test('The same files in another folder give the same Secret', async () => {
   const namesIn = async () =>
     (await wanted(['-f', await folderWith({ 'a.yaml': OBJECT })])).release.spec.source;
@@ -134,6 +147,16 @@ test.for<[string, ReleaseSpec | undefined, object]>([
       content: { helm: { values: { b: 2 }, setString: ['c=3'], releaseName: 'r' } },
     },
     { source: { chart: { ...CHART, semver: '*' } }, content: { helm: { set: ['a=1'], releaseName: 'r' } } },
+  ],
+  [
+    '--deadline 15m --delete-hooks --compatibility ArgoCD --set=',
+    { source: { chart: { ...CHART, semver: '*' } } },
+    {
+      source: { chart: { ...CHART, semver: '*' } },
+      content: { compatibility: ['ArgoCD'], deleteHooks: true, helm: { hookTimeout: '15m0s' } },
+      healthAssessment: { deadline: '15m0s' },
+      failurePolicy: { rollback: 'Never' },
+    },
   ],
   [
     '--rollback',

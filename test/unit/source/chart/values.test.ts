@@ -5,6 +5,7 @@ import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import type { Content, Release } from '../../../../api/release.ts';
+import { withAssignments } from '../../../../engine/chart/assignments.ts';
 import { jsonAsYaml } from '../../../../engine/objects/canonical.ts';
 import type { KubeClient } from '../../../../kube/client.ts';
 import { fetchValues } from '../../../../source/read/read.ts';
@@ -33,9 +34,9 @@ async function byConvoy(entries: Entry[], more: Helm = {}, files = CHART): Promi
   return parse(await built(files, content, { values }));
 }
 
-async function byHelm(values: string, flags: string[]): Promise<unknown> {
+async function byHelm(values: string, flags: string[], chart = CHART): Promise<unknown> {
   const cwd = await testFolder();
-  for (const [path, text] of Object.entries({ ...CHART, given: values })) {
+  for (const [path, text] of Object.entries({ ...chart, given: values })) {
     await mkdir(dirname(join(cwd, path)), { recursive: true });
     await writeFile(join(cwd, path), text);
   }
@@ -108,6 +109,21 @@ test.each<[string, Entry[], Helm, string, string[]]>([
   ],
 ])('The chart sees %s as with helm', async (_, entries, more, values, flags) => {
   expect(await byConvoy(entries, more)).toEqual(await byHelm(values, flags));
+});
+
+test.each([
+  '--set=hosts={a,2,true},none={},last=x',
+  String.raw`--set=text={a\,b,c\}},plain=\{a}`,
+  '--set-string=ids={1,2},a.b=',
+  '--set-json=a={"b":[1,{"c":"},"}]},list[1]=2.5,text="x,y"',
+  '--set-json={"a":{"b.c":1,"empty":{}},"list":[3]}',
+  '--set-json=a.x=,b=1',
+])('After %s, the values are those that helm would record', async (flag) => {
+  const given = { a: { x: 1 }, list: [0] };
+  const chart = { ...CHART, 'templates/a.yaml': 'values: {{ toJson .Values }}\n' };
+  expect({ values: withAssignments(given, [flag]) }).toEqual(
+    await byHelm(JSON.stringify(given), [flag], chart),
+  );
 });
 
 test('Characters that helm reads correctly are not escaped, so that an upgrade does not render again', async () => {

@@ -1,0 +1,224 @@
+import { basename } from 'node:path';
+import type { KubeObject, ObjectMeta } from '../../api/object.ts';
+import type { Content, Release, ReleaseSpec } from '../../api/release.ts';
+import { CliProblem } from '../../client/base/problem.ts';
+import { assignmentsOf, flagsOf, SET_FIELDS, SET_FLAGS, stepsOf } from '../../engine/chart/assignments.ts';
+import { textOf } from '../../engine/chart/chart.ts';
+import { merge, merged, readRecord } from '../../engine/chart/helmRecord.ts';
+import { jsonAsYaml } from '../../engine/objects/canonical.ts';
+import { isMap, sameJson } from '../../engine/objects/value.ts';
+import { isReplaced } from '../../engine/render/chartValues.ts';
+import { refuseEncryptedValues } from '../../engine/render/ciphertext.ts';
+import { isEncrypted } from '../../engine/source/encrypted.ts';
+import type { TextFile } from '../../engine/source/files.ts';
+import type { KubeClient } from '../../kube/client.ts';
+import { helmRecordOf } from '../../source/chart/helmRecords.ts';
+import { fetchSecrets } from '../../source/read/secrets.ts';
+import { filesOf } from '../../source/read/unpack.ts';
+import type { Flags } from '../cli/flags.ts';
+import type { Named } from './files.ts';
+import { isPipe } from './pipes.ts';
+import { isUploadedSource, isUploadedValue, secretOfValue, secretsOf, sourceOf } from './uploads.ts';
+
+type Helm = NonNullable<Content['helm']>;
+
+export interface ValuesWish {
+  /** The Release in the files. */
+  written: Release | undefined;
+  named: Named;
+  flags: Flags;
+  /** Reads earlier values. Absent if the Release is only printed. */
+  client?: KubeClient;
+}
+
+interface Valued {
+  helm: Helm;
+  uploads: KubeObject[];
+}
+
+export function namesValues({ flags, named }: ValuesWish): boolean {
+  return [named.values, named.literals, flagsOf(flags)].flat().length > 0;
+}
+
+const OF_HELM = 'values-of-helm.json';
+
+/** The values of the Helm release that a new Release takes over, if `helm upgrade` with these flags would keep them. @throws SourceError */
+export async function valuesOfHelm(
+  { name, namespace = '' }: ObjectMeta,
+  wish: ValuesWish,
+): Promise<TextFile | undefined> {
+  const { flags, named, client } = wish;
+  const keeps = !flags.resetValues && (flags.reuseValues || !namesValues(wish));
+  if (client === undefined || !keeps || named.values[0]?.path === OF_HELM) return undefined;
+  const record = await helmRecordOf({ client }, { releaseName: name, namespace });
+  const { config } = (record && readRecord(record.data)) ?? {};
+  return isMap(config) && Object.keys(config).length > 0
+    ? { path: OF_HELM, text: jsonAsYaml(config) }
+    : undefined;
+}
+
+/** Values replace those of an earlier command, and are added to those of a Release in the files (docs/guides/apply.md, "Values"). */
+export async function withValues(
+  release: Release,
+  wish: ValuesWish,
+): Promise<{ spec: ReleaseSpec; uploads: KubeObject[]; notes: string[] }> {
+  const { flags, named, written } = wish;
+  const { spec } = release;
+  const before = spec.content?.helm ?? {};
+  const bare = withoutValues(before);
+  const hasValues = JSON.stringify(bare) !== JSON.stringify(before);
+  if (!namesValues(wish) && !(flags.resetValues && hasValues)) {
+    const whose =
+      spec.pin !== undefined || release.status?.rollout?.state === 'RolledBack'
+        ? 'the values of the version that was rolled back'
+        : 'its earlier values';
+    const isSurprising = hasValues && written === undefined && !flags.reuseValues;
+    return {
+      spec,
+      uploads: [],
+      notes: isSurprising ? [`it keeps ${whose}; --reset-values removes them`] : [],
+    };
+  }
+  // As in helm, --reset-values wins.
+  const keeps = !flags.resetValues && (written !== undefined || flags.reuseValues);
+  const filed = await withFiles(release, keeps ? withoutReplaced(before, wish) : bare, wish);
+  const { helm, uploads } = withLiterals(release, withSets(filed.helm, flags), wish);
+  const isOverridden = named.values.length > 0 && helm.valuesSource !== undefined && hasValuesFrom(helm);
+  return {
+    spec: { ...spec, content: { ...spec.content, helm } },
+    uploads: [...filed.uploads, ...uploads],
+    notes: [
+      ...(isOverridden ? ['its spec.content.helm.valuesFrom overrides --values'] : []),
+      ...(named.values[0]?.path === OF_HELM
+        ? ['it keeps the values of the Helm release; --reset-values removes them']
+        : []),
+    ],
+  };
+}
+
+function hasValuesFrom({ valuesFrom = [] }: Helm): boolean {
+  return valuesFrom.some(({ targetPath }) => targetPath === undefined);
+}
+
+const OF_VALUES: readonly string[] = ['values', 'valuesFiles', 'valuesSource', ...SET_FIELDS];
+
+function withoutValues(helm: Helm): Helm {
+  const others = Object.fromEntries(Object.entries(helm).filter(([field]) => !OF_VALUES.includes(field)));
+  return withLists(others, { valuesFrom: helm.valuesFrom?.filter((one) => !isUploadedValue(one)) });
+}
+
+/** helm reads its flags kind by kind, and all of them after the files. So an earlier one would win over the new value. */
+function withoutReplaced(helm: Helm, { flags, named }: ValuesWish): Helm {
+  const assigned = flagsOf(flags).flatMap((flag) => assignmentsOf(flag) ?? []);
+  const paths = [...assigned, ...named.literals].map(({ path }) => stepsOf(path));
+  const texts = named.values.map(({ text }) => text);
+  const stays = (path: string): boolean =>
+    !isReplaced(`--set=${path}=`, texts) &&
+    !paths.some((steps) => steps.every((step, at) => step === stepsOf(path)[at]));
+  const sets = SET_FIELDS.map((field) => [
+    field,
+    helm[field]?.flatMap((text) => {
+      const all = assignmentsOf(SET_FLAGS[field] + text) ?? [];
+      const left = all.filter(({ path }) => stays(path));
+      return left.length === all.length ? text : left.map((one) => one.text);
+    }),
+  ]);
+  const valuesFrom = helm.valuesFrom?.filter(
+    (one) => !isUploadedValue(one) || one.targetPath === undefined || stays(one.targetPath),
+  );
+  return withLists(helm, { ...(Object.fromEntries(sets) as Helm), valuesFrom });
+}
+
+/** Replaces lists, and leaves out empty ones. */
+function withLists(helm: Helm, lists: Partial<Record<keyof Helm, unknown>>): Helm {
+  const fields = Object.entries({ ...helm, ...lists });
+  return Object.fromEntries(
+    fields.filter(([, value]) => value !== undefined && !(Array.isArray(value) && value.length === 0)),
+  );
+}
+
+function withSets(helm: Helm, flags: Flags): Helm {
+  return withLists(
+    helm,
+    Object.fromEntries(SET_FIELDS.map((field) => [field, [...(helm[field] ?? []), ...flags[field]]])),
+  );
+}
+
+async function withFiles(
+  release: Release,
+  helm: Helm,
+  { flags, named, client }: ValuesWish,
+): Promise<Valued> {
+  if (named.values.length === 0) return { helm, uploads: [] };
+  if (flags.output !== 'table') {
+    for (const { path, text } of named.values) refuseEncryptedValues(path, text);
+    const values = merge(helm.values ?? {}, merged(named.values.map(({ text }) => text)));
+    return { helm: { ...helm, values }, uploads: [] };
+  }
+  // Values files are the weakest, so they could not change what `import` has put into a Secret.
+  if (hasValuesFrom(helm) && helm.values === undefined && !named.values.some(({ text }) => isEncrypted(text)))
+    return withValuesFrom(release, helm, named.values);
+  const earlier = await uploadedFiles(
+    helm,
+    client && { client, namespace: release.metadata.namespace ?? '' },
+  );
+  const files = [
+    ...earlier.filter((one) => !named.values.some(({ text }) => text === one.text)),
+    ...named.values,
+  ].map(({ path, text }, index) => ({
+    path: `${index + 1}-${isPipe(path) ? 'pipe' : basename(path)}`,
+    content: text,
+  }));
+  const uploads = secretsOf(release, files);
+  const valuesFiles = files.map(({ path }) => ({ path }));
+  return { helm: { ...helm, valuesSource: sourceOf(uploads), valuesFiles }, uploads };
+}
+
+/** The values files of earlier commands. @throws CliProblem if the Release has others, which new ones could not override; SourceError */
+async function uploadedFiles(
+  { values, valuesFiles, valuesSource }: Helm,
+  place: { client: KubeClient; namespace: string } | undefined,
+): Promise<TextFile[]> {
+  if ((values ?? valuesFiles ?? valuesSource) === undefined) return [];
+  const names = valuesSource?.secret?.names ?? [];
+  const stored =
+    place && values === undefined && names.every(isUploadedSource)
+      ? await filesOf(await fetchSecrets(names, place))
+      : [];
+  const files = (valuesFiles ?? []).flatMap(({ path }) => stored.filter((file) => file.path === path));
+  if (files.length === 0 || files.length !== valuesFiles?.length)
+    throw new CliProblem('--values cannot be added to a Release whose file has values', {
+      hints: ['put them into that file, use --set, or add --reset-values'],
+    });
+  return files.map((file) => ({ path: file.path.replace(/^\d+-/, ''), text: textOf(file) }));
+}
+
+/** A printed Release can name no upload, so it has the texts themselves. */
+function withLiterals(release: Release, helm: Helm, { flags, named: { literals } }: ValuesWish): Valued {
+  if (flags.output !== 'table') {
+    const texts = literals.map(({ path, text }) => `${path}=${text.replaceAll(/[,{\\]/g, '\\$&')}`);
+    return { helm: withLists(helm, { setString: [...(helm.setString ?? []), ...texts] }), uploads: [] };
+  }
+  return withValuesFrom(
+    release,
+    helm,
+    literals.map(({ path, text }) => ({ targetPath: path, text })),
+  );
+}
+
+function withValuesFrom(
+  release: Release,
+  helm: Helm,
+  texts: readonly { text: string; targetPath?: string }[],
+): Valued {
+  const added = texts.map(({ text, targetPath }) => {
+    const secret = secretOfValue(release, text);
+    const place = targetPath !== undefined && { targetPath, literal: true };
+    return { secret, entry: { kind: 'Secret', name: secret.metadata.name, key: 'value', ...place } };
+  });
+  const earlier = helm.valuesFrom?.filter((one) => !added.some(({ entry }) => sameJson(entry, one))) ?? [];
+  return {
+    helm: withLists(helm, { valuesFrom: [...earlier, ...added.map(({ entry }) => entry)] }),
+    uploads: added.map(({ secret }) => secret),
+  };
+}
