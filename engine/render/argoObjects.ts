@@ -14,6 +14,7 @@ import { firstLines } from '../../api/text.ts';
 import { isKeepingOption } from '../objects/otherAnnotations.ts';
 import { referencesIn } from '../objects/references.ts';
 import type { SourceObject } from '../objects/kubeObject.ts';
+import { readAnnotations } from '../plan/annotations.ts';
 import { NeedsIndex } from '../plan/plan.ts';
 import { isClaim, isVolume } from '../plan/successors.ts';
 import { annotate, markHook } from './markHook.ts';
@@ -111,20 +112,28 @@ function notRepeated(objects: readonly KubeObject[]): string[] {
 }
 
 function adoptWaves(objects: readonly KubeObject[]): void {
-  const waves = new Map(objects.map((object) => [object, waveOf(object)]));
-  // As in Argo CD, a Namespace or a CRD moves ahead to the first object that needs it.
-  const needs = new NeedsIndex(objects);
-  const isOfArgo = (one: KubeObject | undefined): one is KubeObject =>
-    one !== undefined && listIn(one, SYNC_WAVE).length === 0;
-  for (const object of objects.filter(isOfArgo)) {
-    const { type, namespace } = needs.of(object);
-    for (const needed of [type, namespace].filter(isOfArgo))
-      waves.set(needed, Math.min(waves.get(needed) ?? 0, waveOf(object)));
-  }
-  const first = waves.values().reduce((lowest, wave) => Math.min(lowest, wave), Infinity);
-  for (const [object, wave] of waves) {
+  const first = objects.reduce((lowest, object) => Math.min(lowest, waveOf(object)), Infinity);
+  for (const object of objects) {
+    const wave = waveOf(object);
     if (wave !== 0) annotate(object, { [SYNC_WAVE]: String(wave), [DELETE_ORDER]: String(-wave) });
     if (wave > first) annotate(object, { [SYNC_STRATEGY]: 'waitForHealthy' });
+  }
+}
+
+/** As in Argo CD, a Namespace or a CRD moves ahead to the first object that needs it. Modifies the objects, which have their namespaces. */
+export function moveNeedsAhead(all: readonly KubeObject[]): void {
+  const objects = all.filter((one) => readAnnotations(one).wave === waveOf(one));
+  const needs = new NeedsIndex(objects);
+  for (const object of objects) {
+    const { type, namespace } = needs.of(object);
+    const wave = waveOf(object);
+    for (const needed of [type, namespace])
+      if (needed !== undefined && readAnnotations(needed).wave > wave)
+        needed.metadata.annotations = {
+          ...needed.metadata.annotations,
+          [SYNC_WAVE]: String(wave),
+          [DELETE_ORDER]: String(-wave),
+        };
   }
 }
 

@@ -18,7 +18,7 @@ export function ignoredKeepMarks(objects: readonly KubeObject[]): string[] {
   const names = firstLines(marked, 3, (object) => describe(keyOf(object))).join(', ');
   const flux = marked.some(isKeptByFlux) ? ', or set spec.content.compatibility: [Flux]' : '';
   return [
-    `${names}: the marks of Flux and kapp do not keep Convoy from deleting an object: annotate it ${PRUNE}: disabled${flux}`,
+    `${names}: the marks of Flux and kapp (kustomize.toolkit.fluxcd.io/…, kapp.k14s.io/…) do not prevent a deletion: annotate it ${PRUNE}: disabled${flux}`,
   ];
 }
 

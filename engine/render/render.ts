@@ -14,7 +14,7 @@ import { withoutNulls } from './nulls.ts';
 import { toObjects, tooMany } from './toObjects.ts';
 import { type SourceObject } from '../objects/kubeObject.ts';
 import type { Variables } from './expansion.ts';
-import { adoptArgo, ignoredArgoAnnotations } from './argoObjects.ts';
+import { adoptArgo, ignoredArgoAnnotations, moveNeedsAhead } from './argoObjects.ts';
 import { refuseInvalidKeys } from './dataKeys.ts';
 import { hookNamer } from './markHook.ts';
 import { adoptFlux, ignoredKeepMarks } from './fluxObjects.ts';
@@ -80,6 +80,8 @@ export function renderTexts(texts: readonly TextFile[], options: RenderOptions):
     problems,
   );
   const unknown = new Set<unknown>(prepare(sources, run));
+  if (options.compatibility?.includes('ArgoCD') === true)
+    moveNeedsAhead(sources.map(({ object }) => object).filter((object) => !isHook(object)));
   const written = sortObjects(sources.map(({ object }) => object));
   const objects = written.map(withoutNulls);
   // The type of a hook is only needed if it runs.

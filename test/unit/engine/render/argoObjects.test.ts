@@ -160,13 +160,13 @@ test.each([
   expect(rendered({ 'helm.sh/hook': hook }).warnings).toEqual([]);
 });
 
-test('A Namespace moves ahead to the first wave that needs it', () => {
+test.each(['db', undefined])('A Namespace moves ahead to the first wave that needs it: %s', (namespace) => {
   const text = [
-    { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'db' } },
+    { apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace ?? OPTIONS.targetNamespace } },
     {
       apiVersion: 'v1',
       kind: 'ConfigMap',
-      metadata: { name: 'a', namespace: 'db', annotations: { [`${ARGO}sync-wave`]: '-2' } },
+      metadata: { name: 'a', namespace, annotations: { [`${ARGO}sync-wave`]: '-2' } },
     },
   ].map((object) => JSON.stringify(object));
   const { objects } = render(file(text.join('\n---\n')), {}, { ...OPTIONS, compatibility: ['ArgoCD'] });
