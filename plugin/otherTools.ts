@@ -81,14 +81,20 @@ const TOOLS: readonly string[] = ['helm', 'flux', 'argocd'];
 /** Flags of the other tools that have no value. The parser would take the word after an unknown flag for its value. */
 export const OTHER_SWITCHES: readonly string[] = [
   ...['install', 'i', 'atomic', 'debug', 'devel', 'generate-name', 'g', 'cleanup-on-fail'],
-  ...['rollback-on-failure', 'server-side', 'force-conflicts', 'recursive', 'R'],
+  ...['rollback-on-failure', 'take-ownership', 'server-side', 'force-conflicts', 'recursive', 'R'],
   ...['keep-history', 'no-hooks', 'wait-for-jobs', 'with-source', 'verbose', 'grpc-web', 'core', 'insecure'],
 ];
 
 /** For each command, flags of helm and kubectl with our name for them, or null if the command does that anyway. */
 const SAME_FLAGS: Readonly<Record<string, Readonly<Record<string, FlagName | null>>>> = {
   apply: {
-    ...{ atomic: 'rollback', 'rollback-on-failure': 'rollback', k: 'filename', kustomize: 'filename' },
+    ...{
+      atomic: 'rollback',
+      'take-ownership': 'force',
+      'rollback-on-failure': 'rollback',
+      k: 'filename',
+      kustomize: 'filename',
+    },
     ...{ install: null, i: null, wait: null, 'wait-for-jobs': null },
     ...{ 'server-side': null, 'force-conflicts': null, recursive: null, R: null },
   },

@@ -14,7 +14,7 @@ import { check, type Checked } from './check.ts';
 import { Driver, inOrder, type Run } from './drive.ts';
 import { type Named, readNamed } from './files.ts';
 import { followRollouts, reportRollouts, Unanswered } from './follow.ts';
-import { refuseManaged, refuseNesting } from './manager.ts';
+import { refuseManaged, refuseNesting, refuseOfHelm } from './manager.ts';
 import { withStability } from './settings.ts';
 import type { Written } from './verdict.ts';
 import { isRollbackPin, type Wanted, wantedOf } from './wanted.ts';
@@ -45,9 +45,11 @@ export const apply = async (call: Invocation): Promise<number> => {
       missingNamespaces(call, driver, wanted),
       driver.readAheadFor(releases),
     ]);
-    for (const [index, { live }] of wanted.entries())
-      if (live !== undefined && !flags.force)
-        await refuseNesting(driver.session, live, checked[index]?.written ?? []);
+    for (const [index, { release, live }] of flags.force ? [] : wanted.entries()) {
+      const { written = [] } = checked[index] ?? {};
+      if (live !== undefined) await refuseNesting(driver.session, live, written);
+      await refuseOfHelm(driver, release, written);
+    }
     const work = {
       releases,
       written: checked.flatMap(({ written }) => written),

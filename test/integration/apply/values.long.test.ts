@@ -141,3 +141,14 @@ test('Passwords of values files and literals are hidden in what would change, an
     expect(text).toMatch(/tag: v[12]/);
   }
 });
+
+test('A chart takes the object of another Helm release only with --force', async () => {
+  const chart = await chartWith(TEMPLATE.replace('{{ .Release.Name }}', 'all'));
+  await helm('install', 'first', chart);
+  expect(await ends(1, run('apply', 'second', '-f', chart, '--set', 'a=1'))).toContain(
+    'belongs to the Helm release first',
+  );
+  expect(await releases.dataOf('of-all')).toEqual({ values: '{}' });
+  await ends(0, run('apply', 'second', '-f', chart, '--take-ownership'));
+  await ends(0, run('apply', 'second', '-f', chart, '--set', 'a=1'));
+});
