@@ -1,3 +1,4 @@
+import { failedJobOf } from '../../engine/status/failedJob.ts';
 import { randomUUID } from 'node:crypto';
 import { SYNC } from '../../api/annotations.ts';
 import { RESOURCES } from '../../api/group.ts';
@@ -13,7 +14,6 @@ import { despiteConflicts } from '../../kube/transport/errors.ts';
 import { getRelease } from '../session/get.ts';
 import type { Session } from '../session/session.ts';
 import { conditionOf, isFailure, readinessOf } from '../state/readiness.ts';
-import { describe } from '../../api/object.ts';
 import { rejectDeleted } from './release.ts';
 
 /** A sync request that the controller has not handled yet. */
@@ -134,7 +134,7 @@ export class SyncFollower {
     const { status, reason, message } = readinessOf(release);
     const isOld = result === undefined && readyText(release) === this.#readyBefore;
     if (isFailure(reason) && !isOld) return { phase: 'failed', why: `${reason}: ${message}` };
-    if (!isOld && hasFailedJob(release))
+    if (!isOld && failedJobOf(release) !== undefined)
       return { phase: 'failed', why: `Degraded: ${conditionOf(release, 'Healthy')?.message ?? ''}` };
     if (result === undefined) return { phase: 'running' };
     const why = pinned(release) ?? this.#newRender(release) ?? failedRollout(release);
@@ -154,19 +154,6 @@ function failedRollout({ status = {} }: Release): string | undefined {
   const { rollout, lastAttempted } = status;
   if (rollout?.state !== 'Failed' || rollout.renderRef !== lastAttempted?.renderRef) return undefined;
   return `RolloutFailed: ${rollout.message ?? ''}`;
-}
-
-/** A Job that has failed stays Degraded, so nothing can make this version healthy. */
-export function hasFailedJob(release: Release): boolean {
-  const { jobs = [], lastAttempted } = release.status ?? {};
-  const { reason, message = '' } = conditionOf(release, 'Healthy') ?? {};
-  if (reason !== 'Degraded') return false;
-  return jobs.some(
-    ({ result, renderRef, namespace, name }) =>
-      result === 'Failed' &&
-      renderRef === lastAttempted?.renderRef &&
-      message.includes(`${describe({ group: 'batch', kind: 'Job', namespace, name })} (Degraded`),
-  );
 }
 
 function isApplied(result: string): boolean {

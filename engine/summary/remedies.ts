@@ -1,7 +1,8 @@
 import type { ReadyReason, RuleSetReason } from '../../api/conditions.ts';
 import { RESOURCES } from '../../api/group.ts';
-import type { HookStatus, Release } from '../../api/release.ts';
+import type { HookStatus, JobRecord, Release } from '../../api/release.ts';
 import { hookKey } from '../hooks/chartHook.ts';
+import { failedJobOf } from '../status/failedJob.ts';
 
 /** The Release that a remedy is for. */
 export interface Patient {
@@ -19,11 +20,13 @@ export interface Patient {
   lacksSourceRights?: boolean;
   /** Its Cluster, unless the Release is suspended itself. */
   cluster?: string | undefined;
+  failedJob?: JobRecord | undefined;
 }
 
 const NO_RIGHTS = /cannot be read: (?:.* cannot (?:get|list) resource |.*ServiceAccount \S+ does not exist)/;
 
-export function patientOf({ metadata, spec, status }: Release): Patient {
+export function patientOf(release: Release): Patient {
+  const { metadata, spec, status } = release;
   const rollback = status?.rollout?.state === 'RolledBack' ? 'Rollback' : undefined;
   const goesBackBy = spec.pin === undefined ? rollback : 'Pin';
   return {
@@ -31,6 +34,7 @@ export function patientOf({ metadata, spec, status }: Release): Patient {
     name: metadata.name,
     hooks: status?.hooks,
     goesBackBy,
+    failedJob: goesBackBy === undefined ? failedJobOf(release) : undefined,
     cluster: spec.suspend === true ? undefined : spec.clusterRef?.name,
     needsRequest:
       spec.syncPolicy?.mode === 'Manual' &&
@@ -67,6 +71,15 @@ const retryCommand: Remedy = ({ namespace, name }) => [
   'If the cause is not in the source, fix it and retry the same version:',
   `kubectl convoy release sync ${name} -n ${namespace} --force`,
 ];
+function runJobAgain({ namespace, name, cluster, failedJob: job }: Patient): string[] | undefined {
+  return (
+    job && [
+      `A failed Job does not run again by itself. Change it in the source, or delete the Job${cluster === undefined ? '' : ` on the Cluster ${cluster}`} and force a sync:`,
+      `kubectl -n ${job.namespace} delete job ${job.name}`,
+      `kubectl convoy release sync ${name} -n ${namespace} --force`,
+    ]
+  );
+}
 /** Commands that inspect the Jobs and Pods of the hooks in this state, below `heading`; nothing if none of them exists. */
 function inspectHooks(
   { hooks = [], cluster }: Patient,
@@ -111,7 +124,7 @@ const REMEDIES: Readonly<Record<ReadyReason, Remedy>> = {
   WaitingForWaveHealth: (release) => [
     'Check why the objects listed above are not healthy:',
     ...why(release),
-    CONTINUES,
+    ...(runJobAgain(release) ?? [CONTINUES]),
   ],
   WaitingForStage: () => [
     'Check why the objects listed above do not exist or are not ready. If nothing installs a missing kind, install its CRD.',
@@ -226,7 +239,11 @@ const REMEDIES: Readonly<Record<ReadyReason, Remedy>> = {
     'The objects are still starting. Check the state of their pods:',
     ...why(release),
   ],
-  Degraded: (release) => ['Check what is wrong with the objects and their pods:', ...why(release)],
+  Degraded: (release) => [
+    'Check what is wrong with the objects and their pods:',
+    ...why(release),
+    ...(runJobAgain(release) ?? []),
+  ],
   AssessmentUnknown: (release) => [
     'The health of some objects is unknown. Check which ones, and why:',
     ...why(release),

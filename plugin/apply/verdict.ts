@@ -3,7 +3,8 @@ import type { Release } from '../../api/release.ts';
 import { sameJson } from '../../engine/objects/value.ts';
 import { ROLLBACK_AHEAD } from '../../engine/rollout/decide.ts';
 import { rollsBack } from '../../engine/rollout/rollout.ts';
-import { hasFailedJob, type SyncState } from '../../client/act/sync.ts';
+import type { SyncState } from '../../client/act/sync.ts';
+import { failedJobOf } from '../../engine/status/failedJob.ts';
 import { conditionOf, isFailure, readinessOf, reasonOf } from '../../client/state/readiness.ts';
 
 /** What a command has written. */
@@ -46,7 +47,7 @@ export function verdictOn(release: Release, written: Written, rolledBackMs: numb
       : RUNNING;
   }
   if (ready === 'True' && (state ?? 'Succeeded') === 'Succeeded') return { phase: 'done' };
-  const isFailing = isFailure(reason) || hasFailedJob(release) || state === 'Failed';
+  const isFailing = isFailure(reason) || failedJobOf(release) !== undefined || state === 'Failed';
   if (!isFailing || isRollbackAhead(release)) return RUNNING;
   return failed(reasonOf(release) === 'RolloutFailed' ? `RolloutFailed: ${why}` : `${reason}: ${message}`);
 }

@@ -9,13 +9,7 @@ import { CliProblem } from '../../client/base/problem.ts';
 import { patientOf, remedyFor } from '../../engine/summary/remedies.ts';
 import { type Followed, followReleases } from '../../client/session/follow.ts';
 import { readinessOf } from '../../client/state/readiness.ts';
-import {
-  type Asked,
-  requestSync,
-  SyncFollower,
-  type SyncState,
-  hasFailedJob,
-} from '../../client/act/sync.ts';
+import { type Asked, requestSync, SyncFollower, type SyncState } from '../../client/act/sync.ts';
 import { showProgress } from '../page/progress.ts';
 import { askedData, askedText } from './asked.ts';
 import { doneText, syncLines, syncPage, type SyncView, waitsFor } from './syncPage.ts';
@@ -117,10 +111,6 @@ function remediesOf(release: Release, why: string): string[] {
   const { name, namespace = '' } = release.metadata;
   const sync = `kubectl convoy release sync ${name} -n ${namespace}`;
   if (why.startsWith('Superseded by')) return [`to wait for the new version: ${sync} --wait`];
-  if (why.startsWith('Degraded:') && hasFailedJob(release))
-    return [
-      `a failed Job does not run again by itself: fix the source, or delete the Job and run: ${sync} --force`,
-    ];
   return remedyFor(reasonOf(why) ?? readinessOf(release).reason, { ...patientOf(release), hooks: [] });
 }
 

@@ -236,7 +236,8 @@ const ABOUT_HEALTH: ReadonlySet<string> = new Set([
 /** Remedies are shown only if the objects above do not already come with a command, or if a rollback has not helped. */
 function advice(report: WhyReport, page: Page): string[] {
   const isExplained = report.objects.length > 0 && ABOUT_HEALTH.has(report.readiness.reason);
-  if (isExplained && patientOf(report.release).goesBackBy !== 'Rollback') return [];
+  const { goesBackBy, failedJob } = patientOf(report.release);
+  if (isExplained && goesBackBy !== 'Rollback' && failedJob === undefined) return [];
   return whatToDo(page, report.readiness.status, remediesOf(report));
 }
 

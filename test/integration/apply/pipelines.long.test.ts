@@ -164,3 +164,19 @@ test('A dry run knows that the namespace would be created', async () => {
     '2 would be created',
   );
 });
+
+test('The commands that why gives for a failed Job run it again', async () => {
+  const job = hookYaml('migrate', 'preSync', { fail: 'exit' }).replace(
+    'convoy.kumodo.io/hook',
+    'example.com/none',
+  );
+  await ends(1, apply(job, '--rollback=false'));
+  const uid = async () => (await releases.find('jobs/migrate', '/apis/batch/v1'))?.metadata.uid;
+  const failed = await uid();
+  const advice = await ends(0, run('release', 'why', 'app'));
+  const [remove = '', sync = ''] =
+    advice.match(/(?<=kubectl )(?:-n \S+ delete|convoy release sync) .*/g) ?? [];
+  await releases.cluster.kubectl(...remove.split(' '));
+  await ends(0, convoy(sync.split(' ').slice(1)));
+  await expect.poll(async () => ((await uid()) ?? failed) !== failed).toBe(true);
+});
