@@ -36,8 +36,8 @@ export function managersOfPartial(object: KubeObject): string[] | undefined {
 }
 
 /** kapp neither writes nor deletes such an object. */
-function isAwaitedByKapp({ metadata: { annotations = {} } }: KubeObject): boolean {
-  return ['exists', 'noop'].some((name) => `kapp.k14s.io/${name}` in annotations);
+function isAwaitedByKapp({ metadata: { annotations } }: KubeObject): boolean {
+  return ['exists', 'noop'].some((name) => annotations?.[`kapp.k14s.io/${name}`] !== undefined);
 }
 
 export function isKeptByKapp(object: KubeObject): boolean {

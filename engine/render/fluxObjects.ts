@@ -6,7 +6,7 @@ import type { SourceObject } from '../objects/kubeObject.ts';
 import { fluxSays, isKeptByFlux, isKeptByKapp, isLeftAloneByFlux } from '../objects/otherAnnotations.ts';
 import { annotate } from './markHook.ts';
 
-/** The warning for objects that Flux or kapp would not delete, and Convoy would. Call it after the translation. */
+/** The warning for objects that Flux or kapp would not delete, and Convoy would. */
 export function ignoredKeepMarks(objects: readonly KubeObject[]): string[] {
   const marked = objects.filter(
     (one) =>

@@ -84,6 +84,7 @@ export function renderTexts(texts: readonly TextFile[], options: RenderOptions):
     moveNeedsAhead(sources.map(({ object }) => object).filter((object) => !isHook(object)));
   const written = sortObjects(sources.map(({ object }) => object));
   const objects = written.map(withoutNulls);
+  warnings.push(...ignoredKeepMarks(objects));
   // The type of a hook is only needed if it runs.
   const isUnknown = (object: KubeObject, index: number): boolean =>
     unknown.has(written[index]) && chartPhasesOf(object) === undefined;
@@ -138,7 +139,6 @@ function adopted(texts: readonly TextFile[], run: Run): SourceObject[] {
     warnings.push(...ignoredArgoAnnotations(read.map(({ object }) => object)), ...misplacedHooks(read));
   const sources = isArgo ? adoptArgo(read, warnings) : read;
   if (compatibility.includes('Flux')) adoptFlux(sources, warnings);
-  warnings.push(...ignoredKeepMarks(sources.map(({ object }) => object)));
   return sources;
 }
 

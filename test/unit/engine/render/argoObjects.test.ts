@@ -195,3 +195,8 @@ test.each([
     expect(warnings.filter((warning) => warning.includes(`${PRUNE}: disabled`))).toHaveLength(number);
   },
 );
+
+test('Empty annotations are no mark of another tool', () => {
+  const text = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a, annotations: null, labels: null}';
+  expect(render(file(text), {}, OPTIONS).warnings).toEqual([]);
+});
