@@ -1,4 +1,4 @@
-import { failedJobOf } from '../../engine/status/failedJob.ts';
+import { failedJobOf } from '../../engine/summary/failedJob.ts';
 import { randomUUID } from 'node:crypto';
 import { SYNC } from '../../api/annotations.ts';
 import { RESOURCES } from '../../api/group.ts';

@@ -1,11 +1,10 @@
 import { describe } from '../../api/object.ts';
 import type { JobRecord, Release } from '../../api/release.ts';
-import { conditionOf } from './conditions.ts';
 
 /** A Job that has failed stays Degraded, so nothing can make this version healthy. */
 export function failedJobOf({ status = {} }: Release): JobRecord | undefined {
   const { conditions, jobs = [], lastAttempted } = status;
-  const { reason, message = '' } = conditionOf(conditions, 'Healthy') ?? {};
+  const { reason, message = '' } = conditions?.find(({ type }) => type === 'Healthy') ?? {};
   if (reason !== 'Degraded') return undefined;
   return jobs.find(
     ({ result, renderRef, namespace, name }) =>

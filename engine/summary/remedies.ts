@@ -2,7 +2,7 @@ import type { ReadyReason, RuleSetReason } from '../../api/conditions.ts';
 import { RESOURCES } from '../../api/group.ts';
 import type { HookStatus, JobRecord, Release } from '../../api/release.ts';
 import { hookKey } from '../hooks/chartHook.ts';
-import { failedJobOf } from '../status/failedJob.ts';
+import { failedJobOf } from './failedJob.ts';
 
 /** The Release that a remedy is for. */
 export interface Patient {
@@ -71,14 +71,18 @@ const retryCommand: Remedy = ({ namespace, name }) => [
   'If the cause is not in the source, fix it and retry the same version:',
   `kubectl convoy release sync ${name} -n ${namespace} --force`,
 ];
-function runJobAgain({ namespace, name, cluster, failedJob: job }: Patient): string[] | undefined {
-  return (
-    job && [
-      `A failed Job does not run again by itself. Change it in the source, or delete the Job${cluster === undefined ? '' : ` on the Cluster ${cluster}`} and force a sync:`,
-      `kubectl -n ${job.namespace} delete job ${job.name}`,
-      `kubectl convoy release sync ${name} -n ${namespace} --force`,
-    ]
-  );
+/** With these reasons, a Release waits for health, which a failed Job never gets. */
+const AWAITS_HEALTH: ReadonlySet<string> = new Set(['Progressing', 'Degraded', 'WaitingForWaveHealth']);
+
+function runJobAgain(release: Patient, job: JobRecord): string[] {
+  const { namespace, name, cluster } = release;
+  return [
+    'Check why the Job has failed:',
+    ...why(release),
+    `A failed Job does not run again by itself. Change it in the source, or delete it${cluster === undefined ? '' : ` on the Cluster ${cluster}`} and force a sync:`,
+    `kubectl -n ${job.namespace} delete job ${job.name}`,
+    `kubectl convoy release sync ${name} -n ${namespace} --force`,
+  ];
 }
 /** Commands that inspect the Jobs and Pods of the hooks in this state, below `heading`; nothing if none of them exists. */
 function inspectHooks(
@@ -124,7 +128,7 @@ const REMEDIES: Readonly<Record<ReadyReason, Remedy>> = {
   WaitingForWaveHealth: (release) => [
     'Check why the objects listed above are not healthy:',
     ...why(release),
-    ...(runJobAgain(release) ?? [CONTINUES]),
+    CONTINUES,
   ],
   WaitingForStage: () => [
     'Check why the objects listed above do not exist or are not ready. If nothing installs a missing kind, install its CRD.',
@@ -239,11 +243,7 @@ const REMEDIES: Readonly<Record<ReadyReason, Remedy>> = {
     'The objects are still starting. Check the state of their pods:',
     ...why(release),
   ],
-  Degraded: (release) => [
-    'Check what is wrong with the objects and their pods:',
-    ...why(release),
-    ...(runJobAgain(release) ?? []),
-  ],
+  Degraded: (release) => ['Check what is wrong with the objects and their pods:', ...why(release)],
   AssessmentUnknown: (release) => [
     'The health of some objects is unknown. Check which ones, and why:',
     ...why(release),
@@ -282,7 +282,8 @@ const GOING_BACK: Readonly<Record<'Pin' | 'Rollback', Partial<Record<string, Rem
 export function remedyFor(reason: string, release: Patient): string[] {
   if (!Object.hasOwn(REMEDIES, reason)) return [];
   const special = release.goesBackBy && GOING_BACK[release.goesBackBy][reason];
-  const lines = (special ?? REMEDIES[reason as ReadyReason])(release);
+  const job = AWAITS_HEALTH.has(reason) ? release.failedJob : undefined;
+  const lines = job ? runJobAgain(release, job) : (special ?? REMEDIES[reason as ReadyReason])(release);
   if (release.isLocal !== true || lines.length === 0) return lines;
   const { name, namespace } = release;
   return [

@@ -4,7 +4,7 @@ import { sameJson } from '../../engine/objects/value.ts';
 import { ROLLBACK_AHEAD } from '../../engine/rollout/decide.ts';
 import { rollsBack } from '../../engine/rollout/rollout.ts';
 import type { SyncState } from '../../client/act/sync.ts';
-import { failedJobOf } from '../../engine/status/failedJob.ts';
+import { failedJobOf } from '../../engine/summary/failedJob.ts';
 import { conditionOf, isFailure, readinessOf, reasonOf } from '../../client/state/readiness.ts';
 
 /** What a command has written. */
