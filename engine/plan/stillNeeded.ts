@@ -42,19 +42,38 @@ interface UpdateStrategy {
   rollingUpdate?: { partition?: number } | null;
 }
 
-/** The ConfigMaps and Secrets without which one of these pods could not start again. */
-export function namedByPods<Key extends ObjectKey>(
+/**
+ * The ConfigMaps and Secrets without which an old pod of these workloads could not start again. One that the new manifests still name
+ * has left the source on purpose, perhaps to make room for that of an operator.
+ */
+export function namedByOldPods<Key extends ObjectKey>(
   leaving: readonly Key[],
+  workloads: readonly PlannedObject[],
   pods: readonly KubeObject[],
 ): Key[] {
-  const named = new Set(
-    pods
-      .filter(({ metadata }) => metadata.deletionTimestamp === undefined)
-      .flatMap(({ metadata, spec }) =>
-        referencesIn(spec).map((one) => [metadata.namespace, ...one].join('/')),
+  return leaving.filter(
+    (key) =>
+      isForPods(key) &&
+      workloads.some(
+        (workload) =>
+          workload.key.namespace === key.namespace &&
+          !names(workload.object, key) &&
+          pods.some((pod) => isOf(workload.key, pod) && names(pod, key)),
       ),
   );
-  return leaving.filter((key) => isForPods(key) && named.has([key.namespace, key.kind, key.name].join('/')));
+}
+
+function names({ spec }: KubeObject, key: ObjectKey): boolean {
+  return referencesIn(spec).some(([kind, name]) => kind === key.kind && name === key.name);
+}
+
+/** The ReplicaSets of a Deployment and the Jobs of a CronJob are named after it. */
+function isOf({ name }: ObjectKey, { metadata }: KubeObject): boolean {
+  const { ownerReferences = [], deletionTimestamp } = metadata;
+  return (
+    deletionTimestamp === undefined &&
+    ownerReferences.some((owner) => `${owner.name}-`.startsWith(`${name}-`))
+  );
 }
 
 export function isForPods({ group, kind }: ObjectKey): boolean {

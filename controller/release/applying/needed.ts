@@ -8,7 +8,7 @@ import {
   hostPortsOf,
   isForPods,
   keepsOldPods,
-  namedByPods,
+  namedByOldPods,
   restrictsPods,
   rollsOut,
   stillNeeded,
@@ -57,16 +57,13 @@ async function ofOldPods(
   settings: readonly InventoryEntry[],
 ): Promise<InventoryEntry[]> {
   if (settings.length === 0 || !prunes(release)) return [];
-  const namespaces = new Set(
-    objectsOfPlan(plan).flatMap((one) => (keepsOldPods(one) ? one.key.namespace : [])),
-  );
+  const workloads = Map.groupBy(objectsOfPlan(plan).filter(keepsOldPods), ({ key }) => key.namespace);
   const found: InventoryEntry[] = [];
-  for (const namespace of new Set(
-    settings.map((one) => one.namespace).filter((one) => namespaces.has(one)),
-  )) {
+  for (const [namespace, own] of workloads) {
+    if (!settings.some((entry) => entry.namespace === namespace)) continue;
     const scope = { namespace, fieldSelector: UNFINISHED, signal };
     const pods = await services.target.client.listAll(PODS, scope).catch(unless(isForbidden));
-    found.push(...namedByPods(settings, pods?.items ?? []));
+    found.push(...namedByOldPods(settings, own, pods?.items ?? []));
   }
   return found;
 }
