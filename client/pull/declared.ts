@@ -81,9 +81,12 @@ export async function declarationsOf(around: Surroundings): Promise<Record<Side,
       ...all.flatMap(({ file, outcomes }) => (outcomes.length > 0 ? file : [])),
       ...readsOf(all).map(({ read }) => read),
     ]);
+  const [was, would] = [declaredIn(base, before), declaredIn(head, after)];
+  // A parent that fails deletes nothing.
+  const isBroken = [...would.failed].some((maker) => !was.failed.has(maker));
   return {
-    base: { ...declaredIn(base, before), used: used(base) },
-    head: { ...declaredIn(withoutDropped(head, base), after), used: used(head) },
+    base: { ...was, used: used(base) },
+    head: { ...(isBroken ? would : declaredIn(withoutDropped(head, base), after)), used: used(head) },
   };
 }
 
@@ -119,7 +122,8 @@ async function walked({ found }: Files, given: Omit<Walk, 'clusters'>): Promise<
   );
 }
 
-function declaredIn(all: readonly Walked[], { problems }: Files): Omit<Declarations, 'used'> {
+function declaredIn(all: readonly Walked[], files: Files): Omit<Declarations, 'used'> {
+  const problems = new Map(files.problems);
   const outcomes = withoutRendered(all);
   const failures = outcomes.filter((one) => 'failed' in one);
   const failed = new Set([...problems.keys(), ...failures.map((one) => one.failed)]);

@@ -144,6 +144,7 @@ test.for<[string, Files, Files, boolean]>([
     { 'all/kustomization.yaml': 'resources: [b.yaml]' },
     true,
   ],
+  ['has a broken parent', { 'all.yaml': parent({}) }, { 'all.yaml': parent({ typo: 1 }) }, false],
   ['is excluded', { 'all.yaml': parent({}) }, { 'all.yaml': parent({ exclude: ['a.yaml'] }) }, true],
   [
     'is applied as it is from now on',
