@@ -46,6 +46,7 @@ export const SET_DIGEST = `${PREFIX}set-digest`;
 export const SET_REVISION = `${PREFIX}set-revision`;
 export const SET_ELEMENT = `${PREFIX}set-element`;
 export const SET_KEYS = `${PREFIX}set-keys`;
+export const SET_COMMITS = `${PREFIX}set-commits`;
 export const APPROVE_PRUNE = `${PREFIX}approve-prune`;
 
 // Annotations on a Fleet.
@@ -251,6 +252,7 @@ const ON_RELEASES: readonly Row[] = [
     [SET_REVISION, 'the revision of its ReleaseSet that it was written from'],
     [SET_ELEMENT, 'the names of the elements that it was generated for'],
     [SET_KEYS, 'its labels and annotations that come from the template'],
+    [SET_COMMITS, 'the commits of its source and values, if those of its revision could not be fetched'],
   ].map(([name = '', what = '']): Row => ({
     name,
     values: 'text',

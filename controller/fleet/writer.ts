@@ -129,7 +129,7 @@ async function updateMember(
   const at = { name, ...(namespace !== '' && { namespace }) };
   const { resource } = source;
   const adapter = adapterOf(fleet.spec.members);
-  // Only the patch of a Release depends on its resourceVersion. For others, a conflict means that they were created again.
+  // The controller may only read a Release again. After a conflict of another kind, a later tick writes what its watch has by then.
   const maxTries = areReleases(fleet.spec.members) ? MAX_TRIES : 1;
   for (let tries = 1; tries <= maxTries; tries += 1) {
     try {

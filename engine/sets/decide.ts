@@ -7,6 +7,7 @@ import type { ReleaseSet } from '../../api/set.ts';
 import { canonicalJson } from '../objects/canonical.ts';
 import { conditionOf } from '../status/conditions.ts';
 import { applicationsIn } from './applications.ts';
+import { withLiveCommits } from './lostCommits.ts';
 import { provenBy, type Revisions } from './members.ts';
 import { siteOf, type Waiting, waitingForCanary } from './newcomers.ts';
 import { decidePrune, type Pruning } from './prune.ts';
@@ -140,7 +141,8 @@ function corrected(member: Release, { revisions, latest }: Choice): Release[] {
   const { name, deletionTimestamp } = member.metadata;
   const version = revisionNameOf(member) ?? '';
   const same = [latest.releases.get(name)].find((wanted) => digestOf(wanted) === digestOf(member));
-  const own = revisions.get(version)?.releases.get(name) ?? same;
+  const stored = revisions.get(version)?.releases.get(name) ?? same;
+  const own = stored && withLiveCommits(stored, member, same);
   return own !== undefined && deletionTimestamp === undefined && isEdited(member, own)
     ? [written(member, own, version)]
     : [];

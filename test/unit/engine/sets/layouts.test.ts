@@ -14,7 +14,7 @@ const CLUSTERS = [
 const commitOf = (release: Release | undefined) => release?.spec.source.git?.commit;
 
 /** A commit changes the base of all overlays, and `bad` crashes. */
-function worldOf(path: string, { annotations = {}, fleet = {} } = {}) {
+function worldOf(path: string, { annotations = {}, fleet = {}, files = '' } = {}) {
   const setOf = (apps: string[]) =>
     ({
       metadata: { name: 'kura', namespace: 'fleets', generation: 1 },
@@ -57,7 +57,7 @@ function worldOf(path: string, { annotations = {}, fleet = {} } = {}) {
     const fetched = { revision: `main@sha1:${commit}`, files: [], archives: [] };
     world.latest = await pinned(step.value, {
       fetch: () => Promise.resolve(fetched),
-      survey: () => Promise.resolve([]),
+      survey: (_, { reads }) => Promise.resolve(reads.map(() => files)),
     });
     world.run(2 * HOUR);
   };
@@ -158,4 +158,18 @@ test('A Release that one change moves to a later wave is not the canary of that 
   await push('bad', ['shop'], (name, account) => accounts[name] ?? account);
   expect([...world.releases.keys()]).toEqual(['shop.staging', 'shop.eu', 'shop.us']);
   expect(commits()).toEqual(['good', 'bad', 'good']);
+});
+
+test('A Release that cannot fetch its commit after a force push gets one with the same files, and keeps it', async () => {
+  const { world, push, commits } = worldOf('<< app.name >>', { files: 'same' });
+  await push('lost');
+  await push('rewritten');
+  expect(commits()).toEqual(['lost', 'lost', 'lost']);
+  const ready = world.releases.get('shop.eu')?.status?.conditions?.find(({ type }) => type === 'Ready');
+  Object.assign(ready ?? {}, { status: 'False', reason: 'SourceFailed' });
+  world.run(HOUR);
+  expect(commits()).toEqual(['lost', 'rewritten', 'lost']);
+  await push('elsewhere');
+  expect(commits()).toEqual(['lost', 'rewritten', 'lost']);
+  expect(world.server?.fleet.status?.completedVersions).toHaveLength(1);
 });
