@@ -1,4 +1,5 @@
 import { basename } from 'node:path';
+import { ROLLBACK_PIN } from '../../api/annotations.ts';
 import type { KubeObject, ObjectMeta } from '../../api/object.ts';
 import type { Content, Release, ReleaseSpec } from '../../api/release.ts';
 import { CliProblem } from '../../client/base/problem.ts';
@@ -69,7 +70,8 @@ export async function withValues(
   const hasValues = JSON.stringify(bare) !== JSON.stringify(before);
   if (!namesValues(wish) && !(flags.resetValues && hasValues)) {
     const whose =
-      spec.pin !== undefined || release.status?.rollout?.state === 'RolledBack'
+      (spec.pin && release.metadata.annotations?.[ROLLBACK_PIN]) !== undefined ||
+      release.status?.rollout?.state === 'RolledBack'
         ? 'the values of the version that was rolled back'
         : 'its earlier values';
     const isSurprising = hasValues && written === undefined && !flags.reuseValues;
