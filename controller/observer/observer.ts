@@ -19,6 +19,7 @@ import { type Judge, type Observed, seenBy, withoutContent } from './observed.ts
 import { Polls } from './polls.ts';
 import { type Reader, ReadRights } from './readRights.ts';
 import { type ObjectChange, type SentApply, TrackedObject } from './trackedObject.ts';
+import { TrackedObjects } from './trackedObjects.ts';
 import { Rejudgement, type TypeWatch } from './typeWatch.ts';
 import { Watches, type WatchesOptions } from './watches.ts';
 
@@ -60,9 +61,7 @@ export interface ReleaseObjects {
 export class Observer {
   readonly #options: ObserverOptions;
   readonly #watches: Watches;
-  /** By object key, with one entry per Release that tracks the object; usually one. */
-  readonly #objects = new Map<string, TrackedObject[]>();
-  readonly #byRelease = new Map<string, Set<string>>();
+  readonly #objects = new TrackedObjects((id) => this.#watches.closeSingle(id));
   /** The Releases that are about to follow an object, by its key. */
   readonly #coming = new Map<string, string>();
   readonly #readers = new Map<string, Reader>();
@@ -81,7 +80,7 @@ export class Observer {
   });
 
   readonly #rejudgement = new Rejudgement({
-    all: () => [...this.#objects.values()].flat(),
+    all: () => this.#objects.all(),
     isOutdated: (tracked) => tracked.isJudgedByOther(this.#ruleFor(tracked)),
     watchOf: ({ key, apiVersion }) => this.#watches.of(key, apiVersion),
     judged: (observed) => this.#update(observed, 'reassessed'),
@@ -108,7 +107,7 @@ export class Observer {
   ): Promise<void> {
     const followed = isTested ? objects : objects.filter(({ key }) => known(key)?.uid !== undefined);
     // Until then, the objects of the version that runs are still followed.
-    const wanted = new Set(isTested ? [] : this.#byRelease.get(release));
+    const wanted = new Set(isTested ? [] : this.#objects.keysOf(release));
     for (const { key } of followed) wanted.add(keyString(key));
     const added = followed.filter((planned) => !this.#keep(release, planned, stableMs));
     if (reader === undefined) this.#readers.delete(release);
@@ -121,13 +120,12 @@ export class Observer {
     } finally {
       for (const { key } of added) this.#coming.delete(keyString(key));
     }
-    for (const id of this.#byRelease.get(release) ?? []) if (!wanted.has(id)) this.#drop(id, release);
-    this.#byRelease.set(release, wanted);
+    this.#objects.limit(release, wanted);
     await Promise.all(
       added.map((planned) => this.#track({ release, stableMs }, planned, known(planned.key)?.health)),
     );
     if (isTested) this.#watches.closeUnused(release, objects);
-    await unlessAborted(this.#rejudgement.bring(this.#followedBy(release)), signal);
+    await unlessAborted(this.#rejudgement.bring(this.#objects.followedBy(release)), signal);
     const doubts = this.#watches.doubtsOf(release);
     if (doubts.size === 0) return;
     await this.reread(release, (_, watch) => doubts.has(watch), signal);
@@ -143,7 +141,7 @@ export class Observer {
     isChosen: (tracked: TrackedObject, watch: TypeWatch) => boolean,
     signal: AbortSignal,
   ): Promise<void> {
-    const chosen = this.#followedBy(release).filter((tracked) => {
+    const chosen = this.#objects.followedBy(release).filter((tracked) => {
       const watch = this.#watches.of(tracked.key, tracked.apiVersion);
       return tracked.exists && watch?.isLive === true && isChosen(tracked, watch);
     });
@@ -159,7 +157,7 @@ export class Observer {
   /** Waits until all changes so far of the health of these Releases are reported. @throws ConnectionError */
   async catchUp(releases: readonly string[], signal: AbortSignal): Promise<void> {
     const watches = releases
-      .flatMap((release) => this.#followedBy(release))
+      .flatMap((release) => this.#objects.followedBy(release))
       .filter((tracked) => hasHealth(tracked.key) || this.#ruleFor(tracked) !== undefined)
       .flatMap(({ key, apiVersion }) => this.#watches.of(key, apiVersion) ?? []);
     await pMap(new Set(watches), (watch) =>
@@ -174,8 +172,7 @@ export class Observer {
 
   /** Stops tracking the objects of a deleted Release. */
   forget(release: string): void {
-    for (const id of this.#byRelease.get(release) ?? []) this.#drop(id, release);
-    this.#byRelease.delete(release);
+    this.#objects.limit(release, new Set());
     this.#readers.delete(release);
     this.#assessed.delete(release);
     this.#watches.closeUnused(release, []);
@@ -191,23 +188,22 @@ export class Observer {
 
   /** Forces the next apply of all objects of the Release. */
   invalidate(release: string): void {
-    for (const id of this.#byRelease.get(release) ?? []) this.#find(id, release)?.invalidate();
+    for (const tracked of this.#objects.followedBy(release)) tracked.invalidate();
   }
 
   of(release: KubeObject): ReleaseObjects {
     const id = storeKey(release);
     return {
-      get: (key) => this.#find(keyString(key), id),
+      get: (key) => this.#objects.find(keyString(key), id),
       isWatched: ({ key, object }) => this.#watches.isLive(key, object.apiVersion),
     };
   }
 
   /** Another Release of the same namespace that follows an object. */
   neighbourWith(release: KubeObject, key: ObjectKey): string | undefined {
-    const all = this.#objects.get(keyString(key))?.map((tracked) => tracked.release);
-    return all?.find(
-      (one) => one !== storeKey(release) && one.startsWith(`${release.metadata.namespace ?? ''}/`),
-    );
+    return this.#objects
+      .releasesWith(key)
+      .find((one) => one !== storeKey(release) && one.startsWith(`${release.metadata.namespace ?? ''}/`));
   }
 
   stop(): void {
@@ -218,7 +214,7 @@ export class Observer {
 
   /** @returns false if the Release does not track the object yet */
   #keep(release: string, { key, object }: PlannedObject, stableMs: number): boolean {
-    const tracked = this.#find(keyString(key), release);
+    const tracked = this.#objects.find(keyString(key), release);
     if (tracked === undefined) return false;
     tracked.apiVersion = object.apiVersion;
     if (tracked.stableMs !== stableMs) {
@@ -233,11 +229,10 @@ export class Observer {
     { key, object }: PlannedObject,
     health: InventoryEntry['health'],
   ): Promise<void> {
-    const id = keyString(key);
     const { apiVersion } = object;
     const tracked = new TrackedObject({ key, release, apiVersion }, health && ofRecord(health));
     tracked.stableMs = stableMs;
-    this.#objects.set(id, [...(this.#objects.get(id) ?? []), tracked]);
+    this.#objects.add(tracked);
     const live = this.#watches.of(key, apiVersion)?.get(key);
     if (live !== undefined) tracked.seen(await this.#shownTo(tracked, live), this.#now());
     this.#recheckLater(tracked);
@@ -245,16 +240,16 @@ export class Observer {
 
   /** The rules of the Releases that follow an object. Its labels do not count, since anybody can write them. */
   #judgesOf(object: KubeObject): Judge[] {
-    const id = keyString(keyOf(object));
-    const coming = this.#coming.get(id);
-    const followers = (this.#objects.get(id) ?? []).map(({ release }) => release);
+    const key = keyOf(object);
+    const coming = this.#coming.get(keyString(key));
+    const followers = this.#objects.releasesWith(key);
     const releases = coming === undefined || followers.includes(coming) ? followers : [...followers, coming];
     return releases.flatMap((release) => {
       const rule = this.#options.rulesOf(release).find((one) => one.isFor(object));
       const namespace = release.slice(0, release.indexOf('/'));
       if (rule === undefined) return [];
       const onFault = (fault: string) =>
-        this.#options.onRuleFault(rule, release, `${fault}, on ${describe(keyOf(object))}`);
+        this.#options.onRuleFault(rule, release, `${fault}, on ${describe(key)}`);
       return { release, rule, share: this.#ruleBudget.shareOf(namespace), onFault };
     });
   }
@@ -263,25 +258,6 @@ export class Observer {
     const { kind, name, namespace } = key;
     const rules = this.#options.rulesOf(release);
     return rules.find((rule) => rule.isFor({ apiVersion, kind, metadata: { name, namespace } }));
-  }
-
-  #followedBy(release: string): TrackedObject[] {
-    const ids = [...(this.#byRelease.get(release) ?? [])];
-    return ids.map((id) => this.#find(id, release)).filter((tracked) => tracked !== undefined);
-  }
-
-  #find(id: string, release: string): TrackedObject | undefined {
-    return this.#objects.get(id)?.find((tracked) => tracked.release === release);
-  }
-
-  #drop(id: string, release: string): void {
-    const others = (this.#objects.get(id) ?? []).filter((tracked) => tracked.release !== release);
-    if (others.length > 0) {
-      this.#objects.set(id, others);
-      return;
-    }
-    this.#objects.delete(id);
-    this.#watches.closeSingle(id);
   }
 
   /** Records the answer to an apply. */
@@ -309,7 +285,7 @@ export class Observer {
   }
 
   #gone(last: Observed, wasSeen: boolean): void {
-    for (const tracked of this.#followersOf(last)) {
+    for (const tracked of this.#objects.followersOf(last)) {
       if (wasSeen)
         this.#report(tracked, tracked.gone(last.metadata.resourceVersion, this.#now(), last.ended));
       else void this.#refresh(tracked);
@@ -327,7 +303,7 @@ export class Observer {
         this.#unknown(tracked, error);
       }
     };
-    await Promise.all(this.#followersOf(observed).map(tell));
+    await Promise.all(this.#objects.followersOf(observed).map(tell));
   }
 
   /** What a Release learns of an object that Convoy has seen. */
@@ -340,12 +316,6 @@ export class Observer {
     const isUrgent = this.#assessed.has(release) || !tracked.differsOnlyInHealth(observed);
     const answer = this.#readRights.mayGet(reader, watch.resource, key, isUrgent);
     return answer.then((mayGet) => (mayGet ? own : withoutContent(own)));
-  }
-
-  /** Excludes trackers that use another apiVersion: each version has its own watch, and all of them report every object. */
-  #followersOf(observed: Observed): TrackedObject[] {
-    const all = this.#objects.get(keyString(keyOf(observed))) ?? [];
-    return all.filter(({ apiVersion }) => apiVersion === observed.apiVersion);
   }
 
   #report(tracked: TrackedObject, change: ObjectChange | undefined): void {
@@ -364,8 +334,7 @@ export class Observer {
   #needsPolls(tracked: TrackedObject): boolean {
     const { key, release, apiVersion } = tracked;
     if (!this.#assessed.has(release) || this.#watches.of(key, apiVersion) === undefined) return false;
-    if (this.#watches.isLive(key, apiVersion) || this.#find(keyString(key), release) !== tracked)
-      return false;
+    if (this.#watches.isLive(key, apiVersion) || !this.#objects.isCurrent(tracked)) return false;
     return hasHealth(key) || this.#ruleFor(tracked) !== undefined;
   }
 
@@ -380,7 +349,7 @@ export class Observer {
   /** Assesses an object again whose health may have changed without an event. */
   #recheck(id: string): void {
     const [release = '', key = ''] = id.split(/ (.*)/s);
-    const tracked = this.#find(key, release);
+    const tracked = this.#objects.find(key, release);
     if (tracked?.recheckAt === undefined) return;
     if (tracked.recheckAt > this.#now()) {
       this.#recheckLater(tracked);
@@ -396,11 +365,11 @@ export class Observer {
   }
 
   async #look(tracked: TrackedObject, { mayBeGone }: { mayBeGone: boolean }): Promise<void> {
-    const { applies, key, release } = tracked;
+    const { applies } = tracked;
     const read = await this.#read(tracked);
     const observed = read && (await this.#shownTo(tracked, read));
     // An apply in the meantime makes this answer stale.
-    if (this.#find(keyString(key), release) !== tracked || tracked.applies !== applies) return;
+    if (!this.#objects.isCurrent(tracked) || tracked.applies !== applies) return;
     if (observed !== undefined) this.#report(tracked, tracked.reassessed(observed, this.#now()));
     else if (mayBeGone) this.#report(tracked, tracked.gone(undefined, this.#now()));
   }
