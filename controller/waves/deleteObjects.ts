@@ -6,7 +6,7 @@ import { type ApplyError, applyErrorLines, applyErrorOf } from '../../apply/appl
 import { CONCURRENCY } from '../../apply/cluster.ts';
 import { decideDeletions } from '../../apply/deletion.ts';
 import type { DeletionDecision, DeletionScope } from '../../apply/deletionScope.ts';
-import { freeClaims } from '../../apply/finishedPods.ts';
+import { freeClaims, ordersOfMounted } from '../../apply/heldClaims.ts';
 import { awaitChange, awaitGone, blockers } from '../../apply/gone.ts';
 import { entryKey, type Inventory } from '../../apply/inventory.ts';
 import type { Deletable } from '../../apply/liveObjects.ts';
@@ -97,7 +97,8 @@ class Deletion {
 
   async run(): Promise<Obstacle | undefined> {
     const { services, release, stored, signal } = this.#run;
-    const waves = planDeletion(this.#options.entries, this.#kept.map(entryKey));
+    const raised = await ordersOfMounted(services.target, this.#options.entries);
+    const waves = planDeletion(this.#options.entries, this.#kept.map(entryKey), raised);
     const leaving = waves.flatMap(({ stages }) => stages).flatMap(({ entries }) => entries);
     if (leaving.some(mayHoldData)) {
       const message = await services.neighbours.objection(

@@ -40,15 +40,17 @@ const MIRRORED: readonly StageName[] = STAGE_ORDER.toReversed();
  * Groups deletions by ascending delete-order, and within one delete-order by stage in reverse order (docs/reference/deletion.md,
  * "Prune and deletion"). A Namespace or CRD is deleted no earlier than the last object that depends on it.
  * @param kept objects in the inventory that are not deleted; Namespaces that contain any of them are kept too
+ * @param raised replaces the delete-order of some entries
  */
 export function planDeletion<E extends DeletionEntry>(
   entries: readonly E[],
   kept: readonly ObjectKey[] = [],
+  raised: ReadonlyMap<E, number> = new Map(),
 ): DeletionWave<E>[] {
   const inUse = new Set<E>(namespacesInUse(entries, kept));
   const deleted = entries.filter((entry) => !inUse.has(entry)).sort(compareKeys);
   const latest = latestOrders(deleted);
-  return [...Map.groupBy(deleted, (entry) => orderOf(entry, latest))]
+  return [...Map.groupBy(deleted, (entry) => raised.get(entry) ?? orderOf(entry, latest))]
     .sort(([a], [b]) => a - b)
     .map(([deleteOrder, inWave]) => ({ deleteOrder, stages: toStages(inWave) }));
 }

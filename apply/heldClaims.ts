@@ -1,10 +1,39 @@
+import pMap from 'p-map';
 import { groupOf, keyOf, type KubeObject, type ObjectKey } from '../api/object.ts';
 import { isOwnedBy } from '../api/ownership.ts';
+import { isBuiltInGroup } from '../engine/objects/builtIn.ts';
+import { hasContainers } from '../engine/objects/podSpec.ts';
+import type { DeletionEntry } from '../engine/plan/deletion.ts';
 import { claimsIn, isClaim } from '../engine/plan/successors.ts';
 import { PODS } from '../kube/resource.ts';
 import { isConflict, isForbidden, isNotFound, unless } from '../kube/transport/errors.ts';
+import { CONCURRENCY, type TargetCluster } from './cluster.ts';
 import type { DeletionScope } from './deletionScope.ts';
 import { readLive } from './ownership.ts';
+
+// Kubernetes keeps a deleted claim while a pod mounts it.
+
+/** The delete-order of each claim that has to wait for a workload with a later one. Otherwise each would wait for the other. */
+export async function ordersOfMounted<E extends DeletionEntry>(
+  cluster: TargetCluster,
+  entries: readonly E[],
+): Promise<Map<E, number>> {
+  const claims = entries.filter(isClaim);
+  const before = ({ namespace, deleteOrder = 0 }: E): E[] =>
+    claims.filter((claim) => claim.namespace === namespace && (claim.deleteOrder ?? 0) < deleteOrder);
+  const later = entries.filter(
+    (entry) =>
+      (hasContainers(entry.group, entry.kind) || !isBuiltInGroup(entry.group)) && before(entry).length > 0,
+  );
+  const orders = new Map<E, number>();
+  const raise = async (workload: E): Promise<void> => {
+    const live = await readLive(cluster, workload).catch(unless(isForbidden));
+    for (const claim of before(workload).filter(({ name }) => live && claimsIn(live).includes(name)))
+      orders.set(claim, Math.max(workload.deleteOrder ?? 0, orders.get(claim) ?? -Infinity));
+  };
+  await pMap(later, raise, { concurrency: CONCURRENCY });
+  return orders;
+}
 
 const FINISHED = 'status.phase!=Pending,status.phase!=Running,status.phase!=Unknown';
 
