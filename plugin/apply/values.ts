@@ -22,6 +22,7 @@ import { isPipe } from './pipes.ts';
 import { isUploadedSource, isUploadedValue, secretOfValue, secretsOf, sourceOf } from './uploads.ts';
 
 type Helm = NonNullable<Content['helm']>;
+type SetField = (typeof SET_FIELDS)[number];
 
 export interface ValuesWish {
   /** The Release in the files. */
@@ -84,7 +85,7 @@ export async function withValues(
   // As in helm, --reset-values wins.
   const keeps = !flags.resetValues && (written !== undefined || flags.reuseValues);
   const filed = await withFiles(release, keeps ? withoutReplaced(before, wish) : bare, wish);
-  const { helm, uploads } = withLiterals(release, withSets(filed.helm, flags), wish);
+  const { helm, uploads } = withLiterals(release, withSets(filed.helm, wish), wish);
   const isOverridden = named.values.length > 0 && helm.valuesSource !== undefined && hasValuesFrom(helm);
   return {
     spec: { ...spec, content: { ...spec.content, helm } },
@@ -112,11 +113,24 @@ function withoutValues(helm: Helm): Helm {
 /** helm reads its flags kind by kind, and all of them after the files. So an earlier one would win over the new value. */
 function withoutReplaced(helm: Helm, { flags, named }: ValuesWish): Helm {
   const assigned = flagsOf(flags).flatMap((flag) => assignmentsOf(flag) ?? []);
-  const paths = [...assigned, ...named.literals].map(({ path }) => stepsOf(path));
   const texts = named.values.map(({ text }) => text);
   const stays = (path: string): boolean =>
-    !isReplaced(`--set=${path}=`, texts) &&
-    !paths.some((steps) => steps.every((step, at) => step === stepsOf(path)[at]));
+    !isReplaced(`--set=${path}=`, texts) && !isWithin(path, [...assigned, ...named.literals]);
+  const valuesFrom = helm.valuesFrom?.filter(
+    (one) => !isUploadedValue(one) || one.targetPath === undefined || stays(one.targetPath),
+  );
+  return withLists(helm, { ...setsThatStay(helm, stays), valuesFrom });
+}
+
+function isWithin(path: string, others: readonly { path: string }[]): boolean {
+  const steps = stepsOf(path);
+  return others.some((other) => stepsOf(other.path).every((step, at) => step === steps[at]));
+}
+
+function setsThatStay(
+  helm: Partial<Record<SetField, readonly string[]>>,
+  stays: (path: string) => boolean,
+): Helm {
   const sets = SET_FIELDS.map((field) => [
     field,
     helm[field]?.flatMap((text) => {
@@ -125,10 +139,7 @@ function withoutReplaced(helm: Helm, { flags, named }: ValuesWish): Helm {
       return left.length === all.length ? text : left.map((one) => one.text);
     }),
   ]);
-  const valuesFrom = helm.valuesFrom?.filter(
-    (one) => !isUploadedValue(one) || one.targetPath === undefined || stays(one.targetPath),
-  );
-  return withLists(helm, { ...(Object.fromEntries(sets) as Helm), valuesFrom });
+  return Object.fromEntries(sets) as Helm;
 }
 
 /** Replaces lists, and leaves out empty ones. */
@@ -139,10 +150,12 @@ function withLists(helm: Helm, lists: Partial<Record<keyof Helm, unknown>>): Hel
   );
 }
 
-function withSets(helm: Helm, flags: Flags): Helm {
+/** In helm, `--set-file` and `--set-literal` win, whereas `valuesFrom`, where they go, is weaker than `set`. */
+function withSets(helm: Helm, { flags, named }: ValuesWish): Helm {
+  const added = setsThatStay(flags, (path) => !isWithin(path, named.literals));
   return withLists(
     helm,
-    Object.fromEntries(SET_FIELDS.map((field) => [field, [...(helm[field] ?? []), ...flags[field]]])),
+    Object.fromEntries(SET_FIELDS.map((field) => [field, [...(helm[field] ?? []), ...(added[field] ?? [])]])),
   );
 }
 

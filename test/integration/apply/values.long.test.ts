@@ -38,6 +38,7 @@ test.for<[string, string[]]>([
     [
       '--values @one.yaml --set-file users[0].key=@run.sh,both={@run.sh,@two.yaml} --set-json users[0].ids=[1,2]',
       String.raw`--set-literal a\.b,c={p,w}\ --set-literal empty= --set-json {"image":{"tag":"1"}} --set image.name=2`,
+      '--set-file a=@run.sh --set-literal b=text --set a=1,b=2,c=3',
       '--set a=1',
     ],
   ],
