@@ -84,6 +84,11 @@ export class Inventory {
     if (entry !== undefined) this.set({ ...entry, existedBefore: true, unproven: true });
   }
 
+  /** Records that the source forbids deleting these objects, which its render does not have. */
+  keep(keys: readonly ObjectKey[] = []): void {
+    for (const entry of keys.flatMap((key) => this.get(key) ?? [])) this.set({ ...entry, kept: true });
+  }
+
   /** Records which adoptions have proven to be no mistake, before a later render becomes the last healthy one. */
   confirmAdoptions(status: ReleaseStatus | undefined, next: string): void {
     for (const entry of this.#entries.values())

@@ -1,4 +1,4 @@
-import { keyString } from '../../api/object.ts';
+import { keyOf, keyString } from '../../api/object.ts';
 import type { Release } from '../../api/release.ts';
 import { hooksOf } from '../../engine/hooks/hook.ts';
 import { Inventory } from '../../apply/inventory.ts';
@@ -6,6 +6,8 @@ import type { ObjectPreview } from '../../apply/objectPreview.ts';
 import { previewSync } from '../../apply/preview.ts';
 import { compareKeys } from '../../engine/objects/canonical.ts';
 import { invalidText } from '../../engine/plan/annotations.ts';
+import { mayInstallTypes } from '../../engine/plan/installers.ts';
+import type { ReleaseRender } from '../../engine/render/releaseRender.ts';
 import { objectsOfPlan, type Plan } from '../../engine/plan/plan.ts';
 import { Discovery } from '../../kube/discovery/discovery.ts';
 import { Secrecy } from '../compare/secrecy.ts';
@@ -61,7 +63,7 @@ export interface ReleasePreview extends Pick<DiffReport, 'notes' | 'gaps'> {
 /** @throws like diffRelease */
 export async function previewRelease(
   { session, target }: Sessions,
-  { release, local, stored, notes }: DiffInput,
+  { release, local, stored, notes, isAlone = false }: DiffInput,
   onProgress: OnProgress,
 ): Promise<ReleasePreview> {
   const discovery = new Discovery(target.transport);
@@ -77,6 +79,7 @@ export async function previewRelease(
   const plan = checkedPlan(release, render.objects, secrecy);
 
   const inventory = 'unreadable' in entries ? undefined : new Inventory(entries);
+  inventory?.keep(render.skipped);
   const all = objectsOfPlan(plan).length;
   let tested = 0;
   const previews = await previewSync({
@@ -93,11 +96,24 @@ export async function previewRelease(
     ...{ previews, plan, secrecy },
     hooks: stored === undefined ? dueHooks(release, render, plan).map((name) => secrecy.say(name)) : [],
     notes: [...notes, ...(live.notes ?? []), ...warnings.map((warning) => secrecy.say(warning))],
-    gaps:
-      'unreadable' in entries
+    gaps: [
+      ...('unreadable' in entries
         ? [`what would be deleted is not known: the inventory cannot be read: ${entries.unreadable}`]
-        : [],
+        : []),
+      ...(isAlone ? missingKinds(render, plan) : []),
+    ],
   };
+}
+
+/** The kinds for which a sync would wait in vain. */
+function missingKinds({ objects, unknown }: ReleaseRender, plan: Plan): string[] {
+  if (unknown.size === 0 || mayInstallTypes(objects.filter((one) => !unknown.has(keyString(keyOf(one))))))
+    return [];
+  const missing = objectsOfPlan(plan).filter(({ key }) => unknown.has(keyString(key)));
+  return [...new Set(missing.map(({ object }) => `${object.kind} in ${object.apiVersion}`))].map(
+    (kind) =>
+      `the cluster has no kind ${kind}, and nothing in the source installs it: install its CRD first, or remove the object`,
+  );
 }
 
 /** A hook may be all that a commit changes. At a first sync, the objects tell the difference. */

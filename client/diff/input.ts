@@ -13,6 +13,8 @@ export interface DiffInput {
   /** A stored render that replaces the render of its source; undefined: none does. */
   stored?: (StoredRender & { renderRef: string }) | undefined;
   notes: string[];
+  /** No other Release is about to install a kind that it lacks. */
+  isAlone?: boolean;
 }
 
 /** The Release with its own source, or with a stored render. */

@@ -16,7 +16,6 @@ import { referencesIn } from '../objects/references.ts';
 import type { SourceObject } from '../objects/kubeObject.ts';
 import { readAnnotations } from '../plan/annotations.ts';
 import { NeedsIndex } from '../plan/plan.ts';
-import { isClaim, isVolume } from '../plan/successors.ts';
 import { annotate, markHook } from './markHook.ts';
 import { helmPhasesOf, runsToEnd, listIn } from '../objects/helmAnnotations.ts';
 
@@ -77,10 +76,6 @@ export function adoptArgo(sources: readonly SourceObject[], warnings: string[]):
           : ofHelm;
     if (own.length > 0) delete object.metadata.annotations?.['helm.sh/hook'];
     adoptOptions(object, warn);
-    if (own.includes('Skip') && [isClaim, isVolume].some((is) => is(keyOf(object))))
-      warn(
-        `it is left out, so unlike in Argo CD, a prune deletes it: to keep it, first apply it with ${PRUNE}: disabled`,
-      );
     if (phases.includes('Skip')) return false;
     const unknown = phases.filter((phase) => !(phase in PHASES) && phase !== 'Sync' && phase !== 'SyncFail');
     if (unknown.length > 0) warn(`${ARGO}hook: ${unknown.join(', ')} is not known`);
@@ -95,6 +90,11 @@ export function adoptArgo(sources: readonly SourceObject[], warnings: string[]):
   adoptWaves(resources);
   warnings.push(...notRepeated(resources));
   return kept;
+}
+
+/** Argo CD neither applies nor prunes such an object. */
+export function isSkippedByArgo(object: KubeObject): boolean {
+  return listIn(object, `${ARGO}hook`).includes('Skip');
 }
 
 /** Argo CD repeats a Sync hook at each sync, so it also runs when only its settings change. */

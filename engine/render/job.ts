@@ -56,6 +56,8 @@ export interface RenderResult {
   warnings: string[];
   /** Objects whose kind is known neither to the cluster nor to the render. */
   unknown: { key: ObjectKey; apiVersion: string }[];
+  /** Objects that the source has, but that are neither applied nor pruned. A stored render does not have them. */
+  skipped?: ObjectKey[];
 }
 
 /** The error of a render. It is part of the outcome, because error classes are lost between processes. */
@@ -131,7 +133,7 @@ function idOf(job: Omit<RenderJob, 'source'>, texts: readonly TextFile[]): strin
 }
 
 function resultOf(job: Omit<RenderJob, 'source'>, texts: readonly TextFile[]): RenderResult {
-  const { written, warnings, unknown } = renderTexts(texts, {
+  const { written, warnings, unknown, skipped } = renderTexts(texts, {
     targetNamespace: job.targetNamespace,
     mutations: job.mutations,
     allowEmpty: job.allowEmpty,
@@ -149,6 +151,7 @@ function resultOf(job: Omit<RenderJob, 'source'>, texts: readonly TextFile[]): R
     bodies: bodiesOf(written, job.labels),
     warnings,
     unknown: unknown.map((object) => ({ key: keyOf(object), apiVersion: object.apiVersion })),
+    ...(skipped.length > 0 && { skipped }),
   };
 }
 

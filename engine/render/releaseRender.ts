@@ -85,7 +85,7 @@ export function unknownKindsProblem({ unknown }: Pick<RenderResult, 'unknown'>):
 }
 
 /** The rendered objects of a Release. */
-export interface ReleaseRender {
+export interface ReleaseRender extends Pick<RenderResult, 'skipped'> {
   renderRef: string;
   /** Sorted by key, with the owner labels. Integers beyond 2^53 are exact only in `bodies`. */
   objects: KubeObject[];
@@ -102,12 +102,14 @@ export function releaseRenderOf({
   bodies,
   warnings,
   unknown,
+  skipped,
 }: Omit<RenderResult, 'canonical'>): ReleaseRender {
   const parsed = bodies.map((body) => ({ body, object: JSON.parse(body.text) as KubeObject }));
   return {
     renderRef,
     objects: parsed.map(({ object }) => object),
     warnings,
+    ...(skipped && { skipped }),
     unknown: new Set(unknown.map(({ key }) => keyString(key))),
     bodies: new Map(parsed.map(({ object, body }) => [bodyKey(object), body])),
   };

@@ -1,4 +1,4 @@
-import { describe, keyOf, keyString, type KubeObject } from '../../api/object.ts';
+import { describe, keyOf, keyString, type KubeObject, type ObjectKey } from '../../api/object.ts';
 import type { Content, Mutation } from '../../api/release.ts';
 import { firstLines } from '../../api/text.ts';
 import { mutate } from '../mutations/mutate.ts';
@@ -14,7 +14,7 @@ import { withoutNulls } from './nulls.ts';
 import { toObjects, tooMany } from './toObjects.ts';
 import { type SourceObject } from '../objects/kubeObject.ts';
 import type { Variables } from './expansion.ts';
-import { adoptArgo, ignoredArgoAnnotations, moveNeedsAhead } from './argoObjects.ts';
+import { adoptArgo, ignoredArgoAnnotations, isSkippedByArgo, moveNeedsAhead } from './argoObjects.ts';
 import { refuseInvalidKeys } from './dataKeys.ts';
 import { hookNamer } from './markHook.ts';
 import { adoptFlux, ignoredKeepMarks } from './fluxObjects.ts';
@@ -52,6 +52,8 @@ export interface RenderedObjects {
   warnings: string[];
   /** Those objects whose kind is unknown. */
   unknown: KubeObject[];
+  /** Objects that are left out, but must not be pruned. */
+  skipped: ObjectKey[];
 }
 
 /**
@@ -66,14 +68,14 @@ export function renderTexts(texts: readonly TextFile[], options: RenderOptions):
     if (madeBy === undefined && isEncrypted(text)) problems.add(withoutKey(path));
   const final = substituteAll(texts, run);
   problems.throwIfAny();
-  const found = adopted(final, run);
+  const { found, skipped } = adopted(final, run);
   const own = withoutTools(found, options.leaveOut ?? [], warnings);
   const all = withStableNames(own, options.stableNames ?? []);
   // A chart may only run a migration. An upgrade of it can even have no hook that is due.
   const mayBeEmpty = options.allowEmpty === true || own.length < found.length || all.some(isSyncHookOfChart);
   const read = withoutRepeated(adoptCharts(all, warnings), run);
   const sources = mutated(read, run);
-  if (texts.some(({ madeBy }) => madeBy === 'kustomize')) refuseInvalidKeys(sources, problems);
+  refuseInvalidKeys(sources, problems);
   refuseCiphertext(
     sources,
     final.some(({ text }) => text.includes(CIPHERTEXT)),
@@ -89,7 +91,7 @@ export function renderTexts(texts: readonly TextFile[], options: RenderOptions):
   const isUnknown = (object: KubeObject, index: number): boolean =>
     unknown.has(written[index]) && chartPhasesOf(object) === undefined;
   if (objects.every(isHook) && !mayBeEmpty) throw emptyRender(objects);
-  return { objects, written, warnings, unknown: objects.filter(isUnknown) };
+  return { objects, written, warnings, unknown: objects.filter(isUnknown), skipped };
 }
 
 /** The options of one render, and what it has found so far. */
@@ -127,19 +129,21 @@ function isOtherFile(text: string): boolean {
 }
 
 /** Reads the objects, and translates the annotations of the tools that they were written for. */
-function adopted(texts: readonly TextFile[], run: Run): SourceObject[] {
+function adopted(texts: readonly TextFile[], run: Run): { found: SourceObject[]; skipped: ObjectKey[] } {
   const { compatibility = [], warnings } = run;
   const isArgo = compatibility.includes('ArgoCD');
-  const skipped = isArgo ? texts.filter(({ text, madeBy }) => madeBy === undefined && isOtherFile(text)) : [];
-  for (const { path } of skipped.filter(({ text }) => !text.includes(SKIP_FILE)))
+  const others = isArgo ? texts.filter(({ text, madeBy }) => madeBy === undefined && isOtherFile(text)) : [];
+  for (const { path } of others.filter(({ text }) => !text.includes(SKIP_FILE)))
     warnings.push(`${path}: skipped: it is not a manifest with apiVersion, kind and metadata`);
-  const manifests = texts.filter((text) => !skipped.includes(text));
+  const manifests = texts.filter((text) => !others.includes(text));
   const read = readObjects(manifests, isArgo, run);
   if (!isArgo)
     warnings.push(...ignoredArgoAnnotations(read.map(({ object }) => object)), ...misplacedHooks(read));
-  const sources = isArgo ? adoptArgo(read, warnings) : read;
-  if (compatibility.includes('Flux')) adoptFlux(sources, warnings);
-  return sources;
+  const found = isArgo ? adoptArgo(read, warnings) : read;
+  if (compatibility.includes('Flux')) adoptFlux(found, warnings);
+  const skipped = isArgo ? read.filter(({ object }) => isSkippedByArgo(object)) : [];
+  placeInNamespaces(skipped, { ...run, unknownKinds: 'assume' }, run.problems);
+  return { found, skipped: skipped.map(({ object }) => keyOf(object)) };
 }
 
 /** Of an object that is defined several times, Argo CD applies the last definition. */

@@ -78,6 +78,7 @@ export async function printDifference(
       release: previewed,
       local: undefined,
       notes,
+      isAlone: all.length === 1,
     });
     io.stdout.write(textOf(diffPage(report, { now: io.now(), width, paint })));
     if (isInDoubt(report)) code = 1;

@@ -29,6 +29,7 @@ export async function listObjects(
   inventory.confirmAdoptions(run.release.status, rendered.renderRef);
   const adopted = await existingData(run, current);
   listBeforeApply(inventory, plan, rendered.renderRef, await existingNamespaces(run, current));
+  inventory.keep(rendered.skipped);
   for (const key of adopted) inventory.adopted(key);
   if (isAhead)
     for (const entry of objectsOfPlan(plan).flatMap(({ key }) => inventory.get(key) ?? []))

@@ -165,6 +165,12 @@ test('A dry run knows that the namespace would be created', async () => {
   );
 });
 
+test('A dry run fails if a kind is missing that nothing installs', async () => {
+  const file = await fileWith('{apiVersion: missing.example/v1, kind: Monitor, metadata: {name: web}}');
+  const flags = ['-n', releases.namespace, '-f', file, '--dry-run'];
+  expect(await ends(1, convoy(['apply', 'app', ...flags]))).toContain('has no kind Monitor');
+});
+
 test('The commands that why gives for a failed Job run it again', async () => {
   const job = hookYaml('migrate', 'preSync', { fail: 'exit' }).replace(
     'convoy.kumodo.io/hook',

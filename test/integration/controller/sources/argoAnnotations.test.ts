@@ -46,6 +46,43 @@ test('The hooks, waves and options of Argo CD are followed', async () => {
   ]);
 });
 
+test('An applied object that gets hook: Skip is neither changed nor pruned', async () => {
+  await releases.create({
+    source: { inline: documents(configMapYaml('data'), configMapYaml('web')) },
+    content: { compatibility: ['ArgoCD'] },
+    syncPolicy: { prune: { orphaned: true } },
+  });
+  await releases.ready('Applied');
+  const skipped = configMapYaml('data, annotations: {argocd.argoproj.io/hook: Skip}', { key: 'changed' });
+  await releases.inline(documents(skipped, configMapYaml('web')));
+  await releases.ready('Applied');
+  expect(await releases.dataOf('data')).toEqual({ key: 'value' });
+});
+
+test('A claim of a later wave than its workload is deleted with it', async () => {
+  const claim = `apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: data, annotations: {argocd.argoproj.io/sync-wave: "1"}}
+spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+`;
+  const pod = `apiVersion: v1
+kind: Pod
+metadata: {name: web}
+spec:
+  nodeName: node-0
+  terminationGracePeriodSeconds: 0
+  containers: [{name: a, image: a}]
+  volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
+`;
+  await releases.create({
+    source: { inline: documents(claim, pod) },
+    content: { compatibility: ['ArgoCD'] },
+  });
+  await releases.ready('Applied');
+  await releases.deleteAndWait();
+  expect(await releases.find('persistentvolumeclaims/data')).toBeUndefined();
+});
+
 test('Without the field, an event says that they are ignored', async () => {
   await releases.create({ source: { inline: LATE } });
   const events = `/apis/events.k8s.io/v1/namespaces/${releases.namespace}/events`;

@@ -179,7 +179,6 @@ test.each([
   [{ 'kustomize.toolkit.fluxcd.io/prune': 'disabled' }, ['Flux'], 0],
   [{ 'kapp.k14s.io/delete-strategy': 'orphan' }, ['Flux'], 1],
   [{ 'kapp.k14s.io/exists': '', [PRUNE]: 'disabled' }, [], 0],
-  [{ [`${ARGO}hook`]: 'Skip' }, ['ArgoCD'], 1],
 ] as const)(
   'A claim with %j, which its tool would keep, has with %j %i warnings',
   (annotations, compatibility, number) => {

@@ -120,14 +120,23 @@ describe('Rendering prepares objects for server-side apply:', () => {
     expect(secret?.['stringData']).toEqual({ k: 'v' });
   });
 
+  test.each(['stringData: {password:hunter2}', 'data: {password:hunter2}', 'stringData: {"pw hunter2": x}'])(
+    'an invalid key of a Secret is refused, and not shown: %s',
+    (field) => {
+      const render = () => rendered(`apiVersion: v1\nkind: Secret\nmetadata: {name: a}\n${field}\n`);
+      expect(render).toThrow(/^(?!.*hunter2).*Secret a has an invalid key/s);
+    },
+  );
+
   test('ports of a Service use TCP by default', () => {
     const [service] = rendered(
-      'apiVersion: v1\nkind: Service\nmetadata: {name: a}\nspec:\n  ports:\n  - port: 80\n  - {port: 53, protocol: UDP}\n',
+      'apiVersion: v1\nkind: Service\nmetadata: {name: a}\nspec:\n  ports:\n  - port: 80\n  - {port: 53, protocol: UDP}\n  - {port: 81, protocol: ""}\n',
     ).objects;
     expect(service?.['spec']).toEqual({
       ports: [
         { port: 80, protocol: 'TCP' },
         { port: 53, protocol: 'UDP' },
+        { port: 81, protocol: 'TCP' },
       ],
     });
   });
