@@ -4,6 +4,7 @@ import { RENDER_LIMITS } from '../objects/limits.ts';
 import { textAt } from '../objects/pointer.ts';
 import { isMap } from '../objects/value.ts';
 import { parseYaml } from '../yaml/yaml.ts';
+import { keepsItsText } from './variables.ts';
 
 /** The content of a `kustomization.yaml`. */
 export type Kustomization = Record<string, unknown>;
@@ -89,6 +90,15 @@ export function referencesOf(kustomization: Kustomization): Reference[] {
     return reference.text;
   });
   return found;
+}
+
+/** The files of the generators whose objects keep their text. */
+export function verbatimFilesOf(kustomization: Kustomization): string[] {
+  const isAll = entriesOf(kustomization, 'generatoroptions').some(keepsItsText);
+  const configMapGenerator = ['configmapgenerator', 'secretgenerator']
+    .flatMap((field) => entriesOf(kustomization, field))
+    .filter((generator) => isAll || (isMap(generator) && entriesOf(generator, 'options').some(keepsItsText)));
+  return referencesOf({ configMapGenerator }).map(({ text }) => text);
 }
 
 /** The entries of a field, whatever its case. */

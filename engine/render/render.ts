@@ -62,7 +62,7 @@ export interface RenderedObjects {
  */
 export function renderTexts(texts: readonly TextFile[], options: RenderOptions): RenderedObjects {
   const problems = new Problems();
-  const warnings: string[] = [];
+  const warnings = texts.flatMap((text) => text.warnings ?? []);
   const run = { ...options, limits: { ...RENDER_LIMITS, ...options.limits }, problems, warnings };
   for (const { path, text, madeBy } of texts)
     if (madeBy === undefined && isEncrypted(text)) problems.add(withoutKey(path));
@@ -105,7 +105,8 @@ function substituteAll(texts: readonly TextFile[], run: Run): readonly TextFile[
   const emptied = new Set<string>();
   const mayBeEmpty = (name: string): boolean =>
     isFlux && run.undefinedVariables !== 'Fail' && emptied.add(name).size > 0;
-  const substitution = { variables, room: { characters: limits.text }, isFlux, mayBeEmpty, leaveOut };
+  const room = { characters: limits.text };
+  const substitution = { variables, room, isFlux, mayBeEmpty, leaveOut, warnings };
   // Flux replaces them last, so also in the output of kustomize and in decrypted files.
   const isDue = ({ madeBy }: TextFile): boolean => madeBy === undefined || (isFlux && madeBy !== 'helm');
   const result = texts.map((text) => (isDue(text) ? substitute(text, substitution, problems) : text));

@@ -1,4 +1,3 @@
-import { Lexer } from 'yaml';
 import type { KubeObject } from '../../api/object.ts';
 import type { Content } from '../../api/release.ts';
 import { objectFindings } from '../objects/kubeObject.ts';
@@ -8,6 +7,7 @@ import { isMap } from '../objects/value.ts';
 import type { TextFile } from '../source/files.ts';
 import { expand, type ExpandOptions, referenceEnd, type Variables } from './expansion.ts';
 import { isOf, type Tool } from './otherTools.ts';
+import { commentsIn, type PlainScalar, plainScalarsIn, type Span } from '../yaml/spans.ts';
 import { parseYaml } from '../yaml/yaml.ts';
 
 export interface Substitution {
@@ -20,10 +20,17 @@ export interface Substitution {
   isPartial?: boolean;
   /** The objects of these tools keep their text, since they are not applied. */
   leaveOut?: readonly Tool[] | undefined;
+  warnings?: string[];
 }
 
 /** With the value `disabled` as an annotation or label, an object keeps its text. */
 const SUBSTITUTE = 'kustomize.toolkit.fluxcd.io/substitute';
+
+/** @param metadata of an object, or the options of a generator */
+export function keepsItsText(metadata: unknown): boolean {
+  const maps = isMap(metadata) ? [metadata['annotations'], metadata['labels']] : [];
+  return maps.some((map) => isMap(map) && map[SUBSTITUTE] === 'disabled');
+}
 
 /** The variables to replace, by `content.substitute`. @returns undefined if the text stays as it is */
 export function variablesInUse(
@@ -54,6 +61,10 @@ export function substitute(file: TextFile, substitution: Substitution, problems:
   return { ...file, text: documents.join('') };
 }
 
+/** Without quotes, YAML reads such a password or color as an anchor, a tag or a comment, and so as an empty value. */
+const VANISHING = /^(?:(?:&|!(?!!))\S+|#\S.*)$/;
+const CUT = /^[^\n"'#]+ #.*$/;
+
 type Finding = { what: string; remedy: string };
 
 function replaced(
@@ -66,10 +77,23 @@ function replaced(
     isPartial,
     path,
     madeBy,
+    warnings,
   }: Substitution & { path: string; madeBy: TextFile['madeBy'] },
   report: (at: number, finding: Finding) => void,
 ): string {
   const comments = commentsIn(text);
+  let scalars: PlainScalar[] | undefined;
+  const asYaml = (value: string, { start, end }: Span): string => {
+    if (!VANISHING.test(value) && !CUT.test(value)) return value;
+    const scalar = (scalars ??= plainScalarsIn(text)).find((one) => one.start <= start && end <= one.end);
+    if (scalar?.start === start && scalar.end === end && scalar.isValue && VANISHING.test(value))
+      return JSON.stringify(value);
+    if (scalar !== undefined && CUT.test(value))
+      warnings?.push(
+        `${path}: the value of ${quote(text.slice(start, end))} ends at its " #", which begins a comment: put quotes around the reference`,
+      );
+    return value;
+  };
   const starts = /\$[${]/g;
   let result = '';
   let done = 0;
@@ -92,38 +116,21 @@ function replaced(
           'use shorter values, or fewer references',
         );
     } else report(index, value.name === undefined ? malformed(reference) : undefinedName(value.name));
-    result += text.slice(done, index) + (typeof value === 'string' ? value : reference);
+    result +=
+      text.slice(done, index) +
+      (typeof value === 'string' ? asYaml(value, { start: index, end }) : reference);
     done = starts.lastIndex = end;
   }
   return result + text.slice(done);
-}
-
-/** The last one comes first. A `#` in a quoted or block text starts no comment. */
-function commentsIn(text: string): { start: number; end: number }[] {
-  if (!text.split('\n').some((line) => line.includes('#') && line.lastIndexOf('$') > line.indexOf('#')))
-    return [];
-  const comments = [];
-  let offset = 0;
-  let isText = false;
-  for (const token of new Lexer().lex(text)) {
-    if (!isText && token.startsWith('#')) comments.push({ start: offset, end: offset + token.length });
-    // The lexer marks the start of a document or of a text with a character that is not in the source.
-    if (isText || !['\u0002', '\u0018', '\u001f'].includes(token)) offset += token.length;
-    isText = !isText && token === '\u001f';
-  }
-  return comments.reverse();
 }
 
 function isDisabled(document: string, path: string, leaveOut: readonly Tool[] = []): boolean {
   if (!document.includes(SUBSTITUTE) && (leaveOut.length === 0 || !document.includes('${'))) return false;
   try {
     const value = parseYaml(document, path)[0]?.value;
-    const metadata = isMap(value) && isMap(value['metadata']) ? value['metadata'] : {};
     if (objectFindings(value).length === 0 && leaveOut.some((tool) => isOf(tool, value as KubeObject)))
       return true;
-    return [metadata['annotations'], metadata['labels']].some(
-      (map) => isMap(map) && map[SUBSTITUTE] === 'disabled',
-    );
+    return isMap(value) && keepsItsText(value['metadata']);
   } catch (error) {
     // It may only be valid with its variables replaced.
     if (error instanceof RenderError) return false;

@@ -51,6 +51,8 @@ export interface TextFile {
   occasion?: Occasion;
   /** The template that this output was taken for before format 4, if that is another one. */
   formerPath?: string;
+  /** About the files that it was made from. */
+  warnings?: readonly string[];
 }
 
 export const YAML_FILE = /\.(?:ya?ml|json)$/i;

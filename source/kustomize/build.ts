@@ -50,7 +50,7 @@ export async function kustomize(
       const mayStay = file.field === '' || file.field === 'configmapgenerator';
       const { content: plain, madeBy } = await decryption.of({ ...file, path: file.label }, { mayStay });
       const read = { path: file.label, content: plain };
-      const final = madeBy === undefined ? prepare(read) : read;
+      const final = madeBy === undefined && !file.isVerbatim ? prepare(read) : read;
       if (file.isPlugin) refuseUrls({ path: file.label, text: textOf(final) }, stage.problems);
       files.push({ path: file.path, content: final.content });
     } catch (error) {

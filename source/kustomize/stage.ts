@@ -14,6 +14,7 @@ import {
   type Reference,
   referencesOf,
   resourcesAmong,
+  verbatimFilesOf,
   withReferences,
   withSettings,
 } from '../../engine/render/kustomization.ts';
@@ -58,6 +59,8 @@ export interface StagedFile extends SourceFile {
   field: string;
   /** Whether any field names it as the configuration of a plugin. */
   isPlugin: boolean;
+  /** Whether its generator forbids replacing variables. */
+  isVerbatim: boolean;
 }
 
 /** Folders for what is not where a kustomization names it. */
@@ -81,6 +84,7 @@ export class Stage {
   /** The folder has no kustomization, so one is made of its files. */
   isGenerated = false;
   readonly #pluginFiles = new Set<string>();
+  readonly #verbatim = new Set<string>();
   readonly #input: StageInput;
   readonly #own: Origin;
   readonly #remote = new Map<FetchedBase, Origin>();
@@ -123,6 +127,7 @@ export class Stage {
             label: label + path,
             field,
             isPlugin: this.#pluginFiles.has(staged),
+            isVerbatim: this.#verbatim.has(staged),
           });
     }
     return files;
@@ -164,6 +169,9 @@ export class Stage {
     const replaced: string[] = [];
     for (const reference of references)
       replaced.push(await this.#follow(reference, { origin, folder, where, above: [...above, name] }));
+    const verbatim = verbatimFilesOf(kustomization);
+    for (const [index, { text }] of references.entries())
+      if (verbatim.includes(text)) this.#verbatim.add(posix.join(origin.root, folder, replaced[index] ?? ''));
     // Plugins name their files in configurations of their own.
     const plugins = [...PLUGIN_LISTS].flatMap((field) => entriesOf(kustomization, field));
     for (const text of plugins)

@@ -1,15 +1,13 @@
 import type { Content } from '../../api/release.ts';
 import { unpackRender } from '../../api/storedRender.ts';
-import { Problems } from '../../engine/objects/errors.ts';
-import { RENDER_LIMITS } from '../../engine/objects/limits.ts';
 import type { ChartParts, Files } from '../../engine/source/fetched.ts';
 import type { SourceFile, TextFile } from '../../engine/source/files.ts';
 import { treeOf } from '../read/tree.ts';
 import type { Decryption } from '../sops/decryption.ts';
 import type { Recipe } from './build.ts';
 import { plainFilesIn } from '../read/plain.ts';
-import { manifestText } from '../../engine/source/encoding.ts';
-import { substitute, variablesInUse } from '../../engine/render/variables.ts';
+import { substituter } from '../kustomize/variables.ts';
+import { variablesInUse } from '../../engine/render/variables.ts';
 
 export interface ManifestsInput {
   source: Files & Pick<ChartParts, 'bases'>;
@@ -35,24 +33,15 @@ export async function manifestsOf(
   }
   const { program, content } = recipe.kustomize;
   const variables = variablesInUse(given, content.substitute);
-  const room = { characters: RENDER_LIMITS.text };
-  const isBefore = content.compatibility?.includes('Flux') !== true;
-  const prepare = (file: SourceFile): SourceFile => {
-    if (variables === undefined || !isBefore || !/\.(?:ya?ml|json)$/i.test(file.path)) return file;
-    const problems = new Problems();
-    const { text } = substitute(
-      { path: file.path, text: manifestText(file.content) },
-      { variables, room },
-      problems,
-    );
-    problems.throwIfAny();
-    return { path: file.path, content: text };
-  };
+  const warnings: string[] = [];
+  const isBefore = variables !== undefined && content.compatibility?.includes('Flux') !== true;
+  const prepare = isBefore ? substituter(variables, warnings) : (file: SourceFile) => file;
   const { kustomize } = await import('../kustomize/build.ts');
-  return await kustomize(
+  const texts = await kustomize(
     { source, content, bases: source.bases ?? [] },
     { program, decryption, prepare, signal },
   );
+  return warnings.length === 0 ? texts : texts.map((text) => ({ ...text, warnings }));
 }
 
 /** The decrypted manifests of a plain source; if there are none, other files without their content. @throws RenderError, SourceError */

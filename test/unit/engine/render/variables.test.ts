@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { parse } from 'yaml';
 import { Problems, RenderError } from '../../../../engine/objects/errors.ts';
 import { substitute } from '../../../../engine/render/variables.ts';
 import { render } from './renderFiles.ts';
@@ -131,4 +132,33 @@ test.each([
 ])('Only for Flux, %s is valid, and gives %j', (text, result) => {
   expect(replaced(text, true)).toBe(result);
   expect(problemsOf(text)).toHaveLength(1);
+});
+
+describe('A value with a sign of YAML', () => {
+  function inserted(text: string, value: string) {
+    const warnings: string[] = [];
+    const substitution = { variables: new Map([['v', value]]), room: { characters: 100 }, warnings };
+    return { ...substitute({ path: 'a.yaml', text }, substitution, new Problems()), warnings };
+  }
+
+  test.each(['!Bang55', '&Word', '#ff0000', '#a "b"'])('%s does not vanish', (value) => {
+    const { text } = inserted('a: ${v} # note\nb:\n- ${v}\nc: "${v:0:2}"', value);
+    expect(parse(text)).toEqual({ a: value, b: [value], c: value.slice(0, 2) });
+  });
+
+  test.each([
+    ['a: |\n  b: ${v}\n', '!Bang55'],
+    ['a: ${v} text', '&anchor'],
+    ['a:\n  ${v}\n', '#off'],
+    ['a: ${v}', '!!null'],
+    ['a: "${v}"', 'x #y'],
+  ])('in %j, %s is inserted as it is', (text, value) => {
+    expect(inserted(text, value)).toMatchObject({ text: text.replace('${v}', value), warnings: [] });
+  });
+
+  test('that a comment cuts causes a warning without it', () => {
+    expect(inserted('a: ${v}', 'hunter #2').warnings).toEqual([
+      expect.stringMatching(/^(?!.*hunter).*put quotes around/),
+    ]);
+  });
 });
