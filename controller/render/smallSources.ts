@@ -1,8 +1,9 @@
 import { hash } from 'node:crypto';
 import { posix } from 'node:path';
 import { LRUCache } from 'lru-cache';
-import { filesOf } from '../../source/read/unpack.ts';
+import { unpacked } from '../../source/read/unpack.ts';
 import { type Fetched, SourceError } from '../../engine/source/fetched.ts';
+import { isKustomizationFile } from '../../engine/render/kustomization.ts';
 import { manifestsBelow, type SourceFile } from '../../engine/source/files.ts';
 import { RenderError } from '../../engine/objects/errors.ts';
 import { SOURCE_IGNORE } from '../../engine/source/sourceIgnore.ts';
@@ -33,15 +34,19 @@ export class SmallSources {
 
   async #read(source: Fetched, id: Fetched | string): Promise<readonly SourceFile[] | undefined> {
     try {
-      const files = await filesOf(source, { ...SMALL });
-      this.#files.set(id, files);
-      return files;
+      const { files, gaps, roots, realPath } = await unpacked(source, { ...SMALL });
+      // A list of files does not say where links lead, which the references of a kustomization depend on.
+      const isLinked = files.some(({ path }) => isKustomizationFile(path) && realPath(path) !== path);
+      if (gaps.length + roots.size === 0 && !isLinked) {
+        this.#files.set(id, files);
+        return files;
+      }
     } catch (error) {
       // Whatever is wrong with it is reported when it is rendered.
       if (!(error instanceof SourceError || error instanceof RenderError)) throw error;
-      this.#large.add(source);
-      return undefined;
     }
+    this.#large.add(source);
+    return undefined;
   }
 }
 

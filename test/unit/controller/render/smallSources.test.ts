@@ -17,3 +17,15 @@ test('An archive that is read again is unpacked once, and never taken for anothe
   expect((await fileOf(other))?.content).not.toEqual(first?.content);
   expect((await fileOf(one, 'sub/'))?.path).toBe('sub/a.yaml');
 });
+
+test.each([
+  ['a kustomization', '../shared/base'],
+  ['the root', '..'],
+])('An archive with a link to %s stays whole', async (_, linkpath) => {
+  const content = tarGzOf([
+    { path: 'shared/base/kustomization.yaml', content: 'resources: [../common]' },
+    { path: 'prod/base', type: 'SymbolicLink', linkpath },
+  ]);
+  const source = { revision: 'a', files: [], archives: [{ folder: '', label: 'a.tgz', content }] };
+  expect(await new SmallSources().unpack(source, undefined)).toBe(source);
+});
