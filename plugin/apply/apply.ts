@@ -207,8 +207,7 @@ async function rollOut(
     call.io.stdout.write(
       `Release ${name} in ${namespace} is ${what}${one.notes.map((note) => `; ${note}`).join('')}.\n`,
     );
-    for (const warning of what === 'unchanged' ? [] : warnings)
-      call.io.stderr.write(`Warning: ${printable(warning)}\n`);
+    for (const warning of warnings) call.io.stderr.write(`Warning: ${printable(warning)}\n`);
   }
   const held = written.flatMap(({ release }) => heldView(release, call));
   const others = written.filter(({ release }) => !held.some((view) => view.release === release));

@@ -9,8 +9,17 @@ import type { Session } from '../../client/session/session.ts';
 
 /** The source after `--chart`, `--git` and the flags that refine them. What they do not name stays, if the address does. A mirror keeps only the version. */
 export function remoteSource(flags: Flags, before: Source): Source {
-  const { chart, git, version, branch, secretRef } = flags;
+  const { git, branch, secretRef } = flags;
   const secret = secretRef === undefined ? {} : { secretRef: { name: secretRef } };
+  if (flags.chart !== undefined && isArchiveUrl(flags.chart)) {
+    if ((flags.version ?? branch) !== undefined)
+      throw usageProblem('the address of an archive has no versions', 'remove --version and --branch');
+    const isSameHost = URL.parse(flags.chart)?.origin === URL.parse(before.http?.url ?? '')?.origin;
+    const known = isSameHost ? before.http?.secretRef : undefined;
+    return { http: { url: flags.chart, ...(known && { secretRef: known }), ...secret } };
+  }
+  const { chart, version, manifest } = withVersionSplit(flags);
+  if (manifest !== undefined) return { oci: { ...manifest, ...secret } };
   const isExact = version !== undefined && /^v?\d+\.\d+\.\d+(?:[-+][\w.+-]+)?$/.test(version);
   if (chart !== undefined || (git === undefined && before.chart !== undefined)) {
     if (branch !== undefined) throw usageProblem('a chart has no branch', 'use --version');
@@ -41,6 +50,25 @@ export function remoteSource(flags: Flags, before: Source): Source {
   };
 }
 
+function isArchiveUrl(address: string): boolean {
+  return /^https?:\/\/[^?]+\.(?:tgz|tar\.gz)(?:\?|$)/.test(address);
+}
+
+interface ChartAddress extends Pick<Flags, 'chart' | 'version'> {
+  manifest?: { url: string; digest: string };
+}
+
+/** As in helm, an address in a registry can end with `:VERSION`, `@DIGEST` or both. */
+function withVersionSplit({ chart, version }: Flags): ChartAddress {
+  const [, url, tag, digest] =
+    /^(oci:\/\/.+\/[^/:@]+)(?::([\w.+-]+))?(?:@(sha256:\w+))?$/.exec(chart ?? '') ?? [];
+  if (url === undefined) return { chart, version };
+  const own = tag?.replace('_', '+');
+  if (own !== undefined && (version ?? own) !== own)
+    throw usageProblem('--chart and --version name different versions', 'remove one of them');
+  return { chart: url, version: own ?? version, ...(digest !== undefined && { manifest: { url, digest } }) };
+}
+
 function refOf(
   version: string | undefined,
 ): { commit: string } | { semver: string } | { tag: string } | undefined {
@@ -52,10 +80,10 @@ function refOf(
 function chartAt(address: string | undefined, before: Source['chart']): NonNullable<Source['chart']> {
   if (address === undefined && before !== undefined) return before;
   const [, url, name] = /^((?:https?|oci):\/\/.+)\/([^/:]+)\/?$/.exec(address ?? '') ?? [];
-  if (url === undefined || name === undefined || name.endsWith('.tgz'))
+  if (url === undefined || name === undefined)
     throw usageProblem(
       'invalid value for --chart',
-      'use the address of the repository and the name of the chart, as in https://charts.example/stable/shop, and --version. For a folder or an archive, use -f',
+      'use the address of the repository and the name of the chart, as in https://charts.example/stable/shop, and --version. For local files, use -f',
     );
   if (name !== before?.name) return { url, name };
   return url === before.url ? before : { url, name, ...versionIn(before) };

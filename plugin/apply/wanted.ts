@@ -127,7 +127,10 @@ async function withRemote(
   const path = flags.path ?? (isOtherKind ? undefined : oldPath);
   const isSameFolder = !isOtherKind && path === oldPath && source.git?.url === before.source.git?.url;
   const spec = { ...before, source, content: { ...content, ...(path !== undefined && { path }) } };
-  const type = flags.type ?? (isSameFolder ? oldType : source.git && (await typeOf({ ...release, spec })));
+  const isChart = flags.chart !== undefined && source.chart === undefined;
+  const type = isChart
+    ? 'helm'
+    : (flags.type ?? (isSameFolder ? oldType : source.git && (await typeOf({ ...release, spec }))));
   const { content: all, ...rest } = { ...spec, content: { ...spec.content, ...(type && { type }) } };
   return {
     spec: Object.keys(all).length === 0 && before.content === undefined ? rest : { ...rest, content: all },

@@ -141,6 +141,32 @@ test.for<[string, ReleaseSpec | undefined, object]>([
     { source: { git: { ...GIT, tag: 'v2', secretRef: { name: 's' } } }, content: { path: 'a' } },
   ],
   [
+    '--chart oci://registry.example/charts/shop:1.2.3_4',
+    { source: { chart: { ...CHART, semver: '1.x' } } },
+    { source: { chart: { ...CHART, version: '1.2.3+4' } } },
+  ],
+  [
+    '--chart oci://registry.example:5000/shop:1.2.3@sha256:1',
+    { source: { inline: '' } },
+    {
+      source: { oci: { url: 'oci://registry.example:5000/shop', digest: 'sha256:1' } },
+      content: { type: 'helm' },
+    },
+  ],
+  [
+    '--chart https://a.example/shop-2.tgz',
+    { source: { http: { url: 'https://a.example/shop-1.tgz', secretRef: { name: 's' } } } },
+    {
+      source: { http: { url: 'https://a.example/shop-2.tgz', secretRef: { name: 's' } } },
+      content: { type: 'helm' },
+    },
+  ],
+  [
+    '--chart https://b.example/shop-2.tgz',
+    { source: { http: { url: 'https://a.example/shop-1.tgz', secretRef: { name: 's' } } } },
+    { source: { http: { url: 'https://b.example/shop-2.tgz' } }, content: { type: 'helm' } },
+  ],
+  [
     '--set a=1',
     {
       source: { chart: { ...CHART, semver: '*' } },
