@@ -78,7 +78,11 @@ const helm = object('How the chart is rendered.', {
     list(
       'Values files in the source, or in valuesSource; later entries override earlier ones, and valuesFrom overrides them.',
       object('A values file.', {
-        path: string('Path of the file, relative to the root of the source.', 1024, { minLength: 1 }),
+        path: string(
+          'Path of the file, relative to the root of the source, or else to a packaged chart.',
+          1024,
+          { minLength: 1 },
+        ),
         optional: flag('If true, the file may be missing.'),
         glob: flag('If true, the path is a pattern with *, ?, [a-z] and **.'),
       }),

@@ -52,8 +52,19 @@ function namedIn(files: readonly SourceFile[], folder: string): { asked: string;
 export function missingDependencies(files: readonly SourceFile[], folder: string): Dependency[] {
   const present = files
     .filter(({ path }) => /^charts\/[^/_.][^/]*\/Chart\.yaml$/.test(relativePath(folder, path)))
-    .map((file) => textIn(fieldsOf(file)['name']));
-  const missing = namedIn(files, folder).filter(({ locked }) => !present.includes(locked.name));
+    .map(fieldsOf);
+  const named = namedIn(files, folder);
+  const missing = named.filter(({ asked, locked: { name } }) => {
+    const versions = present
+      .filter((one) => textIn(one['name']) === name)
+      .map((one) => textIn(one['version']));
+    const lacks = (range: string): boolean => versions.every((version) => isOutside(version, range));
+    // helm silently leaves out an alias if the chart is only there in the version of another one.
+    return (
+      lacks(asked) &&
+      (versions.length === 0 || named.some((one) => one.locked.name === name && !lacks(one.asked)))
+    );
+  });
   for (const { asked, locked } of missing) {
     const { name, range } = locked;
     const isFetched = addressOf(locked) !== undefined && /^v?\d+\.\d+\.\d/.test(range);

@@ -16,7 +16,7 @@ export function newest(range: string, tags: readonly string[]): string | undefin
     return version !== null && alternatives.some((allows) => allows(version)) ? [{ tag, version }] : [];
   });
   return (
-    versions.sort((a, b) => semver.compareBuild(b.version, a.version))[0]?.tag ??
+    versions.sort((a, b) => semver.compareBuild(b.version, a.version, { loose: true }))[0]?.tag ??
     (/^v?\d+$/.test(range) ? same : undefined)
   );
 }

@@ -738,7 +738,7 @@ spec:
                             properties:
                               path:
                                 type: string
-                                description: Path of the file, relative to the root of the source.
+                                description: Path of the file, relative to the root of the source, or else to a packaged chart.
                                 minLength: 1
                                 maxLength: 1024
                               optional:

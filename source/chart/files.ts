@@ -90,7 +90,10 @@ export async function chartIn(
   }
   const { valuesFiles, input } = overridden(work, own);
   const values: string[] = [];
-  const read = await valuesFilesIn(elsewhere === undefined ? tree : await treeOf(elsewhere), valuesFiles);
+  const isPackaged = work.isOfGit !== true && posix.normalize(path) === '.' && folder !== '.';
+  const read = await (elsewhere === undefined
+    ? valuesFilesIn(tree, valuesFiles, isPackaged ? folder : '')
+    : valuesFilesIn(await treeOf(elsewhere), valuesFiles));
   for (const file of read) {
     const text = valuesText(await decryption.of(file));
     const { passwords, masked } = passwordsIn(work.passwords === undefined ? '' : text);

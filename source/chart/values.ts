@@ -7,15 +7,28 @@ import { NONE_IS_READ, type SourceTree } from '../read/tree.ts';
 
 export type ValuesFiles = NonNullable<NonNullable<Content['helm']>['valuesFiles']>;
 
-/** Reads `helm.valuesFiles`. A file that has an entry of its own is read there, and not where a pattern matches it. @throws RenderError, SourceError */
-export async function valuesFilesIn(tree: SourceTree, entries: ValuesFiles): Promise<SourceFile[]> {
-  const named = new Set(entries.map(({ path }) => safePath(path)));
+/**
+ * Reads `helm.valuesFiles`. A file that has an entry of its own is read there, and not where a pattern matches it.
+ * @param packaged the folder of a packaged chart, in which a path is also looked for
+ * @throws RenderError, SourceError
+ */
+export async function valuesFilesIn(
+  tree: SourceTree,
+  entries: ValuesFiles,
+  packaged = '',
+): Promise<SourceFile[]> {
+  const named = new Set(
+    entries.flatMap(({ path }) => [safePath(path), safePath(posix.join(packaged, path))]),
+  );
   const paths = entries.flatMap(({ path, optional = false, glob = false }) => {
     const where = `spec.content.helm.valuesFiles ${JSON.stringify(path)}`;
     const wanted = safePath(path);
     if (wanted === undefined)
       throw problem(where, 'it is outside of the source', 'use a path relative to its root, without ".."');
-    const found = glob ? matching(tree, wanted) : tree.kindOf(wanted) === 'file' ? [wanted] : [];
+    const find = (one: string): string[] =>
+      glob ? matching(tree, one) : tree.kindOf(one) === 'file' ? [one] : [];
+    const atRoot = find(wanted);
+    const found = atRoot.length > 0 || packaged === '' ? atRoot : find(posix.join(packaged, wanted));
     if (found.length > 0 || optional) return found.filter((one) => !glob || !named.has(one));
     throw problem(
       where,

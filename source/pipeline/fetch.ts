@@ -172,6 +172,9 @@ async function fetchDependencies(
     const content = await named(
       `dependency ${name}`,
       fetchOne(release, { chart }, fetcher, `dependency ${index}`),
+      known === undefined || known.version === range
+        ? ''
+        : `; that version was chosen earlier for ${range}. To choose again: kubectl convoy release sync ${release.metadata.name} --rerender`,
     );
     // Tags have `_` for the `+` of a version.
     fetched.push({
@@ -184,7 +187,7 @@ async function fetchDependencies(
 }
 
 /** The advice of a kind of source is about `spec.source`. */
-async function named<Result>(what: string, fetching: Promise<Result>): Promise<Result> {
+async function named<Result>(what: string, fetching: Promise<Result>, advice = ''): Promise<Result> {
   try {
     return await fetching;
   } catch (error) {
@@ -193,7 +196,8 @@ async function named<Result>(what: string, fetching: Promise<Result>): Promise<R
       .replace(/set spec\.source\.chart\.digest.*/, 'add it to the source')
       .replaceAll(/spec\.source\.\w+\./g, 'its ')
       .replaceAll(/spec\.source\.\w+/g, 'it');
-    throw new SourceError(what === '' ? message : `${what}: ${message}`, {
+    const whole = error.retryable ? message : message + advice;
+    throw new SourceError(what === '' ? whole : `${what}: ${whole}`, {
       retryable: error.retryable,
       cause: error.cause,
     });

@@ -150,7 +150,10 @@ class GitFetch {
           ? `tag ${name}`
           : `branch ${name}`
         : `tag in the range ${semver}`;
-    throw new SourceError(`${url} has no ${wanted}: correct spec.source.git, or push it`);
+    const advice = /^[\da-f]{7,39}$/.test(name ?? '')
+      ? `if that is a commit, name it in full, as \`git rev-parse ${name ?? ''}\` prints it`
+      : 'correct spec.source.git, or push it';
+    throw new SourceError(`${url} has no ${wanted}: ${advice}`);
   }
 
   async #defaultBranch(env: Record<string, string>): Promise<Target> {

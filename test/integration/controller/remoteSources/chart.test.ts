@@ -161,6 +161,8 @@ test('A chart gets its dependencies through remotes, keeps their versions, and h
     code: 0,
     stderr: '',
   });
+  publish(server, ['1.2.0']);
+  expect((await convoy(['release', 'diff', 'app', '-n', releases.namespace])).stderr).toContain('--rerender');
   await releases.requestSyncAndWait('newer', { rerender: true });
   expect(await releases.dataOf('app')).toEqual({ v: '1.2.0' });
 });

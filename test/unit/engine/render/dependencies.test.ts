@@ -29,6 +29,16 @@ test.each([
     { 'Chart.yaml': listing('^1'), 'charts/db-x/Chart.yaml': 'name: db-x' },
     ['^1'],
   ],
+  [
+    'the version of a second alias',
+    { 'Chart.yaml': listing('^1', '^2'), 'charts/db/Chart.yaml': '{name: db, version: 1.1.0}' },
+    ['^2'],
+  ],
+  [
+    'none if the only one has another version',
+    { 'Chart.yaml': listing('^2'), 'charts/db/Chart.yaml': '{name: db, version: 1.1.0}' },
+    [],
+  ],
   ['none of a file that helm will reject', { 'Chart.yaml': 'dependencies: [' }, []],
 ])('The missing dependencies are %s', (_, files, ranges) => {
   const source = Object.entries(files).map(([path, content]) => ({ path, content }));

@@ -144,3 +144,10 @@ test.each(['hunter2hunter2', '90817263', '{hunter2hunter2,b}'])(
     await expect(byConvoy([[text, 'a']], {}, files)).rejects.toThrow('may quote a value from a Secret');
   },
 );
+
+test.each(['values-prod.yaml', 'shop/values-prod.yaml'])('A packaged chart has its %s', async (path) => {
+  const files = Object.entries({ ...CHART, 'values-prod.yaml': 'stage: prod' });
+  const packaged = Object.fromEntries(files.map(([name, text]) => [`shop/${name}`, text]));
+  const helm = { valuesFiles: [{ path, optional: true }] };
+  expect(parse(await built(packaged, { type: 'helm', helm }))).toEqual(await byHelm('stage: prod', []));
+});
