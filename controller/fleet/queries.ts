@@ -106,7 +106,8 @@ export class Queries {
     try {
       const data = await this.#client.query(servers.get(server) ?? { url: '' }, query, this.#end.signal);
       asked.results = resultsIn(data, labels);
-      asked.answeredMs = performance.now();
+      // The answer may describe the moment of the request.
+      asked.answeredMs = asked.askedMs;
       asked.error = undefined;
       onAnswer(fleet);
     } catch (error) {

@@ -52,9 +52,8 @@ export function signalValues(
     const seriesOf = joined(signal, prometheus.query, prometheus);
     const trafficOf = traffic && joined(signal, traffic.query, prometheus);
     return (object) => {
-      const requests = trafficOf?.(object);
-      if (requests !== undefined && Math.max(0, ...requests.map((one) => one || 0)) < (traffic?.atLeast ?? 0))
-        return 'idle';
+      const requests = trafficOf?.(object)?.reduce((sum, one) => sum + (one || 0), 0);
+      if (requests !== undefined && requests < (traffic?.atLeast ?? 0)) return 'idle';
       const series = seriesOf(object);
       return series?.length === 0 && absent === 'Zero' ? 0 : worstOf(series ?? [], signal);
     };

@@ -104,7 +104,7 @@ function lacksVersion(verdict: Verdict): boolean {
   return verdict.is === 'unmeasured' && verdict.lacks === 'version';
 }
 
-/** Remembers that a member fails, since it may be gone at the next tick. @param verdict undefined until it runs the version */
+/** Remembers that a member fails, since it may be gone at the next tick. @param verdict undefined until it can be judged */
 function markedBy(
   verdict: Verdict | undefined,
   update: LiveUpdate,
@@ -133,7 +133,7 @@ function markedBy(
       member.version === rollout.spec.version &&
       (record.state === 'Failed' ||
         member.failure !== undefined ||
-        fixedBreach(member, signals) !== undefined));
+        (record.state !== 'Converged' && fixedBreach(member, signals) !== undefined)));
   return isFailing ? { ...record, failedIn: attempt } : record;
 }
 
@@ -144,7 +144,28 @@ function withFailedSignal(record: Update['record'], verdict: Verdict | undefined
     : record;
 }
 
-function verdictOf(
+/** True if a query was last answered before the member ran the version, which says nothing about that version. */
+export function awaitsAnswer(
+  { record, member }: LiveUpdate,
+  { gating: { signals, answeredMs = Infinity }, memory }: Pick<Judging, 'gating' | 'memory'>,
+): boolean {
+  const isNew = record.attempt !== undefined && record.passed !== true;
+  return (
+    isNew &&
+    answeredMs < (memory.get(member.key)?.runningSinceMs ?? 0) &&
+    signals.some(({ isQueried, onBreach }) => isQueried === true && onBreach !== 'Observe')
+  );
+}
+
+/** @returns undefined if it fails nothing, but cannot pass yet */
+function verdictOf(update: LiveUpdate, rollout: FleetRollout, judging: Judging): Verdict | undefined {
+  if (!awaitsAnswer(update, judging)) return verdictBy(update, rollout, judging);
+  const signals = judging.gating.signals.filter(({ isQueried }) => isQueried !== true);
+  const verdict = verdictBy(update, rollout, { ...judging, gating: { ...judging.gating, signals } });
+  return verdict.is === 'failing' || lacksVersion(verdict) ? verdict : undefined;
+}
+
+function verdictBy(
   { record, member }: LiveUpdate,
   { spec, status }: FleetRollout,
   { gating, memory, control }: Judging,

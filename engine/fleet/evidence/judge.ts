@@ -115,6 +115,6 @@ function isWorse(value: number, { tolerance, isLowerWorse = false }: Signal, bef
   return isLowerWorse ? value < before - allowance : value > before + allowance;
 }
 
-function hasGrown(growth: number, { tolerance, max = Infinity }: Signal): boolean {
-  return growth > (tolerance?.floor ?? max);
+function hasGrown(growth: number, { tolerance, max }: Signal): boolean {
+  return growth > (tolerance?.floor ?? max ?? (tolerance === undefined ? Infinity : 0));
 }

@@ -17,6 +17,7 @@ export interface Remembered {
   /** Since when it is Degraded with the version that it runs. */
   degradedSinceMs: number | undefined;
   running: string | undefined;
+  runningSinceMs: number;
   /** The last version that it was known to run; empty after it was left out, or an edit has replaced the version. */
   ran: string | undefined;
   /** The counters in the member itself, as they were before they last grew, and when that was. */
@@ -48,6 +49,7 @@ const NOTHING: Remembered = {
   troubledSinceMs: undefined,
   degradedSinceMs: undefined,
   running: undefined,
+  runningSinceMs: 0,
   ran: undefined,
   grown: undefined,
   report: undefined,
@@ -132,7 +134,7 @@ function next(
     troubledSinceMs,
     degradedSinceMs,
     ...(isNewReport && { report, reportedMs: nowMs, reportBefore: before.report }),
-    ...(before.running !== running && { history: NOTHING.history }),
+    ...(before.running !== running && { history: NOTHING.history, runningSinceMs: nowMs }),
     ...(isSettled && { reportBefore: before.report }),
   };
 }

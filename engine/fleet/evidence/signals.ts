@@ -19,6 +19,8 @@ export interface Signal extends Pick<FleetSignal, 'name' | 'min' | 'max' | 'tole
   /** All members have the same value, so none can be a control for another. */
   isShared?: boolean;
   needsTraffic?: boolean;
+  /** Its value is the last answer of Prometheus. */
+  isQueried?: boolean;
   onBreach?: FleetSignal['onBreach'];
   /** Whether it is one of `spec.gate.signals`. */
   isOwn?: boolean;
@@ -31,6 +33,8 @@ export interface Gating {
   signals: readonly Signal[];
   /** A report that was first seen before counts as missing. */
   freshFromMs: number;
+  /** All answers to queries are from this time on, by the clock of the memory. */
+  answeredMs?: number;
 }
 
 type Flag = 'ready' | 'serving';
@@ -114,6 +118,7 @@ function ownSignal(signal: FleetSignal): Signal {
     isLowerWorse: worse === 'Lower',
     isShared: signal.prometheus?.scope === 'Fleet',
     needsTraffic: signal.prometheus?.traffic !== undefined,
+    isQueried: signal.prometheus !== undefined,
     isCounter: signal.type === 'Counter',
     of: ({ values, sample }) => (key === undefined ? values[name] : sample && inReport(sample.report)),
     ...(field?.isCounter === true && { inReport }),
@@ -138,7 +143,10 @@ export function worstOf(
 
 function ruleOf({ min, max, tolerance, worse, type }: FleetSignal): string {
   const { percent, floor } = tolerance ?? {};
-  if (type === 'Counter') return `it may grow by ${floor ?? max ?? 0} between two values`;
+  if (type === 'Counter')
+    return (tolerance ?? max) === undefined
+      ? 'it may grow'
+      : `it may grow by ${floor ?? max ?? 0} between two values`;
   const amounts = [floor, percent === undefined ? undefined : `${percent} %`].filter(
     (amount) => amount !== undefined,
   );

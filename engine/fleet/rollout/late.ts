@@ -1,5 +1,6 @@
 import type { FleetRolloutStatus } from '../../../api/fleet/rollout.ts';
 import { isMeasured, type Verdict } from '../evidence/judge.ts';
+import { awaitsAnswer } from '../evidence/gate.ts';
 import type { Look } from './look.ts';
 import { isCandidate } from '../evidence/schedule.ts';
 import { lacks } from '../members/member.ts';
@@ -9,7 +10,8 @@ import { isDue, type LiveUpdate } from '../members/updates.ts';
 const MAX_LATE = 5;
 
 /** Why the rollout waits for a member, as the end of a sentence that begins with its name. */
-export function whyLate({ record, member }: LiveUpdate, { rollout, schedule, gate }: Look): string {
+export function whyLate(late: LiveUpdate, { rollout, schedule, gate }: Look): string {
+  const { record, member } = late;
   const { version } = rollout.spec;
   if (!member.isReachable) return 'is on a Cluster that does not answer';
   if (isDue(record, schedule.attempt)) {
@@ -27,6 +29,7 @@ export function whyLate({ record, member }: LiveUpdate, { rollout, schedule, gat
     return `does not run ${version} yet${isOther ? `, but ${member.running ?? ''}` : ''}`;
   }
   const { verdict } = gate.failing.find(({ update }) => update.record.uid === record.uid) ?? {};
+  if (verdict === undefined && awaitsAnswer(late, schedule)) return 'waits for the next answer of Prometheus';
   if (verdict === undefined)
     return lacks(member, version) ? `does not run ${version} any more` : 'is not ready';
   if (verdict.is === 'unmeasured' && verdict.lacks !== undefined)

@@ -10,10 +10,8 @@ import type { Look } from './look.ts';
 import { breachOf, inconclusive, isPastDeadline, ofDeadline, paused, waveDeadlineOf } from './pause.ts';
 import { isCandidate, scheduleSick } from '../evidence/schedule.ts';
 import { isDue, type LiveUpdate } from '../members/updates.ts';
+import { MAX_ANSWER_AGE_MS } from '../state/situation.ts';
 import { completeWave, type Step, waitingFor } from './wave.ts';
-
-/** An older answer counts as missing, which the gate notices by itself. */
-const MAX_ANSWER_AGE_MS = 90_000;
 
 /** One tick of a wave whose members run the version: the gate has to hold for its soak, without a break. */
 export function soak(look: Look): Step {

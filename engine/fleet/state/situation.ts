@@ -83,12 +83,16 @@ export type Write =
   | { do: 'replacePods'; member: Member }
   | { do: 'event'; type: 'Normal' | 'Warning'; reason: string; message: string; rollout?: FleetRollout };
 
+/** An older answer counts as missing, which the gate notices by itself. */
+export const MAX_ANSWER_AGE_MS = 90_000;
+
 export function situationOf(observation: Observation): Situation {
   const { fleet, waves, members, memory, upMs } = observation;
   const rollout = currentRollout(observation);
   const { sampleMaxAge = FLEET_DEFAULTS.sampleMaxAge } = fleet.spec.gate ?? {};
   const maxAgeMs = parseDuration(sampleMaxAge) ?? 0;
-  const gating = { signals: signalsOf(fleet.spec), freshFromMs: observation.nowMs - maxAgeMs };
+  const answeredMs = upMs - Math.min(observation.answersAgeMs, MAX_ANSWER_AGE_MS);
+  const gating = { signals: signalsOf(fleet.spec), freshFromMs: observation.nowMs - maxAgeMs, answeredMs };
   const remembered = remember(memory, members, { signals: gating.signals, nowMs: upMs });
   return {
     ...observation,

@@ -32,7 +32,7 @@ test('members whose join expression fails are not idle', () => {
       },
     },
   } as unknown as Fleet;
-  const queries = { resultsOf: () => new Map([['["acme"]', [100]]]) } as unknown as Queries;
+  const queries = { resultsOf: () => new Map([['["acme"]', [0.6, NaN, 0.6]]]) } as unknown as Queries;
   const { of: read } = signalValues(fleet, { expressions: new MemberExpressions(() => now), queries });
   const release = (labels: object): Release =>
     ({
