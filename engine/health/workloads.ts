@@ -2,6 +2,7 @@ import { groupOf, type KubeObject, type ObjectKey } from '../../api/object.ts';
 import { count } from '../../api/text.ts';
 import {
   degraded,
+  degradedAfter,
   healthy,
   healthyByItself,
   phrases,
@@ -34,7 +35,7 @@ export const daemonSet: HealthCheck = ({ spec, status }) => {
 };
 
 /** Checks `paused` first, because the progress deadline does not apply while a Deployment is paused. */
-export const deployment: HealthCheck = ({ spec, status }) => {
+export const deployment: HealthCheck = ({ spec, status, now }) => {
   if (spec.flag('paused')) return unknown('paused: set spec.paused to false to continue the rollout');
 
   const rollout = conditionOf(status, 'Progressing');
@@ -54,7 +55,15 @@ export const deployment: HealthCheck = ({ spec, status }) => {
   if (updated > wanted)
     return progressing(`${count(updated - wanted, 'replica')} too many, still to be removed`);
   if (all < wanted) return progressing(phrases(share(all, wanted, 'replica', 'created'), why));
-  if (ready < wanted) return progressing(phrases(share(ready, wanted, 'replica', 'ready'), why));
+  if (ready < wanted) {
+    const message = phrases(share(ready, wanted, 'replica', 'ready'), why);
+    const outage = conditionOf(status, 'Available');
+    // After a complete rollout, Kubernetes no longer checks the deadline.
+    if (rollout?.reason !== 'NewReplicaSetAvailable' || outage?.status !== 'False')
+      return progressing(message);
+    const deadlineMs = 1000 * Math.min(spec.count('progressDeadlineSeconds', 600), 86_400);
+    return degradedAfter(message, outage.since ?? Infinity, now, deadlineMs);
+  }
   if (available < wanted) return progressing(share(available, wanted, 'replica', 'available'));
   if (!isTrue(conditionOf(status, 'Available'))) return progressing('condition Available is not True yet');
   return healthy(wanted === 0 ? 'scaled to 0' : share(available, wanted, 'replica', 'available'));

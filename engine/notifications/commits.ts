@@ -9,7 +9,7 @@ import {
 import type { Release } from '../../api/release.ts';
 import { withoutControls } from '../../api/text.ts';
 import { conditionOf } from '../status/conditions.ts';
-import { isFailing, standingOf, summaryOf } from '../summary/standing.ts';
+import { isFailing, isQueued, standingOf, summaryOf } from '../summary/standing.ts';
 
 // The statuses of commits (docs/guides/git-hosts.md, "Statuses of commits").
 
@@ -94,7 +94,11 @@ function withLatest(release: Release, before: readonly StoredCommit[]): readonly
   const standing = standingOf(release, { reason: ready.reason as ReadyReason, message: ready.message });
   const isReady = ready.status === 'True' && lastSuccessful?.renderRef === renderRef;
   const isWaiting = ready.reason === 'WaitingForSync';
-  const state = isReady ? 'Succeeded' : !isWaiting && isFailing(standing, status) ? 'Failed' : 'Pending';
+  const state = isReady
+    ? 'Succeeded'
+    : !isQueued(ready.reason) && isFailing(standing, status)
+      ? 'Failed'
+      : 'Pending';
   // The source is still being read, as after a restart: a new attempt would have cleared the failure.
   if (state === 'Pending' && ready.reason === 'Progressing' && failure !== undefined) return before;
   // The summary changes with each object that becomes healthy.
@@ -112,7 +116,7 @@ function whileSourceFails(release: Release, before: readonly StoredCommit[]): re
   const said = isApplied ? conditionOf(status.conditions, 'Healthy') : applied;
   if (said === undefined || current === undefined || current.of !== status.lastAttempted?.renderRef)
     return before;
-  if (current.state === 'Failed' || said.reason === 'WaitingForSync') return before;
+  if (current.state === 'Failed' || isQueued(said.reason)) return before;
   const reason = (isApplied && said.status === 'True' ? 'Applied' : said.reason) as ReadyReason;
   const standing = standingOf(release, { reason, message: summaryOf(release, reason) });
   const description = standing.summary;

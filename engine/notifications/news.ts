@@ -5,7 +5,15 @@ import { excuseText, fieldsText } from '../status/allowances.ts';
 import { conditionOf, timestamp } from '../status/conditions.ts';
 import { hasStrandedFailure } from '../status/stranded.ts';
 import { patientOf, remedyFor } from '../summary/remedies.ts';
-import { detailsIn, isFailing, isOver, type Standing, standingOf, STATES } from '../summary/standing.ts';
+import {
+  detailsIn,
+  isFailing,
+  isOver,
+  isQueued,
+  type Standing,
+  standingOf,
+  STATES,
+} from '../summary/standing.ts';
 import { commitsOfRelease, wantsCommits } from './commits.ts';
 
 // What the receivers of `spec.notifications` hear of (docs/guides/notifications.md, "Events").
@@ -81,9 +89,14 @@ function afterFailure(known: Notified, failure: string, now: Date): Decision {
 }
 
 /** A source that gives no render leaves the last one in the status. */
-function failureId({ lastAttempted, lastSuccessful, source }: ReleaseStatus, { reason }: Standing): string {
-  if (reason === 'WaitingForSync') return lastSuccessful?.renderRef ?? '';
+function failureId(
+  { lastAttempted, lastSuccessful, source, rollout }: ReleaseStatus,
+  { reason, state }: Standing,
+): string {
+  if (isQueued(reason)) return lastSuccessful?.renderRef ?? '';
   const { renderRef = '', failure } = lastAttempted ?? {};
+  // The last message has said that the version before runs again.
+  if (rollout?.state === 'RolledBack' && state === 'Degraded') return `${renderRef} and the one before`;
   const hasNoRender = failure?.stage === 'Source' || failure?.stage === 'Render';
   return hasNoRender ? `${renderRef} ${failure.stage} ${source?.revision ?? ''}` : renderRef;
 }

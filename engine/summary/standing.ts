@@ -78,10 +78,22 @@ const LONGEST = 120;
 
 export function standingOf(release: Release, { reason, message }: Reported): Standing {
   const isUnchecked = reason === 'Applied' && release.spec.healthAssessment === undefined;
-  // Waiting for a sync is normal and raises no alert, so it must not hide that the running version is broken.
-  const usual = STATE_OF[(reason === 'WaitingForSync' ? illnessOf(release) : undefined) ?? reason];
+  const usual = STATE_OF[hiddenBy(reason, release) ?? reason];
   const state = isUnchecked ? 'Applied' : isOver(release, reason) ? 'Failed' : usual;
   return { state, summary: summaryIn(message), reason };
+}
+
+/** Whether a new version has not begun, so that the health is that of the one before. */
+export function isQueued(reason: string | undefined): boolean {
+  return (
+    reason === 'WaitingForSync' || reason === 'WaitingForDependency' || reason === 'WaitingForClusterWave'
+  );
+}
+
+/** Waiting is normal and pages nobody, so it must not hide that the running version is broken. */
+function hiddenBy(reason: ReadyReason, release: Release): ReturnType<typeof illnessOf> {
+  const illness = illnessOf(release);
+  return reason === 'WaitingForSync' || (isQueued(reason) && illness === 'Degraded') ? illness : undefined;
 }
 
 /** The worst health of the applied objects; undefined if all are healthy. */
@@ -106,8 +118,7 @@ export function isOver({ status, spec }: Release, reason: ReadyReason): boolean 
 /** While a rollout has time left, its own verdict is still to come. */
 export function isFailing({ state, reason }: Standing, { rollout, attempt }: ReleaseStatus): boolean {
   if (state === 'Failed' || state === 'RolledBack') return true;
-  const hasTime =
-    rollout?.state === 'Progressing' && attempt?.kind !== 'Rollback' && reason !== 'WaitingForSync';
+  const hasTime = rollout?.state === 'Progressing' && attempt?.kind !== 'Rollback' && !isQueued(reason);
   return state === 'Degraded' && !hasTime;
 }
 
@@ -125,7 +136,8 @@ export function detailsIn(message: string): string {
 /** The sentence with which the message of the Ready condition begins. It never contains a time that changes. */
 export function summaryOf(release: Release, reason: ReadyReason): string {
   const sentence = SENTENCES[isOver(release, reason) ? 'RolloutFailed' : reason];
-  return typeof sentence === 'string' ? sentence : sentence(release);
+  const illness = hiddenBy(reason, release) === undefined ? '' : ' What runs is not healthy.';
+  return (typeof sentence === 'string' ? sentence : sentence(release)) + illness;
 }
 
 const SENTENCES: Readonly<Record<ReadyReason, string | ((release: Release) => string)>> = {
@@ -153,8 +165,7 @@ const SENTENCES: Readonly<Record<ReadyReason, string | ((release: Release) => st
   WaitingForWaveHealth: 'The next wave starts when the previous one is healthy.',
   WaitingForStage: 'Some objects wait for others that they need.',
   WaitingForClusterWave: 'Releases with a lower wave are not ready yet.',
-  WaitingForSync: (release) =>
-    `A new version waits for a sync request.${illnessOf(release) === undefined ? '' : ' The running one is not healthy.'}`,
+  WaitingForSync: 'A new version waits for a sync request.',
   WaitingForHook: 'A hook is running.',
   Retrying: 'Some objects were rejected for now. Convoy tries again.',
   Deleting: 'It is being deleted.',

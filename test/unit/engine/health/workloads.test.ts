@@ -22,6 +22,11 @@ describe('Deployment', () => {
     message: 'ReplicaSet "web-1" has timed out progressing.',
   });
   const nothing = { replicas: 0, updatedReplicas: 0, readyReplicas: 0, availableReplicas: 0 };
+  const down = (since: string, reason = 'NewReplicaSetAvailable') => {
+    const outage = condition('Available', 'False', { lastTransitionTime: `2026-03-01T${since}:00Z` });
+    const conditions = [outage, condition('Progressing', 'True', { reason })];
+    return of({ readyReplicas: 0, availableReplicas: 0, conditions });
+  };
 
   decides('apps/v1', 'Deployment', [
     ['all replicas are available', of({}), 'Healthy', '3 of 3 replicas are available'],
@@ -78,6 +83,14 @@ describe('Deployment', () => {
       'Degraded',
       'ProgressDeadlineExceeded: ReplicaSet "web-1" has timed out',
     ],
+    [
+      'unavailable since its deadline, after a rollout',
+      down('11:49'),
+      'Degraded',
+      '0 of 3 replicas are ready',
+    ],
+    ['unavailable for less', down('11:51'), 'Progressing', '0 of 3 replicas are ready'],
+    ['unavailable, and a fix is rolled out', down('11:00', 'ReplicaSetUpdated'), 'Progressing', '0 of 3'],
     ['paused', of({}, { paused: true }), 'Unknown', 'paused'],
     [
       'paused with a progress deadline exceeded before',

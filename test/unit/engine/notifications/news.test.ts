@@ -136,3 +136,17 @@ test.each([
   });
   expect(events).toEqual(expected);
 });
+
+test('An outage of the version that a rollback has restored is announced', () => {
+  const after = (reason: string, { notified }: ReleaseStatus = {}) => {
+    const rollout = { state: 'RolledBack', renderRef: digest('b') } as NonNullable<ReleaseStatus['rollout']>;
+    return withNews(
+      release,
+      { ...statusOf('b', reason), rollout, ...(notified && { notified }) },
+      new Date(0),
+    );
+  };
+  const outage = after('Degraded', after('RolledBack').status);
+  expect(outage.news).toMatchObject([{ event: 'Failed', title: 'Degraded (Degraded)' }]);
+  expect(after('Degraded', outage.status).news).toEqual([]);
+});

@@ -20,7 +20,17 @@ describe('The sentence about a Release', () => {
     ['Degraded', 'Degraded', '1 of 35 objects is degraded.'],
     ['Progressing', 'Updating', 'Everything is applied. 2 of 35 objects are not healthy yet.'],
     ['Applied', 'Healthy', 'All 35 objects are healthy.'],
-    ['WaitingForSync', 'Degraded', 'A new version waits for a sync request. The running one is not healthy.'],
+    ['WaitingForSync', 'Degraded', 'A new version waits for a sync request. What runs is not healthy.'],
+    [
+      'WaitingForDependency',
+      'Degraded',
+      'A Release that it depends on is not ready yet. What runs is not healthy.',
+    ],
+    [
+      'WaitingForClusterWave',
+      'Degraded',
+      'Releases with a lower wave are not ready yet. What runs is not healthy.',
+    ],
     ['Suspended', 'Suspended', 'Nothing is applied until it is resumed.'],
     ['SourceFailed', 'Failed', 'The source cannot be read.'],
   ])('for %s is as people say it', (reason, state, summary) => {
