@@ -4,6 +4,7 @@ import { standingOf } from '../../engine/waves/clusterWave.ts';
 import type { Reflector } from '../../kube/watch/reflector.ts';
 import { Uses } from '../base/uses.ts';
 import { storeKey } from '../../api/object.ts';
+import { isRolledBack } from '../../engine/waves/dependencies.ts';
 import { inputStandingOf } from '../../engine/waves/inputs.ts';
 
 /** Wakes the Releases that wait for another one when that changes. @returns which ones wait for which */
@@ -13,6 +14,7 @@ export function watchDependencies(releases: Reflector<Release>, wake: (release: 
   const facts = (release: Release): unknown => [
     standingOf(release),
     inputStandingOf(release),
+    isRolledBack(release),
     release.metadata.generation,
   ];
   const onUpdate = (release: Release, before: Release): void => {

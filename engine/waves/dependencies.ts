@@ -105,11 +105,16 @@ function whyNot(
   const isHealthy = standing.isHealthy && standing.why !== 'ClusterUnavailable';
   if (!standing.isApplied || (strategy !== 'waitForApplied' && !isHealthy))
     return standing.why || 'not ready';
+  if (isRolledBack(other)) return 'it was rolled back';
   if (!lagsBehind(inputStandingOf(other), inputs)) return undefined;
-  if (other.spec.pin !== undefined) return 'it is pinned to another revision';
-  return other.status?.rollout?.state === 'RolledBack'
-    ? 'it was rolled back'
-    : 'it does not run the same revision';
+  return other.spec.pin === undefined
+    ? 'it does not run the same revision'
+    : 'it is pinned to another revision';
+}
+
+/** Its conditions then describe an older version than the one that others may need. A pin is a person's choice. */
+export function isRolledBack({ spec, status }: Release): boolean {
+  return spec.pin === undefined && status?.rollout?.state === 'RolledBack';
 }
 
 /** In another namespace, an object with the same name is another input. */

@@ -57,3 +57,24 @@ test.each([
   const unmet = judgeDependencies(production, known, { inputs: inputsAt('new'), since: 0 }, 0);
   expect(unmet?.message).toEqual(why && expect.stringContaining(why));
 });
+
+test.each([
+  [{}, 'shop/db (it was rolled back)'],
+  [{ pin: { history: 1 } }, undefined],
+])(
+  'A dependency with a source of its own that was rolled back blocks, unless it is pinned: %j',
+  (spec, why) => {
+    const conditions = ['Applied', 'Healthy'].map((type) => ({
+      type,
+      status: 'True',
+      observedGeneration: 1,
+    }));
+    const db = release('db', {
+      spec: { source: {}, ...spec },
+      status: { conditions, rollout: { state: 'RolledBack' } },
+    });
+    const app = release('app', { spec: { source: {}, syncPolicy: { dependsOn: [{ name: 'db' }] } } });
+    const unmet = judgeDependencies(app, new Map([['shop/db', db]]), { inputs: {}, since: 0 }, 0);
+    expect(unmet?.message).toBe(why && `a new render waits for ${why}`);
+  },
+);
