@@ -126,6 +126,12 @@ const members = object(
     container: optional(
       string('For workloads: the version is the image tag of this container.', 63, { minLength: 1 }),
     ),
+    sameImage: optional(
+      boolean(
+        'For workloads: if true, all containers and init containers with that image, in any version, get its tag.',
+        { documentedDefault: false },
+      ),
+    ),
     reportPath: optional(
       fieldPath(
         'status',
@@ -281,6 +287,8 @@ const ROLLOUT_EVENTS = [
   'RolloutCompleted',
   'RolloutAborted',
   'RolloutSuperseded',
+  'RolloutAwaitsApproval',
+  'RolloutUndone',
 ] as const;
 export type RolloutEvent = (typeof ROLLOUT_EVENTS)[number];
 

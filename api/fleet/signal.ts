@@ -80,7 +80,11 @@ const prometheus = object(
     ),
     traffic: optional(
       object('Members without enough traffic prove nothing, and are not checked.', {
-        query: string('The query for the traffic, joined in the same way.', MAX_QUERY, { minLength: 1 }),
+        query: string(
+          'The query for the traffic, joined in the same way. Several results are added up.',
+          MAX_QUERY,
+          { minLength: 1 },
+        ),
         atLeast: number('A member with less is not checked.'),
       }),
     ),

@@ -10,6 +10,7 @@ import type { KubeClient } from '../../kube/client.ts';
 import { ReconcileLoop, type Reconciler, type Requeue, type Turn } from '../base/loop.ts';
 import type { Sender } from '../base/sender.ts';
 import type { Reflector } from '../../kube/watch/reflector.ts';
+import { DeletedFleets } from './deletedFleets.ts';
 import type { FleetView } from '../base/fleetMetrics.ts';
 import { ServiceAccounts } from '../run/serviceAccounts.ts';
 import type { Services } from '../run/services.ts';
@@ -80,6 +81,7 @@ export class Fleets {
   readonly #queries: Queries;
   readonly #rules: MemberRules;
   readonly #notifier: Notifier<Fleet, FleetNews>;
+  readonly #deleted = new DeletedFleets();
   readonly #known = new Map<string, Known>();
 
   constructor(services: Services, options: FleetsOptions) {
@@ -178,6 +180,9 @@ export class Fleets {
     },
     forget: async (key) => {
       this.#queries.forget(key);
+      const { view, last } = this.#known.get(key) ?? {};
+      const news = view && last && this.#deleted.add(key, { ...view, ...last });
+      if (last && news) this.#tell(last.fleet, news);
       this.#known.delete(key);
       await this.#sources.forget(key);
     },
@@ -292,6 +297,7 @@ export class Fleets {
     });
     this.#services.metrics.fleets.ticked(performance.now() - nowMs);
     known.view = { members, verdicts: decision.verdicts, tickedAt: this.#services.now() };
+    known.last = { fleet, rollout: this.#records.rolloutOf(fleet) };
     known.hasTicked = true;
     known.ticked.ring();
     return decision;
@@ -315,11 +321,12 @@ export class Fleets {
   #announce(fleet: Fleet, writes: readonly Write[]): void {
     this.#services.metrics.fleets.wrote(writes);
     for (const write of writes)
-      if (write.do === 'event' && write.rollout !== undefined) {
-        const news = { ...write, rollout: write.rollout };
-        this.#notifier.send(fleet, [news]);
-        this.#notifier.sendCommits(fleet, fleetCommits(news));
-      }
+      if (write.do === 'event' && write.rollout) this.#tell(fleet, { ...write, rollout: write.rollout });
+  }
+
+  #tell(fleet: Fleet, news: FleetNews): void {
+    this.#notifier.send(fleet, [news]);
+    this.#notifier.sendCommits(fleet, fleetCommits(news));
   }
 
   #requiredBy({ metadata: { namespace = '' }, spec: { requires = [] } }: Fleet): Map<string, Promoting> {
@@ -334,10 +341,11 @@ export class Fleets {
   }
 
   #views(): FleetView[] {
-    return this.#fleets.list().flatMap((fleet) => {
+    const live = this.#fleets.list().flatMap((fleet) => {
       const view = this.#known.get(storeKey(fleet))?.view;
       return view === undefined ? [] : [{ ...view, fleet, rollout: this.#records.rolloutOf(fleet) }];
     });
+    return [...live, ...this.#deleted.views(this.#known)];
   }
 
   /** After a write, the watches wake the Fleet, usually at once. */

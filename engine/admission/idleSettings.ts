@@ -15,6 +15,11 @@ export function idleSettings(spec: FleetSpec): string[] {
     ['gate.signals', mode === 'Expedited' && (gate.signals ?? []).length > 0, atOnce],
     ['pace.maxConcurrent', mode === 'Expedited' && pace.maxConcurrent !== undefined, atOnce],
     ['pace.perGroup', mode === 'Expedited' && pace.perGroup !== undefined, atOnce],
+    [
+      'members.sameImage',
+      members.container === undefined && members.sameImage === true,
+      'it is for workloads',
+    ],
     ['members.reportPath', !isCustom && members.reportPath !== undefined, 'it is for custom resources'],
     [
       'members.globalRuleSetSelector',

@@ -2,12 +2,12 @@ import { CONVERGED_REASONS } from '../../api/conditions.ts';
 import type { FleetStatus } from '../../api/fleet/fleet.ts';
 import type { FleetRollout } from '../../api/fleet/rollout.ts';
 import { firstLines, sentence, count } from '../../api/text.ts';
-import { type Observation, timestamp, withCondition } from '../status/conditions.ts';
+import { conditionOf, type Observation, timestamp, withCondition } from '../status/conditions.ts';
 import { declaresAnother } from './state/edits.ts';
 import { isNew, lacks, type Member, runs } from './members/member.ts';
 import { isAway } from './evidence/budget.ts';
 import { isStillBehind } from './members/updates.ts';
-import { currentRollout, type Situation } from './state/situation.ts';
+import { currentRollout, type Situation, type Write } from './state/situation.ts';
 
 // The condition Converged of a Fleet.
 
@@ -43,10 +43,24 @@ export function convergedOf(situation: Situation): Observation | undefined {
   if (others.length === 0) return said('Completed', completedText(situation, rollout));
   const names = firstLines(others, NAMED, ({ key, detail }) => (detail === '' ? key : `${key} (${detail})`));
   const verb = others.length === 1 ? 'does' : 'do';
+  const undone = others.some(({ failure }) => failure?.reason === 'RolledBack') ? UNDONE : '';
   return said(
     'Diverged',
-    `${count(others.length, 'member')} ${verb} not run ${rollout.spec.version}: ${names.join(', ')}`,
+    `${undone}${count(others.length, 'member')} ${verb} not run ${rollout.spec.version}: ${names.join(', ')}`,
   );
+}
+
+/** It begins the stored message, which so tells whether the rollback was announced. */
+const UNDONE = 'After a rollback, ';
+
+/** An event if members have just rolled a completed version back by themselves, as with pods that crash later. */
+export function undoneEvents(situation: Situation, converged: Observation | undefined): Write[] {
+  const rollout = currentRollout(situation);
+  const before = conditionOf(situation.fleet.status?.conditions, 'Converged');
+  if (rollout === undefined || converged?.message.startsWith(UNDONE) !== true) return [];
+  if (before?.message.startsWith(UNDONE) === true) return [];
+  const message = `${rollout.metadata.name}: ${converged.message}`;
+  return [{ do: 'event', type: 'Warning', reason: 'RolloutUndone', message, rollout }];
 }
 
 /** The members whose pods do not run the version, although the rollout has not left them behind. */

@@ -10,7 +10,7 @@ import { isMeasured } from './evidence/judge.ts';
 import { isReady, type Member, runs } from './members/member.ts';
 import { currentRollout, type Obstacle, type Situation, type Write } from './state/situation.ts';
 import { missingAccounts } from './members/waves.ts';
-import { convergedOf } from './converged.ts';
+import { convergedOf, undoneEvents } from './converged.ts';
 import { healthyTimes } from './state/healthyTime.ts';
 import { reportedBy } from './evidence/signals.ts';
 
@@ -41,7 +41,7 @@ export function summarize(situation: Situation): Write[] {
   Object.assign(status, healthyTimes(status, rollout, now));
   if (isDeepStrictEqual(fleet.status, status) || (mayWait(situation) && areOnlyCounts(fleet.status, status)))
     return [];
-  return [{ do: 'writeStatus', object: { ...fleet, status } }];
+  return [{ do: 'writeStatus', object: { ...fleet, status } }, ...undoneEvents(situation, converged)];
 }
 
 /** True if this controller has just started and does not know all reports yet, and what it knows is no worse than the stored counts. */

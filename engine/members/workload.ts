@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../api/object.ts';
 import { assess } from '../health/assess.ts';
 import { listAt } from '../objects/podSpec.ts';
-import { valueAt } from '../objects/pointer.ts';
+import { textAt, valueAt } from '../objects/pointer.ts';
 import { isMap } from '../objects/value.ts';
 import type { MemberAdapter, MembersSpec, VersionSlot } from './adapter.ts';
 import { markOf, tagOf } from './field.ts';
@@ -34,10 +34,20 @@ export const WORKLOAD_MEMBERS: MemberAdapter = {
     const slot = imageSlotOf(object, members);
     if (slot === undefined)
       return { refused: `${withoutTag(members)}: correct spec.members.container, or the selector` };
-    const containers = [{ name: members.container, image: slot.prefix + change.version }];
+    const isChosen = (container: unknown): boolean =>
+      textAt(container, '/name') === members.container ||
+      (members.sameImage === true && tagOf(textAt(container, '/image') ?? '').prefix === slot.prefix);
+    const lists = ['containers', 'initContainers'].flatMap((field) => {
+      const chosen = listAt(object, ['spec', 'template', 'spec', field]).filter(isChosen);
+      const images = chosen.map((one) => ({
+        name: textAt(one, '/name'),
+        image: slot.prefix + change.version,
+      }));
+      return images.length === 0 ? [] : [[field, images] as const];
+    });
     return {
       type: 'strategic',
-      patch: { metadata: markOf(object, change), spec: { template: { spec: { containers } } } },
+      patch: { metadata: markOf(object, change), spec: { template: { spec: Object.fromEntries(lists) } } },
     };
   },
 };

@@ -5,6 +5,7 @@ import type { Release } from '../../api/release.ts';
 import type { ReleaseSet, ReleaseSetStatus } from '../../api/set.ts';
 import { firstLines, withoutControls } from '../../api/text.ts';
 import { conditionOf } from '../status/conditions.ts';
+import { isQueued } from '../summary/standing.ts';
 import type { ReleaseNews } from './news.ts';
 
 const MAX_DETAILS = 10;
@@ -42,7 +43,7 @@ function versionIn(
   { spec, status = {} }: Release,
   reason: string | undefined,
 ): { renderRef?: string; revision?: string } | undefined {
-  if (reason === 'WaitingForSync') return status.lastSuccessful;
+  if (isQueued(reason)) return status.lastSuccessful;
   const hasNoRender = (reason === 'RenderFailed' || reason === 'SourceFailed') && spec.pin === undefined;
   return hasNoRender && status.source?.revision !== status.lastAttempted?.revision
     ? status.source
@@ -64,6 +65,8 @@ const STATE_AFTER: Readonly<Record<RolloutEvent, CommitStatus['state']>> = {
   RolloutAborted: 'Failed',
   RolloutCompleted: 'Succeeded',
   RolloutSuperseded: 'Replaced',
+  RolloutAwaitsApproval: 'Pending',
+  RolloutUndone: 'Failed',
 };
 
 /** Only a Fleet whose version is the id of a commit has one. */

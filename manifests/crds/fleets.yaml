@@ -223,6 +223,9 @@ spec:
                       description: "For workloads: the version is the image tag of this container."
                       minLength: 1
                       maxLength: 63
+                    sameImage:
+                      type: boolean
+                      description: "For workloads: if true, all containers and init containers with that image, in any version, get its tag. Default: false."
                     reportPath:
                       type: string
                       description: "For custom resources: the field with the combined report. Default: /status/report."
@@ -610,7 +613,7 @@ spec:
                                 properties:
                                   query:
                                     type: string
-                                    description: The query for the traffic, joined in the same way.
+                                    description: The query for the traffic, joined in the same way. Several results are added up.
                                     minLength: 1
                                     maxLength: 4096
                                   atLeast:
@@ -800,10 +803,12 @@ spec:
                             - RolloutCompleted
                             - RolloutAborted
                             - RolloutSuperseded
+                            - RolloutAwaitsApproval
+                            - RolloutUndone
                           description: An event.
                         description: "What it hears of. Default: all."
                         minItems: 1
-                        maxItems: 7
+                        maxItems: 9
                         x-kubernetes-list-type: atomic
                     description: A receiver of messages.
                   description: Receivers of messages about rollouts.

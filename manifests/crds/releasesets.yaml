@@ -604,7 +604,7 @@ spec:
                                     properties:
                                       query:
                                         type: string
-                                        description: The query for the traffic, joined in the same way.
+                                        description: The query for the traffic, joined in the same way. Several results are added up.
                                         minLength: 1
                                         maxLength: 4096
                                       atLeast:
@@ -794,10 +794,12 @@ spec:
                                 - RolloutCompleted
                                 - RolloutAborted
                                 - RolloutSuperseded
+                                - RolloutAwaitsApproval
+                                - RolloutUndone
                               description: An event.
                             description: "What it hears of. Default: all."
                             minItems: 1
-                            maxItems: 7
+                            maxItems: 9
                             x-kubernetes-list-type: atomic
                         description: A receiver of messages.
                       description: Receivers of messages about rollouts.

@@ -2,7 +2,7 @@ import type { RolloutEvent } from '../../../api/fleet/fleet.ts';
 import type { FleetRollout, FleetRolloutStatus } from '../../../api/fleet/rollout.ts';
 import type { Write } from './situation.ts';
 
-/** Writes a status, with an event for what people want to know at once: a rollout has started, paused, ended or been expedited. */
+/** Writes a status, with an event for what people want to know at once: a rollout has started, paused, ended or been expedited, or needs an approval. */
 export function statusWrites(before: FleetRollout, status: FleetRolloutStatus): Write[] {
   const rollout = { ...before, status };
   const write = { do: 'writeStatus', object: rollout } as const;
@@ -15,13 +15,15 @@ export function statusWrites(before: FleetRollout, status: FleetRolloutStatus): 
 
 function reasonOf(
   before: FleetRolloutStatus | undefined,
-  { state, mode, canary }: FleetRolloutStatus,
+  { state, mode, canary, waiting, wave }: FleetRolloutStatus,
 ): RolloutEvent | undefined {
   if (state === 'Running') {
     if (before?.state === undefined) return 'RolloutStarted';
     const isPlanned = before.mode === 'CanaryFirst' && canary?.skippedBy === undefined;
     if (before.mode !== mode && !isPlanned) return 'RolloutExpedited';
-    return before.state === 'Paused' ? 'RolloutResumed' : undefined;
+    if (before.state === 'Paused') return 'RolloutResumed';
+    const isKnown = before.waiting?.for === 'Approval' && before.wave === wave;
+    return waiting?.for === 'Approval' && !isKnown ? 'RolloutAwaitsApproval' : undefined;
   }
   return state === undefined || state === before?.state ? undefined : `Rollout${state}`;
 }

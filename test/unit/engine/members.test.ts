@@ -219,3 +219,24 @@ test.for([
     patch: { spec: { [field]: next } },
   });
 });
+
+test.for([
+  [false, { containers: [{ name: 'main', image: 'shop/web:2' }] }],
+  [
+    true,
+    {
+      containers: ['main', 'worker'].map((name) => ({ name, image: 'shop/web:2' })),
+      initContainers: [{ name: 'migrate', image: 'shop/web:2' }],
+    },
+  ],
+] as const)('With sameImage: %s, the update of a workload names its containers', ([sameImage, expected]) => {
+  const images = { main: 'shop/web:1', worker: 'shop/web:1', proxy: 'shop/web-proxy:1' };
+  const containers = Object.entries(images).map(([name, image]) => ({ name, image }));
+  const spec = { containers, initContainers: [{ name: 'migrate', image: 'shop/web:0' }] };
+  const object = { ...DEPLOYMENTS, metadata: { name: 'a' }, spec: { template: { spec } } };
+  const members = { ...DEPLOYMENTS, sameImage };
+  expect(adapterOf(members).patch(object, members, { version: '2' })).toHaveProperty(
+    'patch.spec.template.spec',
+    expected,
+  );
+});

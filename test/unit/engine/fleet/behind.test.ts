@@ -147,3 +147,15 @@ test('A new member that cannot apply the completed version is not said to run it
   world.run(5 * MINUTE);
   expect(converged(world)?.message).toContain('1 member does not run 1.0.0: x/x-0');
 });
+
+test('A member that rolls a completed version back by itself is announced once', () => {
+  const world = World.running('1.0.0');
+  world.edit({ version: '1.1.0' });
+  world.run(5 * HOUR, () => world.state === 'Completed');
+  world.behaviour = ({ name }) =>
+    name === 'own-0' ? { fails: 'RolledBack', report: { version: '1.0.0' } } : {};
+  world.run(HOUR);
+  expect(world.events.filter((event) => event.startsWith('RolloutUndone'))).toEqual([
+    expect.stringContaining('own/own-0'),
+  ]);
+});

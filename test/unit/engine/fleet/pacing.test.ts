@@ -38,6 +38,9 @@ test('A missing approval schedules nothing and uses up no deadline, also if the 
   world.act('Approve', { wave: 2 });
   world.run(2 * MINUTE);
   expect(world.state).toBe('Completed');
+  expect(world.events.filter((event) => event.startsWith('RolloutAwaitsApproval'))).toEqual([
+    expect.stringContaining('--wave 2'),
+  ]);
   world.act('SetVersion', { version: '1.0.0', expedite: true });
   world.settle();
   expect(world.updated('1.0.0'), 'going back needs none').toHaveLength(4);

@@ -248,6 +248,7 @@ export class World extends FleetServer {
             reason: healthy ? 'AllHealthy' : 'Degraded',
           },
         ],
+        ...(fails === 'RolledBack' && { rollout: { state: fails, startedAt: at } }),
         ...(attempt !== undefined && {
           sync: { recent: [{ id: attempt, force: false, at, result: fails ?? 'Applied' }] },
         }),
